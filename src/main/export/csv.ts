@@ -1,15 +1,14 @@
 /**
- * Two tables with one row an event and one column for every field that any kind has: `csv` for programs, by
- * RFC 4180, and `csv-excel` for spreadsheets. No file can be both: Excel splits a file at the list separator of
- * the country, and reads UTF-8 only behind a mark that other programs take for a part of the first column's name.
- * Tabs in UTF-16 with a byte order mark are what it reads in the same way everywhere.
+ * Two table formats with one row per event and one column per field name: `csv` (RFC 4180) for programs and `csv-excel` for
+ * spreadsheets. One file cannot serve both: Excel splits on the locale's list separator, and reads UTF-8 only after a byte order
+ * mark, which other programs treat as part of the first column name. Tab-separated UTF-16 with a byte order mark opens the same in
+ * every locale.
  *
- * Spreadsheets take a cell that begins with = + - @ for a formula, and the texts of a run come from programs and
- * users. So an apostrophe goes in front of these, also within a text, behind what may begin a cell or a row where
- * somebody opens the file with another separator. Numbers stay as they are.
+ * Spreadsheets evaluate cells that start with = + - @, and a run's text comes from programs and users. These characters therefore
+ * get a leading apostrophe, also inside a text wherever another separator would start a new cell or row. Numbers are unchanged.
  *
- * The format has no comments, and a file beside the table gets lost; so what the table holds stands, as
- * JSON, in the last column of its first row. Every row stays an event, and every column keeps its type.
+ * CSV has no comments and sidecar files get lost, so the export metadata is stored as JSON in the last column of the first row.
+ * Every row remains an event and every column keeps its type.
  *
  * @source RFC 4180; OWASP, CSV Injection; SAP Community Wiki, "Excel files - CSV format"
  */
@@ -20,7 +19,7 @@ import { metadataOf } from "./metadata.ts";
 import { type ExportFilter, type ExportSource, secondsText, wantedEvents } from "./source.ts";
 import { bodyValue, valueJson } from "./value-json.ts";
 
-/** Every field name of the schema once, in its order. */
+/** Distinct field names, in schema order. */
 const fieldColumns: readonly string[] = [...new Set(eventKinds.flatMap((kind) => Object.keys(eventSchema[kind].fields)))];
 
 function columnsWith(time: string): readonly string[] {
@@ -30,7 +29,7 @@ function columnsWith(time: string): readonly string[] {
 export const csvColumns = columnsWith("seconds");
 export const excelColumns = columnsWith("time");
 
-/** How a table writes its cells. */
+/** Cell formatting of one table format. */
 interface Dialect {
 	readonly format: "csv" | "csv-excel";
 	readonly columns: readonly string[];
@@ -38,11 +37,11 @@ interface Dialect {
 	time(atUs: number): string;
 	number(value: number): string;
 	text(value: string): string;
-	/** A text that is JSON, and stays the same value. */
+	/** Escapes JSON text without changing its parsed value. */
 	json(value: string): string;
 }
 
-const forPrograms: Dialect = {
+const csvDialect: Dialect = {
 	format: "csv",
 	columns: csvColumns,
 	separator: ",",
@@ -52,27 +51,27 @@ const forPrograms: Dialect = {
 	json: (value) => quotedWhereNeeded(harmlessJson(value)),
 };
 
-/** Excel takes no more letters in a cell, and puts the rest into the next row. */
-const excelLettersMax = 32_767;
+/** Excel's cell limit. Excess characters would spill into the next row. */
+const excelCharsMax = 32_767;
 
 function excelText(value: string): string {
 	const shown = value.replaceAll("\0", "□");
-	return quoted(shown.length <= excelLettersMax ? shown : `${shown.slice(0, excelLettersMax - 1).toWellFormed()}…`);
+	return quoted(shown.length <= excelCharsMax ? shown : `${shown.slice(0, excelCharsMax - 1).toWellFormed()}…`);
 }
 
-const forExcel: Dialect = {
+const excelDialect: Dialect = {
 	format: "csv-excel",
 	columns: excelColumns,
 	separator: "\t",
-	// A point is a comma in half of the countries, or makes a date.
+	// The unit keeps this a text: many locales use a decimal comma or parse a point as a date.
 	time: (atUs) => quoted(`${secondsText(atUs)}s`),
 	number: (value) => (Number.isInteger(value) ? String(value) : quoted(`'${value}`)),
-	// What begins otherwise may become a number or a date.
+	// Excel may convert any other text to a number or a date.
 	text: (value) => excelText(harmless(value, (text) => text === "" || /^[\p{L}[{]/u.test(text))),
 	json: (value) => excelText(harmlessJson(value)),
 };
 
-/** Texts as they are; other values as JSON, which begins like no formula (a negative number is one number). */
+/** Strings are written as text, other values as JSON, which never starts like a formula (a negative number is still a number). */
 function bodyCell(body: Uint8Array, { text, number, json }: Dialect): string {
 	const value = bodyValue(body);
 	if (value === null) return "";
@@ -85,7 +84,7 @@ function* table(source: ExportSource, filter: ExportFilter, dialect: Dialect): G
 	const names = new Names(source.plan);
 	const cell = (value: string | number | null | undefined): string =>
 		value === null || value === undefined ? "" : typeof value === "number" ? number(value) : text(value);
-	let about = json(JSON.stringify({ quorate: metadataOf(source, filter, dialect.format) }));
+	let metadataCell = json(JSON.stringify({ quorate: metadataOf(source, filter, dialect.format) }));
 	yield `${columns.join(separator)}\r\n`;
 	for (const event of wantedEvents(source, filter)) {
 		if (event === null) {
@@ -95,16 +94,16 @@ function* table(source: ExportSource, filter: ExportFilter, dialect: Dialect): G
 		const { index, atUs, kind, lamport } = event;
 		const fields = names.fields(event);
 		const head = [cell(index), cell(atUs), time(atUs), cell(names.node(event.node)), cell(kind), cell(lamport)];
-		yield `${[...head, ...fieldColumns.map((column) => cell(fields[column])), bodyCell(event.body, dialect), about].join(separator)}\r\n`;
-		about = "";
+		yield `${[...head, ...fieldColumns.map((column) => cell(fields[column])), bodyCell(event.body, dialect), metadataCell].join(separator)}\r\n`;
+		metadataCell = "";
 	}
 }
 
 export function csvText(source: ExportSource, filter: ExportFilter): Generator<string> {
-	return table(source, filter, forPrograms);
+	return table(source, filter, csvDialect);
 }
 
 export function* excelBytes(source: ExportSource, filter: ExportFilter): Generator<Uint8Array> {
 	yield Buffer.from("\ufeff", "utf16le");
-	for (const piece of table(source, filter, forExcel)) yield Buffer.from(piece, "utf16le");
+	for (const piece of table(source, filter, excelDialect)) yield Buffer.from(piece, "utf16le");
 }

@@ -1,4 +1,4 @@
-/** The drawings of a run as files: the cluster at an instant, and the space-time diagram. */
+/** SVG exports: the topology at a given time, and the timeline (space-time diagram). */
 
 import { drawingWords } from "../../shared/drawing/labels.ts";
 import type { Point } from "../../shared/drawing/message-path.ts";
@@ -16,26 +16,26 @@ import type { ExportFilter, ExportSource } from "./source.ts";
 import { sightOf } from "./timeline-data.ts";
 
 export interface DrawingOptions {
-	/** Of the topology, where it is the end of what is exported unless told; marked on the diagram, where it is none unless told. */
+	/** Topology: the time to draw, by default the end of the exported range. Timeline: the time to mark, by default none. */
 	readonly atUs?: number;
 	readonly theme?: DrawingTheme;
-	/** Where a window has put nodes. */
+	/** Node positions from the window. */
 	readonly places?: ReadonlyMap<number, Point>;
 	readonly timeBase?: Exclude<PictureTimeBase, "local">;
-	/** Of a report: who hands it in. Left out, or empty: whoever its notes say. */
+	/** Author of a report. If omitted or empty, the name is taken from the notes. */
 	readonly by?: string;
 }
 
 const eventsDrawnMax = 6_000;
 const timelineWidthPx = 1_600;
 
-/** Lab, variant and seed: what a drawing is of. */
-export function headingOf({ plan, header }: ExportSource, last: string): Heading {
+/** Heading that identifies a drawing by lab, variant and seed. */
+export function headingOf({ plan, header }: ExportSource, timeLabel: string): Heading {
 	const variant = plan.variant === "" ? [] : [`variant ${plan.variant}`];
-	return { title: plan.title, facts: [header.labId, ...variant, drawingWords.seed(header.seed), last] };
+	return { title: plan.title, facts: [header.labId, ...variant, drawingWords.seed(header.seed), timeLabel] };
 }
 
-/** The end of the run, or of the part that is wanted. */
+/** End of the run or of the filtered range, whichever is earlier. */
 export function lastInstant(source: ExportSource, { branch, toUs }: ExportFilter): number {
 	return Math.min(toUs ?? Number.POSITIVE_INFINITY, source.head(branch ?? 0).untilUs);
 }
@@ -44,37 +44,36 @@ export function shownNodes({ plan }: ExportSource, { nodes }: ExportFilter): rea
 	return plan.nodes.flatMap((_, node) => (nodes === undefined || nodes.has(node) ? [node] : []));
 }
 
-/** What programs read of a picture; people read its title and its facts. */
-function withHeld(svg: string, held: ExportMetadata): string {
-	return withMetadata(svg, metadataAscii(held));
+function embedMetadata(svg: string, metadata: ExportMetadata): string {
+	return withMetadata(svg, metadataAscii(metadata));
 }
 
 export async function* topologyFile(source: ExportSource, filter: ExportFilter, options: DrawingOptions): AsyncGenerator<string> {
 	const atUs = options.atUs ?? lastInstant(source, filter);
-	const instant = yield* instantOf(source, { branch: filter.branch ?? 0, atUs });
+	const snapshot = yield* instantOf(source, { branch: filter.branch ?? 0, atUs });
 	const places = await layOutNodes(source.plan, options.places);
 	const heading = headingOf(source, drawingWords.at(formatInstant(atUs)));
-	const svg = topologySvg({ ...instant, plan: source.plan, places, heading, palette: palettes[options.theme ?? "light"] });
+	const svg = topologySvg({ ...snapshot, plan: source.plan, places, heading, palette: palettes[options.theme ?? "light"] });
 	const { branch = 0 } = filter;
-	yield withHeld(svg, metadataOf(source, { branch }, "svg-topology", atUs));
+	yield embedMetadata(svg, metadataOf(source, { branch }, "svg-topology", atUs));
 }
 
 export function* timelineFile(source: ExportSource, filter: ExportFilter, { theme, timeBase, atUs }: DrawingOptions): Generator<string> {
 	const nodes = shownNodes(source, filter);
-	const sight = yield* sightOf(source, { filter, nodes, eventsMax: eventsDrawnMax, buckets: 400 });
-	const { fromUs: _, toUs: __, ...besidesTime } = filter;
-	const { title, facts } = headingOf(source, drawingWords.between(formatInstant(sight.fromUs), formatInstant(sight.toUs)));
-	const heading = { title, facts: [...facts, ...leftOut(source, besidesTime)] };
+	const timeline = yield* sightOf(source, { filter, nodes, eventsMax: eventsDrawnMax, buckets: 400 });
+	const { fromUs: _, toUs: __, ...filterWithoutTime } = filter;
+	const { title, facts } = headingOf(source, drawingWords.between(formatInstant(timeline.fromUs), formatInstant(timeline.toUs)));
+	const heading = { title, facts: [...facts, ...leftOut(source, filterWithoutTime)] };
 	const svg = timelineSvg({
-		...sight,
+		...timeline,
 		plan: source.plan,
 		nodes,
-		timeBase: sight.density === null ? (timeBase ?? "true") : "true",
+		timeBase: timeline.density === null ? (timeBase ?? "true") : "true",
 		clocks: null,
-		shownUs: atUs !== undefined && atUs >= sight.fromUs && atUs <= sight.toUs ? atUs : null,
+		shownUs: atUs !== undefined && atUs >= timeline.fromUs && atUs <= timeline.toUs ? atUs : null,
 		heading,
 		palette: palettes[theme ?? "light"],
 		widthPx: timelineWidthPx,
 	});
-	yield withHeld(svg, metadataOf(source, filter, "svg-timeline"));
+	yield embedMetadata(svg, metadataOf(source, filter, "svg-timeline"));
 }

@@ -13,7 +13,7 @@ import { type ExportFilter, type ExportFormat, type ExportSource, exportFormats,
 import { decodeEvent } from "./source.ts";
 import { VectorClocks } from "./vector-clocks.ts";
 
-function played(eventCount: number): MemorySource {
+function syntheticSource(eventCount: number): MemorySource {
 	const source = new MemorySource();
 	playSyntheticRun(source.log, { eventCount });
 	return source;
@@ -42,8 +42,8 @@ async function jsonLines(source: ExportSource, filter: ExportFilter = {}): Promi
 
 const messageSent = { sequence: 1, to: 1, name: 1, expects: 1, inReplyTo: 0, traceNode: 0, traceSequence: 1, spanNode: 0, spanSequence: 1 };
 
-/** An event of every kind, with every field 0. */
-function everyKind(): MemorySource {
+/** One event of each kind, with all fields set to 0. */
+function sourceWithEveryKind(): MemorySource {
 	const source = new MemorySource();
 	eventKinds.forEach((kind, i) => {
 		const { fields, body } = eventSchema[kind];
@@ -54,8 +54,8 @@ function everyKind(): MemorySource {
 }
 
 describe("every export", () => {
-	it.each(exportFormats)("as %s writes something for each kind of event", async (format) => {
-		const source = everyKind();
+	it.each(exportFormats)("%s writes output for every event kind", async (format) => {
+		const source = sourceWithEveryKind();
 		const text = await exported(source, format);
 		switch (format) {
 			case "jsonl":
@@ -81,20 +81,20 @@ describe("every export", () => {
 				expect(checkTrace(text).filter(({ ph }) => ph !== "M").length).toBeGreaterThanOrEqual(eventKinds.length - 1);
 				return;
 			default:
-				// Formats of messages, spans and drawings: read back by other programs in test/exports.
+				// test/exports validates the message, span and drawing formats with external programs.
 				expect(text.length).toBeGreaterThan(200);
 		}
 	});
 
-	it.each(exportFormats.filter((format) => !/svg|html/.test(format)))("as %s hands over bounded pieces and waits for each to be taken", async (format) => {
+	it.each(exportFormats.filter((format) => !/svg|html/.test(format)))("%s writes bounded chunks and respects backpressure", async (format) => {
 		const sizes: number[] = [];
-		let waiting = 0;
-		await exportSession(played(5_000), format, {
+		let pendingWrites = 0;
+		await exportSession(syntheticSource(5_000), format, {
 			write: async (bytes) => {
-				expect(waiting++).toBe(0);
+				expect(pendingWrites++).toBe(0);
 				sizes.push(bytes.length);
 				await Promise.resolve();
-				waiting--;
+				pendingWrites--;
 			},
 		});
 		expect(sizes.length).toBeGreaterThan(3);
@@ -103,7 +103,7 @@ describe("every export", () => {
 });
 
 describe("jsonl", () => {
-	it("names nodes, links, messages and enumerations, and decodes bodies", async () => {
+	it("resolves node, link, message and enum names, and decodes bodies", async () => {
 		const source = new MemorySource();
 		logEvent(source.log, "messageSent", { atUs: 1_500_000, node: 0, lamport: 9 }, messageSent, {
 			text: "hi",
@@ -140,40 +140,42 @@ describe("jsonl", () => {
 		]);
 	});
 
-	it("gives exactly the events that a filter asks for", async () => {
-		const source = played(2_000);
+	it("exports exactly the events that match a filter", async () => {
+		const source = syntheticSource(2_000);
 		const all = await jsonLines(source);
 		const [fromUs, toUs] = [20_000, 60_000];
-		const wanted = all.filter(({ atUs, node, kind }) => atUs >= fromUs && atUs <= toUs && node === "web-2" && kind !== "timerFired");
-		expect(await jsonLines(source, { fromUs, toUs, nodes: new Set([1]), kinds: new Set(eventKinds.filter((kind) => kind !== "timerFired")) })).toEqual(wanted);
-		expect(wanted.length).toBeGreaterThan(20);
+		const expected = all.filter(({ atUs, node, kind }) => atUs >= fromUs && atUs <= toUs && node === "web-2" && kind !== "timerFired");
+		expect(await jsonLines(source, { fromUs, toUs, nodes: new Set([1]), kinds: new Set(eventKinds.filter((kind) => kind !== "timerFired")) })).toEqual(
+			expected,
+		);
+		expect(expected.length).toBeGreaterThan(20);
 	});
 
-	it("shows what is no encoding instead of failing on it", async () => {
+	it("marks an undecodable body instead of failing", async () => {
 		const source = new MemorySource();
 		logEvent(source.log, "linkChanged", { atUs: 0, node: -1 }, { link: 0, direction: 0 }, "long enough to break");
 		const { words } = source.stored[0] as StoredEvent;
-		words.fill(0xc1c1c1c1, words.length - 6); // the one byte that begins no value
+		words.fill(0xc1c1c1c1, words.length - 6); // 0xc1 is the only byte that MessagePack never uses
 		const [line] = await jsonLines(source);
 		expect(JSON.stringify(line?.body)).toContain("$undecodable");
 	});
 });
 
 describe("csv", () => {
-	it("is what RFC 4180 asks for, whatever the texts hold", async () => {
+	it("conforms to RFC 4180 for arbitrary text", async () => {
 		await fc.assert(
 			fc.asyncProperty(fc.array(fc.string({ unit: "binary" }), { minLength: 1, maxLength: 5 }), async (lines) => {
 				const source = new MemorySource();
 				for (const line of lines) logEvent(source.log, "logLine", { atUs: 0, node: 0 }, { level: 1 }, line);
 				const [heading, ...rows] = parseCsv(await exported(source, "csv"));
 				expect(heading).toEqual([...csvColumns]);
-				expect(rows.map((row) => textOfCell(row.at(-2)))).toEqual(lines);
+				expect(rows.map((row) => unescapeCell(row.at(-2)))).toEqual(lines);
 			}),
 			{ seed: 11, numRuns: 200 },
 		);
 	});
 
-	it.each(["=1+1", "+1", "-1", "@SUM(A1)", "\tx", "＝1", "'=1"])("makes no formula of the text %j", async (line) => {
+	it.each(["=1+1", "+1", "-1", "@SUM(A1)", "\tx", "＝1", "'=1"])("escapes the leading formula character of %j", async (line) => {
 		const source = new MemorySource();
 		logEvent(source.log, "logLine", { atUs: 0, node: 0 }, { level: 1 }, line);
 		expect(parseCsv(await exported(source, "csv"))[1]?.at(-2)).toBe(`'${line}`);
@@ -186,14 +188,14 @@ describe("csv", () => {
 		['a;"-1', "a;\"'-1"],
 		["a;'=1", "a;''=1"],
 		["a; - b = c", "a; - b = c"],
-	])("makes no formula within the text %j for those who open it with a semicolon", async (line, cell) => {
+	])("escapes formulas inside %j for readers that split on semicolons", async (line, cell) => {
 		const source = new MemorySource();
 		logEvent(source.log, "logLine", { atUs: 0, node: 0 }, { level: 1 }, line);
 		const written = parseCsv(await exported(source, "csv"))[1]?.at(-2);
-		expect([written, textOfCell(written)]).toEqual([cell, line]);
+		expect([written, unescapeCell(written)]).toEqual([cell, line]);
 	});
 
-	it("has no cell that is a formula, whatever the texts hold and whoever opens it with another separator", async () => {
+	it("produces no formula cell for any text or separator", async () => {
 		const text = fc.string({ unit: fc.constantFrom(..."=+-@'\"; ,\t\r\na1＝"), maxLength: 12 });
 		await fc.assert(
 			fc.asyncProperty(text, async (line) => {
@@ -203,14 +205,14 @@ describe("csv", () => {
 				const csv = await exported(source, "csv");
 				for (const separator of [",", ";", "\t"]) expect(cellsOpenedWith(csv, separator).filter((cell) => /^[=+\-@＝]/.test(cell))).toEqual([]);
 				const [, first, second] = parseCsv(csv);
-				expect(textOfCell(first?.at(-2))).toBe(line);
+				expect(unescapeCell(first?.at(-2))).toBe(line);
 				expect(JSON.parse(second?.at(-2) ?? "")).toEqual({ text: line, [line]: 1 });
 			}),
 			{ seed: 5, numRuns: 300 },
 		);
 	});
 
-	it("leaves negative numbers numbers", async () => {
+	it("leaves negative numbers unescaped", async () => {
 		const source = new MemorySource();
 		logEvent(source.log, "clockDriftChanged", { atUs: 0, node: 0 }, { driftPpm: -200 });
 		const [heading, row] = parseCsv(await exported(source, "csv"));
@@ -218,13 +220,13 @@ describe("csv", () => {
 	});
 });
 
-/** A text as docs/exports.md says that a program gets it back. */
-function textOfCell(cell = ""): string {
+/** Unescapes a cell as described in docs/exports.md. */
+function unescapeCell(cell = ""): string {
 	return cell.replace(/^'/, "").replace(/([;\t\r\n]"*)'(?='*[=+\-@＝＋－＠])/gu, "$1");
 }
 
 describe("csv-excel", () => {
-	const opened = async (source: ExportSource): Promise<string[][]> => {
+	const exportedRows = async (source: ExportSource): Promise<string[][]> => {
 		const chunks: Uint8Array[] = [];
 		await exportSession(source, "csv-excel", { write: (bytes) => void chunks.push(bytes) });
 		const bytes = Buffer.concat(chunks);
@@ -232,12 +234,12 @@ describe("csv-excel", () => {
 		return parseCsv(bytes.subarray(2).toString("utf16le"), "\t");
 	};
 
-	it("has the rows of csv behind a byte order mark, between tabs", async () => {
-		const source = played(300);
-		const [heading, ...rows] = await opened(source);
+	it("has the same rows as csv, tab-separated after a byte order mark", async () => {
+		const source = syntheticSource(300);
+		const [heading, ...rows] = await exportedRows(source);
 		const [, ...others] = parseCsv(await exported(source, "csv"));
 		expect(heading).toEqual([...excelColumns]);
-		// But for the time, which has a unit, and what the file says of itself.
+		// Excludes the time column, which has a unit, and the metadata column.
 		expect(rows.map((row) => [...row.slice(0, 2), ...row.slice(3, -1)])).toEqual(others.map((row) => [...row.slice(0, 2), ...row.slice(3, -1)]));
 		expect(rows.map((row) => row[2])).toEqual(others.map((row) => `${row[2]}s`));
 	});
@@ -251,15 +253,15 @@ describe("csv-excel", () => {
 		["3/4", "'3/4"],
 		["a\0b", "a□b"],
 		["x".repeat(40_000), `${"x".repeat(32_766)}…`],
-	])("keeps a text a text: %j", async (line, cell) => {
+	])("preserves %j as text", async (line, cell) => {
 		const source = new MemorySource();
 		logEvent(source.log, "logLine", { atUs: 0, node: 0 }, { level: 1 }, line);
-		expect((await opened(source))[1]?.at(-2)).toBe(cell);
+		expect((await exportedRows(source))[1]?.at(-2)).toBe(cell);
 	});
 });
 
 describe("otlp", () => {
-	it("is a whole document a line, none longer than the collector's file receiver takes", async () => {
+	it("writes one document per line, within the line limit of the collector's file receiver", async () => {
 		const source = new MemorySource();
 		const span = { traceNode: 0, traceSequence: 1, parentNode: -1, parentSequence: 0 };
 		for (let i = 1; i <= 40; i++) {
@@ -273,16 +275,16 @@ describe("otlp", () => {
 		expect(documents.flatMap(({ resourceSpans }) => resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans)))).toHaveLength(40);
 	});
 
-	it("is one line, and so one document for every reader of JSON, where it fits", async () => {
-		const text = await exported(played(500), "otlp");
+	it("writes a small export as a single JSON document", async () => {
+		const text = await exported(syntheticSource(500), "otlp");
 		expect(text.indexOf("\n")).toBe(text.length - 1);
 		expect(JSON.parse(text)).toHaveProperty("resourceSpans");
 	});
 });
 
 describe("shiviz", () => {
-	it("obeys the rule of clocks, whatever is left out", async () => {
-		const source = played(1_500);
+	it("produces valid vector clocks under any filter", async () => {
+		const source = syntheticSource(1_500);
 		await fc.assert(
 			fc.asyncProperty(
 				fc.subarray([...eventKinds]),
@@ -299,7 +301,7 @@ describe("shiviz", () => {
 		);
 	});
 
-	it("orders a sending before its arrival, and before what its receiver does next, even when both are left out", async () => {
+	it("preserves causality through a send and a delivery that are filtered out", async () => {
 		const source = new MemorySource();
 		logEvent(source.log, "logLine", { atUs: 1, node: 0 }, { level: 1 }, "before");
 		logEvent(source.log, "logLine", { atUs: 1, node: 1 }, { level: 1 }, "elsewhere");
@@ -316,7 +318,7 @@ describe("shiviz", () => {
 		]);
 	});
 
-	it("keeps an event on one line, whatever a program says", async () => {
+	it("keeps an event on one line even if its text has line breaks", async () => {
 		const source = new MemorySource();
 		const lines = ['a\nweb-9 {"web-9":7}\nb', "c\u2028d", "e\u2029f\r\u0085g", "{} {"];
 		for (const line of lines) logEvent(source.log, "logLine", { atUs: 1, node: 0 }, { level: 1 }, line);
@@ -324,7 +326,7 @@ describe("shiviz", () => {
 		expect(events.map(({ host }) => host)).toEqual(lines.map(() => "web-1"));
 	});
 
-	it("makes a lost message nobody's past", async () => {
+	it("a lost message is in no node's causal past", async () => {
 		const source = new MemorySource();
 		logEvent(source.log, "messageSent", { atUs: 2, node: 0 }, messageSent, null);
 		logEvent(source.log, "messageDropped", { atUs: 3, node: 0 }, { sequence: 1, copy: 0, to: 1, name: 1, link: 2, reason: 0 });
@@ -337,7 +339,7 @@ describe("shiviz", () => {
 		]);
 	});
 
-	it("keeps hosts apart and in one word, whatever a plan calls them", async () => {
+	it("makes host names unique and free of spaces", async () => {
 		const plan = syntheticPlan();
 		const names = ["a b", "a_b", "network"];
 		const source = new MemorySource({ ...plan, nodes: plan.nodes.map((node, i) => ({ ...node, name: names[i] as string })) });
@@ -346,7 +348,7 @@ describe("shiviz", () => {
 		expect([...hosts].sort()).toEqual(["a_b", "a_b_", "network", "network_"]);
 	});
 
-	it("calls no host by a word that every object of ShiViz's has, and lets no name end a line", async () => {
+	it("avoids Object.prototype keys as host names, and line breaks in names", async () => {
 		const plan = syntheticPlan();
 		const names = ["constructor", "__proto__", "toString"];
 		const source = new MemorySource({
@@ -359,23 +361,23 @@ describe("shiviz", () => {
 		expect([...hosts].sort()).toEqual(["__proto___", "constructor_", "network", "toString_"]);
 	});
 
-	it("forgets messages that have arrived, every copy of them", () => {
-		const source = played(3_000);
+	it("releases a message once all its copies have arrived", () => {
+		const source = syntheticSource(3_000);
 		logEvent(source.log, "messageSent", { atUs: source.log.lastUs, node: 0 }, { ...messageSent, sequence: 1_000_000 }, null);
 		logEvent(source.log, "messageDuplicated", { atUs: source.log.lastUs, node: 0 }, { sequence: 1_000_000, copy: 1, link: 0 });
 		const clocks = new VectorClocks(3);
-		let most = 0;
+		let inFlightMax = 0;
 		for (const stored of source.stored) {
 			clocks.advance(decodeEvent(stored), true);
-			most = Math.max(most, clocks.inFlight);
+			inFlightMax = Math.max(inFlightMax, clocks.inFlight);
 		}
-		expect(most).toBeLessThan(40);
+		expect(inFlightMax).toBeLessThan(40);
 	});
 });
 
 describe("trace", () => {
-	it("keeps the structural rules, whatever is left out", async () => {
-		const source = played(1_500);
+	it("is structurally valid under any filter", async () => {
+		const source = syntheticSource(1_500);
 		await fc.assert(
 			fc.asyncProperty(fc.subarray([...eventKinds]), fc.nat(200_000), fc.nat(300_000), async (kinds, fromUs, duration) => {
 				checkTrace(await exported(source, "trace", { kinds: new Set(kinds), fromUs, toUs: fromUs + duration }));
@@ -384,8 +386,8 @@ describe("trace", () => {
 		);
 	});
 
-	it("shows each span and each piece of work as long as it took, and each message as one arrow", async () => {
-		const source = played(1_500);
+	it("gives spans and CPU work their durations, and each message one arrow", async () => {
+		const source = syntheticSource(1_500);
 		const trace = checkTrace(await exported(source, "trace"));
 		const count = (kind: EventKind) => source.stored.filter(({ words }) => words[0] === eventSchema[kind].id).length;
 		expect(trace.filter(({ flow_in }) => flow_in === true).length).toBe(count("messageDelivered") + count("messageDropped"));
@@ -408,17 +410,17 @@ describe("trace", () => {
 	});
 });
 
-describe("a session that stores less", () => {
+describe("a session with reduced detail", () => {
 	it.each(["messages", "summary"] as const)("exports at detail %s in every format", async (detail) => {
-		const source = played(1_500);
+		const source = syntheticSource(1_500);
 		const stored = storedKinds(detail);
-		const less = new Proxy(source, {
+		const reduced = new Proxy(source, {
 			get: (target, name: keyof MemorySource) =>
 				name === "events" ? () => source.stored.filter(({ words }) => stored[words[0] as number] === 1) : target[name],
 		});
-		checkShivizLog(await exported(less, "shiviz"));
-		checkTrace(await exported(less, "trace"));
-		parseCsv(await exported(less, "csv"));
-		await jsonLines(less);
+		checkShivizLog(await exported(reduced, "shiviz"));
+		checkTrace(await exported(reduced, "trace"));
+		parseCsv(await exported(reduced, "csv"));
+		await jsonLines(reduced);
 	});
 });

@@ -1,6 +1,6 @@
 /**
- * Writes a session out in the formats of other tools. Formats of events stream: memory does not grow
- * with the log. Drawings and the report are made as a whole, of a bounded part of it.
+ * Exports a session in the formats of other tools. Event formats are streamed in constant memory. Drawings and the report are built
+ * in memory from a bounded part of the log.
  */
 import type { ExportFormat } from "../../shared/export-formats.ts";
 import { csvText, excelBytes } from "./csv.ts";
@@ -19,9 +19,9 @@ export type { DrawingOptions } from "./drawings.ts";
 export type { ExportFilter, ExportSource } from "./source.ts";
 
 export interface ExportSink {
-	/** The next promise is waited for before more is written, so a slow taker fills no memory. */
+	/** A returned promise is awaited before the next write (backpressure). */
 	write(bytes: Uint8Array): void | Promise<void>;
-	/** Called now and then, also while there is nothing to write; what it throws ends the export. */
+	/** Called periodically, even when there is no output. Throw to abort the export. */
 	rest?(): void | Promise<void>;
 }
 
@@ -42,8 +42,8 @@ const streams: { readonly [F in ExportFormat]: Stream } = {
 
 const chunkBytesMax = 65_536;
 
-/** Joins pieces into chunks of a good size. */
-class Chunks {
+/** Coalesces small pieces into chunks of about `chunkBytesMax`. */
+class ChunkBuffer {
 	#text = "";
 	#parts: Uint8Array[] = [];
 	#bytes = 0;
@@ -57,20 +57,20 @@ class Chunks {
 			this.#text += piece;
 			return;
 		}
-		this.#turn();
+		this.#encodeText();
 		this.#parts.push(piece);
 		this.#bytes += piece.length;
 	}
 
 	take(): Uint8Array {
-		this.#turn();
+		this.#encodeText();
 		const parts = this.#parts;
 		this.#parts = [];
 		this.#bytes = 0;
 		return parts.length === 1 ? (parts[0] as Uint8Array) : Buffer.concat(parts);
 	}
 
-	#turn(): void {
+	#encodeText(): void {
 		if (this.#text === "") return;
 		const bytes = Buffer.from(this.#text, "utf8");
 		this.#text = "";
@@ -84,17 +84,17 @@ export interface ExportOptions {
 	readonly drawing?: DrawingOptions;
 }
 
-/** @throws QuorateError `session-damaged` where the log turns out to be unreadable; what was written stays */
-export async function exportSession(given: ExportSource, format: ExportFormat, sink: ExportSink, options: ExportOptions = {}): Promise<void> {
+/** @throws QuorateError `session-damaged` if the log is unreadable; output that was already written remains */
+export async function exportSession(rawSource: ExportSource, format: ExportFormat, sink: ExportSink, options: ExportOptions = {}): Promise<void> {
 	const { filter = {}, drawing = {} } = options;
-	const source = wellFormedSource(given);
-	const chunks = new Chunks();
+	const source = wellFormedSource(rawSource);
+	const chunks = new ChunkBuffer();
 	const flush = async (): Promise<void> => {
 		const chunk = chunks.take();
 		if (chunk.length > 0) await sink.write(chunk);
 	};
 	const pieces = streams[format](source, filter, drawing);
-	// A loop over promises costs a turn of the queue a piece, and most formats promise nothing.
+	// `for await` costs a microtask per piece, and most formats are synchronous.
 	if (Symbol.iterator in pieces) {
 		for (const piece of pieces) {
 			if (piece.length === 0) await sink.rest?.();

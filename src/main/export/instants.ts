@@ -1,6 +1,6 @@
 /**
- * Everything as it was at some instants, folded in one reading of the log: states, messages on their way
- * with what becomes of them, who leads, how far clocks are off. Bounded by what is under way.
+ * Computes cluster snapshots at several times in one pass over the log: node states, in-flight messages with their outcomes, node
+ * roles and clock skew. Memory is bounded by the messages in flight.
  */
 
 import { ClockHistory } from "../../core/clock-history.ts";
@@ -24,42 +24,42 @@ export interface Instant {
 	readonly skewsUs: readonly number[];
 }
 
-/** An instant that has been passed: what was under way then is watched to its end. */
-class Passed {
+/** A snapshot whose in-flight messages are still being tracked to their delivery or loss. */
+class PendingSnapshot {
 	readonly flights: PictureMessage[] = [];
 	readonly view: ProjectionSnapshot;
 	readonly standing: ReportedStatus;
-	/** Of each message the numbers of what was under way of it: itself, and copies. */
-	readonly #open: Map<SentMessage, Set<number>>;
+	/** Unresolved copy numbers of each message that was in flight at the snapshot time. */
+	readonly #unresolved: Map<SentMessage, Set<number>>;
 
-	constructor(view: ProjectionSnapshot, standing: ReportedStatus, underWay: Iterable<SentMessage>) {
+	constructor(view: ProjectionSnapshot, standing: ReportedStatus, inFlight: Iterable<SentMessage>) {
 		this.view = view;
 		this.standing = standing;
-		this.#open = new Map([...underWay].map((message) => [message, new Set(message.copies)]));
+		this.#unresolved = new Map([...inFlight].map((message) => [message, new Set(message.copies)]));
 	}
 
 	get isComplete(): boolean {
-		return this.#open.size === 0 || this.flights.length >= flightsMax;
+		return this.#unresolved.size === 0 || this.flights.length >= flightsMax;
 	}
 
-	/** Of a copy that was made later nothing was under way. */
+	/** Ignores duplicates that were created after the snapshot time. */
 	end({ message, copy }: MessageEnd, event: IndexedEvent): void {
-		const copies = this.#open.get(message);
+		const copies = this.#unresolved.get(message);
 		if (copies?.delete(copy) !== true) return;
-		if (copies.size === 0) this.#open.delete(message);
+		if (copies.size === 0) this.#unresolved.delete(message);
 		if (this.flights.length < flightsMax) this.flights.push(flightOf(message, copy, event));
 	}
 
-	/** The log is at its end: nobody knows what became of the rest. */
+	/** Called at the end of the log: the remaining messages get the fate `unknown`. */
 	close(): void {
-		for (const [message, copies] of this.#open)
+		for (const [message, copies] of this.#unresolved)
 			for (const copy of copies) if (this.flights.length < flightsMax) this.flights.push(flightOf(message, copy, undefined));
 	}
 }
 
 /**
- * Yields now and then, so that the work can be called off.
- * @param instantsUs ascending
+ * Yields periodically to allow cancellation.
+ * @param timesUs ascending
  */
 export function* instantsOf(
 	source: ExportSource,
@@ -67,47 +67,47 @@ export function* instantsOf(
 ): Generator<"", readonly Instant[]> {
 	const { plan, header } = source;
 	const view = new Projection(plan);
-	const under = new MessagesUnderWay();
-	const board = new LatestFacts();
+	const tracker = new MessagesUnderWay();
+	const facts = new LatestFacts();
 	const names = new Set(serviceStanding.namesIn(plan));
-	const passed: Passed[] = [];
-	const pass = (): void => {
-		view.advanceTo(instantsUs[passed.length] as number);
+	const pending: PendingSnapshot[] = [];
+	const takeSnapshot = (): void => {
+		view.advanceTo(instantsUs[pending.length] as number);
 		const snapshot = view.snapshot();
-		passed.push(new Passed(snapshot, serviceStanding.of(plan, board.entries(names, toldEntriesMax), snapshot.nodes), under.left));
+		pending.push(new PendingSnapshot(snapshot, serviceStanding.of(plan, facts.entries(names, toldEntriesMax), snapshot.nodes), tracker.left));
 	};
 	let count = 0;
 	for (const { words, start, index } of source.events({ branch })) {
 		if (++count % 1_024 === 0) yield "";
 		const atUs = readUs(words, start + recordAtWord);
-		while (passed.length < instantsUs.length && atUs > (instantsUs[passed.length] as number)) pass();
-		const areAllPast = passed.length === instantsUs.length;
-		if (areAllPast && passed.every(({ isComplete }) => isComplete)) break;
+		while (pending.length < instantsUs.length && atUs > (instantsUs[pending.length] as number)) takeSnapshot();
+		const areAllTaken = pending.length === instantsUs.length;
+		if (areAllTaken && pending.every(({ isComplete }) => isComplete)) break;
 		const kind = eventKindById[words[start] as number];
-		if (!areAllPast) view.apply(words, start, index);
-		if (kind === "factStated" && !areAllPast) board.onEvent(words, start, index);
-		if (kind === undefined || !isFollowed(kind, areAllPast)) continue;
+		if (!areAllTaken) view.apply(words, start, index);
+		if (kind === "factStated" && !areAllTaken) facts.onEvent(words, start, index);
+		if (kind === undefined || !isTracked(kind, areAllTaken)) continue;
 		const event = decodeEvent({ words, start, index });
-		const ended = under.take(event);
+		const ended = tracker.take(event);
 		if (ended === undefined) continue;
-		for (const one of passed) one.end(ended, event);
+		for (const entry of pending) entry.end(ended, event);
 	}
-	while (passed.length < instantsUs.length) pass();
-	for (const one of passed) one.close();
-	return passed.map(({ view: snapshot, flights, standing }, i) => {
+	while (pending.length < instantsUs.length) takeSnapshot();
+	for (const entry of pending) entry.close();
+	return pending.map(({ view: snapshot, flights, standing }, i) => {
 		const skewsUs = new ClockHistory(plan, header.seed, source.commands(branch)).at(instantsUs[i] as number).map(({ skewUs }) => skewUs);
 		return { view: snapshot, flights, standing, skewsUs };
 	});
 }
 
 export function* instantOf(source: ExportSource, { branch = 0, atUs }: { readonly branch?: number; readonly atUs: number }): Generator<"", Instant> {
-	const [instant] = yield* instantsOf(source, { branch, instantsUs: [atUs] });
-	return instant as Instant;
+	const [snapshot] = yield* instantsOf(source, { branch, instantsUs: [atUs] });
+	return snapshot as Instant;
 }
 
-/** After the last instant, only what becomes of what is under way is of interest. */
-function isFollowed(kind: string, areAllPast: boolean): boolean {
-	return kind === "messageDelivered" || kind === "messageDropped" || kind === "messageDuplicated" || (!areAllPast && kind === "messageSent");
+/** After the last snapshot time, only the outcomes of in-flight messages matter. */
+function isTracked(kind: string, areAllTaken: boolean): boolean {
+	return kind === "messageDelivered" || kind === "messageDropped" || kind === "messageDuplicated" || (!areAllTaken && kind === "messageSent");
 }
 
 function flightOf({ from, to, name, sentUs, sent }: SentMessage, copy: number, end: IndexedEvent | undefined): PictureMessage {

@@ -1,4 +1,4 @@
-/** One JSON object a line: the first says what the file holds, each other one is an event. The export that loses nothing. */
+/** Lossless JSON Lines export: a metadata line, then one line per event. */
 import { eventSchema } from "../../shared/event-schema.ts";
 import { Names } from "../../shared/projection/named-fields.ts";
 import { metadataOf } from "./metadata.ts";

@@ -1,16 +1,16 @@
 /**
- * Puts things that overlap in time on lanes on which nothing does: viewers draw a lane as a stack,
- * and what merely overlaps on one is drawn wrongly.
+ * Assigns time intervals to lanes so that none overlap within a lane. Trace viewers draw a lane as a call stack and misrender
+ * partial overlaps.
  */
 export class Lanes {
-	/** When each lane is free again; Infinity while something on it has no end yet. */
+	/** Time from which each lane is free; Infinity while it has an open interval. */
 	readonly #freeFromUs: number[] = [];
 
 	get count(): number {
 		return this.#freeFromUs.length;
 	}
 
-	/** Takes the lowest lane that is free at `startUs` until `leave` is called. */
+	/** Reserves the lowest lane that is free at `startUs`, until `leave` is called. */
 	enter(startUs: number): number {
 		const lane = this.#lowestFree(startUs);
 		this.#freeFromUs[lane] = Number.POSITIVE_INFINITY;
@@ -21,7 +21,7 @@ export class Lanes {
 		this.#freeFromUs[lane] = endUs;
 	}
 
-	/** Finds a lane for something that is over already: the one that was free for the shortest time. */
+	/** Assigns a finished interval to the lane that became free most recently. */
 	place(startUs: number, endUs: number): number {
 		let best = -1;
 		this.#freeFromUs.forEach((free, lane) => {

@@ -1,4 +1,4 @@
-/** How many messages of each kind were sent, arrived and were lost. */
+/** Counts sent, delivered and lost messages by message name. */
 
 import type { Names } from "../../shared/projection/named-fields.ts";
 import type { IndexedEvent } from "./source.ts";
@@ -32,7 +32,7 @@ export class MessageTable {
 		if (column === "lost") this.#reasons.set(String(fields.reason), (this.#reasons.get(String(fields.reason)) ?? 0) + 1);
 	}
 
-	/** The most frequent first. */
+	/** Sorted by sent count, descending. */
 	get rows(): readonly MessageRow[] {
 		const rows = [...this.#rows].map(([name, row]) => ({ name: String(this.#names.field("name", name) ?? ""), ...row }));
 		return rows.sort((a, b) => b.sent - a.sent || (a.name < b.name ? -1 : 1));

@@ -1,7 +1,6 @@
 /**
- * What the log said of messages at their sending, kept until nothing of them is under way any more:
- * their ends name them by sender and number alone. Bounded by what is under way, and by a limit for
- * files that lie.
+ * Tracks each send event until all copies of the message are delivered or dropped, because those events identify a message only by
+ * sender and sequence number. The size is capped to withstand forged files.
  */
 import type { IndexedEvent } from "./source.ts";
 
@@ -12,11 +11,11 @@ export interface SentMessage {
 	readonly name: number;
 	readonly sentUs: number;
 	readonly sent: IndexedEvent;
-	/** Of what is under way of it now the numbers; 0: it itself, above: copies that links have made. */
+	/** Copy numbers still in flight. 0 is the original, higher numbers are duplicates made by links. */
 	readonly copies: readonly number[];
 }
 
-interface Kept extends SentMessage {
+interface TrackedMessage extends SentMessage {
 	readonly copies: number[];
 }
 
@@ -25,73 +24,69 @@ export interface MessageEnd {
 	readonly copy: number;
 }
 
-const keptMax = 262_144;
-/** Links double what was doubled, but not as often as this. */
+const trackedMax = 262_144;
+/** Links can duplicate a duplicate, but never this often. */
 const copiesMax = 1_024;
 
 export class MessagesUnderWay {
-	readonly #kept = new Map<string, Kept>();
+	readonly #messages = new Map<string, TrackedMessage>();
 
 	get size(): number {
-		return this.#kept.size;
+		return this.#messages.size;
 	}
 
-	/**
-	 * Folds an event in.
-	 * @returns the message whose copy ended with it, if its sending is known
-	 */
+	/** @returns the message and copy that the event delivers or drops, if its send event is tracked */
 	take(event: IndexedEvent): MessageEnd | undefined {
 		const { kind, node, fields } = event;
 		switch (kind) {
 			case "messageSent":
-				this.#begin(event);
+				this.#onSent(event);
 				return undefined;
 			case "messageDuplicated":
-				this.#double(node, event);
+				this.#onDuplicated(node, event);
 				return undefined;
 			case "messageDelivered":
-				return this.#end(Number(fields.from), event);
+				return this.#onEnded(Number(fields.from), event);
 			case "messageDropped":
-				return this.#end(node, event);
+				return this.#onEnded(node, event);
 			default:
 				return undefined;
 		}
 	}
 
-	/** The message an event of the network is about. */
 	of(from: number, sequence: number): SentMessage | undefined {
-		return this.#kept.get(`${from}:${sequence}`);
+		return this.#messages.get(`${from}:${sequence}`);
 	}
 
-	/** What is still under way when the log ends, oldest first. */
+	/** Messages still in flight, oldest first. */
 	get left(): Iterable<SentMessage> {
-		return this.#kept.values();
+		return this.#messages.values();
 	}
 
-	#begin(event: IndexedEvent): void {
+	#onSent(event: IndexedEvent): void {
 		const sequence = Number(event.fields.sequence);
 		const message = { from: event.node, to: Number(event.fields.to), sequence, name: Number(event.fields.name), sentUs: event.atUs, sent: event, copies: [0] };
-		this.#kept.set(`${event.node}:${sequence}`, message);
-		if (this.#kept.size <= keptMax) return;
-		for (const oldest of this.#kept.keys()) {
-			this.#kept.delete(oldest);
+		this.#messages.set(`${event.node}:${sequence}`, message);
+		if (this.#messages.size <= trackedMax) return;
+		for (const oldest of this.#messages.keys()) {
+			this.#messages.delete(oldest);
 			return;
 		}
 	}
 
-	#double(from: number, { fields }: IndexedEvent): void {
-		const copies = this.#kept.get(`${from}:${Number(fields.sequence)}`)?.copies;
+	#onDuplicated(from: number, { fields }: IndexedEvent): void {
+		const copies = this.#messages.get(`${from}:${Number(fields.sequence)}`)?.copies;
 		if (copies !== undefined && copies.length < copiesMax) copies.push(Number(fields.copy));
 	}
 
-	#end(from: number, { fields }: IndexedEvent): MessageEnd | undefined {
+	#onEnded(from: number, { fields }: IndexedEvent): MessageEnd | undefined {
 		const key = `${from}:${Number(fields.sequence)}`;
-		const message = this.#kept.get(key);
+		const message = this.#messages.get(key);
 		if (message === undefined) return undefined;
 		const copy = Number(fields.copy);
-		// Of a copy that nobody made, in a file that lies, the end is another's.
+		// For an unknown copy number (forged file), remove the first copy instead.
 		message.copies.splice(Math.max(0, message.copies.indexOf(copy)), 1);
-		if (message.copies.length === 0) this.#kept.delete(key);
+		if (message.copies.length === 0) this.#messages.delete(key);
 		return { message, copy };
 	}
 }

@@ -1,15 +1,15 @@
-/** What the head of an exported file says: of which session it is, and how much of it. */
+/** Metadata of an exported file: the source session and the exported part of it. */
 import { basename } from "node:path";
 import { toHex } from "../../core/digest.ts";
 import type { ExportFormat } from "../../shared/export-formats.ts";
 import { type ExportMetadata, type ExportMetadataPart, metadataEntriesOf, narrowings } from "../../shared/export-metadata.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
 
-const ending = ".quorate";
+const extension = ".quorate";
 
 function sessionName(path: string): string {
 	const name = basename(path);
-	return name.endsWith(ending) ? name.slice(0, -ending.length) : name;
+	return name.endsWith(extension) ? name.slice(0, -extension.length) : name;
 }
 
 function partOf({ header, damage }: ExportSource, filter: ExportFilter): ExportMetadataPart {
@@ -27,12 +27,12 @@ function partOf({ header, damage }: ExportSource, filter: ExportFilter): ExportM
 	};
 }
 
-/** In which ways a file holds less than the session, in words. */
+/** Describes what the export omits from the session. */
 export function leftOut(source: ExportSource, filter: ExportFilter): readonly string[] {
 	return narrowings(source.plan, source.head(filter.branch ?? 0).untilUs, partOf(source, filter));
 }
 
-/** @param atUs of a picture of one instant */
+/** @param atUs the time shown, for a snapshot drawing */
 export function metadataOf(source: ExportSource, filter: ExportFilter, format: ExportFormat, atUs?: number): ExportMetadata {
 	const { header, plan, path } = source;
 	const { branch = 0 } = filter;

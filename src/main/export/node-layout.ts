@@ -1,6 +1,6 @@
 /**
- * Where nodes stand on a drawing that no window has arranged: where the lab wants them, or where the
- * layout thinks best, as the window does it. The layout library is loaded when it is needed.
+ * Positions nodes for an exported drawing in the same way as the window: fixed positions from the lab first, then automatic layout.
+ * The layout library is loaded lazily.
  */
 
 import type { Point } from "../../shared/drawing/message-path.ts";
@@ -8,16 +8,16 @@ import { wantedPlaces } from "../../shared/drawing/topology/arrange-places.ts";
 import { nodeRadius } from "../../shared/drawing/topology/node-radius.ts";
 import type { Plan } from "../../shared/plan.ts";
 
-/** @param given places that are settled already, in the drawing's measure */
-export async function layOutNodes(plan: Plan, given: ReadonlyMap<number, Point> = new Map()): Promise<ReadonlyMap<number, Point>> {
+/** @param fixedPositions in drawing coordinates */
+export async function layOutNodes(plan: Plan, fixedPositions: ReadonlyMap<number, Point> = new Map()): Promise<ReadonlyMap<number, Point>> {
 	const known = wantedPlaces(plan);
-	for (const [vertex, place] of given) known.set(vertex, place);
+	for (const [vertex, point] of fixedPositions) known.set(vertex, point);
 	const vertexCount = plan.nodes.length + plan.switches.length;
 	return known.size >= vertexCount ? known : layOut(plan, known);
 }
 
-/** The layout draws random numbers; the same lab shall look the same every time. */
-function seeded<Result>(action: () => Result): Result {
+/** Runs `action` with a seeded `Math.random`, so that the layout is deterministic. */
+function withSeededRandom<Result>(action: () => Result): Result {
 	const random = Math.random;
 	let state = 1;
 	Math.random = () => {
@@ -32,20 +32,20 @@ function seeded<Result>(action: () => Result): Result {
 }
 
 const gap = nodeRadius * 2.6;
-const ways: readonly Point[] = [0, 1, -1].flatMap((x) => [1, -1, 0].map((y) => ({ x, y }))).filter(({ x, y }) => x !== 0 || y !== 0);
+const directions: readonly Point[] = [0, 1, -1].flatMap((x) => [1, -1, 0].map((y) => ({ x, y }))).filter(({ x, y }) => x !== 0 || y !== 0);
 const ringsMax = 40;
 
-/** Places that the lab has settled leave the layout little choice: what it puts upon another is moved to the nearest free spot. */
-function freePlace(wish: Point, taken: readonly Point[]): Point {
-	const isFree = ({ x, y }: Point): boolean => taken.every((other) => Math.max(Math.abs(other.x - x), Math.abs(other.y - y)) >= gap);
-	if (isFree(wish)) return wish;
+/** Returns the nearest free position. With fixed positions from the lab, the layout may put one node on top of another. */
+function nearestFreePosition(preferred: Point, occupied: readonly Point[]): Point {
+	const isFree = ({ x, y }: Point): boolean => occupied.every((other) => Math.max(Math.abs(other.x - x), Math.abs(other.y - y)) >= gap);
+	if (isFree(preferred)) return preferred;
 	for (let ring = 1; ring <= ringsMax; ring++) {
-		for (const way of ways) {
-			const place = { x: wish.x + way.x * ring * (gap / 2), y: wish.y + way.y * ring * (gap / 2) };
-			if (isFree(place)) return place;
+		for (const direction of directions) {
+			const point = { x: preferred.x + direction.x * ring * (gap / 2), y: preferred.y + direction.y * ring * (gap / 2) };
+			if (isFree(point)) return point;
 		}
 	}
-	return wish;
+	return preferred;
 }
 
 async function layOut(plan: Plan, known: ReadonlyMap<number, Point>): Promise<ReadonlyMap<number, Point>> {
@@ -63,7 +63,7 @@ async function layOut(plan: Plan, known: ReadonlyMap<number, Point>): Promise<Re
 				const region = regionOf(vertex);
 				return {
 					data: { id: `n${vertex}`, ...(region < 0 ? {} : { parent: `r${region}` }) },
-					// Somewhere of its own: a link between two nodes in one place has no length. The layout moves what it is given.
+					// Distinct start positions avoid zero-length links. Copied because the layout mutates them.
 					position: { ...(known.get(vertex) ?? { x: (vertex % 16) * 100, y: Math.floor(vertex / 16) * 100 }) },
 				};
 			}),
@@ -81,13 +81,13 @@ async function layOut(plan: Plan, known: ReadonlyMap<number, Point>): Promise<Re
 			nodeRepulsion: 14_000,
 			...(fixed.length > 0 ? { fixedNodeConstraint: fixed, randomize: false } : { randomize: true }),
 		};
-		seeded(() => graph.layout(options as unknown as Parameters<typeof graph.layout>[0]).run());
-		const places = new Map(known);
+		withSeededRandom(() => graph.layout(options as unknown as Parameters<typeof graph.layout>[0]).run());
+		const positions = new Map(known);
 		for (let vertex = 0; vertex < vertices; vertex++) {
 			const { x, y } = graph.getElementById(`n${vertex}`).position();
-			if (!known.has(vertex)) places.set(vertex, freePlace({ x, y }, [...places.values()]));
+			if (!known.has(vertex)) positions.set(vertex, nearestFreePosition({ x, y }, [...positions.values()]));
 		}
-		return places;
+		return positions;
 	} finally {
 		graph.destroy();
 	}

@@ -1,13 +1,14 @@
 /**
- * Spans in the JSON encoding of OpenTelemetry's protocol: a resource a node, and under it the spans of
- * its programs and of the messages it sent. Times are virtual, from the beginning of 1970 on, so that
- * equal runs give equal files. Spans that a crash or the end of the log left open end there and say so.
+ * Exports spans as OTLP JSON: one resource per node, with the spans of its programs and of the messages it sent. Timestamps are
+ * simulation times from the Unix epoch, so equal runs give equal files. Spans left open by a crash or the end of the log end there
+ * and are marked as unfinished.
  *
- * Each line is a whole JSON document, as the collector's file receiver reads it. That receiver cuts lines of more
- * than a mebibyte, so a long log takes several; a file of one line is one document for every reader of JSON.
+ * Each line is a complete JSON document, as the collector's file receiver expects. The receiver truncates lines over 1 MiB, so a
+ * long log takes several lines. A single-line file is also plain JSON.
  *
- * @source OpenTelemetry Protocol 1.x, "JSON Protobuf Encoding": ids in hexadecimal, 64-bit numbers as texts;
- * OpenTelemetry Protocol File Exporter, "JSON lines file"; opentelemetry-collector-contrib, pkg/stanza/fileconsumer: DefaultMaxLogSize
+ * @source OpenTelemetry Protocol 1.x, "JSON Protobuf Encoding": hexadecimal ids, 64-bit numbers as strings;
+ * OpenTelemetry Protocol File Exporter, "JSON lines file"; opentelemetry-collector-contrib, pkg/stanza/fileconsumer:
+ * DefaultMaxLogSize
  */
 import { decode } from "../../shared/codec.ts";
 import type { ExportMetadata } from "../../shared/export-metadata.ts";
@@ -19,20 +20,20 @@ import { messageSpanId, messageTraceId, spanId, traceId } from "./span-ids.ts";
 
 type Json = { readonly [property: string]: unknown };
 
-/** Numbers of the protocol's own lists. */
+/** OTLP enum values. */
 const kinds = { internal: 1, server: 2, producer: 4 } as const;
 const codes = { unset: 0, ok: 1, error: 2 } as const;
 
-/** Spans of one node that are written together: so many, or about so many letters. */
+/** A node's batch is written when it reaches this many spans or about `batchCharsMax` characters. */
 const batchSpans = 64;
-const batchLettersMax = 262_144;
-/** Of a line, unless one span alone is longer. */
+const batchCharsMax = 262_144;
+/** Exceeded only if a single span is longer. */
 const lineBytesMax = 1_000_000;
-/** Requests whose answer may still come; the oldest are forgotten first. */
+/** Limit of tracked requests that await a reply. The oldest are evicted first. */
 const requestsMax = 65_536;
 const depthMax = 16;
 
-/** Spans as JSON. */
+/** Serialised spans of one node. */
 interface Batch {
 	readonly spans: string[];
 	letters: number;
@@ -64,8 +65,8 @@ function attributesOf(values: object, depth = 0): readonly Json[] {
 	return Object.entries(values).flatMap(([key, value]) => (value === null || value === undefined ? [] : [{ key, value: anyValue(value, depth) }]));
 }
 
-/** Attributes that a program gave its span, under its own names. */
-function givenAttributes(body: Uint8Array): readonly Json[] {
+/** Attributes that the program set on its span, with their original keys. */
+function programAttributes(body: Uint8Array): readonly Json[] {
 	if (body.length === 0) return [];
 	try {
 		const value = decode(body);
@@ -81,20 +82,20 @@ class OtlpWriter {
 	readonly #names: Names;
 	readonly #open = new Map<string, OpenSpan>();
 	readonly #messages = new MessagesUnderWay();
-	/** Ids of messages that may be answered. */
+	/** Trace and span ids of requests that await a reply. */
 	readonly #requests = new Map<string, Json>();
 	readonly #batches = new Map<number, Batch>();
 	#lastUs = 0;
 
-	readonly #held: ExportMetadata;
+	readonly #metadata: ExportMetadata;
 
-	constructor(source: ExportSource, held: ExportMetadata) {
+	constructor(source: ExportSource, metadata: ExportMetadata) {
 		this.#source = source;
-		this.#held = held;
+		this.#metadata = metadata;
 		this.#names = new Names(source.plan);
 	}
 
-	/** @returns the batches that are full now, each an entry of `resourceSpans` */
+	/** @returns the batches that this event filled, each an entry of `resourceSpans` */
 	take(event: IndexedEvent): readonly string[] {
 		this.#lastUs = Math.max(this.#lastUs, event.atUs);
 		switch (event.kind) {
@@ -104,25 +105,25 @@ class OtlpWriter {
 			case "spanFinished":
 				return this.#finish(event);
 			case "nodeCrashed":
-				return this.#breakOff(event.node, event.atUs, "node crashed");
+				return this.#abortSpans(event.node, event.atUs, "node crashed");
 			case "messageSent":
-				this.#remember(event);
+				this.#trackRequest(event);
 				this.#messages.take(event);
 				return [];
 			default: {
 				const ended = this.#messages.take(event);
-				return ended === undefined ? [] : this.#message(ended, event);
+				return ended === undefined ? [] : this.#endMessage(ended, event);
 			}
 		}
 	}
 
-	/** What the end of the log leaves. */
+	/** Ends open spans and in-flight messages, and flushes all batches. */
 	*end(): Generator<string> {
 		for (const node of [...new Set([...this.#open.values()].map((span) => span.node))])
-			yield* this.#breakOff(node, this.#lastUs, "not finished at the end of the run");
-		for (const message of this.#messages.left)
-			yield* this.#add(message.from, this.#messageSpan(message, 0, { endUs: this.#lastUs, status: { code: codes.unset }, fate: "underWay" }));
-		for (const [node, { spans }] of this.#batches) if (spans.length > 0) yield this.#batch(node, spans);
+			yield* this.#abortSpans(node, this.#lastUs, "not finished at the end of the run");
+		for (const endMessage of this.#messages.left)
+			yield* this.#add(endMessage.from, this.#messageSpan(endMessage, 0, { endUs: this.#lastUs, status: { code: codes.unset }, fate: "underWay" }));
+		for (const [node, { spans }] of this.#batches) if (spans.length > 0) yield this.#serialiseBatch(node, spans);
 	}
 
 	#begin({ node, atUs, fields }: IndexedEvent): void {
@@ -137,23 +138,23 @@ class OtlpWriter {
 	#finish({ node, atUs, fields, body }: IndexedEvent): readonly string[] {
 		const sequence = Number(fields.spanSequence);
 		const key = `${node}:${sequence}`;
-		const begun = this.#open.get(key);
+		const started = this.#open.get(key);
 		this.#open.delete(key);
-		// A span whose beginning lies before what is exported is of a trace that only it tells of.
-		const ids = begun?.ids ?? { traceId: traceId(node, sequence), spanId: spanId(node, sequence) };
+		// A span that started before the exported range gets a trace of its own.
+		const ids = started?.ids ?? { traceId: traceId(node, sequence), spanId: spanId(node, sequence) };
 		const status = fields.status === "error" ? { code: codes.error } : { code: codes.ok };
 		return this.#add(node, {
 			...ids,
-			name: begun?.name ?? this.#names.field("name", fields.name ?? -1),
-			kind: begun?.kind ?? kinds.internal,
-			startTimeUnixNano: nanos(Math.min(atUs, begun?.startedUs ?? Number(fields.startedUs))),
+			name: started?.name ?? this.#names.field("name", fields.name ?? -1),
+			kind: started?.kind ?? kinds.internal,
+			startTimeUnixNano: nanos(Math.min(atUs, started?.startedUs ?? Number(fields.startedUs))),
 			endTimeUnixNano: nanos(atUs),
-			attributes: givenAttributes(body),
+			attributes: programAttributes(body),
 			status,
 		});
 	}
 
-	#breakOff(node: number, atUs: number, why: string): readonly string[] {
+	#abortSpans(node: number, atUs: number, reason: string): readonly string[] {
 		const full: string[] = [];
 		for (const [key, { node: owner, name, kind, startedUs, ids }] of this.#open) {
 			if (owner !== node) continue;
@@ -165,17 +166,17 @@ class OtlpWriter {
 				startTimeUnixNano: nanos(startedUs),
 				endTimeUnixNano: nanos(Math.max(startedUs, atUs)),
 				attributes: attributesOf({ "quorate.unfinished": true }),
-				status: { code: codes.error, message: why },
+				status: { code: codes.error, message: reason },
 			};
 			full.push(...this.#add(node, span));
 		}
 		return full;
 	}
 
-	#remember(event: IndexedEvent): void {
+	#trackRequest(event: IndexedEvent): void {
 		if (event.fields.expects !== "reply") return;
-		const message = { from: event.node, sequence: Number(event.fields.sequence), copy: 0 };
-		this.#requests.set(`${message.from}:${message.sequence}`, this.#idsOf(event, 0));
+		const endMessage = { from: event.node, sequence: Number(event.fields.sequence), copy: 0 };
+		this.#requests.set(`${endMessage.from}:${endMessage.sequence}`, this.#idsOf(event, 0));
 		if (this.#requests.size <= requestsMax) return;
 		for (const oldest of this.#requests.keys()) {
 			this.#requests.delete(oldest);
@@ -183,7 +184,7 @@ class OtlpWriter {
 		}
 	}
 
-	/** A message is of the request in whose course it was sent, or of its own. */
+	/** A message belongs to the trace that was active when it was sent, or else to a trace of its own. */
 	#idsOf({ node, fields }: IndexedEvent, copy: number): Json {
 		const name = { from: node, sequence: Number(fields.sequence), copy };
 		const own = { spanId: messageSpanId(name) };
@@ -194,21 +195,21 @@ class OtlpWriter {
 		return { traceId: traceId(traceNode, Number(fields.traceSequence)), ...own, ...parent };
 	}
 
-	#message({ message, copy }: MessageEnd, end: IndexedEvent): readonly string[] {
+	#endMessage({ message: endMessage, copy }: MessageEnd, end: IndexedEvent): readonly string[] {
 		const isLost = end.kind === "messageDropped";
 		const status = isLost ? { code: codes.error, message: `lost: ${String(end.fields.reason)}` } : { code: codes.ok };
-		return this.#add(message.from, this.#messageSpan(message, copy, { endUs: end.atUs, status, fate: isLost ? "lost" : "delivered" }));
+		return this.#add(endMessage.from, this.#messageSpan(endMessage, copy, { endUs: end.atUs, status, fate: isLost ? "lost" : "delivered" }));
 	}
 
-	#messageSpan(message: SentMessage, copy: number, end: { readonly endUs: number; readonly status: Json; readonly fate: string }): Json {
-		const { from, to, sequence, sentUs, sent } = message;
-		const answered = Number(sent.fields.inReplyTo);
-		const request = answered === 0 ? undefined : this.#requests.get(`${to}:${answered}`);
-		if (request !== undefined) this.#requests.delete(`${to}:${answered}`);
+	#messageSpan(endMessage: SentMessage, copy: number, end: { readonly endUs: number; readonly status: Json; readonly fate: string }): Json {
+		const { from, to, sequence, sentUs, sent } = endMessage;
+		const inReplyTo = Number(sent.fields.inReplyTo);
+		const request = inReplyTo === 0 ? undefined : this.#requests.get(`${to}:${inReplyTo}`);
+		if (request !== undefined) this.#requests.delete(`${to}:${inReplyTo}`);
 		const { traceId: requestTrace, spanId: requestSpan } = request ?? {};
 		return {
 			...this.#idsOf(sent, copy),
-			name: `message ${this.#names.field("name", message.name) ?? ""}`,
+			name: `message ${this.#names.field("name", endMessage.name) ?? ""}`,
 			kind: kinds.producer,
 			startTimeUnixNano: nanos(sentUs),
 			endTimeUnixNano: nanos(Math.max(sentUs, end.endUs)),
@@ -226,27 +227,27 @@ class OtlpWriter {
 		};
 	}
 
-	/** @returns what there was before a span that is too long to join it, and what is full with it */
+	/** @returns the batches to write: the previous one if the span does not fit, and the current one if it is full */
 	#add(node: number, span: Json): readonly string[] {
 		const text = JSON.stringify(span);
 		const full: string[] = [];
-		let batch = this.#batches.get(node);
-		if (batch === undefined || batch.letters + text.length > batchLettersMax) {
-			if (batch !== undefined && batch.spans.length > 0) full.push(this.#batch(node, batch.spans));
-			batch = { spans: [], letters: 0 };
-			this.#batches.set(node, batch);
+		let serialiseBatch = this.#batches.get(node);
+		if (serialiseBatch === undefined || serialiseBatch.letters + text.length > batchCharsMax) {
+			if (serialiseBatch !== undefined && serialiseBatch.spans.length > 0) full.push(this.#serialiseBatch(node, serialiseBatch.spans));
+			serialiseBatch = { spans: [], letters: 0 };
+			this.#batches.set(node, serialiseBatch);
 		}
-		batch.spans.push(text);
-		batch.letters += text.length;
-		if (batch.spans.length < batchSpans) return full;
-		// The node keeps its place among the others at the end of the log.
+		serialiseBatch.spans.push(text);
+		serialiseBatch.letters += text.length;
+		if (serialiseBatch.spans.length < batchSpans) return full;
+		// Reset instead of deleted, to keep the node order of the final flush.
 		this.#batches.set(node, { spans: [], letters: 0 });
-		return [...full, this.#batch(node, batch.spans)];
+		return [...full, this.#serialiseBatch(node, serialiseBatch.spans)];
 	}
 
-	#batch(node: number, spans: readonly string[]): string {
+	#serialiseBatch(node: number, spans: readonly string[]): string {
 		const { labId, engineVersion } = this.#source.header;
-		const { seed, session, branch, variant, holds, fromUs, toUs, formatVersion } = this.#held;
+		const { seed, session, branch, variant, holds, fromUs, toUs, formatVersion } = this.#metadata;
 		const { nodes, regions } = this.#source.plan;
 		const plan = nodes[node];
 		const resource = {
@@ -276,18 +277,18 @@ const lineEnd = "]}\n";
 export function* otlpText(source: ExportSource, filter: ExportFilter): Generator<string> {
 	const writer = new OtlpWriter(source, metadataOf(source, filter, "otlp"));
 	let lineBytes = 0;
-	const placed = (batch: string): string => {
-		const bytes = Buffer.byteLength(batch) + 1;
+	const withSeparator = (serialiseBatch: string): string => {
+		const bytes = Buffer.byteLength(serialiseBatch) + 1;
 		const isFirst = lineBytes === 0;
 		const isFull = !isFirst && lineBytes + bytes + lineStart.length + lineEnd.length > lineBytesMax;
 		lineBytes = isFull ? bytes : lineBytes + bytes;
-		return `${isFirst ? "" : isFull ? lineEnd + lineStart : ","}${batch}`;
+		return `${isFirst ? "" : isFull ? lineEnd + lineStart : ","}${serialiseBatch}`;
 	};
 	yield lineStart;
 	for (const event of wantedEvents(source, filter)) {
 		if (event === null) yield "";
-		else yield* writer.take(event).map(placed);
+		else yield* writer.take(event).map(withSeparator);
 	}
-	for (const batch of writer.end()) yield placed(batch);
+	for (const serialiseBatch of writer.end()) yield withSeparator(serialiseBatch);
 	yield lineEnd;
 }

@@ -1,5 +1,5 @@
 /**
- * The blocks of a pcapng file, little-endian, and the datagrams in them. Knows bytes and no run.
+ * Encodes little-endian pcapng blocks and the UDP datagrams in them. Independent of the event model.
  *
  * @source IETF draft-ietf-opsawg-pcapng; RFC 791 (IPv4), RFC 768 (UDP)
  */
@@ -14,11 +14,11 @@ export interface Option {
 
 const padded = (length: number): number => (length + 3) & ~3;
 
-/** A text without the zeros that would end it early, no longer than a reader can be asked to show. */
+/** Replaces NUL characters, which would end the text early, and truncates it to `optionTextMax` bytes. */
 export function textOption(code: number, text: string): Option {
 	const bytes = Buffer.from(text.replaceAll("\0", " "), "utf8");
 	let end = Math.min(bytes.length, optionTextMax);
-	// Cut between characters: a continuation byte is never the first of one.
+	// Do not cut inside a UTF-8 sequence.
 	while (end < bytes.length && ((bytes[end] as number) & 0xc0) === 0x80) end--;
 	return { code, bytes: bytes.subarray(0, end) };
 }
@@ -64,7 +64,7 @@ export function interfaceDescription(options: readonly Option[]): Buffer {
 	return block(1, [body, optionBytes(options)]);
 }
 
-/** Names for addresses. */
+/** Name Resolution Block: maps IPv4 addresses to names. */
 export function nameResolution(names: readonly { readonly address: Uint8Array; readonly name: string }[]): Buffer {
 	const records = names.flatMap(({ address, name }) => {
 		const value = Buffer.concat([address, Buffer.from(`${name.replaceAll("\0", "_")}\0`, "utf8")]);
@@ -101,17 +101,17 @@ export interface Datagram {
 	readonly payload: Uint8Array;
 }
 
-/** What fits into a datagram. */
+/** Largest payload of one datagram. */
 export const payloadBytesMax = 60_000;
 
 function headerChecksum(header: Buffer): number {
 	let sum = 0;
-	for (let at = 0; at < header.length; at += 2) sum += header.readUInt16BE(at);
+	for (let offset = 0; offset < header.length; offset += 2) sum += header.readUInt16BE(offset);
 	while (sum > 0xffff) sum = (sum & 0xffff) + (sum >>> 16);
 	return ~sum & 0xffff;
 }
 
-/** IPv4 around UDP; the checksum over the payload is left out, as IPv4 allows. */
+/** Builds an IPv4 UDP packet. The UDP checksum is omitted, as IPv4 allows. */
 export function datagram({ source, destination, port, identification, payload }: Datagram): Buffer {
 	const ip = Buffer.alloc(20);
 	ip.writeUInt8(0x45, 0);

@@ -1,8 +1,7 @@
 /**
- * Messages as packets, for Wireshark: a node is an address with a name and an interface, a message is
- * a datagram that goes out at one and comes in at another, in virtual microseconds. What is lost never
- * comes in; its end is a packet at the interface `network`, with the reason in its comment. What is no
- * message is left out.
+ * Exports messages as packets for Wireshark. Each node is a named address with an interface. A message is a datagram that leaves one
+ * interface and arrives at another, in simulation microseconds. A lost message ends as a packet on the interface `network`, with the
+ * reason in its comment. Other events are omitted.
  */
 import { type ExportMetadata, metadataAscii, metadataLine } from "../../shared/export-metadata.ts";
 import type { Plan } from "../../shared/plan.ts";
@@ -27,14 +26,14 @@ import { bodyValue, valueJson } from "./value-json.ts";
 
 const codes = { comment: 1, applicationName: 4, interfaceName: 2, interfaceDescription: 3, address: 4, resolution: 9, flags: 2 } as const;
 const titleCharsMax = 500;
-/** Of what a reader can be asked to show. */
+/** Keeps the metadata comment below the length limit of a text option. */
 const recordCharsMax = 3_900;
 const inbound = 1;
 const outbound = 2;
-/** A port that no protocol of Wireshark's claims. */
+/** No Wireshark dissector claims this port. */
 export const messagePort = 47_001;
 
-/** 10.0.0.1 for the first node, and on. */
+/** Addresses count up from 10.0.0.1. */
 function addressOf(node: number): Uint8Array {
 	const number = (node + 1) & 0xffff;
 	return Uint8Array.of(10, 0, number >>> 8, number & 0xff);
@@ -42,7 +41,7 @@ function addressOf(node: number): Uint8Array {
 
 function interfaces(plan: Plan): readonly Buffer[] {
 	const resolution: Option = { code: codes.resolution, bytes: Uint8Array.of(6) };
-	const ofNodes = plan.nodes.map(({ name, role }, node) =>
+	const nodeInterfaces = plan.nodes.map(({ name, role }, node) =>
 		interfaceDescription([
 			textOption(codes.interfaceName, name),
 			textOption(codes.interfaceDescription, role),
@@ -51,7 +50,7 @@ function interfaces(plan: Plan): readonly Buffer[] {
 		]),
 	);
 	return [
-		...ofNodes,
+		...nodeInterfaces,
 		interfaceDescription([textOption(codes.interfaceName, "network"), textOption(codes.interfaceDescription, "lost and held messages"), resolution]),
 	];
 }
@@ -61,41 +60,41 @@ class PacketWriter {
 	readonly #names: Names;
 	readonly #messages = new MessagesUnderWay();
 
-	readonly #held: ExportMetadata;
+	readonly #metadata: ExportMetadata;
 
-	constructor(source: ExportSource, held: ExportMetadata) {
+	constructor(source: ExportSource, metadata: ExportMetadata) {
 		this.#source = source;
-		this.#held = held;
+		this.#metadata = metadata;
 		this.#names = new Names(source.plan);
 	}
 
 	*head(): Generator<Buffer> {
 		const { plan } = this.#source;
-		const about = `${oneLine(plan.title, titleCharsMax)}\n${metadataLine(this.#held)}\nTimes are simulation times. The run starts at 1970-01-01 00:00.`;
-		const record = metadataAscii(this.#held, recordCharsMax);
-		yield sectionHeader([textOption(codes.comment, about), textOption(codes.comment, record), textOption(codes.applicationName, "Quorate")]);
+		const description = `${oneLine(plan.title, titleCharsMax)}\n${metadataLine(this.#metadata)}\nTimes are simulation times. The run starts at 1970-01-01 00:00.`;
+		const record = metadataAscii(this.#metadata, recordCharsMax);
+		yield sectionHeader([textOption(codes.comment, description), textOption(codes.comment, record), textOption(codes.applicationName, "Quorate")]);
 		yield* interfaces(plan);
 		if (plan.nodes.length > 0) yield nameResolution(plan.nodes.map(({ name }, node) => ({ address: addressOf(node), name })));
 	}
 
-	/** @returns the packet that the event is, if it is one and wanted */
+	/** @returns the packet for a visible message event, otherwise undefined */
 	take(event: IndexedEvent, isVisible: boolean): Buffer | undefined {
 		const { kind, node, fields } = event;
 		const sequence = Number(fields.sequence);
 		const sender = kind === "messageDelivered" ? Number(fields.from) : node;
-		const known = kind.startsWith("message") ? this.#messages.of(sender, sequence) : undefined;
+		const tracked = kind.startsWith("message") ? this.#messages.of(sender, sequence) : undefined;
 		this.#messages.take(event);
 		if (!isVisible) return undefined;
 		switch (kind) {
 			case "messageSent":
 				return this.#packet(event, this.#messages.of(node, sequence), { interface: node, direction: outbound, from: node, to: Number(fields.to) });
 			case "messageDelivered":
-				return this.#packet(event, known, { interface: node, direction: inbound, from: sender, to: node });
+				return this.#packet(event, tracked, { interface: node, direction: inbound, from: sender, to: node });
 			case "messageDropped":
-				return this.#packet(event, known, { interface: this.#network, direction: 0, from: node, to: Number(fields.to) });
+				return this.#packet(event, tracked, { interface: this.#network, direction: 0, from: node, to: Number(fields.to) });
 			case "messageDuplicated":
 			case "messageHeld":
-				return this.#packet(event, known, { interface: this.#network, direction: 0, from: node, to: known?.to ?? -1 });
+				return this.#packet(event, tracked, { interface: this.#network, direction: 0, from: node, to: tracked?.to ?? -1 });
 			default:
 				return undefined;
 		}
@@ -108,36 +107,39 @@ class PacketWriter {
 	#packet(
 		event: IndexedEvent,
 		message: SentMessage | undefined,
-		at: { readonly interface: number; readonly direction: number; readonly from: number; readonly to: number },
+		route: { readonly interface: number; readonly direction: number; readonly from: number; readonly to: number },
 	): Buffer {
-		const isKnown = at.interface >= 0 && at.interface <= this.#network;
+		const isKnown = route.interface >= 0 && route.interface <= this.#network;
 		const bytes = datagram({
-			source: addressOf(at.from),
-			destination: addressOf(at.to),
+			source: addressOf(route.from),
+			destination: addressOf(route.to),
 			port: messagePort,
 			identification: Number(event.fields.sequence),
-			payload: this.#payload(event, message, at.from),
+			payload: this.#payload(event, message, route.from),
 		});
-		const options = [textOption(codes.comment, this.#comment(event, message, at)), ...(at.direction === 0 ? [] : [wordOption(codes.flags, at.direction)])];
-		return enhancedPacket({ interface: isKnown ? at.interface : this.#network, atUs: event.atUs, bytes, options });
+		const options = [
+			textOption(codes.comment, this.#comment(event, message, route)),
+			...(route.direction === 0 ? [] : [wordOption(codes.flags, route.direction)]),
+		];
+		return enhancedPacket({ interface: isKnown ? route.interface : this.#network, atUs: event.atUs, bytes, options });
 	}
 
-	#comment(event: IndexedEvent, message: SentMessage | undefined, at: { readonly from: number; readonly to: number }): string {
+	#comment(event: IndexedEvent, message: SentMessage | undefined, route: { readonly from: number; readonly to: number }): string {
 		const name = this.#names.field("name", message?.name ?? event.fields.name ?? -1) ?? "message";
-		const way = `${name} ${this.#names.node(at.from) ?? "?"} -> ${this.#names.node(at.to) ?? "?"}`;
+		const summary = `${name} ${this.#names.node(route.from) ?? "?"} -> ${this.#names.node(route.to) ?? "?"}`;
 		switch (event.kind) {
 			case "messageSent":
-				return way;
+				return summary;
 			case "messageDelivered":
-				return `${way}, delivered after ${event.atUs - Number(event.fields.sentUs)} us`;
+				return `${summary}, delivered after ${event.atUs - Number(event.fields.sentUs)} us`;
 			case "messageDropped":
-				return `${way}, lost: ${String(event.fields.reason)}`;
+				return `${summary}, lost: ${String(event.fields.reason)}`;
 			default:
-				return `${way}, ${eventText(event, this.#source.plan)}`;
+				return `${summary}, ${eventText(event, this.#source.plan)}`;
 		}
 	}
 
-	/** What the message carries, as one JSON object; null where its sending is not in the log. */
+	/** The message as a JSON object. `body` is null if the send event is not in the log. */
 	#payload(event: IndexedEvent, message: SentMessage | undefined, from: number): Buffer {
 		const name = this.#names.field("name", message?.name ?? event.fields.name ?? -1);
 		const inReplyTo = Number((message?.sent ?? event).fields.inReplyTo ?? 0);
@@ -148,19 +150,19 @@ class PacketWriter {
 			...(inReplyTo === 0 ? {} : { inReplyTo }),
 		};
 		const body = message === undefined ? "null" : valueJson(bodyValue(message.sent.body));
-		const whole = Buffer.from(`${JSON.stringify(head).slice(0, -1)},"body":${body}}`, "utf8");
-		if (whole.length <= payloadBytesMax) return whole;
-		return Buffer.from(JSON.stringify({ ...head, body: { $tooLong: { bytes: whole.length, begin: body.slice(0, 8_192) } } }), "utf8");
+		const payload = Buffer.from(`${JSON.stringify(head).slice(0, -1)},"body":${body}}`, "utf8");
+		if (payload.length <= payloadBytesMax) return payload;
+		return Buffer.from(JSON.stringify({ ...head, body: { $tooLong: { bytes: payload.length, begin: body.slice(0, 8_192) } } }), "utf8");
 	}
 }
 
 export function* pcapngBytes(source: ExportSource, filter: ExportFilter): Generator<Uint8Array | string> {
 	const writer = new PacketWriter(source, metadataOf(source, filter, "pcapng"));
 	yield* writer.head();
-	const { fromUs: _, ...fromTheStart } = queryOf(filter); // what was sent before may arrive within
-	let passed = 0;
-	for (const stored of source.events(fromTheStart)) {
-		if (++passed % 1_024 === 0) yield "";
+	const { fromUs: _, ...queryFromStart } = queryOf(filter); // messages sent before the range may arrive inside it
+	let scanned = 0;
+	for (const stored of source.events(queryFromStart)) {
+		if (++scanned % 1_024 === 0) yield "";
 		const packet = writer.take(decodeEvent(stored), isWanted(stored, filter, source.plan));
 		if (packet !== undefined) yield packet;
 	}

@@ -1,10 +1,10 @@
-/** A source that says how far its reading is: drawings and the report read a log several times. */
+/** Wraps a session to report export progress. Drawings and the report may make several passes over the log. */
 import type { ExportFormat } from "../../shared/export-formats.ts";
 import type { Session } from "../session-store/reader.ts";
 import type { ExportSource } from "./source.ts";
 
-/** How often a format reads the log, about. */
-const readings: { readonly [F in ExportFormat]: number } = {
+/** Approximate number of passes over the log for each format. */
+const passCounts: { readonly [F in ExportFormat]: number } = {
 	jsonl: 1,
 	csv: 1,
 	"csv-excel": 1,
@@ -20,23 +20,23 @@ const readings: { readonly [F in ExportFormat]: number } = {
 export interface CountingOptions {
 	readonly session: Session;
 	readonly branch: number;
-	/** Events in reach. */
+	/** Number of events available to the export. */
 	readonly eventCount: number;
 	readonly format: ExportFormat;
-	/** Told every few thousand events; `done` never goes back. */
+	/** Called every few thousand events. `done` never decreases. */
 	readonly tell: (done: number, total: number) => void;
 }
 
-const tellEvery = 4_096;
+const progressIntervalEvents = 4_096;
 
 export function countingSource({ session, branch, eventCount, format, tell }: CountingOptions): ExportSource {
-	const total = Math.max(1, eventCount) * readings[format];
-	let readingsDone = 0;
-	let reached = 0;
-	const reach = (index: number): void => {
-		// A reading that ends early leaves the next one to begin further back.
-		reached = Math.min(total - 1, Math.max(reached, readingsDone * eventCount + index));
-		tell(reached, total);
+	const total = Math.max(1, eventCount) * passCounts[format];
+	let passesDone = 0;
+	let done = 0;
+	const reportProgress = (index: number): void => {
+		// After a pass that ends early, the next one may start at a lower position.
+		done = Math.min(total - 1, Math.max(done, passesDone * eventCount + index));
+		tell(done, total);
 	};
 	return {
 		header: session.header,
@@ -53,11 +53,11 @@ export function countingSource({ session, branch, eventCount, format, tell }: Co
 			if (eventCount === 0) return;
 			const toIndex = Math.min(query.toIndex ?? eventCount - 1, eventCount - 1);
 			for (const event of session.events({ branch, ...query, toIndex })) {
-				if (event.index % tellEvery === 0) reach(event.index);
+				if (event.index % progressIntervalEvents === 0) reportProgress(event.index);
 				yield event;
 			}
-			// A look at a single event is no reading.
-			if (toIndex > (query.fromIndex ?? 0)) readingsDone++;
+			// A single-event lookup does not count as a pass.
+			if (toIndex > (query.fromIndex ?? 0)) passesDone++;
 		},
 	};
 }

@@ -1,7 +1,6 @@
 /**
- * What a student says in notes: who hands in, and answers to the questions of the lab's guide. Both are
- * notes that begin with a word (`Name: Ada`, `Question 2: because ...`), so that they lie in the session,
- * under its seal. Every other note is a remark.
+ * Extracts the author's name and the answers to the lab guide's questions from a student's notes. Both are notes with a prefix
+ * (`Name: Ada`, `Question 2: because ...`), so they are stored in the session and covered by its seal. All other notes are remarks.
  */
 import { guideOfSame } from "../run/lab-catalog.ts";
 import type { ExportSource } from "./source.ts";
@@ -9,34 +8,34 @@ import type { ExportSource } from "./source.ts";
 const nameCharsMax = 200;
 const questionsMax = 99;
 
-/** A note that is an answer, or an answer that is missing. */
+/** An answer note, or a placeholder for a missing answer. */
 export interface Answer<Note> {
-	/** From 1 on, as the guide counts. */
+	/** 1-based, as in the guide. */
 	readonly question: number;
 	readonly text: string;
-	/** Null for a question of the guide that nobody answered. */
+	/** Null for an unanswered question. */
 	readonly note: Note | null;
 }
 
 export interface Told<Note> {
-	/** Empty where nobody says so. */
+	/** The author; empty if unknown. */
 	readonly by: string;
-	/** By question, then in the order of their writing. */
+	/** Sorted by question, then by creation order. */
 	readonly answers: readonly Answer<Note>[];
 	readonly remarks: readonly Note[];
 }
 
-/** Colons of East Asian keyboards are colons; a dash needs a space before it, for `Q2-3` is no answer. */
+/** Accepts full-width colons. A dash needs a preceding space, because `Q2-3` is not an answer. */
 const namePattern = /^(?:names?|students?|handed in by)(?:\s*[:：]|\s+[-–—])\s*(\S[^\n]*)$/i;
 const answerPattern = /^(?:question|answer|q|a)\s*#?(\d{1,2})(?:\s*[:：.)]|\s+[-–—])\s*(\S[\s\S]*)$/i;
-/** Pages and messengers put characters without width in front of a text that is copied from them. */
+/** Text copied from web pages and messengers may start with zero-width characters. */
 const invisibleStart = /^[\s\u200b-\u200f\u2060]+/;
 
 /**
- * @param questionCount of the guide; once one is answered, it is said which are not
- * @param given who hands in, where that was said beside the notes
+ * @param questionCount number of questions in the guide; unanswered ones are listed if at least one is answered
+ * @param author overrides the name in the notes
  */
-export function toldIn<Note extends { readonly text: string }>(notes: readonly Note[], questionCount: number, given = ""): Told<Note> {
+export function toldIn<Note extends { readonly text: string }>(notes: readonly Note[], questionCount: number, author = ""): Told<Note> {
 	const names = new Set<string>();
 	const answers: Answer<Note>[] = [];
 	const remarks: Note[] = [];
@@ -51,11 +50,11 @@ export function toldIn<Note extends { readonly text: string }>(notes: readonly N
 	const answered = new Set(answers.map(({ question }) => question));
 	for (let question = 1; answers.length > 0 && question <= questionCount; question++)
 		if (!answered.has(question)) answers.push({ question, text: "", note: null });
-	return { by: (given.trim() || [...names].join(", ")).slice(0, nameCharsMax), answers: answers.sort((a, b) => a.question - b.question), remarks };
+	return { by: (author.trim() || [...names].join(", ")).slice(0, nameCharsMax), answers: answers.sort((a, b) => a.question - b.question), remarks };
 }
 
-/** The numbered questions at a guide's end, each on one line. */
-function questionsIn(guide: string): readonly string[] {
+/** Parses the numbered questions at the end of a guide, each joined into one line. */
+function parseQuestions(guide: string): readonly string[] {
 	const section = (guide.split(/^## Questions[ \t]*$/m)[1] ?? "").split(/^## /m)[0] ?? "";
 	return section
 		.split(/^\d+\. /m)
@@ -63,8 +62,8 @@ function questionsIn(guide: string): readonly string[] {
 		.map((text) => text.replace(/\s+/g, " ").trim());
 }
 
-/** Of the guide in the session; where it has none, of the program's guide if the lab is the same. */
+/** Uses the guide stored in the session, or else the built-in guide if the lab is identical. */
 export function questionsOf(source: ExportSource): readonly string[] {
 	const guide = source.guide?.() ?? (source.labText === undefined ? "" : guideOfSame(source.plan.labId, source.labText));
-	return questionsIn(guide);
+	return parseQuestions(guide);
 }

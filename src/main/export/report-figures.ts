@@ -17,17 +17,17 @@ import type { TimelineData } from "./timeline-data.ts";
 const chartPoints = 120;
 /** Larger clusters need the whole width. */
 const sideBySideNodes = 40;
-/** With more lanes than these a diagram is taller than half a page. */
-const widePictureLanes = 14;
+/** With more lanes, a timeline is taller than half a page. */
+const tallTimelineLanes = 14;
 
-function timelineFigure(findings: Findings, sight: TimelineData, id: string): string {
-	const { source, lanes, notes: pinned } = findings;
-	const pins = pinned.flatMap(({ event }, i) =>
-		event === null || event.atUs < sight.fromUs || event.atUs > sight.toUs ? [] : [{ atUs: event.atUs, node: event.node, label: String(i + 1) }],
+function timelineFigure(findings: Findings, timeline: TimelineData, id: string): string {
+	const { source, lanes, notes } = findings;
+	const pins = notes.flatMap(({ event }, i) =>
+		event === null || event.atUs < timeline.fromUs || event.atUs > timeline.toUs ? [] : [{ atUs: event.atUs, node: event.node, label: String(i + 1) }],
 	);
-	const range = drawingWords.between(formatInstant(sight.fromUs), formatInstant(sight.toUs));
+	const range = drawingWords.between(formatInstant(timeline.fromUs), formatInstant(timeline.toUs));
 	return timelineSvg({
-		...sight,
+		...timeline,
 		plan: source.plan,
 		nodes: lanes,
 		timeBase: "true",
@@ -44,18 +44,18 @@ function timelineFigure(findings: Findings, sight: TimelineData, id: string): st
 
 export async function drawings(findings: Findings, options: DrawingOptions): Promise<string> {
 	const { whole, focus } = findings;
-	return [await momentFigures(findings, options), timelines(findings, whole, focus)].join("\n");
+	return [await snapshotFigures(findings, options), timelines(findings, whole, focus)].join("\n");
 }
 
-/** The cluster before, at and after what befell it. */
-async function momentFigures({ source, moments, faultsWithoutPicture: left }: Findings, options: DrawingOptions): Promise<string> {
+/** Topology drawings before, at and after the faults. */
+async function snapshotFigures({ source, moments, faultsWithoutPicture: undrawnCount }: Findings, options: DrawingOptions): Promise<string> {
 	const places = await layOutNodes(source.plan, options.places);
 	const figures = moments.map(({ atUs, why, said, instant }, i) => {
 		const heading = headingOf(source, drawingWords.at(formatInstant(atUs)));
 		const svg = topologySvg({ ...instant, plan: source.plan, places, heading, palette: pagePalette, isInline: true, id: `moment-${i + 1}` });
 		return captioned(svg, `<strong>${i + 1}. ${text(why)}</strong>, <span class="mono">${formatInstant(atUs)}</span>${said === "" ? "" : `: ${text(said)}`}`);
 	});
-	const more = left === 0 ? "" : elementOf("p", `${formatCount(left, "more fault")} without a drawing: see “What happened”.`, "shows");
+	const more = undrawnCount === 0 ? "" : elementOf("p", `${formatCount(undrawnCount, "more fault")} without a drawing: see “What happened”.`, "shows");
 	return section(
 		"The cluster over time",
 		`<div class="moments${figures.length === 1 || source.plan.nodes.length > sideBySideNodes ? " one" : ""}">${figures.join("\n")}</div>`,
@@ -64,16 +64,16 @@ async function momentFigures({ source, moments, faultsWithoutPicture: left }: Fi
 }
 
 function timelines(findings: Findings, whole: TimelineData, focus: TimelineData | null): string {
-	// Lanes keep their height: on paper such a picture may have a page of its own.
+	// Lanes have a fixed height, so a tall timeline may get its own printed page.
 	const { lanes, source, filter } = findings;
-	const shape = lanes.length > widePictureLanes ? "tall" : "";
+	const shape = lanes.length > tallTimelineLanes ? "tall" : "";
 	const { length: nodeCount } = shownNodes(source, filter);
-	const whose = lanes.length === nodeCount ? "" : ` ${lanes.length} of ${nodeCount} nodes are shown: those that crashed, and the busiest.`;
+	const laneNote = lanes.length === nodeCount ? "" : ` ${lanes.length} of ${nodeCount} nodes are shown: those that crashed, and the busiest.`;
 	return section(
 		"Events and messages",
 		figure(
 			timelineFigure(findings, whole, "timeline"),
-			`${whole.density === null ? "All events and messages." : "Number of events on each node. Marks at the upper edge are lost messages."}${whose}`,
+			`${whole.density === null ? "All events and messages." : "Number of events on each node. Marks at the upper edge are lost messages."}${laneNote}`,
 			shape,
 		),
 		focus === null ? "" : figure(timelineFigure(findings, focus, "focus"), "Detail: around the first failed check or the first fault.", shape),
@@ -98,7 +98,7 @@ export function charts({ source, filter, branch, whole }: Findings): string {
 	const rate = (bytes: Uint8Array): Float32Array => floats(bytes).map((value) => value * perSecond);
 	const [p50, p99] = [floats(series.p50Us), floats(series.p99Us)];
 	const common = { fromUs, toUs, palette: pagePalette };
-	const drawn = [
+	const figures = [
 		lines.length === 0
 			? ""
 			: figure(
@@ -150,5 +150,5 @@ export function charts({ source, filter, branch, whole }: Findings): string {
 			"Messages per second.",
 		),
 	];
-	return section("Charts", ...drawn);
+	return section("Charts", ...figures);
 }

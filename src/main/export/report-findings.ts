@@ -1,4 +1,4 @@
-/** What the report tells of a run, read from its session: an instant, a sight of the whole and a closer one, verdicts, notes. */
+/** Reads the report's data from a session: snapshots, an overview and a detail timeline, check results and notes. */
 import { CheckSet } from "../../core/checks/check-set.ts";
 import { registry } from "../../os/registry.ts";
 import { resultOf } from "../../shared/check/result.ts";
@@ -23,32 +23,31 @@ const timelineEventsMax = 1_500;
 const lanesMax = 40;
 const focusEvents = 140;
 
-/** What has been read from the session, for the page. */
 export interface Findings {
 	readonly source: ExportSource;
 	readonly filter: ExportFilter;
 	readonly branch: SessionBranch;
-	/** The end of what is shown. */
+	/** End of the reported range. */
 	readonly atUs: number;
 	readonly instant: Instant;
-	/** What is worth a picture of the cluster, in the order of time; the last one is the end. */
+	/** Snapshots to draw, in time order. The last one is the end of the range. */
 	readonly moments: readonly Moment[];
-	/** Faults in sight that have none. */
+	/** Number of fault times in the range that have no drawing. */
 	readonly faultsWithoutPicture: number;
-	/** Nodes that have a lane in the diagrams. */
+	/** Nodes that have a lane in the timelines. */
 	readonly lanes: readonly number[];
 	readonly whole: TimelineData;
-	/** Around what happened first of interest; null where the whole shows as much. */
+	/** Detail around the first failed check or fault. Null if the overview already shows single events. */
 	readonly focus: TimelineData | null;
 	readonly verdicts: readonly RecordedVerdict[];
 	readonly story: Story;
-	/** Every one, in the order of their numbers in the drawings. */
+	/** All notes, in the order of their numbers in the drawings. */
 	readonly notes: readonly PinnedNote[];
 	readonly told: Told<PinnedNote>;
-	/** Of the lab's guide. */
+	/** Questions of the lab's guide. */
 	readonly questions: readonly string[];
 	readonly messages: MessageTable;
-	/** A line for a shell that gives the same run; null where only the session file does. */
+	/** Shell command that reproduces the run; null if that needs the session file. */
 	readonly again: string | null;
 }
 
@@ -57,7 +56,7 @@ export interface Moment extends KeyInstant {
 }
 
 export interface PinnedNote extends SessionNote {
-	/** Null for a note about nothing in particular, or about an event that is not stored. */
+	/** Null if the note is not attached to an event, or the event is not stored. */
 	readonly event: { readonly atUs: number; readonly node: number; readonly text: string } | null;
 }
 
@@ -69,7 +68,7 @@ export interface Evidence {
 
 export function evidenceOf(verdict: RecordedVerdict): readonly Evidence[] {
 	const { evidence } = verdict;
-	return Array.isArray(evidence) ? evidence.filter((one) => typeof one === "object" && one !== null) : [];
+	return Array.isArray(evidence) ? evidence.filter((item) => typeof item === "object" && item !== null) : [];
 }
 
 function* notesOf(source: ExportSource, branch: number): Generator<"", readonly PinnedNote[]> {
@@ -89,22 +88,22 @@ function* notesOf(source: ExportSource, branch: number): Generator<"", readonly 
 	return pinned;
 }
 
-/** As recorded; of a run that is not finished, as the log so far has it. */
+/** Returns the recorded results. For an unfinished run, evaluates the checks over the log so far. */
 function* verdictsOf(source: ExportSource, branch: SessionBranch): Generator<"", readonly RecordedVerdict[]> {
 	const { head } = branch;
 	if (head.finished || head.verdicts.length > 0) return head.verdicts;
-	const board = boardOf(source.plan);
-	if (board === null) return [];
-	let passed = 0;
+	const checks = createChecks(source.plan);
+	if (checks === null) return [];
+	let scanned = 0;
 	for (const { words, start, index } of source.events({ branch: branch.branch })) {
-		if (++passed % 1_024 === 0) yield "";
-		if (board.kindIds.has(words[start + recordKindWord] as number)) board.onEvent(words, start, index);
+		if (++scanned % 1_024 === 0) yield "";
+		if (checks.kindIds.has(words[start + recordKindWord] as number)) checks.onEvent(words, start, index);
 	}
-	return board.verdicts(head.untilUs) as unknown as readonly RecordedVerdict[];
+	return checks.verdicts(head.untilUs) as unknown as readonly RecordedVerdict[];
 }
 
-/** Null where the file says something of its checks that cannot be read: only a forged one does. */
-function boardOf(plan: Plan): CheckSet | null {
+/** Null if the plan's checks are invalid, which happens only in a forged file. */
+function createChecks(plan: Plan): CheckSet | null {
 	try {
 		return new CheckSet(plan, registry);
 	} catch (error) {
@@ -113,36 +112,36 @@ function boardOf(plan: Plan): CheckSet | null {
 	}
 }
 
-/** The first proof against each check that failed, in the order of time. */
+/** The earliest evidence of each failed check, in time order. */
 export function breachesOf(verdicts: readonly RecordedVerdict[]): readonly Breach[] {
-	const breaches = verdicts.flatMap((verdict): readonly Breach[] => {
+	const violations = verdicts.flatMap((verdict): readonly Breach[] => {
 		if (resultOf(verdict, true) !== "failed") return [];
-		const proofs = evidenceOf(verdict).flatMap(({ atUs, text }) =>
+		const evidence = evidenceOf(verdict).flatMap(({ atUs, text }) =>
 			typeof atUs === "number" && Number.isSafeInteger(atUs) && atUs >= 0 ? [{ check: verdict.id, atUs, text: String(text ?? "") }] : [],
 		);
-		return proofs.sort((a, b) => a.atUs - b.atUs).slice(0, 1);
+		return evidence.sort((a, b) => a.atUs - b.atUs).slice(0, 1);
 	});
-	return breaches.sort((a, b) => a.atUs - b.atUs);
+	return violations.sort((a, b) => a.atUs - b.atUs);
 }
 
-/** The instant at which it becomes interesting: the first proof of a failed check, else the first fault. */
-function interestUs(verdicts: readonly RecordedVerdict[], { faults }: TimelineData): number | undefined {
-	const [breach] = breachesOf(verdicts);
-	if (breach !== undefined) return breach.atUs;
+/** Time of the first evidence of a failed check, or else of the first fault. */
+function focusTimeUs(verdicts: readonly RecordedVerdict[], { faults }: TimelineData): number | undefined {
+	const [violation] = breachesOf(verdicts);
+	if (violation !== undefined) return violation.atUs;
 	return faults.find(({ kind }) => !kind.startsWith("command") && !/Booted|Restarting|asked/.test(kind))?.atUs;
 }
 
-interface Looked {
+interface FocusInput {
 	readonly filter: ExportFilter;
 	readonly whole: TimelineData;
 	readonly lanes: readonly number[];
 	readonly verdicts: readonly RecordedVerdict[];
 }
 
-function* focusOf(source: ExportSource, { filter, whole, lanes, verdicts }: Looked): Generator<"", TimelineData | null> {
+function* focusOf(source: ExportSource, { filter, whole, lanes, verdicts }: FocusInput): Generator<"", TimelineData | null> {
 	if (whole.density === null) return null;
-	const aroundUs = interestUs(verdicts, whole) ?? whole.fromUs;
-	// So many events on either side, and no more than is well drawn.
+	const aroundUs = focusTimeUs(verdicts, whole) ?? whole.fromUs;
+	// Cover `focusEvents` events after the focus time, and a third of that duration before it.
 	let fromUs = Math.max(whole.fromUs, aroundUs - 1_000);
 	let toUs = Math.min(whole.toUs, aroundUs + 1_000);
 	let count = 0;
@@ -158,19 +157,19 @@ function* eventsFrom(source: ExportSource, filter: ExportFilter): Generator<{ re
 	for (const event of wantedEvents(source, filter)) if (event !== null) yield event;
 }
 
-/** From the start of the run, whatever is shown of it: who sees a part has to know what went before. */
-function* storyOf(source: ExportSource, filter: ExportFilter): Generator<"", Story> {
-	const story = new Story(source.plan);
-	const { fromUs: _, ...fromTheStart } = queryOf(filter);
-	let passed = 0;
-	for (const stored of source.events(fromTheStart)) {
-		if (++passed % 1_024 === 0) yield "";
-		if (readUs(stored.words, stored.start + recordAtWord) <= (filter.toUs ?? Number.POSITIVE_INFINITY)) story.take(stored);
+/** Starts at time 0 regardless of the filter, because earlier faults explain the reported range. */
+function* historyOf(source: ExportSource, filter: ExportFilter): Generator<"", Story> {
+	const history = new Story(source.plan);
+	const { fromUs: _, ...queryFromStart } = queryOf(filter);
+	let scanned = 0;
+	for (const stored of source.events(queryFromStart)) {
+		if (++scanned % 1_024 === 0) yield "";
+		if (readUs(stored.words, stored.start + recordAtWord) <= (filter.toUs ?? Number.POSITIVE_INFINITY)) history.take(stored);
 	}
-	return story;
+	return history;
 }
 
-/** All of them where there are few; else those that crashed, and the busiest, in their own order. */
+/** Above `lanesMax` nodes, selects the crashed and the busiest ones, in node order. */
 function lanesOf(nodes: readonly number[], { view }: Instant): readonly number[] {
 	if (nodes.length <= lanesMax) return nodes;
 	const weight = (node: number): number => {
@@ -181,7 +180,7 @@ function lanesOf(nodes: readonly number[], { view }: Instant): readonly number[]
 	return heaviest.sort((a, b) => a - b);
 }
 
-/** Yields now and then, so that the work can be called off. */
+/** Yields periodically to allow cancellation. */
 export function* readFindings(source: ExportSource, filter: ExportFilter, options: DrawingOptions): Generator<"", Findings> {
 	const branch = source.branches.find((candidate) => candidate.branch === (filter.branch ?? 0)) as SessionBranch;
 	const atUs = lastInstant(source, filter);
@@ -193,10 +192,10 @@ export function* readFindings(source: ExportSource, filter: ExportFilter, option
 	}
 	const notes = yield* notesOf(source, branch.branch);
 	const questions = questionsOf(source);
-	const story = yield* storyOf(source, filter);
+	const story = yield* historyOf(source, filter);
 	const { instants, left } = keyInstants({ story, breaches: breachesOf(verdicts), nodeCount: source.plan.nodes.length, filter, endUs: atUs, wishes: options });
-	const seen = yield* instantsOf(source, { branch: branch.branch, instantsUs: instants.map((instant) => instant.atUs) });
-	const lanes = lanesOf(shownNodes(source, filter), seen.at(-1) as Instant);
+	const snapshots = yield* instantsOf(source, { branch: branch.branch, instantsUs: instants.map((instant) => instant.atUs) });
+	const lanes = lanesOf(shownNodes(source, filter), snapshots.at(-1) as Instant);
 	const whole = yield* sightOf(source, { filter, nodes: lanes, eventsMax: timelineEventsMax, buckets: 300 });
 	return {
 		source,
@@ -207,8 +206,8 @@ export function* readFindings(source: ExportSource, filter: ExportFilter, option
 		lanes,
 		whole,
 		messages,
-		instant: seen.at(-1) as Instant,
-		moments: instants.map((instant, i) => ({ ...instant, instant: seen[i] as Instant })),
+		instant: snapshots.at(-1) as Instant,
+		moments: instants.map((instant, i) => ({ ...instant, instant: snapshots[i] as Instant })),
 		faultsWithoutPicture: left,
 		focus: yield* focusOf(source, { filter, whole, lanes, verdicts }),
 		story,

@@ -1,16 +1,16 @@
-/** Pieces of the report's page. Whatever a file says is escaped where it comes in. */
+/** HTML building blocks of the report. Text from files is escaped as it is inserted. */
 import { escapeXml } from "../../shared/drawing/svg.ts";
 import { formatInstant } from "../../shared/projection/event-text.ts";
 import { closeDirections } from "./well-formed.ts";
 
-/** Rows of a table, and of anything that is listed. */
+/** Row limit of tables and lists. */
 export const rowsMax = 500;
 
 export function elementOf(name: string, content: string, className = ""): string {
 	return `<${name}${className === "" ? "" : ` class="${className}"`}>${content}</${name}>`;
 }
 
-/** Escaped, and with an end to every direction of writing that it begins: what stands behind it keeps its own. */
+/** Escapes text and closes its bidirectional controls, so that they cannot affect the text after it. */
 export const text = (value: string): string => escapeXml(closeDirections(value));
 export const instant = (us: number): string => `<td class="instant mono">${formatInstant(us)}</td>`;
 
@@ -29,7 +29,7 @@ export function figure(svg: string, caption: string, className = ""): string {
 	return captioned(svg, text(caption), className);
 }
 
-/** @param caption escaped already */
+/** @param caption already escaped */
 export function captioned(svg: string, caption: string, className = ""): string {
 	return elementOf("figure", `${svg}<figcaption>${caption}</figcaption>`, className);
 }

@@ -1,6 +1,6 @@
 /**
- * What happened to the cluster, in the order of time: commands with their effects, and faults without a command.
- * Beyond a limit, lines are only counted.
+ * Chronological history for the report: commands with their effects, and faults without a command. Entries beyond a limit are only
+ * counted.
  */
 import { readUs, recordAtWord, recordKindWord } from "../../shared/event-record.ts";
 import { eventKindById, eventSchema } from "../../shared/event-schema.ts";
@@ -13,11 +13,11 @@ import { decodeEvent, type IndexedEvent } from "./source.ts";
 
 export interface StoryLine {
 	readonly atUs: number;
-	/** The command's canonical line; empty for what nobody gave. */
+	/** Canonical command line; empty if there is no command. */
 	readonly command: string;
-	/** Who gave it: `lab`, `user`, `watchdog`; empty for what nobody gave. */
+	/** `lab`, `user` or `watchdog`; empty if there is no command. */
 	readonly origin: string;
-	/** Sentences: what happened at this instant, because of the command where there is one. */
+	/** Describes the events at this time, which are the command's effects if there is one. */
 	readonly said: readonly string[];
 }
 
@@ -26,16 +26,16 @@ export interface FaultInstant {
 	readonly said: readonly string[];
 }
 
-interface OpenLine extends StoryLine {
+interface OpenEntry extends StoryLine {
 	readonly said: string[];
 }
 
 const sentencesMax = 40;
-const faultInstantsMax = 500;
+const faultTimesMax = 500;
 const lineCharsMax = 2_000;
 
-/** Kinds of faults as one counts them; repairs, and what follows from faults, are left to the lines. */
-const faultWords: { readonly [kind: string]: readonly [one: string, many: string] } = {
+/** Singular and plural labels of the counted fault kinds. Repairs and consequences of faults are not counted. */
+const faultLabels: { readonly [kind: string]: readonly [one: string, many: string] } = {
 	nodeCrashed: ["crash", "crashes"],
 	nodePaused: ["pause", "pauses"],
 	nodeSlowed: ["speed change", "speed changes"],
@@ -51,85 +51,85 @@ const faultWords: { readonly [kind: string]: readonly [one: string, many: string
 
 export class Story {
 	readonly #plan: Plan;
-	readonly #lines: OpenLine[] = [];
+	readonly #entries: OpenEntry[] = [];
 	readonly #counts = new Map<string, number>();
-	#open: OpenLine | null = null;
-	#left = 0;
-	readonly #faultInstants: { readonly atUs: number; readonly said: string[] }[] = [];
-	#faultInstantsLeft = 0;
+	#open: OpenEntry | null = null;
+	#omittedCount = 0;
+	readonly #faultTimes: { readonly atUs: number; readonly said: string[] }[] = [];
+	#omittedFaultTimeCount = 0;
 	#faultLastUs = -1;
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
 	}
 
-	/** Looks at the head of the record; only what controls the cluster is decoded. */
+	/** Decodes only control events; others are skipped by their record header. */
 	take(stored: StoredEvent): void {
 		const kind = eventKindById[stored.words[stored.start + recordKindWord] as number];
 		if (kind === undefined || eventSchema[kind].class !== "control") return;
 		if (kind === "nodeBooted" && readUs(stored.words, stored.start + recordAtWord) === 0) return;
 		const event = decodeEvent(stored);
-		if (kind === "commandApplied" || kind === "commandRefused") this.#command(event, kind === "commandRefused");
-		else this.#consequence(event);
+		if (kind === "commandApplied" || kind === "commandRefused") this.#addCommand(event, kind === "commandRefused");
+		else this.#addEffect(event);
 	}
 
 	get lines(): readonly StoryLine[] {
-		return this.#lines;
+		return this.#entries;
 	}
 
-	/** Lines beyond the limit. */
+	/** Number of entries beyond the limit. */
 	get left(): number {
-		return this.#left;
+		return this.#omittedCount;
 	}
 
-	/** `1 crash`, `2 partitions`: the faults, counted. */
+	/** Fault counts as text: `1 crash`, `2 partitions`. */
 	get faults(): readonly string[] {
-		return Object.entries(faultWords).flatMap(([kind, [one, many]]) => {
+		return Object.entries(faultLabels).flatMap(([kind, [one, many]]) => {
 			const count = this.#counts.get(kind) ?? 0;
 			return count === 0 ? [] : [`${count} ${count === 1 ? one : many}`];
 		});
 	}
 
-	/** Instants at which something broke, with what did, in the order of time; the first ones where there are many. */
+	/** The first `faultTimesMax` times at which faults occurred, in time order. */
 	get faultInstants(): readonly FaultInstant[] {
-		return this.#faultInstants;
+		return this.#faultTimes;
 	}
 
-	/** Instants of faults beyond the limit. */
+	/** Number of fault times beyond the limit. */
 	get faultInstantsLeft(): number {
-		return this.#faultInstantsLeft;
+		return this.#omittedFaultTimeCount;
 	}
 
-	#command(event: IndexedEvent, isRefused: boolean): void {
+	#addCommand(event: IndexedEvent, isRejected: boolean): void {
 		const body = decodeOrNull(event.body);
 		const line = typeof body === "string" ? oneLine(body, lineCharsMax) : "";
 		const origin = String(event.fields.origin);
-		// A refused one is followed by why.
-		this.#begin({ atUs: event.atUs, command: isRefused ? "" : line, origin, said: isRefused ? [`No effect: ${line}.`] : [] });
+		// The event after a rejected command gives the reason.
+		this.#addEntry({ atUs: event.atUs, command: isRejected ? "" : line, origin, said: isRejected ? [`No effect: ${line}.`] : [] });
 	}
 
-	#consequence(event: IndexedEvent): void {
+	#addEffect(event: IndexedEvent): void {
 		const { kind, atUs } = event;
 		this.#counts.set(kind, (this.#counts.get(kind) ?? 0) + 1);
 		const sentence = `${eventText(event, this.#plan)}.`;
-		if (kind in faultWords) this.#fault(atUs, sentence);
-		if (this.#open === null || this.#open.atUs !== atUs) this.#begin({ atUs, command: "", origin: "", said: [sentence] });
+		if (kind in faultLabels) this.#addFault(atUs, sentence);
+		if (this.#open === null || this.#open.atUs !== atUs) this.#addEntry({ atUs, command: "", origin: "", said: [sentence] });
 		else if (this.#open.said.length < sentencesMax) this.#open.said.push(sentence);
 	}
 
-	#fault(atUs: number, sentence: string): void {
-		const last = this.#faultInstants.at(-1);
+	#addFault(atUs: number, sentence: string): void {
+		const last = this.#faultTimes.at(-1);
 		if (last?.atUs === atUs) {
 			if (last.said.length < sentencesMax) last.said.push(sentence);
-		} else if (this.#faultInstants.length < faultInstantsMax) this.#faultInstants.push({ atUs, said: [sentence] });
-		else if (this.#faultLastUs !== atUs) this.#faultInstantsLeft++;
+		} else if (this.#faultTimes.length < faultTimesMax) this.#faultTimes.push({ atUs, said: [sentence] });
+		else if (this.#faultLastUs !== atUs) this.#omittedFaultTimeCount++;
 		this.#faultLastUs = atUs;
 	}
 
-	#begin(line: OpenLine): void {
-		this.#open = line;
-		if (this.#lines.length < rowsMax) this.#lines.push(line);
-		else this.#left++;
+	#addEntry(entry: OpenEntry): void {
+		this.#open = entry;
+		if (this.#entries.length < rowsMax) this.#entries.push(entry);
+		else this.#omittedCount++;
 	}
 }
 

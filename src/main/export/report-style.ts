@@ -1,4 +1,4 @@
-/** The look of the report: the window's colours, light and dark as its reader likes, light on paper. */
+/** Style sheet of the report. Uses the window's palettes, follows the reader's colour scheme and prints in the light one. */
 import { colourNames, type DrawingTheme, palettes } from "../../shared/drawing/palette.ts";
 
 const variables = (theme: DrawingTheme): string => colourNames.map((name) => `--${name}:${palettes[theme][name]}`).join(";");

@@ -1,7 +1,7 @@
 /**
- * The report that is handed in: one page that needs nothing else, runs nothing and loads nothing. What
- * was run, what was done, what the checks say and by which events, notes, drawings, charts, counts, and
- * how to make sure of it. Everything in it is read from the session; the text of files is escaped.
+ * The HTML report that students hand in: one self-contained page without scripts or external resources. It has the setup, commands,
+ * check results with evidence, notes, drawings, charts, statistics and instructions for verifying it. All content is read from the
+ * session and escaped.
  */
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
@@ -62,20 +62,20 @@ function factList({ source, branch, atUs, filter }: Findings): string {
 	return `<dl>${facts.map(([name, value]) => `<dt>${text(name)}</dt><dd>${text(value)}</dd>`).join("")}${digest}</dl>`;
 }
 
-/** @param isOver the run has come to its end: before, nothing is final */
-function checkCard(verdict: RecordedVerdict, shows: string, isOver: boolean): string {
+/** @param isFinished whether the run has ended; results are provisional until then */
+function checkCard(verdict: RecordedVerdict, description: string, isFinished: boolean): string {
 	const { id, expression, observed, reason } = verdict;
-	const result = resultOf(verdict, isOver);
-	const standing = standingOf({ result, final: verdict.final === true }, isOver);
-	const found = standing === "undecided" && reason ? `Not decided because: ${reason}` : observed === undefined ? "" : `Observed: ${observed}`;
-	const proof = evidenceOf(verdict).map(({ index, atUs, text: words }) => {
+	const result = resultOf(verdict, isFinished);
+	const checkStatus = standingOf({ result, final: verdict.final === true }, isFinished);
+	const observation = checkStatus === "undecided" && reason ? `Not decided because: ${reason}` : observed === undefined ? "" : `Observed: ${observed}`;
+	const evidence = evidenceOf(verdict).map(({ index, atUs, text: content }) => {
 		const where = typeof atUs === "number" ? `<span class="mono">${formatInstant(atUs)}</span> ` : "";
-		return `<li>${where}${text(String(words ?? ""))}${typeof index === "number" ? ` <span class="shows">(event ${index})</span>` : ""}</li>`;
+		return `<li>${where}${text(String(content ?? ""))}${typeof index === "number" ? ` <span class="shows">(event ${index})</span>` : ""}</li>`;
 	});
-	const head = `<h3><span class="mark">${resultMarks[result]} ${standingWords[standing]}</span>${text(shows || id)}</h3>`;
-	const list = proof.length === 0 ? "" : `<ul>${proof.join("")}</ul>`;
-	const rule = [shows === "" ? undefined : id, expression].filter((part) => part !== undefined).join(": ");
-	return `<div class="check ${resultClasses[result]}">${head}${elementOf("p", text(found))}${list}<p><code>${text(rule)}</code></p></div>`;
+	const head = `<h3><span class="mark">${resultMarks[result]} ${standingWords[checkStatus]}</span>${text(description || id)}</h3>`;
+	const list = evidence.length === 0 ? "" : `<ul>${evidence.join("")}</ul>`;
+	const rule = [description === "" ? undefined : id, expression].filter((part) => part !== undefined).join(": ");
+	return `<div class="check ${resultClasses[result]}">${head}${elementOf("p", text(observation))}${list}<p><code>${text(rule)}</code></p></div>`;
 }
 
 function checks({ source, branch, verdicts }: Findings): string {
@@ -84,18 +84,20 @@ function checks({ source, branch, verdicts }: Findings): string {
 }
 
 const reasonsMax = 5;
-const sources: { readonly [origin: string]: string } = { lab: "scenario", user: "user", watchdog: "watchdog", "": "simulation" };
+const originLabels: { readonly [origin: string]: string } = { lab: "scenario", user: "user", watchdog: "watchdog", "": "simulation" };
 
-/** A summary in a few sentences. */
-function inWords({ source, story, verdicts, messages }: Findings): string {
+/** A summary of the run in a few sentences. */
+function leadParagraph({ source, story, verdicts, messages }: Findings): string {
 	const lost = sumOf(messages, "lost");
-	const carried = `${source.plan.nodes.length} nodes sent ${formatThousands(sumOf(messages, "sent"))} messages; ${lost === 0 ? "none" : formatThousands(lost)} ${lost === 1 ? "was" : "were"} lost.`;
+	const traffic = `${source.plan.nodes.length} nodes sent ${formatThousands(sumOf(messages, "sent"))} messages; ${lost === 0 ? "none" : formatThousands(lost)} ${lost === 1 ? "was" : "were"} lost.`;
 	const { faults } = story;
-	const happened = faults.length === 0 ? "There were no faults." : `Faults: ${listed(faults)}.`;
-	const [breach] = breachesOf(verdicts);
+	const faultSummary = faults.length === 0 ? "There were no faults." : `Faults: ${listed(faults)}.`;
+	const [violation] = breachesOf(verdicts);
 	const failed =
-		breach === undefined ? "" : ` First failed check, at ${formatInstant(breach.atUs)}: “${meaningOf(breach.check, source.plan.checks) || breach.check}”`;
-	return elementOf("p", text(`${carried} ${happened}${failed}`), "lead");
+		violation === undefined
+			? ""
+			: ` First failed check, at ${formatInstant(violation.atUs)}: “${meaningOf(violation.check, source.plan.checks) || violation.check}”`;
+	return elementOf("p", text(`${traffic} ${faultSummary}${failed}`), "lead");
 }
 
 interface Row {
@@ -103,27 +105,27 @@ interface Row {
 	readonly cells: string;
 }
 
-/** Commands, faults and failed checks, in the order of time. */
-function acts(findings: Findings): string {
-	const { story, verdicts, atUs: endUs } = findings;
-	const told = story.lines.map(({ atUs, command, origin, said }): Row => {
+/** Commands, faults and failed checks, in time order. */
+function historySection(data: Findings): string {
+	const { story, verdicts, atUs: endUs } = data;
+	const historyRows = story.lines.map(({ atUs, command, origin, said }): Row => {
 		const line = command === "" ? "" : `<code>${text(command)}</code>`;
-		const what = said.map((sentence) => elementOf("p", text(sentence)));
-		return { atUs, cells: `<td class="story">${line}${what.join("")}</td><td>${text(sources[origin] ?? origin)}</td>` };
+		const paragraphs = said.map((sentence) => elementOf("p", text(sentence)));
+		return { atUs, cells: `<td class="story">${line}${paragraphs.join("")}</td><td>${text(originLabels[origin] ?? origin)}</td>` };
 	});
-	const broken = breachesOf(verdicts)
+	const violationRows = breachesOf(verdicts)
 		.filter(({ atUs }) => atUs <= endUs)
-		.map(({ atUs, check, text: proof }): Row => {
-			const mark = `<p><span class="mark">✗</span>${text(check)} failed: ${text(proof)}</p>`;
+		.map(({ atUs, check, text: evidence }): Row => {
+			const mark = `<p><span class="mark">✗</span>${text(check)} failed: ${text(evidence)}</p>`;
 			return { atUs, cells: `<td class="story bad">${mark}</td><td>check</td>` };
 		});
-	const rows = [...told, ...broken].sort((a, b) => a.atUs - b.atUs).map(({ atUs, cells }) => `<tr>${instant(atUs)}${cells}</tr>`);
+	const rows = [...historyRows, ...violationRows].sort((a, b) => a.atUs - b.atUs).map(({ atUs, cells }) => `<tr>${instant(atUs)}${cells}</tr>`);
 	const more = story.left === 0 ? "" : elementOf("p", `${story.left} more lines are in the session.`, "shows");
 	const head = [{ name: "Time" }, { name: "What happened" }, { name: "Source" }];
-	return section("What happened", inWords(findings), table(head, rows, "There were no commands and no faults."), more);
+	return section("What happened", leadParagraph(data), table(head, rows, "There were no commands and no faults."), more);
 }
 
-/** What a note is pinned to. */
+/** Describes the event that a note is pinned to. */
 function pinOf({ event, eventIndex }: PinnedNote): string {
 	if (event !== null) return elementOf("p", `<span class="mono">${formatInstant(event.atUs)}</span> ${text(event.text)} (event ${eventIndex})`, "shows");
 	return eventIndex < 0 ? "" : elementOf("p", `about event ${eventIndex}`, "shows");
@@ -135,27 +137,27 @@ function notes({ notes: all, told: { remarks } }: Findings): string {
 	return section("Notes", ...cards);
 }
 
-/** The guide's questions are written in Markdown; of that, only names of things matter here. */
-function asked(question: string | undefined): string {
+/** Renders a guide question. Inline code is the only Markdown that is supported. */
+function questionHtml(question: string | undefined): string {
 	return question === undefined ? "" : elementOf("p", text(question).replace(/`([^`]+)`/g, "<code>$1</code>"), "asked");
 }
 
 function answers({ notes: all, questions, told }: Findings): string {
 	if (told.answers.length === 0) return "";
-	const cards = told.answers.map(({ question, text: words, note }) => {
+	const cards = told.answers.map(({ question, text: content, note }) => {
 		const head = `<h3>Question ${question}${note === null ? "" : ` <span class="shows">(note ${all.indexOf(note) + 1})</span>`}</h3>`;
-		const answer = note === null ? elementOf("p", "No answer.", "shows") : `<p class="lines">${text(words)}</p>${pinOf(note)}`;
-		return `<div class="note${note === null ? " missing" : ""}">${head}${asked(questions[question - 1])}${answer}</div>`;
+		const answer = note === null ? elementOf("p", "No answer.", "shows") : `<p class="lines">${text(content)}</p>${pinOf(note)}`;
+		return `<div class="note${note === null ? " missing" : ""}">${head}${questionHtml(questions[question - 1])}${answer}</div>`;
 	});
 	return section("Answers", ...cards);
 }
 
-/** On paper a line to write on where nobody has said so. */
+/** Without an author, the printed page has a blank line for the name. */
 function byLine({ told: { by } }: Findings): string {
 	return by === "" ? elementOf("p", "Name", "blank") : `<p class="by">Handed in by <strong><bdi>${text(by)}</bdi></strong></p>`;
 }
 
-function counts({ source, messages, instant: { view } }: Findings): string {
+function statistics({ source, messages, instant: { view } }: Findings): string {
 	const number = (value: number): string => `<td class="number">${formatThousands(value)}</td>`;
 	const rows = messages.rows.map(
 		({ name, sent, delivered, lost }) => `<tr><td><code>${text(name)}</code></td>${number(sent)}${number(delivered)}${number(lost)}</tr>`,
@@ -165,13 +167,17 @@ function counts({ source, messages, instant: { view } }: Findings): string {
 		({ name, role, status, crashes, messagesIn, messagesOut }) =>
 			`<tr><td>${text(name)}</td><td>${text(role)}</td><td>${nodeStatusWords[status]}</td>${number(crashes)}${number(messagesIn)}${number(messagesOut)}</tr>`,
 	);
-	const amount = (name: string): { readonly name: string; readonly isNumber: true } => ({ name, isNumber: true });
+	const numberColumn = (name: string): { readonly name: string; readonly isNumber: true } => ({ name, isNumber: true });
 	return section(
 		"Statistics",
-		table([{ name: "Message" }, amount("Sent"), amount("Delivered"), amount("Lost")], rows, "No messages were sent, or the session does not contain them."),
-		reasons.length === 0 ? "" : table([{ name: "Reason for loss" }, amount("Messages")], reasons, ""),
 		table(
-			[{ name: "Node" }, { name: "Role" }, { name: "State at the end" }, amount("Crashes"), amount("Messages in"), amount("Messages out")],
+			[{ name: "Message" }, numberColumn("Sent"), numberColumn("Delivered"), numberColumn("Lost")],
+			rows,
+			"No messages were sent, or the session does not contain them.",
+		),
+		reasons.length === 0 ? "" : table([{ name: "Reason for loss" }, numberColumn("Messages")], reasons, ""),
+		table(
+			[{ name: "Node" }, { name: "Role" }, { name: "State at the end" }, numberColumn("Crashes"), numberColumn("Messages in"), numberColumn("Messages out")],
 			nodes,
 			`${source.plan.nodes.length} nodes`,
 		),
@@ -195,7 +201,7 @@ function howToVerify({ source, branch, again }: Findings): string {
 	);
 }
 
-/** Comes first, because the rest of the report is incomplete then. */
+/** Shown first, because damage makes the rest of the report incomplete. */
 function damageLine({ source }: Findings): string {
 	const damage = source.damage ?? null;
 	if (damage === null) return "";
@@ -207,7 +213,7 @@ function sumOf({ rows }: MessageTable, column: "sent" | "delivered" | "lost"): n
 	return rows.reduce((all, row) => all + row[column], 0);
 }
 
-/** The run in six numbers. */
+/** Six headline figures of the run. */
 function summary({ branch, messages, instant: { view }, verdicts }: Findings): string {
 	const passed = verdicts.filter(({ ok }) => ok).length;
 	const numbers: readonly (readonly [name: string, value: string])[] = [
@@ -221,22 +227,22 @@ function summary({ branch, messages, instant: { view }, verdicts }: Findings): s
 	return `<ul class="tiles">${numbers.map(([name, value]) => `<li><strong>${text(value)}</strong> ${text(name)}</li>`).join("")}</ul>`;
 }
 
-/** Only this style, and nothing that runs or is fetched. */
-function policy(): string {
+/** Content Security Policy that allows only the inline style sheet. */
+function contentSecurityPolicy(): string {
 	return `default-src 'none'; style-src 'sha256-${createHash("sha256").update(reportStyle, "utf8").digest("base64")}'; base-uri 'none'; form-action 'none'`;
 }
 
 export async function* reportPage(source: ExportSource, filter: ExportFilter, options: DrawingOptions): AsyncGenerator<string> {
-	const findings = yield* readFindings(source, filter, options);
+	const data = yield* readFindings(source, filter, options);
 	const { plan, header } = source;
-	const { by } = findings.told;
+	const { by } = data.told;
 	const title = plan.title.trim() === "" ? "A run" : plan.title;
-	const { facts } = headingOf(source, shortDuration(findings.branch.head.untilUs));
+	const { facts } = headingOf(source, shortDuration(data.branch.head.untilUs));
 	yield `<!DOCTYPE html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${text(policy())}">
+<meta http-equiv="Content-Security-Policy" content="${text(contentSecurityPolicy())}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="generator" content="Quorate, engine ${header.engineVersion}">
 <meta name="quorate" content="${text(metadataAscii(metadataOf(source, filter, "html")))}">
@@ -247,21 +253,21 @@ export async function* reportPage(source: ExportSource, filter: ExportFilter, op
 <header>
 <h1>${text(title)}</h1>
 <p class="facts">${text(facts.join("  ·  "))}</p>
-${byLine(findings)}
-${damageLine(findings)}${verdictLine(findings.verdicts, findings.branch.head.finished)}
-${summary(findings)}
+${byLine(data)}
+${damageLine(data)}${verdictLine(data.verdicts, data.branch.head.finished)}
+${summary(data)}
 </header>
 <main>
 `;
-	yield section("The run", factList(findings));
-	yield answers(findings);
-	yield checks(findings);
-	yield notes(findings);
-	yield acts(findings);
-	yield await drawings(findings, options);
-	yield charts(findings);
-	yield counts(findings);
-	yield elementOf("div", howToVerify(findings), "together");
+	yield section("The run", factList(data));
+	yield answers(data);
+	yield checks(data);
+	yield notes(data);
+	yield historySection(data);
+	yield await drawings(data, options);
+	yield charts(data);
+	yield statistics(data);
+	yield elementOf("div", howToVerify(data), "together");
 	yield `
 </main>
 <footer><p>Made by Quorate from a saved run. Times are simulation times.</p></footer>

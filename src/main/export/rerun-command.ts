@@ -1,7 +1,6 @@
 /**
- * The line for a shell that gives a recorded run again. It is only given where it is true: where the lab
- * is the one that this program has, nobody interfered by hand, and compiling what the line asks for gives
- * the session's own plan.
+ * Builds the shell command that reproduces a recorded run. A command is returned only if the lab is identical to the built-in one,
+ * the run had no manual commands, and the command's options compile to the session's plan.
  */
 import { canonicalJson } from "../../shared/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -12,27 +11,30 @@ import { labIds, readLab } from "../run/lab-catalog.ts";
 import { compiledText, setupOf } from "../run/setup-of.ts";
 import type { ExportSource } from "./source.ts";
 
-/** Null where only the session file gives the run again. */
+/** Null if the run can only be reproduced from the session file. */
 export function rerunCommand(source: ExportSource, branch: number): string | null {
 	const { plan, header, labText } = source;
-	if (labText === undefined || !isTypable(source, branch)) return null;
-	return attempt(() => {
+	if (labText === undefined || !isReproducible(source, branch)) return null;
+	return nullOnError(() => {
 		if (!labIds().includes(plan.labId) || readLab(plan.labId).text !== labText) return null;
 		const setup = setupOf(plan, labText);
-		return canonicalJson(compiledText(labText, setup)) === canonicalJson(plan) ? shellWords(wordsOf(plan.labId, header.seed, setup)) : null;
+		return canonicalJson(compiledText(labText, setup)) === canonicalJson(plan) ? shellWords(commandArguments(plan.labId, header.seed, setup)) : null;
 	});
 }
 
-/** What a person did meanwhile is of another origin than a story, and a branch has a past of its own: neither can be typed. */
-function isTypable(source: ExportSource, branch: number): boolean {
+/**
+ * Manual commands have another origin than scenario commands, and a branch has its own history. The command line can express
+ * neither.
+ */
+function isReproducible(source: ExportSource, branch: number): boolean {
 	const { finished, untilUs } = source.head(branch);
 	if (branch !== 0 || !finished || untilUs !== source.plan.untilUs || (source.damage ?? null) !== null) return false;
 	for (const { origin } of source.commands(branch)) if (origin !== "lab") return false;
 	return true;
 }
 
-/** Null for what cannot be compiled: a forged file, or a lab of another version of the program. */
-function attempt<Result>(action: () => Result): Result | null {
+/** Returns null if the lab does not compile: the file is forged, or from another Quorate version. */
+function nullOnError<Result>(action: () => Result): Result | null {
 	try {
 		return action();
 	} catch (error) {
@@ -41,7 +43,11 @@ function attempt<Result>(action: () => Result): Result | null {
 	}
 }
 
-function wordsOf(labId: string, seed: number, { variant = "", parameters = {}, untilUs, story = [], exploreRaces = false }: LabOverrides): readonly string[] {
+function commandArguments(
+	labId: string,
+	seed: number,
+	{ variant = "", parameters = {}, untilUs, story = [], exploreRaces = false }: LabOverrides,
+): readonly string[] {
 	return [
 		"quorate",
 		"run",

@@ -1,4 +1,4 @@
-/** Load and latency over time, for charts: a fold over the events of the range. */
+/** Time series of load and latency for charts, folded from the events in a range. */
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { offsetOf, readUs } from "../../shared/event-record.ts";
 import { spanStatuses } from "../../shared/event-schema.ts";
@@ -6,7 +6,6 @@ import type { Plan } from "../../shared/plan.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { EventQuery, StoredEvent } from "../session-store/reader.ts";
 
-/** What is needed of a log. */
 export interface SeriesLog {
 	readonly session: { readonly plan: Plan; events(query: EventQuery): Iterable<StoredEvent>; head(branch?: number): { readonly untilUs: number } };
 	readonly branch: number;
@@ -24,24 +23,24 @@ const computeStarted = offsetOf("computeFinished", "startedUs");
 const spanStarted = offsetOf("spanFinished", "startedUs");
 const spanStatus = offsetOf("spanFinished", "status");
 const okStatus = spanStatuses.indexOf("ok");
-/** Latencies kept for a point; beyond them every second one is forgotten. */
+/** Sample limit per point. On reaching it, every second sample is dropped. */
 const latenciesMax = 4_096;
 
-/** A bounded sample of one point's latencies: when it is full, half of it goes and only half is taken. */
+/** A bounded latency sample of one point. When full, it drops half its values and halves the sampling rate. */
 class Latencies {
 	#values: number[] = [];
-	#every = 1;
+	#stride = 1;
 	#seen = 0;
 
 	add(us: number): void {
-		if (this.#seen++ % this.#every !== 0) return;
+		if (this.#seen++ % this.#stride !== 0) return;
 		this.#values.push(us);
 		if (this.#values.length < latenciesMax) return;
 		this.#values = this.#values.filter((_, i) => i % 2 === 0);
-		this.#every *= 2;
+		this.#stride *= 2;
 	}
 
-	/** Nearest rank; NaN of nothing. */
+	/** Nearest-rank percentiles; NaN for an empty sample. */
 	percentiles(ranks: readonly number[]): number[] {
 		const sorted = [...this.#values].sort((a, b) => a - b);
 		return ranks.map((rank) => (sorted.length === 0 ? Number.NaN : (sorted[Math.max(0, Math.ceil(rank * sorted.length) - 1)] as number)));
@@ -57,17 +56,17 @@ interface Sums {
 	readonly lost: Float32Array;
 }
 
-function plus(sums: Float32Array | Float64Array, at: number, amount: number): void {
-	if (at >= 0 && at < sums.length) sums[at] = (sums[at] as number) + amount;
+function addAt(sums: Float32Array | Float64Array, index: number, amount: number): void {
+	if (index >= 0 && index < sums.length) sums[index] = (sums[index] as number) + amount;
 }
 
-/** Spreads a span of work over the points it covers. */
+/** Distributes an interval of CPU work over the points that it covers. */
 function spread(busyUs: Float64Array, lane: number, work: { readonly startUs: number; readonly endUs: number }, { fromUs, stepUs, points }: Grid): void {
 	const startUs = Math.max(fromUs, work.startUs);
 	for (let point = Math.max(0, Math.floor((startUs - fromUs) / stepUs)); point < points; point++) {
 		const pointStartUs = fromUs + point * stepUs;
 		if (pointStartUs >= work.endUs) return;
-		plus(busyUs, lane * points + point, Math.min(work.endUs, pointStartUs + stepUs) - Math.max(startUs, pointStartUs));
+		addAt(busyUs, lane * points + point, Math.min(work.endUs, pointStartUs + stepUs) - Math.max(startUs, pointStartUs));
 	}
 }
 
@@ -79,7 +78,7 @@ interface Grid {
 
 const bytesOf = (values: Float32Array): Uint8Array => new Uint8Array(values.buffer);
 
-/** The last points may cover what has not happened yet: whoever draws them leaves those out (`reachUs`). */
+/** The last points may lie beyond the end of the log. Callers must not draw points after `reachUs`. */
 export function seriesOf(log: SeriesLog, range: SeriesRange): CallReply<"log.series"> {
 	const fold = new SeriesFold(log.session.plan, range);
 	const { fromUs, toUs } = range;
@@ -87,7 +86,7 @@ export function seriesOf(log: SeriesLog, range: SeriesRange): CallReply<"log.ser
 	return fold.answer(log.session.head(log.branch).untilUs);
 }
 
-/** What comes of the events of a range, one after the other. */
+/** Accumulates the series one event at a time. */
 export class SeriesFold {
 	readonly #plan: Plan;
 	readonly #lanes: readonly number[];
@@ -122,13 +121,13 @@ export class SeriesFold {
 				spread(sums.busyUs, lane, { startUs: readUs(event.words, event.start + computeStarted), endUs: atUs }, this.#grid);
 				return;
 			case idOf.messageDelivered:
-				plus(sums.delivered, point, 1);
+				addAt(sums.delivered, point, 1);
 				return;
 			case idOf.messageDropped:
-				plus(sums.lost, point, 1);
+				addAt(sums.lost, point, 1);
 				return;
 			case idOf.spanFinished: {
-				plus(event.words[event.start + spanStatus] === okStatus ? sums.spansOk : sums.spansFailed, point, 1);
+				addAt(event.words[event.start + spanStatus] === okStatus ? sums.spansOk : sums.spansFailed, point, 1);
 				const latencies = sums.latencies[point] ?? new Latencies();
 				latencies.add(atUs - readUs(event.words, event.start + spanStarted));
 				sums.latencies[point] = latencies;
@@ -137,7 +136,7 @@ export class SeriesFold {
 		}
 	}
 
-	/** @param reachUs how far the log went when it was asked */
+	/** @param reachUs end time of the log at the time of the query */
 	answer(reachUs: number): CallReply<"log.series"> {
 		const lanes = this.#lanes;
 		const sums = this.#sums;
@@ -150,8 +149,8 @@ export class SeriesFold {
 		const p50 = new Float32Array(points).fill(Number.NaN);
 		const p99 = new Float32Array(points).fill(Number.NaN);
 		for (const [point, latencies] of sums.latencies.entries()) {
-			const [middle, high] = latencies?.percentiles([0.5, 0.99]) ?? [];
-			p50[point] = middle ?? Number.NaN;
+			const [median, high] = latencies?.percentiles([0.5, 0.99]) ?? [];
+			p50[point] = median ?? Number.NaN;
 			p99[point] = high ?? Number.NaN;
 		}
 		return {

@@ -1,8 +1,9 @@
 /**
- * A log for ShiViz. Its rule: a host's own clock starts at 1 and rises by exactly 1, and no clock
- * names a host without events. Line 1 is the parser's regular expression, line 2 that of the
- * lines which begin an execution and name it; then such a line, which says what the file holds, and two
- * lines an event. A file without events has no execution: ShiViz would take its name for an event.
+ * Exports a ShiViz log. ShiViz requires that a host's own clock starts at 1 and increases by exactly 1, and that no clock names a
+ * host without events.
+ *
+ * Line 1 is the parser regex and line 2 the execution delimiter regex. A delimiter line with the metadata follows, then two lines
+ * per event. An empty export omits the delimiter line, which ShiViz would parse as an event.
  *
  * @source Beschastnikh et al., ShiViz log format
  */
@@ -14,18 +15,15 @@ import { metadataOf } from "./metadata.ts";
 import { decodeEvent, type ExportFilter, type ExportSource, isWanted, queryOf, secondsText } from "./source.ts";
 import { VectorClocks } from "./vector-clocks.ts";
 
-/**
- * What a file's first line says; `at` and `kind` become fields one can search by. In the order of ShiViz's own
- * expression, which is the one that a log gets that was pasted and not opened.
- */
+/** `at` and `kind` become searchable fields. The group order matches the default expression, which ShiViz applies to pasted logs. */
 const shivizParser = "(?<at>\\S*) (?<kind>\\S*) (?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})";
 
-/** What its second line says: ShiViz shows what the group `trace` finds over the diagram. No host's name has an equals sign. */
+/** ShiViz shows the `trace` group above the diagram. Host names never contain an equals sign. */
 const shivizDelimiter = "=== (?<trace>.*) ===";
 
 /**
- * Names without spaces, no two alike; the last is the host of what no program sees. ShiViz keeps hosts as
- * properties of plain objects, so a name that every object has (`constructor`) is none that it can read.
+ * Unique names without spaces. The last one is the host for network events. ShiViz stores hosts as keys of plain objects, so keys of
+ * `Object.prototype` such as `constructor` are avoided.
  */
 function hostNames(plan: Plan): readonly string[] {
 	const taken = new Set<string>(Object.getOwnPropertyNames(Object.prototype));
@@ -47,15 +45,15 @@ export function* shivizText(source: ExportSource, filter: ExportFilter): Generat
 	const names = hostNames(source.plan);
 	const clocks = new VectorClocks(source.plan.nodes.length);
 	let head = `${shivizParser}\n${shivizDelimiter}\n=== ${metadataLine(metadataOf(source, filter, "shiviz"))} ===\n`;
-	// Only what is shown counts, so every clock before the range stands at nothing, and so do those of messages sent before it.
-	let passed = 0;
+	// Only visible events count, so all clocks are zero before the range, including those of messages sent earlier.
+	let scanned = 0;
 	for (const stored of source.events(queryOf(filter))) {
-		if (++passed % 1_024 === 0) yield "";
+		if (++scanned % 1_024 === 0) yield "";
 		const event = decodeEvent(stored);
 		const isVisible = isWanted(stored, filter, source.plan);
 		const clock = clocks.advance(event, isVisible);
 		if (!isVisible) continue;
-		const text = eventText(event, source.plan).replace(/[\r\n\u2028\u2029]/g, " "); // line ends to a regular expression
+		const text = eventText(event, source.plan).replace(/[\r\n\u2028\u2029]/g, " "); // everything that a regex treats as a line break
 		yield `${head}${secondsText(event.atUs)}s ${event.kind} ${text}\n${names[clocks.hostOf(event)]} ${clockText(clock, names)}\n`;
 		head = "";
 	}

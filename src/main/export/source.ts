@@ -1,7 +1,4 @@
-/**
- * What an export reads and how it is narrowed. Exports stream: an event in, some text out, and no
- * memory that grows with the log.
- */
+/** Input and filter of an export. Events are streamed, so memory does not grow with the log. */
 import { QuorateError } from "../../shared/errors.ts";
 import { type DecodedEvent, decodeRecord, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
 import { type EventKind, eventKindById } from "../../shared/event-schema.ts";
@@ -16,13 +13,13 @@ export interface ExportSource {
 	readonly header: SessionHeader;
 	readonly plan: Plan;
 	readonly branches: readonly SessionBranch[];
-	/** The file, where it is one. */
+	/** Absent for an in-memory source. */
 	readonly path?: string;
-	/** The lab's file, as the session keeps it. */
+	/** The lab file stored in the session. */
 	readonly labText?: string;
-	/** The lab's guide, as the session keeps it. */
+	/** The lab guide stored in the session. */
 	guide?(): string | undefined;
-	/** Null, or left out, for a file that is sound. */
+	/** Null or absent for an intact file. */
 	readonly damage?: SessionDamage | null;
 	events(query?: EventQuery): Iterable<StoredEvent>;
 	head(branch?: number): SessionHead;
@@ -30,21 +27,20 @@ export interface ExportSource {
 	notes(): Iterable<SessionNote>;
 }
 
-/** Bounds are inclusive; leave one out and there is none. */
+/** Bounds are inclusive and optional. */
 export interface ExportFilter {
 	readonly branch?: number;
 	readonly fromUs?: number;
 	readonly toUs?: number;
-	/** Indices of nodes; events of other nodes, and of none, are left out. */
+	/** Node indices. Events of other nodes and events without a node are excluded. */
 	readonly nodes?: ReadonlySet<number>;
 	readonly kinds?: ReadonlySet<EventKind>;
-	/** What it does not find is left out. */
 	readonly search?: SearchQuery;
-	/** The line that the search was read from, for what a file says of itself. */
+	/** Source text of `search`, for the export metadata. */
 	readonly searchLine?: string;
 }
 
-/** Whether an event is to be exported. Cheap where no words are searched for: it looks at the record's head only. */
+/** Without a search, this reads only the record header. */
 export function isWanted(stored: StoredEvent, filter: ExportFilter, plan: Plan): boolean {
 	const { words, start } = stored;
 	const kind = eventKindById[words[start] as number];
@@ -52,33 +48,33 @@ export function isWanted(stored: StoredEvent, filter: ExportFilter, plan: Plan):
 	if (filter.nodes !== undefined && !filter.nodes.has(words[start + recordNodeWord] as number)) return false;
 	const atUs = readUs(words, start + recordAtWord);
 	if (atUs < (filter.fromUs ?? 0) || atUs > (filter.toUs ?? Number.POSITIVE_INFINITY)) return false;
-	return filter.search === undefined || filter.search.isEmpty || isFound(decodeEvent(stored), filter.search, plan);
+	return filter.search === undefined || filter.search.isEmpty || matchesSearch(decodeEvent(stored), filter.search, plan);
 }
 
-function isFound(event: IndexedEvent, search: SearchQuery, plan: Plan): boolean {
+function matchesSearch(event: IndexedEvent, search: SearchQuery, plan: Plan): boolean {
 	const { kind, node, atUs, fields } = event;
 	return matches(search, { kind, node, atUs, peer: Number(fields.to ?? fields.from ?? -1), text: search.texts.length > 0 ? eventText(event, plan) : "" });
 }
 
-/** Events passed over between two signs of life. */
-const restEvery = 1_024;
+/** Number of scanned events between two yields. */
+const yieldIntervalEvents = 1_024;
 
 /**
- * The events to export, in order. Null now and then, also where nothing is found for long, so that
- * whoever writes can rest, tell how far it is, and be called off.
+ * Yields the matching events in order, and null periodically even if nothing matches, so that the caller can report progress or
+ * cancel.
  */
 export function* wantedEvents(source: ExportSource, filter: ExportFilter): Generator<IndexedEvent | null> {
-	let passed = 0;
+	let scanned = 0;
 	for (const stored of source.events(queryOf(filter))) {
-		if (++passed % restEvery === 0) yield null;
+		if (++scanned % yieldIntervalEvents === 0) yield null;
 		if (isWanted(stored, filter, source.plan)) yield decodeEvent(stored);
 	}
 }
 
-/** A piece of a stream: `""` is a chance to rest. */
+/** A piece of export output. `""` only yields control. */
 export type Piece = string | Uint8Array;
 
-/** The reader's part of a filter. */
+/** The part of a filter that the session reader applies. */
 export function queryOf({ branch, fromUs, toUs }: ExportFilter): EventQuery {
 	return { ...(branch === undefined ? {} : { branch }), ...(fromUs === undefined ? {} : { fromUs }), ...(toUs === undefined ? {} : { toUs }) };
 }
@@ -87,14 +83,14 @@ export interface IndexedEvent extends DecodedEvent {
 	readonly index: number;
 }
 
-/** @throws QuorateError `session-damaged` for words that are no event */
+/** @throws QuorateError `session-damaged` if the words are not a valid event */
 export function decodeEvent({ index, words, start }: StoredEvent): IndexedEvent {
 	const event = decodeRecord(words, start);
 	if (typeof event === "string") throw new QuorateError("session-damaged", `event ${index} cannot be read: ${event}`);
 	return { index, ...event };
 }
 
-/** Seconds with all six digits and no unit. */
+/** Seconds with six decimals and no unit. */
 export function secondsText(us: number): string {
 	const seconds = Math.floor(us / 1_000_000);
 	return `${seconds}.${String(us - seconds * 1_000_000).padStart(6, "0")}`;

@@ -1,15 +1,15 @@
 /**
- * Ids of traces and spans for tools that want them random and in hexadecimal: ours are made of who and
- * which, so that the same run gives the same ids. Messages have ids of their own, apart from the spans'.
+ * Hexadecimal trace and span ids. They are derived from node and sequence number instead of being random, so equal runs give equal
+ * ids. Messages use a separate id space.
  *
- * @source OpenTelemetry trace ids: 16 bytes a trace, 8 a span, neither all zero
+ * @source OpenTelemetry: a trace id has 16 bytes, a span id 8, and neither may be all zero
  */
 
 function hex(value: number, digits: number): string {
 	return value.toString(16).padStart(digits, "0");
 }
 
-/** A node's number without the zero that an id must not be. */
+/** Adds 1, because an id must not be zero. */
 const nodeHex = (node: number): string => hex((node + 1) >>> 0, 8);
 const sequenceHex = (sequence: number): string => hex(sequence >>> 0, 8);
 
@@ -27,7 +27,7 @@ export function spanId(node: number, sequence: number): string {
 	return nodeHex(node) + sequenceHex(sequence);
 }
 
-/** Of a message that travels outside of every request. */
+/** Trace id of a message that is sent outside any trace. */
 export function messageTraceId({ from, sequence }: MessageName): string {
 	return `80000000${nodeHex(from)}00000000${sequenceHex(sequence)}`;
 }

@@ -1,7 +1,4 @@
-/**
- * What the space-time diagram has in sight, folded from a log. Bounded: beyond a limit single events become
- * shades.
- */
+/** Folds a log into the data of a timeline drawing. Above a limit, a density map replaces the single events. */
 import { type Band, BandFold } from "../../shared/drawing/bands.ts";
 import type { PictureArrow, PictureDensity, PictureEvent, PictureFault } from "../../shared/drawing/timeline/timeline-picture.ts";
 import { readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
@@ -17,14 +14,14 @@ export interface TimelineData {
 	readonly arrows: readonly PictureArrow[];
 	readonly density: PictureDensity | null;
 	readonly faults: readonly PictureFault[];
-	/** Stretches of faults that reach into it. */
+	/** Fault intervals that overlap the range. */
 	readonly bands: readonly Band[];
 }
 
 export interface TimelineDataOptions {
 	readonly filter: ExportFilter;
 	readonly nodes: readonly number[];
-	/** More events than this become shades. */
+	/** Above this count, a density map is drawn. */
 	readonly eventsMax: number;
 	readonly buckets: number;
 }
@@ -32,66 +29,66 @@ export interface TimelineDataOptions {
 const faultsMax = 4_000;
 const bandsMax = 1_000;
 
-/** Yields now and then, so that the work can be called off. */
+/** Yields periodically to allow cancellation. */
 export function* sightOf(source: ExportSource, { filter, nodes, eventsMax, buckets }: TimelineDataOptions): Generator<"", TimelineData> {
 	const headUs = source.head(filter.branch ?? 0).untilUs;
 	const fromUs = filter.fromUs ?? 0;
 	const toUs = Math.max(fromUs + 1, Math.min(filter.toUs ?? headUs, Math.max(headUs, fromUs + 1)));
-	const shades = new Shades(nodes, { fromUs, toUs, buckets });
+	const densityMap = new DensityMap(nodes, { fromUs, toUs, buckets });
 	const under = new MessagesUnderWay();
 	const events: PictureEvent[] = [];
 	const arrows: PictureArrow[] = [];
 	const faults: PictureFault[] = [];
-	const stretches = new BandFold(source.plan);
-	const isShown = new Set(nodes);
+	const bandFold = new BandFold(source.plan);
+	const shownNodes = new Set(nodes);
 	const wanted = new Set<string>();
-	let isMany = false;
-	let passed = 0;
-	const { fromUs: _, toUs: __, ...fromTheStart } = queryOf(filter); // faults, and what was sent, before the range
-	for (const stored of source.events(fromTheStart)) {
-		if (++passed % 1_024 === 0) yield "";
+	let isOverLimit = false;
+	let scanned = 0;
+	const { fromUs: _, toUs: __, ...queryFromStart } = queryOf(filter); // includes faults and sends before the range
+	for (const stored of source.events(queryFromStart)) {
+		if (++scanned % 1_024 === 0) yield "";
 		const atUs = readUs(stored.words, stored.start + recordAtWord);
-		if (atUs > toUs && (isMany || under.size === 0)) break;
+		if (atUs > toUs && (isOverLimit || under.size === 0)) break;
 		const kind = eventKindById[stored.words[stored.start] as number];
 		if (kind === undefined) continue;
 		const node = stored.words[stored.start + recordNodeWord] as number;
 		if (eventSchema[kind].class === "control" && atUs <= toUs) {
-			stretches.take(decodeEvent(stored), stored.index);
+			bandFold.take(decodeEvent(stored), stored.index);
 			if (faults.length < faultsMax) faults.push({ atUs, kind, node });
 		}
 		const isMessage = kind.startsWith("message");
-		const isSeen = isShown.has(node) && atUs >= fromUs && atUs <= toUs && isWanted(stored, filter, source.plan);
-		if (isSeen) shades.add(node, atUs, kind === "messageDropped");
-		if (isMany || (!isSeen && !isMessage)) continue;
+		const isSeen = shownNodes.has(node) && atUs >= fromUs && atUs <= toUs && isWanted(stored, filter, source.plan);
+		if (isSeen) densityMap.add(node, atUs, kind === "messageDropped");
+		if (isOverLimit || (!isSeen && !isMessage)) continue;
 		const event = decodeEvent(stored);
 		if (isSeen && kind !== "messageDropped") events.push({ index: event.index, atUs, node, kind, lamport: event.lamport });
 		if (isMessage) {
 			if (kind === "messageSent" && isSeen) wanted.add(keyOf(node, event.fields.sequence));
-			if (atUs <= toUs || kind !== "messageSent") takeMessage(event, { under, wanted, isSeen, arrows });
+			if (atUs <= toUs || kind !== "messageSent") applyMessageEvent(event, { under, wanted, isSeen, arrows });
 		}
-		if (events.length > eventsMax) isMany = true;
+		if (events.length > eventsMax) isOverLimit = true;
 	}
-	if (!isMany)
+	if (!isOverLimit)
 		for (const message of under.left)
 			if (wanted.has(keyOf(message.from, message.sequence))) for (const copy of message.copies) arrows.push(arrowOf(message, copy, undefined));
-	const { bands } = stretches.within(fromUs, toUs, bandsMax);
+	const { bands } = bandFold.within(fromUs, toUs, bandsMax);
 	const range = { fromUs, toUs, headUs: Math.max(headUs, 1) };
-	if (isMany) return { ...range, events: [], arrows: [], density: shades.density, faults, bands };
+	if (isOverLimit) return { ...range, events: [], arrows: [], density: densityMap.density, faults, bands };
 	return { ...range, events, arrows: arrows.sort((a, b) => a.sentIndex - b.sentIndex), density: null, faults, bands };
 }
 
 const keyOf = (node: number, sequence: unknown): string => `${node}:${Number(sequence)}`;
 
-interface Arrows {
+interface ArrowContext {
 	readonly under: MessagesUnderWay;
-	/** Messages whose sending is in sight. */
+	/** Keys of messages whose send event is visible. */
 	readonly wanted: Set<string>;
 	readonly isSeen: boolean;
 	readonly arrows: PictureArrow[];
 }
 
-/** A message is drawn when its sending or its end is in sight. */
-function takeMessage(event: IndexedEvent, { under, wanted, isSeen, arrows }: Arrows): void {
+/** A message is drawn if its send event or its end is visible. */
+function applyMessageEvent(event: IndexedEvent, { under, wanted, isSeen, arrows }: ArrowContext): void {
 	const ended = under.take(event);
 	if (ended === undefined) return;
 	if (isSeen || wanted.has(keyOf(ended.message.from, ended.message.sequence))) arrows.push(arrowOf(ended.message, ended.copy, event));
@@ -106,7 +103,7 @@ function arrowOf(
 	return { from, to, name, copy, sentIndex: sent.index, sentUs, endIndex: end?.index ?? -1, endUs: end?.atUs ?? -1, fate };
 }
 
-class Shades {
+class DensityMap {
 	readonly #lanes: ReadonlyMap<number, number>;
 	readonly #density: PictureDensity & { readonly counts: Float64Array; readonly lost: Float64Array };
 

@@ -1,12 +1,11 @@
 /**
- * Trace Event JSON, for Perfetto and chrome://tracing. Each node is a process; its spans and its CPU
- * work are complete events on lanes of their own, messages are small slices with arrows between them, and
- * every other event is an instant, so that nothing of the log is left out. Times are virtual.
+ * Exports Trace Event JSON for Perfetto and chrome://tracing, in simulation time. Each node is a process. Spans and CPU work are
+ * complete events on their own lanes, messages are short slices joined by flow arrows, and all other events are instant events.
  *
- * An arrow is told by the two slices that it joins (`bind_id`), not by events of its own (phases s and f):
- * those hang on the slice of the thread that began last, which for messages of one instant is another's.
+ * Arrows use `bind_id` on their two slices. Flow events (phases s and f) would bind to the thread's most recent slice, which is the
+ * wrong one for simultaneous messages.
  *
- * @source Trace Event Format (Chromium project); Perfetto's importer, which reads ids of arrows as hexadecimal
+ * @source Trace Event Format (Chromium project); Perfetto's importer, which parses flow ids as hexadecimal
  */
 import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
@@ -15,13 +14,13 @@ import { Lanes } from "./lanes.ts";
 import { metadataOf } from "./metadata.ts";
 import { type ExportFilter, type ExportSource, type IndexedEvent, wantedEvents } from "./source.ts";
 
-/** Of what says something about a process or a thread, and is nothing that happened; readers want a category and an instant of everything. */
-const about = { ph: "M", cat: "__metadata", ts: 0 } as const;
-/** Threads of a process: one for events, then lanes of CPU work, then lanes of spans. */
+/** Common fields of metadata events. Viewers require a category and a timestamp on every event. */
+const metadataFields = { ph: "M", cat: "__metadata", ts: 0 } as const;
+/** Thread ids in a process: one for events, then the CPU lanes, then the span lanes. */
 const eventsThread = 1;
 const computeThreads = 100;
 const spanThreads = 10_000;
-/** Slices that arrows hang on must have a width. */
+/** Arrows bind only to slices with a nonzero duration. */
 const messageDurationUs = 1;
 
 interface OpenSpan {
@@ -30,7 +29,7 @@ interface OpenSpan {
 	readonly startedUs: number;
 }
 
-/** What is going on at one node. */
+/** Lanes and open spans of one node. */
 class NodeTrack {
 	readonly compute = new Lanes();
 	readonly spans = new Lanes();
@@ -45,7 +44,7 @@ class TraceWriter {
 	readonly #tracks = new Map<number, NodeTrack>();
 	readonly #threads = new Set<number>();
 	readonly #processes = new Set<number>();
-	/** Messages whose arrow has begun. */
+	/** Ids of arrows that have a start but no end yet. */
 	readonly #arrows = new Set<string>();
 	#lines: string[] = [];
 	#lastUs = 0;
@@ -55,7 +54,7 @@ class TraceWriter {
 		this.#names = new Names(plan);
 	}
 
-	/** @returns the trace events that an event of the log makes, as JSON */
+	/** @returns the serialised trace events for one log event */
 	take(event: IndexedEvent): readonly string[] {
 		this.#lines = [];
 		this.#lastUs = event.atUs;
@@ -63,10 +62,10 @@ class TraceWriter {
 		return this.#lines;
 	}
 
-	/** What is still going on when the log ends. */
+	/** Closes the spans that are open at the end of the log. */
 	end(): readonly string[] {
 		this.#lines = [];
-		for (const node of this.#tracks.keys()) this.#breakOff(node, this.#lastUs);
+		for (const node of this.#tracks.keys()) this.#abortSpans(node, this.#lastUs);
 		return this.#lines;
 	}
 
@@ -106,7 +105,7 @@ class TraceWriter {
 				return;
 			}
 			case "nodeCrashed":
-				this.#breakOff(node, atUs);
+				this.#abortSpans(node, atUs);
 				this.#instant(event);
 				return;
 			default:
@@ -118,7 +117,7 @@ class TraceWriter {
 		const { node, atUs, fields } = event;
 		const { open, spans } = this.#track(node);
 		const span = open.get(sequence);
-		// Its beginning may lie before what is exported.
+		// The span may have started before the exported range.
 		const lane = span?.lane ?? spans.place(startedUs, atUs);
 		open.delete(sequence);
 		spans.leave(lane, atUs);
@@ -126,8 +125,8 @@ class TraceWriter {
 		this.#slice(node, spanThreads + lane, `spans ${lane + 1}`, this.#text("name", event), span?.startedUs ?? startedUs, atUs, args);
 	}
 
-	/** A crash, or the end of the log, leaves spans without an end of their own. */
-	#breakOff(node: number, atUs: number): void {
+	/** Closes a node's open spans after a crash or at the end of the log. */
+	#abortSpans(node: number, atUs: number): void {
 		const { open, spans } = this.#track(node);
 		for (const { lane, name, startedUs } of open.values()) {
 			spans.leave(lane, atUs);
@@ -136,17 +135,17 @@ class TraceWriter {
 		open.clear();
 	}
 
-	#message(way: "out" | "in", event: IndexedEvent, id: string, pid: number): void {
+	#message(direction: "out" | "in", event: IndexedEvent, id: string, pid: number): void {
 		const { atUs, kind } = event;
 		const args = { ...this.#names.fields(event), text: eventText(event, this.#plan) };
 		const name = kind === "messageDropped" ? `lost: ${String(event.fields.reason)}` : this.#text("name", event) || kind;
 		this.#thread(pid, eventsThread, "events");
-		this.#push({ ph: "X", name, cat: kind, pid, tid: eventsThread, ts: atUs, dur: messageDurationUs, ...this.#arrow(way, id), args });
+		this.#push({ ph: "X", name, cat: kind, pid, tid: eventsThread, ts: atUs, dur: messageDurationUs, ...this.#arrow(direction, id), args });
 	}
 
-	/** An end whose beginning lies before what is exported gets no arrow, nor does a second beginning in a file that lies. */
-	#arrow(way: "out" | "in", id: string): Properties {
-		if (way === "in") return this.#arrows.delete(id) ? { bind_id: id, flow_in: true } : {};
+	/** No arrow is drawn if the send precedes the exported range, or for a repeated send in a forged file. */
+	#arrow(direction: "out" | "in", id: string): Properties {
+		if (direction === "in") return this.#arrows.delete(id) ? { bind_id: id, flow_in: true } : {};
 		if (this.#arrows.has(id)) return {};
 		this.#arrows.add(id);
 		return { bind_id: id, flow_out: true };
@@ -166,13 +165,13 @@ class TraceWriter {
 		this.#push({ ph: "X", name, cat: tid < spanThreads ? "compute" : "span", pid, tid, ts: startUs, dur: Math.max(0, endUs - startUs), args });
 	}
 
-	/** Process 1 is the network; a node's is its index and two. Viewers take process 0 for the system's own. */
+	/** The network has pid 1 and a node its index + 2. Viewers reserve pid 0 for the system. */
 	#process(node: number): number {
 		const pid = node >= 0 ? node + 2 : 1;
 		if (this.#processes.has(pid)) return pid;
 		this.#processes.add(pid);
-		this.#push({ ...about, name: "process_name", pid, args: { name: node >= 0 ? (this.#names.node(node) ?? `#${node}`) : "network" } });
-		this.#push({ ...about, name: "process_sort_index", pid, args: { sort_index: pid } });
+		this.#push({ ...metadataFields, name: "process_name", pid, args: { name: node >= 0 ? (this.#names.node(node) ?? `#${node}`) : "network" } });
+		this.#push({ ...metadataFields, name: "process_sort_index", pid, args: { sort_index: pid } });
 		return pid;
 	}
 
@@ -180,13 +179,13 @@ class TraceWriter {
 		const key = pid * 1_000_000 + tid;
 		if (this.#threads.has(key)) return;
 		this.#threads.add(key);
-		this.#push({ ...about, name: "thread_name", pid, tid, args: { name } });
-		this.#push({ ...about, name: "thread_sort_index", pid, tid, args: { sort_index: tid } });
+		this.#push({ ...metadataFields, name: "thread_name", pid, tid, args: { name } });
+		this.#push({ ...metadataFields, name: "thread_sort_index", pid, tid, args: { sort_index: tid } });
 	}
 
 	#track(node: number): NodeTrack {
-		const known = this.#tracks.get(node);
-		if (known !== undefined) return known;
+		const existing = this.#tracks.get(node);
+		if (existing !== undefined) return existing;
 		const track = new NodeTrack();
 		this.#tracks.set(node, track);
 		return track;
@@ -203,7 +202,7 @@ class TraceWriter {
 
 const hex = (value: number, digits: number): string => value.toString(16).padStart(digits, "0");
 
-/** 64 bits: who sent it, which copy, and its number. */
+/** A 64-bit id made of sender, copy number and sequence number. */
 function arrowId(from: number, sequence: number, copy: number): string {
 	return `0x${hex((from + 1) & 0xffff, 4)}${hex(copy & 0xffff, 4)}${hex(sequence >>> 0, 8)}`;
 }

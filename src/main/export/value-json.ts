@@ -1,6 +1,6 @@
 /**
- * Any decoded value as JSON text, whatever a file made it hold: bytes become `{"$base64": "..."}`,
- * numbers that JSON lacks `{"$number": "NaN"}`, and what nests too deep `{"$tooDeep": true}`.
+ * Serialises any decoded value as JSON. Bytes become `{"$base64": "..."}`, non-finite numbers `{"$number": "NaN"}` and overly nested
+ * values `{"$tooDeep": true}`.
  */
 import { decode } from "../../shared/codec.ts";
 
@@ -27,7 +27,7 @@ export function valueJson(value: unknown): string {
 	return textOf(value, 0);
 }
 
-/** @returns the decoded body; bytes that are no encoding come as `{ $undecodable: bytes }` */
+/** @returns the decoded body, or `{ $undecodable: bytes }` for an invalid encoding */
 export function bodyValue(body: Uint8Array): unknown {
 	if (body.length === 0) return null;
 	try {

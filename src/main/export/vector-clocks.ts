@@ -1,10 +1,10 @@
 /**
- * Vector clocks derived from a log: program order on each host, and an edge from each sending to what
- * became of the message. Only visible events count, so that each host's own count starts at 1 and
- * rises by exactly 1 whatever is left out; what happened before still does, through the hidden ones.
+ * Derives vector clocks from a log, using program order on each host and an edge from each send to the message's later events. Only
+ * visible events tick, so a host's own counter starts at 1 and increases by exactly 1 under any filter. Hidden events still
+ * propagate causality.
  *
- * Hosts are the nodes, and one more for what no program sees: faults of the network, and the end of a
- * lost message. That host never sends, so a loss is nobody's past.
+ * The hosts are the nodes plus a network host for network faults and message losses. That host never sends, so a loss is in no
+ * node's causal past.
  *
  * @source Fidge (1988), Mattern (1989)
  */
@@ -12,14 +12,14 @@ import type { IndexedEvent } from "./source.ts";
 
 interface InFlight {
 	readonly clock: Int32Array;
-	/** Copies under way. */
+	/** Number of copies in flight. */
 	copies: number;
 }
 
 export class VectorClocks {
 	readonly #clocks: readonly Int32Array[];
 	readonly #inFlight = new Map<number, InFlight>();
-	/** The host of what no program sees. */
+	/** Host index for events that no program observes. */
 	readonly world: number;
 
 	constructor(nodeCount: number) {
@@ -27,7 +27,7 @@ export class VectorClocks {
 		this.#clocks = Array.from({ length: nodeCount + 1 }, () => new Int32Array(nodeCount + 1));
 	}
 
-	/** Messages under way: what the memory of a derivation grows with. */
+	/** Number of messages in flight, which determines memory use. */
 	get inFlight(): number {
 		return this.#inFlight.size;
 	}
@@ -45,47 +45,47 @@ export class VectorClocks {
 	}
 
 	/**
-	 * Takes the next event of the log, hidden or not.
-	 * @returns the clock of its host after it, valid until the next call
+	 * Applies the next event of the log, visible or not.
+	 * @returns its host's clock after the event, valid until the next call
 	 */
 	advance(event: IndexedEvent, isVisible: boolean): Int32Array {
 		const host = this.hostOf(event);
 		const clock = this.#clocks[host] as Int32Array;
-		const sent = this.#sentBefore(event);
+		const sent = this.#clockAtSend(event);
 		if (sent !== undefined) for (let i = 0; i < clock.length; i++) clock[i] = Math.max(clock[i] as number, sent[i] as number);
 		if (isVisible) clock[host] = (clock[host] as number) + 1;
 		if (event.kind === "messageSent") this.#inFlight.set(key(event.node, event.fields.sequence), { clock: clock.slice(), copies: 1 });
 		return clock;
 	}
 
-	/** The sender's clock at the sending of the message this event is about. */
-	#sentBefore({ kind, node, fields }: IndexedEvent): Int32Array | undefined {
+	/** The sender's clock when the event's message was sent. */
+	#clockAtSend({ kind, node, fields }: IndexedEvent): Int32Array | undefined {
 		switch (kind) {
 			case "messageDelivered":
-				return this.#take(key(fields.from, fields.sequence), -1);
+				return this.#adjustCopies(key(fields.from, fields.sequence), -1);
 			case "messageDropped":
-				return this.#take(key(node, fields.sequence), -1);
+				return this.#adjustCopies(key(node, fields.sequence), -1);
 			case "messageDuplicated":
-				return this.#take(key(node, fields.sequence), 1);
+				return this.#adjustCopies(key(node, fields.sequence), 1);
 			case "messageHeld":
 			case "messageForwarded":
-				return this.#take(key(node, fields.sequence), 0);
+				return this.#adjustCopies(key(node, fields.sequence), 0);
 			default:
 				return undefined;
 		}
 	}
 
-	#take(message: number, copies: number): Int32Array | undefined {
+	#adjustCopies(message: number, delta: number): Int32Array | undefined {
 		const sent = this.#inFlight.get(message);
 		if (sent === undefined) return undefined;
-		sent.copies += copies;
+		sent.copies += delta;
 		if (sent.copies <= 0) this.#inFlight.delete(message);
 		return sent.clock;
 	}
 }
 
-const sequences = 4_294_967_296;
+const sequenceRange = 4_294_967_296;
 
 function key(node: string | number | undefined, sequence: string | number | undefined): number {
-	return Number(node) * sequences + Number(sequence);
+	return Number(node) * sequenceRange + Number(sequence);
 }

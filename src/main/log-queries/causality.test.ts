@@ -1,4 +1,7 @@
-/** The cone of an event is what a search over all happened-before pairs finds, on nodes, links and messages too. */
+/**
+ * Compares an event's causal cone, including its nodes, links and messages, with a brute-force search over the happened-before
+ * relation.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MemoryLog } from "../../../test/support/memory-log.ts";
@@ -14,25 +17,25 @@ const runs = [
 	["causal-broadcast", { variant: "lossy" }],
 ] as const;
 
-const onTheWay = new Set(["messageDropped", "messageDuplicated", "messageHeld", "messageForwarded"]);
+const transitKinds = new Set(["messageDropped", "messageDuplicated", "messageHeld", "messageForwarded"]);
 const commands = new Set(["commandApplied", "commandRefused"]);
 
-interface Told {
+interface TestEvent {
 	readonly kind: string;
 	readonly atUs: number;
 	readonly node: number;
 	readonly fields: { readonly [field: string]: number | string };
 }
 
-/** Pairs of events of which the first came directly before the second, by the rules and nothing else. */
-function pairsOf(events: readonly Told[]): readonly (readonly [before: number, after: number])[] {
+/** Direct happened-before edges, derived straight from the definition. */
+function pairsOf(events: readonly TestEvent[]): readonly (readonly [before: number, after: number])[] {
 	const pairs: [number, number][] = [];
 	const lastOf = new Map<number, number>();
 	const sent = new Map<string, number>();
-	/** The last step of each message's way. */
+	/** Index of each message's latest forward or hold event. */
 	const steps = new Map<string, number>();
 	events.forEach(({ kind, node, fields }, index) => {
-		if (onTheWay.has(kind)) {
+		if (transitKinds.has(kind)) {
 			const key = messageKey(node, Number(fields.sequence));
 			pairs.push([sent.get(key) as number, index]);
 			if (kind === "messageForwarded" || kind === "messageHeld") steps.set(key, index);
@@ -52,69 +55,70 @@ function pairsOf(events: readonly Told[]): readonly (readonly [before: number, a
 	return pairs;
 }
 
-function reach(pairs: readonly (readonly [number, number])[], from: number): ReadonlySet<number> {
+function reachableFrom(pairs: readonly (readonly [number, number])[], from: number): ReadonlySet<number> {
 	const next = new Map<number, number[]>();
 	for (const [a, b] of pairs) next.set(a, [...(next.get(a) ?? []), b]);
-	const found = new Set<number>();
-	const open = [from];
-	for (let at = open.pop(); at !== undefined; at = open.pop()) {
-		for (const to of next.get(at) ?? []) {
-			if (found.has(to)) continue;
-			found.add(to);
-			open.push(to);
+	const reached = new Set<number>();
+	const stack = [from];
+	for (let current = stack.pop(); current !== undefined; current = stack.pop()) {
+		for (const to of next.get(current) ?? []) {
+			if (reached.has(to)) continue;
+			reached.add(to);
+			stack.push(to);
 		}
 	}
-	return found;
+	return reached;
 }
 
-/** Looked for in short slices: that others are answered between them changes nothing. */
+/** Uses short slices, which must not affect the result. */
 function coneOf(open: OpenLog, index: number, limit: number): ReturnType<typeof causalityOf> {
 	return causalityOf({ log: () => open, sliceEvents: 100, rest: () => Promise.resolve() }, index, limit);
 }
 
-describe.each(runs)("in %s", (lab, wishes) => {
-	const log = new MemoryLog(lab, wishes);
+describe.each(runs)("in %s", (lab, overrides) => {
+	const log = new MemoryLog(lab, overrides);
 	const open = log.open();
-	const events = log.events.map(({ words, start }) => decodeRecord(words, start) as Told);
+	const events = log.events.map(({ words, start }) => decodeRecord(words, start) as TestEvent);
 	const pairs = pairsOf(events);
 	const backwards = pairs.map(([a, b]) => [b, a] as const);
-	const isKnown = (index: number): boolean => !commands.has(events[index]?.kind ?? "") && (events[index]?.node ?? -1) >= 0;
-	const indexes = events.flatMap((_, index) => (isKnown(index) ? [index] : []));
+	const isNodeEvent = (index: number): boolean => !commands.has(events[index]?.kind ?? "") && (events[index]?.node ?? -1) >= 0;
+	const indexes = events.flatMap((_, index) => (isNodeEvent(index) ? [index] : []));
 
-	test("what led to an event and what came of it is all that happened before and after it, and no more", async () => {
+	test("the cone has exactly the events that happened before and after an event", async () => {
 		expect(indexes.length).toBeGreaterThan(200);
 		await fc.assert(
 			fc.asyncProperty(fc.constantFrom(...indexes), async (index) => {
-				const told = await coneOf(open, index, 20_000);
-				expect(told.truncated).toBe(false);
-				// Commands are told beside: nothing happens before them.
-				expect(new Set(told.past.filter((one) => !commands.has(events[one]?.kind ?? "")))).toEqual(reach(backwards, index));
-				expect(new Set(told.future)).toEqual(reach(pairs, index));
+				const cone = await coneOf(open, index, 20_000);
+				expect(cone.truncated).toBe(false);
+				// Commands are reported in addition; they have no happened-before edges.
+				expect(new Set(cone.past.filter((item) => !commands.has(events[item]?.kind ?? "")))).toEqual(reachableFrom(backwards, index));
+				expect(new Set(cone.future)).toEqual(reachableFrom(pairs, index));
 			}),
 			{ seed: 4, numRuns: 40 },
 		);
 	});
 
-	test("the nodes, links and messages of the cone are those of its events", async () => {
+	test("the cone's nodes, links and messages match its events", async () => {
 		const names = indexOf(log.kernel.plan).vertexNames;
 		await fc.assert(
 			fc.asyncProperty(fc.constantFrom(...indexes), async (index) => {
 				const { past, future, nodes, links, messages } = await coneOf(open, index, 20_000);
-				const own = onTheWay.has(events[index]?.kind ?? "") ? [] : [index];
+				const own = transitKinds.has(events[index]?.kind ?? "") ? [] : [index];
 				const nodesIn = (list: readonly number[]): ReadonlySet<number> =>
-					new Set([...list, ...own].flatMap((one) => (isKnown(one) && !onTheWay.has(events[one]?.kind ?? "") ? [events[one]?.node ?? -1] : [])));
-				const told = (side: string): ReadonlySet<number> => new Set(nodes.flatMap((one) => (one.side === side || one.side === "both" ? [one.node] : [])));
-				expect(told("past")).toEqual(nodesIn(past));
-				expect(told("future")).toEqual(nodesIn(future));
-				const futureSent = [index, ...future].filter((one) => events[one]?.kind === "messageSent");
+					new Set([...list, ...own].flatMap((item) => (isNodeEvent(item) && !transitKinds.has(events[item]?.kind ?? "") ? [events[item]?.node ?? -1] : [])));
+				const nodesOnSide = (side: string): ReadonlySet<number> =>
+					new Set(nodes.flatMap((item) => (item.side === side || item.side === "both" ? [item.node] : [])));
+				expect(nodesOnSide("past")).toEqual(nodesIn(past));
+				expect(nodesOnSide("future")).toEqual(nodesIn(future));
+				const futureSent = [index, ...future].filter((item) => events[item]?.kind === "messageSent");
 				expect(messages.filter(({ side }) => side === "future").length).toBe(futureSent.length);
-				const arrived = [...past, ...own].filter((one) => events[one]?.kind === "messageDelivered");
-				const led = new Set(arrived.map((one) => messageKey(Number(events[one]?.fields.from), Number(events[one]?.fields.sequence))));
+				const arrived = [...past, ...own].filter((item) => events[item]?.kind === "messageDelivered");
+				const expectedPast = new Set(arrived.map((item) => messageKey(Number(events[item]?.fields.from), Number(events[item]?.fields.sequence))));
 				if (own.length > 0)
-					expect(new Set(messages.filter(({ side }) => side === "past").map(({ from, sequence }) => messageKey(from, sequence)))).toEqual(led);
+					expect(new Set(messages.filter(({ side }) => side === "past").map(({ from, sequence }) => messageKey(from, sequence)))).toEqual(expectedPast);
 				for (const { link, side } of links) {
 					const { a, b } = log.kernel.plan.links[link] ?? { a: -1, b: -1 };
-					// A link is lit only where somebody at one of its ends is, unless a switch is.
+					// Both ends of a link in the cone are in the cone too, unless one is a switch.
 					const ends = [a, b].filter((vertex) => vertex < log.kernel.plan.nodes.length);
 					if (ends.length === 2 && own.length > 0)
 						expect(
@@ -128,9 +132,9 @@ describe.each(runs)("in %s", (lab, wishes) => {
 	});
 });
 
-test("a command's future is what it did, and that has the command in its past", async () => {
+test("a command's effects are in its future, and it is in their past", async () => {
 	const log = new MemoryLog("front-door", runs[0][1]);
-	const events = log.events.map(({ words, start }) => decodeRecord(words, start) as Told);
+	const events = log.events.map(({ words, start }) => decodeRecord(words, start) as TestEvent);
 	const crash = events.findIndex(({ kind }) => kind === "nodeCrashed");
 	const command = events.findLastIndex(({ kind }, index) => kind === "commandApplied" && index < crash);
 	const names = indexOf(log.kernel.plan);
@@ -143,7 +147,7 @@ test("a command's future is what it did, and that has the command in its past", 
 	expect(links).toEqual([{ link: names.linkBetween(names.vertexOf("balancer") ?? -1, names.vertexOf("web-2") ?? -1), side: "both" }]);
 });
 
-test("a long cone is told in part, with the nodes it reaches", async () => {
+test("a truncated cone still reports the nodes that it reaches", async () => {
 	const log = new MemoryLog("front-door", runs[0][1]);
 	const { future, truncated, nodes } = await coneOf(log.open(), 40, 10);
 	expect(future).toHaveLength(10);
@@ -151,16 +155,18 @@ test("a long cone is told in part, with the nodes it reaches", async () => {
 	expect(nodes.length).toBe(log.kernel.plan.nodes.length);
 });
 
-test("nodes are told in the order in which the cone reaches them, whatever the event", async () => {
+test("nodes are listed in the order in which the cone reaches them", async () => {
 	const log = new MemoryLog("front-door", runs[0][1]);
-	const events = log.events.map(({ words, start }) => decodeRecord(words, start) as Told);
-	const ofNodes = events.flatMap(({ kind, node }, index) => (node >= 0 && !onTheWay.has(kind) && !commands.has(kind) ? [index] : []));
+	const events = log.events.map(({ words, start }) => decodeRecord(words, start) as TestEvent);
+	const nodeEventIndexes = events.flatMap(({ kind, node }, index) => (node >= 0 && !transitKinds.has(kind) && !commands.has(kind) ? [index] : []));
 	await fc.assert(
-		fc.asyncProperty(fc.constantFrom(...ofNodes), async (index) => {
+		fc.asyncProperty(fc.constantFrom(...nodeEventIndexes), async (index) => {
 			const { past, future, nearest } = await coneOf(log.open(), index, 20_000);
 			const own = events[index]?.node;
 			const inOrder = (side: readonly number[]): readonly number[] => [
-				...new Set(side.flatMap((one) => (onTheWay.has(events[one]?.kind ?? "") || (events[one]?.node ?? -1) < 0 ? [] : [events[one]?.node as number]))),
+				...new Set(
+					side.flatMap((item) => (transitKinds.has(events[item]?.kind ?? "") || (events[item]?.node ?? -1) < 0 ? [] : [events[item]?.node as number])),
+				),
 			];
 			expect(nearest.past).toEqual(inOrder(past).filter((node) => node !== own));
 			expect(nearest.future).toEqual(inOrder(future).filter((node) => node !== own));

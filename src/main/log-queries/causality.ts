@@ -1,7 +1,6 @@
 /**
- * What led to an event and what came of it: the events of a node in order, and messages from sending to
- * delivery. One walk each way, however far the cone reaches. What the network does to a message on its way
- * happens to the message and not to its sender, who learns nothing of it.
+ * Computes the causal past and future of an event from program order and send-to-delivery edges, with one scan in each direction.
+ * Network events such as forwarding and loss belong to the message, not to its sender, which cannot observe them.
  * @source Lamport: Time, Clocks, and the Ordering of Events in a Distributed System (CACM 1978)
  */
 import type { CallReply } from "../../shared/contract/calls.ts";
@@ -20,7 +19,7 @@ const deliveredCopy = offsetOf("messageDelivered", "copy");
 const forwardedVertex = offsetOf("messageForwarded", "vertex");
 const forwardedCopy = offsetOf("messageForwarded", "copy");
 
-/** Where the number of the message is, in what the network says of one. */
+/** Offset of the message's sequence number in each kind of network event. */
 const sequenceOffsets: ReadonlyMap<number, number> = new Map([
 	[idOf.messageDropped, offsetOf("messageDropped", "sequence")],
 	[idOf.messageDuplicated, offsetOf("messageDuplicated", "sequence")],
@@ -36,44 +35,44 @@ const linkOffsets: ReadonlyMap<number, number> = new Map([
 	[idOf.linkChanged, offsetOf("linkChanged", "link")],
 ]);
 const droppedReason = offsetOf("messageDropped", "reason");
-/** Losses that a command may bring about at its own instant. */
-const doneReasons: ReadonlySet<DropReason | undefined> = new Set<DropReason>(["cut", "partition", "command", "nodeDown"]);
+/** Drop reasons that a command can cause immediately. */
+const commandDropReasons: ReadonlySet<DropReason | undefined> = new Set<DropReason>(["cut", "partition", "command", "nodeDown"]);
 
 const scanEventsMax = 400_000;
-/** Looked at beyond the events that are told, for what the cone reaches. */
-const beyondEventsMax = 50_000;
+/** Events scanned after truncation, to find more nodes and links of the cone. */
+const afterTruncationEventsMax = 50_000;
 
 export function eventAt({ session, branch }: OpenLog, index: number): StoredEvent | undefined {
 	for (const event of session.events({ branch, fromIndex: index, toIndex: index })) return event;
 	return undefined;
 }
 
-/** The message that a network event is about; null for any other event. */
-function travellerOf(event: StoredEvent): string | null {
+/** Key of the message that a network event refers to; null for other events. */
+function networkMessageKey(event: StoredEvent): string | null {
 	const offset = sequenceOffsets.get(kindOf(event));
 	return offset === undefined ? null : messageKey(nodeOf(event), wordOf(event, offset));
 }
 
-/** A message of which one end is known to lie in the cone. */
-interface Traveller {
-	/** Past: the copy that was delivered; future: any. */
+/** A message with one end in the cone. */
+interface TrackedMessage {
+	/** In the past, the delivered copy. In the future, null for any copy. */
 	readonly copy: number | null;
 	readonly to: number;
-	/** Where it was passed on, in the order of its way. */
+	/** Vertices that forwarded the message, in route order. */
 	readonly via: number[];
 }
 
-/** One side of the cone as it is walked. */
-class Side {
+/** Scan state of the past or the future side of the cone. */
+class ConeSideScan {
 	readonly indexes: number[] = [];
 	truncated = false;
 	readonly nodes = new Set<number>();
-	readonly messages = new Map<string, Traveller>();
+	readonly messages = new Map<string, TrackedMessage>();
 	readonly #cone: ConeBuilder;
 	readonly #name: ConeMessageSide;
 	readonly #limit: number;
 	#scanned = 0;
-	#beyond = 0;
+	#scannedAfterTruncation = 0;
 
 	constructor(cone: ConeBuilder, name: ConeMessageSide, limit: number) {
 		this.#cone = cone;
@@ -81,10 +80,10 @@ class Side {
 		this.#limit = limit;
 	}
 
-	/** False once enough was looked at. */
+	/** Counts one scanned event. Returns false when the scan should stop. */
 	goesOn(): boolean {
 		if (++this.#scanned > scanEventsMax) this.truncated = true;
-		else if (this.truncated && (++this.#beyond > beyondEventsMax || this.#cone.isWhole(this.#name))) return false;
+		else if (this.truncated && (++this.#scannedAfterTruncation > afterTruncationEventsMax || this.#cone.isWhole(this.#name))) return false;
 		return this.#scanned <= scanEventsMax;
 	}
 
@@ -93,57 +92,58 @@ class Side {
 		else this.truncated = true;
 	}
 
-	/** An event of this node lies in the cone, and so do all of its on that side. */
+	/** Adds a node that has an event in the cone. Its other events on this side are then in the cone too. */
 	join(node: number): void {
 		this.nodes.add(node);
 		this.#cone.node(node, this.#name);
 	}
 
-	/** A link that a command changed. */
+	/** Adds the link that the event changed, if any. */
 	changed(event: StoredEvent): void {
 		const offset = linkOffsets.get(kindOf(event));
 		if (offset !== undefined) this.#cone.link(wordOf(event, offset), this.#name);
 	}
 
-	crossed(event: StoredEvent, from: number, { to, via }: Traveller): void {
+	crossed(event: StoredEvent, from: number, { to, via }: TrackedMessage): void {
 		this.#cone.crossed({ from, to, via }, this.#name);
 		if (kindOf(event) === idOf.messageSent) this.carried(event);
 	}
 
-	/** A message that was sent lies on this side. */
+	/** Adds the message of a send event to this side. */
 	carried(event: StoredEvent): void {
 		this.#cone.message({ from: nodeOf(event), sequence: wordOf(event, sentSequence), side: this.#name });
 	}
 }
 
-/** A message that is just passed on has come as far as there. */
-function wayBefore(origin: StoredEvent): number[] {
+/** The known route of the origin's message: its vertex if the origin is a forward event. */
+function initialRoute(origin: StoredEvent): number[] {
 	return kindOf(origin) === idOf.messageForwarded ? [wordOf(origin, forwardedVertex)] : [];
 }
 
-function isDoneTo(event: StoredEvent): boolean {
-	if (kindOf(event) === idOf.messageDropped) return doneReasons.has(dropReasons[wordOf(event, droppedReason)]);
+function isCommandEffect(event: StoredEvent): boolean {
+	if (kindOf(event) === idOf.messageDropped) return commandDropReasons.has(dropReasons[wordOf(event, droppedReason)]);
 	return controlKinds.has(kindOf(event)) && !commandKinds.has(kindOf(event));
 }
 
-async function walkBack(sliced: Sliced, origin: StoredEvent, side: Side): Promise<void> {
-	/** The instant of a fault whose command comes next. */
+async function scanPast(context: Sliced, origin: StoredEvent, side: ConeSideScan): Promise<void> {
+	/** Time of the fault whose command the backward scan will reach next; -1 if none. */
 	let commandUs = controlKinds.has(kindOf(origin)) && !commandKinds.has(kindOf(origin)) ? atUsOf(origin) : -1;
-	const expect = (event: StoredEvent): void => {
+	const trackMessage = (event: StoredEvent): void => {
 		if (kindOf(event) === idOf.messageDelivered) side.messages.set(deliveredKey(event), { copy: wordOf(event, deliveredCopy), to: nodeOf(event), via: [] });
 	};
-	const traveller = travellerOf(origin);
-	if (traveller !== null) side.messages.set(traveller, { copy: null, to: -1, via: wayBefore(origin) });
+	const originKey = networkMessageKey(origin);
+	if (originKey !== null) side.messages.set(originKey, { copy: null, to: -1, via: initialRoute(origin) });
 	else if (nodeOf(origin) >= 0) side.nodes.add(nodeOf(origin));
-	expect(origin);
-	const take = (event: StoredEvent): boolean => {
+	trackMessage(origin);
+	const visit = (event: StoredEvent): boolean => {
 		if (!side.goesOn()) return true;
 		const kind = kindOf(event);
-		const passing = travellerOf(event);
-		if (passing !== null) {
-			const way = side.messages.get(passing);
-			if (way === undefined || kind === idOf.messageDropped) return false;
-			if (kind === idOf.messageForwarded && (way.copy === null || way.copy === wordOf(event, forwardedCopy))) way.via.unshift(wordOf(event, forwardedVertex));
+		const key = networkMessageKey(event);
+		if (key !== null) {
+			const message = side.messages.get(key);
+			if (message === undefined || kind === idOf.messageDropped) return false;
+			if (kind === idOf.messageForwarded && (message.copy === null || message.copy === wordOf(event, forwardedCopy)))
+				message.via.unshift(wordOf(event, forwardedVertex));
 			side.take(event);
 			return false;
 		}
@@ -152,68 +152,68 @@ async function walkBack(sliced: Sliced, origin: StoredEvent, side: Side): Promis
 			commandUs = -1;
 			return false;
 		}
-		const way = kind === idOf.messageSent ? side.messages.get(sentKey(event)) : undefined;
-		if (way === undefined && !side.nodes.has(nodeOf(event))) return false;
-		if (way !== undefined) side.crossed(event, nodeOf(event), way);
+		const message = kind === idOf.messageSent ? side.messages.get(sentKey(event)) : undefined;
+		if (message === undefined && !side.nodes.has(nodeOf(event))) return false;
+		if (message !== undefined) side.crossed(event, nodeOf(event), message);
 		side.join(nodeOf(event));
-		expect(event);
+		trackMessage(event);
 		if (controlKinds.has(kind)) commandUs = atUsOf(event);
 		side.take(event);
 		return false;
 	};
-	await scanInSlices(sliced, { toIndex: origin.index - 1, isBackwards: true }, take);
+	await scanInSlices(context, { toIndex: origin.index - 1, isBackwards: true }, visit);
 }
 
-async function walkOn(sliced: Sliced, origin: StoredEvent, side: Side): Promise<void> {
-	/** While what follows is what the command did. */
-	let doneUs = kindOf(origin) === idOf.commandApplied ? atUsOf(origin) : -1;
-	const expect = (event: StoredEvent): void => {
+async function scanFuture(context: Sliced, origin: StoredEvent, side: ConeSideScan): Promise<void> {
+	/** Time of the origin command while its effects are being scanned; otherwise -1. */
+	let commandUs = kindOf(origin) === idOf.commandApplied ? atUsOf(origin) : -1;
+	const trackMessage = (event: StoredEvent): void => {
 		if (kindOf(event) !== idOf.messageSent) return;
 		side.messages.set(sentKey(event), { copy: null, to: wordOf(event, sentTo), via: [] });
 		side.carried(event);
 	};
-	const traveller = travellerOf(origin);
-	if (traveller === null && nodeOf(origin) >= 0) side.nodes.add(nodeOf(origin));
-	else if (traveller !== null && kindOf(origin) !== idOf.messageDropped) side.messages.set(traveller, { copy: null, to: -1, via: wayBefore(origin) });
-	expect(origin);
-	const take = (event: StoredEvent): boolean => {
+	const originKey = networkMessageKey(origin);
+	if (originKey === null && nodeOf(origin) >= 0) side.nodes.add(nodeOf(origin));
+	else if (originKey !== null && kindOf(origin) !== idOf.messageDropped) side.messages.set(originKey, { copy: null, to: -1, via: initialRoute(origin) });
+	trackMessage(origin);
+	const visit = (event: StoredEvent): boolean => {
 		if (!side.goesOn()) return true;
 		const kind = kindOf(event);
-		if (doneUs >= 0 && (atUsOf(event) !== doneUs || !isDoneTo(event))) doneUs = -1;
-		const passing = travellerOf(event);
-		if (passing !== null) {
-			const way = side.messages.get(passing);
-			if (doneUs >= 0) side.take(event);
-			if (way === undefined || doneUs >= 0) return false;
-			if (kind === idOf.messageForwarded) way.via.push(wordOf(event, forwardedVertex));
+		if (commandUs >= 0 && (atUsOf(event) !== commandUs || !isCommandEffect(event))) commandUs = -1;
+		const key = networkMessageKey(event);
+		if (key !== null) {
+			const message = side.messages.get(key);
+			if (commandUs >= 0) side.take(event);
+			if (message === undefined || commandUs >= 0) return false;
+			if (kind === idOf.messageForwarded) message.via.push(wordOf(event, forwardedVertex));
 			side.take(event);
 			return false;
 		}
-		if (doneUs >= 0) side.changed(event);
-		const way = kind === idOf.messageDelivered ? side.messages.get(deliveredKey(event)) : undefined;
-		if (way === undefined && doneUs < 0 && (nodeOf(event) < 0 || !side.nodes.has(nodeOf(event)))) return false;
-		if (way !== undefined) side.crossed(event, wordOf(event, deliveredFrom), { ...way, to: nodeOf(event) });
+		if (commandUs >= 0) side.changed(event);
+		const message = kind === idOf.messageDelivered ? side.messages.get(deliveredKey(event)) : undefined;
+		if (message === undefined && commandUs < 0 && (nodeOf(event) < 0 || !side.nodes.has(nodeOf(event)))) return false;
+		if (message !== undefined) side.crossed(event, wordOf(event, deliveredFrom), { ...message, to: nodeOf(event) });
 		if (nodeOf(event) >= 0) side.join(nodeOf(event));
-		expect(event);
+		trackMessage(event);
 		side.take(event);
 		return false;
 	};
-	await scanInSlices(sliced, { fromIndex: origin.index + 1 }, take);
+	await scanInSlices(context, { fromIndex: origin.index + 1 }, visit);
 }
 
-/** @param limit events to tell on either side; nodes and links are looked for a little further */
-export async function causalityOf(sliced: Sliced, index: number, limit: number): Promise<CallReply<"log.causality">> {
-	const log = sliced.log();
+/** @param limit maximum number of events per side; the scan for nodes and links goes a little further */
+export async function causalityOf(context: Sliced, index: number, limit: number): Promise<CallReply<"log.causality">> {
+	const log = context.log();
 	const cone = new ConeBuilder(log.session.plan, { messagesMax: limit });
-	const past = new Side(cone, "past", limit);
-	const future = new Side(cone, "future", limit);
+	const past = new ConeSideScan(cone, "past", limit);
+	const future = new ConeSideScan(cone, "future", limit);
 	const origin = eventAt(log, index);
 	if (origin !== undefined) {
-		if (travellerOf(origin) === null) cone.node(nodeOf(origin), "both");
+		if (networkMessageKey(origin) === null) cone.node(nodeOf(origin), "both");
 		const link = linkOffsets.get(kindOf(origin));
 		if (link !== undefined) cone.link(wordOf(origin, link), "both");
-		await walkBack(sliced, origin, past);
-		await walkOn(sliced, origin, future);
+		await scanPast(context, origin, past);
+		await scanFuture(context, origin, future);
 	}
 	return { past: past.indexes, future: future.indexes, truncated: past.truncated || future.truncated, ...cone.told() };
 }

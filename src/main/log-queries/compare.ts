@@ -1,4 +1,4 @@
-/** Two logs side by side: how far they are the same, and the first event in which they differ. */
+/** Finds the common prefix of two logs and their first differing event. */
 import { sameBytes } from "../../shared/bytes.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { recordLengthWord } from "../../shared/event-record.ts";
@@ -13,61 +13,61 @@ function isSame(a: StoredEvent, b: StoredEvent): boolean {
 	return true;
 }
 
-/** Both logs, and when to let others have their turn. */
+/** The two logs of a sliced comparison. */
 export interface Pair {
-	/** As they are now: not to be kept beyond a rest. */
+	/** The current logs. Invalid after `yieldControl`. */
 	logs(): readonly [here: OpenLog, there: OpenLog];
 	readonly sliceEvents: number;
 	/** @throws QuorateError `cancelled` */
 	rest(): Promise<void>;
 }
 
-/** Looking at a block costs as much as looking at so many events. */
+/** Cost of comparing one block, in events. */
 const blockCostEvents = 256;
 
-/** Index of the first event whose block is not the same in both. Whole blocks are told apart by their digests. */
-async function firstOtherBlock({ logs, sliceEvents, rest }: Pair, eventCount: number): Promise<number> {
+/** Compares block digests and returns the first event index of the first differing block. */
+async function firstDifferingBlock({ logs, sliceEvents, rest }: Pair, eventCount: number): Promise<number> {
 	const sliceBlocks = Math.max(1, Math.floor(sliceEvents / blockCostEvents));
 	for (let sameEvents = 0; ; await rest()) {
 		const [here, there] = logs();
 		if (here.session.header.digestHeader !== there.session.header.digestHeader) return 0;
 		const others = there.session.blocks({ branch: there.branch, fromIndex: sameEvents });
-		let left = sliceBlocks;
+		let budget = sliceBlocks;
 		for (const block of here.session.blocks({ branch: here.branch, fromIndex: sameEvents })) {
-			if (left-- === 0) break;
+			if (budget-- === 0) break;
 			const other = others.next();
 			if (other.done === true || other.value.eventCount !== block.eventCount || !sameBytes(other.value.digest, block.digest)) return block.firstIndex;
 			sameEvents = block.firstIndex + block.eventCount;
 		}
-		if (left >= 0 || sameEvents >= eventCount) return Math.min(sameEvents, eventCount);
+		if (budget >= 0 || sameEvents >= eventCount) return Math.min(sameEvents, eventCount);
 	}
 }
 
-/** How far two logs are the same, as they were when it was asked. */
-export async function compareLogs(pair: Pair): Promise<CallReply<"log.compare">> {
-	const [hereCount, thereCount] = pair.logs().map(({ eventCount }) => eventCount) as [number, number];
-	const told = (event: StoredEvent | undefined, log: OpenLog): { index: number; atUs: number; text: string } | null =>
+/** Compares the events that both logs had at the start of the call. */
+export async function compareLogs(context: Pair): Promise<CallReply<"log.compare">> {
+	const [hereCount, thereCount] = context.logs().map(({ eventCount }) => eventCount) as [number, number];
+	const summarise = (event: StoredEvent | undefined, log: OpenLog): { index: number; atUs: number; text: string } | null =>
 		event === undefined ? null : { index: event.index, atUs: atUsOf(event), text: textOf(event, log.session.plan).slice(0, 1_000) };
-	let sameEvents = await firstOtherBlock(pair, hereCount);
+	let sameEvents = await firstDifferingBlock(context, hereCount);
 	for (;;) {
-		const [here, there] = pair.logs();
+		const [here, there] = context.logs();
 		const others = there.session.events({ branch: there.branch, fromIndex: sameEvents, toIndex: thereCount - 1 });
-		let left = pair.sliceEvents;
-		let isWhole = true;
+		let budget = context.sliceEvents;
+		let isAtEnd = true;
 		for (const event of here.session.events({ branch: here.branch, fromIndex: sameEvents, toIndex: hereCount - 1 })) {
-			if (left-- === 0) {
-				isWhole = false;
+			if (budget-- === 0) {
+				isAtEnd = false;
 				break;
 			}
 			const other = others.next();
 			if (other.done === true || !isSame(event, other.value))
-				return { sameEvents, here: told(event, here), there: told(other.done === true ? undefined : other.value, there) };
+				return { sameEvents, here: summarise(event, here), there: summarise(other.done === true ? undefined : other.value, there) };
 			sameEvents = event.index + 1;
 		}
-		if (isWhole) {
-			const rest = others.next();
-			return { sameEvents, here: null, there: told(rest.done === true ? undefined : rest.value, there) };
+		if (isAtEnd) {
+			const extra = others.next();
+			return { sameEvents, here: null, there: summarise(extra.done === true ? undefined : extra.value, there) };
 		}
-		await pair.rest();
+		await context.rest();
 	}
 }

@@ -1,7 +1,6 @@
 /**
- * How much happened where and when, at any zoom. The whole log is read once into counts of a fixed
- * number of buckets that grow wider as the log grows longer; a question about a long range is answered
- * from those, one about a short range from the events themselves. Memory depends on the number of nodes.
+ * Event counts by node and time at any zoom level. The log is read once into a fixed number of buckets, which widen as it grows.
+ * Long ranges are answered from these buckets, short ones from the events. Memory depends only on the node count.
  */
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { bandsMax } from "../../shared/contract/log-calls.ts";
@@ -17,9 +16,9 @@ type Fault = CallReply<"log.density">["faults"][number];
 
 const baseBuckets = 4_096;
 const firstBaseUs = 64;
-/** At least so many of the latest, and at most twice as many. */
-const faultsKept = 10_000;
-const faultsTold = 1_000;
+/** The index retains between one and two times this many recent faults. */
+const faultsRetained = 10_000;
+const faultsReturnedMax = 1_000;
 
 export interface DensityRange {
 	readonly fromUs: number;
@@ -28,16 +27,16 @@ export interface DensityRange {
 	readonly nodes: readonly number[] | null;
 }
 
-/** Counts of one log, kept as far as it has been read. */
+/** Incrementally updated event counts of one log. */
 export class DensityIndex {
 	readonly #nodeCount: number;
-	/** Lane after lane; the last lane counts lost messages. */
+	/** One lane of buckets per node, plus a last lane for lost messages. */
 	readonly #counts: Uint32Array;
 	#baseUs = firstBaseUs;
 	readonly #faults: Fault[] = [];
-	#faultsForgotten = 0;
-	/** The instant of the last of them. */
-	#forgottenUs = -1;
+	#evictedFaultCount = 0;
+	/** Time of the latest evicted fault. */
+	#lastEvictedUs = -1;
 	readonly #bands: BandFold;
 	#nextIndex = 0;
 
@@ -47,20 +46,20 @@ export class DensityIndex {
 		this.#counts = new Uint32Array((this.#nodeCount + 1) * baseBuckets);
 	}
 
-	/** Events that it has read. */
+	/** Number of events indexed so far. */
 	get eventCount(): number {
 		return this.#nextIndex;
 	}
 
-	/** Reads what is new, a slice of it. @returns whether that was all */
+	/** Indexes up to `eventsMax` new events. @returns whether the index has caught up */
 	advance(log: OpenLog, eventsMax: number): boolean {
 		const endIndex = Math.min(log.eventCount, this.#nextIndex + eventsMax);
-		for (const event of log.session.events({ branch: log.branch, fromIndex: this.#nextIndex, toIndex: endIndex - 1 })) this.#take(event, log);
+		for (const event of log.session.events({ branch: log.branch, fromIndex: this.#nextIndex, toIndex: endIndex - 1 })) this.#apply(event, log);
 		this.#nextIndex = Math.max(this.#nextIndex, endIndex);
 		return this.#nextIndex >= log.eventCount;
 	}
 
-	#take(event: StoredEvent, { session: { plan } }: OpenLog): void {
+	#apply(event: StoredEvent, { session: { plan } }: OpenLog): void {
 		const atUs = atUsOf(event);
 		while (atUs >= this.#baseUs * baseBuckets) this.#widen();
 		const bucket = Math.floor(atUs / this.#baseUs);
@@ -74,17 +73,16 @@ export class DensityIndex {
 		if (typeof decoded === "string") return;
 		this.#bands.take(decoded, event.index);
 		this.#faults.push({ index: event.index, atUs, kind: name, node, text: eventText(decoded, plan).slice(0, 1_000) });
-		if (this.#faults.length > 2 * faultsKept) this.#forget();
+		if (this.#faults.length > 2 * faultsRetained) this.#evictOldFaults();
 	}
 
-	/** Of more than can be kept the oldest. */
-	#forget(): void {
-		const gone = this.#faults.splice(0, this.#faults.length - faultsKept);
-		this.#faultsForgotten += gone.length;
-		this.#forgottenUs = gone.at(-1)?.atUs ?? this.#forgottenUs;
+	#evictOldFaults(): void {
+		const evicted = this.#faults.splice(0, this.#faults.length - faultsRetained);
+		this.#evictedFaultCount += evicted.length;
+		this.#lastEvictedUs = evicted.at(-1)?.atUs ?? this.#lastEvictedUs;
 	}
 
-	/** Every bucket becomes twice as long. */
+	/** Doubles the bucket width. */
 	#widen(): void {
 		for (let lane = 0; lane <= this.#nodeCount; lane++) {
 			const counts = this.#counts.subarray(lane * baseBuckets, (lane + 1) * baseBuckets);
@@ -102,14 +100,14 @@ export class DensityIndex {
 		if (bucketUs >= this.#baseUs) this.#resample({ fromUs, bucketUs, buckets, lanes, counts, lost });
 		else countEvents(log, { fromUs, toUs, bucketUs, buckets, lanes, counts, lost });
 		const inRange = this.#faults.filter(({ atUs }) => atUs >= fromUs && atUs <= toUs);
-		const faults = inRange.slice(-faultsTold);
-		const faultsOmitted = inRange.length - faults.length + (fromUs <= this.#forgottenUs ? this.#faultsForgotten : 0);
+		const faults = inRange.slice(-faultsReturnedMax);
+		const faultsOmitted = inRange.length - faults.length + (fromUs <= this.#lastEvictedUs ? this.#evictedFaultCount : 0);
 		const { bands, omitted: bandsOmitted } = this.#bands.within(fromUs, toUs, bandsMax);
-		const told = { faults, faultsOmitted, bands, bandsOmitted };
-		return { fromUs, bucketUs, buckets, nodes: lanes, counts: new Uint8Array(counts.buffer), lost: new Uint8Array(lost.buffer), ...told };
+		const faultFields = { faults, faultsOmitted, bands, bandsOmitted };
+		return { fromUs, bucketUs, buckets, nodes: lanes, counts: new Uint8Array(counts.buffer), lost: new Uint8Array(lost.buffer), ...faultFields };
 	}
 
-	/** A base bucket goes whole to the bucket in which it begins. */
+	/** Adds each base bucket entirely to the result bucket in which it starts. */
 	#resample({ fromUs, bucketUs, buckets, lanes, counts, lost }: Target): void {
 		const first = Math.max(0, Math.floor(fromUs / this.#baseUs));
 		for (let base = first; base < baseBuckets; base++) {
@@ -130,12 +128,12 @@ interface Target {
 	readonly lost: Uint32Array;
 }
 
-function add(counts: Uint32Array, at: number, amount: number): void {
-	counts[at] = (counts[at] as number) + amount;
+function add(counts: Uint32Array, index: number, amount: number): void {
+	counts[index] = (counts[index] as number) + amount;
 }
 
-function increment(counts: Uint32Array, at: number): void {
-	add(counts, at, 1);
+function increment(counts: Uint32Array, index: number): void {
+	add(counts, index, 1);
 }
 
 function countEvents(log: OpenLog, { fromUs, toUs, bucketUs, buckets, lanes, counts, lost }: Target & { readonly toUs: number }): void {

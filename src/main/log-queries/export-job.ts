@@ -1,4 +1,4 @@
-/** Writes a log out into a file of another format, telling how far it is. Runs on a reader's thread. */
+/** Exports a log to a file and reports progress. Runs on a reader thread. */
 import { QuorateError } from "../../shared/errors.ts";
 import { isMistake, parseSearch, type SearchQuery } from "../../shared/search-query.ts";
 import { writeFileAtomically } from "../export/atomic-file.ts";
@@ -15,7 +15,7 @@ function searchOf(line: string | null, log: OpenLog): SearchQuery | undefined {
 	return search;
 }
 
-/** @throws QuorateError `usage` for a search that cannot be read; QuorateError for unreadable logs and full disks */
+/** @throws QuorateError `usage` for an invalid search; other codes for an unreadable log or a full disk */
 export async function exportLog(
 	log: OpenLog,
 	{ request, target, tell }: { readonly request: Asked<"export">["request"]; readonly target: string; readonly tell: Progress },
@@ -30,7 +30,7 @@ export async function exportLog(
 		...(nodes === null ? {} : { nodes: new Set(nodes) }),
 		...(search === undefined ? {} : { search, searchLine: (request.search ?? "").trim() }),
 	};
-	const wishes =
+	const drawingOptions =
 		drawing === null
 			? {}
 			: {
@@ -40,7 +40,7 @@ export async function exportLog(
 					places: new Map(drawing.places.map(({ vertex, x, y }) => [vertex, { x, y }])),
 				};
 	const source = countingSource({ ...log, format, tell });
-	const bytes = await writeFileAtomically(target, (sink) => exportSession(source, format, sink, { filter, drawing: wishes }), { mode: 0o600 });
+	const bytes = await writeFileAtomically(target, (sink) => exportSession(source, format, sink, { filter, drawing: drawingOptions }), { mode: 0o600 });
 	tell(log.eventCount, log.eventCount);
 	return { bytes };
 }

@@ -1,4 +1,4 @@
-/** Whatever was looked at before, an instant is what a fold from the beginning makes of it, and costs a bounded part of the log. */
+/** Regardless of earlier queries, the state at a time equals a fold from the start of the log, and costs a bounded number of events. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MemoryLog } from "../../../test/support/memory-log.ts";
@@ -10,7 +10,7 @@ import type { OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { InstantViews } from "./instants.ts";
 
-const fromTheBeginning = (log: OpenLog, atUs: number, names: readonly number[]): unknown => ({
+const foldFromStart = (log: OpenLog, atUs: number, names: readonly number[]): unknown => ({
 	...new InstantViews(log, registry).at(log, atUs),
 	board: new InstantViews(log, registry).board(log, { atUs, names }),
 });
@@ -25,22 +25,22 @@ const runs = [
 	["causal-broadcast", { variant: "lossy" }],
 ] as const;
 
-describe.each(runs)("looking back in %s", (lab, wishes) => {
-	const log = new MemoryLog(lab, wishes);
+describe.each(runs)("seeking in %s", (lab, overrides) => {
+	const log = new MemoryLog(lab, overrides);
 	const names = log.kernel.plan.names.map((_, index) => index);
 
-	test("gives what a fold from the beginning gives, in any order, while the log grows", () => {
-		const look = fc.record({ grown: fc.integer({ min: 0, max: 400 }), part: fc.integer({ min: 0, max: 1_100 }), exact: fc.boolean() });
+	test("matches a fold from the start, in any query order, while the log grows", () => {
+		const seek = fc.record({ grown: fc.integer({ min: 0, max: 400 }), part: fc.integer({ min: 0, max: 1_100 }), exact: fc.boolean() });
 		fc.assert(
-			fc.property(fc.array(look, { minLength: 1, maxLength: 8 }), fc.integer({ min: 20, max: 400 }), (looks, spacingEvents) => {
-				let seen = Math.ceil(log.events.length / 4);
-				const views = new InstantViews(log.open(seen), registry, { spacingEvents, copiesMax: 6 });
-				for (const { grown, part, exact } of looks) {
-					seen = Math.min(log.events.length, seen + (grown > 300 ? log.events.length : grown));
-					const open = log.open(seen);
-					const atUs = exact ? log.atUs(Math.min(seen - 1, Math.floor((seen * part) / 1_000))) : Math.floor((log.endUs * part) / 1_000);
-					const told = { ...views.at(open, atUs), board: views.board(open, { atUs, names }) };
-					expect(told).toEqual(fromTheBeginning(open, atUs, names));
+			fc.property(fc.array(seek, { minLength: 1, maxLength: 8 }), fc.integer({ min: 20, max: 400 }), (seeks, spacingEvents) => {
+				let visibleEvents = Math.ceil(log.events.length / 4);
+				const views = new InstantViews(log.open(visibleEvents), registry, { spacingEvents, copiesMax: 6 });
+				for (const { grown, part, exact } of seeks) {
+					visibleEvents = Math.min(log.events.length, visibleEvents + (grown > 300 ? log.events.length : grown));
+					const open = log.open(visibleEvents);
+					const atUs = exact ? log.atUs(Math.min(visibleEvents - 1, Math.floor((visibleEvents * part) / 1_000))) : Math.floor((log.endUs * part) / 1_000);
+					const actual = { ...views.at(open, atUs), board: views.board(open, { atUs, names }) };
+					expect(actual).toEqual(foldFromStart(open, atUs, names));
 				}
 			}),
 			{ seed: 9, numRuns: 15 },
@@ -48,7 +48,7 @@ describe.each(runs)("looking back in %s", (lab, wishes) => {
 	});
 });
 
-test("a log of which not every event is stored tells faults by their places in the log, from any copy", () => {
+test("faults have their true log indices from any checkpoint, even if not all events are stored", () => {
 	const log = new MemoryLog("front-door", { untilUs: 3_000_000, story: ["1s crash web-3", "2s restart web-3"] });
 	const stored = storedKinds("messages");
 	const open = log.open(undefined, ({ words, start }) => stored[words[start + recordKindWord] as number] === 1);
@@ -64,18 +64,18 @@ test("a log of which not every event is stored tells faults by their places in t
 	}
 });
 
-test("a variant that breaks an invariant broke it at that event, and not before", () => {
+test("an invariant fails exactly from the time of the violating event", () => {
 	const log = new MemoryLog("causal-broadcast", { variant: "plain" });
 	const open = log.open();
 	const views = new InstantViews(open, registry, { spacingEvents: 64, copiesMax: 32 });
 	const end = views.at(open, log.endUs).checks.find(({ ok }) => !ok);
-	const broken = end?.evidence[0];
-	expect(broken).toBeDefined();
+	const violation = end?.evidence[0];
+	expect(violation).toBeDefined();
 	const stateAt = (atUs: number): boolean | undefined => views.at(open, atUs).checks.find(({ id }) => id === end?.id)?.ok;
-	expect([stateAt((broken?.atUs ?? 0) - 1), stateAt(broken?.atUs ?? 0)]).toEqual([true, false]);
+	expect([stateAt((violation?.atUs ?? 0) - 1), stateAt(violation?.atUs ?? 0)]).toEqual([true, false]);
 });
 
-test("once the end was seen, any instant costs a bounded number of events", () => {
+test("after one full pass, any seek reads a bounded number of events", () => {
 	const log = new MemoryLog("front-door", { untilUs: 4_000_000 });
 	const times = log.events.map((_, index) => log.atUs(index));
 	const open = log.open();
@@ -87,7 +87,7 @@ test("once the end was seen, any instant costs a bounded number of events", () =
 		log.read = 0;
 		const atUs = (i * 7_919_017) % log.endUs;
 		const { flights } = views.at(open, atUs);
-		// A look ahead, for what becomes of messages under way, and the event that is one too many.
+		// Allows for the look-ahead that resolves in-flight messages, and for reading one event past the target.
 		const aheadUs = Math.max(atUs, ...flights.map(({ arrivesUs }) => arrivesUs));
 		const ahead = times.filter((us) => us > atUs && us <= aheadUs).length;
 		expect(log.read).toBeLessThanOrEqual(spacing + ahead + 4);

@@ -1,7 +1,6 @@
 /**
- * Everything as it was at an instant: the same folds that show a live run, carried over the log up to
- * there. The foremost folds leave copies of themselves behind at intervals; looking back takes the nearest
- * copy and carries it on, so that it costs a bounded part of the log and not the log.
+ * Reconstructs the state at any time by running the folds of a live run over the log. The leading folds save checkpoints at
+ * intervals. A backward seek resumes from the nearest checkpoint, so it reads a bounded part of the log.
  */
 import { CheckSet } from "../../core/checks/check-set.ts";
 import { ClockHistory } from "../../core/clock-history.ts";
@@ -16,17 +15,17 @@ import { atUsOf, type OpenLog } from "../session-store/log-location.ts";
 import { eventAt } from "./causality.ts";
 import { flightsAt, MessageTracker } from "./messages.ts";
 
-type InstantView = CallReply<"log.view">;
+type StateView = CallReply<"log.view">;
 
-/** Where every fold over the log stands. */
+/** All folds over a log, at a common position. */
 class Folds {
 	readonly view: Projection;
 	readonly checks: CheckSet;
 	readonly messages: MessageTracker;
 	readonly board: LatestFacts;
-	/** Of the first event that is not folded in. */
+	/** Index of the next event to apply. */
 	nextIndex = 0;
-	/** Of the last event that is; -1 before all. */
+	/** Time of the last applied event; -1 at the start. */
 	atUs = -1;
 
 	constructor(parts: Pick<Folds, "view" | "checks" | "messages" | "board">) {
@@ -40,23 +39,23 @@ class Folds {
 		return new Folds({ view: new Projection(plan), checks: new CheckSet(plan, registry), messages: new MessageTracker(), board: new LatestFacts() });
 	}
 
-	/** The copy's checks lean on these, so it must not be carried further than these have been. */
+	/** The clone's checks share data with the original, so the clone must not advance beyond it. */
 	clone(): Folds {
 		const { view, checks, messages, board } = this;
-		const twin = new Folds({ view: view.clone(), checks: checks.clone(), messages: new MessageTracker(messages.open), board: board.clone() });
-		twin.nextIndex = this.nextIndex;
-		twin.atUs = this.atUs;
-		return twin;
+		const copy = new Folds({ view: view.clone(), checks: checks.clone(), messages: new MessageTracker(messages.open), board: board.clone() });
+		copy.nextIndex = this.nextIndex;
+		copy.atUs = this.atUs;
+		return copy;
 	}
 
-	/** Carries them over the log up to an instant, and it included, or over so many events. @returns whether they have come there */
-	carry({ session, branch, eventCount }: OpenLog, atUs: number, { eventsMax, onFolded }: Carrying = { eventsMax: Number.POSITIVE_INFINITY }): boolean {
+	/** Applies events up to and including `atUs`, at most `eventsMax` of them. @returns whether `atUs` was reached */
+	carry({ session, branch, eventCount }: OpenLog, atUs: number, { eventsMax, onFolded }: AdvanceOptions = { eventsMax: Number.POSITIVE_INFINITY }): boolean {
 		const { view, checks, messages, board } = this;
-		let left = eventsMax;
+		let budget = eventsMax;
 		for (const event of session.events({ branch, fromIndex: this.nextIndex, toIndex: eventCount - 1 })) {
 			const eventUs = atUsOf(event);
 			if (eventUs > atUs) return true;
-			if (left-- <= 0) return false;
+			if (budget-- <= 0) return false;
 			const { words, start, index } = event;
 			view.apply(words, start, index);
 			const kind = words[start + recordKindWord] as number;
@@ -70,7 +69,7 @@ class Folds {
 		return true;
 	}
 
-	/** Nothing may have happened for a while before the instant; the folds themselves stay where the log has come to. */
+	/** Advances a clone of the view to `atUs`, which may be later than the last event. The folds keep their position. */
 	viewAt(atUs: number): Projection {
 		const view = this.view.clone();
 		view.advanceTo(atUs);
@@ -78,166 +77,167 @@ class Folds {
 	}
 }
 
-interface Carrying {
+interface AdvanceOptions {
 	readonly eventsMax: number;
 	onFolded?(): void;
 }
 
 export interface InstantOptions {
-	/** Events between two copies, to begin with; twice as many whenever there would be too many copies. */
+	/** Initial number of events between checkpoints. Doubles whenever the checkpoint limit is exceeded. */
 	readonly spacingEvents?: number;
 	readonly copiesMax?: number;
 }
 
 const spacingEventsDefault = 4_096;
-/** Copies of folds grow with the number of nodes, and so there are fewer of them. */
-const copiesTimesNodes = 1_600;
-const copiesMin = 12;
-const copiesMost = 64;
-/** Folds that wait where somebody looked last, so that going on from there is cheap. */
+/** Checkpoint size grows with the node count, so larger clusters get fewer checkpoints. */
+const checkpointsTimesNodes = 1_600;
+const checkpointLimitMin = 12;
+const checkpointLimitMax = 64;
+/** Number of folds cached at recent seek positions, to make stepping forward cheap. */
 const recentMax = 3;
 
 export class InstantViews {
 	readonly #plan: Plan;
 	readonly #registry: ServiceRegistry;
-	readonly #copiesMax: number;
-	readonly #spacingAtFirst: number;
+	readonly #checkpointsMax: number;
+	readonly #initialSpacing: number;
 	#clocks: ClockHistory;
 	#clockEvents: number;
-	/** Has been carried furthest. */
-	#foremost: Folds;
-	/** Ascending, the first of them before all; never carried on themselves. */
-	#copies: Folds[];
+	/** The folds that have advanced furthest. */
+	#leading: Folds;
+	/** Ascending, starting with the empty state. Cloned before use, never advanced. */
+	#checkpoints: Folds[];
 	#spacing: number;
-	#nextCopyIndex: number;
+	#nextCheckpointIndex: number;
 	#recent: Folds[] = [];
-	/** Events of the log when the foremost were asked what only the end can tell: they cannot be carried on after that. */
-	#concludedEvents = -1;
+	/** Event count of the log when the leading folds were finalised at the end of the run, or -1. Finalised folds cannot advance. */
+	#finalisedEventCount = -1;
 
 	constructor(log: OpenLog, registry: ServiceRegistry, options: InstantOptions = {}) {
 		const { plan } = log.session;
 		this.#plan = plan;
 		this.#registry = registry;
-		this.#copiesMax = options.copiesMax ?? Math.max(copiesMin, Math.min(copiesMost, Math.floor(copiesTimesNodes / plan.nodes.length)));
-		this.#spacingAtFirst = options.spacingEvents ?? spacingEventsDefault;
-		this.#spacing = this.#spacingAtFirst;
-		this.#nextCopyIndex = this.#spacing;
-		this.#foremost = Folds.fresh(plan, registry);
-		this.#copies = [this.#foremost.clone()];
+		this.#checkpointsMax =
+			options.copiesMax ?? Math.max(checkpointLimitMin, Math.min(checkpointLimitMax, Math.floor(checkpointsTimesNodes / plan.nodes.length)));
+		this.#initialSpacing = options.spacingEvents ?? spacingEventsDefault;
+		this.#spacing = this.#initialSpacing;
+		this.#nextCheckpointIndex = this.#spacing;
+		this.#leading = Folds.fresh(plan, registry);
+		this.#checkpoints = [this.#leading.clone()];
 		this.#clocks = clocksOf(log);
 		this.#clockEvents = log.eventCount;
 	}
 
 	/**
-	 * Goes some of the way to an instant, for what is asked about it then. Where nobody has been yet the way may be the whole
-	 * log; back from there it is short, and is left to the question.
-	 * @returns whether it can be asked about
+	 * Advances the leading folds towards `atUs` by at most `eventsMax` events. A first visit may need the whole log; a backward seek
+	 * is short and is left to the query.
+	 * @returns whether `atUs` can be queried cheaply
 	 */
 	approach(log: OpenLog, atUs: number, eventsMax: number): boolean {
-		this.#takeIn(log);
-		return this.#isBehindForemost(atUs) || this.#carryForemost(log, atUs, eventsMax);
+		this.#resetIfStale(log);
+		return this.#isBehindLeading(atUs) || this.#advanceLeading(log, atUs, eventsMax);
 	}
 
-	at(log: OpenLog, atUs: number): InstantView {
+	at(log: OpenLog, atUs: number): StateView {
 		const folds = this.#foldsAt(log, atUs);
 		const flights = flightsAt(log, folds.messages, folds.nextIndex, flightsMax);
 		return {
 			view: folds.viewAt(atUs).snapshot(),
 			flights,
 			flightsOmitted: folds.messages.open.size - flights.length,
-			clocks: this.#clocksNow(log).at(atUs),
+			clocks: this.#currentClocks(log).at(atUs),
 			checks: folds.checks.verdicts(atUs),
 		};
 	}
 
-	/** What programs had stated up to an instant; null: up to the end of the log. */
+	/** The facts published up to `atUs`, or up to the end of the log if it is null. */
 	board(log: OpenLog, { atUs: wantedUs, names }: { readonly atUs: number | null; readonly names: readonly number[] }): CallReply<"log.board"> {
 		const atUs = wantedUs ?? lastUs(log);
 		return { atUs, ...this.#foldsAt(log, atUs).board.part(new Set(names)) };
 	}
 
-	/** Wall clocks at so many instants, node after node. */
+	/** Samples the nodes' wall clocks at `points` times, in node-major order. */
 	clocks(
 		log: OpenLog,
 		nodes: readonly number[],
 		{ fromUs, stepUs, points }: { readonly fromUs: number; readonly stepUs: number; readonly points: number },
 	): Float64Array {
-		const walls = new Float64Array(nodes.length * points);
-		const clocks = this.#clocksNow(log);
+		const wallTimesUs = new Float64Array(nodes.length * points);
+		const clocks = this.#currentClocks(log);
 		for (let point = 0; point < points; point++) {
 			const readings = clocks.at(Math.floor(fromUs + point * stepUs));
-			for (const [lane, node] of nodes.entries()) walls[lane * points + point] = readings[node]?.wallUs ?? Number.NaN;
+			for (const [lane, node] of nodes.entries()) wallTimesUs[lane * points + point] = readings[node]?.wallUs ?? Number.NaN;
 		}
-		return walls;
+		return wallTimesUs;
 	}
 
-	/** What has been concluded of a log that has grown since was said too soon. */
-	#takeIn(log: OpenLog): void {
-		if (this.#concludedEvents >= 0 && this.#concludedEvents !== log.eventCount) this.#beginAnew();
+	/** Results that were finalised before the log grew are stale. */
+	#resetIfStale(log: OpenLog): void {
+		if (this.#finalisedEventCount >= 0 && this.#finalisedEventCount !== log.eventCount) this.#reset();
 	}
 
-	#isOver(atUs: number): boolean {
+	#isAtRunEnd(atUs: number): boolean {
 		return atUs >= this.#plan.untilUs;
 	}
 
-	#isBehindForemost(atUs: number): boolean {
-		return atUs < this.#foremost.atUs || (this.#concludedEvents >= 0 && !this.#isOver(atUs));
+	#isBehindLeading(atUs: number): boolean {
+		return atUs < this.#leading.atUs || (this.#finalisedEventCount >= 0 && !this.#isAtRunEnd(atUs));
 	}
 
-	/** Folds carried to the instant, to be read before anything else is asked. */
+	/** The returned folds are valid until the next query. */
 	#foldsAt(log: OpenLog, atUs: number): Folds {
-		this.#takeIn(log);
-		if (!this.#isBehindForemost(atUs)) {
-			this.#carryForemost(log, atUs, Number.POSITIVE_INFINITY);
-			return this.#foremost;
+		this.#resetIfStale(log);
+		if (!this.#isBehindLeading(atUs)) {
+			this.#advanceLeading(log, atUs, Number.POSITIVE_INFINITY);
+			return this.#leading;
 		}
-		// A run that went on beyond its plan: copies cannot be asked what the end tells, so it is told from the beginning.
-		const folds = this.#isOver(atUs) ? Folds.fresh(this.#plan, this.#registry) : this.#nearest(atUs);
+		// The run continued past its planned end. Checkpoints cannot be finalised, so fold from the start.
+		const folds = this.#isAtRunEnd(atUs) ? Folds.fresh(this.#plan, this.#registry) : this.#nearest(atUs);
 		folds.carry(log, atUs);
 		return folds;
 	}
 
-	/** @returns whether they have come there */
-	#carryForemost(log: OpenLog, atUs: number, eventsMax: number): boolean {
-		const foremost = this.#foremost;
+	/** @returns whether `atUs` was reached */
+	#advanceLeading(log: OpenLog, atUs: number, eventsMax: number): boolean {
+		const leading = this.#leading;
 		const onFolded = (): void => {
-			if (foremost.nextIndex >= this.#nextCopyIndex) this.#leaveCopy();
+			if (leading.nextIndex >= this.#nextCheckpointIndex) this.#saveCheckpoint();
 		};
-		const isThere = foremost.carry(log, atUs, { eventsMax, onFolded });
-		if (isThere && this.#isOver(atUs)) this.#concludedEvents = log.eventCount;
-		return isThere;
+		const hasReached = leading.carry(log, atUs, { eventsMax, onFolded });
+		if (hasReached && this.#isAtRunEnd(atUs)) this.#finalisedEventCount = log.eventCount;
+		return hasReached;
 	}
 
-	#leaveCopy(): void {
-		this.#copies.push(this.#foremost.clone());
-		if (this.#copies.length > this.#copiesMax) {
+	#saveCheckpoint(): void {
+		this.#checkpoints.push(this.#leading.clone());
+		if (this.#checkpoints.length > this.#checkpointsMax) {
 			this.#spacing *= 2;
-			this.#copies = this.#copies.filter((_, i) => i % 2 === 0);
+			this.#checkpoints = this.#checkpoints.filter((_, i) => i % 2 === 0);
 		}
-		this.#nextCopyIndex = (this.#copies.at(-1) as Folds).nextIndex + this.#spacing;
+		this.#nextCheckpointIndex = (this.#checkpoints.at(-1) as Folds).nextIndex + this.#spacing;
 	}
 
-	#beginAnew(): void {
-		this.#foremost = Folds.fresh(this.#plan, this.#registry);
-		this.#copies = [this.#foremost.clone()];
-		this.#spacing = this.#spacingAtFirst;
-		this.#nextCopyIndex = this.#spacing;
+	#reset(): void {
+		this.#leading = Folds.fresh(this.#plan, this.#registry);
+		this.#checkpoints = [this.#leading.clone()];
+		this.#spacing = this.#initialSpacing;
+		this.#nextCheckpointIndex = this.#spacing;
 		this.#recent = [];
-		this.#concludedEvents = -1;
+		this.#finalisedEventCount = -1;
 	}
 
-	/** The furthest folds that do not lie beyond the instant: some that wait, or a copy. */
+	/** The furthest folds that are not past `atUs`: recent ones, or a clone of a checkpoint. */
 	#nearest(atUs: number): Folds {
-		const copy = this.#copies.findLast((candidate) => candidate.atUs <= atUs);
-		const waiting = this.#recent.filter((candidate) => candidate.atUs <= atUs).sort((a, b) => b.nextIndex - a.nextIndex)[0];
-		const isNearer = waiting !== undefined && waiting.nextIndex >= (copy?.nextIndex ?? 0);
-		const folds = isNearer ? waiting : (copy as Folds).clone();
+		const checkpoint = this.#checkpoints.findLast((candidate) => candidate.atUs <= atUs);
+		const recent = this.#recent.filter((candidate) => candidate.atUs <= atUs).sort((a, b) => b.nextIndex - a.nextIndex)[0];
+		const isNearer = recent !== undefined && recent.nextIndex >= (checkpoint?.nextIndex ?? 0);
+		const folds = isNearer ? recent : (checkpoint as Folds).clone();
 		this.#recent = [folds, ...this.#recent.filter((candidate) => candidate !== folds)].slice(0, recentMax);
 		return folds;
 	}
 
-	/** A log that grows may hold new commands about clocks. */
-	#clocksNow(log: OpenLog): ClockHistory {
+	/** Rebuilt when the log grows, because it may have new clock commands. */
+	#currentClocks(log: OpenLog): ClockHistory {
 		if (log.eventCount !== this.#clockEvents) {
 			this.#clocks = clocksOf(log);
 			this.#clockEvents = log.eventCount;
@@ -250,7 +250,7 @@ function clocksOf({ session, branch }: OpenLog): ClockHistory {
 	return new ClockHistory(session.plan, session.header.seed, session.commands(branch));
 }
 
-/** Instant of the last event in reach. */
+/** Time of the last readable event. */
 export function lastUs(log: OpenLog): number {
 	const last = log.eventCount === 0 ? undefined : eventAt(log, log.eventCount - 1);
 	return last === undefined ? 0 : atUsOf(last);

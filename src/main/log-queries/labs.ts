@@ -1,4 +1,4 @@
-/** The labs in the program's folder, as the window shows them. Reads files; starts nothing. */
+/** Lists and describes labs for the window. Only reads files. */
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -11,13 +11,13 @@ const invalidShownMax = 100;
 const problemCharsMax = 4_000;
 
 export interface ListOptions {
-	/** Where they lie; left out: the program's own. */
+	/** Defaults to the built-in labs folder. */
 	readonly folder?: string;
-	/** Of files that were read before. */
+	/** Cache of previously read files. */
 	readonly summaries?: FileSummaries;
 }
 
-/** Compiled for their pictures, which takes no longer than describing them: most of either is reading YAML. */
+/** Compiles each lab for its thumbnail. That costs no more than describing it, because YAML parsing dominates both. */
 export function listLabs(registry: ServiceRegistry, { folder, summaries = new FileSummaries() }: ListOptions = {}): CallReply<"labs.list"> {
 	const summaryOf = (lab: LabText, id: string) => {
 		const { plan, description } = compile(lab, registry, {});
@@ -28,16 +28,16 @@ export function listLabs(registry: ServiceRegistry, { folder, summaries = new Fi
 	return { labs: [...labs], invalid: invalid.slice(0, invalidShownMax).map(({ file, problem }) => ({ file, problem: problem.slice(0, problemCharsMax) })) };
 }
 
-/** A lab as a session keeps it. */
+/** A lab as stored in a session. */
 export interface KeptLab {
 	readonly text: string;
-	/** Empty in sessions that were made before guides were kept. */
+	/** Empty in older sessions, which store no guide. */
 	readonly guide: string;
 }
 
 /**
- * @param lab an id of the contract, never a path
- * @param kept the lab of a session, which is described in the place of the program's
+ * @param lab a lab id validated by the contract, never a path
+ * @param stored the lab of a session, described instead of the built-in one
  */
 export function describeLabFully({ lab, kept }: { readonly lab: string; readonly kept?: KeptLab | undefined }, folder?: string): CallReply<"labs.describe"> {
 	if (kept === undefined) {
@@ -45,18 +45,18 @@ export function describeLabFully({ lab, kept }: { readonly lab: string; readonly
 		return { lab: { ...describeLab(text, fileName), id: lab }, guide, guideFrom: "lab", text };
 	}
 	const { text, guide } = kept;
-	const borrowed = guide === "" ? guideOfSame(lab, text, folder) : "";
-	return { lab: describeLab(text), guide: guide || borrowed, guideFrom: borrowed === "" ? "lab" : "program", text };
+	const builtInGuide = guide === "" ? guideOfSame(lab, text, folder) : "";
+	return { lab: describeLab(text), guide: guide || builtInGuide, guideFrom: builtInGuide === "" ? "lab" : "program", text };
 }
 
-/** A file that somebody wrote. `kept` and `lab` are null when it has mistakes. */
+/** Result of reading a user's lab file. `stored` and `lab` are null if the file has errors. */
 export interface ReadOwnLab {
 	readonly kept: KeptLab | null;
 	readonly lab: { readonly id: string; readonly title: string } | null;
 	readonly problem: string;
 }
 
-/** Reads and compiles it; nothing in it is run. @param fileName for messages */
+/** Reads and compiles a user's lab file without running it. @param fileName used in error messages */
 export function readOwnLab({ path, fileName }: { readonly path: string; readonly fileName: string }, registry: ServiceRegistry): ReadOwnLab {
 	try {
 		const lab = readLabFile(path, fileName);

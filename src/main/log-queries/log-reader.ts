@@ -1,6 +1,6 @@
 /**
- * Answers questions about recorded logs: one method a question. Runs on the reader thread, and may take
- * its time there; knows no run and no window.
+ * Handles queries about recorded logs, with one handler per query. Runs on a reader thread, so it may block. Independent of live
+ * runs and windows.
  */
 
 import type { ServiceRegistry } from "../../core/node-api.ts";
@@ -42,8 +42,8 @@ import { SpanFold, TraceFold } from "./traces.ts";
 import { verifySession } from "./verify-job.ts";
 import { xrayOf } from "./xray.ts";
 
-const notesTold = 100_000;
-/** A log that was never looked at is read in slices of so many events: some ten milliseconds each. */
+const notesReturnedMax = 100_000;
+/** Events per slice of a long scan; a slice takes some tens of milliseconds. */
 const sliceEvents = 32_768;
 
 export interface LogReaderDependencies {
@@ -64,20 +64,20 @@ export class LogReader {
 	}
 
 	/** @throws QuorateError */
-	async answer<Name extends QuestionName>(question: Name, asked: Asked<Name>, pace: Pace): Promise<Answer<Name>> {
-		const answer = (this.#answers as { readonly [question: string]: (asked: never, pace: Pace) => unknown })[question];
-		if (answer === undefined) throw new QuorateError("internal", `Unknown request: ${question}`);
-		return (await answer(asked as never, pace)) as Answer<Name>;
+	async answer<Name extends QuestionName>(query: Name, params: Asked<Name>, hooks: Pace): Promise<Answer<Name>> {
+		const handler = (this.#handlers as { readonly [query: string]: (params: never, hooks: Pace) => unknown })[query];
+		if (handler === undefined) throw new QuorateError("internal", `Unknown request: ${query}`);
+		return (await handler(params as never, hooks)) as Answer<Name>;
 	}
 
-	readonly #answers: { readonly [Name in QuestionName]: (asked: Asked<Name>, pace: Pace) => Answer<Name> | Promise<Answer<Name>> } = {
-		"log.events": ({ place, request }, pace) => eventPage(this.#sliced(place, pace), request),
+	readonly #handlers: { readonly [Name in QuestionName]: (params: Asked<Name>, hooks: Pace) => Answer<Name> | Promise<Answer<Name>> } = {
+		"log.events": ({ place, request }, hooks) => eventPage(this.#scanContext(place, hooks), request),
 		"log.event": ({ place, request: { index } }) => {
 			const log = this.#logs.open(place);
 			const event = eventAt(log, index);
 			return { page: pageOfOne(event, log.eventCount), neighbours: event === undefined ? [] : neighboursOf(log, event) };
 		},
-		"log.causality": ({ place, request: { index, limit } }, pace) => causalityOf(this.#sliced(place, pace), index, limit),
+		"log.causality": ({ place, request: { index, limit } }, hooks) => causalityOf(this.#scanContext(place, hooks), index, limit),
 		"log.density": async ({ place, request }, { tell, rest }) => {
 			requireOrder(request);
 			let log = this.#logs.open(place);
@@ -87,37 +87,37 @@ export class LogReader {
 			while (!density.advance(log, this.#sliceEvents)) {
 				tell(density.eventCount, log.eventCount);
 				await rest();
-				// Whoever was answered meanwhile may have had it opened anew.
+				// An interleaved query may have reopened the file.
 				log = this.#logs.open(place);
 			}
 			if (isLong) tell(log.eventCount, log.eventCount);
 			return density.answer(log, request);
 		},
-		"log.messages": ({ place, request }, pace) => {
+		"log.messages": ({ place, request }, hooks) => {
 			requireOrder(request);
-			return messagesWithin(this.#sliced(place, pace), request);
+			return messagesWithin(this.#scanContext(place, hooks), request);
 		},
-		"log.view": async ({ place, request: { atUs } }, pace) => {
-			const { log, instants } = await this.#approach(place, atUs, pace);
+		"log.view": async ({ place, request: { atUs } }, hooks) => {
+			const { log, instants } = await this.#advanceIndex(place, atUs, hooks);
 			return instants.at(log, atUs);
 		},
-		"log.board": async ({ place, request }, pace) => {
-			const { log, instants } = await this.#approach(place, request.atUs ?? lastUs(this.#logs.open(place)), pace);
+		"log.board": async ({ place, request }, hooks) => {
+			const { log, instants } = await this.#advanceIndex(place, request.atUs ?? lastUs(this.#logs.open(place)), hooks);
 			return instants.board(log, request);
 		},
-		"log.traces": async ({ place, request }, pace) => {
+		"log.traces": async ({ place, request }, hooks) => {
 			requireOrder(request);
 			const fold = new TraceFold(request);
-			await scanInSlices(this.#sliced(place, pace), { fromUs: request.fromUs }, (event) => fold.take(event));
+			await scanInSlices(this.#scanContext(place, hooks), { fromUs: request.fromUs }, (event) => fold.take(event));
 			return fold.answer();
 		},
-		"log.spans": async ({ place, request }, pace) => {
+		"log.spans": async ({ place, request }, hooks) => {
 			const fold = new SpanFold(request);
-			await scanInSlices(this.#sliced(place, pace), {}, (event) => fold.take(event));
+			await scanInSlices(this.#scanContext(place, hooks), {}, (event) => fold.take(event));
 			return fold.answer();
 		},
-		"log.xray": ({ place, request }, pace) => xrayOf(this.#sliced(place, pace), request),
-		"log.series": async ({ place, request }, pace) => {
+		"log.xray": ({ place, request }, hooks) => xrayOf(this.#scanContext(place, hooks), request),
+		"log.series": async ({ place, request }, hooks) => {
 			requireOrder(request);
 			const { session } = this.#logs.open(place);
 			const { plan } = session;
@@ -125,7 +125,7 @@ export class LogReader {
 			requireSize(request.points * (request.nodes?.length ?? plan.nodes.length) * 8);
 			const fold = new SeriesFold(plan, request);
 			const { fromUs, toUs } = request;
-			await scanInSlices(this.#sliced(place, pace), { fromUs, toUs }, (event) => {
+			await scanInSlices(this.#scanContext(place, hooks), { fromUs, toUs }, (event) => {
 				fold.take(event);
 				return false;
 			});
@@ -136,24 +136,24 @@ export class LogReader {
 			const log = this.#logs.open(place);
 			const nodes = (request.nodes ?? log.session.plan.nodes.map((_, node) => node)).filter((node) => node < log.session.plan.nodes.length);
 			const grid = { fromUs: request.fromUs, stepUs: (request.toUs - request.fromUs) / (request.points - 1), points: request.points };
-			const walls = this.#logs.learnt(place, log).instants.clocks(log, nodes, grid);
-			return { ...grid, nodes, wallUs: new Uint8Array(walls.buffer) };
+			const wallTimesUs = this.#logs.learnt(place, log).instants.clocks(log, nodes, grid);
+			return { ...grid, nodes, wallUs: new Uint8Array(wallTimesUs.buffer) };
 		},
-		"log.chart": ({ place, request }, pace) => {
+		"log.chart": ({ place, request }, hooks) => {
 			requireOrder(request);
 			const { session } = this.#logs.open(place);
-			return chartOf(this.#sliced(place, pace), request, { plan: session.plan, registry: this.#registry, reachUs: session.head(place.branch).untilUs });
+			return chartOf(this.#scanContext(place, hooks), request, { plan: session.plan, registry: this.#registry, reachUs: session.head(place.branch).untilUs });
 		},
 		"log.compare": ({ place, other }, { rest }) =>
 			compareLogs({ logs: () => [this.#logs.open(place), this.#logs.open(other)], sliceEvents: this.#sliceEvents, rest }),
 		labs: () => listLabs(this.#registry, { summaries: this.#summaries }),
-		lab: (asked) => describeLabFully(asked),
-		ownLab: (asked) => readOwnLab(asked, this.#registry),
+		lab: (params) => describeLabFully(params),
+		ownLab: (params) => readOwnLab(params, this.#registry),
 		lessons: ({ language }) => listLessons(language, { summaries: this.#summaries }),
 		lesson: ({ lesson, language }) => ({ lesson: readLesson(lesson, language).lesson }),
 		lessonExport: ({ lesson, language, format }) => ({ bytes: exportLessons([readLesson(lesson, language)], format) }),
-		compile: (wishes) => {
-			const { lab, plan, remarks } = prepareLab(wishes, this.#registry);
+		compile: (options) => {
+			const { lab, plan, remarks } = prepareLab(options, this.#registry);
 			return { plan, labText: lab.text, guide: lab.guide, remarks };
 		},
 		setup: ({ plan, labText }) => {
@@ -174,9 +174,9 @@ export class LogReader {
 				guide: session.guide() ?? "",
 			};
 		},
-		summary: ({ path }) => reading(path, "structure", (session) => ({ content: summaryOf(session), problem: problemOf(session) })),
-		describe: ({ path }) => reading(path, "structure", describeSession),
-		notes: ({ path }) => reading(path, "structure", (session) => ({ notes: [...session.notes()].slice(0, notesTold) })),
+		summary: ({ path }) => withSession(path, "structure", (session) => ({ content: summaryOf(session), problem: problemOf(session) })),
+		describe: ({ path }) => withSession(path, "structure", describeSession),
+		notes: ({ path }) => withSession(path, "structure", (session) => ({ notes: [...session.notes()].slice(0, notesReturnedMax) })),
 		addNote: ({ path, note }) => {
 			this.#logs.forget(path);
 			const writer = SessionWriter.open(path);
@@ -198,7 +198,7 @@ export class LogReader {
 		},
 		prepareFork: ({ wishes }) => prepareFork(wishes),
 		prepareRerun: ({ path, branch }) => prepareRerun(path, branch),
-		prepareContinue: (asked) => prepareContinue(asked),
+		prepareContinue: (params) => prepareContinue(params),
 		questions: ({ lessons }) => questionsToAssign(lessons),
 		takeRun: ({ path, run, target }) => {
 			takeRun(target, { path, run });
@@ -226,12 +226,12 @@ export class LogReader {
 		export: ({ place, request, target }, { tell }) => exportLog(this.#logs.open(place), { request, target, tell }),
 	};
 
-	#sliced(place: LogLocation, { rest }: Pace): Sliced {
+	#scanContext(place: LogLocation, { rest }: Pace): Sliced {
 		return { log: () => this.#logs.open(place), sliceEvents: this.#sliceEvents, rest };
 	}
 
-	/** The way to an instant where nobody has been yet, in slices. */
-	async #approach(place: LogLocation, atUs: number, { rest }: Pace): Promise<{ readonly log: OpenLog; readonly instants: InstantViews }> {
+	/** Advances the state index to `atUs`, in slices. */
+	async #advanceIndex(place: LogLocation, atUs: number, { rest }: Pace): Promise<{ readonly log: OpenLog; readonly instants: InstantViews }> {
 		let log = this.#logs.open(place);
 		const { instants } = this.#logs.learnt(place, log);
 		while (!instants.approach(log, atUs, this.#sliceEvents)) {
@@ -242,10 +242,10 @@ export class LogReader {
 	}
 }
 
-function reading<Result>(path: string, depth: "structure" | "full", look: (session: Session) => Result): Result {
+function withSession<Result>(path: string, depth: "structure" | "full", read: (session: Session) => Result): Result {
 	const session = openSession(path, { damaged: "prefix", depth });
 	try {
-		return look(session);
+		return read(session);
 	} finally {
 		session.close();
 	}

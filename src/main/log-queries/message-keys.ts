@@ -1,4 +1,4 @@
-/** Which message an event of the log is about. */
+/** Reads the key that identifies a message from its events. */
 import { offsetOf } from "../../shared/event-record.ts";
 import { messageKey } from "../../shared/projection/causal-cone.ts";
 import { nodeOf } from "../session-store/log-location.ts";
@@ -10,7 +10,7 @@ const deliveredSequence = offsetOf("messageDelivered", "sequence");
 
 export const wordOf = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 
-/** Of a `messageSent`. */
+/** Key of a `messageSent` event. */
 export const sentKey = (event: StoredEvent): string => messageKey(nodeOf(event), wordOf(event, sentSequence));
-/** Of a `messageDelivered`. */
+/** Key of a `messageDelivered` event. */
 export const deliveredKey = (event: StoredEvent): string => messageKey(wordOf(event, deliveredFrom), wordOf(event, deliveredSequence));

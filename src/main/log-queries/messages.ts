@@ -1,4 +1,4 @@
-/** Messages told from the log: from their sending to what became of each copy. Bounded. */
+/** Reconstructs messages from the log, from the send event to the outcome of each copy. Scans are bounded. */
 import type { Of } from "../../shared/contract/schema.ts";
 import type { arrowView, flightView } from "../../shared/contract/views.ts";
 import { offsetOf } from "../../shared/event-record.ts";
@@ -26,39 +26,39 @@ const dropped = {
 	copy: offsetOf("messageDropped", "copy"),
 	reason: offsetOf("messageDropped", "reason"),
 };
-const doubled = { sequence: offsetOf("messageDuplicated", "sequence"), copy: offsetOf("messageDuplicated", "copy") };
+const duplicated = { sequence: offsetOf("messageDuplicated", "sequence"), copy: offsetOf("messageDuplicated", "copy") };
 
 const word = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 const keyOf = (from: number, sequence: number, copy: number): string => `${from}:${sequence}:${copy}`;
 
-/** Sequence numbers begin anew with no boot, so sender, number and copy name a message for good. */
+/** Tracks in-flight messages. Sequence numbers are not reset on restart, so sender, sequence and copy identify a message uniquely. */
 export class MessageTracker {
-	/** Under way, oldest first. */
+	/** In-flight messages, oldest first. */
 	readonly open: Map<string, Arrow>;
 
 	constructor(open: ReadonlyMap<string, Arrow> = new Map()) {
 		this.open = new Map(open);
 	}
 
-	/** Folds an event in. @returns the message that ended with it, if one did */
+	/** @returns the message that the event delivers or drops, if any */
 	take(event: StoredEvent): Arrow | undefined {
 		switch (kindOf(event)) {
 			case idOf.messageSent:
-				this.#begin(event);
+				this.#onSent(event);
 				return undefined;
 			case idOf.messageDuplicated:
-				this.#double(event);
+				this.#onDuplicated(event);
 				return undefined;
 			case idOf.messageDelivered:
-				return this.#end(event, keyOf(word(event, delivered.from), word(event, delivered.sequence), word(event, delivered.copy)), -1);
+				return this.#onEnded(event, keyOf(word(event, delivered.from), word(event, delivered.sequence), word(event, delivered.copy)), -1);
 			case idOf.messageDropped:
-				return this.#end(event, keyOf(nodeOf(event), word(event, dropped.sequence), word(event, dropped.copy)), word(event, dropped.reason));
+				return this.#onEnded(event, keyOf(nodeOf(event), word(event, dropped.sequence), word(event, dropped.copy)), word(event, dropped.reason));
 			default:
 				return undefined;
 		}
 	}
 
-	#begin(event: StoredEvent): void {
+	#onSent(event: StoredEvent): void {
 		const from = nodeOf(event);
 		const sequence = word(event, sent.sequence);
 		this.open.set(keyOf(from, sequence, 0), {
@@ -77,19 +77,19 @@ export class MessageTracker {
 		});
 	}
 
-	#double(event: StoredEvent): void {
+	#onDuplicated(event: StoredEvent): void {
 		const from = nodeOf(event);
-		const sequence = word(event, doubled.sequence);
-		const copy = word(event, doubled.copy);
+		const sequence = word(event, duplicated.sequence);
+		const copy = word(event, duplicated.copy);
 		const original = this.open.get(keyOf(from, sequence, 0));
 		if (original !== undefined) this.open.set(keyOf(from, sequence, copy), { ...original, copy });
 	}
 
-	#end(event: StoredEvent, key: string, reason: number): Arrow | undefined {
-		const begun = this.open.get(key);
-		if (begun === undefined) return undefined;
+	#onEnded(event: StoredEvent, key: string, reason: number): Arrow | undefined {
+		const inFlight = this.open.get(key);
+		if (inFlight === undefined) return undefined;
 		this.open.delete(key);
-		const ended = { ...begun, endIndex: event.index, endUs: atUsOf(event) };
+		const ended = { ...inFlight, endIndex: event.index, endUs: atUsOf(event) };
 		return reason < 0 ? { ...ended, fate: "delivered" } : { ...ended, fate: "lost", reason: dropReasons[reason] ?? null };
 	}
 }
@@ -101,65 +101,65 @@ export interface MessageRange {
 	readonly limit: number;
 }
 
-/** Looked through before the range for messages that were under way when it begins. */
+/** Events scanned before the range, to find messages in flight at its start. */
 const lookBackEvents = 20_000;
-/** Looked through after the range for the ends of messages. */
+/** Events scanned after the range, to find the outcomes of messages. */
 const lookAheadEvents = 50_000;
 
-/** @returns the messages that were under way at any time within the range, by their sending */
+/** @returns the messages in flight at any time in the range, in send order */
 export async function messagesWithin(
-	sliced: Sliced,
+	context: Sliced,
 	{ fromUs, toUs, nodes, limit }: MessageRange,
 ): Promise<{ readonly messages: readonly Arrow[]; readonly truncated: boolean }> {
-	const wanted = nodes === null ? null : new Set(nodes);
-	const isWanted = (arrow: Arrow): boolean => arrow.endUs >= fromUs && (wanted === null || wanted.has(arrow.from) || wanted.has(arrow.to));
+	const nodeFilter = nodes === null ? null : new Set(nodes);
+	const isWanted = (arrow: Arrow): boolean => arrow.endUs >= fromUs && (nodeFilter === null || nodeFilter.has(arrow.from) || nodeFilter.has(arrow.to));
 	const tracker = new MessageTracker();
-	const found: Arrow[] = [];
-	let after = 0;
+	const matches: Arrow[] = [];
+	let scannedAfter = 0;
 	let truncated = false;
-	await scanInSlices(sliced, { fromIndex: Math.max(0, indexAt(sliced.log(), fromUs) - lookBackEvents) }, (event) => {
+	await scanInSlices(context, { fromIndex: Math.max(0, indexAt(context.log(), fromUs) - lookBackEvents) }, (event) => {
 		const isAfter = atUsOf(event) > toUs;
-		if (isAfter && kindOf(event) === idOf.messageSent) return ++after > lookAheadEvents;
+		if (isAfter && kindOf(event) === idOf.messageSent) return ++scannedAfter > lookAheadEvents;
 		const ended = tracker.take(event);
-		if (ended !== undefined && isWanted(ended)) found.push(ended);
-		truncated ||= found.length > limit;
-		return truncated || (isAfter && (tracker.open.size === 0 || ++after > lookAheadEvents));
+		if (ended !== undefined && isWanted(ended)) matches.push(ended);
+		truncated ||= matches.length > limit;
+		return truncated || (isAfter && (tracker.open.size === 0 || ++scannedAfter > lookAheadEvents));
 	});
 	for (const arrow of tracker.open.values()) {
-		if (arrow.sentUs > toUs || (wanted !== null && !wanted.has(arrow.from) && !wanted.has(arrow.to))) continue;
-		if (found.length >= limit) truncated = true;
-		else found.push(arrow);
+		if (arrow.sentUs > toUs || (nodeFilter !== null && !nodeFilter.has(arrow.from) && !nodeFilter.has(arrow.to))) continue;
+		if (matches.length >= limit) truncated = true;
+		else matches.push(arrow);
 	}
-	return { messages: found.slice(0, limit).sort((a, b) => a.sentIndex - b.sentIndex || a.copy - b.copy), truncated };
+	return { messages: matches.slice(0, limit).sort((a, b) => a.sentIndex - b.sentIndex || a.copy - b.copy), truncated };
 }
 
-/** Index of the first event at or after an instant. */
+/** Index of the first event at or after `atUs`. */
 function indexAt({ session, branch, eventCount }: OpenLog, atUs: number): number {
 	if (eventCount === 0) return 0;
 	for (const { index } of session.events({ branch, fromUs: atUs })) return index;
 	return eventCount;
 }
 
-/** Messages under way at an instant, with the end that the log tells of them. */
+/** The tracker's in-flight messages, with their outcomes looked up in the following events. */
 export function flightsAt(log: OpenLog, tracker: MessageTracker, nextIndex: number, limit: number): readonly Flight[] {
 	const ends = new Map<string, Arrow>();
 	if (tracker.open.size > 0) {
 		const ahead = new MessageTracker(tracker.open);
-		let looked = 0;
-		let left = ahead.open.size;
+		let scanned = 0;
+		let unresolved = ahead.open.size;
 		for (const event of log.session.events({ branch: log.branch, fromIndex: nextIndex, toIndex: log.eventCount - 1 })) {
-			if (left === 0 || ++looked > lookAheadEvents) break;
+			if (unresolved === 0 || ++scanned > lookAheadEvents) break;
 			if (kindOf(event) === idOf.messageSent) continue;
 			const ended = ahead.take(event);
 			if (ended === undefined) continue;
 			ends.set(keyOf(ended.from, ended.sequence, ended.copy), ended);
-			left--;
+			unresolved--;
 		}
 	}
 	const flights: Flight[] = [];
 	for (const [key, arrow] of tracker.open) {
 		if (flights.length >= limit) break;
-		const end = ends.get(key);
+		const onEnded = ends.get(key);
 		flights.push({
 			from: arrow.from,
 			to: arrow.to,
@@ -170,8 +170,8 @@ export function flightsAt(log: OpenLog, tracker: MessageTracker, nextIndex: numb
 			link: -1,
 			backward: false,
 			enteredUs: arrow.sentUs,
-			arrivesUs: end?.endUs ?? -1,
-			fate: end === undefined ? "unknown" : end.fate === "lost" ? "lost" : "delivered",
+			arrivesUs: onEnded?.endUs ?? -1,
+			fate: onEnded === undefined ? "unknown" : onEnded.fate === "lost" ? "lost" : "delivered",
 			lostUs: null,
 		});
 	}

@@ -1,6 +1,6 @@
 /**
- * What lies next to an event: before and after it on its node, the other end of its message, what it answers
- * and what answers it. Bounded.
+ * Finds the events related to an event: the previous and next one on its node, the other end of its message, and its request or
+ * reply. Scans are bounded.
  */
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { offsetOf } from "../../shared/event-record.ts";
@@ -20,31 +20,32 @@ const neighboursMax = 64;
 
 export function neighboursOf(log: OpenLog, origin: StoredEvent): readonly Neighbour[] {
 	const { plan } = log.session;
-	const found: Neighbour[] = [];
+	const neighbours: Neighbour[] = [];
 	const add = (event: StoredEvent, relation: Neighbour["relation"]): void => {
-		if (found.length < neighboursMax) found.push({ index: event.index, atUs: atUsOf(event), relation, text: textOf(event, plan).slice(0, 1_000) });
+		if (neighbours.length < neighboursMax) neighbours.push({ index: event.index, atUs: atUsOf(event), relation, text: textOf(event, plan).slice(0, 1_000) });
 	};
 	lookBack(log, origin, add);
 	lookAhead(log, origin, add);
-	return found.sort((a, b) => a.index - b.index);
+	return neighbours.sort((a, b) => a.index - b.index);
 }
 
-type Add = (event: StoredEvent, relation: Neighbour["relation"]) => void;
+type AddNeighbour = (event: StoredEvent, relation: Neighbour["relation"]) => void;
 
-function lookBack(log: OpenLog, origin: StoredEvent, add: Add): void {
+function lookBack(log: OpenLog, origin: StoredEvent, add: AddNeighbour): void {
 	const node = nodeOf(origin);
-	const sending = kindOf(origin) === idOf.messageDelivered ? deliveredKey(origin) : null;
-	const request = kindOf(origin) === idOf.messageSent && wordOf(origin, sentReply) !== 0 ? messageKey(wordOf(origin, sentTo), wordOf(origin, sentReply)) : null;
-	let missing = 1 + (sending === null ? 0 : 1) + (request === null ? 0 : 1);
+	const sendKey = kindOf(origin) === idOf.messageDelivered ? deliveredKey(origin) : null;
+	const requestKey =
+		kindOf(origin) === idOf.messageSent && wordOf(origin, sentReply) !== 0 ? messageKey(wordOf(origin, sentTo), wordOf(origin, sentReply)) : null;
+	let missing = 1 + (sendKey === null ? 0 : 1) + (requestKey === null ? 0 : 1);
 	let hasBefore = false;
 	let scanned = 0;
 	for (const event of backwards(log, origin.index - 1)) {
 		if (missing === 0 || ++scanned > neighbourScanMax) return;
 		const kind = kindOf(event);
-		if (kind === idOf.messageSent && sentKey(event) === sending) {
+		if (kind === idOf.messageSent && sentKey(event) === sendKey) {
 			add(event, "sending");
 			missing--;
-		} else if (kind === idOf.messageDelivered && request !== null && deliveredKey(event) === request) {
+		} else if (kind === idOf.messageDelivered && requestKey !== null && deliveredKey(event) === requestKey) {
 			add(event, "request");
 			missing--;
 		} else if (!hasBefore && nodeOf(event) === node) {
@@ -55,18 +56,23 @@ function lookBack(log: OpenLog, origin: StoredEvent, add: Add): void {
 	}
 }
 
-function lookAhead({ session, branch, eventCount }: OpenLog, origin: StoredEvent, add: Add): void {
+function lookAhead({ session, branch, eventCount }: OpenLog, origin: StoredEvent, add: AddNeighbour): void {
 	const node = nodeOf(origin);
-	const own = kindOf(origin) === idOf.messageSent ? sentKey(origin) : null;
-	const asked = kindOf(origin) === idOf.messageDelivered ? deliveredKey(origin) : null;
+	const sendKey = kindOf(origin) === idOf.messageSent ? sentKey(origin) : null;
+	const requestKey = kindOf(origin) === idOf.messageDelivered ? deliveredKey(origin) : null;
 	let hasAfter = false;
 	let scanned = 0;
 	for (const event of session.events({ branch, fromIndex: origin.index + 1, toIndex: eventCount - 1 })) {
-		if (++scanned > neighbourScanMax || (hasAfter && own === null && asked === null)) return;
+		if (++scanned > neighbourScanMax || (hasAfter && sendKey === null && requestKey === null)) return;
 		const kind = kindOf(event);
-		if (kind === idOf.messageDelivered && own !== null && deliveredKey(event) === own) add(event, "delivery");
-		else if (kind === idOf.messageDropped && own !== null && messageKey(nodeOf(event), wordOf(event, droppedSequence)) === own) add(event, "loss");
-		else if (kind === idOf.messageSent && nodeOf(event) === node && asked !== null && messageKey(wordOf(event, sentTo), wordOf(event, sentReply)) === asked) {
+		if (kind === idOf.messageDelivered && sendKey !== null && deliveredKey(event) === sendKey) add(event, "delivery");
+		else if (kind === idOf.messageDropped && sendKey !== null && messageKey(nodeOf(event), wordOf(event, droppedSequence)) === sendKey) add(event, "loss");
+		else if (
+			kind === idOf.messageSent &&
+			nodeOf(event) === node &&
+			requestKey !== null &&
+			messageKey(wordOf(event, sentTo), wordOf(event, sentReply)) === requestKey
+		) {
 			add(event, "reply");
 			return;
 		} else if (!hasAfter && nodeOf(event) === node) {

@@ -1,6 +1,6 @@
 /**
- * Keeps a few sessions open for reading, and what has been learnt of their logs. A file that is being written is looked at
- * anew when it holds more than was seen of it; only what is new is looked at.
+ * LRU cache of sessions open for reading and of the indexes of their logs. A file that is still being written is refreshed
+ * incrementally when it has more committed events than were read.
  */
 
 import type { ServiceRegistry } from "../../core/node-api.ts";
@@ -16,40 +16,40 @@ interface OpenFile {
 	session: Session;
 }
 
-interface Learnt {
+interface LogIndexes {
 	readonly key: string;
 	readonly density: DensityIndex;
 	readonly instants: InstantViews;
 }
 
 const filesMax = 6;
-const learntMax = 4;
+const indexedLogsMax = 4;
 
 export class OpenLogs {
 	readonly #registry: ServiceRegistry;
-	/** The most recently used first. */
+	/** Most recently used first. */
 	#files: OpenFile[] = [];
-	#learnt: Learnt[] = [];
+	#indexes: LogIndexes[] = [];
 
 	constructor(registry: ServiceRegistry) {
 		this.#registry = registry;
 	}
 
-	/** @throws QuorateError as `openSession` does; QuorateError `usage` for a branch that is not there */
-	open(place: LogLocation): OpenLog {
-		const file = this.#file(place);
-		this.#requireMaking(file, place);
-		const log = logOf(file.session, place.branch);
-		if (log !== undefined && log.eventCount >= place.committedEvents) return log;
+	/** @throws QuorateError as `openSession` does, or `usage` for an unknown branch */
+	open(location: LogLocation): OpenLog {
+		const file = this.#file(location);
+		this.#requireSameSession(file, location);
+		const log = logOf(file.session, location.branch);
+		if (log !== undefined && log.eventCount >= location.committedEvents) return log;
 		this.#reopen(file);
-		this.#requireMaking(file, place);
-		const fresh = logOf(file.session, place.branch);
-		if (fresh === undefined) throw new QuorateError("usage", `Branch ${place.branch} cannot be read`);
+		this.#requireSameSession(file, location);
+		const fresh = logOf(file.session, location.branch);
+		if (fresh === undefined) throw new QuorateError("usage", `Branch ${location.branch} cannot be read`);
 		return fresh;
 	}
 
-	/** What was learnt of one log must not be told of another. */
-	#requireMaking({ session, path }: OpenFile, { making }: LogLocation): void {
+	/** Rejects a file that was replaced by another session, to which the cached indexes do not apply. */
+	#requireSameSession({ session, path }: OpenFile, { making }: LogLocation): void {
 		if (making === undefined || makingOf(session.header) === making) return;
 		this.forget(path);
 		throw new QuorateError("session-not-found", `The file of this run was replaced by another session`, {
@@ -58,27 +58,27 @@ export class OpenLogs {
 		});
 	}
 
-	learnt(place: LogLocation, log: OpenLog): Learnt {
-		const key = `${place.branch} ${place.path}`;
-		const known = this.#learnt.find((candidate) => candidate.key === key);
-		const learnt = known ?? {
+	learnt(location: LogLocation, log: OpenLog): LogIndexes {
+		const key = `${location.branch} ${location.path}`;
+		const cached = this.#indexes.find((candidate) => candidate.key === key);
+		const indexes = cached ?? {
 			key,
 			density: new DensityIndex(log.session.plan),
 			instants: new InstantViews(log, this.#registry),
 		};
-		this.#learnt = [learnt, ...this.#learnt.filter((candidate) => candidate !== learnt)].slice(0, learntMax);
-		return learnt;
+		this.#indexes = [indexes, ...this.#indexes.filter((candidate) => candidate !== indexes)].slice(0, indexedLogsMax);
+		return indexes;
 	}
 
 	forget(path: string): void {
 		for (const file of this.#files) if (file.path === path) file.session.close();
 		this.#files = this.#files.filter((file) => file.path !== path);
-		this.#learnt = this.#learnt.filter(({ key }) => !key.endsWith(` ${path}`));
+		this.#indexes = this.#indexes.filter(({ key }) => !key.endsWith(` ${path}`));
 	}
 
 	#file({ path, salvage }: LogLocation): OpenFile {
-		const known = this.#files.find((file) => file.path === path && file.salvage === salvage);
-		const file = known ?? this.#openFile(path, salvage);
+		const cached = this.#files.find((file) => file.path === path && file.salvage === salvage);
+		const file = cached ?? this.#openFile(path, salvage);
 		this.#files = [file, ...this.#files.filter((candidate) => candidate !== file)];
 		for (const old of this.#files.splice(filesMax)) old.session.close();
 		return file;
@@ -101,6 +101,6 @@ export class OpenLogs {
 }
 
 function logOf(session: Session, branch: number): OpenLog | undefined {
-	const found = session.branches.find((candidate) => candidate.branch === branch);
-	return found === undefined ? undefined : { session, branch, eventCount: found.head.eventCount };
+	const match = session.branches.find((candidate) => candidate.branch === branch);
+	return match === undefined ? undefined : { session, branch, eventCount: match.head.eventCount };
 }

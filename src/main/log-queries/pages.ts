@@ -1,4 +1,4 @@
-/** Pages of events: picked by place, kind, node and words, forwards or backwards, in bounded work. */
+/** Pages through events, forwards or backwards, filtered by index, time, kind, node and text. The work per page is bounded. */
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { decodeRecord, recordLengthWord } from "../../shared/event-record.ts";
 import { eventSchema } from "../../shared/event-schema.ts";
@@ -11,7 +11,7 @@ import { type Sliced, scanInSlices } from "./sliced-scan.ts";
 export type EventPage = CallReply<"log.events">;
 export type PageRequest = Omit<CallRequest<"log.events">, "run">;
 
-/** Looked at for one page; a search that finds little goes on from `nextIndex`. */
+/** Scan limit per page. A search with few matches continues from `nextIndex`. */
 const scanEventsMax = 200_000;
 const pageWordsMax = 1_048_576;
 
@@ -46,16 +46,16 @@ class PageBuilder {
 			this.#records.reverse();
 		}
 		const words = new Int32Array(this.#words);
-		let at = 0;
+		let offset = 0;
 		for (const record of this.#records) {
-			words.set(record, at);
-			at += record.length;
+			words.set(record, offset);
+			offset += record.length;
 		}
 		return { indexes: this.indexes, words: new Uint8Array(words.buffer), nextIndex, eventCount };
 	}
 }
 
-/** The page of one event, or of none. */
+/** A page with the given event, or an empty page. */
 export function pageOfOne(event: StoredEvent | undefined, eventCount: number): EventPage {
 	const builder = new PageBuilder();
 	if (event !== undefined) builder.add(event);
@@ -69,29 +69,29 @@ export function textOf({ words, start }: StoredEvent, plan: Plan): string {
 
 function matcher({ kinds, nodes, text, fromUs, toUs }: PageRequest, plan: Plan): (event: StoredEvent) => boolean {
 	const kindIds = kinds === null ? null : new Set(kinds.map((kind) => eventSchema[kind].id));
-	const wantedNodes = nodes === null ? null : new Set(nodes);
-	const wanted = text === null || text === "" ? null : text.toLowerCase();
+	const nodeFilter = nodes === null ? null : new Set(nodes);
+	const needle = text === null || text === "" ? null : text.toLowerCase();
 	return (event) => {
 		if (kindIds !== null && !kindIds.has(kindOf(event) as never)) return false;
-		if (wantedNodes !== null && !wantedNodes.has(nodeOf(event))) return false;
+		if (nodeFilter !== null && !nodeFilter.has(nodeOf(event))) return false;
 		if (fromUs !== null && atUsOf(event) < fromUs) return false;
 		if (toUs !== null && atUsOf(event) > toUs) return false;
-		return wanted === null || textOf(event, plan).toLowerCase().includes(wanted);
+		return needle === null || textOf(event, plan).toLowerCase().includes(needle);
 	};
 }
 
-/** Reading an event as a person does costs as much as looking at so many. */
+/** Cost of formatting one event as text, in scanned events. */
 const textCostEvents = 8;
 
-export async function eventPage(sliced: Sliced, request: PageRequest): Promise<EventPage> {
-	const { session, eventCount } = sliced.log();
+export async function eventPage(context: Sliced, request: PageRequest): Promise<EventPage> {
+	const { session, eventCount } = context.log();
 	const { backwards, limit, fromUs, toUs } = request;
 	const matches = matcher(request, session.plan);
 	const builder = new PageBuilder();
 	let scanned = 0;
 	let nextIndex: number | null = null;
-	const take = (event: StoredEvent): boolean => {
-		// Backwards, what lies before the first instant ends the search.
+	const visit = (event: StoredEvent): boolean => {
+		// A backward scan ends at the start of the time range.
 		if (backwards && fromUs !== null && atUsOf(event) < fromUs) return true;
 		if (builder.indexes.length >= limit || builder.isFull || ++scanned > scanEventsMax) {
 			nextIndex = event.index;
@@ -101,8 +101,8 @@ export async function eventPage(sliced: Sliced, request: PageRequest): Promise<E
 		return false;
 	};
 	const range = { fromIndex: request.fromIndex ?? 0, toIndex: request.toIndex ?? eventCount - 1, isBackwards: backwards };
-	const inTime = backwards ? {} : { fromUs: fromUs ?? 0, toUs: toUs ?? Number.MAX_SAFE_INTEGER };
-	const sliceEvents = request.text === null ? sliced.sliceEvents : Math.max(1, Math.floor(sliced.sliceEvents / textCostEvents));
-	await scanInSlices({ ...sliced, sliceEvents }, { ...range, ...inTime }, take);
+	const timeRange = backwards ? {} : { fromUs: fromUs ?? 0, toUs: toUs ?? Number.MAX_SAFE_INTEGER };
+	const sliceEvents = request.text === null ? context.sliceEvents : Math.max(1, Math.floor(context.sliceEvents / textCostEvents));
+	await scanInSlices({ ...context, sliceEvents }, { ...range, ...timeRange }, visit);
 	return builder.page({ backwards, nextIndex, eventCount });
 }

@@ -1,6 +1,6 @@
 /**
- * What the reader thread is asked and answers: plain data both ways. Reading a file, checking it and
- * re-executing it all take time, and the thread that serves the window has none to spare.
+ * Requests and responses of a reader thread, as plain data. Reading, checking and re-running a session file is too slow for the
+ * thread that serves the window.
  */
 import type { CallName, CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import type { CouplingReport } from "../../shared/contract/coupling.ts";
@@ -16,37 +16,37 @@ import type { RunTask } from "../simulation/cluster-protocol.ts";
 import type { KeptLab, ReadOwnLab } from "./labs.ts";
 
 export type LogCall = Exclude<CallName & `log.${string}`, "log.compare">;
-/** A log call as the reader sees it: the run is a place. */
-type LogQuestions = {
+/** The contract's log calls, with the run id replaced by a log location. */
+type LogQueries = {
 	readonly [Call in LogCall]: {
 		readonly asked: { readonly place: LogLocation; readonly request: Omit<CallRequest<Call>, "run"> };
 		readonly answer: CallReply<Call>;
 	};
 };
 
-/** A branch as the service keeps it once it has been opened. */
+/** The data that the lab service holds for an open branch. */
 export interface OpenedBranch {
 	readonly plan: Plan;
 	readonly header: SessionHeader;
 	readonly branch: SessionBranch;
 	readonly commands: readonly RecordedCommand[];
 	readonly labText: string;
-	/** Why there is less of it than was recorded. */
+	/** The error that made part of the recording unreadable. */
 	readonly problem: ErrorView | null;
 	/** Empty when the session has none. */
 	readonly guide: string;
 }
 
-/** A lab made ready to run. */
+/** A compiled lab, ready to run. */
 export interface CompiledRequest {
 	readonly plan: Plan;
 	readonly labText: string;
 	readonly guide: string;
-	/** What the user should know before the run, in sentences. */
+	/** Notices to show the user before the run. */
 	readonly remarks: readonly string[];
 }
 
-interface OtherQuestions {
+interface OtherQueries {
 	readonly labs: { readonly asked: null; readonly answer: CallReply<"labs.list"> };
 	readonly lab: { readonly asked: { readonly lab: string; readonly kept?: KeptLab | undefined }; readonly answer: CallReply<"labs.describe"> };
 	readonly ownLab: { readonly asked: { readonly path: string; readonly fileName: string }; readonly answer: ReadOwnLab };
@@ -57,7 +57,7 @@ interface OtherQuestions {
 	readonly setup: { readonly asked: { readonly plan: Plan; readonly labText: string }; readonly answer: CallReply<"runs.setup"> };
 	readonly "log.compare": { readonly asked: { readonly place: LogLocation; readonly other: LogLocation }; readonly answer: CallReply<"log.compare"> };
 	readonly open: { readonly asked: { readonly place: LogLocation }; readonly answer: OpenedBranch };
-	/** A look into a file, for the library. */
+	/** Summary of a file for the session library. */
 	readonly summary: { readonly asked: { readonly path: string }; readonly answer: Pick<CallReply<"sessions.list">["sessions"][number], "content" | "problem"> };
 	readonly describe: { readonly asked: { readonly path: string }; readonly answer: Omit<CallReply<"sessions.describe">, "session"> };
 	readonly notes: { readonly asked: { readonly path: string }; readonly answer: CallReply<"notes.list"> };
@@ -71,25 +71,25 @@ interface OtherQuestions {
 	readonly changeNote: { readonly asked: { readonly path: string; readonly note: NoteChange }; readonly answer: null };
 	readonly prepareFork: { readonly asked: { readonly wishes: BranchOptions }; readonly answer: RunTask };
 	readonly prepareRerun: { readonly asked: { readonly path: string; readonly branch: number }; readonly answer: Rerun };
-	/** The task that goes on with a recording that broke off. */
+	/** Builds the task that resumes an interrupted recording. */
 	readonly prepareContinue: {
 		readonly asked: { readonly path: string; readonly branch: number; readonly executor: ExecutorWishes; readonly speed: RunTask["speed"] };
 		readonly answer: RunTask;
 	};
 	/** Closes the file, so that it can be moved. */
 	readonly forget: { readonly asked: { readonly path: string }; readonly answer: null };
-	/** Makes one file of what a program left that was killed. */
+	/** Merges the journal files left by a killed process into the session file. */
 	readonly settle: { readonly asked: { readonly path: string }; readonly answer: null };
-	/** Copies a session beside whoever reads it; the copy is one file. */
+	/** Copies a session to a single file, even while it is being read. */
 	readonly copy: { readonly asked: { readonly path: string; readonly target: string }; readonly answer: null };
-	/** What gives points in lessons. */
+	/** Lists the graded questions of lessons. */
 	readonly questions: { readonly asked: { readonly lessons: readonly AssignedLesson[] }; readonly answer: readonly LessonQuestions[] };
-	/** Makes a file of one run of a session. */
+	/** Extracts one run of a session into its own file. */
 	readonly takeRun: { readonly asked: { readonly path: string; readonly run: number; readonly target: string }; readonly answer: null };
-	/** Looks a file over as a whole. */
+	/** Runs the full integrity check on a file. */
 	readonly check: { readonly asked: { readonly path: string }; readonly answer: null };
 	readonly verify: { readonly asked: { readonly path: string; readonly branch: number | null }; readonly answer: VerifyFindings };
-	/** Measured on this machine, on threads of its own. */
+	/** Runs the coupling benchmark on this computer, on its own threads. */
 	readonly coupling: { readonly asked: null; readonly answer: CouplingReport };
 	readonly export: {
 		readonly asked: { readonly place: LogLocation; readonly request: Omit<CallRequest<"jobs.export">, "run">; readonly target: string };
@@ -98,7 +98,7 @@ interface OtherQuestions {
 }
 
 export type VerifyFindings = NonNullable<CallReply<"jobs.verify">["job"]["verdict"]>;
-export type Questions = LogQuestions & OtherQuestions;
+export type Questions = LogQueries & OtherQueries;
 export type QuestionName = keyof Questions;
 export type Asked<Name extends QuestionName> = Questions[Name]["asked"];
 export type Answer<Name extends QuestionName> = Questions[Name]["answer"];
@@ -109,7 +109,7 @@ export interface AskedReader {
 	readonly asked: unknown;
 }
 
-/** A question, or that nobody wants the answer to one any more. */
+/** A new request, or the cancellation of one. */
 export type ToReader = ({ readonly kind: "question" } & AskedReader) | { readonly kind: "callOff"; readonly id: number };
 
 export type FromReader =
@@ -117,12 +117,12 @@ export type FromReader =
 	| { readonly kind: "refusal"; readonly id: number; readonly error: ErrorView; readonly stack: string }
 	| { readonly kind: "progress"; readonly id: number; readonly done: number; readonly total: number };
 
-/** Told now and then while an answer takes long. */
+/** Called periodically during a long query. */
 export type Progress = (done: number, total: number) => void;
 
-/** How an answer that takes long goes along with others. */
+/** Hooks through which a long query cooperates with the scheduler. */
 export interface Pace {
 	readonly tell: Progress;
-	/** Called between slices: others are answered meanwhile. @throws QuorateError `cancelled` when nobody wants the answer any more */
+	/** Called between slices to let other queries run. @throws QuorateError `cancelled` if the query was cancelled */
 	rest(): Promise<void>;
 }

@@ -1,8 +1,9 @@
 /**
- * In which order a reader answers. Questions about logs take turns: each is answered as far as its next rest, and a new one
- * waits for no more than one of those. What changes files waits until nobody reads, and then has them to itself; what
- * comes after it meanwhile is answered in one go, so that it comes to its turn. What is called off is dropped where it
- * stands. Knows no thread and no log.
+ * Cooperative scheduler for a reader's requests, independent of threads and logs.
+ *
+ * Log queries are interleaved: each runs until its next yield, and a new one waits for at most one such step. Other requests may
+ * change files, so they wait for all running queries and then run exclusively. Queries that overtake a waiting exclusive request run
+ * without interleaving, so that it does not starve. A cancelled request is dropped from the queue or stopped at its next yield.
  */
 import { QuorateError } from "../../shared/errors.ts";
 import type { AskedReader } from "./reader-protocol.ts";
@@ -10,17 +11,17 @@ import type { AskedReader } from "./reader-protocol.ts";
 export interface RequestSchedulerDependencies {
 	/**
 	 * Never rejects.
-	 * @param rest to be called whenever the answer can be interrupted; throws QuorateError `cancelled` when it was called off
+	 * @param yieldControl to call wherever the work can be interrupted; throws QuorateError `cancelled` after cancellation
 	 */
-	answer(question: AskedReader, rest: () => Promise<void>): Promise<void>;
-	/** It was called off before it was begun with. */
-	drop(question: AskedReader): void;
-	/** Lets in what was asked and called off meanwhile. */
+	answer(request: AskedReader, yieldControl: () => Promise<void>): Promise<void>;
+	/** Called for a request that was cancelled before it started. */
+	drop(request: AskedReader): void;
+	/** Yields to the event loop, so that new requests and cancellations arrive. */
 	breathe(): Promise<void>;
 }
 
-/** Others may be half answered when this one is. */
-function takesTurns({ question }: AskedReader): boolean {
+/** Whether the request may run while others are in progress. */
+function canInterleave({ question }: AskedReader): boolean {
 	return question.startsWith("log.");
 }
 
@@ -28,111 +29,110 @@ export function calledOff(): QuorateError {
 	return new QuorateError("cancelled", "Cancelled");
 }
 
-/** A question that was begun with. */
-class Turn {
+/** A started request. */
+class RunningRequest {
 	readonly question: AskedReader;
-	/** Somebody was there before it who waits until nobody reads. */
+	/** The request overtook a waiting exclusive request, so it runs without interleaving. */
 	readonly isHurried: boolean;
 	isCalledOff = false;
 	isDone = false;
-	#isBegun = false;
-	#goOn: () => void = () => {};
-	#rested = Promise.withResolvers<void>();
+	#isStarted = false;
+	#resume: () => void = () => {};
+	#yielded = Promise.withResolvers<void>();
 
-	constructor(question: AskedReader, isHurried: boolean) {
-		this.question = question;
+	constructor(request: AskedReader, isHurried: boolean) {
+		this.question = request;
 		this.isHurried = isHurried;
 	}
 
-	/** As far as its next rest, or to its end. */
-	async step(answer: (turn: Turn) => Promise<void>): Promise<void> {
-		this.#rested = Promise.withResolvers();
-		if (this.#isBegun) this.#goOn();
+	/** Runs the request until its next yield or its end. */
+	async step(handle: (running: RunningRequest) => Promise<void>): Promise<void> {
+		this.#yielded = Promise.withResolvers();
+		if (this.#isStarted) this.#resume();
 		else {
-			this.#isBegun = true;
-			void answer(this).then(() => {
+			this.#isStarted = true;
+			void handle(this).then(() => {
 				this.isDone = true;
-				this.#rested.resolve();
+				this.#yielded.resolve();
 			});
 		}
-		await this.#rested.promise;
+		await this.#yielded.promise;
 	}
 
 	async rest(): Promise<void> {
 		const { promise, resolve } = Promise.withResolvers<void>();
-		this.#goOn = resolve;
-		this.#rested.resolve();
+		this.#resume = resolve;
+		this.#yielded.resolve();
 		await promise;
 	}
 }
 
 export class RequestScheduler {
 	readonly #dependencies: RequestSchedulerDependencies;
-	readonly #waiting: AskedReader[] = [];
-	/** The one whose turn is longest ago first. */
-	#begun: Turn[] = [];
-	#isAtWork = false;
-	/** A new one had the last turn. */
+	readonly #queue: AskedReader[] = [];
+	/** Least recently run first. */
+	#running: RunningRequest[] = [];
+	#isBusy = false;
+	/** Whether the last step started a new request. */
 	#wasNew = false;
 
 	constructor(dependencies: RequestSchedulerDependencies) {
 		this.#dependencies = dependencies;
 	}
 
-	take(question: AskedReader): void {
-		this.#waiting.push(question);
-		if (!this.#isAtWork) void this.#work();
+	take(request: AskedReader): void {
+		this.#queue.push(request);
+		if (!this.#isBusy) void this.#work();
 	}
 
-	/** Nobody wants the answer any more; of one that was answered already this changes nothing. */
+	/** Has no effect on a finished request. */
 	callOff(id: number): void {
-		const place = this.#waiting.findIndex((question) => question.id === id);
-		for (const question of place < 0 ? [] : this.#waiting.splice(place, 1)) this.#dependencies.drop(question);
-		for (const turn of this.#begun) if (turn.question.id === id) turn.isCalledOff = true;
+		const index = this.#queue.findIndex((request) => request.id === id);
+		for (const request of index < 0 ? [] : this.#queue.splice(index, 1)) this.#dependencies.drop(request);
+		for (const running of this.#running) if (running.question.id === id) running.isCalledOff = true;
 	}
 
 	async #work(): Promise<void> {
-		this.#isAtWork = true;
+		this.#isBusy = true;
 		for (;;) {
 			await this.#dependencies.breathe();
-			const turn = this.#next();
-			if (turn === undefined) break;
-			await turn.step(() => this.#dependencies.answer(turn.question, () => this.#rest(turn)));
-			if (turn.isDone) this.#begun = this.#begun.filter((other) => other !== turn);
+			const running = this.#next();
+			if (running === undefined) break;
+			await running.step(() => this.#dependencies.answer(running.question, () => this.#rest(running)));
+			if (running.isDone) this.#running = this.#running.filter((other) => other !== running);
 		}
-		this.#isAtWork = false;
+		this.#isBusy = false;
 	}
 
-	async #rest(turn: Turn): Promise<void> {
-		if (turn.isHurried) await this.#dependencies.breathe();
-		else await turn.rest();
-		if (turn.isCalledOff) throw calledOff();
+	async #rest(running: RunningRequest): Promise<void> {
+		if (running.isHurried) await this.#dependencies.breathe();
+		else await running.rest();
+		if (running.isCalledOff) throw calledOff();
 	}
 
-	/** A new one and one that was begun with, by turns. */
-	#next(): Turn | undefined {
-		const fresh = this.#wasNew && this.#begun.length > 1 ? undefined : this.#begin();
-		this.#wasNew = fresh !== undefined;
-		if (fresh !== undefined) return fresh;
-		const turn = this.#begun.shift();
-		if (turn !== undefined) this.#begun.push(turn);
-		return turn;
+	/** Alternates between starting a queued request and resuming a running one. */
+	#next(): RunningRequest | undefined {
+		const started = this.#wasNew && this.#running.length > 1 ? undefined : this.#startNext();
+		this.#wasNew = started !== undefined;
+		if (started !== undefined) return started;
+		const running = this.#running.shift();
+		if (running !== undefined) this.#running.push(running);
+		return running;
 	}
 
-	#begin(): Turn | undefined {
-		const isAlone = this.#begun.length === 0;
-		const place = this.#waiting.findIndex((candidate, at) => (isAlone && at === 0) || (takesTurns(candidate) && !this.#isShut()));
-		const question = this.#waiting[place];
-		if (question === undefined) return undefined;
-		const isHurried = this.#waiting.slice(0, place).some((other) => !takesTurns(other));
-		this.#waiting.splice(place, 1);
-		const turn = new Turn(question, isHurried);
-		this.#begun.push(turn);
-		return turn;
+	#startNext(): RunningRequest | undefined {
+		const isIdle = this.#running.length === 0;
+		const index = this.#queue.findIndex((candidate, position) => (isIdle && position === 0) || (canInterleave(candidate) && !this.#isLocked()));
+		const request = this.#queue[index];
+		if (request === undefined) return undefined;
+		const isHurried = this.#queue.slice(0, index).some((other) => !canInterleave(other));
+		this.#queue.splice(index, 1);
+		const running = new RunningRequest(request, isHurried);
+		this.#running.push(running);
+		return running;
 	}
 
-	/** Somebody has the files to himself. */
-	#isShut(): boolean {
-		return this.#begun.some(({ question }) => !takesTurns(question));
+	#isLocked(): boolean {
+		return this.#running.some(({ question }) => !canInterleave(question));
 	}
 }

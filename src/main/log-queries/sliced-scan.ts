@@ -1,15 +1,15 @@
 /**
- * Going over a part of a log in slices, so that a long one does not keep others waiting. Between two slices whoever was
- * answered meanwhile may have had the file opened anew, so each begins where the one before it ended, on the log as it
- * is then; nothing is seen twice, and what has come since is not seen. Runs on the reader thread.
+ * Scans a range of a log in slices, so that a long scan does not block other queries. These may reopen the file, so each slice
+ * fetches the log again and continues at the next index. No event is visited twice, and events appended after the start are ignored.
+ * Runs on the reader thread.
  */
 
 import { backwards, type OpenLog } from "../session-store/log-location.ts";
 import type { EventQuery, StoredEvent } from "../session-store/reader.ts";
 
-/** The log, and when to let others have their turn. */
+/** The log and the slicing of a scan. */
 export interface Sliced {
-	/** As it is now: not to be kept beyond a rest. */
+	/** The current log. Invalid after `yieldControl`. */
 	log(): OpenLog;
 	readonly sliceEvents: number;
 	/** @throws QuorateError `cancelled` */
@@ -17,27 +17,31 @@ export interface Sliced {
 }
 
 export interface Stretch extends Omit<EventQuery, "branch"> {
-	/** From the last to the first; a range of time is the taker's to keep to then. */
+	/** Scans from the last event to the first. The visitor must then apply the time range itself. */
 	readonly isBackwards?: boolean;
 }
 
-/** @param take called with every event in its turn; returns whether it has seen enough */
-export async function scanInSlices({ log, sliceEvents, rest }: Sliced, stretch: Stretch, take: (event: StoredEvent, log: OpenLog) => boolean): Promise<void> {
+/** @param visit called with each event; returns true to stop the scan */
+export async function scanInSlices(
+	{ log, sliceEvents, rest }: Sliced,
+	scanRange: Stretch,
+	visit: (event: StoredEvent, log: OpenLog) => boolean,
+): Promise<void> {
 	const lastIndex = log().eventCount - 1;
-	const range = { ...stretch, fromIndex: stretch.fromIndex ?? 0, toIndex: Math.min(stretch.toIndex ?? lastIndex, lastIndex) };
+	const range = { ...scanRange, fromIndex: scanRange.fromIndex ?? 0, toIndex: Math.min(scanRange.toIndex ?? lastIndex, lastIndex) };
 	for (;;) {
-		const here = log();
-		let left = sliceEvents;
+		const current = log();
+		let budget = sliceEvents;
 		let next: StoredEvent | undefined;
-		for (const event of eventsOf(here, range)) {
-			if (left-- === 0) {
+		for (const event of eventsOf(current, range)) {
+			if (budget-- === 0) {
 				next = event;
 				break;
 			}
-			if (take(event, here)) return;
+			if (visit(event, current)) return;
 		}
 		if (next === undefined) return;
-		if (stretch.isBackwards === true) range.toIndex = next.index;
+		if (scanRange.isBackwards === true) range.toIndex = next.index;
 		else range.fromIndex = next.index;
 		await rest();
 	}

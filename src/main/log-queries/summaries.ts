@@ -1,4 +1,4 @@
-/** What the library tells of a session without reading its log. */
+/** Summarises a session for the library without scanning its log. */
 import { resultOf } from "../../shared/check/result.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { lessonTitleFile } from "../../shared/session.ts";
@@ -6,14 +6,14 @@ import type { Session } from "../session-store/reader.ts";
 import type { Answer } from "./reader-protocol.ts";
 import { thumbnailOf } from "./thumbnails.ts";
 
-const damageTold = 100;
+const damageReasonsMax = 100;
 
 export function summaryOf(session: Session): NonNullable<Answer<"summary">["content"]> {
 	const { header, plan, branches, damage } = session;
-	const trunk = session.head(0);
-	const longest = branches.reduce((best, { branch, head }) => (head.untilUs > best.head.untilUs ? { branch, head } : best), { branch: 0, head: trunk });
+	const mainHead = session.head(0);
+	const longest = branches.reduce((best, { branch, head }) => (head.untilUs > best.head.untilUs ? { branch, head } : best), { branch: 0, head: mainHead });
 	const isFromLesson = session.labFilePaths().includes(lessonTitleFile);
-	const verdicts = isFromLesson ? [] : trunk.verdicts;
+	const verdicts = isFromLesson ? [] : mainHead.verdicts;
 	return {
 		labId: header.labId,
 		title: plan.title,
@@ -26,8 +26,8 @@ export function summaryOf(session: Session): NonNullable<Answer<"summary">["cont
 		branches: branches.length,
 		finished: damage === null && branches.every(({ head }) => head.finished),
 		isFromLesson,
-		checksFailed: verdicts.filter((verdict) => resultOf(verdict, trunk.finished) === "failed").length,
-		checksUndecided: verdicts.filter((verdict) => resultOf(verdict, trunk.finished) === "undecided").length,
+		checksFailed: verdicts.filter((verdict) => resultOf(verdict, mainHead.finished) === "failed").length,
+		checksUndecided: verdicts.filter((verdict) => resultOf(verdict, mainHead.finished) === "undecided").length,
 		nodes: plan.nodes.length,
 		thumbnail: thumbnailOf(session, longest.branch),
 	};
@@ -46,7 +46,7 @@ export function describeSession(session: Session): Omit<CallReply<"sessions.desc
 			finished: head.finished,
 			checks: head.verdicts.map((verdict) => ({ id: verdict.id, result: resultOf(verdict, head.finished) })),
 		})),
-		damage: (session.damage?.reasons ?? []).slice(0, damageTold).map((reason) => reason.slice(0, 4_000)),
+		damage: (session.damage?.reasons ?? []).slice(0, damageReasonsMax).map((reason) => reason.slice(0, 4_000)),
 		labText: session.labText,
 	};
 }

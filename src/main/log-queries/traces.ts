@@ -1,4 +1,4 @@
-/** Requests as their spans tell them: which there were, and the pieces of one. Bounded. */
+/** Lists request traces and reconstructs the spans and messages of one trace. Scans are bounded. */
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import type { Of } from "../../shared/contract/schema.ts";
 import type { arrowView, spanView, traceSummary } from "../../shared/contract/views.ts";
@@ -38,7 +38,7 @@ const dropped = { sequence: offsetOf("messageDropped", "sequence"), reason: offs
 const scanEventsMax = 1_000_000;
 const spansMax = 2_000;
 const messagesMax = 2_000;
-/** Requests that are told apart in one range. */
+/** Limit of traces tracked per query. */
 const tracesMax = 20_000;
 const word = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 const keyOf = (node: number, sequence: number): string => `${node}:${sequence}`;
@@ -48,19 +48,19 @@ type TraceOrder = CallRequest<"log.traces">["order"];
 type TraceRequest = Pick<CallRequest<"log.traces">, "fromUs" | "toUs" | "order" | "limit">;
 
 const byStart = (a: Trace, b: Trace): number => b.startedUs - a.startedUs || b.traceNode - a.traceNode || b.traceSequence - a.traceSequence;
-/** One that has not finished takes longer than any that has. */
-const tookUs = ({ startedUs, finishedUs }: Trace): number => (finishedUs < 0 ? Number.MAX_SAFE_INTEGER - startedUs : finishedUs - startedUs);
+/** Unfinished traces rank as slower than all finished ones. */
+const durationUs = ({ startedUs, finishedUs }: Trace): number => (finishedUs < 0 ? Number.MAX_SAFE_INTEGER - startedUs : finishedUs - startedUs);
 const byOrder: { readonly [order in TraceOrder]: (a: Trace, b: Trace) => number } = {
 	latest: byStart,
 	failed: byStart,
-	slowest: (a, b) => tookUs(b) - tookUs(a) || byStart(a, b),
+	slowest: (a, b) => durationUs(b) - durationUs(a) || byStart(a, b),
 };
 
-/** Traces whose first span began within the range: to be given the events from its beginning on. */
+/** Collects the traces whose root span starts in the range. Expects the events from the start of the range. */
 export class TraceFold {
 	readonly #request: TraceRequest;
 	readonly #traces = new Map<string, Trace>();
-	/** Traces whose first span is open, by that span. */
+	/** Maps each open root span to its trace key. */
 	readonly #roots = new Map<string, string>();
 	#truncated = false;
 	#scanned = 0;
@@ -69,7 +69,7 @@ export class TraceFold {
 		this.#request = request;
 	}
 
-	/** @returns whether nothing more can come of it */
+	/** @returns true when the scan can stop */
 	take(event: StoredEvent): boolean {
 		if (++this.#scanned > scanEventsMax) return true;
 		const kind = kindOf(event);
@@ -80,16 +80,16 @@ export class TraceFold {
 
 	answer(): CallReply<"log.traces"> {
 		const { order, limit } = this.#request;
-		const wanted = [...this.#traces.values()].filter(({ status }) => order !== "failed" || status === "error");
-		return { traces: wanted.sort(byOrder[order]).slice(0, limit), count: wanted.length, truncated: this.#truncated };
+		const matching = [...this.#traces.values()].filter(({ status }) => order !== "failed" || status === "error");
+		return { traces: matching.sort(byOrder[order]).slice(0, limit), count: matching.length, truncated: this.#truncated };
 	}
 
 	#start(event: StoredEvent): void {
 		const [traceNode, traceSequence] = [word(event, started.traceNode), word(event, started.traceSequence)];
 		const key = keyOf(traceNode, traceSequence);
-		const known = this.#traces.get(key);
-		if (known !== undefined) {
-			this.#traces.set(key, { ...known, spans: known.spans + 1 });
+		const existing = this.#traces.get(key);
+		if (existing !== undefined) {
+			this.#traces.set(key, { ...existing, spans: existing.spans + 1 });
 			return;
 		}
 		if (atUsOf(event) > this.#request.toUs || word(event, started.parentSequence) !== 0) return;
@@ -111,43 +111,43 @@ export class TraceFold {
 	}
 }
 
-/** Every span of one trace, parents before children as far as the log has them, and its messages: to be given the events from the first on. */
+/** Collects the spans of one trace, parents before children, and its messages. Expects the events from the start of the log. */
 export class SpanFold {
 	readonly #trace: { readonly traceNode: number; readonly traceSequence: number };
 	readonly #spans = new Map<string, Span>();
 	readonly #messages = new Map<string, Arrow>();
-	#open = 0;
-	#scannedSince = 0;
+	#openSpanCount = 0;
+	#scannedSinceMatch = 0;
 	#truncated = false;
 
 	constructor(trace: { readonly traceNode: number; readonly traceSequence: number }) {
 		this.#trace = trace;
 	}
 
-	/** @returns whether nothing more is looked for */
+	/** @returns true when the scan can stop */
 	take(event: StoredEvent): boolean {
 		const kind = kindOf(event);
 		if (kind === idOf.messageSent) this.#send(event);
-		else if (kind === idOf.messageDelivered) this.#arrive(event, `${word(event, delivered.from)}:${word(event, delivered.sequence)}`, "delivered");
-		else if (kind === idOf.messageDropped) this.#arrive(event, `${nodeOf(event)}:${word(event, dropped.sequence)}`, "lost");
-		else if (kind === idOf.spanStarted && this.#isOurs(event)) {
+		else if (kind === idOf.messageDelivered) this.#endMessage(event, `${word(event, delivered.from)}:${word(event, delivered.sequence)}`, "delivered");
+		else if (kind === idOf.messageDropped) this.#endMessage(event, `${nodeOf(event)}:${word(event, dropped.sequence)}`, "lost");
+		else if (kind === idOf.spanStarted && this.#belongsToTrace(event)) {
 			if (this.#spans.size >= spansMax) {
 				this.#truncated = true;
 				return true;
 			}
-			this.#spans.set(keyOf(nodeOf(event), word(event, started.sequence)), begun(event));
-			this.#open++;
-			this.#scannedSince = 0;
-		} else if (kind === idOf.spanFinished && this.#open > 0) this.#finish(event);
-		// A trace whose spans have all ended may go on in a message that is still under way.
-		return this.#spans.size > 0 && ++this.#scannedSince > scanEventsMax / 4;
+			this.#spans.set(keyOf(nodeOf(event), word(event, started.sequence)), openSpanOf(event));
+			this.#openSpanCount++;
+			this.#scannedSinceMatch = 0;
+		} else if (kind === idOf.spanFinished && this.#openSpanCount > 0) this.#finish(event);
+		// Even after all spans have ended, an in-flight message may continue the trace.
+		return this.#spans.size > 0 && ++this.#scannedSinceMatch > scanEventsMax / 4;
 	}
 
 	answer(): CallReply<"log.spans"> {
 		return { spans: [...this.#spans.values()], messages: [...this.#messages.values()], truncated: this.#truncated };
 	}
 
-	#isOurs(event: StoredEvent): boolean {
+	#belongsToTrace(event: StoredEvent): boolean {
 		return word(event, started.traceNode) === this.#trace.traceNode && word(event, started.traceSequence) === this.#trace.traceSequence;
 	}
 
@@ -172,16 +172,16 @@ export class SpanFold {
 			fate: "underWay",
 			reason: null,
 		});
-		this.#scannedSince = 0;
+		this.#scannedSinceMatch = 0;
 	}
 
-	/** Of several copies the first that arrives counts; a message is lost when none has. */
-	#arrive(event: StoredEvent, key: string, fate: "delivered" | "lost"): void {
+	/** The first delivered copy counts. A message is lost only if no copy is delivered. */
+	#endMessage(event: StoredEvent, key: string, fate: "delivered" | "lost"): void {
 		const message = this.#messages.get(key);
 		if (message === undefined || message.fate === "delivered" || message.fate === fate) return;
 		const reason = fate === "lost" ? (dropReasons[word(event, dropped.reason)] ?? null) : null;
 		this.#messages.set(key, { ...message, endIndex: event.index, endUs: atUsOf(event), fate, reason });
-		this.#scannedSince = 0;
+		this.#scannedSinceMatch = 0;
 	}
 
 	#finish(event: StoredEvent): void {
@@ -196,12 +196,12 @@ export class SpanFold {
 			status: statusOf(event),
 			attributes: decodeOrNull(bodyOf(event.words, event.start)),
 		});
-		this.#open--;
-		this.#scannedSince = 0;
+		this.#openSpanCount--;
+		this.#scannedSinceMatch = 0;
 	}
 }
 
-function begun(event: StoredEvent): Span {
+function openSpanOf(event: StoredEvent): Span {
 	return {
 		node: nodeOf(event),
 		sequence: word(event, started.sequence),

@@ -1,29 +1,37 @@
-/** Runs every branch of a session again, or one, and reports a result for each. */
+/** Re-runs one or all branches of a session and reports a result for each. */
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { executorNamed } from "../run/options.ts";
 import { type BranchVerdict, obstacleWords, resultOfAll, verifyBranch } from "../run/verify-session.ts";
 import { openSession } from "../session-store/reader.ts";
 import type { Progress, VerifyFindings } from "./reader-protocol.ts";
 
-type Finding = VerifyFindings["branches"][number];
+type BranchReport = VerifyFindings["branches"][number];
 
 export interface VerifyJobOptions {
-	/** Null: all of them. */
+	/** Null for all branches. */
 	readonly branch: number | null;
 	readonly registry: ServiceRegistry;
 	readonly tell: Progress;
 }
 
-function findingOf(verdict: BranchVerdict, events: number): Finding {
+function branchReportOf(verdict: BranchVerdict, events: number): BranchReport {
 	const { branch } = verdict;
-	const unsure = (text: string): Finding => ({ branch, same: false, events, text: text.slice(0, 4_000), index: null, recorded: null, repeated: null });
+	const inconclusive = (text: string): BranchReport => ({
+		branch,
+		same: false,
+		events,
+		text: text.slice(0, 4_000),
+		index: null,
+		recorded: null,
+		repeated: null,
+	});
 	switch (verdict.kind) {
 		case "partly":
-			return unsure(`${verdict.events} events match. Not run again, because their services have changed: ${verdict.leftOut.join(", ")}`);
+			return inconclusive(`${verdict.events} events match. Not run again, because their services have changed: ${verdict.leftOut.join(", ")}`);
 		case "notRun":
-			return unsure(`The file is undamaged, but it cannot be run again: ${obstacleWords[verdict.obstacle]}.`);
+			return inconclusive(`The file is undamaged, but it cannot be run again: ${obstacleWords[verdict.obstacle]}.`);
 		case "empty":
-			return unsure("The file has no events.");
+			return inconclusive("The file has no events.");
 		case "same":
 			return { branch, same: true, events, text: `${verdict.events} events match`, index: null, recorded: null, repeated: null };
 		case "verdicts":
@@ -44,22 +52,22 @@ function findingOf(verdict: BranchVerdict, events: number): Finding {
 	}
 }
 
-/** @throws QuorateError where the session cannot be read or run again */
+/** @throws QuorateError if the session cannot be read or re-run */
 export async function verifySession(path: string, { branch, registry, tell }: VerifyJobOptions): Promise<VerifyFindings> {
 	const session = openSession(path);
 	try {
-		const wanted = session.branches.filter((candidate) => branch === null || candidate.branch === branch);
-		const total = wanted.reduce((sum, { head }) => sum + head.eventCount, 0);
-		let before = 0;
+		const selected = session.branches.filter((candidate) => branch === null || candidate.branch === branch);
+		const total = selected.reduce((sum, { head }) => sum + head.eventCount, 0);
+		let doneEvents = 0;
 		const verdicts: BranchVerdict[] = [];
-		for (const { branch: number, head } of wanted) {
-			const onProgress = (events: number): void => tell(before + Math.min(events, head.eventCount), total);
+		for (const { branch: number, head } of selected) {
+			const onProgress = (events: number): void => tell(doneEvents + Math.min(events, head.eventCount), total);
 			verdicts.push(await verifyBranch(session, number, { registry, executor: executorNamed("inline"), onProgress }));
-			before += head.eventCount;
-			tell(before, total);
+			doneEvents += head.eventCount;
+			tell(doneEvents, total);
 		}
 		const result = resultOfAll(verdicts);
-		const branches = verdicts.map((verdict) => findingOf(verdict, session.head(verdict.branch).eventCount));
+		const branches = verdicts.map((verdict) => branchReportOf(verdict, session.head(verdict.branch).eventCount));
 		return { same: result === "same", result, branches };
 	} finally {
 		session.close();

@@ -1,4 +1,4 @@
-/** Adds what people say of a run to its session: notes, answers and fields. The session's writer commits it. */
+/** Writes notes, answers and fields to a session. The session writer commits them. */
 import { canonicalJson, type JsonValue } from "../../shared/canonical-json.ts";
 import { assert } from "../../shared/errors.ts";
 import { type FieldName, type NoteChange, type SessionAnswer, type SessionNote, sessionLimits } from "../../shared/session.ts";
@@ -6,8 +6,8 @@ import { deleteRemark, insertAnswer, insertNote, noteNumber, putField } from "./
 import type { Database } from "./database.ts";
 
 /**
- * Makes a change inside the writer's transaction.
- * @throws QuorateError `usage` when the session has no such branch
+ * Runs a change inside the writer's transaction.
+ * @throws QuorateError `usage` if the session has no such branch
  */
 export type Annotate = <Result>(branch: number, change: (database: Database) => Result) => Result;
 
@@ -29,7 +29,7 @@ export class AnnotationWriter {
 		return this.#annotate(note.branch, (database) => insertNote(database, this.#run, note));
 	}
 
-	/** Adds, changes or removes it. A note that is not there any more stays away. */
+	/** Adds, edits or removes a note. Editing a note that was already removed has no effect. */
 	changeNote({ newText, ...note }: NoteChange): void {
 		if (newText === undefined) {
 			this.addNote(note);
@@ -61,7 +61,7 @@ export class AnnotationWriter {
 		this.#annotate(0, (database) => deleteRemark(database, "answer", id));
 	}
 
-	/** Gives a field its value, in the place of an earlier one. */
+	/** Sets or replaces a field's value. */
 	setField(field: FieldName, value: JsonValue): void {
 		assert(canonicalJson(value).length * 3 <= sessionLimits.fieldBytes && field.name.length * 3 <= sessionLimits.nameBytes, "The field is too long");
 		this.#annotate(0, (database) => putField(database, this.#run, field, value));

@@ -1,6 +1,6 @@
 /**
- * What people and later versions add to a session: notes, answers, files of the lab, fields. Rows are checked as they are
- * read, like those of the run itself (rows.ts), and one hash over all of them goes into the file's seal.
+ * Storage of annotations: notes, answers, lab files and fields. Rows are validated on read, as in rows.ts, and one hash over all of
+ * them is part of the file's seal.
  */
 import { sameBytes } from "../../shared/bytes.ts";
 import { canonicalJson, type JsonValue } from "../../shared/canonical-json.ts";
@@ -9,7 +9,7 @@ import type { Database, Row } from "./database.ts";
 import { anyNaN, integer, isHash, isText, storedBranch, whole } from "./rows.ts";
 import { SealHash, sha256 } from "./seal.ts";
 
-/** In `files`, those of the lab's folder. What lies elsewhere is a later version's, and kept. */
+/** Path prefix of lab files in the `files` table. Other paths belong to later versions and are preserved. */
 const labFolder = "lab/";
 
 function lastId(database: Database): number {
@@ -24,7 +24,7 @@ export function insertNote(database: Database, run: number, note: Omit<SessionNo
 	return lastId(database);
 }
 
-/** @returns undefined when there is none that says this */
+/** @returns the id of a note with exactly this content, or undefined */
 export function noteNumber(database: Database, run: number, note: Omit<SessionNote, "id">): number | undefined {
 	const sql = "SELECT id FROM notes WHERE branch = ? AND event_index = ? AND wall_ms = ? AND text = ? LIMIT 1";
 	return database.prepare(sql).get(storedBranch(run, note.branch), note.eventIndex, note.wallMs, note.text)?.id as number | undefined;
@@ -36,53 +36,53 @@ export function insertAnswer(database: Database, run: number, answer: Omit<Sessi
 	return lastId(database);
 }
 
-/** Removes it with all fields it has, those of later versions too. */
+/** Deletes a note or answer with all its fields, including those of later versions. */
 export function deleteRemark(database: Database, subject: "note" | "answer", id: number): void {
 	database.prepare(subject === "note" ? "DELETE FROM notes WHERE id = ?" : "DELETE FROM answers WHERE id = ?").run(id);
 	database.prepare("DELETE FROM fields WHERE subject = ? AND of = ?").run(subject, id);
 }
 
-/** What notes and answers have in common, or undefined when a number is impossible. */
-function remarkOf(row: Row, run: number, after: number): Omit<SessionNote, "text"> | undefined {
+/** Reads the columns common to notes and answers. Returns undefined if one is out of range. */
+function commonColumnsOf(row: Row, run: number, after: number): Omit<SessionNote, "text"> | undefined {
 	const first = storedBranch(run, 0);
-	const remark = {
+	const common = {
 		id: integer(row, "id", after + 1),
 		branch: integer(row, "branch", first, first + sessionLimits.branches - 1) - first,
 		eventIndex: integer(row, "event_index", -1),
 		wallMs: integer(row, "wall_ms", 0),
 	};
-	return anyNaN(Object.values(remark)) ? undefined : remark;
+	return anyNaN(Object.values(common)) ? undefined : common;
 }
 
-/** @returns the first note of a run numbered above `after` */
+/** @returns the run's first note with an id above `after`, a message if it is invalid, or undefined if there is none */
 export function noteRow(database: Database, run: number, after: number): SessionNote | string | undefined {
 	const where = "FROM notes WHERE id > ? AND branch >= ? AND branch < ? ORDER BY id LIMIT 1";
-	const place = [after, storedBranch(run, 0), storedBranch(run + 1, 0)] as const;
-	const size = database.prepare(`SELECT octet_length(text) AS text ${where}`).get(...place);
+	const bindings = [after, storedBranch(run, 0), storedBranch(run + 1, 0)] as const;
+	const size = database.prepare(`SELECT octet_length(text) AS text ${where}`).get(...bindings);
 	if (size === undefined) return undefined;
 	if (!whole(size.text, 0, sessionLimits.noteBytes)) return `the note after number ${after} has an invalid size`;
-	const row = database.prepare(`SELECT id, branch, event_index, wall_ms, text ${where}`).get(...place);
+	const row = database.prepare(`SELECT id, branch, event_index, wall_ms, text ${where}`).get(...bindings);
 	if (row === undefined) return undefined;
-	const remark = remarkOf(row, run, after);
+	const common = commonColumnsOf(row, run, after);
 	const { text } = row;
-	if (remark === undefined || !isText(text, sessionLimits.noteBytes)) return `the note after number ${after} is unreadable`;
-	return { ...remark, text };
+	if (common === undefined || !isText(text, sessionLimits.noteBytes)) return `the note after number ${after} is unreadable`;
+	return { ...common, text };
 }
 
-/** @returns the first answer of a run numbered above `after` */
+/** Like `noteRow`, for answers. */
 export function answerRow(database: Database, run: number, after: number): SessionAnswer | string | undefined {
 	const where = "FROM answers WHERE id > ? AND branch >= ? AND branch < ? ORDER BY id LIMIT 1";
-	const place = [after, storedBranch(run, 0), storedBranch(run + 1, 0)] as const;
-	const size = database.prepare(`SELECT octet_length(question) AS question, octet_length(answer) AS answer ${where}`).get(...place);
+	const bindings = [after, storedBranch(run, 0), storedBranch(run + 1, 0)] as const;
+	const size = database.prepare(`SELECT octet_length(question) AS question, octet_length(answer) AS answer ${where}`).get(...bindings);
 	if (size === undefined) return undefined;
 	const { noteBytes } = sessionLimits;
 	if (!whole(size.question, 0, noteBytes) || !whole(size.answer, 0, noteBytes)) return `the answer after number ${after} has an invalid size`;
-	const row = database.prepare(`SELECT id, branch, event_index, wall_ms, question, answer ${where}`).get(...place);
+	const row = database.prepare(`SELECT id, branch, event_index, wall_ms, question, answer ${where}`).get(...bindings);
 	if (row === undefined) return undefined;
-	const remark = remarkOf(row, run, after);
+	const common = commonColumnsOf(row, run, after);
 	const { question, answer } = row;
-	if (remark === undefined || !isText(question, noteBytes) || !isText(answer, noteBytes)) return `the answer after number ${after} is unreadable`;
-	return { ...remark, question, answer };
+	if (common === undefined || !isText(question, noteBytes) || !isText(answer, noteBytes)) return `the answer after number ${after} is unreadable`;
+	return { ...common, question, answer };
 }
 
 // --- files of the lab
@@ -92,7 +92,7 @@ export function insertLabFile(database: Database, run: number, { path, content }
 	database.prepare(sql).run(run, labFolder + path, sha256(content), content);
 }
 
-/** @returns the file, a sentence saying what is wrong with it, or undefined when the run has none of this name */
+/** @returns the file, a message if it is invalid, or undefined if the run has no such file */
 export function labFileRow(database: Database, run: number, path: string): LabFile | string | undefined {
 	const where = "FROM files WHERE run = ? AND path = ? ORDER BY id LIMIT 1";
 	const stored = labFolder + path;
@@ -111,7 +111,7 @@ export function labFilePaths(database: Database, run: number): readonly string[]
 	return rows.map(({ path }) => String(path).slice(labFolder.length));
 }
 
-/** Whether every file holds the bytes its checksum was taken of, those of later versions too. */
+/** Verifies the checksum of every file, including those of later versions. */
 export function filesAreIntact(database: Database): boolean {
 	const next = "FROM files WHERE id > ? ORDER BY id LIMIT 1";
 	for (let after = 0; ; ) {
@@ -126,28 +126,28 @@ export function filesAreIntact(database: Database): boolean {
 
 // --- fields
 
-function subjectNumber(run: number, { subject, of }: FieldName): number {
+function subjectId(run: number, { subject, of }: FieldName): number {
 	if (subject === "branch") return storedBranch(run, of);
 	return subject === "run" ? run : of;
 }
 
-/** Gives a field its value, in the place of an earlier one. */
+/** Sets or replaces a field's value. */
 export function putField(database: Database, run: number, field: FieldName, value: JsonValue): void {
-	const place = [field.subject, subjectNumber(run, field), field.name] as const;
+	const bindings = [field.subject, subjectId(run, field), field.name] as const;
 	const where = "WHERE subject = ? AND of = ? AND name = ?";
-	// Not removed and added again: a later version may have more columns.
-	const isThere = database.prepare(`SELECT id FROM fields ${where} LIMIT 1`).get(...place) !== undefined;
-	if (isThere) database.prepare(`UPDATE fields SET value = ? ${where}`).run(canonicalJson(value), ...place);
-	else database.prepare("INSERT INTO fields (subject, of, name, value) VALUES (?, ?, ?, ?)").run(...place, canonicalJson(value));
+	// UPDATE instead of DELETE and INSERT, to preserve the columns of later versions.
+	const exists = database.prepare(`SELECT id FROM fields ${where} LIMIT 1`).get(...bindings) !== undefined;
+	if (exists) database.prepare(`UPDATE fields SET value = ? ${where}`).run(canonicalJson(value), ...bindings);
+	else database.prepare("INSERT INTO fields (subject, of, name, value) VALUES (?, ?, ?, ?)").run(...bindings, canonicalJson(value));
 }
 
-/** @returns undefined when it has none, or none that can be read */
+/** @returns undefined if the field is missing or unreadable */
 export function fieldValue(database: Database, run: number, field: FieldName): JsonValue | undefined {
 	const where = "FROM fields WHERE subject = ? AND of = ? AND name = ? ORDER BY id LIMIT 1";
-	const place = [field.subject, subjectNumber(run, field), field.name] as const;
-	const bytes = database.prepare(`SELECT octet_length(value) AS bytes ${where}`).get(...place)?.bytes;
+	const bindings = [field.subject, subjectId(run, field), field.name] as const;
+	const bytes = database.prepare(`SELECT octet_length(value) AS bytes ${where}`).get(...bindings)?.bytes;
 	if (!whole(bytes, 0, sessionLimits.fieldBytes)) return undefined;
-	return readJson(String(database.prepare(`SELECT value ${where}`).get(...place)?.value));
+	return readJson(String(database.prepare(`SELECT value ${where}`).get(...bindings)?.value));
 }
 
 function readJson(text: string): JsonValue | undefined {
@@ -158,23 +158,23 @@ function readJson(text: string): JsonValue | undefined {
 	}
 }
 
-// --- the seal over all of them
+// --- seal
 
-type Sealed = readonly (readonly [table: string, sql: string])[];
+type SealedTables = readonly (readonly [table: string, sql: string])[];
 
-/** In the order in which the seal takes them; a checkpoint's `state` and a file's `content` have their checksum. */
-const sealedInFormat1: Sealed = [
+/** In hash order. A checkpoint's `state` and a file's `content` are covered by their checksums. */
+const sealedInFormat1: SealedTables = [
 	["notes", "SELECT id, branch, event_index, wall_ms, text FROM notes WHERE id > ? ORDER BY id LIMIT 1"],
 	["answers", "SELECT id, branch, event_index, wall_ms, question, answer FROM answers WHERE id > ? ORDER BY id LIMIT 1"],
 	["checkpoints", "SELECT id, branch, event_index, at_us, kind, raw_bytes, checksum FROM checkpoints WHERE id > ? ORDER BY id LIMIT 1"],
 ];
-const sealed: Sealed = [
+const sealed: SealedTables = [
 	...sealedInFormat1,
 	["files", "SELECT id, run, path, checksum FROM files WHERE id > ? ORDER BY id LIMIT 1"],
 	["fields", "SELECT id, subject, of, name, value FROM fields WHERE id > ? ORDER BY id LIMIT 1"],
 ];
 
-/** One hash over all annotations, whatever they hold. */
+/** Hashes all annotation rows without validating them. */
 export function annotationsDigest(database: Database, formatVersion: number): Uint8Array {
 	const hash = new SealHash(`quorate annotations ${formatVersion}`);
 	for (const [table, sql] of formatVersion === 1 ? sealedInFormat1 : sealed) {
@@ -184,7 +184,7 @@ export function annotationsDigest(database: Database, formatVersion: number): Ui
 			const row = database.prepare(sql).get(after);
 			if (row === undefined) break;
 			for (const value of Object.values(row)) hashValue(hash, value);
-			if (!whole(row.id, after + 1)) break; // ids that do not ascend: the seal will not match
+			if (!whole(row.id, after + 1)) break; // ids are not ascending, so the seal will not match
 			after = row.id;
 		}
 	}

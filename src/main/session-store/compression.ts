@@ -1,9 +1,9 @@
 /**
- * Between the log's words and the file's blobs: cutting what is stored into parts of bounded
- * size, compressing, and the way back. Knows no SQLite.
+ * Converts between log words and stored blobs: splits records into parts of bounded size, and compresses and decompresses them.
+ * Independent of SQLite.
  *
- * A stored run of records is the records themselves, back to back (`full`), or each preceded by one
- * word, its offset within the block (the other details). Words are little-endian.
+ * At detail `full`, records are stored back to back. At other details, each is prefixed with one word, its offset in the block.
+ * Words are little-endian.
  */
 import { constants as zlib, zstdCompressSync, zstdDecompressSync } from "node:zlib";
 import { assert, QuorateError } from "../../shared/errors.ts";
@@ -15,18 +15,18 @@ import { type SealedBlock, type SealedPart, sha256 } from "./seal.ts";
 assert(new Uint8Array(new Int32Array([1]).buffer)[0] === 1, "Sessions need a little-endian computer");
 
 export interface PackedPart extends SealedPart {
-	/** Compressed. */
+	/** Compressed with zstd. */
 	readonly records: Uint8Array;
 }
 
 /** One block of the digest chain, ready to be stored. */
 export interface PackedBlock extends SealedBlock {
 	readonly parts: readonly PackedPart[];
-	/** False: this block will be written again with more events. */
+	/** False if the block will be rewritten with more events. */
 	readonly complete: boolean;
 }
 
-/** Level 1: the recorder must keep up with the kernel on the other core. */
+/** Level 1, because the recorder must keep up with the kernel. */
 const compression = { params: { [zlib.ZSTD_c_compressionLevel]: 1 } };
 
 function pack(run: StoredRun, from: number, to: number, firstOffset: number, storedCount: number): PackedPart {
@@ -35,7 +35,7 @@ function pack(run: StoredRun, from: number, to: number, firstOffset: number, sto
 	return { firstOffset, storedCount, rawBytes: raw.length, checksum: sha256(records), records };
 }
 
-/** Most blocks are one part; a block of huge messages is cut so that a reader's memory stays bounded. */
+/** Most blocks have one part. A block of huge messages is split to bound the reader's memory. */
 export function packRun(run: StoredRun): PackedPart[] {
 	const { words, wordCount, prefixed } = run;
 	if (run.storedCount === 0) return [];
@@ -44,27 +44,27 @@ export function packRun(run: StoredRun): PackedPart[] {
 	const parts: PackedPart[] = [];
 	let from = 0;
 	let firstOffset = prefixed ? (words[0] as number) : 0;
-	let inPart = 0;
-	for (let at = 0, index = 0; at < wordCount; index++) {
-		const end = at + prefix + (words[at + prefix + recordLengthWord] as number);
-		if ((end - at) * 4 > sessionLimits.partBytes) throw new QuorateError("internal", "an event is too large for a session");
-		if (inPart > 0 && (end - from) * 4 > sessionLimits.partBytesWanted) {
-			parts.push(pack(run, from, at, firstOffset, inPart));
-			from = at;
-			firstOffset = prefixed ? (words[at] as number) : index;
-			inPart = 0;
+	let recordsInPart = 0;
+	for (let offset = 0, index = 0; offset < wordCount; index++) {
+		const end = offset + prefix + (words[offset + prefix + recordLengthWord] as number);
+		if ((end - offset) * 4 > sessionLimits.partBytes) throw new QuorateError("internal", "an event is too large for a session");
+		if (recordsInPart > 0 && (end - from) * 4 > sessionLimits.partBytesWanted) {
+			parts.push(pack(run, from, offset, firstOffset, recordsInPart));
+			from = offset;
+			firstOffset = prefixed ? (words[offset] as number) : index;
+			recordsInPart = 0;
 		}
-		inPart++;
-		at = end;
+		recordsInPart++;
+		offset = end;
 	}
-	parts.push(pack(run, from, wordCount, firstOffset, inPart));
+	parts.push(pack(run, from, wordCount, firstOffset, recordsInPart));
 	return parts;
 }
 
 /**
- * The way back, for blobs that may come from anywhere.
- * @param rawBytes what the file says the blob holds; nothing beyond it is ever allocated
- * @returns the words, or undefined when the blob is not what it claims
+ * Decompresses an untrusted blob.
+ * @param rawBytes the size that the file declares, which also caps the allocation
+ * @returns the words, or undefined if the blob is invalid or has another size
  */
 export function unpack(records: Uint8Array, rawBytes: number): Int32Array | undefined {
 	if (rawBytes <= 0 || rawBytes % 4 !== 0 || rawBytes > sessionLimits.partBytes) return undefined;
@@ -75,6 +75,6 @@ export function unpack(records: Uint8Array, rawBytes: number): Int32Array | unde
 		if (raw.byteOffset % 4 === 0) return new Int32Array(raw.buffer, raw.byteOffset, rawBytes / 4);
 		return new Int32Array(new Uint8Array(raw).buffer);
 	} catch {
-		return undefined; // zstd says no, or there would be more than was claimed
+		return undefined; // invalid zstd data, or larger than declared
 	}
 }
