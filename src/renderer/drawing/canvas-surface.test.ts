@@ -1,4 +1,4 @@
-/** The window's diagram and that of its exports are one drawing: both surfaces show the same marks in the same places. */
+/** Checks that the timeline draws identical shapes on the window's canvas and in SVG exports. */
 import { DOMParser, type Element } from "@xmldom/xmldom";
 import { expect, test } from "vitest";
 import type { Band } from "../../shared/drawing/bands.ts";
@@ -14,15 +14,15 @@ import { TimelineLayout } from "../../shared/drawing/timeline/timeline-places.ts
 import { axisPx, isByOrder, namesPx, type TimelineScene } from "../../shared/drawing/timeline/timeline-scene.ts";
 import { CanvasSurface, type Pen } from "./canvas-surface.ts";
 
-/** Letters as wide as SVG takes them to be: nothing else may differ. */
+/** Uses the SVG surface's width estimate, so that text measurement causes no differences. */
 const widthOf = (text: string, font: string): number => textWidth(text, sizeOf(font));
 const sizeOf = (font: string): number => Number(/([\d.]+)px/.exec(font)?.[1]);
 const round = (value: number): number => Math.round(value * 100) / 100 + 0;
-const marksOf = (kind: string, numbers: readonly number[], look: readonly (string | number | undefined)[]): string =>
-	[kind, ...numbers.map(round), ...look].join(" ");
+const describeShape = (kind: string, numbers: readonly number[], style: readonly (string | number | undefined)[]): string =>
+	[kind, ...numbers.map(round), ...style].join(" ");
 
-/** A canvas that remembers what was drawn on it. */
-class DrawnMarks implements Pen {
+/** A fake canvas context that records every shape. */
+class RecordingContext implements Pen {
 	readonly marks: string[] = [];
 	fillStyle = "";
 	strokeStyle = "";
@@ -64,51 +64,59 @@ class DrawnMarks implements Pen {
 		this.#dash = dash.join(" ");
 	}
 	fill(): void {
-		this.marks.push(marksOf(`${this.#kind} fill`, this.#path, [this.fillStyle, round(this.globalAlpha)]));
+		this.marks.push(describeShape(`${this.#kind} fill`, this.#path, [this.fillStyle, round(this.globalAlpha)]));
 	}
 	stroke(): void {
-		this.marks.push(marksOf(`${this.#kind} stroke`, this.#path, [this.strokeStyle, round(this.globalAlpha), this.lineWidth, this.#dash]));
+		this.marks.push(describeShape(`${this.#kind} stroke`, this.#path, [this.strokeStyle, round(this.globalAlpha), this.lineWidth, this.#dash]));
 	}
 	fillText(text: string, x: number, y: number): void {
 		const anchor = { left: "start", center: "middle", right: "end", start: "", end: "" }[this.textAlign];
-		this.marks.push(marksOf("text", [x, y], [this.fillStyle, sizeOf(this.font), anchor, text]));
+		this.marks.push(describeShape("text", [x, y], [this.fillStyle, sizeOf(this.font), anchor, text]));
 	}
 }
 
-function numbersOf(d: string): number[] {
+function pathNumbers(d: string): number[] {
 	const numbers: number[] = [];
-	// Bars are written as steps from their corner.
+	// Bars use relative path commands (h, v) from their corner.
 	for (const [, command, values = ""] of d.matchAll(/([MLhv])([^MLhvZ]*)/g)) {
-		const all = values.trim().split(/ +/).map(Number);
-		if (command === "M" || command === "L") numbers.push(...all);
-		else if (command === "v" || (all[0] as number) > 0) numbers.push(all[0] as number);
+		const args = values.trim().split(/ +/).map(Number);
+		if (command === "M" || command === "L") numbers.push(...args);
+		else if (command === "v" || (args[0] as number) > 0) numbers.push(args[0] as number);
 	}
 	return numbers;
 }
 
-function marksOfSvg(text: string): readonly string[] {
-	const marks: string[] = [];
+function shapesInSvg(text: string): readonly string[] {
+	const shapes: string[] = [];
 	const root = new DOMParser().parseFromString(`<svg>${text}</svg>`, "image/svg+xml").documentElement as Element;
 	for (const element of root.getElementsByTagName("*")) {
 		const get = (name: string): string | null => element.getAttribute(name);
-		const at = (...names: string[]): number[] => names.map((name) => Number(get(name)));
+		const numericAttributes = (...names: string[]): number[] => names.map((name) => Number(get(name)));
 		if (element.parentNode?.nodeName === "clipPath") continue;
 		if (element.nodeName === "text") {
-			marks.push(marksOf("text", at("x", "y"), [get("fill") ?? "", Number(get("font-size")), get("text-anchor") ?? "start", element.textContent ?? ""]));
+			shapes.push(
+				describeShape("text", numericAttributes("x", "y"), [
+					get("fill") ?? "",
+					Number(get("font-size")),
+					get("text-anchor") ?? "start",
+					element.textContent ?? "",
+				]),
+			);
 			continue;
 		}
 		const d = get("d") ?? "";
 		const kind = element.nodeName === "path" ? (d.includes("h") ? "rect" : "path") : element.nodeName;
 		if (!["rect", "path", "circle"].includes(kind)) continue;
-		const numbers = kind === "circle" ? at("cx", "cy", "r") : element.nodeName === "rect" ? at("x", "y", "width", "height") : numbersOf(d);
-		if (get("fill") !== "none") marks.push(marksOf(`${kind} fill`, numbers, [get("fill") ?? "", round(Number(get("fill-opacity") ?? 1))]));
+		const numbers =
+			kind === "circle" ? numericAttributes("cx", "cy", "r") : element.nodeName === "rect" ? numericAttributes("x", "y", "width", "height") : pathNumbers(d);
+		if (get("fill") !== "none") shapes.push(describeShape(`${kind} fill`, numbers, [get("fill") ?? "", round(Number(get("fill-opacity") ?? 1))]));
 		const stroke = get("stroke");
 		if (stroke === null) continue;
-		marks.push(
-			marksOf(`${kind} stroke`, numbers, [stroke, round(Number(get("stroke-opacity") ?? 1)), Number(get("stroke-width")), get("stroke-dasharray") ?? ""]),
+		shapes.push(
+			describeShape(`${kind} stroke`, numbers, [stroke, round(Number(get("stroke-opacity") ?? 1)), Number(get("stroke-width")), get("stroke-dasharray") ?? ""]),
 		);
 	}
-	return marks;
+	return shapes;
 }
 
 const event = (index: number, node: number, kind: PictureEvent["kind"], lamport = index): PictureEvent => ({ index, node, kind, lamport, atUs: index * 100 });
@@ -139,7 +147,7 @@ const plan = {
 	names: ["ask"],
 } as unknown as TimelineScene["plan"];
 
-function sceneBy(timeBase: TimelineScene["timeBase"], isDense: boolean): TimelineScene {
+function sceneFor(timeBase: TimelineScene["timeBase"], isDense: boolean): TimelineScene {
 	const strip = isByOrder(timeBase) ? emptyStrip : stripOf(bands, 3);
 	const counts = [1, 0, 3, 9, 0, 0, 2, 2, 1];
 	return {
@@ -177,12 +185,12 @@ test.each([
 	["true", true],
 	["local", true],
 	["causal", true],
-] as const)("by %s time, shades %s: canvas and SVG show the same marks", (timeBase, isDense) => {
-	const scene = sceneBy(timeBase, isDense);
-	const drawn = new DrawnMarks();
+] as const)("canvas and SVG draw the same shapes (time base %s, density %s)", (timeBase, isDense) => {
+	const scene = sceneFor(timeBase, isDense);
+	const context = new RecordingContext();
 	const svg = new SvgSurface("test");
-	const spots = drawTimeline(new CanvasSurface(drawn, widthOf), scene, new TimelineLayout(scene));
-	expect(drawTimeline(svg, scene, new TimelineLayout(scene))).toEqual(spots);
-	expect(drawn.marks.length).toBeGreaterThan(20);
-	expect(marksOfSvg(svg.take())).toEqual(drawn.marks);
+	const hitAreas = drawTimeline(new CanvasSurface(context, widthOf), scene, new TimelineLayout(scene));
+	expect(drawTimeline(svg, scene, new TimelineLayout(scene))).toEqual(hitAreas);
+	expect(context.marks.length).toBeGreaterThan(20);
+	expect(shapesInSvg(svg.take())).toEqual(context.marks);
 });

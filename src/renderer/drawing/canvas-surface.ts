@@ -1,20 +1,17 @@
-/**
- * The marks of drawings on the window's canvas. The same calls as for SVG; letters are measured, not guessed. Knows of
- * a canvas what it draws with, and no page.
- */
+/** Canvas implementation of `Surface`. Unlike the SVG one, it measures text instead of estimating it. Does not depend on the DOM. */
 import type { Area, Look, Stroke, Surface, TextLook } from "../../shared/drawing/surface.ts";
 import { monoFont, sansFont } from "./fonts.ts";
 
-type Letters = Pick<TextLook, "sizePx" | "weight" | "isMono">;
+type FontStyle = Pick<TextLook, "sizePx" | "weight" | "isMono">;
 
-function fontOf({ sizePx, weight = 400, isMono = false }: Letters): string {
+function fontOf({ sizePx, weight = 400, isMono = false }: FontStyle): string {
 	return `${weight} ${sizePx}px ${isMono ? monoFont : sansFont}`;
 }
 
 const alignments = { start: "left", middle: "center", end: "right" } as const;
 const noDash: readonly number[] = [];
 
-/** What a `CanvasRenderingContext2D` has of it. */
+/** The subset of `CanvasRenderingContext2D` that is used. */
 export interface Pen {
 	fillStyle: unknown;
 	strokeStyle: unknown;
@@ -49,28 +46,28 @@ export class CanvasSurface implements Surface {
 		context.textBaseline = "alphabetic";
 	}
 
-	rect({ x, y, width, height, roundPx }: Area, look: Look): void {
+	rect({ x, y, width, height, roundPx }: Area, style: Look): void {
 		if (width <= 0 || height <= 0) return;
 		this.#context.beginPath();
 		if (roundPx === undefined) this.#context.rect(x, y, width, height);
 		else this.#context.roundRect(x, y, width, height, roundPx);
-		this.#show(look);
+		this.#paintPath(style);
 	}
 
-	bars(areas: Stroke, look: Look): void {
+	bars(areas: Stroke, style: Look): void {
 		this.#context.beginPath();
 		for (let i = 0; i + 3 < areas.length; i += 4)
 			this.#context.rect(areas[i] as number, areas[i + 1] as number, areas[i + 2] as number, areas[i + 3] as number);
-		this.#show(look);
+		this.#paintPath(style);
 	}
 
-	circle(x: number, y: number, radiusPx: number, look: Look): void {
+	circle(x: number, y: number, radiusPx: number, style: Look): void {
 		this.#context.beginPath();
 		this.#context.arc(x, y, radiusPx, 0, Math.PI * 2);
-		this.#show(look);
+		this.#paintPath(style);
 	}
 
-	lines(strokes: readonly Stroke[], look: Look, isClosed = false): void {
+	lines(strokes: readonly Stroke[], style: Look, isClosed = false): void {
 		const context = this.#context;
 		context.beginPath();
 		for (const stroke of strokes) {
@@ -78,19 +75,19 @@ export class CanvasSurface implements Surface {
 			for (let i = 2; i + 1 < stroke.length; i += 2) context.lineTo(stroke[i] as number, stroke[i + 1] as number);
 			if (isClosed) context.closePath();
 		}
-		this.#show(look);
+		this.#paintPath(style);
 	}
 
-	text(text: string, look: TextLook): void {
+	text(text: string, style: TextLook): void {
 		const context = this.#context;
-		context.font = fontOf(look);
-		context.textAlign = alignments[look.anchor ?? "start"];
-		context.fillStyle = look.fill;
-		context.fillText(text, look.x, look.y);
+		context.font = fontOf(style);
+		context.textAlign = alignments[style.anchor ?? "start"];
+		context.fillStyle = style.fill;
+		context.fillText(text, style.x, style.y);
 	}
 
-	widthOf(text: string, look: Letters): number {
-		return this.#widthOf(text, fontOf(look));
+	widthOf(text: string, style: FontStyle): number {
+		return this.#widthOf(text, fontOf(style));
 	}
 
 	clipped({ x, y, width, height }: Area, draw: () => void): void {
@@ -103,13 +100,13 @@ export class CanvasSurface implements Surface {
 		context.restore();
 	}
 
-	/** A canvas says no words: they stand beside it. */
-	named(_words: string, draw: () => void): void {
+	/** A canvas has no accessible names; the page provides the text separately. */
+	named(_label: string, draw: () => void): void {
 		draw();
 	}
 
-	/** Fills and strokes the path there is. */
-	#show({ fill, fillOpacity = 1, stroke, strokeOpacity = 1, widthPx = 1, dash = noDash }: Look): void {
+	/** Fills and strokes the current path. */
+	#paintPath({ fill, fillOpacity = 1, stroke, strokeOpacity = 1, widthPx = 1, dash = noDash }: Look): void {
 		const context = this.#context;
 		if (fill !== undefined) {
 			context.fillStyle = fill;

@@ -1,20 +1,20 @@
-/** A canvas that is as large as it is shown, sharp on any screen; and how wide words are on it. */
+/** Canvas helpers: sizing for the device pixel ratio, and cached text measurement. */
 import { textScale } from "../state/text-size.ts";
 
 export interface CanvasSize {
 	readonly width: number;
 	readonly height: number;
-	/** Pixels of the page for each unit of the drawing. */
+	/** CSS pixels per drawing unit. */
 	readonly scale?: number;
 }
 
-/** In units that grow with the text, for drawings that have fixed measures. */
+/** The canvas size in units that scale with the text size, for drawings with fixed dimensions. */
 export function scaledSizeOf({ clientWidth, clientHeight }: HTMLCanvasElement): Required<CanvasSize> {
 	const scale = textScale();
 	return { width: clientWidth / scale, height: clientHeight / scale, scale };
 }
 
-/** @returns its context, empty and in the units of the size; null where the browser has none */
+/** Resizes and clears the canvas. @returns its context, scaled to drawing units; null if unavailable */
 export function prepare(canvas: HTMLCanvasElement, size: CanvasSize): CanvasRenderingContext2D | null {
 	const ratio = window.devicePixelRatio * (size.scale ?? 1);
 	const [width, height] = [Math.round(size.width * ratio), Math.round(size.height * ratio)];
@@ -30,20 +30,20 @@ export function prepare(canvas: HTMLCanvasElement, size: CanvasSize): CanvasRend
 
 export { monoFont, sansFont } from "./fonts.ts";
 
-const widths = new Map<string, number>();
-const widthsMax = 4_000;
-let ruler: CanvasRenderingContext2D | null = null;
+const widthCache = new Map<string, number>();
+const cacheSizeMax = 4_000;
+let measureContext: CanvasRenderingContext2D | null = null;
 
-/** Measuring is dear, and the same words come again and again. */
+/** Text width in pixels. Cached, because measuring is slow and labels repeat. */
 export function widthOf(text: string, font: string): number {
 	const key = `${font}|${text}`;
-	const known = widths.get(key);
-	if (known !== undefined) return known;
-	ruler ??= document.createElement("canvas").getContext("2d");
-	if (ruler === null) return text.length * 8;
-	if (widths.size > widthsMax) widths.clear();
-	ruler.font = font;
-	const { width } = ruler.measureText(text);
-	widths.set(key, width);
+	const cached = widthCache.get(key);
+	if (cached !== undefined) return cached;
+	measureContext ??= document.createElement("canvas").getContext("2d");
+	if (measureContext === null) return text.length * 8;
+	if (widthCache.size > cacheSizeMax) widthCache.clear();
+	measureContext.font = font;
+	const { width } = measureContext.measureText(text);
+	widthCache.set(key, width);
 	return width;
 }

@@ -1,3 +1,3 @@
-/** Fonts of canvases, which style sheets do not reach. The same as in tokens.css. */
+/** Font stacks for canvases, which CSS does not reach. Keep in sync with tokens.css. */
 export const sansFont = '"IBM Plex Sans Variable", system-ui, "Segoe UI", "Noto Sans", sans-serif';
 export const monoFont = '"IBM Plex Mono", ui-monospace, "DejaVu Sans Mono", monospace';

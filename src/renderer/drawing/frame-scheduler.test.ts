@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { type Drawing, FrameScheduler } from "./frame-scheduler.ts";
 
-/** Frames by hand. */
-function byHand() {
+/** A scheduler whose frames the test triggers. */
+function manualScheduler() {
 	let step: ((nowMs: number) => void) | null = null;
 	const frames = {
 		request: (next: (nowMs: number) => void) => {
@@ -16,7 +16,7 @@ function byHand() {
 	return { turns: new FrameScheduler(frames), draw: () => step?.(0), isRunning: () => step !== null };
 }
 
-class Fake implements Drawing {
+class FakeDrawing implements Drawing {
 	isFresh = false;
 	wants: "now" | "soon" | false = false;
 	moved = 0;
@@ -34,10 +34,10 @@ class Fake implements Drawing {
 	}
 }
 
-describe("drawings of a window", () => {
-	test("move in every frame, and one of them a frame paints what is dear, in turn", () => {
-		const { turns, draw } = byHand();
-		const [a, b] = [new Fake(), new Fake()];
+describe("FrameScheduler", () => {
+	test("updates all drawings every frame and paints one per frame, round-robin", () => {
+		const { turns, draw } = manualScheduler();
+		const [a, b] = [new FakeDrawing(), new FakeDrawing()];
 		turns.join(a);
 		turns.join(b);
 		for (let frame = 0; frame < 4; frame++) {
@@ -49,9 +49,9 @@ describe("drawings of a window", () => {
 		expect([a.painted, b.painted]).toEqual([2, 2]);
 	});
 
-	test("leave the frame to the page in which a state arrives, but not the next one too", () => {
-		const { turns, draw } = byHand();
-		const drawing = new Fake();
+	test("skips painting in a frame with new run state, but never twice in a row", () => {
+		const { turns, draw } = manualScheduler();
+		const drawing = new FakeDrawing();
 		turns.join(drawing);
 		drawing.isFresh = true;
 		drawing.wants = "soon";
@@ -61,9 +61,9 @@ describe("drawings of a window", () => {
 		expect(drawing.painted).toBe(1);
 	});
 
-	test("paint at once what a hand is moving", () => {
-		const { turns, draw } = byHand();
-		const [a, b] = [new Fake(), new Fake()];
+	test("paints urgent drawings immediately", () => {
+		const { turns, draw } = manualScheduler();
+		const [a, b] = [new FakeDrawing(), new FakeDrawing()];
 		turns.join(a);
 		turns.join(b);
 		a.isFresh = true;
@@ -73,13 +73,13 @@ describe("drawings of a window", () => {
 		expect([a.painted, b.painted]).toEqual([1, 1]);
 	});
 
-	test("stop with the last of them", () => {
-		const { turns, isRunning } = byHand();
-		const leave = turns.join(new Fake());
-		const leaveToo = turns.join(new Fake());
-		leave();
+	test("stops when the last drawing unregisters", () => {
+		const { turns, isRunning } = manualScheduler();
+		const unregisterFirst = turns.join(new FakeDrawing());
+		const unregisterSecond = turns.join(new FakeDrawing());
+		unregisterFirst();
 		expect(isRunning()).toBe(true);
-		leaveToo();
+		unregisterSecond();
 		expect(isRunning()).toBe(false);
 	});
 });

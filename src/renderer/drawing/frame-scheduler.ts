@@ -1,18 +1,18 @@
 /**
- * One loop for all drawings of a window. In every frame each moves what moves; what is dear, such as a
- * whole diagram, is painted by one of them a frame, in turn, and not in the frame in which a new state of
- * the run arrived: that one has the page's own work to do. Knows nothing of what is drawn.
+ * The animation loop shared by all drawings of a window. Every drawing gets a cheap update in each frame. Expensive repaints run
+ * round-robin, one per frame, and skip a frame in which new run state arrived, because the page renders in that frame. Independent
+ * of what is drawn.
  */
 
 export interface Drawing {
-	/** In every frame; cheap. @returns true when a new state of the run came in since the last one */
+	/** Cheap per-frame update. @returns true if new run state arrived since the last frame */
 	move(nowMs: number): boolean;
-	/** Something dear is to be painted. `now` cannot wait for its turn: a hand is moving it. */
+	/** Whether a repaint is needed. `now` bypasses the round-robin, for direct manipulation. */
 	due(): "now" | "soon" | false;
 	paint(nowMs: number): void;
 }
 
-/** What calls back before the next frame is drawn. */
+/** Abstraction of `requestAnimationFrame`. */
 export interface Frames {
 	request(step: (nowMs: number) => void): number;
 	cancel(id: number): void;
@@ -21,45 +21,45 @@ export interface Frames {
 export class FrameScheduler {
 	readonly #frames: Frames;
 	readonly #drawings: Drawing[] = [];
-	#frame: number | null = null;
-	#next = 0;
-	#hasWaited = false;
+	#requestId: number | null = null;
+	#nextIndex = 0;
+	#hasSkipped = false;
 
 	constructor(frames: Frames) {
 		this.#frames = frames;
 	}
 
-	/** @returns leaves the loop */
+	/** @returns a function that unregisters the drawing */
 	join(drawing: Drawing): () => void {
 		this.#drawings.push(drawing);
-		if (this.#frame === null) this.#frame = this.#frames.request(this.#step);
+		if (this.#requestId === null) this.#requestId = this.#frames.request(this.#step);
 		return () => {
-			const place = this.#drawings.indexOf(drawing);
-			if (place >= 0) this.#drawings.splice(place, 1);
-			if (this.#drawings.length > 0 || this.#frame === null) return;
-			this.#frames.cancel(this.#frame);
-			this.#frame = null;
+			const index = this.#drawings.indexOf(drawing);
+			if (index >= 0) this.#drawings.splice(index, 1);
+			if (this.#drawings.length > 0 || this.#requestId === null) return;
+			this.#frames.cancel(this.#requestId);
+			this.#requestId = null;
 		};
 	}
 
 	#step = (nowMs: number): void => {
-		this.#frame = this.#frames.request(this.#step);
-		let isFresh = false;
-		for (const drawing of this.#drawings) isFresh = drawing.move(nowMs) || isFresh;
+		this.#requestId = this.#frames.request(this.#step);
+		let hasNewState = false;
+		for (const drawing of this.#drawings) hasNewState = drawing.move(nowMs) || hasNewState;
 		for (const drawing of this.#drawings) if (drawing.due() === "now") drawing.paint(nowMs);
-		// With a new state in every frame nothing would ever be painted: one frame is waited, not more.
-		this.#hasWaited = isFresh && !this.#hasWaited;
-		if (!this.#hasWaited) this.#paintOne(nowMs);
+		// Skip at most one frame, or new state in every frame would starve painting.
+		this.#hasSkipped = hasNewState && !this.#hasSkipped;
+		if (!this.#hasSkipped) this.#paintNext(nowMs);
 	};
 
-	#paintOne(nowMs: number): void {
+	#paintNext(nowMs: number): void {
 		const count = this.#drawings.length;
 		for (let i = 0; i < count; i++) {
-			const place = (this.#next + i) % count;
-			const drawing = this.#drawings[place] as Drawing;
+			const index = (this.#nextIndex + i) % count;
+			const drawing = this.#drawings[index] as Drawing;
 			if (drawing.due() === false) continue;
 			drawing.paint(nowMs);
-			this.#next = place + 1;
+			this.#nextIndex = index + 1;
 			return;
 		}
 	}

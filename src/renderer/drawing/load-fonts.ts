@@ -1,7 +1,7 @@
-/** Loads the fonts of the window before anything is drawn: canvases measure their letters. */
+/** Loads the fonts before the first draw, because canvases measure text. */
 import { monoFont, sansFont } from "./fonts.ts";
 
-/** Resolves when both can be drawn with, or cannot be had: then the others of the list are used. */
+/** Resolves once the fonts have loaded or failed; after a failure the fallback fonts apply. */
 export async function fontsLoaded(): Promise<void> {
 	await Promise.allSettled([`400 16px ${sansFont}`, `400 16px ${monoFont}`, `600 16px ${monoFont}`].map((font) => document.fonts.load(font)));
 }

@@ -1,4 +1,4 @@
-/** The loop of all drawings of this window. */
+/** The window's shared frame scheduler. */
 import { FrameScheduler } from "./frame-scheduler.ts";
 
 export const frameTurns = new FrameScheduler({ request: (step) => requestAnimationFrame(step), cancel: (id) => cancelAnimationFrame(id) });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { layOutBranches } from "./branch-layout.ts";
 
-test("children lie below their parent, the latest fork nearest to it", () => {
+test("places children below their parent, latest branch first", () => {
 	const rows = layOutBranches([
 		{ branch: 0, parent: -1, forkUs: 0, untilUs: 20 },
 		{ branch: 1, parent: 0, forkUs: 5, untilUs: 12 },
@@ -22,7 +22,7 @@ test("children lie below their parent, the latest fork nearest to it", () => {
 	]);
 });
 
-test("branches of a damaged file, whose parents are missing or each other, do not hang the drawing", () => {
+test("terminates on missing or cyclic parents from a corrupt file", () => {
 	const rows = layOutBranches([
 		{ branch: 4, parent: 9, forkUs: 3, untilUs: 5 },
 		{ branch: 5, parent: 6, forkUs: 3, untilUs: 5 },

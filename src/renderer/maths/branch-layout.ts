@@ -1,11 +1,11 @@
 /**
- * Branches as stacked timelines joined where they fork: which row each has, and from where to where it
- * runs. A child lies below its parent, earlier forks farther down, so that no join crosses a line. Pure.
+ * Lays out branches as stacked timelines. Children go below their parent, earlier branch points further down, so that no connector
+ * crosses a line. Pure.
  */
 
 export interface BranchSpan {
 	readonly branch: number;
-	/** -1 for the trunk. */
+	/** -1 for the main branch. */
 	readonly parent: number;
 	readonly forkUs: number;
 	readonly untilUs: number;
@@ -20,11 +20,11 @@ export interface BranchRow {
 }
 
 export function layOutBranches(branches: readonly BranchSpan[]): readonly BranchRow[] {
-	const known = new Set(branches.map(({ branch }) => branch));
+	const branchIds = new Set(branches.map(({ branch }) => branch));
 	const rows: BranchRow[] = [];
 	const seen = new Set<number>();
 	const visit = (span: BranchSpan, parentRow: number): void => {
-		// A damaged file may call a branch its own ancestor.
+		// A corrupt file may contain a parent cycle.
 		if (seen.has(span.branch)) return;
 		seen.add(span.branch);
 		const row = rows.length;
@@ -32,6 +32,6 @@ export function layOutBranches(branches: readonly BranchSpan[]): readonly Branch
 		const children = branches.filter(({ parent, branch }) => parent === span.branch && branch !== span.branch);
 		for (const child of [...children].sort((a, b) => b.forkUs - a.forkUs || a.branch - b.branch)) visit(child, row);
 	};
-	for (const span of branches) if (span.parent < 0 || !known.has(span.parent)) visit(span, -1);
+	for (const span of branches) if (span.parent < 0 || !branchIds.has(span.parent)) visit(span, -1);
 	return rows;
 }

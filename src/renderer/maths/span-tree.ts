@@ -1,7 +1,4 @@
-/**
- * Where a request's time went, as a waterfall: its spans, children under their parents, and below them its messages
- * in their order, with what each node took between one that came and the next that it sent. Pure.
- */
+/** Lays out a request as a waterfall: its span tree, then its messages in order with the time spent at each node between them. Pure. */
 
 export interface SpanLike {
 	readonly node: number;
@@ -9,7 +6,7 @@ export interface SpanLike {
 	readonly parentNode: number;
 	readonly parentSequence: number;
 	readonly startedUs: number;
-	/** -1: not finished. */
+	/** -1 if not finished. */
 	readonly finishedUs: number;
 }
 
@@ -17,12 +14,12 @@ export interface MessageLike {
 	readonly from: number;
 	readonly to: number;
 	readonly sentUs: number;
-	/** -1: still under way. */
+	/** -1 while in flight. */
 	readonly endUs: number;
 	readonly fate: "delivered" | "lost" | "underWay";
 }
 
-/** A share of the whole width. */
+/** Horizontal extent as fractions of the full width. */
 export interface Extent {
 	readonly leftRatio: number;
 	readonly widthRatio: number;
@@ -33,7 +30,7 @@ export interface SpanRow<Span extends SpanLike> extends Extent {
 	readonly depth: number;
 }
 
-/** A message on its way, or a node between a message that came and the next that it sent: its queue, its work, its waiting for others. */
+/** A message in flight, or a stay: a node's time between receiving a message and sending the next (queueing, working or waiting). */
 export type StepRow<Message extends MessageLike> = Extent & { readonly fromUs: number; readonly toUs: number } & (
 		| { readonly kind: "message"; readonly message: Message }
 		| { readonly kind: "stay"; readonly node: number; readonly came: Message }
@@ -53,10 +50,10 @@ export function layOutRequest<Span extends SpanLike, Message extends MessageLike
 	if (spans.length === 0) return { rows: [], steps: [], fromUs: 0, toUs: 0 };
 	const beginsUs = [...spans.map(({ startedUs }) => startedUs), ...messages.map(({ sentUs }) => sentUs)];
 	const endsUs = [...spans.map(({ finishedUs }) => finishedUs), ...messages.map(({ endUs }) => endUs), ...beginsUs];
-	const fromUs = beginsUs.reduce((least, us) => Math.min(least, us), Number.POSITIVE_INFINITY);
-	const toUs = endsUs.reduce((most, us) => Math.max(most, us), 0);
-	const wholeUs = Math.max(1, toUs - fromUs);
-	const extent = (beginUs: number, endUs: number): Extent => ({ leftRatio: (beginUs - fromUs) / wholeUs, widthRatio: (endUs - beginUs) / wholeUs });
+	const fromUs = beginsUs.reduce((min, us) => Math.min(min, us), Number.POSITIVE_INFINITY);
+	const toUs = endsUs.reduce((max, us) => Math.max(max, us), 0);
+	const totalUs = Math.max(1, toUs - fromUs);
+	const extent = (beginUs: number, endUs: number): Extent => ({ leftRatio: (beginUs - fromUs) / totalUs, widthRatio: (endUs - beginUs) / totalUs });
 	const rows = spanTree(spans).map(({ span, depth }) => ({ span, depth, ...extent(span.startedUs, span.finishedUs < 0 ? toUs : span.finishedUs) }));
 	const steps = stepsOf(messages, toUs).map((step) => ({ ...step, ...extent(step.fromUs, step.toUs) }));
 	return { rows, steps, fromUs, toUs };
@@ -81,13 +78,14 @@ function spanTree<Span extends SpanLike>(spans: readonly Span[]): readonly { rea
 
 function stepsOf<Message extends MessageLike>(messages: readonly Message[], toUs: number) {
 	const ordered = [...messages].sort((a, b) => a.sentUs - b.sentUs);
-	const answered = new Set<Message>();
-	const stays = ordered.flatMap((came) => {
-		const next = came.fate === "delivered" ? ordered.find((sent) => sent.from === came.to && sent.sentUs >= came.endUs && !answered.has(sent)) : undefined;
+	const matchedSends = new Set<Message>();
+	const stays = ordered.flatMap((received) => {
+		const next =
+			received.fate === "delivered" ? ordered.find((sent) => sent.from === received.to && sent.sentUs >= received.endUs && !matchedSends.has(sent)) : undefined;
 		if (next === undefined) return [];
-		answered.add(next);
-		return next.sentUs === came.endUs ? [] : [{ kind: "stay" as const, node: came.to, came, fromUs: came.endUs, toUs: next.sentUs }];
+		matchedSends.add(next);
+		return next.sentUs === received.endUs ? [] : [{ kind: "stay" as const, node: received.to, came: received, fromUs: received.endUs, toUs: next.sentUs }];
 	});
-	const ways = ordered.map((message) => ({ kind: "message" as const, message, fromUs: message.sentUs, toUs: message.endUs < 0 ? toUs : message.endUs }));
-	return [...ways, ...stays].sort((a, b) => a.fromUs - b.fromUs || a.toUs - b.toUs);
+	const transits = ordered.map((message) => ({ kind: "message" as const, message, fromUs: message.sentUs, toUs: message.endUs < 0 ? toUs : message.endUs }));
+	return [...transits, ...stays].sort((a, b) => a.fromUs - b.fromUs || a.toUs - b.toUs);
 }

@@ -1,28 +1,28 @@
 import { expect, test } from "vitest";
 import { firstSpeed, nextSpeed, positionMax, positionOf, speedAt, speedOfRun, speedText } from "./speed-scale.ts";
 
-test("the slider begins at 0.01x, has 1x in its middle and ends as fast as it can", () => {
+test("the slider runs from 0.01x through 1x in the middle to max", () => {
 	expect(speedAt(0)).toBe(0.01);
 	expect(speedAt(48)).toBe(1);
 	expect(speedAt(96)).toBe(100);
 	expect(speedAt(positionMax)).toBe("max");
 });
 
-test("every position is found again by its speed", () => {
+test("positions survive a round trip through their speed", () => {
 	for (let position = 0; position <= 96; position++) expect(Math.abs(positionOf(speedAt(position)) - position)).toBeLessThanOrEqual(1);
 	expect(positionOf("max")).toBe(positionMax);
 });
 
-test("a run goes as fast as it can where a speed is beyond its limit", () => {
+test("live speeds above the limit become max", () => {
 	expect([0.5, 100, 5_000, "max" as const].map(speedOfRun)).toEqual([0.5, 100, "max", "max"]);
 });
 
-test("speeds beyond the slider are shown at its ends", () => {
+test("out-of-range speeds are clamped to the slider's ends", () => {
 	expect(positionOf(0.0001)).toBe(0);
 	expect(positionOf(5_000)).toBe(96);
 });
 
-test("keys go from stop to stop and stay at the ends", () => {
+test("keys step through the presets and stop at the ends", () => {
 	expect(nextSpeed(1, 1)).toBe(2);
 	expect(nextSpeed(1.3, -1)).toBe(1);
 	expect(nextSpeed(100, 1)).toBe("max");
@@ -35,7 +35,7 @@ test("speeds are written with a multiplication sign", () => {
 	expect([speedText(0.05), speedText("max")]).toEqual(["0.05×", "max"]);
 });
 
-test("a lab of minutes begins in real time, and one of days or a year at a speed at which something happens", () => {
+test("short labs start in real time and long ones faster", () => {
 	const hourUs = 3_600_000_000;
 	expect([20_000_000, hourUs, 24 * hourUs, 365 * 24 * hourUs].map(firstSpeed)).toEqual([1, 60, "max", "max"]);
 });

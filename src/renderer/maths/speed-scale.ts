@@ -1,14 +1,12 @@
-/**
- * The speed slider: logarithmic from 0.01x to 100x, and "as fast as it can" at its right end. Pure.
- */
+/** The speed slider: logarithmic from 0.01x to 100x, with "max" (unthrottled) at the right end. Pure. */
 
-/** Virtual seconds a wall second, or as fast as it can. */
+/** Simulated seconds per wall-clock second, or unthrottled. */
 export type Speed = number | "max";
 
 const speedMin = 0.01;
 const speedMax = 100;
 
-/** Slider positions are whole numbers, as a range input wants them; the last one is "max". */
+/** Positions are integers, as a range input requires; the last one is "max". */
 export const positionMax = 100;
 const numericMax = 96;
 const decades = Math.log10(speedMax / speedMin);
@@ -24,36 +22,36 @@ export function positionOf(speed: Speed): number {
 	return Math.round((Math.log10(bounded / speedMin) / decades) * numericMax);
 }
 
-/** Two significant digits: nobody means 0.9772x. */
+/** Rounds to two significant digits. */
 function rounded(speed: number): number {
 	return Number(speed.toPrecision(2));
 }
 
-const stops: readonly Speed[] = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, "max"];
+const presets: readonly Speed[] = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, "max"];
 
-const usualSecondsMax = 600;
-const watchedSeconds = 60;
+const realTimeSecondsMax = 600;
+const targetPlaybackSeconds = 60;
 
-/** At which a run of this length begins: at 1 nothing would happen for hours in a lab of a whole year. */
+/** Initial speed for a run of this length. Long runs are scaled to play in about a minute. */
 export function firstSpeed(durationUs: number): Speed {
 	const seconds = durationUs / 1_000_000;
-	if (seconds <= usualSecondsMax) return 1;
-	const speed = rounded(seconds / watchedSeconds);
+	if (seconds <= realTimeSecondsMax) return 1;
+	const speed = rounded(seconds / targetPlaybackSeconds);
 	return speed > speedMax ? "max" : speed;
 }
 
-/** Recorded events are shown at any speed; a run that is computed has a limit, and goes as fast as it can beyond it. */
+/** Replays can use any speed; a live run above `speedMax` is unthrottled. */
 export const speedOfRun = (speed: Speed): Speed => (speed !== "max" && speed > speedMax ? "max" : speed);
 
-/** The next stop in a direction, for keys. */
+/** The next preset in a direction, for keyboard shortcuts. */
 export function nextSpeed(speed: Speed, direction: 1 | -1): Speed {
 	const value = speed === "max" ? Number.POSITIVE_INFINITY : speed;
-	const ordered = direction === 1 ? stops : [...stops].reverse();
-	const found = ordered.find((stop) => {
-		const other = stop === "max" ? Number.POSITIVE_INFINITY : stop;
-		return direction === 1 ? other > value * 1.001 : other < value * 0.999;
+	const ordered = direction === 1 ? presets : [...presets].reverse();
+	const next = ordered.find((preset) => {
+		const presetValue = preset === "max" ? Number.POSITIVE_INFINITY : preset;
+		return direction === 1 ? presetValue > value * 1.001 : presetValue < value * 0.999;
 	});
-	return found ?? speed;
+	return next ?? speed;
 }
 
 export function speedText(speed: Speed): string {

@@ -1,6 +1,6 @@
 /**
- * The stage of services: the drawing, and beside or below it what a service shows of itself, by tabs
- * when the lab runs several that do. Feeds views with what programs had stated at the instant shown.
+ * The services stage: the topology next to (or above) one tab per service view. Supplies each view with the facts at the displayed
+ * time.
  */
 import * as Tabs from "@radix-ui/react-tabs";
 import { Columns2, Maximize2 } from "lucide-react";
@@ -20,25 +20,25 @@ import { viewsOf } from "./registry.ts";
 import { Throttle } from "./throttle.ts";
 import type { ServiceView, ViewProps } from "./view.ts";
 
-const says = strings.services;
-/** Numbers that change more often cannot be read. */
-const drawEveryMs = 100;
+const labels = strings.services;
+/** Faster updates would make numbers unreadable. */
+const renderIntervalMs = 100;
 
 export function ServicesStage(): ReactElement {
 	const run = useRun();
 	const views = useMemo(() => viewsOf(run.plan), [run]);
-	// Beside another run there is room for one of the two.
-	const isPair = useStore(useApp().store, (state) => state.beside !== null);
-	const [isWide, setWide] = useState(isPair);
-	// With another view there is no room for the drawing, and it may be that view.
-	const isOne = useRunState((state) => state.below === null);
-	const hasDrawing = isOne && !isWide;
-	const shown = useRunState((state) => state.serviceView);
-	const current = views.find(({ title }) => title === shown) ?? views[0];
-	if (current === undefined) return <EmptyView title={says.none} hint={says.noneHint} />;
+	// Next to a second run, only the topology or the view fits.
+	const isComparing = useStore(useApp().store, (state) => state.beside !== null);
+	const [isWide, setWide] = useState(isComparing);
+	// A split stage has no room for the topology, and the other pane may already show it.
+	const isSinglePane = useRunState((state) => state.below === null);
+	const hasTopology = isSinglePane && !isWide;
+	const selectedTitle = useRunState((state) => state.serviceView);
+	const current = views.find(({ title }) => title === selectedTitle) ?? views[0];
+	if (current === undefined) return <EmptyView title={labels.none} hint={labels.noneHint} />;
 	return (
-		<div className={`services ${hasDrawing ? "" : "is-wide"}`}>
-			{hasDrawing && <Topology />}
+		<div className={`services ${hasTopology ? "" : "is-wide"}`}>
+			{hasTopology && <Topology />}
 			<Tabs.Root
 				className="service-tabs"
 				value={idOf(current)}
@@ -46,15 +46,22 @@ export function ServicesStage(): ReactElement {
 				activationMode="manual"
 			>
 				<div className="service-bar">
-					<Tabs.List className="tabs" aria-label={says.label}>
+					<Tabs.List className="tabs" aria-label={labels.label}>
 						{views.map((view) => (
 							<Tabs.Trigger key={view.title} value={idOf(view)} className="tab">
 								{view.title}
 							</Tabs.Trigger>
 						))}
 					</Tabs.List>
-					{isOne && (
-						<button type="button" className="button quiet icon" aria-pressed={isWide} aria-label={says.wide} title={says.wide} onClick={() => setWide(!isWide)}>
+					{isSinglePane && (
+						<button
+							type="button"
+							className="button quiet icon"
+							aria-pressed={isWide}
+							aria-label={labels.wide}
+							title={labels.wide}
+							onClick={() => setWide(!isWide)}
+						>
 							{isWide ? <Columns2 size={16} aria-hidden="true" /> : <Maximize2 size={16} aria-hidden="true" />}
 						</button>
 					)}
@@ -70,82 +77,86 @@ export function ServicesStage(): ReactElement {
 	);
 }
 
-/** Tabs make ids of elements of it, and those have no spaces. */
+/** Tab values become element ids, which cannot contain spaces. */
 function idOf({ title }: ServiceView): string {
 	return title.replace(/\W+/g, "-");
 }
 
-const nobody: readonly FactEntry[] = [];
+const noFacts: readonly FactEntry[] = [];
 
-/** A frame that was just asked for is painted before a timer that is set in it. */
-const afterDrawing = (over: () => void): void => void requestAnimationFrame(() => setTimeout(over));
+/** Calls back after the next paint: a timer set in an animation frame fires once that frame is painted. */
+const afterPaint = (callback: () => void): void => void requestAnimationFrame(() => setTimeout(callback));
 
-/** What a service shows of itself at the time that is shown. */
+/** Renders a service view at the displayed time. */
 export function ServiceFacts({ view }: { readonly view: ServiceView }): ReactElement {
 	const run = useRun();
 	const { plan } = run;
-	const { state, board, answers } = useFed(run, view);
-	const isBehind = useRunState((now) => answers === null || !isSameWish(wishOf(now), answers));
+	const { state, board: facts, answers: answeredRequest } = useViewData(run, view);
+	const isStale = useRunState((runState) => answeredRequest === null || !isSameWish(requestFor(runState), answeredRequest));
 	const nodes = state.shown?.view.nodes;
-	const causality = useRunState(({ causality: lit }) => lit);
+	const causality = useRunState(({ causality: value }) => value);
 	const { Component } = view;
-	const selected = useMemo<Selected>(() => ({ causality, show: (index) => run.inspect({ kind: "event", index }) }), [run, causality]);
-	const doors = useMemo<Pick<ViewProps, "nameOf" | "command">>(
+	const selection = useMemo<Selected>(() => ({ causality, show: (index) => run.inspect({ kind: "event", index }) }), [run, causality]);
+	const callbacks = useMemo<Pick<ViewProps, "nameOf" | "command">>(
 		() => ({ nameOf: ({ name }) => plan.names[name] ?? "", command: (line) => void run.command(line) }),
 		[run, plan],
 	);
 	return (
-		<SelectedContext value={selected}>
-			<div className="view-body" aria-busy={isBehind}>
-				<Component plan={plan} atUs={Math.floor(shownUs(state))} board={board} statusOf={(node) => nodes?.[node]?.status ?? "down"} {...doors} />
-				{causality !== null && <ConeLine board={board} causality={causality} />}
+		<SelectedContext value={selection}>
+			<div className="view-body" aria-busy={isStale}>
+				<Component plan={plan} atUs={Math.floor(shownUs(state))} board={facts} statusOf={(node) => nodes?.[node]?.status ?? "down"} {...callbacks} />
+				{causality !== null && <ConeLine board={facts} causality={causality} />}
 			</div>
 		</SelectedContext>
 	);
 }
 
-/** What is stated at the instant a state shows. */
-function wishOf({ cursorUs, run }: RunState): LatestFactsRequest {
+/** The request for the facts at the time that a run state displays. */
+function requestFor({ cursorUs, run }: RunState): LatestFactsRequest {
 	return { atUs: cursorUs, version: cursorUs === null ? run.events + run.committedEvents + (run.mode === "ended" ? 0.5 : 0) : 0 };
 }
 
-interface FedView {
+interface ViewData {
 	readonly state: RunState;
 	readonly board: readonly FactEntry[];
-	/** What the board was asked for; null: nothing is known yet. */
+	/** The request that produced `facts`; null before the first response. */
 	readonly answers: LatestFactsRequest | null;
 }
 
-/** The run's state and what was stated in it, as a view is drawn from them: no oftener than either can be read. */
-function useFed(run: RunController, view: ServiceView): FedView {
+/** Subscribes to the run state and the view's facts, throttled to a readable rate. */
+function useViewData(run: RunController, view: ServiceView): ViewData {
 	const { plan } = run;
-	const [fed, setFed] = useState<FedView>(() => ({ state: run.state, board: nobody, answers: null }));
+	const [data, setData] = useState<ViewData>(() => ({ state: run.state, board: noFacts, answers: null }));
 	useEffect(() => {
-		let [board, answers]: [readonly FactEntry[], LatestFactsRequest | null] = [nobody, null];
-		const pacer = new Throttle({ act: () => setFed({ state: run.state, board, answers }), everyMs: drawEveryMs, whenOver: afterDrawing });
+		let [facts, answeredRequest]: [readonly FactEntry[], LatestFactsRequest | null] = [noFacts, null];
+		const throttle = new Throttle({
+			act: () => setData({ state: run.state, board: facts, answers: answeredRequest }),
+			everyMs: renderIntervalMs,
+			whenOver: afterPaint,
+		});
 		const names = view.facts.map((name) => plan.names.indexOf(name)).filter((name) => name >= 0);
 		const feed = new LatestFactsFeed({
 			client: run.client,
 			run: run.id,
 			names,
-			onBoard: (entries, wish) => {
-				[board, answers] = [entries, wish];
-				pacer.poke();
+			onBoard: (entries, request) => {
+				[facts, answeredRequest] = [entries, request];
+				throttle.poke();
 			},
 		});
-		const look = (): void => {
-			const wish = wishOf(run.state);
-			if (names.length === 0) answers = wish; // nothing to ask for
-			feed.want(wish);
-			pacer.poke();
+		const refresh = (): void => {
+			const request = requestFor(run.state);
+			if (names.length === 0) answeredRequest = request; // nothing to request
+			feed.want(request);
+			throttle.poke();
 		};
-		const leave = run.store.subscribe(look);
-		look();
+		const unsubscribe = run.store.subscribe(refresh);
+		refresh();
 		return () => {
-			leave();
+			unsubscribe();
 			feed.close();
-			pacer.close();
+			throttle.close();
 		};
 	}, [run, plan, view]);
-	return fed;
+	return data;
 }

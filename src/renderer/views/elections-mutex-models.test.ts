@@ -1,4 +1,4 @@
-/** What the views of elections and of mutual exclusion draw, read out of what members stated. */
+/** Tests the view models of elections and mutual exclusion. */
 import { describe, expect, test } from "vitest";
 import { boardOf } from "../../../test/support/board-of.ts";
 import { electionSettled, electionWon, leaderFollowed } from "../../os/elections/fact-names.ts";
@@ -6,7 +6,7 @@ import { electionFacts, electorsOf, leadersOf, roundsOf } from "./elections/mode
 import { contendersOf, costOf, mutexFacts, queueOf, shortName } from "./mutual-exclusion/model.ts";
 
 describe("elections", () => {
-	const board = boardOf({ a: ["elections"], b: ["elections"], c: ["elections"] });
+	const propsFor = boardOf({ a: ["elections"], b: ["elections"], c: ["elections"] });
 	const settled = (round: number, sent: number, leader: string) => ({ key: String(round), round, sent, leader, algorithm: "bully", expected: 5, most: 8 });
 	const facts = [
 		["a", leaderFollowed, { round: 1, isElecting: false, leader: "c" }],
@@ -18,38 +18,38 @@ describe("elections", () => {
 		["b", electionSettled, settled(2, 1, "b")],
 	] as const;
 
-	test("each thinks what it said last, and who is down thinks nothing", () => {
-		expect(electorsOf(board(facts)).map(({ leader, isElecting, leads }) => [leader, isElecting, leads])).toEqual([
+	test("each member shows its latest leader, and a crashed member shows none", () => {
+		expect(electorsOf(propsFor(facts)).map(({ leader, isElecting, leads }) => [leader, isElecting, leads])).toEqual([
 			["c", false, false],
 			["", true, false],
 			["c", false, true],
 		]);
-		const electors = electorsOf(board(facts, { down: ["c"] }));
+		const electors = electorsOf(propsFor(facts, { down: ["c"] }));
 		expect(electors[2]).toMatchObject({ leader: "", leads: false, index: -1 });
 		expect(leadersOf(electors)).toEqual([{ name: "c", followers: 1 }]);
 	});
 
-	test("a round costs what all its members sent in it, and may have two winners", () => {
-		expect(roundsOf(board(facts)).map(({ round, messages, winners }) => [round, messages, winners])).toEqual([
+	test("a round sums the messages of all members and can have two winners", () => {
+		expect(roundsOf(propsFor(facts)).map(({ round, messages, winners }) => [round, messages, winners])).toEqual([
 			[2, 5, ["a", "b"]],
 			[1, 5, ["c"]],
 		]);
 	});
 });
 
-test("two that are known by one name have both won, if both say so", () => {
-	const board = boardOf({ a: ["elections"], b: ["elections"] });
+test("two members that claim victory both count, even if known by the same name", () => {
+	const propsFor = boardOf({ a: ["elections"], b: ["elections"] });
 	const settled = { key: "1", round: 1, sent: 2, leader: "a", algorithm: "ring", expected: 5, most: 8 };
 	const won = [
 		["a", electionWon, 1],
 		["b", electionWon, 1],
 		["b", electionSettled, settled],
 	] as const;
-	expect(roundsOf(board(won))[0]?.winners).toEqual(["a", "b"]);
+	expect(roundsOf(propsFor(won))[0]?.winners).toEqual(["a", "b"]);
 });
 
 describe("mutual exclusion", () => {
-	const board = boardOf({ a: ["mutual-exclusion"], b: ["mutual-exclusion"], c: ["mutual-exclusion"] });
+	const propsFor = boardOf({ a: ["mutual-exclusion"], b: ["mutual-exclusion"], c: ["mutual-exclusion"] });
 	const wanted = { algorithm: "ricart-agrawala", asks: ["x", "y"] };
 	const left = (entries: number, messagesInAll: number) => ({ algorithm: "ricart-agrawala", messages: 4, entries, messagesInAll, least: 4, most: 4 });
 	const facts = [
@@ -64,31 +64,31 @@ describe("mutual exclusion", () => {
 		["b", "mutex.entered", null, 430],
 	] as const;
 
-	test("a member is where its latest word puts it", () => {
-		expect(contendersOf(board(facts)).map(({ state, sinceUs, asks }) => [state, sinceUs, asks.length])).toEqual([
+	test("a member's state follows its latest fact", () => {
+		expect(contendersOf(propsFor(facts)).map(({ state, sinceUs, asks }) => [state, sinceUs, asks.length])).toEqual([
 			["waiting", 200, 2],
 			["inside", 430, 2],
 			["waiting", 410, 2],
 		]);
 	});
 
-	test("the longest wait is first in the queue, and the dead do not wait", () => {
-		expect(queueOf(contendersOf(board(facts))).map(({ name }) => name)).toEqual(["a", "c"]);
-		expect(queueOf(contendersOf(board(facts, { down: ["a"] }))).map(({ name }) => name)).toEqual(["c"]);
+	test("the queue is ordered by waiting time and excludes crashed members", () => {
+		expect(queueOf(contendersOf(propsFor(facts))).map(({ name }) => name)).toEqual(["a", "c"]);
+		expect(queueOf(contendersOf(propsFor(facts, { down: ["a"] }))).map(({ name }) => name)).toEqual(["c"]);
 	});
 
-	test("of those asked it is known who has allowed it, for the request at hand and no earlier one", () => {
-		const asked = (request: number) => ({ algorithm: "maekawa", asks: ["b", "c", "d", "e"], request });
-		const said = (key: string, consent: string, request: number) => ({ key, consent, request });
-		const props = board([
-			["a", "mutex.wanted", asked(1), 100],
-			["a", "mutex.consent", said("b", "given", 1), 110],
-			["a", "mutex.consent", said("e", "given", 1), 110],
-			["a", "mutex.wanted", asked(2), 200],
-			["a", "mutex.consent", said("b", "asked-back", 2), 210],
-			["a", "mutex.consent", said("c", "nonsense", 2), 220],
-			["a", "mutex.consent", said("d", "given", 2), 230],
-			["b", "mutex.consent", said("e", "given", 2), 240],
+	test("shows consents for the current request only", () => {
+		const wantedFor = (request: number) => ({ algorithm: "maekawa", asks: ["b", "c", "d", "e"], request });
+		const reply = (key: string, consent: string, request: number) => ({ key, consent, request });
+		const props = propsFor([
+			["a", "mutex.wanted", wantedFor(1), 100],
+			["a", "mutex.consent", reply("b", "given", 1), 110],
+			["a", "mutex.consent", reply("e", "given", 1), 110],
+			["a", "mutex.wanted", wantedFor(2), 200],
+			["a", "mutex.consent", reply("b", "asked-back", 2), 210],
+			["a", "mutex.consent", reply("c", "nonsense", 2), 220],
+			["a", "mutex.consent", reply("d", "given", 2), 230],
+			["b", "mutex.consent", reply("e", "given", 2), 240],
 		]);
 		expect(contendersOf(props)[0]?.asks).toEqual([
 			{ name: "b", consent: "asked-back", index: 4 },
@@ -98,23 +98,23 @@ describe("mutual exclusion", () => {
 		]);
 	});
 
-	test("names are cut by what all of them begin with, and by nothing else", () => {
+	test("shortName strips only a prefix common to all names", () => {
 		expect(shortName("node-12", ["node-1", "node-12"])).toBe("12");
 		expect(shortName("web-1", ["web-1", "db-1"])).toBe("web-1");
 		expect(shortName("alice", ["alice", "alina"])).toBe("alice");
 	});
 
 	test("the cost of an entry is the mean over all members", () => {
-		const props = board(facts);
+		const props = propsFor(facts);
 		expect(costOf(props, contendersOf(props))).toMatchObject({ algorithm: "ricart-agrawala", entries: 4, meanMessages: 5, expected: [4, 4] });
-		expect(costOf(board([]), [])).toMatchObject({ meanMessages: null, expected: null });
+		expect(costOf(propsFor([]), [])).toMatchObject({ meanMessages: null, expected: null });
 	});
 });
 
-test("nonsense under the names of the facts draws nothing and throws nothing", () => {
-	const board = boardOf({ a: ["elections", "mutual-exclusion"] });
+test("malformed fact values are ignored without throwing", () => {
+	const propsFor = boardOf({ a: ["elections", "mutual-exclusion"] });
 	for (const value of [null, "x", [1], { round: "?", leader: 3, asks: [4], most: "x" }]) {
-		const props = board([...electionFacts, ...mutexFacts].map((name) => ["a", name, value] as const));
+		const props = propsFor([...electionFacts, ...mutexFacts].map((name) => ["a", name, value] as const));
 		expect(electorsOf(props)).toHaveLength(1);
 		expect(roundsOf(props)[0]?.winners).toEqual([]);
 		expect(costOf(props, contendersOf(props)).meanMessages).toBeNull();

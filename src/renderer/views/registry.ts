@@ -1,19 +1,16 @@
-/**
- * Every view of a service, found by its file's name: a new one adds a file and nothing else. Says which of
- * them a lab shows.
- */
+/** Discovers service views by file name, so adding one needs no registration. */
 import type { Plan } from "../../shared/plan.ts";
 import type { ServiceView } from "./view.ts";
 
 const modules = import.meta.glob<{ readonly view: ServiceView }>("./*/*.view.tsx", { eager: true });
 
-/** In the order of their files' names. */
+/** Sorted by path. */
 const allViews: readonly ServiceView[] = Object.keys(modules)
 	.sort()
 	.flatMap((path) => modules[path]?.view ?? []);
 
-/** Views of services that a node of the lab boots. */
+/** The views for services that run on at least one node of the plan. */
 export function viewsOf(plan: Plan, views: readonly ServiceView[] = allViews): readonly ServiceView[] {
-	const booted = new Set(plan.nodes.flatMap(({ services }) => services.map(({ service }) => service)));
-	return views.filter(({ services }) => services.some((service) => booted.has(service)));
+	const usedServices = new Set(plan.nodes.flatMap(({ services }) => services.map(({ service }) => service)));
+	return views.filter(({ services }) => services.some((service) => usedServices.has(service)));
 }

@@ -8,13 +8,13 @@ afterEach(() => {
 	vi.useRealTimers();
 });
 
-test("pokes of every frame of a second make a tenth of them happen, and the last of them too", () => {
-	let poked = 0;
+test("triggering on every frame runs once per interval, including the last trigger", () => {
+	let triggers = 0;
 	const seen: number[] = [];
-	const pacer = new Throttle({ act: () => seen.push(poked), everyMs: 100 });
+	const throttle = new Throttle({ act: () => seen.push(triggers), everyMs: 100 });
 	for (let frame = 0; frame < 60; frame++) {
-		poked++;
-		pacer.poke();
+		triggers++;
+		throttle.poke();
 		vi.advanceTimersByTime(16);
 	}
 	vi.advanceTimersByTime(100);
@@ -24,34 +24,34 @@ test("pokes of every frame of a second make a tenth of them happen, and the last
 	expect(seen.at(-1)).toBe(60);
 });
 
-test("after a pause a poke is answered at once, and after its end no more", () => {
+test("runs immediately after an idle period and never after close", () => {
 	let count = 0;
-	const pacer = new Throttle({ act: () => count++, everyMs: 100 });
-	pacer.poke();
+	const throttle = new Throttle({ act: () => count++, everyMs: 100 });
+	throttle.poke();
 	vi.advanceTimersByTime(500);
-	pacer.poke();
+	throttle.poke();
 	expect(count).toBe(2);
-	pacer.poke();
-	pacer.close();
+	throttle.poke();
+	throttle.close();
 	vi.advanceTimersByTime(500);
 	expect(count).toBe(2);
 });
 
-test("what takes long is done more seldom, and as often as ever when it takes little again", () => {
+test("backs off while the action is slow and recovers when it is fast again", () => {
 	let count = 0;
 	let costMs = 80;
-	const pacer = new Throttle({ act: () => count++, everyMs: 100, whenOver: (over) => setTimeout(over, costMs) });
-	const forASecond = (): number => {
+	const throttle = new Throttle({ act: () => count++, everyMs: 100, whenOver: (callback) => setTimeout(callback, costMs) });
+	const runsInOneSecond = (): number => {
 		const before = count;
 		for (let i = 0; i < 100; i++) {
-			pacer.poke();
+			throttle.poke();
 			vi.advanceTimersByTime(10);
 		}
 		return count - before;
 	};
-	forASecond();
-	expect(forASecond()).toBeLessThanOrEqual(3);
+	runsInOneSecond();
+	expect(runsInOneSecond()).toBeLessThanOrEqual(3);
 	costMs = 5;
-	forASecond();
-	expect(forASecond()).toBeGreaterThanOrEqual(9);
+	runsInOneSecond();
+	expect(runsInOneSecond()).toBeGreaterThanOrEqual(9);
 });

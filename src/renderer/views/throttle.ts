@@ -1,20 +1,19 @@
 /**
- * Does a thing no oftener than every so many milliseconds, however often it is poked, and never leaves the last
- * poke out. What turns out to take long is done more seldom, so that it takes a fifth of the time at most and the
- * rest of the page stays smooth. Knows nothing of what it paces.
+ * Adaptive throttle with leading and trailing calls. Runs an action at most once per interval, and backs off when the action is
+ * slow, so that it uses at most a fifth of the time and the page stays responsive.
  */
-const timesItsCost = 5;
+const backoffFactor = 5;
 
 export interface ThrottleDependencies {
 	act(): void;
 	readonly everyMs: number;
-	/** Calls back when all that acting brought about is over, drawing included. */
-	whenOver?(over: () => void): void;
+	/** Calls back when the action's effects, including painting, are complete. Used to measure its cost. */
+	whenOver?(callback: () => void): void;
 }
 
 export class Throttle {
 	readonly #dependencies: ThrottleDependencies;
-	#actedMs = Number.NEGATIVE_INFINITY;
+	#lastRunMs = Number.NEGATIVE_INFINITY;
 	#costMs = 0;
 	#timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -24,23 +23,23 @@ export class Throttle {
 
 	poke(): void {
 		if (this.#timer !== undefined) return;
-		const waitMs = this.#actedMs + Math.max(this.#dependencies.everyMs, this.#costMs * timesItsCost) - performance.now();
-		if (waitMs <= 0) this.#now();
-		else this.#timer = setTimeout(() => this.#now(), waitMs);
+		const waitMs = this.#lastRunMs + Math.max(this.#dependencies.everyMs, this.#costMs * backoffFactor) - performance.now();
+		if (waitMs <= 0) this.#run();
+		else this.#timer = setTimeout(() => this.#run(), waitMs);
 	}
 
 	close(): void {
 		clearTimeout(this.#timer);
 	}
 
-	#now(): void {
+	#run(): void {
 		const { act, whenOver } = this.#dependencies;
-		const actedMs = performance.now();
+		const startMs = performance.now();
 		this.#timer = undefined;
-		this.#actedMs = actedMs;
+		this.#lastRunMs = startMs;
 		act();
 		whenOver?.(() => {
-			this.#costMs = performance.now() - actedMs;
+			this.#costMs = performance.now() - startMs;
 		});
 	}
 }

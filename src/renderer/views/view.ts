@@ -1,12 +1,13 @@
 /**
- * What the window asks of a service's view. One file a service, `NAME.view.tsx`, that exports `view`; the
- * window finds it by itself and shows it wherever a node of the lab runs that service. A view draws what
- * programs stated (`ctx.fact`) up to the instant that is shown, and so is the same live, replayed and reopened.
+ * The interface between the window and a service's view. Each `NAME.view.tsx` exports `view`; `registry.ts` discovers it, and the
+ * window shows it if a node of the lab runs that service. A view renders the facts published (`ctx.fact`) up to the displayed time,
+ * so it looks the same live, in a replay and in a reopened session.
  *
- * `raft.view.tsx` is the model: what it draws is read out of the board by a pure module with a test, its style is
- * the `.css` beside it, its words are in strings/views, and what views have in common is in parts/ and style/views.css.
- * Where there are many of a thing, each is `kept` (parts/memo-row.ts) and given what it shows and no more.
- * Whatever it draws of a statement it draws by `Stated` or `useLit` (parts/FactLink.tsx), so that it leads to the event and is lit by it.
+ * Use `raft.view.tsx` as a template:
+ * - A pure, tested `model.ts` derives the view model from the facts.
+ * - Styles are in the adjacent `.css`, strings in strings/views, shared pieces in parts/ and style/views.css.
+ * - Repeated rows use `memoRow` (parts/memo-row.ts) and receive only the props they display.
+ * - `FactLink` and `useHighlight` (parts/FactLink.tsx) link a fact to its event and highlight causes and effects of the selection.
  */
 import type { ComponentType } from "react";
 import type { Plan } from "../../shared/plan.ts";
@@ -14,24 +15,24 @@ import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 
 export interface ViewProps {
 	readonly plan: Plan;
-	/** The instant that is shown, true time. */
+	/** Displayed simulation time. */
 	readonly atUs: number;
-	/** The latest statement a node, fact and key, oldest first; of this view's facts only. */
+	/** The latest entry per node, fact name and key, oldest first. Limited to the view's `factNames`. */
 	readonly board: readonly FactEntry[];
-	/** What a node is doing at that instant. */
+	/** Node status at `atUs`. */
 	statusOf(node: number): "down" | "booting" | "up" | "paused";
 	nameOf(entry: FactEntry): string;
-	/** Gives a command to the run, in the palette's words: `ask laptop "ls"`. In the past it forks. */
+	/** Sends a command in palette syntax, e.g. `ask laptop "ls"`. Creates a branch if the displayed time is in the past. */
 	command(line: string): void;
 }
 
 export interface ServiceView {
-	/** The services it is for, by the names that labs use. */
+	/** Service names as used in lab files. */
 	readonly services: readonly string[];
 	readonly title: string;
-	/** What one sees there, in one line; it stands above the view, whether there is something to see yet or not. */
+	/** One line shown above the view, even while it is empty. */
 	readonly explains: string;
-	/** Full names of the facts it draws from. */
+	/** Full names of the facts to subscribe to. */
 	readonly facts: readonly string[];
 	readonly Component: ComponentType<ViewProps>;
 }

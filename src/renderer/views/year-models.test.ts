@@ -1,4 +1,4 @@
-/** What the views of the drive year and of the two worlds read off the board, hostile facts included. */
+/** Tests the view models of drives and coupling, including malformed facts. */
 import { expect, test } from "vitest";
 import { workBegun, workDone } from "../../os/coupling/fact-names.ts";
 import { stateSampled, stripesLost, stripesPlaced } from "../../os/drives/fact-names.ts";
@@ -18,7 +18,7 @@ const entry = (index: number, name: string, value: PlainValue, key = ""): FactEn
 	value,
 });
 
-test("the drive year has its days in order, and its greatest losses first", () => {
+test("sorts days chronologically and losses by size", () => {
 	const year = driveYear(
 		[
 			entry(1, stripesPlaced, { units: 9, needed: 6, sets: 4 }),
@@ -41,10 +41,10 @@ test("the drive year has its days in order, and its greatest losses first", () =
 	]);
 });
 
-test("a work is at work again when it is begun again, and wrong when the answer is not the one expected", () => {
+test("a restarted workload is working again, and an unexpected result is wrong", () => {
 	const begun = (index: number): FactEntry => entry(index, workBegun, { world: "box", work: "counter" });
 	const result = (index: number, got: number): FactEntry => entry(index, workDone, { world: "box", work: "counter", got, expected: 400, tookUs: 7 });
-	const stateOf = (board: readonly FactEntry[]): string | undefined => workCells(board, nameOf, "box")[0]?.state;
+	const stateOf = (facts: readonly FactEntry[]): string | undefined => workCells(facts, nameOf, "box")[0]?.state;
 	expect(stateOf([])).toBe("notBegun");
 	expect(stateOf([begun(1)])).toBe("working");
 	expect(stateOf([begun(1), result(2, 400)])).toBe("right");

@@ -1,4 +1,4 @@
-/** Values of a run over time, as bars: the series stand on each other where they can be added, otherwise side by side. */
+/** A bar chart of a run's values over time. Counts and rates are stacked; other series are drawn side by side. */
 
 import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import type { CallReply } from "../../../shared/contract/calls.ts";
@@ -16,20 +16,20 @@ import { useScaleTop } from "./ChartScale.tsx";
 import { type ChartSpan, spanOf, stack, topOf, withOneUnit } from "./chart-bars.ts";
 import { useUnits } from "./use-units.ts";
 
-const says = strings.lesson.chart;
+const labels = strings.lesson.chart;
 type Series = BlockOf<"show">["series"];
 type Reply = CallReply<"log.chart">;
 type Unit = Reply["series"][number]["unit"];
 
-const everyMs = 1_000;
-/** `120 days` and some distance. */
-const timeRoom = 105;
-/** Words of faults stand beside their line: at its left near the end of the chart. */
+const refreshIntervalMs = 1_000;
+/** Width of a tick label such as `120 days`, with padding. */
+const tickLabelWidth = 105;
+/** Gap between a fault's line and its label. Near the end of the chart the label is on the left. */
 const markGap = 8;
 const markFont = `700 17px ${sansFont}`;
-const isLate = (atUs: number, { toUs }: ChartSpan): boolean => atUs > toUs * 0.7;
+const isNearEnd = (atUs: number, { toUs }: ChartSpan): boolean => atUs > toUs * 0.7;
 const margin = { left: 70, right: 14, bottom: 30 };
-/** Lines of words above the bars. */
+/** Height of a label row above the bars. */
 const lineHeight = 24;
 
 function numberText(value: number, unit: Unit): string {
@@ -38,70 +38,70 @@ function numberText(value: number, unit: Unit): string {
 	return value >= 1_000 ? formatThousands(Math.round(value)) : String(Number(value.toFixed(1)));
 }
 
-interface Shown {
+interface ChartData {
 	readonly span: ChartSpan;
 	readonly reply: Reply;
 }
 
-export function useChart(run: RunController, series: Series): Shown | null {
-	const [shown, setShown] = useState<Shown | null>(null);
+export function useChart(run: RunController, series: Series): ChartData | null {
+	const [data, setData] = useState<ChartData | null>(null);
 	useEffect(() => {
-		const left = new AbortController();
-		let [askedUs, isBusy, timer]: [number, boolean, ReturnType<typeof setTimeout> | undefined] = [-1, false, undefined];
-		const look = async (): Promise<void> => {
+		const controller = new AbortController();
+		let [requestedUs, isBusy, timer]: [number, boolean, ReturnType<typeof setTimeout> | undefined] = [-1, false, undefined];
+		const refresh = async (): Promise<void> => {
 			const { virtualUs } = run.state.run;
-			if (isBusy || left.signal.aborted || virtualUs === askedUs || virtualUs === 0) return;
+			if (isBusy || controller.signal.aborted || virtualUs === requestedUs || virtualUs === 0) return;
 			isBusy = true;
-			askedUs = virtualUs;
+			requestedUs = virtualUs;
 			const span = spanOf(virtualUs);
-			const asked = { fromUs: 0, toUs: span.toUs, points: span.points, expressions: series.map(({ expression }) => expression) };
-			const reply = await run.look("log.chart", asked, left.signal);
-			if (reply !== undefined) setShown({ span, reply: { ...reply, series: [...withOneUnit(reply.series, reply.stepUs)] } });
+			const query = { fromUs: 0, toUs: span.toUs, points: span.points, expressions: series.map(({ expression }) => expression) };
+			const reply = await run.look("log.chart", query, controller.signal);
+			if (reply !== undefined) setData({ span, reply: { ...reply, series: [...withOneUnit(reply.series, reply.stepUs)] } });
 			timer = setTimeout(
 				() => {
 					isBusy = false;
-					void look();
+					void refresh();
 				},
-				isPlaying(run.state) ? everyMs : 0,
+				isPlaying(run.state) ? refreshIntervalMs : 0,
 			);
 		};
-		void look();
-		const leave = run.store.subscribe(() => void look());
+		void refresh();
+		const unsubscribe = run.store.subscribe(() => void refresh());
 		return () => {
-			leave();
-			left.abort();
+			unsubscribe();
+			controller.abort();
 			clearTimeout(timer);
 		};
 	}, [run, series]);
-	return shown;
+	return data;
 }
 
 export function BarChart({ run, series, heading }: { readonly run: RunController; readonly series: Series; readonly heading: string }): ReactElement {
-	const box = useRef<HTMLDivElement>(null);
-	const size = useUnits(box);
-	const shown = useChart(run, series);
-	const labels = series.map(({ label }) => label);
+	const containerRef = useRef<HTMLDivElement>(null);
+	const size = useUnits(containerRef);
+	const data = useChart(run, series);
+	const seriesNames = series.map(({ label }) => label);
 	return (
-		<div ref={box} className="lesson-figure">
-			{shown === null && <p className="soft">{says.none}</p>}
-			{shown !== null && size !== null && (
+		<div ref={containerRef} className="lesson-figure">
+			{data === null && <p className="soft">{labels.none}</p>}
+			{data !== null && size !== null && (
 				<svg
 					viewBox={`0 0 ${size.width} ${size.height}`}
 					className="lesson-drawing"
 					role="img"
-					aria-label={says.label(plainLineOf(heading), labels.join(", "))}
+					aria-label={labels.label(plainLineOf(heading), seriesNames.join(", "))}
 				>
-					<Bars run={run} shown={shown} width={size.width} height={size.height} unitName={labels.length === 1 ? (labels[0] ?? "") : ""} />
+					<Bars run={run} shown={data} width={size.width} height={size.height} unitName={seriesNames.length === 1 ? (seriesNames[0] ?? "") : ""} />
 				</svg>
 			)}
-			{shown !== null && <ChartNumbers shown={shown} labels={labels} />}
+			{data !== null && <ChartNumbers shown={data} labels={seriesNames} />}
 		</div>
 	);
 }
 
 interface BarsProps {
 	readonly run: RunController;
-	readonly shown: Shown;
+	readonly shown: ChartData;
 	readonly width: number;
 	readonly height: number;
 	readonly unitName: string;
@@ -111,25 +111,25 @@ function Bars({ run, shown: { span, reply }, width, height, unitName }: BarsProp
 	const marks = useStore(run.store, (state) => state.marks);
 	const unit = reply.series[0]?.unit ?? "count";
 	const isStacked = unit === "count" || unit === "perSecond";
-	const numbers = reply.series.map((one) => one.numbers);
+	const numbers = reply.series.map((item) => item.numbers);
 	const bars = isStacked ? stack(numbers) : numbers.map((row) => row.map((number) => ({ from: 0, to: number ?? 0 })));
-	const top = useScaleTop(topOf(Math.max(unit === "ratio" ? 0.1 : 1, ...bars.flatMap((row) => row.map(({ to }) => to)))));
+	const yMax = useScaleTop(topOf(Math.max(unit === "ratio" ? 0.1 : 1, ...bars.flatMap((row) => row.map(({ to }) => to)))));
 	const plotWidth = width - margin.left - margin.right;
 	const xOf = (atUs: number): number => margin.left + (atUs / span.toUs) * plotWidth;
-	const worded = useMemo(() => {
+	const faultLabels = useMemo(() => {
 		const toUs = (units: number): number => (units / plotWidth) * span.toUs;
 		return wordMarks(marks, run.plan, (text, { fromUs }) => {
 			const widthUs = toUs(widthOf(text, markFont) + 2 * markGap);
-			return isLate(fromUs, span) ? { fromUs: fromUs - widthUs, toUs: fromUs } : { fromUs, toUs: fromUs + widthUs };
+			return isNearEnd(fromUs, span) ? { fromUs: fromUs - widthUs, toUs: fromUs } : { fromUs, toUs: fromUs + widthUs };
 		});
 	}, [marks, run, span, plotWidth]);
-	// The name of the unit stands beside the words of faults; where there is no room, above them.
+	// The unit label shares a row with the fault labels if it fits, and otherwise goes above them.
 	const unitWidth = widthOf(unitName, markFont) + markGap;
-	const isLeftFree = worded.every(({ fromUs }) => xOf(fromUs) > margin.left + unitWidth);
-	const isRightFree = worded.every(({ toUs }) => xOf(toUs) < width - margin.right - unitWidth);
+	const isLeftFree = faultLabels.every(({ fromUs }) => xOf(fromUs) > margin.left + unitWidth);
+	const isRightFree = faultLabels.every(({ toUs }) => xOf(toUs) < width - margin.right - unitWidth);
 	const marksTop = unitName === "" || isLeftFree || isRightFree ? 0 : lineHeight;
 	const plotTop = marksTop + lineHeight + 10;
-	const yOf = (value: number): number => plotTop + (height - plotTop - margin.bottom) * (1 - value / top);
+	const yOf = (value: number): number => plotTop + (height - plotTop - margin.bottom) * (1 - value / yMax);
 	const isUnitLeft = isLeftFree || !isRightFree;
 	const slot = plotWidth / span.points;
 	const barWidth = (slot * 0.82) / (isStacked ? 1 : bars.length);
@@ -142,7 +142,7 @@ function Bars({ run, shown: { span, reply }, width, height, unitName }: BarsProp
 				: [{ key: `${series} ${point}`, className: `lesson-bar series-${series % 3}`, x, y: yOf(to), width: barWidth, height: barHeight }];
 		}),
 	);
-	const every = Math.max(1, Math.ceil(span.points / Math.floor(plotWidth / timeRoom)));
+	const tickEvery = Math.max(1, Math.ceil(span.points / Math.floor(plotWidth / tickLabelWidth)));
 	return (
 		<>
 			<defs>
@@ -153,9 +153,9 @@ function Bars({ run, shown: { span, reply }, width, height, unitName }: BarsProp
 			</defs>
 			{[0, 0.5, 1].map((ratio) => (
 				<g key={ratio}>
-					<path className="chart-grid" d={`M${margin.left} ${yOf(top * ratio)}H${width - margin.right}`} />
-					<text className="fact number" x={margin.left - 10} y={yOf(top * ratio) + 6} textAnchor="end">
-						{numberText(top * ratio, unit)}
+					<path className="chart-grid" d={`M${margin.left} ${yOf(yMax * ratio)}H${width - margin.right}`} />
+					<text className="fact number" x={margin.left - 10} y={yOf(yMax * ratio) + 6} textAnchor="end">
+						{numberText(yMax * ratio, unit)}
 					</text>
 				</g>
 			))}
@@ -167,7 +167,7 @@ function Bars({ run, shown: { span, reply }, width, height, unitName }: BarsProp
 			))}
 			<path className="chart-axis" d={`M${margin.left} ${yOf(0)}H${width - margin.right}`} />
 			{Array.from({ length: span.points + 1 }, (_, point) => point)
-				.filter((point) => point % every === 0)
+				.filter((point) => point % tickEvery === 0)
 				.map((point) => (
 					<text
 						key={point}
@@ -179,10 +179,10 @@ function Bars({ run, shown: { span, reply }, width, height, unitName }: BarsProp
 						{timeText(point * span.stepUs, 2)}
 					</text>
 				))}
-			{worded.map(({ text, signs: [first] }) => {
+			{faultLabels.map(({ text, signs: [first] }) => {
 				if (first === undefined || first.atUs > span.toUs) return null;
 				const { atUs, isHealed } = first;
-				const gap = isLate(atUs, span) ? -markGap : markGap;
+				const gap = isNearEnd(atUs, span) ? -markGap : markGap;
 				return (
 					<g key={atUs}>
 						<path className={isHealed ? "chart-mark is-healed" : "chart-mark"} d={`M${xOf(atUs)} ${marksTop + 6}V${yOf(0)}`} />
@@ -196,15 +196,15 @@ function Bars({ run, shown: { span, reply }, width, height, unitName }: BarsProp
 	);
 }
 
-/** The same numbers for whoever does not see the bars. */
-export function ChartNumbers({ shown: { span, reply }, labels }: { readonly shown: Shown; readonly labels: readonly string[] }): ReactElement {
+/** The chart's data as a table for screen readers. */
+export function ChartNumbers({ shown: { span, reply }, labels: seriesNames }: { readonly shown: ChartData; readonly labels: readonly string[] }): ReactElement {
 	return (
 		<table className="hidden-visually">
-			<caption>{says.table}</caption>
+			<caption>{labels.table}</caption>
 			<thead>
 				<tr>
-					<th scope="col">{says.time}</th>
-					{labels.map((label) => (
+					<th scope="col">{labels.time}</th>
+					{seriesNames.map((label) => (
 						<th key={label} scope="col">
 							{label}
 						</th>
@@ -213,12 +213,12 @@ export function ChartNumbers({ shown: { span, reply }, labels }: { readonly show
 			</thead>
 			<tbody>
 				{Array.from({ length: span.points }, (_, point) => (
-					// biome-ignore lint/suspicious/noArrayIndexKey: rows never change places
+					// biome-ignore lint/suspicious/noArrayIndexKey: rows are never reordered
 					<tr key={point}>
 						<th scope="row">{timeText(point * span.stepUs, 2)}</th>
 						{reply.series.map(({ numbers, unit }, index) => {
 							const value = numbers[point];
-							return <td key={labels[index]}>{value === null || value === undefined ? "" : numberText(value, unit)}</td>;
+							return <td key={seriesNames[index]}>{value === null || value === undefined ? "" : numberText(value, unit)}</td>;
 						})}
 					</tr>
 				))}

@@ -1,8 +1,8 @@
-/** A shop: its servers, the carts that each of them keeps, and the database if the carts are there. */
+/** Lesson drawing of a shop: its servers with their carts, and the database if it stores them. */
 import { type ReactElement, useMemo } from "react";
 import type { RunController } from "../../state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
-import { lessonCartsStrings as says } from "../../strings/views/lesson-carts.ts";
+import { lessonCartsStrings as labels } from "../../strings/views/lesson-carts.ts";
 import { cartFacts } from "../../views/carts/model.ts";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
 import { type CartPicture, shopPicture } from "./carts-picture.ts";
@@ -11,25 +11,25 @@ import { useRunFacts } from "./use-run-facts.ts";
 import "./service-drawings.css";
 
 export function CartsDrawing({ run, isActive }: DrawingProps): ReactElement {
-	const board = useRunFacts(run, cartFacts);
+	const facts = useRunFacts(run, cartFacts);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const { plan } = run;
-	const { servers, database, lostItems, losers } = useMemo(() => shopPicture({ plan, board, view }), [plan, board, view]);
-	// Before anything has happened, words about losses would answer the question of the lesson.
-	const hasNews = losers > 0 || servers.some(({ status }) => status !== "up");
+	const { servers, database, lostItems, losers } = useMemo(() => shopPicture({ plan, board: facts, view }), [plan, facts, view]);
+	// Shown only after a fault, because it would give away the lesson's answer.
+	const hasSummary = losers > 0 || servers.some(({ status }) => status !== "up");
 	return (
-		<section className="shop" aria-label={says.label}>
+		<section className="shop" aria-label={labels.label}>
 			<div className="shop-servers">
 				{servers.map(({ carts, ...server }) => (
 					<article key={server.name} className={server.status === "up" ? "shop-box" : "shop-box is-down"}>
 						<NodeButton of={server} run={run} isActive={isActive} />
-						{carts.length === 0 ? <p className="soft">{says.noCarts}</p> : <Carts carts={carts} run={run} isActive={isActive} />}
+						{carts.length === 0 ? <p className="soft">{labels.noCarts}</p> : <Carts carts={carts} run={run} isActive={isActive} />}
 					</article>
 				))}
 			</div>
 			{database !== null && (
 				<article className="shop-box shop-database">
-					<strong className="shop-title">{says.database}</strong>
+					<strong className="shop-title">{labels.database}</strong>
 					<div className="shop-nodes">
 						{database.nodes.map((node) => (
 							<NodeButton key={node.name} of={node} run={run} nodeRole="database" isActive={isActive} />
@@ -38,14 +38,14 @@ export function CartsDrawing({ run, isActive }: DrawingProps): ReactElement {
 					<Carts carts={database.carts} run={run} isActive={isActive} />
 				</article>
 			)}
-			{hasNews && (
+			{hasSummary && (
 				<p className="shop-sum">
-					<strong className={losers > 0 ? "tone-bad" : "tone-good"}>{losers > 0 ? says.lost(lostItems, losers) : says.nothingLost}</strong>
+					<strong className={losers > 0 ? "tone-bad" : "tone-good"}>{losers > 0 ? labels.lost(lostItems, losers) : labels.nothingLost}</strong>
 					<span className="shop-legend soft">
-						<i className="shop-item" /> {says.item}
+						<i className="shop-item" /> {labels.item}
 						{losers > 0 && (
 							<>
-								<i className="shop-item is-lost" /> {says.lostItem}
+								<i className="shop-item is-lost" /> {labels.lostItem}
 							</>
 						)}
 					</span>
@@ -64,7 +64,7 @@ interface CartsProps {
 function Carts({ carts, run, isActive }: CartsProps): ReactElement {
 	const selected = useStore(run.store, ({ selection }) => (selection?.kind === "event" ? selection.index : null));
 	return (
-		<ul className="shop-carts" aria-label={says.carts}>
+		<ul className="shop-carts" aria-label={labels.carts}>
 			{carts.map((cart) => (
 				<li key={cart.number}>
 					{isActive && !cart.isGone ? (
@@ -90,11 +90,11 @@ function Carts({ carts, run, isActive }: CartsProps): ReactElement {
 function CartRow({ cart: { number, items, lost, isGone } }: { readonly cart: CartPicture }): ReactElement {
 	return (
 		<>
-			<span className="shop-cart-name">{says.cart(number)}</span>
-			<span className="hidden-visually">{isGone ? says.gone : says.content(items, lost)}</span>
+			<span className="shop-cart-name">{labels.cart(number)}</span>
+			<span className="hidden-visually">{isGone ? labels.gone : labels.content(items, lost)}</span>
 			<span className="shop-items" aria-hidden="true">
 				{Array.from({ length: items + lost }, (_, item) => (
-					// biome-ignore lint/suspicious/noArrayIndexKey: items are alike
+					// biome-ignore lint/suspicious/noArrayIndexKey: items are interchangeable
 					<i key={item} className={isGone || item >= items ? "shop-item is-lost" : "shop-item"} />
 				))}
 			</span>

@@ -1,27 +1,30 @@
-/** Charts that are compared have one scale: the same height means the same number. */
+/** Shares one y-axis maximum between charts that are compared. */
 import { createContext, type ReactElement, type ReactNode, useCallback, useContext, useEffect, useId, useMemo, useState } from "react";
 
 interface Scale {
-	/** The largest number that any of them needs. */
+	/** The largest maximum that any chart has reported. */
 	readonly top: number;
-	need(chart: string, top: number): void;
+	need(chartId: string, max: number): void;
 }
 
 const ScaleContext = createContext<Scale | null>(null);
 
 export function ChartScale({ children }: { readonly children: ReactNode }): ReactElement {
-	const [tops, setTops] = useState<ReadonlyMap<string, number>>(new Map());
-	const need = useCallback((chart: string, top: number) => setTops((before) => (before.get(chart) === top ? before : new Map([...before, [chart, top]]))), []);
-	const top = Math.max(0, ...tops.values());
-	const scale = useMemo(() => ({ top, need }), [top, need]);
+	const [maxByChart, setMaxByChart] = useState<ReadonlyMap<string, number>>(new Map());
+	const report = useCallback(
+		(chartId: string, max: number) => setMaxByChart((previous) => (previous.get(chartId) === max ? previous : new Map([...previous, [chartId, max]]))),
+		[],
+	);
+	const max = Math.max(0, ...maxByChart.values());
+	const scale = useMemo(() => ({ top: max, need: report }), [max, report]);
 	return <ScaleContext value={scale}>{children}</ScaleContext>;
 }
 
-/** @param own what this chart needs @returns what all of them need */
-export function useScaleTop(own: number): number {
+/** Reports this chart's maximum and returns the shared one. */
+export function useScaleTop(ownMax: number): number {
 	const scale = useContext(ScaleContext);
-	const chart = useId();
-	const need = scale?.need;
-	useEffect(() => need?.(chart, own), [need, chart, own]);
-	return Math.max(own, scale?.top ?? 0);
+	const chartId = useId();
+	const report = scale?.need;
+	useEffect(() => report?.(chartId, ownMax), [report, chartId, ownMax]);
+	return Math.max(ownMax, scale?.top ?? 0);
 }

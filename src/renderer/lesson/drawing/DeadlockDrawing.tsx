@@ -1,8 +1,8 @@
-/** Nodes that wait for each other: an arrow leads from each to the one that has what it needs. */
+/** Lesson drawing of a wait-for graph: an arrow from each waiting node to the lock holder. */
 import { type ReactElement, useId, useMemo, useRef } from "react";
 import type { Point } from "../../../shared/drawing/message-path.ts";
 import { useStore } from "../../state/store.ts";
-import { lessonDeadlockStrings as says } from "../../strings/views/lesson-deadlock.ts";
+import { lessonDeadlockStrings as labels } from "../../strings/views/lesson-deadlock.ts";
 import { deadlockFacts, waitersOf } from "../../views/deadlock/model.ts";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
 import { layoutCluster, type NodePlace } from "./cluster-layout.ts";
@@ -12,30 +12,30 @@ import { useUnits } from "./use-units.ts";
 import "./deadlock-drawing.css";
 
 export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
-	const box = useRef<HTMLDivElement>(null);
-	const size = useUnits(box);
+	const containerRef = useRef<HTMLDivElement>(null);
+	const size = useUnits(containerRef);
 	const { plan } = run;
-	const board = useRunFacts(run, deadlockFacts);
+	const facts = useRunFacts(run, deadlockFacts);
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
 	const waiters = useMemo(
-		() => waitersOf({ plan, board, statusOf: (node) => nodes?.[node]?.status ?? "down", nameOf: ({ name }) => plan.names[name] ?? "" }),
-		[plan, board, nodes],
+		() => waitersOf({ plan, board: facts, statusOf: (node) => nodes?.[node]?.status ?? "down", nameOf: ({ name }) => plan.names[name] ?? "" }),
+		[plan, facts, nodes],
 	);
 	const layout = useMemo(() => (size === null ? null : layoutCluster(plan, size, () => false, false, true)), [plan, size]);
-	const placeOf = (member: number): NodePlace | undefined => layout?.nodes.find(({ vertex }) => vertex === waiters[member]?.node);
-	const isBefore = board.length === 0;
+	const placementOf = (member: number): NodePlace | undefined => layout?.nodes.find(({ vertex }) => vertex === waiters[member]?.node);
+	const isAtStart = facts.length === 0;
 	return (
-		<div ref={box} className="lesson-figure">
+		<div ref={containerRef} className="lesson-figure">
 			{size !== null && layout !== null && (
-				<svg viewBox={`0 0 ${size.width} ${size.height}`} className="lesson-drawing" role="img" aria-label={says.label}>
+				<svg viewBox={`0 0 ${size.width} ${size.height}`} className="lesson-drawing" role="img" aria-label={labels.label}>
 					{waiters.map(({ name, waitsFor, isInRing }, member) => {
-						const [from, to] = [placeOf(member), waitsFor === null ? undefined : placeOf(waitsFor)];
+						const [from, to] = [placementOf(member), waitsFor === null ? undefined : placementOf(waitsFor)];
 						return from === undefined || to === undefined ? null : <Arrow key={name} from={from} to={to} isInRing={isInRing} />;
 					})}
 					{waiters.map(({ name, waitsFor, isInRing }, member) => {
-						const place = placeOf(member);
-						const line = isBefore ? "" : waitsFor === null ? says.works : says.waits(waiters[waitsFor]?.name ?? "");
-						return place === undefined ? null : <Member key={name} place={place} name={name} line={line} isInRing={isInRing} />;
+						const placement = placementOf(member);
+						const caption = isAtStart ? "" : waitsFor === null ? labels.works : labels.waits(waiters[waitsFor]?.name ?? "");
+						return placement === undefined ? null : <Member key={name} place={placement} name={name} line={caption} isInRing={isInRing} />;
 					})}
 				</svg>
 			)}
@@ -44,23 +44,23 @@ export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
 }
 
 function Arrow({ from, to, isInRing }: { readonly from: NodePlace; readonly to: NodePlace; readonly isInRing: boolean }): ReactElement {
-	const head = useId();
+	const markerId = useId();
 	const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
-	const at = (distance: number): Point => ({ x: from.x + ((to.x - from.x) * distance) / length, y: from.y + ((to.y - from.y) * distance) / length });
-	// Two that wait for each other have two arrows side by side.
-	const aside = { x: (-(to.y - from.y) * asidePx) / length, y: ((to.x - from.x) * asidePx) / length };
-	const [start, end] = [at(from.radius * 1.2), at(length - to.radius * 1.35 - 8)];
+	const pointAt = (distance: number): Point => ({ x: from.x + ((to.x - from.x) * distance) / length, y: from.y + ((to.y - from.y) * distance) / length });
+	// Sideways offset, so that opposite arrows do not overlap.
+	const offset = { x: (-(to.y - from.y) * offsetPx) / length, y: ((to.x - from.x) * offsetPx) / length };
+	const [start, end] = [pointAt(from.radius * 1.2), pointAt(length - to.radius * 1.35 - 8)];
 	return (
 		<g className={isInRing ? "wait is-ring" : "wait"}>
-			<marker id={head} viewBox="0 0 10 10" refX={5} refY={5} markerWidth={4} markerHeight={4} orient="auto">
+			<marker id={markerId} viewBox="0 0 10 10" refX={5} refY={5} markerWidth={4} markerHeight={4} orient="auto">
 				<path className="wait-head" d="M0 0L10 5L0 10z" />
 			</marker>
-			<path className="wait-line" d={`M${start.x + aside.x} ${start.y + aside.y}L${end.x + aside.x} ${end.y + aside.y}`} markerEnd={`url(#${head})`} />
+			<path className="wait-line" d={`M${start.x + offset.x} ${start.y + offset.y}L${end.x + offset.x} ${end.y + offset.y}`} markerEnd={`url(#${markerId})`} />
 		</g>
 	);
 }
 
-const asidePx = 12;
+const offsetPx = 12;
 
 interface MemberProps {
 	readonly place: NodePlace;
@@ -69,8 +69,8 @@ interface MemberProps {
 	readonly isInRing: boolean;
 }
 
-function Member({ place: { x, y, radius, shape, label }, name, line, isInRing }: MemberProps): ReactElement {
-	const spot = {
+function Member({ place: { x, y, radius, shape, label }, name, line: caption, isInRing }: MemberProps): ReactElement {
+	const labelAt = {
 		right: { x: x + radius + 18, y: y - 8, anchor: "start" },
 		left: { x: x - radius - 14, y: y - 8, anchor: "end" },
 		below: { x, y: y + radius + 26, anchor: "middle" },
@@ -79,11 +79,11 @@ function Member({ place: { x, y, radius, shape, label }, name, line, isInRing }:
 	return (
 		<g>
 			<NodeFace x={x} y={y} radius={radius} shape={shape} nodeRole="member" state="up" />
-			<text className="name" x={spot.x} y={spot.y} textAnchor={spot.anchor}>
+			<text className="name" x={labelAt.x} y={labelAt.y} textAnchor={labelAt.anchor}>
 				{name}
 			</text>
-			<text className={isInRing ? "fact is-bad" : "fact"} x={spot.x} y={spot.y + 23} textAnchor={spot.anchor}>
-				{line}
+			<text className={isInRing ? "fact is-bad" : "fact"} x={labelAt.x} y={labelAt.y + 23} textAnchor={labelAt.anchor}>
+				{caption}
 			</text>
 		</g>
 	);

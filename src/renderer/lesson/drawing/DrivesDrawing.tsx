@@ -1,9 +1,9 @@
-/** Thousands of drives: racks in regions, and how much of the data lacks copies. Whoever acts can destroy a rack. */
+/** Lesson drawing of thousands of drives: racks by region, and counts of degraded and lost blocks. The student can destroy a rack. */
 import { HardDrive } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { stateSampled } from "../../../os/drives/fact-names.ts";
 import { useStore } from "../../state/store.ts";
-import { lessonDrivesStrings as says } from "../../strings/views/lesson-drives.ts";
+import { lessonDrivesStrings as labels } from "../../strings/views/lesson-drives.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { isFree } from "../lesson-state.ts";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
@@ -11,20 +11,20 @@ import { driveRacks, type RackPicture } from "./drive-racks.ts";
 import { useRunFacts } from "./use-run-facts.ts";
 import "./service-drawings.css";
 
-const facts = [stateSampled];
+const factNames = [stateSampled];
 
 export function DrivesDrawing({ run, isActive }: DrawingProps): ReactElement {
-	const board = useRunFacts(run, facts);
+	const facts = useRunFacts(run, factNames);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const { plan } = run;
-	const { regions, data } = useMemo(() => driveRacks({ plan, board, view }), [plan, board, view]);
+	const { regions, data } = useMemo(() => driveRacks({ plan, board: facts, view }), [plan, facts, view]);
 	const canAct = useLessonState(isFree) && isActive;
 	return (
-		<section className="places" aria-label={says.label}>
+		<section className="places" aria-label={labels.label}>
 			<div className="places-regions">
 				{regions.map(({ name, racks }) => (
 					<article key={name} className="place is-empty">
-						<strong className="place-name">{says.region(name)}</strong>
+						<strong className="place-name">{labels.region(name)}</strong>
 						{racks.map((rack) => (
 							<Rack key={rack.name} rack={rack} canAct={canAct} />
 						))}
@@ -34,13 +34,13 @@ export function DrivesDrawing({ run, isActive }: DrawingProps): ReactElement {
 			{data !== null && (
 				<dl className="drive-data">
 					<div>
-						<dt>{says.missing}</dt>
+						<dt>{labels.missing}</dt>
 						<dd>
-							<strong>{data.missing.toLocaleString("en")}</strong> <span className="soft">{says.of(data.blocks)}</span>
+							<strong>{data.missing.toLocaleString("en")}</strong> <span className="soft">{labels.of(data.blocks)}</span>
 						</dd>
 					</div>
 					<div>
-						<dt>{says.lost}</dt>
+						<dt>{labels.lost}</dt>
 						<dd>
 							<strong className={data.lost > 0 ? "tone-bad" : ""}>{data.lost.toLocaleString("en")}</strong>
 						</dd>
@@ -61,12 +61,12 @@ function Rack({ rack: { region, name, nodes, drives, working }, canAct }: { read
 		<div className={isDown ? "drive-rack is-down" : "drive-rack"}>
 			{!canAct && <HardDrive className="drive-picture" strokeWidth={1.7} aria-hidden="true" />}
 			<span>
-				<strong>{says.rack(name)}</strong>
-				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? says.destroyed : says.drives(drives)}</span>
+				<strong>{labels.rack(name)}</strong>
+				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? labels.destroyed : labels.drives(drives)}</span>
 			</span>
 			{canAct && !isDown && (
-				<button type="button" className="button" aria-label={says.destroy(`${says.region(region)}, ${says.rack(name)}`)} onClick={() => void destroy()}>
-					{says.burn}
+				<button type="button" className="button" aria-label={labels.destroy(`${labels.region(region)}, ${labels.rack(name)}`)} onClick={() => void destroy()}>
+					{labels.burn}
 				</button>
 			)}
 		</div>

@@ -1,8 +1,11 @@
-/** A file in several regions: which server has a copy, and whether its user can open it. Whoever acts can destroy a region. */
+/**
+ * Lesson drawing of a file replicated across regions: which servers hold it and whether the user can open it. The student can
+ * destroy a region.
+ */
 import { Flame, FolderOpen, Image, Laptop, Save } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { useStore } from "../../state/store.ts";
-import { lessonFilesStrings as says } from "../../strings/views/lesson-files.ts";
+import { lessonFilesStrings as labels } from "../../strings/views/lesson-files.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { isFree } from "../lesson-state.ts";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
@@ -12,19 +15,19 @@ import { useRunFacts } from "./use-run-facts.ts";
 import "./service-drawings.css";
 
 export function FilesDrawing({ run, isActive }: DrawingProps): ReactElement {
-	const board = useRunFacts(run, filePlacesFacts);
+	const facts = useRunFacts(run, filePlacesFacts);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const canAct = useLessonState(isFree) && isActive;
 	const lesson = useLesson();
 	const { plan } = run;
-	const { regions, user } = useMemo(() => filePlaces({ plan, board, view }), [plan, board, view]);
-	/** Fire: the servers are gone with their drives. New ones with empty drives take their places. */
+	const { regions, user } = useMemo(() => filePlaces({ plan, board: facts, view }), [plan, facts, view]);
+	/** Simulates a fire: the servers restart with empty drives. */
 	const destroy = async ({ servers }: RegionPicture): Promise<void> => {
 		const names = servers.map(({ name }) => name).join(" ");
 		await lesson.command(...["crash", "wipe", "restart"].map((command) => `${command} ${names}`));
 	};
 	return (
-		<section className="places" aria-label={says.label}>
+		<section className="places" aria-label={labels.label}>
 			{user !== null && <User user={user} canAct={canAct} />}
 			<div className="places-regions">
 				{regions.map((region) => {
@@ -32,19 +35,19 @@ export function FilesDrawing({ run, isActive }: DrawingProps): ReactElement {
 					return (
 						<article key={region.name} className={copies === 0 ? "place is-empty" : "place"}>
 							<p className="place-head">
-								<strong className="place-name">{says.region(region.name)}</strong> <span className="soft">{says.copies(copies)}</span>
+								<strong className="place-name">{labels.region(region.name)}</strong> <span className="soft">{labels.copies(copies)}</span>
 							</p>
 							<ul className="place-servers">
 								{region.servers.map(({ hasCopy, ...server }) => (
 									<li key={server.name} className="place-server">
 										<NodeButton of={server} run={run} isActive={canAct} />
-										{hasCopy && <Image className="place-copy" role="img" aria-label={says.copy} />}
+										{hasCopy && <Image className="place-copy" role="img" aria-label={labels.copy} />}
 									</li>
 								))}
 							</ul>
 							{canAct && (
 								<button type="button" className="button" onClick={() => void destroy(region)}>
-									<Flame aria-hidden="true" /> {says.destroy(says.region(region.name))}
+									<Flame aria-hidden="true" /> {labels.destroy(labels.region(region.name))}
 								</button>
 							)}
 						</article>
@@ -63,16 +66,16 @@ function User({ user: { laptop, file, state, save }, canAct }: { readonly user: 
 	return (
 		<div className="places-laptop" role="status">
 			<Laptop className="places-picture" strokeWidth={1.6} aria-hidden="true" />
-			<strong className={isBad ? "tone-bad" : isGood ? "tone-good" : ""}>{says.state(file)[state]}</strong>
+			<strong className={isBad ? "tone-bad" : isGood ? "tone-good" : ""}>{labels.state(file)[state]}</strong>
 			{canAct && file !== "" && (
 				<>
 					{state === "lost" && (
 						<button type="button" className="button" onClick={() => ask(save)}>
-							<Save aria-hidden="true" /> {says.saveAgain}
+							<Save aria-hidden="true" /> {labels.saveAgain}
 						</button>
 					)}
 					<button type="button" className="button" onClick={() => ask(`open ${file}`)}>
-						<FolderOpen aria-hidden="true" /> {says.open(file)}
+						<FolderOpen aria-hidden="true" /> {labels.open(file)}
 					</button>
 				</>
 			)}

@@ -1,4 +1,4 @@
-/** A film as its viewer sees it: which city sends it, what is on the screen, and how much is loaded ahead. */
+/** Lesson drawing of streaming from the viewer's side: the serving city, the screen and the buffer. */
 import { Pause, Play, X } from "lucide-react";
 import { type CSSProperties, type ReactElement, useMemo } from "react";
 import { shownUs } from "../../state/run-state.ts";
@@ -11,92 +11,92 @@ import { NodeFace } from "./NodeFace.tsx";
 import { useRunFacts } from "./use-run-facts.ts";
 import "./film.css";
 
-const says = streamingStrings.lesson;
-/** So much of the line is seen, before and after the present. */
+const labels = streamingStrings.lesson;
+/** Visible range before and after the playhead. */
 const [beforeUs, afterUs] = [16_000_000, 8_000_000];
-/** A part has room for a word. */
-const wordUs = 2_600_000;
+/** Shortest part that fits a label. */
+const labelledPartUsMin = 2_600_000;
 
 export function FilmDrawing({ run }: DrawingProps): ReactElement {
-	const board = useRunFacts(run, streamingFacts);
+	const facts = useRunFacts(run, streamingFacts);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const nowUs = useStore(run.store, (state) => Math.floor(shownUs(state) / 100_000) * 100_000);
 	const { plan } = run;
-	const picture = useMemo(() => {
-		const [player] = playersOf({ plan, board, statusOf: () => "up", nameOf: ({ name }) => plan.names[name] ?? "" });
-		const toldUs = board.find(({ index }) => index === player?.index)?.atUs ?? nowUs;
-		return filmPicture({ plan, view, player, sinceUs: Math.max(0, nowUs - toldUs) });
-	}, [plan, board, view, nowUs]);
+	const model = useMemo(() => {
+		const [player] = playersOf({ plan, board: facts, statusOf: () => "up", nameOf: ({ name }) => plan.names[name] ?? "" });
+		const publishedAtUs = facts.find(({ index }) => index === player?.index)?.atUs ?? nowUs;
+		return filmPicture({ plan, view, player, sinceUs: Math.max(0, nowUs - publishedAtUs) });
+	}, [plan, facts, view, nowUs]);
 	return (
-		<section className="film-drawing" aria-label={says.label}>
+		<section className="film-drawing" aria-label={labels.label}>
 			<div className="film-scene">
-				<ul className="film-cities" aria-label={says.cities}>
-					{picture.cities.map((city, place) => (
-						<City key={city.name} city={city} place={place} />
+				<ul className="film-cities" aria-label={labels.cities}>
+					{model.cities.map((city, position) => (
+						<City key={city.name} city={city} place={position} />
 					))}
 				</ul>
-				<Screen picture={picture} />
+				<Screen picture={model} />
 			</div>
-			<Line picture={picture} />
+			<Timeline picture={model} />
 		</section>
 	);
 }
 
-/** Cities are told apart by name and pattern as well as by colour. */
-const lookOf = (place: number): string => `film-look-${place % 2}`;
+/** Cities differ by name and pattern as well as colour. */
+const cityClass = (position: number): string => `film-look-${position % 2}`;
 
-function City({ city: { name, isDown, isSource }, place }: { readonly city: FilmCity; readonly place: number }): ReactElement {
+function City({ city: { name, isDown, isSource }, place: position }: { readonly city: FilmCity; readonly place: number }): ReactElement {
 	return (
-		<li className={`film-city ${lookOf(place)} ${isDown ? "is-down" : ""} ${isSource && !isDown ? "is-source" : ""}`}>
+		<li className={`film-city ${cityClass(position)} ${isDown ? "is-down" : ""} ${isSource && !isDown ? "is-source" : ""}`}>
 			<svg viewBox="0 0 64 64" className="lesson-drawing film-face" aria-hidden="true">
 				<NodeFace x={29} y={35} radius={25} shape="square" nodeRole="edge" state={isDown ? "down" : "up"} />
 			</svg>
 			<span>
 				<strong className="film-name">{name}</strong>
-				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? says.down : isSource ? says.sends : says.ready}</span>
+				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? labels.down : isSource ? labels.sends : labels.ready}</span>
 			</span>
 			<i className="film-arrow" aria-hidden="true" />
 		</li>
 	);
 }
 
-const signs = { starting: Pause, playing: Play, stopped: X, finished: Pause } as const;
+const icons = { starting: Pause, playing: Play, stopped: X, finished: Pause } as const;
 
 function Screen({ picture: { screen, positionUs, withoutPictureUs } }: { readonly picture: FilmPicture }): ReactElement {
-	const Sign = signs[screen];
+	const Icon = icons[screen];
 	return (
 		<div className={`film-screen is-${screen}`}>
-			<Sign className="film-sign" aria-hidden="true" />
-			<strong>{says.screens[screen]}</strong>
-			<span className="number soft">{says.position(positionUs)}</span>
-			{withoutPictureUs > 0 && <span className="film-lost tone-bad">{says.withoutPicture(withoutPictureUs)}</span>}
+			<Icon className="film-sign" aria-hidden="true" />
+			<strong>{labels.screens[screen]}</strong>
+			<span className="number soft">{labels.position(positionUs)}</span>
+			{withoutPictureUs > 0 && <span className="film-lost tone-bad">{labels.withoutPicture(withoutPictureUs)}</span>}
 		</div>
 	);
 }
 
-function Line({ picture: { parts, nowUs, bufferedUs, cities } }: { readonly picture: FilmPicture }): ReactElement {
+function Timeline({ picture: { parts, nowUs, bufferedUs, cities } }: { readonly picture: FilmPicture }): ReactElement {
 	const fromUs = Math.max(0, nowUs - beforeUs);
 	const lengthUs = beforeUs + afterUs;
-	const at = (us: number): number => Math.min(1, Math.max(0, (us - fromUs) / lengthUs));
-	const shown = parts.filter((part) => at(part.toUs) > at(part.fromUs));
-	const isAhead = bufferedUs >= 100_000;
-	const style = { "--now": at(nowUs), "--ahead": at(nowUs + bufferedUs) } as CSSProperties;
+	const ratioAt = (us: number): number => Math.min(1, Math.max(0, (us - fromUs) / lengthUs));
+	const shown = parts.filter((part) => ratioAt(part.toUs) > ratioAt(part.fromUs));
+	const hasBuffer = bufferedUs >= 100_000;
+	const style = { "--now": ratioAt(nowUs), "--ahead": ratioAt(nowUs + bufferedUs) } as CSSProperties;
 	return (
 		<div className="film-line" style={style}>
-			<p className="film-ahead">{isAhead ? says.buffer(bufferedUs) : says.empty}</p>
-			<ol className="film-parts" aria-label={says.line}>
+			<p className="film-ahead">{hasBuffer ? labels.buffer(bufferedUs) : labels.empty}</p>
+			<ol className="film-parts" aria-label={labels.line}>
 				{shown.map((part) => (
 					<Part
 						key={part.fromUs}
 						part={part}
-						look={lookOf(cities.findIndex(({ name }) => name === part.city))}
-						from={at(part.fromUs)}
-						to={at(part.toUs)}
+						look={cityClass(cities.findIndex(({ name }) => name === part.city))}
+						from={ratioAt(part.fromUs)}
+						to={ratioAt(part.toUs)}
 						lengthUs={lengthUs}
 					/>
 				))}
 			</ol>
-			<p className="film-now">{says.now}</p>
+			<p className="film-now">{labels.now}</p>
 		</div>
 	);
 }
@@ -104,15 +104,15 @@ function Line({ picture: { parts, nowUs, bufferedUs, cities } }: { readonly pict
 interface PartProps {
 	readonly part: FilmPart;
 	readonly look: string;
-	/** Of the line. */
+	/** Fractions of the timeline's width. */
 	readonly from: number;
 	readonly to: number;
 	readonly lengthUs: number;
 }
 
 function Part({ part: { fromUs, toUs, city, isSeen }, look, from, to, lengthUs }: PartProps): ReactElement {
-	const text = city === null ? says.gap(toUs - fromUs) : says.part(city, isSeen);
-	const hasRoom = (to - from) * lengthUs >= wordUs;
+	const text = city === null ? labels.gap(toUs - fromUs) : labels.part(city, isSeen);
+	const hasRoom = (to - from) * lengthUs >= labelledPartUsMin;
 	return (
 		<li
 			className={`film-part ${city === null ? "is-gap" : look} ${isSeen ? "is-seen" : ""}`}

@@ -1,8 +1,8 @@
-/** Servers that store the same log: a row for each, with its last entries. */
+/** Lesson drawing of a replicated log: one row per server with its latest entries. */
 import { type ReactElement, useMemo } from "react";
 import type { RunController } from "../../state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
-import { lessonLogStrings as says } from "../../strings/views/lesson-log.ts";
+import { lessonLogStrings as labels } from "../../strings/views/lesson-log.ts";
 import { strings } from "../../strings.ts";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
 import { type EntryState, type LogRow, logFacts, logPicture } from "./log-picture.ts";
@@ -14,33 +14,33 @@ const entriesMax = 10;
 const shownStates = ["confirmed", "open", "missing"] as const;
 
 export function LogDrawing({ run, isActive }: DrawingProps): ReactElement {
-	const board = useRunFacts(run, logFacts);
+	const facts = useRunFacts(run, logFacts);
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
-	const picture = useMemo(
+	const model = useMemo(
 		() =>
 			logPicture(
 				{
 					plan: run.plan,
 					atUs: 0,
-					board,
+					board: facts,
 					statusOf: (node) => nodes?.[node]?.status ?? "down",
 					nameOf: ({ name }) => run.plan.names[name] ?? "",
 				},
 				entriesMax,
 			),
-		[run, board, nodes],
+		[run, facts, nodes],
 	);
 	return (
-		<section className="log-drawing" aria-label={says.label}>
+		<section className="log-drawing" aria-label={labels.label}>
 			<ol className="log-rows">
-				{picture.rows.map((row) => (
-					<Server key={row.node} row={row} numbers={picture.numbers} run={run} isActive={isActive} />
+				{model.rows.map((row) => (
+					<Server key={row.node} row={row} numbers={model.numbers} run={run} isActive={isActive} />
 				))}
 			</ol>
 			<ul className="lesson-legend">
 				{shownStates.map((state) => (
 					<li key={state}>
-						<span className={`log-entry is-${state}`} aria-hidden="true" /> {says.states[state]}
+						<span className={`log-entry is-${state}`} aria-hidden="true" /> {labels.states[state]}
 					</li>
 				))}
 			</ul>
@@ -58,7 +58,7 @@ interface ServerProps {
 function Server({ row: { node, name, status, leads, entries, missingCount }, numbers, run, isActive }: ServerProps): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
 	const state = status === "up" && leads ? "leader" : status;
-	const role = [leads ? says.leader : "", status === "up" ? "" : strings.nodeStates[status]].filter((word) => word !== "").join(", ");
+	const role = [leads ? labels.leader : "", status === "up" ? "" : strings.nodeStates[status]].filter((part) => part !== "").join(", ");
 	const head = (
 		<>
 			<svg viewBox="0 0 64 64" className="lesson-drawing log-face" aria-hidden="true">
@@ -79,9 +79,9 @@ function Server({ row: { node, name, status, leads, entries, missingCount }, num
 			) : (
 				<p className="log-head">{head}</p>
 			)}
-			<ol className="log-entries" aria-label={says.entries(name, missingCount)}>
-				{numbers.map((number, place) => (
-					<Entry key={number} number={number} state={entries[place] ?? "none"} />
+			<ol className="log-entries" aria-label={labels.entries(name, missingCount)}>
+				{numbers.map((number, position) => (
+					<Entry key={number} number={number} state={entries[position] ?? "none"} />
 				))}
 			</ol>
 		</li>

@@ -1,4 +1,4 @@
-/** A node of a drawing with its name and state. Whoever has to act selects it by a click. */
+/** A node's icon, name and status. A button that selects the node while the drawing is interactive. */
 import type { ReactElement } from "react";
 import type { RunController } from "../../state/run-controller.ts";
 import { useStore } from "../../state/store.ts";

@@ -1,4 +1,4 @@
-/** A node on the drawing of a lesson: outline and picture by its role, and the sign of its state at the corner. */
+/** A node in a lesson drawing: outline and icon by role, with a state badge in the corner. */
 import { Database, Laptop, type LucideIcon, Network, ScanEye, Server, Split, Users, Vote } from "lucide-react";
 import type { ReactElement } from "react";
 import type { Point } from "../../../shared/drawing/message-path.ts";
@@ -6,7 +6,7 @@ import { nodeIcons } from "../../../shared/drawing/node-icons.ts";
 import { type NodeShape, type NodeState, nodeTones } from "../../../shared/drawing/node-state.ts";
 import { outlineOf } from "../../../shared/drawing/topology/topology-signs.ts";
 
-const pictures: { readonly [shape in NodeShape]: LucideIcon } = {
+const roleIcons: { readonly [shape in NodeShape]: LucideIcon } = {
 	circle: Users,
 	diamond: Split,
 	square: Server,
@@ -15,26 +15,30 @@ const pictures: { readonly [shape in NodeShape]: LucideIcon } = {
 	octagon: Network,
 };
 
-interface NodeFaceProps extends Point {
+interface NodeIconProps extends Point {
 	readonly radius: number;
 	readonly shape: NodeShape;
 	readonly nodeRole: string;
 	readonly state: NodeState;
 }
 
-export function NodeFace({ x, y, radius, shape, nodeRole, state }: NodeFaceProps): ReactElement {
+export function NodeFace({ x, y, radius, shape, nodeRole, state }: NodeIconProps): ReactElement {
 	const tone = nodeTones[state];
-	const Picture = /witness|vote/.test(nodeRole) ? Vote : nodeRole === "laptop" ? Laptop : pictures[shape];
+	const RoleIcon = /witness|vote/.test(nodeRole) ? Vote : nodeRole === "laptop" ? Laptop : roleIcons[shape];
 	const size = radius * 1.08;
-	const sign = Math.max(8, radius * 0.32);
+	const badgeRadius = Math.max(8, radius * 0.32);
 	const corner = shape === "circle" || shape === "diamond" ? 0.72 : 0.9;
-	const [signX, signY] = [x + radius * corner, y - radius * corner];
+	const [badgeX, badgeY] = [x + radius * corner, y - radius * corner];
 	return (
 		<g className={`face tone-${tone}`}>
 			<path className={state === "down" || state === "booting" ? "face-outline is-down" : "face-outline"} d={outlineOf(shape, { x, y }, radius)} />
-			<Picture className="face-picture" x={x - size / 2} y={y - size / 2} width={size} height={size} strokeWidth={1.8} aria-hidden="true" />
-			<circle className="face-badge" cx={signX} cy={signY} r={sign} />
-			<path className="face-sign" d={nodeIcons[state]} transform={`translate(${signX - sign * 0.72} ${signY - sign * 0.72}) scale(${(sign * 1.44) / 24})`} />
+			<RoleIcon className="face-picture" x={x - size / 2} y={y - size / 2} width={size} height={size} strokeWidth={1.8} aria-hidden="true" />
+			<circle className="face-badge" cx={badgeX} cy={badgeY} r={badgeRadius} />
+			<path
+				className="face-sign"
+				d={nodeIcons[state]}
+				transform={`translate(${badgeX - badgeRadius * 0.72} ${badgeY - badgeRadius * 0.72}) scale(${(badgeRadius * 1.44) / 24})`}
+			/>
 		</g>
 	);
 }

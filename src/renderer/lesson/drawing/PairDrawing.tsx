@@ -1,4 +1,4 @@
-/** Two servers that share one database: who of them writes, and what becomes of a record that both write. */
+/** Lesson drawing of two servers that share a database: which one writes, and what happens to a record that both write. */
 import { Check, X } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { indexOf } from "../../../shared/plan-index.ts";
@@ -12,26 +12,26 @@ import { NodeFace } from "./NodeFace.tsx";
 import { type PairPicture, type PairRecordPicture, type PairServerPicture, pairPicture, type Written } from "./pair-picture.ts";
 import { useRunFacts } from "./use-run-facts.ts";
 
-const says = strings.lesson.pair;
+const labels = strings.lesson.pair;
 const sides = ["one", "two"] as const;
 type Side = (typeof sides)[number];
 
 export function PairDrawing({ run, hide, isActive }: DrawingProps): ReactElement {
-	const board = useRunFacts(run, pairFacts);
+	const facts = useRunFacts(run, pairFacts);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const selected = useStore(run.store, ({ selection }) => (selection?.kind === "event" ? selection.index : null));
 	const { plan } = run;
-	const picture = useMemo(() => {
+	const model = useMemo(() => {
 		const hidden = new Set(hide.flatMap((pattern) => indexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name));
-		return pairPicture({ plan, board, view, selected, isHidden: (name) => hidden.has(name) });
-	}, [plan, board, view, selected, hide]);
-	const { servers, record } = picture;
+		return pairPicture({ plan, board: facts, view, selected, isHidden: (name) => hidden.has(name) });
+	}, [plan, facts, view, selected, hide]);
+	const { servers, record } = model;
 	return (
-		<section className="pair-drawing" aria-label={says.label}>
+		<section className="pair-drawing" aria-label={labels.label}>
 			{servers.map((server, index) => (
-				<ServerCard key={server.name} server={server} side={sides[index] ?? "two"} picture={picture} run={run} isActive={isActive} />
+				<ServerCard key={server.name} server={server} side={sides[index] ?? "two"} picture={model} run={run} isActive={isActive} />
 			))}
-			<Between picture={picture} run={run} isActive={isActive} />
+			<LinkAndWitness picture={model} run={run} isActive={isActive} />
 			{servers.map(({ name, status, role }, index) => (
 				<Arrow
 					key={name}
@@ -42,7 +42,7 @@ export function PairDrawing({ run, hide, isActive }: DrawingProps): ReactElement
 					isActive={status === "up" && role === "active"}
 				/>
 			))}
-			<DatabaseBox picture={picture} run={run} isActive={isActive} />
+			<DatabaseBox picture={model} run={run} isActive={isActive} />
 		</section>
 	);
 }
@@ -71,7 +71,7 @@ function ServerCard({ server: { node, name, status, role, votes }, side, picture
 			</svg>
 			<span>
 				<strong className="pair-name">{name}</strong>
-				<span className={status === "up" ? "pair-role soft" : "pair-role tone-bad"}>{status === "up" ? says.role(role) : strings.nodeStates[status]}</span>
+				<span className={status === "up" ? "pair-role soft" : "pair-role tone-bad"}>{status === "up" ? labels.role(role) : strings.nodeStates[status]}</span>
 			</span>
 		</>
 	);
@@ -88,18 +88,18 @@ function ServerCard({ server: { node, name, status, role, votes }, side, picture
 				<p className="pair-votes">
 					<span className="pair-dots" aria-hidden="true">
 						{Array.from({ length: voters }, (_, vote) => (
-							// biome-ignore lint/suspicious/noArrayIndexKey: dots are alike
+							// biome-ignore lint/suspicious/noArrayIndexKey: dots are interchangeable
 							<i key={vote} className={vote < votes ? "is-reached" : ""} />
 						))}
 					</span>
-					{says.votes(votes, voters)}
+					{labels.votes(votes, voters)}
 				</p>
 			)}
 			{written === null || record === null ? (
-				record !== null && <p className="soft">{role === "active" ? says.otherWrote(record.number) : says.wroteNothing}</p>
+				record !== null && <p className="soft">{role === "active" ? labels.otherWrote(record.number) : labels.wroteNothing}</p>
 			) : (
 				<>
-					<p className="soft">{says.belongs(record.number)}</p>
+					<p className="soft">{labels.belongs(record.number)}</p>
 					<p className="pair-customer">
 						<Letter customer={written.customer} side={side} /> {written.customer}
 					</p>
@@ -109,7 +109,7 @@ function ServerCard({ server: { node, name, status, role, votes }, side, picture
 	);
 }
 
-/** Two sides are told apart by letter and form as well as by colour. */
+/** The sides differ by letter and shape as well as colour. */
 function Letter({ customer, side }: { readonly customer: string; readonly side: Side }): ReactElement {
 	return (
 		<span className={`pair-letter side-${side}`} aria-hidden="true">
@@ -118,19 +118,19 @@ function Letter({ customer, side }: { readonly customer: string; readonly side: 
 	);
 }
 
-function Between({ picture: { link, linkStatus, witness }, run, isActive }: Omit<CardProps, "server" | "side">): ReactElement {
+function LinkAndWitness({ picture: { link, linkStatus, witness }, run, isActive }: Omit<CardProps, "server" | "side">): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "link" && selection.link === link);
 	const isWitnessSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === witness);
 	const status = useStore(run.store, ({ shown }) => (witness === null ? "up" : (shown?.view.nodes[witness]?.status ?? "up")));
 	const isCut = linkStatus !== "up";
-	const word = linkStatus === "cut" ? strings.lesson.drawing.cut : linkStatus === "clogged" ? strings.lesson.drawing.held : "";
+	const faultText = linkStatus === "cut" ? strings.lesson.drawing.cut : linkStatus === "clogged" ? strings.lesson.drawing.held : "";
 	const line = (
 		<>
 			<svg viewBox="0 0 100 32" preserveAspectRatio="none" className="pair-line" aria-hidden="true">
 				<path className={isCut ? "link is-cut" : "link"} d="M0 16H100" />
 			</svg>
 			{isCut && <X className="pair-cross" strokeWidth={3.4} aria-hidden="true" />}
-			<span className={isCut ? "tone-bad" : "hidden-visually"}>{isCut ? word : strings.linkStates.up}</span>
+			<span className={isCut ? "tone-bad" : "hidden-visually"}>{isCut ? faultText : strings.linkStates.up}</span>
 		</>
 	);
 	const name = witness === null ? "" : (run.plan.nodes[witness]?.name ?? "");
@@ -150,7 +150,7 @@ function Between({ picture: { link, linkStatus, witness }, run, isActive }: Omit
 					type="button"
 					className="pair-link"
 					aria-pressed={isSelected}
-					aria-label={linkLabel(run, link, isCut ? word : strings.linkStates.up)}
+					aria-label={linkLabel(run, link, isCut ? faultText : strings.linkStates.up)}
 					onClick={() => void run.select({ kind: "link", link })}
 				>
 					{line}
@@ -180,20 +180,21 @@ interface ArrowProps {
 	readonly side: Side;
 	readonly written: Written | null;
 	readonly isFirst: boolean;
-	/** Another server wrote the same record. */
+	/** The other server wrote the same record. */
 	readonly hasOther: boolean;
 	readonly isActive: boolean;
 }
 
 function Arrow({ side, written, isFirst, hasOther, isActive }: ArrowProps): ReactElement {
 	const time = written?.atUs === null || written === null ? null : timeText(written.atUs, 2);
-	const order = time === null ? says.writes : isFirst ? says.confirmed(time) : hasOther ? says.after(time) : isActive ? says.writes : says.wrote(time);
+	const caption =
+		time === null ? labels.writes : isFirst ? labels.confirmed(time) : hasOther ? labels.after(time) : isActive ? labels.writes : labels.wrote(time);
 	return (
 		<p className={`pair-arrow side-${side}`}>
 			{written !== null && (
 				<>
 					<i className="pair-down" />
-					<span className="soft">{order}</span>
+					<span className="soft">{caption}</span>
 				</>
 			)}
 		</p>
@@ -204,15 +205,15 @@ function DatabaseBox({ picture: { record, records, servers, lostCount }, run, is
 	const sideOf = (by: string): Side => (servers[0]?.name === by ? "one" : "two");
 	return (
 		<article className="pair-database">
-			<p className="pair-database-name soft">{says.database}</p>
+			<p className="pair-database-name soft">{labels.database}</p>
 			{record === null ? (
-				<p className="soft">{says.empty}</p>
+				<p className="soft">{labels.empty}</p>
 			) : (
 				<p className="pair-record">
-					<strong>{says.record(record.number)}</strong>
+					<strong>{labels.record(record.number)}</strong>
 					{record.lost !== null && (
 						<span className="pair-lost">
-							<s>{record.lost.customer}</s> <strong className="tone-bad">{says.lost}</strong>
+							<s>{record.lost.customer}</s> <strong className="tone-bad">{labels.lost}</strong>
 						</span>
 					)}
 					<span className="pair-customer">
@@ -221,15 +222,15 @@ function DatabaseBox({ picture: { record, records, servers, lostCount }, run, is
 				</p>
 			)}
 			{records.length > 1 && (
-				<ul className="pair-records" aria-label={says.recent}>
-					{records.map((one) => (
-						<li key={one.number}>
-							<RecordChip record={one} run={run} isActive={isActive} isShown={one.index === record?.index} />
+				<ul className="pair-records" aria-label={labels.recent}>
+					{records.map((recent) => (
+						<li key={recent.number}>
+							<RecordChip record={recent} run={run} isActive={isActive} isShown={recent.index === record?.index} />
 						</li>
 					))}
 				</ul>
 			)}
-			{lostCount > 0 && <p className="pair-count tone-bad">{says.lostCount(lostCount, records.at(-1)?.number ?? 0)}</p>}
+			{lostCount > 0 && <p className="pair-count tone-bad">{labels.lostCount(lostCount, records.at(-1)?.number ?? 0)}</p>}
 		</article>
 	);
 }
@@ -242,22 +243,22 @@ interface ChipProps {
 }
 
 function RecordChip({ record: { number, index, now, lost }, run, isActive, isShown }: ChipProps): ReactElement {
-	const Sign = lost === null ? Check : X;
-	const look = `pair-chip ${lost === null ? "" : "is-lost"} ${isShown ? "is-shown" : ""}`;
+	const Icon = lost === null ? Check : X;
+	const className = `pair-chip ${lost === null ? "" : "is-lost"} ${isShown ? "is-shown" : ""}`;
 	const content = (
 		<>
-			<Sign size={15} strokeWidth={3} aria-hidden="true" /> {number}
+			<Icon size={15} strokeWidth={3} aria-hidden="true" /> {number}
 		</>
 	);
-	const label = says.recordLabel(number, now.customer, lost?.customer ?? "");
+	const label = labels.recordLabel(number, now.customer, lost?.customer ?? "");
 	if (!isActive)
 		return (
-			<span className={look} title={label}>
+			<span className={className} title={label}>
 				{content}
 			</span>
 		);
 	return (
-		<button type="button" className={look} aria-label={label} aria-pressed={isShown} onClick={() => void run.select({ kind: "event", index })}>
+		<button type="button" className={className} aria-label={label} aria-pressed={isShown} onClick={() => void run.select({ kind: "event", index })}>
 			{content}
 		</button>
 	);

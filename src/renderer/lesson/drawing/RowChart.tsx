@@ -1,4 +1,7 @@
-/** Values over time in rows: for more series than bars of one chart can tell apart. A row that is called after a node stands for it. */
+/**
+ * A chart with one row of bars per series, for more series than a bar chart can distinguish. A row named after a node selects that
+ * node.
+ */
 import type { CSSProperties, ReactElement } from "react";
 import type { BlockOf } from "../../../shared/lesson/lesson.ts";
 import { indexOf } from "../../../shared/plan-index.ts";
@@ -11,23 +14,23 @@ import "./row-chart.css";
 
 type Series = BlockOf<"show">["series"];
 
-const barsMax = 3;
+const barSeriesMax = 3;
 
-export const needsRows = ({ view, series }: Pick<BlockOf<"show">, "view" | "series">): boolean => view === "chart" && series.length > barsMax;
+export const needsRows = ({ view, series }: Pick<BlockOf<"show">, "view" | "series">): boolean => view === "chart" && series.length > barSeriesMax;
 
 interface RowChartProps {
 	readonly run: RunController;
 	readonly series: Series;
-	/** The student selects a node. */
+	/** Whether the student can select nodes. */
 	readonly isActive: boolean;
 }
 
 export function RowChart({ run, series, isActive }: RowChartProps): ReactElement {
-	const shown = useChart(run, series);
-	if (shown === null) return <p className="soft">{strings.lesson.chart.none}</p>;
-	const { span, reply } = shown;
-	const numbers = reply.series.map((one) => one.numbers.map((number) => number ?? 0));
-	const top = Math.max(1, ...numbers.flat());
+	const data = useChart(run, series);
+	if (data === null) return <p className="soft">{strings.lesson.chart.none}</p>;
+	const { span, reply } = data;
+	const numbers = reply.series.map((item) => item.numbers.map((number) => number ?? 0));
+	const yMax = Math.max(1, ...numbers.flat());
 	return (
 		<div className="row-chart" style={{ "--points": span.points } as CSSProperties}>
 			{series.map(({ label }, row) => (
@@ -35,8 +38,8 @@ export function RowChart({ run, series, isActive }: RowChartProps): ReactElement
 					<RowName run={run} label={label} isActive={isActive} />
 					<div className="row-chart-bars" aria-hidden="true">
 						{numbers[row]?.map((number, point) => (
-							// biome-ignore lint/suspicious/noArrayIndexKey: periods never change places
-							<i key={point} style={{ "--height": number === 0 ? 0 : Math.max(0.15, Math.sqrt(number / top)) } as CSSProperties} />
+							// biome-ignore lint/suspicious/noArrayIndexKey: intervals are never reordered
+							<i key={point} style={{ "--height": number === 0 ? 0 : Math.max(0.15, Math.sqrt(number / yMax)) } as CSSProperties} />
 						))}
 					</div>
 				</div>
@@ -45,12 +48,12 @@ export function RowChart({ run, series, isActive }: RowChartProps): ReactElement
 				<span />
 				<div className="row-chart-times">
 					{Array.from({ length: span.points + 1 }, (_, point) => (
-						// biome-ignore lint/suspicious/noArrayIndexKey: times never change places
+						// biome-ignore lint/suspicious/noArrayIndexKey: ticks are never reordered
 						<span key={point}>{timeText(point * span.stepUs, 2)}</span>
 					))}
 				</div>
 			</div>
-			<ChartNumbers shown={shown} labels={series.map(({ label }) => label)} />
+			<ChartNumbers shown={data} labels={series.map(({ label }) => label)} />
 		</div>
 	);
 }

@@ -1,8 +1,8 @@
-/** Many web servers: each is a cell, which fills with its load. */
+/** Lesson drawing of many web servers: one cell each, filled according to its load. */
 import { type ReactElement, useMemo } from "react";
 import type { RunController } from "../../state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
-import { lessonServersStrings as says } from "../../strings/views/lesson-servers.ts";
+import { lessonServersStrings as labels } from "../../strings/views/lesson-servers.ts";
 import { ServerGrid } from "../../views/parts/ServerGrid.tsx";
 import { loadsOf } from "./server-loads.ts";
 
@@ -10,11 +10,11 @@ export function ServersDrawing({ run }: { readonly run: RunController }): ReactE
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
 	const { cells, up, loadPercent } = useMemo(() => loadsOf(run.plan, nodes ?? []), [run, nodes]);
 	return (
-		<section className="view" aria-label={says.title}>
+		<section className="view" aria-label={labels.title}>
 			<p className="lead" role="status">
-				<strong>{says.working(up, cells.length)}</strong>, {says.load(loadPercent)}
+				<strong>{labels.working(up, cells.length)}</strong>, {labels.load(loadPercent)}
 			</p>
-			<ServerGrid label={says.title} cells={cells} />
+			<ServerGrid label={labels.title} cells={cells} />
 		</section>
 	);
 }

@@ -1,9 +1,9 @@
-/** A cluster, and below it the command line of one of its laptops. The student types there while the step waits for something to be done. */
+/** Lesson drawing of a cluster with a laptop's terminal below it. The student can type while the lesson step awaits an action. */
 import { type ReactElement, useEffect, useMemo, useRef } from "react";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { shownUs } from "../../state/run-state.ts";
 import { useStore } from "../../state/store.ts";
-import { lessonShellStrings as says } from "../../strings/views/lesson-shell.ts";
+import { lessonShellStrings as labels } from "../../strings/views/lesson-shell.ts";
 import type { TypedLine } from "../../views/shell/model.ts";
 import { Prompt } from "../../views/shell/Prompt.tsx";
 import { useLesson, useLessonState } from "../context.ts";
@@ -15,23 +15,23 @@ import { useRunFacts } from "./use-run-facts.ts";
 import "./shell-drawing.css";
 
 const waitStepUs = 100_000;
-/** Which server leads is of no interest to a user. */
+/** Leaders are hidden, because they are invisible to the system's user. */
 const leaders: ReadonlySet<number> = new Set();
 
 export function ShellDrawing(props: DrawingProps): ReactElement {
 	const { run } = props;
 	const lesson = useLesson();
 	const canType = useLessonState(isFree);
-	const board = useRunFacts(run, shellPictureFacts);
+	const facts = useRunFacts(run, shellPictureFacts);
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
-	const { laptop, lines } = useMemo(() => shellPicture({ plan: run.plan, board, isUp: (node) => nodes?.[node]?.status === "up" }), [run, board, nodes]);
+	const { laptop, lines } = useMemo(() => shellPicture({ plan: run.plan, board: facts, isUp: (node) => nodes?.[node]?.status === "up" }), [run, facts, nodes]);
 	return (
 		<div className="shell-drawing">
 			<div className="shell-cluster">
 				<ClusterDrawing {...props} said={{ lines, leaders }} />
 			</div>
 			{laptop !== undefined && (
-				<section className="shell-terminal" aria-label={says.terminal(laptop.name)}>
+				<section className="shell-terminal" aria-label={labels.terminal(laptop.name)}>
 					<Lines run={run} lines={laptop.lines} />
 					{canType && (
 						<Prompt
@@ -48,29 +48,29 @@ export function ShellDrawing(props: DrawingProps): ReactElement {
 }
 
 function Lines({ run, lines }: { readonly run: DrawingProps["run"]; readonly lines: readonly TypedLine[] }): ReactElement {
-	const end = useRef<HTMLLIElement>(null);
+	const endRef = useRef<HTMLLIElement>(null);
 	const newest = lines.at(-1);
-	const tail = `${newest?.key} ${newest?.answer?.length}`;
+	const scrollKey = `${newest?.key} ${newest?.answer?.length}`;
 	useEffect(() => {
-		if (tail !== "") end.current?.scrollIntoView({ block: "nearest" });
-	}, [tail]);
+		if (scrollKey !== "") endRef.current?.scrollIntoView({ block: "nearest" });
+	}, [scrollKey]);
 	return (
-		<Scroll className="shell-typed scroll" label={says.lines} isLive>
+		<Scroll className="shell-typed scroll" label={labels.lines} isLive>
 			<ol>
-				{lines.length === 0 && <li className="soft">{says.nothingTyped}</li>}
+				{lines.length === 0 && <li className="soft">{labels.nothingTyped}</li>}
 				{lines.map(({ key, line, answer, ok, tookUs, atUs }) => (
 					<li key={key}>
 						<p className="shell-asked">
 							<span className="shell-prompt" aria-hidden="true">
-								{says.prompt}
+								{labels.prompt}
 							</span>
 							<strong>{line}</strong>
-							{answer === null ? <Waiting run={run} sinceUs={atUs} /> : tookUs > 0 && <span className="shell-took">{says.after(timeText(tookUs, 2))}</span>}
+							{answer === null ? <Waiting run={run} sinceUs={atUs} /> : tookUs > 0 && <span className="shell-took">{labels.after(timeText(tookUs, 2))}</span>}
 						</p>
 						{answer !== null && <p className={ok ? "shell-answer" : "shell-answer is-refused"}>{answer}</p>}
 					</li>
 				))}
-				<li ref={end} aria-hidden="true" />
+				<li ref={endRef} aria-hidden="true" />
 			</ol>
 		</Scroll>
 	);
@@ -78,5 +78,5 @@ function Lines({ run, lines }: { readonly run: DrawingProps["run"]; readonly lin
 
 function Waiting({ run, sinceUs }: { readonly run: DrawingProps["run"]; readonly sinceUs: number }): ReactElement {
 	const waitedUs = useStore(run.store, (state) => Math.max(0, Math.floor((shownUs(state) - sinceUs) / waitStepUs) * waitStepUs));
-	return <span className="shell-took is-waiting">{says.waiting(clockText(waitedUs))}</span>;
+	return <span className="shell-took is-waiting">{labels.waiting(clockText(waitedUs))}</span>;
 }

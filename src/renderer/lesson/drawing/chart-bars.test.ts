@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { spanOf, stack, topOf, withOneUnit } from "./chart-bars.ts";
 
-test("counts stand beside rates as rates", () => {
+test("converts counts to rates when mixed with rates", () => {
 	const [rate, count] = [
 		{ unit: "perSecond", numbers: [250, null] },
 		{ unit: "count", numbers: [10, null] },
@@ -10,15 +10,15 @@ test("counts stand beside rates as rates", () => {
 	expect(withOneUnit([count], 500_000)).toEqual([count]);
 });
 
-test("a chart has few bars, each of a round length of time", () => {
+test("uses few bars with a round interval", () => {
 	expect(spanOf(10_000_000)).toEqual({ toUs: 10_000_000, points: 10, stepUs: 1_000_000 });
 	expect(spanOf(3_900_000)).toEqual({ toUs: 3_750_000, points: 15, stepUs: 250_000 });
 	expect(spanOf(24_000_000).points).toBe(12);
 });
 
-test("its highest number is round", () => expect([487, 0.73, 12, 1_000].map(topOf)).toEqual([500, 0.8, 20, 1_000]));
+test("rounds the axis maximum up", () => expect([487, 0.73, 12, 1_000].map(topOf)).toEqual([500, 0.8, 20, 1_000]));
 
-test("series stand on each other", () => {
+test("stacks series", () => {
 	expect(
 		stack([
 			[1, null],

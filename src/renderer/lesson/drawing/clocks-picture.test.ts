@@ -28,7 +28,7 @@ const question = entry(1, noteWritten, second / 2, { id: [1, 1], text: "question
 const answer = entry(0, noteWritten, second, { id: [0, 1], text: "answer", wallUs: second, lamport: 3 });
 const discarded = entry(0, noteKept, second, { winner: [1, 1], loser: [0, 1] });
 
-test("before anything is written, the lab says how wrong the clocks are", () => {
+test("before the first write, clock errors come from the plan", () => {
 	expect(clocksPicture({ plan: planWith("wall"), board: [], isHidden })).toEqual({
 		clocks: [
 			{ node: 0, name: "A", errorUs: 0 },
@@ -38,7 +38,7 @@ test("before anything is written, the lab says how wrong the clocks are", () => 
 	});
 });
 
-test("texts stand in the order in which they were written, with their times, and the lost one is marked", () => {
+test("lists writes in order with their timestamps and marks the discarded one", () => {
 	const { texts } = clocksPicture({ plan: planWith("wall"), board: [answer, question, discarded], isHidden });
 	expect(texts.map(({ text, by, stamp, isKept }) => [text, by, stamp, isKept])).toEqual([
 		["question", "B", { time: "12:00:02.500" }, true],
@@ -46,7 +46,7 @@ test("texts stand in the order in which they were written, with their times, and
 	]);
 });
 
-test("with Lamport's clock, texts have numbers", () => {
+test("with Lamport clocks, writes are stamped with counters", () => {
 	const { texts } = clocksPicture({ plan: planWith("lamport"), board: [question, answer], isHidden });
 	expect(texts.map(({ stamp }) => stamp)).toEqual([{ number: 1 }, { number: 3 }]);
 });

@@ -1,4 +1,4 @@
-/** What the drawing of clocks shows: how wrong each one is, and the texts that were written, with the time or number that decides which one is kept. Pure. */
+/** View model for the clocks lesson drawing: each clock's error, and the writes with the timestamps that decide which one wins. Pure. */
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
 import type { Plan } from "../../../shared/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
@@ -11,7 +11,7 @@ export const clocksPictureFacts = [noteWritten, noteKept];
 export interface ClockPicture {
 	readonly node: number;
 	readonly name: string;
-	/** Positive: fast. */
+	/** Positive means ahead. */
 	readonly errorUs: number;
 }
 
@@ -19,14 +19,14 @@ export interface WrittenText {
 	readonly index: number;
 	readonly text: string;
 	readonly by: string;
-	/** What decides: the time of the writer's clock, or its Lamport number. */
+	/** The writer's wall time or Lamport counter; the highest wins. */
 	readonly stamp: { readonly time: string } | { readonly number: number };
 	readonly isKept: boolean;
 }
 
 export interface ClocksPicture {
 	readonly clocks: readonly ClockPicture[];
-	/** In the order in which they were written. */
+	/** In event order. */
 	readonly texts: readonly WrittenText[];
 }
 
@@ -39,16 +39,16 @@ interface ClocksInput {
 	readonly isHidden: (name: string) => boolean;
 }
 
-export function clocksPicture({ plan, board, isHidden }: ClocksInput): ClocksPicture {
-	const members = plan.nodes.flatMap(({ name, services }, node) => (services.some((one) => one.service === service) && !isHidden(name) ? [node] : []));
-	const props = { board: board.filter(({ node }) => members.includes(node)), nameOf: ({ name }: FactEntry) => plan.names[name] ?? "" };
+export function clocksPicture({ plan, board: facts, isHidden }: ClocksInput): ClocksPicture {
+	const members = plan.nodes.flatMap(({ name, services }, node) => (services.some((used) => used.service === service) && !isHidden(name) ? [node] : []));
+	const props = { board: facts.filter(({ node }) => members.includes(node)), nameOf: ({ name }: FactEntry) => plan.names[name] ?? "" };
 	const writes = entriesOf(props, noteWritten);
 	const lost = new Set(entriesOf(props, noteKept).map(({ value }) => String(listIn(value, "loser"))));
-	const stampKind = plan.nodes.flatMap(({ services }) => services).find((one) => one.service === service)?.config;
-	const isNumber = textIn(stampKind, "stamp") === "lamport";
+	const config = plan.nodes.flatMap(({ services }) => services).find((used) => used.service === service)?.config;
+	const isLamport = textIn(config, "stamp") === "lamport";
 	return {
 		clocks: members.map((node) => {
-			// The last write tells, also if somebody has changed the clock since the start.
+			// Prefer the last write, which reflects clock changes since the start.
 			const last = writes.findLast((write) => write.node === node);
 			const errorUs = last === undefined ? (plan.nodes[node]?.clock.offsetUs ?? 0) : numberIn(last.value, "wallUs") - last.atUs;
 			return { node, name: plan.nodes[node]?.name ?? "", errorUs };
@@ -60,7 +60,7 @@ export function clocksPicture({ plan, board, isHidden }: ClocksInput): ClocksPic
 				index,
 				text: textIn(value, "text"),
 				by: plan.nodes[node]?.name ?? "",
-				stamp: isNumber ? { number: numberIn(value, "lamport") } : { time: timeOfDay(numberIn(value, "wallUs")) },
+				stamp: isLamport ? { number: numberIn(value, "lamport") } : { time: timeOfDay(numberIn(value, "wallUs")) },
 				isKept: !lost.has(String(listIn(value, "id"))),
 			})),
 	};

@@ -13,7 +13,7 @@ const plan = {
 } as unknown as Plan;
 
 test.each([[{ width: 880, height: 500 }], [{ width: 690, height: 520 }], [{ width: 880, height: 210 }]])(
-	"every node and its name have room on a drawing of %o",
+	"all nodes and labels fit in a drawing of %o",
 	(size) => {
 		const { nodes, links } = layoutCluster(plan, size, () => false, true);
 		expect(links).toHaveLength(6);
@@ -36,7 +36,7 @@ test("hidden nodes and their links are not drawn", () => {
 	expect([nodes.length, links.length]).toEqual([2, 1]);
 });
 
-test("nodes in a row that are linked across each other stand on a circle, with their names outside", () => {
+test("a row of nodes with non-adjacent links is laid out on a circle, labels outside", () => {
 	const links = [0, 1, 2, 3, 4].flatMap((a) => [0, 1, 2, 3, 4].flatMap((b) => (a < b ? [{ a, b }] : [])));
 	const row = { ...plan, nodes: [1, 2, 3, 4, 5].map((n) => node(`node-${n}`, "member", n / 6, 0.5)), links } as unknown as Plan;
 	const size = { width: 760, height: 400 };
@@ -51,7 +51,7 @@ test("nodes in a row that are linked across each other stand on a circle, with t
 	expect(new Set(layoutCluster(chain, size, () => false, false).nodes.map(({ y }) => y)).size).toBe(1);
 });
 
-/** Of the squares around two nodes. */
+/** Gap between the bounding squares of two nodes. */
 const gapOf = (a: NodePlace, b: NodePlace): number => Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y)) - a.radius - b.radius;
 const gapsOf = (nodes: readonly NodePlace[]): readonly number[] => nodes.flatMap((a, index) => nodes.slice(index + 1).map((b) => gapOf(a, b)));
 
@@ -62,7 +62,7 @@ test.each([5, 7, 8, 10])("%i nodes on a circle do not touch", (count) => {
 	expect(Math.min(...gapsOf(nodes))).toBeGreaterThan(10);
 });
 
-test("nodes that one switch joins stand in rows, without it, with room for two lines below each", () => {
+test("nodes on a single switch are laid out in rows without the switch, leaving two text lines below each", () => {
 	const members = Array.from({ length: 16 }, (_, n) => node(`node-${n}`, "member", n / 16, 0.5));
 	const star = { ...plan, nodes: members, switches: [{ name: "hub" }], links: members.map((_, a) => ({ a, b: 16 })) } as unknown as Plan;
 	const size = { width: 860, height: 400 };
@@ -72,9 +72,9 @@ test("nodes that one switch joins stand in rows, without it, with room for two l
 	for (const { y, radius } of nodes) expect(y + radius + 50).toBeLessThanOrEqual(size.height);
 });
 
-test("the boundary around a group of a partition holds its nodes and their words, and no node of the other group", () => {
+test("a partition boundary encloses its group's nodes and labels, and no other node", () => {
 	const { nodes } = layoutCluster(plan, { width: 880, height: 500 }, () => false, true);
-	const labels = nodes.map((place) => ({ box: wordsBox(place, 160) }));
+	const labels = nodes.map((placed) => ({ box: wordsBox(placed, 160) }));
 	const shapes = partShapes(
 		[
 			[5, 6],

@@ -1,8 +1,8 @@
 /**
- * Where the nodes of a small cluster stand on the drawing of a lesson, how large they are, and on which side their names are
- * written. Nodes that stand in a column at the edge have their names outside, so that no link crosses them. Nodes that a lab
- * puts in one row, but links across each other, stand on a circle instead. If a single switch joins them all, it is left out, and
- * they stand in rows. Pure.
+ * Computes node positions, sizes and label sides for the lesson drawing of a small cluster. Pure.
+ * - Nodes in an outer column get their labels on the outside, clear of links.
+ * - A row of nodes with non-adjacent links becomes a circle.
+ * - If one switch connects all nodes, it is omitted and the nodes form a grid.
  */
 import type { Box } from "../../../shared/drawing/boxes.ts";
 import type { Point } from "../../../shared/drawing/message-path.ts";
@@ -10,7 +10,7 @@ import { type NodeShape, shapeOf } from "../../../shared/drawing/node-state.ts";
 import type { Plan } from "../../../shared/plan.ts";
 import { indexOf } from "../../../shared/plan-index.ts";
 
-/** Where the name is written, seen from the node. */
+/** Position of the label relative to its node. */
 export type LabelSide = "right" | "left" | "below" | "above";
 
 export interface NodePlace extends Point {
@@ -36,37 +36,43 @@ export interface Size {
 	readonly height: number;
 }
 
-/** In the units of the drawing: a name and a load bar, a name alone, a name and what the node says, two lines. */
-const room = { bar: 190, smallBar: 205, name: 140, word: 175, line: 225, lines: 58 };
+/**
+ * Space reserved for labels, in drawing units. Widths: name with load bar, name alone, name with state, name with caption. Height:
+ * two text lines.
+ */
+const labelSpace = { bar: 190, smallBar: 205, name: 140, word: 175, line: 225, lines: 58 };
 const radii = { max: 46, min: 15 };
-/** The load bar of a smaller node stands beside its name, not below it. */
+/** Below this radius, the load bar goes next to the name instead of under it. */
 export const smallRadius = 24;
-/** Nodes nearer than this part of the width form a column. */
+/** Nodes within this fraction of the width form a column. */
 const columnRatio = 0.05;
-/** Of the distance to the next node in the column. */
+/** Radius as a fraction of the distance to the nearest node in the column. */
 const radiusRatio = 0.34;
 
-/** The lab's own positions; nodes without one stand in columns by their role. */
-function spotsOf(plan: Plan, vertices: readonly number[]): readonly Point[] {
+/** Positions from the lab, in 0..1. Nodes without one are arranged in columns by role. */
+function initialPositions(plan: Plan, vertices: readonly number[]): readonly Point[] {
 	const columns = ["circle", "diamond", "square", "hexagon", "octagon", "cylinder"] as const;
 	const shapes = vertices.map((vertex) => shapeOf(plan.nodes[vertex]?.role ?? "switch"));
 	return vertices.map((vertex, index) => {
 		const position = plan.nodes[vertex]?.position;
 		if (position !== undefined) return { x: position[0], y: position[1] };
-		const alike = shapes.flatMap((shape, other) => (shape === shapes[index] ? [other] : []));
+		const sameShape = shapes.flatMap((shape, other) => (shape === shapes[index] ? [other] : []));
 		const used = columns.filter((shape) => shapes.includes(shape));
-		return { x: (used.indexOf(shapes[index] as NodeShape) + 0.5) / used.length, y: (alike.indexOf(index) + 0.5) / alike.length };
+		return { x: (used.indexOf(shapes[index] as NodeShape) + 0.5) / used.length, y: (sameShape.indexOf(index) + 0.5) / sameShape.length };
 	});
 }
 
-/** Stretches the positions over the room that there is. */
-function spread(values: readonly number[], from: number, to: number): readonly number[] {
-	const [least, most] = [Math.min(...values), Math.max(...values)];
-	return values.map((value) => (most - least < 1e-6 ? (from + to) / 2 : from + ((value - least) / (most - least)) * (to - from)));
+/** Rescales values linearly to the range `from`..`to`. */
+function rescale(values: readonly number[], from: number, to: number): readonly number[] {
+	const [min, max] = [Math.min(...values), Math.max(...values)];
+	return values.map((value) => (max - min < 1e-6 ? (from + to) / 2 : from + ((value - min) / (max - min)) * (to - from)));
 }
 
-/** @param isHidden nodes that are not drawn @param hasBars loads are written beside names @param hasLines nodes say something */
-export function layoutCluster(plan: Plan, { width, height }: Size, isHidden: (name: string) => boolean, hasBars: boolean, hasLines = false): ClusterLayout {
+/**
+ * @param hasBars reserves space for load bars
+ * @param hasCaptions reserves space for captions
+ */
+export function layoutCluster(plan: Plan, { width, height }: Size, isHidden: (name: string) => boolean, hasBars: boolean, hasCaptions = false): ClusterLayout {
 	const names = indexOf(plan).vertexNames;
 	const linked = new Set(plan.links.flatMap(({ a, b }) => [a, b]));
 	const isNode = (vertex: number): boolean => vertex < plan.nodes.length;
@@ -74,53 +80,56 @@ export function layoutCluster(plan: Plan, { width, height }: Size, isHidden: (na
 	if (isJoinedBySwitch(plan, vertices)) {
 		return layoutRows(plan, vertices.filter(isNode), { width, height });
 	}
-	const spots = spotsOf(plan, vertices);
-	if (isCrossedRow(plan, vertices, spots)) return layoutCircle(plan, vertices, { width, height });
+	const positions = initialPositions(plan, vertices);
+	if (isCrossedRow(plan, vertices, positions)) return layoutCircle(plan, vertices, { width, height });
 	const columnOf = (index: number): readonly number[] =>
-		spots.flatMap((spot, other) => (Math.abs(spot.x - (spots[index]?.x ?? 0)) < columnRatio ? [other] : []));
-	const [first, last] = [Math.min(...spots.map(({ x }) => x)), Math.max(...spots.map(({ x }) => x))];
+		positions.flatMap((position, other) => (Math.abs(position.x - (positions[index]?.x ?? 0)) < columnRatio ? [other] : []));
+	const [first, last] = [Math.min(...positions.map(({ x }) => x)), Math.max(...positions.map(({ x }) => x))];
 	const sideOf = (index: number): LabelSide => {
-		const spot = spots[index] as Point;
+		const position = positions[index] as Point;
 		const column = columnOf(index);
 		if (column.length < 2) return "below";
-		if (last - spot.x < columnRatio) return "right";
-		if (spot.x - first < columnRatio) return "left";
-		return column.every((other) => (spots[other] as Point).y >= spot.y) ? "above" : "below";
+		if (last - position.x < columnRatio) return "right";
+		if (position.x - first < columnRatio) return "left";
+		return column.every((other) => (positions[other] as Point).y >= position.y) ? "above" : "below";
 	};
-	const sides = spots.map((_, index) => sideOf(index));
-	const tallest = Math.max(...spots.map((_, index) => columnOf(index).length));
-	const has = (side: LabelSide): boolean => sides.includes(side);
-	const usualRadius = Math.min(radii.max, height / 5, width / 14);
+	const sides = positions.map((_, index) => sideOf(index));
+	const tallest = Math.max(...positions.map((_, index) => columnOf(index).length));
+	const hasLabelOn = (side: LabelSide): boolean => sides.includes(side);
+	const defaultRadius = Math.min(radii.max, height / 5, width / 14);
 	const isSmall = (height / tallest) * radiusRatio < smallRadius;
-	const top = has("above") ? room.lines + usualRadius : Math.min(usualRadius + 10, height / (2 * tallest));
-	const bottom = height - (tallest > 1 && !has("above") ? Math.min(usualRadius + 10, height / (2 * tallest)) : room.lines + usualRadius);
-	const nameRoom = hasLines ? room.line : room.name;
-	const left = has("left") ? nameRoom + usualRadius : Math.max(usualRadius, room.name / 2) + 12;
+	const top = hasLabelOn("above") ? labelSpace.lines + defaultRadius : Math.min(defaultRadius + 10, height / (2 * tallest));
+	const bottom = height - (tallest > 1 && !hasLabelOn("above") ? Math.min(defaultRadius + 10, height / (2 * tallest)) : labelSpace.lines + defaultRadius);
+	const nameWidth = hasCaptions ? labelSpace.line : labelSpace.name;
+	const left = hasLabelOn("left") ? nameWidth + defaultRadius : Math.max(defaultRadius, labelSpace.name / 2) + 12;
 	const right =
-		width - (has("right") ? (hasBars ? (isSmall ? room.smallBar : room.bar) : nameRoom) + usualRadius / 2 : Math.max(usualRadius, room.name / 2) + 12);
+		width -
+		(hasLabelOn("right")
+			? (hasBars ? (isSmall ? labelSpace.smallBar : labelSpace.bar) : nameWidth) + defaultRadius / 2
+			: Math.max(defaultRadius, labelSpace.name / 2) + 12);
 	const [xs, ys] = [
-		spread(
-			spots.map(({ x }) => x),
+		rescale(
+			positions.map(({ x }) => x),
 			left,
 			right,
 		),
-		spread(
-			spots.map(({ y }) => y),
+		rescale(
+			positions.map(({ y }) => y),
 			top,
 			bottom,
 		),
 	];
 	const nodes = vertices.map((vertex, index): NodePlace => {
-		const near = columnOf(index).filter((other) => other !== index);
-		const gap = Math.min(...near.map((other) => Math.abs((ys[other] as number) - (ys[index] as number))), height);
-		const radius = Math.max(radii.min, Math.min(usualRadius, near.length === 0 ? radii.max : gap * radiusRatio));
+		const neighbours = columnOf(index).filter((other) => other !== index);
+		const gap = Math.min(...neighbours.map((other) => Math.abs((ys[other] as number) - (ys[index] as number))), height);
+		const radius = Math.max(radii.min, Math.min(defaultRadius, neighbours.length === 0 ? radii.max : gap * radiusRatio));
 		const shape = shapeOf(plan.nodes[vertex]?.role ?? "switch");
 		return { vertex, x: xs[index] as number, y: ys[index] as number, radius, shape, label: sides[index] as LabelSide };
 	});
 	return { nodes, links: linksBetween(plan, nodes) };
 }
 
-/** Where two lines of words stand beside a node. @param width of the longer one */
+/** Bounding box of a node's two-line label. @param width width of the longer line */
 export function wordsBox({ x, y, radius, shape, label }: NodePlace, width: number): Box {
 	const edge = radius * (shape === "diamond" ? 1.18 : 1);
 	switch (label) {
@@ -136,62 +145,62 @@ export function wordsBox({ x, y, radius, shape, label }: NodePlace, width: numbe
 }
 
 function linksBetween(plan: Plan, nodes: readonly NodePlace[]): readonly LinkPlace[] {
-	const placeOf = new Map(nodes.map((node) => [node.vertex, node]));
+	const nodeByVertex = new Map(nodes.map((node) => [node.vertex, node]));
 	return plan.links.flatMap(({ a, b }, link) => {
-		const [from, to] = [placeOf.get(a), placeOf.get(b)];
+		const [from, to] = [nodeByVertex.get(a), nodeByVertex.get(b)];
 		return from === undefined || to === undefined ? [] : [{ link, from, to }];
 	});
 }
 
-/** Links of a row would lie on each other, and on the nodes between. */
-function isCrossedRow(plan: Plan, vertices: readonly number[], spots: readonly Point[]): boolean {
-	const [first] = spots;
+/** Whether the nodes are collinear and a link skips a node, so that it would overlap other links and nodes. */
+function isCrossedRow(plan: Plan, vertices: readonly number[], positions: readonly Point[]): boolean {
+	const [first] = positions;
 	if (first === undefined || vertices.length < 3) return false;
-	const isRow = spots.every(({ y }) => Math.abs(y - first.y) < 1e-6) || spots.every(({ x }) => Math.abs(x - first.x) < 1e-6);
+	const isRow = positions.every(({ y }) => Math.abs(y - first.y) < 1e-6) || positions.every(({ x }) => Math.abs(x - first.x) < 1e-6);
 	return isRow && plan.links.some(({ a, b }) => vertices.includes(a) && vertices.includes(b) && Math.abs(vertices.indexOf(a) - vertices.indexOf(b)) > 1);
 }
 
-/** From the top, clockwise. Names stand outside. */
+/** Clockwise from the top, with labels outside. */
 function layoutCircle(plan: Plan, vertices: readonly number[], { width, height }: Size): ClusterLayout {
-	// With an even number, one stands at the bottom, with its name below.
-	const bottom = vertices.length % 2 === 0 ? height - room.lines : height;
-	const place = (radius: number): readonly NodePlace[] => {
-		const reach = { x: Math.max(0, width / 2 - radius - room.word), y: Math.max(0, (bottom - room.lines) / 2 - radius - 6) };
+	// With an even count, the bottom node needs space for its label.
+	const bottom = vertices.length % 2 === 0 ? height - labelSpace.lines : height;
+	const placeNodes = (radius: number): readonly NodePlace[] => {
+		const semiAxes = { x: Math.max(0, width / 2 - radius - labelSpace.word), y: Math.max(0, (bottom - labelSpace.lines) / 2 - radius - 6) };
 		return vertices.map((vertex, index): NodePlace => {
 			const angle = (2 * Math.PI * index) / vertices.length - Math.PI / 2;
 			const [right, down] = [Math.cos(angle), Math.sin(angle)];
 			const label = right > 0.2 ? "right" : right < -0.2 ? "left" : down < 0 ? "above" : "below";
 			const shape = shapeOf(plan.nodes[vertex]?.role ?? "switch");
-			return { vertex, x: width / 2 + right * reach.x, y: (bottom + room.lines) / 2 + down * reach.y, radius, shape, label };
+			return { vertex, x: width / 2 + right * semiAxes.x, y: (bottom + labelSpace.lines) / 2 + down * semiAxes.y, radius, shape, label };
 		});
 	};
 	const largest = Math.max(radii.min, Math.min(radii.max, height / 9));
-	const gaps = place(largest).map(({ x, y }, index, all) => {
+	const gaps = placeNodes(largest).map(({ x, y }, index, all) => {
 		const next = all[(index + 1) % all.length] as Point;
 		return Math.max(Math.abs(next.x - x), Math.abs(next.y - y));
 	});
-	const nodes = place(Math.max(radii.min, Math.min(largest, Math.min(...gaps) * radiusRatio)));
+	const nodes = placeNodes(Math.max(radii.min, Math.min(largest, Math.min(...gaps) * radiusRatio)));
 	return { nodes, links: linksBetween(plan, nodes) };
 }
 
-/** Whether each link ends at one and the same switch: then who can reach whom is no question. */
+/** Whether all links end at a single switch, which makes them uninformative. */
 function isJoinedBySwitch(plan: Plan, vertices: readonly number[]): boolean {
-	const hubs = vertices.filter((vertex) => vertex >= plan.nodes.length);
-	return hubs.length === 1 && vertices.length > 3 && plan.links.every(({ a, b }) => hubs.includes(a) || hubs.includes(b));
+	const switches = vertices.filter((vertex) => vertex >= plan.nodes.length);
+	return switches.length === 1 && vertices.length > 3 && plan.links.every(({ a, b }) => switches.includes(a) || switches.includes(b));
 }
 
-/** As large as possible, with a name and a line below each. */
+/** A grid of nodes as large as possible, each with a name and caption below. */
 function layoutRows(plan: Plan, vertices: readonly number[], { width, height }: Size): ClusterLayout {
-	const radiusWith = (columns: number): number => Math.min(width / columns / 3.2, (height / Math.ceil(vertices.length / columns) - room.lines) / 2.3);
-	// Rather a little smaller than with gaps in the last row.
+	const radiusWith = (columns: number): number => Math.min(width / columns / 3.2, (height / Math.ceil(vertices.length / columns) - labelSpace.lines) / 2.3);
+	// Prefer slightly smaller nodes to a partly empty last row.
 	const filledRatio = (columns: number): number => vertices.length / (columns * Math.ceil(vertices.length / columns));
-	const worth = (columns: number): number => radiusWith(columns) * filledRatio(columns);
-	const columns = vertices.map((_, index) => index + 1).reduce((best, count) => (worth(count) > worth(best) ? count : best), 1);
+	const score = (columns: number): number => radiusWith(columns) * filledRatio(columns);
+	const columns = vertices.map((_, index) => index + 1).reduce((best, count) => (score(count) > score(best) ? count : best), 1);
 	const rows = Math.ceil(vertices.length / columns);
 	const radius = Math.max(radii.min, Math.min(radii.max, radiusWith(columns)));
 	const nodes = vertices.map((vertex, index): NodePlace => {
 		const [row, column] = [Math.floor(index / columns), index % columns];
-		const y = ((row + 0.5) * height) / rows - room.lines / 2;
+		const y = ((row + 0.5) * height) / rows - labelSpace.lines / 2;
 		return { vertex, x: ((column + 0.5) * width) / columns, y, radius, shape: shapeOf(plan.nodes[vertex]?.role ?? ""), label: "below" };
 	});
 	return { nodes, links: [] };

@@ -15,20 +15,20 @@ const entry = (name: string, world: string, work: string, more: object = {}): Fa
 const result = (world: string, work: string, tookUs: number, got = 400): FactEntry =>
 	entry(workDone, world, work, { tookUs, got, expected: 400, touches: 400 });
 
-test("both teams have their size before they begin, and the first work is there", () => {
+test("shows the worker counts and the first workload before any has started", () => {
 	const { workers, works } = couplingPicture({ plan, board: [] });
 	expect(workers).toEqual({ box: 4, many: 2 });
 	expect(works.map(({ work, rows }) => [work, rows.map(({ state }) => state)])).toEqual([["counter", ["notBegun", "notBegun"]]]);
 });
 
-test("times are on one scale, which grows only for a work that takes longer", () => {
-	const board = [result("box", "counter", 400), result("many", "counter", 60_000), entry(workBegun, "box", "sum")];
-	const { works } = couplingPicture({ plan, board });
+test("durations share one scale, which grows only for a longer workload", () => {
+	const facts = [result("box", "counter", 400), result("many", "counter", 60_000), entry(workBegun, "box", "sum")];
+	const { works } = couplingPicture({ plan, board: facts });
 	expect(works.map(({ work, longer }) => [work, longer])).toEqual([
 		["counter", 150],
 		["sum", null],
 	]);
 	expect(works[0]?.rows[1]?.ratio).toBeCloseTo(0.05);
-	const slow = couplingPicture({ plan, board: [...board, result("box", "sum", 2_000_000), result("many", "sum", 2_400_000)] });
+	const slow = couplingPicture({ plan, board: [...facts, result("box", "sum", 2_000_000), result("many", "sum", 2_400_000)] });
 	expect(slow.works[1]).toMatchObject({ longer: null, rows: [{ ratio: 2 / 2.4 }, { ratio: 1 }] });
 });

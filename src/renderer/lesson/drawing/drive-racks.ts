@@ -1,4 +1,4 @@
-/** What the drawing of many drives shows: the racks of each region, and how the data is. Pure. */
+/** View model for the drives lesson drawing: the racks of each region, and data health. Pure. */
 import { stateSampled } from "../../../os/drives/fact-names.ts";
 import type { Plan } from "../../../shared/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
@@ -11,15 +11,15 @@ export interface RackPicture {
 	readonly region: string;
 	readonly name: string;
 	readonly nodes: readonly string[];
-	/** Without spares. */
+	/** Excludes spares. */
 	readonly drives: number;
-	/** Its nodes that work. */
+	/** Number of nodes that are not down. */
 	readonly working: number;
 }
 
 export interface DriveRacks {
 	readonly regions: readonly { readonly name: string; readonly racks: readonly RackPicture[] }[];
-	/** As the coordinator said last; null: it has said nothing yet. */
+	/** From the coordinator's latest sample; null before the first. */
 	readonly data: { readonly blocks: number; readonly missing: number; readonly lost: number } | null;
 }
 
@@ -29,14 +29,14 @@ interface DriveRacksInput {
 	readonly view: ProjectionSnapshot | undefined;
 }
 
-export function driveRacks({ plan, board, view }: DriveRacksInput): DriveRacks {
+export function driveRacks({ plan, board: facts, view }: DriveRacksInput): DriveRacks {
 	const racks = new Map<string, RackPicture>();
 	for (const { node, name, status } of nodesWith("drives", plan, view)) {
 		const { region, services, disk } = plan.nodes[node] as Plan["nodes"][number];
 		const config = services.find(({ service }) => service === "drives")?.config;
-		const place = { region: plan.regions[region] ?? "", name: textIn(config, "rack", name) };
-		const key = `${place.region} ${place.name}`;
-		const rack = racks.get(key) ?? { ...place, nodes: [], drives: 0, working: 0 };
+		const location = { region: plan.regions[region] ?? "", name: textIn(config, "rack", name) };
+		const key = `${location.region} ${location.name}`;
+		const rack = racks.get(key) ?? { ...location, nodes: [], drives: 0, working: 0 };
 		racks.set(key, {
 			...rack,
 			nodes: [...rack.nodes, name],
@@ -44,9 +44,9 @@ export function driveRacks({ plan, board, view }: DriveRacksInput): DriveRacks {
 			working: rack.working + (status === "down" ? 0 : 1),
 		});
 	}
-	const sample = entriesOf({ board, nameOf: ({ name }) => plan.names[name] ?? "" }, stateSampled).at(-1)?.value;
+	const sample = entriesOf({ board: facts, nameOf: ({ name }) => plan.names[name] ?? "" }, stateSampled).at(-1)?.value;
 	return {
-		regions: [...Map.groupBy(racks.values(), ({ region }) => region)].map(([name, own]) => ({ name, racks: own })),
+		regions: [...Map.groupBy(racks.values(), ({ region }) => region)].map(([name, regionRacks]) => ({ name, racks: regionRacks })),
 		data: sample === undefined ? null : { blocks: numberIn(sample, "stripes"), missing: numberIn(sample, "missing"), lost: numberIn(sample, "lost") },
 	};
 }

@@ -1,4 +1,4 @@
-/** What the drawing of a file shows: on which servers of which regions its copies are, and what its user sees. Pure. */
+/** View model for the files lesson drawing: which servers in which regions hold a replica, and what the user sees. Pure. */
 import { openingEnded } from "../../../os/files/fact-names.ts";
 import { lineTyped } from "../../../os/shell/fact-names.ts";
 import type { Plan } from "../../../shared/plan.ts";
@@ -12,7 +12,7 @@ import { type NodePicture, nodesWith } from "./node-pictures.ts";
 
 export const filePlacesFacts: readonly string[] = [...filesFacts, openingEnded, lineTyped];
 
-/** What the last command of the user came to. */
+/** Outcome of the user's last save or open command. */
 export type FileState = "none" | "saving" | "saved" | "notSaved" | "opening" | "opened" | "lost" | "unavailable";
 
 export interface RegionPicture {
@@ -23,20 +23,25 @@ export interface RegionPicture {
 export interface FilePlaces {
 	readonly regions: readonly RegionPicture[];
 	readonly copies: number;
-	readonly user: { readonly laptop: string; readonly file: string; readonly state: FileState /** The command that saved it. */; readonly save: string } | null;
+	readonly user: {
+		readonly laptop: string;
+		readonly file: string;
+		readonly state: FileState /** `save` is the command that saved the file. */;
+		readonly save: string;
+	} | null;
 }
 
-interface FilePlacesInput {
+interface FileLocationsInput {
 	readonly plan: Plan;
 	readonly board: readonly FactEntry[];
 	readonly view: ProjectionSnapshot | undefined;
 }
 
-export function filePlaces({ plan, board, view }: FilePlacesInput): FilePlaces {
+export function filePlaces({ plan, board: facts, view }: FileLocationsInput): FilePlaces {
 	const servers = nodesWith("files-blocks", plan, view);
 	const nameOf = ({ name }: FactEntry): string => plan.names[name] ?? "";
-	const statusOf = (node: number): NodePicture["status"] => servers.find((one) => one.node === node)?.status ?? "up";
-	const regions = filesMap({ plan, board, statusOf, nameOf }).regions.map(({ name, machines }) => ({
+	const statusOf = (node: number): NodePicture["status"] => servers.find((server) => server.node === node)?.status ?? "up";
+	const regions = filesMap({ plan, board: facts, statusOf, nameOf }).regions.map(({ name, machines }) => ({
 		name,
 		servers: machines.map(({ node, name: server, status, drives }) => ({
 			node,
@@ -46,24 +51,24 @@ export function filePlaces({ plan, board, view }: FilePlacesInput): FilePlaces {
 		})),
 	}));
 	const copies = regions.reduce((sum, region) => sum + region.servers.filter(({ hasCopy }) => hasCopy).length, 0);
-	return { regions, copies, user: userOf({ plan, board, nameOf }) };
+	return { regions, copies, user: userOf({ plan, board: facts, nameOf }) };
 }
 
 function userOf({
 	plan,
-	board,
+	board: facts,
 	nameOf,
 }: {
 	readonly plan: Plan;
 	readonly board: readonly FactEntry[];
 	readonly nameOf: (entry: FactEntry) => string;
 }): FilePlaces["user"] {
-	const [laptop] = shellOf({ plan, board, nameOf });
+	const [laptop] = shellOf({ plan, board: facts, nameOf });
 	if (laptop === undefined) return null;
-	const about = laptop.lines.filter(({ line }) => /^(save|open) /.test(line));
-	const save = about.findLast(({ line }) => line.startsWith("save "))?.line ?? "";
-	const last = about.at(-1);
-	const outcome = textIn(entriesOf({ board, nameOf }, openingEnded).at(-1)?.value, "outcome");
+	const fileCommands = laptop.lines.filter(({ line }) => /^(save|open) /.test(line));
+	const save = fileCommands.findLast(({ line }) => line.startsWith("save "))?.line ?? "";
+	const last = fileCommands.at(-1);
+	const outcome = textIn(entriesOf({ board: facts, nameOf }, openingEnded).at(-1)?.value, "outcome");
 	const state = (): FileState => {
 		if (last === undefined) return "none";
 		const isSave = last.line.startsWith("save ");

@@ -4,7 +4,7 @@ import type { Piece, PlayerState } from "../../views/streaming/model.ts";
 import { filmPicture } from "./film-picture.ts";
 
 const plan = labPlan("movie-night");
-const piece = (segment: number, from: string): Piece => ({
+const loaded = (segment: number, from: string): Piece => ({
 	segment,
 	from,
 	tries: 1,
@@ -31,35 +31,35 @@ const player: PlayerState = {
 	stalledUs: 0,
 	server: "ohio-door",
 	index: 9,
-	pieces: [0, 1, 2, 3].map((segment) => piece(segment, "chicago-door")).concat([4, 5].map((segment) => piece(segment, "ohio-door"))),
+	pieces: [0, 1, 2, 3].map((segment) => loaded(segment, "chicago-door")).concat([4, 5].map((segment) => loaded(segment, "ohio-door"))),
 	stallsAt: [],
 	servers: [],
 };
 const second = 1_000_000;
 
-test("what was seen and what is loaded ahead have the city that they came from", () => {
-	const picture = filmPicture({ plan, view: undefined, player, sinceUs: 300_000 });
-	expect(picture).toMatchObject({ screen: "playing", positionUs: 3.5 * second, bufferedUs: 2.5 * second, nowUs: 3.5 * second, withoutPictureUs: 0 });
-	expect(picture.parts).toEqual([
+test("labels played and buffered parts with their source city", () => {
+	const model = filmPicture({ plan, view: undefined, player, sinceUs: 300_000 });
+	expect(model).toMatchObject({ screen: "playing", positionUs: 3.5 * second, bufferedUs: 2.5 * second, nowUs: 3.5 * second, withoutPictureUs: 0 });
+	expect(model.parts).toEqual([
 		{ fromUs: 0, toUs: 3.5 * second, city: "Chicago", isSeen: true },
 		{ fromUs: 3.5 * second, toUs: 4 * second, city: "Chicago", isSeen: false },
 		{ fromUs: 4 * second, toUs: 6 * second, city: "Ohio", isSeen: false },
 	]);
-	expect(picture.cities).toEqual([
+	expect(model.cities).toEqual([
 		{ name: "Chicago", isDown: false, isSource: false },
 		{ name: "Ohio", isDown: false, isSource: true },
 	]);
 });
 
-test("time without picture moves the rest of the film, and grows while the film is stopped", () => {
+test("a stall shifts later parts and grows while playback is stopped", () => {
 	const stalled = { ...player, phase: "stalled", positionUs: 4 * second, bufferedUs: 0, pieces: player.pieces.slice(0, 4), stalledUs: 400_000 };
 	const stopped = filmPicture({ plan, view: undefined, player: stalled, sinceUs: 100_000 });
 	expect(stopped).toMatchObject({ screen: "stopped", withoutPictureUs: 500_000, nowUs: 4.5 * second });
 	expect(stopped.parts.at(-1)).toEqual({ fromUs: 4 * second, toUs: 4.5 * second, city: null, isSeen: true });
 
 	const later = { ...player, positionUs: 5 * second, bufferedUs: second, stalledUs: 900_000, stallsAt: [{ index: 1, positionUs: 4 * second, us: 900_000 }] };
-	const picture = filmPicture({ plan, view: undefined, player: later, sinceUs: 0 });
-	expect(picture.parts).toEqual([
+	const model = filmPicture({ plan, view: undefined, player: later, sinceUs: 0 });
+	expect(model.parts).toEqual([
 		{ fromUs: 0, toUs: 4 * second, city: "Chicago", isSeen: true },
 		{ fromUs: 4 * second, toUs: 4.9 * second, city: null, isSeen: true },
 		{ fromUs: 4.9 * second, toUs: 5.9 * second, city: "Ohio", isSeen: true },
@@ -67,6 +67,6 @@ test("time without picture moves the rest of the film, and grows while the film 
 	]);
 });
 
-test("before the film begins, the cities are there", () => {
+test("lists the cities before playback starts", () => {
 	expect(filmPicture({ plan, view: undefined, player: undefined, sinceUs: 0 })).toMatchObject({ screen: "starting", parts: [], cities: [{}, {}] });
 });

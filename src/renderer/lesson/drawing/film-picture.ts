@@ -1,16 +1,16 @@
 /**
- * What the drawing of a film shows: on one line of time what the viewer has seen, the time without picture, and what is loaded
- * ahead, each part with the city that it came from. Pure.
+ * View model for the streaming lesson drawing: a timeline of played parts, stalls and buffered parts, each with its source city.
+ * Pure.
  */
 import type { Plan } from "../../../shared/plan.ts";
 import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 import type { PlayerState } from "../../views/streaming/model.ts";
 
-/** A part of the line. Times count from the beginning of the film, time without picture included. */
+/** A part of the timeline. Times count from the start of playback and include stalls. */
 export interface FilmPart {
 	readonly fromUs: number;
 	readonly toUs: number;
-	/** Null: there was no picture. */
+	/** Null for a stall. */
 	readonly city: string | null;
 	readonly isSeen: boolean;
 }
@@ -19,18 +19,18 @@ export interface FilmCity {
 	readonly name: string;
 	/** All of its servers are down. */
 	readonly isDown: boolean;
-	/** The latest part of the film came from there. */
+	/** The latest segment came from this city. */
 	readonly isSource: boolean;
 }
 
 export interface FilmPicture {
 	readonly screen: "starting" | "playing" | "stopped" | "finished";
 	readonly positionUs: number;
-	/** Loaded and not yet seen. */
+	/** Loaded but not yet played. */
 	readonly bufferedUs: number;
-	/** In all. */
+	/** Total stall time. */
 	readonly withoutPictureUs: number;
-	/** Where the viewer is on the line. */
+	/** Playhead position on the timeline. */
 	readonly nowUs: number;
 	readonly parts: readonly FilmPart[];
 	readonly cities: readonly FilmCity[];
@@ -40,7 +40,7 @@ interface FilmInput {
 	readonly plan: Plan;
 	readonly view: ProjectionSnapshot | undefined;
 	readonly player: PlayerState | undefined;
-	/** Since the player told its state. */
+	/** Time since the player last published its state. */
 	readonly sinceUs: number;
 }
 
@@ -51,25 +51,25 @@ export function filmPicture({ plan, view, player, sinceUs }: FilmInput): FilmPic
 	const cities = citiesOf(plan, view, source);
 	if (player === undefined) return { screen: "starting", positionUs: 0, bufferedUs: 0, withoutPictureUs: 0, nowUs: 0, parts: [], cities };
 	const screen = screens[player.phase] ?? "starting";
-	// The player tells its state twice a second. Between, the film goes on, or does not.
+	// The player publishes twice a second, so extrapolate playback or the stall.
 	const playedUs = screen === "playing" ? Math.min(sinceUs, player.bufferedUs) : 0;
 	const waitedUs = screen === "stopped" ? sinceUs : 0;
 	const positionUs = player.positionUs + playedUs;
-	const withoutPictureUs = player.stalledUs + waitedUs;
-	const toldUs = player.stallsAt.reduce((sum, { us }) => sum + us, 0);
-	const gaps = [...player.stallsAt, ...(withoutPictureUs > toldUs ? [{ positionUs, us: withoutPictureUs - toldUs }] : [])];
+	const stalledUs = player.stalledUs + waitedUs;
+	const finishedStallsUs = player.stallsAt.reduce((sum, { us }) => sum + us, 0);
+	const gaps = [...player.stallsAt, ...(stalledUs > finishedStallsUs ? [{ positionUs, us: stalledUs - finishedStallsUs }] : [])];
 	return {
 		screen,
 		positionUs,
 		bufferedUs: player.bufferedUs - playedUs,
-		withoutPictureUs,
-		nowUs: positionUs + withoutPictureUs,
-		parts: joined(partsOf(player, { plan, positionUs, gaps })),
+		withoutPictureUs: stalledUs,
+		nowUs: positionUs + stalledUs,
+		parts: mergeAdjacent(partsOf(player, { plan, positionUs, gaps })),
 		cities,
 	};
 }
 
-/** Of the servers that keep copies of films. */
+/** The cities that have edge servers. */
 function citiesOf(plan: Plan, view: ProjectionSnapshot | undefined, source: string): readonly FilmCity[] {
 	const edges = plan.nodes.flatMap(({ services }, node) => (services.some(({ service }) => service === "edge") ? [node] : []));
 	const names = [...new Set(edges.map((node) => cityOf(plan, plan.nodes[node]?.name ?? "")))];
@@ -81,46 +81,46 @@ function citiesOf(plan: Plan, view: ProjectionSnapshot | undefined, source: stri
 	}));
 }
 
-/** `chicago-door` is in Chicago; a server without a region stands for itself. */
+/** The server's region in title case, or its name if it has no region. */
 function cityOf({ nodes, regions }: Plan, server: string): string {
 	const region = regions[nodes.find(({ name }) => name === server)?.region ?? -1];
 	return region === undefined ? server : region.replace(/(^|-)[a-z]/g, (start) => start.replace("-", " ").toUpperCase());
 }
 
-interface Line {
+interface TimelineInput {
 	readonly plan: Plan;
 	readonly positionUs: number;
 	readonly gaps: readonly { readonly positionUs: number; readonly us: number }[];
 }
 
-/** Loaded without a gap: what comes after a missing part cannot be played yet. */
-function partsOf({ pieces, lengthUs }: PlayerState, { plan, positionUs, gaps }: Line): readonly FilmPart[] {
-	const known = Math.max(1, ...pieces.map(({ segment }) => segment + 1));
-	const pieceUs = lengthUs === 0 ? 1_000_000 : lengthUs / Math.max(known, Math.round(lengthUs / 1_000_000));
-	const lateBy = (filmUs: number): number => gaps.reduce((sum, gap) => sum + (gap.positionUs <= filmUs ? gap.us : 0), 0);
+/** Stops at the first missing segment, because later ones cannot be played yet. */
+function partsOf({ pieces, lengthUs }: PlayerState, { plan, positionUs, gaps }: TimelineInput): readonly FilmPart[] {
+	const loadedCount = Math.max(1, ...pieces.map(({ segment }) => segment + 1));
+	const segmentUs = lengthUs === 0 ? 1_000_000 : lengthUs / Math.max(loadedCount, Math.round(lengthUs / 1_000_000));
+	const stallsBeforeUs = (filmUs: number): number => gaps.reduce((sum, gap) => sum + (gap.positionUs <= filmUs ? gap.us : 0), 0);
 	const parts: FilmPart[] = [];
 	for (const [index, { segment, from }] of pieces.entries()) {
 		if (segment !== index) break;
-		const [fromUs, toUs] = [segment * pieceUs, (segment + 1) * pieceUs];
+		const [fromUs, toUs] = [segment * segmentUs, (segment + 1) * segmentUs];
 		const city = cityOf(plan, from);
 		const cutUs = Math.min(toUs, Math.max(fromUs, positionUs));
-		if (cutUs > fromUs) parts.push({ fromUs: fromUs + lateBy(fromUs), toUs: cutUs + lateBy(fromUs), city, isSeen: true });
-		if (toUs > cutUs) parts.push({ fromUs: cutUs + lateBy(cutUs), toUs: toUs + lateBy(cutUs), city, isSeen: false });
+		if (cutUs > fromUs) parts.push({ fromUs: fromUs + stallsBeforeUs(fromUs), toUs: cutUs + stallsBeforeUs(fromUs), city, isSeen: true });
+		if (toUs > cutUs) parts.push({ fromUs: cutUs + stallsBeforeUs(cutUs), toUs: toUs + stallsBeforeUs(cutUs), city, isSeen: false });
 	}
 	for (const gap of gaps) {
-		const toUs = gap.positionUs + lateBy(gap.positionUs);
+		const toUs = gap.positionUs + stallsBeforeUs(gap.positionUs);
 		parts.push({ fromUs: toUs - gap.us, toUs, city: null, isSeen: true });
 	}
 	return parts.sort((a, b) => a.fromUs - b.fromUs || a.toUs - b.toUs);
 }
 
-/** Neighbours from one city become one part. */
-function joined(parts: readonly FilmPart[]): readonly FilmPart[] {
+/** Merges adjacent parts with the same city and played state. */
+function mergeAdjacent(parts: readonly FilmPart[]): readonly FilmPart[] {
 	const result: FilmPart[] = [];
 	for (const part of parts) {
 		const last = result.at(-1);
-		const isSame = last !== undefined && last.city === part.city && last.isSeen === part.isSeen && part.fromUs - last.toUs < 1_000;
-		if (isSame) result[result.length - 1] = { ...last, toUs: part.toUs };
+		const canMerge = last !== undefined && last.city === part.city && last.isSeen === part.isSeen && part.fromUs - last.toUs < 1_000;
+		if (canMerge) result[result.length - 1] = { ...last, toUs: part.toUs };
 		else result.push(part);
 	}
 	return result;

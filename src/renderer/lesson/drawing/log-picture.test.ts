@@ -2,12 +2,12 @@ import { expect, test } from "vitest";
 import { boardOf } from "../../../../test/support/board-of.ts";
 import { logPicture } from "./log-picture.ts";
 
-const board = boardOf({ a: ["store"], b: ["store"], c: ["store"] });
+const propsFor = boardOf({ a: ["store"], b: ["store"], c: ["store"] });
 const log = (...tail: readonly number[]) => ({ after: 0, links: tail.map((term) => [term, 0]), tail: [...tail] });
 
-test("entries are confirmed, open or missing, and another entry with the number of a confirmed one is open", () => {
+test("classifies entries, and a conflicting entry at a committed index stays open", () => {
 	const { rows, numbers } = logPicture(
-		board([
+		propsFor([
 			["a", "raft.appended", log(1, 1, 2, 2)],
 			["a", "raft.server", { role: "leader", term: 2 }],
 			["a", "raft.committed", { index: 3, chain: 0, term: 2 }],

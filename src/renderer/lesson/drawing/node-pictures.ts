@@ -1,4 +1,4 @@
-/** The nodes that run a service, as a drawing shows them. Pure. */
+/** Lists the nodes that run a service, with the status to draw. Pure. */
 import type { Plan } from "../../../shared/plan.ts";
 import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 
@@ -9,9 +9,9 @@ export interface NodePicture {
 }
 
 export function nodesWith(service: string, plan: Plan, view: ProjectionSnapshot | undefined): readonly NodePicture[] {
-	// At the very beginning no node has started: that is no fault.
-	const isBefore = view === undefined || view.virtualUs === 0;
+	// At time 0 no node has booted yet, which must not look like a crash.
+	const isAtStart = view === undefined || view.virtualUs === 0;
 	return plan.nodes.flatMap(({ name, services }, node) =>
-		services.some((one) => one.service === service) ? [{ node, name, status: isBefore ? "up" : (view.nodes[node]?.status ?? "up") }] : [],
+		services.some((used) => used.service === service) ? [{ node, name, status: isAtStart ? "up" : (view.nodes[node]?.status ?? "up") }] : [],
 	);
 }

@@ -1,4 +1,4 @@
-/** What the drawing of two servers with one database shows: who writes, and to whom a record belongs. Pure. */
+/** View model for the failover pair lesson drawing: which server writes, and which customer owns each record. Pure. */
 import { orderAcknowledged } from "../../../os/pair/fact-names.ts";
 import type { Plan } from "../../../shared/plan.ts";
 import { indexOf } from "../../../shared/plan-index.ts";
@@ -6,20 +6,20 @@ import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import type { LinkStatusView, ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 import { isConflict, type PairRecord, readPair } from "../../views/pair/model.ts";
 
-/** An order of a customer, as one server wrote it into the record. */
+/** A customer's order as one server wrote it to a record. */
 export interface Written {
 	readonly customer: string;
 	readonly by: string;
-	/** When the customer was told, or it was written; null: not known. */
+	/** Time of the write, or of the acknowledgement for an overwritten order; null if unknown. */
 	readonly atUs: number | null;
 }
 
 export interface PairRecordPicture {
 	readonly number: number;
-	/** The event that wrote it last. */
+	/** Index of the last write event. */
 	readonly index: number;
 	readonly now: Written;
-	/** Overwritten by `now`. */
+	/** The write that `current` overwrote. */
 	readonly lost: Written | null;
 }
 
@@ -28,20 +28,20 @@ export interface PairServerPicture {
 	readonly name: string;
 	readonly status: "down" | "booting" | "up" | "paused";
 	readonly role: string;
-	/** Voters that it reaches, itself included. */
+	/** Number of reachable voters, including itself. */
 	readonly votes: number;
 }
 
 export interface PairPicture {
 	readonly servers: readonly PairServerPicture[];
-	/** Between the two servers. */
+	/** The link between the two servers. */
 	readonly link: number | null;
 	readonly linkStatus: LinkStatusView;
 	readonly voters: number;
 	readonly witness: number | null;
-	/** The record that is shown large: the one that is selected, or the last that was overwritten, or the newest. */
+	/** The featured record: the selected one, else the last overwritten, else the newest. */
 	readonly record: PairRecordPicture | null;
-	/** The newest, and overwritten ones before them; the newest last. */
+	/** The latest overwritten and newest records, sorted by number. */
 	readonly records: readonly PairRecordPicture[];
 	readonly lostCount: number;
 }
@@ -55,33 +55,33 @@ interface PairInput {
 	readonly isHidden: (name: string) => boolean;
 }
 
-const recordsShown = 6;
+const recordsMax = 6;
 
 const customerOf = (order: string): string => order.split("#")[0] ?? order;
 
-export function pairPicture({ plan, board, view, selected, isHidden }: PairInput): PairPicture {
-	// At the very beginning no node has started: that is no fault.
+export function pairPicture({ plan, board: facts, view, selected, isHidden }: PairInput): PairPicture {
+	// At time 0 no node has booted yet, which must not look like a crash.
 	const statusOf = (node: number): PairServerPicture["status"] => (view === undefined || view.virtualUs === 0 ? "up" : (view.nodes[node]?.status ?? "up"));
-	const pair = readPair({ plan, board, statusOf, nameOf: ({ name }) => plan.names[name] ?? "" });
-	const atOf = new Map(board.map(({ index, atUs }) => [index, atUs]));
-	const toldAt = new Map(board.flatMap(({ name, key, atUs }) => (plan.names[name] === orderAcknowledged ? [[key, atUs]] : [])));
-	const pictureOf = ({ number, index, order, by, was }: PairRecord): PairRecordPicture => ({
+	const pair = readPair({ plan, board: facts, statusOf, nameOf: ({ name }) => plan.names[name] ?? "" });
+	const timeByEvent = new Map(facts.map(({ index, atUs }) => [index, atUs]));
+	const ackTimeByOrder = new Map(facts.flatMap(({ name, key, atUs }) => (plan.names[name] === orderAcknowledged ? [[key, atUs]] : [])));
+	const toRecordModel = ({ number, index, order, by, was }: PairRecord): PairRecordPicture => ({
 		number,
 		index,
-		now: { customer: customerOf(order), by, atUs: atOf.get(index) ?? null },
-		lost: was === null ? null : { customer: customerOf(was.order), by: was.by, atUs: toldAt.get(was.order) ?? null },
+		now: { customer: customerOf(order), by, atUs: timeByEvent.get(index) ?? null },
+		lost: was === null ? null : { customer: customerOf(was.order), by: was.by, atUs: ackTimeByOrder.get(was.order) ?? null },
 	});
-	const records = pair.records.map(pictureOf);
+	const records = pair.records.map(toRecordModel);
 	const lost = records.filter((record) => record.lost !== null);
-	const lostShown = lost.slice(-recordsShown / 2);
-	const newest = records.filter((record) => !lostShown.includes(record)).slice(lostShown.length - recordsShown);
+	const lostShown = lost.slice(-recordsMax / 2);
+	const newest = records.filter((record) => !lostShown.includes(record)).slice(lostShown.length - recordsMax);
 	const shown = [...lostShown, ...newest].sort((a, b) => a.number - b.number);
 	const { linkBetween } = indexOf(plan);
-	const isParted = (from: number, to: number): boolean => view?.partition?.some((group) => group.includes(from) !== group.includes(to)) ?? false;
-	const reaches = (from: number, to: number): boolean => {
+	const isPartitioned = (from: number, to: number): boolean => view?.partition?.some((group) => group.includes(from) !== group.includes(to)) ?? false;
+	const canReach = (from: number, to: number): boolean => {
 		const link = linkBetween(from, to);
 		const state = link === undefined ? undefined : view?.links[link];
-		return link !== undefined && !isParted(from, to) && (state === undefined || (state.forward === "up" && state.backward === "up"));
+		return link !== undefined && !isPartitioned(from, to) && (state === undefined || (state.forward === "up" && state.backward === "up"));
 	};
 	const witness = plan.nodes.findIndex(({ name, role }) => role === "witness" && !isHidden(name));
 	const voters = witness < 0 ? [] : [...pair.servers.map(({ node }) => node), witness];
@@ -95,10 +95,10 @@ export function pairPicture({ plan, board, view, selected, isHidden }: PairInput
 			name,
 			status,
 			role,
-			votes: status === "up" ? voters.filter((voter) => voter === node || (statusOf(voter) === "up" && reaches(node, voter))).length : 0,
+			votes: status === "up" ? voters.filter((voter) => voter === node || (statusOf(voter) === "up" && canReach(node, voter))).length : 0,
 		})),
 		link: link ?? null,
-		linkStatus: first !== undefined && second !== undefined && isParted(first, second) ? "cut" : linkStatus,
+		linkStatus: first !== undefined && second !== undefined && isPartitioned(first, second) ? "cut" : linkStatus,
 		voters: voters.length,
 		witness: witness < 0 ? null : witness,
 		record: records.find(({ index }) => index === selected) ?? lost.at(-1) ?? records.at(-1) ?? null,

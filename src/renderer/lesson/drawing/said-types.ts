@@ -1,4 +1,4 @@
-/** What nodes say of themselves on the drawing of a lesson: a line below the name of each. */
+/** Types for captions: the line of text under each node's name in a lesson drawing. */
 import type { ViewProps } from "../../views/view.ts";
 
 export interface SaidLine {
@@ -7,16 +7,16 @@ export interface SaidLine {
 }
 
 export interface Said {
-	/** By node. */
+	/** By node index. */
 	readonly lines: ReadonlyMap<number, SaidLine>;
-	/** Nodes that think that they lead; they have a crown. Missing: those that the run knows as leaders. */
+	/** Nodes that consider themselves leader, drawn with a crown. Defaults to the run's known leaders. */
 	readonly leaders?: ReadonlySet<number>;
-	/** Nodes that are drawn pale, because something has not reached them yet. */
+	/** Nodes drawn dimmed, e.g. because a rumour has not reached them. */
 	readonly pale?: ReadonlySet<number>;
 }
 
 export interface SaidSource {
-	/** Full names of the facts that it is read from. */
+	/** Full names of the facts to subscribe to. */
 	readonly facts: readonly string[];
 	read(props: Omit<ViewProps, "command">): Said;
 }

@@ -1,4 +1,4 @@
-/** What nodes say of themselves on the drawing of a lesson, by the view that `::show` names. */
+/** Caption sources by the view name given in a lesson's `::show` block. */
 import { commitSaid } from "./said/commit.ts";
 import { electionsSaid } from "./said/elections.ts";
 import { gossipSaid } from "./said/gossip.ts";
@@ -20,7 +20,7 @@ const sources: { readonly [view: string]: SaidSource } = {
 	tickets: ticketsSaid,
 };
 
-/** Null: the view has a drawing of its own. */
+/** Null if the view is not drawn as a captioned cluster. */
 export function saidSourceOf(view: string): SaidSource | null {
 	return sources[view] ?? null;
 }

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { labPlan } from "../../../../test/support/lab-run.ts";
 import { hasManyServers, loadsOf } from "./server-loads.ts";
 
-test("web servers have their loads, and the mean leaves out those that crashed", () => {
+test("shows each web server's load and excludes crashed ones from the mean", () => {
 	const plan = labPlan("fifty-servers", { parameters: { servers: "3" } });
 	const loads = loadsOf(plan, [
 		{ status: "up", utilisationRatio: 1 },

@@ -1,4 +1,4 @@
-/** Drawings for lessons of services that have one: by the name that `::show` gives as its view. */
+/** Service-specific lesson drawings, by the view name given in a `::show` block. */
 import type { ComponentType } from "react";
 import { CartsDrawing } from "./CartsDrawing.tsx";
 import { ChatDrawing } from "./ChatDrawing.tsx";

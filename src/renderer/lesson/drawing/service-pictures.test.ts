@@ -1,4 +1,4 @@
-/** What drawings of services in lessons show, read out of what programs published. */
+/** Tests the view models of the carts, files and pair lesson drawings. */
 import { describe, expect, test } from "vitest";
 import { labPlan } from "../../../../test/support/lab-run.ts";
 import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
@@ -24,7 +24,7 @@ const viewOf = (statuses: readonly string[]): ProjectionSnapshot =>
 	({ virtualUs: 1, nodes: statuses.map((status) => ({ status })) }) as unknown as ProjectionSnapshot;
 const services = (...names: string[]) => new Map(names.map((name) => [name, {} as never]));
 
-describe("a shop", () => {
+describe("shop model", () => {
 	const plan = {
 		...tinyPlan(
 			{
@@ -35,30 +35,30 @@ describe("a shop", () => {
 		),
 		names: [...cartFacts],
 	};
-	const says = (node: number, name: (typeof cartFacts)[number], value: FactEntry["value"], key = ""): FactEntry => entry(plan.names, node, name, value, key);
+	const fact = (node: number, name: (typeof cartFacts)[number], value: FactEntry["value"], key = ""): FactEntry => entry(plan.names, node, name, value, key);
 
-	test("shows a cart where it is, with what its customer lost, and where it was", () => {
-		const shelves = [says(0, cartShelf, { where: "memory" }), says(1, cartShelf, { where: "memory" })];
-		const before = says(1, cartKept, { items: ["lamp", "kite"] }, "shoppers-4");
-		const after = says(0, cartKept, { items: ["globe"] }, "shoppers-4");
-		const answer = says(3, cartAnswered, { items: ["globe"], lost: ["lamp", "kite"], by: "web-1" }, "shoppers-4");
-		const picture = shopPicture({ plan, board: [...shelves, before, after, answer], view: viewOf(["up", "down", "up", "up"]) });
-		expect(picture).toMatchObject({ database: null, losers: 1, lostItems: 2 });
-		expect(picture.servers.map(({ name, status, carts }) => ({ name, status, carts }))).toEqual([
+	test("shows a cart on its current server with its losses, and as gone on the crashed one", () => {
+		const shelves = [fact(0, cartShelf, { where: "memory" }), fact(1, cartShelf, { where: "memory" })];
+		const before = fact(1, cartKept, { items: ["lamp", "kite"] }, "shoppers-4");
+		const after = fact(0, cartKept, { items: ["globe"] }, "shoppers-4");
+		const answer = fact(3, cartAnswered, { items: ["globe"], lost: ["lamp", "kite"], by: "web-1" }, "shoppers-4");
+		const model = shopPicture({ plan, board: [...shelves, before, after, answer], view: viewOf(["up", "down", "up", "up"]) });
+		expect(model).toMatchObject({ database: null, losers: 1, lostItems: 2 });
+		expect(model.servers.map(({ name, status, carts }) => ({ name, status, carts }))).toEqual([
 			{ name: "web-1", status: "up", carts: [{ number: "4", items: 1, lost: 2, isGone: false, index: answer.index }] },
 			{ name: "web-2", status: "down", carts: [{ number: "4", items: 2, lost: 0, isGone: true, index: answer.index }] },
 		]);
 	});
 
-	test("shows the database if the carts are there", () => {
-		const board = [says(0, cartShelf, { where: "database" }), says(1, cartKept, { items: ["lamp"] }, "shoppers-1")];
-		const { servers, database } = shopPicture({ plan, board, view: undefined });
+	test("shows the database if it stores the carts", () => {
+		const facts = [fact(0, cartShelf, { where: "database" }), fact(1, cartKept, { items: ["lamp"] }, "shoppers-1")];
+		const { servers, database } = shopPicture({ plan, board: facts, view: undefined });
 		expect(servers.flatMap(({ carts }) => carts)).toEqual([]);
 		expect(database).toMatchObject({ nodes: [{ name: "db", status: "up" }], carts: [{ number: "1", items: 1, lost: 0 }] });
 	});
 });
 
-describe("a file", () => {
+describe("file locations", () => {
 	const plan = {
 		...tinyPlan(
 			{
@@ -70,36 +70,36 @@ describe("a file", () => {
 		),
 		names: [...filePlacesFacts],
 	};
-	const says = (node: number, name: (typeof filePlacesFacts)[number], value: { readonly [field: string]: FactEntry["value"] }): FactEntry =>
+	const fact = (node: number, name: (typeof filePlacesFacts)[number], value: { readonly [field: string]: FactEntry["value"] }): FactEntry =>
 		entry(plan.names, node, name, value, String(value.key ?? ""));
-	const held = (node: number): FactEntry => says(node, copyHeld, { key: "1-1/00/0", copy: 3, drive: 0, bytes: 9 });
-	const line = (key: string, text: string, answer: string | null, ok = true): FactEntry => says(2, "shell.line", { key, line: text, answer, ok, span: 1 });
+	const held = (node: number): FactEntry => fact(node, copyHeld, { key: "1-1/00/0", copy: 3, drive: 0, bytes: 9 });
+	const line = (key: string, text: string, answer: string | null, ok = true): FactEntry => fact(2, "shell.line", { key, line: text, answer, ok, span: 1 });
 	const up = viewOf(["up", "up", "up"]);
 
-	test("has its copies on servers that work and that still have them", () => {
-		const copiesOf = (board: readonly FactEntry[], view = up): readonly boolean[] =>
-			filePlaces({ plan, board, view }).regions.flatMap(({ servers }) => servers.map(({ hasCopy }) => hasCopy));
+	test("counts replicas only on running servers that still hold them", () => {
+		const copiesOf = (facts: readonly FactEntry[], view = up): readonly boolean[] =>
+			filePlaces({ plan, board: facts, view }).regions.flatMap(({ servers }) => servers.map(({ hasCopy }) => hasCopy));
 		const both = [held(0), held(1)];
 		expect(copiesOf(both)).toEqual([true, true]);
 		expect(copiesOf(both, viewOf(["down", "up", "up"]))).toEqual([false, true]);
-		expect(copiesOf([...both, says(0, copiesFound, { wiped: [true], copies: [] })])).toEqual([false, true]);
+		expect(copiesOf([...both, fact(0, copiesFound, { wiped: [true], copies: [] })])).toEqual([false, true]);
 	});
 
 	test.each([
-		["nothing yet", [], "none"],
-		["a save that goes on", [line("1", "save a.jpg 1KB", null)], "saving"],
+		["no command", [], "none"],
+		["a pending save", [line("1", "save a.jpg 1KB", null)], "saving"],
 		["a save", [line("1", "save a.jpg 1KB", "saved")], "saved"],
 		["an open", [line("1", "save a.jpg 1KB", "saved"), line("2", "open a.jpg", "1 KB")], "opened"],
-		["a lost file", [line("1", "save a.jpg 1KB", "saved"), line("2", "open a.jpg", "no", false), says(2, openingEnded, { outcome: "lost" })], "lost"],
-		["no answer", [line("2", "open a.jpg", "no", false), says(2, openingEnded, { outcome: "unavailable" })], "unavailable"],
-	] as const)("tells its user of %s", (_, board, state) => {
-		expect(filePlaces({ plan, board, view: up }).user).toMatchObject({ laptop: "laptop", state });
+		["a lost file", [line("1", "save a.jpg 1KB", "saved"), line("2", "open a.jpg", "no", false), fact(2, openingEnded, { outcome: "lost" })], "lost"],
+		["an unanswered open", [line("2", "open a.jpg", "no", false), fact(2, openingEnded, { outcome: "unavailable" })], "unavailable"],
+	] as const)("reports the user's state after %s", (_, facts, state) => {
+		expect(filePlaces({ plan, board: facts, view: up }).user).toMatchObject({ laptop: "laptop", state });
 	});
 });
 
-test("two servers in different groups of a partition have no link that works", () => {
+test("the link between servers in different partition groups is shown as cut", () => {
 	const plan = labPlan("split-brain", { variant: "no-faults" });
-	const whole = {
+	const connected = {
 		virtualUs: 1,
 		nodes: plan.nodes.map(() => ({ status: "up" })),
 		links: plan.links.map(() => ({ forward: "up", backward: "up" })),
@@ -108,5 +108,5 @@ test("two servers in different groups of a partition have no link that works", (
 	const first = plan.nodes.findIndex(({ name }) => name === "server-1");
 	const partition = [[first], plan.nodes.flatMap((_, node) => (node === first ? [] : [node]))];
 	const statusIn = (view: ProjectionSnapshot): string => pairPicture({ plan, board: [], view, selected: null, isHidden: () => false }).linkStatus;
-	expect([statusIn(whole), statusIn({ ...whole, partition })]).toEqual(["up", "cut"]);
+	expect([statusIn(connected), statusIn({ ...connected, partition })]).toEqual(["up", "cut"]);
 });

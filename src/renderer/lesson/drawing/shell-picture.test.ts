@@ -22,17 +22,17 @@ const entry = (node: number, name: (typeof shellPictureFacts)[number], key: stri
 });
 const copies = [1, 2].flatMap((node) => [entry(node, "store.copy", "file/a.pdf", { version: 1 }), entry(node, "store.copy", "file/b.pdf", { version: 2 })]);
 const typed = (key: string, line: string, answer: string | null, ok = true): FactEntry => entry(0, "shell.line", key, { line, answer, ok, span: 1, tookUs: 5 });
-const picture = (lines: readonly FactEntry[], down: readonly number[] = []) =>
+const modelFor = (lines: readonly FactEntry[], down: readonly number[] = []) =>
 	shellPicture({ plan, board: [...copies, ...lines], isUp: (node) => !down.includes(node) });
 
-test("nodes that have a file are shown to the user who has asked for it", () => {
-	expect(picture([typed("1", "open a.pdf", "a.pdf")]).lines.size).toBe(0);
-	expect(picture([typed("1", "whereis a.pdf", null)]).lines.size).toBe(0);
-	const asked = picture([typed("1", "whereis b.pdf", "on 2"), typed("2", "whereis a.pdf", "on 2"), typed("3", "whereis c.pdf", "not found", false)]);
-	expect([...asked.lines]).toEqual([1, 2].map((node) => [node, { text: "has a.pdf", tone: "good" }]));
-	expect(asked.laptop?.lines.map(({ tookUs }) => tookUs)).toEqual([5, 5, 5]);
+test("shows the nodes that hold a file only after a successful whereis", () => {
+	expect(modelFor([typed("1", "open a.pdf", "a.pdf")]).lines.size).toBe(0);
+	expect(modelFor([typed("1", "whereis a.pdf", null)]).lines.size).toBe(0);
+	const located = modelFor([typed("1", "whereis b.pdf", "on 2"), typed("2", "whereis a.pdf", "on 2"), typed("3", "whereis c.pdf", "not found", false)]);
+	expect([...located.lines]).toEqual([1, 2].map((node) => [node, { text: "has a.pdf", tone: "good" }]));
+	expect(located.laptop?.lines.map(({ tookUs }) => tookUs)).toEqual([5, 5, 5]);
 });
 
-test("a node that is down has nothing to offer", () => {
-	expect([...picture([typed("1", "whereis a.pdf", "on 2")], [1]).lines.keys()]).toEqual([2]);
+test("omits crashed nodes", () => {
+	expect([...modelFor([typed("1", "whereis a.pdf", "on 2")], [1]).lines.keys()]).toEqual([2]);
 });

@@ -1,8 +1,8 @@
-/** What the drawing of a cluster with a command line shows: the laptop's lines, and the nodes that have a file for which its user has asked. Pure. */
+/** View model for the shell lesson drawing: the laptop's commands, and captions for the nodes that hold a file. Pure. */
 import { copyStored } from "../../../os/store/fact-names.ts";
 import type { Plan } from "../../../shared/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { lessonShellStrings as says } from "../../strings/views/lesson-shell.ts";
+import { lessonShellStrings as labels } from "../../strings/views/lesson-shell.ts";
 import { entriesOf } from "../../views/parts/members.ts";
 import { textIn } from "../../views/parts/values.ts";
 import { type Laptop, shellFacts, shellOf } from "../../views/shell/model.ts";
@@ -21,12 +21,12 @@ interface ShellInput {
 	readonly isUp: (node: number) => boolean;
 }
 
-/** Places are shown only to those who ask for them: `whereis budget.pdf`. */
-export function shellPicture({ plan, board, isUp }: ShellInput): ShellPicture {
+/** Reveals a file's location only after the user asks for it, e.g. `whereis budget.pdf`. */
+export function shellPicture({ plan, board: facts, isUp }: ShellInput): ShellPicture {
 	const nameOf = ({ name }: FactEntry): string => plan.names[name] ?? "";
-	const [laptop] = shellOf({ plan, board, nameOf });
-	const asked = laptop?.lines.filter(({ line, answer, ok }) => ok && answer !== null && /^\s*whereis\s/.test(line)).at(-1);
-	const file = asked?.line.trim().split(/\s+/)[1] ?? "";
-	const has = entriesOf({ board, nameOf }, copyStored).filter((entry) => textIn(entry.value, "key") === `file/${file}` && isUp(entry.node));
-	return { laptop, lines: new Map(has.map(({ node }) => [node, { text: says.has(file), tone: "good" }])) };
+	const [laptop] = shellOf({ plan, board: facts, nameOf });
+	const lastWhereis = laptop?.lines.filter(({ line, answer, ok }) => ok && answer !== null && /^\s*whereis\s/.test(line)).at(-1);
+	const file = lastWhereis?.line.trim().split(/\s+/)[1] ?? "";
+	const copies = entriesOf({ board: facts, nameOf }, copyStored).filter((entry) => textIn(entry.value, "key") === `file/${file}` && isUp(entry.node));
+	return { laptop, lines: new Map(copies.map(({ node }) => [node, { text: labels.has(file), tone: "good" }])) };
 }

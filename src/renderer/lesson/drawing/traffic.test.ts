@@ -14,7 +14,7 @@ const plan = {
 	names: ["ask", "result"],
 } as unknown as Plan;
 
-test("messages, answers and losses are told for each direction of the links that they cross", () => {
+test("counts requests, replies and losses per link and direction along the route", () => {
 	const message = { from: 0, to: 1, name: 0, isReply: false, fate: "delivered" };
 	const traffic = trafficOf(plan, [message, message, { ...message, from: 1, to: 0, name: 1 }, { ...message, fate: "lost" }]);
 	expect(traffic).toContainEqual({ link: 0, backward: false, form: "request", count: 2 });

@@ -1,7 +1,4 @@
-/**
- * What crosses the links of a drawing: in which direction messages and answers go, and whether some are lost. Single messages
- * would come and go too fast to be seen, so the drawing tells what crossed in the last moment. Pure.
- */
+/** Aggregates recent messages into counts per link, direction and kind. Individual messages are too fast to see. Pure. */
 import { Routes } from "../../../shared/drawing/message-path.ts";
 import type { Plan } from "../../../shared/plan.ts";
 import { indexOf } from "../../../shared/plan-index.ts";
@@ -16,14 +13,14 @@ export interface CrossedBy {
 
 export interface LinkTraffic {
 	readonly link: number;
-	/** From the link's end b to its end a. */
+	/** From end b to end a. */
 	readonly backward: boolean;
 	readonly form: "request" | "answer" | "lost";
 	readonly count: number;
 }
 
-/** Programs may answer by plain messages too. */
-const answerName = /respon|reply|ack|pong|answer|voted|result|granted/i;
+/** Recognises replies that programs send as plain messages. */
+const replyNamePattern = /respon|reply|ack|pong|answer|voted|result|granted/i;
 
 export function trafficOf(plan: Plan, messages: readonly CrossedBy[]): readonly LinkTraffic[] {
 	const routes = new Routes(
@@ -33,13 +30,13 @@ export function trafficOf(plan: Plan, messages: readonly CrossedBy[]): readonly 
 	const { linkBetween } = indexOf(plan);
 	const counts = new Map<string, LinkTraffic>();
 	for (const { from, to, name, isReply, fate } of messages) {
-		const form = fate === "lost" ? "lost" : isReply || answerName.test(plan.names[name] ?? "") ? "answer" : "request";
-		const way = routes.between(from, to);
-		for (const [index, vertex] of way.slice(1).entries()) {
-			const before = way[index] as number;
-			const link = linkBetween(before, vertex);
+		const form = fate === "lost" ? "lost" : isReply || replyNamePattern.test(plan.names[name] ?? "") ? "answer" : "request";
+		const route = routes.between(from, to);
+		for (const [index, vertex] of route.slice(1).entries()) {
+			const previous = route[index] as number;
+			const link = linkBetween(previous, vertex);
 			if (link === undefined) continue;
-			const backward = plan.links[link]?.b === before;
+			const backward = plan.links[link]?.b === previous;
 			const key = `${link} ${backward} ${form}`;
 			counts.set(key, { link, backward, form, count: (counts.get(key)?.count ?? 0) + 1 });
 		}

@@ -1,40 +1,40 @@
-/** What crossed the links of a run in the moment before the time that is shown. */
+/** Hook for the link traffic in a short window before a run's displayed time. */
 import { useEffect, useState } from "react";
 import type { RunController } from "../../state/run-controller.ts";
 import { isPlaying, shownUs } from "../../state/run-state.ts";
 import { type LinkTraffic, trafficOf } from "./traffic.ts";
 
-const momentUs = 120_000;
+const windowUs = 120_000;
 const messagesMax = 1_000;
-const everyMs = 600;
-const none: readonly LinkTraffic[] = [];
+const refreshIntervalMs = 600;
+const noTraffic: readonly LinkTraffic[] = [];
 
 export function useTraffic(run: RunController): readonly LinkTraffic[] {
-	const [traffic, setTraffic] = useState(none);
+	const [traffic, setTraffic] = useState(noTraffic);
 	useEffect(() => {
-		const left = new AbortController();
-		let [askedUs, isBusy, timer]: [number, boolean, ReturnType<typeof setTimeout> | undefined] = [-1, false, undefined];
-		const look = async (): Promise<void> => {
+		const controller = new AbortController();
+		let [requestedUs, isBusy, timer]: [number, boolean, ReturnType<typeof setTimeout> | undefined] = [-1, false, undefined];
+		const refresh = async (): Promise<void> => {
 			const toUs = Math.floor(shownUs(run.state));
-			if (isBusy || left.signal.aborted || toUs === askedUs) return;
+			if (isBusy || controller.signal.aborted || toUs === requestedUs) return;
 			isBusy = true;
-			askedUs = toUs;
-			const range = { fromUs: Math.max(0, toUs - momentUs), toUs };
-			const found = await run.look("log.messages", { ...range, nodes: null, limit: messagesMax }, left.signal);
-			if (found !== undefined) setTraffic(trafficOf(run.plan, found.messages));
+			requestedUs = toUs;
+			const range = { fromUs: Math.max(0, toUs - windowUs), toUs };
+			const reply = await run.look("log.messages", { ...range, nodes: null, limit: messagesMax }, controller.signal);
+			if (reply !== undefined) setTraffic(trafficOf(run.plan, reply.messages));
 			timer = setTimeout(
 				() => {
 					isBusy = false;
-					void look();
+					void refresh();
 				},
-				isPlaying(run.state) ? everyMs : 0,
+				isPlaying(run.state) ? refreshIntervalMs : 0,
 			);
 		};
-		void look();
-		const leave = run.store.subscribe(() => void look());
+		void refresh();
+		const unsubscribe = run.store.subscribe(() => void refresh());
 		return () => {
-			leave();
-			left.abort();
+			unsubscribe();
+			controller.abort();
 			clearTimeout(timer);
 		};
 	}, [run]);

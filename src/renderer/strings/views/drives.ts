@@ -28,5 +28,5 @@ export const drivesStrings = {
 	now: (value: string) => `${value} at the time shown`,
 	onDay: (day: number) => `${Math.round(day)} d`,
 	losses: "Lost data and causes",
-	loss: (count: number, why: string) => `${plural(count, "stripe")} when ${why}`,
+	loss: (count: number, reason: string) => `${plural(count, "stripe")} when ${reason}`,
 } as const;

@@ -20,8 +20,8 @@ export const filesStrings = {
 	moves: (count: number) => `${plural(count, "replica")} being copied`,
 	move: (path: string, label: string, from: string, to: string) => `${path || "unknown file"}, block ${label}: ${from} to ${to}`,
 	comes: (label: string, from: string) => `→ ${label} from ${from}`,
-	copy: (path: string, label: string, isHarmed: boolean) => `${path || "unknown file"}, block ${label}${isHarmed ? ", corrupted, not detected yet" : ""}`,
-	standing: (standing: number, wanted: number) => `${standing} of ${wanted}`,
-	block: (number: number, standing: number, wanted: number) => `Block ${number}: ${standing} of ${plural(wanted, "replica")} available`,
+	copy: (path: string, label: string, isCorrupted: boolean) => `${path || "unknown file"}, block ${label}${isCorrupted ? ", corrupted, not detected yet" : ""}`,
+	standing: (available: number, wanted: number) => `${available} of ${wanted}`,
+	block: (number: number, available: number, wanted: number) => `Block ${number}: ${available} of ${plural(wanted, "replica")} available`,
 	blockLost: (number: number) => `Block ${number} is lost`,
 } as const;

@@ -14,7 +14,7 @@ export const jobsStrings = {
 	takenOver: (count: number) => plural(count, "takeover"),
 	states: { queued: "waiting", running: "running", done: "done", failed: "failed", killed: "killed" } as { readonly [state: string]: string },
 	steps: (done: number, steps: number) => `${done} of ${plural(steps, "step")}`,
-	track: (stretches: readonly string[]) => (stretches.length === 0 ? "no steps done yet" : stretches.join("; ")),
+	track: (segments: readonly string[]) => (segments.length === 0 ? "no steps done yet" : segments.join("; ")),
 	stretch: (node: string, from: number, to: number) => `steps ${from + 1} to ${to} by ${node}`,
 	legend: { stretch: "steps of one node", saved: "checkpoint", flame: "another node took over" },
 	on: (node: string) => `on ${node}`,

@@ -1,4 +1,4 @@
-/** Texts of the drawing of clocks and texts that they order, in lessons. */
+/** Texts of the clocks drawing in lessons. */
 export const lessonClocksStrings = {
 	clocks: "Clocks of the nodes",
 	clock: (name: string) => `Clock of ${name}`,

@@ -1,7 +1,7 @@
 /** Texts of the drawing of atomic commit in lessons, where a transaction is a trip with several parts. */
 
 export const lessonCommitStrings = {
-	part: (place: number) => ["flight", "hotel", "car"][place] ?? `part ${place + 1}`,
+	part: (index: number) => ["flight", "hotel", "car"][index] ?? `part ${index + 1}`,
 	asks: "“Can you book?”",
 	decided: { commit: "decided: book", abort: "decided: cancel" },
 	yes: (part: string) => `${part}: yes`,

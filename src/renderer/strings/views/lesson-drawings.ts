@@ -1,4 +1,4 @@
-/** Texts of the drawings of lessons: what each node says. */
+/** Node captions and chat texts of lesson drawings. */
 import { formatThousands } from "../../../shared/units.ts";
 
 export const lessonElectionStrings = {

@@ -24,7 +24,7 @@ export const shellStrings = {
 	diskOf: ({ diskWrites, diskSyncs, diskReads }: { readonly diskWrites: number; readonly diskSyncs: number; readonly diskReads: number }) =>
 		[[diskWrites, "write"] as const, [diskSyncs, "sync"] as const, [diskReads, "read"] as const]
 			.filter(([count]) => count !== 0)
-			.map(([count, what]) => plural(count, what))
+			.map(([count, noun]) => plural(count, noun))
 			.join(", ") || "–",
 	share: "Time",
 	summary: (nodes: number, messages: number, writes: number) => `${plural(nodes, "node")}, ${plural(messages, "message")}, ${plural(writes, "disk write")}`,

@@ -9,7 +9,7 @@ const clock = (us: number): string => {
 const millis = (us: number): string => (us < 10_000 ? `${(us / 1_000).toFixed(1)} ms` : `${Math.round(us / 1_000)} ms`);
 
 export const streamingStrings = {
-	/** The drawing of lessons. */
+	/** For the lesson drawing. */
 	lesson: {
 		label: "The film",
 		cities: "Cities with servers",

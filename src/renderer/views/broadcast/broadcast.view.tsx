@@ -1,6 +1,6 @@
-/** Broadcast: a column a member with what it was given, in its order; what came before its cause stands out. */
+/** Broadcast view: each member's messages in delivery order, with causal-order violations marked. */
 import type { ReactElement } from "react";
-import { broadcastStrings as says } from "../../strings/views/broadcast.ts";
+import { broadcastStrings as labels } from "../../strings/views/broadcast.ts";
 import "./broadcast.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -13,52 +13,52 @@ import { Verdicts } from "../parts/Verdicts.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { broadcastFacts, type Given, type Reader, type Talk, talkOf } from "./model.ts";
 
-const givenMax = 6;
-const readersMax = 6;
-const hues = 6;
+const deliveriesMax = 6;
+const receiversMax = 6;
+const hueCount = 6;
 
 function BroadcastView(props: ViewProps): ReactElement {
-	const talk = talkOf(props);
-	if (talk.posted === 0) return <EmptyView />;
+	const model = talkOf(props);
+	if (model.posted === 0) return <EmptyView />;
 	return (
 		<div className="view">
-			<Verdict talk={talk} />
-			<Section title={says.order}>
+			<StatusSummary talk={model} />
+			<Section title={labels.order}>
 				<div className="broadcast-columns">
-					{talk.readers.slice(0, readersMax).map((reader) => (
-						<Column key={reader.node} reader={reader} />
+					{model.readers.slice(0, receiversMax).map((receiver) => (
+						<Column key={receiver.node} reader={receiver} />
 					))}
 				</div>
 				<Legend items={legend} />
 			</Section>
-			<AgainstBook title={says.cost} counted={talk.delivered / talk.posted} formula={says.formula} expected={Math.max(0, talk.readers.length - 1)} />
+			<AgainstBook title={labels.cost} counted={model.delivered / model.posted} formula={labels.formula} expected={Math.max(0, model.readers.length - 1)} />
 		</div>
 	);
 }
 
-function Verdict({ talk: { readers, delivered, deliveriesDue } }: { readonly talk: Talk }): ReactElement {
-	const tooEarly = readers.reduce((sum, reader) => sum + reader.tooEarly, 0);
+function StatusSummary({ talk: { readers, delivered, deliveriesDue } }: { readonly talk: Talk }): ReactElement {
+	const tooEarly = readers.reduce((sum, receiver) => sum + receiver.tooEarly, 0);
 	return (
 		<Verdicts>
-			{tooEarly > 0 ? <Badge tone="bad" icon="warning" text={says.tooEarly(tooEarly)} /> : <Badge tone="good" icon="check" text={says.inOrder} />}
-			<span className="soft">{says.counts(delivered, deliveriesDue)}</span>
+			{tooEarly > 0 ? <Badge tone="bad" icon="warning" text={labels.tooEarly(tooEarly)} /> : <Badge tone="good" icon="check" text={labels.inOrder} />}
+			<span className="soft">{labels.counts(delivered, deliveriesDue)}</span>
 		</Verdicts>
 	);
 }
 
 const Column = memoRow(function Column({ reader: { name, status, given } }: { readonly reader: Reader }): ReactElement {
-	const shown = given.slice(-givenMax);
+	const shown = given.slice(-deliveriesMax);
 	const hidden = given.length - shown.length;
 	return (
 		<section className="broadcast-column" aria-label={name}>
 			<h4>
 				{name} {status !== "up" && <StatusBadge status={status} />}
 			</h4>
-			<p className="soft">{given.length === 0 ? says.nothing : hidden > 0 ? says.earlier(hidden) : " "}</p>
+			<p className="soft">{given.length === 0 ? labels.nothing : hidden > 0 ? labels.earlier(hidden) : " "}</p>
 			<ol>
-				{shown.map((one) => (
-					<li key={one.id}>
-						<Message given={one} />
+				{shown.map((delivery) => (
+					<li key={delivery.id}>
+						<Message given={delivery} />
 					</li>
 				))}
 			</ol>
@@ -66,28 +66,28 @@ const Column = memoRow(function Column({ reader: { name, status, given } }: { re
 	);
 });
 
-function Message({ given }: { readonly given: Given }): ReactElement {
-	const { sender, place, isOwn, isAnswer, tooEarlyFor, index } = given;
+function Message({ given: delivery }: { readonly given: Given }): ReactElement {
+	const { sender, place, isOwn, isAnswer, tooEarlyFor, index } = delivery;
 	return (
-		<Stated by={index} className={`broadcast-message hue-${place % hues} ${isOwn ? "is-own" : ""} ${tooEarlyFor === null ? "" : "is-early"}`}>
-			<span>{shortText(given)}</span>
-			{isAnswer && <span className="broadcast-by">{says.by(sender)}</span>}
-			{isOwn && <span className="hidden-visually">{says.own}</span>}
-			{tooEarlyFor !== null && <span className="broadcast-early">⚠ {says.early(shortText(tooEarlyFor))}</span>}
+		<Stated by={index} className={`broadcast-message hue-${place % hueCount} ${isOwn ? "is-own" : ""} ${tooEarlyFor === null ? "" : "is-early"}`}>
+			<span>{shortText(delivery)}</span>
+			{isAnswer && <span className="broadcast-by">{labels.by(sender)}</span>}
+			{isOwn && <span className="hidden-visually">{labels.own}</span>}
+			{tooEarlyFor !== null && <span className="broadcast-early">⚠ {labels.early(shortText(tooEarlyFor))}</span>}
 		</Stated>
 	);
 }
 
-/** Without the words around it: `node-2 asks 3` is `? node-2 #3`, and what answers it `↳ node-2 #3`. */
+/** Abbreviates `node-2 asks 3` to `? node-2 #3`, and its reply to `↳ node-2 #3`. */
 function shortText({ text, isAnswer }: Pick<Given, "text" | "isAnswer">): string {
-	return `${isAnswer ? says.answer : says.question} ${text.replace(/^re: /, "").replace(/ asks (\d+)$/, " #$1")}`;
+	return `${isAnswer ? labels.answer : labels.question} ${text.replace(/^re: /, "").replace(/ asks (\d+)$/, " #$1")}`;
 }
 
 const legend: readonly LegendItem[] = [
-	{ id: "question", sign: <strong>{says.question}</strong>, text: says.legend.question },
-	{ id: "answer", sign: <strong>{says.answer}</strong>, text: says.legend.answer },
-	{ id: "own", sign: <span className="broadcast-message is-own hue-3">·</span>, text: says.legend.own },
-	{ id: "early", sign: <span className="broadcast-message is-early">⚠</span>, text: says.legend.early },
+	{ id: "question", sign: <strong>{labels.question}</strong>, text: labels.legend.question },
+	{ id: "answer", sign: <strong>{labels.answer}</strong>, text: labels.legend.answer },
+	{ id: "own", sign: <span className="broadcast-message is-own hue-3">·</span>, text: labels.legend.own },
+	{ id: "early", sign: <span className="broadcast-message is-early">⚠</span>, text: labels.legend.early },
 ];
 
-export const view: ServiceView = { services: ["broadcast"], title: says.title, explains: says.explains, facts: broadcastFacts, Component: BroadcastView };
+export const view: ServiceView = { services: ["broadcast"], title: labels.title, explains: labels.explains, facts: broadcastFacts, Component: BroadcastView };

@@ -1,4 +1,4 @@
-/** What the view of broadcast draws: what each member was given, in which order, and what it was given too early. Pure. */
+/** View model for broadcast: each member's delivery order and its causal-order violations. Pure. */
 import { messageDelivered, messagePosted } from "../../../os/broadcast/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { entriesOf, type Member, membersOf } from "../parts/members.ts";
@@ -7,24 +7,24 @@ import type { ViewProps } from "../view.ts";
 
 export const broadcastFacts = [messagePosted, messageDelivered];
 
-type Parts = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
 
 export interface Given {
-	/** Sender and number. */
+	/** Sender and sequence number. */
 	readonly id: string;
 	readonly sender: string;
-	/** By the sender's place, for its hue. */
+	/** The sender's index among the members; selects the hue. */
 	readonly place: number;
 	readonly text: string;
 	readonly isAnswer: boolean;
 	readonly isOwn: boolean;
-	/** A message that its sender had been given and this member had not; null: nothing is missing. */
+	/** A causal predecessor that this member had not yet received; null if none. */
 	readonly tooEarlyFor: Pick<Given, "sender" | "text" | "isAnswer"> | null;
 	readonly index: number;
 }
 
 export interface Reader extends Member {
-	/** In the order in which it was given them, its own included; oldest first. */
+	/** In delivery order, including the member's own posts. */
 	readonly given: readonly Given[];
 	readonly tooEarly: number;
 }
@@ -32,33 +32,33 @@ export interface Reader extends Member {
 export interface Talk {
 	readonly readers: readonly Reader[];
 	readonly posted: number;
-	/** Of all posts and all members but the sender. */
+	/** Total over all posts, excluding delivery to the sender. */
 	readonly delivered: number;
 	readonly deliveriesDue: number;
 }
 
 const answerPrefix = "re: ";
 
-export function talkOf(props: Parts): Talk {
+export function talkOf(props: ModelInput): Talk {
 	const members = membersOf(props, "broadcast");
-	const placeOf = new Map(members.map(({ node }, place) => [node, place]));
+	const memberIndexOf = new Map(members.map(({ node }, memberIndex) => [node, memberIndex]));
 	const posted = entriesOf(props, messagePosted);
 	const delivered = entriesOf(props, messageDelivered);
 	const posts = new Map(posted.map((entry) => [entry.key, entry]));
-	const pasts = pastsOf(posted, delivered);
-	const said = (key: string): Pick<Given, "sender" | "place" | "text" | "isAnswer"> => {
+	const checked = checkCausalOrder(posted, delivered);
+	const describe = (key: string): Pick<Given, "sender" | "place" | "text" | "isAnswer"> => {
 		const post = posts.get(key);
-		const place = placeOf.get(post?.node ?? -1) ?? 0;
+		const place = memberIndexOf.get(post?.node ?? -1) ?? 0;
 		const text = textIn(post?.value, "text");
 		return { sender: members[place]?.name ?? "", place, text, isAnswer: text.startsWith(answerPrefix) };
 	};
-	const readers = members.map((member) => {
-		const own = pasts.filter(({ entry }) => entry.node === member.node);
+	const readers = members.map((member): Reader => {
+		const own = checked.filter(({ entry }) => entry.node === member.node);
 		const given = own.map(({ entry, missing }) => ({
 			id: entry.key,
-			...said(entry.key),
+			...describe(entry.key),
 			isOwn: posts.get(entry.key)?.node === entry.node,
-			tooEarlyFor: missing === null ? null : said(missing),
+			tooEarlyFor: missing === null ? null : describe(missing),
 			index: entry.index,
 		}));
 		return { ...member, given, tooEarly: given.filter(({ tooEarlyFor }) => tooEarlyFor !== null).length };
@@ -66,34 +66,33 @@ export function talkOf(props: Parts): Talk {
 	return { readers, posted: posted.length, delivered: delivered.length, deliveriesDue: posted.length * Math.max(0, members.length - 1) };
 }
 
-interface Judged {
+interface CheckedDelivery {
 	readonly entry: FactEntry;
-	/** Key of a message that should have come before; null: none. */
+	/** Key of a causal predecessor that was not delivered first; null if none. */
 	readonly missing: string | null;
 }
 
 /**
- * Walks through all that was posted and delivered, in order, with what each member has been given so far: the past
- * of a message is what its sender had been given when it posted it, and all of that came before at everybody.
- * A board keeps only the latest: of a message whose post is no longer on it nobody can say who was given it.
+ * Replays posts and deliveries in event order. A message depends on everything its sender had received before posting it. Only the
+ * latest facts are retained, so messages whose post was evicted are not treated as dependencies.
  */
-function pastsOf(posted: readonly FactEntry[], delivered: readonly FactEntry[]): readonly Judged[] {
-	const given = new Map<number, Set<string>>();
-	const directPasts = new Map<string, readonly string[]>();
+function checkCausalOrder(posted: readonly FactEntry[], delivered: readonly FactEntry[]): readonly CheckedDelivery[] {
+	const receivedByNode = new Map<number, Set<string>>();
+	const dependencies = new Map<string, readonly string[]>();
 	const posts = new Set(posted);
 	const entries = [...posted, ...delivered].sort((a, b) => a.index - b.index);
 	return entries.map((entry) => {
-		const own = given.get(entry.node) ?? new Set<string>();
-		given.set(entry.node, own);
+		const received = receivedByNode.get(entry.node) ?? new Set<string>();
+		receivedByNode.set(entry.node, received);
 		let missing: string | null = null;
-		// A post is a message of the member's own: it has been given it by sending it.
+		// Posting counts as delivery to the sender.
 		if (posts.has(entry))
-			directPasts.set(
+			dependencies.set(
 				entry.key,
-				[...own].filter((key) => directPasts.has(key)),
+				[...received].filter((key) => dependencies.has(key)),
 			);
-		else missing = (directPasts.get(entry.key) ?? []).find((key) => !own.has(key)) ?? null;
-		own.add(entry.key);
+		else missing = (dependencies.get(entry.key) ?? []).find((key) => !received.has(key)) ?? null;
+		received.add(entry.key);
 		return { entry, missing };
 	});
 }

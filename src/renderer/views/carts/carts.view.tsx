@@ -1,9 +1,9 @@
 /**
- * Shopping carts: where they are kept, a shelf a server or one in the database, and what each shopper sees: a box
- * a thing, crossed out when the shop had confirmed it and does not show it any more.
+ * Carts view: where carts are stored (a shelf per server, or the database) and each shopper's items. Confirmed items that later
+ * disappeared are crossed out.
  */
 import type { ReactElement } from "react";
-import { cartsStrings as says } from "../../strings/views/carts.ts";
+import { cartsStrings as labels } from "../../strings/views/carts.ts";
 import { type CartRow, cartFacts, type KeptCart, readCarts, type Shelf } from "./model.ts";
 import "./carts.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
@@ -15,28 +15,28 @@ import { Section } from "../parts/Section.tsx";
 import { Verdicts } from "../parts/Verdicts.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 
-/** Boxes of a row, so that rows line up. */
+/** Rows are padded to this many cells so that they line up. */
 const cellsMin = 8;
-/** Rows that are drawn; a lab may have a thousand shoppers. */
+/** A lab can have a thousand shoppers. */
 const rowsMax = 200;
 
 function CartsView(props: ViewProps): ReactElement {
 	const { rows, servers, database } = readCarts(props);
 	if (servers.length === 0 && rows.length === 0) return <EmptyView />;
-	const losers = rows.filter(({ lost }) => lost.length > 0);
-	const things = losers.reduce((sum, { lost }) => sum + lost.length, 0);
+	const rowsWithLoss = rows.filter(({ lost }) => lost.length > 0);
+	const lostItems = rowsWithLoss.reduce((sum, { lost }) => sum + lost.length, 0);
 	return (
 		<div className="view carts">
 			<Verdicts>
 				{rows.length === 0 ? (
-					<Badge tone="quiet" icon="empty" text={says.noneYet} />
-				) : losers.length === 0 ? (
-					<Badge tone="good" icon="check" text={says.nothingLost(rows.length)} />
+					<Badge tone="quiet" icon="empty" text={labels.noneYet} />
+				) : rowsWithLoss.length === 0 ? (
+					<Badge tone="good" icon="check" text={labels.nothingLost(rows.length)} />
 				) : (
-					<Badge tone="bad" icon="cross" text={says.lost(things, losers.length)} />
+					<Badge tone="bad" icon="cross" text={labels.lost(lostItems, rowsWithLoss.length)} />
 				)}
 			</Verdicts>
-			<Section title={says.shelves} aside={<span className="soft">{says.shelvesHint}</span>}>
+			<Section title={labels.shelves} aside={<span className="soft">{labels.shelvesHint}</span>}>
 				<ul className="carts-shelves">
 					{servers.map((shelf) => (
 						<ServerShelf key={shelf.node} shelf={shelf} />
@@ -44,8 +44,8 @@ function CartsView(props: ViewProps): ReactElement {
 					{database !== null && <DatabaseShelf carts={database} />}
 				</ul>
 			</Section>
-			<Section title={says.shoppers} aside={<Legend items={legend} />}>
-				{rows.length === 0 && <p className="soft">{says.noneYet}</p>}
+			<Section title={labels.shoppers} aside={<Legend items={legend} />}>
+				{rows.length === 0 && <p className="soft">{labels.noneYet}</p>}
 				<ul className="carts-rows">
 					{rows.slice(0, rowsMax).map((row) => (
 						<Shopper key={row.cart} row={row} />
@@ -65,12 +65,12 @@ const ServerShelf = memoRow(function ServerShelf({ shelf: { name, status, where,
 					<strong>{name}</strong>
 				</Stated>
 				<StatusBadge status={status} />
-				<span className="soft">{where === "memory" ? (isEmpty ? says.noneHere : says.memory) : says.passesOn}</span>
+				<span className="soft">{where === "memory" ? (isEmpty ? labels.noneHere : labels.memory) : labels.passesOn}</span>
 			</p>
 			<Chips carts={carts} />
 			{gone.length > 0 && (
 				<p className="carts-gone">
-					<Badge tone="bad" icon="fire" text={says.goneWith(gone.length)} />
+					<Badge tone="bad" icon="fire" text={labels.goneWith(gone.length)} />
 				</p>
 			)}
 			<Chips carts={gone} look="is-gone" />
@@ -82,22 +82,22 @@ const DatabaseShelf = memoRow(function DatabaseShelf({ carts }: { readonly carts
 	return (
 		<li className="carts-shelf is-database">
 			<p className="carts-shelf-head">
-				<strong>{says.database}</strong>
-				<Badge tone="accent" icon="disk" text={says.databaseNote} />
+				<strong>{labels.database}</strong>
+				<Badge tone="accent" icon="disk" text={labels.databaseNote} />
 			</p>
 			<Chips carts={carts} />
 		</li>
 	);
 });
 
-function Chips({ carts, look = "" }: { readonly carts: readonly KeptCart[]; readonly look?: string }): ReactElement | null {
+function Chips({ carts, look: modifier = "" }: { readonly carts: readonly KeptCart[]; readonly look?: string }): ReactElement | null {
 	if (carts.length === 0) return null;
 	return (
-		<ul className={`carts-chips ${look}`}>
+		<ul className={`carts-chips ${modifier}`}>
 			{carts.slice(0, rowsMax).map(({ cart, things, index }) => (
 				<li key={cart}>
-					<Stated by={index} className="carts-chip number" title={says.cartChip(cart, things)}>
-						<span className="hidden-visually">{says.cartChip(cart, things)}</span>
+					<Stated by={index} className="carts-chip number" title={labels.cartChip(cart, things)}>
+						<span className="hidden-visually">{labels.cartChip(cart, things)}</span>
 						<span aria-hidden="true">
 							{shortName(cart)}
 							<b>{things}</b>
@@ -109,42 +109,42 @@ function Chips({ carts, look = "" }: { readonly carts: readonly KeptCart[]; read
 	);
 }
 
-/** `shoppers-12` is cart 12 to the eye. */
+/** `shoppers-12` becomes `12`. */
 function shortName(cart: string): string {
 	return /-(\d+)$/.exec(cart)?.[1] ?? cart;
 }
 
 const Shopper = memoRow(function Shopper({ row }: { readonly row: CartRow }): ReactElement {
 	const { cart, items, lost, by, index } = row;
-	const empty = Math.max(0, cellsMin - items.length - lost.length);
+	const emptyCells = Math.max(0, cellsMin - items.length - lost.length);
 	return (
 		<li className={`carts-row ${lost.length > 0 ? "has-lost" : ""} ${litClass(useLit(index))}`}>
 			<Stated by={index} className="view-link carts-name of-box" title={cart}>
-				{says.cart(shortName(cart))}
+				{labels.cart(shortName(cart))}
 				<span className="hidden-visually">, {cart}</span>
 			</Stated>
-			<ol className="carts-cells" aria-label={says.cellsOf(cart)}>
+			<ol className="carts-cells" aria-label={labels.cellsOf(cart)}>
 				{items.map((item) => (
-					<li key={item} className="carts-cell is-there" title={says.cellThere(item)}>
-						<span className="hidden-visually">{says.cellThere(item)}</span>
+					<li key={item} className="carts-cell is-there" title={labels.cellThere(item)}>
+						<span className="hidden-visually">{labels.cellThere(item)}</span>
 					</li>
 				))}
 				{lost.map((item) => (
-					<li key={`lost ${item}`} className="carts-cell is-lost" title={says.cellLost(item)}>
-						<span className="hidden-visually">{says.cellLost(item)}</span>
+					<li key={`lost ${item}`} className="carts-cell is-lost" title={labels.cellLost(item)}>
+						<span className="hidden-visually">{labels.cellLost(item)}</span>
 						<span aria-hidden="true">✕</span>
 					</li>
 				))}
-				{Array.from({ length: empty }, (_, place) => place).map((place) => (
-					<li key={`empty ${place}`} className="carts-cell" aria-hidden="true" />
+				{Array.from({ length: emptyCells }, (_, slot) => slot).map((slot) => (
+					<li key={`empty ${slot}`} className="carts-cell" aria-hidden="true" />
 				))}
 			</ol>
 			{lost.length > 0 ? (
-				<span className="carts-lost">{says.lostThings(lost.join(", "))}</span>
+				<span className="carts-lost">{labels.lostThings(lost.join(", "))}</span>
 			) : (
-				<span className="soft number" title={says.from(by)}>
+				<span className="soft number" title={labels.from(by)}>
 					{items.length}
-					<span className="hidden-visually"> {says.thingsFrom(by)}</span>
+					<span className="hidden-visually"> {labels.thingsFrom(by)}</span>
 				</span>
 			)}
 		</li>
@@ -152,8 +152,14 @@ const Shopper = memoRow(function Shopper({ row }: { readonly row: CartRow }): Re
 });
 
 const legend: readonly LegendItem[] = [
-	{ id: "there", sign: <span className="carts-cell is-there" />, text: says.legend.there },
-	{ id: "lost", sign: <span className="carts-cell is-lost">✕</span>, text: says.legend.lost },
+	{ id: "there", sign: <span className="carts-cell is-there" />, text: labels.legend.there },
+	{ id: "lost", sign: <span className="carts-cell is-lost">✕</span>, text: labels.legend.lost },
 ];
 
-export const view: ServiceView = { services: ["cart-server", "shoppers"], title: says.title, explains: says.explains, facts: cartFacts, Component: CartsView };
+export const view: ServiceView = {
+	services: ["cart-server", "shoppers"],
+	title: labels.title,
+	explains: labels.explains,
+	facts: cartFacts,
+	Component: CartsView,
+};

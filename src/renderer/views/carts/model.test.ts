@@ -1,4 +1,4 @@
-/** What the view of carts draws, read out of what shoppers and servers stated. */
+/** Tests the carts view model. */
 import { expect, test } from "vitest";
 import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import { cartAnswered, cartKept, cartShelf } from "../../../os/carts/fact-names.ts";
@@ -11,7 +11,7 @@ const plan = {
 	names: [...cartFacts],
 };
 let index = 0;
-const says = (node: number, name: (typeof cartFacts)[number], value: FactEntry["value"], key = ""): FactEntry => ({
+const fact = (node: number, name: (typeof cartFacts)[number], value: FactEntry["value"], key = ""): FactEntry => ({
 	node,
 	name: cartFacts.indexOf(name),
 	key,
@@ -19,24 +19,24 @@ const says = (node: number, name: (typeof cartFacts)[number], value: FactEntry["
 	atUs: 0,
 	value,
 });
-const read = (board: readonly FactEntry[], down = -1) =>
-	readCarts({ plan, board, statusOf: (node) => (node === down ? "down" : "up"), nameOf: ({ name }) => plan.names[name] ?? "" });
+const read = (facts: readonly FactEntry[], down = -1) =>
+	readCarts({ plan, board: facts, statusOf: (node) => (node === down ? "down" : "up"), nameOf: ({ name }) => plan.names[name] ?? "" });
 
-test("a server's memory holds what was put there since it last started, and nothing while it is down", () => {
-	const early = says(0, cartKept, { items: ["lamp"] }, "s-1");
-	const started = says(0, cartShelf, { where: "memory" });
-	const late = says(0, cartKept, { items: ["lamp", "kite"] }, "s-2");
+test("a server's memory holds the carts stored since its last start, and none while it is down", () => {
+	const early = fact(0, cartKept, { items: ["lamp"] }, "s-1");
+	const started = fact(0, cartShelf, { where: "memory" });
+	const late = fact(0, cartKept, { items: ["lamp", "kite"] }, "s-2");
 	expect(read([early, started, late]).servers).toMatchObject([{ name: "web-1", carts: [{ cart: "s-2", things: 2 }], gone: [{ cart: "s-1", things: 1 }] }]);
 	expect(read([early, started, late], 0).servers).toMatchObject([{ carts: [], gone: [{ cart: "s-1" }, { cart: "s-2" }] }]);
 	expect(read([started]).database).toBeNull();
 });
 
-test("in the database a cart is as whoever changed it last left it, and no server holds any", () => {
-	const shelves = [says(0, cartShelf, { where: "database" }), says(1, cartShelf, { where: "database" })];
+test("in database mode the last write wins and servers hold no carts", () => {
+	const shelves = [fact(0, cartShelf, { where: "database" }), fact(1, cartShelf, { where: "database" })];
 	const latest = [
-		says(0, cartKept, { items: ["a"] }, "s-10"),
-		says(1, cartKept, { items: ["a", "b"] }, "s-10"),
-		says(1, cartKept, { items: [] }, "s-2"),
+		fact(0, cartKept, { items: ["a"] }, "s-10"),
+		fact(1, cartKept, { items: ["a", "b"] }, "s-10"),
+		fact(1, cartKept, { items: [] }, "s-2"),
 	] as const;
 	const { servers, database } = read([...shelves, ...latest]);
 	expect(database).toEqual([
@@ -46,8 +46,8 @@ test("in the database a cart is as whoever changed it last left it, and no serve
 	expect(servers.map(({ carts, gone }) => [...carts, ...gone])).toEqual([[], []]);
 });
 
-test("what a shopper sees and misses is read as it was told, whatever else the file says", () => {
-	const rows = read([says(2, cartAnswered, { items: ["kite", 7], lost: ["lamp"], by: "web-2" }, "s-1"), says(2, cartAnswered, "nonsense", "s-2")]).rows;
+test("reads a shopper's items and losses, skipping malformed values", () => {
+	const rows = read([fact(2, cartAnswered, { items: ["kite", 7], lost: ["lamp"], by: "web-2" }, "s-1"), fact(2, cartAnswered, "nonsense", "s-2")]).rows;
 	expect(rows).toMatchObject([
 		{ cart: "s-1", items: ["kite"], lost: ["lamp"], by: "web-2" },
 		{ cart: "s-2", items: [], lost: [], by: "" },

@@ -1,7 +1,4 @@
-/**
- * What the view of carts draws, read out of what shoppers were told and what servers say they keep. A server's
- * memory is as old as its last start: what it kept before is gone. Pure.
- */
+/** View model for shopping carts: what shoppers see and what servers store. In-memory carts are lost on restart. Pure. */
 import { cartAnswered, cartKept, cartShelf } from "../../../os/carts/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { entriesOf } from "../parts/members.ts";
@@ -13,7 +10,7 @@ export const cartFacts = [cartAnswered, cartKept, cartShelf];
 export interface CartRow {
 	readonly cart: string;
 	readonly items: readonly string[];
-	/** Confirmed to the shopper, and not shown any more. */
+	/** Items confirmed to the shopper that later disappeared. */
 	readonly lost: readonly string[];
 	/** The server that answered last. */
 	readonly by: string;
@@ -23,7 +20,7 @@ export interface CartRow {
 export interface KeptCart {
 	readonly cart: string;
 	readonly things: number;
-	/** Event that stated it. */
+	/** Index of the source event. */
 	readonly index: number;
 }
 
@@ -32,51 +29,51 @@ export interface Shelf {
 	readonly name: string;
 	readonly status: ReturnType<ViewProps["statusOf"]>;
 	readonly where: "memory" | "database";
-	/** Event that stated where it keeps them. */
+	/** Index of the event that published `where`. */
 	readonly index: number;
 	readonly carts: readonly KeptCart[];
-	/** What a server that is down, or has begun anew, does not have any more. */
+	/** Carts lost in a crash or restart. */
 	readonly gone: readonly KeptCart[];
 }
 
 export interface Carts {
 	readonly rows: readonly CartRow[];
 	readonly servers: readonly Shelf[];
-	/** Carts in the shared database; null when no server keeps them there. */
+	/** Carts in the shared database; null if no server uses it. */
 	readonly database: readonly KeptCart[] | null;
 }
 
-type Parts = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
-type KeptEntry = TypedEntry<typeof cartKept>;
+type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type StoredEntry = TypedEntry<typeof cartKept>;
 
-export function readCarts(props: Parts): Carts {
+export function readCarts(props: ModelInput): Carts {
 	const { plan, statusOf } = props;
 	const shelves = entriesOf(props, cartShelf);
-	const kept = entriesOf(props, cartKept);
+	const stored = entriesOf(props, cartKept);
 	const servers = shelves
-		.map((shelf) => shelfOf(shelf, kept, { name: plan.nodes[shelf.node]?.name ?? "", status: statusOf(shelf.node) }))
+		.map((shelf) => shelfOf(shelf, stored, { name: plan.nodes[shelf.node]?.name ?? "", status: statusOf(shelf.node) }))
 		.sort((a, b) => a.node - b.node);
-	return { rows: rowsOf(entriesOf(props, cartAnswered)), servers, database: servers.some(({ where }) => where === "database") ? latestOf(kept) : null };
+	return { rows: rowsOf(entriesOf(props, cartAnswered)), servers, database: servers.some(({ where }) => where === "database") ? latestOf(stored) : null };
 }
 
 function shelfOf(
 	shelf: TypedEntry<typeof cartShelf>,
-	kept: readonly KeptEntry[],
+	stored: readonly StoredEntry[],
 	{ name, status }: { readonly name: string; readonly status: Shelf["status"] },
 ): Shelf {
 	const where = textIn(shelf.value, "where") === "memory" ? "memory" : "database";
-	const own = where === "memory" ? kept.filter(({ node }) => node === shelf.node) : [];
-	const isHeld = ({ index }: FactEntry): boolean => index > shelf.index && (status === "up" || status === "paused");
+	const own = where === "memory" ? stored.filter(({ node }) => node === shelf.node) : [];
+	const isInMemory = ({ index }: FactEntry): boolean => index > shelf.index && (status === "up" || status === "paused");
 	return {
 		node: shelf.node,
 		name,
 		status,
 		where,
 		index: shelf.index,
-		carts: own.filter(isHeld).map(keptCart).sort(byCart),
+		carts: own.filter(isInMemory).map(toStoredCart).sort(byCart),
 		gone: own
-			.filter((entry) => !isHeld(entry))
-			.map(keptCart)
+			.filter((entry) => !isInMemory(entry))
+			.map(toStoredCart)
 			.sort(byCart),
 	};
 }
@@ -87,16 +84,16 @@ function rowsOf(answered: readonly TypedEntry<typeof cartAnswered>[]): readonly 
 		.sort(byCart);
 }
 
-/** Every cart as the server that changed it last left it: entries come oldest first. */
-function latestOf(kept: readonly KeptEntry[]): readonly KeptCart[] {
-	return [...new Map(kept.map((entry) => [entry.key, keptCart(entry)])).values()].sort(byCart);
+/** The last write of each cart. Relies on entries being oldest first. */
+function latestOf(stored: readonly StoredEntry[]): readonly KeptCart[] {
+	return [...new Map(stored.map((entry) => [entry.key, toStoredCart(entry)])).values()].sort(byCart);
 }
 
-function keptCart({ key, value, index }: KeptEntry): KeptCart {
+function toStoredCart({ key, value, index }: StoredEntry): KeptCart {
 	return { cart: key, things: textsIn(value, "items").length, index };
 }
 
-/** `shoppers-2` before `shoppers-10`. */
+/** Sorts `shoppers-2` before `shoppers-10`. */
 function byCart({ cart: a }: { readonly cart: string }, { cart: b }: { readonly cart: string }): number {
 	return a.length - b.length || (a < b ? -1 : a > b ? 1 : 0);
 }

@@ -1,14 +1,14 @@
-/** What the view of clocks draws, read out of what members stated. */
+/** Tests the clocks view model. */
 import { expect, test } from "vitest";
 import { boardOf } from "../../../../test/support/board-of.ts";
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
 import { clockFacts, handDegrees, isWithinBound, logicalClocks, setClocks, timeOfDay, turnUsFor, writtenNotes } from "./model.ts";
 
-const synced = boardOf({ a: ["time-sync"], b: ["time-sync"], c: ["time-sync"] });
-const noted = boardOf({ a: ["logical-clocks"], b: ["logical-clocks"] });
+const syncProps = boardOf({ a: ["time-sync"], b: ["time-sync"], c: ["time-sync"] });
+const logicalProps = boardOf({ a: ["logical-clocks"], b: ["logical-clocks"] });
 
-test("a clock's errors are by true time, and its distance is from the server", () => {
-	const props = synced([
+test("errors are relative to simulation time, and offsets to the server", () => {
+	const props = syncProps([
 		["a", "time.served", 1_000_300, 1_000_000],
 		["b", "time.set", { timeUs: 2_000_700, boundUs: 500, correctionUs: -400_000, roundTripUs: 11_000, minDelayUs: 5_000 }, 2_000_000],
 	]);
@@ -18,7 +18,7 @@ test("a clock's errors are by true time, and its distance is from the server", (
 	expect(c).toMatchObject({ errorUs: null, boundUs: null, index: -1 });
 });
 
-test("a bound is broken by more than rounding, and who names none breaks none", () => {
+test("a bound tolerates rounding and drift, and a missing bound is never violated", () => {
 	expect([502, -502, 503, -503].map((fromServerUs) => isWithinBound({ fromServerUs, boundUs: 500, roundTripUs: 0 }))).toEqual([true, true, false, false]);
 	expect([532, 533].map((fromServerUs) => isWithinBound({ fromServerUs, boundUs: 500, roundTripUs: 60_000 }))).toEqual([true, false]);
 	expect(isWithinBound({ fromServerUs: 9_999, boundUs: null, roundTripUs: 0 })).toBe(true);
@@ -34,8 +34,8 @@ const write = (sequence: number, id: readonly number[], vector: readonly number[
 	hybrid: [5, 0],
 });
 
-test("a write is lost when it was thrown away for one that its writer had seen, and not when neither had seen the other", () => {
-	const props = noted([
+test("a write is lost if discarded for a causally earlier write, but not for a concurrent one", () => {
+	const props = logicalProps([
 		["b", noteWritten, write(1, [1, 1], [0, 1], "question"), 500],
 		["a", noteWritten, write(1, [0, 1], [1, 1], "answer"), 900],
 		["b", noteWritten, write(2, [1, 2], [0, 2], "aside"), 950],
@@ -54,7 +54,7 @@ test("a write is lost when it was thrown away for one that its writer had seen, 
 	]);
 });
 
-test("the face turns so slowly that the largest error is below a third of it", () => {
+test("the dial period keeps the largest error below a third of a turn", () => {
 	expect([turnUsFor([]), turnUsFor([400_000, -3]), turnUsFor([-2_000_000])]).toEqual([10_000, 10_000_000, 10_000_000]);
 	expect([handDegrees(2_500_000, 10_000_000), handDegrees(-2_500_000, 10_000_000)]).toEqual([90, 270]);
 });
@@ -63,10 +63,10 @@ test("runs begin at noon", () => {
 	expect([timeOfDay(0), timeOfDay(61_002_000), timeOfDay(-1_000)]).toEqual(["12:00:00.000", "12:01:01.002", "11:59:59.999"]);
 });
 
-test("nonsense under the names of the facts draws nothing and throws nothing", () => {
+test("malformed fact values are ignored without throwing", () => {
 	for (const value of [null, "x", [1], { id: 3, vector: "?", winner: [1], hybrid: [null] }]) {
 		const facts = clockFacts.map((name) => ["a", name, value, 1] as const);
-		expect(setClocks(synced(facts))).toHaveLength(3);
-		expect(writtenNotes(noted(facts))).toEqual([]);
+		expect(setClocks(syncProps(facts))).toHaveLength(3);
+		expect(writtenNotes(logicalProps(facts))).toEqual([]);
 	}
 });

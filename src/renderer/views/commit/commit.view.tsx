@@ -1,7 +1,7 @@
-/** Atomic commitment: transactions by members, each cell a state; promises that nobody can release stand out. */
+/** Atomic commit view: each member's state in each transaction, with blocked members marked. */
 import type { ReactElement } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
-import { commitStrings as says } from "../../strings/views/commit.ts";
+import { commitStrings as labels } from "../../strings/views/commit.ts";
 import "./commit.css";
 import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -17,23 +17,23 @@ const transactionsMax = 9;
 const membersMax = 12;
 
 function CommitView(props: ViewProps): ReactElement {
-	const board = readCommit(props);
-	if (board.transactions.length === 0) return <EmptyView />;
-	const done = board.transactions.find(({ messages }) => messages !== null);
+	const model = readCommit(props);
+	if (model.transactions.length === 0) return <EmptyView />;
+	const done = model.transactions.find(({ messages }) => messages !== null);
 	return (
 		<div className="view">
-			<Verdict board={board} />
-			<Section title={says.transactions} aside={<span className="soft">{says.protocols[board.protocol] ?? ""}</span>}>
+			<StatusSummary board={model} />
+			<Section title={labels.transactions} aside={<span className="soft">{labels.protocols[model.protocol] ?? ""}</span>}>
 				<div className="commit-scroll">
-					<Table board={board} />
+					<Table board={model} />
 				</div>
 			</Section>
 			{done !== undefined && (
 				<AgainstBook
-					title={says.messages(done.number)}
+					title={labels.messages(done.number)}
 					by={done.doneIndex}
 					counted={done.messages}
-					formula={says.formulas[board.protocol] ?? ""}
+					formula={labels.formulas[model.protocol] ?? ""}
 					expected={done.expected}
 				/>
 			)}
@@ -41,14 +41,14 @@ function CommitView(props: ViewProps): ReactElement {
 	);
 }
 
-function Verdict({ board }: { readonly board: CommitModel }): ReactElement {
-	const { blocked, blockedUs, torn, committed, aborted } = commitSummary(board);
+function StatusSummary({ board: model }: { readonly board: CommitModel }): ReactElement {
+	const { blocked, blockedUs, torn, committed, aborted } = commitSummary(model);
 	return (
 		<Verdicts>
-			{torn.length > 0 && <Badge tone="bad" icon="warning" text={says.torn(torn)} />}
-			{blocked > 0 && <Badge tone="warning" icon="lock" text={says.blocked(blocked, board.members[0]?.name ?? "", shortDuration(blockedUs))} />}
-			{torn.length === 0 && blocked === 0 && <Badge tone="good" icon="check" text={says.fine} />}
-			<span className="soft">{says.counts(committed, aborted)}</span>
+			{torn.length > 0 && <Badge tone="bad" icon="warning" text={labels.torn(torn)} />}
+			{blocked > 0 && <Badge tone="warning" icon="lock" text={labels.blocked(blocked, model.members[0]?.name ?? "", shortDuration(blockedUs))} />}
+			{torn.length === 0 && blocked === 0 && <Badge tone="good" icon="check" text={labels.fine} />}
+			<span className="soft">{labels.counts(committed, aborted)}</span>
 		</Verdicts>
 	);
 }
@@ -56,10 +56,10 @@ function Verdict({ board }: { readonly board: CommitModel }): ReactElement {
 function Table({ board: { members, transactions } }: { readonly board: CommitModel }): ReactElement {
 	const shown = members.slice(0, membersMax);
 	return (
-		<table className="commit-table" aria-label={says.transactions}>
+		<table className="commit-table" aria-label={labels.transactions}>
 			<thead>
 				<tr>
-					<th scope="col">{says.transaction}</th>
+					<th scope="col">{labels.transaction}</th>
 					{shown.map(({ node, name, status }) => (
 						<th key={node} scope="col">
 							{name}
@@ -71,10 +71,10 @@ function Table({ board: { members, transactions } }: { readonly board: CommitMod
 			<tbody>
 				{transactions.slice(0, transactionsMax).map(({ number, cells, isTorn }) => (
 					<tr key={number} className={isTorn ? "is-torn" : ""}>
-						<th scope="row">{says.number(number)}</th>
-						{shown.map(({ node }, place) => (
+						<th scope="row">{labels.number(number)}</th>
+						{shown.map(({ node }, memberIndex) => (
 							<td key={node}>
-								<Cell {...asSeen(cells[place])} />
+								<Cell {...toCellProps(cells[memberIndex])} />
 							</td>
 						))}
 					</tr>
@@ -84,7 +84,7 @@ function Table({ board: { members, transactions } }: { readonly board: CommitMod
 	);
 }
 
-const looks: { readonly [state in CommitState]: Pick<BadgeProps, "tone" | "icon"> } = {
+const stateBadges: { readonly [state in CommitState]: Pick<BadgeProps, "tone" | "icon"> } = {
 	none: { tone: "quiet", icon: "empty" },
 	asking: { tone: "quiet", icon: "vote" },
 	votedYes: { tone: "warning", icon: "wait" },
@@ -95,28 +95,28 @@ const looks: { readonly [state in CommitState]: Pick<BadgeProps, "tone" | "icon"
 };
 
 interface CellProps extends Pick<CommitCell, "state" | "isBlocked" | "index"> {
-	/** For how long it is bound, as it is written: what is not seen to change makes no cell anew. Null: it is not bound. */
+	/** Time in doubt, preformatted so that the cell re-renders only when the text changes. Null if not in doubt. */
 	readonly doubt: string | null;
 }
 
 const emptyCell: CellProps = { state: "none", isBlocked: false, index: -1, doubt: null };
 
-function asSeen(cell: CommitCell | undefined): CellProps {
+function toCellProps(cell: CommitCell | undefined): CellProps {
 	if (cell === undefined) return emptyCell;
 	const { state, isBlocked, index, inDoubtUs } = cell;
 	return { state, isBlocked, index, doubt: inDoubtUs === null ? null : shortDuration(inDoubtUs) };
 }
 
 const Cell = memoRow(function Cell({ state, isBlocked, index, doubt }: CellProps): ReactElement {
-	if (state === "none") return <span className="commit-cell is-none">{says.states.none}</span>;
-	const text = isBlocked ? says.blockedNow : says.states[state];
-	const look = isBlocked ? { tone: "warning" as const, icon: "lock" as const } : looks[state];
-	const hint = doubt === null ? says.states[state] : says.doubt(says.states[state], doubt);
+	if (state === "none") return <span className="commit-cell is-none">{labels.states.none}</span>;
+	const text = isBlocked ? labels.blockedNow : labels.states[state];
+	const badge = isBlocked ? { tone: "warning" as const, icon: "lock" as const } : stateBadges[state];
+	const hint = doubt === null ? labels.states[state] : labels.doubt(labels.states[state], doubt);
 	return (
 		<Stated by={index} className={`commit-cell is-${state} ${isBlocked ? "is-blocked" : ""}`} title={hint}>
-			<Badge {...look} text={text} />
+			<Badge {...badge} text={text} />
 		</Stated>
 	);
 });
 
-export const view: ServiceView = { services: ["commit"], title: says.title, explains: says.explains, facts: commitFacts, Component: CommitView };
+export const view: ServiceView = { services: ["commit"], title: labels.title, explains: labels.explains, facts: commitFacts, Component: CommitView };

@@ -1,4 +1,4 @@
-/** What the view of atomic commitment draws: for each transaction how far each member is with it. Pure. */
+/** View model for atomic commit: each member's state in each transaction. Pure. */
 import { transactionBegun, transactionDecided, transactionDone, transactionPrecommitted, transactionVoted } from "../../../os/commit/fact-names.ts";
 import { entriesOf, type Member, membersOf } from "../parts/members.ts";
 import { flagIn, numberIn, type TypedEntry, textIn } from "../parts/values.ts";
@@ -6,31 +6,31 @@ import type { ViewProps } from "../view.ts";
 
 export const commitFacts = [transactionBegun, transactionVoted, transactionPrecommitted, transactionDecided, transactionDone];
 
-type Parts = Pick<ViewProps, "plan" | "atUs" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "atUs" | "board" | "statusOf" | "nameOf">;
 
 export type CommitState = "none" | "asking" | "votedYes" | "votedNo" | "precommitted" | "commit" | "abort";
 
 /** One member in one transaction. */
 export interface CommitCell {
 	readonly state: CommitState;
-	/** Bound by its promise, for so long; null: it is not, or not any more. */
+	/** Time since the member voted; null unless it is in doubt. */
 	readonly inDoubtUs: number | null;
-	/** In doubt, and whoever could decide is down. */
+	/** In doubt while the coordinator is down. */
 	readonly isBlocked: boolean;
-	/** Event that stated it; -1: none. */
+	/** Index of the source event, or -1. */
 	readonly index: number;
 }
 
 export interface Transaction {
 	readonly number: number;
-	/** As members are. */
+	/** In the order of `members`. */
 	readonly cells: readonly CommitCell[];
-	/** Committed by one and aborted by another. */
+	/** Atomicity violation: one member committed and another aborted. */
 	readonly isTorn: boolean;
-	/** Null: not everybody has acknowledged. */
+	/** Null until all members have acknowledged. */
 	readonly messages: number | null;
 	readonly expected: number;
-	/** Event that stated the count; -1: none. */
+	/** Index of the event that published `messages`, or -1. */
 	readonly doneIndex: number;
 }
 
@@ -47,7 +47,7 @@ interface Row {
 	messages: number | null;
 	expected: number;
 	doneIndex: number;
-	/** By place of the member. */
+	/** Time of the vote, by member index. */
 	readonly promisedUs: Map<number, number>;
 }
 
@@ -61,48 +61,48 @@ interface Step {
 
 type StepEntry = TypedEntry<typeof transactionBegun | typeof transactionVoted | typeof transactionPrecommitted | typeof transactionDecided>;
 
-const empty: CommitCell = { state: "none", inDoubtUs: null, isBlocked: false, index: -1 };
+const emptyCell: CommitCell = { state: "none", inDoubtUs: null, isBlocked: false, index: -1 };
 const decided: ReadonlySet<CommitState> = new Set(["commit", "abort"]);
 const inDoubt: ReadonlySet<CommitState> = new Set(["votedYes", "precommitted"]);
 
-export function readCommit(props: Parts): CommitModel {
+export function readCommit(props: ModelInput): CommitModel {
 	const members = membersOf(props, "commit");
-	const placeOf = new Map(members.map(({ node }, place) => [node, place]));
+	const memberIndexOf = new Map(members.map(({ node }, memberIndex) => [node, memberIndex]));
 	const rows = new Map<number, Row>();
 	const rowOf = (number: number): Row => {
-		const row = rows.get(number) ?? { cells: members.map(() => empty), messages: null, expected: 0, doneIndex: -1, promisedUs: new Map() };
+		const row = rows.get(number) ?? { cells: members.map(() => emptyCell), messages: null, expected: 0, doneIndex: -1, promisedUs: new Map() };
 		rows.set(number, row);
 		return row;
 	};
 	for (const { state, node, transaction, atUs, index } of stepsOf(props)) {
-		const place = placeOf.get(node);
-		if (place === undefined || transaction < 0) continue;
+		const memberIndex = memberIndexOf.get(node);
+		if (memberIndex === undefined || transaction < 0) continue;
 		const { cells, promisedUs } = rowOf(transaction);
-		if (state === "votedYes" || state === "votedNo") promisedUs.set(place, atUs);
-		// Whatever came later in the life of the run, a decision stands.
-		if (!decided.has(cells[place]?.state ?? "none")) cells[place] = { state, inDoubtUs: null, isBlocked: false, index };
+		if (state === "votedYes" || state === "votedNo") promisedUs.set(memberIndex, atUs);
+		// A decision is final.
+		if (!decided.has(cells[memberIndex]?.state ?? "none")) cells[memberIndex] = { state, inDoubtUs: null, isBlocked: false, index };
 	}
 	for (const { node, value, index } of entriesOf(props, transactionDone)) {
 		const transaction = numberIn(value, "transaction", -1);
-		if (!placeOf.has(node) || transaction < 0) continue;
+		if (!memberIndexOf.has(node) || transaction < 0) continue;
 		const row = rowOf(transaction);
 		row.messages = numberIn(value, "messages");
 		row.expected = numberIn(value, "expected");
 		row.doneIndex = index;
 	}
-	const isLeaderless = members[0] !== undefined && !members[0].isThere;
+	const isCoordinatorDown = members[0] !== undefined && !members[0].isThere;
 	const transactions = [...rows].map(([number, { cells, promisedUs, ...row }]) => ({
 		...row,
 		number,
-		cells: cells.map((cell, place) => withDoubt(cell, { sinceUs: promisedUs.get(place), atUs: props.atUs, isLeaderless })),
+		cells: cells.map((cell, memberIndex) => withDoubt(cell, { sinceUs: promisedUs.get(memberIndex), atUs: props.atUs, isLeaderless: isCoordinatorDown })),
 		isTorn: cells.some(({ state }) => state === "commit") && cells.some(({ state }) => state === "abort"),
 	}));
 	const begun = entriesOf(props, transactionBegun).at(-1);
 	return { members, protocol: textIn(begun?.value, "protocol"), transactions: transactions.sort((a, b) => b.number - a.number) };
 }
 
-/** What members published about their states, oldest first. */
-function stepsOf(props: Parts): readonly Step[] {
+/** State transitions of all members, oldest first. */
+function stepsOf(props: ModelInput): readonly Step[] {
 	const step = (state: CommitState, { node, atUs, index, value }: StepEntry): Step => ({
 		state,
 		node,
@@ -120,28 +120,28 @@ function stepsOf(props: Parts): readonly Step[] {
 
 function withDoubt(
 	cell: CommitCell,
-	{ sinceUs, atUs, isLeaderless }: { readonly sinceUs: number | undefined; readonly atUs: number; readonly isLeaderless: boolean },
+	{ sinceUs, atUs, isLeaderless: isCoordinatorDown }: { readonly sinceUs: number | undefined; readonly atUs: number; readonly isLeaderless: boolean },
 ): CommitCell {
 	if (!inDoubt.has(cell.state)) return cell;
-	return { ...cell, inDoubtUs: Math.max(0, atUs - (sinceUs ?? atUs)), isBlocked: isLeaderless };
+	return { ...cell, inDoubtUs: Math.max(0, atUs - (sinceUs ?? atUs)), isBlocked: isCoordinatorDown };
 }
 
-/** Cells that are blocked, and transactions that are torn. */
+/** Counts blocked members and transaction outcomes. */
 export function commitSummary({ transactions }: CommitModel): {
 	readonly blocked: number;
-	/** The longest of them. */
+	/** Longest blocking time. */
 	readonly blockedUs: number;
 	readonly torn: readonly number[];
 	readonly committed: number;
 	readonly aborted: number;
 } {
 	const cells = transactions.flatMap((transaction) => transaction.cells);
-	const first = (state: CommitState): number => transactions.filter((transaction) => transaction.cells.some((cell) => cell.state === state)).length;
+	const countWithState = (state: CommitState): number => transactions.filter((transaction) => transaction.cells.some((cell) => cell.state === state)).length;
 	return {
 		blocked: cells.filter(({ isBlocked }) => isBlocked).length,
 		blockedUs: Math.max(0, ...cells.map(({ isBlocked, inDoubtUs }) => (isBlocked ? (inDoubtUs ?? 0) : 0))),
 		torn: transactions.filter(({ isTorn }) => isTorn).map(({ number }) => number),
-		committed: first("commit"),
-		aborted: first("abort"),
+		committed: countWithState("commit"),
+		aborted: countWithState("abort"),
 	};
 }

@@ -1,6 +1,6 @@
 /**
- * What this computer takes: a job of the lab service on real threads, with how far it is, a way to call it off, and
- * what it found. Wall time, and so apart from everything that a run shows.
+ * Runs the coupling benchmark on real threads as a cancellable lab service job and shows its results. It measures wall time, so it
+ * is independent of the run.
  */
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
@@ -12,7 +12,7 @@ import { Bar } from "../parts/Bar.tsx";
 import { LogBars, type LogGroup } from "../parts/LogBars.tsx";
 import { Section } from "../parts/Section.tsx";
 
-const says = couplingStrings.measured;
+const labels = couplingStrings.measured;
 const scale = { fromNs: 1, toNs: 2e9 };
 
 type Report = NonNullable<JobView["coupling"]>;
@@ -20,46 +20,46 @@ type Report = NonNullable<JobView["coupling"]>;
 export function CouplingHere(): ReactElement {
 	const app = useApp();
 	const job = useStore(app.store, (state) => state.jobs.findLast(({ kind }) => kind === "coupling"));
-	const isGoing = job?.state === "running";
+	const isRunning = job?.state === "running";
 	return (
 		<Section
-			title={says.title}
+			title={labels.title}
 			aside={
-				!isGoing && (
+				!isRunning && (
 					<button type="button" className="button" onClick={() => void app.jobs.measureCoupling()}>
-						{job === undefined ? says.start : says.again}
+						{job === undefined ? labels.start : labels.again}
 					</button>
 				)
 			}
 		>
-			<p className="soft">{says.is}</p>
-			{isGoing && <Going job={job} onCancel={() => app.jobs.forget(job.job)} />}
+			<p className="soft">{labels.is}</p>
+			{isRunning && <Progress job={job} onCancel={() => app.jobs.forget(job.job)} />}
 			{job?.state === "failed" && <Badge tone="bad" icon="cross" text={job.error?.message ?? ""} />}
-			{job?.state === "cancelled" && <p role="status">{says.cancelled}</p>}
-			{job?.coupling != null && <Found report={job.coupling} />}
+			{job?.state === "cancelled" && <p role="status">{labels.cancelled}</p>}
+			{job?.coupling != null && <Results report={job.coupling} />}
 		</Section>
 	);
 }
 
-function Going({ job: { done, total }, onCancel }: { readonly job: JobView; readonly onCancel: () => void }): ReactElement {
+function Progress({ job: { done, total }, onCancel }: { readonly job: JobView; readonly onCancel: () => void }): ReactElement {
 	return (
 		<div className="coupling-going">
-			<progress max={Math.max(1, total)} value={done} aria-label={says.going(done, total)} />
+			<progress max={Math.max(1, total)} value={done} aria-label={labels.going(done, total)} />
 			<button type="button" className="button" onClick={onCancel}>
-				{says.cancel}
+				{labels.cancel}
 			</button>
 		</div>
 	);
 }
 
-function groupOf(id: string, head: string, ns: readonly [shared: number, sent: number], isRight: boolean): LogGroup {
+function groupOf(id: string, head: string, ns: readonly [shared: number, sent: number], isCorrect: boolean): LogGroup {
 	const { box = "", many = "" } = couplingStrings.world;
 	return {
 		id,
 		head: (
 			<>
 				{head}
-				{!isRight && <Badge tone="bad" icon="cross" text={says.wrong} />}
+				{!isCorrect && <Badge tone="bad" icon="cross" text={labels.wrong} />}
 			</>
 		),
 		rows: [
@@ -69,41 +69,41 @@ function groupOf(id: string, head: string, ns: readonly [shared: number, sent: n
 	};
 }
 
-function Found({ report: { threads, cores, counter, sum, matrix, death } }: { readonly report: Report }): ReactElement {
+function Results({ report: { threads, cores, counter, sum, matrix, death } }: { readonly report: Report }): ReactElement {
 	const { atomic, plain, roundTrip, times } = counter;
-	const share = (counted: number): number => counted / Math.max(1, times);
+	const countedRatio = (counted: number): number => counted / Math.max(1, times);
 	return (
 		<div className="view coupling-measured" role="status">
 			<LogBars
-				label={says.title}
+				label={labels.title}
 				scale={scale}
 				axis={couplingStrings.axis}
 				groups={[
-					groupOf("touch", says.touch, [atomic.nanosecondsEach, roundTrip.nanosecondsEach], true),
-					groupOf("sum", says.sum(sum.items), [sum.sharedMs * 1e6, sum.sentMs * 1e6], sum.isRight),
-					groupOf("matrix", says.matrix(matrix.order), [matrix.sharedMs * 1e6, matrix.sentMs * 1e6], matrix.isRight),
+					groupOf("touch", labels.touch, [atomic.nanosecondsEach, roundTrip.nanosecondsEach], true),
+					groupOf("sum", labels.sum(sum.items), [sum.sharedMs * 1e6, sum.sentMs * 1e6], sum.isRight),
+					groupOf("matrix", labels.matrix(matrix.order), [matrix.sharedMs * 1e6, matrix.sentMs * 1e6], matrix.isRight),
 				]}
 			/>
-			<Section title={says.race} aside={<span className="soft number">{says.by(threads, cores)}</span>}>
+			<Section title={labels.race} aside={<span className="soft number">{labels.by(threads, cores)}</span>}>
 				<div className="coupling-race">
-					<span>{says.withAtomics}</span>
-					<Bar label={says.withAtomics} ratio={share(atomic.counted)} text={says.counted(1 - share(atomic.counted))} />
-					<span>{says.without}</span>
-					<Bar label={says.without} ratio={share(plain.counted)} text={says.counted(plain.lostRatio)} tone={plain.lostRatio > 0 ? "bad" : "quiet"} />
+					<span>{labels.withAtomics}</span>
+					<Bar label={labels.withAtomics} ratio={countedRatio(atomic.counted)} text={labels.counted(1 - countedRatio(atomic.counted))} />
+					<span>{labels.without}</span>
+					<Bar label={labels.without} ratio={countedRatio(plain.counted)} text={labels.counted(plain.lostRatio)} tone={plain.lostRatio > 0 ? "bad" : "quiet"} />
 				</div>
-				{plain.lostRatio === 0 && <p className="soft">{says.noneLost}</p>}
+				{plain.lostRatio === 0 && <p className="soft">{labels.noneLost}</p>}
 			</Section>
-			<Section title={says.crash}>
+			<Section title={labels.crash}>
 				<p className="coupling-crash">
 					<Badge
 						tone={death.shared.isLockFree ? "good" : "bad"}
 						icon={death.shared.isLockFree ? "check" : "lock"}
-						text={says.shared(death.shared.isLockFree, death.shared.waitedMs)}
+						text={labels.shared(death.shared.isLockFree, death.shared.waitedMs)}
 					/>
 					<Badge
 						tone={death.messages.isAnswered ? "good" : "bad"}
 						icon={death.messages.isAnswered ? "check" : "cross"}
-						text={says.messages(death.messages.isAnswered)}
+						text={labels.messages(death.messages.isAnswered)}
 					/>
 				</p>
 			</Section>

@@ -1,6 +1,9 @@
-/** One box or many: the same works in both worlds, side by side on one scale; below, what this very computer takes for them. */
+/**
+ * Coupling view: durations of the same workloads with shared memory ("box") and message passing ("many") on one log scale, followed
+ * by measurements on the user's computer.
+ */
 import type { ReactElement } from "react";
-import { couplingStrings as says } from "../../strings/views/coupling.ts";
+import { couplingStrings as labels } from "../../strings/views/coupling.ts";
 import "./coupling.css";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -12,22 +15,22 @@ import type { ServiceView, ViewProps } from "../view.ts";
 import { CouplingHere } from "./CouplingOnThisComputer.tsx";
 import { couplingFacts, type WorkCell, workCells, works, worlds } from "./model.ts";
 
-/** A run's own time begins at microseconds. */
+/** Simulation time has microsecond resolution. */
 const scale = { fromNs: 1e3, toNs: 2e10 };
 
 type Cells = readonly (readonly [world: string, cell: WorkCell])[];
 
-function CouplingView({ board, nameOf }: ViewProps): ReactElement {
-	const all = worlds.flatMap((world) => workCells(board, nameOf, world).map((cell) => [world, cell] as const));
+function CouplingView({ board: facts, nameOf }: ViewProps): ReactElement {
+	const cells = worlds.flatMap((world) => workCells(facts, nameOf, world).map((cell) => [world, cell] as const));
 	return (
 		<div className="view">
-			{board.length === 0 ? (
+			{facts.length === 0 ? (
 				<EmptyView />
 			) : (
 				<>
-					<Head cells={all.map(([, cell]) => cell)} />
-					<Section title={says.inRun}>
-						<LogBars label={says.inRun} scale={scale} axis={says.axis} groups={works.map((work) => groupOf(work, all))} />
+					<StatusSummary cells={cells.map(([, cell]) => cell)} />
+					<Section title={labels.inRun}>
+						<LogBars label={labels.inRun} scale={scale} axis={labels.axis} groups={works.map((work) => groupOf(work, cells))} />
 					</Section>
 				</>
 			)}
@@ -36,48 +39,48 @@ function CouplingView({ board, nameOf }: ViewProps): ReactElement {
 	);
 }
 
-function Head({ cells }: { readonly cells: readonly WorkCell[] }): ReactElement {
+function StatusSummary({ cells }: { readonly cells: readonly WorkCell[] }): ReactElement {
 	const wrong = cells.filter(({ state }) => state === "wrong").length;
 	const right = cells.filter(({ state }) => state === "right").length;
 	return (
 		<Verdicts>
-			{wrong > 0 && <Badge tone="bad" icon="cross" text={says.someWrong(wrong)} />}
-			{wrong === 0 && right > 0 && <Badge tone="good" icon="check" text={says.allRight(right, cells.length)} />}
-			{wrong + right === 0 && <Badge tone="quiet" icon="wait" text={says.noneYet} />}
+			{wrong > 0 && <Badge tone="bad" icon="cross" text={labels.someWrong(wrong)} />}
+			{wrong === 0 && right > 0 && <Badge tone="good" icon="check" text={labels.allRight(right, cells.length)} />}
+			{wrong + right === 0 && <Badge tone="quiet" icon="wait" text={labels.noneYet} />}
 		</Verdicts>
 	);
 }
 
 const isDone = ({ state }: WorkCell): boolean => state === "right" || state === "wrong";
 
-function groupOf(work: string, all: Cells): LogGroup {
-	const own = all.filter(([, cell]) => cell.work === work);
-	const [box, many] = own.map(([, cell]) => (isDone(cell) ? cell.tookUs : 0));
+function groupOf(work: string, cells: Cells): LogGroup {
+	const workloadCells = cells.filter(([, cell]) => cell.work === work);
+	const [box, many] = workloadCells.map(([, cell]) => (isDone(cell) ? cell.tookUs : 0));
 	return {
 		id: work,
 		head: (
 			<>
-				{says.work[work] ?? work}
+				{labels.work[work] ?? work}
 				{box !== undefined && many !== undefined && box > 0 && many > 0 && (
-					<span className="soft">{many >= box ? says.slower(many / box) : says.faster(box / many)}</span>
+					<span className="soft">{many >= box ? labels.slower(many / box) : labels.faster(box / many)}</span>
 				)}
 			</>
 		),
-		rows: own.map(([world, cell]) => rowOf(world, cell)),
+		rows: workloadCells.map(([world, cell]) => rowOf(world, cell)),
 	};
 }
 
 function rowOf(world: string, cell: WorkCell): LogRow {
 	return {
 		id: world,
-		name: says.world[world] ?? world,
+		name: labels.world[world] ?? world,
 		ns: isDone(cell) ? cell.tookUs * 1_000 : null,
 		tone: cell.state === "wrong" ? "bad" : world === "box" ? "accent" : "good",
 		isHatched: world !== "box",
 		by: cell.index,
 		note: (
 			<>
-				{cell.state === "right" && <span className="soft">{says.touches[world]?.(cell.touches)}</span>}
+				{cell.state === "right" && <span className="soft">{labels.touches[world]?.(cell.touches)}</span>}
 				<Stated by={cell.index} className="view-link">
 					<WorkState cell={cell} />
 				</Stated>
@@ -89,20 +92,20 @@ function rowOf(world: string, cell: WorkCell): LogRow {
 function WorkState({ cell: { state, got, expected } }: { readonly cell: WorkCell }): ReactElement {
 	switch (state) {
 		case "notBegun":
-			return <Badge tone="quiet" icon="empty" text={says.notBegun} />;
+			return <Badge tone="quiet" icon="empty" text={labels.notBegun} />;
 		case "working":
-			return <Badge tone="accent" icon="working" text={says.working} />;
+			return <Badge tone="accent" icon="working" text={labels.working} />;
 		case "right":
-			return <Badge tone="good" icon="check" text={says.right} />;
+			return <Badge tone="good" icon="check" text={labels.right} />;
 		case "wrong":
-			return <Badge tone="bad" icon="cross" text={says.wrong(got, expected)} />;
+			return <Badge tone="bad" icon="cross" text={labels.wrong(got, expected)} />;
 	}
 }
 
 export const view: ServiceView = {
 	services: ["coupling-box", "coupling-lead"],
-	title: says.title,
-	explains: says.explains,
+	title: labels.title,
+	explains: labels.explains,
 	facts: couplingFacts,
 	Component: CouplingView,
 };

@@ -1,4 +1,4 @@
-/** What both worlds stated of their works. Reads facts, draws nothing. Pure. */
+/** View model for coupling: the state of each workload with shared memory (world "box") and message passing ("many"). Pure. */
 import { workBegun, workDone } from "../../../os/coupling/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { entriesOf } from "../parts/members.ts";
@@ -15,15 +15,15 @@ export interface WorkCell {
 	readonly expected: number;
 	readonly tookUs: number;
 	readonly touches: number;
-	/** Of the event that stated it; -1: none. */
+	/** Index of the source event, or -1. */
 	readonly index: number;
 }
 
-/** A work that was begun again after its answer was given is at work, whatever the answer was. */
-export function workCells(board: readonly FactEntry[], nameOf: (entry: FactEntry) => string, world: string): readonly WorkCell[] {
+/** A workload restarted after its result counts as working again. */
+export function workCells(facts: readonly FactEntry[], nameOf: (entry: FactEntry) => string, world: string): readonly WorkCell[] {
 	return works.map((work) => {
-		const begun = entriesOf({ board, nameOf }, workBegun).findLast(({ value }) => textIn(value, "world") === world && textIn(value, "work") === work);
-		const result = entriesOf({ board, nameOf }, workDone).findLast(({ value }) => textIn(value, "world") === world && textIn(value, "work") === work);
+		const begun = entriesOf({ board: facts, nameOf }, workBegun).findLast(({ value }) => textIn(value, "world") === world && textIn(value, "work") === work);
+		const result = entriesOf({ board: facts, nameOf }, workDone).findLast(({ value }) => textIn(value, "world") === world && textIn(value, "work") === work);
 		const isDone = result !== undefined && (begun === undefined || result.index > begun.index);
 		const [got, expected] = [numberIn(result?.value, "got"), numberIn(result?.value, "expected")];
 		const state = isDone ? (got === expected ? "right" : "wrong") : begun === undefined ? "notBegun" : "working";

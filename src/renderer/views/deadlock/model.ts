@@ -1,4 +1,4 @@
-/** What the view of deadlock draws: who holds what, who waits for whom, and the rings among them. Pure. */
+/** View model for deadlock: resource holders, the wait-for graph and its cycles. Each member owns one resource. Pure. */
 import { deadlockFound, resourceHeld, resourceWanted } from "../../../os/deadlock/fact-names.ts";
 import { entriesOf, latestByNode, type Member, membersOf } from "../parts/members.ts";
 import { numberIn } from "../parts/values.ts";
@@ -6,68 +6,72 @@ import type { ViewProps } from "../view.ts";
 
 export const deadlockFacts = [resourceHeld, resourceWanted, deadlockFound];
 
-type Parts = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
 
 export interface Waiter extends Member {
-	/** Members whose resources it holds, by their place among the members. */
+	/** Held resources, identified by their owner's member index. */
 	readonly holds: readonly number[];
-	/** Whose resource it wants; null: it waits for none. */
+	/** Requested resource; null if none. */
 	readonly wants: number | null;
-	/** Who holds that; null: nobody, the grant is under way. */
+	/** Member index of that resource's holder; null while the grant is in flight. */
 	readonly waitsFor: number | null;
-	/** It waits in a ring. */
 	readonly isInRing: boolean;
-	/** Since when it wants, true time. */
+	/** Simulation time of the request. */
 	readonly sinceUs: number;
-	/** Events that stated what it wants, and who holds its resource; none: it has stated nothing. */
+	/** Indexes of the events that published its request and the holder of its own resource. */
 	readonly indexes: readonly number[];
 }
 
-/** By their places, which is how members know each other. */
-export function waitersOf(props: Parts): readonly Waiter[] {
+/** In member order: members identify each other by this index. */
+export function waitersOf(props: ModelInput): readonly Waiter[] {
 	const members = membersOf(props, "deadlock");
 	const held = latestByNode(entriesOf(props, resourceHeld));
 	const wants = latestByNode(entriesOf(props, resourceWanted));
-	const placeOrNull = (place: number): number | null => (members[place] === undefined ? null : place);
-	const holders = members.map(({ node }) => placeOrNull(numberIn(held.get(node)?.value, "holder", -1)));
-	const edges = members.map(({ node }, place) => {
-		const wanted = placeOrNull(numberIn(wants.get(node)?.value, "resource", -1));
+	const indexOrNull = (memberIndex: number): number | null => (members[memberIndex] === undefined ? null : memberIndex);
+	const holders = members.map(({ node }) => indexOrNull(numberIn(held.get(node)?.value, "holder", -1)));
+	const edges = members.map(({ node }, memberIndex) => {
+		const wanted = indexOrNull(numberIn(wants.get(node)?.value, "resource", -1));
 		const holder = wanted === null ? null : (holders[wanted] ?? null);
-		return { wanted, waitsFor: holder === place ? null : holder };
+		return { wanted, waitsFor: holder === memberIndex ? null : holder };
 	});
-	const inRing = new Set(ringsIn(edges.map(({ waitsFor }) => waitsFor)).flat());
-	return members.map((member, place) => ({
-		...member,
-		holds: holders.flatMap((holder, resource) => (holder === place ? [resource] : [])),
-		wants: edges[place]?.wanted ?? null,
-		waitsFor: edges[place]?.waitsFor ?? null,
-		isInRing: inRing.has(place),
-		sinceUs: wants.get(member.node)?.atUs ?? 0,
-		indexes: [wants.get(member.node), held.get(member.node)].flatMap((entry) => entry?.index ?? []),
-	}));
+	const inCycle = new Set(ringsIn(edges.map(({ waitsFor }) => waitsFor)).flat());
+	return members.map(
+		(member, memberIndex): Waiter => ({
+			...member,
+			holds: holders.flatMap((holder, resource) => (holder === memberIndex ? [resource] : [])),
+			wants: edges[memberIndex]?.wanted ?? null,
+			waitsFor: edges[memberIndex]?.waitsFor ?? null,
+			isInRing: inCycle.has(memberIndex),
+			sinceUs: wants.get(member.node)?.atUs ?? 0,
+			indexes: [wants.get(member.node), held.get(member.node)].flatMap((entry) => entry?.index ?? []),
+		}),
+	);
 }
 
-/** Everybody waits for one at most, so rings share nobody. Each from its lowest member on, along the edges. */
+/**
+ * Finds the cycles of a wait-for graph. Each node has at most one outgoing edge, so cycles are disjoint. Members are listed in edge
+ * order.
+ */
 export function ringsIn(waitsFor: readonly (number | null)[]): readonly (readonly number[])[] {
-	const rings: (readonly number[])[] = [];
+	const cycles: (readonly number[])[] = [];
 	const seen = new Set<number>();
 	for (const [start] of waitsFor.entries()) {
 		const path: number[] = [];
-		let at: number | null = start;
-		while (at !== null && !seen.has(at)) {
-			seen.add(at);
-			path.push(at);
-			at = waitsFor[at] ?? null;
+		let current: number | null = start;
+		while (current !== null && !seen.has(current)) {
+			seen.add(current);
+			path.push(current);
+			current = waitsFor[current] ?? null;
 		}
-		const from = at === null ? -1 : path.indexOf(at);
-		if (from >= 0) rings.push(path.slice(from));
+		const cycleStart = current === null ? -1 : path.indexOf(current);
+		if (cycleStart >= 0) cycles.push(path.slice(cycleStart));
 	}
-	return rings;
+	return cycles;
 }
 
 export interface FoundRing {
 	readonly by: string;
-	/** Members of the ring; 0: it only waited too long. */
+	/** Cycle length; 0 if the deadlock was only suspected after a timeout. */
 	readonly length: number;
 	readonly probes: number;
 	readonly expected: number;
@@ -75,8 +79,8 @@ export interface FoundRing {
 	readonly index: number;
 }
 
-/** The last that each member found, latest first, and how many all of them found. */
-export function foundRings(props: Parts): { readonly rings: readonly FoundRing[]; readonly count: number } {
+/** Each member's last detection, latest first, and the total number of detections. */
+export function foundRings(props: ModelInput): { readonly rings: readonly FoundRing[]; readonly count: number } {
 	const entries = entriesOf(props, deadlockFound);
 	const rings = entries.map(({ node, value, atUs, index }) => ({
 		by: props.plan.nodes[node]?.name ?? "",

@@ -1,4 +1,4 @@
-/** The drive year as the coordinator stated it, day by day. Reads facts, draws nothing. Pure. */
+/** View model for a simulated year of drive failures, from the coordinator's daily samples. Pure. */
 import { stateSampled, stripesFound, stripesLost, stripesPlaced } from "../../../os/drives/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { entriesOf } from "../parts/members.ts";
@@ -9,13 +9,13 @@ export const drivesFacts = [stripesPlaced, stateSampled, stripesLost, stripesFou
 export interface DriveDay {
 	readonly day: number;
 	readonly dead: number;
-	/** Spares that took a dead one's place, in all. */
+	/** Cumulative number of failed drives replaced by spares. */
 	readonly replaced: number;
 	readonly silent: number;
 	readonly missing: number;
 	readonly lost: number;
 	readonly movedGigabytes: number;
-	/** Event that stated it. */
+	/** Index of the source event. */
 	readonly index: number;
 }
 
@@ -31,29 +31,29 @@ export interface DriveYear {
 	readonly units: number;
 	readonly needed: number;
 	readonly sets: number;
-	/** Event that stated how they are kept; -1: none. */
+	/** Index of the event that published the stripe layout, or -1. */
 	readonly laidOutIndex: number;
 	readonly days: readonly DriveDay[];
 	readonly losses: readonly DriveLoss[];
-	/** Stripes that were taken for lost and came back, as was stated last; null: none did. */
+	/** Latest count of stripes that were presumed lost and reappeared; null if none. */
 	readonly found: { readonly count: number; readonly index: number } | null;
 }
 
-export function driveYear(board: readonly FactEntry[], nameOf: (entry: FactEntry) => string): DriveYear | null {
-	const props = { board, nameOf };
+export function driveYear(facts: readonly FactEntry[], nameOf: (entry: FactEntry) => string): DriveYear | null {
+	const props = { board: facts, nameOf };
 	const samples = [...entriesOf(props, stateSampled)].sort((a, b) => (a.key < b.key ? -1 : 1));
 	const latest = samples.at(-1)?.value;
 	if (latest === undefined) return null;
-	const laidOut = entriesOf(props, stripesPlaced).at(-1);
+	const layout = entriesOf(props, stripesPlaced).at(-1);
 	const found = entriesOf(props, stripesFound).at(-1);
 	const losses = entriesOf(props, stripesLost).map(({ index, value }) => ({ index, why: textIn(value, "why"), count: numberIn(value, "count") }));
 	return {
 		drives: numberIn(latest, "drives"),
 		stripes: numberIn(latest, "stripes"),
-		units: numberIn(laidOut?.value, "units"),
-		needed: numberIn(laidOut?.value, "needed"),
-		sets: numberIn(laidOut?.value, "sets"),
-		laidOutIndex: laidOut?.index ?? -1,
+		units: numberIn(layout?.value, "units"),
+		needed: numberIn(layout?.value, "needed"),
+		sets: numberIn(layout?.value, "sets"),
+		laidOutIndex: layout?.index ?? -1,
 		days: samples.map(({ value, index }) => ({
 			day: numberIn(value, "day"),
 			dead: numberIn(value, "dead"),

@@ -1,6 +1,6 @@
-/** Elections: who thinks who leads, round by round, and the messages of a round beside the book's formula. */
+/** Elections view: each member's leader, and each round's message count compared with the textbook formula. */
 import type { ReactElement } from "react";
-import { electionStrings as says } from "../../strings/views/elections.ts";
+import { electionStrings as labels } from "../../strings/views/elections.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { AgainstBook } from "../parts/FormulaComparison.tsx";
@@ -19,17 +19,17 @@ function ElectionsView(props: ViewProps): ReactElement {
 	if (latest === undefined && electors.every(({ index }) => index < 0)) return <EmptyView />;
 	return (
 		<div className="view">
-			<Verdict electors={electors} latest={latest} />
-			<Section title={says.opinions}>
+			<StatusSummary electors={electors} latest={latest} />
+			<Section title={labels.opinions}>
 				<Opinions electors={electors} />
 			</Section>
 			{latest !== undefined && (
-				<Section title={says.rounds}>
+				<Section title={labels.rounds}>
 					<AgainstBook
-						title={says.messages(latest.round)}
+						title={labels.messages(latest.round)}
 						by={latest.indexes}
 						counted={latest.messages}
-						formula={says.formulas[latest.algorithm] ?? ""}
+						formula={labels.formulas[latest.algorithm] ?? ""}
 						expected={latest.expected}
 						most={latest.most}
 					/>
@@ -40,22 +40,22 @@ function ElectionsView(props: ViewProps): ReactElement {
 	);
 }
 
-function Verdict({ electors, latest }: { readonly electors: readonly Elector[]; readonly latest: Round | undefined }): ReactElement {
+function StatusSummary({ electors, latest }: { readonly electors: readonly Elector[]; readonly latest: Round | undefined }): ReactElement {
 	const up = electors.filter(({ isThere }) => isThere);
 	const electing = up.filter(({ isElecting }) => isElecting).length;
-	const leading = up.filter(({ leads }) => leads).map(({ name }) => name);
+	const leaderNames = up.filter(({ leads }) => leads).map(({ name }) => name);
 	const [followed] = leadersOf(electors);
-	const isDead = followed !== undefined && electors.some(({ name, status }) => name === followed.name && status === "down");
+	const isLeaderDown = followed !== undefined && electors.some(({ name, status }) => name === followed.name && status === "down");
 	return (
 		<Verdicts>
-			{latest !== undefined && latest.winners.length > 1 && <Badge tone="bad" icon="warning" text={says.bothWon(latest.winners, latest.round)} />}
-			{leading.length > 1 && <Badge tone="bad" icon="warning" text={says.several(leading)} />}
-			{leading.length <= 1 && followed !== undefined && !isDead && (
-				<Badge tone="accent" icon="crown" text={says.leads(followed.name, followed.followers, up.length)} />
+			{latest !== undefined && latest.winners.length > 1 && <Badge tone="bad" icon="warning" text={labels.bothWon(latest.winners, latest.round)} />}
+			{leaderNames.length > 1 && <Badge tone="bad" icon="warning" text={labels.several(leaderNames)} />}
+			{leaderNames.length <= 1 && followed !== undefined && !isLeaderDown && (
+				<Badge tone="accent" icon="crown" text={labels.leads(followed.name, followed.followers, up.length)} />
 			)}
-			{isDead && <Badge tone="warning" icon="warning" text={says.deadLeader(followed.name)} />}
-			{followed === undefined && <Badge tone="warning" icon="question" text={says.nobody} />}
-			{electing > 0 && <Badge tone="warning" icon="vote" text={says.electing(electing)} />}
+			{isLeaderDown && <Badge tone="warning" icon="warning" text={labels.deadLeader(followed.name)} />}
+			{followed === undefined && <Badge tone="warning" icon="question" text={labels.nobody} />}
+			{electing > 0 && <Badge tone="warning" icon="vote" text={labels.electing(electing)} />}
 		</Verdicts>
 	);
 }
@@ -63,19 +63,19 @@ function Verdict({ electors, latest }: { readonly electors: readonly Elector[]; 
 function Opinions({ electors }: { readonly electors: readonly Elector[] }): ReactElement {
 	return (
 		<Grid
-			label={says.opinions}
-			head={says.node}
+			label={labels.opinions}
+			head={labels.node}
 			columns={[
-				{ id: "state", title: says.columns.state },
-				{ id: "leader", title: says.columns.leader },
-				{ id: "round", title: says.columns.round, isNumber: true },
+				{ id: "state", title: labels.columns.state },
+				{ id: "leader", title: labels.columns.leader },
+				{ id: "round", title: labels.columns.round, isNumber: true },
 			]}
 			rows={electors.map((elector) => ({
 				id: elector.name,
 				title: elector.name,
 				cells: {
-					state: <State elector={elector} />,
-					leader: elector.leader === "" ? says.noOne : elector.leader,
+					state: <StateBadge elector={elector} />,
+					leader: elector.leader === "" ? labels.noOne : elector.leader,
 					round: elector.index < 0 ? "" : elector.round,
 				},
 				...(elector.leads ? { look: "lit" as const } : elector.isThere ? {} : { look: "dim" as const }),
@@ -85,30 +85,30 @@ function Opinions({ electors }: { readonly electors: readonly Elector[] }): Reac
 	);
 }
 
-function State({ elector: { status, isElecting, leads, leader } }: { readonly elector: Elector }): ReactElement {
+function StateBadge({ elector: { status, isElecting, leads, leader } }: { readonly elector: Elector }): ReactElement {
 	if (status !== "up") return <StatusBadge status={status} />;
-	if (isElecting) return <Badge tone="warning" icon="vote" text={says.states.electing} />;
-	if (leads) return <Badge tone="accent" icon="crown" text={says.states.leads} />;
-	if (leader !== "") return <Badge tone="good" icon="person" text={says.states.follows} />;
-	return <Badge tone="quiet" icon="question" text={says.states.none} />;
+	if (isElecting) return <Badge tone="warning" icon="vote" text={labels.states.electing} />;
+	if (leads) return <Badge tone="accent" icon="crown" text={labels.states.leads} />;
+	if (leader !== "") return <Badge tone="good" icon="person" text={labels.states.follows} />;
+	return <Badge tone="quiet" icon="question" text={labels.states.none} />;
 }
 
 function Rounds({ rounds }: { readonly rounds: readonly Round[] }): ReactElement {
 	return (
 		<Grid
-			label={says.rounds}
-			head={says.round}
+			label={labels.rounds}
+			head={labels.round}
 			columns={[
-				{ id: "winner", title: says.roundColumns.winner, isWide: true },
-				{ id: "messages", title: says.roundColumns.messages, isNumber: true },
-				{ id: "book", title: says.roundColumns.book, isNumber: true },
-				{ id: "most", title: says.roundColumns.most, isNumber: true },
+				{ id: "winner", title: labels.roundColumns.winner, isWide: true },
+				{ id: "messages", title: labels.roundColumns.messages, isNumber: true },
+				{ id: "book", title: labels.roundColumns.book, isNumber: true },
+				{ id: "most", title: labels.roundColumns.most, isNumber: true },
 			]}
 			rows={rounds.map(({ round, winners, messages, expected, most, indexes }) => ({
 				id: String(round),
 				title: round,
 				cells: {
-					winner: winners.length > 1 ? <Badge tone="bad" icon="warning" text={says.twoWinners(winners)} /> : (winners[0] ?? says.noWinner),
+					winner: winners.length > 1 ? <Badge tone="bad" icon="warning" text={labels.twoWinners(winners)} /> : (winners[0] ?? labels.noWinner),
 					messages,
 					book: Math.round(expected * 10) / 10,
 					most,
@@ -120,4 +120,4 @@ function Rounds({ rounds }: { readonly rounds: readonly Round[] }): ReactElement
 	);
 }
 
-export const view: ServiceView = { services: ["elections"], title: says.title, explains: says.explains, facts: electionFacts, Component: ElectionsView };
+export const view: ServiceView = { services: ["elections"], title: labels.title, explains: labels.explains, facts: electionFacts, Component: ElectionsView };

@@ -1,4 +1,4 @@
-/** What the view of elections draws: who thinks who leads, and what each round cost beside the book's formula. Pure. */
+/** View model for elections: each member's leader, and the actual and expected message counts per round. Pure. */
 import { electionSettled, electionWon, leaderFollowed } from "../../../os/elections/fact-names.ts";
 import { entriesOf, latestByNode, type Member, membersOf } from "../parts/members.ts";
 import { flagIn, numberIn, textIn } from "../parts/values.ts";
@@ -6,24 +6,24 @@ import type { ViewProps } from "../view.ts";
 
 export const electionFacts = [leaderFollowed, electionSettled, electionWon];
 
-type Parts = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
 
 export interface Elector extends Member {
 	readonly round: number;
 	readonly isElecting: boolean;
-	/** Empty: nobody. */
+	/** Empty if none. */
 	readonly leader: string;
-	/** It thinks that it leads itself. */
+	/** Whether the member considers itself the leader. */
 	readonly leads: boolean;
-	/** Event that stated it; -1: none. */
+	/** Index of the source event, or -1. */
 	readonly index: number;
 }
 
-/** In the plan's order. Who is down thinks nothing. */
-export function electorsOf(props: Parts): readonly Elector[] {
-	const stated = latestByNode(entriesOf(props, leaderFollowed));
-	return membersOf(props, "elections").map((member) => {
-		const entry = member.isThere ? stated.get(member.node) : undefined;
+/** In plan order. A crashed member has no leader. */
+export function electorsOf(props: ModelInput): readonly Elector[] {
+	const followed = latestByNode(entriesOf(props, leaderFollowed));
+	return membersOf(props, "elections").map((member): Elector => {
+		const entry = member.isThere ? followed.get(member.node) : undefined;
 		const leader = textIn(entry?.value, "leader");
 		return {
 			...member,
@@ -36,7 +36,7 @@ export function electorsOf(props: Parts): readonly Elector[] {
 	});
 }
 
-/** Those that somebody who is up follows, most followers first. */
+/** Leaders with at least one live follower, most followers first. */
 export function leadersOf(electors: readonly Elector[]): readonly { readonly name: string; readonly followers: number }[] {
 	const followers = new Map<string, number>();
 	for (const { leader } of electors) if (leader !== "") followers.set(leader, (followers.get(leader) ?? 0) + 1);
@@ -46,35 +46,35 @@ export function leadersOf(electors: readonly Elector[]): readonly { readonly nam
 export interface Round {
 	readonly round: number;
 	readonly algorithm: string;
-	/** All that a member said it sent in it. */
+	/** Total sent by all members. */
 	readonly messages: number;
 	readonly expected: number;
 	readonly most: number;
-	/** More than one is against the rule. */
+	/** More than one violates the invariant. */
 	readonly winners: readonly string[];
-	/** Events that stated it: of all that settled it, and of its winners. */
+	/** Indexes of the round's `electionWon` and `electionSettled` events. */
 	readonly indexes: readonly number[];
 }
 
 /** Highest round first. */
-export function roundsOf(props: Parts): readonly Round[] {
+export function roundsOf(props: ModelInput): readonly Round[] {
 	const rounds = new Map<number, Round>();
-	// What a member says of its own victory counts, whatever name the others know it by.
+	// A member's own claim of victory counts, even if the others know it by another name.
 	const wins = entriesOf(props, electionWon).map(({ node, value, index }) => ({ round: value, index, name: props.plan.nodes[node]?.name ?? "" }));
 	for (const { value, index } of entriesOf(props, electionSettled)) {
 		const round = numberIn(value, "round");
 		const leader = textIn(value, "leader");
-		const known = rounds.get(round);
+		const previous = rounds.get(round);
 		const won = wins.filter((win) => win.round === round);
-		const winners = known?.winners ?? won.map(({ name }) => name);
+		const winners = previous?.winners ?? won.map(({ name }) => name);
 		rounds.set(round, {
 			round,
 			algorithm: textIn(value, "algorithm"),
-			messages: (known?.messages ?? 0) + numberIn(value, "sent"),
+			messages: (previous?.messages ?? 0) + numberIn(value, "sent"),
 			expected: numberIn(value, "expected"),
 			most: numberIn(value, "most"),
 			winners: leader === "" || winners.includes(leader) ? winners : [...winners, leader],
-			indexes: [...(known?.indexes ?? won.map((win) => win.index)), index],
+			indexes: [...(previous?.indexes ?? won.map((win) => win.index)), index],
 		});
 	}
 	return [...rounds.values()].sort((a, b) => b.round - a.round);

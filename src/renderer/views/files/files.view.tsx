@@ -1,10 +1,10 @@
 /**
- * The map of the file system: regions, machines, drives and the copies on them, with copies on their way to
- * where they are missed; below, every file's blocks and how many of their copies stand.
+ * File system view: regions, machines and drives with their replicas, transfers in flight, and the replica count of each file's
+ * blocks.
  */
 import { HardDrive } from "lucide-react";
 import type { ReactElement } from "react";
-import { filesStrings as says } from "../../strings/views/files.ts";
+import { filesStrings as labels } from "../../strings/views/files.ts";
 import "./files.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -16,7 +16,7 @@ import { Verdicts } from "../parts/Verdicts.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { type BlockRow, type CopyChip, type DriveBox, type FileRow, type FilesMap, filesFacts, filesMap, type MachineBox, type RegionBox } from "./model.ts";
 
-/** Copies of one drive, blocks of one file, moves: more are counted. */
+/** Display limits; the rest is shown as a count. */
 const chipsMax = 40;
 const filesMax = 16;
 const movesMax = 4;
@@ -31,8 +31,8 @@ function FilesView(props: ViewProps): ReactElement {
 	const hidden = map.files.length - filesMax;
 	return (
 		<div className="view files">
-			<Head map={map} />
-			<Section title={says.map} aside={<Legend items={legend} />}>
+			<StatusSummary map={map} />
+			<Section title={labels.map} aside={<Legend items={legend} />}>
 				<div className={`files-regions ${map.regions.length === 1 ? "is-one" : ""}`}>
 					{map.regions.map((region) => (
 						<Region key={region.name} region={region} />
@@ -40,8 +40,8 @@ function FilesView(props: ViewProps): ReactElement {
 				</div>
 				{map.moves.length > 0 && <Moves map={map} />}
 			</Section>
-			<Section title={says.files} aside={hidden > 0 && <span className="soft">{says.more(hidden)}</span>}>
-				{map.files.length === 0 && <p className="soft">{says.noFiles}</p>}
+			<Section title={labels.files} aside={hidden > 0 && <span className="soft">{labels.more(hidden)}</span>}>
+				{map.files.length === 0 && <p className="soft">{labels.noFiles}</p>}
 				<ul className="files-list">
 					{map.files.slice(0, filesMax).map((file) => (
 						<File key={file.path} file={file} />
@@ -53,22 +53,22 @@ function FilesView(props: ViewProps): ReactElement {
 }
 
 const legend: readonly LegendItem[] = [
-	{ id: "copy", sign: <span className="files-chip hue-0">A1</span>, text: says.legend.copy },
-	{ id: "coming", sign: <span className="files-chip is-coming hue-0">A1</span>, text: says.legend.coming },
+	{ id: "copy", sign: <span className="files-chip hue-0">A1</span>, text: labels.legend.copy },
+	{ id: "coming", sign: <span className="files-chip is-coming hue-0">A1</span>, text: labels.legend.coming },
 ];
 
-function Head({ map }: { readonly map: FilesMap }): ReactElement {
+function StatusSummary({ map }: { readonly map: FilesMap }): ReactElement {
 	const blocks = map.files.flatMap((file) => file.blocks);
 	const lost = blocks.filter(({ state }) => state === "lost").length;
-	const thin = blocks.filter(({ state }) => state === "thin").length;
+	const underReplicated = blocks.filter(({ state }) => state === "thin").length;
 	return (
 		<Verdicts>
-			{lost > 0 && <Badge tone="bad" icon="cross" text={says.lost(lost)} />}
-			{thin > 0 && <Badge tone="warning" icon="warning" text={says.thin(thin)} />}
-			{map.unnoticed > 0 && <Badge tone="warning" icon="clock" text={says.unnoticed(map.unnoticed)} />}
-			{lost + thin + map.unnoticed === 0 && blocks.length > 0 && <Badge tone="good" icon="check" text={says.whole(blocks.length)} />}
-			{blocks.length === 0 && <Badge tone="quiet" icon="empty" text={says.noFiles} />}
-			{map.moves.length > 0 && <Badge tone="accent" icon="copy" text={says.moves(map.moves.length)} />}
+			{lost > 0 && <Badge tone="bad" icon="cross" text={labels.lost(lost)} />}
+			{underReplicated > 0 && <Badge tone="warning" icon="warning" text={labels.thin(underReplicated)} />}
+			{map.unnoticed > 0 && <Badge tone="warning" icon="clock" text={labels.unnoticed(map.unnoticed)} />}
+			{lost + underReplicated + map.unnoticed === 0 && blocks.length > 0 && <Badge tone="good" icon="check" text={labels.whole(blocks.length)} />}
+			{blocks.length === 0 && <Badge tone="quiet" icon="empty" text={labels.noFiles} />}
+			{map.moves.length > 0 && <Badge tone="accent" icon="copy" text={labels.moves(map.moves.length)} />}
 		</Verdicts>
 	);
 }
@@ -96,15 +96,15 @@ const Machine = memoRow(function Machine({ machine }: { readonly machine: Machin
 				<StatusBadge status={machine.status} />
 			</div>
 			{machine.drives.map((drive, index) => (
-				// biome-ignore lint/suspicious/noArrayIndexKey: a drive is known by its place
+				// biome-ignore lint/suspicious/noArrayIndexKey: a drive is identified by its index
 				<div className={`files-drive ${drive.isDead ? "is-dead" : ""}`} key={index} title={driveHint(index, drive)}>
 					<span className="files-drive-name">
 						<HardDrive size={15} aria-hidden="true" /> {index}
 						<span className="hidden-visually">{driveHint(index, drive)}</span>
 					</span>
 					<span className="files-chips">
-						{drive.isDead && <Badge tone="bad" icon="cross" text={says.dead} />}
-						{drive.copies.length === 0 && !drive.isDead && <span className="soft">{says.empty}</span>}
+						{drive.isDead && <Badge tone="bad" icon="cross" text={labels.dead} />}
+						{drive.copies.length === 0 && !drive.isDead && <span className="soft">{labels.empty}</span>}
 						{drive.copies.slice(0, chipsMax).map((copy) => (
 							<Chip key={copy.part} copy={copy} />
 						))}
@@ -116,7 +116,7 @@ const Machine = memoRow(function Machine({ machine }: { readonly machine: Machin
 				<span className="files-chips">
 					{machine.moves.slice(0, movesMax).map(({ part, hue, label, from, index }) => (
 						<Stated by={index} className={`files-chip is-coming ${hueClass(hue)}`} key={part}>
-							{says.comes(label, from[0] ?? "?")}
+							{labels.comes(label, from[0] ?? "?")}
 						</Stated>
 					))}
 				</span>
@@ -125,13 +125,12 @@ const Machine = memoRow(function Machine({ machine }: { readonly machine: Machin
 	);
 });
 
-/** A drive by its number, in words. */
 function driveHint(index: number, { isDead, usedRatio }: DriveBox): string {
-	return isDead ? says.driveDead(index) : says.driveHint(index, usedRatio);
+	return isDead ? labels.driveDead(index) : labels.driveHint(index, usedRatio);
 }
 
 function Chip({ copy }: { readonly copy: CopyChip }): ReactElement {
-	const title = says.copy(copy.path, copy.label, copy.isHarmed);
+	const title = labels.copy(copy.path, copy.label, copy.isHarmed);
 	return (
 		<Stated by={copy.indexes} className={`files-chip ${hueClass(copy.hue)} ${copy.isHarmed ? "is-harmed" : ""}`} title={title} label={title}>
 			{copy.label}
@@ -146,7 +145,7 @@ function Moves({ map }: { readonly map: FilesMap }): ReactElement {
 			{map.moves.slice(0, movesMax).map(({ part, path, label, from, to, index }) => (
 				<li key={`${part} ${to}`}>
 					<Stated by={index} className="view-link">
-						{says.move(path, label, from.join(", "), to)}
+						{labels.move(path, label, from.join(", "), to)}
 					</Stated>
 				</li>
 			))}
@@ -175,15 +174,15 @@ interface BlockProps {
 	readonly isOnly: boolean;
 }
 
-function Block({ block, number, isOnly }: BlockProps): ReactElement {
+function Block({ block, number, isOnly: isOnlyBlock }: BlockProps): ReactElement {
 	const isLost = block.state === "lost";
-	const text = isLost ? says.blockLost(number) : says.block(number, block.standing, block.wanted);
+	const text = isLost ? labels.blockLost(number) : labels.block(number, block.standing, block.wanted);
 	return (
 		<Stated by={block.shownIndex} className={`files-block is-${block.state}`} title={[text, ...block.why].join("\n")} label={text}>
-			{isOnly ? "" : `${number}: `}
-			{says.standing(block.standing, block.wanted)}
+			{isOnlyBlock ? "" : `${number}: `}
+			{labels.standing(block.standing, block.wanted)}
 		</Stated>
 	);
 }
 
-export const view: ServiceView = { services: ["files-blocks"], title: says.title, explains: says.explains, facts: filesFacts, Component: FilesView };
+export const view: ServiceView = { services: ["files-blocks"], title: labels.title, explains: labels.explains, facts: filesFacts, Component: FilesView };

@@ -1,7 +1,4 @@
-/**
- * What the map of the file system draws, read out of what machines, stewards and the world stated: regions,
- * their machines, drives and the copies on them, copies on their way, and how each block of each file stands. Pure.
- */
+/** View model for the file system: regions, machines, drives and their replicas, transfers in flight, and block health. Pure. */
 import { blockStated, copiesFound, copyHarmed, copyHeld, copyMoving, drivesStated } from "../../../os/files/fact-names.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
@@ -11,24 +8,24 @@ import type { ViewProps } from "../view.ts";
 
 export const filesFacts = [copyHeld, copiesFound, copyHarmed, drivesStated, copyMoving, blockStated];
 
-const hues = 6;
+const hueCount = 6;
 
 export interface CopyChip {
 	readonly part: string;
-	/** Letter of its file, block, and shard if there are several. */
+	/** File letter and block number, plus the shard for erasure-coded blocks. */
 	readonly label: string;
 	readonly path: string;
-	/** -1: of no file that is known. */
+	/** -1 if the file is unknown. */
 	readonly hue: number;
-	/** A bit was flipped, and no program knows. */
+	/** A bit was flipped and no program has detected it. */
 	readonly isHarmed: boolean;
-	/** Events that stated that it is there, and that it was harmed. */
+	/** Indexes of the events that stored and corrupted the replica. */
 	readonly indexes: readonly number[];
 }
 
 export interface DriveBox {
 	readonly usedRatio: number;
-	/** Nothing on it can be read any more. */
+	/** The drive has failed permanently. */
 	readonly isDead: boolean;
 	readonly copies: readonly CopyChip[];
 }
@@ -40,7 +37,7 @@ export interface Move {
 	readonly hue: number;
 	readonly from: readonly string[];
 	readonly to: string;
-	/** Event that stated it. */
+	/** Index of the source event. */
 	readonly index: number;
 }
 
@@ -48,7 +45,7 @@ export interface MachineBox {
 	readonly node: number;
 	readonly name: string;
 	readonly status: ReturnType<ViewProps["statusOf"]>;
-	/** Events that stated its drives, and what it found on them when it started. */
+	/** Indexes of the events that published the drives and the inventory at boot. */
 	readonly indexes: readonly number[];
 	readonly drives: readonly DriveBox[];
 	readonly moves: readonly Move[];
@@ -70,7 +67,7 @@ export interface BlockRow {
 
 export interface FileRow {
 	readonly path: string;
-	/** `A`, and `A2` in the 27th place: what its copies are called by on the map. */
+	/** Short label on the map: `A` to `Z`, then `A2`, `B2`, ... */
 	readonly letter: string;
 	readonly hue: number;
 	readonly blocks: readonly BlockRow[];
@@ -80,24 +77,24 @@ export interface FilesMap {
 	readonly regions: readonly RegionBox[];
 	readonly files: readonly FileRow[];
 	readonly moves: readonly Move[];
-	/** Copies that are lacking of blocks that the stewards still take for whole. */
+	/** Missing replicas of blocks that the steward still considers fully replicated. */
 	readonly unnoticed: number;
 }
 
-interface Held {
+interface HeldCopy {
 	readonly copy: number;
 	readonly drive: number;
 	readonly index: number;
 }
 
-type Parts = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
 type HealthEntry = TypedEntry<typeof blockStated>;
 
-export function filesMap(props: Parts): FilesMap {
-	const healths = entriesOf(props, blockStated);
-	const files = filesOf(healths);
-	const hueOf = new Map(files.flatMap(({ hue, path, letter, blocks }) => blocks.map(({ block }) => [block, { hue, path, letter }] as const)));
-	const machines = machinesOf(props, healths, hueOf);
+export function filesMap(props: ModelInput): FilesMap {
+	const healthEntries = entriesOf(props, blockStated);
+	const files = filesOf(healthEntries);
+	const fileByBlock = new Map(files.flatMap(({ hue, path, letter, blocks }) => blocks.map(({ block }) => [block, { hue, path, letter }] as const)));
+	const machines = machinesOf(props, healthEntries, fileByBlock);
 	const regions = new Map<string, MachineBox[]>();
 	for (const machine of machines) {
 		const region = props.plan.regions[props.plan.nodes[machine.node]?.region ?? -1] ?? "";
@@ -107,29 +104,32 @@ export function filesMap(props: Parts): FilesMap {
 		regions: [...regions].map(([name, boxes]) => ({ name, machines: boxes })),
 		files,
 		moves: machines.flatMap(({ moves }) => moves),
-		unnoticed: unnoticedIn(machines, files),
+		unnoticed: countUnnoticed(machines, files),
 	};
 }
 
-/** Of blocks of which the stewards miss nothing: what is wanted, less the copies on machines that are there. */
-function unnoticedIn(machines: readonly MachineBox[], files: readonly FileRow[]): number {
-	const standing = new Map<string, number>();
+/** Over all blocks reported as whole, sums the wanted replicas minus those on machines that are not down. */
+function countUnnoticed(machines: readonly MachineBox[], files: readonly FileRow[]): number {
+	const available = new Map<string, number>();
 	for (const { part } of machines.filter(({ status }) => status !== "down").flatMap(({ drives }) => drives.flatMap(({ copies }) => copies)))
-		standing.set(blockOf(part), (standing.get(blockOf(part)) ?? 0) + 1);
+		available.set(blockOf(part), (available.get(blockOf(part)) ?? 0) + 1);
 	const whole = files.flatMap(({ blocks }) => blocks.filter(({ state }) => state === "whole"));
-	return whole.reduce((sum, { block, wanted }) => sum + Math.max(0, wanted - (standing.get(block) ?? 0)), 0);
+	return whole.reduce((sum, { block, wanted }) => sum + Math.max(0, wanted - (available.get(block) ?? 0)), 0);
 }
 
-function letterOf(place: number): string {
-	const letter = String.fromCharCode(65 + (place % 26));
-	return place < 26 ? letter : `${letter}${Math.floor(place / 26) + 1}`;
+function letterOf(fileIndex: number): string {
+	const letter = String.fromCharCode(65 + (fileIndex % 26));
+	return fileIndex < 26 ? letter : `${letter}${Math.floor(fileIndex / 26) + 1}`;
 }
 
-/** As the steward that spoke last says: one that was replaced may have left other words behind. */
-function filesOf(healths: readonly HealthEntry[]): readonly FileRow[] {
-	const last = healths.reduce<HealthEntry | undefined>((latest, entry) => (latest === undefined || entry.index > latest.index ? entry : latest), undefined);
+/** Uses only the steward that published last, because a replaced steward leaves stale facts. */
+function filesOf(healthEntries: readonly HealthEntry[]): readonly FileRow[] {
+	const last = healthEntries.reduce<HealthEntry | undefined>(
+		(latest, entry) => (latest === undefined || entry.index > latest.index ? entry : latest),
+		undefined,
+	);
 	const byPath = new Map<string, BlockRow[]>();
-	for (const { node, key, value, index } of healths) {
+	for (const { node, key, value, index } of healthEntries) {
 		if (node !== last?.node || key === "") continue;
 		const row: BlockRow = {
 			block: key,
@@ -143,10 +143,10 @@ function filesOf(healths: readonly HealthEntry[]): readonly FileRow[] {
 		byPath.set(path, [...(byPath.get(path) ?? []), row]);
 	}
 	const paths = [...byPath.keys()].sort();
-	return paths.map((path, at) => ({
+	return paths.map((path, fileIndex) => ({
 		path,
-		letter: letterOf(at),
-		hue: at % hues,
+		letter: letterOf(fileIndex),
+		hue: fileIndex % hueCount,
 		blocks: (byPath.get(path) ?? []).sort((a, b) => (a.block < b.block ? -1 : 1)),
 	}));
 }
@@ -155,36 +155,36 @@ function blockOf(part: string): string {
 	return part.slice(0, Math.max(0, part.lastIndexOf("/")));
 }
 
-/** `2`, or `2.7` for a shard of a coded block. */
+/** `2`, or `2.7` for a shard of an erasure-coded block. */
 function labelOf(part: string, isCoded: boolean): string {
 	const [, block = "?", shard = "?"] = part.split("/");
 	const number = Number(block) + 1;
 	return isCoded ? `${number}.${shard}` : `${number}`;
 }
 
-type HueOf = ReadonlyMap<string, { readonly hue: number; readonly path: string; readonly letter: string }>;
+type FileByBlock = ReadonlyMap<string, { readonly hue: number; readonly path: string; readonly letter: string }>;
 
-function machinesOf(props: Parts, healths: readonly HealthEntry[], hueOf: HueOf): readonly MachineBox[] {
+function machinesOf(props: ModelInput, healthEntries: readonly HealthEntry[], fileByBlock: FileByBlock): readonly MachineBox[] {
 	const { plan, statusOf } = props;
-	const told = {
+	const published = {
 		found: entriesOf(props, copiesFound),
 		held: entriesOf(props, copyHeld),
 		harmed: entriesOf(props, copyHarmed),
 		drives: entriesOf(props, drivesStated),
 		moving: entriesOf(props, copyMoving),
 	};
-	const coded = new Set(healths.flatMap(({ key, value }) => (numberIn(value, "needed") > 1 ? [key] : [])));
-	const look = (part: string): { label: string; path: string; hue: number } => {
-		const { hue = -1, path = "", letter = "" } = hueOf.get(blockOf(part)) ?? {};
+	const coded = new Set(healthEntries.flatMap(({ key, value }) => (numberIn(value, "needed") > 1 ? [key] : [])));
+	const appearanceOf = (part: string): { label: string; path: string; hue: number } => {
+		const { hue = -1, path = "", letter = "" } = fileByBlock.get(blockOf(part)) ?? {};
 		return { label: `${letter}${labelOf(part, coded.has(blockOf(part)))}`, path, hue };
 	};
 	return plan.nodes.flatMap(({ name, services, disk }, node): MachineBox[] => {
 		if (!services.some(({ service }) => service === "files-blocks")) return [];
-		const own = <Entry extends FactEntry>(entries: readonly Entry[]): readonly Entry[] => entries.filter((entry) => entry.node === node);
-		const [inventory] = own(told.found);
-		const held = heldOf(own(told.held), inventory);
-		const harmed = new Map(own(told.harmed).map(({ key, value, index }) => [key, { copy: numberIn(value, "copy"), index }]));
-		const [machine] = own(told.drives);
+		const ofNode = <Entry extends FactEntry>(entries: readonly Entry[]): readonly Entry[] => entries.filter((entry) => entry.node === node);
+		const [inventory] = ofNode(published.found);
+		const held = heldCopies(ofNode(published.held), inventory);
+		const corrupted = new Map(ofNode(published.harmed).map(({ key, value, index }) => [key, { copy: numberIn(value, "copy"), index }]));
+		const [machine] = ofNode(published.drives);
 		const states = listIn(machine?.value, "drives");
 		const drives = Array.from({ length: disk.drives }, (_, drive): DriveBox => {
 			const copies = [...held].filter(([, copy]) => copy.drive === drive);
@@ -192,31 +192,31 @@ function machinesOf(props: Parts, healths: readonly HealthEntry[], hueOf: HueOf)
 				isDead: flagIn(states[drive], "isDead"),
 				usedRatio: numberIn(states[drive], "used") / Math.max(1, numberIn(states[drive], "capacity", disk.capacityBytes)),
 				copies: copies
-					.map(([part, { copy, index }]) => {
-						const harm = harmed.get(part);
-						const isHarmed = harm?.copy === copy;
-						return { part, ...look(part), isHarmed, indexes: isHarmed ? [index, harm.index] : [index] };
+					.map(([part, { copy, index }]): CopyChip => {
+						const corruption = corrupted.get(part);
+						const isHarmed = corruption?.copy === copy;
+						return { part, ...appearanceOf(part), isHarmed, indexes: isHarmed ? [index, corruption.index] : [index] };
 					})
 					.sort((a, b) => a.hue - b.hue || (a.part < b.part ? -1 : 1)),
 			};
 		});
 		const status = statusOf(node);
-		const moving = status === "down" ? [] : own(told.moving).filter(({ index }) => index > (inventory?.index ?? -1));
-		const moves = moving.map(({ key, value, index }) => ({ part: key, ...look(key), from: textsIn(value, "from"), to: name, index }));
+		const moving = status === "down" ? [] : ofNode(published.moving).filter(({ index }) => index > (inventory?.index ?? -1));
+		const moves = moving.map(({ key, value, index }) => ({ part: key, ...appearanceOf(key), from: textsIn(value, "from"), to: name, index }));
 		const indexes = [inventory, machine].flatMap((entry) => entry?.index ?? []);
 		return [{ node, name, status, indexes, drives, moves }];
 	});
 }
 
-/** What it said since its last boot, and what it found then. */
-function heldOf(held: readonly TypedEntry<typeof copyHeld>[], inventory: TypedEntry<typeof copiesFound> | undefined): ReadonlyMap<string, Held> {
-	const found = new Map<string, Held>();
+/** A machine's replicas: its inventory at the last boot plus those stored since. */
+function heldCopies(held: readonly TypedEntry<typeof copyHeld>[], inventory: TypedEntry<typeof copiesFound> | undefined): ReadonlyMap<string, HeldCopy> {
+	const copies = new Map<string, HeldCopy>();
 	const sinceIndex = inventory?.index ?? -1;
 	for (const item of listIn(inventory?.value, "copies")) {
 		const [part, copy, drive] = Array.isArray(item) ? (item as readonly PlainValue[]) : [];
-		if (typeof part === "string" && typeof copy === "number" && typeof drive === "number") found.set(part, { copy, drive, index: sinceIndex });
+		if (typeof part === "string" && typeof copy === "number" && typeof drive === "number") copies.set(part, { copy, drive, index: sinceIndex });
 	}
 	const heldSince = held.filter(({ index }) => index > sinceIndex);
-	for (const { key, value, index } of heldSince) found.set(key, { copy: numberIn(value, "copy"), drive: numberIn(value, "drive"), index });
-	return found;
+	for (const { key, value, index } of heldSince) copies.set(key, { copy: numberIn(value, "copy"), drive: numberIn(value, "drive"), index });
+	return copies;
 }

@@ -1,6 +1,6 @@
-/** Gossip: every member with the round in which it heard the rumour, and the curve of it against the book's. */
+/** Gossip view: the round in which each member learned the rumour, and the actual and expected spread. */
 import type { ReactElement } from "react";
-import { gossipStrings as says } from "../../strings/views/gossip.ts";
+import { gossipStrings as labels } from "../../strings/views/gossip.ts";
 import "./gossip.css";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -15,27 +15,27 @@ import type { ServiceView, ViewProps } from "../view.ts";
 import { gossipFacts, type Listener, type Rumour, rumourOf } from "./model.ts";
 
 const listenersMax = 128;
-const hues = 6;
+const hueCount = 6;
 
 function GossipView(props: ViewProps): ReactElement {
 	const rumour = rumourOf(props);
 	if (rumour === null) return <EmptyView />;
 	const { listeners, allKnowRound, mode, round, pushRounds, expected } = rumour;
-	const knowing = listeners.filter((listener) => listener.round !== null).length;
+	const informedCount = listeners.filter((listener) => listener.round !== null).length;
 	return (
 		<div className="view">
 			<Verdicts>
 				{allKnowRound === null ? (
-					<Badge tone="accent" icon="working" text={says.someKnow(knowing, listeners.length)} />
+					<Badge tone="accent" icon="working" text={labels.someKnow(informedCount, listeners.length)} />
 				) : (
-					<Badge tone="good" icon="check" text={says.allKnow(listeners.length, allKnowRound)} />
+					<Badge tone="good" icon="check" text={labels.allKnow(listeners.length, allKnowRound)} />
 				)}
 				<span className="soft">
-					{says.modes[mode] ?? ""} · {says.round(round)}
+					{labels.modes[mode] ?? ""} · {labels.round(round)}
 				</span>
 			</Verdicts>
 			<Curve rumour={rumour} />
-			<Section title={says.who}>
+			<Section title={labels.who}>
 				<ul className="gossip-members">
 					{listeners.slice(0, listenersMax).map((listener) => (
 						<li key={listener.node}>
@@ -46,10 +46,10 @@ function GossipView(props: ViewProps): ReactElement {
 				<Legend items={legend} />
 			</Section>
 			<AgainstBook
-				title={says.rounds}
+				title={labels.rounds}
 				by={rumour.index}
 				counted={allKnowRound}
-				formula={mode === "push" ? says.formula : says.formulaOther}
+				formula={mode === "push" ? labels.formula : labels.formulaOther}
 				expected={mode === "push" ? pushRounds : Math.max(0, expected.length - 1)}
 				most={null}
 				isBound={false}
@@ -64,12 +64,12 @@ function Curve({ rumour: { knowing, expected, listeners } }: { readonly rumour: 
 	const last = knowing.length - 1;
 	return (
 		<MiniChart
-			label={says.chart}
-			summary={says.summary(knowing[last] ?? 0, Math.round(expected[Math.min(last, expected.length - 1)] ?? 0), last)}
+			label={labels.chart}
+			summary={labels.summary(knowing[last] ?? 0, Math.round(expected[Math.min(last, expected.length - 1)] ?? 0), last)}
 			xs={xs}
 			curves={[
-				{ name: says.counted, values: xs.map((round) => knowing[round] ?? null), colour: "accent", isFilled: true },
-				{ name: says.expected, values: xs.map((round) => expected[round] ?? listeners.length), colour: "soft", dash: [6, 4] },
+				{ name: labels.counted, values: xs.map((round) => knowing[round] ?? null), colour: "accent", isFilled: true },
+				{ name: labels.expected, values: xs.map((round) => expected[round] ?? listeners.length), colour: "soft", dash: [6, 4] },
 			]}
 			text={(value) => String(value)}
 			xText={(x) => String(x)}
@@ -81,19 +81,19 @@ function Curve({ rumour: { knowing, expected, listeners } }: { readonly rumour: 
 
 const Cell = memoRow(function Cell({ listener: { name, status, round, index } }: { readonly listener: Listener }): ReactElement {
 	const isDown = status === "down";
-	const text = `${round === null ? says.knowsNot(name) : says.knows(name, round)}${isDown ? `; ${says.down(name)}` : ""}`;
-	const look = `${isDown ? "is-down" : ""} ${round === null ? "is-none" : `hue-${round % hues}`}`;
+	const text = `${round === null ? labels.knowsNot(name) : labels.knows(name, round)}${isDown ? `; ${labels.down(name)}` : ""}`;
+	const modifiers = `${isDown ? "is-down" : ""} ${round === null ? "is-none" : `hue-${round % hueCount}`}`;
 	return (
-		<Stated by={index} className={`gossip-cell ${look}`} label={text} title={text}>
+		<Stated by={index} className={`gossip-cell ${modifiers}`} label={text} title={text}>
 			{isDown ? "✕" : round}
 		</Stated>
 	);
 });
 
 const legend: readonly LegendItem[] = [
-	{ id: "knows", sign: <span className="gossip-cell hue-3">3</span>, text: says.legend.knows },
-	{ id: "not", sign: <span className="gossip-cell is-none" />, text: says.legend.not },
-	{ id: "down", sign: <span className="gossip-cell is-none is-down">✕</span>, text: says.legend.down },
+	{ id: "knows", sign: <span className="gossip-cell hue-3">3</span>, text: labels.legend.knows },
+	{ id: "not", sign: <span className="gossip-cell is-none" />, text: labels.legend.not },
+	{ id: "down", sign: <span className="gossip-cell is-none is-down">✕</span>, text: labels.legend.down },
 ];
 
-export const view: ServiceView = { services: ["gossip"], title: says.title, explains: says.explains, facts: gossipFacts, Component: GossipView };
+export const view: ServiceView = { services: ["gossip"], title: labels.title, explains: labels.explains, facts: gossipFacts, Component: GossipView };

@@ -1,4 +1,4 @@
-/** What the view of gossip draws: who knows, since which round, and how many should by the book. Pure. */
+/** View model for gossip: when each member learned the rumour, and the spread that theory predicts. Pure. */
 import { rumourLearned, spreadExpected } from "../../../os/gossip/fact-names.ts";
 import { entriesOf, latestByNode, type Member, membersOf } from "../parts/members.ts";
 import { numberIn, numbersIn, textIn } from "../parts/values.ts";
@@ -6,38 +6,38 @@ import type { ViewProps } from "../view.ts";
 
 export const gossipFacts = [spreadExpected, rumourLearned];
 
-type Parts = Pick<ViewProps, "plan" | "atUs" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "atUs" | "board" | "statusOf" | "nameOf">;
 
 export interface Listener extends Member {
-	/** Round in which it learned the rumour; null: it does not know it. */
+	/** Round in which the member learned the rumour; null if it has not. */
 	readonly round: number | null;
-	/** Event that stated it; -1: none. */
+	/** Index of the source event, or -1. */
 	readonly index: number;
 }
 
 export interface Rumour {
 	readonly mode: string;
 	readonly listeners: readonly Listener[];
-	/** The round that it is. */
+	/** Current round. */
 	readonly round: number;
-	/** How many had learned it by each round, as far as rounds have come. */
+	/** Cumulative number of informed members per round so far. */
 	readonly knowing: readonly number[];
-	/** How many would, by the book. */
+	/** The same numbers as predicted by theory. */
 	readonly expected: readonly number[];
-	/** Rounds until everybody knows, by the book, by push. */
+	/** Predicted rounds until push gossip has informed all members. */
 	readonly pushRounds: number;
-	/** Round by which all had heard of it; null: not all have. */
+	/** Round in which the last member was informed; null until then. */
 	readonly allKnowRound: number | null;
-	/** Event that stated what the book expects. */
+	/** Index of the event that published the prediction. */
 	readonly index: number;
 }
 
-/** Null: it has not begun. */
-export function rumourOf(props: Parts): Rumour | null {
+/** Null before the rumour starts. */
+export function rumourOf(props: ModelInput): Rumour | null {
 	const begun = entriesOf(props, spreadExpected)[0];
 	const roundUs = numberIn(begun?.value, "roundUs");
 	if (begun === undefined || roundUs <= 0) return null;
-	// By the time that has passed: whoever booted later counts its rounds from then.
+	// Derived from elapsed time, because a member that booted late counts rounds from its own start.
 	const roundAt = (atUs: number): number => Math.max(0, Math.floor((atUs - begun.atUs) / roundUs));
 	const learned = latestByNode(entriesOf(props, rumourLearned));
 	const members = membersOf(props, "gossip");
@@ -46,20 +46,20 @@ export function rumourOf(props: Parts): Rumour | null {
 		return { ...member, round: entry === undefined ? null : roundAt(entry.atUs), index: entry?.index ?? -1 };
 	});
 	const rounds = listeners.flatMap(({ round }) => round ?? []);
-	const isAll = rounds.length === members.length && members.length > 0;
-	const last = rounds.reduce((most, round) => Math.max(most, round), 0);
+	const isAllInformed = rounds.length === members.length && members.length > 0;
+	const last = rounds.reduce((max, round) => Math.max(max, round), 0);
 	const expected = numbersIn(begun.value, "knowing");
-	// Once all know nothing changes any more.
+	// Stop the curve once all members are informed.
 	const round = roundAt(props.atUs);
-	const shown = Math.min(round, Math.max(last, expected.length - 1));
+	const lastShownRound = Math.min(round, Math.max(last, expected.length - 1));
 	return {
 		mode: textIn(begun.value, "mode"),
 		listeners,
 		round,
-		knowing: Array.from({ length: shown + 1 }, (_, upTo) => rounds.filter((one) => one <= upTo).length),
+		knowing: Array.from({ length: lastShownRound + 1 }, (_, upTo) => rounds.filter((learnedRound) => learnedRound <= upTo).length),
 		expected,
 		pushRounds: numberIn(begun.value, "pushRounds"),
-		allKnowRound: isAll ? last : null,
+		allKnowRound: isAllInformed ? last : null,
 		index: begun.index,
 	};
 }

@@ -3,23 +3,23 @@ import { boardOf } from "../../../../test/support/board-of.ts";
 import { answerReceived, jobRecorded, jobTakenOver } from "../../../os/jobs/fact-names.ts";
 import { readJobs } from "./model.ts";
 
-const board = boardOf({ a: ["jobs"], b: ["jobs"], c: ["jobs"] });
+const propsFor = boardOf({ a: ["jobs"], b: ["jobs"], c: ["jobs"] });
 const job = { key: "1", program: "primes", argument: 60, state: "running", steps: 120, done: 70, owner: "c", helper: "", wanted: "", saved: { done: 65 } };
 const takeover = (key: string, from: string, to: string, step: number) => ["a", jobTakenOver, { key, from, to, step, why: "silent" }] as const;
 
-test("a job is what the latest statement says, whoever made it", () => {
-	const read = readJobs(
-		board([
+test("a job shows its latest fact, regardless of the publisher", () => {
+	const jobs = readJobs(
+		propsFor([
 			["c", jobRecorded, { ...job, done: 90 }],
 			["a", jobRecorded, { ...job, done: 80 }],
 		]),
 	);
-	expect(read).toMatchObject([{ id: "1", done: 80, steps: 120, saved: 65, owner: "c", answer: null }]);
+	expect(jobs).toMatchObject([{ id: "1", done: 80, steps: 120, saved: 65, owner: "c", answer: null }]);
 });
 
-test("each machine did the steps until the checkpoint that the next one went on from", () => {
-	const told = { key: "1", program: "primes", argument: 60, answer: "17" };
-	const [row] = readJobs(board([["a", jobRecorded, job], takeover("1.1", "a", "b", 20), takeover("1.2", "b", "c", 50), ["b", answerReceived, told]]));
+test("each machine's segment ends at the checkpoint from which the next one resumed", () => {
+	const answer = { key: "1", program: "primes", argument: 60, answer: "17" };
+	const [row] = readJobs(propsFor([["a", jobRecorded, job], takeover("1.1", "a", "b", 20), takeover("1.2", "b", "c", 50), ["b", answerReceived, answer]]));
 	expect(row?.stretches).toEqual([
 		{ machine: "a", fromStep: 0, toStep: 20 },
 		{ machine: "b", fromStep: 20, toStep: 50 },
@@ -29,11 +29,11 @@ test("each machine did the steps until the checkpoint that the next one went on 
 	expect(row?.answer).toBe("17");
 });
 
-test("a machine that died before its first checkpoint did nothing that was kept", () => {
-	const [row] = readJobs(board([["b", jobRecorded, { ...job, done: 10, owner: "b" }], takeover("1.1", "a", "b", 0)]));
+test("a machine that crashed before its first checkpoint has no segment", () => {
+	const [row] = readJobs(propsFor([["b", jobRecorded, { ...job, done: 10, owner: "b" }], takeover("1.1", "a", "b", 0)]));
 	expect(row?.stretches).toEqual([{ machine: "b", fromStep: 0, toStep: 10 }]);
 });
 
-test("nonsense in a file makes no stretch", () => {
-	expect(readJobs(board([["a", jobRecorded, { key: "x", done: -5, steps: 0, owner: 7 }]]))).toMatchObject([{ id: "x", steps: 1, owner: "", stretches: [] }]);
+test("malformed facts produce no segment", () => {
+	expect(readJobs(propsFor([["a", jobRecorded, { key: "x", done: -5, steps: 0, owner: 7 }]]))).toMatchObject([{ id: "x", steps: 1, owner: "", stretches: [] }]);
 });

@@ -1,7 +1,4 @@
-/**
- * What the view of jobs draws, read out of what workers and clients stated: how far each job is, who did which
- * stretch of it, and where it changed hands. Pure.
- */
+/** View model for jobs: each job's progress, the steps each machine contributed, and takeovers. Pure. */
 import { answerReceived, jobRecorded, jobTakenOver } from "../../../os/jobs/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { entriesOf } from "../parts/members.ts";
@@ -10,7 +7,7 @@ import type { ViewProps } from "../view.ts";
 
 export const jobFacts = [jobRecorded, jobTakenOver, answerReceived];
 
-/** Steps that one machine did, as far as they were kept. */
+/** A range of steps run by one machine, excluding work lost in a crash. */
 export interface Stretch {
 	readonly machine: string;
 	readonly fromStep: number;
@@ -21,7 +18,7 @@ export interface Takeover {
 	readonly job: string;
 	readonly from: string;
 	readonly to: string;
-	/** The checkpoint that it went on from. */
+	/** The checkpoint from which the new owner resumed. */
 	readonly step: number;
 	readonly why: string;
 	readonly atUs: number;
@@ -35,25 +32,26 @@ export interface JobRow {
 	readonly state: string;
 	readonly done: number;
 	readonly steps: number;
-	/** Steps of the last checkpoint; null: none was made. */
+	/** Step of the last checkpoint; null if none. */
 	readonly saved: number | null;
-	/** Empty: nobody's yet. */
+	/** Empty while unassigned. */
 	readonly owner: string;
 	readonly helper: string;
+	/** Machine to which the job should migrate; empty if none. */
 	readonly wanted: string;
 	readonly stretches: readonly Stretch[];
 	/** Oldest first. */
 	readonly takeovers: readonly Takeover[];
-	/** What its user was told; null: nothing yet. */
+	/** The result that the client received; null until then. */
 	readonly answer: string | null;
-	/** Event that told it; -1: none. */
+	/** Index of the event that published `answer`, or -1. */
 	readonly answerIndex: number;
 	readonly index: number;
 }
 
-type Parts = Pick<ViewProps, "board" | "nameOf">;
+type ModelInput = Pick<ViewProps, "board" | "nameOf">;
 
-/** Whoever changed a job stated it: of each job the latest statement counts, whoever made it. */
+/** The latest entry per key across all nodes, because any node that changes a job publishes it. */
 function latestByKey<Entry extends FactEntry>(entries: readonly Entry[]): readonly Entry[] {
 	const latest = new Map<string, Entry>();
 	for (const entry of entries) if ((latest.get(entry.key)?.index ?? -1) < entry.index) latest.set(entry.key, entry);
@@ -61,12 +59,12 @@ function latestByKey<Entry extends FactEntry>(entries: readonly Entry[]): readon
 }
 
 /** Newest job first. */
-export function readJobs(dependencies: Parts): readonly JobRow[] {
-	const takeovers = takeoversOf(dependencies);
-	const told = new Map(entriesOf(dependencies, answerReceived).map((entry) => [entry.key, entry]));
-	return latestByKey(entriesOf(dependencies, jobRecorded)).map(({ key, value, index }) => {
-		const own = takeovers.filter(({ job }) => job === key);
-		const answer = told.get(key);
+export function readJobs(props: ModelInput): readonly JobRow[] {
+	const takeovers = takeoversOf(props);
+	const answers = new Map(entriesOf(props, answerReceived).map((entry) => [entry.key, entry]));
+	return latestByKey(entriesOf(props, jobRecorded)).map(({ key, value, index }): JobRow => {
+		const jobTakeovers = takeovers.filter(({ job }) => job === key);
+		const answer = answers.get(key);
 		const [done, owner, saved] = [numberIn(value, "done"), textIn(value, "owner"), fieldOf(value, "saved")];
 		return {
 			id: key,
@@ -79,8 +77,8 @@ export function readJobs(dependencies: Parts): readonly JobRow[] {
 			owner,
 			helper: textIn(value, "helper"),
 			wanted: textIn(value, "wanted"),
-			stretches: stretchesOf(own, owner, done),
-			takeovers: own,
+			stretches: segmentsOf(jobTakeovers, owner, done),
+			takeovers: jobTakeovers,
 			answer: answer === undefined ? null : textIn(answer.value, "answer"),
 			answerIndex: answer?.index ?? -1,
 			index,
@@ -88,29 +86,31 @@ export function readJobs(dependencies: Parts): readonly JobRow[] {
 	});
 }
 
-/** All of them, oldest first. The same change may be stated by several. */
-export function takeoversOf(dependencies: Parts): readonly Takeover[] {
-	return latestByKey(entriesOf(dependencies, jobTakenOver))
-		.map(({ key, value, atUs, index }) => ({
-			job: key.split(".")[0] ?? "",
-			from: textIn(value, "from"),
-			to: textIn(value, "to"),
-			step: numberIn(value, "step"),
-			why: textIn(value, "why"),
-			atUs,
-			index,
-		}))
+/** All takeovers, oldest first. Deduplicated, because several nodes may publish the same one. */
+export function takeoversOf(props: ModelInput): readonly Takeover[] {
+	return latestByKey(entriesOf(props, jobTakenOver))
+		.map(
+			({ key, value, atUs, index }): Takeover => ({
+				job: key.split(".")[0] ?? "",
+				from: textIn(value, "from"),
+				to: textIn(value, "to"),
+				step: numberIn(value, "step"),
+				why: textIn(value, "why"),
+				atUs,
+				index,
+			}),
+		)
 		.sort((a, b) => a.index - b.index);
 }
 
-/** Each machine until the checkpoint that the next one went on from; the last one until now. */
-function stretchesOf(takeovers: readonly Takeover[], owner: string, done: number): readonly Stretch[] {
+/** Each segment ends at the checkpoint from which the next owner resumed; the last one ends at `done`. */
+function segmentsOf(takeovers: readonly Takeover[], owner: string, done: number): readonly Stretch[] {
 	let fromStep = 0;
-	const before = takeovers.map(({ from, step }) => {
-		const stretch = { machine: from, fromStep, toStep: Math.max(fromStep, step) };
-		fromStep = stretch.toStep;
-		return stretch;
+	const earlier = takeovers.map(({ from, step }) => {
+		const segment = { machine: from, fromStep, toStep: Math.max(fromStep, step) };
+		fromStep = segment.toStep;
+		return segment;
 	});
-	const last = owner === "" ? (takeovers.at(-1)?.to ?? "") : owner;
-	return [...before, { machine: last, fromStep, toStep: Math.max(fromStep, done) }].filter((stretch) => stretch.toStep > stretch.fromStep);
+	const lastOwner = owner === "" ? (takeovers.at(-1)?.to ?? "") : owner;
+	return [...earlier, { machine: lastOwner, fromStep, toStep: Math.max(fromStep, done) }].filter((segment) => segment.toStep > segment.fromStep);
 }

@@ -1,9 +1,9 @@
 /**
- * Membership: a matrix of who thinks what of whom, under a row of what is really so. A suspicion is dashed, a
- * death is boxed, and a death of somebody who lives is filled.
+ * Membership view: a matrix of each member's opinion of the others, below a row of actual statuses. Suspicions are dashed, deaths
+ * boxed, and false positives filled.
  */
 import type { ReactElement } from "react";
-import { membershipStrings as says } from "../../strings/views/membership.ts";
+import { membershipStrings as labels } from "../../strings/views/membership.ts";
 import { viewParts } from "../../strings/views/parts.ts";
 import { membershipFacts, type Opinion, readMembers, type Summary, summaryOf } from "./model.ts";
 import "./membership.css";
@@ -16,23 +16,23 @@ import { Section } from "../parts/Section.tsx";
 import { Verdicts } from "../parts/Verdicts.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 
-/** Members of a matrix that can still be read. */
+/** A larger matrix is unreadable. */
 const membersMax = 24;
-const signs: { readonly [state: string]: string } = { alive: "✓", suspected: "?", dead: "✕" };
-const realSigns = { up: "✓", booting: "…", paused: "Ⅱ", down: "✕" } as const;
+const stateSymbols: { readonly [state: string]: string } = { alive: "✓", suspected: "?", dead: "✕" };
+const statusSymbols = { up: "✓", booting: "…", paused: "Ⅱ", down: "✕" } as const;
 
 function MembershipView(props: ViewProps): ReactElement {
 	const members = readMembers(props).slice(0, membersMax);
 	if (members.every(({ opinions }) => opinions.size === 0)) return <EmptyView />;
 	return (
 		<div className="view members">
-			<Head summary={summaryOf(members)} />
-			<Section title={says.matrix}>
+			<StatusSummary summary={summaryOf(members)} />
+			<Section title={labels.matrix}>
 				<div className="members-scroll">
-					<table className="members-matrix" aria-label={says.matrix}>
+					<table className="members-matrix" aria-label={labels.matrix}>
 						<thead>
 							<tr>
-								<th scope="col">{says.head}</th>
+								<th scope="col">{labels.head}</th>
 								{members.map(({ node, name }) => (
 									<th key={node} scope="col">
 										{name}
@@ -42,20 +42,26 @@ function MembershipView(props: ViewProps): ReactElement {
 						</thead>
 						<tbody>
 							<tr className="members-truth">
-								<th scope="row">{says.truth}</th>
+								<th scope="row">{labels.truth}</th>
 								{members.map(({ node, status }) => (
 									<td key={node} title={viewParts.status[status]}>
-										<span aria-hidden="true">{realSigns[status]}</span>
+										<span aria-hidden="true">{statusSymbols[status]}</span>
 										<span className="hidden-visually">{viewParts.status[status]}</span>
 									</td>
 								))}
 							</tr>
-							{members.map((by) => (
-								<tr key={by.node} className={by.status === "up" ? "" : "is-out"}>
-									<th scope="row">{by.name}</th>
-									{members.map((of) => (
-										<td key={of.node}>
-											<Cell by={by.name} of={of.name} isUp={of.status === "up"} isSelf={by.node === of.node} opinion={by.opinions.get(of.node)} />
+							{members.map((observer) => (
+								<tr key={observer.node} className={observer.status === "up" ? "" : "is-out"}>
+									<th scope="row">{observer.name}</th>
+									{members.map((subject) => (
+										<td key={subject.node}>
+											<Cell
+												by={observer.name}
+												of={subject.name}
+												isUp={subject.status === "up"}
+												isSelf={observer.node === subject.node}
+												opinion={observer.opinions.get(subject.node)}
+											/>
 										</td>
 									))}
 								</tr>
@@ -69,16 +75,16 @@ function MembershipView(props: ViewProps): ReactElement {
 	);
 }
 
-function Head({ summary: { suspicions, buried, unnoticed } }: { readonly summary: Summary }): ReactElement {
-	const isCalm = suspicions === 0 && buried.length === 0 && unnoticed.length === 0;
+function StatusSummary({ summary: { suspicions, buried, unnoticed } }: { readonly summary: Summary }): ReactElement {
+	const isAccurate = suspicions === 0 && buried.length === 0 && unnoticed.length === 0;
 	return (
 		<Verdicts>
-			{isCalm && <Badge tone="good" icon="check" text={says.allAgree} />}
-			{buried.length > 0 && <Badge tone="bad" icon="cross" text={says.buried(buried)} />}
+			{isAccurate && <Badge tone="good" icon="check" text={labels.allAgree} />}
+			{buried.length > 0 && <Badge tone="bad" icon="cross" text={labels.buried(buried)} />}
 			{unnoticed.map(({ name, by }) => (
-				<Badge key={name} tone="warning" icon="clock" text={says.unnoticed(name, by)} />
+				<Badge key={name} tone="warning" icon="clock" text={labels.unnoticed(name, by)} />
 			))}
-			{suspicions > 0 && <Badge tone="warning" icon="question" text={says.suspected(suspicions)} />}
+			{suspicions > 0 && <Badge tone="warning" icon="question" text={labels.suspected(suspicions)} />}
 		</Verdicts>
 	);
 }
@@ -86,22 +92,22 @@ function Head({ summary: { suspicions, buried, unnoticed } }: { readonly summary
 interface CellProps {
 	readonly by: string;
 	readonly of: string;
-	/** Whether the one thought of really is. */
+	/** Whether the subject is actually up. */
 	readonly isUp: boolean;
 	readonly isSelf: boolean;
 	readonly opinion: Opinion | undefined;
 }
 
 const Cell = memoRow(function Cell({ by, of, isUp, isSelf, opinion }: CellProps): ReactElement {
-	if (isSelf) return <Blank look="is-self" text={says.self} sign="·" />;
+	if (isSelf) return <Blank look="is-self" text={labels.self} sign="·" />;
 	if (opinion === undefined) return <Blank look="is-none" text="" sign="" />;
 	const { state, life, incarnation, index } = opinion;
-	const isWrong = state === "dead" && isUp;
-	const text = says.opinion(by, of, says.states[state] ?? state, life, incarnation);
-	const label = isWrong ? says.wrong(text) : text;
+	const isFalsePositive = state === "dead" && isUp;
+	const text = labels.opinion(by, of, labels.states[state] ?? state, life, incarnation);
+	const label = isFalsePositive ? labels.wrong(text) : text;
 	return (
-		<Stated by={index} className={`members-cell is-${state} ${isWrong ? "is-wrong" : ""}`} label={label} title={label}>
-			{signs[state] ?? "?"}
+		<Stated by={index} className={`members-cell is-${state} ${isFalsePositive ? "is-wrong" : ""}`} label={label} title={label}>
+			{stateSymbols[state] ?? "?"}
 		</Stated>
 	);
 });
@@ -116,10 +122,16 @@ function Blank({ look, text, sign }: { readonly look: string; readonly text: str
 }
 
 const legend: readonly LegendItem[] = [
-	{ id: "alive", sign: <span className="members-cell is-alive">{signs.alive}</span>, text: says.legend.alive },
-	{ id: "suspected", sign: <span className="members-cell is-suspected">{signs.suspected}</span>, text: says.legend.suspected },
-	{ id: "dead", sign: <span className="members-cell is-dead">{signs.dead}</span>, text: says.legend.dead },
-	{ id: "wrong", sign: <span className="members-cell is-dead is-wrong">{signs.dead}</span>, text: says.legend.wrong },
+	{ id: "alive", sign: <span className="members-cell is-alive">{stateSymbols.alive}</span>, text: labels.legend.alive },
+	{ id: "suspected", sign: <span className="members-cell is-suspected">{stateSymbols.suspected}</span>, text: labels.legend.suspected },
+	{ id: "dead", sign: <span className="members-cell is-dead">{stateSymbols.dead}</span>, text: labels.legend.dead },
+	{ id: "wrong", sign: <span className="members-cell is-dead is-wrong">{stateSymbols.dead}</span>, text: labels.legend.wrong },
 ];
 
-export const view: ServiceView = { services: ["membership"], title: says.title, explains: says.explains, facts: membershipFacts, Component: MembershipView };
+export const view: ServiceView = {
+	services: ["membership"],
+	title: labels.title,
+	explains: labels.explains,
+	facts: membershipFacts,
+	Component: MembershipView,
+};

@@ -1,4 +1,4 @@
-/** What the view of membership draws, read out of what members stated of each other. Pure. */
+/** View model for membership: each member's opinion of the others. Pure. */
 import { opinionChanged } from "../../../os/membership/fact-names.ts";
 import { entriesOf } from "../parts/members.ts";
 import { numberIn, textIn } from "../parts/values.ts";
@@ -11,7 +11,7 @@ export interface Opinion {
 	readonly state: string;
 	readonly life: number;
 	readonly incarnation: number;
-	/** Event that stated it. */
+	/** Index of the source event. */
 	readonly index: number;
 }
 
@@ -19,48 +19,48 @@ export interface Member {
 	readonly node: number;
 	readonly name: string;
 	readonly status: ReturnType<ViewProps["statusOf"]>;
-	/** By the node it is about; none is stated by whoever is down, as it has no opinions. */
+	/** By subject node. Empty while this member is down. */
 	readonly opinions: ReadonlyMap<number, Opinion>;
 }
 
-type Parts = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
 
-/** In the plan's order. */
-export function readMembers(props: Parts): readonly Member[] {
+/** In plan order. */
+export function readMembers(props: ModelInput): readonly Member[] {
 	const { plan, statusOf } = props;
 	const nodes = plan.nodes.flatMap(({ name, services }, node) => (services.some((used) => used.service === service) ? [{ name, node }] : []));
 	const nodeOf = new Map(nodes.map(({ name, node }) => [name, node]));
 	const opinions = new Map<number, Map<number, Opinion>>();
 	for (const { node, key, value, index } of entriesOf(props, opinionChanged)) {
-		const about = nodeOf.get(key);
-		if (about === undefined) continue;
+		const subject = nodeOf.get(key);
+		if (subject === undefined) continue;
 		const own = opinions.get(node) ?? new Map<number, Opinion>();
 		opinions.set(node, own);
-		own.set(about, { state: textIn(value, "state", "alive"), life: numberIn(value, "life"), incarnation: numberIn(value, "incarnation"), index });
+		own.set(subject, { state: textIn(value, "state", "alive"), life: numberIn(value, "life"), incarnation: numberIn(value, "incarnation"), index });
 	}
 	return nodes.map(({ name, node }) => {
 		const status = statusOf(node);
-		const isThere = status === "up" || status === "paused";
-		return { node, name, status, opinions: isThere ? (opinions.get(node) ?? new Map()) : new Map() };
+		const isAlive = status === "up" || status === "paused";
+		return { node, name, status, opinions: isAlive ? (opinions.get(node) ?? new Map()) : new Map() };
 	});
 }
 
 export interface Summary {
-	/** Opinions "suspected" of those that are up. */
+	/** Number of suspicions held by members that are up. */
 	readonly suspicions: number;
-	/** Held dead by somebody, and up. */
+	/** Members that are up but considered dead by another. */
 	readonly buried: readonly string[];
-	/** Down, and held alive by so many that are up. */
+	/** Crashed members, with the number of live members that still consider them alive. */
 	readonly unnoticed: readonly { readonly name: string; readonly by: number }[];
 }
 
 export function summaryOf(members: readonly Member[]): Summary {
-	const watchers = members.filter(({ status }) => status === "up");
-	const held = ({ node }: Member, state: string): number => watchers.filter(({ opinions }) => opinions.get(node)?.state === state).length;
-	const down = members.filter(({ status }) => status === "down").map((member) => ({ name: member.name, by: held(member, "alive") }));
+	const observers = members.filter(({ status }) => status === "up");
+	const countOpinions = ({ node }: Member, state: string): number => observers.filter(({ opinions }) => opinions.get(node)?.state === state).length;
+	const down = members.filter(({ status }) => status === "down").map((member) => ({ name: member.name, by: countOpinions(member, "alive") }));
 	return {
-		suspicions: members.reduce((sum, member) => sum + held(member, "suspected"), 0),
-		buried: watchers.filter((member) => held(member, "dead") > 0).map(({ name }) => name),
+		suspicions: members.reduce((sum, member) => sum + countOpinions(member, "suspected"), 0),
+		buried: observers.filter((member) => countOpinions(member, "dead") > 0).map(({ name }) => name),
 		unnoticed: down.filter(({ by }) => by > 0),
 	};
 }

@@ -1,4 +1,4 @@
-/** What the view of mutual exclusion draws: who is in, who waits since when and for whom, and what an entry costs. Pure. */
+/** View model for mutual exclusion: who is in the critical section, who waits for whose consent, and messages per entry. Pure. */
 import { consentChanged, entryWanted, type Consent as StatedConsent, sectionEntered, sectionLeft } from "../../../os/mutual-exclusion/fact-names.ts";
 import { entriesOf, latestByNode, type Member, membersOf } from "../parts/members.ts";
 import { byNode, fieldOf, numberIn, type TypedEntry, textIn, textsIn } from "../parts/values.ts";
@@ -7,68 +7,68 @@ import type { ViewProps } from "../view.ts";
 export const mutexFacts: readonly string[] = [entryWanted, sectionEntered, sectionLeft, consentChanged];
 
 const consents: readonly StatedConsent[] = ["given", "refused", "asked-back", "given-back"];
-/** `none`: it has not said anything of this request yet. */
+/** `none`: no reply to the current request yet. */
 export type Consent = StatedConsent | "none";
 
 export interface Asked {
 	readonly name: string;
 	readonly consent: Consent;
-	/** Event that stated it; -1: none. */
+	/** Index of the source event, or -1. */
 	readonly index: number;
 }
 
-type Parts = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
 
 export interface Contender extends Member {
 	readonly state: "outside" | "waiting" | "inside";
-	/** When it came to that, true time. */
+	/** Simulation time at which the member entered `state`. */
 	readonly sinceUs: number;
-	/** Whose consent its latest request needs; nobody's where a token is all. */
+	/** Members whose consent the latest request needs. Empty for token algorithms. */
 	readonly asks: readonly Asked[];
 	readonly entries: number;
 	readonly lastMessages: number;
 	readonly messagesInAll: number;
-	/** Event that stated where it stands; -1: none. */
+	/** Index of the event that published `state`, or -1. */
 	readonly index: number;
-	/** All that stated it: that it wanted, entered and left. */
+	/** Indexes of the latest request, entry and exit events. */
 	readonly indexes: readonly number[];
 }
 
-/** In the plan's order. */
-export function contendersOf(props: Parts): readonly Contender[] {
+/** In plan order. */
+export function contendersOf(props: ModelInput): readonly Contender[] {
 	const wanted = latestByNode(entriesOf(props, entryWanted));
 	const entered = latestByNode(entriesOf(props, sectionEntered));
 	const left = latestByNode(entriesOf(props, sectionLeft));
-	const said = byNode(entriesOf(props, consentChanged));
+	const repliesByNode = byNode(entriesOf(props, consentChanged));
 	return membersOf(props, "mutual-exclusion").map((member) => {
-		const [asked, came, went] = [wanted.get(member.node), entered.get(member.node), left.get(member.node)];
-		const latest = [asked, came, went].flatMap((entry) => entry ?? []).sort((a, b) => b.index - a.index)[0];
+		const [request, lastEntry, lastExit] = [wanted.get(member.node), entered.get(member.node), left.get(member.node)];
+		const latest = [request, lastEntry, lastExit].flatMap((entry) => entry ?? []).sort((a, b) => b.index - a.index)[0];
 		return {
 			...member,
-			state: latest === undefined || latest === went ? "outside" : latest === came ? "inside" : "waiting",
+			state: latest === undefined || latest === lastExit ? "outside" : latest === lastEntry ? "inside" : "waiting",
 			sinceUs: latest?.atUs ?? 0,
-			asks: askedOf(asked, said.get(member.node) ?? []),
-			entries: numberIn(went?.value, "entries"),
-			lastMessages: numberIn(went?.value, "messages"),
-			messagesInAll: numberIn(went?.value, "messagesInAll"),
+			asks: askedMembers(request, repliesByNode.get(member.node) ?? []),
+			entries: numberIn(lastExit?.value, "entries"),
+			lastMessages: numberIn(lastExit?.value, "messages"),
+			messagesInAll: numberIn(lastExit?.value, "messagesInAll"),
 			index: latest?.index ?? -1,
-			indexes: [asked, came, went].flatMap((entry) => entry?.index ?? []),
+			indexes: [request, lastEntry, lastExit].flatMap((entry) => entry?.index ?? []),
 		};
 	});
 }
 
-/** Those whom the latest request asks, with what they said of it; what they said of an earlier one is old. */
-function askedOf(wanted: TypedEntry<typeof entryWanted> | undefined, said: readonly TypedEntry<typeof consentChanged>[]): readonly Asked[] {
+/** The members asked by the latest request, with their replies. Replies to earlier requests are ignored. */
+function askedMembers(wanted: TypedEntry<typeof entryWanted> | undefined, replies: readonly TypedEntry<typeof consentChanged>[]): readonly Asked[] {
 	const request = numberIn(wanted?.value, "request");
-	const known = new Map(said.filter(({ value }) => numberIn(value, "request") === request).map((entry) => [entry.key, entry]));
+	const replyByName = new Map(replies.filter(({ value }) => numberIn(value, "request") === request).map((entry) => [entry.key, entry]));
 	return textsIn(wanted?.value, "asks").map((name) => {
-		const entry = known.get(name);
+		const entry = replyByName.get(name);
 		const text = textIn(entry?.value, "consent");
 		return { name, consent: consents.find((consent) => consent === text) ?? "none", index: entry?.index ?? -1 };
 	});
 }
 
-/** `node-1` to `node-7` are 1 to 7 where there is little room: what all names begin with, up to a dash, is cut. */
+/** Strips the prefix up to the last dash if all names share it: `node-1` becomes `1`. */
 export function shortName(name: string, names: readonly string[]): string {
 	const prefix = name.slice(0, name.lastIndexOf("-") + 1);
 	return prefix !== "" && names.every((other) => other.startsWith(prefix)) ? name.slice(prefix.length) : name;
@@ -77,30 +77,30 @@ export function shortName(name: string, names: readonly string[]): string {
 export interface Cost {
 	readonly algorithm: string;
 	readonly entries: number;
-	/** Null: nobody has left yet. */
+	/** Null until a member has left the critical section. */
 	readonly meanMessages: number | null;
-	/** Null: the book names no bound. */
+	/** Null if theory gives no bound. */
 	readonly expected: readonly [least: number, most: number] | null;
-	/** Events that stated what was counted. */
+	/** Indexes of the events that published the counts. */
 	readonly indexes: readonly number[];
 }
 
-export function costOf(props: Parts, contenders: readonly Contender[]): Cost {
-	const said = entriesOf(props, sectionLeft).at(-1)?.value;
-	const most = fieldOf(said, "most");
+export function costOf(props: ModelInput, contenders: readonly Contender[]): Cost {
+	const lastExit = entriesOf(props, sectionLeft).at(-1)?.value;
+	const most = fieldOf(lastExit, "most");
 	const entries = contenders.reduce((sum, contender) => sum + contender.entries, 0);
 	const messages = contenders.reduce((sum, contender) => sum + contender.messagesInAll, 0);
-	const algorithm = textIn(said, "algorithm") || textIn(entriesOf(props, entryWanted).at(-1)?.value, "algorithm");
+	const algorithm = textIn(lastExit, "algorithm") || textIn(entriesOf(props, entryWanted).at(-1)?.value, "algorithm");
 	return {
 		algorithm,
 		entries,
 		meanMessages: entries === 0 ? null : messages / entries,
-		expected: typeof most === "number" ? [numberIn(said, "least"), most] : null,
+		expected: typeof most === "number" ? [numberIn(lastExit, "least"), most] : null,
 		indexes: entriesOf(props, sectionLeft).map(({ index }) => index),
 	};
 }
 
-/** Who waits, longest first. */
+/** Waiting members, longest wait first. */
 export function queueOf(contenders: readonly Contender[]): readonly Contender[] {
 	return contenders.filter(({ state, isThere }) => state === "waiting" && isThere).sort((a, b) => a.sinceUs - b.sinceUs || a.node - b.node);
 }

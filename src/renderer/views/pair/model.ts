@@ -1,4 +1,4 @@
-/** What the view of the guarded pair draws, read out of what servers, database and customers stated. Pure. */
+/** View model for the failover pair: server roles, database records and fenced writes. Pure. */
 import { type Content, orderAcknowledged, recordWritten, roleChanged, writeRefused } from "../../../os/pair/fact-names.ts";
 import { entriesOf } from "../parts/members.ts";
 import { fieldOf, numberIn, textIn, type Unchecked } from "../parts/values.ts";
@@ -10,7 +10,7 @@ export interface PairServer {
 	readonly node: number;
 	readonly name: string;
 	readonly status: ReturnType<ViewProps["statusOf"]>;
-	/** Empty: it has said nothing in this life, or it is down. */
+	/** Empty if the server is down or has published no role since it started. */
 	readonly role: string;
 	readonly token: number;
 	readonly term: number;
@@ -20,11 +20,11 @@ export interface PairServer {
 export interface PairRecord extends Content {
 	readonly name: string;
 	readonly number: number;
-	/** What stood there before it was overwritten. */
+	/** The content that was overwritten. */
 	readonly was: Content | null;
-	/** Orders whose customers were told that this record is theirs, but for the one that is there. */
+	/** Orders that were acknowledged for this record but are not stored in it. */
 	readonly promised: readonly string[];
-	/** Events that told those customers. */
+	/** Indexes of all acknowledgement events for this record. */
 	readonly promisedIndexes: readonly number[];
 	readonly index: number;
 }
@@ -33,19 +33,19 @@ export interface PairModel {
 	readonly servers: readonly PairServer[];
 	/** Newest last. */
 	readonly records: readonly PairRecord[];
-	/** The last write that the database refused. */
+	/** The last write that the database rejected. */
 	readonly fenced: { readonly by: string; readonly token: number; readonly newest: number; readonly index: number } | null;
 }
 
-type Parts = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
 
 function contentOf(value: Unchecked<Content>): Content {
 	return { order: textIn(value, "order"), by: textIn(value, "by"), token: numberIn(value, "token") };
 }
 
-export function readPair(props: Parts): PairModel {
+export function readPair(props: ModelInput): PairModel {
 	const { plan, statusOf } = props;
-	const said = new Map(
+	const serverByNode = new Map(
 		entriesOf(props, roleChanged).map(({ node, value, index }): [number, PairServer] => {
 			const status = statusOf(node);
 			const role = status === "up" || status === "paused" ? textIn(value, "role") : "";
@@ -59,29 +59,29 @@ export function readPair(props: Parts): PairModel {
 			return [key, { name: key, number: Number(key.slice(key.lastIndexOf("-") + 1)) || 0, ...contentOf(value), was, index }];
 		}),
 	);
-	const promised = new Map<string, { readonly order: string; readonly index: number }[]>();
+	const acksByRecord = new Map<string, { readonly order: string; readonly index: number }[]>();
 	for (const { key, value, index } of entriesOf(props, orderAcknowledged)) {
 		const record = textIn(value, "record");
-		promised.set(record, [...(promised.get(record) ?? []), { order: key, index }]);
+		acksByRecord.set(record, [...(acksByRecord.get(record) ?? []), { order: key, index }]);
 	}
-	const refused = entriesOf(props, writeRefused).at(-1);
+	const rejected = entriesOf(props, writeRefused).at(-1);
 	const servers = plan.nodes.flatMap(({ name, services }, node) => {
 		if (!services.some(({ service }) => service === "pair")) return [];
-		return [said.get(node) ?? { node, name, status: statusOf(node), role: "", token: 0, term: 0, index: -1 }];
+		return [serverByNode.get(node) ?? { node, name, status: statusOf(node), role: "", token: 0, term: 0, index: -1 }];
 	});
-	const all = [...records.values()].map((record) => {
-		const told = promised.get(record.name) ?? [];
-		const broken = told.filter(({ order }) => order !== record.order).map(({ order }) => order);
-		return { ...record, promised: broken, promisedIndexes: told.map(({ index }) => index) };
+	const checked = [...records.values()].map((record): PairRecord => {
+		const acks = acksByRecord.get(record.name) ?? [];
+		const lost = acks.filter(({ order }) => order !== record.order).map(({ order }) => order);
+		return { ...record, promised: lost, promisedIndexes: acks.map(({ index }) => index) };
 	});
 	const fenced =
-		refused === undefined
+		rejected === undefined
 			? null
-			: { by: textIn(refused.value, "by"), token: numberIn(refused.value, "token"), newest: numberIn(refused.value, "newest"), index: refused.index };
-	return { servers, records: all.sort((a, b) => a.number - b.number), fenced };
+			: { by: textIn(rejected.value, "by"), token: numberIn(rejected.value, "token"), newest: numberIn(rejected.value, "newest"), index: rejected.index };
+	return { servers, records: checked.sort((a, b) => a.number - b.number), fenced };
 }
 
-/** It belongs to two: it was overwritten by another, or promised to somebody whose order is not there. */
+/** Whether two orders claim the record: one overwrote the other, or an acknowledged order is missing. */
 export function isConflict({ was, promised }: PairRecord): boolean {
 	return was !== null || promised.length > 0;
 }

@@ -1,9 +1,9 @@
 /**
- * The guarded pair: which of two servers serves, with which token, and the records of the one database; those that
- * two customers own are marked, with what stood there before.
+ * Failover pair view: the active server and its fencing token, and the database records, with conflicts and overwritten content
+ * marked.
  */
 import type { ReactElement } from "react";
-import { pairStrings as says } from "../../strings/views/pair.ts";
+import { pairStrings as labels } from "../../strings/views/pair.ts";
 import { isConflict, type PairModel, type PairRecord, type PairServer, pairFacts, readPair } from "./model.ts";
 import "./pair.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
@@ -15,41 +15,41 @@ import { Section } from "../parts/Section.tsx";
 import { Verdicts } from "../parts/Verdicts.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 
-/** Records that are drawn: those that belong to two, and the newest. */
+/** Display limits for conflicting and for recent records. */
 const conflictsMax = 12;
 const newestMax = 7;
 
 function PairView(props: ViewProps): ReactElement {
-	const board = readPair(props);
-	if (board.servers.every(({ role, status }) => role === "" && status === "booting")) return <EmptyView />;
+	const model = readPair(props);
+	if (model.servers.every(({ role, status }) => role === "" && status === "booting")) return <EmptyView />;
 	return (
 		<div className="view pair">
-			<Head board={board} />
-			<Section title={says.servers}>
+			<StatusSummary board={model} />
+			<Section title={labels.servers}>
 				<ul className="pair-servers">
-					{board.servers.map((server) => (
+					{model.servers.map((server) => (
 						<Server key={server.node} server={server} />
 					))}
 				</ul>
 			</Section>
-			<Records board={board} />
+			<Records board={model} />
 		</div>
 	);
 }
 
-function Head({ board: { servers, records, fenced } }: { readonly board: PairModel }): ReactElement {
+function StatusSummary({ board: { servers, records, fenced } }: { readonly board: PairModel }): ReactElement {
 	const active = servers.filter(({ role }) => role === "active");
 	const conflicts = records.filter(isConflict).length;
 	return (
 		<Verdicts>
-			{active.length > 1 && <Badge tone="bad" icon="warning" text={says.bothServe} />}
-			{active.length === 1 && <Badge tone="accent" icon="crown" text={says.oneServes(active[0]?.name ?? "")} />}
-			{active.length === 0 && <Badge tone="warning" icon="question" text={says.nobodyServes} />}
-			{conflicts > 0 && <Badge tone="bad" icon="cross" text={says.corrupt(conflicts)} />}
-			{conflicts === 0 && records.length > 0 && <Badge tone="good" icon="check" text={says.intact(records.length)} />}
+			{active.length > 1 && <Badge tone="bad" icon="warning" text={labels.bothServe} />}
+			{active.length === 1 && <Badge tone="accent" icon="crown" text={labels.oneServes(active[0]?.name ?? "")} />}
+			{active.length === 0 && <Badge tone="warning" icon="question" text={labels.nobodyServes} />}
+			{conflicts > 0 && <Badge tone="bad" icon="cross" text={labels.corrupt(conflicts)} />}
+			{conflicts === 0 && records.length > 0 && <Badge tone="good" icon="check" text={labels.intact(records.length)} />}
 			{fenced !== null && (
 				<Stated by={fenced.index} className="view-link">
-					<Badge tone="good" icon="guarded" text={says.refused(fenced.by, fenced.token, fenced.newest)} />
+					<Badge tone="good" icon="guarded" text={labels.refused(fenced.by, fenced.token, fenced.newest)} />
 				</Stated>
 			)}
 		</Verdicts>
@@ -68,53 +68,53 @@ const Server = memoRow(function Server({ server }: { readonly server: PairServer
 				{status === "paused" && <RoleBadge role={role} />}
 			</p>
 			<p className="pair-token number">
-				{token > 0 && <span>{says.token(token)}</span>}
-				{term > 0 && <span>{says.term(term)}</span>}
-				{token === 0 && <span>{says.noToken}</span>}
+				{token > 0 && <span>{labels.token(token)}</span>}
+				{term > 0 && <span>{labels.term(term)}</span>}
+				{token === 0 && <span>{labels.noToken}</span>}
 			</p>
 		</li>
 	);
 });
 
 function RoleBadge({ role }: { readonly role: string }): ReactElement {
-	const text = says.roles[role] ?? says.notYet;
+	const text = labels.roles[role] ?? labels.notYet;
 	if (role === "active") return <Badge tone="accent" icon="write" text={text} />;
 	return <Badge tone="quiet" icon={role === "taking-over" ? "working" : "wait"} text={text} />;
 }
 
-function Records({ board }: { readonly board: PairModel }): ReactElement {
-	const conflicts = board.records.filter(isConflict);
+function Records({ board: model }: { readonly board: PairModel }): ReactElement {
+	const conflicts = model.records.filter(isConflict);
 	const shown = conflicts.slice(-conflictsMax);
-	const newest = board.records.filter((record) => !isConflict(record)).slice(-newestMax);
-	if (shown.length + newest.length === 0) return <p className="soft">{says.noRecords}</p>;
-	const earlier = board.records.length - conflicts.length - newest.length;
+	const newest = model.records.filter((record) => !isConflict(record)).slice(-newestMax);
+	if (shown.length + newest.length === 0) return <p className="soft">{labels.noRecords}</p>;
+	const earlier = model.records.length - conflicts.length - newest.length;
 	return (
 		<>
 			{shown.length > 0 && (
 				<Section
-					title={says.conflicts}
+					title={labels.conflicts}
 					aside={
 						<span className="soft">
-							{says.crossed}
+							{labels.crossed}
 							{conflicts.length > shown.length && " · "}
-							<Earlier count={conflicts.length - shown.length} />
+							<HiddenCount count={conflicts.length - shown.length} />
 						</span>
 					}
 				>
-					<RecordGrid label={says.conflicts} records={shown} servers={board.servers} />
+					<RecordGrid label={labels.conflicts} records={shown} servers={model.servers} />
 				</Section>
 			)}
 			{newest.length > 0 && (
-				<Section title={says.records} aside={<Earlier count={earlier} />}>
-					<RecordGrid label={says.records} records={newest} servers={board.servers} />
+				<Section title={labels.records} aside={<HiddenCount count={earlier} />}>
+					<RecordGrid label={labels.records} records={newest} servers={model.servers} />
 				</Section>
 			)}
 		</>
 	);
 }
 
-function Earlier({ count }: { readonly count: number }): ReactElement | null {
-	return count > 0 ? <span className="soft">{says.earlier(count)}</span> : null;
+function HiddenCount({ count }: { readonly count: number }): ReactElement | null {
+	return count > 0 ? <span className="soft">{labels.earlier(count)}</span> : null;
 }
 
 interface RecordGridProps {
@@ -123,9 +123,9 @@ interface RecordGridProps {
 	readonly servers: readonly PairServer[];
 }
 
-/** A column each server: what it wrote into each record. The newest is on top. */
+/** One column per server, showing its write to each record. Newest record first. */
 function RecordGrid({ label, records, servers }: RecordGridProps): ReactElement {
-	const { columns } = says;
+	const { columns } = labels;
 	const names = new Set(servers.map(({ name }) => name));
 	return (
 		<Grid
@@ -141,48 +141,48 @@ function RecordGrid({ label, records, servers }: RecordGridProps): ReactElement 
 				...(isConflict(record) ? { look: "bad" as const } : {}),
 				by: [record.index, ...record.promisedIndexes],
 				cells: {
-					...Object.fromEntries(servers.map(({ name }) => [name, <Written key={name} record={record} by={name} />])),
-					fate: <Fate record={record} />,
+					...Object.fromEntries(servers.map(({ name }) => [name, <ServerWrite key={name} record={record} by={name} />])),
+					fate: <Outcome record={record} />,
 				},
 			}))}
 		/>
 	);
 }
 
-/** What one server wrote there: crossed out when the other has written over it. */
-function Written({ record: { order, by: last, token, was }, by }: { readonly record: PairRecord; readonly by: string }): ReactElement | null {
+/** One server's write to a record, crossed out if the other server overwrote it. */
+function ServerWrite({ record: { order, by: lastWriter, token, was }, by }: { readonly record: PairRecord; readonly by: string }): ReactElement | null {
 	return (
 		<>
 			{was?.by === by && (
 				<span className="pair-was">
-					{was.order} <span className="pair-with number">{says.token(was.token)}</span>
+					{was.order} <span className="pair-with number">{labels.token(was.token)}</span>
 				</span>
 			)}
-			{last === by && (
+			{lastWriter === by && (
 				<span className="pair-order">
-					{order} <span className="pair-with number">{says.token(token)}</span>
+					{order} <span className="pair-with number">{labels.token(token)}</span>
 				</span>
 			)}
 		</>
 	);
 }
 
-function Fate({ record }: { readonly record: PairRecord }): ReactElement {
+function Outcome({ record }: { readonly record: PairRecord }): ReactElement {
 	const { was, promised } = record;
-	if (!isConflict(record)) return <Badge tone="good" icon="check" text={says.fine} />;
-	const isPromised = was !== null && promised.includes(was.order);
+	if (!isConflict(record)) return <Badge tone="good" icon="check" text={labels.fine} />;
+	const wasAcknowledged = was !== null && promised.includes(was.order);
 	return (
 		<>
-			{was !== null && <Badge tone="bad" icon="cross" text={isPromised ? says.lostPromised : says.lost} />}
+			{was !== null && <Badge tone="bad" icon="cross" text={wasAcknowledged ? labels.lostPromised : labels.lost} />}
 			{promised
 				.filter((order) => order !== was?.order)
 				.map((order) => (
 					<span key={order} className="pair-promised">
-						{says.promised(order)}
+						{labels.promised(order)}
 					</span>
 				))}
 		</>
 	);
 }
 
-export const view: ServiceView = { services: ["pair"], title: says.title, explains: says.explains, facts: pairFacts, Component: PairView };
+export const view: ServiceView = { services: ["pair"], title: labels.title, explains: labels.explains, facts: pairFacts, Component: PairView };

@@ -1,4 +1,4 @@
-/** A state in a word: by colour, icon and text together, so that none of them is needed alone. */
+/** A status badge. Combines colour, icon and text, so that none has to be read alone. */
 import {
 	Ban,
 	CircleCheck,
@@ -60,7 +60,7 @@ export interface BadgeProps {
 	readonly tone: Tone;
 	readonly icon: BadgeIcon;
 	readonly text: string;
-	/** Said when it is pointed at. */
+	/** Tooltip. */
 	readonly hint?: string;
 }
 
@@ -83,7 +83,7 @@ const statuses: { readonly [status in Status]: Pick<BadgeProps, "tone" | "icon">
 	down: { tone: "bad", icon: "cross" },
 };
 
-/** What a node is doing. */
+/** Badge for a node's status. */
 export function StatusBadge({ status }: { readonly status: Status }): ReactElement {
 	return <Badge {...statuses[status]} text={viewParts.status[status]} />;
 }

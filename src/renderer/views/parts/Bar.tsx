@@ -1,30 +1,30 @@
-/** A part of a whole as a filling bar, with its number beside it and a line at a limit. */
+/** A progress bar with a value label and an optional limit line. */
 import type { CSSProperties, ReactElement } from "react";
 import type { Tone } from "../../../shared/drawing/node-state.ts";
 
 export interface BarProps {
-	/** What it measures, for those who do not see it. */
+	/** Accessible name. */
 	readonly label: string;
-	/** 0..1; what lies outside is cut off. */
+	/** Clamped to 0..1. */
 	readonly ratio: number;
-	/** Shown beside the bar; a share of a hundred when it is left out. */
+	/** Shown next to the bar. Defaults to a percentage. */
 	readonly text?: string;
 	readonly tone?: Tone;
-	/** 0..1: a line across the bar. */
+	/** Position of the limit line, 0..1. */
 	readonly limitRatio?: number;
 }
 
-const within = (ratio: number): number => (Number.isFinite(ratio) ? Math.min(1, Math.max(0, ratio)) : 0);
+const clampRatio = (ratio: number): number => (Number.isFinite(ratio) ? Math.min(1, Math.max(0, ratio)) : 0);
 
 export function Bar({ label, ratio, text, tone = "good", limitRatio }: BarProps): ReactElement {
-	const share = within(ratio);
-	const measures = { "--share": share, "--limit": limitRatio ?? 0 } as CSSProperties;
+	const clamped = clampRatio(ratio);
+	const style = { "--share": clamped, "--limit": limitRatio ?? 0 } as CSSProperties;
 	return (
 		<span className="view-bar">
-			<span className={`view-bar-box tone-${tone} ${limitRatio === undefined ? "" : "has-limit"}`} style={measures} aria-hidden="true" />
+			<span className={`view-bar-box tone-${tone} ${limitRatio === undefined ? "" : "has-limit"}`} style={style} aria-hidden="true" />
 			<span className="number">
 				<span className="hidden-visually">{label} </span>
-				{text ?? `${Math.round(share * 100)}%`}
+				{text ?? `${Math.round(clamped * 100)}%`}
 			</span>
 		</span>
 	);

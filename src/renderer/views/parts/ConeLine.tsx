@@ -1,15 +1,15 @@
-/** At the foot of a view while an event is selected: how much of what is stated led to it or came of it, and by which sign that is told. */
+/** Footer of a view while an event is selected: counts the facts in the event's causal past and future, and explains their markers. */
 import type { ReactElement } from "react";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { coneSigns } from "../../parts/ConeSign.tsx";
 import { type Causality, coneSideOfEvent } from "../../state/run-state.ts";
 import { viewParts } from "../../strings/views/parts.ts";
 
-const says = viewParts.cone;
+const labels = viewParts.cone;
 
-export function ConeLine({ board, causality }: { readonly board: readonly FactEntry[]; readonly causality: Causality }): ReactElement {
+export function ConeLine({ board: facts, causality }: { readonly board: readonly FactEntry[]; readonly causality: Causality }): ReactElement {
 	const counts = { self: 0, past: 0, future: 0 };
-	for (const { index } of board) {
+	for (const { index } of facts) {
 		const side = coneSideOfEvent(causality, index);
 		if (side !== undefined) counts[side]++;
 	}
@@ -18,16 +18,16 @@ export function ConeLine({ board, causality }: { readonly board: readonly FactEn
 		<p className="view-cone" role="status">
 			{self + past + future === 0 ? (
 				causality.truncated ? (
-					says.noneTruncated
+					labels.noneTruncated
 				) : (
-					says.none
+					labels.none
 				)
 			) : (
 				<>
-					{self > 0 && <Part side="self" text={says.self} />}
-					{past > 0 && <Part side="past" text={says.past(past)} />}
-					{future > 0 && <Part side="future" text={says.future(future)} />}
-					<span>{causality.truncated ? says.restTruncated : says.rest}</span>
+					{self > 0 && <Part side="self" text={labels.self} />}
+					{past > 0 && <Part side="past" text={labels.past(past)} />}
+					{future > 0 && <Part side="future" text={labels.future(future)} />}
+					<span>{causality.truncated ? labels.restTruncated : labels.rest}</span>
 				</>
 			)}
 		</p>

@@ -1,4 +1,4 @@
-/** What a view shows while there is nothing to show. */
+/** Placeholder for a view that has no data yet. */
 import type { ReactElement } from "react";
 import { viewParts } from "../../strings/views/parts.ts";
 

@@ -1,7 +1,7 @@
 /**
- * What programs stated, as views draw it: a door to the event that stated it, lit where that event led to the
- * selected one or came of it. The one place that says how a view does both; told by outline, sign and words, so that
- * no colour is needed. What is selected comes once a view, by context, and not once a thing that is drawn.
+ * Links from a rendered fact to the event that published it, highlighted if that event is a cause or effect of the selected one.
+ * Highlights use an outline, a marker and text, so they do not depend on colour. Each view provides the selection once, through
+ * context.
  */
 import { createContext, type KeyboardEvent, type ReactElement, type ReactNode, useContext } from "react";
 import { ConeSign, coneSigns } from "../../parts/ConeSign.tsx";
@@ -10,53 +10,53 @@ import { strings } from "../../strings.ts";
 import { type Lit, litOf, type StatedBy, statedBy } from "./highlight.ts";
 
 export interface Selected {
-	/** Null: no event is selected. */
+	/** Null if no event is selected. */
 	readonly causality: Causality | null;
-	/** Selects an event everywhere, and looks at it closely. */
+	/** Selects an event and opens it in the inspector. */
 	show(index: number): void;
 }
 
 export const SelectedContext = createContext<Selected | null>(null);
 
-function useSelected(): Selected {
-	const selected = useContext(SelectedContext);
-	if (selected === null) throw new Error("something stated outside of a view");
-	return selected;
+function useSelection(): Selected {
+	const selection = useContext(SelectedContext);
+	if (selection === null) throw new Error("fact link rendered outside a service view");
+	return selection;
 }
 
-/** For what is no button itself: a row, a card, a box. Its class is `litClass`, and a sign or a button in it says it in words. */
+/** Highlight for a container such as a row or card. Style it with `highlightClass`; a `FactLink` inside provides the accessible text. */
 export function useLit(by: StatedBy): Lit | undefined {
-	return litOf(useSelected().causality, by);
+	return litOf(useSelection().causality, by);
 }
 
-export const litClass = (lit: Lit | undefined): string => (lit === undefined ? "" : `cone-${lit}`);
+export const litClass = (highlight: Lit | undefined): string => (highlight === undefined ? "" : `cone-${highlight}`);
 
-/** Said after a thing's own words. */
-const litWords = (lit: Lit | undefined): string => (lit === undefined ? "" : `, ${strings.workspace.causal[lit]}`);
+/** Suffix for an accessible name. */
+const highlightSuffix = (highlight: Lit | undefined): string => (highlight === undefined ? "" : `, ${strings.workspace.causal[highlight]}`);
 
 export interface StatedProps {
-	/** Of several the latest is shown when it is pressed. */
+	/** The source events. A click selects the latest. */
 	readonly by: StatedBy;
 	readonly className?: string;
-	/** What a screen reader says of it instead of what it holds. */
+	/** Accessible name; replaces the children for screen readers. */
 	readonly label?: string;
-	/** Said when it is pointed at. */
+	/** Tooltip. */
 	readonly title?: string;
-	/** What else pressing it does. */
+	/** Called before the event is selected. */
 	readonly onPress?: () => void;
 	readonly isPressed?: boolean;
 	readonly children?: ReactNode;
 }
 
-/** A button; plain text while nobody has stated it. */
+/** A button that selects the source event, or plain text if there is none. */
 export function Stated({ by, className = "", label, title, onPress, isPressed, children }: StatedProps): ReactElement {
-	const { show, causality } = useSelected();
+	const { show, causality } = useSelection();
 	const events = statedBy(by);
-	const lit = litOf(causality, events);
+	const highlight = litOf(causality, events);
 	if (events.length === 0)
 		return (
 			<span className={className} title={title}>
-				{label === undefined ? children : <Unstated label={label}>{children}</Unstated>}
+				{label === undefined ? children : <LabelledText label={label}>{children}</LabelledText>}
 			</span>
 		);
 	const press = (): void => {
@@ -66,20 +66,20 @@ export function Stated({ by, className = "", label, title, onPress, isPressed, c
 	return (
 		<button
 			type="button"
-			className={`stated ${className} ${litClass(lit)}`}
+			className={`stated ${className} ${litClass(highlight)}`}
 			title={title}
-			aria-label={label === undefined ? undefined : label + litWords(lit)}
+			aria-label={label === undefined ? undefined : label + highlightSuffix(highlight)}
 			aria-pressed={isPressed}
 			data-events={events.join(" ")}
 			onClick={press}
 		>
 			{children}
-			{lit !== undefined && <ConeSign side={lit} />}
+			{highlight !== undefined && <ConeSign side={highlight} />}
 		</button>
 	);
 }
 
-function Unstated({ label, children }: { readonly label: string; readonly children: ReactNode }): ReactElement {
+function LabelledText({ label, children }: { readonly label: string; readonly children: ReactNode }): ReactElement {
 	return (
 		<>
 			<span aria-hidden="true">{children}</span>
@@ -93,16 +93,16 @@ export interface StatedShapeProps {
 	readonly className?: string;
 	readonly label: string;
 	readonly transform?: string;
-	/** Where its sign stands, in its own coordinates. */
+	/** Marker position in local coordinates. */
 	readonly signAt: { readonly x: number; readonly y: number };
 	readonly children: ReactNode;
 }
 
-/** The same in a drawing: a group of shapes that is a button. */
+/** SVG counterpart of `FactLink`. */
 export function StatedShape({ by, className = "", label, transform, signAt, children }: StatedShapeProps): ReactElement {
-	const { show, causality } = useSelected();
+	const { show, causality } = useSelection();
 	const events = statedBy(by);
-	const lit = litOf(causality, events);
+	const highlight = litOf(causality, events);
 	if (events.length === 0)
 		return (
 			<g className={className} transform={transform}>
@@ -117,21 +117,21 @@ export function StatedShape({ by, className = "", label, transform, signAt, chil
 		event.stopPropagation();
 	};
 	return (
-		// biome-ignore lint/a11y/useSemanticElements: a drawing has no buttons of its own
+		// biome-ignore lint/a11y/useSemanticElements: SVG has no button element
 		<g
-			className={`stated ${className} ${litClass(lit)}`}
+			className={`stated ${className} ${litClass(highlight)}`}
 			transform={transform}
 			role="button"
 			tabIndex={0}
-			aria-label={label + litWords(lit)}
+			aria-label={label + highlightSuffix(highlight)}
 			data-events={events.join(" ")}
 			onClick={press}
 			onKeyDown={onKey}
 		>
 			{children}
-			{lit !== undefined && (
-				<text className={`cone-sign ${lit}`} x={signAt.x} y={signAt.y} textAnchor="middle">
-					{coneSigns[lit]}
+			{highlight !== undefined && (
+				<text className={`cone-sign ${highlight}`} x={signAt.x} y={signAt.y} textAnchor="middle">
+					{coneSigns[highlight]}
 				</text>
 			)}
 		</g>

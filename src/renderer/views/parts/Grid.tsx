@@ -1,6 +1,6 @@
 /**
- * A table of things: the first cell of a row says which. Rows can be lit (what matters now), dimmed (not
- * there) or marked bad; a row that programs stated is a button to the event, and is lit by the selected one.
+ * A table with row headers. Rows can be emphasised, dimmed or marked bad. A row with source events links to them and is highlighted
+ * by the selection.
  */
 import type { ReactElement, ReactNode } from "react";
 import { litClass, Stated, useLit } from "./FactLink.tsx";
@@ -10,24 +10,24 @@ import { memoRow } from "./memo-row.ts";
 export interface GridColumn {
 	readonly id: string;
 	readonly title: string;
-	/** Numbers go to the right. */
+	/** Right-aligns the column. */
 	readonly isNumber?: boolean;
-	/** Takes the room that is left. */
+	/** Takes the remaining width. */
 	readonly isWide?: boolean;
 }
 
 export interface GridRow {
 	readonly id: string;
 	readonly title: ReactNode;
-	/** By column id; none: an empty cell. */
+	/** By column id. Missing cells stay empty. */
 	readonly cells: { readonly [column: string]: ReactNode };
 	readonly look?: "lit" | "dim" | "bad";
-	/** Events that stated it. */
+	/** Source events of the row. */
 	readonly by?: StatedBy;
 }
 
 export interface GridProps {
-	/** What the table is of. */
+	/** Accessible name. */
 	readonly label: string;
 	/** The heading of the first column. */
 	readonly head: string;
@@ -59,18 +59,18 @@ export function Grid({ label, head, columns, rows }: GridProps): ReactElement {
 	);
 }
 
-const nobody: StatedBy = [];
+const noEvents: StatedBy = [];
 
 const Row = memoRow(function Row({
-	row: { title, cells, look, by = nobody },
+	row: { title, cells, look, by = noEvents },
 	columns,
 }: {
 	readonly row: GridRow;
 	readonly columns: readonly GridColumn[];
 }): ReactElement {
-	const lit = useLit(by);
+	const highlight = useLit(by);
 	return (
-		<tr className={`${look === undefined ? "" : `is-${look}`} ${litClass(lit)}`.trim()}>
+		<tr className={`${look === undefined ? "" : `is-${look}`} ${litClass(highlight)}`.trim()}>
 			<th scope="row">
 				<Stated by={by} className="row-button">
 					{title}

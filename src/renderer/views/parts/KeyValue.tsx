@@ -1,11 +1,11 @@
-/** What is so, line by line: a word and what it is now. */
+/** A list of labels and values. */
 import type { ReactElement, ReactNode } from "react";
 import { Unbroken } from "../../parts/NoWrapUnits.tsx";
 
 export interface KeyValueItem {
 	readonly key: string;
 	readonly value: ReactNode;
-	/** Marked: it is another value than it was. */
+	/** Marks the value as changed. */
 	readonly isChanged?: boolean;
 }
 

@@ -1,9 +1,9 @@
-/** What the signs of a drawing mean: each sign as it is drawn, and words beside it. */
+/** A legend of symbols and their meanings. */
 import type { ReactElement, ReactNode } from "react";
 
 export interface LegendItem {
 	readonly id: string;
-	/** Shown as it is in the drawing; said by the words alone. */
+	/** The symbol as drawn in the view. Hidden from screen readers. */
 	readonly sign: ReactNode;
 	readonly text: string;
 }

@@ -1,7 +1,4 @@
-/**
- * Spans of time side by side on one scale, from nanoseconds to seconds: every tick is a thousand times the one before
- * it. Rows stand in groups; two rows of a group are told apart by form as well as colour.
- */
+/** Grouped duration bars on a logarithmic scale. Bars in a group differ by hatching as well as colour. */
 import { type CSSProperties, Fragment, type ReactElement, type ReactNode } from "react";
 import type { Tone } from "../../../shared/drawing/node-state.ts";
 import "./log-bars.css";
@@ -13,13 +10,13 @@ import { memoRow } from "./memo-row.ts";
 export interface LogRow {
 	readonly id: string;
 	readonly name: string;
-	/** Null: not known yet. */
+	/** Null if not measured yet. */
 	readonly ns: number | null;
 	readonly tone: Tone;
 	readonly isHatched?: boolean;
-	/** Events that stated it. */
+	/** Source events of the row. */
 	readonly by?: StatedBy;
-	/** Said beside the span. */
+	/** Shown next to the duration. */
 	readonly note?: ReactNode;
 }
 
@@ -33,11 +30,11 @@ export interface LogBarsProps {
 	readonly label: string;
 	readonly scale: LogScale;
 	readonly groups: readonly LogGroup[];
-	/** What the scale is, said beside its ticks. */
+	/** Axis label. */
 	readonly axis: string;
 }
 
-const at = (name: "--share" | "--at", ratio: number): CSSProperties => ({ [name]: ratio }) as CSSProperties;
+const cssVariable = (name: "--share" | "--at", ratio: number): CSSProperties => ({ [name]: ratio }) as CSSProperties;
 
 export function LogBars({ label, scale, groups, axis }: LogBarsProps): ReactElement {
 	return (
@@ -54,7 +51,7 @@ export function LogBars({ label, scale, groups, axis }: LogBarsProps): ReactElem
 				<span className="log-name">{axis}</span>
 				<span className="log-track">
 					{ticksOn(scale).map(({ ratio, text }) => (
-						<span key={text} className="log-tick" style={at("--at", ratio)}>
+						<span key={text} className="log-tick" style={cssVariable("--at", ratio)}>
 							{text}
 						</span>
 					))}
@@ -76,7 +73,7 @@ const Row = memoRow(function Row({
 		<li className={litClass(useLit(by))}>
 			<span className="log-name">{name}</span>
 			<span className={`log-track tone-${tone}`} aria-hidden="true">
-				{ns !== null && <span className={`log-fill ${isHatched ? "is-hatched" : ""}`} style={at("--share", ratioOn(scale, ns))} />}
+				{ns !== null && <span className={`log-fill ${isHatched ? "is-hatched" : ""}`} style={cssVariable("--share", ratioOn(scale, ns))} />}
 			</span>
 			<span className="log-text number">
 				{ns !== null && <span>{nanosText(ns)}</span>}

@@ -1,4 +1,4 @@
-/** Curves of a view, small: drawn by uPlot, and told in words to those who do not see them. */
+/** A small uPlot line chart with a text summary for screen readers. */
 import { type ReactElement, useEffect, useRef, useSyncExternalStore } from "react";
 import { useApp } from "../../parts/context.ts";
 import { type Curve, drawLineChart, type LineChart } from "../../parts/line-chart.ts";
@@ -6,21 +6,21 @@ import { useStore } from "../../state/store.ts";
 
 export interface MiniChartProps extends Omit<LineChart, "heightPx" | "xText"> {
 	readonly label: string;
-	/** What the curves say, in a sentence. */
+	/** One sentence for screen readers. */
 	readonly summary: string;
 	readonly heightPx?: number;
-	/** A single curve needs no key beside the label. */
+	/** Whether to show a legend; a single curve needs none. */
 	readonly hasKeys?: boolean;
-	/** Seconds when it is left out. */
+	/** Formats x values. Defaults to seconds. */
 	readonly xText?: (x: number) => string;
 }
 
-/** The colours of the system may change while the page is open, and what is drawn keeps those it was drawn in. */
-const dark = (): MediaQueryList => matchMedia("(prefers-color-scheme: dark)");
-function onColours(changed: () => void): () => void {
-	const query = dark();
-	query.addEventListener("change", changed);
-	return () => query.removeEventListener("change", changed);
+/** The system colour scheme can change while the page is open, and a canvas must then be redrawn. */
+const darkSchemeQuery = (): MediaQueryList => matchMedia("(prefers-color-scheme: dark)");
+function subscribeToColourScheme(listener: () => void): () => void {
+	const query = darkSchemeQuery();
+	query.addEventListener("change", listener);
+	return () => query.removeEventListener("change", listener);
 }
 
 const seconds = (x: number): string => `${x} s`;
@@ -29,33 +29,33 @@ export function MiniChart({ label, summary, heightPx = 150, hasKeys = true, xTex
 	const app = useApp();
 	const theme = useStore(app.store, (state) => state.theme);
 	const isDark = useSyncExternalStore(
-		onColours,
-		() => dark().matches,
+		subscribeToColourScheme,
+		() => darkSchemeQuery().matches,
 		() => false,
 	);
-	const box = useRef<HTMLDivElement>(null);
+	const containerRef = useRef<HTMLDivElement>(null);
 	const { xs, curves } = chart;
-	// What decides how it looks, whatever objects it comes in.
-	const content = JSON.stringify([xs, curves, chart.limit, chart.markX, chart.yMax, chart.xRange, heightPx, theme, isDark]);
-	const latest = useRef<LineChart | null>(null);
-	latest.current = { ...chart, heightPx, xText };
+	// Redraw only when the content changes, not the object identities.
+	const contentKey = JSON.stringify([xs, curves, chart.limit, chart.markX, chart.yMax, chart.xRange, heightPx, theme, isDark]);
+	const latestChart = useRef<LineChart | null>(null);
+	latestChart.current = { ...chart, heightPx, xText };
 	useEffect(() => {
-		const holder = box.current;
-		if (holder === null || latest.current === null || content === "") return;
-		return drawLineChart(holder, latest.current);
-	}, [content]);
+		const container = containerRef.current;
+		if (container === null || latestChart.current === null || contentKey === "") return;
+		return drawLineChart(container, latestChart.current);
+	}, [contentKey]);
 	return (
 		<figure className="view-chart" aria-label={`${label}: ${summary}`}>
 			<figcaption>
 				{label}
 				{hasKeys && <CurveKeys curves={curves} />}
 			</figcaption>
-			<div ref={box} aria-hidden="true" />
+			<div ref={containerRef} aria-hidden="true" />
 		</figure>
 	);
 }
 
-/** Each curve's line beside its name. */
+/** Legend: a line sample and name for each curve. */
 export function CurveKeys({ curves }: { readonly curves: readonly Curve[] }): ReactElement {
 	return (
 		<>

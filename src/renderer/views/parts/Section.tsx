@@ -1,4 +1,4 @@
-/** A part of a view under a heading, with room beside it for a number or a button. */
+/** A titled section of a view, with an optional slot next to the heading. */
 import type { ReactElement, ReactNode } from "react";
 
 export interface SectionProps {

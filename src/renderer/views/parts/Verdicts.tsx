@@ -1,4 +1,4 @@
-/** The head of a view: what is so at the instant shown, in a few words that a screen reader is told when they change. */
+/** The summary line at the top of a view. A live region, so screen readers announce changes. */
 import type { ReactElement, ReactNode } from "react";
 
 export function Verdicts({ children }: { readonly children: ReactNode }): ReactElement {

@@ -1,26 +1,26 @@
-/** On which side of the selected event a thing lies that was read out of one statement or several. Pure. */
+/** Computes the causal relation between a rendered element's source events and the selected event. Pure. */
 import type { ConeSide } from "../../../shared/projection/causal-cone.ts";
 import { type Causality, coneSideOfEvent } from "../../state/run-state.ts";
 
-/** `self`: it is what the selected event stated. */
+/** `self`: the selected event is one of the source events. */
 export type Lit = ConeSide | "self";
 
-/** Events that stated a thing, by index; below 0: nobody has stated it yet. */
+/** Indexes of the events that published an element's facts. Negative means not published yet. */
 export type StatedBy = number | readonly number[];
 
-/** Those that there are. */
-export function statedBy(by: StatedBy): readonly number[] {
-	return (typeof by === "number" ? [by] : by).filter((index) => index >= 0);
+/** Normalises to an array without negative placeholders. */
+export function statedBy(sources: StatedBy): readonly number[] {
+	return (typeof sources === "number" ? [sources] : sources).filter((index) => index >= 0);
 }
 
-/** What of it led to the selected event, and what came of it, together; undefined: it was concurrent, or nothing is selected. */
-export function litOf(causality: Causality | null, by: StatedBy): Lit | undefined {
+/** Combined relation of all source events; undefined if all are concurrent or nothing is selected. */
+export function litOf(causality: Causality | null, sources: StatedBy): Lit | undefined {
 	if (causality === null) return undefined;
-	let lit: Lit | undefined;
-	for (const index of statedBy(by)) {
+	let highlight: Lit | undefined;
+	for (const index of statedBy(sources)) {
 		const side = coneSideOfEvent(causality, index);
 		if (side === "self") return "self";
-		if (side !== undefined) lit = lit === undefined || lit === side ? side : "both";
+		if (side !== undefined) highlight = highlight === undefined || highlight === side ? side : "both";
 	}
-	return lit;
+	return highlight;
 }

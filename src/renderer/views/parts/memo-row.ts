@@ -1,10 +1,9 @@
 /**
- * Rows of a view that are made again only when what they show is another. A view reads its board from the beginning
- * with every state of a run, so what it hands to its rows are new objects that mostly say what the old ones said: they
- * are compared by what they say, which is far less work than to make a row and to hold it against the page.
+ * Memoises view rows by deep comparison of props. A view rebuilds its model on every update, so rows receive new objects with mostly
+ * equal content; comparing them is much cheaper than rendering and reconciling.
  *
- * A row must be given what it shows and no more: the instant, or a function that is new each time, is always another.
- * What is selected comes by context (`FactLink.tsx`), which reaches a row that is kept.
+ * Pass a row only what it displays: the current time or a fresh closure defeats the memoisation. The selection arrives through
+ * context (`FactLink.tsx`), which still updates memoised rows.
  */
 import { type FunctionComponent, isValidElement, memo, type NamedExoticComponent } from "react";
 
@@ -12,7 +11,7 @@ export function memoRow<Props extends object>(row: FunctionComponent<Props>): Na
 	return memo(row, isSame);
 }
 
-/** Whether two say the same: plain values, lists, maps, sets, and elements by what they are made of; anything else by identity. */
+/** Deep equality for plain objects, arrays, maps, sets and React elements; identity for everything else. */
 export function isSame(before: unknown, after: unknown): boolean {
 	if (Object.is(before, after)) return true;
 	if (typeof before !== "object" || typeof after !== "object" || before === null || after === null) return false;
@@ -24,7 +23,7 @@ export function isSame(before: unknown, after: unknown): boolean {
 }
 
 function isSameList(before: readonly unknown[], after: readonly unknown[]): boolean {
-	return before.length === after.length && before.every((item, place) => isSame(item, after[place]));
+	return before.length === after.length && before.every((item, index) => isSame(item, after[index]));
 }
 
 function isSameRecord(before: Readonly<Record<string, unknown>>, after: Readonly<Record<string, unknown>>): boolean {

@@ -1,12 +1,12 @@
-/** What a grid of servers shows of each. */
+/** View model of one cell in a `ServerGrid`. */
 import type { Tone } from "../../../shared/drawing/node-state.ts";
 
 export interface ServerCell {
 	readonly name: string;
 	readonly tone: Tone;
-	/** How much of the cell is filled, from 0 to 1. */
+	/** Fill level, 0..1. */
 	readonly fill: number;
 	readonly sign: "down" | "late" | null;
-	/** What is shown, in words. */
+	/** Tooltip and screen reader text. */
 	readonly text: string;
 }

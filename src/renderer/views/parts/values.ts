@@ -8,7 +8,7 @@ import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 
 declare const declaredType: unique symbol;
 
-/** A value that should have this type, but was not checked. */
+/** A value whose declared type has not been validated. */
 export type Unchecked<Value> = PlainValue & { readonly [declaredType]: Value };
 
 export type TypedEntry<Name extends string> = Name extends FactName<infer Value> ? FactEntry & { readonly value: Unchecked<Value> } : FactEntry;
@@ -17,7 +17,7 @@ type KeysWith<Value, Field> = Value extends unknown
 	? { [Key in keyof Value]-?: Extract<Value[Key], Field> extends never ? never : Key }[keyof Value] & string
 	: never;
 
-/** Names of fields that can have such a value; any name if the type is not known. */
+/** Names of the fields that can hold a `Field`; any string if the fact has no declared type. */
 type FieldOf<Value, Field> = NonNullable<Value> extends Unchecked<infer Declared> ? KeysWith<Declared, Field> : string;
 
 /** The type of a field, or of the items of a list. */
@@ -27,31 +27,31 @@ type PartOf<Value, Name> =
 		: PlainValue;
 type ItemOf<List> = List extends Unchecked<infer Declared> ? Unchecked<Declared extends readonly (infer Item)[] ? Item : never> : PlainValue;
 
-function found(value: PlainValue | undefined, name: string): PlainValue | undefined {
+function rawField(value: PlainValue | undefined, name: string): PlainValue | undefined {
 	if (typeof value !== "object" || value === null || Array.isArray(value) || value instanceof Uint8Array) return undefined;
 	return Object.hasOwn(value, name) ? (value as { readonly [name: string]: PlainValue })[name] : undefined;
 }
 
 export function fieldOf<Value extends PlainValue | undefined, Name extends FieldOf<Value, unknown>>(value: Value, name: Name): PartOf<Value, Name> | undefined {
-	return found(value, name) as PartOf<Value, Name> | undefined;
+	return rawField(value, name) as PartOf<Value, Name> | undefined;
 }
 
-export function numberIn<Value extends PlainValue | undefined>(value: Value, name: FieldOf<Value, number>, otherwise = 0): number {
-	const field = found(value, name);
-	return typeof field === "number" && Number.isFinite(field) ? field : otherwise;
+export function numberIn<Value extends PlainValue | undefined>(value: Value, name: FieldOf<Value, number>, fallback = 0): number {
+	const field = rawField(value, name);
+	return typeof field === "number" && Number.isFinite(field) ? field : fallback;
 }
 
-export function textIn<Value extends PlainValue | undefined>(value: Value, name: FieldOf<Value, string>, otherwise = ""): string {
-	const field = found(value, name);
-	return typeof field === "string" ? field : otherwise;
+export function textIn<Value extends PlainValue | undefined>(value: Value, name: FieldOf<Value, string>, fallback = ""): string {
+	const field = rawField(value, name);
+	return typeof field === "string" ? field : fallback;
 }
 
 export function flagIn<Value extends PlainValue | undefined>(value: Value, name: FieldOf<Value, boolean>): boolean {
-	return found(value, name) === true;
+	return rawField(value, name) === true;
 }
 
 function listOf(value: PlainValue | undefined, name: string): readonly PlainValue[] {
-	const field = found(value, name);
+	const field = rawField(value, name);
 	return Array.isArray(field) ? field : [];
 }
 
@@ -70,13 +70,13 @@ export function numbersIn<Value extends PlainValue | undefined>(value: Value, na
 	return listOf(value, name).filter((item) => typeof item === "number");
 }
 
-/** Entries of one name, by the node that stated them. */
+/** Groups entries by publishing node. */
 export function byNode<Entry extends FactEntry>(entries: readonly Entry[]): ReadonlyMap<number, readonly Entry[]> {
-	const found = new Map<number, Entry[]>();
+	const groups = new Map<number, Entry[]>();
 	for (const entry of entries) {
-		const known = found.get(entry.node);
-		if (known === undefined) found.set(entry.node, [entry]);
-		else known.push(entry);
+		const group = groups.get(entry.node);
+		if (group === undefined) groups.set(entry.node, [entry]);
+		else group.push(entry);
 	}
-	return found;
+	return groups;
 }

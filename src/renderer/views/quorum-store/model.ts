@@ -1,4 +1,4 @@
-/** What the view of the quorum store draws, read out of what nodes and clients stated. Pure. */
+/** View model for the quorum store: replicas per key, hinted handoffs and lost items. Pure. */
 import { hintStored, itemAdded, itemsDropped, type Version, versionsStored } from "../../../os/quorum-store/fact-names.ts";
 import { entriesOf } from "../parts/members.ts";
 import { fieldOf, listIn, textIn, textsIn, type Unchecked } from "../parts/values.ts";
@@ -9,7 +9,7 @@ export const quorumFacts: readonly string[] = [versionsStored, hintStored, items
 export interface ShownVersion {
 	readonly by: string;
 	readonly items: readonly string[];
-	/** As "writer: count", in order. */
+	/** Version vector as sorted "writer: count" pairs. */
 	readonly vector: string;
 }
 
@@ -18,7 +18,7 @@ export interface Copy {
 	readonly name: string;
 	readonly status: ReturnType<ViewProps["statusOf"]>;
 	readonly versions: readonly ShownVersion[];
-	/** Items that another copy of this key has, and this one has not. */
+	/** Number of items that only other replicas of this key have. */
 	readonly missing: number;
 	readonly isLikeOthers: boolean;
 	readonly index: number;
@@ -41,21 +41,21 @@ export interface Loss {
 	readonly item: string;
 	readonly of: string;
 	readonly winner: string;
-	/** A client had been told that it is kept. */
+	/** Whether the write was acknowledged to a client. */
 	readonly wasAcknowledged: boolean;
-	/** Events that dropped it, and that told the client. */
+	/** Indexes of the events that dropped and acknowledged the item. */
 	readonly indexes: readonly number[];
 }
 
 export interface QuorumModel {
 	readonly keys: readonly Key[];
 	readonly standIns: readonly StandIn[];
-	/** Of the items that are in no copy now. */
+	/** Dropped items that no replica has. */
 	readonly losses: readonly Loss[];
 }
 
 type Dropped = Omit<Loss, "wasAcknowledged" | "indexes"> & { readonly index: number };
-type Parts = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
 
 function versionOf(value: Unchecked<Version>): ShownVersion {
 	const vector = fieldOf(value, "vector");
@@ -69,13 +69,13 @@ function versionOf(value: Unchecked<Version>): ShownVersion {
 
 const fingerprint = (versions: readonly ShownVersion[]): string => versions.map(({ vector }) => vector).join("; ");
 
-export function readQuorum(props: Parts): QuorumModel {
+export function readQuorum(props: ModelInput): QuorumModel {
 	const { plan, statusOf } = props;
 	const nodeName = (node: number): string => plan.nodes[node]?.name ?? "";
 	const byKey = new Map<string, Omit<Copy, "missing" | "isLikeOthers">[]>();
 	for (const { node, key, value, index } of entriesOf(props, versionsStored)) {
-		const copy = { node, name: nodeName(node), status: statusOf(node), versions: listIn(value, "versions").map(versionOf), index };
-		byKey.set(key, [...(byKey.get(key) ?? []), copy]);
+		const replica = { node, name: nodeName(node), status: statusOf(node), versions: listIn(value, "versions").map(versionOf), index };
+		byKey.set(key, [...(byKey.get(key) ?? []), replica]);
 	}
 	const standIns = entriesOf(props, hintStored).map(
 		({ node, value, index }): StandIn => ({
@@ -90,31 +90,31 @@ export function readQuorum(props: Parts): QuorumModel {
 		textsIn(value, "items").map((item): Dropped => ({ item, of: textIn(value, "of"), winner: textIn(value, "winner"), index })),
 	);
 	const added = new Map(entriesOf(props, itemAdded).map(({ key, index }) => [key, index]));
-	const keys = [...byKey.keys()].sort().map((key): Key => ({ key, copies: compared(byKey.get(key) ?? []) }));
+	const keys = [...byKey.keys()].sort().map((key): Key => ({ key, copies: compareReplicas(byKey.get(key) ?? []) }));
 	return { keys, standIns, losses: lossesOf(keys, dropped, added) };
 }
 
-/** What most copies keep is what a copy is like or is not. */
-function compared(copies: readonly Omit<Copy, "missing" | "isLikeOthers">[]): readonly Copy[] {
+/** Compares each replica with the most common version set. */
+function compareReplicas(copies: readonly Omit<Copy, "missing" | "isLikeOthers">[]): readonly Copy[] {
 	const counts = new Map<string, number>();
 	for (const { versions } of copies) counts.set(fingerprint(versions), (counts.get(fingerprint(versions)) ?? 0) + 1);
-	const [[usual] = [""]] = [...counts].sort(([, a], [, b]) => b - a);
-	const all = new Set(copies.flatMap(({ versions }) => versions.flatMap(({ items }) => items)));
+	const [[mostCommon] = [""]] = [...counts].sort(([, a], [, b]) => b - a);
+	const allItems = new Set(copies.flatMap(({ versions }) => versions.flatMap(({ items }) => items)));
 	return [...copies]
 		.sort((a, b) => a.node - b.node)
-		.map((copy) => {
-			const own = new Set(copy.versions.flatMap(({ items }) => items));
-			return { ...copy, missing: all.size - own.size, isLikeOthers: fingerprint(copy.versions) === usual };
+		.map((replica) => {
+			const ownItems = new Set(replica.versions.flatMap(({ items }) => items));
+			return { ...replica, missing: allItems.size - ownItems.size, isLikeOthers: fingerprint(replica.versions) === mostCommon };
 		});
 }
 
 function lossesOf(keys: readonly Key[], dropped: readonly Dropped[], added: ReadonlyMap<string, number>): readonly Loss[] {
-	const there = new Set(
+	const stored = new Set(
 		keys.flatMap(({ key, copies }) => copies.flatMap(({ versions }) => versions.flatMap(({ items }) => items.map((item) => `${key} ${item}`)))),
 	);
-	const lost = new Map(dropped.filter(({ of, item }) => !there.has(`${of} ${item}`)).map((loss) => [`${loss.of} ${loss.item}`, loss]));
+	const lost = new Map(dropped.filter(({ of, item }) => !stored.has(`${of} ${item}`)).map((loss) => [`${loss.of} ${loss.item}`, loss]));
 	return [...lost.values()].map(({ index, ...loss }) => {
-		const told = added.get(loss.item);
-		return { ...loss, wasAcknowledged: told !== undefined, indexes: told === undefined ? [index] : [index, told] };
+		const ackIndex = added.get(loss.item);
+		return { ...loss, wasAcknowledged: ackIndex !== undefined, indexes: ackIndex === undefined ? [index] : [index, ackIndex] };
 	});
 }

@@ -1,9 +1,9 @@
 /**
- * The quorum store: of every key its copies, a chip a version, so that two writes that had not seen each other stand
- * side by side; which copies are behind; what is kept for others; and the items that the clock has thrown away.
+ * Quorum store view: the replicas of each key with one chip per version, so that concurrent writes appear side by side; stale
+ * replicas; hinted handoffs; and items lost to last-writer-wins.
  */
 import type { ReactElement } from "react";
-import { quorumStrings as says } from "../../strings/views/quorum-store.ts";
+import { quorumStrings as labels } from "../../strings/views/quorum-store.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { Stated } from "../parts/FactLink.tsx";
@@ -14,42 +14,46 @@ import { Verdicts } from "../parts/Verdicts.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { type Copy, type Key, type Loss, type QuorumModel, quorumFacts, readQuorum, type StandIn } from "./model.ts";
 
-/** What is drawn of each; a store may keep thousands of keys. */
+/** Display limits; a store can hold thousands of keys. */
 const keysMax = 12;
 const lossesMax = 12;
-const standInsMax = 8;
+const hintsMax = 8;
 
 function QuorumView(props: ViewProps): ReactElement {
-	const board = readQuorum(props);
-	if (board.keys.length === 0) return <EmptyView />;
+	const model = readQuorum(props);
+	if (model.keys.length === 0) return <EmptyView />;
 	return (
 		<div className="view quorum">
-			<Head board={board} />
-			{board.keys.slice(0, keysMax).map((key) => (
-				<Copies key={key.key} of={key} />
+			<StatusSummary board={model} />
+			{model.keys.slice(0, keysMax).map((key) => (
+				<Replicas key={key.key} of={key} />
 			))}
-			{board.standIns.length > 0 && <StandIns standIns={board.standIns.slice(-standInsMax)} />}
-			{board.losses.length > 0 && <Losses losses={board.losses.slice(-lossesMax)} />}
+			{model.standIns.length > 0 && <Hints standIns={model.standIns.slice(-hintsMax)} />}
+			{model.losses.length > 0 && <Losses losses={model.losses.slice(-lossesMax)} />}
 		</div>
 	);
 }
 
-function Head({ board: { keys, losses } }: { readonly board: QuorumModel }): ReactElement {
-	const different = keys.filter(({ copies }) => copies.some(({ isLikeOthers }) => !isLikeOthers)).length;
+function StatusSummary({ board: { keys, losses } }: { readonly board: QuorumModel }): ReactElement {
+	const divergentKeys = keys.filter(({ copies }) => copies.some(({ isLikeOthers }) => !isLikeOthers)).length;
 	return (
 		<Verdicts>
-			{different === 0 ? <Badge tone="good" icon="check" text={says.equal} /> : <Badge tone="warning" icon="copy" text={says.different(different)} />}
-			{losses.length > 0 && <Badge tone="bad" icon="cross" text={says.lost(losses.length)} />}
+			{divergentKeys === 0 ? (
+				<Badge tone="good" icon="check" text={labels.equal} />
+			) : (
+				<Badge tone="warning" icon="copy" text={labels.different(divergentKeys)} />
+			)}
+			{losses.length > 0 && <Badge tone="bad" icon="cross" text={labels.lost(losses.length)} />}
 		</Verdicts>
 	);
 }
 
-function Copies({ of: { key, copies } }: { readonly of: Key }): ReactElement {
-	const { columns } = says;
+function Replicas({ of: { key, copies } }: { readonly of: Key }): ReactElement {
+	const { columns } = labels;
 	return (
-		<Section title={says.copies(key)}>
+		<Section title={labels.copies(key)}>
 			<Grid
-				label={says.copies(key)}
+				label={labels.copies(key)}
 				head={columns.node}
 				columns={[
 					{ id: "versions", title: columns.versions, isWide: true },
@@ -64,7 +68,7 @@ function Copies({ of: { key, copies } }: { readonly of: Key }): ReactElement {
 					cells: {
 						versions: <Versions copy={copy} />,
 						items: new Set(copy.versions.flatMap(({ items }) => items)).size,
-						state: <State copy={copy} />,
+						state: <StateBadge copy={copy} />,
 					},
 				}))}
 			/>
@@ -76,31 +80,31 @@ function Versions({ copy: { versions } }: { readonly copy: Copy }): ReactElement
 	return (
 		<span className={`quorum-versions ${versions.length > 1 ? "are-many" : ""}`}>
 			{versions.map(({ by, items, vector }) => (
-				<span key={`${by} ${vector}`} className="quorum-version number" title={says.versionHint(by, items.length, vector)}>
-					{says.version(by, items.length)}
+				<span key={`${by} ${vector}`} className="quorum-version number" title={labels.versionHint(by, items.length, vector)}>
+					{labels.version(by, items.length)}
 				</span>
 			))}
 		</span>
 	);
 }
 
-function State({ copy }: { readonly copy: Copy }): ReactElement {
+function StateBadge({ copy }: { readonly copy: Copy }): ReactElement {
 	if (copy.status !== "up") return <StatusBadge status={copy.status} />;
-	if (!copy.isLikeOthers) return <Badge tone="warning" icon="clock" text={says.behind(copy.missing)} />;
-	if (copy.versions.length > 1) return <Badge tone="accent" icon="copy" text={says.siblings(copy.versions.length)} />;
-	return <Badge tone="good" icon="check" text={says.same} />;
+	if (!copy.isLikeOthers) return <Badge tone="warning" icon="clock" text={labels.behind(copy.missing)} />;
+	if (copy.versions.length > 1) return <Badge tone="accent" icon="copy" text={labels.siblings(copy.versions.length)} />;
+	return <Badge tone="good" icon="check" text={labels.same} />;
 }
 
-function StandIns({ standIns }: { readonly standIns: readonly StandIn[] }): ReactElement {
+function Hints({ standIns }: { readonly standIns: readonly StandIn[] }): ReactElement {
 	return (
-		<Section title={says.standIns}>
+		<Section title={labels.standIns}>
 			<ul className="quorum-list">
 				{standIns.map(({ node, key, owner, items, index }) => (
 					<li key={`${node} ${owner} ${key}`}>
 						<Stated by={index} className="view-link">
 							{node}
 						</Stated>
-						<Badge tone="accent" icon="disk" text={says.hint(key, owner, items)} />
+						<Badge tone="accent" icon="disk" text={labels.hint(key, owner, items)} />
 					</li>
 				))}
 			</ul>
@@ -110,15 +114,15 @@ function StandIns({ standIns }: { readonly standIns: readonly StandIn[] }): Reac
 
 function Losses({ losses }: { readonly losses: readonly Loss[] }): ReactElement {
 	return (
-		<Section title={says.losses}>
+		<Section title={labels.losses}>
 			<ul className="quorum-list">
 				{losses.map(({ item, of, winner, wasAcknowledged, indexes }) => (
 					<li key={`${of} ${item}`}>
 						<Stated by={indexes} className="view-link quorum-lost">
 							{item}
 						</Stated>
-						<span>{says.loss(of, winner)}</span>
-						{wasAcknowledged && <Badge tone="bad" icon="warning" text={says.acknowledged} />}
+						<span>{labels.loss(of, winner)}</span>
+						{wasAcknowledged && <Badge tone="bad" icon="warning" text={labels.acknowledged} />}
 					</li>
 				))}
 			</ul>
@@ -126,4 +130,4 @@ function Losses({ losses }: { readonly losses: readonly Loss[] }): ReactElement 
 	);
 }
 
-export const view: ServiceView = { services: ["quorum-store"], title: says.title, explains: says.explains, facts: quorumFacts, Component: QuorumView };
+export const view: ServiceView = { services: ["quorum-store"], title: labels.title, explains: labels.explains, facts: quorumFacts, Component: QuorumView };

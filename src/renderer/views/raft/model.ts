@@ -1,7 +1,4 @@
-/**
- * What the view of Raft draws, read out of what the servers stated: each server's role and vote, the tail
- * of its log, how far it has committed, and the leader's marks of it. Pure.
- */
+/** View model for Raft: each server's role, vote, log tail, commit index and replication progress. Pure. */
 import {
 	entriesAppended,
 	entriesCommitted,
@@ -18,11 +15,11 @@ import type { ViewProps } from "../view.ts";
 
 export const raftFacts = [serverState, followersProgress, leaderSilent, logRecovered, entriesAppended, snapshotInstalled, entriesCommitted] as const;
 
-/** A leader's marks of a follower. */
+/** The leader's matchIndex and nextIndex for a follower. */
 export interface Marks {
 	readonly match: number;
 	readonly next: number;
-	/** Event that stated them. */
+	/** Index of the source event. */
 	readonly index: number;
 }
 
@@ -30,33 +27,33 @@ export interface ServerRow {
 	readonly node: number;
 	readonly name: string;
 	readonly status: ReturnType<ViewProps["statusOf"]>;
-	/** Empty while it starts. */
+	/** Empty while the server is starting or down. */
 	readonly role: string;
 	readonly term: number;
 	readonly vote: string;
 	readonly leader: string;
 	readonly votes: number;
 	readonly quorum: number;
-	/** Index of the last entry on its disk. */
+	/** Index of the last entry on disk. */
 	readonly last: number;
-	/** Entries that the longest log known has and this one has not. */
+	/** Number of entries behind the longest log. */
 	readonly behind: number;
-	/** Terms of the entries that end with `last`; older ones are not told. */
+	/** Terms of the log tail, ending at `last`. Older entries are not published. */
 	readonly terms: readonly number[];
-	/** 0: forgotten by a crash, or nothing yet. */
+	/** 0 if nothing is committed or after a crash. */
 	readonly commit: number;
-	/** True time until it runs for leader, when it hears nobody; null: it hears a leader, or is one. */
+	/** Time until the election timeout; null for a leader or while heartbeats arrive. */
 	readonly electionInUs: number | null;
-	/** All of the silence that it waits for. */
+	/** Full length of the election timeout. */
 	readonly electionAfterUs: number;
-	/** The leader's marks of this server; null: nobody leads it. */
+	/** The leader's progress for this server; null if no leader tracks it. */
 	readonly marks: Marks | null;
-	/** Events that stated its role, its log, how far it has committed, and since when it hears nobody; -1: none. */
+	/** Indexes of the source events, or -1. `silence` is the event that reported missing heartbeats. */
 	readonly index: { readonly role: number; readonly log: number; readonly commit: number; readonly silence: number };
 }
 
-/** The latest that one server stated. */
-interface Facts {
+/** One server's latest fact of each kind. */
+interface ServerFacts {
 	readonly state: TypedEntry<typeof serverState> | undefined;
 	readonly progress: TypedEntry<typeof followersProgress> | undefined;
 	readonly silence: TypedEntry<typeof leaderSilent> | undefined;
@@ -66,19 +63,19 @@ interface Facts {
 	readonly committed: TypedEntry<typeof entriesCommitted> | undefined;
 }
 
-interface Parts extends Pick<ViewProps, "plan" | "atUs" | "board" | "statusOf" | "nameOf"> {}
+interface ModelInput extends Pick<ViewProps, "plan" | "atUs" | "board" | "statusOf" | "nameOf"> {}
 
-/** One row a server, in the plan's order. */
-export function serverRows(props: Parts): readonly ServerRow[] {
+/** One row per server, in plan order. */
+export function serverRows(props: ModelInput): readonly ServerRow[] {
 	const { plan, atUs, statusOf } = props;
-	const stated = factsByNode(props);
-	const rows = [...stated].map(([node, facts]) => rowOf(plan, node, facts, { atUs, status: statusOf(node) }));
-	const marks = marksOf(rows, stated);
+	const serverFacts = factsByNode(props);
+	const rows = [...serverFacts].map(([node, facts]) => rowOf(plan, node, facts, { atUs, status: statusOf(node) }));
+	const progress = progressByFollower(rows, serverFacts);
 	const longest = Math.max(0, ...rows.map(({ last }) => last));
-	return rows.map((row) => ({ ...row, behind: longest - row.last, marks: marks.get(row.name) ?? null }));
+	return rows.map((row): ServerRow => ({ ...row, behind: longest - row.last, marks: progress.get(row.name) ?? null }));
 }
 
-function factsByNode(props: Parts): ReadonlyMap<number, Facts> {
+function factsByNode(props: ModelInput): ReadonlyMap<number, ServerFacts> {
 	const state = latestByNode(entriesOf(props, serverState));
 	const progress = latestByNode(entriesOf(props, followersProgress));
 	const silence = latestByNode(entriesOf(props, leaderSilent));
@@ -103,8 +100,8 @@ function factsByNode(props: Parts): ReadonlyMap<number, Facts> {
 	);
 }
 
-function rowOf(plan: Plan, node: number, facts: Facts, { atUs, status }: { readonly atUs: number; readonly status: ServerRow["status"] }): ServerRow {
-	const { state: said, silence, committed, installed } = facts;
+function rowOf(plan: Plan, node: number, facts: ServerFacts, { atUs, status }: { readonly atUs: number; readonly status: ServerRow["status"] }): ServerRow {
+	const { state, silence, committed, installed } = facts;
 	const { last, terms, sinceIndex } = logOf(facts);
 	const recoveredIndex = facts.recovered?.index ?? -1;
 	const isUp = status === "up" || status === "paused";
@@ -113,21 +110,21 @@ function rowOf(plan: Plan, node: number, facts: Facts, { atUs, status }: { reado
 		node,
 		name: plan.nodes[node]?.name ?? "",
 		status,
-		role: said === undefined || said.index < recoveredIndex || !isUp ? "" : textIn(said.value, "role"),
-		term: numberIn(said?.value, "term"),
-		vote: textIn(said?.value, "vote"),
-		leader: textIn(said?.value, "leader"),
-		votes: textsIn(said?.value, "votes").length,
-		quorum: numberIn(said?.value, "quorum"),
+		role: state === undefined || state.index < recoveredIndex || !isUp ? "" : textIn(state.value, "role"),
+		term: numberIn(state?.value, "term"),
+		vote: textIn(state?.value, "vote"),
+		leader: textIn(state?.value, "leader"),
+		votes: textsIn(state?.value, "votes").length,
+		quorum: numberIn(state?.value, "quorum"),
 		last,
 		behind: 0,
 		terms,
 		commit: isUp ? Math.max(applied, installed === undefined ? 0 : numberIn(installed.value, "index")) : 0,
-		electionInUs: status === "up" ? waitingUs(silence, recoveredIndex, atUs) : null,
+		electionInUs: status === "up" ? timeUntilElectionUs(silence, recoveredIndex, atUs) : null,
 		electionAfterUs: numberIn(silence?.value, "inUs"),
 		marks: null,
 		index: {
-			role: said?.index ?? -1,
+			role: state?.index ?? -1,
 			log: sinceIndex,
 			commit: !isUp ? -1 : Math.max(applied > 0 ? (committed?.index ?? -1) : -1, installed?.index ?? -1),
 			silence: silence?.index ?? -1,
@@ -135,13 +132,13 @@ function rowOf(plan: Plan, node: number, facts: Facts, { atUs, status }: { reado
 	};
 }
 
-function waitingUs(waiting: Facts["silence"], recoveredIndex: number, atUs: number): number | null {
-	if (waiting === undefined || waiting.index < recoveredIndex) return null;
-	return Math.max(0, waiting.atUs + numberIn(waiting.value, "inUs") - atUs);
+function timeUntilElectionUs(silence: ServerFacts["silence"], recoveredIndex: number, atUs: number): number | null {
+	if (silence === undefined || silence.index < recoveredIndex) return null;
+	return Math.max(0, silence.atUs + numberIn(silence.value, "inUs") - atUs);
 }
 
-/** The tail of the log as it was last stated: found at a start, appended to, or replaced by a snapshot. */
-function logOf({ recovered, appended, installed }: Facts): { readonly last: number; readonly terms: readonly number[]; readonly sinceIndex: number } {
+/** The log tail from the latest recovery, append or snapshot installation. */
+function logOf({ recovered, appended, installed }: ServerFacts): { readonly last: number; readonly terms: readonly number[]; readonly sinceIndex: number } {
 	const [latest] = [recovered, appended, installed].filter((entry) => entry !== undefined).sort((a, b) => b.index - a.index);
 	if (latest === undefined) return { last: 0, terms: [], sinceIndex: -1 };
 	const links = listIn(latest.value, "links").map((link) => (Array.isArray(link) && typeof link[0] === "number" ? link[0] : 0));
@@ -150,23 +147,23 @@ function logOf({ recovered, appended, installed }: Facts): { readonly last: numb
 	return { last: numberIn(latest.value, "index") + links.length, terms: links, sinceIndex: latest.index };
 }
 
-/** What the leader of the highest term keeps of each follower, by the follower's name. */
-function marksOf(rows: readonly ServerRow[], stated: ReadonlyMap<number, Facts>): ReadonlyMap<string, Marks> {
+/** The current leader's progress per follower name. */
+function progressByFollower(rows: readonly ServerRow[], serverFacts: ReadonlyMap<number, ServerFacts>): ReadonlyMap<string, Marks> {
 	const leader = leaderOf(rows);
-	const said = leader === undefined ? undefined : stated.get(leader.node)?.progress;
-	const followers = listIn(said?.value, "followers");
+	const progress = leader === undefined ? undefined : serverFacts.get(leader.node)?.progress;
+	const followers = listIn(progress?.value, "followers");
 	return new Map(
-		followers.flatMap((mark) => {
-			if (!Array.isArray(mark)) return [];
-			const [name, match, next] = mark;
+		followers.flatMap((follower) => {
+			if (!Array.isArray(follower)) return [];
+			const [name, match, next] = follower;
 			return typeof name === "string" && typeof match === "number" && typeof next === "number"
-				? [[name, { match, next, index: said?.index ?? -1 }] as const]
+				? [[name, { match, next, index: progress?.index ?? -1 }] as const]
 				: [];
 		}),
 	);
 }
 
-/** Of those who say that they lead, the one of the highest term. */
+/** The leader with the highest term. */
 export function leaderOf(rows: readonly ServerRow[]): ServerRow | undefined {
 	return rows.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term)[0];
 }

@@ -1,10 +1,10 @@
 /**
- * Raft's log grid: a server a row, its log's last entries as cells that bear their term, what is
- * committed, the leader's marks, votes, and how long until a server that hears nobody runs for leader.
+ * Raft view: one row per server with its log tail (cells labelled by term), commit index, replication progress, votes and election
+ * countdown.
  */
 import type { CSSProperties, ReactElement } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
-import { raftStrings as says } from "../../strings/views/raft.ts";
+import { raftStrings as labels } from "../../strings/views/raft.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
@@ -15,9 +15,9 @@ import { Verdicts } from "../parts/Verdicts.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { leaderOf, raftFacts, type ServerRow, serverRows } from "./model.ts";
 
-/** Entries of a log that are drawn. */
+/** Number of log entries shown. */
 const cellsMax = 14;
-const hues = 6;
+const hueCount = 6;
 const votesMax = 9;
 
 function RaftView(props: ViewProps): ReactElement {
@@ -31,11 +31,11 @@ function RaftView(props: ViewProps): ReactElement {
 		<div className="view raft">
 			<Verdicts>
 				{leader === undefined ? (
-					<Badge tone="warning" icon="question" text={says.noLeader} />
+					<Badge tone="warning" icon="question" text={labels.noLeader} />
 				) : (
-					<Badge tone="accent" icon="crown" text={says.leads(leader.name, leader.term)} />
+					<Badge tone="accent" icon="crown" text={labels.leads(leader.name, leader.term)} />
 				)}
-				<span className="soft">{says.servers(rows.filter(({ status }) => status === "up").length, rows.length)}</span>
+				<span className="soft">{labels.servers(rows.filter(({ status }) => status === "up").length, rows.length)}</span>
 			</Verdicts>
 			<ol className="raft-rows">
 				{rows.map((row) => (
@@ -55,9 +55,9 @@ const Server = memoRow(function Server({ row, indexes }: { readonly row: ServerR
 					{row.name}
 				</Stated>
 				<RoleBadge row={row} />
-				{row.role !== "" && <span className={`raft-term hue-${row.term % hues}`}>{says.term(row.term)}</span>}
+				{row.role !== "" && <span className={`raft-term hue-${row.term % hueCount}`}>{labels.term(row.term)}</span>}
 				<span className="raft-doing">
-					<Doing row={row} />
+					<Activity row={row} />
 				</span>
 			</div>
 			<Log row={row} indexes={indexes} />
@@ -67,7 +67,7 @@ const Server = memoRow(function Server({ row, indexes }: { readonly row: ServerR
 
 function RoleBadge({ row }: { readonly row: ServerRow }): ReactElement {
 	if (row.status !== "up") return <StatusBadge status={row.status} />;
-	const text = says.roles[row.role] ?? says.roles.starting ?? "";
+	const text = labels.roles[row.role] ?? labels.roles.starting ?? "";
 	switch (row.role) {
 		case "leader":
 			return <Badge tone="accent" icon="crown" text={text} />;
@@ -81,34 +81,34 @@ function RoleBadge({ row }: { readonly row: ServerRow }): ReactElement {
 	}
 }
 
-/** Its vote while it stands for election, the silence while it waits, else whom it hears. */
-function Doing({ row }: { readonly row: ServerRow }): ReactElement | string {
+/** Votes received by a candidate, the election countdown, or else the known leader and own vote. */
+function Activity({ row }: { readonly row: ServerRow }): ReactElement | string {
 	if (row.role === "") return "";
 	if (row.role === "candidate" || row.role === "preCandidate") return <Votes row={row} />;
-	if (row.electionInUs !== null) return <Silence row={row} leftUs={row.electionInUs} />;
-	const vote = row.vote === "" ? says.noVote : row.vote === row.name ? says.votedSelf : says.votedFor(row.vote);
+	if (row.electionInUs !== null) return <ElectionCountdown row={row} leftUs={row.electionInUs} />;
+	const vote = row.vote === "" ? labels.noVote : row.vote === row.name ? labels.votedSelf : labels.votedFor(row.vote);
 	if (row.role === "leader") return vote;
-	return `${row.leader === "" ? says.hearsNobody : says.hears(row.leader)} · ${vote}`;
+	return `${row.leader === "" ? labels.hearsNobody : labels.hears(row.leader)} · ${vote}`;
 }
 
-/** A mark for each vote that it needs, filled when it has it. */
+/** One dot per required vote, filled once granted. */
 function Votes({ row: { votes, quorum } }: { readonly row: ServerRow }): ReactElement {
 	return (
 		<span className="raft-votes">
-			{Array.from({ length: Math.min(quorum, votesMax) }, (_, place) => place).map((place) => (
-				<span key={place} className={`raft-vote ${place < votes ? "is-given" : ""}`} aria-hidden="true" />
+			{Array.from({ length: Math.min(quorum, votesMax) }, (_, slot) => slot).map((slot) => (
+				<span key={slot} className={`raft-vote ${slot < votes ? "is-given" : ""}`} aria-hidden="true" />
 			))}
-			{says.votes(votes, quorum)}
+			{labels.votes(votes, quorum)}
 		</span>
 	);
 }
 
-/** The time that is left until it runs for leader, as a bar that empties. */
-function Silence({ row: { electionAfterUs, index }, leftUs }: { readonly row: ServerRow; readonly leftUs: number }): ReactElement {
+/** Time until the election timeout, as a shrinking bar. */
+function ElectionCountdown({ row: { electionAfterUs, index }, leftUs }: { readonly row: ServerRow; readonly leftUs: number }): ReactElement {
 	return (
 		<span className="raft-silence">
 			<Stated by={index.silence} className="view-link">
-				<Badge tone="warning" icon="clock" text={leftUs > 0 ? says.electionIn(shortDuration(leftUs)) : says.electionNow} />
+				<Badge tone="warning" icon="clock" text={leftUs > 0 ? labels.electionIn(shortDuration(leftUs)) : labels.electionNow} />
 			</Stated>
 			<span
 				className="raft-left"
@@ -121,13 +121,13 @@ function Silence({ row: { electionAfterUs, index }, leftUs }: { readonly row: Se
 
 function Log({ row, indexes }: { readonly row: ServerRow; readonly indexes: readonly number[] }): ReactElement {
 	const first = row.last - row.terms.length + 1;
-	const isOutOfSight = row.last < (indexes[0] ?? 0);
+	const isBeforeVisibleRange = row.last < (indexes[0] ?? 0);
 	return (
 		<div className="raft-log">
-			{isOutOfSight ? (
-				<p className="raft-behind">{row.behind === 0 ? says.noLog : says.behind(row.behind)}</p>
+			{isBeforeVisibleRange ? (
+				<p className="raft-behind">{row.behind === 0 ? labels.noLog : labels.behind(row.behind)}</p>
 			) : (
-				<ol aria-label={says.logOf(row.name)} className="raft-cells">
+				<ol aria-label={labels.logOf(row.name)} className="raft-cells">
 					{indexes.map((index) => (
 						<Cell key={index} index={index} term={row.terms[index - first]} row={row} />
 					))}
@@ -135,10 +135,10 @@ function Log({ row, indexes }: { readonly row: ServerRow; readonly indexes: read
 			)}
 			<span className="raft-counts number">
 				<Stated by={row.index.commit} className="view-link">
-					{says.commit(row.commit)}
+					{labels.commit(row.commit)}
 				</Stated>
 				<Stated by={row.index.log} className="view-link">
-					{says.last(row.last)}
+					{labels.last(row.last)}
 				</Stated>
 			</span>
 		</div>
@@ -147,36 +147,36 @@ function Log({ row, indexes }: { readonly row: ServerRow; readonly indexes: read
 
 function Cell({ index, term, row }: { readonly index: number; readonly term: number | undefined; readonly row: ServerRow }): ReactElement {
 	const isCommitted = index <= row.commit;
-	const marks = [...(row.marks?.match === index ? [says.match] : []), ...(row.marks?.next === index ? [says.next] : [])];
-	const look = term === undefined ? "is-empty" : `hue-${term % hues} ${isCommitted ? "is-committed" : ""}`;
+	const marks = [...(row.marks?.match === index ? [labels.match] : []), ...(row.marks?.next === index ? [labels.next] : [])];
+	const modifiers = term === undefined ? "is-empty" : `hue-${term % hueCount} ${isCommitted ? "is-committed" : ""}`;
 	return (
 		<li
-			className={`raft-cell ${look} ${index === row.commit ? "ends-commit" : ""}`}
-			title={term === undefined ? undefined : says.entry(index, term, isCommitted)}
+			className={`raft-cell ${modifiers} ${index === row.commit ? "ends-commit" : ""}`}
+			title={term === undefined ? undefined : labels.entry(index, term, isCommitted)}
 		>
 			<span className="raft-box number">{term ?? ""}</span>
-			{marks[0] === undefined ? <span className="raft-mark" /> : <Mark row={row} mark={marks[0]} />}
+			{marks[0] === undefined ? <span className="raft-mark" /> : <ProgressMarker row={row} mark={marks[0]} />}
 		</li>
 	);
 }
 
-/** What the leader knows of a server's log. */
-function Mark({ row: { name, marks }, mark }: { readonly row: ServerRow; readonly mark: string }): ReactElement {
+/** Marker for the leader's matchIndex or nextIndex. */
+function ProgressMarker({ row: { name, marks }, mark }: { readonly row: ServerRow; readonly mark: string }): ReactElement {
 	return (
-		<Stated by={marks?.index ?? -1} className={`raft-mark ${mark}`} label={says.markOf(name, mark === says.match)}>
-			{mark === says.match ? "▲" : "△"}
+		<Stated by={marks?.index ?? -1} className={`raft-mark ${mark}`} label={labels.markOf(name, mark === labels.match)}>
+			{mark === labels.match ? "▲" : "△"}
 		</Stated>
 	);
 }
 
 const legend: readonly LegendItem[] = [
-	{ id: "committed", sign: <Sample isCommitted />, text: says.legend.committed },
-	{ id: "waiting", sign: <Sample isCommitted={false} />, text: says.legend.waiting },
-	{ id: "match", sign: <span className="raft-mark match">▲</span>, text: says.legend.match },
-	{ id: "next", sign: <span className="raft-mark next">△</span>, text: says.legend.next },
+	{ id: "committed", sign: <LegendCell isCommitted />, text: labels.legend.committed },
+	{ id: "waiting", sign: <LegendCell isCommitted={false} />, text: labels.legend.waiting },
+	{ id: "match", sign: <span className="raft-mark match">▲</span>, text: labels.legend.match },
+	{ id: "next", sign: <span className="raft-mark next">△</span>, text: labels.legend.next },
 ];
 
-function Sample({ isCommitted }: { readonly isCommitted: boolean }): ReactElement {
+function LegendCell({ isCommitted }: { readonly isCommitted: boolean }): ReactElement {
 	return (
 		<span className={`raft-cell hue-1 ${isCommitted ? "is-committed" : ""}`}>
 			<span className="raft-box">1</span>
@@ -184,4 +184,4 @@ function Sample({ isCommitted }: { readonly isCommitted: boolean }): ReactElemen
 	);
 }
 
-export const view: ServiceView = { services: ["store"], title: says.title, explains: says.explains, facts: raftFacts, Component: RaftView };
+export const view: ServiceView = { services: ["store"], title: labels.title, explains: labels.explains, facts: raftFacts, Component: RaftView };

@@ -3,11 +3,11 @@ import { boardOf } from "../../../../test/support/board-of.ts";
 import { queriesCounted, queryAnswered } from "../../../os/search/fact-names.ts";
 import { searchOf } from "./model.ts";
 
-const board = boardOf({ search: ["search"], "server-1": ["search-server"], "server-2": ["search-server"] });
+const propsFor = boardOf({ search: ["search"], "server-1": ["search-server"], "server-2": ["search-server"] });
 
 test("servers that delayed the latest query are marked", () => {
 	const search = searchOf(
-		board([
+		propsFor([
 			["search", queryAnswered, { query: 3, pages: 12, parts: 2, durationUs: 1_000_500, isSlow: true, late: ["server-2"] }],
 			["search", queriesCounted, { queries: 3, slow: 1, slowPercent: 33, repeated: 0, repeatedPercent: 0 }],
 		]),
@@ -19,7 +19,7 @@ test("servers that delayed the latest query are marked", () => {
 	]);
 });
 
-test("without an answer there is nothing to draw, and values of another type throw nothing", () => {
-	expect(searchOf(board([]))).toBeNull();
-	for (const value of [null, "x", [1], { late: 3 }]) expect(searchOf(board([["search", queryAnswered, value]]))?.durationUs).toBe(0);
+test("returns null before the first answer and tolerates malformed values", () => {
+	expect(searchOf(propsFor([]))).toBeNull();
+	for (const value of [null, "x", [1], { late: 3 }]) expect(searchOf(propsFor([["search", queryAnswered, value]]))?.durationUs).toBe(0);
 });

@@ -1,6 +1,6 @@
-/** What the view of a search engine draws: the latest query with the servers that delayed it, and all queries so far. Pure. */
+/** View model for search: the latest query, the servers that delayed it, and totals over all queries. Pure. */
 import { queriesCounted, queryAnswered } from "../../../os/search/fact-names.ts";
-import { searchStrings as says } from "../../strings/views/search.ts";
+import { searchStrings as labels } from "../../strings/views/search.ts";
 import { entriesOf, membersOf } from "../parts/members.ts";
 import type { ServerCell } from "../parts/server-cell.ts";
 import { flagIn, numberIn, textsIn } from "../parts/values.ts";
@@ -10,16 +10,16 @@ export interface SearchPicture {
 	readonly cells: readonly ServerCell[];
 	readonly durationUs: number;
 	readonly isSlow: boolean;
-	/** The event that says so. */
+	/** Index of the event that published the latest query. */
 	readonly index: number;
-	/** The event that has the numbers of all queries; null: it comes after the first one. */
+	/** Index of the event that published the totals; null until there is one. */
 	readonly countedIndex: number | null;
 	readonly queries: number;
 	readonly slow: number;
 	readonly repeatedPercent: number;
 }
 
-/** Null: no query has been answered yet. */
+/** Null until a query has been answered. */
 export function searchOf(props: Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">): SearchPicture | null {
 	const latest = entriesOf(props, queryAnswered).at(-1);
 	const counted = entriesOf(props, queriesCounted).at(-1);
@@ -35,9 +35,9 @@ export function searchOf(props: Pick<ViewProps, "plan" | "board" | "statusOf" | 
 		slow: numberIn(total, "slow"),
 		repeatedPercent: numberIn(total, "repeatedPercent"),
 		cells: membersOf(props, "search-server").map(({ name, isThere }): ServerCell => {
-			if (!isThere) return { name, tone: "bad", fill: 0, sign: "down", text: says.down };
+			if (!isThere) return { name, tone: "bad", fill: 0, sign: "down", text: labels.down };
 			const isLate = late.has(name);
-			return { name, tone: isLate ? "bad" : "good", fill: isLate ? 0 : 1, sign: isLate ? "late" : null, text: isLate ? says.late : says.answered };
+			return { name, tone: isLate ? "bad" : "good", fill: isLate ? 0 : 1, sign: isLate ? "late" : null, text: isLate ? labels.late : labels.answered };
 		}),
 	};
 }

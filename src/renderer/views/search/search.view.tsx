@@ -2,7 +2,7 @@
 import type { ReactElement } from "react";
 import { queriesCounted, queryAnswered } from "../../../os/search/fact-names.ts";
 import { timeText } from "../../lesson/time-text.ts";
-import { searchStrings as says } from "../../strings/views/search.ts";
+import { searchStrings as labels } from "../../strings/views/search.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { Stated } from "../parts/FactLink.tsx";
@@ -19,24 +19,24 @@ function SearchView(props: ViewProps): ReactElement {
 		<div className="view">
 			<Verdicts>
 				<Stated by={index}>
-					<Badge tone={isSlow ? "bad" : "good"} icon={isSlow ? "wait" : "check"} text={says.took(timeText(durationUs, 2))} />
+					<Badge tone={isSlow ? "bad" : "good"} icon={isSlow ? "wait" : "check"} text={labels.took(timeText(durationUs, 2))} />
 				</Stated>
 				{countedIndex !== null && (
 					<Stated by={countedIndex}>
-						<span>{says.slow(slow, queries)}</span>
+						<span>{labels.slow(slow, queries)}</span>
 					</Stated>
 				)}
-				{repeatedPercent > 0 && <span className="soft">{says.repeated(repeatedPercent)}</span>}
+				{repeatedPercent > 0 && <span className="soft">{labels.repeated(repeatedPercent)}</span>}
 			</Verdicts>
-			<ServerGrid label={says.title} cells={cells} />
+			<ServerGrid label={labels.title} cells={cells} />
 		</div>
 	);
 }
 
 export const view: ServiceView = {
 	services: ["search", "search-server"],
-	title: says.title,
-	explains: says.explains,
+	title: labels.title,
+	explains: labels.explains,
 	facts: [queryAnswered, queriesCounted],
 	Component: SearchView,
 };

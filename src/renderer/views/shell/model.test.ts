@@ -19,9 +19,9 @@ const entry = (name: string, key: string, value: FactEntry["value"], index = 0):
 	atUs: index,
 	value,
 });
-const shell = (board: readonly FactEntry[]) => shellOf({ plan, board, nameOf: ({ name }) => names[name] ?? "" });
+const shell = (facts: readonly FactEntry[]) => shellOf({ plan, board: facts, nameOf: ({ name }) => names[name] ?? "" });
 
-test("a terminal shows its lines in the order they were typed, with their answers, and nothing of other machines", () => {
+test("lists a laptop's commands in input order with their output, and ignores other nodes", () => {
 	const [laptop, ...others] = shell([
 		entry("shell.line", "10", { key: "10", line: "ls", answer: null, ok: true, span: 4, tookUs: 0 }, 9),
 		entry("shell.line", "2", { key: "2", line: "opne", answer: "no command", ok: false, span: 0 }, 5),
@@ -39,7 +39,7 @@ test("a terminal shows its lines in the order they were typed, with their answer
 	]);
 });
 
-test("what a strange file holds under these names is shown as nothing, and breaks nothing", () => {
+test("malformed fact values yield empty entries", () => {
 	expect(shell([entry("shell.line", "1", 7), entry("shell.words", "", { words: [3, null] })])[0]).toMatchObject({
 		lines: [{ line: "", answer: null, span: 0 }],
 		words: [{ word: "" }, { word: "" }],
@@ -57,22 +57,22 @@ describe("completion", () => {
 		},
 		{ word: "stop", options: [] },
 	];
-	const fitting = (typed: string) => linesThatFit({ words, past: ["save a.pdf 3MB", "ls", "save b.jpg", "open a.pdf"] }, typed);
+	const complete = (typed: string) => linesThatFit({ words, past: ["save a.pdf 3MB", "ls", "save b.jpg", "open a.pdf"] }, typed);
 
-	test("goes from words to names that were typed before and to options, and from those to their values", () => {
-		expect(fitting("s")).toEqual(["save", "stop"]);
-		expect(fitting("save ")).toEqual(["save b.jpg", "save a.pdf", "save --copies", "save --layout"]);
-		expect(fitting("save b")).toEqual(["save b.jpg"]);
-		expect(fitting("save b.jpg --co")).toEqual(["save b.jpg --copies"]);
-		expect(fitting("save b.jpg --layout ")).toEqual(["save b.jpg --layout copies-2", "save b.jpg --layout rs-6-3"]);
-		expect(fitting("save --copies 2 --")).toEqual(["save --copies 2 --layout"]);
+	test("completes commands, then known file names and options, then option values", () => {
+		expect(complete("s")).toEqual(["save", "stop"]);
+		expect(complete("save ")).toEqual(["save b.jpg", "save a.pdf", "save --copies", "save --layout"]);
+		expect(complete("save b")).toEqual(["save b.jpg"]);
+		expect(complete("save b.jpg --co")).toEqual(["save b.jpg --copies"]);
+		expect(complete("save b.jpg --layout ")).toEqual(["save b.jpg --layout copies-2", "save b.jpg --layout rs-6-3"]);
+		expect(complete("save --copies 2 --")).toEqual(["save --copies 2 --layout"]);
 	});
 
-	test("has nothing to say of an empty line, and of words that there are not", () => {
-		for (const typed of ["", "  ", "fly ", "stop z"]) expect(fitting(typed), typed).toEqual([]);
+	test("suggests nothing for empty input or unknown commands", () => {
+		for (const typed of ["", "  ", "fly ", "stop z"]) expect(complete(typed), typed).toEqual([]);
 	});
 
-	test("goes as far as all that fits agrees", () => {
+	test("finds the longest common prefix", () => {
 		expect(sharedBeginning(["save --copies", "save --colour"])).toBe("save --co");
 		expect(sharedBeginning(["save"])).toBe("save");
 		expect(sharedBeginning([])).toBe("");

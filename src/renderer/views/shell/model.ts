@@ -1,4 +1,4 @@
-/** What laptops' shells have stated, as a terminal shows it. Pure. */
+/** View model and tab completion for the laptops' shells. Pure. */
 import { commandsKnown, type KnownCommand, lineTyped } from "../../../os/shell/fact-names.ts";
 import { entriesOf } from "../parts/members.ts";
 import { fieldOf, listIn, numberIn, textIn, textsIn, type Unchecked } from "../parts/values.ts";
@@ -7,14 +7,14 @@ import type { ViewProps } from "../view.ts";
 export interface TypedLine {
 	readonly key: string;
 	readonly line: string;
-	/** Null: the user still waits. */
+	/** Null while the command is running. */
 	readonly answer: string | null;
 	readonly ok: boolean;
-	/** Number of the line's first span at the laptop; 0: it made no sense, and nothing was done for it. */
+	/** Sequence number of the command's root span on the laptop; 0 if the command was invalid and did not run. */
 	readonly span: number;
-	/** How long the user waited for the answer; 0: older sessions do not say it. */
+	/** Response time; 0 in older sessions, which do not record it. */
 	readonly tookUs: number;
-	/** Of the latest statement. */
+	/** Time of the latest fact about this command. */
 	readonly atUs: number;
 	readonly index: number;
 }
@@ -24,9 +24,9 @@ export interface Laptop {
 	readonly name: string;
 	/** Oldest first. */
 	readonly lines: readonly TypedLine[];
-	/** What a line may begin with. */
+	/** Available commands. */
 	readonly words: readonly ShellWord[];
-	/** Event that stated those words; -1: none. */
+	/** Index of the event that published `words`, or -1. */
 	readonly wordsIndex: number;
 }
 
@@ -55,52 +55,48 @@ export function shellOf(props: Pick<ViewProps, "plan" | "board" | "nameOf">): re
 			})
 			.sort((a, b) => Number(a.key) - Number(b.key));
 		const words = known.findLast((entry) => entry.node === node);
-		return [{ node, name, lines: lines.slice(-linesMax), words: listIn(words?.value, "words").map(wordOf), wordsIndex: words?.index ?? -1 }];
+		return [{ node, name, lines: lines.slice(-linesMax), words: listIn(words?.value, "words").map(toCommand), wordsIndex: words?.index ?? -1 }];
 	});
 }
 
-/** A word that a line may begin with, and what may stand after it. */
+/** A command name and its options. */
 export type ShellWord = Pick<KnownCommand, "word" | "options">;
 
-function wordOf(stated: Unchecked<KnownCommand>): ShellWord {
-	const options = listIn(stated, "options").map((option) => ({
+function toCommand(value: Unchecked<KnownCommand>): ShellWord {
+	const options = listIn(value, "options").map((option) => ({
 		name: textIn(option, "name"),
 		values: textsIn(option, "values"),
 	}));
-	return { word: textIn(stated, "word"), options };
+	return { word: textIn(value, "word"), options };
 }
 
-/** Names of files that were typed before; they alone have a dot. */
-function namesIn(past: readonly string[]): readonly string[] {
-	const found = past.flatMap((line) => line.split(/\s+/).slice(1)).filter((part) => /^[^-].*\../.test(part));
-	return [...new Set(found)].reverse();
+/** File names from the history, most recent first. They are recognised by their dot. */
+function fileNamesIn(history: readonly string[]): readonly string[] {
+	const names = history.flatMap((line) => line.split(/\s+/).slice(1)).filter((part) => /^[^-].*\../.test(part));
+	return [...new Set(names)].reverse();
 }
 
-/** What the last part of a line that begins with this word may become. */
-function partsThatFit({ options }: ShellWord, given: readonly string[], past: readonly string[]): readonly string[] {
-	const option = options.find(({ name }) => given.at(-2) === `--${name}`);
+/** Candidates for a command's last argument. */
+function argumentCandidates({ options }: ShellWord, args: readonly string[], history: readonly string[]): readonly string[] {
+	const option = options.find(({ name }) => args.at(-2) === `--${name}`);
 	if (option !== undefined) return option.values;
-	return [...namesIn(past), ...options.map(({ name }) => `--${name}`).filter((name) => !given.slice(0, -1).includes(name))];
+	return [...fileNamesIn(history), ...options.map(({ name }) => `--${name}`).filter((name) => !args.slice(0, -1).includes(name))];
 }
 
-/**
- * Lines that what was typed so far may become: by words, then by a word's options and their values, and by names
- * of files that were typed before.
- */
+/** Full-line completions of `typed`: command names, then options, option values and file names from the history. */
 export function linesThatFit({ words, past }: { readonly words: readonly ShellWord[]; readonly past: readonly string[] }, typed: string): readonly string[] {
 	if (typed.trim() === "") return [];
-	const [first = "", ...given] = typed.trimStart().split(/\s+/);
-	if (given.length === 0) return words.map(({ word }) => word).filter((word) => word.startsWith(first));
-	const word = words.find((candidate) => candidate.word === first);
-	if (word === undefined) return [];
-	const last = given.at(-1) ?? "";
-	const before = typed.slice(0, typed.length - last.length);
-	return partsThatFit(word, given, past)
+	const [first = "", ...args] = typed.trimStart().split(/\s+/);
+	if (args.length === 0) return words.map(({ word }) => word).filter((word) => word.startsWith(first));
+	const command = words.find((candidate) => candidate.word === first);
+	if (command === undefined) return [];
+	const last = args.at(-1) ?? "";
+	const prefix = typed.slice(0, typed.length - last.length);
+	return argumentCandidates(command, args, past)
 		.filter((part) => part.startsWith(last))
-		.map((part) => before + part);
+		.map((part) => prefix + part);
 }
 
-/** What all of them begin with. */
 export function sharedBeginning(lines: readonly string[]): string {
 	const [first = "", ...others] = lines;
 	let length = first.length;

@@ -1,11 +1,11 @@
 /**
- * A terminal for each laptop and the x-ray beside it: on the left what the user sees, one system and no
- * machine; on the right, for the line that is chosen, which machines really served it.
+ * Shell view: each laptop's terminal, where the cluster looks like a single system, next to an x-ray of the machines that served the
+ * selected command.
  */
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import { clockText } from "../../../shared/drawing/time-scale.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
-import { shellStrings as says } from "../../strings/views/shell.ts";
+import { shellStrings as labels } from "../../strings/views/shell.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { litClass, Stated, useLit } from "../parts/FactLink.tsx";
@@ -19,45 +19,45 @@ import { Xray } from "./Xray.tsx";
 
 function ShellView(props: ViewProps): ReactElement {
 	const laptops = shellOf(props);
-	const [chosen, setChosen] = useState("");
-	const laptop = laptops.find(({ name }) => name === chosen) ?? laptops[0];
-	const [picked, setPicked] = useState<string | null>(null);
+	const [laptopName, setLaptopName] = useState("");
+	const laptop = laptops.find(({ name }) => name === laptopName) ?? laptops[0];
+	const [selectedKey, setSelectedKey] = useState<string | null>(null);
 	if (laptop === undefined) return <EmptyView />;
-	// Until a line is chosen the newest is looked through.
-	const line = laptop.lines.find(({ key }) => key === picked) ?? laptop.lines.at(-1);
+	// Defaults to the latest command.
+	const line = laptop.lines.find(({ key }) => key === selectedKey) ?? laptop.lines.at(-1);
 	return (
 		<div className="view shell">
 			{laptops.length > 1 && (
-				<fieldset className="segmented" aria-label={says.laptops}>
+				<fieldset className="segmented" aria-label={labels.laptops}>
 					{laptops.map(({ name }) => (
-						<button key={name} type="button" aria-pressed={name === laptop.name} onClick={() => setChosen(name)}>
+						<button key={name} type="button" aria-pressed={name === laptop.name} onClick={() => setLaptopName(name)}>
 							{name}
 						</button>
 					))}
 				</fieldset>
 			)}
 			<Section
-				title={says.terminal(laptop.name)}
+				title={labels.terminal(laptop.name)}
 				aside={
 					<Stated by={laptop.wordsIndex} className="view-link soft">
-						{says.knows(laptop.words.length)}
+						{labels.knows(laptop.words.length)}
 					</Stated>
 				}
 			>
-				<Lines lines={laptop.lines} picked={line?.key ?? null} onPick={setPicked} />
+				<Lines lines={laptop.lines} picked={line?.key ?? null} onPick={setSelectedKey} />
 				<Prompt
 					laptop={laptop.name}
 					words={laptop.words}
 					past={laptop.lines.map((typed) => typed.line)}
 					onLine={(typed) => {
-						setPicked(null);
+						setSelectedKey(null);
 						props.command(`ask ${laptop.name} ${JSON.stringify(typed)}`);
 					}}
 				/>
 			</Section>
-			<Section title={says.xray}>
+			<Section title={labels.xray}>
 				{line === undefined || line.span === 0 ? (
-					<p className="soft">{says.pick}</p>
+					<p className="soft">{labels.pick}</p>
 				) : (
 					<Xray traceNode={laptop.node} line={line} atUs={props.atUs} plan={props.plan} />
 				)}
@@ -67,26 +67,26 @@ function ShellView(props: ViewProps): ReactElement {
 }
 
 function Lines({ lines, picked, onPick }: { readonly lines: readonly TypedLine[]; readonly picked: string | null; onPick(key: string): void }): ReactElement {
-	const end = useRef<HTMLLIElement>(null);
+	const endRef = useRef<HTMLLIElement>(null);
 	const newest = lines.at(-1);
-	const tail = `${newest?.key} ${newest?.answer?.length}`;
+	const scrollKey = `${newest?.key} ${newest?.answer?.length}`;
 	useEffect(() => {
-		if (tail !== "") end.current?.scrollIntoView({ block: "nearest" });
-	}, [tail]);
+		if (scrollKey !== "") endRef.current?.scrollIntoView({ block: "nearest" });
+	}, [scrollKey]);
 	return (
-		<Scroll className="shell-lines scroll" label={says.title} isLive>
+		<Scroll className="shell-lines scroll" label={labels.title} isLive>
 			<ol>
-				{lines.length === 0 && <li className="soft">{says.nothingTyped}</li>}
+				{lines.length === 0 && <li className="soft">{labels.nothingTyped}</li>}
 				{lines.map((typed) => (
 					<Line key={typed.key} typed={typed} isPicked={typed.key === picked} onPick={onPick} />
 				))}
-				<li ref={end} aria-hidden="true" />
+				<li ref={endRef} aria-hidden="true" />
 			</ol>
 		</Scroll>
 	);
 }
 
-/** What was typed, and its answer; pressing it looks through it, and selects the event that stated the latest of it. */
+/** A command and its output. Clicking it opens its x-ray and selects its latest event. */
 const Line = memoRow(function Line({
 	typed: { key, line, answer, ok, atUs, index },
 	isPicked,
@@ -100,13 +100,13 @@ const Line = memoRow(function Line({
 		<li className={`${isPicked ? "is-picked" : ""} ${litClass(useLit(index))}`.trim()}>
 			<Stated by={index} className="shell-line of-box" isPressed={isPicked} title={clockText(atUs).main} onPress={() => onPick(key)}>
 				<span className="shell-prompt" aria-hidden="true">
-					{says.prompt}
+					{labels.prompt}
 				</span>{" "}
 				{line}
 			</Stated>
-			{answer === null ? <Badge tone="quiet" icon="wait" text={says.waiting} /> : <pre className={ok ? "" : "is-refused"}>{answer}</pre>}
+			{answer === null ? <Badge tone="quiet" icon="wait" text={labels.waiting} /> : <pre className={ok ? "" : "is-refused"}>{answer}</pre>}
 		</li>
 	);
 });
 
-export const view: ServiceView = { services: ["shell"], title: says.title, explains: says.explains, facts: shellFacts, Component: ShellView };
+export const view: ServiceView = { services: ["shell"], title: labels.title, explains: labels.explains, facts: shellFacts, Component: ShellView };

@@ -1,10 +1,10 @@
-/** What the view of the bank draws, read out of what branches stated. */
+/** Tests the snapshot view model. */
 import { describe, expect, test } from "vitest";
 import { boardOf } from "../../../../test/support/board-of.ts";
 import { bankOf, snapshotFacts, snapshotsOf, verdictOf } from "./model.ts";
 
 describe("the bank", () => {
-	const board = boardOf({ a: ["snapshot"], b: ["snapshot"] });
+	const propsFor = boardOf({ a: ["snapshot"], b: ["snapshot"] });
 	const part = (snapshot: number, balance: number, underway: number) => ({
 		key: String(snapshot),
 		snapshot,
@@ -16,9 +16,9 @@ describe("the bank", () => {
 		markersExpected: 2,
 	});
 
-	test("what one has sent and nobody got is under way, and all of it together is what there was", () => {
+	test("money sent but not received is in flight, and the total is conserved", () => {
 		const bank = bankOf(
-			board([
+			propsFor([
 				["a", "snapshot.account", { balance: 70, sent: 40, received: 10, opening: 100 }],
 				["b", "snapshot.account", { balance: 105, sent: 10, received: 15, opening: 100 }],
 			]),
@@ -27,9 +27,9 @@ describe("the bank", () => {
 		expect(bank.accounts.map(({ balance }) => balance)).toEqual([70, 105]);
 	});
 
-	test("a snapshot is judged once all parts are in, by all the money there is", () => {
+	test("a snapshot is checked against the total once all parts have arrived", () => {
 		const rows = snapshotsOf(
-			board([
+			propsFor([
 				["a", "snapshot.part", part(1, 90, 20)],
 				["b", "snapshot.part", part(1, 80, 10)],
 				["a", "snapshot.part", part(2, 90, 0)],
@@ -45,10 +45,10 @@ describe("the bank", () => {
 	});
 });
 
-test("nonsense under the names of the facts draws nothing and throws nothing", () => {
-	const board = boardOf({ a: ["snapshot"] });
+test("malformed fact values are ignored without throwing", () => {
+	const propsFor = boardOf({ a: ["snapshot"] });
 	for (const value of [null, "x", [1], { balance: "?", snapshot: null, members: [] }]) {
-		const props = board(snapshotFacts.map((name) => ["a", name, value] as const));
+		const props = propsFor(snapshotFacts.map((name) => ["a", name, value] as const));
 		expect(bankOf(props)).toMatchObject({ held: 0, underway: 0 });
 		expect(snapshotsOf(props)).toHaveLength(1);
 	}

@@ -1,7 +1,7 @@
-/** The way of the latest pieces: from door to edge to origin, hop by hop, and where the time went. */
+/** The routes of the latest segments (front door, edge, origin) with a latency breakdown. */
 import { ChevronRight } from "lucide-react";
 import { type CSSProperties, Fragment, type ReactElement } from "react";
-import { streamingStrings as says } from "../../strings/views/streaming.ts";
+import { streamingStrings as labels } from "../../strings/views/streaming.ts";
 import { litClass, Stated, useLit } from "../parts/FactLink.tsx";
 import { Legend } from "../parts/Legend.tsx";
 import { memoRow } from "../parts/memo-row.ts";
@@ -9,7 +9,7 @@ import { Section } from "../parts/Section.tsx";
 import { type Hop, hopsOf, type Piece, type PlayerState } from "./model.ts";
 
 const latestMax = 3;
-const wayParts = ["road", "here", "origin"] as const;
+const latencyParts = ["road", "here", "origin"] as const;
 
 export function Hops({ player: { name, pieces } }: { readonly player: PlayerState }): ReactElement {
 	const latest = [...pieces].sort((a, b) => b.index - a.index).slice(0, latestMax);
@@ -17,45 +17,45 @@ export function Hops({ player: { name, pieces } }: { readonly player: PlayerStat
 	const [newest] = latest;
 	return (
 		<Section
-			title={says.hops}
-			aside={<Legend items={wayParts.map((id) => ({ id, sign: <span className={`streaming-part is-${id} is-key`} />, text: says.wayParts[id] }))} />}
+			title={labels.hops}
+			aside={<Legend items={latencyParts.map((id) => ({ id, sign: <span className={`streaming-part is-${id} is-key`} />, text: labels.wayParts[id] }))} />}
 		>
-			{newest !== undefined && <Chain piece={newest} hops={hopsOf(newest, name)} />}
+			{newest !== undefined && <Route piece={newest} hops={hopsOf(newest, name)} />}
 			<ol className="streaming-ways">
-				{latest.map((piece) => (
-					<Came key={piece.segment} piece={piece} longestUs={longestUs} />
+				{latest.map((loaded) => (
+					<SegmentRow key={loaded.segment} piece={loaded} longestUs={longestUs} />
 				))}
 			</ol>
 		</Section>
 	);
 }
 
-/** How one piece came. */
-const Came = memoRow(function Came({ piece, longestUs }: { readonly piece: Piece; readonly longestUs: number }): ReactElement {
+/** Source and latency of one segment. */
+const SegmentRow = memoRow(function SegmentRow({ piece, longestUs }: { readonly piece: Piece; readonly longestUs: number }): ReactElement {
 	const { segment, from, edge, did, tries, tryUs, kilobitsPerSecond, rendition, index } = piece;
 	return (
 		<li className={litClass(useLit(index))}>
 			<Stated by={index} className="view-link of-box">
-				{says.piece(segment + 1)}
+				{labels.piece(segment + 1)}
 			</Stated>
 			<span>
-				{edge === "" ? from : edge} {says.did[did] ?? did}
-				{kilobitsPerSecond > 0 && <span className="soft number">{`, ${says.picture(kilobitsPerSecond, rendition)}`}</span>}
-				{tries > 1 && <strong>{`, ${says.tries(tries)}`}</strong>}
+				{edge === "" ? from : edge} {labels.did[did] ?? did}
+				{kilobitsPerSecond > 0 && <span className="soft number">{`, ${labels.picture(kilobitsPerSecond, rendition)}`}</span>}
+				{tries > 1 && <strong>{`, ${labels.tries(tries)}`}</strong>}
 			</span>
-			<Way piece={piece} longestUs={longestUs} />
-			<span className="number">{says.millis(tryUs)}</span>
+			<LatencyBar piece={piece} longestUs={longestUs} />
+			<span className="number">{labels.millis(tryUs)}</span>
 		</li>
 	);
 });
 
-/** Every machine that the piece was asked of, and what each of them added. */
-function Chain({ piece, hops }: { readonly piece: Piece; readonly hops: readonly Hop[] }): ReactElement {
+/** The nodes on a segment's route, each with its self time. */
+function Route({ piece, hops }: { readonly piece: Piece; readonly hops: readonly Hop[] }): ReactElement {
 	return (
-		<ol className="streaming-chain" aria-label={says.chain(piece.segment + 1)}>
-			{hops.map(({ at, did, ownUs }, place) => (
+		<ol className="streaming-chain" aria-label={labels.chain(piece.segment + 1)}>
+			{hops.map(({ at, did, ownUs }, position) => (
 				<Fragment key={at}>
-					{place > 0 && (
+					{position > 0 && (
 						<li className="streaming-arrow" aria-hidden="true">
 							<ChevronRight size={18} />
 						</li>
@@ -65,7 +65,7 @@ function Chain({ piece, hops }: { readonly piece: Piece; readonly hops: readonly
 							{at}
 						</Stated>
 						<span className="soft number">
-							{says.hop[did] ?? did} {ownUs === null ? "" : says.millis(ownUs)}
+							{labels.hop[did] ?? did} {ownUs === null ? "" : labels.millis(ownUs)}
 						</span>
 					</li>
 				</Fragment>
@@ -74,8 +74,8 @@ function Chain({ piece, hops }: { readonly piece: Piece; readonly hops: readonly
 	);
 }
 
-/** Where one piece's time went: three parts of a bar, each with its number. */
-function Way({ piece: { tryUs, edgeUs, originUs }, longestUs }: { readonly piece: Piece; readonly longestUs: number }): ReactElement {
+/** A stacked bar of a segment's network, edge and origin time. */
+function LatencyBar({ piece: { tryUs, edgeUs, originUs }, longestUs }: { readonly piece: Piece; readonly longestUs: number }): ReactElement {
 	const all = [
 		["road", Math.max(0, tryUs - edgeUs)],
 		["here", Math.max(0, edgeUs - originUs)],
@@ -89,9 +89,9 @@ function Way({ piece: { tryUs, edgeUs, originUs }, longestUs }: { readonly piece
 					key={id}
 					className={`streaming-part is-${id} number`}
 					style={{ "--share": us / longestUs } as CSSProperties}
-					title={`${says.wayParts[id]} ${says.millis(us)}`}
+					title={`${labels.wayParts[id]} ${labels.millis(us)}`}
 				>
-					<span className="hidden-visually">{`${says.wayParts[id]} ${says.millis(us)}`}</span>
+					<span className="hidden-visually">{`${labels.wayParts[id]} ${labels.millis(us)}`}</span>
 				</span>
 			))}
 		</span>

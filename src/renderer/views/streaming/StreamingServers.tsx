@@ -1,6 +1,6 @@
-/** Those who serve films: what the name means, the caches with what they had and had not, and the other viewers. */
+/** The server side of the streaming view: health as reported by name servers, cache statistics, and other viewers. */
 import type { CSSProperties, ReactElement } from "react";
-import { streamingStrings as says } from "../../strings/views/streaming.ts";
+import { streamingStrings as labels } from "../../strings/views/streaming.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { Stated } from "../parts/FactLink.tsx";
 import { Grid } from "../parts/Grid.tsx";
@@ -8,26 +8,26 @@ import { Legend } from "../parts/Legend.tsx";
 import { Section } from "../parts/Section.tsx";
 import type { AudienceState, CacheState, NamedServer } from "./model.ts";
 
-const whole = { "--share": 1 } as CSSProperties;
+const fullWidth = { "--share": 1 } as CSSProperties;
 
 export function Names({ servers }: { readonly servers: readonly NamedServer[] }): ReactElement {
 	return (
-		<Section title={says.names}>
+		<Section title={labels.names}>
 			<ul className="streaming-names">
 				{servers.map(({ server, well, notWell, wellIndexes, notWellIndexes }) => (
 					<li key={server}>
 						{well.length > 0 && (
 							<Stated by={wellIndexes} className="view-link">
-								<Badge tone="good" icon="check" text={says.well(server)} />
+								<Badge tone="good" icon="check" text={labels.well(server)} />
 							</Stated>
 						)}
-						{well.length > 0 && <span className="soft">{says.says(well.join(", "))}</span>}
+						{well.length > 0 && <span className="soft">{labels.says(well.join(", "))}</span>}
 						{notWell.length > 0 && (
 							<Stated by={notWellIndexes} className="view-link">
-								<Badge tone="bad" icon="cross" text={says.notWell(server)} />
+								<Badge tone="bad" icon="cross" text={labels.notWell(server)} />
 							</Stated>
 						)}
-						{notWell.length > 0 && <span className="soft">{says.says(notWell.join(", "))}</span>}
+						{notWell.length > 0 && <span className="soft">{labels.says(notWell.join(", "))}</span>}
 					</li>
 				))}
 			</ul>
@@ -36,26 +36,26 @@ export function Names({ servers }: { readonly servers: readonly NamedServer[] })
 }
 
 export function Caches({ caches }: { readonly caches: readonly CacheState[] }): ReactElement {
-	const { cacheColumns } = says;
+	const { cacheColumns } = labels;
 	return (
 		<Section
-			title={says.caches}
+			title={labels.caches}
 			aside={
 				<Legend
 					items={(["hit", "joined", "miss"] as const).map((id) => ({
 						id,
 						sign: (
 							<span className="streaming-hits-box is-key">
-								<span className={`is-${id}`} style={whole} />
+								<span className={`is-${id}`} style={fullWidth} />
 							</span>
 						),
-						text: says.cacheLegend[id],
+						text: labels.cacheLegend[id],
 					}))}
 				/>
 			}
 		>
 			<Grid
-				label={says.caches}
+				label={labels.caches}
 				head={cacheColumns.edge}
 				columns={[
 					{ id: "hits", title: cacheColumns.hits, isWide: true },
@@ -69,8 +69,8 @@ export function Caches({ caches }: { readonly caches: readonly CacheState[] }): 
 					...(cache.status === "up" ? {} : { look: "dim" as const }),
 					cells: {
 						hits: cache.status === "up" ? <Hits cache={cache} /> : <StatusBadge status={cache.status} />,
-						counts: says.counts(cache),
-						room: cache.status === "up" ? says.ratioText(cache.bytes / Math.max(1, cache.capacityBytes)) : "",
+						counts: labels.counts(cache),
+						room: cache.status === "up" ? labels.ratioText(cache.bytes / Math.max(1, cache.capacityBytes)) : "",
 					},
 				}))}
 			/>
@@ -78,35 +78,35 @@ export function Caches({ caches }: { readonly caches: readonly CacheState[] }): 
 	);
 }
 
-/** What it had, what it waited for with others, what it had to fetch: one bar. */
+/** A stacked bar of hits, coalesced requests and misses. */
 function Hits({ cache: { hits, joined, misses, ratio } }: { readonly cache: CacheState }): ReactElement {
-	const all = Math.max(1, hits + joined + misses);
-	const part = (count: number): CSSProperties => ({ "--share": count / all }) as CSSProperties;
+	const requests = Math.max(1, hits + joined + misses);
+	const shareStyle = (count: number): CSSProperties => ({ "--share": count / requests }) as CSSProperties;
 	return (
 		<span className="streaming-hits">
 			<span className="streaming-hits-box" aria-hidden="true">
-				<span className="is-hit" style={part(hits)} />
-				<span className="is-joined" style={part(joined)} />
-				<span className="is-miss" style={part(misses)} />
+				<span className="is-hit" style={shareStyle(hits)} />
+				<span className="is-joined" style={shareStyle(joined)} />
+				<span className="is-miss" style={shareStyle(misses)} />
 			</span>
-			<span className="number">{ratio === null ? says.unused : says.ratioText(ratio)}</span>
+			<span className="number">{ratio === null ? labels.unused : labels.ratioText(ratio)}</span>
 		</span>
 	);
 }
 
 export function Audiences({ audiences }: { readonly audiences: readonly AudienceState[] }): ReactElement {
 	return (
-		<Section title={says.audience}>
+		<Section title={labels.audience}>
 			<ul className="streaming-names">
 				{audiences.map(({ name, viewers, playing, stalled, finished, stalls, index }) => (
 					<li key={name}>
 						<Stated by={index} className="view-link">
 							<strong>{name}</strong>
 						</Stated>
-						<span>{says.watching(playing, viewers)}</span>
-						{stalled > 0 && <Badge tone="bad" icon="pause" text={says.standing(stalled)} />}
-						{finished > 0 && <Badge tone="good" icon="check" text={says.finished(finished)} />}
-						<span className="soft">{says.stallsOf(stalls)}</span>
+						<span>{labels.watching(playing, viewers)}</span>
+						{stalled > 0 && <Badge tone="bad" icon="pause" text={labels.standing(stalled)} />}
+						{finished > 0 && <Badge tone="good" icon="check" text={labels.finished(finished)} />}
+						<span className="soft">{labels.stallsOf(stalls)}</span>
 					</li>
 				))}
 			</ul>

@@ -1,7 +1,4 @@
-/**
- * What the view of streaming draws, read out of what players, edges, name servers and audiences state. Only the
- * film that a player shows now: pieces and stalls of an earlier one are left out. Pure.
- */
+/** View model for streaming: players, edge caches, name servers and audiences. Covers only each player's current film. Pure. */
 import { audienceStated, cacheStated, filmStalled, playerStated, segmentLoaded, serverChecked } from "../../../os/edge/fact-names.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
@@ -15,32 +12,32 @@ export interface Piece {
 	readonly segment: number;
 	readonly from: string;
 	readonly tries: number;
-	/** All that the try which succeeded took. */
+	/** Duration of the successful attempt. */
 	readonly tryUs: number;
-	/** The edge that answered, what it did, and how long it and the origin behind it took; "" and 0 where there was none. */
+	/** The edge that answered, its cache result (`did`), and the time at the edge and origin; "" and 0 where not involved. */
 	readonly edge: string;
 	readonly did: string;
 	readonly edgeUs: number;
 	readonly originUs: number;
-	/** Who had it at last; "" where the edge had it. */
+	/** The origin that served the segment; "" on a cache hit. */
 	readonly origin: string;
-	/** How good its picture is: 0 is the best that there is. */
+	/** Quality level; 0 is the best. */
 	readonly rendition: number;
-	/** Of its picture; 0: not told. */
+	/** Bit rate; 0 if not published. */
 	readonly kilobitsPerSecond: number;
 	readonly index: number;
 }
 
-/** A machine on a piece's way, and the time that is its own: without what the next ones took. */
+/** A node on a segment's route, with its self time, which excludes later hops. */
 export interface Hop {
 	readonly at: string;
 	readonly did: string;
-	/** Null: the road and what was waited for on it. */
+	/** Null for a forwarding node, whose time is counted as network time. */
 	readonly ownUs: number | null;
 }
 
 export interface Stall {
-	/** Event that stated it. */
+	/** Index of the source event. */
 	readonly index: number;
 	readonly positionUs: number;
 	readonly us: number;
@@ -59,10 +56,10 @@ export interface PlayerState {
 	readonly stalledUs: number;
 	readonly server: string;
 	readonly index: number;
-	/** In the order of the film. */
+	/** In playback order. */
 	readonly pieces: readonly Piece[];
 	readonly stallsAt: readonly Stall[];
-	/** Servers, in the order in which they were first used. */
+	/** In order of first use. */
 	readonly servers: readonly string[];
 }
 
@@ -76,47 +73,48 @@ export interface CacheState {
 	readonly hits: number;
 	readonly joined: number;
 	readonly misses: number;
-	/** Requests that did not go to the origin; null: none came. */
+	/** Share of requests that did not reach the origin; null before the first request. */
 	readonly ratio: number | null;
 	readonly index: number;
 }
 
 export interface NamedServer {
 	readonly server: string;
-	/** Name servers that say so, by verdict. */
+	/** Name servers that report the server as healthy or unhealthy. */
 	readonly well: readonly string[];
 	readonly notWell: readonly string[];
-	/** Events that stated it. */
+	/** Indexes of the source events. */
 	readonly wellIndexes: readonly number[];
 	readonly notWellIndexes: readonly number[];
 }
 
-type Parts = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
 
-export function playersOf(dependencies: Parts): readonly PlayerState[] {
-	const pieces = entriesOf(dependencies, segmentLoaded);
-	const stalls = entriesOf(dependencies, filmStalled);
-	return entriesOf(dependencies, playerStated)
-		.map((state) => playerOf(state, { pieces, stalls, name: dependencies.plan.nodes[state.node]?.name ?? "" }))
+export function playersOf(props: ModelInput): readonly PlayerState[] {
+	const pieces = entriesOf(props, segmentLoaded);
+	const stalls = entriesOf(props, filmStalled);
+	return entriesOf(props, playerStated)
+		.map((state) => playerOf(state, { pieces, stalls, name: props.plan.nodes[state.node]?.name ?? "" }))
 		.sort((a, b) => a.node - b.node);
 }
 
-interface Stated {
+interface PlayerFacts {
 	readonly pieces: readonly TypedEntry<typeof segmentLoaded>[];
 	readonly stalls: readonly TypedEntry<typeof filmStalled>[];
 	readonly name: string;
 }
 
-function playerOf({ node, value, index }: TypedEntry<typeof playerStated>, stated: Stated): PlayerState {
+function playerOf({ node, value, index }: TypedEntry<typeof playerStated>, facts: PlayerFacts): PlayerState {
 	const play = textIn(value, "play");
-	const isOfThis = (entry: TypedEntry<typeof segmentLoaded | typeof filmStalled>): boolean => entry.node === node && textIn(entry.value, "play") === play;
-	const pieces = stated.pieces
-		.filter(isOfThis)
-		.map(pieceOf)
+	const isOfCurrentPlay = (entry: TypedEntry<typeof segmentLoaded | typeof filmStalled>): boolean =>
+		entry.node === node && textIn(entry.value, "play") === play;
+	const pieces = facts.pieces
+		.filter(isOfCurrentPlay)
+		.map(toSegment)
 		.sort((a, b) => a.segment - b.segment);
 	return {
 		node,
-		name: stated.name,
+		name: facts.name,
 		film: textIn(value, "film"),
 		phase: textIn(value, "phase"),
 		positionUs: numberIn(value, "positionUs"),
@@ -128,14 +126,14 @@ function playerOf({ node, value, index }: TypedEntry<typeof playerStated>, state
 		server: textIn(value, "server"),
 		index,
 		pieces,
-		stallsAt: stated.stalls
-			.filter(isOfThis)
+		stallsAt: facts.stalls
+			.filter(isOfCurrentPlay)
 			.map((stall) => ({ index: stall.index, positionUs: numberIn(stall.value, "positionUs"), us: numberIn(stall.value, "us") })),
 		servers: [...new Set(pieces.map(({ from }) => from))],
 	};
 }
 
-function pieceOf({ value, index }: TypedEntry<typeof segmentLoaded>): Piece {
+function toSegment({ value, index }: TypedEntry<typeof segmentLoaded>): Piece {
 	const [edge, origin] = listIn(value, "hops");
 	const isOrigin = (hop: PlainValue | undefined): boolean => textIn(hop, "did") === "read";
 	return {
@@ -154,38 +152,38 @@ function pieceOf({ value, index }: TypedEntry<typeof segmentLoaded>): Piece {
 	};
 }
 
-/** From the player to the one that had the piece, as far as they have told. */
+/** The published route from the player to the node that had the segment. */
 export function hopsOf({ from, edge, did, tryUs, edgeUs, originUs, origin }: Piece, player: string): readonly Hop[] {
-	const door = from === edge || from === origin ? [] : [{ at: from, did: "passed", ownUs: null }];
+	const frontDoor: readonly Hop[] = from === edge || from === origin ? [] : [{ at: from, did: "passed", ownUs: null }];
 	return [
 		{ at: player, did: "road", ownUs: Math.max(0, tryUs - Math.max(edgeUs, originUs)) },
-		...door,
+		...frontDoor,
 		...(edge === "" ? [] : [{ at: edge, did, ownUs: Math.max(0, edgeUs - originUs) }]),
 		...(origin === "" ? [] : [{ at: origin, did: "read", ownUs: originUs }]),
 	];
 }
 
-export function cachesOf(dependencies: Parts): readonly CacheState[] {
-	return entriesOf(dependencies, cacheStated)
+export function cachesOf(props: ModelInput): readonly CacheState[] {
+	return entriesOf(props, cacheStated)
 		.map(({ node, value, index }) => {
 			const [hits, joined, misses] = [numberIn(value, "hits"), numberIn(value, "joined"), numberIn(value, "misses")];
-			const all = hits + joined + misses;
-			const common = { node, name: dependencies.plan.nodes[node]?.name ?? "", status: dependencies.statusOf(node), policy: textIn(value, "policy"), index };
-			const room = { bytes: numberIn(value, "bytes"), capacityBytes: numberIn(value, "capacityBytes") };
-			return { ...common, ...room, hits, joined, misses, ratio: all === 0 ? null : (hits + joined) / all };
+			const requests = hits + joined + misses;
+			const common = { node, name: props.plan.nodes[node]?.name ?? "", status: props.statusOf(node), policy: textIn(value, "policy"), index };
+			const usage = { bytes: numberIn(value, "bytes"), capacityBytes: numberIn(value, "capacityBytes") };
+			return { ...common, ...usage, hits, joined, misses, ratio: requests === 0 ? null : (hits + joined) / requests };
 		})
 		.sort((a, b) => a.node - b.node);
 }
 
-export function namedServersOf(dependencies: Parts): readonly NamedServer[] {
-	const stated = entriesOf(dependencies, serverChecked).filter(({ node }) => dependencies.statusOf(node) === "up");
-	const servers = [...new Set(stated.map(({ key }) => key))].sort();
-	const whoSays = (server: string, isWell: boolean): readonly FactEntry[] =>
-		stated.filter(({ key, value }) => key === server && (textIn(value, "state") === "up") === isWell);
-	const namesOf = (entries: readonly FactEntry[]): readonly string[] => entries.map(({ node }) => dependencies.plan.nodes[node]?.name ?? "");
+export function namedServersOf(props: ModelInput): readonly NamedServer[] {
+	const reports = entriesOf(props, serverChecked).filter(({ node }) => props.statusOf(node) === "up");
+	const servers = [...new Set(reports.map(({ key }) => key))].sort();
+	const reportsFor = (server: string, isHealthy: boolean): readonly FactEntry[] =>
+		reports.filter(({ key, value }) => key === server && (textIn(value, "state") === "up") === isHealthy);
+	const namesOf = (entries: readonly FactEntry[]): readonly string[] => entries.map(({ node }) => props.plan.nodes[node]?.name ?? "");
 	const indexesOf = (entries: readonly FactEntry[]): readonly number[] => entries.map(({ index }) => index);
-	return servers.map((server) => {
-		const [well, notWell] = [whoSays(server, true), whoSays(server, false)];
+	return servers.map((server): NamedServer => {
+		const [well, notWell] = [reportsFor(server, true), reportsFor(server, false)];
 		return { server, well: namesOf(well), notWell: namesOf(notWell), wellIndexes: indexesOf(well), notWellIndexes: indexesOf(notWell) };
 	});
 }
@@ -200,9 +198,9 @@ export interface AudienceState {
 	readonly index: number;
 }
 
-export function audiencesOf(dependencies: Parts): readonly AudienceState[] {
-	return entriesOf(dependencies, audienceStated).map(({ node, value, index }) => ({
-		name: dependencies.plan.nodes[node]?.name ?? "",
+export function audiencesOf(props: ModelInput): readonly AudienceState[] {
+	return entriesOf(props, audienceStated).map(({ node, value, index }) => ({
+		name: props.plan.nodes[node]?.name ?? "",
 		viewers: numberIn(value, "viewers"),
 		playing: numberIn(value, "playing"),
 		stalled: numberIn(value, "stalled"),

@@ -1,9 +1,6 @@
-/**
- * A film on its way: the player with its buffer and the film piece by piece, the way of the latest piece hop by hop;
- * the caches; what the name means; the other viewers.
- */
+/** Streaming view: each player's buffer and segments, the routes of the latest segments, the caches, server health and other viewers. */
 import type { ReactElement } from "react";
-import { streamingStrings as says } from "../../strings/views/streaming.ts";
+import { streamingStrings as labels } from "../../strings/views/streaming.ts";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { Player } from "./StreamingPlayer.tsx";
 import { Audiences, Caches, Names } from "./StreamingServers.tsx";
@@ -19,7 +16,7 @@ function StreamingView(props: ViewProps): ReactElement {
 	if (players.length + caches.length + servers.length + audiences.length === 0) return <EmptyView />;
 	return (
 		<div className="view streaming">
-			{players.length === 0 && <EmptyView title={says.noPlayer} hint={says.noPlayerHint} />}
+			{players.length === 0 && <EmptyView title={labels.noPlayer} hint={labels.noPlayerHint} />}
 			{players.map((player) => (
 				<Player key={player.node} player={player} />
 			))}
@@ -34,8 +31,8 @@ function StreamingView(props: ViewProps): ReactElement {
 
 export const view: ServiceView = {
 	services: ["player", "audience", "edge", "name-service"],
-	title: says.title,
-	explains: says.explains,
+	title: labels.title,
+	explains: labels.explains,
 	facts: streamingFacts,
 	Component: StreamingView,
 };

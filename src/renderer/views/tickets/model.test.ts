@@ -3,11 +3,11 @@ import { boardOf } from "../../../../test/support/board-of.ts";
 import { ticketReceived } from "../../../os/tickets/fact-names.ts";
 import { clientsOf } from "./model.ts";
 
-const board = boardOf({ a: ["ticket-client"], b: ["ticket-client"], server: ["ticket-server"] });
+const propsFor = boardOf({ a: ["ticket-client"], b: ["ticket-client"], server: ["ticket-server"] });
 
-test("each client has its tickets, and those that others have too are marked", () => {
+test("lists each client's tickets and marks duplicates", () => {
 	const clients = clientsOf(
-		board([
+		propsFor([
 			["a", ticketReceived, { key: "1", ticket: "1-1" }],
 			["b", ticketReceived, { key: "1", ticket: "1-2" }],
 			["b", ticketReceived, { key: "2", ticket: "1-1" }],
@@ -19,6 +19,6 @@ test("each client has its tickets, and those that others have too are marked", (
 	]);
 });
 
-test("values of another type draw nothing and throw nothing", () => {
-	for (const value of [null, "x", [1], { ticket: 3 }]) expect(clientsOf(board([["a", ticketReceived, value]]))[0]?.tickets[0]?.text).toBe("");
+test("malformed fact values are ignored without throwing", () => {
+	for (const value of [null, "x", [1], { ticket: 3 }]) expect(clientsOf(propsFor([["a", ticketReceived, value]]))[0]?.tickets[0]?.text).toBe("");
 });

@@ -1,4 +1,4 @@
-/** What the view of tickets draws: the tickets of each client, and which of them others received too. Pure. */
+/** View model for tickets: each client's tickets, with duplicates marked. Pure. */
 import { ticketReceived } from "../../../os/tickets/fact-names.ts";
 import { entriesOf, type Member, membersOf } from "../parts/members.ts";
 import { textIn } from "../parts/values.ts";
@@ -8,7 +8,7 @@ export interface Ticket {
 	readonly text: string;
 	/** Whether it was received more than once. */
 	readonly isRepeated: boolean;
-	/** The event in which the client published it. */
+	/** Index of the source event. */
 	readonly index: number;
 }
 

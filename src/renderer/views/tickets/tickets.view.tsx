@@ -1,7 +1,7 @@
 /** Tickets: a row for each client with its latest tickets. */
 import type { ReactElement } from "react";
 import { ticketReceived } from "../../../os/tickets/fact-names.ts";
-import { ticketsStrings as texts } from "../../strings/views/tickets.ts";
+import { ticketsStrings as labels } from "../../strings/views/tickets.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { Stated } from "../parts/FactLink.tsx";
@@ -14,8 +14,8 @@ import "./tickets.css";
 const ticketsMax = 8;
 
 const columns: readonly GridColumn[] = [
-	{ id: "count", title: texts.count, isNumber: true },
-	{ id: "latest", title: texts.latest, isWide: true },
+	{ id: "count", title: labels.count, isNumber: true },
+	{ id: "latest", title: labels.latest, isWide: true },
 ];
 
 function TicketsView(props: ViewProps): ReactElement {
@@ -27,12 +27,12 @@ function TicketsView(props: ViewProps): ReactElement {
 		<div className="view">
 			<Verdicts>
 				{repeated.size === 0 ? (
-					<Badge tone="good" icon="check" text={texts.allDifferent(tickets.length)} />
+					<Badge tone="good" icon="check" text={labels.allDifferent(tickets.length)} />
 				) : (
-					<Badge tone="bad" icon="cross" text={texts.repeated(repeated.size)} />
+					<Badge tone="bad" icon="cross" text={labels.repeated(repeated.size)} />
 				)}
 			</Verdicts>
-			<Grid label={texts.title} head={texts.client} columns={columns} rows={clients.map(rowOf)} />
+			<Grid label={labels.title} head={labels.client} columns={columns} rows={clients.map(rowOf)} />
 		</div>
 	);
 }
@@ -60,8 +60,8 @@ function Tickets({ tickets }: { readonly tickets: readonly Ticket[] }): ReactEle
 
 export const view: ServiceView = {
 	services: ["ticket-client"],
-	title: texts.title,
-	explains: texts.explains,
+	title: labels.title,
+	explains: labels.explains,
 	facts: [ticketReceived],
 	Component: TicketsView,
 };

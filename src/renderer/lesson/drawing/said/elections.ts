@@ -1,5 +1,5 @@
-/** Elections: whom each node takes for the leader. Pure. */
-import { lessonElectionStrings as says } from "../../../strings/views/lesson-drawings.ts";
+/** Captions for elections: the leader that each node follows. Pure. */
+import { lessonElectionStrings as labels } from "../../../strings/views/lesson-drawings.ts";
 import { electionFacts, electorsOf } from "../../../views/elections/model.ts";
 import type { SaidLine, SaidSource } from "../said-types.ts";
 
@@ -12,8 +12,8 @@ export const electionsSaid: SaidSource = {
 			leaders,
 			lines: new Map(
 				electors.map(({ node, leader, leads, isElecting }): [number, SaidLine] => {
-					if (isElecting || leader === "") return [node, { text: says.electing, tone: "plain" }];
-					return [node, leads ? { text: says.leads, tone: leaders.size > 1 ? "bad" : "good" } : { text: says.follows(leader), tone: "plain" }];
+					if (isElecting || leader === "") return [node, { text: labels.electing, tone: "plain" }];
+					return [node, leads ? { text: labels.leads, tone: leaders.size > 1 ? "bad" : "good" } : { text: labels.follows(leader), tone: "plain" }];
 				}),
 			),
 		};

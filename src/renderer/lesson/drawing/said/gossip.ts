@@ -1,5 +1,5 @@
-/** Gossip: who knows the news. Pure. */
-import { lessonGossipStrings as says } from "../../../strings/views/lesson-drawings.ts";
+/** Captions for gossip: which nodes know the rumour. Pure. */
+import { lessonGossipStrings as labels } from "../../../strings/views/lesson-drawings.ts";
 import { gossipFacts, rumourOf } from "../../../views/gossip/model.ts";
 import type { SaidLine, SaidSource } from "../said-types.ts";
 
@@ -7,9 +7,9 @@ export const gossipSaid: SaidSource = {
 	facts: gossipFacts,
 	read(props) {
 		const listeners = (rumourOf(props)?.listeners ?? []).filter(({ isThere }) => isThere);
-		const knowing = listeners.filter(({ round }) => round !== null);
+		const informed = listeners.filter(({ round }) => round !== null);
 		return {
-			lines: new Map(knowing.map(({ node }): [number, SaidLine] => [node, { text: says.knows, tone: "good" }])),
+			lines: new Map(informed.map(({ node }): [number, SaidLine] => [node, { text: labels.knows, tone: "good" }])),
 			pale: new Set(listeners.flatMap(({ node, round }) => (round === null ? [node] : []))),
 		};
 	},

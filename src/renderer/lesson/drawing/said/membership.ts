@@ -1,5 +1,5 @@
-/** Membership: how many others consider each node crashed. Pure. */
-import { lessonMembershipStrings as says } from "../../../strings/views/lesson-drawings.ts";
+/** Captions for membership: how many nodes consider each node crashed. Pure. */
+import { lessonMembershipStrings as labels } from "../../../strings/views/lesson-drawings.ts";
 import { membershipFacts, readMembers } from "../../../views/membership/model.ts";
 import type { SaidLine, SaidSource } from "../said-types.ts";
 
@@ -9,7 +9,7 @@ export const membershipSaid: SaidSource = {
 		const members = readMembers(props);
 		const lines = members.flatMap(({ node }): readonly [number, SaidLine][] => {
 			const count = members.filter(({ status, opinions }) => status === "up" && opinions.get(node)?.state === "dead").length;
-			return count === 0 ? [] : [[node, { text: says.consideredCrashed(count), tone: "bad" }]];
+			return count === 0 ? [] : [[node, { text: labels.consideredCrashed(count), tone: "bad" }]];
 		});
 		return { lines: new Map(lines) };
 	},

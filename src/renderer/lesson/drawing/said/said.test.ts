@@ -11,49 +11,49 @@ import { ticketsSaid } from "./tickets.ts";
 const textsOf = ({ lines }: Said): readonly string[] => [...lines.values()].map(({ text, tone }) => `${text} ${tone}`);
 
 test("each node names its leader, and two leaders are marked as wrong", () => {
-	const board = boardOf({ "node-1": ["elections"], "node-2": ["elections"], "node-3": ["elections"] });
+	const propsFor = boardOf({ "node-1": ["elections"], "node-2": ["elections"], "node-3": ["elections"] });
 	const member = (leader: string, isElecting = false) => ({ round: 1, isElecting, leader });
-	const one = electionsSaid.read(
-		board([
+	const oneLeader = electionsSaid.read(
+		propsFor([
 			["node-1", leaderFollowed, member("node-3")],
 			["node-2", leaderFollowed, member("", true)],
 			["node-3", leaderFollowed, member("node-3")],
 		]),
 	);
-	expect(textsOf(one)).toEqual(["follows node-3 plain", "in an election plain", "“I am the leader” good"]);
-	const two = electionsSaid.read(
-		board([
+	expect(textsOf(oneLeader)).toEqual(["follows node-3 plain", "in an election plain", "“I am the leader” good"]);
+	const twoLeaders = electionsSaid.read(
+		propsFor([
 			["node-2", leaderFollowed, member("node-2")],
 			["node-3", leaderFollowed, member("node-3")],
 		]),
 	);
-	expect(textsOf(two)).toEqual(["“I am the leader” bad", "“I am the leader” bad"]);
-	expect([...(two.leaders ?? [])]).toEqual([1, 2]);
+	expect(textsOf(twoLeaders)).toEqual(["“I am the leader” bad", "“I am the leader” bad"]);
+	expect([...(twoLeaders.leaders ?? [])]).toEqual([1, 2]);
 });
 
-test("each part of a trip is said yes to, booked or cancelled; who waits for the decision says how long", () => {
-	const board = boardOf({ coordinator: ["commit"], a: ["commit"], b: ["commit"], c: ["commit"] });
-	const about = { key: "1", transaction: 1 };
-	const begun = ["coordinator", transactionBegun, { ...about, protocol: "two-phase" }] as const;
-	const yes = (node: string) => [node, transactionVoted, { ...about, yes: true }] as const;
-	const waiting = { ...board([begun, yes("a"), yes("b")]), atUs: 2_500_000 };
+test("shows each participant's vote or outcome, and how long it has waited for the decision", () => {
+	const propsFor = boardOf({ coordinator: ["commit"], a: ["commit"], b: ["commit"], c: ["commit"] });
+	const transaction = { key: "1", transaction: 1 };
+	const begun = ["coordinator", transactionBegun, { ...transaction, protocol: "two-phase" }] as const;
+	const yes = (node: string) => [node, transactionVoted, { ...transaction, yes: true }] as const;
+	const waiting = { ...propsFor([begun, yes("a"), yes("b")]), atUs: 2_500_000 };
 	expect(textsOf(commitSaid.read(waiting))).toEqual(["“Can you book?” plain", "flight: yes, waits 2.5 s bad", "hotel: yes, waits 2.5 s bad", "car plain"]);
-	const decided = (node: string, outcome: string) => [node, transactionDecided, { ...about, outcome }] as const;
-	const over = board([begun, yes("a"), yes("b"), decided("coordinator", "commit"), decided("a", "commit"), decided("b", "abort")]);
-	expect(textsOf(commitSaid.read(over))).toEqual(["decided: book good", "flight: booked good", "hotel: cancelled bad", "car plain"]);
+	const decided = (node: string, outcome: string) => [node, transactionDecided, { ...transaction, outcome }] as const;
+	const finished = propsFor([begun, yes("a"), yes("b"), decided("coordinator", "commit"), decided("a", "commit"), decided("b", "abort")]);
+	expect(textsOf(commitSaid.read(finished))).toEqual(["decided: book good", "flight: booked good", "hotel: cancelled bad", "car plain"]);
 });
 
 test("clients show their last tickets, in red if another client has one of them", () => {
-	const board = boardOf({ a: ["ticket-client"], b: ["ticket-client"], server: ["ticket-server"] });
-	const got = (node: string, count: number, ticket: string) => [node, "tickets.received", { key: String(count), ticket }] as const;
-	const tickets = [got("a", 1, "1-1"), got("a", 2, "1-2"), got("a", 3, "1-3"), got("a", 4, "1-4"), got("b", 1, "1-5")];
-	expect(textsOf(ticketsSaid.read(board(tickets)))).toEqual(["1-2, 1-3, 1-4 plain", "1-5 plain"]);
-	expect(textsOf(ticketsSaid.read(board([...tickets, got("b", 2, "1-4")])))).toEqual(["1-2, 1-3, 1-4 bad", "1-5, 1-4 bad"]);
+	const propsFor = boardOf({ a: ["ticket-client"], b: ["ticket-client"], server: ["ticket-server"] });
+	const received = (node: string, count: number, ticket: string) => [node, "tickets.received", { key: String(count), ticket }] as const;
+	const tickets = [received("a", 1, "1-1"), received("a", 2, "1-2"), received("a", 3, "1-3"), received("a", 4, "1-4"), received("b", 1, "1-5")];
+	expect(textsOf(ticketsSaid.read(propsFor(tickets)))).toEqual(["1-2, 1-3, 1-4 plain", "1-5 plain"]);
+	expect(textsOf(ticketsSaid.read(propsFor([...tickets, received("b", 2, "1-4")])))).toEqual(["1-2, 1-3, 1-4 bad", "1-5, 1-4 bad"]);
 });
 
-test("each copy of a cart tells how many items it has, and how many are missing", () => {
-	const board = boardOf({ a: ["quorum-store"], b: ["quorum-store"] });
+test("each replica of a cart shows its item count and missing items", () => {
+	const propsFor = boardOf({ a: ["quorum-store"], b: ["quorum-store"] });
 	const holds = (node: string, ...items: readonly string[]) =>
 		[node, "quorum.holds", { key: "cart-1", versions: [{ by: "ann", items: [...items], vector: { ann: items.length } }] }] as const;
-	expect(textsOf(quorumStoreSaid.read(board([holds("a", "book", "pen"), holds("b", "book")])))).toEqual(["2 items good", "1 item, 1 missing bad"]);
+	expect(textsOf(quorumStoreSaid.read(propsFor([holds("a", "book", "pen"), holds("b", "book")])))).toEqual(["2 items good", "1 item, 1 missing bad"]);
 });

@@ -1,5 +1,5 @@
-/** Branches of a bank: the money in each. Pure. */
-import { lessonBankStrings as says } from "../../../strings/views/lesson-drawings.ts";
+/** Captions for snapshots: each bank branch's balance. Pure. */
+import { lessonBankStrings as labels } from "../../../strings/views/lesson-drawings.ts";
 import { bankOf, snapshotFacts } from "../../../views/snapshot/model.ts";
 import type { SaidLine, SaidSource } from "../said-types.ts";
 
@@ -7,6 +7,6 @@ export const snapshotSaid: SaidSource = {
 	facts: snapshotFacts,
 	read(props) {
 		const open = bankOf(props).accounts.filter(({ isThere, index }) => isThere && index >= 0);
-		return { lines: new Map(open.map(({ node, balance }): [number, SaidLine] => [node, { text: says.holds(balance), tone: "plain" }])) };
+		return { lines: new Map(open.map(({ node, balance }): [number, SaidLine] => [node, { text: labels.holds(balance), tone: "plain" }])) };
 	},
 };

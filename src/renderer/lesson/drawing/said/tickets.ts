@@ -1,4 +1,4 @@
-/** Tickets: the last ones that each client received; in red if others have them, too. Pure. */
+/** Captions for tickets: each client's latest tickets, red if one is a duplicate. Pure. */
 import { ticketReceived } from "../../../../os/tickets/fact-names.ts";
 import { clientsOf } from "../../../views/tickets/model.ts";
 import type { SaidLine, SaidSource } from "../said-types.ts";
