@@ -1,7 +1,6 @@
 /**
- * Knows whether out/ was built from the sources as they are now. Cheap enough (a few
- * milliseconds) to ask before every run of the command line. Must not import the bundler: the
- * answer is usually "fresh", and then nothing heavy should have been loaded.
+ * Detects whether out/ is up to date with the sources. Takes a few milliseconds, so it runs before every CLI invocation. Must not
+ * import the bundler, which is slow to load and rarely needed.
  */
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
@@ -16,13 +15,12 @@ export const outDirectory = join(rootDirectory, "out");
  */
 export const stampPathOf = (root = rootDirectory) => join(root, "out", "build-stamp.json");
 
-/** Said when a checkout lacks what its command needs. */
 export const howToInstall = "quorate: the packages that build and test Quorate are not installed. Type: npm ci\n";
 
 /** @returns {boolean} false before `npm ci`, and after `npm ci --omit=dev` */
 export const hasBuildTools = (root = rootDirectory) => existsSync(join(root, "node_modules", "electron-vite"));
 
-/** What the bundles are made from, besides the files under src. */
+/** Build inputs outside src/. */
 export const extraInputs = [
 	"electron.vite.config.ts",
 	"package.json",
@@ -36,19 +34,18 @@ export const extraInputs = [
 
 /**
  * @param {string} directory
- * @param {string[]} found
+ * @param {string[]} files
  */
-function collectFiles(directory, found) {
+function collectFiles(directory, files) {
 	for (const entry of readdirSync(directory, { withFileTypes: true })) {
 		const path = join(directory, entry.name);
-		if (entry.isDirectory()) collectFiles(path, found);
-		else if (!/\.test\.tsx?$/.test(entry.name)) found.push(path);
+		if (entry.isDirectory()) collectFiles(path, files);
+		else if (!/\.test\.tsx?$/.test(entry.name)) files.push(path);
 	}
 }
 
 /**
- * One line for all the sources: changes when any is added, removed, renamed or written. Tests are
- * left out, because they are in no bundle.
+ * Hash of the path, modification time and size of every source. Tests are excluded because they are not bundled.
  * @param {string} [root]
  * @returns {string} hexadecimal
  */
@@ -73,7 +70,7 @@ export function isBuildFresh(root = rootDirectory) {
 	try {
 		stamp = JSON.parse(readFileSync(stampPathOf(root), "utf8"));
 	} catch {
-		return false; // never built, or cut short while the stamp was written: build it
+		return false; // never built, or the stamp is truncated
 	}
 	return stamp.fingerprint === fingerprintOfSources(root);
 }

@@ -1,10 +1,8 @@
 /**
- * Builds out/ with electron-vite. Builds into a folder of its own and then moves file by file, so
- * that a program running from out/ never meets a half-written or missing file, and takes a lock,
- * so that two commands started at once build once.
- *
- * Options: --if-stale (do nothing when out/ is current), --if-possible (do nothing when the build
- * tools are not installed, as after `npm ci --omit=dev`), --verbose.
+ * Builds out/ with electron-vite. Output is staged and then renamed file by file, so a program running from out/ never sees a
+ * partial or missing file. A lock file makes concurrent commands share one build.
+ * Options: --if-stale (skip when out/ is current), --if-possible (skip when the build tools are not installed, as after `npm ci
+ * --omit=dev`), --verbose.
  */
 import "./needed-node.mjs";
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, unlinkSync, writeFileSync } from "node:fs";
@@ -16,7 +14,7 @@ const options = new Set(process.argv.slice(2));
 const lockPath = join(outDirectory, ".building");
 const stagingDirectory = join(outDirectory, `.next-${process.pid}`);
 const pollMs = 50;
-/** A build takes seconds: a lock this old was left behind, whoever has its owner's number now. */
+/** A build takes seconds, so an older lock is stale even if its pid has been reused. */
 const lockAgeMsMax = 120_000;
 
 /** @param {number} pid */
@@ -25,12 +23,12 @@ function isAlive(pid) {
 		process.kill(pid, 0);
 		return true;
 	} catch {
-		return false; // no such process: whoever held the lock is gone
+		return false; // no such process
 	}
 }
 
-/** Waits until no other process builds; a lock whose owner died is taken over. */
-async function takeLock() {
+/** Waits for the build lock, breaking it if its owner has died. */
+async function acquireLock() {
 	mkdirSync(outDirectory, { recursive: true });
 	for (;;) {
 		try {
@@ -41,11 +39,11 @@ async function takeLock() {
 		}
 		await sleep(pollMs);
 		try {
-			const owner = Number(readFileSync(lockPath, "utf8"));
+			const ownerPid = Number(readFileSync(lockPath, "utf8"));
 			const ageMs = Date.now() - statSync(lockPath).mtimeMs;
-			if ((owner > 0 && !isAlive(owner)) || ageMs > lockAgeMsMax) unlinkSync(lockPath);
+			if ((ownerPid > 0 && !isAlive(ownerPid)) || ageMs > lockAgeMsMax) unlinkSync(lockPath);
 		} catch {
-			// the owner finished in between: try again at once
+			// the owner has just released the lock: retry
 		}
 	}
 }
@@ -57,26 +55,26 @@ function filesUnder(directory) {
 		.map((entry) => relative(directory, join(entry.parentPath, entry.name)));
 }
 
-/** Replaces out/ by the staged build, one rename a file, then drops what the build no longer makes. */
+/** Moves the staged files into out/, then deletes outputs that the build no longer produces. */
 function publish() {
 	const built = filesUnder(stagingDirectory);
 	for (const path of built) {
 		mkdirSync(dirname(join(outDirectory, path)), { recursive: true });
 		renameSync(join(stagingDirectory, path), join(outDirectory, path));
 	}
-	const kept = new Set(built);
+	const builtPaths = new Set(built);
 	for (const path of filesUnder(outDirectory)) {
-		if (/^(main|preload|renderer)[/\\]/.test(path) && !kept.has(path)) rmSync(join(outDirectory, path), { force: true });
+		if (/^(main|preload|renderer)[/\\]/.test(path) && !builtPaths.has(path)) rmSync(join(outDirectory, path), { force: true });
 	}
 }
 
-/** What builds left that were killed: the lock is ours, so nobody works there. */
-function removeAbandoned() {
+/** Removes the staging directories of killed builds. Requires the lock. */
+function removeAbandonedStaging() {
 	for (const name of readdirSync(outDirectory)) if (name.startsWith(".next-")) rmSync(join(outDirectory, name), { recursive: true, force: true });
 }
 
 async function buildIntoOut() {
-	removeAbandoned();
+	removeAbandonedStaging();
 	const { build } = await import("electron-vite");
 	const fingerprint = fingerprintOfSources();
 	await build({ logLevel: options.has("--verbose") ? "info" : "warn", build: { outDir: stagingDirectory } });
@@ -92,7 +90,7 @@ async function main() {
 		process.stderr.write(options.has("--if-possible") ? "quorate: not built, because the development packages are not installed\n" : howToInstall);
 		return;
 	}
-	await takeLock();
+	await acquireLock();
 	try {
 		if (options.has("--if-stale") && isBuildFresh()) return;
 		await buildIntoOut();

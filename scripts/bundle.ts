@@ -1,16 +1,13 @@
-/**
- * Bundles programs of Node's with all of ours that they need, and leaves them in memory: for what a thread runs, which
- * is no entry of the build.
- */
+/** Bundles Node programs and their dependencies in memory. Used for worker thread code, which is not an entry of the main build. */
 import { build, type Rolldown } from "vite";
 
 export interface Bundling {
 	readonly root: string;
-	/** The Node that runs it, such as `node24`. */
+	/** Node version to target, such as `node24`. */
 	readonly target: string;
-	/** Files by the names of their programs. */
+	/** Entry files by program name. */
 	readonly input: { readonly [name: string]: string };
-	/** Modules that are there when it runs. */
+	/** Modules resolved at run time instead of bundled. */
 	readonly external: readonly string[];
 	readonly output: Rolldown.OutputOptions;
 }

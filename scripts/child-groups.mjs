@@ -1,62 +1,62 @@
-/** Programs that are ended with all that they have started, when this process is asked to end. Knows no program. */
+/** Spawns children in their own process groups, and kills each group when this process receives a termination signal. */
 import { spawn, spawnSync } from "node:child_process";
 
 const signals = /** @type {const} */ (["SIGINT", "SIGTERM", "SIGHUP"]);
 const exitInterrupted = 130;
-/** Programs are given this long to end by themselves. */
-const endMsMax = 5_000;
+/** Grace period before SIGKILL. */
+const gracePeriodMs = 5_000;
 
 const isWindows = process.platform === "win32";
 
-/** @type {Map<import("node:child_process").ChildProcess, NodeJS.Signals>} the signal that ends each */
+/** @type {Map<import("node:child_process").ChildProcess, NodeJS.Signals>} live children and the signal that stops each */
 const running = new Map();
 
 /**
  * @param {import("node:child_process").ChildProcess} child
  * @param {NodeJS.Signals} signal
  */
-function endGroup({ pid }, signal) {
+function killGroup({ pid }, signal) {
 	if (pid === undefined) return;
-	// Windows has no groups, but a command that ends a program with its children.
+	// Windows has no process groups; `taskkill /T` kills the process tree.
 	if (isWindows) spawnSync("taskkill", ["/pid", String(pid), "/T", "/F"], { stdio: "ignore" });
 	else {
 		try {
 			process.kill(-pid, signal);
 		} catch {
-			// all of it has ended
+			// the group has already exited
 		}
 	}
 }
 
-function endAll() {
-	for (const [child, endSignal] of running) endGroup(child, endSignal);
+function killAllAndExit() {
+	for (const [child, killSignal] of running) killGroup(child, killSignal);
 	setTimeout(() => {
-		for (const child of running.keys()) endGroup(child, "SIGKILL");
+		for (const child of running.keys()) killGroup(child, "SIGKILL");
 		process.exit(exitInterrupted);
-	}, endMsMax).unref();
-	const looks = setInterval(() => {
+	}, gracePeriodMs).unref();
+	const poll = setInterval(() => {
 		if (running.size > 0) return;
-		clearInterval(looks);
+		clearInterval(poll);
 		process.exit(exitInterrupted);
 	}, 50);
 }
 
 /**
- * Like `spawn`, in a group of its own.
+ * Like `spawn`, in a new process group.
  * @param {string} program
- * @param {readonly string[]} words
+ * @param {readonly string[]} args
  * @param {import("node:child_process").SpawnOptions} options
- * @param {NodeJS.Signals} [endSignal] `SIGKILL` for a program that has nothing to tidy up
+ * @param {NodeJS.Signals} [killSignal] `SIGKILL` for a program that needs no cleanup
  */
-export function spawnGroup(program, words, options, endSignal = "SIGTERM") {
-	if (running.size === 0) for (const signal of signals) process.once(signal, endAll);
-	const child = spawn(program, words, { ...options, detached: !isWindows });
-	running.set(child, endSignal);
+export function spawnGroup(program, args, options, killSignal = "SIGTERM") {
+	if (running.size === 0) for (const signal of signals) process.once(signal, killAllAndExit);
+	const child = spawn(program, args, { ...options, detached: !isWindows });
+	running.set(child, killSignal);
 	child.once("error", () => running.delete(child));
 	child.once("exit", () => {
 		running.delete(child);
-		// What it left behind.
-		endGroup(child, "SIGKILL");
+		// Kill orphaned descendants.
+		killGroup(child, "SIGKILL");
 	});
 	return child;
 }

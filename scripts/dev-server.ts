@@ -31,7 +31,7 @@ function proxyTo(target: string): Record<string, ProxyOptions> {
 }
 
 export async function startDevServer(proxy: Record<string, ProxyOptions> = {}): Promise<DevServer> {
-	const ownListeners = process.listeners("SIGTERM");
+	const listenersBefore = process.listeners("SIGTERM");
 	const server = await createServer({
 		...rendererConfig,
 		configFile: false,
@@ -41,7 +41,7 @@ export async function startDevServer(proxy: Record<string, ProxyOptions> = {}): 
 		server: { host, proxy, fs: { allow: [rootDirectory, realpathSync(join(rootDirectory, "node_modules"))] } },
 	});
 	// Vite's handler would exit the process before the recordings are closed.
-	for (const listener of process.listeners("SIGTERM")) if (!ownListeners.includes(listener)) process.off("SIGTERM", listener);
+	for (const listener of process.listeners("SIGTERM")) if (!listenersBefore.includes(listener)) process.off("SIGTERM", listener);
 	await server.listen();
 	const address = server.httpServer?.address() as AddressInfo;
 	return { origin: `http://${host}:${address.port}`, close: () => server.close() };

@@ -1,6 +1,4 @@
-/**
- * Finds, fetches and runs Electron's program. Must not know what opens the window when it cannot run.
- */
+/** Locates, downloads and runs the Electron binary. Falling back to a browser is the caller's job. */
 import { spawn } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -9,123 +7,123 @@ import { rootDirectory } from "./build-state.mjs";
 import { fetchElectron } from "./fetch-electron.mjs";
 
 const signals = /** @type {const} */ (["SIGINT", "SIGTERM", "SIGHUP"]);
-/** A program that fails sooner than this has never shown a window. */
-const failedAtOnceMs = 5_000;
+/** A failure within this time counts as a failure to start: no window was shown. */
+const startupFailureMs = 5_000;
 
 /** @returns {boolean} whether a window can be shown here */
 export function hasDisplay() {
 	return process.platform === "win32" || process.platform === "darwin" || Boolean(process.env.DISPLAY || process.env.WAYLAND_DISPLAY);
 }
 
-/** Inside the folder that Electron's program is unpacked into, by its own convention. */
-const programNames = { darwin: "Electron.app/Contents/MacOS/Electron", win32: "electron.exe" };
+/** Path of the binary inside Electron's dist folder, by platform. */
+const binaryNames = { darwin: "Electron.app/Contents/MacOS/Electron", win32: "electron.exe" };
 
 /**
- * @param {string} folder of the package
- * @returns {string | null} the path of Electron's program
+ * @param {string} folder root of the `electron` package
+ * @returns {string | null} path of the binary, if installed
  */
-function installedProgram(folder) {
-	const elsewhere = process.env.ELECTRON_OVERRIDE_DIST_PATH;
-	const name = process.platform in programNames ? programNames[/** @type {"darwin" | "win32"} */ (process.platform)] : "electron";
+function installedBinary(folder) {
+	const overrideFolder = process.env.ELECTRON_OVERRIDE_DIST_PATH;
+	const name = process.platform in binaryNames ? binaryNames[/** @type {"darwin" | "win32"} */ (process.platform)] : "electron";
 	const pathFile = join(folder, "path.txt");
-	const program = elsewhere ? join(elsewhere, name) : existsSync(pathFile) ? join(folder, "dist", readFileSync(pathFile, "utf8")) : null;
+	const program = overrideFolder ? join(overrideFolder, name) : existsSync(pathFile) ? join(folder, "dist", readFileSync(pathFile, "utf8")) : null;
 	return program !== null && existsSync(program) ? program : null;
 }
 
-/** Set by the first signal: what was begun is ended, and nothing more is begun. */
-let isAsked = false;
+/** Set by the first termination signal; nothing new is started afterwards. */
+let isInterrupted = false;
 
-/** @returns {boolean} whether a signal asked this process to end */
-export const wasInterrupted = () => isAsked;
+/** @returns {boolean} whether a termination signal was received */
+export const wasInterrupted = () => isInterrupted;
 
 /**
- * Runs a program that ends with us: a signal is passed on to it.
+ * Runs a child process and forwards termination signals to it.
  * @param {string} program
- * @param {readonly string[]} words
+ * @param {readonly string[]} args
  * @param {import("node:child_process").SpawnOptions} options
- * @param {(child: import("node:child_process").ChildProcess, signal: NodeJS.Signals) => void} [askToEnd]
- * @returns {Promise<number | null>} its exit code; -1 when it could not be started
+ * @param {(child: import("node:child_process").ChildProcess, signal: NodeJS.Signals) => void} [requestQuit]
+ * @returns {Promise<number | null>} the exit code; -1 if the spawn failed
  */
-function runToItsEnd(program, words, options, askToEnd = (child, signal) => void child.kill(signal)) {
-	const child = spawn(program, words, options);
+function runChild(program, args, options, requestQuit = (child, signal) => void child.kill(signal)) {
+	const child = spawn(program, args, options);
 	child.stdout?.pipe(process.stdout);
 	child.stderr?.pipe(process.stderr);
 	/** @param {NodeJS.Signals} signal */
-	const passOn = (signal) => {
-		isAsked = true;
-		askToEnd(child, signal);
+	const forwardSignal = (signal) => {
+		isInterrupted = true;
+		requestQuit(child, signal);
 	};
-	for (const signal of signals) process.on(signal, passOn);
+	for (const signal of signals) process.on(signal, forwardSignal);
 	return new Promise((resolve) => {
 		/** @param {number | null} code */
-		const end = (code) => {
-			for (const signal of signals) process.off(signal, passOn);
+		const finish = (code) => {
+			for (const signal of signals) process.off(signal, forwardSignal);
 			resolve(code);
 		};
-		child.once("error", () => end(-1));
-		child.once("exit", end);
+		child.once("error", () => finish(-1));
+		child.once("exit", finish);
 	});
 }
 
-/** @returns {Promise<string | null>} the path of Electron's program, fetched if it can be */
+/** @returns {Promise<string | null>} path of the Electron binary, downloaded if necessary; null if unavailable */
 export async function electronProgram() {
 	let folder;
 	try {
 		folder = dirname(createRequire(import.meta.url).resolve("electron/package.json"));
 	} catch {
-		return null; // only what runs was installed
+		return null; // development dependencies are not installed
 	}
-	const program = installedProgram(folder);
+	const program = installedBinary(folder);
 	if (program !== null || process.env.ELECTRON_SKIP_BINARY_DOWNLOAD) return program;
 	process.stderr.write("quorate: fetching Electron's program; ELECTRON_SKIP_BINARY_DOWNLOAD=1 does without it\n");
 	const interrupted = new AbortController();
 	const interrupt = () => {
-		isAsked = true;
+		isInterrupted = true;
 		interrupted.abort();
 	};
 	for (const signal of signals) process.on(signal, interrupt);
-	const whyNot = await fetchElectron(folder, { signal: interrupted.signal });
+	const failureReason = await fetchElectron(folder, { signal: interrupted.signal });
 	for (const signal of signals) process.off(signal, interrupt);
-	if (isAsked) return null;
-	if (whyNot !== null) {
-		process.stderr.write(`quorate: ${whyNot}\n`);
+	if (isInterrupted) return null;
+	if (failureReason !== null) {
+		process.stderr.write(`quorate: ${failureReason}\n`);
 		return null;
 	}
-	await runToItsEnd(process.execPath, [join(folder, "install.js")], { stdio: ["ignore", "ignore", "inherit"] });
-	return installedProgram(folder);
+	await runChild(process.execPath, [join(folder, "install.js")], { stdio: ["ignore", "ignore", "inherit"] });
+	return installedBinary(folder);
 }
 
-/** Known to src/main/window/endings.ts. */
-const endSwitch = "--end-quorate";
+/** Also defined in src/main/window. */
+const quitFlag = "--end-quorate";
 
 /**
- * How the application is run and asked to end. Windows has no signals: `kill` ends a program at once, and Ctrl-C reaches
- * each program of a console. So there it stays without the console, and a second start of it asks the first to end.
+ * Platform-specific way to spawn and quit the desktop app. On Windows `kill` terminates at once and Ctrl-C reaches every process of
+ * the console, so the app is detached from the console and a second instance asks it to quit.
  * @param {NodeJS.Platform} platform
  * @param {string} program
  * @returns {{ readonly options: import("node:child_process").SpawnOptions, readonly askToEnd?: () => void }}
  */
 export function desktopManners(platform, program) {
-	// Set by editors that run on Electron themselves, this would make it a Node without a window.
+	// Electron-based editors set this variable, which would start Electron as plain Node.
 	const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env;
 	if (platform !== "win32") return { options: { stdio: "inherit", env } };
-	const apart = { ...env, ELECTRON_NO_ATTACH_CONSOLE: "1" };
+	const detachedEnv = { ...env, ELECTRON_NO_ATTACH_CONSOLE: "1" };
 	return {
-		options: { stdio: ["ignore", "pipe", "pipe"], env: apart },
-		askToEnd: () => void spawn(program, [rootDirectory, endSwitch], { stdio: "ignore", env: apart, detached: true }).on("error", () => {}),
+		options: { stdio: ["ignore", "pipe", "pipe"], env: detachedEnv },
+		askToEnd: () => void spawn(program, [rootDirectory, quitFlag], { stdio: "ignore", env: detachedEnv, detached: true }).on("error", () => {}),
 	};
 }
 
 /**
  * @param {string} program
- * @param {readonly string[]} words for the application
- * @returns {Promise<boolean>} false when it failed before it could show anything
+ * @param {readonly string[]} args passed to the app
+ * @returns {Promise<boolean>} false if the app failed before it could show a window
  */
-export async function runDesktop(program, words) {
+export async function runDesktop(program, args) {
 	const startMs = performance.now();
 	const { options, askToEnd } = desktopManners(process.platform, program);
-	const code = await runToItsEnd(program, [rootDirectory, ...words], options, askToEnd);
-	if (code !== 0 && !isAsked && performance.now() - startMs < failedAtOnceMs) return false;
+	const code = await runChild(program, [rootDirectory, ...args], options, askToEnd);
+	if (code !== 0 && !isInterrupted && performance.now() - startMs < startupFailureMs) return false;
 	process.exitCode = code ?? 0;
 	return true;
 }

@@ -1,4 +1,4 @@
-/** Builds out/ when a source is newer than it. Shared by everything that starts the program from a checkout. */
+/** Rebuilds out/ if the sources have changed. Used by every script that starts Quorate from a checkout. */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -7,9 +7,9 @@ import { isBuildFresh, rootDirectory } from "./build-state.mjs";
 /** An installed package has no sources. */
 export const isCheckout = existsSync(join(rootDirectory, "src"));
 
-/** @returns {boolean} false when the build failed, which has been said */
+/** @returns {boolean} false if the build failed; the error has been printed */
 export function ensureBuilt() {
 	if (!isCheckout || isBuildFresh()) return true;
-	// The build's words go to standard error: standard output belongs to the program.
+	// Build output goes to stderr, because stdout belongs to the command.
 	return spawnSync(process.execPath, [join(rootDirectory, "scripts", "build.mjs"), "--if-stale"], { stdio: ["ignore", 2, 2] }).status === 0;
 }

@@ -1,6 +1,6 @@
 /**
- * `npm run faults -- raft --seeds 2000` searches for faults under which a service breaks a promise. It prints the fewest
- * faults that are enough, and a command line that repeats them. Without a service it lists all of them.
+ * `npm run faults -- raft --seeds 2000` searches for random faults that make a service violate an invariant. Prints a minimal set of
+ * faults and a command that reproduces the failure. Without arguments, lists the services.
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { availableParallelism } from "node:os";
@@ -20,13 +20,13 @@ interface Settings {
 	readonly services: readonly ServiceUnderTest[];
 	readonly from: number;
 	readonly seeds: number;
-	/** How many processes share the seeds. */
+	/** Number of worker processes. */
 	readonly parts: number;
-	/** Which of them this one is, from 0; null for the one that starts them. */
+	/** Zero-based index of this worker; null in the parent. */
 	readonly part: number | null;
 	/** The only seed to run; null for a search. */
 	readonly seed: number | null;
-	/** Faults to repeat. */
+	/** Faults to replay, from `--at`. */
 	readonly at: readonly string[] | undefined;
 }
 
@@ -44,11 +44,11 @@ function readSettings(): Settings {
 	});
 	return {
 		services: positionals.includes("all") ? servicesUnderTest : positionals.map(serviceNamed),
-		from: countOf(values.from, "from"),
-		seeds: countOf(values.seeds, "seeds", 1),
-		parts: countOf(values.parts, "parts", 1),
-		part: values.part === undefined ? null : countOf(values.part, "part"),
-		seed: values.seed === undefined ? null : countOf(values.seed, "seed"),
+		from: parseCount(values.from, "from"),
+		seeds: parseCount(values.seeds, "seeds", 1),
+		parts: parseCount(values.parts, "parts", 1),
+		part: values.part === undefined ? null : parseCount(values.part, "part"),
+		seed: values.seed === undefined ? null : parseCount(values.seed, "seed"),
 		at: values.at,
 	};
 }
@@ -59,100 +59,100 @@ function serviceNamed(name: string): ServiceUnderTest {
 	return service;
 }
 
-function countOf(text: string, option: string, least = 0): number {
+function parseCount(text: string, option: string, min = 0): number {
 	const count = Number(text);
-	if (Number.isSafeInteger(count) && count >= least) return count;
-	throw new Error(`--${option} takes a whole number from ${least}, not "${text}"`);
+	if (Number.isSafeInteger(count) && count >= min) return count;
+	throw new Error(`--${option} takes a whole number from ${min}, not "${text}"`);
 }
 
-/** What the processes send. */
-interface Report {
+/** Sent from a worker to the parent. */
+interface FailureReport {
 	readonly service: string;
 	readonly failure: Failure;
 }
 
-const say = (line: string): boolean => process.stdout.write(`${line}\n`);
+const print = (line: string): boolean => process.stdout.write(`${line}\n`);
 
-function faultOf(text: string): Fault {
+function parseFault(text: string): Fault {
 	const [time = "", ...words] = text.trim().split(" ");
 	const atUs = tryParseDurationUs(time);
 	if (atUs === undefined || words.length === 0) throw new Error(`--at takes a time and a command, such as '120ms crash n1', not "${text}"`);
 	return [[atUs, words.join(" ")]];
 }
 
-/** Runs one seed. @returns whether nothing went wrong */
-function repeat(service: ServiceUnderTest, seed: number, at: readonly string[] | undefined): boolean {
+/** Runs one seed. @returns true if no problem was found */
+function runSeed(service: ServiceUnderTest, seed: number, at: readonly string[] | undefined): boolean {
 	if (at === undefined) {
 		const failure = search(service, seed);
-		if (failure !== null) tell({ service: service.name, failure: shrink(service, failure) });
-		else say("No problem found");
+		if (failure !== null) printFailure({ service: service.name, failure: shrink(service, failure) });
+		else print("No problem found");
 		return failure === null;
 	}
-	const { problems } = runUnderFaults({ cluster: service.cluster(seed), seed, faults: at.map(faultOf) });
-	for (const problem of problems.length === 0 ? ["No problem found"] : problems) say(problem);
+	const { problems } = runUnderFaults({ cluster: service.cluster(seed), seed, faults: at.map(parseFault) });
+	for (const problem of problems.length === 0 ? ["No problem found"] : problems) print(problem);
 	return problems.length === 0;
 }
 
-function tell({ service, failure }: Report): void {
-	say(`FAIL ${service}, seed ${failure.seed}`);
-	for (const problem of failure.problems) say(`  ${problem}`);
-	say(`  To repeat it: ${repeatLine(service, failure)}`);
+function printFailure({ service, failure }: FailureReport): void {
+	print(`FAIL ${service}, seed ${failure.seed}`);
+	for (const problem of failure.problems) print(`  ${problem}`);
+	print(`  To repeat it: ${repeatLine(service, failure)}`);
 }
 
-/** One of the processes that share the seeds. The first failure of each kind is reduced to the fewest faults. */
+/** Searches one worker's share of the seeds. Shrinks the first failure of each kind. */
 function searchPart({ services, from, seeds, parts }: Settings, part: number): void {
-	const known = new Set<string>();
+	const seenKinds = new Set<string>();
 	for (const service of services) {
 		for (let seed = from + part; seed < from + seeds; seed += parts) {
 			const failure = search(service, seed);
 			if (failure === null) continue;
 			const kind = `${service.name} ${kindOf(failure.problems[0] ?? "")}`;
-			const report: Report = { service: service.name, failure: known.has(kind) ? failure : shrink(service, failure) };
-			known.add(kind);
+			const report: FailureReport = { service: service.name, failure: seenKinds.has(kind) ? failure : shrink(service, failure) };
+			seenKinds.add(kind);
 			process.send?.(report);
 		}
 	}
 	process.disconnect();
 }
 
-/** @returns how many seeds failed */
+/** @returns the number of failed seeds */
 async function searchAll(service: ServiceUnderTest, { from, seeds, parts }: Settings): Promise<number> {
 	const startMs = performance.now();
-	const seedsOf = new Map<string, number[]>();
+	const seedsByKind = new Map<string, number[]>();
 	const children = Array.from({ length: parts }, (_, part): ChildProcess => {
 		const options = Object.entries({ part, parts, seeds, from }).flatMap(([name, value]) => [`--${name}`, String(value)]);
 		return fork(fileURLToPath(import.meta.url), [service.name, ...options]);
 	});
 	for (const child of children) {
 		child.on("message", (message) => {
-			const report = message as Report;
+			const report = message as FailureReport;
 			const kind = kindOf(report.failure.problems[0] ?? "");
-			const failed = seedsOf.get(kind) ?? [];
-			if (failed.length === 0) tell(report);
-			seedsOf.set(kind, [...failed, report.failure.seed]);
+			const failed = seedsByKind.get(kind) ?? [];
+			if (failed.length === 0) printFailure(report);
+			seedsByKind.set(kind, [...failed, report.failure.seed]);
 		});
 	}
 	const statuses = await Promise.all(children.map((child) => new Promise((resolve) => child.once("close", resolve))));
 	if (statuses.some((status) => status !== 0)) throw new Error(`A process that searched ${service.name} ended early. Not all of its seeds were tried.`);
-	const failed = [...seedsOf.values()].reduce((sum, list) => sum + list.length, 0);
-	say(`${failed === 0 ? "ok  " : "FAIL"} ${service.name}: ${seeds} seeds, ${failed} failed, ${((performance.now() - startMs) / 1_000).toFixed(0)} s`);
-	for (const [kind, list] of seedsOf) say(`  ${kind}: seeds ${list.sort((a, b) => a - b).join(" ")}`);
+	const failed = [...seedsByKind.values()].reduce((sum, list) => sum + list.length, 0);
+	print(`${failed === 0 ? "ok  " : "FAIL"} ${service.name}: ${seeds} seeds, ${failed} failed, ${((performance.now() - startMs) / 1_000).toFixed(0)} s`);
+	for (const [kind, list] of seedsByKind) print(`  ${kind}: seeds ${list.sort((a, b) => a - b).join(" ")}`);
 	return failed;
 }
 
-function list(): void {
-	say(usage);
-	for (const { name, excluded } of servicesUnderTest) say(`  ${name.padEnd(18)} excluded: ${excluded}`);
-	say("Not tested:");
-	for (const [name, why] of Object.entries(servicesNotTested)) say(`  ${name.padEnd(18)} ${why}`);
+function printUsage(): void {
+	print(usage);
+	for (const { name, excluded } of servicesUnderTest) print(`  ${name.padEnd(18)} excluded: ${excluded}`);
+	print("Not tested:");
+	for (const [name, reason] of Object.entries(servicesNotTested)) print(`  ${name.padEnd(18)} ${reason}`);
 }
 
 async function main(): Promise<void> {
 	const settings = readSettings();
 	const [first] = settings.services;
-	if (first === undefined) list();
+	if (first === undefined) printUsage();
 	else if (settings.part !== null) searchPart(settings, settings.part);
-	else if (settings.seed !== null) process.exitCode = repeat(first, settings.seed, settings.at) ? 0 : 1;
+	else if (settings.seed !== null) process.exitCode = runSeed(first, settings.seed, settings.at) ? 0 : 1;
 	else {
 		let failed = 0;
 		for (const service of settings.services) failed += await searchAll(service, settings);

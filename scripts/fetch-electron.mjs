@@ -1,19 +1,19 @@
 /**
- * Fetches Electron's program with Electron's own downloader, says how far it is, and gives up only when nothing
- * arrives any more. What arrived whole lies in the downloader's cache, from which Electron's install script unpacks it.
- * Nothing is kept of an attempt that failed: the next start tries again.
+ * Downloads the Electron binary with Electron's own downloader, reports progress, and times out only when the transfer stalls. The
+ * archive goes to the downloader's cache, where Electron's install script finds it. A failed download leaves nothing behind, so the
+ * next start retries.
  */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
-/** A network that lets nothing through answers late or never, and somebody is waiting for the window. */
-const firstByteMsMax = 15_000;
-const quietMsMax = 60_000;
+/** Short, because a firewall may never answer and the user is waiting for the window. */
+const firstByteTimeoutMs = 15_000;
+const stallTimeoutMs = 60_000;
 const bytesInMegabyte = 1_000_000;
-/** Where the output is a file, each of these is a line. */
-const percentsTold = 10;
+/** Progress step when the output is not a terminal, where each report takes a line. */
+const percentStep = 10;
 
 /**
  * @typedef {(details: object) => Promise<string>} Download
@@ -21,19 +21,19 @@ const percentsTold = 10;
  */
 
 /**
- * @param {string} folder of the package `electron`
- * @returns {Promise<Download>} the downloader that this package uses
+ * @param {string} folder root of the `electron` package
+ * @returns {Promise<Download>} the downloader that this package depends on
  */
-async function ownDownloader(folder) {
+async function loadDownloader(folder) {
 	const path = createRequire(join(folder, "install.js")).resolve("@electron/get");
 	return (await import(pathToFileURL(path).href)).downloadArtifact;
 }
 
 /**
- * What Electron's install script asks for, so that it finds it in the cache.
+ * The artifact that Electron's install script requests. Must match, or the script misses the cache.
  * @param {string} folder
  */
-function wanted(folder) {
+function artifactDetails(folder) {
 	const { env, platform, arch } = process;
 	const read = (/** @type {string} */ name) => JSON.parse(readFileSync(join(folder, name), "utf8"));
 	return {
@@ -49,15 +49,15 @@ function wanted(folder) {
 
 /**
  * @param {Pick<NodeJS.WriteStream, "isTTY" | "write">} out
- * @returns {(progress: Progress) => void} tells a person who waits how far it is
+ * @returns {(progress: Progress) => void}
  */
-function teller(out) {
-	let toldPercent = -percentsTold;
+function progressPrinter(out) {
+	let printedPercent = -percentStep;
 	return ({ transferred, total }) => {
 		const percent = total === null ? null : Math.floor((100 * transferred) / Math.max(1, total));
-		const step = percent ?? Math.floor(transferred / (percentsTold * bytesInMegabyte)) * percentsTold;
-		if (step === toldPercent || (!out.isTTY && step < toldPercent + percentsTold && step !== 100)) return;
-		toldPercent = step;
+		const step = percent ?? Math.floor(transferred / (percentStep * bytesInMegabyte)) * percentStep;
+		if (step === printedPercent || (!out.isTTY && step < printedPercent + percentStep && step !== 100)) return;
+		printedPercent = step;
 		const megabytes = (/** @type {number} */ bytes) => Math.round(bytes / bytesInMegabyte);
 		const text = `quorate: ${megabytes(transferred)} MB${total === null ? "" : ` of ${megabytes(total)} MB (${percent} %)`}`;
 		out.write(out.isTTY ? `\r${text}${percent === 100 ? "\n" : ""}` : `${text}\n`);
@@ -65,25 +65,26 @@ function teller(out) {
 }
 
 /**
- * @param {string} folder of the package `electron`
- * @param {{ readonly signal?: AbortSignal, readonly download?: Download, readonly out?: Pick<NodeJS.WriteStream, "isTTY" | "write"> }} [options]
- * @returns {Promise<string | null>} why it could not be had; null when it lies in the cache
+ * @param {string} folder root of the `electron` package
+ * @param {{ readonly signal?: AbortSignal, readonly download?: Download, readonly out?: Pick<NodeJS.WriteStream, "isTTY" | "write">
+ * }} [options]
+ * @returns {Promise<string | null>} the failure reason; null once the archive is cached
  */
 export async function fetchElectron(folder, { signal, download, out = process.stderr } = {}) {
-	const quiet = new AbortController();
-	const giveUp = () => quiet.abort(new Error("nothing arrives from the network"));
-	let timer = setTimeout(giveUp, firstByteMsMax);
-	const tell = teller(out);
+	const stalled = new AbortController();
+	const onTimeout = () => stalled.abort(new Error("nothing arrives from the network"));
+	let timer = setTimeout(onTimeout, firstByteTimeoutMs);
+	const printProgress = progressPrinter(out);
 	const onProgress = (/** @type {Progress} */ progress) => {
 		clearTimeout(timer);
-		timer = setTimeout(giveUp, quietMsMax);
-		tell(progress);
+		timer = setTimeout(onTimeout, stallTimeoutMs);
+		printProgress(progress);
 	};
 	try {
-		const details = wanted(folder);
-		const signals = signal === undefined ? [quiet.signal] : [quiet.signal, signal];
+		const details = artifactDetails(folder);
+		const signals = signal === undefined ? [stalled.signal] : [stalled.signal, signal];
 		const downloadOptions = { quiet: true, getProgressCallback: onProgress, signal: AbortSignal.any(signals) };
-		await (download ?? (await ownDownloader(folder)))({ ...details, downloadOptions });
+		await (download ?? (await loadDownloader(folder)))({ ...details, downloadOptions });
 		return null;
 	} catch (error) {
 		const { message, cause } = /** @type {Error} */ (error);

@@ -1,4 +1,4 @@
-/** Keeps what the window lists of the labs and lessons beside the program: src/main/run/file-summaries.ts. */
+/** Vite plugin that precomputes the lab and lesson summaries and emits them with the build. See src/main/run/file-summaries.ts. */
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Plugin } from "vite";
@@ -9,16 +9,16 @@ type Summaries = typeof import("../src/main/run/file-summaries.ts");
 type Registry = typeof import("../src/os/registry.ts");
 
 export function fileSummaries(root: string): Plugin {
-	// Only when something is built: whoever reads the configuration needs no labs.
-	const source = async <Module>(path: string): Promise<Module> => (await import(pathToFileURL(resolve(root, "src", path)).href)) as Module;
+	// Imported lazily, so that merely loading the Vite configuration stays cheap.
+	const importSource = async <Module>(path: string): Promise<Module> => (await import(pathToFileURL(resolve(root, "src", path)).href)) as Module;
 	return {
 		name: "quorate:file-summaries",
 		apply: "build",
 		async buildStart() {
-			const { FileSummaries, summariesFile } = await source<Summaries>("main/run/file-summaries.ts");
-			const { registry } = await source<Registry>("os/registry.ts");
-			const { listLabs } = await source<Labs>("main/log-queries/labs.ts");
-			const { lessonLanguages, listLessons } = await source<Lessons>("main/run/lesson-catalog.ts");
+			const { FileSummaries, summariesFile } = await importSource<Summaries>("main/run/file-summaries.ts");
+			const { registry } = await importSource<Registry>("os/registry.ts");
+			const { listLabs } = await importSource<Labs>("main/log-queries/labs.ts");
+			const { lessonLanguages, listLessons } = await importSource<Lessons>("main/run/lesson-catalog.ts");
 			const summaries = new FileSummaries();
 			listLabs(registry, { summaries });
 			for (const language of lessonLanguages()) listLessons(language, { summaries });

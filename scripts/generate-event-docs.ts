@@ -1,4 +1,4 @@
-/** Writes docs/events.md from the event schema; `eventDocs` is also what a test compares the file with. */
+/** Generates docs/events.md from the event schema. A test compares the file with `eventDocs`. */
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { headerWords, layoutOf } from "../src/shared/event-record.ts";
@@ -45,8 +45,8 @@ function kindText(kind: EventKind): string {
 	const facts = [`id ${schema.id}`, `version ${schema.version}`, `stored at ${storedAt(kind)}`].join(" · ");
 	const rows = fields.map(({ name, type, offset }) => `| ${offset} | \`${name}\` | ${typeText(type)} |`);
 	if (schema.body !== "none") {
-		const what = schema.body === "text" ? "a text" : "a value";
-		rows.push(`| ${bodyLengthWord} | body | ${what}: ${schema.bodySummary ?? ""} |`);
+		const bodyText = schema.body === "text" ? "a text" : "a value";
+		rows.push(`| ${bodyLengthWord} | body | ${bodyText}: ${schema.bodySummary ?? ""} |`);
 	}
 	const table = rows.length === 0 ? "No fields." : ["| word | field | content |", "| --- | --- | --- |", ...rows].join("\n");
 	return `### ${kind}\n\n${schema.summary} (${facts})\n\n${table}\n`;
@@ -88,7 +88,7 @@ word. A body is one MessagePack value. A text is a MessagePack string, and a bod
 "Stored at" lists the levels of detail at which a session has the kind. The digest always includes every event.
 `;
 
-/** The whole page. */
+/** The Markdown text of docs/events.md. */
 export function eventDocs(): string {
 	return `${[introduction, classText("control"), classText("network"), classText("node")].join("\n").trimEnd()}\n`;
 }

@@ -1,23 +1,23 @@
 /**
- * Goes on only in a Node that runs Quorate. In an older one, it starts the same command in the Node that was installed
- * with Quorate. Import it before everything else. Old versions of Node must be able to read this file.
+ * Checks the Node version. If it is too old, re-executes the command with the Node that was installed as a dependency. Import this
+ * module first, and keep its syntax readable by old Node versions.
  */
 import { spawn } from "node:child_process";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { isNodeAtLeast, neededNode, nodePackages } from "./node-packages.mjs";
 
-/** An internal error, in the command line's table of exit codes. */
+/** The CLI's exit code for internal errors. */
 const exitInternal = 70;
 
-/** @returns {string | null} the program of the installed package for this system */
+/** @returns {string | null} path of the packaged Node binary for this platform */
 function packagedNode() {
 	const name = nodePackages[`${process.platform}-${process.arch}`];
 	try {
 		const manifest = createRequire(import.meta.url).resolve(`${name}/package.json`);
 		return join(dirname(manifest), "bin", process.platform === "win32" ? "node.exe" : "node");
 	} catch {
-		return null; // there is none for this system, or it was left out
+		return null; // unsupported platform, or optional dependencies were omitted
 	}
 }
 
@@ -25,13 +25,13 @@ function packagedNode() {
  * @param {string} program
  * @returns {Promise<number>} its exit code
  */
-function startAgain(program) {
+function respawnWith(program) {
 	const child = spawn(program, process.argv.slice(1), { stdio: "inherit" });
-	// A terminal sends its signals to both. The others reach the child through this process; not on Windows, where the
-	// console tells both that it closes, and `kill` would end the child before its recordings are closed.
+	// A terminal sends SIGINT to both processes; other signals are forwarded. Not on Windows, where the console notifies both and
+	// `kill` would terminate the child before it closes its recordings.
 	process.on("SIGINT", () => {});
-	const passOn = process.platform === "win32" ? () => {} : (/** @type {NodeJS.Signals} */ signal) => child.kill(signal);
-	for (const signal of /** @type {const} */ (["SIGTERM", "SIGHUP"])) process.on(signal, () => passOn(signal));
+	const forwardSignal = process.platform === "win32" ? () => {} : (/** @type {NodeJS.Signals} */ signal) => child.kill(signal);
+	for (const signal of /** @type {const} */ (["SIGTERM", "SIGHUP"])) process.on(signal, () => forwardSignal(signal));
 	return new Promise((resolve) => {
 		child.once("error", (error) => {
 			process.stderr.write(`quorate: ${program} does not start: ${error.message}\n`);
@@ -49,5 +49,5 @@ if (!isNodeAtLeast(neededNode, process.versions.node)) {
 		);
 		process.exit(exitInternal);
 	}
-	process.exit(await startAgain(program));
+	process.exit(await respawnWith(program));
 }

@@ -1,22 +1,22 @@
 /**
- * The npm packages that bring Node for each system, by platform and processor. They are optional dependencies: npm installs
- * the one that fits. Old versions of Node must be able to read this file.
+ * Required Node versions, and the npm packages that provide a Node binary for each platform. The packages are optional dependencies,
+ * so npm installs only the matching one. Keep the syntax readable by old Node versions.
  */
 
-/** Sessions are compressed with Zstandard, which Node has since this version. */
+/** First version with Zstandard, which compresses sessions. */
 export const neededNode = "22.15";
 
-/** The tools that build and test Quorate need more. */
+/** Required by the build and test tools. */
 export const neededNodeForTools = "22.22";
 
 /**
- * @param {string} needed such as `22.15`
+ * @param {string} required such as `22.15`
  * @param {string} version such as `24.21.0`
  */
-export function isNodeAtLeast(needed, version) {
-	const [neededMajor = 0, neededMinor = 0] = needed.split(".").map(Number);
+export function isNodeAtLeast(required, version) {
+	const [requiredMajor = 0, requiredMinor = 0] = required.split(".").map(Number);
 	const [major = 0, minor = 0] = version.split(".").map(Number);
-	return major > neededMajor || (major === neededMajor && minor >= neededMinor);
+	return major > requiredMajor || (major === requiredMajor && minor >= requiredMinor);
 }
 
 /** @type {{ readonly [system: string]: string }} */

@@ -1,10 +1,7 @@
 /**
- * Builds the program of a node's thread in parts: `main.cjs` runs nodes, and every service of the
- * registry is a part of its own, with shared parts between them. `parts.json` says which service lies
- * where and which part needs which others. The supervisor puts those of a lab together
- * (src/main/threads/nodes/node-program.ts): two hundred threads should not be handed what none of them runs.
- *
- * Services are found in src/os/registry.ts, the one list of them.
+ * Vite plugin that builds the code of node threads in parts: `main.cjs` (the node runtime), one part per service module in
+ * src/os/registry.ts, and shared parts. `parts.json` maps services to parts and lists each part's dependencies.
+ * src/main/threads/nodes/node-program.ts links only the parts that a lab uses, because each of up to 200 threads gets its own copy.
  */
 import { readFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
@@ -18,15 +15,15 @@ export interface NodeProgramOptions {
 	readonly root: string;
 	readonly target: string;
 	readonly external: readonly string[];
-	/** Under the main process's own folder. */
+	/** Output folder, relative to that of the main process. */
 	readonly folder: string;
 }
 
 interface ServiceModule {
-	/** Of the part, without its ending. */
+	/** File name of the part, without extension. */
 	readonly part: string;
 	readonly path: string;
-	/** What the module exports for each of its services. */
+	/** Export name by service name. */
 	readonly exportOf: { readonly [service: string]: string };
 }
 
@@ -34,20 +31,20 @@ interface ServiceModule {
 async function serviceModules(root: string): Promise<readonly ServiceModule[]> {
 	const path = resolve(root, "src/os/registry.ts");
 	const { registry } = (await import(pathToFileURL(path).href)) as { readonly registry: ServiceRegistry };
-	const serviceOf = new Map<unknown, string>([...registry].map(([name, definition]) => [definition, name]));
+	const serviceNames = new Map<unknown, string>([...registry].map(([name, definition]) => [definition, name]));
 	const modules: ServiceModule[] = [];
 	for (const { moduleRequest } of parseSync(path, readFileSync(path, "utf8")).module.staticImports) {
 		const modulePath = resolve(dirname(path), moduleRequest.value);
 		const exported = (await import(pathToFileURL(modulePath).href)) as { readonly [name: string]: unknown };
-		const found = Object.entries(exported).flatMap(([name, value]) => (serviceOf.has(value) ? [[serviceOf.get(value), name]] : []));
-		if (found.length === 0) continue;
+		const services = Object.entries(exported).flatMap(([name, value]) => (serviceNames.has(value) ? [[serviceNames.get(value), name]] : []));
+		if (services.length === 0) continue;
 		const part = relative(dirname(path), modulePath).replace(/\.ts$/, "").replaceAll(/[\\/]/g, "-");
-		modules.push({ part, path: modulePath, exportOf: Object.fromEntries(found) });
+		modules.push({ part, path: modulePath, exportOf: Object.fromEntries(services) });
 	}
 	return modules;
 }
 
-function partsOf(chunks: readonly Rolldown.OutputChunk[], modules: readonly ServiceModule[]): PartsOfProgram {
+function partsManifest(chunks: readonly Rolldown.OutputChunk[], modules: readonly ServiceModule[]): PartsOfProgram {
 	const names = new Set(chunks.map(({ fileName }) => fileName));
 	return {
 		needs: Object.fromEntries(chunks.map(({ fileName, imports }) => [fileName, [...new Set(imports)].filter((name) => names.has(name))])),
@@ -74,14 +71,14 @@ export function nodeProgram({ root, target, external, folder }: NodeProgramOptio
 					entryFileNames: "[name].cjs",
 					chunkFileNames: "shared-[name]-[hash].cjs",
 					minifyInternalExports: false,
-					// What nodes are made of stays together: calls within a part are plain calls.
+					// Keep the runtime in one part, so that its internal calls are direct.
 					codeSplitting: { groups: [{ name: "core", test: /[\\/](src[\\/](core|shared|main)|node_modules)[\\/]/ }] },
-					// Nothing but spaces and comments goes: every thread is handed its own copy of the text.
+					// Strip only whitespace and comments; size matters because every thread gets a copy of the source.
 					minify: { mangle: false, compress: false, codegen: { removeWhitespace: true } },
 				},
 			});
 			for (const { fileName, code } of chunks) this.emitFile({ type: "asset", fileName: `${folder}/${fileName}`, source: code });
-			this.emitFile({ type: "asset", fileName: `${folder}/parts.json`, source: `${JSON.stringify(partsOf(chunks, modules), null, "\t")}\n` });
+			this.emitFile({ type: "asset", fileName: `${folder}/parts.json`, source: `${JSON.stringify(partsManifest(chunks, modules), null, "\t")}\n` });
 		},
 	};
 }

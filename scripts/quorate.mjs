@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * The command `quorate`, also `npm run -s quorate -- ...`. In a checkout it first builds out/ again when a source is newer.
- * Then it becomes the command line, in this same process, so that signals and exit codes need no passing on.
+ * The `quorate` command, also `npm run -s quorate -- ...`. In a checkout it first rebuilds a stale out/. The CLI then runs in this
+ * process, so signals and exit codes need no forwarding.
  */
 import "./needed-node.mjs";
 import { join } from "node:path";
@@ -10,17 +10,17 @@ import { outDirectory } from "./build-state.mjs";
 import { ensureBuilt, isCheckout } from "./ensure-built.mjs";
 import { endWithNpm, goWhereTyped } from "./under-npm.mjs";
 
-const commandLine = join(outDirectory, "main", "cli.js");
+const cliPath = join(outDirectory, "main", "cli.js");
 
-/** An internal error, in the command line's table of exit codes. */
+/** The CLI's exit code for internal errors. */
 const exitInternal = 70;
 
 endWithNpm();
 if (ensureBuilt()) {
 	goWhereTyped();
-	process.argv[1] = commandLine;
+	process.argv[1] = cliPath;
 	if (!isCheckout) process.env.QUORATE_COMMAND ??= "npx quorate";
-	await import(pathToFileURL(commandLine).href);
+	await import(pathToFileURL(cliPath).href);
 } else {
 	process.exitCode = exitInternal;
 }

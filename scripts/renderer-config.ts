@@ -14,7 +14,7 @@ const contentSecurityPolicy = [
 	"form-action 'none'",
 ].join("; ");
 
-/** At build only: the development server injects a script of its own into the page. */
+/** Build only: the development server injects a script that the policy would block. */
 function contentSecurity(): Plugin {
 	return {
 		name: "quorate:content-security",
@@ -25,8 +25,8 @@ function contentSecurity(): Plugin {
 
 export const rendererConfig = {
 	plugins: [react(), contentSecurity()],
-	// The codec's default build may compile functions from text, which the policy above forbids.
+	// msgpackr's default build may use `new Function`, which the policy forbids.
 	resolve: { alias: { "msgpackr/pack": "msgpackr/index-no-eval", "msgpackr/unpack": "msgpackr/index-no-eval" } },
-	// The page comes from the same machine: one chunk of a megabyte is nothing to warn of.
+	// The page is served locally, so a large chunk needs no warning.
 	build: { minify: true, chunkSizeWarningLimit: 2_048 },
 };

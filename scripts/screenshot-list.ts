@@ -1,4 +1,4 @@
-/** The pictures of the window that the README shows, and what each one shows. Knows no browser. */
+/** Describes the screenshots in the README. Independent of the browser that takes them. */
 import { join } from "node:path";
 
 export const pictureFolder = join(import.meta.dirname, "..", "docs", "screenshots");
@@ -8,28 +8,28 @@ export type Colours = (typeof colours)[number];
 export interface Scene {
 	readonly lab: string;
 	readonly seed: number;
-	/** The instant that is shown: as one writes it, and as the window's clock does. */
+	/** Simulation time shown: `until` as typed into the dialog, `clock` as the window displays it. */
 	readonly until: string;
 	readonly clock: string;
 	readonly stage: string;
-	/** A node in the table, and keys after it. */
+	/** Node to select in the table, followed by `keys` to press. */
 	readonly select?: string;
 	readonly keys?: readonly string[];
-	/** Words that the stage says when all of it is there. */
+	/** Regular expression for text that appears once the stage is fully drawn. */
 	readonly says: string;
 }
 
-/** A step of a lesson, after a student has chosen the answer in this position for each question before it. */
+/** A lesson step, reached by choosing the same option in every earlier question. */
 export interface LessonScene {
 	readonly lesson: string;
 	readonly step: string;
-	/** From 0. */
+	/** Zero-based index of the option. */
 	readonly answer: number;
 }
 
 export interface Picture {
 	readonly name: string;
-	/** Null: the first screen. */
+	/** Null for the start screen. */
 	readonly scene: Scene | LessonScene | null;
 }
 

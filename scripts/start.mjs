@@ -1,6 +1,6 @@
 /**
- * Opens the lab window: as the desktop application where Electron can run, else in a browser, and says
- * in one line why. Words after it (session files) are passed on. Ctrl-C leaves nothing running.
+ * Opens the window in Electron if possible, otherwise in a browser, printing the reason. Arguments (session files) are passed on.
+ * Ctrl-C stops every process.
  */
 import "./needed-node.mjs";
 import { join, resolve } from "node:path";
@@ -15,13 +15,13 @@ const exitInterrupted = 130;
 
 goWhereTyped();
 endWithNpm();
-/** Session files by their whole paths: Electron's program may be running already, in another folder. */
-const words = process.argv.slice(2).map((word) => (!/^(-|file:)/i.test(word) && word.toLowerCase().endsWith(".quorate") ? resolve(word) : word));
+/** Session paths are made absolute, because an Electron instance may already be running in another directory. */
+const args = process.argv.slice(2).map((arg) => (!/^(-|file:)/i.test(arg) && arg.toLowerCase().endsWith(".quorate") ? resolve(arg) : arg));
 
-/** @param {string} why empty: it is said there */
-async function openInBrowser(why) {
-	if (why !== "") process.stderr.write(`quorate: ${why}, so the window opens in a browser\n`);
-	process.argv.splice(2, Infinity, ...words);
+/** @param {string} reason empty if the web host prints the reason itself */
+async function openInBrowser(reason) {
+	if (reason !== "") process.stderr.write(`quorate: ${reason}, so the window opens in a browser\n`);
+	process.argv.splice(2, Infinity, ...args);
 	await import(pathToFileURL(join(outDirectory, "main", "web.js")).href);
 }
 
@@ -34,7 +34,7 @@ async function main() {
 	if (wasInterrupted()) process.exitCode = exitInterrupted;
 	else if (!hasDisplay()) await openInBrowser("");
 	else if (program === null) await openInBrowser("Electron's program cannot be had here");
-	else if (!(await runDesktop(program, words))) await openInBrowser("Electron does not run here");
+	else if (!(await runDesktop(program, args))) await openInBrowser("Electron does not run here");
 }
 
 await main();

@@ -1,15 +1,15 @@
-/** What differs when npm starts a script of ours: npm changes the folder, and stands between the script and the user. */
+/** Workarounds for running under `npm run`, which changes the working directory and does not forward every signal. */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { rootDirectory } from "./build-state.mjs";
 
-const lookMs = 500;
+const pollMs = 500;
 const exitInterrupted = 130;
 
-/** Goes back to the folder in which the user typed the command, so that relative paths mean what the user meant. */
+/** Returns to the directory in which the user ran npm, so that relative paths resolve as expected. */
 export function goWhereTyped() {
-	const typedIn = process.env.INIT_CWD;
-	if (typedIn && resolve(process.cwd()) === resolve(rootDirectory)) process.chdir(typedIn);
+	const initialCwd = process.env.INIT_CWD;
+	if (initialCwd && resolve(process.cwd()) === resolve(rootDirectory)) process.chdir(initialCwd);
 }
 
 /** @param {number} pid */
@@ -18,15 +18,15 @@ function isAlive(pid) {
 		process.kill(pid, 0);
 		return true;
 	} catch {
-		return false; // there is no such process
+		return false; // no such process
 	}
 }
 
 /**
- * npm starts a script by a shell. Most shells become the script; that of Debian waits for it, and outlives npm.
- * @returns {number} the process that stands for npm
+ * npm runs scripts through a shell. Most shells exec the script, but Debian's dash stays as its parent and outlives npm.
+ * @returns {number} the pid of npm
  */
-function npmProcess() {
+function npmPid() {
 	try {
 		const [, name, parent] = /\((.*)\) \S+ (\d+)/s.exec(readFileSync(`/proc/${process.ppid}/stat`, "utf8")) ?? [];
 		return name === "sh" || name === "dash" ? Number(parent) : process.ppid;
@@ -35,16 +35,16 @@ function npmProcess() {
 	}
 }
 
-/** Ends this process when npm has ended: npm passes on an interrupt and a request to end, but not its own death. */
+/** Exits when npm does. npm forwards SIGINT and SIGTERM, but cannot when it is killed itself. */
 export function endWithNpm() {
 	if (process.env.npm_lifecycle_event === undefined) return;
 	const parent = process.ppid;
-	const npm = npmProcess();
+	const npm = npmPid();
 	const timer = setInterval(() => {
 		if (process.ppid === parent && isAlive(npm)) return;
 		clearInterval(timer);
-		// Told to our own handlers, because on Windows a signal to a process ends it before they are called.
+		// Emit instead of kill: on Windows a real signal terminates the process before its handlers run.
 		if (!process.emit("SIGTERM", "SIGTERM")) process.exit(exitInterrupted);
-	}, lookMs);
+	}, pollMs);
 	timer.unref();
 }

@@ -1,6 +1,6 @@
 /**
- * Writes resources/lab.schema.json from the shapes in src/shared/lab. Run it after changing them:
- * `node scripts/write-lab-schema.ts`. A test says when it is due.
+ * `node scripts/write-lab-schema.ts` generates resources/lab.schema.json from the schemas in src/shared/lab. A test fails when the
+ * file is out of date.
  */
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";

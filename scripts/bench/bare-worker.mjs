@@ -1,4 +1,4 @@
-/** A worker that only says that it is there, and waits to be let go. */
+/** Baseline worker: increments the ready counter (word 0), then waits for the release flag (word 1). */
 import { workerData } from "node:worker_threads";
 
 const words = new Int32Array(workerData);

@@ -1,6 +1,5 @@
 /**
- * Two hundred node threads against two hundred bare workers: from nothing until the last of them is
- * there. A node is there when its programs have run their first handler. Run alone:
+ * Start-up time of 200 node threads compared with 200 bare workers. A node is ready once it has run its first handler. Run alone:
  * `node scripts/bench/boot.ts`.
  */
 import { once } from "node:events";
@@ -16,11 +15,11 @@ import { type BenchResult, median, printResult, rounded } from "./result.ts";
 
 const threadCount = 200;
 const repetitions = 3;
-const aimRatio = 1.3;
+const targetRatio = 1.3;
 
 interface Cost {
 	readonly wallMs: number;
-	/** Of all threads of the process together. */
+	/** Summed over all threads. */
 	readonly cpuMs: number;
 }
 
@@ -37,7 +36,7 @@ async function bootBare(): Promise<Cost> {
 	const words = new Int32Array(new SharedArrayBuffer(8));
 	const stop = stopwatch();
 	const workers = Array.from({ length: threadCount }, () => new Worker(new URL("./bare-worker.mjs", import.meta.url), { workerData: words.buffer }));
-	for (let there = Atomics.load(words, 0); there < threadCount; there = Atomics.load(words, 0)) Atomics.wait(words, 0, there);
+	for (let readyCount = Atomics.load(words, 0); readyCount < threadCount; readyCount = Atomics.load(words, 0)) Atomics.wait(words, 0, readyCount);
 	const cost = stop();
 	Atomics.store(words, 1, 1);
 	Atomics.notify(words, 1);
@@ -85,16 +84,16 @@ export async function benchBoot(): Promise<BenchResult> {
 		bare.push(await bootBare());
 		nodes.push(await bootNodes());
 	}
-	const against = (of: keyof Cost): number => rounded(median(nodes.map((cost, index) => cost[of] / (bare[index] as Cost)[of])));
-	const ratios = { wall: against("wallMs"), cpu: against("cpuMs") };
-	const figure = (costs: readonly Cost[]): string =>
+	const ratioToBare = (metric: keyof Cost): number => rounded(median(nodes.map((cost, index) => cost[metric] / (bare[index] as Cost)[metric])));
+	const ratios = { wall: ratioToBare("wallMs"), cpu: ratioToBare("cpuMs") };
+	const formatCosts = (costs: readonly Cost[]): string =>
 		`${Math.round(median(costs.map(({ wallMs }) => wallMs)))} ms wall, ${Math.round(median(costs.map(({ cpuMs }) => cpuMs)))} ms cpu`;
 	return {
 		name: "boot",
 		ratios,
-		aim: `${threadCount} node threads within ${aimRatio}x of ${threadCount} bare workers`,
-		holds: ratios.wall <= aimRatio,
-		note: `nodes ${figure(nodes)}; bare ${figure(bare)}; medians of ${repetitions} interleaved repetitions`,
+		aim: `${threadCount} node threads within ${targetRatio}x of ${threadCount} bare workers`,
+		holds: ratios.wall <= targetRatio,
+		note: `nodes ${formatCosts(nodes)}; bare ${formatCosts(bare)}; medians of ${repetitions} interleaved repetitions`,
 	};
 }
 

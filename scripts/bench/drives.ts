@@ -1,12 +1,12 @@
 /**
- * A year of ten thousand drives, inline on one core, with every copy crossing the simulated lines: for three copies, for
- * six units and three more, and for copysets. Run alone: `node scripts/bench/drives.ts`.
+ * Simulates one year of 10,000 drives inline, with all repair traffic on the simulated network: triple replication, a 6+3 erasure
+ * code, and copysets. Run alone: `node scripts/bench/drives.ts`.
  */
 import { runLab } from "./lab-child.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
 
 const secondsMax = 60;
-const years: readonly (readonly [name: string, settings: readonly string[]])[] = [
+const configurations: readonly (readonly [name: string, settings: readonly string[]])[] = [
 	["3 copies", []],
 	["6+3", ["copies=6+3"]],
 	["3 copies, copysets", ["placement=copysets"]],
@@ -15,14 +15,14 @@ const years: readonly (readonly [name: string, settings: readonly string[]])[] =
 
 export async function benchDrives(): Promise<BenchResult> {
 	const costs: { name: string; wallMs: number; cpuMs: number; events: number; peakBytes: number }[] = [];
-	for (const [name, settings] of years) {
-		const words = ["ten-thousand-drives", "--executor", "inline", "--detail", "summary", ...settings.flatMap((setting) => ["--set", setting])];
-		costs.push({ name, ...(await runLab(words)) });
+	for (const [name, settings] of configurations) {
+		const args = ["ten-thousand-drives", "--executor", "inline", "--detail", "summary", ...settings.flatMap((setting) => ["--set", setting])];
+		costs.push({ name, ...(await runLab(args)) });
 	}
-	const first = costs[0] as (typeof costs)[number];
+	const baseline = costs[0] as (typeof costs)[number];
 	return {
 		name: "drives",
-		ratios: Object.fromEntries(costs.map(({ name, cpuMs }) => [`${name} over 3 copies`, rounded(cpuMs / first.cpuMs)])),
+		ratios: Object.fromEntries(costs.map(({ name, cpuMs }) => [`${name} over 3 copies`, rounded(cpuMs / baseline.cpuMs)])),
 		aim: `the year of ten thousand drives in under ${secondsMax} s on one core`,
 		holds: costs.every(({ cpuMs }) => cpuMs < secondsMax * 1_000),
 		note: costs

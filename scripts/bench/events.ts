@@ -1,6 +1,6 @@
 /**
- * Events a second, with and without threads, and how they grow with nodes and messages; virtual seconds
- * a wall second of a small cluster that keeps in touch. Run alone: `node scripts/bench/events.ts`.
+ * Events per second with the inline and threads executors as nodes and messages grow, and the simulation speed of a small cluster
+ * that exchanges heartbeats. Run alone: `node scripts/bench/events.ts`.
  */
 import { heartbeatLab, inFolder, runLab } from "./lab-child.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
@@ -21,10 +21,10 @@ export async function benchEvents(): Promise<BenchResult> {
 				(times) => [`ring-50, ${times} x messages`, [heartbeatLab(folder, { nodes: 50, period: `${20 / times}ms`, shape: "ring", duration: "10s" })]] as const,
 			),
 		];
-		for (const [name, words] of labs) {
+		for (const [name, args] of labs) {
 			const rates = { inline: 0, threads: 0 };
 			for (const executor of executors) {
-				const { events, wallMs } = await runLab([...words, "--executor", executor]);
+				const { events, wallMs } = await runLab([...args, "--executor", executor]);
 				rates[executor] = (events / wallMs) * 1_000;
 			}
 			ratios[`${name}: inline over threads`] = rounded(rates.inline / rates.threads);
@@ -35,12 +35,12 @@ export async function benchEvents(): Promise<BenchResult> {
 }
 
 export async function benchVirtualSpeed(): Promise<BenchResult> {
-	const speedOf = async (shape: "star" | "all"): Promise<readonly [speed: number, eventsEach: number]> => {
+	const measureSpeed = async (shape: "star" | "all"): Promise<readonly [speed: number, eventsEach: number]> => {
 		const cost = await inFolder((folder) => runLab([heartbeatLab(folder, { nodes: 5, period: "50ms", shape, duration: "1200s" }), "--executor", "inline"]));
 		return [cost.virtualUs / 1_000 / cost.wallMs, cost.events / (cost.virtualUs / 1_000_000)];
 	};
-	const [leader, leaderEvents] = await speedOf("star");
-	const [all, allEvents] = await speedOf("all");
+	const [leader, leaderEvents] = await measureSpeed("star");
+	const [all, allEvents] = await measureSpeed("all");
 	return {
 		name: "virtual-speed",
 		ratios: { virtualOverWall: rounded(leader), virtualOverWallAllToAll: rounded(all) },

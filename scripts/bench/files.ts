@@ -1,6 +1,6 @@
 /**
- * What the file system saves and gives, in megabytes a virtual second and a second of processor time: nine
- * machines, eight users at once, whole copies against Reed-Solomon. Run alone: `node scripts/bench/files.ts`.
+ * Read and write throughput of the file service, per simulated second and per CPU second: nine storage nodes, eight concurrent
+ * users, replication against Reed-Solomon. Run alone: `node scripts/bench/files.ts`.
  */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
@@ -10,12 +10,12 @@ import { compileLab } from "../../src/shared/lab/compile.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
 
 const virtualSeconds = 2;
-/** Before that a leader is elected and the machines are known. */
+/** Covers leader election and the registration of storage nodes. */
 const warmUpSeconds = 3;
 type Layout = "3 copies" | "1 copy" | "code";
 
-function text(layout: Layout): string {
-	const kept = layout === "code" ? "layout: code" : `copies: ${layout === "1 copy" ? 1 : 3}`;
+function labText(layout: Layout): string {
+	const layoutConfig = layout === "code" ? "layout: code" : `copies: ${layout === "1 copy" ? 1 : 3}`;
 	return `
 format: 1
 id: files-bench
@@ -26,7 +26,7 @@ nodes:
   - name: names-{n}
     count: 3
     services:
-      - { service: files-steward, config: { ${kept}, blockBytes: 262144, packetBytes: 65536, chunkBytes: 4096, round: 500ms, trash: 1s } }
+      - { service: files-steward, config: { ${layoutConfig}, blockBytes: 262144, packetBytes: 65536, chunkBytes: 4096, round: 500ms, trash: 1s } }
       - { service: store, config: { electionTimeout: 300ms, heartbeat: 100ms } }
   - name: drives-{n}
     count: 9
@@ -49,17 +49,17 @@ interface Figures {
 }
 
 const measuredId = kindId("measured");
-const measured = { name: offsetOf("measured", "name"), value: offsetOf("measured", "value") };
+const measuredOffsets = { name: offsetOf("measured", "name"), value: offsetOf("measured", "value") };
 
 function run(layout: Layout): Figures {
-	const { plan } = compileLab({ text: text(layout), fileName: "files-bench.yaml", services: registry.values(), overrides: {} });
+	const { plan } = compileLab({ text: labText(layout), fileName: "files-bench.yaml", services: registry.values(), overrides: {} });
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	const bytes = { "files-user.savedBytes": 0, "files-user.openedBytes": 0 };
 	kernel.log.observe({
 		kindIds: new Set([measuredId]),
 		onEvent(words, start) {
-			const name = plan.names[words[start + measured.name] as number] as keyof typeof bytes;
-			if (name in bytes && readUs(words, start + recordAtWord) >= warmUpSeconds * 1_000_000) bytes[name] += readUs(words, start + measured.value);
+			const name = plan.names[words[start + measuredOffsets.name] as number] as keyof typeof bytes;
+			if (name in bytes && readUs(words, start + recordAtWord) >= warmUpSeconds * 1_000_000) bytes[name] += readUs(words, start + measuredOffsets.value);
 		},
 	});
 	kernel.advance({ untilUs: warmUpSeconds * 1_000_000 });
@@ -74,20 +74,20 @@ export async function benchFiles(): Promise<BenchResult> {
 	const one = run("1 copy");
 	const code = run("code");
 	const figures = [["3 copies", three] as const, ["1 copy", one] as const, ["code", code] as const];
-	const total = ({ savedMb, openedMb }: Figures): number => savedMb + openedMb;
+	const totalMb = ({ savedMb, openedMb }: Figures): number => savedMb + openedMb;
 	return {
 		name: "files",
 		ratios: {
-			threeCopiesOverOneVirtual: rounded(total(three) / total(one)),
-			codeOverThreeCopiesVirtual: rounded(total(code) / total(three)),
-			codeOverThreeCopiesCpu: rounded(total(code) / code.cpuSeconds / (total(three) / three.cpuSeconds)),
+			threeCopiesOverOneVirtual: rounded(totalMb(three) / totalMb(one)),
+			codeOverThreeCopiesVirtual: rounded(totalMb(code) / totalMb(three)),
+			codeOverThreeCopiesCpu: rounded(totalMb(code) / code.cpuSeconds / (totalMb(three) / three.cpuSeconds)),
 		},
 		aim: "none: megabytes saved and opened a second, and what copies and codes cost",
-		holds: total(three) > 0,
+		holds: totalMb(three) > 0,
 		note: figures
-			.map(([layout, each]) => {
-				const perVirtual = `${rounded(each.savedMb / virtualSeconds)} MB saved and ${rounded(each.openedMb / virtualSeconds)} MB opened a virtual second`;
-				return `${layout}: ${perVirtual}, ${rounded(total(each) / each.cpuSeconds)} MB a second of processor time`;
+			.map(([layout, figure]) => {
+				const perVirtual = `${rounded(figure.savedMb / virtualSeconds)} MB saved and ${rounded(figure.openedMb / virtualSeconds)} MB opened a virtual second`;
+				return `${layout}: ${perVirtual}, ${rounded(totalMb(figure) / figure.cpuSeconds)} MB a second of processor time`;
 			})
 			.join("; "),
 	};

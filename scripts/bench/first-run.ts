@@ -1,6 +1,6 @@
 /**
- * How long a newcomer waits for the program: from the page's address to a run that goes on, and from the click that starts
- * it. Also the memory that the program and its browser have taken up to then: a small computer has 4 GB.
+ * First-run latency: from launch to the start page, and from the first click to a running lab. Also the peak memory of host and
+ * browser, which must fit a 4 GB computer.
  */
 import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
@@ -13,20 +13,21 @@ import { serve, startLab, viewport } from "./window.ts";
 const secondsMax = 10;
 const memoryMbMax = 4_096;
 
-/** The most that each process below this one has had at a time, added up. What processes share counts several times. */
+/** Sum of the peak resident memory of all descendant processes. Shared pages count once per process. */
 function peakMb(): number {
 	const statuses = readdirSync("/proc").flatMap((name) => {
 		if (!/^\d+$/.test(name)) return [];
 		try {
 			const text = readFileSync(`/proc/${name}/status`, "utf8");
-			const number = (field: string): number => Number(new RegExp(`^${field}:\\s+(\\d+)`, "m").exec(text)?.[1] ?? 0);
-			return [{ id: Number(name), parent: number("PPid"), peakKb: number("VmHWM") }];
+			const readField = (field: string): number => Number(new RegExp(`^${field}:\\s+(\\d+)`, "m").exec(text)?.[1] ?? 0);
+			return [{ id: Number(name), parent: readField("PPid"), peakKb: readField("VmHWM") }];
 		} catch {
-			return []; // it has just ended
+			return []; // the process has just exited
 		}
 	});
-	const below = (parent: number): number => statuses.filter((one) => one.parent === parent).reduce((sum, { id, peakKb }) => sum + peakKb + below(id), 0);
-	return rounded(below(process.pid) / 1_024);
+	const descendantsKb = (parent: number): number =>
+		statuses.filter((status) => status.parent === parent).reduce((sum, { id, peakKb }) => sum + peakKb + descendantsKb(id), 0);
+	return rounded(descendantsKb(process.pid) / 1_024);
 }
 
 export async function benchFirstRun(): Promise<BenchResult> {

@@ -1,4 +1,4 @@
-/** Runs a lab in a process of its own, through the command line that people use, and tells what it cost. */
+/** Runs a lab through the CLI in a child process and reports its cost. */
 import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,7 +14,7 @@ export interface LabCost {
 	readonly messages: number;
 	readonly digest: string;
 	readonly peakBytes: number;
-	/** Of all threads: what a busy machine does not change. */
+	/** Summed over all threads; unaffected by other load on the machine. */
 	readonly cpuMs: number;
 	readonly checksHold: boolean;
 }
@@ -23,20 +23,20 @@ export interface ChildOptions {
 	readonly isOnOneCore?: boolean;
 }
 
-/** The command that keeps a program on one core, where the system has one for that. */
+/** Pins a command to one core where `taskset` is available. */
 export function onOneCore(command: readonly string[]): readonly string[] {
 	return existsSync("/usr/bin/taskset") ? ["/usr/bin/taskset", "-c", "0", ...command] : command;
 }
 
-/** Runs a program of ours. @returns its exit code, the last line it wrote, and what it cost */
+/** Runs a Node script. @returns its exit code, last line of output, peak memory and CPU time */
 export async function runProgram(
 	program: string,
-	words: readonly string[],
+	args: readonly string[],
 	{ isOnOneCore = false }: ChildOptions = {},
 ): Promise<{ code: number | null; last: string; peakBytes: number; cpuMs: number }> {
-	const command = [process.execPath, join(import.meta.dirname, "with-peak.mjs"), program, ...words];
-	const [first, ...others] = isOnOneCore ? onOneCore(command) : command;
-	const child = spawn(first as string, others, { stdio: ["ignore", "pipe", "inherit", "pipe"] });
+	const command = [process.execPath, join(import.meta.dirname, "with-peak.mjs"), program, ...args];
+	const [executable, ...executableArgs] = isOnOneCore ? onOneCore(command) : command;
+	const child = spawn(executable as string, executableArgs, { stdio: ["ignore", "pipe", "inherit", "pipe"] });
 	const [out, cost] = [child.stdout, child.stdio[3]].map((stream) => {
 		const chunks: string[] = [];
 		(stream as NodeJS.ReadableStream).setEncoding("utf8").on("data", (chunk: string) => chunks.push(chunk));
@@ -46,10 +46,10 @@ export async function runProgram(
 	return { code, last: out.join("").trimEnd().split("\n").pop() ?? "", ...(JSON.parse(cost.join("")) as { peakBytes: number; cpuMs: number }) };
 }
 
-/** @param words after `quorate run`; `--json` and `--speed max` are added */
-export async function runLab(words: readonly string[], options: ChildOptions = {}): Promise<LabCost> {
-	const { code, last, peakBytes, cpuMs } = await runProgram(cli, ["run", ...words, "--speed", "max", "--json"], options);
-	if (![0, 1, 4, 5].includes(code ?? -1)) throw new Error(`quorate run ${words.join(" ")} ended with ${code}`);
+/** @param args arguments of `quorate run`; `--json` and `--speed max` are added */
+export async function runLab(args: readonly string[], options: ChildOptions = {}): Promise<LabCost> {
+	const { code, last, peakBytes, cpuMs } = await runProgram(cli, ["run", ...args, "--speed", "max", "--json"], options);
+	if (![0, 1, 4, 5].includes(code ?? -1)) throw new Error(`quorate run ${args.join(" ")} ended with ${code}`);
 	const result = JSON.parse(last) as {
 		wallMs: number;
 		virtualUs: number;
@@ -62,7 +62,7 @@ export async function runLab(words: readonly string[], options: ChildOptions = {
 	return { wallMs, virtualUs, events, digest, messages: result.messages.sent, peakBytes, cpuMs, checksHold: result.checks.every(({ ok }) => ok) };
 }
 
-/** A folder for files that are gone afterwards. */
+/** Runs `work` in a temporary folder and deletes it afterwards. */
 export async function inFolder<Result>(work: (folder: string) => Promise<Result>): Promise<Result> {
 	const folder = mkdtempSync(join(tmpdir(), "quorate-bench-"));
 	try {
@@ -75,23 +75,23 @@ export async function inFolder<Result>(work: (folder: string) => Promise<Result>
 export interface Heartbeats {
 	readonly nodes: number;
 	readonly period: string;
-	/** Who pings whom: each its neighbour, the first one the others (as a leader does), or everybody everybody through a switch. */
+	/** Who pings whom. `ring`: each node its neighbour; `star`: the first node all others; `all`: every pair, through a switch. */
 	readonly shape: "ring" | "star" | "all";
 	readonly duration: string;
 }
 
-/** A lab of nodes that ping each other, and answer, and do nothing else. */
+/** YAML of a lab whose nodes only ping each other. */
 export function heartbeatText({ nodes, period, shape, duration }: Heartbeats): string {
 	const names = Array.from({ length: nodes }, (_, index) => `n-${index + 1}`);
 	const peersOf = (index: number): string[] => {
 		if (shape === "ring") return [names[(index + 1) % nodes] as string];
 		return shape === "star" && index > 0 ? [] : names.filter((_, other) => other !== index);
 	};
-	const physics = "latency: 1ms, jitter: uniform 500us";
-	const linksOf = {
-		ring: () => names.map((name, index) => `  - { between: [${name}, ${names[(index + 1) % nodes]}], ${physics} }`),
-		star: () => names.slice(1).map((name) => `  - { between: [${names[0]}, ${name}], ${physics} }`),
-		all: () => [`  - { between: [n-*, hub], ${physics} }`],
+	const linkConfig = "latency: 1ms, jitter: uniform 500us";
+	const linksByShape = {
+		ring: () => names.map((name, index) => `  - { between: [${name}, ${names[(index + 1) % nodes]}], ${linkConfig} }`),
+		star: () => names.slice(1).map((name) => `  - { between: [${names[0]}, ${name}], ${linkConfig} }`),
+		all: () => [`  - { between: [n-*, hub], ${linkConfig} }`],
 	};
 	return [
 		"format: 1",
@@ -108,14 +108,14 @@ export function heartbeatText({ nodes, period, shape, duration }: Heartbeats): s
 			`      - { service: ping, config: { peers: [${peersOf(index).join(", ")}], period: ${period}, timeout: 1s } }`,
 		]),
 		"links:",
-		...linksOf[shape](),
+		...linksByShape[shape](),
 		"",
 	].join("\n");
 }
 
-/** @returns the path of the lab's file */
-export function heartbeatLab(folder: string, heartbeats: Heartbeats): string {
-	const path = join(folder, `heartbeats-${heartbeats.nodes}-${heartbeats.period}-${heartbeats.shape}.yaml`);
-	writeFileSync(path, heartbeatText(heartbeats));
+/** Writes the lab to `folder`. @returns its path */
+export function heartbeatLab(folder: string, options: Heartbeats): string {
+	const path = join(folder, `heartbeats-${options.nodes}-${options.period}-${options.shape}.yaml`);
+	writeFileSync(path, heartbeatText(options));
 	return path;
 }

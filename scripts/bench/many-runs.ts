@@ -1,6 +1,6 @@
 /**
- * Eight runs go on at full speed, and a window shows one of them: how long a question about its timeline takes, compared with
- * the same question while no other run goes on. Run alone: `node scripts/bench/many-runs.ts`.
+ * Latency of a timeline query on the watched run, alone and beside seven other runs at full speed. Run alone: `node
+ * scripts/bench/many-runs.ts`.
  */
 import { inFolder } from "./lab-child.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";

@@ -1,6 +1,6 @@
 /**
- * Marks 200 hand-ins of ten simulated minutes each, in 25 runs, through the command line that teachers use. Fifty of them
- * are marked before, to see whether memory grows with their number. Run alone: `node scripts/bench/marking.ts`.
+ * Marks 200 hand-ins of ten simulated minutes (25 runs) each through the CLI. A first pass with 50 shows whether memory grows with
+ * their number. Run alone: `node scripts/bench/marking.ts`.
  */
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
@@ -16,14 +16,13 @@ import { runProgram } from "./lab-child.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
 
 const cli = join(import.meta.dirname, "..", "..", "out", "main", "cli.js");
-const [few, many] = [50, 200];
+const [smallCount, largeCount] = [50, 200];
 const runs = 25;
 const growthMax = 1.15;
 
 const question = (run: number): string => `:::number{#sent-${run} answer="count messageSent"}\nHow many messages were sent?\n:::\n`;
 
-/** Each run of the lab `split-brain` has 24 seconds. */
-/** The late cuts make the runs distinct: a hand-in stores equal runs once. */
+/** Each run lasts 24 s. The late cuts make the runs distinct, because a hand-in stores equal runs once. */
 const lesson = `---
 title: Ten minutes
 summary: Many runs, and a question about each.
@@ -37,17 +36,17 @@ ${Array.from({ length: runs }, (_, run) => `\n## After run ${run + 1}\n\n${quest
 
 const seedOf = ({ assignment }: AssignmentKey, name: string): number => casesOf(assignment, { name, number: "" })[0]?.seed ?? 0;
 
-/** One hand-in is made for each seed; the others with this seed are copies under their own names. */
-function handInAs(key: AssignmentKey, folder: string, made: Map<number, string>, name: string): void {
+/** Creates a student's hand-in. Only the first for each seed is simulated; the rest are copies under another name. */
+function createHandIn(key: AssignmentKey, folder: string, pathsBySeed: Map<number, string>, name: string): void {
 	const seed = seedOf(key, name);
-	const first = made.get(seed);
-	if (first === undefined) {
+	const templatePath = pathsBySeed.get(seed);
+	if (templatePath === undefined) {
 		const answers = Object.fromEntries(Array.from({ length: runs }, (_, run) => [`sent-${run + 1}`, "3"]));
-		made.set(seed, handInOf({ folder, key, student: { name, number: "" }, answers }));
+		pathsBySeed.set(seed, handInOf({ folder, key, student: { name, number: "" }, answers }));
 		return;
 	}
 	const path = join(folder, `${name}.quorate`);
-	copyFileSync(first, path);
+	copyFileSync(templatePath, path);
 	const session = openSession(path, { depth: "structure" });
 	const handIn = session.field(handInField) as unknown as HandIn;
 	session.close();
@@ -63,11 +62,11 @@ export async function benchMarking(): Promise<BenchResult> {
 		const keyFile = join(folder, "key.json");
 		writeFileSync(keyFile, JSON.stringify(key));
 		const costs: { seconds: number; peakBytes: number; cpuMs: number }[] = [];
-		for (const count of [few, many]) {
+		for (const count of [smallCount, largeCount]) {
 			const handIns = join(folder, String(count));
 			mkdirSync(handIns);
-			const made = new Map<number, string>();
-			for (let student = 0; student < count; student++) handInAs(key, handIns, made, `Student ${student}`);
+			const pathsBySeed = new Map<number, string>();
+			for (let student = 0; student < count; student++) createHandIn(key, handIns, pathsBySeed, `Student ${student}`);
 			const startMs = performance.now();
 			const { code, last, peakBytes, cpuMs } = await runProgram(cli, ["mark", handIns, "--key", keyFile, "--out", join(folder, `${count}.csv`)]);
 			if (code !== 0) throw new Error(`marking ended with ${code}: ${last}`);
@@ -77,10 +76,10 @@ export async function benchMarking(): Promise<BenchResult> {
 		const growth = large.peakBytes / small.peakBytes;
 		return {
 			name: "marking",
-			ratios: { [`memory for ${many} over ${few} hand-ins`]: rounded(growth) },
+			ratios: { [`memory for ${largeCount} over ${smallCount} hand-ins`]: rounded(growth) },
 			aim: `memory that does not grow with the number of hand-ins (at most ${growthMax})`,
 			holds: growth <= growthMax,
-			note: `${many} hand-ins of ten simulated minutes: ${rounded(large.seconds)} s on ${availableParallelism()} cores, ${rounded(large.cpuMs / 1_000)} s of processor, ${Math.round(large.peakBytes / 1e6)} MB`,
+			note: `${largeCount} hand-ins of ten simulated minutes: ${rounded(large.seconds)} s on ${availableParallelism()} cores, ${rounded(large.cpuMs / 1_000)} s of processor, ${Math.round(large.peakBytes / 1e6)} MB`,
 		};
 	} finally {
 		rmSync(folder, { recursive: true, force: true });

@@ -1,6 +1,6 @@
 /**
- * A million visitors through fifty servers, as in `simulators.ts`: on one thread, in groups and with a thread a node, and how
- * time and memory grow from a hundred thousand at the same rate. Run alone: `node scripts/bench/million.ts`.
+ * A million visitors on fifty servers (the workload of `simulators.ts`). Compares the inline, groups and threads executors, and how
+ * time and memory grow from 100,000 visitors at the same rate. Run alone: `node scripts/bench/million.ts`.
  */
 import { join } from "node:path";
 import { runLab, runProgram } from "./lab-child.ts";
@@ -9,8 +9,8 @@ import { frontDoor } from "./simulators.ts";
 
 const memoryGrowthMax = 1.15;
 const groupsRatioMax = 1.3;
-const few = frontDoor(100_000);
-const many = frontDoor(1_000_000);
+const smallArgs = frontDoor(100_000);
+const largeArgs = frontDoor(1_000_000);
 
 export async function benchMillion(): Promise<BenchResult> {
 	const bareMs: number[] = [];
@@ -20,10 +20,10 @@ export async function benchMillion(): Promise<BenchResult> {
 	const digests = new Set<string>();
 	for (let round = 0; round < 3; round++) {
 		bareMs.push((await runProgram(join(import.meta.dirname, "bare-loop.ts"), [])).cpuMs);
-		const inline = await runLab([...few, "--executor", "inline"]);
-		const groups = await runLab([...few, "--executor", "groups"]);
-		const threads = await runLab([...few, "--executor", "threads"]);
-		const million = await runLab([...many, "--executor", "inline"]);
+		const inline = await runLab([...smallArgs, "--executor", "inline"]);
+		const groups = await runLab([...smallArgs, "--executor", "groups"]);
+		const threads = await runLab([...smallArgs, "--executor", "threads"]);
+		const million = await runLab([...largeArgs, "--executor", "inline"]);
 		small.inline.push(inline.wallMs);
 		small.groups.push(groups.wallMs);
 		small.threads.push(threads.wallMs);

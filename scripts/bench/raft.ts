@@ -1,6 +1,6 @@
 /**
- * Entries that Raft commits, a virtual second, a second on the wall and a second of processor time, with three, five
- * and seven servers and clients that write as fast as they are answered. Run alone: `node scripts/bench/raft.ts`.
+ * Raft commit throughput per simulated, wall and CPU second, with 3, 5 and 7 servers and closed-loop clients. Run alone: `node
+ * scripts/bench/raft.ts`.
  */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
@@ -9,10 +9,10 @@ import { compileLab } from "../../src/shared/lab/compile.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
 
 const virtualSeconds = 10;
-/** Before that a leader is elected. */
+/** Covers leader election. */
 const warmUpSeconds = 2;
 
-function text(servers: number): string {
+function labText(servers: number): string {
 	return `
 format: 1
 id: raft-bench
@@ -31,37 +31,37 @@ links:
 `;
 }
 
-interface Figure {
+interface Measurement {
 	readonly commits: number;
 	readonly wallSeconds: number;
 	readonly cpuSeconds: number;
 	readonly events: number;
 }
 
-function commitsOf(servers: number): Figure {
-	const { plan } = compileLab({ text: text(servers), fileName: "raft-bench.yaml", services: registry.values() });
+function measureCommits(servers: number): Measurement {
+	const { plan } = compileLab({ text: labText(servers), fileName: "raft-bench.yaml", services: registry.values() });
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	const committed = (): number => Math.max(...plan.nodes.slice(0, servers).map((_, node) => kernel.inspect(node)?.store?.commit as number));
 	kernel.advance({ untilUs: warmUpSeconds * 1_000_000 });
 	const [before, events] = [committed(), kernel.log.eventCount];
-	const [started, startedMs] = [process.cpuUsage(), performance.now()];
+	const [startedCpu, startedMs] = [process.cpuUsage(), performance.now()];
 	kernel.advance({ untilUs: plan.untilUs });
-	const { user, system } = process.cpuUsage(started);
+	const { user, system } = process.cpuUsage(startedCpu);
 	const wallSeconds = (performance.now() - startedMs) / 1_000;
 	return { commits: committed() - before, wallSeconds, cpuSeconds: (user + system) / 1e6, events: kernel.log.eventCount - events };
 }
 
 export function benchRaft(): Promise<BenchResult> {
-	commitsOf(3);
-	const figures = [3, 5, 7].map((servers) => ({ servers, ...commitsOf(servers) }));
+	measureCommits(3);
+	const figures = [3, 5, 7].map((servers) => ({ servers, ...measureCommits(servers) }));
 	const three = figures[0] as (typeof figures)[number];
-	const perCpu = ({ commits, cpuSeconds }: Figure): number => commits / cpuSeconds;
+	const commitsPerCpuSecond = ({ commits, cpuSeconds }: Measurement): number => commits / cpuSeconds;
 	return Promise.resolve({
 		name: "raft",
 		ratios: Object.fromEntries(
 			figures.flatMap((figure) => [
 				[`commits a virtual second, ${figure.servers} servers over 3`, rounded(figure.commits / three.commits)],
-				[`commits a processor second, ${figure.servers} servers over 3`, rounded(perCpu(figure) / perCpu(three))],
+				[`commits a processor second, ${figure.servers} servers over 3`, rounded(commitsPerCpuSecond(figure) / commitsPerCpuSecond(three))],
 			]),
 		),
 		aim: "none: how it grows with the group",

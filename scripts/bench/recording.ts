@@ -1,7 +1,4 @@
-/**
- * What it costs to keep a run: recording at detail `full` against no recording, in turn. Run alone:
- * `node scripts/bench/recording.ts`.
- */
+/** Overhead of recording at detail `full`, measured in interleaved pairs of runs. Run alone: `node scripts/bench/recording.ts`. */
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { inFolder, runLab } from "./lab-child.ts";
@@ -10,17 +7,17 @@ import { type BenchResult, median, printResult, rounded } from "./result.ts";
 const pairs = 5;
 
 export async function benchRecording(): Promise<BenchResult> {
-	const words = ["front-door", "--executor", "inline", "--set", "servers=20", "--set", "ratePerSecond=2000", "--until", "40s"];
+	const args = ["front-door", "--executor", "inline", "--set", "servers=20", "--set", "ratePerSecond=2000", "--until", "40s"];
 	const ratios: number[] = [];
 	const figures: string[] = [];
 	await inFolder(async (folder) => {
 		for (let pair = 0; pair < pairs; pair++) {
 			const path = join(folder, `run-${pair}.quorate`);
-			const plain = await runLab(words);
-			const kept = await runLab([...words, "--save", path, "--detail", "full"]);
-			if (plain.digest !== kept.digest) throw new Error("recording changed the run");
-			ratios.push(kept.wallMs / plain.wallMs);
-			figures.push(`${Math.round(plain.wallMs)} and ${Math.round(kept.wallMs)} ms, ${Math.round(statSync(path).size / 1e6)} MB of ${plain.events} events`);
+			const plain = await runLab(args);
+			const recorded = await runLab([...args, "--save", path, "--detail", "full"]);
+			if (plain.digest !== recorded.digest) throw new Error("recording changed the run");
+			ratios.push(recorded.wallMs / plain.wallMs);
+			figures.push(`${Math.round(plain.wallMs)} and ${Math.round(recorded.wallMs)} ms, ${Math.round(statSync(path).size / 1e6)} MB of ${plain.events} events`);
 		}
 	});
 	const slowdown = median(ratios);

@@ -1,13 +1,13 @@
-/** What one part of the benchmark tells, and the few figures all parts share. */
+/** The result format of all benchmarks, and shared statistics helpers. */
 
 export interface BenchResult {
 	readonly name: string;
-	/** Measured in one run, side by side; above or below 1 as the name of each says. */
+	/** Comparisons measured side by side in one invocation. */
 	readonly ratios: { readonly [name: string]: number };
-	/** The aim, in words. */
+	/** The target, as text. `holds` is true if it was met. */
 	readonly aim: string;
 	readonly holds: boolean;
-	/** Absolute figures and whatever a reader must know to believe the ratios. */
+	/** Absolute figures and the conditions of the measurement. */
 	readonly note: string;
 }
 
@@ -17,12 +17,12 @@ export function median(values: readonly number[]): number {
 	return sorted.length % 2 === 1 ? (sorted[middle] as number) : ((sorted[middle - 1] as number) + (sorted[middle] as number)) / 2;
 }
 
-/** Two decimals, as a number. */
+/** Rounds to two decimals. */
 export function rounded(value: number): number {
 	return Math.round(value * 100) / 100;
 }
 
-/** What a part prints when it is run alone. */
+/** Output of a benchmark that is run alone. */
 export function printResult(result: BenchResult): void {
 	process.stdout.write(`${JSON.stringify(result, null, "\t")}\n`);
 }

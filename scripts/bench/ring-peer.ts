@@ -1,4 +1,4 @@
-/** The consuming thread of the ring's benchmark. */
+/** Consumer thread of the ring buffer benchmark. */
 import { parentPort } from "node:worker_threads";
 import { consume, type makeObject, sumObject, type Way } from "./ring-ways.ts";
 
@@ -12,7 +12,7 @@ let framesLeft = 0;
 let sum = 0;
 
 parentPort?.on("message", (message: PeerTask | ReturnType<typeof makeObject>) => {
-	if ("way" in message) {
+	if ("frames" in message) {
 		if (message.way === "postMessage" || message.memory === null) {
 			framesLeft = message.frames;
 			sum = 0;

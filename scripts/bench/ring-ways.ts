@@ -1,48 +1,48 @@
 /**
- * The ways of carrying frames of 64 bytes from one thread to another that the ring is measured
- * against: both ends of each. Every word is written by the producer and read by the consumer.
+ * Producers and consumers for the shared-memory transports that the ring benchmark compares. Frames have 64 bytes, and every word is
+ * written and read.
  */
 import { RingBuffer } from "ringbuf.js";
 import { type RingPlace, RingReader, RingWriter, ringFootprintBytes } from "../../src/core/ring-buffer.ts";
 
 const frameWords = 16;
 const ringBytes = 65_536;
-/** Frames between two publications: about what a busy node says in one window. */
+/** Frames per publish: about what a busy node emits in one window. */
 const batchFrames = 64;
 const spins = 2_000;
-const patienceMs = 10_000;
+const timeoutMs = 10_000;
 
 export type Way = "ring" | "ringbuf" | "ringbufBatched";
 
-export function makeMemory(way: Way): SharedArrayBuffer {
-	return way === "ring" ? new SharedArrayBuffer(ringFootprintBytes(ringBytes)) : RingBuffer.getStorageForCapacity(ringBytes / 4, Int32Array);
+export function makeMemory(transport: Way): SharedArrayBuffer {
+	return transport === "ring" ? new SharedArrayBuffer(ringFootprintBytes(ringBytes)) : RingBuffer.getStorageForCapacity(ringBytes / 4, Int32Array);
 }
 
-export function produce(way: Way, memory: SharedArrayBuffer, frames: number): void {
-	if (way === "ring") produceRing({ memory, offsetBytes: 0, dataBytes: ringBytes }, frames);
-	else produceRingbuf(memory, frames, way === "ringbuf" ? 1 : batchFrames);
+export function produce(transport: Way, memory: SharedArrayBuffer, frames: number): void {
+	if (transport === "ring") produceRing({ memory, offsetBytes: 0, dataBytes: ringBytes }, frames);
+	else produceRingbuf(memory, frames, transport === "ringbuf" ? 1 : batchFrames);
 }
 
-/** @returns the sum of all words, 32 bits */
-export function consume(way: Way, memory: SharedArrayBuffer, frames: number): number {
-	if (way === "ring") return consumeRing({ memory, offsetBytes: 0, dataBytes: ringBytes }, frames);
-	return consumeRingbuf(memory, frames, way === "ringbuf" ? 1 : batchFrames);
+/** @returns the 32-bit sum of all words */
+export function consume(transport: Way, memory: SharedArrayBuffer, frames: number): number {
+	if (transport === "ring") return consumeRing({ memory, offsetBytes: 0, dataBytes: ringBytes }, frames);
+	return consumeRingbuf(memory, frames, transport === "ringbuf" ? 1 : batchFrames);
 }
 
-/** What `consume` must find. */
+/** The checksum that `consume` must return. */
 export function expectedSum(frames: number): number {
 	let sum = 0;
 	for (let frame = 0; frame < frames; frame++) for (let word = 0; word < frameWords; word++) sum = (sum + frame + word) | 0;
 	return sum;
 }
 
-function produceRing(place: RingPlace, frames: number): void {
-	const writer = new RingWriter(place);
+function produceRing(location: RingPlace, frames: number): void {
+	const writer = new RingWriter(location);
 	const words = writer.words;
 	for (let frame = 0; frame < frames; frame++) {
 		let start = writer.reserve(frameWords);
 		while (start < 0) {
-			writer.waitForRoom(spins, patienceMs);
+			writer.waitForRoom(spins, timeoutMs);
 			start = writer.reserve(frameWords);
 		}
 		for (let word = 0; word < frameWords; word++) words[start + word] = frame + word;
@@ -52,14 +52,14 @@ function produceRing(place: RingPlace, frames: number): void {
 	writer.publish();
 }
 
-function consumeRing(place: RingPlace, frames: number): number {
-	const reader = new RingReader(place);
+function consumeRing(location: RingPlace, frames: number): number {
+	const reader = new RingReader(location);
 	const words = reader.words;
 	let sum = 0;
 	for (let frame = 0; frame < frames; frame++) {
 		let start = reader.next();
 		while (start < 0) {
-			reader.waitForFrame(spins, patienceMs);
+			reader.waitForFrame(spins, timeoutMs);
 			start = reader.next();
 		}
 		for (let word = 0; word < reader.length; word++) sum = (sum + (words[start + word] as number)) | 0;
@@ -69,29 +69,29 @@ function consumeRing(place: RingPlace, frames: number): number {
 	return sum;
 }
 
-function produceRingbuf(memory: SharedArrayBuffer, frames: number, framesAtOnce: number): void {
+function produceRingbuf(memory: SharedArrayBuffer, frames: number, batchSize: number): void {
 	const ring = new RingBuffer(memory, Int32Array);
-	const batch = new Int32Array(frameWords * framesAtOnce);
-	for (let frame = 0; frame < frames; frame += framesAtOnce) {
-		for (let index = 0; index < framesAtOnce; index++) for (let word = 0; word < frameWords; word++) batch[index * frameWords + word] = frame + index + word;
+	const batch = new Int32Array(frameWords * batchSize);
+	for (let frame = 0; frame < frames; frame += batchSize) {
+		for (let index = 0; index < batchSize; index++) for (let word = 0; word < frameWords; word++) batch[index * frameWords + word] = frame + index + word;
 		let sent = 0;
 		while (sent < batch.length) sent += ring.push(batch, batch.length - sent, sent);
 	}
 }
 
-function consumeRingbuf(memory: SharedArrayBuffer, frames: number, framesAtOnce: number): number {
+function consumeRingbuf(memory: SharedArrayBuffer, frames: number, batchSize: number): number {
 	const ring = new RingBuffer(memory, Int32Array);
-	const batch = new Int32Array(frameWords * framesAtOnce);
+	const batch = new Int32Array(frameWords * batchSize);
 	let sum = 0;
-	for (let frame = 0; frame < frames; frame += framesAtOnce) {
-		let got = 0;
-		while (got < batch.length) got += ring.pop(batch, batch.length - got, got);
+	for (let frame = 0; frame < frames; frame += batchSize) {
+		let received = 0;
+		while (received < batch.length) received += ring.pop(batch, batch.length - received, received);
 		for (let index = 0; index < batch.length; index++) sum = (sum + (batch[index] as number)) | 0;
 	}
 	return sum;
 }
 
-/** An object that says what a frame of 64 bytes says. */
+/** An object with the content of one frame, for `postMessage`. */
 export function makeObject(frame: number) {
 	return {
 		kind: frame,

@@ -1,6 +1,6 @@
 /**
- * All measurements, one after the other on an otherwise quiet machine: prints each with its aim and
- * writes them as JSON. `node scripts/bench/run.ts [--out FILE] [NAME...]`.
+ * Runs the benchmarks in sequence, prints each with its target and writes the results as JSON. Needs an idle machine. `node
+ * scripts/bench/run.ts [--out FILE] [NAME...]`.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -23,7 +23,7 @@ import { benchTracing } from "./tracing.ts";
 import { benchWindow } from "./window.ts";
 import { benchWindowMemory } from "./window-memory.ts";
 
-const parts: { readonly [name: string]: () => Promise<BenchResult> } = {
+const benchmarks: { readonly [name: string]: () => Promise<BenchResult> } = {
 	ring: benchRing,
 	boot: benchBoot,
 	events: benchEvents,
@@ -42,10 +42,10 @@ const parts: { readonly [name: string]: () => Promise<BenchResult> } = {
 	"first-run": () => benchFirstRun(),
 	"window-memory": () => benchWindowMemory(),
 };
-/** Ten minutes long: measured only when it is asked for. */
+/** Benchmarks that take too long (ten minutes) to run by default. */
 const onlyWhenNamed: ReadonlySet<string> = new Set(["window-memory"]);
 
-function show({ name, ratios, aim, holds, note }: BenchResult): void {
+function printSummary({ name, ratios, aim, holds, note }: BenchResult): void {
 	process.stdout.write(`${name}: ${holds ? "holds" : "MISSED"}\n  aim     ${aim}\n`);
 	for (const [ratio, value] of Object.entries(ratios)) process.stdout.write(`  ratio   ${ratio}: ${value}\n`);
 	process.stdout.write(`  note    ${note}\n\n`);
@@ -53,16 +53,16 @@ function show({ name, ratios, aim, holds, note }: BenchResult): void {
 
 const defaultOut = join(import.meta.dirname, "..", "..", "bench-results", "bench.json");
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { out: { type: "string", default: defaultOut } } });
-const unknown = positionals.filter((name) => !Object.hasOwn(parts, name));
+const unknown = positionals.filter((name) => !Object.hasOwn(benchmarks, name));
 if (unknown.length > 0) {
-	process.stderr.write(`no measurement is called ${unknown.join(", ")}; there are ${Object.keys(parts).join(", ")}\n`);
+	process.stderr.write(`no measurement is called ${unknown.join(", ")}; there are ${Object.keys(benchmarks).join(", ")}\n`);
 	process.exit(2);
 }
 const results: BenchResult[] = [];
-for (const [name, measure] of Object.entries(parts)) {
+for (const [name, measure] of Object.entries(benchmarks)) {
 	if (positionals.length > 0 ? !positionals.includes(name) : onlyWhenNamed.has(name)) continue;
 	const result = await measure();
-	show(result);
+	printSummary(result);
 	results.push(result);
 }
 mkdirSync(dirname(values.out), { recursive: true });

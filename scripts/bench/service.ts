@@ -1,7 +1,6 @@
 /**
- * The thread that serves windows: how soon a session of a million events answers when it is opened, what a
- * look at another instant costs then, and how long the thread is ever kept from its windows while a run goes
- * at full speed. Run alone: `node scripts/bench/service.ts`.
+ * Responsiveness of the lab service: time to open a session of a million events, time to seek in it, and the longest event loop
+ * stall while a run executes at full speed. Run alone: `node scripts/bench/service.ts`.
  */
 
 import { join } from "node:path";
@@ -15,20 +14,23 @@ import type { WindowFigures, WindowTask } from "./service-window.ts";
 const openSecondsMax = 2;
 const stallMsMax = 50;
 const runMs = 15_000;
-const looks = 100;
+const seeks = 100;
 const delayResolutionMs = 5;
 
-/** The longest the thread was busy between two looks at its own processor time: other programs cannot be blamed for that. */
+/**
+ * Measures the longest stretch of this thread's CPU time between two timer ticks. Unlike event loop delay, it excludes load from
+ * other processes.
+ */
 class BusyMeter {
 	#longestMs = 0;
 	#before = process.threadCpuUsage();
 	readonly #timer: NodeJS.Timeout;
 
 	constructor() {
-		this.#timer = setInterval(() => this.#look(), delayResolutionMs);
+		this.#timer = setInterval(() => this.#sample(), delayResolutionMs);
 	}
 
-	#look(): void {
+	#sample(): void {
 		const { user, system } = process.threadCpuUsage(this.#before);
 		this.#before = process.threadCpuUsage();
 		this.#longestMs = Math.max(this.#longestMs, (user + system) / 1_000);
@@ -36,22 +38,22 @@ class BusyMeter {
 
 	stop(): number {
 		clearInterval(this.#timer);
-		this.#look();
+		this.#sample();
 		return this.#longestMs;
 	}
 }
 
-interface Measured {
+interface Measurement {
 	readonly figures: WindowFigures;
 	readonly stallMs: number;
 	readonly p99Ms: number;
-	/** The longest turn in the thread's own processor time. */
+	/** Longest event loop turn, in this thread's CPU time. */
 	readonly busyMs: number;
-	/** Of all threads of the process, windows included. */
+	/** Summed over all threads, including the window thread. */
 	readonly cpuMs: number;
 }
 
-export async function measure(libraryFolder: string, work: WindowTask["work"], executor: "threads" | "inline" = "threads"): Promise<Measured> {
+export async function measure(libraryFolder: string, work: WindowTask["work"], executor: "threads" | "inline" = "threads"): Promise<Measurement> {
 	const service = new LabService({
 		host: { name: "web", appVersion: "0.0.0", platform: process.platform, saveFile: async () => ({ kind: "cancelled" }) },
 		libraryFolder,
@@ -82,7 +84,7 @@ export async function measure(libraryFolder: string, work: WindowTask["work"], e
 	return measured;
 }
 
-const millionEvents = [
+const millionEventsArgs = [
 	"front-door",
 	"--executor",
 	"inline",
@@ -98,14 +100,14 @@ const millionEvents = [
 
 export async function benchService(): Promise<BenchResult> {
 	return inFolder(async (folder) => {
-		const made = await runLab([...millionEvents, "--until", "14s", "--save", join(folder, "million.quorate"), "--detail", "full"]);
-		const opened = await measure(folder, { kind: "open", session: "million", looks });
+		const recorded = await runLab([...millionEventsArgs, "--until", "14s", "--save", join(folder, "million.quorate"), "--detail", "full"]);
+		const opened = await measure(folder, { kind: "open", session: "million", looks: seeks });
 		const threaded = await measure(folder, { kind: "run", ms: runMs, servers: 50 });
 		// More events and more states a second, because nothing waits for fifty threads to be given a core.
 		const inline = await measure(folder, { kind: "run", ms: runMs, servers: 50 }, "inline");
-		const worst = (of: "stallMs" | "p99Ms" | "busyMs"): number => Math.max(threaded[of], inline[of]);
+		const worst = (metric: "stallMs" | "p99Ms" | "busyMs"): number => Math.max(threaded[metric], inline[metric]);
 		const { firstAnswers = Number.NaN, end, look, slowestLook, ...parts } = opened.figures;
-		const text = (figures: WindowFigures): string =>
+		const formatFigures = (figures: WindowFigures): string =>
 			Object.entries(figures)
 				.map(([name, ms]) => `${name} ${Math.round(ms)}`)
 				.join(", ");
@@ -121,11 +123,11 @@ export async function benchService(): Promise<BenchResult> {
 			aim: `a session of a million events answers within ${openSecondsMax} s; no turn of the service's thread over ${stallMsMax} ms while a run goes at full speed`,
 			holds: firstAnswers < openSecondsMax * 1_000 && worst("busyMs") < stallMsMax && opened.busyMs < stallMsMax,
 			note: [
-				`${made.events} events; milliseconds: ${text(parts)}; whole fold ${Math.round(end ?? 0)}, a look ${Math.round(look ?? 0)}, slowest of ${looks} ${Math.round(slowestLook ?? 0)}`,
-				`opening and ${looks} looks: ${Math.round(opened.cpuMs)} ms of processor time in all, longest busy ${rounded(opened.busyMs)} ms, stall ${rounded(opened.stallMs)} ms, p99 ${rounded(opened.p99Ms)} ms`,
+				`${recorded.events} events; milliseconds: ${formatFigures(parts)}; whole fold ${Math.round(end ?? 0)}, a look ${Math.round(look ?? 0)}, slowest of ${seeks} ${Math.round(slowestLook ?? 0)}`,
+				`opening and ${seeks} looks: ${Math.round(opened.cpuMs)} ms of processor time in all, longest busy ${rounded(opened.busyMs)} ms, stall ${rounded(opened.stallMs)} ms, p99 ${rounded(opened.p99Ms)} ms`,
 				...[threaded, inline].map(
-					({ busyMs, stallMs, p99Ms, figures }, way) =>
-						`${runMs / 1_000} s of 50 servers ${way === 0 ? "with threads" : "inline"}: longest busy ${rounded(busyMs)} ms of its own, stall ${rounded(stallMs)} ms with whatever else the machine did, p99 ${rounded(p99Ms)} ms; ${text(figures)}`,
+					({ busyMs, stallMs, p99Ms, figures }, index) =>
+						`${runMs / 1_000} s of 50 servers ${index === 0 ? "with threads" : "inline"}: longest busy ${rounded(busyMs)} ms of its own, stall ${rounded(stallMs)} ms with whatever else the machine did, p99 ${rounded(p99Ms)} ms; ${formatFigures(figures)}`,
 				),
 			].join("; "),
 		};

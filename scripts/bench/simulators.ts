@@ -1,6 +1,6 @@
 /**
- * The work of the lab front-door beside two other simulators, SimPy and SimGrid, where they are installed (on Debian:
- * python3-simpy and libsimgrid-dev). All take turns on one core. `node scripts/bench/simulators.ts`.
+ * Compares the `front-door` workload with SimPy and SimGrid, if installed (on Debian: python3-simpy and libsimgrid-dev). Runs are
+ * interleaved on one core. Run alone: `node scripts/bench/simulators.ts`.
  */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
@@ -14,7 +14,10 @@ const rounds = 3;
 const ratioMax = 0.9;
 const sources = join(import.meta.dirname, "simulators");
 
-/** Fifty servers with one core each, busy for 70 %. Web-3 crashes and comes back. @param visitorCount who come at the same rate, however many */
+/**
+ * CLI arguments for fifty single-core servers at 70% utilisation, of which web-3 crashes and restarts. The arrival rate does not
+ * depend on `visitorCount`.
+ */
 export function frontDoor(visitorCount: number): readonly string[] {
 	const settings = [`servers=${servers}`, `visitors=${visitorCount}`, `ratePerSecond=${ratePerSecond}`];
 	const seconds = Math.ceil(visitorCount / ratePerSecond) + 1;
@@ -26,11 +29,11 @@ interface Simulator {
 	readonly command: readonly string[];
 }
 
-function succeeds(program: string, words: readonly string[]): boolean {
-	return spawnSync(program, words, { stdio: "ignore" }).status === 0;
+function succeeds(program: string, args: readonly string[]): boolean {
+	return spawnSync(program, args, { stdio: "ignore" }).status === 0;
 }
 
-function installed(folder: string): readonly Simulator[] {
+function installedSimulators(folder: string): readonly Simulator[] {
 	const python = ["/usr/bin/python3", "python3"].find((path) => succeeds(path, ["-c", "import SimPy.Simulation"]));
 	const binary = join(folder, "front-door-simgrid");
 	const isBuilt = succeeds("g++", ["-O2", "-o", binary, join(sources, "front_door_simgrid.cpp"), "-lsimgrid"]);
@@ -40,10 +43,10 @@ function installed(folder: string): readonly Simulator[] {
 	];
 }
 
-/** @returns processor time of the whole program, as it tells it */
-function cpuMsOf({ name, command }: Simulator): number {
-	const [program, ...words] = onOneCore([...command, String(servers), String(visitors), String(ratePerSecond)]);
-	const { stdout } = spawnSync(program as string, words, { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] });
+/** @returns the CPU time that the simulator reports for itself */
+function measureCpuMs({ name, command }: Simulator): number {
+	const [program, ...args] = onOneCore([...command, String(servers), String(visitors), String(ratePerSecond)]);
+	const { stdout } = spawnSync(program as string, args, { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] });
 	const [answered, cpuSeconds] = stdout.trim().split(" ").map(Number);
 	if (answered !== visitors || cpuSeconds === undefined) throw new Error(`${name} answered ${answered} visitors of ${visitors}`);
 	return cpuSeconds * 1_000;
@@ -51,25 +54,25 @@ function cpuMsOf({ name, command }: Simulator): number {
 
 export async function benchSimulators(): Promise<BenchResult> {
 	return inFolder(async (folder) => {
-		const others = installed(folder);
+		const others = installedSimulators(folder);
 		const runs: LabCost[] = [];
 		const times = new Map<string, number[]>(others.map(({ name }) => [name, []]));
 		for (let round = 0; round < rounds; round++) {
 			runs.push(await runLab([...frontDoor(visitors), "--executor", "inline"], { isOnOneCore: true }));
-			for (const other of others) times.get(other.name)?.push(cpuMsOf(other));
+			for (const other of others) times.get(other.name)?.push(measureCpuMs(other));
 		}
-		// Whatever else the computer does only ever adds time.
-		const ownMs = Math.min(...runs.map(({ cpuMs }) => cpuMs));
-		const least = [...times].map(([name, ms]) => ({ name, ms: Math.min(...ms) }));
-		const ratios = Object.fromEntries(least.map(({ name, ms }) => [`cpuOver${name}`, rounded(ownMs / ms)]));
+		// Noise only adds time, so take the minimum.
+		const quorateMs = Math.min(...runs.map(({ cpuMs }) => cpuMs));
+		const fastest = [...times].map(([name, ms]) => ({ name, ms: Math.min(...ms) }));
+		const ratios = Object.fromEntries(fastest.map(({ name, ms }) => [`cpuOver${name}`, rounded(quorateMs / ms)]));
 		return {
 			name: "simulators",
 			ratios,
 			aim: "at most 0.9 of the processor time of SimPy, which does less",
 			holds: (ratios.cpuOverSimPy ?? Number.POSITIVE_INFINITY) <= ratioMax,
 			note: [
-				`least of ${rounds} runs: Quorate ${rounded(ownMs / 1_000)} s`,
-				...least.map(({ name, ms }) => `${name} ${rounded(ms / 1_000)} s`),
+				`least of ${rounds} runs: Quorate ${rounded(quorateMs / 1_000)} s`,
+				...fastest.map(({ name, ms }) => `${name} ${rounded(ms / 1_000)} s`),
 				...(others.length === 0 ? ["neither SimPy nor SimGrid is installed"] : []),
 			].join(", "),
 		};

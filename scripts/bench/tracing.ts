@@ -1,6 +1,6 @@
 /**
- * What the x-ray costs: the same run with the spans of its requests and with programs that record none, in turn.
- * Spans are always on for users; they are taken out here alone. Run alone: `node scripts/bench/tracing.ts`.
+ * Overhead of request tracing: interleaved runs with and without spans. Users cannot disable spans, so this benchmark patches them
+ * out. Run alone: `node scripts/bench/tracing.ts`.
  */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
@@ -13,7 +13,7 @@ import { labText } from "../../test/support/lab-run.ts";
 import { type BenchResult, median, printResult, rounded } from "./result.ts";
 
 const pairs = 7;
-const costMax = 0.15;
+const overheadMax = 0.15;
 const labs: readonly (readonly [lab: string, untilUs: number])[] = [
 	["front-door", 20_000_000],
 	["leader-election", 15_000_000],
@@ -24,7 +24,7 @@ const traced = ProgramContext.prototype.startSpan;
 const noSpan: Span = { sequence: 0, finish: () => undefined };
 const untraced = (): Span => noSpan;
 
-function cpuMsOf(plan: Plan, startSpan: typeof traced): { readonly cpuMs: number; readonly events: number } {
+function measureRun(plan: Plan, startSpan: typeof traced): { readonly cpuMs: number; readonly events: number } {
 	ProgramContext.prototype.startSpan = startSpan;
 	const started = process.cpuUsage();
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
@@ -39,9 +39,9 @@ export function benchTracing(): Promise<BenchResult> {
 	const notes: string[] = [];
 	for (const [lab, untilUs] of labs) {
 		const { plan } = compileLab({ text: labText(lab), fileName: `${lab}.yaml`, services: registry.values(), overrides: { untilUs } });
-		cpuMsOf(plan, traced);
-		cpuMsOf(plan, untraced);
-		const costs = Array.from({ length: pairs }, () => ({ on: cpuMsOf(plan, traced), off: cpuMsOf(plan, untraced) }));
+		measureRun(plan, traced);
+		measureRun(plan, untraced);
+		const costs = Array.from({ length: pairs }, () => ({ on: measureRun(plan, traced), off: measureRun(plan, untraced) }));
 		const ratio = median(costs.map(({ on, off }) => on.cpuMs / off.cpuMs));
 		ratios[`${lab}: spans on over off`] = rounded(ratio);
 		const first = costs[0] as (typeof costs)[number];
@@ -51,7 +51,7 @@ export function benchTracing(): Promise<BenchResult> {
 		name: "tracing",
 		ratios,
 		aim: "spans cost under 15 %",
-		holds: Object.values(ratios).every((ratio) => ratio < 1 + costMax),
+		holds: Object.values(ratios).every((ratio) => ratio < 1 + overheadMax),
 		note: `${notes.join("; ")}; processor time, medians of ${pairs} interleaved pairs, inline`,
 	});
 }

@@ -1,7 +1,6 @@
 /**
- * The window in a real browser that draws by software: a session of a million events from the click to its
- * first drawing, and frames while it is scrubbed and while fifty nodes run. Run alone:
- * `node scripts/bench/window.ts`. What it remembers over a longer run is `window-memory.ts`.
+ * Window performance in a real browser with software rendering: time to first paint for a session of a million events, and frame
+ * times while scrubbing and while fifty nodes run. Run alone: `node scripts/bench/window.ts`. For memory see `window-memory.ts`.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -21,18 +20,18 @@ const frameMsMax = 33;
 const scrubbedMs = 8_000;
 const runMs = 12_000;
 
-interface Frames {
+interface FrameStats {
 	readonly p50Ms: number;
 	readonly p95Ms: number;
 	readonly frames: number;
-	/** Tasks that kept the page from everything else for over 50 ms of its own processor time. */
+	/** Main-thread tasks that used over 50 ms of CPU time. */
 	readonly longTasks: number;
 	readonly longestMs: number;
-	/** The same on the wall clock, which a busy machine makes longer. */
+	/** The same by wall time, which other load inflates. */
 	readonly longTasksWall: number;
 }
 
-/** What runs in the page; it is handed over as text. */
+/** Globals of the page, as used by the `page.evaluate` callbacks. */
 interface PageGlobal {
 	frameTimes: number[];
 	isWatching: boolean;
@@ -43,7 +42,7 @@ interface TraceEvent {
 	readonly name: string;
 	readonly pid: number;
 	readonly tid: number;
-	/** Microseconds, on the wall and of the thread's own. */
+	/** Wall duration, and in `tdur` thread CPU time, in microseconds. */
 	readonly dur?: number;
 	readonly tdur?: number;
 	readonly args: { readonly name?: string };
@@ -51,17 +50,17 @@ interface TraceEvent {
 
 const longTaskUs = 50_000;
 
-/** Every task of the pages' main threads. */
+/** Tasks on the renderers' main threads. */
 function pageTasks(trace: Buffer): readonly TraceEvent[] {
 	const { traceEvents } = JSON.parse(trace.toString()) as { readonly traceEvents: readonly TraceEvent[] };
-	const mains = new Set(
+	const mainThreads = new Set(
 		traceEvents.filter(({ name, args }) => name === "thread_name" && args.name === "CrRendererMain").map(({ pid, tid }) => `${pid} ${tid}`),
 	);
-	return traceEvents.filter(({ name, pid, tid }) => name.endsWith("RunTask") && mains.has(`${pid} ${tid}`));
+	return traceEvents.filter(({ name, pid, tid }) => name.endsWith("RunTask") && mainThreads.has(`${pid} ${tid}`));
 }
 
-/** Notes every frame and every long task while the hand does something. */
-async function framesWhile(page: Page, act: () => Promise<void>): Promise<Frames> {
+/** Records frame times and long tasks during `action`. */
+async function measureFrames(page: Page, action: () => Promise<void>): Promise<FrameStats> {
 	await page.evaluate(() => {
 		const global = globalThis as unknown as PageGlobal;
 		global.frameTimes = [];
@@ -76,7 +75,7 @@ async function framesWhile(page: Page, act: () => Promise<void>): Promise<Frames
 	});
 	const browser = page.context().browser();
 	await browser?.startTracing(page, { categories: ["toplevel", "devtools.timeline"] });
-	await act();
+	await action();
 	const tasks = pageTasks((await browser?.stopTracing()) ?? Buffer.from('{"traceEvents":[]}'));
 	const times = await page.evaluate(() => {
 		const global = globalThis as unknown as PageGlobal;
@@ -84,19 +83,19 @@ async function framesWhile(page: Page, act: () => Promise<void>): Promise<Frames
 		return global.frameTimes;
 	});
 	const sorted = times.sort((a, b) => a - b);
-	const at = (share: number): number => rounded(sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0);
-	const ownUs = tasks.map(({ tdur }) => tdur ?? 0);
+	const percentile = (fraction: number): number => rounded(sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * fraction))] ?? 0);
+	const taskCpuUs = tasks.map(({ tdur }) => tdur ?? 0);
 	return {
-		p50Ms: at(0.5),
-		p95Ms: at(0.95),
+		p50Ms: percentile(0.5),
+		p95Ms: percentile(0.95),
 		frames: sorted.length,
-		longTasks: ownUs.filter((us) => us > longTaskUs).length,
-		longestMs: rounded(ownUs.reduce((most, us) => Math.max(most, us), 0) / 1_000),
+		longTasks: taskCpuUs.filter((us) => us > longTaskUs).length,
+		longestMs: rounded(taskCpuUs.reduce((max, us) => Math.max(max, us), 0) / 1_000),
 		longTasksWall: tasks.filter(({ dur }) => (dur ?? 0) > longTaskUs).length,
 	};
 }
 
-/** The web host alone, on a library of its own. */
+/** Starts a web host on the given library folder, without a browser. */
 export async function serve(library: string): Promise<{ readonly host: ChildProcess; readonly url: string }> {
 	const host = spawn(process.execPath, [cli, "serve", "--no-open", "--library", library], { stdio: ["ignore", "pipe", "inherit"] });
 	let out = "";
@@ -109,8 +108,8 @@ export async function serve(library: string): Promise<{ readonly host: ChildProc
 	return { host, url: out.trim() };
 }
 
-/** From the click on a session to its nodes, its timeline and its clock drawn. */
-async function openingMs(page: Page): Promise<number> {
+/** Time from clicking a session until its nodes, timeline and clock are drawn. */
+async function measureOpenMs(page: Page): Promise<number> {
 	await page.locator(".session-open").first().waitFor();
 	const startedMs = performance.now();
 	await page.locator(".session-open").first().click();
@@ -124,23 +123,23 @@ async function openingMs(page: Page): Promise<number> {
 	return performance.now() - startedMs;
 }
 
-/** Drags the instant to and fro over the whole run. */
-async function scrub(page: Page, forMs: number): Promise<void> {
+/** Drags the scrubber back and forth over the whole run. */
+async function scrub(page: Page, durationMs: number): Promise<void> {
 	const box = await page.locator(".scrubber").boundingBox();
 	if (box === null) throw new Error("there is no scrubber to be seen");
 	const y = box.y + 10;
 	await page.mouse.move(box.x + 5, y);
 	await page.mouse.down();
-	const endMs = performance.now() + forMs;
+	const endMs = performance.now() + durationMs;
 	for (let step = 0; performance.now() < endMs; step++) {
-		const share = Math.abs(((step / 150) % 2) - 1);
-		await page.mouse.move(box.x + 5 + (1 - share) * (box.width - 10), y);
+		const fraction = Math.abs(((step / 150) % 2) - 1);
+		await page.mouse.move(box.x + 5 + (1 - fraction) * (box.width - 10), y);
 		await page.waitForTimeout(8);
 	}
 	await page.mouse.up();
 }
 
-/** From the start page, or from the page of labs. */
+/** Starts the load balancing lab from the start page or the lab list. */
 export async function startLab(page: Page, settings: { readonly [label: string]: string }): Promise<void> {
 	await new WindowDriver(page).toLabs();
 	await page
@@ -152,12 +151,12 @@ export async function startLab(page: Page, settings: { readonly [label: string]:
 	await page.locator(".lab").waitFor();
 }
 
-const told = ({ p50Ms, p95Ms, frames, longTasks, longestMs, longTasksWall }: Frames): string =>
+const formatFrameStats = ({ p50Ms, p95Ms, frames, longTasks, longestMs, longTasksWall }: FrameStats): string =>
 	`p50 ${p50Ms} ms, p95 ${p95Ms} ms of ${frames} frames, ${longTasks} tasks over 50 ms of processor time (${longTasksWall} on the wall), the longest ${longestMs} ms`;
 
 export async function benchWindow(): Promise<BenchResult> {
 	return inFolder(async (folder) => {
-		const kept = await runLab([
+		const recorded = await runLab([
 			"front-door",
 			"--executor",
 			"inline",
@@ -175,11 +174,11 @@ export async function benchWindow(): Promise<BenchResult> {
 		try {
 			const page = await (await browser.newContext({ viewport })).newPage();
 			await page.goto(url);
-			const paintMs = await openingMs(page);
-			const scrubbing = await framesWhile(page, () => scrub(page, scrubbedMs));
+			const paintMs = await measureOpenMs(page);
+			const scrubbing = await measureFrames(page, () => scrub(page, scrubbedMs));
 			await page.locator(".home").click();
 			await startLab(page, { "Web servers": "48" });
-			const running = await framesWhile(page, () => page.waitForTimeout(runMs));
+			const running = await measureFrames(page, () => page.waitForTimeout(runMs));
 			return {
 				name: "window",
 				ratios: {
@@ -190,9 +189,9 @@ export async function benchWindow(): Promise<BenchResult> {
 				holds: paintMs < firstPaintMsMax && scrubbing.p95Ms < frameMsMax && running.p95Ms < frameMsMax && running.longTasks === 0,
 				note: [
 					`load of the machine ${loadavg().map(rounded).join(", ")}`,
-					`${kept.events} events, first paint after ${Math.round(paintMs)} ms`,
-					`scrubbing: ${told(scrubbing)}`,
-					`50 nodes at 1x: ${told(running)}`,
+					`${recorded.events} events, first paint after ${Math.round(paintMs)} ms`,
+					`scrubbing: ${formatFrameStats(scrubbing)}`,
+					`50 nodes at 1x: ${formatFrameStats(running)}`,
 				].join("; "),
 			};
 		} finally {

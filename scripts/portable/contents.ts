@@ -1,12 +1,10 @@
-/**
- * What is in the folder that runs Quorate without installation, for each system. Knows no archive and fetches nothing.
- */
+/** Lists the files of the portable (no installation) distribution for each platform. Archiving and downloads are in make.ts. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { rootDirectory } from "../build-state.mjs";
 
 export interface PortableFile {
-	/** Inside the folder, with slashes. */
+	/** Relative to the distribution's root, with forward slashes. */
 	readonly path: string;
 	readonly bytes: Uint8Array;
 	readonly isProgram: boolean;
@@ -14,18 +12,18 @@ export interface PortableFile {
 
 export interface PortableSystem {
 	readonly name: string;
-	/** Oldest systems that Node and the database run on. */
+	/** Oldest operating system that Node and SQLite support. */
 	readonly needs: string;
-	/** Templates beside this file that are put into the folder, by their names there. */
+	/** Launcher scripts: file name in the distribution to template name in this folder. */
 	readonly starters: { readonly [name: string]: string };
 }
 
-const linux = {
+const linux: Omit<PortableSystem, "name"> = {
 	needs: "glibc 2.34 or newer (Ubuntu 22.04, Debian 12, Fedora 35)",
 	starters: { "Quorate.sh": "Quorate.sh", "Quorate.desktop": "Quorate.desktop" },
 };
-const darwin = { needs: "macOS 11 or newer", starters: { "Quorate.command": "Quorate.sh" } };
-const win32 = { needs: "Windows 10 or newer", starters: { "Quorate.cmd": "Quorate.cmd" } };
+const darwin: Omit<PortableSystem, "name"> = { needs: "macOS 11 or newer", starters: { "Quorate.command": "Quorate.sh" } };
+const win32: Omit<PortableSystem, "name"> = { needs: "Windows 10 or newer", starters: { "Quorate.cmd": "Quorate.cmd" } };
 
 export const portableSystems: { readonly [system: string]: PortableSystem } = {
 	"linux-x64": { name: "Linux on Intel and AMD processors", ...linux },
@@ -36,14 +34,14 @@ export const portableSystems: { readonly [system: string]: PortableSystem } = {
 	"win32-arm64": { name: "Windows on ARM processors", ...win32 },
 };
 
-/** Files and folders of the checkout that the program reads when it runs. */
-const ownFiles = ["out/main", "out/renderer", "resources/labs", "resources/lessons", "resources/lab.schema.json", "package.json", "LICENSE"];
+/** Paths in the checkout that are needed at run time. */
+const runtimePaths = ["out/main", "out/renderer", "resources/labs", "resources/lessons", "resources/lab.schema.json", "package.json", "LICENSE"];
 
 function filesUnder(root: string, path: string): readonly string[] {
 	try {
 		return readdirSync(join(root, path)).flatMap((name) => filesUnder(root, `${path}/${name}`));
 	} catch {
-		return [path]; // a file
+		return [path]; // not a directory
 	}
 }
 
@@ -51,11 +49,11 @@ export interface ContentsOptions {
 	/** Such as `linux-x64`. */
 	readonly system: string;
 	readonly version: string;
-	/** The Node program for that system. */
+	/** The Node binary for `system`. */
 	readonly node: Uint8Array;
 }
 
-function filledIn(template: string, { system, version }: ContentsOptions): string {
+function renderTemplate(template: string, { system, version }: ContentsOptions): string {
 	const { name, needs } = portableSystems[system] as PortableSystem;
 	const start = readFileSync(join(import.meta.dirname, `start-${system.split("-")[0]}.txt`), "utf8").trimEnd();
 	return readFileSync(join(import.meta.dirname, template), "utf8")
@@ -70,9 +68,10 @@ export function portableContents(options: ContentsOptions): readonly PortableFil
 	const { system, node } = options;
 	const isWindows = system.startsWith("win32");
 	const database = ["package.json", "LICENSE", `prebuilds/${system}.node`].map((name) => `node_modules/better-sqlite3/${name}`);
-	const copied = [...ownFiles, ...database, "node_modules/better-sqlite3/lib"].flatMap((path) => filesUnder(rootDirectory, path));
-	// Notepad and the Windows command line want both characters at the end of a line.
-	const text = (template: string): Buffer => Buffer.from(isWindows ? filledIn(template, options).replaceAll("\n", "\r\n") : filledIn(template, options));
+	const copied = [...runtimePaths, ...database, "node_modules/better-sqlite3/lib"].flatMap((path) => filesUnder(rootDirectory, path));
+	// Notepad and cmd.exe expect CRLF.
+	const text = (template: string): Buffer =>
+		Buffer.from(isWindows ? renderTemplate(template, options).replaceAll("\n", "\r\n") : renderTemplate(template, options));
 	return [
 		{ path: "README.txt", bytes: text("README.txt"), isProgram: false },
 		...Object.entries((portableSystems[system] as PortableSystem).starters).map(([path, template]) => ({ path, bytes: text(template), isProgram: true })),

@@ -1,7 +1,4 @@
-/**
- * Entry of the desktop application: the life of the process. Must never block and knows no lab, kernel
- * or store itself. Runs on Electron's main thread.
- */
+/** Entry point of the desktop app: manages the process lifecycle. Runs on Electron's main thread and must not block. */
 import { app } from "electron";
 import { defaultLibraryFolder } from "./lab-service/library.ts";
 import { sessionFilesAmong } from "./lab-service/session-files.ts";
@@ -11,22 +8,22 @@ import { endInOrder, endSwitch } from "./window/endings.ts";
 import { Failure } from "./window/failure.ts";
 import { registerPageScheme } from "./window/page-scheme.ts";
 
-function live(): void {
+function startApp(): void {
 	const failure = new Failure(new ErrorLog(defaultLibraryFolder()));
 	let desktop: Desktop | null = null;
-	/** Files that came before there was anything to show them in. */
-	let waiting: readonly string[] = sessionFilesAmong(process.argv.slice(1), process.cwd());
+	/** Files requested before the app was ready. */
+	let pendingFiles: readonly string[] = sessionFilesAmong(process.argv.slice(1), process.cwd());
 	let isClosed = false;
 	const open = (paths: readonly string[]): void => {
-		if (desktop === null) waiting = [...waiting, ...paths];
+		if (desktop === null) pendingFiles = [...pendingFiles, ...paths];
 		else void desktop.open(paths);
 	};
 
 	registerPageScheme();
 	app.enableSandbox();
-	app.on("second-instance", (_event, words, folder) => {
-		if (words.includes(endSwitch)) app.quit();
-		else open(sessionFilesAmong(words.slice(1), folder));
+	app.on("second-instance", (_event, args, folder) => {
+		if (args.includes(endSwitch)) app.quit();
+		else open(sessionFilesAmong(args.slice(1), folder));
 	});
 	app.on("open-file", (event, path) => {
 		event.preventDefault();
@@ -34,12 +31,12 @@ function live(): void {
 	});
 	app.on("activate", () => desktop?.show());
 	app.on("window-all-closed", () => {
-		// On macOS an application stays in the dock without a window; everywhere else it ends.
+		// macOS apps stay in the dock without a window.
 		if (process.platform !== "darwin") app.quit();
 	});
 	app.on("will-quit", (event) => {
 		if (isClosed || (desktop === null && !failure.hasHappened)) return;
-		// What is being recorded is closed first.
+		// Close open recordings before quitting.
 		event.preventDefault();
 		const closed = desktop?.close() ?? Promise.resolve();
 		void closed
@@ -49,14 +46,14 @@ function live(): void {
 				failure.leave();
 			});
 	});
-	// Not awaited: Electron is ready only after this module has finished loading.
+	// Not awaited: Electron becomes ready only after this module has finished loading.
 	void app.whenReady().then(() => {
 		endInOrder();
-		// The same as in a browser: what was recorded there is found here.
+		// Shares its library folder with the web host, so both list the same sessions.
 		desktop = new Desktop(defaultLibraryFolder());
-		void desktop.open(waiting);
+		void desktop.open(pendingFiles);
 	});
 }
 
-if (app.requestSingleInstanceLock() && !process.argv.includes(endSwitch)) live();
+if (app.requestSingleInstanceLock() && !process.argv.includes(endSwitch)) startApp();
 else app.quit();

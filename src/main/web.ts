@@ -1,7 +1,4 @@
-/**
- * Entry of the window in a browser: what `npm start` falls back to where the desktop application cannot
- * run. Thread: main.
- */
+/** Entry point of the web host, which `npm start` falls back to when Electron cannot run. Thread: main. */
 import { sentencesOf } from "../shared/errors.ts";
 import { Terminal } from "./cli/terminal.ts";
 import { defaultLibraryFolder } from "./lab-service/library.ts";
@@ -9,9 +6,9 @@ import { sessionFilesAmong } from "./lab-service/session-files.ts";
 import { ErrorLog } from "./run/error-log.ts";
 import { serve } from "./web/serve.ts";
 
-const internal = 70;
-const usage = 2;
-/** It may be closed while the lab goes on. */
+const exitInternal = 70;
+const exitUsage = 2;
+/** Tolerates closed output streams, because the terminal may close while the host runs. */
 const terminal = new Terminal();
 
 serve({
@@ -23,5 +20,5 @@ serve({
 }).catch((error: unknown) => {
 	const view = new ErrorLog(defaultLibraryFolder()).viewOf(error);
 	terminal.note(`quorate: ${sentencesOf(view).join("\n  ")}`);
-	process.exitCode = view.code === "internal" ? internal : usage;
+	process.exitCode = view.code === "internal" ? exitInternal : exitUsage;
 });

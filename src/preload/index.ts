@@ -1,26 +1,25 @@
 /**
- * The one door between the page and the main process. Runs sandboxed, before the page, with nothing of
- * Node; carries bytes both ways and never exposes `ipcRenderer` itself. What the bytes mean is checked
- * at either end, not here.
+ * The only bridge between the page and the main process. Runs sandboxed, without Node, and relays opaque frames without exposing
+ * `ipcRenderer`. Both ends validate the frames' content.
  */
 import { contextBridge, type IpcRendererEvent, ipcRenderer } from "electron";
 import { labFrameBytesMax, windowFrameBytesMax } from "../shared/contract/limits.ts";
 
 const frameChannel = "quorate:frame";
-const takenChannel = "quorate:taken";
+const ackChannel = "quorate:taken";
 
 contextBridge.exposeInMainWorld("quorate", {
 	host: "electron",
-	/** Frames that are none, or too large, stay here. */
+	/** Drops frames that are not bytes or are too large. */
 	send(frame: unknown): void {
 		if (frame instanceof Uint8Array && frame.length <= windowFrameBytesMax) ipcRenderer.send(frameChannel, frame);
 	},
-	/** @returns what ends the listening */
-	onFrame(take: (frame: Uint8Array) => void): () => void {
+	/** @returns a function that unsubscribes */
+	onFrame(handler: (frame: Uint8Array) => void): () => void {
 		const listener = (_: IpcRendererEvent, frame: unknown): void => {
 			if (!(frame instanceof Uint8Array) || frame.length > labFrameBytesMax) return;
-			take(frame);
-			ipcRenderer.send(takenChannel, frame.length);
+			handler(frame);
+			ipcRenderer.send(ackChannel, frame.length);
 		};
 		ipcRenderer.on(frameChannel, listener);
 		return () => ipcRenderer.off(frameChannel, listener);

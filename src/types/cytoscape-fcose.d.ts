@@ -1,4 +1,4 @@
-/** Types for the layout of Cytoscape, which has none of its own. */
+/** Types for the fCoSE layout extension of Cytoscape, which ships none. */
 declare module "cytoscape-fcose" {
 	import type { Ext } from "cytoscape";
 

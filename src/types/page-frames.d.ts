@@ -1,3 +1,3 @@
-/** State of the window is also tested without a page, whose types Node does not have. */
+/** DOM functions used by the renderer's state modules, whose tests are compiled with Node's types only. */
 declare function requestAnimationFrame(step: (nowMs: number) => void): number;
 declare function cancelAnimationFrame(frame: number): void;

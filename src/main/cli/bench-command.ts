@@ -1,11 +1,11 @@
-/** `quorate bench`: starts the benchmarks, which are a program of their own, with the given arguments. */
+/** `quorate bench`: runs scripts/bench/run.ts in a child process. */
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 
-function benchProgram(): string {
+function findBenchScript(): string {
 	for (let folder = import.meta.dirname; ; folder = dirname(folder)) {
 		const candidate = join(folder, "scripts", "bench", "run.ts");
 		if (existsSync(candidate)) return candidate;
@@ -13,8 +13,8 @@ function benchProgram(): string {
 	}
 }
 
-export function benchCommand(words: readonly string[]): Promise<ExitCode> {
-	const child = spawn(process.execPath, [benchProgram(), ...words], { stdio: "inherit" });
+export function benchCommand(args: readonly string[]): Promise<ExitCode> {
+	const child = spawn(process.execPath, [findBenchScript(), ...args], { stdio: "inherit" });
 	return new Promise((resolve, reject) => {
 		child.once("error", (error) => reject(new QuorateError("internal", `The benchmarks could not be started: ${error.message}`)));
 		child.once("close", (status) => resolve(status === 0 ? exitCodes.ok : status === 2 ? exitCodes.usage : exitCodes.internal));

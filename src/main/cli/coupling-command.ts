@@ -1,4 +1,4 @@
-/** `quorate coupling`: compares shared memory with messages on this computer, with real threads. */
+/** `quorate coupling`: benchmarks shared memory against message passing on real threads. */
 import type { CouplingReport } from "../../shared/contract/coupling.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { runCouplingBenchmark, threadsHere } from "../threads/coupling/coupling-benchmark.ts";
@@ -18,23 +18,23 @@ export async function couplingCommand(flags: CouplingFlags, terminal: Terminal):
 	if (!Number.isInteger(threads) || threads < 2 || threads > threadsMax)
 		throw new QuorateError("usage", `--threads must be a whole number from 2 to ${threadsMax}; found "${flags.threads}"`);
 	const report = await runCouplingBenchmark({ threads });
-	if (flags.json !== true) tell(report, terminal);
+	if (flags.json !== true) printReport(report, terminal);
 	else terminal.line(JSON.stringify(report));
 	return exitCodes.ok;
 }
 
-function span(nanoseconds: number): string {
+function formatNanoseconds(nanoseconds: number): string {
 	if (nanoseconds < 1_000) return `${nanoseconds.toFixed(nanoseconds < 10 ? 1 : 0)} ns`;
 	return nanoseconds < 1e6 ? `${(nanoseconds / 1_000).toFixed(1)} us` : `${(nanoseconds / 1e6).toFixed(1)} ms`;
 }
 
-function tell({ threads, counter, sum, matrix, death }: CouplingReport, terminal: Terminal): void {
+function printReport({ threads, counter, sum, matrix, death }: CouplingReport, terminal: Terminal): void {
 	const { atomic, plain, roundTrip } = counter;
-	const row = (what: string, shared: string, messages: string) => terminal.line(`${what.padEnd(38)}${shared.padEnd(26)}${messages}`);
+	const row = (label: string, shared: string, messages: string) => terminal.line(`${label.padEnd(38)}${shared.padEnd(26)}${messages}`);
 	terminal.line(`Shared memory and messages on this computer, with ${threads} threads. The results vary with the load.`);
 	terminal.line();
 	row("", "shared memory", "messages");
-	row("one access to shared data", span(atomic.nanosecondsEach), `${span(roundTrip.nanosecondsEach)} round trip`);
+	row("one access to shared data", formatNanoseconds(atomic.nanosecondsEach), `${formatNanoseconds(roundTrip.nanosecondsEach)} round trip`);
 	row(`sum of ${grouped(sum.items)} numbers`, `${sum.sharedMs.toFixed(1)} ms`, `${sum.sentMs.toFixed(1)} ms`);
 	row(`product of ${matrix.order} x ${matrix.order} matrices`, `${matrix.sharedMs.toFixed(1)} ms`, `${matrix.sentMs.toFixed(1)} ms`);
 	row("results", sum.isRight && matrix.isRight ? "correct" : "WRONG", sum.isRight && matrix.isRight ? "correct" : "WRONG");
@@ -45,7 +45,7 @@ function tell({ threads, counter, sum, matrix, death }: CouplingReport, terminal
 	);
 	terminal.line();
 	terminal.line(
-		`${grouped(counter.times)} increments without atomic operations: ${grouped(plain.counted)} counted, ${(plain.lostRatio * 100).toFixed(1)}% lost, ${span(plain.nanosecondsEach)} each. With atomic operations: ${grouped(atomic.counted)} counted.`,
+		`${grouped(counter.times)} increments without atomic operations: ${grouped(plain.counted)} counted, ${(plain.lostRatio * 100).toFixed(1)}% lost, ${formatNanoseconds(plain.nanosecondsEach)} each. With atomic operations: ${grouped(atomic.counted)} counted.`,
 	);
 	terminal.line(`One message takes as long as ${grouped(roundTrip.nanosecondsEach / atomic.nanosecondsEach)} accesses to shared memory.`);
 }

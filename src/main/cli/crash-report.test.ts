@@ -8,12 +8,12 @@ import { assert, QuorateError } from "../../shared/errors.ts";
 import { tellCrash } from "./crash-report.ts";
 import { Terminal } from "./terminal.ts";
 
-function terminal(): { readonly terminal: Terminal; said(): string } {
+function createTerminal(): { readonly terminal: Terminal; said(): string } {
 	const [out, err] = [new PassThrough(), new PassThrough()];
 	return { terminal: new Terminal(out as unknown as WriteStream, err as unknown as WriteStream, {}), said: () => String(err.read() ?? "") };
 }
 
-function broken(): unknown {
+function assertionError(): unknown {
 	try {
 		assert(1 > 2, "one is more than two");
 	} catch (error) {
@@ -22,21 +22,21 @@ function broken(): unknown {
 	return undefined;
 }
 
-describe("what an internal error leaves behind", () => {
+describe("crash report", () => {
 	let folder = "";
-	const home = process.cwd();
+	const originalCwd = process.cwd();
 	beforeEach(() => {
 		folder = mkdtempSync(join(tmpdir(), "quorate-crash-"));
 		process.chdir(folder);
 	});
 	afterEach(() => {
-		process.chdir(home);
+		process.chdir(originalCwd);
 		rmSync(folder, { recursive: true, force: true });
 	});
 
-	test("is a file that names the seed, how to see it again and where it broke, and exit code 70", () => {
-		const { terminal: to, said } = terminal();
-		const code = tellCrash(broken(), { lab: "ping", seed: 42, again: "quorate run ping --seed 42", saved: "a.quorate" }, to);
+	test("an internal error writes the seed, repro command and stack, and returns exit code 70", () => {
+		const { terminal: to, said } = createTerminal();
+		const code = tellCrash(assertionError(), { lab: "ping", seed: 42, again: "quorate run ping --seed 42", saved: "a.quorate" }, to);
 		const [name = ""] = readdirSync(folder);
 		const report = JSON.parse(readFileSync(join(folder, name), "utf8")) as { seed: number; again: string; error: string; stack: string };
 		expect(code).toBe(70);
@@ -49,14 +49,14 @@ describe("what an internal error leaves behind", () => {
 		expect(text).toContain("The events before the error are saved in a.quorate.");
 	});
 
-	test("is also written for what is no error of ours by name", () => {
-		const { terminal: to } = terminal();
+	test("is also written for errors that are not a QuorateError", () => {
+		const { terminal: to } = createTerminal();
 		expect(tellCrash(new TypeError("undefined is not a function"), {}, to)).toBe(70);
 		expect(readdirSync(folder)).toHaveLength(1);
 	});
 
-	test("is nothing when the fault lies in what was asked", () => {
-		const { terminal: to, said } = terminal();
+	test("is not written for expected errors", () => {
+		const { terminal: to, said } = createTerminal();
 		expect(tellCrash(new QuorateError("usage", "no such thing", { kept: "All is well.", advice: "Ask for another." }), {}, to)).toBe(2);
 		expect(tellCrash(new QuorateError("verify-differs", "it differs"), {}, to)).toBe(3);
 		expect(said()).toBe("quorate: no such thing\n  All is well.\n  Ask for another.\nquorate: it differs\n");
@@ -64,19 +64,19 @@ describe("what an internal error leaves behind", () => {
 	});
 });
 
-describe("the terminal", () => {
-	test("goes on quietly when its reader leaves, and tells whoever wants to know", () => {
+describe("Terminal", () => {
+	test("ignores EPIPE and notifies listeners that the reader is gone", () => {
 		const out = new PassThrough();
 		const to = new Terminal(out as unknown as WriteStream, new PassThrough() as unknown as WriteStream, {});
-		let left = 0;
-		to.whenReaderGone(() => left++);
+		let notifications = 0;
+		to.whenReaderGone(() => notifications++);
 		out.emit("error", Object.assign(new Error("write EPIPE"), { code: "EPIPE" }));
-		expect(left).toBe(1);
+		expect(notifications).toBe(1);
 		expect(to.readerGone).toBe(true);
 		expect(to.line("nobody hears this")).toBe(true);
 	});
 
-	test("colours for people, unless NO_COLOR says no", () => {
+	test("uses colour only on a TTY, and respects NO_COLOR", () => {
 		const stream = (isTTY: boolean): WriteStream => Object.assign(new PassThrough(), { isTTY }) as unknown as WriteStream;
 		const styled = (isTTY: boolean, env: NodeJS.ProcessEnv): string => new Terminal(stream(isTTY), stream(false), env).style("x", "red");
 		expect(styled(true, {})).toBe("\x1b[31mx\x1b[39m");

@@ -1,4 +1,4 @@
-/** After an internal error: a small file with the seed, the command that repeats the run, and the error with its stack. */
+/** Writes a crash report after an internal error: seed, repro command and stack trace. */
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,12 +12,13 @@ export interface CrashContext {
 	readonly lab?: string;
 	readonly variant?: string;
 	readonly seed?: number;
-	/** The command that repeats the run. */
+	/** Command that reproduces the run. This key is written to the report. */
 	readonly again?: string;
+	/** Path of the session file, if the run was being recorded. */
 	readonly saved?: string | null;
 }
 
-/** @returns the path of the report, or undefined when not even that could be written */
+/** @returns the report's path, or undefined if it could not be written */
 function writeCrashReport(error: Error, context: CrashContext): string | undefined {
 	const report = {
 		what: "Quorate had an internal error. This file shows how to repeat it.",
@@ -36,26 +37,26 @@ function writeCrashReport(error: Error, context: CrashContext): string | undefin
 			writeFileSync(path, `${JSON.stringify(report, null, "\t")}\n`, { flag: "wx" });
 			return path;
 		} catch {
-			// this folder takes no file; the next one may
+			// not writable: try the next folder
 		}
 	}
 	return undefined;
 }
 
-/** Writes a report. @returns a sentence with its path */
+/** Writes a crash report. @returns a message with its path */
 export function reportCrash(error: unknown, context: CrashContext = {}): string {
 	const path = writeCrashReport(error instanceof Error ? error : fromUnknown(error), context);
 	return path === undefined ? "The error report could not be written." : `Please report this error. Details: ${path}`;
 }
 
-/** Prints an error that ended a run. For an internal error, a report is written. */
+/** Prints the error that ended a run, and writes a crash report if it is internal. */
 export function tellCrash(error: unknown, context: CrashContext, terminal: Terminal): ExitCode {
-	const known = fromUnknown(error);
-	printError(known, terminal);
-	if (known.code === "internal") {
+	const quorateError = fromUnknown(error);
+	printError(quorateError, terminal);
+	if (quorateError.code === "internal") {
 		const seed = context.seed === undefined ? "" : `Seed: ${context.seed}. `;
 		terminal.note(`  ${seed}${reportCrash(error, context)}`);
 		if (context.saved) terminal.note(`  The events before the error are saved in ${context.saved}.`);
 	}
-	return exitCodeOf(known.code);
+	return exitCodeOf(quorateError.code);
 }

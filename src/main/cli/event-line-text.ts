@@ -1,12 +1,12 @@
-/** An event line in the terminal: time, sign, text. The sign has the same meaning as the colour. */
+/** Formats an event for the terminal as time, marker and text. The marker conveys the severity without colour. */
 import { formatInstant } from "../../shared/projection/event-text.ts";
 import type { EventLine } from "../simulation/cluster-protocol.ts";
 import type { Terminal } from "./terminal.ts";
 
-const marks: { readonly [tone in EventLine["tone"]]: string } = { fault: "x", warning: "!", note: "·" };
+const markers: { readonly [tone in EventLine["tone"]]: string } = { fault: "x", warning: "!", note: "·" };
 
 export function eventLineText(terminal: Terminal, { atUs, tone, text }: EventLine): string {
-	const line = `${formatInstant(atUs).padStart(13)}  ${marks[tone]} ${text}`;
+	const line = `${formatInstant(atUs).padStart(13)}  ${markers[tone]} ${text}`;
 	switch (tone) {
 		case "fault":
 			return terminal.style(line, "red");

@@ -1,4 +1,4 @@
-/** The numbers that scripts see. Documented in docs/command-line.md; never renumbered. */
+/** Exit codes of the CLI. Documented in docs/command-line.md; never renumber them. */
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import { programErrorsCheck } from "../../shared/check/check.ts";
 import type { ErrorCode } from "../../shared/errors.ts";
@@ -11,23 +11,22 @@ export const exitCodes = {
 	verifyDiffers: 3,
 	/** No check failed, and at least one could not be decided. */
 	checkUndecided: 4,
-	/** No check of the lab failed, and a program failed by itself. */
+	/** No lab check failed, but a node's program crashed on an error of its own. */
 	programError: 5,
-	/** Nothing differs, but not everything could be run again. */
+	/** No difference was found, but part of the session could not be re-run. */
 	notVerified: 6,
-	/** An internal error. */
 	internal: 70,
-	/** Stopped by Ctrl-C, as shells count it: 128 and the number of SIGINT. */
+	/** Ctrl-C: 128 + SIGINT, as in shells. */
 	interrupted: 130,
 } as const;
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 
-/** A failed check of the lab comes first, then a program error, then what is not decided. */
-export function exitCodeOfChecks(verdicts: readonly Pick<CheckVerdict, "id" | "result">[]): ExitCode {
-	const failed = verdicts.filter(({ result }) => result === "failed");
+/** Precedence: failed lab check, then program error, then undecided check. */
+export function exitCodeOfChecks(checks: readonly Pick<CheckVerdict, "id" | "result">[]): ExitCode {
+	const failed = checks.filter(({ result }) => result === "failed");
 	if (failed.some(({ id }) => id !== programErrorsCheck.id)) return exitCodes.checkFailed;
 	if (failed.length > 0) return exitCodes.programError;
-	return verdicts.every(({ result }) => result === "passed") ? exitCodes.ok : exitCodes.checkUndecided;
+	return checks.every(({ result }) => result === "passed") ? exitCodes.ok : exitCodes.checkUndecided;
 }
 
 export function exitCodeOf(code: ErrorCode): ExitCode {

@@ -1,4 +1,4 @@
-/** `quorate export`: a saved run in the formats of other tools, to a file or into a pipe. */
+/** `quorate export`: converts a session to another tool's format, to a file or stdout. */
 import { mkdirSync } from "node:fs";
 import { dirname, join, parse } from "node:path";
 import { setImmediate as turn } from "node:timers/promises";
@@ -31,33 +31,33 @@ export interface ExportFlags extends PickFlags, ReadFlags {
 	readonly order?: string;
 }
 
-/** Thrown to end an export that nobody reads any more, or that was called off. */
-class Left extends Error {}
+/** Thrown when the reader closes the pipe or the user cancels. */
+class ExportAborted extends Error {}
 
 const orders = ["time", "causal", "vector"] as const;
 const timeBases = { time: "true", causal: "causal", vector: "vector" } as const;
-const tellEveryMs = 2_000;
+const progressIntervalMs = 2_000;
 
 export async function exportCommand(paths: readonly string[], flags: ExportFlags, terminal: Terminal): Promise<ExitCode> {
 	const format = choice("format", flags.format, exportFormats);
-	const drawing = drawingOf(flags);
-	const used = new Set<string>();
-	return eachSession(paths, flags, terminal, async (session, oneOfMany) => {
+	const drawing = parseDrawingOptions(flags);
+	const usedPaths = new Set<string>();
+	return eachSession(paths, flags, terminal, async (session, batchItem) => {
 		const branch = branchOf(session, flags.branch);
-		const filter: ExportFilter = { ...readPick(flags, session.plan), ...searchOf(flags.search, session.plan), branch };
+		const filter: ExportFilter = { ...readPick(flags, session.plan), ...parseSearchFlag(flags.search, session.plan), branch };
 		const write = (sink: ExportSink, source: ExportSource = session): Promise<void> => exportSession(source, format, sink, { filter, drawing });
-		const wishes = { force: flags.force === true, session, branch, format, terminal, write };
-		if (oneOfMany !== null) {
-			const out = fileIn(flags.out, `${oneOfMany.name}.${exportFormatFacts[format].ending}`, used);
-			return intoFile(out, { ...wishes, tell: () => terminal.line(`${oneOfMany.label}: saved as ${out}`) });
+		const fileOptions = { force: flags.force === true, session, branch, format, terminal, write };
+		if (batchItem !== null) {
+			const out = uniqueOutputPath(flags.out, `${batchItem.name}.${exportFormatFacts[format].ending}`, usedPaths);
+			return exportToFile(out, { ...fileOptions, tell: () => terminal.line(`${batchItem.label}: saved as ${out}`) });
 		}
-		if (flags.out === undefined) return intoPipe(format, terminal, write);
-		return intoFile(flags.out, { ...wishes, tell: () => terminal.note(`Saved as ${flags.out}`) });
+		if (flags.out === undefined) return exportToStdout(format, terminal, write);
+		return exportToFile(flags.out, { ...fileOptions, tell: () => terminal.note(`Saved as ${flags.out}`) });
 	});
 }
 
-/** Where one of several exports goes: no two of them get one name. */
-function fileIn(folder: string | undefined, name: string, used: Set<string>): string {
+/** Returns a unique path in `folder` for one export of a batch. */
+function uniqueOutputPath(folder: string | undefined, name: string, usedPaths: Set<string>): string {
 	if (folder === undefined)
 		throw new QuorateError("usage", "Several sessions cannot be written to standard output", {
 			advice: "Use --out FOLDER: each session gets a file there.",
@@ -66,15 +66,15 @@ function fileIn(folder: string | undefined, name: string, used: Set<string>): st
 	const dot = base.indexOf(".", 1);
 	for (let copy = 1; ; copy++) {
 		const path = join(folder, dir, copy === 1 ? base : `${base.slice(0, dot)}-${copy}${base.slice(dot)}`);
-		// Some disks take names for the same that differ in the case of letters.
-		if (used.has(path.toLowerCase())) continue;
-		used.add(path.toLowerCase());
+		// Some file systems are case-insensitive.
+		if (usedPaths.has(path.toLowerCase())) continue;
+		usedPaths.add(path.toLowerCase());
 		mkdirSync(dirname(path), { recursive: true });
 		return path;
 	}
 }
 
-function drawingOf({ at, theme, order }: ExportFlags): DrawingOptions {
+function parseDrawingOptions({ at, theme, order }: ExportFlags): DrawingOptions {
 	return {
 		...(at === undefined ? {} : { atUs: parseDurationUs(at) }),
 		...(theme === undefined ? {} : { theme: choice<DrawingTheme>("theme", theme, drawingThemes) }),
@@ -82,26 +82,26 @@ function drawingOf({ at, theme, order }: ExportFlags): DrawingOptions {
 	};
 }
 
-function searchOf(line: string | undefined, plan: Plan): Pick<ExportFilter, "search" | "searchLine"> {
+function parseSearchFlag(line: string | undefined, plan: Plan): Pick<ExportFilter, "search" | "searchLine"> {
 	if (line === undefined) return {};
 	const search = parseSearch(line, plan);
 	if (isMistake(search)) throw new QuorateError("usage", `Error in --search at "${line.slice(search.at, search.at + 40)}": ${search.said}`);
 	return { search, searchLine: line.trim() };
 }
 
-async function intoPipe(format: ExportFormat, terminal: Terminal, write: (sink: ExportSink) => Promise<void>): Promise<ExitCode> {
+async function exportToStdout(format: ExportFormat, terminal: Terminal, write: (sink: ExportSink) => Promise<void>): Promise<ExitCode> {
 	if (exportFormatFacts[format].isBinary) refuseBytesOnScreen(format, terminal);
 	const sink: ExportSink = {
 		async write(bytes) {
 			terminal.write(bytes);
 			await terminal.drained();
-			if (terminal.readerGone) throw new Left();
+			if (terminal.readerGone) throw new ExportAborted();
 		},
 	};
 	try {
 		await write(sink);
 	} catch (error) {
-		if (!(error instanceof Left)) throw error;
+		if (!(error instanceof ExportAborted)) throw error;
 	}
 	return exitCodes.ok;
 }
@@ -113,25 +113,24 @@ interface ExportFileOptions {
 	readonly format: ExportFormat;
 	readonly terminal: Terminal;
 	readonly write: (sink: ExportSink, source: ExportSource) => Promise<void>;
-	/** Says that it is done. */
 	readonly tell: () => void;
 }
 
-async function intoFile(path: string, options: ExportFileOptions): Promise<ExitCode> {
+async function exportToFile(path: string, options: ExportFileOptions): Promise<ExitCode> {
 	const { force, terminal, write } = options;
 	requireFree(path, force);
-	let isCalledOff = false;
+	let isCancelled = false;
 	const interrupts = new Interrupts(
 		terminal,
 		() => {
-			isCalledOff = true;
+			isCancelled = true;
 		},
 		() => terminal.note("Export cancelled. Press Ctrl-C again to quit now."),
 	);
 	const progress = new Progress(options);
 	const rest = async (): Promise<void> => {
-		await turn(); // so that Ctrl-C is heard
-		if (isCalledOff) throw new Left();
+		await turn(); // yield to the event loop, so that Ctrl-C is handled
+		if (isCancelled) throw new ExportAborted();
 		progress.tell();
 	};
 	try {
@@ -139,19 +138,19 @@ async function intoFile(path: string, options: ExportFileOptions): Promise<ExitC
 		options.tell();
 		return exitCodes.ok;
 	} catch (error) {
-		if (error instanceof Left) return exitCodes.interrupted;
+		if (error instanceof ExportAborted) return exitCodes.interrupted;
 		throw error;
 	} finally {
 		interrupts.release();
 	}
 }
 
-/** Says now and then how far it is, to a person who looks on. */
+/** Prints throttled progress to an interactive terminal. */
 class Progress {
 	readonly source: ExportSource;
 	readonly #terminal: Terminal;
 	#ratio = 0;
-	#toldMs = performance.now();
+	#lastPrintedMs = performance.now();
 
 	constructor({ session, branch, format, terminal }: ExportFileOptions) {
 		this.#terminal = terminal;
@@ -168,8 +167,8 @@ class Progress {
 
 	tell(): void {
 		const nowMs = performance.now();
-		if (!this.#terminal.isLive || nowMs - this.#toldMs < tellEveryMs) return;
-		this.#toldMs = nowMs;
+		if (!this.#terminal.isLive || nowMs - this.#lastPrintedMs < progressIntervalMs) return;
+		this.#lastPrintedMs = nowMs;
 		this.#terminal.note(`Exporting: ${Math.floor(this.#ratio * 100)}%`);
 	}
 }

@@ -1,4 +1,4 @@
-/** Numbers and bars as people read them on a terminal: English, without locale, of known width. Pure. */
+/** Pure, locale-independent formatting of numbers and bars for the terminal. */
 import { usPerSecond } from "../../shared/units.ts";
 
 /** `12,345,678` */
@@ -6,7 +6,7 @@ export function grouped(value: number): string {
 	return String(Math.round(value)).replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
-/** Seconds with as many digits as help: `6.21s`, `0.004s`. */
+/** `6.21s`, `0.004s` */
 export function seconds(us: number, digits = 2): string {
 	return `${(us / usPerSecond).toFixed(digits)}s`;
 }
@@ -23,7 +23,7 @@ export function percent(ratio: number): string {
 	return `${Math.round(ratio * 100)}%`;
 }
 
-/** How many times real time: `0.98x`, `16.7x`, `1,240x`. */
+/** Speed relative to real time: `0.98x`, `16.7x`, `1,240x`. */
 export function pace(ratio: number): string {
 	if (!Number.isFinite(ratio)) return "";
 	return ratio >= 100 ? `${grouped(ratio)}x` : `${ratio.toFixed(ratio >= 10 ? 1 : 2)}x`;
@@ -31,17 +31,17 @@ export function pace(ratio: number): string {
 
 /** A bar of `width` characters, readable without colour. */
 export function bar(ratio: number, width: number): string {
-	const full = Math.round(Math.max(0, Math.min(1, ratio)) * width);
-	return "█".repeat(full) + "░".repeat(width - full);
+	const filled = Math.round(Math.max(0, Math.min(1, ratio)) * width);
+	return "█".repeat(filled) + "░".repeat(width - filled);
 }
 
-/** Cuts to `width` characters, or fills up to it. Texts here have no wide characters. */
+/** Truncates or pads to `width`. Assumes no wide characters. */
 export function padded(text: string, width: number, align: "left" | "right" = "left"): string {
 	if (text.length > width) return width <= 1 ? text.slice(0, width) : `${text.slice(0, width - 1)}…`;
 	return align === "left" ? text.padEnd(width) : text.padStart(width);
 }
 
 /** `1 node`, `2 nodes` */
-export function counted(count: number, one: string, many = `${one}s`): string {
-	return `${grouped(count)} ${count === 1 ? one : many}`;
+export function counted(count: number, singular: string, plural = `${singular}s`): string {
+	return `${grouped(count)} ${count === 1 ? singular : plural}`;
 }

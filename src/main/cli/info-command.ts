@@ -1,4 +1,4 @@
-/** `quorate info`: shows what is in a session file, without running it. */
+/** `quorate info`: describes session files without running them. */
 import { statSync } from "node:fs";
 import { toHex } from "../../core/digest.ts";
 import { resultOf, standingOf, standingWords } from "../../shared/check/result.ts";
@@ -14,23 +14,22 @@ import type { ReadFlags } from "./sessions.ts";
 import { standingWidth } from "./standing.ts";
 import type { Terminal } from "./terminal.ts";
 
-const commandsShown = 20;
+const commandsShownMax = 20;
 
 export interface InfoFlags extends ReadFlags {
 	readonly json?: boolean;
 }
 
 export async function infoCommand(paths: readonly string[], flags: InfoFlags, terminal: Terminal): Promise<ExitCode> {
-	return eachSession(paths, flags, terminal, (session, oneOfMany) => {
-		if (flags.json === true) terminal.line(JSON.stringify(forPrograms(session)));
-		else if (oneOfMany === null) for (const line of linesOf(session)) terminal.line(line);
-		else terminal.line(`${oneOfMany.label}: ${summaryOf(session)}`);
+	return eachSession(paths, flags, terminal, (session, batchItem) => {
+		if (flags.json === true) terminal.line(JSON.stringify(toJson(session)));
+		else if (batchItem === null) for (const line of detailLines(session)) terminal.line(line);
+		else terminal.line(`${batchItem.label}: ${summaryLine(session)}`);
 		return exitCodes.ok;
 	});
 }
 
-/** In one line. */
-function summaryOf(session: Session): string {
+function summaryLine(session: Session): string {
 	const { header, branches } = session;
 	const { eventCount, untilUs, finished, verdicts } = session.head();
 	const passed = verdicts.filter((verdict) => resultOf(verdict, finished) === "passed").length;
@@ -49,18 +48,18 @@ function personOf(session: Session): string | null {
 	return typeof person === "string" ? person : null;
 }
 
-function created(session: Session): string | null {
+function createdAt(session: Session): string | null {
 	const { createdMs } = session.header;
 	return createdMs === 0 ? null : new Date(createdMs).toISOString();
 }
 
-function forPrograms(session: Session): object {
+function toJson(session: Session): object {
 	const { header, plan, path } = session;
 	return {
 		file: path,
 		bytes: statSync(path).size,
 		...header,
-		created: created(session),
+		created: createdAt(session),
 		title: plan.title,
 		variant: plan.variant,
 		parameters: plan.parameters,
@@ -87,7 +86,7 @@ function forPrograms(session: Session): object {
 	};
 }
 
-function linesOf(session: Session): string[] {
+function detailLines(session: Session): string[] {
 	const { header, plan, path } = session;
 	const parameters = Object.entries(plan.parameters).map(([name, value]) => `${name}=${String(value)}`);
 	const notes = [...session.notes()];
@@ -100,7 +99,7 @@ function linesOf(session: Session): string[] {
 		`  seed      ${header.seed}`,
 		...(parameters.length === 0 ? [] : [`  set       ${parameters.join(" ")}`]),
 		`  nodes     ${plan.nodes.length}, links ${plan.links.length}`,
-		`  created   ${created(session) ?? "unknown"}, executor ${header.executor}, detail ${header.detail}`,
+		`  created   ${createdAt(session) ?? "unknown"}, executor ${header.executor}, detail ${header.detail}`,
 		`  versions  engine ${header.engineVersion}, events ${header.eventSchemaVersion}, format ${header.formatVersion}`,
 		...session.branches.flatMap(({ branch }) => branchLines(session, branch)),
 		...(notes.length === 0 ? [] : [`  notes     ${counted(notes.length, "note")}`]),
@@ -108,24 +107,25 @@ function linesOf(session: Session): string[] {
 	];
 }
 
-function wordOf(verdict: RecordedVerdict, isOver: boolean): string {
-	return standingWords[standingOf({ result: resultOf(verdict, isOver), final: verdict.final === true }, isOver)].padEnd(standingWidth);
+function checkStatusLabel(verdict: RecordedVerdict, isFinished: boolean): string {
+	return standingWords[standingOf({ result: resultOf(verdict, isFinished), final: verdict.final === true }, isFinished)].padEnd(standingWidth);
 }
 
-function branchLines(session: Session, number: number): string[] {
-	const { head, parent, forkUs, forkIndex } = session.branches.find(({ branch }) => branch === number) as Session["branches"][number];
-	const origin = parent < 0 ? branchWord(number) : `${forkWords(parent, formatDurationUs(forkUs))}, event ${grouped(forkIndex)}`;
-	const commands = [...session.commands(number)];
+function branchLines(session: Session, branchNumber: number): string[] {
+	const { head, parent, forkUs, forkIndex } = session.branches.find(({ branch }) => branch === branchNumber) as Session["branches"][number];
+	const origin = parent < 0 ? branchWord(branchNumber) : `${forkWords(parent, formatDurationUs(forkUs))}, event ${grouped(forkIndex)}`;
+	const commands = [...session.commands(branchNumber)];
 	const state = head.finished ? "finished" : "not finished";
 	const shown = commands
-		.slice(0, commandsShown)
-		.map(({ atUs, origin: giver, line }) => `              ${formatInstant(atUs).padStart(12)}  ${line} (${giver})`);
+		.slice(0, commandsShownMax)
+		.map(({ atUs, origin: commandOrigin, line }) => `              ${formatInstant(atUs).padStart(12)}  ${line} (${commandOrigin})`);
 	if (commands.length > shown.length) shown.push(`              and ${commands.length - shown.length} more`);
 	return [
-		`  branch ${number}  ${origin}: ${counted(head.eventCount, "event")} up to ${formatDurationUs(head.untilUs)}, ${state}`,
+		`  branch ${branchNumber}  ${origin}: ${counted(head.eventCount, "event")} up to ${formatDurationUs(head.untilUs)}, ${state}`,
 		`              digest ${toHex(head.digest)}`,
 		...head.verdicts.map(
-			(verdict) => `              ${wordOf(verdict, head.finished)}  ${verdict.id}${typeof verdict.observed === "string" ? `: ${verdict.observed}` : ""}`,
+			(verdict) =>
+				`              ${checkStatusLabel(verdict, head.finished)}  ${verdict.id}${typeof verdict.observed === "string" ? `: ${verdict.observed}` : ""}`,
 		),
 		...shown,
 	];

@@ -1,6 +1,6 @@
 /**
- * Ctrl-C: the first asks for a clean end, in which everything is kept; the second leaves at once.
- * A closed terminal (SIGHUP) and SIGTERM ask for a clean end too, however often they come. Thread: main.
+ * Signal handling for CLI commands. The first Ctrl-C requests a graceful stop, which loses no data; the second exits at once. SIGHUP
+ * and SIGTERM only ever request a graceful stop. Thread: main.
  */
 import { interruptEcho } from "../web/interrupt-echo.ts";
 import { exitCodes } from "./exit-codes.ts";
@@ -12,24 +12,24 @@ export class Interrupts {
 	#count = 0;
 	readonly #handle: (signal: NodeJS.Signals) => void;
 
-	constructor(terminal: Terminal, stop: () => void, say: (text: string) => void) {
-		const isEcho = interruptEcho();
+	constructor(terminal: Terminal, stop: () => void, print: (text: string) => void) {
+		const isDuplicate = interruptEcho();
 		this.#handle = (signal) => {
-			if (isEcho()) return;
+			if (isDuplicate()) return;
 			this.#count++;
 			if (this.#count > 1 && signal === "SIGINT") process.exit(exitCodes.interrupted);
 			if (this.#count > 1) return;
-			say("Stopping. Press Ctrl-C again to quit now.");
+			print("Stopping. Press Ctrl-C again to quit now.");
 			stop();
 		};
 		for (const signal of signals) process.on(signal, this.#handle);
-		// Nobody reads any more: there is nothing to go on for.
+		// Also stop when the output pipe closes.
 		terminal.whenReaderGone(() => {
 			if (this.#count === 0) stop();
 		});
 	}
 
-	/** How often we were asked to stop. */
+	/** Number of signals received. */
 	get count(): number {
 		return this.#count;
 	}

@@ -8,33 +8,33 @@ import type { Terminal } from "./terminal.ts";
 
 export function labsCommand({ json }: { readonly json?: boolean }, terminal: Terminal): ExitCode {
 	const { labs, invalid } = describeLabs();
-	if (json === true) terminal.line(JSON.stringify({ labs: labs.map(forPrograms), invalid }));
-	else for (const lab of labs) tell(lab, terminal);
+	if (json === true) terminal.line(JSON.stringify({ labs: labs.map(toJson), invalid }));
+	else for (const lab of labs) printLab(lab, terminal);
 	if (json !== true) for (const { file, problem } of invalid) terminal.note(`quorate: ${file} cannot be used:\n  ${problem.replaceAll("\n", "\n  ")}`);
 	return exitCodes.ok;
 }
 
-function forPrograms({ id, title, shows, topic, durationUs, parameters, checks, variants }: LabDescription): object {
+function toJson({ id, title, shows, topic, durationUs, parameters, checks, variants }: LabDescription): object {
 	return { id, title, shows, topic, durationUs, parameters, checks, variants };
 }
 
-function tell({ id, title, shows, durationUs, parameters, variants }: LabDescription, terminal: Terminal): void {
+function printLab({ id, title, shows, durationUs, parameters, variants }: LabDescription, terminal: Terminal): void {
 	terminal.line(`${terminal.style(id, "bold")}  ${title} (${formatDurationUs(durationUs)})`);
-	for (const line of wrapped(shows.trim(), terminal.columns - 4)) terminal.line(`    ${line}`);
+	for (const line of wrapText(shows.trim(), terminal.columns - 4)) terminal.line(`    ${line}`);
 	for (const parameter of parameters) {
-		terminal.line(`${`    --set ${parameter.name}=${String(parameter.default)}`.padEnd(40)} ${parameter.title}${rangeOf(parameter)}`);
+		terminal.line(`${`    --set ${parameter.name}=${String(parameter.default)}`.padEnd(40)} ${parameter.title}${rangeText(parameter)}`);
 	}
 	for (const variant of variants)
 		terminal.line(`${`    --variant ${variant.id}`.padEnd(40)} ${variant.title}${variant.breaks === "" ? "" : `; makes "${variant.breaks}" fail`}`);
 	terminal.line();
 }
 
-function rangeOf(parameter: LabDescription["parameters"][number]): string {
+function rangeText(parameter: LabDescription["parameters"][number]): string {
 	if (parameter.type === "choice") return ` (${parameter.choices.join(", ")})`;
 	return "min" in parameter ? ` (${parameter.min} to ${parameter.max})` : "";
 }
 
-function wrapped(text: string, width: number): string[] {
+function wrapText(text: string, width: number): string[] {
 	const lines: string[] = [];
 	let line = "";
 	for (const word of text.split(/\s+/)) {

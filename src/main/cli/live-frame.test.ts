@@ -10,7 +10,7 @@ import { cutLine, frameLines, type Paint } from "./live-frame.ts";
 
 const plain: Paint = (text) => text;
 
-function statusOf(plan: Plan, build: (log: LogBuilder) => void, over: Partial<RunStatus> = {}): RunStatus {
+function buildStatus(plan: Plan, build: (log: LogBuilder) => void, overrides: Partial<RunStatus> = {}): RunStatus {
 	const log = new LogBuilder();
 	for (let node = 0; node < plan.nodes.length; node++) log.add("nodeBooted", { atUs: 0, node }, { incarnation: 1 });
 	build(log);
@@ -18,19 +18,30 @@ function statusOf(plan: Plan, build: (log: LogBuilder) => void, over: Partial<Ru
 	log.feed({ onEvent: (words, start) => projection.apply(words, start) });
 	projection.advanceTo(2_000_000);
 	const view = projection.snapshot();
-	return { mode: "running", virtualUs: 2_000_000, untilUs: 20_000_000, wallMs: 1_000, paceRatio: 2, speed: 2, view, checks: [], committedEvents: 0, ...over };
+	return {
+		mode: "running",
+		virtualUs: 2_000_000,
+		untilUs: 20_000_000,
+		wallMs: 1_000,
+		paceRatio: 2,
+		speed: 2,
+		view,
+		checks: [],
+		committedEvents: 0,
+		...overrides,
+	};
 }
 
 const size = { columns: 100, rows: 40 };
 
-describe("the table of a live run", () => {
+describe("the live status table", () => {
 	const plan = frontPlan();
 	const web3 = 4;
 
-	test("has a line a node, with its state in words", () => {
+	test("has one row per node with its state", () => {
 		const lines = frameLines(
 			"Test",
-			statusOf(plan, (log) => {
+			buildStatus(plan, (log) => {
 				log.add("computeFinished", { atUs: 1_500_000, node: 1 }, { askedUs: 900_000, startedUs: 1_000_000 });
 				log.add("nodeCrashed", { atUs: 1_900_000, node: web3 }, { incarnation: 1 }, "");
 				log.add("nodeSlowed", { atUs: 1_900_000, node: 5 }, { factorMilli: 4_000 });
@@ -48,29 +59,29 @@ describe("the table of a live run", () => {
 		expect(lines.find((line) => line.startsWith(" network"))).toBe(" network   link-0-1 cut/up");
 	});
 
-	test("says how every check stands", () => {
-		const verdict = { ok: false, final: false, reason: "", expression: "", evidence: [] };
+	test("shows the status of every check", () => {
+		const check = { ok: false, final: false, reason: "", expression: "", evidence: [] };
 		const checks = [
-			{ ...verdict, id: "one", ok: true, result: "passed", observed: "0" },
-			{ ...verdict, id: "two", ok: true, result: "passed", final: true, observed: "5" },
-			{ ...verdict, id: "three", result: "failed", final: true, observed: "81%" },
-			{ ...verdict, id: "four", result: "undecided", reason: "no crash happened", observed: "0" },
+			{ ...check, id: "one", ok: true, result: "passed", observed: "0" },
+			{ ...check, id: "two", ok: true, result: "passed", final: true, observed: "5" },
+			{ ...check, id: "three", result: "failed", final: true, observed: "81%" },
+			{ ...check, id: "four", result: "undecided", reason: "no crash happened", observed: "0" },
 		] as const;
-		const linesIn = (mode: "running" | "ended"): readonly string[] =>
-			frameLines("Test", { ...statusOf(plan, () => {}, { checks }), mode }, size, plain).slice(-4);
-		expect(linesIn("running")).toEqual([
+		const checkLinesIn = (mode: "running" | "ended"): readonly string[] =>
+			frameLines("Test", { ...buildStatus(plan, () => {}, { checks }), mode }, size, plain).slice(-4);
+		expect(checkLinesIn("running")).toEqual([
 			" checks    OK so far   one: 0",
 			"           passed      two: 5",
 			"           failed      three: 81%",
 			"           open        four: 0",
 		]);
-		expect(linesIn("ended")[0]).toBe(" checks    passed      one: 0");
-		expect(linesIn("ended")[3]).toBe("           not decided four: no crash happened");
+		expect(checkLinesIn("ended")[0]).toBe(" checks    passed      one: 0");
+		expect(checkLinesIn("ended")[3]).toBe("           not decided four: no crash happened");
 	});
 
-	test("never has more lines or longer ones than the screen, and shows who is in trouble first", () => {
-		const many: Plan = { ...plan, nodes: Array.from({ length: 200 }, (_, index) => nodePlan(`node-${index}`)), links: [] };
-		const status = statusOf(many, (log) => log.add("nodeCrashed", { atUs: 5, node: 150 }, { incarnation: 1 }, "x".repeat(500)));
+	test("fits the screen, and prefers faulty nodes when rows are omitted", () => {
+		const largePlan: Plan = { ...plan, nodes: Array.from({ length: 200 }, (_, index) => nodePlan(`node-${index}`)), links: [] };
+		const status = buildStatus(largePlan, (log) => log.add("nodeCrashed", { atUs: 5, node: 150 }, { incarnation: 1 }, "x".repeat(500)));
 		for (const rows of [8, 12, 30]) {
 			for (const columns of [40, 80, 200]) {
 				const lines = frameLines("A title that is rather long for a small terminal", status, { columns, rows }, plain);
@@ -82,16 +93,16 @@ describe("the table of a live run", () => {
 	});
 });
 
-describe("cutting a painted line", () => {
-	test("counts what is seen, and ends the paint", () => {
+describe("truncating a styled line", () => {
+	test("counts only visible characters and resets the style", () => {
 		expect(cutLine("\x1b[31mabcdef\x1b[39m", 4)).toBe("\x1b[31mabcd\x1b[0m");
 		expect(cutLine("\x1b[31mabcd\x1b[39m", 4)).toBe("\x1b[31mabcd\x1b[39m");
 		expect(cutLine("abc", 4)).toBe("abc");
 	});
 });
 
-describe("numbers on a terminal", () => {
-	test("are grouped, rounded and padded without asking the machine's language", () => {
+describe("number formatting", () => {
+	test("groups, rounds and pads independently of the locale", () => {
 		expect([0, 999, 1_000, 1_234_567].map(grouped)).toEqual(["0", "999", "1,000", "1,234,567"]);
 		expect([0, 0.314, 1].map(percent)).toEqual(["0%", "31%", "100%"]);
 		expect([0.981, 16.73, 1_240.2].map(pace)).toEqual(["0.98x", "16.7x", "1,240x"]);

@@ -1,7 +1,4 @@
-/**
- * The status table of a live run, as lines of text of a given width and number. Pure: what is drawn
- * depends on the status alone; how it gets onto the screen is live-view's affair.
- */
+/** Renders the status table of a live run as lines of text. Pure; live-view.ts writes them to the terminal. */
 import { standingOf, standingWords } from "../../shared/check/result.ts";
 import { drawingWords } from "../../shared/drawing/labels.ts";
 import { dropText } from "../../shared/projection/event-text.ts";
@@ -22,14 +19,14 @@ export interface FrameSize {
 
 const nameWidthMax = 20;
 const utilisationBarWidth = 10;
-/** The check column of a line that is not about nodes. */
+/** Width of the label column in the lines below the nodes. */
 const labelWidth = 10;
 
-/** Nodes with faults first, then the busiest, when not all fit; always shown in plan order. */
+/** Selects `count` nodes, preferring faulty and then busy ones, and returns them in plan order. */
 function shownNodes(nodes: readonly NodeView[], count: number): readonly NodeView[] {
 	if (nodes.length <= count) return nodes;
-	const urgency = (node: NodeView): number => (node.status === "up" ? node.utilisationRatio : 2);
-	const ranked = [...nodes.keys()].sort((a, b) => urgency(nodes[b] as NodeView) - urgency(nodes[a] as NodeView) || a - b);
+	const priority = (node: NodeView): number => (node.status === "up" ? node.utilisationRatio : 2);
+	const ranked = [...nodes.keys()].sort((a, b) => priority(nodes[b] as NodeView) - priority(nodes[a] as NodeView) || a - b);
 	const chosen = new Set(ranked.slice(0, count));
 	return nodes.filter((_, index) => chosen.has(index));
 }
@@ -49,8 +46,8 @@ function nodeLine(node: NodeView, nameWidth: number, columns: number, paint: Pai
 	const head = ` ${padded(node.name, nameWidth)} `;
 	const wait = node.cpuWaitUs === 0 ? "" : `${(node.cpuWaitUs / 1_000).toFixed(1)} ms`;
 	const numbers = ` ${wait.padStart(9)} ${grouped(node.messagesInPerSecond).padStart(8)} ${grouped(node.messagesOutPerSecond).padStart(8)} ${String(node.incarnation).padStart(6)}  `;
-	const room = columns - head.length - 11 - load.length - numbers.length;
-	const error = room > 8 && node.lastErrorUs >= 0 ? padded(`${seconds(node.lastErrorUs)} ${node.lastError}`, room).trimEnd() : "";
+	const available = columns - head.length - 11 - load.length - numbers.length;
+	const error = available > 8 && node.lastErrorUs >= 0 ? padded(`${seconds(node.lastErrorUs)} ${node.lastError}`, available).trimEnd() : "";
 	return head + paint(padded(stateText(node), 11), stateStyle(node)) + (busy > 0.8 ? paint(load, "yellow") : load) + numbers + paint(error, "dim");
 }
 
@@ -60,8 +57,8 @@ function headerLine(nameWidth: number): string {
 }
 
 function progressLine({ virtualUs, untilUs, paceRatio, mode, speed }: RunStatus, columns: number, paint: Paint): string {
-	const asked = speed === "max" ? "" : ` of ${speed}x`;
-	const tail = mode === "paused" ? "  paused" : `  ${pace(paceRatio)}${asked}`;
+	const targetSpeed = speed === "max" ? "" : ` of ${speed}x`;
+	const tail = mode === "paused" ? "  paused" : `  ${pace(paceRatio)}${targetSpeed}`;
 	const head = ` ${seconds(virtualUs)} of ${formatDurationUs(untilUs)}  `;
 	const ratio = untilUs > 0 ? virtualUs / untilUs : 1;
 	const width = Math.max(5, Math.min(40, columns - head.length - tail.length - 8));
@@ -85,41 +82,41 @@ function linksLine({ links, partition, nodes }: ProjectionSnapshot, paint: Paint
 
 function checkLines({ checks, mode }: RunStatus, paint: Paint): string[] {
 	return checks.map((check, index) => {
-		const standing = standingOf(check, mode === "ended");
+		const checkStatus = standingOf(check, mode === "ended");
 		const label = padded(index === 0 ? "checks" : "", labelWidth);
-		const seen = standing === "undecided" ? check.reason : check.observed;
-		return ` ${label}${paint(standingWords[standing].padEnd(standingWidth), ...standingStyles[standing])} ${check.id}: ${seen}`;
+		const detail = checkStatus === "undecided" ? check.reason : check.observed;
+		return ` ${label}${paint(standingWords[checkStatus].padEnd(standingWidth), ...standingStyles[checkStatus])} ${check.id}: ${detail}`;
 	});
 }
 
-/** Cuts a painted line to the screen: escape sequences take no room. */
+/** Truncates a styled line to `columns` visible characters. */
 export function cutLine(line: string, columns: number): string {
 	let width = 0;
-	let at = 0;
-	while (at < line.length) {
-		const sequence = line.charCodeAt(at) === 27 ? line.indexOf("m", at) : -1;
-		if (sequence >= 0) at = sequence + 1;
+	let index = 0;
+	while (index < line.length) {
+		const sequence = line.charCodeAt(index) === 27 ? line.indexOf("m", index) : -1;
+		if (sequence >= 0) index = sequence + 1;
 		else if (width === columns) break;
 		else {
 			width++;
-			at++;
+			index++;
 		}
 	}
-	return at >= line.length ? line : `${line.slice(0, at)}\x1b[0m`;
+	return index >= line.length ? line : `${line.slice(0, index)}\x1b[0m`;
 }
 
 /** The whole table, at most `rows` lines of at most `columns` characters. */
 export function frameLines(title: string, status: RunStatus, { columns, rows }: FrameSize, paint: Paint): string[] {
 	const { view } = status;
-	const around = [progressLine(status, columns, paint)];
+	const above = [progressLine(status, columns, paint)];
 	const below = [messagesLine(view), linksLine(view, paint), ...checkLines(status, paint)].filter((line) => line !== undefined);
-	const room = Math.max(1, rows - 5 - below.length);
-	const nodes = shownNodes(view.nodes, room);
+	const available = Math.max(1, rows - 5 - below.length);
+	const nodes = shownNodes(view.nodes, available);
 	const nameWidth = Math.max(4, Math.min(nameWidthMax, ...[Math.max(...nodes.map(({ name }) => name.length), 4)]));
 	const hidden = view.nodes.length - nodes.length;
 	const lines = [
 		paint(title, "bold"),
-		...around,
+		...above,
 		paint(headerLine(nameWidth), "dim"),
 		...nodes.map((node) => nodeLine(node, nameWidth, columns, paint)),
 		...(hidden > 0 ? [paint(` … and ${hidden} more nodes`, "dim")] : []),

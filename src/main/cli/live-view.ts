@@ -1,6 +1,6 @@
 /**
- * Draws the status table in place, with the events scrolling away above it. Each frame is one write:
- * lines are overwritten and their rests cleared, never the whole screen, so nothing flickers.
+ * Redraws the status table in place while event lines scroll above it. Each frame is a single write that overwrites lines instead of
+ * clearing the screen, to avoid flicker.
  */
 import type { EventLine, RunStatus } from "../simulation/cluster-protocol.ts";
 import { eventLineText, omittedText } from "./event-line-text.ts";
@@ -10,9 +10,9 @@ import type { Terminal } from "./terminal.ts";
 
 const hideCursor = "\x1b[?25l";
 const showCursor = "\x1b[?25h";
-const clearRest = "\x1b[K";
+const clearToLineEnd = "\x1b[K";
 const clearBelow = "\x1b[J";
-/** Terminals that know it show the frame whole; the others ignore it. */
+/** Synchronized output (DEC mode 2026); terminals without it ignore these. */
 const beginFrame = "\x1b[?2026h";
 const endFrame = "\x1b[?2026l";
 
@@ -22,8 +22,8 @@ export class LiveView implements RunView {
 	readonly #terminal: Terminal;
 	#title = "";
 	#status: RunStatus | null = null;
-	#drawn = 0;
-	readonly #restore = (): void => void this.#terminal.write(showCursor);
+	#drawnRows = 0;
+	readonly #restoreCursor = (): void => void this.#terminal.write(showCursor);
 
 	constructor(terminal: Terminal) {
 		this.#terminal = terminal;
@@ -32,7 +32,7 @@ export class LiveView implements RunView {
 	begin(title: string): void {
 		this.#title = title;
 		this.#terminal.write(hideCursor);
-		process.once("exit", this.#restore); // whatever happens, the cursor comes back
+		process.once("exit", this.#restoreCursor); // restore the cursor on any exit
 	}
 
 	onStatus(status: RunStatus): void {
@@ -53,8 +53,8 @@ export class LiveView implements RunView {
 	/** The last table stays on the screen; the report follows below. */
 	end(): void {
 		this.#draw([]);
-		this.#drawn = 0;
-		process.off("exit", this.#restore);
+		this.#drawnRows = 0;
+		process.off("exit", this.#restoreCursor);
 		this.#terminal.write(`${showCursor}\n`);
 	}
 
@@ -64,8 +64,8 @@ export class LiveView implements RunView {
 		const paint = this.#terminal.style.bind(this.#terminal);
 		const table = this.#status === null ? [] : frameLines(this.#title, this.#status, size, paint);
 		const lines = [...above.map((line) => cutLine(line, columns)), ...table];
-		const up = this.#drawn > 0 ? `\x1b[${this.#drawn}A\r` : "";
-		this.#terminal.write(`${beginFrame}${up}${lines.map((line) => `${line}${clearRest}\n`).join("")}${clearBelow}${endFrame}`);
-		this.#drawn = table.length;
+		const cursorUp = this.#drawnRows > 0 ? `\x1b[${this.#drawnRows}A\r` : "";
+		this.#terminal.write(`${beginFrame}${cursorUp}${lines.map((line) => `${line}${clearToLineEnd}\n`).join("")}${clearBelow}${endFrame}`);
+		this.#drawnRows = table.length;
 	}
 }

@@ -1,7 +1,4 @@
-/**
- * How the user starts this program, for command lines that it prints. Whatever starts it outside a checkout says so in
- * `QUORATE_COMMAND`.
- */
-export function ownCommand({ QUORATE_COMMAND: told }: NodeJS.ProcessEnv = process.env): readonly string[] {
-	return told === undefined ? ["npm", "run", "-s", "quorate", "--"] : told.split(" ");
+/** The command that starts Quorate, for printed command lines. Launchers outside a checkout set `QUORATE_COMMAND`. */
+export function ownCommand({ QUORATE_COMMAND: configured }: NodeJS.ProcessEnv = process.env): readonly string[] {
+	return configured === undefined ? ["npm", "run", "-s", "quorate", "--"] : configured.split(" ");
 }

@@ -1,7 +1,4 @@
-/**
- * The command line: which commands there are, which words they take, and how what goes wrong is told.
- * Each command is a module of its own. Thread: main.
- */
+/** Defines the CLI's commands and options, and handles top-level errors. Each command is implemented in its own module. Thread: main. */
 import { Command, CommanderError, Help } from "commander";
 import { exportFormatFacts, exportFormats } from "../../shared/export-formats.ts";
 import { lessonFormatFacts, lessonFormats } from "../../shared/lesson/lesson-formats.ts";
@@ -43,12 +40,12 @@ Exit codes: 0 done and every check passed, 1 a check failed, 2 invalid arguments
 6 verify could not run everything again, 70 internal error.
 Set NO_COLOR=1 for output without colours.`;
 
-/** Options may be given several times: each adds one. */
-function collect(value: string, before: readonly string[]): readonly string[] {
-	return [...before, value];
+/** Accumulates the values of a repeatable option. */
+function collect(value: string, previous: readonly string[]): readonly string[] {
+	return [...previous, value];
 }
 
-function build(terminal: Terminal, finish: (code: ExitCode) => void): Command {
+function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Command {
 	const program = new Command("quorate");
 	program
 		.description(about)
@@ -57,7 +54,7 @@ function build(terminal: Terminal, finish: (code: ExitCode) => void): Command {
 		.helpCommand("help [command]", "show the options of a command")
 		.showSuggestionAfterError(true)
 		.enablePositionalOptions()
-		// The default of an option that can be repeated is an empty list, which says nothing.
+		// Hide the uninformative "(default: [])" of repeatable options.
 		.configureHelp({ optionDescription: (option) => new Help().optionDescription(option).replace(" (default: [])", "") })
 		.exitOverride()
 		.configureOutput({ writeOut: (text) => void terminal.write(text), writeErr: (text) => terminal.note(text.trimEnd()) });
@@ -78,7 +75,7 @@ function build(terminal: Terminal, finish: (code: ExitCode) => void): Command {
 		.option("--out <file>", "file of the export (default: standard output)")
 		.option("--force", "replace an existing file")
 		.hook("preAction", (command) => {
-			// The findings of a check can quote answers, too.
+			// A check's findings can reveal answers, as an export does.
 			if (command.args.length > 0 || command.opts().format !== undefined) requireAnswersOn();
 		})
 		.action(async (file: string | undefined, { format, ...flags }: LessonsFlags & Partial<LessonExportFlags>) =>
@@ -183,23 +180,22 @@ function build(terminal: Terminal, finish: (code: ExitCode) => void): Command {
 		.description("run the benchmarks")
 		.allowUnknownOption(true)
 		.passThroughOptions()
-		.action(async (words: readonly string[]) => finish(await benchCommand(words)));
+		.action(async (args: readonly string[]) => finish(await benchCommand(args)));
 
 	return program;
 }
 
-/** @returns when all output is written; the process then ends */
-export async function runCommandLine(words: readonly string[]): Promise<void> {
+/** Runs the command and sets `process.exitCode`. */
+export async function runCommandLine(args: readonly string[]): Promise<void> {
 	const terminal = new Terminal();
 	const finish = (code: ExitCode): void => {
 		process.exitCode = code;
 	};
-	const program = build(terminal, finish);
-	// An error that was not caught is an internal error.
+	const program = buildProgram(terminal, finish);
 	process.on("uncaughtException", (error) => process.exit(tellCrash(error, {}, terminal)));
 	try {
-		if (words.length === 0) program.outputHelp();
-		else await program.parseAsync(words, { from: "user" });
+		if (args.length === 0) program.outputHelp();
+		else await program.parseAsync(args, { from: "user" });
 	} catch (error) {
 		if (error instanceof CommanderError) finish(error.exitCode === 0 ? exitCodes.ok : exitCodes.usage);
 		else finish(tellCrash(error, {}, terminal));

@@ -1,23 +1,23 @@
-/** How far long work has come: a line that is written again and again for a person, and nothing for a program. */
+/** A self-overwriting progress line ("3 of 10 ..."). Prints nothing unless stdout is a terminal. */
 import type { Terminal } from "./terminal.ts";
 
 export class Progress {
 	readonly #terminal: Terminal;
-	readonly #what: string;
+	readonly #label: string;
 	#isShown = false;
 
-	constructor(terminal: Terminal, what: string) {
+	constructor(terminal: Terminal, label: string) {
 		this.#terminal = terminal;
-		this.#what = what;
+		this.#label = label;
 	}
 
 	show(done: number, total: number): void {
 		if (!this.#terminal.isLive) return;
 		this.#isShown = true;
-		this.#terminal.write(`\r${done} of ${total} ${this.#what}`);
+		this.#terminal.write(`\r${done} of ${total} ${this.#label}`);
 	}
 
-	/** Leaves nothing of it. */
+	/** Erases the line. */
 	end(): void {
 		if (this.#isShown) this.#terminal.write("\r\u001b[K");
 		this.#isShown = false;

@@ -1,4 +1,4 @@
-/** The result of a run: one object for programs, or a few lines for people. */
+/** Formats the result of a run, as JSON or as text. */
 
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import { meaningOf } from "../../shared/check/check.ts";
@@ -18,15 +18,15 @@ export interface RunIdentity {
 	readonly variant: string;
 	readonly seed: number;
 	readonly executor: string;
-	/** For the sentences of the checks. */
+	/** Supplies the checks' descriptions. */
 	readonly checks: Plan["checks"];
-	/** The file, if one was kept. */
+	/** Path of the session file; null if the run is not recorded. */
 	readonly saved: string | null;
-	/** What to type to see the same run again. */
+	/** Command that reproduces the run. */
 	readonly again: string;
 }
 
-/** The object of `--json`; its fields are documented and only ever added to. */
+/** The `--json` output. Its fields are documented: add, but never change or remove. */
 export function reportObject(run: RunIdentity, outcome: RunOutcome): object {
 	const { view } = outcome;
 	return {
@@ -72,40 +72,44 @@ function nodesLine(outcome: RunOutcome): string {
 	return `${parts.join(", ")}${crashes > 0 ? `; ${counted(crashes, "crash", "crashes")}` : ""}`;
 }
 
-function checkLines(terminal: Terminal, { checks }: RunIdentity, verdicts: readonly CheckVerdict[], isOver: boolean): string[] {
-	return verdicts.flatMap((verdict) => {
-		const { id, expression, observed, reason, evidence } = verdict;
-		const standing = standingOf(verdict, isOver);
-		const mark = terminal.style(standingWords[standing].padEnd(standingWidth), ...standingStyles[standing]);
+function checkLines(terminal: Terminal, { checks }: RunIdentity, results: readonly CheckVerdict[], isFinished: boolean): string[] {
+	return results.flatMap((result) => {
+		const { id, expression, observed, reason, evidence } = result;
+		const status = standingOf(result, isFinished);
+		const statusLabel = terminal.style(standingWords[status].padEnd(standingWidth), ...standingStyles[status]);
 		const indent = " ".repeat(standingWidth + 6);
-		const proof = evidence.map(({ index, atUs, text }) => `${indent}${formatInstant(atUs)}  ${text} (event ${index})`);
-		return [`    ${mark}  ${id}: ${meaningOf(id, checks)}`, `${indent}${expression}; ${reason === "" ? `observed: ${observed}` : reason}`, ...proof];
+		const evidenceLines = evidence.map(({ index, atUs, text }) => `${indent}${formatInstant(atUs)}  ${text} (event ${index})`);
+		return [
+			`    ${statusLabel}  ${id}: ${meaningOf(id, checks)}`,
+			`${indent}${expression}; ${reason === "" ? `observed: ${observed}` : reason}`,
+			...evidenceLines,
+		];
 	});
 }
 
-/** `all 5 passed`, or how many of each. */
-function checksLine(verdicts: readonly CheckVerdict[], isOver: boolean): string {
-	if (verdicts.length === 0) return "none";
+/** `all 5 passed`, or a count per status. */
+function checksLine(results: readonly CheckVerdict[], isFinished: boolean): string {
+	if (results.length === 0) return "none";
 	const counts = new Map<Standing, number>();
-	for (const verdict of verdicts) counts.set(standingOf(verdict, isOver), (counts.get(standingOf(verdict, isOver)) ?? 0) + 1);
-	if (counts.get("passed") === verdicts.length) return `all ${verdicts.length} passed`;
+	for (const result of results) counts.set(standingOf(result, isFinished), (counts.get(standingOf(result, isFinished)) ?? 0) + 1);
+	if (counts.get("passed") === results.length) return `all ${results.length} passed`;
 	const worstFirst = ["failed", "undecided", "open", "soFar", "passed"] as const;
-	return worstFirst.flatMap((standing) => (counts.has(standing) ? [`${counts.get(standing)} ${standingWords[standing]}`] : [])).join(", ");
+	return worstFirst.flatMap((status) => (counts.has(status) ? [`${counts.get(status)} ${standingWords[status]}`] : [])).join(", ");
 }
 
 export function reportLines(terminal: Terminal, run: RunIdentity, outcome: RunOutcome): string[] {
-	const { verdicts, virtualUs, wallMs } = outcome;
+	const { verdicts: results, virtualUs, wallMs } = outcome;
 	const name = `${run.lab}${run.variant === "" ? "" : ` (${run.variant})`}`;
-	const how = outcome.finished ? "" : ", stopped early";
+	const suffix = outcome.finished ? "" : ", stopped early";
 	const ratio = wallMs > 0 ? ` (${pace(virtualUs / 1_000 / wallMs)})` : "";
-	const head = terminal.style(`${name}, seed ${run.seed}, ${run.executor}: ${formatDurationUs(virtualUs)} in ${wallTime(wallMs)}${ratio}${how}`, "bold");
+	const head = terminal.style(`${name}, seed ${run.seed}, ${run.executor}: ${formatDurationUs(virtualUs)} in ${wallTime(wallMs)}${ratio}${suffix}`, "bold");
 	return [
 		head,
 		`  events    ${grouped(outcome.events)}`,
 		`  messages  ${messagesLine(outcome.view.messages)}`,
 		`  nodes     ${nodesLine(outcome)}`,
-		`  checks    ${checksLine(verdicts, outcome.finished)}`,
-		...checkLines(terminal, run, verdicts, outcome.finished),
+		`  checks    ${checksLine(results, outcome.finished)}`,
+		...checkLines(terminal, run, results, outcome.finished),
 		`  digest    ${outcome.digest}`,
 		...(run.saved === null
 			? []

@@ -1,7 +1,4 @@
-/**
- * `quorate run`: reads the wishes, starts the run, shows it while it goes on, and reports what it came
- * to. Thread: main.
- */
+/** `quorate run`: builds a run from the options, shows it live and reports the result. Thread: main. */
 
 import { registry } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -27,18 +24,16 @@ import { choice, executorWishes, positiveDuration, type RunFlags, settings, whol
 import { PlainView, type RunView, SilentView } from "./run-view.ts";
 import type { Terminal } from "./terminal.ts";
 
-/** All that is settled before anything starts. */
-interface Prepared {
+interface PreparedRun {
 	readonly task: RunTask;
 	readonly title: string;
 	readonly identity: RunIdentity;
-	/** What will not happen although the lab or the user says so. */
+	/** Warnings, such as commands scheduled after the end of the run. */
 	readonly remarks: readonly string[];
-	/** The file to be made, if there is one. */
+	/** Session file that the run will create, if any. */
 	readonly creates: string | null;
 }
 
-/** How the nodes are run, and why. */
 const executorText: { readonly [name in ExecutorName]: string } = {
 	inline: "all nodes on one thread (fastest)",
 	threads: "a thread for each node (isolated)",
@@ -46,7 +41,7 @@ const executorText: { readonly [name in ExecutorName]: string } = {
 };
 
 export async function runCommand(lab: string | undefined, flags: RunFlags, terminal: Terminal): Promise<ExitCode> {
-	const view = viewFor(flags, terminal);
+	const view = createView(flags, terminal);
 	const { task, title, identity, creates, remarks } = await prepare(lab, flags);
 	if (creates !== null && flags.force !== true) requireRoom(creates);
 	view.begin(title);
@@ -92,26 +87,26 @@ function crashContext(lab: string | undefined, flags: RunFlags, task: RunTask, i
 	return { lab: lab ?? `branch of ${flags.fork}`, variant: task.plan.variant, seed: task.seed, again: identity.again, saved: identity.saved };
 }
 
-function viewFor({ json }: RunFlags, terminal: Terminal): RunView {
+function createView({ json }: RunFlags, terminal: Terminal): RunView {
 	if (json === true) return new SilentView(terminal);
 	return terminal.isLive ? new LiveView(terminal) : new PlainView(terminal);
 }
 
-async function prepare(lab: string | undefined, flags: RunFlags): Promise<Prepared> {
+async function prepare(lab: string | undefined, flags: RunFlags): Promise<PreparedRun> {
 	if (flags.again !== undefined) {
 		if (lab !== undefined) throw new QuorateError("usage", "--again uses the lab of the session; do not give a lab");
-		return prepareAgain(flags, flags.again);
+		return prepareFromSession(flags, flags.again);
 	}
 	if (flags.fork !== undefined) {
 		if (lab !== undefined) throw new QuorateError("usage", "--fork uses the lab of the session; do not give a lab");
-		return prepareForked(flags, flags.fork);
+		return prepareBranch(flags, flags.fork);
 	}
 	if (lab === undefined) throw new QuorateError("usage", "No lab given", { advice: "To list the labs: quorate labs. Example: quorate run front-door" });
 	if (flags.from !== undefined || flags.branch !== undefined) throw new QuorateError("usage", "--from and --branch need --fork FILE");
-	return prepareFresh(lab, flags);
+	return prepareFromLab(lab, flags);
 }
 
-function prepareFresh(name: string, flags: RunFlags): Prepared {
+function prepareFromLab(name: string, flags: RunFlags): PreparedRun {
 	const seed = readSeed(flags.seed);
 	const detail = choice("detail", flags.detail ?? "full", sessionDetails);
 	const untilUs = flags.until === undefined ? undefined : positiveDuration("--until", flags.until);
@@ -120,21 +115,21 @@ function prepareFresh(name: string, flags: RunFlags): Prepared {
 		registry,
 	);
 	const saved = flags.save ?? null;
-	const usual = plainTask({ plan, seed, executor: executorWishes(flags), speed: readSpeed(flags.speed) });
-	const executor = usual.executor.name;
+	const base = plainTask({ plan, seed, executor: executorWishes(flags), speed: readSpeed(flags.speed) });
+	const executor = base.executor.name;
 	const session = () => newSession({ plan, seed, labText: lab.text, guide: lab.guide, detail, executor, createdMs: Date.now() });
 	const task: RunTask = {
-		...usual,
+		...base,
 		recording: saved === null ? null : { kind: "at-once", target: { kind: "create", path: saved, session: session(), replaces: flags.force === true } },
 	};
 	const { variant } = plan;
 	const title = `${plan.title}${variant === "" ? "" : ` (${variant})`}: seed ${seed}, ${formatDurationUs(plan.untilUs)}, ${executorText[executor]}${saved === null ? "" : `, saved in ${saved}`}`;
-	const again = shellWords([...ownCommand(), "run", name, ...againWords(flags, seed)]);
+	const again = shellWords([...ownCommand(), "run", name, ...reproArgs(flags, seed)]);
 	return { task, title, remarks, identity: { lab: plan.labId, variant, seed, executor, checks: plan.checks, saved, again }, creates: saved };
 }
 
-/** The words that decide what happens, and none of those that decide how it is looked at. */
-function againWords(flags: RunFlags, seed: number): string[] {
+/** The arguments that determine the run's events; display and recording options are left out. */
+function reproArgs(flags: RunFlags, seed: number): string[] {
 	return [
 		"--seed",
 		String(seed),
@@ -146,21 +141,21 @@ function againWords(flags: RunFlags, seed: number): string[] {
 	];
 }
 
-/** Refuses the options that set up a lab, and `others`. */
-function refuseSetupOptions(mode: "--fork" | "--again", flags: RunFlags, others: { readonly [option: string]: string | undefined }): void {
+/** Rejects the options that configure a lab, plus `others`, because the session determines them. */
+function rejectSetupOptions(mode: "--fork" | "--again", flags: RunFlags, others: { readonly [option: string]: string | undefined }): void {
 	const options = { "--seed": flags.seed, "--variant": flags.variant, "--explore-races": flags.exploreRaces, "--set": flags.set[0], ...others };
 	for (const [name, value] of Object.entries(options))
 		if (value !== undefined) throw new QuorateError("usage", `${name} cannot be used with ${mode}: the session decides it`);
 }
 
-const branchOf = ({ branch }: RunFlags): number => (branch === undefined ? 0 : wholeNumber("--branch", branch, { min: 0 }));
+const parseBranch = ({ branch }: RunFlags): number => (branch === undefined ? 0 : wholeNumber("--branch", branch, { min: 0 }));
 
 const rerunCommand = (path: string, branch: number): string =>
 	shellWords([...ownCommand(), "run", "--again", path, ...(branch === 0 ? [] : ["--branch", String(branch)])]);
 
-function prepareAgain(flags: RunFlags, path: string): Prepared {
-	refuseSetupOptions("--again", flags, { "--fork": flags.fork, "--from": flags.from, "--until": flags.until, "--at": flags.at[0] });
-	const branch = branchOf(flags);
+function prepareFromSession(flags: RunFlags, path: string): PreparedRun {
+	rejectSetupOptions("--again", flags, { "--fork": flags.fork, "--from": flags.from, "--until": flags.until, "--at": flags.at[0] });
+	const branch = parseBranch(flags);
 	const rerun = prepareRerun(path, branch);
 	const { plan, seed, commands, untilUs } = rerun;
 	const base = plainTask({ plan, seed, executor: executorWishes(flags), speed: readSpeed(flags.speed) });
@@ -170,15 +165,15 @@ function prepareAgain(flags: RunFlags, path: string): Prepared {
 	const recording: RunTask["recording"] =
 		saved === null ? null : { kind: "at-once", target: { kind: "create", path: saved, session, replaces: flags.force === true } };
 	const title = `${plan.title}: ${path} again, seed ${seed}, ${formatDurationUs(untilUs)}, ${executorText[executor]}${saved === null ? "" : `, saved in ${saved}`}`;
-	const identity = { lab: plan.labId, variant: plan.variant, seed, executor, checks: plan.checks, saved, again: rerunCommand(path, branch) };
+	const identity: RunIdentity = { lab: plan.labId, variant: plan.variant, seed, executor, checks: plan.checks, saved, again: rerunCommand(path, branch) };
 	return { task: { ...base, commands, untilUs, recording }, title, identity, remarks: [], creates: saved };
 }
 
-async function prepareForked(flags: RunFlags, path: string): Promise<Prepared> {
-	refuseSetupOptions("--fork", flags, { "--detail": flags.save === undefined ? flags.detail : undefined });
+async function prepareBranch(flags: RunFlags, path: string): Promise<PreparedRun> {
+	rejectSetupOptions("--fork", flags, { "--detail": flags.save === undefined ? flags.detail : undefined });
 	if (flags.from === undefined) throw new QuorateError("usage", "--fork needs the time at which the new branch begins, such as --from 6s");
 	const saved = flags.save ?? path;
-	const branch = branchOf(flags);
+	const branch = parseBranch(flags);
 	const fork = await prepareFork({
 		path,
 		branch,
@@ -200,7 +195,7 @@ async function prepareForked(flags: RunFlags, path: string): Promise<Prepared> {
 	const executor = fork.executor.name;
 	const title = `${plan.title}: branch of ${path} from ${flags.from}, seed ${seed}, ${formatDurationUs(fork.untilUs)}, ${executorText[executor]}, saved in ${saved}`;
 	const again = shellWords([...ownCommand(), "run", "--fork", path, "--from", flags.from, ...flags.at.flatMap((line) => ["--at", line])]);
-	const identity = { lab: plan.labId, variant: plan.variant, seed, executor, checks: plan.checks, saved, again };
+	const identity: RunIdentity = { lab: plan.labId, variant: plan.variant, seed, executor, checks: plan.checks, saved, again };
 	const remarks = lateCommands({ story: fork.wishes, untilUs: fork.untilUs });
 	return { task: fork, title, identity, remarks, creates: flags.save ?? null };
 }

@@ -1,4 +1,4 @@
-/** The options of the commands that run something, and how they are read. */
+/** Options of the commands that start runs, and their parsers. */
 import { QuorateError } from "../../shared/errors.ts";
 import { parseDurationUs } from "../../shared/units.ts";
 import type { ExecutorWishes } from "../run/options.ts";
@@ -29,9 +29,9 @@ export interface RunFlags {
 export const executorNames = ["threads", "inline", "groups"] as const satisfies readonly ExecutorName[];
 
 export function choice<const Choice extends string>(name: string, text: string, choices: readonly Choice[]): Choice {
-	const found = choices.find((candidate) => candidate === text);
-	if (found === undefined) throw new QuorateError("usage", `--${name} must be one of ${choices.join(", ")}; found "${text}"`);
-	return found;
+	const match = choices.find((candidate) => candidate === text);
+	if (match === undefined) throw new QuorateError("usage", `--${name} must be one of ${choices.join(", ")}; found "${text}"`);
+	return match;
 }
 
 export function positiveDuration(name: string, text: string): number {
@@ -47,12 +47,12 @@ export function wholeNumber(name: string, text: string, { min, max = Number.MAX_
 	throw new QuorateError("usage", `${name} must be a whole number ${range}; found "${text}"`);
 }
 
-/** `servers=10` and the like, by name. */
+/** Parses `--set name=value` options. */
 export function settings(texts: readonly string[]): { readonly [name: string]: string } {
 	const entries = texts.map((text): readonly [string, string] => {
-		const at = text.indexOf("=");
-		if (at < 1) throw new QuorateError("usage", `Invalid --set "${text}". Use name=value, such as --set servers=10`);
-		return [text.slice(0, at).trim(), text.slice(at + 1).trim()];
+		const separator = text.indexOf("=");
+		if (separator < 1) throw new QuorateError("usage", `Invalid --set "${text}". Use name=value, such as --set servers=10`);
+		return [text.slice(0, separator).trim(), text.slice(separator + 1).trim()];
 	});
 	return Object.fromEntries(entries);
 }
@@ -61,17 +61,17 @@ const ringBytesMin = 1_024;
 const ringBytesMax = 67_108_864;
 const heapMbRange = { min: 16, max: 65_536 };
 
-/** What the user says of it; the rest is decided by the lab and the speed. */
+/** The executor options given explicitly; the lab and the speed determine the rest. */
 export function executorWishes({ executor, ringBytes, watchdog, heapMb }: RunFlags): ExecutorWishes {
 	return {
 		...(executor === undefined ? {} : { name: choice("executor", executor, executorNames) }),
 		...(watchdog === undefined ? {} : { watchdogMs: Math.max(1, Math.round(positiveDuration("--watchdog", watchdog) / 1_000)) }),
 		...(heapMb === undefined ? {} : { heapMb: wholeNumber("--heap-mb", heapMb, heapMbRange) }),
-		...(ringBytes === undefined ? {} : { ringBytes: ringBytesOf(ringBytes) }),
+		...(ringBytes === undefined ? {} : { ringBytes: parseRingBytes(ringBytes) }),
 	};
 }
 
-function ringBytesOf(text: string): number {
+function parseRingBytes(text: string): number {
 	const value = wholeNumber("--ring-bytes", text, { min: ringBytesMin, max: ringBytesMax });
 	if (!Number.isInteger(Math.log2(value)))
 		throw new QuorateError("usage", `--ring-bytes must be a power of two from ${ringBytesMin} to ${ringBytesMax}; found ${text}`);

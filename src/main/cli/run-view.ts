@@ -1,22 +1,22 @@
-/** What a person sees while a run goes on. One for terminals, one for pipes, one for programs. */
+/** Output while a run executes. `LiveView` serves terminals, `PlainView` pipes, and `SilentView` `--json`. */
 import type { EventLine, RunStatus } from "../simulation/cluster-protocol.ts";
 import { eventLineText, omittedText } from "./event-line-text.ts";
 import type { Terminal } from "./terminal.ts";
 
 export interface RunView {
-	/** Wall time between two states it wants to see; 0: none. */
+	/** Wall time between status updates; 0 disables them. */
 	readonly statusEveryMs: number;
 	readonly wantsLines: boolean;
 	begin(title: string): void;
 	onStatus(status: RunStatus): void;
 	onLines(lines: readonly EventLine[], omitted: number): void;
-	/** A remark that is no event. */
+	/** Prints a message that is not an event. */
 	remark(text: string): void;
-	/** Leaves the terminal as the report wants it. */
+	/** Prepares the terminal for the final report. */
 	end(): void;
 }
 
-/** Nothing but remarks, on standard error: standard output belongs to the object. */
+/** Prints only notes, to stderr, because stdout is reserved for the JSON result. */
 export class SilentView implements RunView {
 	readonly statusEveryMs = 0;
 	readonly wantsLines = false;

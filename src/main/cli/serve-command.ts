@@ -1,4 +1,4 @@
-/** `quorate serve`: the window in a browser, until Ctrl-C. Thread: main. */
+/** `quorate serve`: runs the web host until Ctrl-C. Thread: main. */
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { choice, executorNames, wholeNumber } from "./run-flags.ts";
 import type { Terminal } from "./terminal.ts";
@@ -14,9 +14,9 @@ export interface ServeFlags {
 
 const portMax = 65_535;
 
-/** @param files sessions to take in and show; refused before anything is started when one of them is none */
+/** @param files sessions to import and open; validated before the server starts */
 export async function serveCommand(files: readonly string[], { port, address, library, executor, open }: ServeFlags, terminal: Terminal): Promise<ExitCode> {
-	// Loaded only now: no other command needs any of it.
+	// Imported lazily, so that other commands do not load the server.
 	const { serve } = await import("../web/serve.ts");
 	const { sessionsNamed } = await import("../lab-service/session-files.ts");
 	await serve({

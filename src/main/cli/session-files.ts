@@ -1,6 +1,6 @@
 /**
- * Commands that take several sessions: files, folders with all that is in them, and files with several runs. Each session
- * gets a line of its own, and one that cannot be read does not stop the others.
+ * Batch processing for commands that accept several sessions: files, folders (recursively) and files with several runs. Each session
+ * gets one line of output, and an unreadable one does not stop the batch.
  */
 import { readdirSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
@@ -12,19 +12,19 @@ import { type ExitCode, exitCodeOf, exitCodes } from "./exit-codes.ts";
 import { type ReadFlags, withSession } from "./sessions.ts";
 import type { Terminal } from "./terminal.ts";
 
-const ending = ".quorate";
+const extension = ".quorate";
 
 interface SessionFile {
 	readonly path: string;
-	/** Within what was named, and without its ending. */
+	/** Path relative to the argument, without extension. */
 	readonly name: string;
 }
 
-/** One of several sessions, for those who say or write something of each. */
+/** Identifies one session of a batch. */
 export interface OneOfMany {
-	/** For people: the file, and the run if it has several. */
+	/** For display: the path, plus the run number if the file has several. */
 	readonly label: string;
-	/** A path for what is made of it, without an ending. */
+	/** Base name for output files, without extension. */
 	readonly name: string;
 }
 
@@ -32,26 +32,26 @@ export interface SessionsFlags extends ReadFlags {
 	readonly json?: boolean;
 }
 
-/** @param one is told null when a single session was named, and then speaks as for one */
-export type UseSession = (session: Session, oneOfMany: OneOfMany | null) => Promise<ExitCode> | ExitCode;
+/** `batchItem` is null if only one session was given; the handler then prints its full output. */
+export type UseSession = (session: Session, batchItem: OneOfMany | null) => Promise<ExitCode> | ExitCode;
 
 function filesIn(folder: string): readonly SessionFile[] {
 	const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
-		.filter((entry) => entry.isFile() && entry.name.toLowerCase().endsWith(ending))
+		.filter((entry) => entry.isFile() && entry.name.toLowerCase().endsWith(extension))
 		.map((entry) => join(entry.parentPath, entry.name))
 		.sort();
 	if (paths.length === 0) throw new QuorateError("session-not-found", `No session files in the folder ${folder}`);
-	return paths.map((path) => ({ path, name: withoutEnding(relative(folder, path)) }));
+	return paths.map((path) => ({ path, name: withoutExtension(relative(folder, path)) }));
 }
 
-function withoutEnding(path: string): string {
-	return path.toLowerCase().endsWith(ending) ? path.slice(0, -ending.length) : path;
+function withoutExtension(path: string): string {
+	return path.toLowerCase().endsWith(extension) ? path.slice(0, -extension.length) : path;
 }
 
 const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 
-/** From best to worst. What was made up is worse than what cannot be read. */
-const byGravity: readonly ExitCode[] = [
+/** From least to most severe. A session that fails verification is worse than an unreadable one. */
+const bySeverity: readonly ExitCode[] = [
 	exitCodes.ok,
 	exitCodes.notVerified,
 	exitCodes.usage,
@@ -60,18 +60,18 @@ const byGravity: readonly ExitCode[] = [
 	exitCodes.interrupted,
 ];
 
-class Worst {
+class WorstExitCode {
 	code: ExitCode = exitCodes.ok;
 
 	add(code: ExitCode): void {
-		if (byGravity.indexOf(code) > byGravity.indexOf(this.code)) this.code = code;
+		if (bySeverity.indexOf(code) > bySeverity.indexOf(this.code)) this.code = code;
 	}
 }
 
 /**
- * Opens one session after the other.
- * @returns the worst of their exit codes
- * @throws QuorateError when a single file was named and cannot be used
+ * Calls `use` with each session in turn.
+ * @returns the most severe exit code
+ * @throws QuorateError if a single file was given and cannot be used
  */
 export async function eachSession(paths: readonly string[], flags: SessionsFlags, terminal: Terminal, use: UseSession): Promise<ExitCode> {
 	const [only] = paths;
@@ -82,42 +82,42 @@ export async function eachSession(paths: readonly string[], flags: SessionsFlags
 		}));
 		if (runs === 1) return code;
 	}
-	const worst = new Worst();
+	const worst = new WorstExitCode();
 	for (const path of paths) {
 		try {
-			const files = isFolder(path) ? filesIn(path) : [{ path, name: withoutEnding(basename(path)) }];
+			const files = isFolder(path) ? filesIn(path) : [{ path, name: withoutExtension(basename(path)) }];
 			for (const file of files) {
-				await eachRun(file, { flags, terminal, use, worst });
+				await forEachRun(file, { flags, terminal, use, worst });
 				if (terminal.readerGone || worst.code === exitCodes.interrupted) return worst.code;
 			}
 		} catch (error) {
-			worst.add(tellError(path, error, { flags, terminal }));
+			worst.add(printSessionError(path, error, { flags, terminal }));
 		}
 	}
 	return worst.code;
 }
 
-interface Telling {
+interface OutputContext {
 	readonly flags: SessionsFlags;
 	readonly terminal: Terminal;
 }
 
-/** In the place of what would have been told of the session. */
-function tellError(path: string, error: unknown, { flags, terminal }: Telling): ExitCode {
-	const { code, message, kept, advice: known } = fromUnknown(error);
-	const advice = code === "internal" ? reportCrash(error) : known;
+/** Prints an error in place of the session's line of output. */
+function printSessionError(path: string, error: unknown, { flags, terminal }: OutputContext): ExitCode {
+	const { code, message, kept, advice: defaultAdvice } = fromUnknown(error);
+	const advice = code === "internal" ? reportCrash(error) : defaultAdvice;
 	if (flags.json === true) terminal.line(JSON.stringify({ file: path, error: { code, message, kept, advice } }));
 	else {
-		const said = message.replace(`${resolve(path)} is `, "this file is ");
-		terminal.line(`${path}: ${terminal.style("ERROR", "red")}: ${said}. ${kept} ${advice}`.trimEnd());
+		const shortMessage = message.replace(`${resolve(path)} is `, "this file is ");
+		terminal.line(`${path}: ${terminal.style("ERROR", "red")}: ${shortMessage}. ${kept} ${advice}`.trimEnd());
 	}
 	return exitCodeOf(code);
 }
 
-/** What is wrong with a file is told with its first run. */
+/** Opens one run of a file. Damage is reported only for the first. */
 async function withRun<Result>(
 	{ path, run }: { readonly path: string; readonly run: number },
-	{ flags, terminal }: Telling,
+	{ flags, terminal }: OutputContext,
 	use: (session: Session) => Promise<Result> | Result,
 ): Promise<Result> {
 	if (run === 0) return withSession(path, flags, terminal, use);
@@ -129,18 +129,21 @@ async function withRun<Result>(
 	}
 }
 
-async function eachRun({ path, name }: SessionFile, telling: Telling & { readonly use: UseSession; readonly worst: Worst }): Promise<void> {
-	const { flags, terminal, use, worst } = telling;
+async function forEachRun({ path, name }: SessionFile, context: OutputContext & { readonly use: UseSession; readonly worst: WorstExitCode }): Promise<void> {
+	const { flags, terminal, use, worst } = context;
 	for (let run = 0, runs = 1; run < runs; run++) {
 		try {
 			const code = await withRun({ path, run }, { flags, terminal }, (session) => {
 				runs = session.runCount;
-				const isOne = runs === 1;
-				return use(session, { label: isOne ? path : `${path}, run ${run + 1}`, name: isOne ? name : join(dirname(name), `${basename(name)}-${run + 1}`) });
+				const isSingleRun = runs === 1;
+				return use(session, {
+					label: isSingleRun ? path : `${path}, run ${run + 1}`,
+					name: isSingleRun ? name : join(dirname(name), `${basename(name)}-${run + 1}`),
+				});
 			});
 			worst.add(code);
 		} catch (error) {
-			worst.add(tellError(path, error, telling));
+			worst.add(printSessionError(path, error, context));
 		}
 	}
 }

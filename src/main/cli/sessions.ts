@@ -13,7 +13,7 @@ export interface ReadFlags {
 	readonly branch?: string;
 }
 
-/** Opens, hands over, and closes again whatever happens. */
+/** Opens a session for the duration of `use`. */
 export async function withSession<Result>(
 	path: string,
 	flags: ReadFlags,
@@ -29,12 +29,15 @@ export async function withSession<Result>(
 	}
 }
 
-/** @throws QuorateError `usage` for a branch the file does not have */
+/** @throws QuorateError `usage` if the session has no such branch */
 export function branchOf(session: Session, text: string | undefined): number {
 	if (text === undefined) return 0;
 	const branch = /^\d{1,6}$/.test(text) ? Number(text) : Number.NaN;
 	if (session.branches.some((candidate) => candidate.branch === branch)) return branch;
-	throw new QuorateError("usage", `Branch not found: "${text}". Branches of ${session.path}: ${session.branches.map((known) => known.branch).join(", ")}`);
+	throw new QuorateError(
+		"usage",
+		`Branch not found: "${text}". Branches of ${session.path}: ${session.branches.map((existing) => existing.branch).join(", ")}`,
+	);
 }
 
 export interface PickFlags {
@@ -44,7 +47,7 @@ export interface PickFlags {
 	readonly kind?: readonly string[];
 }
 
-/** Which events are wanted. Undefined sets mean all. */
+/** An absent field matches every event. */
 export interface EventPick {
 	readonly fromUs?: number;
 	readonly toUs?: number;
@@ -54,10 +57,10 @@ export interface EventPick {
 
 const classes = ["control", "network", "node"] as const;
 
-function kindsNamed(word: string): readonly EventKind[] {
-	if (classes.some((name) => name === word)) return eventKinds.filter((kind) => eventSchema[kind].class === word);
-	const kind = eventKinds.find((candidate) => candidate.toLowerCase() === word.toLowerCase());
-	if (kind === undefined) throw new QuorateError("usage", `Unknown kind of event: "${word}"${hint(word, [...eventKinds, ...classes])}`);
+function kindsNamed(term: string): readonly EventKind[] {
+	if (classes.some((className) => className === term)) return eventKinds.filter((kind) => eventSchema[kind].class === term);
+	const kind = eventKinds.find((candidate) => candidate.toLowerCase() === term.toLowerCase());
+	if (kind === undefined) throw new QuorateError("usage", `Unknown kind of event: "${term}"${hint(term, [...eventKinds, ...classes])}`);
 	return [kind];
 }
 
@@ -67,8 +70,8 @@ function nodesNamed(target: string, plan: Plan): readonly number[] {
 	return nodes;
 }
 
-function listed(words: readonly string[]): readonly string[] {
-	return words.flatMap((word) => word.split(",")).filter((word) => word !== "");
+function splitCommas(values: readonly string[]): readonly string[] {
+	return values.flatMap((name) => name.split(",")).filter((name) => name !== "");
 }
 
 /** @throws QuorateError `usage` */
@@ -79,7 +82,7 @@ export function readPick({ from, to, node = [], kind = [] }: PickFlags, plan: Pl
 	return {
 		...(fromUs === undefined ? {} : { fromUs }),
 		...(toUs === undefined ? {} : { toUs }),
-		...(node.length === 0 ? {} : { nodes: new Set(listed(node).flatMap((target) => nodesNamed(target, plan))) }),
-		...(kind.length === 0 ? {} : { kinds: new Set(listed(kind).flatMap(kindsNamed)) }),
+		...(node.length === 0 ? {} : { nodes: new Set(splitCommas(node).flatMap((target) => nodesNamed(target, plan))) }),
+		...(kind.length === 0 ? {} : { kinds: new Set(splitCommas(kind).flatMap(kindsNamed)) }),
 	};
 }

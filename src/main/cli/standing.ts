@@ -1,8 +1,8 @@
-/** How the standing of a check is printed: a word, and a colour that adds nothing to it. */
+/** Terminal styles for check statuses. Colour only repeats what the label says. */
 import { type Standing, standingWords } from "../../shared/check/result.ts";
 import type { Style } from "./terminal.ts";
 
-export const standingStyles: { readonly [standing in Standing]: readonly Style[] } = {
+export const standingStyles: { readonly [status in Standing]: readonly Style[] } = {
 	passed: ["green"],
 	failed: ["red", "bold"],
 	undecided: ["yellow", "bold"],
@@ -10,5 +10,5 @@ export const standingStyles: { readonly [standing in Standing]: readonly Style[]
 	open: ["dim"],
 };
 
-/** Characters of the longest word. */
+/** Length of the longest status label. */
 export const standingWidth = Math.max(...Object.values(standingWords).map(({ length }) => length));

@@ -1,7 +1,4 @@
-/**
- * Where words go: standard output for what was asked for, standard error for everything else. Knows
- * whether a person looks on, whether colour is welcome, and what to do when a reader has gone.
- */
+/** Wraps stdout (results) and stderr (diagnostics): TTY detection, colour, backpressure and closed pipes. */
 import type { WriteStream } from "node:tty";
 
 export type Style = "bold" | "dim" | "red" | "green" | "yellow" | "cyan";
@@ -19,8 +16,8 @@ export class Terminal {
 	readonly #out: WriteStream;
 	readonly #err: WriteStream;
 	readonly #env: NodeJS.ProcessEnv;
-	#readerGone = false;
-	#onReaderGone: (() => void) | null = null;
+	#isPipeClosed = false;
+	#pipeClosedListener: (() => void) | null = null;
 
 	constructor(out: WriteStream = process.stdout, err: WriteStream = process.stderr, env: NodeJS.ProcessEnv = process.env) {
 		this.#out = out;
@@ -28,25 +25,25 @@ export class Terminal {
 		this.#env = env;
 		for (const stream of [out, err]) {
 			stream.on("error", (error: NodeJS.ErrnoException) => {
-				// A reader that left (`| head`) is no fault; anything else is not worth more than silence either.
+				// A closed pipe (`| head`) or terminal is not an error.
 				if (error.code !== "EPIPE" && error.code !== "EIO" && error.code !== "ERR_STREAM_DESTROYED") throw error;
-				this.#readerGone = true;
-				this.#onReaderGone?.();
+				this.#isPipeClosed = true;
+				this.#pipeClosedListener?.();
 			});
 		}
 	}
 
-	/** Called when whoever read our output has left. */
-	whenReaderGone(action: () => void): void {
-		this.#onReaderGone = action;
-		if (this.#readerGone) action();
+	/** Sets the listener for a closed output pipe. Called at once if the pipe is already closed. */
+	whenReaderGone(listener: () => void): void {
+		this.#pipeClosedListener = listener;
+		if (this.#isPipeClosed) listener();
 	}
 
 	get readerGone(): boolean {
-		return this.#readerGone;
+		return this.#isPipeClosed;
 	}
 
-	/** A person looks at standard output, and it can be drawn on. */
+	/** True if stdout is a terminal that supports cursor movement. */
 	get isLive(): boolean {
 		return this.#out.isTTY === true && this.#env.TERM !== "dumb";
 	}
@@ -59,7 +56,7 @@ export class Terminal {
 		return Math.max(10, this.#out.rows ?? 24);
 	}
 
-	/** https://no-color.org: any non-empty value means no. */
+	/** Any non-empty NO_COLOR disables colour (https://no-color.org). */
 	get hasColour(): boolean {
 		if ((this.#env.NO_COLOR ?? "") !== "") return false;
 		if ((this.#env.FORCE_COLOR ?? "") !== "") return this.#env.FORCE_COLOR !== "0";
@@ -71,9 +68,9 @@ export class Terminal {
 		return styles.reduce((styled, style) => `\x1b[${styleCodes[style][0]}m${styled}\x1b[${styleCodes[style][1]}m`, text);
 	}
 
-	/** Raw text, or bytes, to standard output. @returns false when the reader should be waited for (see `drained`) */
+	/** Writes to stdout. @returns false on backpressure; await `drained` before writing more */
 	write(text: string | Uint8Array): boolean {
-		return this.#readerGone || this.#out.write(text);
+		return this.#isPipeClosed || this.#out.write(text);
 	}
 
 	line(text = ""): boolean {
@@ -81,7 +78,7 @@ export class Terminal {
 	}
 
 	drained(): Promise<void> {
-		if (this.#readerGone || !this.#out.writableNeedDrain) return Promise.resolve();
+		if (this.#isPipeClosed || !this.#out.writableNeedDrain) return Promise.resolve();
 		return new Promise((resolve) => {
 			const done = (): void => {
 				this.#out.off("drain", done);
@@ -93,7 +90,7 @@ export class Terminal {
 		});
 	}
 
-	/** A remark beside the output. */
+	/** Writes a line to stderr. */
 	note(text: string): void {
 		this.#err.write(`${text}\n`);
 	}

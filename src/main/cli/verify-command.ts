@@ -16,7 +16,7 @@ export interface VerifyFlags {
 	readonly json?: boolean;
 }
 
-const codeOf: { readonly [result in VerifyResult]: ExitCode } = {
+const exitCodeByResult: { readonly [result in VerifyResult]: ExitCode } = {
 	same: exitCodes.ok,
 	partly: exitCodes.notVerified,
 	nothing: exitCodes.notVerified,
@@ -25,29 +25,29 @@ const codeOf: { readonly [result in VerifyResult]: ExitCode } = {
 
 export async function verifyCommand(paths: readonly string[], flags: VerifyFlags, terminal: Terminal): Promise<ExitCode> {
 	const executor = executorNamed(choice("executor", flags.executor, executorNames));
-	return eachSession(paths, { json: flags.json === true }, terminal, async (session, oneOfMany) => {
+	return eachSession(paths, { json: flags.json === true }, terminal, async (session, batchItem) => {
 		const verdicts: BranchVerdict[] = [];
 		for (const { branch } of session.branches) verdicts.push(await verifyBranch(session, branch, { registry, executor }));
 		const result = resultOfAll(verdicts);
 		const changed = changedParts(session, registry);
-		if (flags.json === true) terminal.line(JSON.stringify(forPrograms(session, { result, changed, verdicts })));
-		else if (oneOfMany === null) {
-			for (const verdict of verdicts) for (const line of linesOf(session, verdict, terminal)) terminal.line(line);
+		if (flags.json === true) terminal.line(JSON.stringify(toJson(session, { result, changed, verdicts })));
+		else if (batchItem === null) {
+			for (const verdict of verdicts) for (const line of branchLines(session, verdict, terminal)) terminal.line(line);
 			for (const line of changedLines(changed)) terminal.line(line);
-		} else terminal.line(`${oneOfMany.label}: ${summaryOf(session, { result, changed, verdicts }, terminal)}`);
-		return codeOf[result];
+		} else terminal.line(`${batchItem.label}: ${summaryLine(session, { result, changed, verdicts }, terminal)}`);
+		return exitCodeByResult[result];
 	});
 }
 
-interface Findings {
+interface SessionVerification {
 	readonly result: VerifyResult;
 	readonly changed: readonly ChangedPart[];
 	readonly verdicts: readonly BranchVerdict[];
 }
 
-function forPrograms({ path, header, run, runCount }: Session, { result, changed, verdicts }: Findings): object {
-	const place = runCount === 1 ? {} : { run: run + 1 };
-	return { file: path, ...place, lab: header.labId, seed: header.seed, same: result === "same", result, changed, branches: verdicts };
+function toJson({ path, header, run, runCount }: Session, { result, changed, verdicts }: SessionVerification): object {
+	const runField = runCount === 1 ? {} : { run: run + 1 };
+	return { file: path, ...runField, lab: header.labId, seed: header.seed, same: result === "same", result, changed, branches: verdicts };
 }
 
 function changedLines(changed: readonly ChangedPart[]): readonly string[] {
@@ -57,44 +57,44 @@ function changedLines(changed: readonly ChangedPart[]): readonly string[] {
 	];
 }
 
-/** The worst of its branches speaks for a session that is one of many. */
-function summaryOf(session: Session, { result, changed, verdicts }: Findings, terminal: Terminal): string {
+/** One-line summary for a batch, taken from the worst branch. */
+function summaryLine(session: Session, { result, changed, verdicts }: SessionVerification, terminal: Terminal): string {
 	if (result === "same") {
 		const events = verdicts.reduce((sum, verdict) => sum + (verdict.kind === "same" ? verdict.events : 0), 0);
 		return `${terminal.style("PASS", "green")}: ${counted(events, "event")} match in ${counted(verdicts.length, "branch", "branches")}`;
 	}
-	const telling = verdicts.find((verdict) => resultOfAll([verdict]) === result) ?? verdicts.find(({ kind }) => kind !== "same");
-	const [first = ""] = telling === undefined ? [] : linesOf(session, telling, terminal);
+	const worst = verdicts.find((verdict) => resultOfAll([verdict]) === result) ?? verdicts.find(({ kind }) => kind !== "same");
+	const [first = ""] = worst === undefined ? [] : branchLines(session, worst, terminal);
 	return [first, ...changedLines(changed).map((line) => line.trim())].join("; ");
 }
 
-/** The first line says how it ended. */
-function linesOf(session: Session, verdict: BranchVerdict, terminal: Terminal): readonly string[] {
+/** The first line states the result. */
+function branchLines(session: Session, verdict: BranchVerdict, terminal: Terminal): readonly string[] {
 	const branch = session.branches.length > 1 ? `${branchWord(verdict.branch)}: ` : "";
-	const bad = `${branch}${terminal.style("FAIL", "red")}`;
-	const unsure = (text: string): string => `${branch}${terminal.style(text, "yellow")}`;
+	const failLabel = `${branch}${terminal.style("FAIL", "red")}`;
+	const warningLabel = (text: string): string => `${branch}${terminal.style(text, "yellow")}`;
 	switch (verdict.kind) {
 		case "same": {
 			const { finished } = session.head(verdict.branch);
-			const how = finished ? "" : " (the run is not finished)";
-			return [`${branch}${terminal.style("PASS", "green")}: ${counted(verdict.events, "event")} match${how}; digest ${verdict.digest}`];
+			const suffix = finished ? "" : " (the run is not finished)";
+			return [`${branch}${terminal.style("PASS", "green")}: ${counted(verdict.events, "event")} match${suffix}; digest ${verdict.digest}`];
 		}
 		case "partly":
 			return [
-				`${unsure("PARTLY VERIFIED")}: ${counted(verdict.events, "event")} match. Not run again, because their services have changed: ${verdict.leftOut.join(", ")}`,
+				`${warningLabel("PARTLY VERIFIED")}: ${counted(verdict.events, "event")} match. Not run again, because their services have changed: ${verdict.leftOut.join(", ")}`,
 			];
 		case "notRun":
-			return [`${unsure("NOT VERIFIED")}: the file is undamaged, but it cannot be run again: ${obstacleWords[verdict.obstacle]}`];
+			return [`${warningLabel("NOT VERIFIED")}: the file is undamaged, but it cannot be run again: ${obstacleWords[verdict.obstacle]}`];
 		case "empty":
-			return [`${unsure("NOT VERIFIED")}: the file has no events`];
+			return [`${warningLabel("NOT VERIFIED")}: the file has no events`];
 		case "verdicts":
-			return [`${bad}: all events match, but these check results differ: ${verdict.ids.join(", ")}`];
+			return [`${failLabel}: all events match, but these check results differ: ${verdict.ids.join(", ")}`];
 		case "differs": {
 			const { index, exact, fromIndex, recorded, repeated } = verdict.difference;
-			const which = exact
+			const location = exact
 				? `first difference at event ${grouped(index)}`
 				: `first difference between events ${grouped(fromIndex)} and ${grouped(index)} (not every event is in the file: detail ${session.header.detail})`;
-			return [`${bad}: ${which}`, `  saved     ${recorded ?? "nothing"}`, `  repeated  ${repeated ?? "nothing"}`];
+			return [`${failLabel}: ${location}`, `  saved     ${recorded ?? "nothing"}`, `  repeated  ${repeated ?? "nothing"}`];
 		}
 	}
 }

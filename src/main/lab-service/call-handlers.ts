@@ -1,4 +1,4 @@
-/** What answers the calls of windows: a handler for each. */
+/** The handler table that maps each call of the contract to a function. */
 import type { CallName, CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import type { Connection } from "./connection.ts";
 
@@ -6,7 +6,7 @@ export type CallHandlers<Names extends CallName = CallName> = {
 	readonly [Name in Names]: (request: CallRequest<Name>, connection: Connection, signal: AbortSignal) => CallReply<Name> | Promise<CallReply<Name>>;
 };
 
-/** For calls whose answer is that they were obeyed. */
+/** Turns a void result into the empty reply. */
 export function done(_: void): Record<string, never> {
 	return {};
 }

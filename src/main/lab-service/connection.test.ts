@@ -6,17 +6,17 @@ import { labFrameBytesMax } from "../../shared/contract/limits.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { Connection } from "./connection.ts";
 
-function deep(levels: number): unknown {
+function nestedArray(levels: number): unknown {
 	let value: unknown = 1;
 	for (let i = 0; i < levels; i++) value = [value];
 	return value;
 }
 
-/** A window on a lab that gives every call the same reply. */
-async function answered(reply: unknown): Promise<LabFrame | undefined> {
-	const heard: LabFrame[] = [];
+/** Makes one call whose handler returns `reply`, and returns the last frame sent to the window. */
+async function lastFrameFor(reply: unknown): Promise<LabFrame | undefined> {
+	const sentFrames: LabFrame[] = [];
 	const connection = new Connection({
-		port: { send: (bytes) => void heard.push(readLabFrame(bytes)), backlogBytes: () => 0, close: () => {} },
+		port: { send: (bytes) => void sentFrames.push(readLabFrame(bytes)), backlogBytes: () => 0, close: () => {} },
 		welcome: () => ({ appVersion: "0.0.0", engineVersion: 1, host: "web", platform: "test", hasOpenDialog: false, windows: 1 }),
 		handle: async () => reply,
 		onGreeted: () => {},
@@ -26,16 +26,16 @@ async function answered(reply: unknown): Promise<LabFrame | undefined> {
 	connection.receive(writeFrame({ kind: "hello", contractVersion }));
 	connection.receive(writeFrame({ kind: "call", id: 7, call: "runs.list", request: {} }));
 	await new Promise((resolve) => setImmediate(resolve));
-	return heard.at(-1);
+	return sentFrames.at(-1);
 }
 
-describe("a call that is called off", () => {
-	/** A window whose calls are never answered by themselves. */
-	function silent() {
-		const heard: LabFrame[] = [];
+describe("cancelling a call", () => {
+	/** A connection whose handlers settle only when they are aborted. */
+	function pendingConnection() {
+		const sentFrames: LabFrame[] = [];
 		const signals: AbortSignal[] = [];
 		const connection = new Connection({
-			port: { send: (bytes) => void heard.push(readLabFrame(bytes)), backlogBytes: () => 0, close: () => {} },
+			port: { send: (bytes) => void sentFrames.push(readLabFrame(bytes)), backlogBytes: () => 0, close: () => {} },
 			welcome: () => ({ appVersion: "0.0.0", engineVersion: 1, host: "web", platform: "test", hasOpenDialog: false, windows: 1 }),
 			handle: (_call, _request, _connection, signal) => {
 				signals.push(signal);
@@ -48,48 +48,48 @@ describe("a call that is called off", () => {
 		connection.receive(writeFrame({ kind: "hello", contractVersion }));
 		const call = (id: number): void => connection.receive(writeFrame({ kind: "call", id, call: "runs.list", request: {} }));
 		const cancel = (id: number): void => connection.receive(writeFrame({ kind: "cancel", id }));
-		return { connection, heard, signals, call, cancel };
+		return { connection, heard: sentFrames, signals, call, cancel };
 	}
-	const turn = () => new Promise((resolve) => setImmediate(resolve));
+	const nextTurn = () => new Promise((resolve) => setImmediate(resolve));
 
-	test("is told to whoever answers it, and refused; no other is touched", async () => {
-		const { heard, signals, call, cancel } = silent();
+	test("aborts its handler and rejects it, leaving other calls alone", async () => {
+		const { heard: sentFrames, signals, call, cancel } = pendingConnection();
 		for (const id of [1, 2, 3]) call(id);
 		cancel(2);
 		cancel(99);
-		await turn();
+		await nextTurn();
 		expect(signals.map(({ aborted }) => aborted)).toEqual([false, true, false]);
-		expect(heard.slice(1)).toMatchObject([{ kind: "refusal", id: 2, error: { code: "cancelled" } }]);
+		expect(sentFrames.slice(1)).toMatchObject([{ kind: "refusal", id: 2, error: { code: "cancelled" } }]);
 	});
 
-	test("makes room for another, at once and for as many as there are", async () => {
-		const { heard, call, cancel } = silent();
+	test("frees its slot at once, even when every slot is in use", async () => {
+		const { heard: sentFrames, call, cancel } = pendingConnection();
 		for (let id = 1; id <= 64; id++) call(id);
 		call(65);
-		expect(heard.at(-1)).toMatchObject({ kind: "refusal", id: 65, error: { code: "too-busy" } });
+		expect(sentFrames.at(-1)).toMatchObject({ kind: "refusal", id: 65, error: { code: "too-busy" } });
 		for (let id = 1; id <= 64; id++) cancel(id);
-		await turn();
+		await nextTurn();
 		for (let id = 101; id <= 164; id++) call(id);
-		expect(heard.filter((frame) => frame.kind === "refusal" && frame.error.code === "too-busy")).toHaveLength(1);
+		expect(sentFrames.filter((frame) => frame.kind === "refusal" && frame.error.code === "too-busy")).toHaveLength(1);
 	});
 
-	test("so are all of a window that has gone", () => {
-		const { connection, signals, call } = silent();
+	test("ending the connection aborts all pending calls", () => {
+		const { connection, signals, call } = pendingConnection();
 		for (const id of [1, 2]) call(id);
 		connection.end();
 		expect(signals.map(({ aborted }) => aborted)).toEqual([true, true]);
 	});
 });
 
-describe("an answer that cannot be told", () => {
-	test("is refused to whoever asked for it, and harms nobody", async () => {
-		expect(await answered({ runs: [] })).toMatchObject({ kind: "reply", id: 7 });
-		expect(await answered({ runs: deep(200_000) })).toMatchObject({ kind: "refusal", id: 7, error: { code: "internal" } });
-		expect(await answered({ bytes: new Uint8Array(labFrameBytesMax) })).toMatchObject({ kind: "refusal", id: 7, error: { code: "usage" } });
+describe("a reply that cannot be sent", () => {
+	test("becomes an error for the caller if it is too deep or too large", async () => {
+		expect(await lastFrameFor({ runs: [] })).toMatchObject({ kind: "reply", id: 7 });
+		expect(await lastFrameFor({ runs: nestedArray(200_000) })).toMatchObject({ kind: "refusal", id: 7, error: { code: "internal" } });
+		expect(await lastFrameFor({ bytes: new Uint8Array(labFrameBytesMax) })).toMatchObject({ kind: "refusal", id: 7, error: { code: "usage" } });
 	});
 
-	test("because the disk is full is told as that", async () => {
-		expect(await answered(Promise.reject(Object.assign(new Error("no"), { code: "ENOSPC" })))).toMatchObject({
+	test("becomes a disk-full error if the handler failed with ENOSPC", async () => {
+		expect(await lastFrameFor(Promise.reject(Object.assign(new Error("no"), { code: "ENOSPC" })))).toMatchObject({
 			kind: "refusal",
 			id: 7,
 			error: { code: "disk-full" },

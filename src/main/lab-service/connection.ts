@@ -1,6 +1,6 @@
 /**
- * One window's end of the service: takes frames, refuses what is none, keeps to limits, and leaves out
- * states that would come too late. Knows no call by name; every byte that arrives is hostile.
+ * The service's end of one window's connection: validates frames, applies rate limits and backpressure, and dispatches calls
+ * generically. All input is untrusted.
  */
 
 import { type CallName, callNames, calls, contractVersion } from "../../shared/contract/calls.ts";
@@ -10,56 +10,56 @@ import { labFrameBytesMax } from "../../shared/contract/limits.ts";
 import type { Push, PushName } from "../../shared/contract/pushes.ts";
 import { QuorateError } from "../../shared/errors.ts";
 
-/** What a transport gives the service. */
+/** The transport to one window. */
 export interface WindowPort {
 	send(frame: Uint8Array): void;
-	/** Sent and not yet taken; grows when the window does not keep up. */
+	/** Bytes sent but not yet consumed by the window. */
 	backlogBytes(): number;
-	/** The window has broken the rules for good. */
+	/** Drops a misbehaving window. */
 	close(reason: string): void;
 }
 
 export interface ConnectionDependencies {
 	readonly port: WindowPort;
 	welcome(): Omit<Welcome, "kind" | "contractVersion">;
-	/** @param signal the window does not want the answer any more, or has gone */
+	/** @param signal aborted when the window cancels the call or disconnects */
 	handle(call: CallName, request: unknown, connection: Connection, signal: AbortSignal): Promise<unknown>;
-	/** Now the window hears what it is told. */
+	/** Called after the handshake; pushes are delivered from then on. */
 	onGreeted(connection: Connection): void;
-	/** An error as the window is told it. */
+	/** Converts an error to the form sent to the window. */
 	errorView(error: unknown): ErrorView;
 	nowMs(): number;
 }
 
-/** Calls under way at once. */
+/** Concurrent calls. */
 const callsMax = 64;
-/** Frames a second, and how many may come at once. */
+/** Token bucket rate and, below, its capacity. */
 const framesPerSecond = 500;
 const framesBurst = 1_000;
-/** Refused in a row before the connection is ended: nobody means well any more. */
-const refusalsMax = 100_000;
-/** States are left out while more than this waits to be taken. */
+/** Consecutive invalid requests after which the connection is closed. */
+const invalidRequestsMax = 100_000;
+/** Status pushes are dropped while the backlog exceeds this. */
 const statusBacklogBytes = 1_048_576;
-/** A window that takes nothing any more is let go. */
+/** The connection is closed if the backlog exceeds this. */
 const backlogBytesMax = 268_435_456;
 
-const known: ReadonlySet<string> = new Set(callNames);
+const knownCalls: ReadonlySet<string> = new Set(callNames);
 
 export class Connection {
-	/** Runs that this window is told about, and how often it asked for that: it may show one run twice. */
+	/** Subscription count per run; a window may show one run twice. */
 	readonly #watched = new Map<string, number>();
 	readonly #dependencies: ConnectionDependencies;
 	#isGreeted = false;
 	#isClosed = false;
-	/** Calls under way, and how each is called off. */
-	readonly #open = new Map<AbortController, number>();
+	/** Calls in flight, with their ids. */
+	readonly #pendingCalls = new Map<AbortController, number>();
 	#tokens = framesBurst;
-	#tokensMs: number;
-	#refusals = 0;
+	#refilledAtMs: number;
+	#invalidRequests = 0;
 
 	constructor(dependencies: ConnectionDependencies) {
 		this.#dependencies = dependencies;
-		this.#tokensMs = dependencies.nowMs();
+		this.#refilledAtMs = dependencies.nowMs();
 	}
 
 	get isGreeted(): boolean {
@@ -71,10 +71,10 @@ export class Connection {
 	}
 
 	get callsUnderWay(): number {
-		return this.#open.size;
+		return this.#pendingCalls.size;
 	}
 
-	/** Runs that it is told about. */
+	/** Ids of the runs that this window subscribes to. */
 	get watched(): readonly string[] {
 		return [...this.#watched.keys()];
 	}
@@ -89,18 +89,18 @@ export class Connection {
 
 	/** Undoes one `watch`. */
 	unwatch(run: string): void {
-		const times = (this.#watched.get(run) ?? 0) - 1;
-		if (times > 0) this.#watched.set(run, times);
+		const count = (this.#watched.get(run) ?? 0) - 1;
+		if (count > 0) this.#watched.set(run, count);
 		else this.#watched.delete(run);
 	}
 
-	/** Nothing more will come of this window, and nothing more is sent. */
+	/** Marks the connection as closed and aborts its pending calls. */
 	end(): void {
 		this.#isClosed = true;
-		for (const call of this.#open.keys()) call.abort();
+		for (const call of this.#pendingCalls.keys()) call.abort();
 	}
 
-	/** A frame as it came; never throws. */
+	/** Handles a raw frame. Never throws. */
 	receive(bytes: Uint8Array): void {
 		if (this.#isClosed) return;
 		let id = 0;
@@ -111,15 +111,15 @@ export class Connection {
 				return;
 			}
 			if (frame.kind === "cancel") {
-				this.#callOff(frame.id);
+				this.#cancel(frame.id);
 				return;
 			}
 			id = frame.id;
 			if (!this.#isGreeted) throw new QuorateError("request-invalid", "The window sent a request before it was connected");
-			this.#pay();
+			this.#takeToken();
 			this.#call(id, frame.call, frame.request);
 		} catch (error) {
-			this.#refuse(id, error);
+			this.#reject(id, error);
 		}
 	}
 
@@ -145,48 +145,49 @@ export class Connection {
 		this.#dependencies.onGreeted(this);
 	}
 
-	#pay(): void {
+	#takeToken(): void {
 		const nowMs = this.#dependencies.nowMs();
-		this.#tokens = Math.min(framesBurst, this.#tokens + ((nowMs - this.#tokensMs) / 1_000) * framesPerSecond);
-		this.#tokensMs = nowMs;
-		if (this.#tokens < 1 || this.#open.size >= callsMax) throw new QuorateError("too-busy", "Too many requests at once", { advice: "Try again in a moment." });
+		this.#tokens = Math.min(framesBurst, this.#tokens + ((nowMs - this.#refilledAtMs) / 1_000) * framesPerSecond);
+		this.#refilledAtMs = nowMs;
+		if (this.#tokens < 1 || this.#pendingCalls.size >= callsMax)
+			throw new QuorateError("too-busy", "Too many requests at once", { advice: "Try again in a moment." });
 		this.#tokens--;
 	}
 
 	#call(id: number, name: string, request: unknown): void {
-		if (!known.has(name)) throw new QuorateError("request-invalid", "Unknown request");
+		if (!knownCalls.has(name)) throw new QuorateError("request-invalid", "Unknown request");
 		const call = name as CallName;
-		const checked = calls[call].request.safeParse(request);
-		if (!checked.success) throw new QuorateError("request-invalid", `${call}: ${problemOf(checked.error)}`);
+		const parsed = calls[call].request.safeParse(request);
+		if (!parsed.success) throw new QuorateError("request-invalid", `${call}: ${problemOf(parsed.error)}`);
 		const controller = new AbortController();
-		this.#open.set(controller, id);
+		this.#pendingCalls.set(controller, id);
 		this.#dependencies
-			.handle(call, checked.data, this, controller.signal)
-			.finally(() => this.#open.delete(controller))
+			.handle(call, parsed.data, this, controller.signal)
+			.finally(() => this.#pendingCalls.delete(controller))
 			.then(
 				(reply) => this.#send({ kind: "reply", id, reply }),
-				(error: unknown) => this.#refuse(id, error),
+				(error: unknown) => this.#reject(id, error),
 			);
 	}
 
-	/** Costs nothing: of calls that are not under way there is nothing to call off, and each that is was paid for. */
-	#callOff(id: number): void {
-		for (const [controller, open] of this.#open) if (open === id) controller.abort();
+	/** Not rate-limited: cancelling an unknown id does nothing, and each pending call has already used a token. */
+	#cancel(id: number): void {
+		for (const [controller, callId] of this.#pendingCalls) if (callId === id) controller.abort();
 	}
 
-	#refuse(id: number, error: unknown): void {
+	#reject(id: number, error: unknown): void {
 		const view = this.#dependencies.errorView(error);
 		this.#send({ kind: "refusal", id, error: view });
-		this.#refusals = view.code === "request-invalid" ? this.#refusals + 1 : 0;
-		if (this.#refusals > refusalsMax) this.#dependencies.port.close("nothing of this is the contract");
+		this.#invalidRequests = view.code === "request-invalid" ? this.#invalidRequests + 1 : 0;
+		if (this.#invalidRequests > invalidRequestsMax) this.#dependencies.port.close("nothing of this is the contract");
 	}
 
 	#send(frame: LabFrame): void {
-		if (!this.#isClosed) this.#dependencies.port.send(this.#encoded(frame));
+		if (!this.#isClosed) this.#dependencies.port.send(this.#encode(frame));
 	}
 
-	/** What cannot be told is not told, and whoever asked for it is. */
-	#encoded(frame: LabFrame): Uint8Array {
+	/** A frame that is too large or cannot be encoded is replaced by an error for the caller. */
+	#encode(frame: LabFrame): Uint8Array {
 		const id = frame.kind === "reply" ? frame.id : 0;
 		try {
 			const bytes = writeFrame(frame);

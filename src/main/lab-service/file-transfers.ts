@@ -1,6 +1,6 @@
 /**
- * Files on their way between the user and the lab: made ones, that wait under a ticket until they are
- * fetched, and uploads, that grow until they are whole. Bounded in number and size; knows no session.
+ * Temporary files in transfer between user and service: downloads, held under a ticket until fetched, and chunked uploads. Bounded
+ * in number and size; independent of the files' content.
  */
 
 import { randomBytes } from "node:crypto";
@@ -13,7 +13,7 @@ import { QuorateError } from "../../shared/errors.ts";
 export interface KeptFile {
 	readonly ticket: string;
 	readonly path: string;
-	/** As the user shall see it. */
+	/** File name shown to the user. */
 	readonly name: string;
 	readonly mediaType: string;
 	readonly bytes: number;
@@ -26,15 +26,16 @@ interface Upload {
 	readonly path: string;
 	readonly file: FileHandle;
 	received: number;
+	/** Tail of the queue of writes. */
 	turn: Promise<unknown>;
 }
 
-/** Made files that are kept. */
+/** Downloads retained. */
 export const filesMax = 64;
-const keptBytesMax = 2 ** 31;
+const downloadBytesMax = 2 ** 31;
 const uploadsMax = 4;
 
-/** A name that a browser and every file system take literally. */
+/** Sanitises a name for browsers and all file systems. */
 function safeFileName(name: string): string {
 	const safe = name
 		.normalize("NFC")
@@ -46,42 +47,41 @@ function safeFileName(name: string): string {
 
 export class FileTransfers {
 	readonly #incoming: () => string;
-	readonly #kept = new Map<string, KeptFile>();
+	readonly #downloads = new Map<string, KeptFile>();
 	readonly #uploads = new Map<string, Upload>();
-	/** Uploads whose file is being made. */
-	#beginning = 0;
+	/** Uploads whose file is still being created. */
+	#creatingCount = 0;
 	#folder: string | null = null;
 	#count = 0;
 
-	/** @param incoming the folder in which uploads grow: on the library's disk, so that they can be moved into it */
+	/** @param incoming returns the upload folder, which is on the library's file system so that uploads can be renamed into it */
 	constructor(incoming: () => string) {
 		this.#incoming = incoming;
 	}
 
-	/** How much there is of it. */
 	get held(): { readonly uploads: number; readonly files: number; readonly bytes: number } {
 		let bytes = 0;
-		for (const { bytes: more } of this.#kept.values()) bytes += more;
-		return { uploads: this.#uploads.size + this.#beginning, files: this.#kept.size, bytes };
+		for (const { bytes: fileBytes } of this.#downloads.values()) bytes += fileBytes;
+		return { uploads: this.#uploads.size + this.#creatingCount, files: this.#downloads.size, bytes };
 	}
 
-	/** A path for a file that is about to be made. */
+	/** Returns a fresh temporary path for a download. */
 	newPath(): string {
 		this.#folder ??= mkdtempSync(join(tmpdir(), "quorate-files-"));
 		return join(this.#folder, `${++this.#count}`);
 	}
 
-	/** @param file made at a path of `newPath`; it is removed when it is forgotten */
+	/** Registers a download, evicting the oldest over the limits. @param file its path must come from `newPath`; eviction deletes it */
 	keep(file: Omit<KeptFile, "ticket" | "bytes">): KeptFile {
-		const kept: KeptFile = { ...file, name: safeFileName(file.name), ticket: randomBytes(24).toString("base64url"), bytes: statSync(file.path).size };
-		this.#kept.set(kept.ticket, kept);
+		const download: KeptFile = { ...file, name: safeFileName(file.name), ticket: randomBytes(24).toString("base64url"), bytes: statSync(file.path).size };
+		this.#downloads.set(download.ticket, download);
 		let { bytes } = this.held;
-		for (const old of this.#kept.values()) {
-			if (old === kept || (this.#kept.size <= filesMax && bytes <= keptBytesMax)) break;
+		for (const old of this.#downloads.values()) {
+			if (old === download || (this.#downloads.size <= filesMax && bytes <= downloadBytesMax)) break;
 			bytes -= old.bytes;
-			this.#drop(old);
+			this.#evict(old);
 		}
-		return kept;
+		return download;
 	}
 
 	keepBytes(bytes: Uint8Array, { name, mediaType }: { readonly name: string; readonly mediaType: string }): KeptFile {
@@ -92,29 +92,30 @@ export class FileTransfers {
 
 	/** @throws QuorateError `session-not-found` */
 	get(ticket: string): KeptFile {
-		const kept = this.#kept.get(ticket);
-		if (kept === undefined) throw new QuorateError("session-not-found", "This file is no longer available", { advice: "Export it again." });
-		return kept;
+		const download = this.#downloads.get(ticket);
+		if (download === undefined) throw new QuorateError("session-not-found", "This file is no longer available", { advice: "Export it again." });
+		return download;
 	}
 
 	// --- uploads
 
 	/**
-	 * @param owner only who began an upload goes on with it
-	 * @param signal the owner has gone: nothing is begun for it
+	 * Starts an upload and returns its id.
+	 * @param owner the only caller that may continue the upload
+	 * @param signal aborted when the owner disconnects
 	 */
 	async begin(owner: object, { name, bytes }: { readonly name: string; readonly bytes: number }, signal?: AbortSignal): Promise<string> {
-		if (this.#uploads.size + this.#beginning >= uploadsMax)
+		if (this.#uploads.size + this.#creatingCount >= uploadsMax)
 			throw new QuorateError("too-busy", "Too many files are being opened", { advice: "Wait until one of them has finished." });
 		const upload = `u${++this.#count}`;
 		const path = join(this.#incoming(), `${process.pid}-${upload}-${randomBytes(6).toString("hex")}`);
-		this.#beginning++;
+		this.#creatingCount++;
 		const file = await open(path, "wx", 0o600).finally(() => {
-			this.#beginning--;
+			this.#creatingCount--;
 		});
 		this.#uploads.set(upload, { owner, name, bytes, path, file, received: 0, turn: Promise.resolve() });
 		if (signal?.aborted === true) {
-			// Whoever went while its file was made was not found among the owners.
+			// The owner disconnected while the file was being created, so `abandon` missed this upload.
 			await this.abort(owner, upload);
 			throw new QuorateError("cancelled", "Upload cancelled");
 		}
@@ -122,28 +123,28 @@ export class FileTransfers {
 	}
 
 	async part(owner: object, upload: string, bytes: Uint8Array): Promise<number> {
-		const growing = this.#upload(owner, upload);
-		if (growing.received + bytes.length > growing.bytes) {
+		const state = this.#getUpload(owner, upload);
+		if (state.received + bytes.length > state.bytes) {
 			await this.abort(owner, upload);
 			throw new QuorateError("request-invalid", "The file is longer than expected", { kept: "The received part was deleted." });
 		}
-		growing.received += bytes.length;
-		const position = growing.received - bytes.length;
-		growing.turn = growing.turn.then(() => growing.file.write(bytes, 0, bytes.length, position));
-		await growing.turn;
-		return growing.received;
+		state.received += bytes.length;
+		const position = state.received - bytes.length;
+		state.turn = state.turn.then(() => state.file.write(bytes, 0, bytes.length, position));
+		await state.turn;
+		return state.received;
 	}
 
-	/** @returns the whole file, which is the caller's now */
+	/** Completes an upload. The caller owns the returned file. */
 	async end(owner: object, upload: string): Promise<{ readonly path: string; readonly name: string }> {
-		const { received, bytes, turn, file, path, name } = this.#upload(owner, upload);
+		const { received, bytes, turn, file, path, name } = this.#getUpload(owner, upload);
 		if (received !== bytes) throw new QuorateError("request-invalid", `Only ${received} of ${bytes} bytes were received`);
 		this.#uploads.delete(upload);
 		try {
 			await turn;
 			return { path, name };
 		} catch (error) {
-			this.discard(path); // what could not be written is not whole, whatever was counted
+			this.discard(path); // a write failed, so the file is incomplete despite the byte count
 			throw error;
 		} finally {
 			await file.close();
@@ -151,38 +152,38 @@ export class FileTransfers {
 	}
 
 	async abort(owner: object, upload: string): Promise<void> {
-		const growing = this.#upload(owner, upload);
+		const state = this.#getUpload(owner, upload);
 		this.#uploads.delete(upload);
-		await growing.turn.catch(() => {});
-		await growing.file.close().catch(() => {});
-		rmSync(growing.path, { force: true });
+		await state.turn.catch(() => {});
+		await state.file.close().catch(() => {});
+		rmSync(state.path, { force: true });
 	}
 
-	/** Throws away an upload that came whole and turned out to be nothing. */
+	/** Deletes a completed upload that turned out to be unusable. */
 	discard(path: string): void {
 		rmSync(path, { force: true });
 	}
 
-	/** A window has gone, and with it whatever it was sending. */
+	/** Aborts all uploads of a disconnected window. */
 	async abandon(owner: object): Promise<void> {
-		for (const [upload, growing] of [...this.#uploads]) if (growing.owner === owner) await this.abort(owner, upload);
+		for (const [upload, state] of [...this.#uploads]) if (state.owner === owner) await this.abort(owner, upload);
 	}
 
 	async close(): Promise<void> {
 		for (const [upload, { owner }] of [...this.#uploads]) await this.abort(owner, upload).catch(() => {});
-		this.#kept.clear();
+		this.#downloads.clear();
 		if (this.#folder !== null) rmSync(this.#folder, { recursive: true, force: true });
 		this.#folder = null;
 	}
 
-	#upload(owner: object, upload: string): Upload {
-		const growing = this.#uploads.get(upload);
-		if (growing === undefined || growing.owner !== owner) throw new QuorateError("request-invalid", `Upload not found: ${upload}`);
-		return growing;
+	#getUpload(owner: object, getUpload: string): Upload {
+		const state = this.#uploads.get(getUpload);
+		if (state === undefined || state.owner !== owner) throw new QuorateError("request-invalid", `Upload not found: ${getUpload}`);
+		return state;
 	}
 
-	#drop(file: KeptFile): void {
-		this.#kept.delete(file.ticket);
+	#evict(file: KeptFile): void {
+		this.#downloads.delete(file.ticket);
 		rmSync(file.path, { force: true });
 	}
 }

@@ -1,13 +1,12 @@
 /**
- * Notices that the file of a run is no longer where it was put: moved, removed or replaced from outside while
- * it is written. What is written then goes on, to nowhere that anybody will find. Looks now and then, and never
- * waits for the disk.
+ * Detects that a run's session file was moved, deleted or replaced externally, in which case recording continues into a file that
+ * the user cannot find. Polls the inode asynchronously.
  */
 import { stat } from "node:fs/promises";
 
-const everyMs = 2_000;
+const pollIntervalMs = 2_000;
 
-async function identityOf(path: string): Promise<string | null> {
+async function fileIdentity(path: string): Promise<string | null> {
 	try {
 		const { dev, ino } = await stat(path, { bigint: true });
 		return `${dev}:${ino}`;
@@ -18,43 +17,43 @@ async function identityOf(path: string): Promise<string | null> {
 }
 
 export class FileWatch {
-	/** Null: it is being moved. */
+	/** Null while Quorate itself is moving the file. */
 	#path: string | null;
 	readonly #onGone: () => void;
 	readonly #nowMs: () => number;
 	#identity: string | null = null;
-	#lookedMs = Number.NEGATIVE_INFINITY;
-	#isBusy = false;
+	#polledAtMs = Number.NEGATIVE_INFINITY;
+	#isPolling = false;
 	#isGone = false;
 
-	/** @param onGone called once each time it has gone; a file that comes back is watched anew */
+	/** @param onGone called once per disappearance; a file that comes back is watched again */
 	constructor(path: string, onGone: () => void, nowMs: () => number) {
 		this.#path = path;
 		this.#onGone = onGone;
 		this.#nowMs = nowMs;
 	}
 
-	/** Looks, if it has not for a while. */
+	/** Checks the file, at most once per `pollIntervalMs`. */
 	look(): void {
 		const nowMs = this.#nowMs();
 		const path = this.#path;
-		if (path === null || this.#isBusy || nowMs - this.#lookedMs < everyMs) return;
-		this.#lookedMs = nowMs;
-		this.#isBusy = true;
-		identityOf(path)
-			.then((identity) => (path === this.#path ? this.#see(identity) : undefined))
-			.catch(() => {}) // a folder that cannot be looked into for a moment says nothing about the file
+		if (path === null || this.#isPolling || nowMs - this.#polledAtMs < pollIntervalMs) return;
+		this.#polledAtMs = nowMs;
+		this.#isPolling = true;
+		fileIdentity(path)
+			.then((identity) => (path === this.#path ? this.#compareIdentity(identity) : undefined))
+			.catch(() => {}) // a transient stat error does not mean that the file is gone
 			.finally(() => {
-				this.#isBusy = false;
+				this.#isPolling = false;
 			});
 	}
 
-	/** What is said of it from now on is said of another path; null: of none, until it has arrived. */
+	/** Switches to a new path; null suspends the watch during a move. */
 	follow(path: string | null): void {
 		this.#path = path;
 	}
 
-	#see(identity: string | null): void {
+	#compareIdentity(identity: string | null): void {
 		this.#identity ??= identity;
 		const isGone = identity === null || identity !== this.#identity;
 		if (isGone && !this.#isGone) this.#onGone();

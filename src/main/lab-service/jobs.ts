@@ -1,6 +1,6 @@
 /**
- * Work that takes long: each job has a reader thread of its own, which is ended when the job is called
- * off. Knows neither windows nor formats.
+ * Long-running jobs: exports, verifications and the coupling benchmark. Each has its own reader thread, which cancellation
+ * terminates.
  */
 
 import { rmSync } from "node:fs";
@@ -18,7 +18,7 @@ export type JobView = Of<typeof jobView>;
 interface Job {
 	view: JobView;
 	readonly reader: ReaderClient;
-	/** When its thread has gone, and nothing is left of what did not come to its end. */
+	/** Resolves once the thread has exited and any partial output is deleted. */
 	readonly settled: Promise<void>;
 }
 
@@ -28,18 +28,18 @@ export interface ExportRequest {
 	readonly mediaType: string;
 }
 
-/** The file, and what it was while it grew. */
+/** Deletes an output file and its partial version. */
 function discard(path: string): void {
 	for (const name of [path, unfinished(path)]) rmSync(name, { force: true });
 }
 
 const runningMax = 4;
-/** Of those that are over. */
+/** Jobs retained; only finished ones are evicted. */
 export const jobsKeptMax = 64;
 
 export class Jobs {
 	readonly #files: FileTransfers;
-	readonly #tell: (view: JobView) => void;
+	readonly #onChange: (view: JobView) => void;
 	readonly #errorView: (error: unknown) => ErrorView;
 	readonly #jobs = new Map<string, Job>();
 	#count = 0;
@@ -50,7 +50,7 @@ export class Jobs {
 		errorView,
 	}: { readonly files: FileTransfers; readonly tell: (view: JobView) => void; readonly errorView: (error: unknown) => ErrorView }) {
 		this.#files = files;
-		this.#tell = tell;
+		this.#onChange = tell;
 		this.#errorView = errorView;
 	}
 
@@ -58,11 +58,11 @@ export class Jobs {
 		return { running: [...this.#jobs.values()].filter(({ view }) => view.state === "running").length, known: this.#jobs.size };
 	}
 
-	verify(asked: Asked<"verify">): JobView {
-		return this.#start("verify", null, async (reader, onProgress) => ({ verdict: await reader.ask("verify", asked, { onProgress }) }));
+	verify(request: Asked<"verify">): JobView {
+		return this.#start("verify", null, async (reader, onProgress) => ({ verdict: await reader.ask("verify", request, { onProgress }) }));
 	}
 
-	/** Two at once would measure each other. */
+	/** Returns the running benchmark if there is one, because two would disturb each other. */
 	coupling(): JobView {
 		const running = [...this.#jobs.values()].find(({ view }) => view.kind === "coupling" && view.state === "running");
 		return running?.view ?? this.#start("coupling", null, async (reader, onProgress) => ({ coupling: await reader.ask("coupling", null, { onProgress }) }));
@@ -102,28 +102,28 @@ export class Jobs {
 		const id = `j${++this.#count}`;
 		const reader = new ReaderClient();
 		const view: JobView = { job: id, kind, state: "running", done: 0, total: 0, error: null, verdict: null, file: null, coupling: null };
-		const change = (news: Partial<JobView>): void => {
+		const update = (changes: Partial<JobView>): void => {
 			const job = this.#jobs.get(id);
 			if (job === undefined) return;
-			job.view = { ...job.view, ...news };
-			this.#tell(job.view);
+			job.view = { ...job.view, ...changes };
+			this.#onChange(job.view);
 		};
-		const settled = work(reader, (done, total) => change({ done, total }))
+		const settled = work(reader, (done, total) => update({ done, total }))
 			.finally(() => reader.close())
 			.then(
-				(found) => change({ state: "done", ...found }),
+				(result) => update({ state: "done", ...result }),
 				(error: unknown) => {
-					// Its thread has gone: nobody writes there any more.
+					// The thread has exited, so nothing writes to the file any more.
 					if (target !== null) discard(target);
-					change(error instanceof QuorateError && error.code === "cancelled" ? { state: "cancelled" } : { state: "failed", error: this.#errorView(error) });
+					update(error instanceof QuorateError && error.code === "cancelled" ? { state: "cancelled" } : { state: "failed", error: this.#errorView(error) });
 				},
 			);
 		this.#jobs.set(id, { view, reader, settled });
-		this.#forgetOld();
+		this.#evictFinished();
 		return view;
 	}
 
-	#forgetOld(): void {
+	#evictFinished(): void {
 		for (const [id, { view }] of this.#jobs) {
 			if (this.#jobs.size <= jobsKeptMax) return;
 			if (view.state !== "running") this.#jobs.delete(id);

@@ -1,6 +1,6 @@
 /**
- * The runs that windows know: their names, how many there can be, and which sessions are about to be written. Starts no run
- * and reads no file.
+ * Registry of the runs that windows can refer to: assigns ids, enforces the run limit and reserves session names. Starts no run and
+ * reads no file.
  */
 import { QuorateError } from "../../shared/errors.ts";
 import type { Library } from "./library.ts";
@@ -10,20 +10,20 @@ import { RunLimit } from "./run-limit.ts";
 export interface KnownRunsDependencies {
 	readonly library: Pick<Library, "freeName">;
 	isWatched(run: string): boolean;
-	/** It is new, or has changed. */
+	/** A run was added or has changed. */
 	onRun(view: RunView): void;
-	/** It can be opened again from its file. */
+	/** A run was removed from the registry; it can be reopened from its file. */
 	onForgotten(run: string): void;
-	/** It was ended to make room for another. */
+	/** A run was stopped to make room for another. */
 	onEnded(entry: RunEntry): void;
 }
 
 export class KnownRuns {
 	readonly #dependencies: KnownRunsDependencies;
 	readonly #entries = new Map<string, RunEntry>();
-	/** Sessions that are about to be written, so that two starts do not take one name. */
+	/** Reserved session names, so that concurrent starts cannot pick the same one. */
 	readonly #starting = new Set<string>();
-	/** Sees that there is room before a run is started or opened. */
+	/** Frees a slot before a run is started or opened. */
 	readonly room: RunLimit;
 	#count = 0;
 
@@ -43,7 +43,7 @@ export class KnownRuns {
 		return [...this.#entries.values()];
 	}
 
-	/** How many sessions are about to be written. */
+	/** Number of reserved session names. */
 	get starting(): number {
 		return this.#starting.size;
 	}
@@ -73,19 +73,19 @@ export class KnownRuns {
 		if (this.#entries.delete(run)) this.#dependencies.onForgotten(run);
 	}
 
-	/** A session has another name now; the runs that are looked at in it go by it. */
-	renamed(session: string, to: string): void {
+	/** Updates the runs of a session that was renamed. */
+	renamed(session: string, newName: string): void {
 		for (const entry of this.all) {
 			if (entry.session !== session) continue;
-			const renamed: RunEntry = { ...entry, session: to };
+			const renamed: RunEntry = { ...entry, session: newName };
 			this.#entries.set(entry.run, renamed);
 			this.#dependencies.onRun(viewOfRun(renamed));
 		}
 	}
 
-	// --- names of sessions
+	// --- session names
 
-	/** The run that writes a session. */
+	/** The live run that is recording into a session. */
 	writerOf(session: string): RunEntry | undefined {
 		return this.all.find((entry) => entry.session === session && goesOn(entry));
 	}
@@ -94,7 +94,7 @@ export class KnownRuns {
 		return this.#starting.has(session);
 	}
 
-	/** Nobody else takes this name until `work` is done. */
+	/** Reserves the session name until `work` settles. */
 	async whileStarting<Result>(session: string, work: () => Promise<Result>): Promise<Result> {
 		this.#starting.add(session);
 		try {
@@ -104,9 +104,9 @@ export class KnownRuns {
 		}
 	}
 
-	freeSessionName(wish: string): string {
+	freeSessionName(preferredName: string): string {
 		const { library } = this.#dependencies;
-		const name = library.freeName(wish);
-		return this.#starting.has(name) ? library.freeName(`${wish} ${this.#count + 1}`) : name;
+		const name = library.freeName(preferredName);
+		return this.#starting.has(name) ? library.freeName(`${preferredName} ${this.#count + 1}`) : name;
 	}
 }

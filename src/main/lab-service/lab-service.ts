@@ -1,7 +1,6 @@
 /**
- * The lab service: everything that windows may ask for, whatever host they are in. Holds runs, the
- * library, jobs and files, answers calls and tells every window what concerns it. Hosts give it windows
- * and a few abilities of their own; it knows no transport. Never blocks its thread.
+ * The backend of the window, shared by both hosts. Owns the runs, the session library, jobs and file transfers; handles calls and
+ * pushes updates to the connected windows. Independent of the transport. Must never block its thread.
  */
 
 import { writeFile } from "node:fs/promises";
@@ -41,27 +40,27 @@ import { SessionFileAccess } from "./session-file-access.ts";
 import { isLabFile } from "./session-files.ts";
 import { SummaryCache } from "./summary-cache.ts";
 
-/** What only a host can do. */
+/** Platform features that the host (Electron or web) provides. */
 export interface HostAbilities {
 	readonly name: HostName;
 	readonly appVersion: string;
 	readonly platform: string;
-	/** Asks the user where to save, and does; or says where to download from. */
+	/** Shows a save dialog and writes the file, or returns a download URL. */
 	saveFile(file: KeptFile): Promise<CallReply<"files.save">>;
-	/** Asks the user for a session file; null when they thought better of it. Left out: no dialog here. */
+	/** Shows an open dialog; null if cancelled. Absent if the host has no dialog. */
 	askForFile?(): Promise<string | null>;
-	/** Puts a file where the user can find it again. Left out: the library has a trash of its own. */
+	/** Moves a file to the system trash. If absent, the library's own trash folder is used. */
 	trashFile?(path: string): Promise<void>;
 }
 
 export interface LabServiceOptions {
 	readonly host: HostAbilities;
 	readonly libraryFolder: string;
-	/** Left out: the lab and the speed of a run decide. */
+	/** Default: chosen per run from its lab and speed. */
 	readonly executor?: ExecutorName;
 }
 
-const unheardMax = 16;
+const queuedPushesMax = 16;
 
 export class LabService {
 	readonly library: Library;
@@ -70,21 +69,22 @@ export class LabService {
 	readonly #progress: ProgressService;
 	readonly #assignments: Assignments;
 	readonly #ownLabs = new OwnLabs({
-		read: (path, fileName) => this.#librarian.ask("ownLab", { path, fileName }),
-		onChange: (lab) => this.#tellAll("ownLab", { lab, isOpened: false }),
+		read: (path, fileName) => this.#fileReader.ask("ownLab", { path, fileName }),
+		onChange: (lab) => this.#broadcast("ownLab", { lab, isOpened: false }),
 		onError: (error) => void this.errors.viewOf(error),
 	});
 	readonly #host: HostAbilities;
 	readonly #connections = new Set<Connection>();
-	/** Answers about logs; and one that compiles and looks into files, so that neither waits for the other. */
+	/** Serves log queries. */
 	readonly #reader = new ReaderClient();
-	readonly #librarian = new ReaderClient();
-	/** Goes through whole lessons, for seconds. Its thread begins when a teacher first asks. */
-	readonly #teacher = new ReaderClient();
+	/** Compiles labs and inspects session files, on a separate thread so that neither kind of work delays the other. */
+	readonly #fileReader = new ReaderClient();
+	/** Exports lessons, which takes seconds. Its thread starts on first use. */
+	readonly #lessonExporter = new ReaderClient();
 	/** Runs the lesson engine's simulations. One thread, because it caches them. */
 	readonly #lessonWorker = new WorkPool({ threads: 1 });
-	/** Told by the host before there was a window to hear it. */
-	readonly #unheard: ((connection: Connection) => void)[] = [];
+	/** Host pushes that are waiting for the first window to connect. */
+	readonly #queuedPushes: ((connection: Connection) => void)[] = [];
 	readonly #runs: Runs;
 	/** The window that started each scratch run, by run id. */
 	readonly #scratchOwners = new Map<string, Connection>();
@@ -95,7 +95,7 @@ export class LabService {
 
 	constructor({ host, libraryFolder, executor }: LabServiceOptions) {
 		this.#host = host;
-		this.library = new Library(libraryFolder, async (path, target) => void (await this.#librarian.ask("copy", { path, target })));
+		this.library = new Library(libraryFolder, async (path, target) => void (await this.#fileReader.ask("copy", { path, target })));
 		void this.library.sweepIncoming(Date.now());
 		void this.library.scratch.sweep();
 		this.files = new FileTransfers(() => this.library.incomingFolder());
@@ -103,12 +103,12 @@ export class LabService {
 		this.#progress = new ProgressService(libraryFolder, this.files);
 		this.#assignments = new Assignments({ files: this.files, libraryFolder, onBug: (error) => void this.errors.viewOf(error) });
 		const errorView = (error: unknown): ErrorView => this.errors.viewOf(error);
-		this.#summaries = new SummaryCache(this.#librarian, errorView);
-		this.#jobs = new Jobs({ files: this.files, tell: (job) => this.#tellAll("job", { job }), errorView });
+		this.#summaries = new SummaryCache(this.#fileReader, errorView);
+		this.#jobs = new Jobs({ files: this.files, tell: (job) => this.#broadcast("job", { job }), errorView });
 		this.#runs = new Runs({
 			library: this.library,
 			reader: this.#reader,
-			librarian: this.#librarian,
+			librarian: this.#fileReader,
 			executor: executor === undefined ? {} : { name: executor },
 			errors: this.errors,
 			nowMs: () => Date.now(),
@@ -120,51 +120,56 @@ export class LabService {
 						connection.push("run", { run });
 						if (run.error !== null) connection.push("notice", { run: run.run, tone: "fault", text: run.error.message, error: run.error });
 					}
-					if (run.isScratch !== true) this.#tellAll("library", {});
+					if (run.isScratch !== true) this.#broadcast("library", {});
 				},
 				onClosed: (run) => {
 					this.#scratchOwners.delete(run);
-					this.#tellAll("runClosed", { run });
+					this.#broadcast("runClosed", { run });
 				},
 				onStatus: (entry, status) => {
 					if (!this.#isWatched(entry.run) || entry.live === null) return;
 					const { wallMs, paceRatio } = status;
-					this.#tellWatching(entry.run, "status", { run: viewOfRun(entry), speed: entry.live.moves.speed, wallMs, paceRatio, now: entry.live.now(status) });
+					this.#pushToWatchers(entry.run, "status", { run: viewOfRun(entry), speed: entry.live.moves.speed, wallMs, paceRatio, now: entry.live.now(status) });
 				},
-				onLines: ({ run }, lines, omitted) => this.#tellWatching(run, "lines", { run, lines, omitted }),
-				onPaused: ({ run }, { virtualUs, reason }) => this.#tellWatching(run, "paused", { run, virtualUs, reason }),
-				onEnded: ({ run, session }) => this.#tellAll("notice", { run, tone: "warning", text: endedForRoom(session), error: null }),
+				onLines: ({ run }, lines, omitted) => this.#pushToWatchers(run, "lines", { run, lines, omitted }),
+				onPaused: ({ run }, { virtualUs, reason }) => this.#pushToWatchers(run, "paused", { run, virtualUs, reason }),
+				onEnded: ({ run, session }) => this.#broadcast("notice", { run, tone: "warning", text: evictionMessage(session), error: null }),
 				onFileGone: ({ run, session }) => {
-					const error = fileGone(session);
-					this.#tellAll("notice", { run, tone: "fault", text: error.message, error });
-					this.#tellAll("library", {});
+					const error = fileGoneError(session);
+					this.#broadcast("notice", { run, tone: "fault", text: error.message, error });
+					this.#broadcast("library", {});
 				},
 				onVerdict: ({ run }, line) =>
-					this.#tellAll("notice", { run, tone: "warning", text: `Node stopped by the watchdog (${line}). The run is repeated up to this point.`, error: null }),
+					this.#broadcast("notice", {
+						run,
+						tone: "warning",
+						text: `Node stopped by the watchdog (${line}). The run is repeated up to this point.`,
+						error: null,
+					}),
 			},
 		});
 		this.#access = new SessionFileAccess({
 			library: this.library,
 			reader: this.#reader,
-			librarian: this.#librarian,
+			librarian: this.#fileReader,
 			errors: this.errors,
 			isRecording: (session) => this.#runs.isRecording(session),
 		});
-		this.#handlers = this.#handlersOfCalls();
+		this.#handlers = this.#createHandlers();
 	}
 
-	/** Everything that calls make it keep, counted. */
+	/** Resource counts, for leak tests. */
 	get held(): ResourceUsage {
 		const { uploads, files, bytes: fileBytes } = this.files.held;
 		const { underWay, live, known: runs, remembered } = this.#runs.held;
 		const { running: jobsUnderWay, known: jobs } = this.#jobs.held;
-		const each = [...this.#connections];
+		const connections = [...this.#connections];
 		return {
 			ofWindows: {
-				windows: each.length,
-				watched: each.reduce((sum, { watched }) => sum + watched.length, 0),
-				calls: each.reduce((sum, { callsUnderWay }) => sum + callsUnderWay, 0),
-				questions: this.#reader.underWay + this.#librarian.underWay + this.#summaries.looks + underWay,
+				windows: connections.length,
+				watched: connections.reduce((sum, { watched }) => sum + watched.length, 0),
+				calls: connections.reduce((sum, { callsUnderWay }) => sum + callsUnderWay, 0),
+				questions: this.#reader.underWay + this.#fileReader.underWay + this.#summaries.looks + underWay,
 				uploads,
 				jobsUnderWay,
 				live,
@@ -173,7 +178,6 @@ export class LabService {
 		};
 	}
 
-	/** A window that has just come. */
 	connect(port: WindowPort): Connection {
 		const connection = new Connection({
 			port,
@@ -191,7 +195,7 @@ export class LabService {
 				return (this.#handlers[call] as (request: unknown, from: Connection, signal: AbortSignal) => unknown)(request, from, signal);
 			},
 			onGreeted: (greeted) => {
-				for (const tell of this.#unheard.splice(0)) tell(greeted);
+				for (const deliver of this.#queuedPushes.splice(0)) deliver(greeted);
 			},
 			errorView: (error) => this.errors.viewOf(error),
 			nowMs: () => performance.now(),
@@ -200,102 +204,101 @@ export class LabService {
 		return connection;
 	}
 
-	/** A window that has gone; runs go on without it, except its scratch runs. */
+	/** Runs continue after their window disconnects, except for its scratch runs. */
 	disconnect(connection: Connection): void {
 		connection.end();
 		this.#connections.delete(connection);
 		for (const run of connection.watched) this.#runs.left(run);
 		for (const [run, owner] of this.#scratchOwners) if (owner === connection) this.#runs.stop(run).catch(this.errors.logUnexpected);
-		this.files.abandon(connection).catch(this.errors.logUnexpected); // what it was sending is of no use to anybody
+		this.files.abandon(connection).catch(this.errors.logUnexpected);
 	}
 
-	/** A file that the user gave the desktop: taken into the library unless it lies there. @returns its name */
+	/** Imports a session file into the library, unless it is already there. @returns the session name */
 	async admit(path: string): Promise<string> {
-		const inside = this.library.nameOf(path);
-		if (inside !== null) return inside;
-		await this.#librarian.ask("check", { path });
+		const existingName = this.library.nameOf(path);
+		if (existingName !== null) return existingName;
+		await this.#fileReader.ask("check", { path });
 		const session = await this.library.importFile(path, path.split(/[\\/]/).at(-1) ?? "session");
-		this.#tellAll("library", {});
+		this.#broadcast("library", {});
 		return session;
 	}
 
-	/** A lab file of this computer, which is followed when it changes. */
+	/** Opens a local lab file and watches it for changes. */
 	openLab(path: string): Promise<OwnLabView> {
 		return this.#ownLabs.openPath(path);
 	}
 
-	#keptLab(like: string | undefined): KeptLab | undefined {
-		if (like === undefined) return undefined;
-		return like.startsWith("o") ? this.#ownLabs.kept(like) : this.#runs.keptLab(like);
+	#resolveLabSource(sourceId: string | undefined): KeptLab | undefined {
+		if (sourceId === undefined) return undefined;
+		return sourceId.startsWith("o") ? this.#ownLabs.kept(sourceId) : this.#runs.keptLab(sourceId);
 	}
 
-	/** Tells every window something that came from the host; where none listens yet, the first one that does. */
+	/** Broadcasts a push from the host. If no window is connected, queues it for the first one. */
 	tell<Name extends "openSession" | "ownLab" | "menu" | "notice">(push: Name, content: Push<Name>): void {
-		if ([...this.#connections].some(({ isGreeted }) => isGreeted)) this.#tellAll(push, content);
-		else if (this.#unheard.length < unheardMax) this.#unheard.push((connection) => connection.push(push, content));
+		if ([...this.#connections].some(({ isGreeted }) => isGreeted)) this.#broadcast(push, content);
+		else if (this.#queuedPushes.length < queuedPushesMax) this.#queuedPushes.push((connection) => connection.push(push, content));
 	}
 
-	/** Ends runs, jobs and threads; what was recorded is closed. */
+	/** Stops all runs, jobs and threads, and closes the recordings. */
 	async close(): Promise<void> {
 		for (const connection of this.#connections) this.disconnect(connection);
 		this.#ownLabs.close();
 		await this.#jobs.closeAll();
-		// Whoever closes a session last folds its journal in: that has to be the one who writes it.
-		await Promise.all([this.#reader.close(), this.#librarian.close(), this.#teacher.close(), this.#lessonWorker.close()]);
+		// Close the readers first: the last connection to a session checkpoints its WAL, and that must be the writer.
+		await Promise.all([this.#reader.close(), this.#fileReader.close(), this.#lessonExporter.close(), this.#lessonWorker.close()]);
 		await this.#runs.closeAll();
 		await this.#assignments.close();
 		await this.#progress.close();
 		await this.files.close();
 	}
 
-	/** What each call of a window does. */
-	#handlersOfCalls(): CallHandlers {
+	#createHandlers(): CallHandlers {
 		return {
-			...this.#callsOfSessions(),
-			...this.#callsOfAssignments(),
+			...this.#createSessionHandlers(),
+			...this.#createAssignmentHandlers(),
 			...this.#progress.handlers(),
 
-			"errors.report": ({ stack }) => ({ advice: this.errors.viewOf(inTheWindow(stack)).advice }),
+			"errors.report": ({ stack }) => ({ advice: this.errors.viewOf(windowError(stack)).advice }),
 
-			"labs.list": () => this.#librarian.ask("labs", null),
-			"labs.describe": ({ lab, like }) => this.#librarian.ask("lab", { lab, kept: this.#keptLab(like) }),
+			"labs.list": () => this.#fileReader.ask("labs", null),
+			"labs.describe": ({ lab, like: sourceId }) => this.#fileReader.ask("lab", { lab, kept: this.#resolveLabSource(sourceId) }),
 
-			"labs.remarks": async ({ lab, like, variant, parameters, untilUs, story }) => {
-				const wishes = { lab, kept: this.#keptLab(like), variant: variant ?? undefined, parameters, untilUs: untilUs ?? undefined, story };
-				const { remarks } = await this.#librarian.ask("compile", wishes);
+			"labs.remarks": async ({ lab, like: sourceId, variant, parameters, untilUs, story }) => {
+				const options = { lab, kept: this.#resolveLabSource(sourceId), variant: variant ?? undefined, parameters, untilUs: untilUs ?? undefined, story };
+				const { remarks } = await this.#fileReader.ask("compile", options);
 				return { remarks: [...remarks] };
 			},
 
 			"runs.start": async (request, connection, signal) => {
-				const entry = await this.#runs.start(request, this.#keptLab(request.like));
+				const entry = await this.#runs.start(request, this.#resolveLabSource(request.like));
 				if (entry.scratch !== undefined) {
 					// After a cancelled call or a disconnect, no window knows the run's id.
 					if (signal.aborted) await this.#runs.stop(entry.run);
 					else this.#scratchOwners.set(entry.run, connection);
 				}
-				return this.#about(entry);
+				return this.#runReply(entry);
 			},
 			"runs.list": () => ({ runs: this.#runs.all.filter(({ scratch }) => scratch === undefined).map((entry) => viewOfRun(entry)) }),
-			"runs.open": async (request) => this.#about(await this.#runs.open(request)),
+			"runs.open": async (request) => this.#runReply(await this.#runs.open(request)),
 			"runs.describe": ({ run }) => {
 				const entry = this.#runs.get(run);
 				return { run: viewOfRun(entry), plan: entry.plan, bodies: bodiesOf(entry.plan) };
 			},
 			"runs.setup": ({ run }) => {
 				const { plan, labText } = this.#runs.get(run);
-				return this.#librarian.ask("setup", { plan, labText });
+				return this.#fileReader.ask("setup", { plan, labText });
 			},
-			"runs.again": async (request) => this.#about(await this.#runs.again(request)),
+			"runs.again": async (request) => this.#runReply(await this.#runs.again(request)),
 			"runs.continue": (request) =>
-				this.#access.handedOver(this.library.existing(request.session), async () => this.#about(await this.#runs.continue(request))),
+				this.#access.handedOver(this.library.existing(request.session), async () => this.#runReply(await this.#runs.continue(request))),
 			"runs.fork": async (request) => {
 				const fork = (): Promise<RunEntry> => this.#runs.fork(request);
 				const { session } = this.#runs.get(request.run);
-				// A fork into a file of its own only reads this one.
+				// A fork into a separate file only reads this one.
 				const entry = await (request.separate ? fork() : this.#access.handedOver(this.library.pathOf(session), fork));
-				return { ...this.#about(entry), refusals: (await entry.live?.wishesRefused) ?? [] };
+				return { ...this.#runReply(entry), refusals: (await entry.live?.wishesRefused) ?? [] };
 			},
-			"runs.stop": async ({ run }) => this.#about(await this.#runs.stop(run)),
+			"runs.stop": async ({ run }) => this.#runReply(await this.#runs.stop(run)),
 			"runs.watch": ({ run }, connection) => {
 				const entry = this.#runs.get(run);
 				connection.watch(run);
@@ -319,8 +322,8 @@ export class LabService {
 			"runs.setSpeed": ({ run, speed }) => done(this.#runs.live(run).moves.setSpeed(speed)),
 			"runs.runUntil": ({ run, untilUs, waitFor }) => {
 				const live = this.#runs.live(run);
-				const wanted = waitFor?.kind === "event" ? waitFor.node : null;
-				if (wanted !== null && !live.plan.nodes.some(({ name }) => name === wanted)) throw new QuorateError("usage", `Node not found: "${wanted}"`);
+				const nodeName = waitFor?.kind === "event" ? waitFor.node : null;
+				if (nodeName !== null && !live.plan.nodes.some(({ name }) => name === nodeName)) throw new QuorateError("usage", `Node not found: "${nodeName}"`);
 				return done(live.moves.runUntil({ untilUs, waitFor }));
 			},
 			"runs.toEnd": ({ run }) => {
@@ -331,32 +334,32 @@ export class LabService {
 			},
 			"runs.command": ({ run, line, atUs }) => this.#runs.live(run).command(line, atUs),
 
-			"log.events": (request, _, signal) => this.#askLog("log.events", request, { signal }),
-			"log.event": (request, _, signal) => this.#askLog("log.event", request, { signal }),
-			"log.causality": (request, _, signal) => this.#askLog("log.causality", request, { signal }),
+			"log.events": (request, _, signal) => this.#queryLog("log.events", request, { signal }),
+			"log.event": (request, _, signal) => this.#queryLog("log.event", request, { signal }),
+			"log.causality": (request, _, signal) => this.#queryLog("log.causality", request, { signal }),
 			"log.density": (request, connection, signal) =>
-				this.#askLog("log.density", request, { signal, onProgress: (done, total) => connection.push("reading", { run: request.run, done, total }) }),
-			"log.messages": (request, _, signal) => this.#askLog("log.messages", request, { signal }),
-			"log.view": (request, _, signal) => this.#askLog("log.view", request, { signal }),
+				this.#queryLog("log.density", request, { signal, onProgress: (done, total) => connection.push("reading", { run: request.run, done, total }) }),
+			"log.messages": (request, _, signal) => this.#queryLog("log.messages", request, { signal }),
+			"log.view": (request, _, signal) => this.#queryLog("log.view", request, { signal }),
 			"log.board": (request, _, signal) => this.#runs.board(request, signal),
-			"log.traces": (request, _, signal) => this.#askLog("log.traces", request, { signal }),
-			"log.spans": (request, _, signal) => this.#askLog("log.spans", request, { signal }),
-			"log.xray": (request, _, signal) => this.#askLog("log.xray", request, { signal }),
-			"log.series": (request, _, signal) => this.#askLog("log.series", request, { signal }),
-			"log.clocks": (request, _, signal) => this.#askLog("log.clocks", request, { signal }),
+			"log.traces": (request, _, signal) => this.#queryLog("log.traces", request, { signal }),
+			"log.spans": (request, _, signal) => this.#queryLog("log.spans", request, { signal }),
+			"log.xray": (request, _, signal) => this.#queryLog("log.xray", request, { signal }),
+			"log.series": (request, _, signal) => this.#queryLog("log.series", request, { signal }),
+			"log.clocks": (request, _, signal) => this.#queryLog("log.clocks", request, { signal }),
 			"log.compare": async ({ run, other }, _, signal) => {
-				const [place, otherPlace] = await Promise.all([this.#runs.logOf(run), this.#runs.logOf(other)]);
-				return this.#reader.ask("log.compare", { place, other: otherPlace }, { signal });
+				const [location, otherLocation] = await Promise.all([this.#runs.logOf(run), this.#runs.logOf(other)]);
+				return this.#reader.ask("log.compare", { place: location, other: otherLocation }, { signal });
 			},
 
-			"log.chart": (request, _, signal) => this.#askLog("log.chart", request, { signal }),
+			"log.chart": (request, _, signal) => this.#queryLog("log.chart", request, { signal }),
 
-			"lessons.list": (request) => this.#librarian.ask("lessons", request),
+			"lessons.list": (request) => this.#fileReader.ask("lessons", request),
 			"lessons.simulate": (request) => this.#lessonWorker.run("simulate", request),
-			"lessons.read": (request) => this.#librarian.ask("lesson", request),
+			"lessons.read": (request) => this.#fileReader.ask("lesson", request),
 			"lessons.export": async (request, _, signal) => {
 				const { lesson, format } = request;
-				const { bytes } = await this.#teacher.ask("lessonExport", request, { signal });
+				const { bytes } = await this.#lessonExporter.ask("lessonExport", request, { signal });
 				const { ending, mediaType } = lessonFormatFacts[format];
 				const { ticket } = this.files.keepBytes(bytes, { name: `${lesson}.${ending}`, mediaType });
 				return { ticket, page: format === "page" ? new TextDecoder().decode(bytes) : "" };
@@ -388,10 +391,10 @@ export class LabService {
 
 			"files.save": ({ ticket }) => this.#host.saveFile(this.files.get(ticket)),
 			"files.session": async ({ session }) => {
-				// A copy: it may be fetched long after, when a run has gone on in the file. Nobody who writes or reads it waits for that.
+				// Copy the file: the download may happen much later and must not block its writer or readers.
 				const path = this.files.newPath();
 				await this.#runs.inFile(session);
-				await this.#librarian.ask("copy", { path: this.library.existing(session), target: path });
+				await this.#fileReader.ask("copy", { path: this.library.existing(session), target: path });
 				const { ticket, name, bytes } = this.files.keep({ path, name: `${session}.quorate`, mediaType: "application/vnd.quorate.session" });
 				return { ticket, name, bytes };
 			},
@@ -410,7 +413,7 @@ export class LabService {
 			"uploads.end": async ({ upload }, connection) => {
 				const { path, name } = await this.files.end(connection, upload);
 				try {
-					await this.#librarian.ask("check", { path });
+					await this.#fileReader.ask("check", { path });
 				} catch (error) {
 					this.files.discard(path);
 					throw error;
@@ -426,43 +429,43 @@ export class LabService {
 		};
 	}
 
-	#callsOfSessions(): CallHandlers<SessionCall> {
+	#createSessionHandlers(): CallHandlers<SessionCall> {
 		return sessionCalls({
 			library: this.library,
 			runs: this.#runs,
 			access: this.#access,
 			summaries: this.#summaries,
-			librarian: this.#librarian,
+			librarian: this.#fileReader,
 			trashFile: this.#host.trashFile,
 			onChange: () => this.#libraryChanged(),
 		});
 	}
 
-	#callsOfAssignments(): CallHandlers<AssignmentCall> {
+	#createAssignmentHandlers(): CallHandlers<AssignmentCall> {
 		return assignmentCalls({
 			assignments: this.#assignments,
 			library: this.library,
 			files: this.files,
 			runs: this.#runs,
-			librarian: this.#librarian,
+			librarian: this.#fileReader,
 			lessonWorker: this.#lessonWorker,
 			appVersion: this.#host.appVersion,
 			onChange: () => this.#libraryChanged(),
 		});
 	}
 
-	/** The log of a live run holds by then what had happened when it was asked. */
-	async #askLog<Name extends LogCall>(call: Name, { run, ...request }: CallRequest<Name>, options: RequestOptions): Promise<CallReply<Name>> {
-		const asked = { place: await this.#runs.logOf(run), request };
-		return (await this.#reader.ask(call, asked as unknown as Asked<Name>, options)) as CallReply<Name>;
+	/** Runs a log query. A live run is flushed first, so the result covers every event so far. */
+	async #queryLog<Name extends LogCall>(call: Name, { run, ...request }: CallRequest<Name>, options: RequestOptions): Promise<CallReply<Name>> {
+		const query = { place: await this.#runs.logOf(run), request };
+		return (await this.#reader.ask(call, query as unknown as Asked<Name>, options)) as CallReply<Name>;
 	}
 
-	#about(entry: RunEntry): { readonly run: RunView } {
+	#runReply(entry: RunEntry): { readonly run: RunView } {
 		return { run: viewOfRun(entry) };
 	}
 
 	#libraryChanged(): Record<string, never> {
-		this.#tellAll("library", {});
+		this.#broadcast("library", {});
 		return {};
 	}
 
@@ -471,28 +474,28 @@ export class LabService {
 		return false;
 	}
 
-	#tellWatching<Name extends PushName>(run: string, push: Name, content: Push<Name>): void {
+	#pushToWatchers<Name extends PushName>(run: string, push: Name, content: Push<Name>): void {
 		for (const connection of this.#connections) if (connection.watches(run)) connection.push(push, content);
 	}
 
-	#tellAll<Name extends PushName>(push: Name, content: Push<Name>): void {
+	#broadcast<Name extends PushName>(push: Name, content: Push<Name>): void {
 		for (const connection of this.#connections) connection.push(push, content);
 	}
 }
 
-/** Marking counts, because the library keeps the keys that were opened in it. */
+/** Includes marking, because the library stores the answer keys that were opened in it. */
 function revealsAnswers(call: CallName): boolean {
 	return call === "lessons.export" || call === "assignments.make" || call.startsWith("marking.");
 }
 
-/** An error of the window's page, with the stack that it had there. */
-function inTheWindow(stack: string): Error {
+/** Wraps a stack trace reported by the page. */
+function windowError(stack: string): Error {
 	const error = new Error("in the window");
 	error.stack = `in the window: ${stack}`;
 	return error;
 }
 
-function fileGone(session: string): ErrorView {
+function fileGoneError(session: string): ErrorView {
 	return {
 		code: "session-not-found",
 		message: `The file of "${session}" was moved, deleted or replaced during the run`,
@@ -501,6 +504,6 @@ function fileGone(session: string): ErrorView {
 	};
 }
 
-function endedForRoom(session: string): string {
+function evictionMessage(session: string): string {
 	return `The run of "${session}" was ended to make room for another one, because it was paused and hidden. It is saved. To continue it, open the session.`;
 }

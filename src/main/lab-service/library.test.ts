@@ -12,16 +12,16 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const put = (name: string, text: string): void => writeFileSync(join(folder, name), text);
+const writeFile = (name: string, text: string): void => writeFileSync(join(folder, name), text);
 
-describe("a library", () => {
-	test("lists sessions alone, the latest first, however many there are; and none where there is no folder", async () => {
+describe("Library", () => {
+	test("lists only sessions, newest first, and nothing if the folder is missing", async () => {
 		for (let i = 0; i < 200; i++) {
-			put(`s${i}.quorate`, "x".repeat(i));
+			writeFile(`s${i}.quorate`, "x".repeat(i));
 			utimesSync(join(folder, `s${i}.quorate`), 1_000 + i, 1_000 + i);
 		}
-		put("notes.txt", "");
-		put("con.quorate", "");
+		writeFile("notes.txt", "");
+		writeFile("con.quorate", "");
 		mkdirSync(join(folder, "folder.quorate"));
 		const listed = await library.list();
 		expect(listed.map(({ session }) => session)).toEqual(Array.from({ length: 200 }, (_, i) => `s${199 - i}`));
@@ -31,9 +31,9 @@ describe("a library", () => {
 		expect(await library.entry("gone")).toBeNull();
 	});
 
-	test("duplicates a session with its layout and journal, under a name that is free", async () => {
-		put("a.quorate", "main");
-		put("a.quorate-wal", "journal");
+	test("duplicates a session with its layout and WAL under an unused name", async () => {
+		writeFile("a.quorate", "main");
+		writeFile("a.quorate-wal", "journal");
 		library.writeLayout("a", "{}");
 		expect(await Promise.all([library.duplicate("a"), library.duplicate("a")])).toEqual(expect.arrayContaining(["a copy", "a copy 2"]));
 		expect(readFileSync(join(folder, "a copy 2.quorate"), "utf8")).toBe("main");
@@ -42,24 +42,24 @@ describe("a library", () => {
 		expect(readdirSync(join(folder, ".incoming"))).toEqual([]);
 	});
 
-	test("leaves nothing of a copy that cannot be made, and the session as it was", async () => {
-		put("a.quorate", "main");
-		mkdirSync(join(folder, "a.quorate-wal")); // what cannot be copied
+	test("a failed copy leaves no partial file and does not change the original", async () => {
+		writeFile("a.quorate", "main");
+		mkdirSync(join(folder, "a.quorate-wal")); // a directory makes the copy fail
 		await expect(library.duplicate("a")).rejects.toMatchObject({ code: "not-here" });
 		expect(existsSync(join(folder, "a copy.quorate"))).toBe(false);
 		expect(readdirSync(join(folder, ".incoming"))).toEqual([]);
 		expect(readFileSync(join(folder, "a.quorate"), "utf8")).toBe("main");
 	});
 
-	test("knows its own sessions by their paths, and no others", () => {
-		put("a.quorate", "");
+	test("maps only the paths of its own sessions to names", () => {
+		writeFile("a.quorate", "");
 		expect(library.nameOf(join(folder, "a.quorate"))).toBe("a");
 		expect(library.nameOf(join(folder, "b.quorate"))).toBeNull();
 		expect(library.nameOf(join(folder, "..", "a.quorate"))).toBeNull();
 		expect(library.nameOf(join(folder, ".quorate"))).toBeNull();
 	});
 
-	test("throws away what a killed program left on its way, but not what is on its way now", async () => {
+	test("deletes stale incoming files and keeps recent ones", async () => {
 		const incoming = library.incomingFolder();
 		writeFileSync(join(incoming, "old"), "");
 		writeFileSync(join(incoming, "new"), "");

@@ -1,7 +1,6 @@
 /**
- * The folder in which sessions are kept: names to paths and back, and the moving of files. Knows no run
- * and reads no session. A name has been checked against the contract before it comes here; it is checked
- * again, because a path is made of it.
+ * The session folder: maps session names to paths, and moves, copies and deletes their files without reading them. Names are
+ * validated again here, although the contract has checked them, because they become paths.
  */
 
 import { randomBytes } from "node:crypto";
@@ -16,13 +15,13 @@ import { lockSession, type SessionLock } from "../session-store/lock.ts";
 import { requireWritableName } from "../session-store/path.ts";
 import { ScratchFiles } from "./scratch-files.ts";
 
-const ending = ".quorate";
-const namesTried = 1_000;
+const extension = ".quorate";
+const nameAttemptsMax = 1_000;
 const nameLengthMax = 90;
 const nameBytesMax = 230;
 const listedMax = 10_000;
-const lookedAtOnce = 64;
-const incomingMsMax = 86_400_000;
+const statBatchSize = 64;
+const incomingAgeMsMax = 86_400_000;
 
 export interface LibraryEntry {
 	readonly session: string;
@@ -30,34 +29,33 @@ export interface LibraryEntry {
 	readonly changedMs: number;
 }
 
-/** Where sessions go unless the user says otherwise. */
 export function defaultLibraryFolder(): string {
 	return process.env.QUORATE_LIBRARY ?? join(homedir(), "Quorate");
 }
 
-/** An error of the file system as a text for the user; errors that have one already pass unchanged. */
-function refusal(error: unknown, what: string, kept: string): QuorateError {
+/** Wraps a file system error in a user-facing one; a QuorateError passes through. */
+function toUserError(error: unknown, operation: string, kept: string): QuorateError {
 	if (error instanceof QuorateError) return error;
 	const { code = "unknown" } = error as NodeJS.ErrnoException;
 	const isFull = code === "ENOSPC" || code === "EFBIG" || code === "EDQUOT";
-	return new QuorateError(isFull ? "disk-full" : "not-here", `The session could not be ${what} (${code})`, {
+	return new QuorateError(isFull ? "disk-full" : "not-here", `The session could not be ${operation} (${code})`, {
 		kept,
 		advice: isFull ? "Free some space, then try again." : "Check the disk and your permissions for the session folder.",
 	});
 }
 
-/** So long that a number, the ending and the name of a journal can follow it on any disk. */
-function shortened(name: string): string {
-	let short = "";
-	for (const letter of name) {
-		if (short.length + letter.length > nameLengthMax || Buffer.byteLength(short + letter) > nameBytesMax) break;
-		short += letter;
+/** Truncates a name so that a counter, the extension and a journal suffix still fit on any file system. */
+function truncateName(name: string): string {
+	let truncated = "";
+	for (const character of name) {
+		if (truncated.length + character.length > nameLengthMax || Buffer.byteLength(truncated + character) > nameBytesMax) break;
+		truncated += character;
 	}
-	return short;
+	return truncated;
 }
 
-/** The file as it is, with a journal that lies beside it. */
-async function copyAsItIs(path: string, copy: string): Promise<void> {
+/** Plain copy of a session file and its WAL. */
+async function copyWithWal(path: string, copy: string): Promise<void> {
 	for (const suffix of ["-wal", ""]) if (existsSync(path + suffix)) await copyFile(path + suffix, copy + suffix);
 }
 
@@ -87,10 +85,10 @@ export class Library {
 	readonly #copy: (path: string, copy: string) => Promise<void>;
 
 	/**
-	 * @param folder made when it is first needed
-	 * @param copy where others may have the file open, it has to know how to stay out of their way
+	 * @param folder created on first use
+	 * @param copy must be safe against concurrent writers if the source can be open elsewhere
 	 */
-	constructor(folder: string, copy: (path: string, copy: string) => Promise<void> = copyAsItIs) {
+	constructor(folder: string, copy: (path: string, copy: string) => Promise<void> = copyWithWal) {
 		this.folder = folder;
 		this.trashFolder = join(folder, ".trash");
 		this.scratch = new ScratchFiles(folder);
@@ -112,7 +110,7 @@ export class Library {
 
 	pathOf(session: string): string {
 		if (!sessionId.safeParse(session).success) throw new QuorateError("request-invalid", "This is not a valid session name");
-		return join(this.scratch.has(session) ? this.scratch.folder : this.folder, `${session}${ending}`);
+		return join(this.scratch.has(session) ? this.scratch.folder : this.folder, `${session}${extension}`);
 	}
 
 	/** @throws QuorateError `session-not-found` */
@@ -128,37 +126,39 @@ export class Library {
 		return existsSync(this.pathOf(session));
 	}
 
-	/** The program that wrote it was killed before it could close it. */
+	/** True if the session's writer was killed before it closed the file. */
 	isUnclosed(session: string): boolean {
 		return isUnclosed(this.pathOf(session));
 	}
 
-	/** Sessions that a killed program left, and those that another one writes now. */
+	/** Sessions with journal or lock files: left by a killed process, or being written by another. */
 	async unclosed(): Promise<readonly string[]> {
-		const names = await readdir(this.folder).catch(() => []); // whoever lists the sessions is told why it cannot be read
-		const left = names.flatMap((name) => companions.flatMap((suffix) => (name.endsWith(ending + suffix) ? [name.slice(0, -(ending + suffix).length)] : [])));
-		return [...new Set(left)].filter((session) => sessionId.safeParse(session).success && this.has(session));
+		const names = await readdir(this.folder).catch(() => []); // `list` reports this error
+		const sessions = names.flatMap((name) =>
+			companions.flatMap((suffix) => (name.endsWith(extension + suffix) ? [name.slice(0, -(extension + suffix).length)] : [])),
+		);
+		return [...new Set(sessions)].filter((session) => sessionId.safeParse(session).success && this.has(session));
 	}
 
-	/** The most recently changed first. Thousands of files are looked at some at a time, while others are served. */
+	/** Newest first. Stats files in batches, so that a large library does not delay other calls. */
 	async list(): Promise<readonly LibraryEntry[]> {
-		const found = await readdir(this.folder, { withFileTypes: true }).catch((error: NodeJS.ErrnoException) => {
-			if (error.code === "ENOENT") return []; // made when it is first needed
+		const dirents = await readdir(this.folder, { withFileTypes: true }).catch((error: NodeJS.ErrnoException) => {
+			if (error.code === "ENOENT") return []; // not created yet
 			throw new QuorateError("not-here", `The session folder could not be read (${error.code ?? "unknown"})`, { kept: "Nothing was changed." });
 		});
-		const sessions = found.flatMap((entry) => {
-			const session = entry.name.slice(0, -ending.length);
-			return entry.isFile() && entry.name.endsWith(ending) && sessionId.safeParse(session).success ? [session] : [];
+		const sessions = dirents.flatMap((entry) => {
+			const session = entry.name.slice(0, -extension.length);
+			return entry.isFile() && entry.name.endsWith(extension) && sessionId.safeParse(session).success ? [session] : [];
 		});
 		const entries: LibraryEntry[] = [];
-		for (let from = 0; from < sessions.length; from += lookedAtOnce) {
-			const looked = await Promise.all(sessions.slice(from, from + lookedAtOnce).map((session) => this.entry(session)));
-			for (const entry of looked) if (entry !== null) entries.push(entry);
+		for (let from = 0; from < sessions.length; from += statBatchSize) {
+			const batch = await Promise.all(sessions.slice(from, from + statBatchSize).map((session) => this.entry(session)));
+			for (const entry of batch) if (entry !== null) entries.push(entry);
 		}
 		return entries.sort((a, b) => b.changedMs - a.changedMs || (a.session < b.session ? -1 : 1)).slice(0, listedMax);
 	}
 
-	/** Null: it is not there any more. */
+	/** Null if the file does not exist. */
 	async entry(session: string): Promise<LibraryEntry | null> {
 		try {
 			const { size, mtimeMs } = await stat(this.pathOf(session));
@@ -169,43 +169,46 @@ export class Library {
 		}
 	}
 
-	/** Whether a path leads to a session of the library, and to which. */
+	/** The session name for a path; null if the path is not a session of this library. */
 	nameOf(path: string): string | null {
-		const session = basename(path).slice(0, -ending.length);
-		const isName = path.endsWith(ending) && sessionId.safeParse(session).success;
-		return isName && this.pathOf(session) === path && this.has(session) ? session : null;
+		const session = basename(path).slice(0, -extension.length);
+		const isValidName = path.endsWith(extension) && sessionId.safeParse(session).success;
+		return isValidName && this.pathOf(session) === path && this.has(session) ? session : null;
 	}
 
-	/** A name that is free: `wish`, or `wish 2` and so on. What is no name becomes one. */
-	freeName(wish: string): string {
-		const cleaned = shortened(
-			wish
+	/** Sanitises `preferredName` and makes it unique by appending 2, 3 and so on. */
+	freeName(preferredName: string): string {
+		const cleaned = truncateName(
+			preferredName
 				.normalize("NFC")
 				.replace(/[^\p{L}\p{N} _.,()+@=-]/gu, "-")
 				.replace(/^[^\p{L}\p{N}_]+/u, ""),
 		).replace(/[. ]+$/, "");
 		const stem = sessionId.safeParse(cleaned).success ? cleaned : "session";
 		this.makeFolder();
-		for (let number = 1; number <= namesTried; number++) {
-			const name = number === 1 ? stem : `${stem} ${number}`;
+		for (let suffix = 1; suffix <= nameAttemptsMax; suffix++) {
+			const name = suffix === 1 ? stem : `${stem} ${suffix}`;
 			if (!this.has(name) && bytesOf(`${this.pathOf(name)}-wal`) === 0) return name;
 		}
-		throw new QuorateError("session-exists", `There are already ${namesTried} sessions with the name "${stem}"`, { advice: "Rename some of them." });
+		throw new QuorateError("session-exists", `There are already ${nameAttemptsMax} sessions with the name "${stem}"`, { advice: "Rename some of them." });
 	}
 
 	/** @throws QuorateError `session-not-found`, `session-exists`; QuorateError `usage` when the name is too long */
-	requireRenamable(session: string, to: string): void {
+	requireRenamable(session: string, newName: string): void {
 		this.existing(session);
 		if (this.scratch.has(session)) throw new QuorateError("usage", "The run of a lesson cannot be renamed");
-		requireWritableName(this.pathOf(to));
-		if (!existsSync(this.pathOf(to))) return;
-		throw new QuorateError("session-exists", `A session with the name "${to}" already exists`, { kept: "Nothing was changed.", advice: "Use another name." });
+		requireWritableName(this.pathOf(newName));
+		if (!existsSync(this.pathOf(newName))) return;
+		throw new QuorateError("session-exists", `A session with the name "${newName}" already exists`, {
+			kept: "Nothing was changed.",
+			advice: "Use another name.",
+		});
 	}
 
-	/** How a session is arranged goes with it. */
-	moveLayout(session: string, to: string): void {
+	/** Renames the session's saved window layout. */
+	moveLayout(session: string, newName: string): void {
 		const layout = this.#layoutPath(session);
-		if (existsSync(layout)) renameSync(layout, this.#layoutPath(to));
+		if (existsSync(layout)) renameSync(layout, this.#layoutPath(newName));
 	}
 
 	/** Keeps other processes from recording into the session during `work`. @throws QuorateError `session-locked` */
@@ -218,14 +221,14 @@ export class Library {
 		}
 	}
 
-	rename(session: string, to: string): void {
-		this.requireRenamable(session, to);
+	rename(session: string, newName: string): void {
+		this.requireRenamable(session, newName);
 		try {
 			const from = this.pathOf(session);
-			for (const file of this.filesOf(session)) renameSync(file, this.pathOf(to) + file.slice(from.length));
-			this.moveLayout(session, to);
+			for (const file of this.filesOf(session)) renameSync(file, this.pathOf(newName) + file.slice(from.length));
+			this.moveLayout(session, newName);
 		} catch (error) {
-			throw refusal(error, "renamed", "It was not changed.");
+			throw toUserError(error, "renamed", "It was not changed.");
 		}
 	}
 
@@ -245,65 +248,66 @@ export class Library {
 			.filter((file) => existsSync(file));
 	}
 
-	/** Moves a session, and whatever lies beside it, to the library's own trash. */
+	/** Moves a session and its journals to the library's trash folder. */
 	trash(session: string, nowMs: number): void {
 		const from = this.existing(session);
 		const folder = this.trashFolder;
 		try {
 			mkdirSync(folder, { recursive: true });
-			const target = join(folder, `${session} ${nowMs}${ending}`);
+			const target = join(folder, `${session} ${nowMs}${extension}`);
 			for (const file of this.filesOf(session)) renameSync(file, target + file.slice(from.length));
 			this.dropLayout(session);
 		} catch (error) {
-			throw refusal(error, "moved to the trash", "It was not changed.");
+			throw toUserError(error, "moved to the trash", "It was not changed.");
 		}
 	}
 
-	/** The next session of this name is not arranged like the last. */
+	/** Deletes the saved layout, so that a later session with this name does not inherit it. */
 	dropLayout(session: string): void {
 		rmSync(this.#layoutPath(session), { force: true });
 	}
 
-	/** Takes a finished file in; it must lie on the same disk. @returns its name */
-	adopt(path: string, wish: string): string {
-		const name = this.freeName(wish.replace(/\.quorate$/i, ""));
+	/** Moves a complete file on the same file system into the library. @returns the session name */
+	adopt(path: string, preferredName: string): string {
+		const name = this.freeName(preferredName.replace(/\.quorate$/i, ""));
 		renameSync(path, this.pathOf(name));
 		return name;
 	}
 
 	/**
-	 * Copies a file from elsewhere in; it is a session of the library when all of it is there. @returns its name
+	 * Copies an external file into the library; it appears only once complete.
+	 * @returns the session name
 	 * @throws QuorateError `disk-full`, `not-here`
 	 */
-	async importFile(path: string, wish: string): Promise<string> {
+	async importFile(path: string, preferredName: string): Promise<string> {
 		const suffixes = ["-wal", ""];
 		let copy = "";
 		try {
 			copy = join(this.incomingFolder(), `${process.pid}-copy-${randomBytes(6).toString("hex")}`);
 			await this.#copy(path, copy);
-			const name = this.freeName(wish.replace(/\.quorate$/i, ""));
+			const name = this.freeName(preferredName.replace(/\.quorate$/i, ""));
 			for (const suffix of suffixes) if (existsSync(copy + suffix)) renameSync(copy + suffix, this.pathOf(name) + suffix);
 			return name;
 		} catch (error) {
 			if (copy !== "") for (const suffix of suffixes) rmSync(copy + suffix, { force: true });
-			throw refusal(error, "copied", "It was not changed, and no incomplete copy is left.");
+			throw toUserError(error, "copied", "It was not changed, and no incomplete copy is left.");
 		}
 	}
 
-	/** Where uploads grow before anybody believes in them. */
+	/** Staging folder for uploads and copies that are incomplete or not yet validated. */
 	incomingFolder(): string {
 		const folder = join(this.folder, ".incoming");
 		mkdirSync(folder, { recursive: true });
 		return folder;
 	}
 
-	/** Throws away what uploads and copies of a program that was killed have left, when it is a day old. */
+	/** Deletes staged files older than a day, which a killed process left behind. */
 	async sweepIncoming(nowMs: number): Promise<void> {
 		const folder = join(this.folder, ".incoming");
 		for (const name of await readdir(folder).catch(() => [])) {
 			const path = join(folder, name);
-			const found = await stat(path).catch(() => null);
-			if (found?.isFile() === true && nowMs - found.mtimeMs > incomingMsMax) await rm(path, { force: true }).catch(() => {}); // next time, then
+			const stats = await stat(path).catch(() => null);
+			if (stats?.isFile() === true && nowMs - stats.mtimeMs > incomingAgeMsMax) await rm(path, { force: true }).catch(() => {}); // retried at the next start
 		}
 	}
 
@@ -314,13 +318,13 @@ export class Library {
 
 	writeLayout(session: string, text: string): void {
 		this.existing(session);
-		if (this.scratch.has(session)) return; // never opened again
+		if (this.scratch.has(session)) return; // scratch sessions are never reopened
 		mkdirSync(join(this.folder, ".layouts"), { recursive: true });
 		writeFileSync(this.#layoutPath(session), text);
 	}
 
 	#layoutPath(session: string): string {
-		this.pathOf(session); // refuses what is no name
+		this.pathOf(session); // validates the name
 		return join(this.folder, ".layouts", `${session}.json`);
 	}
 }

@@ -1,6 +1,6 @@
 /**
- * A run that goes on, as the service keeps it: what it was told last, and answers to what was asked of it. Runs
- * on the service's thread and never blocks it.
+ * The lab service's handle on an executing run: caches its latest status and matches replies of the cluster thread to requests.
+ * Never blocks.
  */
 
 import type { RecordedCommand } from "../../core/kernel.ts";
@@ -17,105 +17,104 @@ import type { DrawnNow, EventLine, FromCluster, RunOutcome, RunStatus, RunTask }
 import { PendingReplies, type Waiting } from "./pending-replies.ts";
 import { RunControl } from "./run-control.ts";
 
-/** `refusal`: why it made no sense when its instant had come; empty when it did. */
+/** `refusal` is why the command was rejected at its scheduled time; empty if it was applied. */
 export type Taken = { readonly atUs: number; readonly line: string; readonly refusal: string };
 export type Inspected = FromCluster & { readonly kind: "inspected" };
-type Board = FromCluster & { readonly kind: "board" };
-type Now = Push<"status">["now"];
+type FactsReply = FromCluster & { readonly kind: "board" };
+type CurrentView = Push<"status">["now"];
 
 export interface LiveRunListener {
 	onStatus(run: LiveRun, status: RunStatus): void;
 	onLines(run: LiveRun, lines: readonly EventLine[], omitted: number): void;
 	onPaused(run: LiveRun, paused: FromCluster & { readonly kind: "paused" }): void;
 	onVerdict(run: LiveRun, line: string): void;
-	/** It has ended, one way or another. */
+	/** Called after success or failure. */
 	onEnd(run: LiveRun): void;
 }
 
-/** A file that takes longer to take in what has happened is read as it is: its disk has a trouble of its own. */
-const fileMsMax = 10_000;
+/** After this time a flush is abandoned and the file is read as it is. */
+const flushTimeoutMs = 10_000;
 
 export class LiveRun {
 	readonly task: RunTask;
-	/** Resolves with its place in the file once it is recorded; rejects when it ends before. */
+	/** Resolves with the file and branch once recording has started; rejects if the run ends first. */
 	readonly recorded: Promise<{ readonly path: string; readonly branch: number }>;
-	/** Resolves when it has ended, however that was. */
+	/** Resolves when the run has ended, even after a failure. */
 	readonly ended: Promise<void>;
 	status: RunStatus | null = null;
 	outcome: RunOutcome | null = null;
 	failure: QuorateError | null = null;
-	/** Beyond the lab's story: with plan and seed they are the run. */
+	/** Commands outside the lab's scenario. Together with plan and seed they reproduce the run. */
 	readonly commands: { readonly atUs: number; readonly line: string; readonly origin: "user" | "watchdog" }[];
-	/** How it goes on and stands still. */
+	/** Play, pause, step and speed. */
 	readonly moves: RunControl;
 	readonly #run: LabRun;
 	readonly #listener: LiveRunListener;
-	readonly #taken = new PendingReplies<Taken>();
-	/** Taken, while what comes of them is not known. */
-	readonly #undone = new Map<number, RecordedCommand>();
-	readonly #wishes = Promise.withResolvers<readonly string[]>();
+	readonly #commandReplies = new PendingReplies<Taken>();
+	/** Accepted commands whose result is not yet known, by request id. */
+	readonly #acceptedCommands = new Map<number, RecordedCommand>();
+	readonly #forkRejections = Promise.withResolvers<readonly string[]>();
 	readonly #readable = Promise.withResolvers<void>();
-	readonly #inspected = new PendingReplies<Inspected>();
-	readonly #boards = new PendingReplies<Board>();
-	readonly #moved = new PendingReplies<void>();
-	readonly #filed = new PendingReplies<number>(fileMsMax);
-	/** Of its file, as far as somebody waited for it. */
-	#filedEvents = 0;
-	/** A pause is told before the state it is seen in. */
-	#seenUs: number;
-	/** Of the states that were told: its last one comes while it still has its threads, and its word on how it ended is to come. */
-	#goingOn: "running" | "paused";
+	readonly #inspectReplies = new PendingReplies<Inspected>();
+	readonly #factsReplies = new PendingReplies<FactsReply>();
+	readonly #moveReplies = new PendingReplies<void>();
+	readonly #flushReplies = new PendingReplies<number>(flushTimeoutMs);
+	/** Committed event count as of the latest flush. */
+	#flushedEvents = 0;
+	/** Time of the latest pause, which is reported before the status that shows it. */
+	#pausedAtUs: number;
+	/** Latest mode other than "ended". The "ended" status arrives before the threads exit and the outcome is known. */
+	#activeMode: "running" | "paused";
 
 	constructor(task: RunTask, listener: LiveRunListener) {
 		this.task = task;
 		this.#listener = listener;
-		this.#seenUs = task.fork?.atUs ?? task.catchUpUs;
-		this.#goingOn = task.startPaused ? "paused" : "running";
+		this.#pausedAtUs = task.fork?.atUs ?? task.catchUpUs;
+		this.#activeMode = task.startPaused ? "paused" : "running";
 		this.commands = [...task.commands];
-		let place: Waiting<{ readonly path: string; readonly branch: number }> = { resolve: () => {}, reject: () => {} };
+		let recordingStart: Waiting<{ readonly path: string; readonly branch: number }> = { resolve: () => {}, reject: () => {} };
 		this.recorded = new Promise((resolve, reject) => {
-			place = { resolve, reject };
+			recordingStart = { resolve, reject };
 		});
-		this.recorded.catch(() => {}); // whoever waits for it is told as well
+		this.recorded.catch(() => {}); // avoids an unhandled rejection; callers that await it still see the error
 		this.#run = new LabRun(task, {
 			onStatus: (status) => {
 				this.status = status;
-				if (status.mode !== "ended") this.#goingOn = status.mode;
+				if (status.mode !== "ended") this.#activeMode = status.mode;
 				if (status.committedEvents > 0 || status.view.events === 0) this.#readable.resolve();
 				listener.onStatus(this, status);
 			},
 			onLines: (lines, omitted) => listener.onLines(this, lines, omitted),
 			onVerdict: (line) => {
 				this.commands.push({ atUs: this.virtualUs, line, origin: "watchdog" });
-				// The thread that would have told what came of them is gone; they are repeated.
-				for (const id of [...this.#undone.keys()]) this.#done(id, "");
+				// The thread that would report their results is gone; the restarted run replays them.
+				for (const id of [...this.#acceptedCommands.keys()]) this.#completeCommand(id, "");
 				listener.onVerdict(this, line);
 			},
 			onMessage: (message) => {
-				if (message.kind === "recording") place.resolve(message);
-				else this.#hear(message);
+				if (message.kind === "recording") recordingStart.resolve(message);
+				else this.#handleMessage(message);
 			},
 		});
 		this.moves = new RunControl({ ask: (request) => this.#run.ask(request), virtualUs: () => this.virtualUs, speed: task.speed });
 		this.ended = this.#run.outcome.then(
-			(outcome) => this.#end(outcome, null, place),
-			(error: QuorateError) => this.#end(null, error, place),
+			(outcome) => this.#end(outcome, null, recordingStart),
+			(error: QuorateError) => this.#end(null, error, recordingStart),
 		);
 	}
 
-	/** Why commands that were given at its fork made no sense there; none when they all did. */
+	/** Rejection reasons of the commands given at the fork; empty if all were applied. */
 	get wishesRefused(): Promise<readonly string[]> {
-		return this.task.wishes.length === 0 ? Promise.resolve([]) : this.#wishes.promise;
+		return this.task.wishes.length === 0 ? Promise.resolve([]) : this.#forkRejections.promise;
 	}
 
-	/** Resolves once its branch can be read in the file, which is told of only with its first commit; or when it has ended. */
+	/** Resolves after the first commit, which makes the branch visible in the file, or when the run ends. */
 	get readable(): Promise<void> {
 		return this.#readable.promise;
 	}
 
-	/** What was asked of it and is not answered. */
 	get questions(): number {
-		return this.#taken.count + this.#inspected.count + this.#boards.count + this.#moved.count + this.#filed.count;
+		return this.#commandReplies.count + this.#inspectReplies.count + this.#factsReplies.count + this.#moveReplies.count + this.#flushReplies.count;
 	}
 
 	get plan(): Plan {
@@ -127,7 +126,7 @@ export class LiveRun {
 	}
 
 	get virtualUs(): number {
-		return this.outcome?.virtualUs ?? Math.max(this.#seenUs, this.status?.virtualUs ?? 0);
+		return this.outcome?.virtualUs ?? Math.max(this.#pausedAtUs, this.status?.virtualUs ?? 0);
 	}
 
 	get events(): number {
@@ -135,25 +134,25 @@ export class LiveRun {
 	}
 
 	get committedEvents(): number {
-		// A recording that was closed as it should be holds all there is.
+		// A cleanly closed recording contains every event.
 		if (this.outcome !== null && this.failure === null) return this.outcome.events;
-		return Math.max(this.#filedEvents, this.outcome?.committedEvents ?? this.status?.committedEvents ?? 0);
+		return Math.max(this.#flushedEvents, this.outcome?.committedEvents ?? this.status?.committedEvents ?? 0);
 	}
 
-	/** Ended only when it has let go of everything: whoever hears of it may go on in its file at once. */
+	/** "ended" only once all resources are released, so that a listener can reopen the file at once. */
 	get mode(): "running" | "paused" | "ended" | "failed" {
 		if (this.failure !== null) return "failed";
-		return this.outcome === null ? this.#goingOn : "ended";
+		return this.outcome === null ? this.#activeMode : "ended";
 	}
 
-	/** Everything that is drawn of the present. */
-	now({ view, virtualUs, checks, drawn = notDrawn }: RunStatus): Now {
+	/** The view model of the current time, for a status push. */
+	now({ view, virtualUs, checks, drawn = emptyDrawing }: RunStatus): CurrentView {
 		const { flights, omitted, lost, wallsUs } = drawn;
-		const told = flights.slice(0, flightsMax - lost.length);
+		const shownFlights = flights.slice(0, flightsMax - lost.length);
 		return {
 			view,
-			flights: [...lost.map((flight) => flightView(flight, flight.lostUs)), ...told.map((flight) => flightView(flight, null))],
-			flightsOmitted: omitted + flights.length - told.length,
+			flights: [...lost.map((flight) => flightView(flight, flight.lostUs)), ...shownFlights.map((flight) => flightView(flight, null))],
+			flightsOmitted: omitted + flights.length - shownFlights.length,
 			clocks: wallsUs.map((wallUs) => ({ wallUs, skewUs: wallUs - virtualUs })),
 			checks,
 		};
@@ -161,88 +160,88 @@ export class LiveRun {
 
 	/** @throws QuorateError `command-invalid` */
 	async command(line: string, atUs: number | null): Promise<Taken> {
-		if (this.#taken.isFull) throw new QuorateError("too-busy", "Too many commands are waiting");
-		return this.#taken.for(this.#run.command(line, atUs ?? 0));
+		if (this.#commandReplies.isFull) throw new QuorateError("too-busy", "Too many commands are waiting");
+		return this.#commandReplies.for(this.#run.command(line, atUs ?? 0));
 	}
 
-	/** For its file; in it half a second later at most. */
+	/** Stores a note in the session file within half a second. */
 	changeNote(note: NoteChange): void {
 		this.#run.ask({ kind: "note", note });
 	}
 
 	async inspect(node: number): Promise<Inspected> {
-		if (this.#inspected.isFull) throw new QuorateError("too-busy", "Too many requests are waiting");
-		return this.#inspected.for(this.#run.inspect(node));
+		if (this.#inspectReplies.isFull) throw new QuorateError("too-busy", "Too many requests are waiting");
+		return this.#inspectReplies.for(this.#run.inspect(node));
 	}
 
-	/** What programs stated last, as of now. @param names indices into the plan's names */
-	async board(names: readonly number[]): Promise<Board> {
-		if (this.#boards.isFull) throw new QuorateError("too-busy", "Too many requests are waiting");
-		return this.#boards.for(this.#run.board(names));
+	/** Latest published facts. @param names indices into the plan's names */
+	async board(names: readonly number[]): Promise<FactsReply> {
+		if (this.#factsReplies.isFull) throw new QuorateError("too-busy", "Too many requests are waiting");
+		return this.#factsReplies.for(this.#run.board(names));
 	}
 
-	/** Resolves when its file has everything that has happened by now; when that takes too long, with less. */
+	/** Flushes all events so far to the session file. Gives up silently after `flushTimeoutMs`. */
 	async inFile(): Promise<void> {
-		if (this.isOver || this.#filed.isFull) return;
+		if (this.isOver || this.#flushReplies.isFull) return;
 		try {
-			const committedEvents = await this.#filed.for(this.#run.untilInFile());
-			this.#filedEvents = Math.max(this.#filedEvents, committedEvents);
+			const committedEvents = await this.#flushReplies.for(this.#run.untilInFile());
+			this.#flushedEvents = Math.max(this.#flushedEvents, committedEvents);
 		} catch {
-			// It has ended meanwhile, and its file is whole; or its file is read as it is.
+			// The run has ended and its file is complete, or the flush timed out.
 		}
 	}
 
 	/**
-	 * Its file has another name from now on; nobody may be reading it meanwhile.
-	 * @throws QuorateError why it has the name it had
+	 * Renames the session file. No reader may have it open meanwhile.
+	 * @throws QuorateError if the move failed; the file then keeps its name
 	 */
 	async moveFile(path: string): Promise<void> {
-		await this.#moved.for(this.#run.moveFile(path));
+		await this.#moveReplies.for(this.#run.moveFile(path));
 	}
 
-	/** Asks it to end, and waits until its file is closed. */
+	/** Stops the run gracefully and waits until its file is closed. */
 	async stop(): Promise<void> {
 		if (!this.isOver) this.#run.ask({ kind: "stop" });
 		await this.ended;
 	}
 
-	/** Ends it at once; what was committed is in the file. */
+	/** Terminates the run; only committed events remain in the file. */
 	async kill(): Promise<void> {
 		await this.#run.kill();
 	}
 
-	#hear(message: FromCluster): void {
+	#handleMessage(message: FromCluster): void {
 		switch (message.kind) {
 			case "commandTaken":
 				this.commands.push(message.command);
-				this.#undone.set(message.id, message.command);
+				this.#acceptedCommands.set(message.id, message.command);
 				return;
 			case "commandDone":
-				this.#done(message.id, message.refusal);
+				this.#completeCommand(message.id, message.refusal);
 				return;
 			case "commandRefused":
-				this.#taken.refuse(message.id, errorFromView(message.error));
+				this.#commandReplies.refuse(message.id, errorFromView(message.error));
 				return;
 			case "wishesTaken":
 				this.commands.push(...message.commands);
-				this.#wishes.resolve(message.refusals);
+				this.#forkRejections.resolve(message.refusals);
 				return;
 			case "inspected":
-				this.#inspected.give(message.id, message);
+				this.#inspectReplies.give(message.id, message);
 				return;
 			case "board":
-				this.#boards.give(message.id, message);
+				this.#factsReplies.give(message.id, message);
 				return;
 			case "fileMoved":
-				if (message.error === null) this.#moved.give(message.id, undefined);
-				else this.#moved.refuse(message.id, errorFromView(message.error));
+				if (message.error === null) this.#moveReplies.give(message.id, undefined);
+				else this.#moveReplies.refuse(message.id, errorFromView(message.error));
 				return;
 			case "inFile":
-				this.#filed.give(message.id, message.committedEvents);
+				this.#flushReplies.give(message.id, message.committedEvents);
 				return;
 			case "paused":
 				this.moves.onPaused(message.move);
-				this.#seenUs = Math.max(this.#seenUs, message.virtualUs);
+				this.#pausedAtUs = Math.max(this.#pausedAtUs, message.virtualUs);
 				this.#listener.onPaused(this, message);
 				return;
 			default:
@@ -250,36 +249,36 @@ export class LiveRun {
 		}
 	}
 
-	#done(id: number, refusal: string): void {
-		const command = this.#undone.get(id);
+	#completeCommand(id: number, refusal: string): void {
+		const command = this.#acceptedCommands.get(id);
 		if (command === undefined) return;
-		this.#undone.delete(id);
-		this.#taken.give(id, { atUs: command.atUs, line: command.line, refusal });
+		this.#acceptedCommands.delete(id);
+		this.#commandReplies.give(id, { atUs: command.atUs, line: command.line, refusal });
 	}
 
-	#end(outcome: RunOutcome | null, failure: QuorateError | null, place: Waiting<never>): void {
+	#end(outcome: RunOutcome | null, failure: QuorateError | null, recordingStart: Waiting<never>): void {
 		this.outcome = outcome;
 		this.failure = failure ?? (outcome?.recordingFailure == null ? null : fromPlain(outcome.recordingFailure));
-		const over = new QuorateError("run-not-live", "The run has ended");
-		place.reject(this.failure ?? over);
-		this.#undone.clear();
-		this.#wishes.resolve([]);
+		const endedError = new QuorateError("run-not-live", "The run has ended");
+		recordingStart.reject(this.failure ?? endedError);
+		this.#acceptedCommands.clear();
+		this.#forkRejections.resolve([]);
 		this.#readable.resolve();
-		this.#taken.refuseAll(over);
-		this.#inspected.refuseAll(over);
-		this.#boards.refuseAll(over);
-		this.#moved.refuseAll(over);
-		this.#filed.refuseAll(over);
+		this.#commandReplies.refuseAll(endedError);
+		this.#inspectReplies.refuseAll(endedError);
+		this.#factsReplies.refuseAll(endedError);
+		this.#moveReplies.refuseAll(endedError);
+		this.#flushReplies.refuseAll(endedError);
 		this.#listener.onEnd(this);
 	}
 }
 
-const notDrawn: DrawnNow = { wallsUs: [], flights: [], omitted: 0, lost: [] };
+const emptyDrawing: DrawnNow = { wallsUs: [], flights: [], omitted: 0, lost: [] };
 
 function flightView(
 	{ from, to, sequence, copy, name, isReply, link, direction, enteredUs, arrivesUs }: InFlightSummary,
 	lostUs: number | null,
-): Now["flights"][number] {
+): CurrentView["flights"][number] {
 	const common = { from, to, sequence, copy, name, isReply, link, backward: direction === "backward", enteredUs };
 	return { ...common, arrivesUs: Number.isFinite(arrivesUs) ? arrivesUs : -1, fate: lostUs === null ? "unknown" : "lost", lostUs };
 }

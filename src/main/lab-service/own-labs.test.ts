@@ -14,7 +14,7 @@ test("a file that changes while it is opened is read again", async () => {
 	const labs = new OwnLabs({
 		read: async () => {
 			const text = readFileSync(path, "utf8");
-			// Saved by an editor, after it was read and before anybody watches it.
+			// An editor saves the file after the read and before the watch starts.
 			if (reads++ === 0) writeFileSync(path, "second version");
 			return { kept: null, lab: null, problem: text };
 		},

@@ -1,6 +1,6 @@
 /**
- * Labs of the user's own that are open. Keeps the last version of each that has no mistakes, so that it can be run while the
- * file is edited, and looks whether files on this computer change. Runs nothing.
+ * The user's own labs that are open. Watches local files for changes and retains the last valid version of each, so that a lab can
+ * run while it is being edited.
  */
 
 import { unwatchFile, watchFile } from "node:fs";
@@ -10,23 +10,23 @@ import { type OwnLabView, ownLabsMax } from "../../shared/contract/own-lab-calls
 import { QuorateError } from "../../shared/errors.ts";
 import type { KeptLab, ReadOwnLab } from "../log-queries/labs.ts";
 
-const lookEveryMs = 500;
+const pollIntervalMs = 500;
 
-/** Changes when the file is written or replaced. A file that is just being replaced has none. */
-async function stateOf(path: string): Promise<string> {
-	const found = await stat(path, { bigint: true }).catch(() => null);
-	return found === null ? "" : `${found.ino} ${found.size} ${found.mtimeNs}`;
+/** A stamp that changes when the file is written or replaced; empty while the file is missing. */
+async function fileStamp(path: string): Promise<string> {
+	const stats = await stat(path, { bigint: true }).catch(() => null);
+	return stats === null ? "" : `${stats.ino} ${stats.size} ${stats.mtimeNs}`;
 }
 
 interface OwnLab {
 	readonly view: OwnLabView;
 	readonly kept: KeptLab | null;
-	/** The watched file; null: it came from the window. */
+	/** The watched file; null if the lab was uploaded by the window. */
 	readonly path: string | null;
 }
 
 export interface OwnLabsDependencies {
-	/** Reads the file on a thread of its own. */
+	/** Reads and validates the file on a reader thread. */
 	readonly read: (path: string, fileName: string) => Promise<ReadOwnLab>;
 	readonly onChange: (lab: OwnLabView) => void;
 	readonly onError: (error: unknown) => void;
@@ -35,56 +35,59 @@ export interface OwnLabsDependencies {
 export class OwnLabs {
 	readonly #dependencies: OwnLabsDependencies;
 	readonly #labs = new Map<string, OwnLab>();
-	/** Of each watched file, as it was just before it was read. */
-	readonly #states = new Map<string, string>();
+	/** Stamp of each watched file, taken just before it was read. */
+	readonly #stamps = new Map<string, string>();
 	#count = 0;
 
 	constructor(dependencies: OwnLabsDependencies) {
 		this.#dependencies = dependencies;
 	}
 
-	/** Opens a file of this computer, and follows its changes. One that is open already stays the same lab. */
+	/** Opens and watches a local file. Reopening a path keeps its lab id. */
 	async openPath(path: string): Promise<OwnLabView> {
-		this.#states.set(path, await stateOf(path));
-		const known = [...this.#labs.values()].find((lab) => lab.path === path);
-		if (known !== undefined) return this.#read(path, { own: known.view.own, file: known.view.file, path });
+		this.#stamps.set(path, await fileStamp(path));
+		const existing = [...this.#labs.values()].find((lab) => lab.path === path);
+		if (existing !== undefined) return this.#read(path, { own: existing.view.own, file: existing.view.file, path });
 		const view = await this.#read(path, { own: null, file: basename(path), path });
-		const look = (): void => void this.#look(view, path).catch(this.#dependencies.onError);
-		watchFile(path, { interval: lookEveryMs, persistent: false }, look);
-		// The watch compares with its own first look, and the file may have changed before that.
-		setTimeout(look, lookEveryMs).unref();
+		const check = (): void => void this.#reloadIfChanged(view, path).catch(this.#dependencies.onError);
+		watchFile(path, { interval: pollIntervalMs, persistent: false }, check);
+		// `watchFile` misses changes made before its first stat, so check once more.
+		setTimeout(check, pollIntervalMs).unref();
 		return view;
 	}
 
-	async #look({ own, file }: OwnLabView, path: string): Promise<void> {
-		const state = await stateOf(path);
-		if (!this.#labs.has(own) || state === "" || state === this.#states.get(path)) return;
-		this.#states.set(path, state);
+	async #reloadIfChanged({ own, file }: OwnLabView, path: string): Promise<void> {
+		const stamp = await fileStamp(path);
+		if (!this.#labs.has(own) || stamp === "" || stamp === this.#stamps.get(path)) return;
+		this.#stamps.set(path, stamp);
 		this.#dependencies.onChange(await this.#read(path, { own, file, path }));
 	}
 
-	/** @param path of a copy that is the caller's */
+	/** Opens an uploaded lab. @param path a temporary file that the caller owns */
 	openCopy(path: string, { own, name }: { readonly own: string | null; readonly name: string }): Promise<OwnLabView> {
 		return this.#read(path, { own, file: name, path: null });
 	}
 
-	/** What is run. @throws QuorateError `lab-not-found` */
+	/** The last valid source of a lab. @throws QuorateError `lab-not-found` */
 	kept(own: string): KeptLab {
-		const kept = this.#labs.get(own)?.kept;
-		if (kept == null) throw new QuorateError("lab-not-found", "This lab is no longer open.", { advice: "Open its file again." });
-		return kept;
+		const source = this.#labs.get(own)?.kept;
+		if (source == null) throw new QuorateError("lab-not-found", "This lab is no longer open.", { advice: "Open its file again." });
+		return source;
 	}
 
 	close(): void {
 		for (const own of [...this.#labs.keys()]) this.#forget(own);
 	}
 
-	async #read(from: string, { own, file, path }: { readonly own: string | null; readonly file: string; readonly path: string | null }): Promise<OwnLabView> {
-		const { kept, lab, problem } = await this.#dependencies.read(from, file);
-		const before = own === null ? undefined : this.#labs.get(own);
-		const id = before?.view.own ?? `o${++this.#count}`;
-		const view = { own: id, file, lab: lab ?? before?.view.lab ?? null, version: (before?.view.version ?? 0) + 1, problem };
-		this.#labs.set(id, { view, kept: kept ?? before?.kept ?? null, path });
+	async #read(
+		sourcePath: string,
+		{ own, file, path }: { readonly own: string | null; readonly file: string; readonly path: string | null },
+	): Promise<OwnLabView> {
+		const { kept, lab, problem } = await this.#dependencies.read(sourcePath, file);
+		const previous = own === null ? undefined : this.#labs.get(own);
+		const id = previous?.view.own ?? `o${++this.#count}`;
+		const view = { own: id, file, lab: lab ?? previous?.view.lab ?? null, version: (previous?.view.version ?? 0) + 1, problem };
+		this.#labs.set(id, { view, kept: kept ?? previous?.kept ?? null, path });
 		for (const oldest of this.#labs.keys()) {
 			if (this.#labs.size <= ownLabsMax) break;
 			this.#forget(oldest);
@@ -96,7 +99,7 @@ export class OwnLabs {
 		const path = this.#labs.get(own)?.path;
 		if (path != null) {
 			unwatchFile(path);
-			this.#states.delete(path);
+			this.#stamps.delete(path);
 		}
 		this.#labs.delete(own);
 	}

@@ -1,7 +1,4 @@
-/**
- * What nodes held at an earlier instant: the run is repeated up to there, on the side, and asked. Knows no
- * window and keeps nothing.
- */
+/** Inspects a node's state. For a past time, a temporary run replays the simulation up to that time. Caches nothing. */
 
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -15,10 +12,10 @@ import { LiveRun, type LiveRunListener } from "./live-run.ts";
 import { liveOf, type RunEntry } from "./run-entry.ts";
 import { tooMany } from "./run-limit.ts";
 
-/** A visit is a run of its own; so many at once. */
-const visitsMax = 2;
+/** Concurrent replays; each is a full run. */
+const replaysMax = 2;
 
-const silent: LiveRunListener = { onStatus: () => {}, onLines: () => {}, onPaused: () => {}, onVerdict: () => {}, onEnd: () => {} };
+const noopListener: LiveRunListener = { onStatus: () => {}, onLines: () => {}, onPaused: () => {}, onVerdict: () => {}, onEnd: () => {} };
 
 export interface PastNodeStateDependencies {
 	readonly library: Library;
@@ -27,40 +24,40 @@ export interface PastNodeStateDependencies {
 
 export class PastNodeState {
 	readonly #dependencies: PastNodeStateDependencies;
-	#visits = 0;
+	#replayCount = 0;
 
 	constructor(dependencies: PastNodeStateDependencies) {
 		this.#dependencies = dependencies;
 	}
 
-	/** That go on. */
+	/** Replays in progress. */
 	get count(): number {
-		return this.#visits;
+		return this.#replayCount;
 	}
 
-	/** What a node holds now, or held at an instant: then the run is repeated up to there. */
+	/** @param atUs null for the current state of a live run */
 	async inspect(entry: RunEntry, { node, atUs }: Pick<CallRequest<"nodes.inspect">, "node" | "atUs">): Promise<CallReply<"nodes.inspect">> {
 		const { plan } = entry;
 		if (node >= plan.nodes.length) throw new QuorateError("usage", `Node not found: ${node}`);
 		if (atUs === null) {
-			return inspection(await liveOf(entry).inspect(node), plan);
+			return toInspectReply(await liveOf(entry).inspect(node), plan);
 		}
-		if (this.#visits >= visitsMax) throw tooMany("instants are being visited");
-		this.#visits++;
+		if (this.#replayCount >= replaysMax) throw tooMany("instants are being visited");
+		this.#replayCount++;
 		try {
-			const task = await this.#visitTask(entry, atUs);
-			const visit = new LiveRun({ ...task, recording: null, startPaused: true, statusEveryMs: 0, tellLines: false }, silent);
+			const task = await this.#replayTask(entry, atUs);
+			const replay = new LiveRun({ ...task, recording: null, startPaused: true, statusEveryMs: 0, tellLines: false }, noopListener);
 			try {
-				return inspection({ ...(await visit.inspect(node)), atUs }, plan);
+				return toInspectReply({ ...(await replay.inspect(node)), atUs }, plan);
 			} finally {
-				await visit.stop();
+				await replay.stop();
 			}
 		} finally {
-			this.#visits--;
+			this.#replayCount--;
 		}
 	}
 
-	async #visitTask({ plan, seed, live, session, branch }: RunEntry, atUs: number): Promise<RunTask> {
+	async #replayTask({ plan, seed, live, session, branch }: RunEntry, atUs: number): Promise<RunTask> {
 		const executor = { name: "inline" } as const;
 		if (live !== null) {
 			if (atUs > live.virtualUs) throw new QuorateError("usage", `The run has only reached ${formatDurationUs(live.virtualUs)}`);
@@ -74,7 +71,10 @@ export class PastNodeState {
 	}
 }
 
-function inspection({ atUs, services, disks, wallUs, timers, timersOmitted, inbox, inboxOmitted }: NodeContents, { names }: Plan): CallReply<"nodes.inspect"> {
+function toInspectReply(
+	{ atUs, services, disks, wallUs, timers, timersOmitted, inbox, inboxOmitted }: NodeContents,
+	{ names }: Plan,
+): CallReply<"nodes.inspect"> {
 	return {
 		atUs,
 		services,

@@ -1,4 +1,4 @@
-/** Answers that another thread gives later, by number, each with an end of patience. */
+/** Promises for replies from another thread, keyed by request id, each with a timeout. */
 import { QuorateError } from "../../shared/errors.ts";
 
 export interface Waiting<Value> {
@@ -6,31 +6,30 @@ export interface Waiting<Value> {
 	reject(error: Error): void;
 }
 
-const answerMsMax = 30_000;
-const waitingMax = 256;
+const defaultTimeoutMs = 30_000;
+const pendingMax = 256;
 
 export class PendingReplies<Value> {
-	readonly #waiting = new Map<number, Waiting<Value> & { readonly timer: NodeJS.Timeout }>();
-	readonly #msMax: number;
+	readonly #pending = new Map<number, Waiting<Value> & { readonly timer: NodeJS.Timeout }>();
+	readonly #timeoutMs: number;
 
-	constructor(msMax = answerMsMax) {
-		this.#msMax = msMax;
+	constructor(timeoutMs = defaultTimeoutMs) {
+		this.#timeoutMs = timeoutMs;
 	}
 
 	for(id: number): Promise<Value> {
 		return new Promise((resolve, reject) => {
-			const timer = setTimeout(() => this.refuse(id, new QuorateError("internal", "The run did not answer")), this.#msMax);
-			this.#waiting.set(id, { resolve, reject, timer });
+			const timer = setTimeout(() => this.refuse(id, new QuorateError("internal", "The run did not answer")), this.#timeoutMs);
+			this.#pending.set(id, { resolve, reject, timer });
 		});
 	}
 
-	/** That are waited for. */
 	get count(): number {
-		return this.#waiting.size;
+		return this.#pending.size;
 	}
 
 	get isFull(): boolean {
-		return this.#waiting.size >= waitingMax;
+		return this.#pending.size >= pendingMax;
 	}
 
 	give(id: number, value: Value): void {
@@ -42,13 +41,13 @@ export class PendingReplies<Value> {
 	}
 
 	refuseAll(error: Error): void {
-		for (const id of [...this.#waiting.keys()]) this.refuse(id, error);
+		for (const id of [...this.#pending.keys()]) this.refuse(id, error);
 	}
 
 	#take(id: number): Waiting<Value> | undefined {
-		const waiting = this.#waiting.get(id);
-		if (waiting !== undefined) clearTimeout(waiting.timer);
-		this.#waiting.delete(id);
-		return waiting;
+		const pending = this.#pending.get(id);
+		if (pending !== undefined) clearTimeout(pending.timer);
+		this.#pending.delete(id);
+		return pending;
 	}
 }

@@ -1,13 +1,13 @@
 /**
- * Sessions that are given another name while a run of ours records them: nobody of ours reads the file meanwhile, whoever
- * wants to know of it waits, and nobody is told that it had gone. Knows no window.
+ * Renames a session file while a live run records into it. During the move, readers release the file, queries wait, and the file
+ * watch is suspended.
  */
 import type { ReaderClient } from "../threads/reader/reader-client.ts";
 import type { FileWatch } from "./file-watch.ts";
 import type { LiveRun } from "./live-run.ts";
 
 export interface RenamesDependencies {
-	/** All that read files of sessions. */
+	/** Every reader that can have a session file open. */
 	readonly readers: readonly ReaderClient[];
 }
 
@@ -31,25 +31,25 @@ export class Renames {
 		return this.#moving.has(session);
 	}
 
-	/** @param sessionOf asked again after every wait: its name is another then */
-	async settled(sessionOf: () => string): Promise<void> {
-		for (let moving = this.#moving.get(sessionOf()); moving !== undefined; moving = this.#moving.get(sessionOf())) await moving;
+	/** Waits until the session is not being moved. @param getSession called again after each wait, because the name has changed */
+	async settled(getSession: () => string): Promise<void> {
+		for (let moving = this.#moving.get(getSession()); moving !== undefined; moving = this.#moving.get(getSession())) await moving;
 	}
 
 	/**
-	 * @param arrived called when the file has its name, before anybody asks for it by that
-	 * @throws QuorateError: it has the name it had
+	 * @param onMoved called after the move and before waiting queries resume
+	 * @throws QuorateError if the move failed; the file then keeps its name
 	 */
-	async move({ session, path, target, live, watch }: Move, arrived: () => void): Promise<void> {
+	async move({ session, path, target, live, watch }: Move, onMoved: () => void): Promise<void> {
 		watch?.follow(null);
-		const moved = this.#alone(path, () => live.moveFile(target));
+		const moved = this.#withoutReaders(path, () => live.moveFile(target));
 		this.#moving.set(
 			session,
 			moved.catch(() => {}),
 		);
 		try {
 			await moved;
-			arrived();
+			onMoved();
 			watch?.follow(target);
 		} catch (error) {
 			watch?.follow(path);
@@ -59,8 +59,8 @@ export class Renames {
 		}
 	}
 
-	/** None of them reads the file meanwhile. */
-	#alone(path: string, work: () => Promise<void>): Promise<void> {
-		return this.#dependencies.readers.reduceRight((within, reader) => () => reader.without(path, within), work)();
+	/** Runs `work` while no reader has the file open. */
+	#withoutReaders(path: string, work: () => Promise<void>): Promise<void> {
+		return this.#dependencies.readers.reduceRight((inner, reader) => () => reader.without(path, inner), work)();
 	}
 }

@@ -1,19 +1,18 @@
-/** How much the lab service holds, so that it can be seen that nothing grows by what windows ask. Knows nobody. */
+/** Resource counts of the lab service. Tests use them to show that calls leak nothing. */
 
-/** What there is, in numbers. */
 export interface ResourceUsage {
-	/** Begun by windows: when they have gone, and what they asked is over, as much as before they came. */
+	/** Transient resources: back at their baseline once the windows have disconnected and their calls have settled. */
 	readonly ofWindows: {
 		readonly windows: number;
 		readonly watched: number;
 		readonly calls: number;
-		/** To threads and runs. */
+		/** Requests pending on reader threads and runs. */
 		readonly questions: number;
 		readonly uploads: number;
 		readonly jobsUnderWay: number;
-		/** Runs go on without a window; they are ended by a call. */
+		/** Live runs. They outlive their window until a call stops them. */
 		readonly live: number;
 	};
-	/** For whoever comes next, each up to a limit. */
+	/** Retained across windows, each up to a limit. `lruSize` counts the entries of the run limit's LRU list. */
 	readonly kept: { readonly runs: number; readonly remembered: number; readonly jobs: number; readonly files: number; readonly fileBytes: number };
 }

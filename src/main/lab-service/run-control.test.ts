@@ -2,49 +2,49 @@ import { beforeEach, expect, test } from "vitest";
 import type { ToCluster } from "../simulation/cluster-protocol.ts";
 import { RunControl } from "./run-control.ts";
 
-const asked: ToCluster[] = [];
-let moves: RunControl;
+const requests: ToCluster[] = [];
+let control: RunControl;
 
 beforeEach(() => {
-	asked.length = 0;
-	moves = new RunControl({ ask: (request) => void asked.push(request), virtualUs: () => 10, speed: 1 });
+	requests.length = 0;
+	control = new RunControl({ ask: (request) => void requests.push(request), virtualUs: () => 10, speed: 1 });
 });
 
-/** The number of the latest move. */
-const latest = (): number => Math.max(...asked.flatMap((request) => ("move" in request ? [request.move ?? 0] : [])));
-const waitsFor = (): unknown => asked.findLast(({ kind }) => kind === "pauseWhen");
-const speed = (): unknown => asked.findLast(({ kind }) => kind === "speed");
+/** Sequence number of the latest control request. */
+const latestSequence = (): number => Math.max(...requests.flatMap((request) => ("move" in request ? [request.move ?? 0] : [])));
+const lastBreakpoint = (): unknown => requests.findLast(({ kind }) => kind === "pauseWhen");
+const lastSpeedRequest = (): unknown => requests.findLast(({ kind }) => kind === "speed");
 
-test("a step hurries to the next message; after it the user's speed is back, and nothing is waited for", () => {
-	moves.stepMessage();
-	expect(waitsFor()).toMatchObject({ predicate: { kind: "event", event: "messageDelivered", afterUs: 9 } });
-	expect(speed()).toEqual({ kind: "speed", speed: "max" });
-	moves.onPaused(latest());
-	expect(speed()).toEqual({ kind: "speed", speed: 1 });
-	expect(waitsFor()).toEqual({ kind: "pauseWhen", predicate: null });
+test("a message step runs at full speed, then restores the speed and clears the breakpoint", () => {
+	control.stepMessage();
+	expect(lastBreakpoint()).toMatchObject({ predicate: { kind: "event", event: "messageDelivered", afterUs: 9 } });
+	expect(lastSpeedRequest()).toEqual({ kind: "speed", speed: "max" });
+	control.onPaused(latestSequence());
+	expect(lastSpeedRequest()).toEqual({ kind: "speed", speed: 1 });
+	expect(lastBreakpoint()).toEqual({ kind: "pauseWhen", predicate: null });
 });
 
-test("a step that is asked for while the word that the one before is over is still on its way ends at a message, too", () => {
-	moves.stepMessage();
-	const first = latest();
-	moves.stepMessage();
-	moves.onPaused(first);
-	expect(waitsFor()).toMatchObject({ predicate: { kind: "event", event: "messageDelivered" } });
-	expect(speed()).toEqual({ kind: "speed", speed: "max" });
-	moves.onPaused(latest());
-	expect(waitsFor()).toEqual({ kind: "pauseWhen", predicate: null });
+test("a late pause from an earlier step does not cancel the current step", () => {
+	control.stepMessage();
+	const first = latestSequence();
+	control.stepMessage();
+	control.onPaused(first);
+	expect(lastBreakpoint()).toMatchObject({ predicate: { kind: "event", event: "messageDelivered" } });
+	expect(lastSpeedRequest()).toEqual({ kind: "speed", speed: "max" });
+	control.onPaused(latestSequence());
+	expect(lastBreakpoint()).toEqual({ kind: "pauseWhen", predicate: null });
 });
 
-test("a speed that is chosen in the midst of a step is there after it", () => {
-	moves.stepMessage();
-	moves.setSpeed(0.1);
-	expect(speed()).toEqual({ kind: "speed", speed: "max" });
-	moves.onPaused(latest());
-	expect([speed(), moves.speed]).toEqual([{ kind: "speed", speed: 0.1 }, 0.1]);
+test("a speed set during a step applies after the step", () => {
+	control.stepMessage();
+	control.setSpeed(0.1);
+	expect(lastSpeedRequest()).toEqual({ kind: "speed", speed: "max" });
+	control.onPaused(latestSequence());
+	expect([lastSpeedRequest(), control.speed]).toEqual([{ kind: "speed", speed: 0.1 }, 0.1]);
 });
 
-test("a thread that took over and stands still ends a step, for it knows of none", () => {
-	moves.stepMessage();
-	moves.onPaused(0);
-	expect(waitsFor()).toEqual({ kind: "pauseWhen", predicate: null });
+test("a pause from a restarted thread, which has no sequence number, ends the step", () => {
+	control.stepMessage();
+	control.onPaused(0);
+	expect(lastBreakpoint()).toEqual({ kind: "pauseWhen", predicate: null });
 });

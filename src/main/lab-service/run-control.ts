@@ -1,6 +1,6 @@
 /**
- * How a live run goes on and stands still: the small scripts that make a step to the next message, or a run to an
- * instant, out of the driver's own words. Knows no threads; the driver's words may be late.
+ * Playback control of a live run. Composes actions such as "step to the next message" from the cluster thread's primitive requests,
+ * and tolerates late pause notifications.
  */
 import type { CallRequest } from "../../shared/contract/calls.ts";
 import type { EventKind } from "../../shared/event-schema.ts";
@@ -11,7 +11,7 @@ type Request = Extract<ToCluster, { readonly kind: "pause" | "resume" | "step" |
 export interface RunControlDependencies {
 	ask(request: Request): void;
 	virtualUs(): number;
-	/** The user's. */
+	/** The speed selected by the user. */
 	readonly speed: Speed;
 }
 
@@ -19,11 +19,11 @@ export class RunControl {
 	readonly #dependencies: RunControlDependencies;
 	#speed: Speed;
 	#shareRatio = 1;
-	/** A step hurries, and gives the user's speed back when it is done. */
-	#isHurrying = false;
-	#isWaiting = false;
-	/** The latest of all that were asked for: the pause that an earlier one ended in may still be on its way. */
-	#move = 0;
+	/** True while a step overrides the user's speed with "max". */
+	#isSpeedOverridden = false;
+	#hasBreakpoint = false;
+	/** Sequence number of the latest request, to recognise late pauses caused by earlier ones. */
+	#sequence = 0;
 
 	constructor(dependencies: RunControlDependencies) {
 		this.#dependencies = dependencies;
@@ -35,33 +35,33 @@ export class RunControl {
 	}
 
 	play(): void {
-		this.#calm();
-		this.#go("resume");
+		this.#clearOverrides();
+		this.#sendControl("resume");
 	}
 
 	pause(): void {
-		this.#calm();
-		this.#go("pause");
+		this.#clearOverrides();
+		this.#sendControl("pause");
 	}
 
 	stepEvent(): void {
-		this.#calm();
-		this.#go("step");
+		this.#clearOverrides();
+		this.#sendControl("step");
 	}
 
-	/** Until a message is delivered, as fast as it can. */
+	/** Runs at full speed until a message is delivered. */
 	stepMessage(): void {
-		this.#waitFor({ kind: "event", event: "messageDelivered", afterUs: this.#dependencies.virtualUs() - 1 });
-		this.#hurry();
-		this.#go("resume");
+		this.#setBreakpoint({ kind: "event", event: "messageDelivered", afterUs: this.#dependencies.virtualUs() - 1 });
+		this.#overrideSpeed();
+		this.#sendControl("resume");
 	}
 
 	setSpeed(speed: Speed): void {
 		this.#speed = speed;
-		if (!this.#isHurrying) this.#dependencies.ask({ kind: "speed", speed });
+		if (!this.#isSpeedOverridden) this.#dependencies.ask({ kind: "speed", speed });
 	}
 
-	/** How much of the time it may work; see `RunShareOptions`. */
+	/** Fraction of wall time that the run may use; see `RunShareOptions`. */
 	setShare(ratio: number): void {
 		if (ratio === this.#shareRatio) return;
 		this.#shareRatio = ratio;
@@ -69,48 +69,48 @@ export class RunControl {
 	}
 
 	runUntil({ untilUs, waitFor }: { readonly untilUs: number | null; readonly waitFor: CallRequest<"runs.runUntil">["waitFor"] }): void {
-		this.#calm();
-		if (waitFor !== null) this.#waitFor(predicateOf(waitFor, this.#dependencies.virtualUs()));
-		if (untilUs === null) this.#go("resume");
-		else this.#dependencies.ask({ kind: "runUntil", untilUs, move: ++this.#move });
+		this.#clearOverrides();
+		if (waitFor !== null) this.#setBreakpoint(toBreakpoint(waitFor, this.#dependencies.virtualUs()));
+		if (untilUs === null) this.#sendControl("resume");
+		else this.#dependencies.ask({ kind: "runUntil", untilUs, move: ++this.#sequence });
 	}
 
 	toEnd(): void {
-		this.#calm();
-		this.#hurry();
-		this.#go("resume");
+		this.#clearOverrides();
+		this.#overrideSpeed();
+		this.#sendControl("resume");
 	}
 
-	/** @param move what the driver says it went on by; 0: a thread that took over, which knows of none */
+	/** @param move sequence number of the request that led to the pause; 0 from a thread restarted by the watchdog */
 	onPaused(move: number): void {
-		// What was asked for since has settings of its own.
-		if (move === this.#move || move === 0) this.#calm();
+		// Ignore a late pause: a newer request has its own overrides.
+		if (move === this.#sequence || move === 0) this.#clearOverrides();
 	}
 
-	#go(kind: "resume" | "pause" | "step"): void {
-		this.#dependencies.ask({ kind, move: ++this.#move });
+	#sendControl(kind: "resume" | "pause" | "step"): void {
+		this.#dependencies.ask({ kind, move: ++this.#sequence });
 	}
 
-	#hurry(): void {
-		this.#isHurrying = true;
+	#overrideSpeed(): void {
+		this.#isSpeedOverridden = true;
 		this.#dependencies.ask({ kind: "speed", speed: "max" });
 	}
 
-	#waitFor(predicate: Breakpoint): void {
-		this.#isWaiting = true;
+	#setBreakpoint(predicate: Breakpoint): void {
+		this.#hasBreakpoint = true;
 		this.#dependencies.ask({ kind: "pauseWhen", predicate });
 	}
 
-	/** Whatever a step had set is as the user left it. */
-	#calm(): void {
-		if (this.#isWaiting) this.#dependencies.ask({ kind: "pauseWhen", predicate: null });
-		if (this.#isHurrying) this.#dependencies.ask({ kind: "speed", speed: this.#speed });
-		this.#isWaiting = false;
-		this.#isHurrying = false;
+	/** Removes the temporary breakpoint and restores the user's speed. */
+	#clearOverrides(): void {
+		if (this.#hasBreakpoint) this.#dependencies.ask({ kind: "pauseWhen", predicate: null });
+		if (this.#isSpeedOverridden) this.#dependencies.ask({ kind: "speed", speed: this.#speed });
+		this.#hasBreakpoint = false;
+		this.#isSpeedOverridden = false;
 	}
 }
 
-function predicateOf(waitFor: NonNullable<CallRequest<"runs.runUntil">["waitFor"]>, nowUs: number): Breakpoint {
+function toBreakpoint(waitFor: NonNullable<CallRequest<"runs.runUntil">["waitFor"]>, nowUs: number): Breakpoint {
 	if (waitFor.kind === "checkFails") return { kind: "checkFails" };
 	if (waitFor.kind === "leader") return { kind: "leader", afterUs: nowUs - 1 };
 	return { kind: "event", event: waitFor.event as EventKind, ...(waitFor.node === null ? {} : { node: waitFor.node }), afterUs: nowUs - 1 };

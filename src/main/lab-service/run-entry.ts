@@ -1,4 +1,4 @@
-/** A run under the name that windows know it by, and how it is told to them. */
+/** The service's record of a live or recorded run, and its view for windows. */
 
 import { errorViewOf } from "../../shared/contract/errors.ts";
 import type { Of } from "../../shared/contract/schema.ts";
@@ -11,8 +11,8 @@ import type { LiveRun } from "./live-run.ts";
 
 export type RunView = Of<typeof runView>;
 
-/** A run under its name. */
 export interface RunEntry {
+	/** The run's id, such as `r1`. */
 	readonly run: string;
 	readonly session: string;
 	readonly branch: number;
@@ -24,11 +24,11 @@ export interface RunEntry {
 	/** The lab's guide; empty when the session has none. */
 	readonly guide: string;
 	readonly salvage: boolean;
-	/** Of its session's file, see `makingOf`. */
+	/** Distinguishes the session file from another that had the same path. */
 	readonly making: string;
 	/** Set for a scratch run. `title` names the sessions that are forked from it. */
 	readonly scratch?: { readonly title: string };
-	/** Null for a recorded one. */
+	/** Null for a run that was opened from a file; `opened` is set instead. */
 	readonly live: LiveRun | null;
 	readonly opened: OpenedBranch | null;
 }
@@ -42,7 +42,7 @@ export function liveOf({ live }: RunEntry): LiveRun {
 	});
 }
 
-/** It has a present. */
+/** True for a live run that has not ended, whether running or paused. */
 export function goesOn({ live }: RunEntry): boolean {
 	return live !== null && !live.isOver;
 }

@@ -1,7 +1,6 @@
 /**
- * How many runs there may be at once, and which one ends when there is no room for another: the one that has
- * stood still, with nobody watching, for longest. Its file is kept. Runs that go on, and runs that somebody
- * looks at, are never ended here.
+ * Limits the number of live and registered runs. When full, evicts the least recently used run that is neither executing nor
+ * watched; its session file remains.
  */
 import { QuorateError } from "../../shared/errors.ts";
 import { goesOn, type RunEntry } from "./run-entry.ts";
@@ -11,60 +10,60 @@ export const runsMax = 64;
 
 export interface RunLimitDependencies {
 	all(): readonly RunEntry[];
-	/** Runs that are about to be live. */
+	/** Number of runs that are starting. */
 	starting(): number;
 	isWatched(run: string): boolean;
-	/** Ends a live run; its recording is closed. */
+	/** Stops a live run and closes its recording. */
 	end(entry: RunEntry): Promise<void>;
-	/** It is over, and can be opened again from its file. */
+	/** Removes a finished run from the registry. */
 	forget(entry: RunEntry): void;
-	/** A run was ended to make room. */
+	/** A run was stopped to make room. */
 	onEnded(entry: RunEntry): void;
 }
 
 export class RunLimit {
 	readonly #dependencies: RunLimitDependencies;
-	/** Runs in the order in which something was last done with them. */
-	readonly #quiet = new Set<string>();
+	/** Run ids, least recently used first. */
+	readonly #lru = new Set<string>();
 
 	constructor(dependencies: RunLimitDependencies) {
 		this.#dependencies = dependencies;
 	}
 
-	/** Runs of which it is known when something was last done with them. */
+	/** Length of the LRU list. */
 	get remembered(): number {
-		return this.#quiet.size;
+		return this.#lru.size;
 	}
 
-	/** Something was done with it, or it was looked at until now. What there is not, or not any more, is not remembered. */
+	/** Marks a run as recently used. Unknown ids are ignored. */
 	touch(run: string): void {
-		this.#quiet.delete(run);
-		if (this.#dependencies.all().some((entry) => entry.run === run)) this.#quiet.add(run);
+		this.#lru.delete(run);
+		if (this.#dependencies.all().some((entry) => entry.run === run)) this.#lru.add(run);
 	}
 
 	/**
-	 * Sees that there is room for one more live run.
-	 * @param replaced a session whose live runs end for it anyway
-	 * @param isBegun it counts among those that are starting already
-	 * @throws QuorateError `too-busy` when all go on or are watched
+	 * Makes room for one more live run.
+	 * @param replaced a session whose live runs the caller will stop anyway
+	 * @param isStarting the new run is already counted by `starting`
+	 * @throws QuorateError `too-busy` if every live run is executing or watched
 	 */
 	async make({ replaced = null, isBegun = false }: { readonly replaced?: string | null; readonly isBegun?: boolean } = {}): Promise<void> {
 		this.makeKnown();
 		while (this.#liveCount(replaced) - (isBegun ? 1 : 0) >= liveMax) {
-			const entry = this.#longestQuiet((one) => goesOn(one) && one.session !== replaced && one.live?.mode === "paused");
+			const entry = this.#leastRecentlyUsed((candidate) => goesOn(candidate) && candidate.session !== replaced && candidate.live?.mode === "paused");
 			if (entry === undefined) throw tooMany("live runs", "End one of them. The start screen lists them.");
 			await this.#dependencies.end(entry);
 			this.#dependencies.onEnded(entry);
 		}
 	}
 
-	/** Sees that one more run can be known. @throws QuorateError `too-busy` */
+	/** Makes room for one more registry entry. @throws QuorateError `too-busy` */
 	makeKnown(): void {
 		while (this.#dependencies.all().length >= runsMax) {
-			const entry = this.#longestQuiet((one) => !goesOn(one));
+			const entry = this.#leastRecentlyUsed((candidate) => !goesOn(candidate));
 			if (entry === undefined) throw tooMany("open runs", "Close a window that shows a run.");
 			this.#dependencies.forget(entry);
-			this.#quiet.delete(entry.run);
+			this.#lru.delete(entry.run);
 		}
 	}
 
@@ -72,13 +71,13 @@ export class RunLimit {
 		return this.#dependencies.all().filter((entry) => goesOn(entry) && entry.session !== replaced).length + this.#dependencies.starting();
 	}
 
-	#longestQuiet(isWanted: (entry: RunEntry) => boolean): RunEntry | undefined {
-		const entries = this.#dependencies.all().filter((entry) => isWanted(entry) && !this.#dependencies.isWatched(entry.run));
-		const names = [...this.#quiet];
-		return entries.sort((a, b) => names.indexOf(a.run) - names.indexOf(b.run))[0];
+	#leastRecentlyUsed(isEvictable: (entry: RunEntry) => boolean): RunEntry | undefined {
+		const entries = this.#dependencies.all().filter((entry) => isEvictable(entry) && !this.#dependencies.isWatched(entry.run));
+		const order = [...this.#lru];
+		return entries.sort((a, b) => order.indexOf(a.run) - order.indexOf(b.run))[0];
 	}
 }
 
-export function tooMany(what: string, advice = "Close some of them first."): QuorateError {
-	return new QuorateError("too-busy", `Too many ${what}`, { kept: "All of them continue.", advice });
+export function tooMany(subject: string, advice = "Close some of them first."): QuorateError {
+	return new QuorateError("too-busy", `Too many ${subject}`, { kept: "All of them continue.", advice });
 }

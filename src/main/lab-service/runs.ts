@@ -1,6 +1,6 @@
 /**
- * Every run that some window may look at: live ones, and recorded ones that were opened. Starts, forks, continues and closes
- * them. Knows no window; what happens is told to a listener. Runs on the service's thread and never blocks it.
+ * Starts, forks, continues, opens and stops the runs that windows can view, and reports their events to a listener. Runs on the
+ * service's thread and never blocks it.
  */
 
 import { randomInt } from "node:crypto";
@@ -34,37 +34,36 @@ export interface RunsListener {
 	onLines(entry: RunEntry, lines: Parameters<LiveRunListener["onLines"]>[1], omitted: number): void;
 	onPaused(entry: RunEntry, paused: Parameters<LiveRunListener["onPaused"]>[1]): void;
 	onVerdict(entry: RunEntry, line: string): void;
-	/** It was ended to make room for another. */
+	/** The run was stopped to make room for another. */
 	onEnded(entry: RunEntry): void;
-	/** The file it is recorded in is not where it was put any more. */
+	/** The run's session file was moved, deleted or replaced externally. */
 	onFileGone(entry: RunEntry): void;
 }
 
 export interface RunsDependencies {
 	readonly library: Library;
-	/** Answers about logs. */
+	/** Serves log queries. */
 	readonly reader: ReaderClient;
-	/** Compiles and prepares, so that neither waits for the other. */
+	/** Compiles labs and prepares runs, without delaying log queries. */
 	readonly librarian: ReaderClient;
 	readonly executor: ExecutorWishes;
 	readonly listener: RunsListener;
 	readonly errors: ErrorLog;
-	/** Some window looks at it. */
 	isWatched(run: string): boolean;
 	nowMs(): number;
 }
 
-/** What is known of a run before it begins. */
-type BegunRun = Omit<RunEntry, "run" | "branch" | "salvage" | "live" | "opened">;
+/** The fields of an entry that are known before the run starts. */
+type RunSetup = Omit<RunEntry, "run" | "branch" | "salvage" | "live" | "opened">;
 
 /** Across all windows. Each has its own threads. */
 const scratchRunsMax = 48;
 
 export class Runs {
 	readonly #dependencies: RunsDependencies;
-	readonly #known: KnownRuns;
-	readonly #visits: PastNodeState;
-	/** Whether files of live runs are where they were put. */
+	readonly #registry: KnownRuns;
+	readonly #nodeStates: PastNodeState;
+	/** Session file watches of live runs, by run id. */
 	readonly #watches = new Map<string, FileWatch>();
 	readonly #renames: Renames;
 	/** Scratch runs that are starting; shutdown waits for them. */
@@ -73,9 +72,9 @@ export class Runs {
 	constructor(dependencies: RunsDependencies) {
 		this.#dependencies = dependencies;
 		const { isWatched, listener } = dependencies;
-		this.#visits = new PastNodeState(dependencies);
+		this.#nodeStates = new PastNodeState(dependencies);
 		this.#renames = new Renames({ readers: [dependencies.reader, dependencies.librarian] });
-		this.#known = new KnownRuns({
+		this.#registry = new KnownRuns({
 			library: dependencies.library,
 			isWatched,
 			onRun: (view) => listener.onRun(view),
@@ -88,23 +87,23 @@ export class Runs {
 	}
 
 	get all(): readonly RunEntry[] {
-		return this.#known.all;
+		return this.#registry.all;
 	}
 
-	/** How much there is of what calls begin, and of what stays known when they are over. */
+	/** Counts of pending requests and tracked runs. */
 	get held(): { readonly underWay: number; readonly live: number; readonly known: number; readonly remembered: number } {
-		const questions = this.all.reduce((sum, { live }) => sum + (live?.questions ?? 0), 0);
+		const pendingRequests = this.all.reduce((sum, { live }) => sum + (live?.questions ?? 0), 0);
 		return {
-			underWay: questions + this.#known.starting + this.#visits.count,
+			underWay: pendingRequests + this.#registry.starting + this.#nodeStates.count,
 			live: this.all.filter(goesOn).length,
 			known: Math.max(this.all.length, this.#watches.size),
-			remembered: this.#known.room.remembered,
+			remembered: this.#registry.room.remembered,
 		};
 	}
 
 	/** @throws QuorateError `run-not-found` */
 	get(run: string): RunEntry {
-		return this.#known.get(run);
+		return this.#registry.get(run);
 	}
 
 	/** @throws QuorateError `run-not-found`, `run-not-live` */
@@ -113,83 +112,84 @@ export class Runs {
 	}
 
 	isRecording(session: string): boolean {
-		return this.#known.isStarting(session) || this.#known.writerOf(session) !== undefined;
+		return this.#registry.isStarting(session) || this.#registry.writerOf(session) !== undefined;
 	}
 
-	/** Where the log of a run lies. Of one that goes on, everything that has happened by now is there when this resolves. */
+	/** Locates a run's log, after flushing it if the run is live. */
 	async logOf(run: string): Promise<LogLocation> {
 		await this.get(run).live?.inFile();
 		await this.#renames.settled(() => this.get(run).session);
-		return this.#placeOf(run);
+		return this.#logLocation(run);
 	}
 
-	/** What is recorded into a session lies in its file when this resolves. */
+	/** Flushes buffered events to the session file. */
 	async inFile(session: string): Promise<void> {
 		await Promise.all(this.all.map((entry) => (entry.session === session ? entry.live?.inFile() : undefined)));
 	}
 
-	#placeOf(run: string): LogLocation {
+	#logLocation(run: string): LogLocation {
 		const entry = this.get(run);
 		const { session, branch, salvage, making, live, opened } = entry;
 		const committedEvents = live?.committedEvents ?? opened?.branch.head.eventCount ?? 0;
 		return { path: this.#dependencies.library.pathOf(session), branch, salvage, making, committedEvents };
 	}
 
-	/** The lab as it is kept with a run: another may have its name by now. */
+	/** The lab source saved with a run; the installed lab with that id may differ. */
 	keptLab(run: string): KeptLab {
 		const { labText, guide } = this.get(run);
 		return { text: labText, guide };
 	}
 
-	/** @param kept the lab of a run or of the user, in the place of the program's */
-	async start(wishes: CallRequest<"runs.start">, kept?: KeptLab): Promise<RunEntry> {
-		if (wishes.scratch !== true) await this.#known.room.make();
-		const { lab, variant, parameters, untilUs, story, exploreRaces, speed, startPaused, detail } = wishes;
-		const seed = wishes.seed === "random" ? randomInt(1, 1_000_000_000) : (wishes.seed ?? seedDefault);
+	/** @param savedLab source from a run or from the user's own lab, used instead of the installed lab */
+	async start(options: CallRequest<"runs.start">, savedLab?: KeptLab): Promise<RunEntry> {
+		if (options.scratch !== true) await this.#registry.room.make();
+		const { lab, variant, parameters, untilUs, story: scenario, exploreRaces, speed, startPaused, detail } = options;
+		const seed = options.seed === "random" ? randomInt(1, 1_000_000_000) : (options.seed ?? seedDefault);
 		const { plan, labText, guide } = await this.#dependencies.librarian.ask("compile", {
 			lab,
-			kept: wishes.labText === undefined ? kept : { text: wishes.labText, guide: "" },
+			kept: options.labText === undefined ? savedLab : { text: options.labText, guide: "" },
 			variant: variant ?? undefined,
 			parameters,
 			untilUs: untilUs ?? undefined,
-			story,
-			// The lab may ask for it by itself.
+			story: scenario,
+			// `undefined` keeps the lab's own setting.
 			exploreRaces: exploreRaces || undefined,
 		});
 		const { library, nowMs } = this.#dependencies;
 		library.makeFolder();
-		const usual = { ...plainTask({ plan, seed, executor: this.#dependencies.executor, speed }), startPaused };
+		const baseTask = { ...plainTask({ plan, seed, executor: this.#dependencies.executor, speed }), startPaused };
 		const setup = { parent: null, plan, seed, detail, labText, guide };
-		if (wishes.scratch === true) return this.#startScratch({ ...usual, untilUs: usMax }, { ...setup, scratch: { title: wishes.lessonTitle || plan.labId } });
-		if (wishes.session !== null && (library.has(wishes.session) || this.#known.isStarting(wishes.session)))
-			throw new QuorateError("session-exists", `A session with the name "${wishes.session}" already exists`, {
+		if (options.scratch === true)
+			return this.#startScratch({ ...baseTask, untilUs: usMax }, { ...setup, scratch: { title: options.lessonTitle || plan.labId } });
+		if (options.session !== null && (library.has(options.session) || this.#registry.isStarting(options.session)))
+			throw new QuorateError("session-exists", `A session with the name "${options.session}" already exists`, {
 				kept: "It was not changed.",
 				advice: "Use another name.",
 			});
 		const session =
-			wishes.session ?? this.#known.freeSessionName(`${wishes.lessonTitle ?? plan.labId}${variant === null ? "" : `-${variant}`} ${dayAndTime(nowMs())}`);
-		return this.#begin(this.#inNewFile(usual, { ...setup, session }));
+			options.session ?? this.#registry.freeSessionName(`${options.lessonTitle ?? plan.labId}${variant === null ? "" : `-${variant}`} ${dayAndTime(nowMs())}`);
+		return this.#begin(this.#withNewSessionFile(baseTask, { ...setup, session }));
 	}
 
 	/** Adds a recording into a new session file to the task. */
-	#inNewFile(unrecorded: RunTask, setup: Omit<BegunRun, "making">, lessonTitle?: string): BegunRun & { readonly task: RunTask } {
+	#withNewSessionFile(unrecorded: RunTask, setup: Omit<RunSetup, "making">, lessonTitle?: string): RunSetup & { readonly task: RunTask } {
 		const { library, nowMs } = this.#dependencies;
 		const recording = recordedInto(library.pathOf(setup.session), { ...setup, lessonTitle, executor: unrecorded.executor.name, createdMs: nowMs() });
 		const task = { ...unrecorded, recording };
 		return { ...setup, making: makingBy(task, ""), task };
 	}
 
-	async #startScratch(unrecorded: RunTask, setup: Omit<BegunRun, "making" | "session">): Promise<RunEntry> {
+	async #startScratch(unrecorded: RunTask, setup: Omit<RunSetup, "making" | "session">): Promise<RunEntry> {
 		const count = this.all.filter(({ scratch }) => scratch !== undefined).length + this.#scratchStarts.size;
 		if (count >= scratchRunsMax) throw tooMany("runs of lessons", "Close a window that shows a lesson.");
 		const files = this.#dependencies.library.scratch;
-		const { task, ...begun } = this.#inNewFile(unrecorded, { ...setup, session: files.reserve() });
-		const started = this.#record(task, begun);
+		const { task, ...runSetup } = this.#withNewSessionFile(unrecorded, { ...setup, session: files.reserve() });
+		const started = this.#record(task, runSetup);
 		this.#scratchStarts.add(started);
 		try {
 			return await started;
 		} catch (error) {
-			files.remove(begun.session);
+			files.remove(runSetup.session);
 			throw error;
 		} finally {
 			this.#scratchStarts.delete(started);
@@ -213,33 +213,33 @@ export class Runs {
 			catchUpUs: atUs,
 			wishes: commands.map((line) => ({ atUs, line })),
 		};
-		const session = this.#known.freeSessionName(`${title} ${dayAndTime(nowMs())}`);
-		return this.#begin(this.#inNewFile(task, { session, parent: null, plan, seed, detail, labText, guide }, title));
+		const session = this.#registry.freeSessionName(`${title} ${dayAndTime(nowMs())}`);
+		return this.#begin(this.#withNewSessionFile(task, { session, parent: null, plan, seed, detail, labText, guide }, title));
 	}
 
-	/** Another future of a run; see the contract. */
+	/** Starts a branch of a run; see `runs.fork` in the contract. */
 	async fork(request: CallRequest<"runs.fork">): Promise<RunEntry> {
 		const { run, atUs, commands, untilUs, separate, speed, startPaused } = request;
 		const parent = this.get(run);
 		if (parent.scratch !== undefined) return this.#forkScratch(parent, parent.scratch.title, request);
-		await this.#known.room.make({ replaced: separate ? null : parent.session });
+		await this.#registry.room.make({ replaced: separate ? null : parent.session });
 		const { plan, seed, detail, labText, guide, live } = parent;
 		const { library, nowMs, executor } = this.#dependencies;
-		const story = commands.map((line) => `${formatDurationUs(atUs)} ${line}`);
-		const session = separate ? this.#known.freeSessionName(`${parent.session} branch`) : parent.session;
-		if (!separate) await this.#endWriters(parent.session);
+		const scenario = commands.map((line) => `${formatDurationUs(atUs)} ${line}`);
+		const session = separate ? this.#registry.freeSessionName(`${parent.session} branch`) : parent.session;
+		if (!separate) await this.#stopWriters(parent.session);
 		if (separate && live !== null && !live.isOver) {
 			requireReached(live, atUs);
-			const usual = plainTask({ plan, seed, executor, speed });
+			const baseTask = plainTask({ plan, seed, executor, speed });
 			const task: RunTask = {
-				...usual,
+				...baseTask,
 				startPaused,
 				commands: live.commands.filter((command) => command.atUs < atUs),
 				untilUs: untilUs ?? live.task.untilUs,
 				fork: { atUs, expected: null },
 				wishes: commands.map((line) => ({ atUs, line })),
 			};
-			return this.#begin(this.#inNewFile(task, { session, parent: run, plan, seed, detail, labText, guide }));
+			return this.#begin(this.#withNewSessionFile(task, { session, parent: run, plan, seed, detail, labText, guide }));
 		}
 		const task = await this.#dependencies.librarian.ask("prepareFork", {
 			wishes: {
@@ -247,7 +247,7 @@ export class Runs {
 				branch: parent.branch,
 				atUs,
 				untilUs: untilUs ?? undefined,
-				story,
+				story: scenario,
 				save: separate ? { path: library.pathOf(session), detail, createdMs: nowMs() } : null,
 				executor,
 				speed,
@@ -256,17 +256,17 @@ export class Runs {
 		return this.#begin({ session, parent: run, plan, seed, detail, labText, guide, making: makingBy(task, parent.making), task: { ...task, startPaused } });
 	}
 
-	/** Goes on with a recording that broke off. */
+	/** Resumes an interrupted recording. */
 	async continue({ session, branch, speed, startPaused }: CallRequest<"runs.continue">): Promise<RunEntry> {
-		await this.#known.room.make();
+		await this.#registry.room.make();
 		const path = this.#dependencies.library.existing(session);
 		if (this.isRecording(session))
 			throw new QuorateError("session-locked", "This session is used by another run", {
 				kept: "That run continues.",
 				advice: "Open that run, or end it first.",
 			});
-		const place: LogLocation = { path, branch, salvage: false, committedEvents: 0 };
-		const { plan, header, labText, guide } = await this.#dependencies.librarian.ask("open", { place });
+		const location: LogLocation = { path, branch, salvage: false, committedEvents: 0 };
+		const { plan, header, labText, guide } = await this.#dependencies.librarian.ask("open", { place: location });
 		await this.#dependencies.librarian.ask("forget", { path });
 		const task = await this.#dependencies.librarian.ask("prepareContinue", { path, branch, executor: this.#dependencies.executor, speed });
 		const { seed, detail } = header;
@@ -276,22 +276,22 @@ export class Runs {
 	async again({ session: saved, branch }: CallRequest<"runs.again">): Promise<RunEntry> {
 		const { library, librarian, executor } = this.#dependencies;
 		const { commands, reachedUs, untilUs, ...setup } = await librarian.ask("prepareRerun", { path: library.existing(saved), branch });
-		await this.#known.room.make();
+		await this.#registry.room.make();
 		const task: RunTask = { ...plainTask({ ...setup, executor, speed: 1 }), commands, untilUs, catchUpUs: reachedUs, startPaused: true };
-		return this.#begin(this.#inNewFile(task, { ...setup, parent: null, session: this.#known.freeSessionName(`${saved} again`) }));
+		return this.#begin(this.#withNewSessionFile(task, { ...setup, parent: null, session: this.#registry.freeSessionName(`${saved} again`) }));
 	}
 
-	/** A recorded branch, to be looked at. */
+	/** Opens a recorded branch for viewing. */
 	async open({ session, branch, salvage }: CallRequest<"runs.open">): Promise<RunEntry> {
-		const known = this.all.find((entry) => entry.session === session && entry.branch === branch && (entry.live !== null || entry.salvage === salvage));
-		if (known?.live != null && !known.live.isOver) return known;
+		const existing = this.all.find((entry) => entry.session === session && entry.branch === branch && (entry.live !== null || entry.salvage === salvage));
+		if (existing?.live != null && !existing.live.isOver) return existing;
 		const path = this.#dependencies.library.existing(session);
 		const opened = await this.#dependencies.reader.ask("open", { place: { path, branch, salvage, committedEvents: 0 } });
-		// One that is known under this name may have been another file.
-		if (known !== undefined && known.making === makingOf(opened.header)) return known;
-		this.#known.room.makeKnown();
+		// An entry with this session name may refer to a file that has since been replaced.
+		if (existing !== undefined && existing.making === makingOf(opened.header)) return existing;
+		this.#registry.room.makeKnown();
 		const entry: RunEntry = {
-			run: this.#known.nextName(),
+			run: this.#registry.nextName(),
 			session,
 			branch,
 			parent: null,
@@ -305,27 +305,27 @@ export class Runs {
 			live: null,
 			opened,
 		};
-		this.#known.add(entry);
+		this.#registry.add(entry);
 		return entry;
 	}
 
-	/** A session has another name now; the runs that are looked at in it go by it. */
+	/** Updates the runs of a session that was renamed. */
 	renamed(session: string, to: string): void {
-		this.#known.renamed(session, to);
+		this.#registry.renamed(session, to);
 	}
 
 	/**
-	 * A session that is being recorded has another name from now on; its run goes on.
-	 * @returns false: none of ours records it
-	 * @throws QuorateError: it has the name it had
+	 * Renames a session while it is being recorded; its run continues.
+	 * @returns false if no run of this service is recording it
+	 * @throws QuorateError if the move failed; the session then keeps its name
 	 */
 	async renameLive(session: string, to: string): Promise<boolean> {
-		const writer = this.#known.writerOf(session);
+		const writer = this.#registry.writerOf(session);
 		if (writer === undefined) return false;
-		if (this.#renames.isMoving(session) || this.#known.isStarting(session) || this.#known.isStarting(to)) throw justStarting();
+		if (this.#renames.isMoving(session) || this.#registry.isStarting(session) || this.#registry.isStarting(to)) throw sessionStartingError();
 		const [path, target] = [this.#dependencies.library.pathOf(session), this.#dependencies.library.pathOf(to)];
 		const move = { session, path, target, live: liveOf(writer), watch: this.#watches.get(writer.run) };
-		await this.#known.whileStarting(to, () => this.#renames.move(move, () => this.renamed(session, to)));
+		await this.#registry.whileStarting(to, () => this.#renames.move(move, () => this.renamed(session, to)));
 		return true;
 	}
 
@@ -340,7 +340,7 @@ export class Runs {
 		const { library, reader, errors } = this.#dependencies;
 		const remove = async (): Promise<void> => {
 			library.scratch.remove(session);
-			this.#known.forget(run);
+			this.#registry.forget(run);
 		};
 		await reader.without(library.pathOf(session), remove).catch((error: unknown) => {
 			errors.logUnexpected(error); // on shutdown the reader is already closed
@@ -348,12 +348,12 @@ export class Runs {
 		});
 	}
 
-	/** What a node holds now, or held at an instant. */
-	inspect({ run, ...asked }: CallRequest<"nodes.inspect">): Promise<CallReply<"nodes.inspect">> {
-		return this.#visits.inspect(this.get(run), asked);
+	/** A node's current or past state. */
+	inspect({ run, ...request }: CallRequest<"nodes.inspect">): Promise<CallReply<"nodes.inspect">> {
+		return this.#nodeStates.inspect(this.get(run), request);
 	}
 
-	/** What programs had stated up to an instant; null: up to now, or to the end. */
+	/** Facts published up to `atUs`; null means the latest. */
 	async board({ run, ...request }: CallRequest<"log.board">, signal: AbortSignal): Promise<CallReply<"log.board">> {
 		const { live } = this.get(run);
 		if (request.atUs === null && live !== null && !live.isOver) {
@@ -361,94 +361,94 @@ export class Runs {
 				const { atUs, entries, omitted } = await live.board(request.names);
 				return { atUs, entries, omitted };
 			} catch (error) {
-				if (!live.isOver) throw error; // it ended meanwhile, and its file tells the same
+				if (!live.isOver) throw error; // the run has just ended: read its file instead
 			}
 		}
 		return this.#dependencies.reader.ask("log.board", { place: await this.logOf(run), request }, { signal });
 	}
 
-	/** Ends every run; what they recorded is closed. */
+	/** Stops every run and closes its recording. */
 	async closeAll(): Promise<void> {
 		await Promise.allSettled(this.#scratchStarts);
 		const ended = this.all.map(async ({ run }) => {
 			await this.stop(run).catch(this.#dependencies.errors.logUnexpected);
-			this.#known.forget(run);
+			this.#registry.forget(run);
 		});
 		await Promise.all(ended);
 	}
 
-	/** A file has one writer: before another branch is written, runs that write it end. */
-	async #endWriters(session: string): Promise<void> {
+	/** A session file has one writer, so stop the current one before recording another branch. */
+	async #stopWriters(session: string): Promise<void> {
 		const writers = this.all.filter((entry) => entry.session === session && goesOn(entry));
 		await Promise.all(writers.map(({ live }) => live?.stop()));
-		if (this.#known.isStarting(session)) throw justStarting();
+		if (this.#registry.isStarting(session)) throw sessionStartingError();
 	}
 
 	/**
-	 * Gives a note, or its change, to the run that writes its session.
-	 * @returns false: none does
-	 * @throws QuorateError `usage` when the session has no such branch
+	 * Passes a new or changed note to the run that is recording the session.
+	 * @returns false if there is no such run
+	 * @throws QuorateError `usage` if the session has no such branch
 	 */
 	changeNote(session: string, note: NoteChange): boolean {
-		const writer = this.#known.writerOf(session);
+		const writer = this.#registry.writerOf(session);
 		if (writer === undefined) return false;
 		if (note.branch > writer.branch) throw new QuorateError("usage", `Branch not found: ${note.branch}`);
 		liveOf(writer).changeNote(note);
 		return true;
 	}
 
-	/** Somebody looks at it no longer. */
+	/** A window stopped watching the run. */
 	left(run: string): void {
-		this.#known.room.touch(run);
+		this.#registry.room.touch(run);
 	}
 
-	#begin({ task, ...what }: BegunRun & { readonly task: RunTask }): Promise<RunEntry> {
-		return this.#known.whileStarting(what.session, () => this.#record(task, what));
+	#begin({ task, ...setup }: RunSetup & { readonly task: RunTask }): Promise<RunEntry> {
+		return this.#registry.whileStarting(setup.session, () => this.#record(task, setup));
 	}
 
-	async #record(task: RunTask, what: BegunRun): Promise<RunEntry> {
+	async #record(task: RunTask, setup: RunSetup): Promise<RunEntry> {
 		let entry: RunEntry | null = null;
-		let file: FileWatch | null = null;
+		let fileWatch: FileWatch | null = null;
 		const { listener, errors, nowMs } = this.#dependencies;
-		const tell = (action: (known: RunEntry) => void): void => {
-			// Its session may have another name by now.
-			if (entry !== null) action(this.#known.find(entry.run) ?? entry);
+		const withEntry = (action: (current: RunEntry) => void): void => {
+			// Look the entry up again, because its session may have been renamed.
+			if (entry !== null) action(this.#registry.find(entry.run) ?? entry);
 		};
-		if (what.scratch === undefined) await this.#known.room.make({ isBegun: true });
+		if (setup.scratch === undefined) await this.#registry.room.make({ isBegun: true });
 		const live = new LiveRun(
 			{ ...task, statusEveryMs, tellLines: true, forWindow: true },
 			{
 				onStatus: (_, status) => {
-					file?.look();
-					tell((known) => {
-						known.live?.moves.setShare(this.#shareOf(known));
-						listener.onStatus(known, status);
+					fileWatch?.look();
+					withEntry((current) => {
+						current.live?.moves.setShare(this.#cpuShare(current));
+						listener.onStatus(current, status);
 					});
 				},
-				onLines: (_, lines, omitted) => tell((known) => listener.onLines(known, lines, omitted)),
+				onLines: (_, lines, omitted) => withEntry((current) => listener.onLines(current, lines, omitted)),
 				onPaused: (_, paused) =>
-					tell((known) => {
-						this.#known.room.touch(known.run);
-						listener.onPaused(known, paused);
+					withEntry((current) => {
+						this.#registry.room.touch(current.run);
+						listener.onPaused(current, paused);
 					}),
-				onVerdict: (_, line) => tell((known) => listener.onVerdict(known, line)),
+				onVerdict: (_, line) => withEntry((current) => listener.onVerdict(current, line)),
 				onEnd: (ended) => {
 					if (ended.failure !== null) ended.failure = errors.asTold(ended.failure);
-					tell((known) => listener.onRun(viewOfRun(known)));
+					withEntry((current) => listener.onRun(viewOfRun(current)));
 				},
 			},
 		);
 		const { branch, path } = await live.recorded;
-		// Whoever is told of it asks its file at once.
+		// Listeners query the file immediately, so wait until the branch is visible.
 		if (task.recording?.kind === "from-fork") await live.readable;
-		file = new FileWatch(path, () => tell((known) => listener.onFileGone(known)), nowMs);
-		entry = { run: this.#known.nextName(), branch, salvage: false, live, opened: null, ...what };
-		this.#watches.set(entry.run, file);
-		this.#known.add(entry);
+		fileWatch = new FileWatch(path, () => withEntry((current) => listener.onFileGone(current)), nowMs);
+		entry = { run: this.#registry.nextName(), branch, salvage: false, live, opened: null, ...setup };
+		this.#watches.set(entry.run, fileWatch);
+		this.#registry.add(entry);
 		return entry;
 	}
 
-	#shareOf({ run }: RunEntry): number {
+	#cpuShare({ run }: RunEntry): number {
 		const { isWatched } = this.#dependencies;
 		const unwatched = this.all.filter((entry) => entry.live?.mode === "running" && !isWatched(entry.run)).length;
 		return shareOf({ isWatched: isWatched(run), isAnyWatched: this.all.some((entry) => isWatched(entry.run)), unwatched, cores: availableParallelism() });
@@ -460,6 +460,6 @@ function requireReached({ virtualUs }: LiveRun, atUs: number): void {
 		throw new QuorateError("usage", `The run has only reached ${formatDurationUs(virtualUs)}, so no branch can begin at ${formatDurationUs(atUs)}`);
 }
 
-function justStarting(): QuorateError {
+function sessionStartingError(): QuorateError {
 	return new QuorateError("session-locked", "Another run of this session is starting", { advice: "Try again in a moment." });
 }

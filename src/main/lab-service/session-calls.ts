@@ -1,4 +1,4 @@
-/** Answers calls about the sessions of the library and their notes. */
+/** Handlers of the `sessions.*` and `notes.*` calls. */
 import type { CallName } from "../../shared/contract/calls.ts";
 import type { ReaderClient } from "../threads/reader/reader-client.ts";
 import { type CallHandlers, done } from "./call-handlers.ts";
@@ -10,8 +10,8 @@ import type { SummaryCache } from "./summary-cache.ts";
 
 export type SessionCall = CallName & `${"sessions" | "notes"}.${string}`;
 
-/** Sessions of a list that come with what a picture needs; a list of thousands would be nothing else. */
-const picturesMax = 500;
+/** Only the first sessions of a list carry thumbnail data, which would otherwise dominate the reply. */
+const thumbnailsMax = 500;
 
 export interface SessionCallsDependencies {
 	readonly library: Library;
@@ -19,21 +19,21 @@ export interface SessionCallsDependencies {
 	readonly access: SessionFileAccess;
 	readonly summaries: SummaryCache;
 	readonly librarian: ReaderClient;
-	/** Left out: the library has a trash of its own. */
+	/** Undefined: use the library's own trash folder. */
 	readonly trashFile: ((path: string) => Promise<void>) | undefined;
-	/** The list of sessions is another one. */
+	/** The list of sessions has changed. */
 	onChange(): void;
 }
 
 export function sessionCalls({ library, runs, access, summaries, librarian, trashFile, onChange }: SessionCallsDependencies): CallHandlers<SessionCall> {
-	/** Below zero: the file will give them numbers of its own. */
-	let notesUnderWay = 0;
+	/** Notes added to a live run get negative ids until the file assigns real ones. */
+	let provisionalNoteId = 0;
 	return {
 		"sessions.list": async () => ({
 			folder: library.folder,
 			sessions: await Promise.all(
-				(await library.list()).map((entry, place) =>
-					summaries.of(entry, library.pathOf(entry.session), { isLive: runs.isRecording(entry.session), hasPicture: place < picturesMax }),
+				(await library.list()).map((entry, index) =>
+					summaries.of(entry, library.pathOf(entry.session), { isLive: runs.isRecording(entry.session), hasPicture: index < thumbnailsMax }),
 				),
 			),
 		}),
@@ -61,7 +61,7 @@ export function sessionCalls({ library, runs, access, summaries, librarian, tras
 			return { session: copy };
 		},
 		"sessions.trash": async ({ session }) => {
-			await access.quiet(session, "as it is");
+			await access.quiet(session, "leave");
 			if (trashFile === undefined) await library.whileLocked(session, () => library.trash(session, Date.now()));
 			else await access.trashOutside(session, trashFile);
 			onChange();
@@ -74,16 +74,16 @@ export function sessionCalls({ library, runs, access, summaries, librarian, tras
 		"notes.list": ({ session }) => librarian.ask("notes", { path: library.existing(session) }),
 		"notes.add": async ({ session, ...request }) => {
 			const note = { ...request, wallMs: Date.now() };
-			if (runs.changeNote(session, note)) return { note: { id: --notesUnderWay, ...note } };
+			if (runs.changeNote(session, note)) return { note: { id: --provisionalNoteId, ...note } };
 			const path = library.existing(session);
-			await access.quiet(session, "as it is");
+			await access.quiet(session, "leave");
 			return librarian.ask("addNote", { path, note });
 		},
 
 		"notes.change": async ({ session, note, newText }) => {
 			if (runs.changeNote(session, { ...note, newText })) return {};
 			const path = library.existing(session);
-			await access.quiet(session, "as it is");
+			await access.quiet(session, "leave");
 			await librarian.ask("changeNote", { path, note: { ...note, newText } });
 			return {};
 		},

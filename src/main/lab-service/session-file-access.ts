@@ -1,6 +1,6 @@
 /**
- * Whose hands a session's file is in: a writer has it for itself, a file that gets another name or goes is read by
- * nobody. Windows go on asking about it meanwhile; a reader that had it open would keep its writer out.
+ * Coordinates exclusive access to session files. Readers must release a file before it is written, renamed or deleted, although
+ * windows keep querying it.
  */
 import { QuorateError } from "../../shared/errors.ts";
 import type { ErrorLog } from "../run/error-log.ts";
@@ -9,9 +9,9 @@ import type { Library } from "./library.ts";
 
 export interface SessionFileAccessDependencies {
 	readonly library: Library;
-	/** Answers windows. */
+	/** Serves log queries, and keeps files open. */
 	readonly reader: ReaderClient;
-	/** Looks into files for the lab itself, and holds none. */
+	/** Inspects files without keeping them open. */
 	readonly librarian: ReaderClient;
 	readonly errors: ErrorLog;
 	isRecording(session: string): boolean;
@@ -19,46 +19,47 @@ export interface SessionFileAccessDependencies {
 
 export class SessionFileAccess {
 	readonly #dependencies: SessionFileAccessDependencies;
-	/** What killed programs have left in the library is one file each. */
-	readonly #settled: Promise<void>;
+	/** Resolves when the journals left by killed processes have been merged into their session files. */
+	readonly #recovered: Promise<void>;
 
 	constructor(dependencies: SessionFileAccessDependencies) {
 		this.#dependencies = dependencies;
-		this.#settled = this.#settle();
+		this.#recovered = this.#recoverUnclosed();
 	}
 
-	async #settle(): Promise<void> {
+	async #recoverUnclosed(): Promise<void> {
 		const { library, librarian, errors } = this.#dependencies;
 		for (const session of await library.unclosed()) {
-			// Another program writes it, or the disk is full: it is read with what lies beside it, and tried again at the next start.
+			// Fails if another process is writing or the disk is full. The session is then read with its journal, and retried at the next
+			// start.
 			await librarian.ask("settle", { path: library.pathOf(session) }).catch(errors.logUnexpected);
 		}
 	}
 
-	/** Does what takes the file in hand; what windows ask about it meanwhile waits until that is done. */
+	/** Runs `work` while the reader has released the file; its queries wait meanwhile. */
 	async handedOver<Result>(path: string, work: () => Promise<Result>): Promise<Result> {
-		await this.#settled;
+		await this.#recovered;
 		return this.#dependencies.reader.without(path, work);
 	}
 
 	/**
-	 * Nobody writes the file and nobody reads it; it is one file, unless it is not worth the name.
-	 * @throws QuorateError `session-locked` while a run of ours writes it
+	 * Makes the reader release a session that no run is recording. By default also merges a leftover journal into the file.
+	 * @throws QuorateError `session-locked` while a run of this service is recording it
 	 */
-	async quiet(session: string, care: "one file" | "as it is" = "one file"): Promise<void> {
+	async quiet(session: string, journal: "merge" | "leave" = "merge"): Promise<void> {
 		const { library, reader, librarian, isRecording } = this.#dependencies;
 		if (isRecording(session))
 			throw new QuorateError("session-locked", "This session is in use", { kept: "Its run continues.", advice: "End the run first. It stays saved." });
 		const path = library.existing(session);
-		await this.#settled;
+		await this.#recovered;
 		await reader.ask("forget", { path });
-		if (care === "one file" && library.isUnclosed(session)) await librarian.ask("settle", { path });
+		if (journal === "merge" && library.isUnclosed(session)) await librarian.ask("settle", { path });
 	}
 
-	/** What the system's trash takes is one file, that can be opened again; a damaged one goes with all that lies beside it. */
+	/** Moves a session to the system trash, as a single restorable file if its journal can be merged, otherwise with its journals. */
 	async trashOutside(session: string, trashFile: (path: string) => Promise<void>): Promise<void> {
 		const { library, librarian, errors } = this.#dependencies;
-		await this.#settled;
+		await this.#recovered;
 		if (library.isUnclosed(session)) await librarian.ask("settle", { path: library.existing(session) }).catch(errors.logUnexpected);
 		await library.whileLocked(session, async () => {
 			for (const file of library.filesOf(session)) await trashFile(file);

@@ -1,43 +1,42 @@
-/** Session and lab files that a program is given when it is started. */
+/** Extracts session and lab files from command-line arguments. */
 import { existsSync } from "node:fs";
 import { isAbsolute, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { QuorateError } from "../../shared/errors.ts";
 import { openSession } from "../session-store/reader.ts";
 
-/** Desktops of Linux pass files as addresses: `file:///home/ada/my%20run.quorate`. Any other word stays what it is. */
-function pathIn(word: string): string {
-	if (!/^file:\/\//i.test(word)) return word;
+/** Linux desktops pass files as URLs (`file:///home/ada/my%20run.quorate`). Other arguments are returned unchanged. */
+function toPath(arg: string): string {
+	if (!/^file:\/\//i.test(arg)) return arg;
 	try {
-		return fileURLToPath(word);
+		return fileURLToPath(arg);
 	} catch {
-		return word; // of another computer, or no address at all
+		return arg; // remote host or malformed URL
 	}
 }
 
-/** A lab of the user's own, told from a session by its name. */
 export const isLabFile = (path: string): boolean => /\.ya?ml$/i.test(path);
 
-/** @param words what the program was started with, switches of others among them */
-export function sessionFilesAmong(words: readonly string[], folder: string): readonly string[] {
-	return words
-		.filter((word) => !word.startsWith("-"))
-		.map(pathIn)
+/** Selects files by extension and makes their paths absolute. @param args may include unrelated flags */
+export function sessionFilesAmong(args: readonly string[], cwd: string): readonly string[] {
+	return args
+		.filter((arg) => !arg.startsWith("-"))
+		.map(toPath)
 		.filter((path) => path.toLowerCase().endsWith(".quorate") || isLabFile(path))
-		.map((path) => (isAbsolute(path) ? path : resolve(folder, path)));
+		.map((path) => (isAbsolute(path) ? path : resolve(cwd, path)));
 }
 
 /**
- * Files that a person named one by one, looked into before anything is started: whatever they are called.
- * A damaged session passes, which the window shows as far as it is intact.
- * @returns their whole paths
- * @throws QuorateError `session-not-found`, `session-damaged` for what is no session, `session-unsupported`
+ * Validates explicitly named files before start-up, whatever their extension. A damaged session is accepted, because the window can
+ * show its intact part.
+ * @returns absolute paths
+ * @throws QuorateError `session-not-found`, `session-damaged` if a file is not a session, `session-unsupported`
  */
-export function sessionsNamed(words: readonly string[], folder: string): readonly string[] {
-	return words.map((word) => {
-		const path = resolve(folder, pathIn(word));
-		if (!existsSync(path)) throw new QuorateError("session-not-found", `File not found: ${word}`, { kept: "Quorate was not started." });
-		if (isLabFile(path)) return path; // its mistakes are told in the window, while it is edited
+export function sessionsNamed(args: readonly string[], cwd: string): readonly string[] {
+	return args.map((arg) => {
+		const path = resolve(cwd, toPath(arg));
+		if (!existsSync(path)) throw new QuorateError("session-not-found", `File not found: ${arg}`, { kept: "Quorate was not started." });
+		if (isLabFile(path)) return path; // the window reports a lab's errors
 		openSession(path, { damaged: "prefix", depth: "structure" }).close();
 		return path;
 	});

@@ -15,7 +15,7 @@ beforeEach(() => {
 
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-test("an unexpected error is written with its stack and its cause, once, and its text names the file", () => {
+test("an internal error is logged once with its stack and cause, and the advice names the log", () => {
 	const log = new ErrorLog(folder);
 	const error = new TypeError("x is not a function", { cause: new RangeError("too deep") });
 	const view = log.viewOf(error);
@@ -28,21 +28,21 @@ test("an unexpected error is written with its stack and its cause, once, and its
 	expect(text).toMatch(/caused by: RangeError: too deep/);
 });
 
-test("a mistake of the user is told as it is, and not written", () => {
+test("an expected error is not logged", () => {
 	const log = new ErrorLog(folder);
 	for (const error of [new QuorateError("usage", "no such lab"), new QuorateError("too-busy", "wait"), Object.assign(new Error("full"), { code: "ENOSPC" })])
 		expect(log.viewOf(error).code).not.toBe("internal");
 	expect(readdirSync(folder)).toEqual([]);
 });
 
-test("a log that has grown large makes room and is kept", () => {
+test("a large log is rotated", () => {
 	writeFileSync(path, "x".repeat(1_000_001));
 	new ErrorLog(folder).viewOf(new Error("one more"));
 	expect(readFileSync(path, "utf8").length).toBeLessThan(20_000);
 	expect(readFileSync(`${path}.old`, "utf8")).toHaveLength(1_000_001);
 });
 
-test("where the first folder cannot be written, the log is in the other one", () => {
+test("falls back to the second folder if the first is not writable", () => {
 	const file = join(folder, "no folder");
 	writeFileSync(file, "");
 	expect(new ErrorLog(file, folder).viewOf(new Error("lost?")).advice).toContain(path);

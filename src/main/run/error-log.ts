@@ -1,6 +1,6 @@
 /**
- * Writes unexpected errors, which are mistakes of the program and not of its user, to a text file, each with its
- * stack. People then get a message that names the file. Thread: main; other threads send their errors with the stack.
+ * Logs internal errors (bugs) with their stacks to a text file, and converts them to a message that names the file. Thread: main;
+ * other threads forward their errors with the stack.
  */
 
 import { appendFileSync, mkdirSync, renameSync, statSync } from "node:fs";
@@ -11,7 +11,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { placeErrorOf } from "../session-store/file-errors.ts";
 
 const fileName = "quorate-errors.log";
-/** A larger file makes room for a new one; the last of them is kept beside it. */
+/** A larger log is rotated to `.old`. */
 const bytesMax = 1_000_000;
 const stackCharsMax = 20_000;
 
@@ -19,52 +19,52 @@ function sizeOf(path: string): number {
 	return statSync(path, { throwIfNoEntry: false })?.size ?? 0;
 }
 
-function textOf(error: unknown): string {
+function formatError(error: unknown): string {
 	if (!(error instanceof Error)) return `${String(error)}\n(no stack: what was thrown is no Error)`;
 	const stack = error.stack ?? `${error.name}: ${error.message}`;
-	return error.cause === undefined ? stack : `${stack}\ncaused by: ${textOf(error.cause)}`;
+	return error.cause === undefined ? stack : `${stack}\ncaused by: ${formatError(error.cause)}`;
 }
 
-/** By the error that was thrown, so that one error is written once, however often it is told and whoever tells it. */
-const toldBefore = new WeakMap<object, ErrorView>();
+/** Keyed by the thrown object, so that an error is logged once however often it is reported. */
+const loggedErrors = new WeakMap<object, ErrorView>();
 
 export class ErrorLog {
-	/** The file is in the first that can be written. */
+	/** The log goes to the first writable folder. */
 	readonly #folders: readonly string[];
 
-	constructor(folder: string, otherwise = tmpdir()) {
-		this.#folders = [folder, otherwise];
+	constructor(folder: string, fallbackFolder = tmpdir()) {
+		this.#folders = [folder, fallbackFolder];
 	}
 
-	/** @returns the error as people are told it */
+	/** Converts an error to its user-facing form, logging it if it is internal. */
 	viewOf(error: unknown): ErrorView {
 		const view = errorViewOf(placeErrorOf(error) ?? error);
 		if (view.code !== "internal") return view;
-		const known = typeof error === "object" && error !== null ? error : undefined;
-		const told = known === undefined ? undefined : toldBefore.get(known);
-		if (told !== undefined) return told;
-		const path = this.#write(textOf(error));
-		const where = path === null ? "The error log could not be written." : `Please report this error. Details: ${path}`;
-		const logged: ErrorView = { ...view, advice: view.advice === "" ? where : `${view.advice} ${where}` };
-		if (known !== undefined) toldBefore.set(known, logged);
+		const key = typeof error === "object" && error !== null ? error : undefined;
+		const cached = key === undefined ? undefined : loggedErrors.get(key);
+		if (cached !== undefined) return cached;
+		const path = this.#write(formatError(error));
+		const logAdvice = path === null ? "The error log could not be written." : `Please report this error. Details: ${path}`;
+		const logged: ErrorView = { ...view, advice: view.advice === "" ? logAdvice : `${view.advice} ${logAdvice}` };
+		if (key !== undefined) loggedErrors.set(key, logged);
 		return logged;
 	}
 
-	/** For work whose failure needs no answer: expected errors are ignored, all others are logged. */
+	/** For fire-and-forget work: logs internal errors and ignores expected ones. */
 	readonly logUnexpected = (error: unknown): void => void this.viewOf(error);
 
-	/** The same as an error, for whoever is waiting for one. */
+	/** Like `viewOf`, but returns an error that can be thrown without being logged again. */
 	asTold(error: unknown): QuorateError {
 		const { code, message, kept, advice } = this.viewOf(error);
-		const told = new QuorateError(code, message, { kept, advice });
-		toldBefore.set(told, { code, message, kept, advice });
-		return told;
+		const userError = new QuorateError(code, message, { kept, advice });
+		loggedErrors.set(userError, { code, message, kept, advice });
+		return userError;
 	}
 
-	/** @returns the path of the log; null when no folder takes it */
+	/** @returns the log's path; null if no folder is writable */
 	#write(text: string): string | null {
-		const program = `Node ${process.versions.node}, ${process.platform} ${process.arch}`;
-		const entry = `${new Date().toISOString()}  ${program}\n${text.slice(0, stackCharsMax)}\n\n`;
+		const runtime = `Node ${process.versions.node}, ${process.platform} ${process.arch}`;
+		const entry = `${new Date().toISOString()}  ${runtime}\n${text.slice(0, stackCharsMax)}\n\n`;
 		for (const folder of this.#folders) {
 			const path = join(folder, fileName);
 			try {
@@ -73,7 +73,7 @@ export class ErrorLog {
 				appendFileSync(path, entry);
 				return path;
 			} catch {
-				// This folder cannot be written; the next one may.
+				// Not writable: try the next folder.
 			}
 		}
 		return null;

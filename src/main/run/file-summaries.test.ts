@@ -11,17 +11,17 @@ import { listLessons } from "./lesson-catalog.ts";
 const folder = mkdtempSync(join(tmpdir(), "quorate-summaries-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const built = () => new FileSummaries(JSON.parse(readFileSync(join(import.meta.dirname, "../../../out/main", summariesFile), "utf8")));
+const builtSummaries = () => new FileSummaries(JSON.parse(readFileSync(join(import.meta.dirname, "../../../out/main", summariesFile), "utf8")));
 
-test("the build knows every lab and lesson of the program, as they are read", () => {
-	const nothingRead = new Map(); // no lab compiles without its services
-	expect(listLabs(nothingRead, { summaries: built() })).toEqual(listLabs(registry));
-	expect(listLessons("en", { summaries: built() })).toEqual(listLessons("en"));
+test("the build's summaries match every bundled lab and lesson", () => {
+	const emptyRegistry = new Map(); // no lab compiles without services, so the results must come from the cache
+	expect(listLabs(emptyRegistry, { summaries: builtSummaries() })).toEqual(listLabs(registry));
+	expect(listLessons("en", { summaries: builtSummaries() })).toEqual(listLessons("en"));
 });
 
-test("a file that was changed since is read again", () => {
+test("a file changed after the build is parsed again", () => {
 	cpSync(join(labsFolder(), "ping"), join(folder, "ping"), { recursive: true });
 	const path = join(folder, "ping", "lab.yaml");
 	writeFileSync(path, readFileSync(path, "utf8").replace(/^title: .*$/m, "title: My ping"));
-	expect(listLabs(registry, { folder, summaries: built() }).labs.map(({ title }) => title)).toEqual(["My ping"]);
+	expect(listLabs(registry, { folder, summaries: builtSummaries() }).labs.map(({ title }) => title)).toEqual(["My ping"]);
 });

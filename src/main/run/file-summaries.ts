@@ -1,6 +1,6 @@
 /**
- * What the window lists of a lab or a lesson, by the content of its file. To read all of them takes over a second, so the
- * build keeps what it has read beside the program. A file that was added or changed since is read again.
+ * Cache of the lab and lesson summaries that the window lists, keyed by a hash of the file's content. Parsing all files takes over a
+ * second, so the build precomputes the cache.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -21,18 +21,18 @@ export class FileSummaries {
 		this.#summaries = new Map(Object.entries(summaries));
 	}
 
-	/** Those of the build. Empty where the sources run as they are. */
+	/** Loads the precomputed cache; empty when running from the sources. */
 	static ofBuild(): FileSummaries {
 		const here = import.meta.dirname;
 		const path = [join(here, summariesFile), join(here, "..", summariesFile)].find((candidate) => existsSync(candidate));
 		return new FileSummaries(path === undefined ? {} : JSON.parse(readFileSync(path, "utf8")));
 	}
 
-	/** @param read is called when nothing is known of such a file; what it throws is not kept */
+	/** @param read called on a cache miss; errors are not cached */
 	of<Summary>({ kind, id, text }: SummarizedFile, read: () => Summary): Summary {
 		const digest = Buffer.from(sha256(Buffer.from(JSON.stringify([kind, id, text])))).toString("hex");
-		const known = this.#summaries.get(digest);
-		if (known !== undefined) return known as Summary;
+		const cached = this.#summaries.get(digest);
+		if (cached !== undefined) return cached as Summary;
 		const summary = read();
 		this.#summaries.set(digest, summary);
 		return summary;

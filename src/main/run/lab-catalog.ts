@@ -1,7 +1,4 @@
-/**
- * Finds labs: those that come with the program, by id, and files of the user's own, by path. Reads
- * files and compiles; starts nothing.
- */
+/** Finds, reads and compiles labs: bundled ones by id, and the user's own by path. */
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import type { ServiceRegistry } from "../../core/node-api.ts";
@@ -20,13 +17,13 @@ const labIdPattern = /^[a-z0-9][a-z0-9-]{0,62}$/;
 
 export interface LabText {
 	readonly text: string;
-	/** For messages. */
+	/** Shown in error messages. */
 	readonly fileName: string;
-	/** Markdown; empty when there is none beside the lab. */
+	/** Markdown; empty if the lab has no guide. */
 	readonly guide: string;
 }
 
-/** The program's own labs lie in `resources/labs`, a few folders above the running code. */
+/** Finds `resources/labs` by searching upwards from this module. */
 export function labsFolder(): string {
 	for (let folder = import.meta.dirname; ; folder = dirname(folder)) {
 		const candidate = join(folder, "resources", "labs");
@@ -35,7 +32,7 @@ export function labsFolder(): string {
 	}
 }
 
-/** Ids, sorted. */
+/** Sorted. */
 export function labIds(folder = labsFolder()): readonly string[] {
 	return readdirSync(folder, { withFileTypes: true })
 		.filter((entry) => entry.isDirectory() && existsSync(join(folder, entry.name, labFile)))
@@ -43,7 +40,7 @@ export function labIds(folder = labsFolder()): readonly string[] {
 		.sort();
 }
 
-/** @param fileName for messages */
+/** @param fileName shown in error messages */
 export function readLabFile(path: string, fileName: string): LabText {
 	return { text: readTextFile(path, { fileName, bytesMax: labBytesMax }), fileName, guide: readGuide(join(dirname(path), guideFile)) };
 }
@@ -54,7 +51,7 @@ function readGuide(path: string): string {
 		return plainText(readTextFile(path, { fileName: guideFile, bytesMax: guideBytesMax })).text;
 	} catch (error) {
 		if (!(error instanceof QuorateError)) throw error;
-		// The lab can be used without it, and its place is where its author will look.
+		// The lab works without a guide, so show the error in its place, where the author will see it.
 		return `${error.message}. ${error.advice}`;
 	}
 }
@@ -89,11 +86,10 @@ export function compile(lab: LabText, registry: ServiceRegistry, overrides: LabO
 	return compileLab({ ...lab, services: registry.values(), overrides });
 }
 
-/** A file among the labs that cannot be used, and why. */
 export interface InvalidLab {
-	/** As seen from the program's folder. */
+	/** Relative to the installation folder. */
 	readonly file: string;
-	/** What is wrong, a line for each mistake, and what to do. */
+	/** One line per error. */
 	readonly problem: string;
 }
 
@@ -102,28 +98,28 @@ export interface Catalogue<Lab> {
 	readonly invalid: readonly InvalidLab[];
 }
 
-/** Files that were put among the labs and are in no place where a lab is looked for. */
-function misplaced(folder: string): readonly InvalidLab[] {
-	const shown = join(basename(dirname(folder)), basename(folder));
+/** Lab files with the wrong name or location. */
+function misplacedFiles(folder: string): readonly InvalidLab[] {
+	const displayFolder = join(basename(dirname(folder)), basename(folder));
 	return readdirSync(folder, { withFileTypes: true }).flatMap((entry): readonly InvalidLab[] => {
 		const { name } = entry;
 		if (entry.isFile() && /\.ya?ml(\.txt)?$/i.test(name)) {
-			const place = join(shown, name.replace(/\..*$/, ""), labFile);
-			return [{ file: join(shown, name), problem: `each lab needs its own folder; move the file to ${place}` }];
+			const expectedPath = join(displayFolder, name.replace(/\..*$/, ""), labFile);
+			return [{ file: join(displayFolder, name), problem: `each lab needs its own folder; move the file to ${expectedPath}` }];
 		}
 		if (!entry.isDirectory() || existsSync(join(folder, name, labFile))) return [];
-		const near = readdirSync(join(folder, name)).find((file) => /\.ya?ml(\.txt)?$/i.test(file) && file !== "key.yaml");
-		return near === undefined ? [] : [{ file: join(shown, name, near), problem: `a lab file must have the name ${labFile}; rename it` }];
+		const misnamed = readdirSync(join(folder, name)).find((file) => /\.ya?ml(\.txt)?$/i.test(file) && file !== "key.yaml");
+		return misnamed === undefined ? [] : [{ file: join(displayFolder, name, misnamed), problem: `a lab file must have the name ${labFile}; rename it` }];
 	});
 }
 
-/** The mistakes of a file that is named already, a line each. */
+/** Strips the file name from each line of a compiler message. */
 export function withoutFile(message: string, file: string): string {
 	const lines = message.split("\n").map((line) => (line.startsWith(`${file}:`) ? line.slice(file.length + 1) : line));
 	return lines.map((line) => line.replace(/^(\d+):(\d+): /, "line $1, column $2: ")).join("\n");
 }
 
-/** Reads every lab of the folder. One that cannot be used is told by its file, and hides none of the others. */
+/** Reads every lab in the folder. An invalid lab is reported and does not affect the others. */
 export function readCatalogue<Lab>(read: (lab: LabText, id: string) => Lab, folder = labsFolder()): Catalogue<Lab> {
 	const labs: Lab[] = [];
 	const invalid: InvalidLab[] = [];
@@ -138,17 +134,17 @@ export function readCatalogue<Lab>(read: (lab: LabText, id: string) => Lab, fold
 			invalid.push({ file, problem: withoutFile(error.message, file) });
 		}
 	}
-	return { labs, invalid: [...invalid, ...misplaced(folder)] };
+	return { labs, invalid: [...invalid, ...misplacedFiles(folder)] };
 }
 
-/** Every lab that comes with the program or was added to it, under the name that runs it. */
+/** Describes every lab in the labs folder, with its folder name as id. */
 export function describeLabs(folder?: string): Catalogue<LabDescription> {
 	return readCatalogue(({ text, fileName }, id) => ({ ...describeLab(text, fileName), id }), folder);
 }
 
-/** The guide of a lab in the program's folder, if that lab is the same to the letter. */
+/** The guide of an installed lab, if its text equals `text`; otherwise empty. */
 export function guideOfSame(lab: string, text: string, folder = labsFolder()): string {
 	if (!labIds(folder).includes(lab)) return "";
-	const own = readLab(lab, folder);
-	return own.text === text ? own.guide : "";
+	const installed = readLab(lab, folder);
+	return installed.text === text ? installed.guide : "";
 }

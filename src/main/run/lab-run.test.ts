@@ -8,14 +8,14 @@ import type { FromCluster, RunOutcome, RunTask } from "../simulation/cluster-pro
 import { LabRun } from "./lab-run.ts";
 import { newSession, type PreparedLab, plainTask, prepareLab } from "./options.ts";
 
-/** A run on its real thread, with all it tells, and a way to wait for it. */
-class Watched {
+/** Starts a run on a real thread, collects its messages and lets tests wait for them. */
+class RunObserver {
 	readonly told: FromCluster[] = [];
 	readonly verdicts: string[] = [];
 	readonly run: LabRun;
-	#waiting: { readonly is: (message: FromCluster) => boolean; readonly resolve: (message: FromCluster) => void }[] = [];
+	#waiters: { readonly is: (message: FromCluster) => boolean; readonly resolve: (message: FromCluster) => void }[] = [];
 
-	/** @param onVerdict called while there is no thread: the old one has gone, the new one has not begun */
+	/** @param onVerdict called during a watchdog restart, between the old thread's exit and the new one's start */
 	constructor(task: RunTask, onVerdict: (run: LabRun) => void = () => {}) {
 		this.run = new LabRun(task, {
 			onVerdict: (line) => {
@@ -24,9 +24,9 @@ class Watched {
 			},
 			onMessage: (message) => {
 				this.told.push(message);
-				const met = this.#waiting.filter(({ is }) => is(message));
-				this.#waiting = this.#waiting.filter((wait) => !met.includes(wait));
-				for (const { resolve } of met) resolve(message);
+				const matched = this.#waiters.filter(({ is }) => is(message));
+				this.#waiters = this.#waiters.filter((waiter) => !matched.includes(waiter));
+				for (const { resolve } of matched) resolve(message);
 			},
 		});
 	}
@@ -34,14 +34,14 @@ class Watched {
 	/** The next message of a kind. */
 	next<K extends FromCluster["kind"]>(kind: K): Promise<Extract<FromCluster, { readonly kind: K }>> {
 		return new Promise((resolve) => {
-			this.#waiting.push({ is: (message) => message.kind === kind, resolve: (message) => resolve(message as Extract<FromCluster, { readonly kind: K }>) });
+			this.#waiters.push({ is: (message) => message.kind === kind, resolve: (message) => resolve(message as Extract<FromCluster, { readonly kind: K }>) });
 		});
 	}
 }
 
 const inline = { name: "inline", watchdogMs: 500, heapMb: 256 } as const;
 
-function plainDigest({ plan }: PreparedLab, commands: RunOutcome["commands"], untilUs = plan.untilUs): string {
+function referenceDigest({ plan }: PreparedLab, commands: RunOutcome["commands"], untilUs = plan.untilUs): string {
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry), commands });
 	kernel.advance({ untilUs });
 	return kernel.log.digest();
@@ -52,78 +52,78 @@ describe("a run on its own thread", () => {
 	beforeAll(() => {
 		ping = prepareLab({ lab: "ping" }, registry);
 	});
-	const task = (over: Partial<RunTask> = {}): RunTask => ({ ...plainTask({ plan: ping.plan, seed: 1, executor: inline }), ...over });
+	const task = (overrides: Partial<RunTask> = {}): RunTask => ({ ...plainTask({ plan: ping.plan, seed: 1, executor: inline }), ...overrides });
 
-	test("is paused, looked into, given a command and let go, and repeats with that command", async () => {
-		const watched = new Watched(task({ startPaused: true }));
-		const paused = watched.next("paused");
-		watched.run.ask({ kind: "runUntil", untilUs: 2_500_000 });
+	test("can be paused, inspected, given a command and resumed, and the result is reproducible", async () => {
+		const observer = new RunObserver(task({ startPaused: true }));
+		const paused = observer.next("paused");
+		observer.run.ask({ kind: "runUntil", untilUs: 2_500_000 });
 		expect(await paused).toMatchObject({ virtualUs: 2_500_000, reason: "until" });
-		const inspected = watched.next("inspected");
-		watched.run.inspect(0);
+		const inspected = observer.next("inspected");
+		observer.run.inspect(0);
 		expect((await inspected).services).toMatchObject({ ping: { "server-1": { sent: 3, answered: 3 } } });
-		const taken = watched.next("commandTaken");
-		const id = watched.run.command("crash server-1");
+		const taken = observer.next("commandTaken");
+		const id = observer.run.command("crash server-1");
 		expect(await taken).toMatchObject({ id, command: { atUs: 2_500_000, line: "crash server-1", origin: "user" } });
-		watched.run.ask({ kind: "resume" });
-		const outcome = await watched.run.outcome;
+		observer.run.ask({ kind: "resume" });
+		const outcome = await observer.run.outcome;
 		expect(outcome.view.nodes[1]?.status).toBe("down");
-		expect(outcome.digest).toBe(plainDigest(ping, outcome.commands));
+		expect(outcome.digest).toBe(referenceDigest(ping, outcome.commands));
 	});
 
-	test("is stopped at once even while it waits", async () => {
-		const watched = new Watched(task({ speed: 0.01 }));
-		watched.run.ask({ kind: "stop" });
-		const outcome = await watched.run.outcome;
+	test("stops promptly even while waiting to keep its pace", async () => {
+		const observer = new RunObserver(task({ speed: 0.01 }));
+		observer.run.ask({ kind: "stop" });
+		const outcome = await observer.run.outcome;
 		expect(outcome.finished).toBe(false);
 		expect(outcome.virtualUs).toBeLessThan(1_000_000);
 	});
 
-	test("is forked without being disturbed: the fork repeats its past and goes another way", async () => {
-		const first = new Watched(task({ commands: [{ atUs: 1_000_000, line: "pause server-1", origin: "user" }] }));
+	test("a fork replays its parent's commands and then diverges", async () => {
+		const first = new RunObserver(task({ commands: [{ atUs: 1_000_000, line: "pause server-1", origin: "user" }] }));
 		const outcome = await first.run.outcome;
-		const fork = new Watched(first.run.forkTask(4_000_000, [{ atUs: 5_000_000, line: "resume server-1" }]));
+		const fork = new RunObserver(first.run.forkTask(4_000_000, [{ atUs: 5_000_000, line: "resume server-1" }]));
 		const forked = await fork.run.outcome;
 		expect(forked.commands.map(({ line }) => line)).toEqual(["pause server-1", "resume server-1"]);
-		expect(forked.digest).toBe(plainDigest(ping, forked.commands));
+		expect(forked.digest).toBe(referenceDigest(ping, forked.commands));
 		expect(forked.digest).not.toBe(outcome.digest);
 	});
 
-	test("fails with a sentence when what it is given is wrong", async () => {
-		const watched = new Watched(task({ plan: { ...ping.plan, checks: [{ id: "x", expression: "nonsense", shows: "" }] } }));
-		await expect(watched.run.outcome).rejects.toMatchObject({ code: "check-invalid" });
+	test("rejects with a typed error if the plan is invalid", async () => {
+		const observer = new RunObserver(task({ plan: { ...ping.plan, checks: [{ id: "x", expression: "nonsense", shows: "" }] } }));
+		await expect(observer.run.outcome).rejects.toMatchObject({ code: "check-invalid" });
 	});
 });
 
-describe("a run in which a node hangs on the thread that all share", () => {
+describe("a node that hangs under the inline executor", () => {
 	const folder = new Folder();
 	afterAll(() => folder.remove());
 
-	test("is repeated up to there and goes on; a command that was given meanwhile is not lost, and the file is whole", async () => {
+	test("the run is replayed and continues, keeping a command sent during the restart and a complete file", async () => {
 		const lab = prepareLab({ lab: "misbehaving", variant: "loops" }, registry);
 		const path = folder.file("hung.quorate");
 		const session = newSession({ plan: lab.plan, seed: 1, labText: lab.lab.text, detail: "full", executor: "inline", createdMs: 0 });
-		const watched = new Watched(
+		const observer = new RunObserver(
 			{ ...plainTask({ plan: lab.plan, seed: 1, executor: inline }), recording: { kind: "at-once", target: { kind: "create", path, session } } },
 			(run) => run.command("slow good 2x"),
 		);
-		const outcome = await watched.run.outcome;
-		expect(watched.verdicts).toEqual(["halt bad incarnation 1 step 2 hung"]);
+		const outcome = await observer.run.outcome;
+		expect(observer.verdicts).toEqual(["halt bad incarnation 1 step 2 hung"]);
 		expect(outcome.commands.map(({ line, origin }) => [line, origin])).toEqual([
 			["halt bad incarnation 1 step 2 hung", "watchdog"],
 			["slow good 2x", "user"],
 		]);
 		expect(outcome.commands[1]?.atUs).toBeGreaterThanOrEqual(3_000_000);
-		expect(outcome.digest).toBe(plainDigest(lab, outcome.commands));
+		expect(outcome.digest).toBe(referenceDigest(lab, outcome.commands));
 		const file = openSession(path);
 		expect(file.head()).toMatchObject({ eventCount: outcome.events, finished: true });
 		expect(file.branches).toHaveLength(1);
 		file.close();
 	});
 
-	test("goes on as the user had let it, although it was started paused", async () => {
+	test("the restarted run keeps the latest speed and play state, not the initial ones", async () => {
 		const { plan } = prepareLab({ lab: "misbehaving", variant: "loops" }, registry);
-		const { run } = new Watched({ ...plainTask({ plan, seed: 1, executor: inline }), startPaused: true, speed: 0.01 });
+		const { run } = new RunObserver({ ...plainTask({ plan, seed: 1, executor: inline }), startPaused: true, speed: 0.01 });
 		run.ask({ kind: "speed", speed: "max" });
 		run.ask({ kind: "resume" });
 		expect(await run.outcome).toMatchObject({ finished: true, virtualUs: plan.untilUs });

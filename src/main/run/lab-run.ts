@@ -1,11 +1,9 @@
 /**
- * One run as the main thread sees it: starts the cluster thread, passes on what is asked and told, and
- * watches over a cluster whose nodes share its thread. A handler there that never returns, or takes the
- * heap with it, takes the whole thread; so the thread is ended, the verdict is recorded as a command,
- * and a new thread repeats the run up to that handler and stops the node there instead.
- *
- * That is right because a run is a function of lab, seed and commands. Runs on the main thread and
- * never blocks it.
+ * The main thread's handle on a run: starts the cluster thread, relays requests and messages, and acts as watchdog for nodes that
+ * share that thread. Never blocks.
+ * A handler that hangs or exhausts the heap takes the whole thread down. The watchdog then terminates the thread, records a `halt`
+ * command, and starts a new thread that replays the run and halts the node at that handler. This is correct because a run is a
+ * function of lab, seed and commands.
  */
 import type { RecordedCommand } from "../../core/kernel.ts";
 import { formatCommand } from "../../shared/command-grammar.ts";
@@ -24,54 +22,54 @@ import type { HandlerPlace } from "../simulation/handler-progress.ts";
 import { type HandlerVerdict, watchInlineHandlers, watchLimits } from "../simulation/inline-watchdog.ts";
 import { ClusterClient, type ClusterDeath } from "../threads/cluster/cluster-client.ts";
 
-/** More nodes than this hang or die one after another only if something is wrong with all of them. */
-const verdictsMax = 16;
+/** More restarts than this indicate a problem common to all nodes. */
+const restartsMax = 16;
 
 export interface RunListener {
 	onStatus?(status: RunStatus): void;
 	onLines?(lines: readonly EventLine[], omitted: number): void;
-	/** The watchdog has stopped a node, and the run is repeated up to there. */
+	/** The watchdog halted a node and restarts the run. `line` is the `halt` command. */
 	onVerdict?(line: string): void;
 	onMessage?(message: FromCluster): void;
 }
 
 export class LabRun {
-	/** Rejects with a QuorateError when the run itself failed. */
+	/** Rejects with a QuorateError if the run fails. */
 	readonly outcome: Promise<RunOutcome>;
 	readonly #task: RunTask;
 	readonly #listener: RunListener;
 	readonly #commands: RecordedCommand[];
-	/** Asked and not yet answered: asked again of a thread that takes over. */
+	/** Unanswered requests, resent after a watchdog restart. */
 	readonly #pending = new Map<number, ToCluster>();
 	#settle: { resolve(outcome: RunOutcome): void; reject(error: Error): void } = { resolve: () => {}, reject: () => {} };
 	#client: ClusterClient;
-	#patrol: (() => void) | null = null;
-	#seenUs = 0;
-	/** How the user lets it go on: the latest request of each kind. A thread that takes over gets them, too. */
+	#stopWatchdog: (() => void) | null = null;
+	#reachedUs = 0;
+	/** Latest playback request of each kind, resent after a watchdog restart. */
 	readonly #control = new Map<string, ToCluster>();
-	#linesToIndex: number;
+	#nextLineIndex: number;
 	#recordedTo: { readonly path: string; readonly branch: number } | null = null;
-	#verdicts = 0;
-	#stopAsked = false;
-	#wishesTaken = false;
-	#settled = false;
-	#requests = 0;
+	#restarts = 0;
+	#isStopRequested = false;
+	#areForkCommandsTaken = false;
+	#hasSettled = false;
+	#lastRequestId = 0;
 
 	constructor(task: RunTask, listener: RunListener = {}) {
 		this.#task = task;
 		this.#listener = listener;
 		this.#commands = [...task.commands];
-		this.#linesToIndex = task.linesFromIndex;
+		this.#nextLineIndex = task.linesFromIndex;
 		this.outcome = new Promise((resolve, reject) => {
 			this.#settle = { resolve, reject };
 		});
-		this.outcome.then(this.#isSettled, this.#isSettled);
+		this.outcome.then(this.#markSettled, this.#markSettled);
 		this.#client = this.#start(task);
 	}
 
-	/** Asks something that has no answer of its own. */
+	/** Sends a request that has no reply. */
 	ask(request: Exclude<ToCluster, { readonly id: number }>): void {
-		if (request.kind === "stop") this.#stopAsked = true;
+		if (request.kind === "stop") this.#isStopRequested = true;
 		this.#rememberControl(request);
 		this.#client.send(request);
 	}
@@ -83,57 +81,58 @@ export class LabRun {
 		if (kind === "step") this.#control.set("move", { ...request, kind: "pause" });
 	}
 
-	/** A user's act; `onMessage` tells when it was taken, and when it takes effect. @returns its id */
+	/** Sends a user command. `onMessage` reports its acceptance and its result. @returns the request id */
 	command(line: string, atUs = 0): number {
-		const id = ++this.#requests;
+		const id = ++this.#lastRequestId;
 		const request: ToCluster = { kind: "command", id, line, atUs };
 		this.#pending.set(id, request);
 		this.#client.send(request);
 		return id;
 	}
 
-	/** @returns the id that the answer carries */
+	/** @returns the request id */
 	inspect(node: number): number {
-		const id = ++this.#requests;
+		const id = ++this.#lastRequestId;
 		this.#client.send({ kind: "inspect", id, node });
 		return id;
 	}
 
-	/** @param names indices into the plan's names @returns the id that the answer carries */
+	/**
+	 * Requests the latest published facts.
+	 * @param names indices into the plan's names
+	 * @returns the request id
+	 */
 	board(names: readonly number[]): number {
-		const id = ++this.#requests;
+		const id = ++this.#lastRequestId;
 		this.#client.send({ kind: "board", id, names });
 		return id;
 	}
 
-	/** Its file shall have another name. @returns the id that the answer carries */
+	/** Renames the session file. @returns the request id */
 	moveFile(path: string): number {
-		const id = ++this.#requests;
+		const id = ++this.#lastRequestId;
 		this.#client.send({ kind: "moveFile", id, path });
 		return id;
 	}
 
-	/** Asks to be told when its file has everything that has happened by then. @returns the id that the answer carries */
+	/** Requests a reply once all events so far are in the session file. @returns the request id */
 	untilInFile(): number {
-		const id = ++this.#requests;
+		const id = ++this.#lastRequestId;
 		const request: ToCluster = { kind: "untilInFile", id };
 		this.#pending.set(id, request);
 		this.#client.send(request);
 		return id;
 	}
 
-	/**
-	 * The task that repeats this run up to an instant and then goes its own way; starts nothing, and
-	 * leaves this run alone.
-	 */
-	forkTask(atUs: number, wishes: RunTask["wishes"] = []): RunTask {
+	/** Builds a task that replays this run up to `atUs` and then diverges. Starts nothing and does not affect this run. */
+	forkTask(atUs: number, forkCommands: RunTask["wishes"] = []): RunTask {
 		const commands = this.#commands.filter((command) => command.atUs < atUs);
-		return { ...this.#task, commands, fork: { atUs, expected: null }, wishes, recording: null, catchUpUs: 0, linesFromIndex: 0 };
+		return { ...this.#task, commands, fork: { atUs, expected: null }, wishes: forkCommands, recording: null, catchUpUs: 0, linesFromIndex: 0 };
 	}
 
-	/** Ends the run at once, wherever it is. What was committed is in the file. */
+	/** Terminates the run; only committed events remain in the file. */
 	async kill(): Promise<void> {
-		this.#endPatrol();
+		this.#cancelWatchdog();
 		await this.#client.terminate();
 	}
 
@@ -141,24 +140,25 @@ export class LabRun {
 		const client = new ClusterClient(
 			{ kind: "run", task },
 			{
-				onMessage: (message) => this.#hear(message),
-				onDeath: (death) => this.#bury(death),
+				onMessage: (message) => this.#handleMessage(message),
+				onDeath: (death) => this.#handleThreadDeath(death),
 			},
 		);
 		const { executor } = task;
-		if (sharesThreads(executor)) this.#patrol = watchInlineHandlers(client, watchLimits(executor), (place, verdict) => void this.#replace(place, verdict));
+		if (sharesThreads(executor))
+			this.#stopWatchdog = watchInlineHandlers(client, watchLimits(executor), (location, verdict) => void this.#restartWithHalt(location, verdict));
 		return client;
 	}
 
-	#hear(message: FromCluster): void {
+	#handleMessage(message: FromCluster): void {
 		this.#listener.onMessage?.(message);
 		switch (message.kind) {
 			case "status":
-				this.#seenUs = Math.max(this.#seenUs, message.status.virtualUs);
+				this.#reachedUs = Math.max(this.#reachedUs, message.status.virtualUs);
 				this.#listener.onStatus?.(message.status);
 				return;
 			case "lines":
-				this.#linesToIndex = Math.max(this.#linesToIndex, (message.lines.at(-1)?.index ?? -1) + 1);
+				this.#nextLineIndex = Math.max(this.#nextLineIndex, (message.lines.at(-1)?.index ?? -1) + 1);
 				this.#listener.onLines?.(message.lines, message.omitted);
 				return;
 			case "commandTaken":
@@ -170,7 +170,7 @@ export class LabRun {
 				this.#pending.delete(message.id);
 				return;
 			case "wishesTaken":
-				this.#wishesTaken = true;
+				this.#areForkCommandsTaken = true;
 				this.#commands.push(...message.commands);
 				return;
 			case "recording":
@@ -180,12 +180,12 @@ export class LabRun {
 				if (message.error === null && this.#recordedTo !== null) this.#recordedTo = { ...this.#recordedTo, path: message.path };
 				return;
 			case "ended":
-				this.#endPatrol();
+				this.#cancelWatchdog();
 				this.#settle.resolve(message.outcome);
 				return;
 			case "failed":
-				this.#endPatrol();
-				this.#settle.reject(withPlace(fromPlain(message.error), message));
+				this.#cancelWatchdog();
+				this.#settle.reject(withRunPosition(fromPlain(message.error), message));
 				return;
 			case "commandDone":
 			case "paused":
@@ -193,26 +193,26 @@ export class LabRun {
 			case "board":
 			case "verifyProgress":
 			case "verified":
-				return; // for the listener alone
+				return; // handled by the listener
 		}
 	}
 
-	#isSettled = (): void => {
-		this.#settled = true;
+	#markSettled = (): void => {
+		this.#hasSettled = true;
 	};
 
-	// --- the watchdog of nodes that share the cluster's thread
+	// --- watchdog for nodes that share the cluster thread
 
-	#endPatrol(): void {
-		this.#patrol?.();
-		this.#patrol = null;
+	#cancelWatchdog(): void {
+		this.#stopWatchdog?.();
+		this.#stopWatchdog = null;
 	}
 
-	#bury(death: ClusterDeath): void {
-		this.#endPatrol();
-		const place = this.#client.board.read();
-		if (death.reason === "outOfMemory" && place !== null) {
-			void this.#replace(place, "outOfMemory");
+	#handleThreadDeath(death: ClusterDeath): void {
+		this.#cancelWatchdog();
+		const location = this.#client.board.read();
+		if (death.reason === "outOfMemory" && location !== null) {
+			void this.#restartWithHalt(location, "outOfMemory");
 			return;
 		}
 		this.#settle.reject(
@@ -222,48 +222,48 @@ export class LabRun {
 		);
 	}
 
-	/** Ends the thread and lets another repeat the run, in which the node is stopped at that handler. */
-	async #replace(place: HandlerPlace, reason: HandlerVerdict): Promise<void> {
-		this.#endPatrol();
+	/** Terminates the thread and replays the run on a new one, with the node halted at the offending handler. */
+	async #restartWithHalt(location: HandlerPlace, reason: HandlerVerdict): Promise<void> {
+		this.#cancelWatchdog();
 		await this.#client.terminate();
-		if (this.#settled) return; // it came to an end after all
-		if (++this.#verdicts > verdictsMax) {
+		if (this.#hasSettled) return; // the run finished meanwhile
+		if (++this.#restarts > restartsMax) {
 			this.#settle.reject(
-				new QuorateError("internal", `${verdictsMax} nodes were stopped one after another (${reason})`, {
+				new QuorateError("internal", `${restartsMax} nodes were stopped one after another (${reason})`, {
 					advice: "Run with --executor threads, so that every node has its own thread and memory.",
 				}),
 			);
 			return;
 		}
-		const { node, incarnation, step, atUs } = place;
+		const { node, incarnation, step, atUs } = location;
 		const line = formatCommand({ kind: "halt", node, incarnation, step, reason }, this.#task.plan);
 		this.#commands.push({ atUs, line, origin: "watchdog" });
 		this.#listener.onVerdict?.(line);
 		this.#client = this.#start({
 			...this.#task,
 			commands: this.#commands,
-			wishes: this.#wishesTaken ? [] : this.#task.wishes,
+			wishes: this.#areForkCommandsTaken ? [] : this.#task.wishes,
 			fork: this.#recordedTo === null ? this.#task.fork : null,
-			catchUpUs: Math.max(this.#task.catchUpUs, this.#seenUs, atUs),
-			linesFromIndex: this.#linesToIndex,
+			catchUpUs: Math.max(this.#task.catchUpUs, this.#reachedUs, atUs),
+			linesFromIndex: this.#nextLineIndex,
 			recording: this.#continuedRecording(),
 		});
 		for (const request of [...this.#control.values(), ...this.#pending.values()]) this.#client.send(request);
-		if (this.#stopAsked) this.#client.send({ kind: "stop" });
+		if (this.#isStopRequested) this.#client.send({ kind: "stop" });
 	}
 
-	/** The file has the beginning already: it is compared, and continued. */
+	/** The file already has the start of the run, which the new thread verifies and then appends to. */
 	#continuedRecording(): RunTask["recording"] {
 		if (this.#recordedTo === null) return this.#task.recording;
 		return { kind: "at-once", target: { kind: "continue", ...this.#recordedTo } };
 	}
 }
 
-function withPlace(
+function withRunPosition(
 	error: QuorateError,
 	{ virtualUs, events, stack }: { readonly virtualUs: number; readonly events: number; readonly stack: string },
 ): QuorateError {
-	const placed = new QuorateError(error.code, error.message, error);
-	placed.stack = `${stack}\n    at ${virtualUs} us of the run, after ${events} events`;
-	return placed;
+	const annotated = new QuorateError(error.code, error.message, error);
+	annotated.stack = `${stack}\n    at ${virtualUs} us of the run, after ${events} events`;
+	return annotated;
 }

@@ -1,7 +1,4 @@
-/**
- * From what a user wishes for to the task of a run: defaults, limits and the header of the session.
- * Reads the lab; starts nothing. Shared by every host.
- */
+/** Turns user options into a run task and a session header, applying defaults and limits. Shared by all hosts; starts nothing. */
 import { randomInt } from "node:crypto";
 import { digestHeader, engineVersion } from "../../core/event-log.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
@@ -19,23 +16,23 @@ import { compile, type LabText, readLab } from "./lab-catalog.ts";
 import { serviceVersionsOf } from "./parts.ts";
 
 export const seedDefault = 1;
-/** Seeds drawn for a user are short enough to be read out in class. */
-const randomSeedBelow = 1_000_000_000;
+/** Random seeds are short enough to read out in class. */
+const randomSeedLimit = 1_000_000_000;
 const watchdogMsDefault = 5_000;
 const heapMbDefault: { readonly [name in ExecutorName]: number } = { threads: 64, inline: 512, groups: 512 };
 
-/** How the nodes are to be run, as far as somebody has decided it. The events do not depend on it. */
+/** Explicitly chosen executor options. They never affect the events. */
 export type ExecutorWishes = Partial<ExecutorOptions>;
 
-export function executorNamed(name: ExecutorName, wishes: ExecutorWishes = {}): ExecutorOptions {
-	return { watchdogMs: watchdogMsDefault, heapMb: heapMbDefault[name], ...wishes, name };
+export function executorNamed(name: ExecutorName, overrides: ExecutorWishes = {}): ExecutorOptions {
+	return { watchdogMs: watchdogMsDefault, heapMb: heapMbDefault[name], ...overrides, name };
 }
 
 /**
- * At full speed all nodes share one thread, which takes the least time. Each node has a thread of its own where a person
- * watches the run, and where programs may hang or use up the memory: then only their node is stopped, and the run goes on.
+ * At full speed all nodes share one thread, which is fastest. Paced runs, and services that may hang or exhaust memory, get a thread
+ * per node, so that only the offending node is stopped.
  */
-function usualExecutor(plan: Plan, speed: Speed): ExecutorName {
+function defaultExecutor(plan: Plan, speed: Speed): ExecutorName {
 	const needsThreads = plan.nodes.some(({ services }) => services.some(({ service }) => registry.get(service)?.needsOwnThread === true));
 	return speed === "max" && !needsThreads ? "inline" : "threads";
 }
@@ -43,12 +40,12 @@ function usualExecutor(plan: Plan, speed: Speed): ExecutorName {
 export interface LabOptions {
 	/** Id or path. */
 	readonly lab: string;
-	/** The lab itself, when it is kept with a session; then \`lab\` is for messages. */
+	/** Lab source to use instead of reading a file, such as the one saved in a session. `lab` then only appears in messages. */
 	readonly kept?: { readonly text: string; readonly guide: string } | undefined;
 	readonly variant?: string | undefined;
 	readonly parameters?: { readonly [name: string]: string } | undefined;
 	readonly untilUs?: number | undefined;
-	/** `6s crash web-3` */
+	/** Extra scenario commands, such as `6s crash web-3`. */
 	readonly story?: readonly string[] | undefined;
 	readonly exploreRaces?: boolean | undefined;
 }
@@ -57,7 +54,7 @@ export interface PreparedLab {
 	readonly lab: LabText;
 	readonly plan: Plan;
 	readonly description: LabDescription;
-	/** What the user should know before the run, in sentences. */
+	/** Warnings to show before the run. */
 	readonly remarks: readonly string[];
 }
 
@@ -67,16 +64,16 @@ export function prepareLab({ lab: name, kept, variant, parameters, untilUs, stor
 	return { lab, ...compile(lab, registry, { variant, parameters, untilUs, story, exploreRaces }) };
 }
 
-/** Reads `7` or `random`. @throws QuorateError `usage` */
+/** Parses `7` or `random`. @throws QuorateError `usage` */
 export function readSeed(text: string | undefined): number {
 	if (text === undefined) return seedDefault;
-	if (text === "random") return randomInt(1, randomSeedBelow);
+	if (text === "random") return randomInt(1, randomSeedLimit);
 	const seed = /^\d{1,16}$/.test(text) ? Number(text) : Number.NaN;
 	if (Number.isSafeInteger(seed)) return seed;
 	throw new QuorateError("usage", `"${text}" is not a seed; use a whole number from 0 to ${Number.MAX_SAFE_INTEGER}, or random`);
 }
 
-/** Reads `1x`, `0.5x`, `10` or `max`. @throws QuorateError `usage` */
+/** Parses `1x`, `0.5x`, `10` or `max`. @throws QuorateError `usage` */
 export function readSpeed(text: string): Speed {
 	if (text === "max") return "max";
 	const speed = /^\d+(\.\d+)?x?$/.test(tidyQuantity(text)) ? Number.parseFloat(text) : Number.NaN;
@@ -87,17 +84,17 @@ export function readSpeed(text: string): Speed {
 export interface TaskOptions {
 	readonly plan: Plan;
 	readonly seed: number;
-	/** What is left out is decided by the lab and the speed. */
+	/** Missing options are derived from the lab and the speed. */
 	readonly executor?: ExecutorWishes;
 	readonly speed?: Speed;
 }
 
-/** A task with nothing out of the ordinary; callers lay over it what they want otherwise. */
+/** A task with default settings, for callers to override. */
 export function plainTask({ plan, seed, executor = {}, speed = "max" }: TaskOptions): RunTask {
 	return {
 		plan,
 		seed,
-		executor: executorNamed(executor.name ?? usualExecutor(plan, speed), executor),
+		executor: executorNamed(executor.name ?? defaultExecutor(plan, speed), executor),
 		commands: [],
 		untilUs: plan.untilUs,
 		speed,
@@ -117,13 +114,13 @@ export interface SessionOptions {
 	readonly plan: Plan;
 	readonly seed: number;
 	readonly labText: string;
-	/** The lab's guide (Markdown), to be kept with the run. */
+	/** The lab's guide (Markdown), stored in the session. */
 	readonly guide?: string | undefined;
 	/** The lesson that the run was forked from. */
 	readonly lessonTitle?: string | undefined;
 	readonly detail: SessionDetail;
 	readonly executor: ExecutorName;
-	/** Wall time, milliseconds since 1970. */
+	/** Unix time. */
 	readonly createdMs: number;
 }
 

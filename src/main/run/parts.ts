@@ -1,6 +1,6 @@
 /**
- * Versions of the parts of the program, the kernel and the services: which of them a run uses, and which have changed since
- * a session was made. Events of a part that has not changed come out the same when it is run again.
+ * Versions of the "parts" (kernel and services) that a run uses, and which have changed since a session was recorded. An unchanged
+ * part reproduces its events.
  */
 import { engineVersion } from "../../core/event-log.ts";
 import { kernelDiffers } from "../../core/kernel-changes.ts";
@@ -14,8 +14,9 @@ export const kernelPart = "kernel";
 export interface ChangedPart {
 	/** `kernel`, or the name of a service. */
 	readonly part: string;
+	/** Version stored in the session. */
 	readonly recorded: number;
-	/** 0: this program does not have it. */
+	/** Current version; 0 if the part no longer exists. */
 	readonly present: number;
 }
 
@@ -24,10 +25,10 @@ export function serviceVersionsOf({ nodes }: Plan, registry: ServiceRegistry): S
 	return Object.fromEntries([...services].sort().map((service) => [service, registry.get(service)?.version ?? 0]));
 }
 
-type Recorded = Pick<Session, "header" | "plan" | "branches" | "commands">;
+type RecordedSession = Pick<Session, "header" | "plan" | "branches" | "commands">;
 
-/** The kernel first, then services by name; empty when the run can be repeated as it was. */
-export function changedParts(session: Recorded, registry: ServiceRegistry): readonly ChangedPart[] {
+/** The kernel first, then services by name. Empty if the run can be reproduced exactly. */
+export function changedParts(session: RecordedSession, registry: ServiceRegistry): readonly ChangedPart[] {
 	const { header, plan, branches } = session;
 	const recorded = new Map(Object.entries(header.serviceVersions));
 	const services = Object.entries(serviceVersionsOf(plan, registry))
@@ -38,7 +39,7 @@ export function changedParts(session: Recorded, registry: ServiceRegistry): read
 	return kernelDiffers(header.engineVersion, { plan, lines }) ? [kernel, ...services] : services;
 }
 
-/** The changed parts as messages name them, including a newer lab format. */
+/** Names of the changed parts for messages, including a newer lab format. */
 export function changedPartNames(session: Session, registry: ServiceRegistry): readonly string[] {
 	const names = changedParts(session, registry).map(({ part }) => (part === kernelPart ? "the simulator" : `the service ${part}`));
 	return session.laterFields.length > 0 ? [...names, "the lab format"] : names;

@@ -1,9 +1,9 @@
-/** Where the program lies, and which version it is. */
+/** Quorate's installation folder and version. */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 
-/** The folder of the program: a few above the running code. */
+/** Found by searching upwards from this module. */
 export function programFolder(): string {
 	for (let folder = import.meta.dirname; ; folder = dirname(folder)) {
 		if (existsSync(join(folder, "package.json")) && existsSync(join(folder, "resources"))) return folder;

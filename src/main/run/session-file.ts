@@ -1,16 +1,16 @@
-/** Where a new session may be saved. */
+/** Validates the path of a new session file. */
 import { existsSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
 import { checkedPath } from "../session-store/path.ts";
 
 /**
- * Looks before anything starts whether a new session can be made there; the writer looks again.
+ * Fails early if a session cannot be created at the path; the writer checks again.
  * @throws QuorateError `session-exists`, `session-not-found` (no such folder), `usage`
  */
-export function requireRoom(given: string): void {
-	const path = checkedPath(given);
+export function requireRoom(givenPath: string): void {
+	const path = checkedPath(givenPath);
 	if (!existsSync(path)) return;
-	throw new QuorateError("session-exists", `${given} already exists`, {
+	throw new QuorateError("session-exists", `${givenPath} already exists`, {
 		kept: "The file was not changed.",
 		advice: "Use another name, or --force to replace it.",
 	});

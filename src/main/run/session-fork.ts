@@ -1,6 +1,6 @@
 /**
- * Going on from the past of a session: which run to repeat, up to where, and what is new. The old
- * future stays in the file.
+ * Builds the task for a new branch of a saved session: replay up to the fork time, then apply new commands. The parent branch stays
+ * in the file.
  */
 import { hash } from "node:crypto";
 import { basename } from "node:path";
@@ -22,17 +22,17 @@ export interface BranchOptions {
 	readonly path: string;
 	readonly branch: number;
 	readonly atUs: number;
-	/** The session's own end when left out. */
+	/** Default: the end of the session. */
 	readonly untilUs?: number | undefined;
-	/** `8s restart web-3` */
+	/** Commands of the new branch, such as `8s restart web-3`. */
 	readonly story: readonly string[];
-	/** A file of its own; null: a new branch of the session. */
+	/** Records into a separate file; null adds a branch to the session. */
 	readonly save: { readonly path: string; readonly detail: SessionDetail; readonly createdMs: number; readonly replaces?: boolean } | null;
 	readonly executor: ExecutorWishes;
 	readonly speed: Speed;
 }
 
-/** Inspecting a node's past prepares a branch each time, which must not repeat the whole run. */
+/** Caches successful checks: every inspection of a node's past prepares a branch, and must not re-run the whole session. */
 const reproducible = new LRUCache<string, true>({ max: 100 });
 
 /** Re-runs the branch if another version recorded it. @throws QuorateError `session-outdated` if its events differ now */
@@ -52,17 +52,17 @@ export async function requireReproducible(session: Session, branch: number): Pro
 	reproducible.set(key, true);
 }
 
-export async function prepareFork(wishes: BranchOptions): Promise<RunTask> {
-	const session = openSession(wishes.path);
+export async function prepareFork(options: BranchOptions): Promise<RunTask> {
+	const session = openSession(options.path);
 	try {
-		await requireReproducible(session, wishes.branch);
-		return forkOf(session, wishes);
+		await requireReproducible(session, options.branch);
+		return buildForkTask(session, options);
 	} finally {
 		session.close();
 	}
 }
 
-function forkOf(session: Session, { path, branch, atUs, untilUs, story, save, executor, speed }: BranchOptions): RunTask {
+function buildForkTask(session: Session, { path, branch, atUs, untilUs, story, save, executor, speed }: BranchOptions): RunTask {
 	const { plan, header, labText } = session;
 	const head = session.head(branch);
 	if (atUs < 0 || atUs > head.untilUs) {
@@ -70,8 +70,8 @@ function forkOf(session: Session, { path, branch, atUs, untilUs, story, save, ex
 	}
 	const endUs = untilUs ?? Math.max(plan.untilUs, head.untilUs);
 	if (endUs <= atUs) throw new QuorateError("usage", `A branch from ${formatDurationUs(atUs)} is not possible: the run ends at ${formatDurationUs(endUs)}`);
-	const wished = story.map((line) => parseScheduled(line, plan));
-	const early = wished.find((command) => command.atUs < atUs);
+	const forkCommands = story.map((line) => parseScheduled(line, plan));
+	const early = forkCommands.find((command) => command.atUs < atUs);
 	if (early !== undefined)
 		throw new QuorateError("usage", `"${early.line}" at ${formatDurationUs(early.atUs)} is earlier than the new branch at ${formatDurationUs(atUs)}`);
 	const { seed } = header;
@@ -81,7 +81,7 @@ function forkOf(session: Session, { path, branch, atUs, untilUs, story, save, ex
 		commands: givenCommands(session, branch).filter((command) => command.atUs < atUs),
 		untilUs: endUs,
 		fork: { atUs, expected: lastBlockBefore(session, branch, atUs) },
-		wishes: wished,
+		wishes: forkCommands,
 		recording:
 			save === null
 				? { kind: "from-fork", path, parent: branch, name: "" }

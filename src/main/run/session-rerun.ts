@@ -25,7 +25,7 @@ export function prepareRerun(path: string, branch: number): Rerun {
 		const { labText, header } = session;
 		// The saved plan lists the message and timer names of the old services, so the lab is compiled again.
 		const plan = compiledText(labText, setupOf(session.plan, labText));
-		// Watchdog verdicts refer to handlers of the old run.
+		// The watchdog's commands refer to handlers of the old run.
 		const commands = givenCommands(session, branch).filter(({ origin }) => origin === "user");
 		const { untilUs: reachedUs, finished } = session.head(branch);
 		const untilUs = finished ? reachedUs : Math.max(plan.untilUs, reachedUs);

@@ -3,7 +3,7 @@ import { readFileSync, statSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
 import { checkFileSize, decodeText, type TextFileOptions } from "../../shared/text-decoding.ts";
 
-/** @throws QuorateError `lab-invalid` when it is too large or no text, `lab-not-found` when it cannot be read */
+/** @throws QuorateError `lab-invalid` if the file is too large or not text, `lab-not-found` if it is unreadable */
 export function readTextFile(path: string, { fileName, bytesMax }: TextFileOptions): string {
 	const bytes = readBytes(path, { fileName, bytesMax });
 	return decodeText(bytes, fileName);

@@ -1,8 +1,7 @@
 /**
- * Verifies a session: re-executes every branch and, where it goes another way, names the first event
- * that differs as far as the file's detail tells. If changed services give other events, their nodes do what the file says,
- * and all others run again (core/playback-executor.ts). The file is read here, on the main thread; the
- * re-execution has a thread of its own.
+ * Verifies a session: re-executes a branch and finds the first differing event, as precisely as the file's detail level allows. If
+ * changed services produce other events, their nodes are played back from the file and only the rest are re-executed
+ * (core/playback-executor.ts). The file is read on the calling thread; the re-execution has its own.
  */
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { isPlayed, type PlayedNodes } from "../../core/playback-executor.ts";
@@ -20,11 +19,11 @@ import { ClusterClient } from "../threads/cluster/cluster-client.ts";
 import { givenCommands } from "./given-commands.ts";
 import { changedParts, kernelPart } from "./parts.ts";
 
-/** What the file and the re-execution each have at an index; null: nothing. */
+/** A mismatch between the file (`recorded`) and the re-execution (`repeated`). Null means no event. */
 export interface EventDifference {
 	/** The first event known to differ. */
 	readonly index: number;
-	/** True when it is the first; false when events before it, which the file does not hold, may differ too. */
+	/** False if earlier events, which the file does not store, may differ too. */
 	readonly exact: boolean;
 	/** The earliest event that can differ. */
 	readonly fromIndex: number;
@@ -32,17 +31,17 @@ export interface EventDifference {
 	readonly repeated: string | null;
 }
 
-/** Why nothing of a run can be run again. The file itself is as it was written: that was checked when it was opened. */
+/** Why a run cannot be re-executed at all. The file's integrity was checked when it was opened. */
 export type Obstacle =
-	/** The kernel has changed, which takes part in everything. */
+	/** The kernel has changed, which affects every event. */
 	| "kernel"
 	/** Every node uses a service that has changed. */
 	| "services"
-	/** A service has changed, and without every event its nodes cannot be left out. */
+	/** A service has changed, and playing back its nodes needs detail `full`. */
 	| "detail"
-	/** The same, and there are too many events to leave them out. */
+	/** A service has changed, and its nodes have too many events to play back. */
 	| "size"
-	/** The run was made by a later version of the program, which knows more of labs. */
+	/** The session comes from a newer version, with unknown lab features. */
 	| "later";
 
 export const obstacleWords: { readonly [obstacle in Obstacle]: string } = {
@@ -55,29 +54,28 @@ export const obstacleWords: { readonly [obstacle in Obstacle]: string } = {
 
 export type BranchVerdict =
 	| { readonly kind: "same"; readonly branch: number; readonly events: number; readonly digest: string }
-	/** Nodes whose services have changed were left out; with them every event is the same. */
+	/** The nodes in `leftOut` were played back because their services have changed; all events match. */
 	| { readonly kind: "partly"; readonly branch: number; readonly events: number; readonly digest: string; readonly leftOut: readonly string[] }
 	| { readonly kind: "notRun"; readonly branch: number; readonly events: number; readonly obstacle: Obstacle }
-	/** There is nothing to verify. */
 	| { readonly kind: "empty"; readonly branch: number }
 	| { readonly kind: "differs"; readonly branch: number; readonly difference: EventDifference }
-	/** Every event is the same, and checks do not come to the recorded results. */
+	/** All events match, but the checks in `ids` have different results. */
 	| { readonly kind: "verdicts"; readonly branch: number; readonly ids: readonly string[] };
 
-/** `nothing`: not one event was run again. */
+/** `nothing`: no event was re-executed. */
 export type VerifyResult = "same" | "partly" | "nothing" | "differs";
 
-/** Of all branches of a session. */
-export function resultOfAll(verdicts: readonly BranchVerdict[]): VerifyResult {
-	if (verdicts.some(({ kind }) => kind === "differs" || kind === "verdicts")) return "differs";
-	if (verdicts.every(({ kind }) => kind === "same")) return "same";
-	return verdicts.some(({ kind }) => kind === "same" || kind === "partly") ? "partly" : "nothing";
+/** Combines the results of all branches of a session. */
+export function resultOfAll(results: readonly BranchVerdict[]): VerifyResult {
+	if (results.some(({ kind }) => kind === "differs" || kind === "verdicts")) return "differs";
+	if (results.every(({ kind }) => kind === "same")) return "same";
+	return results.some(({ kind }) => kind === "same" || kind === "partly") ? "partly" : "nothing";
 }
 
-/** What can be run again of a session: everything, all but some nodes, or nothing. */
-type Extent = { readonly leftOut: readonly number[] } | { readonly obstacle: Obstacle };
+/** How much can be re-executed: all nodes except `leftOut`, or nothing. */
+type Coverage = { readonly leftOut: readonly number[] } | { readonly obstacle: Obstacle };
 
-function extentOf(session: Session, registry: ServiceRegistry): Extent {
+function coverageOf(session: Session, registry: ServiceRegistry): Coverage {
 	const { plan, header, laterFields } = session;
 	const changed = new Set(changedParts(session, registry).map(({ part }) => part));
 	if (laterFields.length > 0) return { obstacle: "later" };
@@ -87,8 +85,8 @@ function extentOf(session: Session, registry: ServiceRegistry): Extent {
 	return leftOut.length > 0 && header.detail !== "full" ? { obstacle: "detail" } : { leftOut };
 }
 
-/** @throws QuorateError `session-unsupported` when a service that has not changed does not accept its options */
-function requireOptions({ path, plan }: Session, registry: ServiceRegistry, leftOut: readonly number[]): void {
+/** @throws QuorateError `session-unsupported` if an unchanged service rejects its options */
+function requireValidOptions({ path, plan }: Session, registry: ServiceRegistry, leftOut: readonly number[]): void {
 	for (const { service, config } of plan.nodes.filter((_, node) => !leftOut.includes(node)).flatMap(({ services }) => services)) {
 		try {
 			registry.get(service)?.configure(config);
@@ -100,28 +98,28 @@ function requireOptions({ path, plan }: Session, registry: ServiceRegistry, left
 	}
 }
 
-/** Records that are left out of the re-execution are held in memory. */
-const playedWordsMax = 100_000_000;
+/** Limits the memory for played-back records. */
+const playbackWordsMax = 100_000_000;
 
-/** What nodes did in a branch. @returns undefined when it is too much to be held */
-function playedNodes(session: Session, branch: number, nodes: readonly number[]): PlayedNodes | undefined {
-	const isLeftOut = new Set(nodes);
+/** Collects the records of `nodes` for playback. @returns undefined if they exceed `playbackWordsMax` */
+function collectPlayback(session: Session, branch: number, nodes: readonly number[]): PlayedNodes | undefined {
+	const playbackNodes = new Set(nodes);
 	const records: Int32Array[] = [];
 	let buffer = new RecordBuffer();
 	let total = 0;
-	const keep = (): void => {
+	const flushBuffer = (): void => {
 		records.push(buffer.words.slice(0, buffer.length));
 		buffer = new RecordBuffer();
 	};
 	for (const { words, start } of session.events({ branch })) {
-		if (!isLeftOut.has(words[start + recordNodeWord] as number) || !isPlayed(words, start)) continue;
+		if (!playbackNodes.has(words[start + recordNodeWord] as number) || !isPlayed(words, start)) continue;
 		const length = words[start + recordLengthWord] as number;
 		total += length;
-		if (total > playedWordsMax) return undefined;
+		if (total > playbackWordsMax) return undefined;
 		buffer.append(words, start, length);
-		if (buffer.length > 1_000_000) keep();
+		if (buffer.length > 1_000_000) flushBuffer();
 	}
-	keep();
+	flushBuffer();
 	return { nodes, records };
 }
 
@@ -169,18 +167,18 @@ export async function tryReproduce(session: Session, branch: number, options: Ve
 	}
 }
 
-/** @throws QuorateError when the re-execution itself fails */
+/** @throws QuorateError if the re-execution fails */
 export async function verifyBranch(session: Session, branch: number, options: VerifyOptions): Promise<BranchVerdict> {
 	const { eventCount, finished, verdicts } = session.head(branch);
 	if (eventCount === 0) return { kind: "empty", branch };
 	const match = changedParts(session, options.registry).length > 0 ? await tryReproduce(session, branch, options) : null;
 	if (match !== null && (!finished || differingResults(verdicts, match.verdicts).length === 0))
 		return { kind: "same", branch, events: match.events, digest: match.digest };
-	const extent = extentOf(session, options.registry);
-	if ("obstacle" in extent) return { kind: "notRun", branch, events: eventCount, obstacle: extent.obstacle };
-	const { leftOut } = extent;
-	requireOptions(session, options.registry, leftOut);
-	const played = leftOut.length === 0 ? undefined : playedNodes(session, branch, leftOut);
+	const coverage = coverageOf(session, options.registry);
+	if ("obstacle" in coverage) return { kind: "notRun", branch, events: eventCount, obstacle: coverage.obstacle };
+	const { leftOut } = coverage;
+	requireValidOptions(session, options.registry, leftOut);
+	const played = leftOut.length === 0 ? undefined : collectPlayback(session, branch, leftOut);
 	if (leftOut.length > 0 && played === undefined) return { kind: "notRun", branch, events: eventCount, obstacle: "size" };
 	const verification = await reexecute({ ...recordedRun(session, branch), played }, options);
 	switch (verification.kind) {
@@ -190,7 +188,7 @@ export async function verifyBranch(session: Session, branch: number, options: Ve
 			return { kind: "differs", branch, difference: lengthDifference(session, branch, verification) };
 		case "same": {
 			const { events, digest } = verification;
-			// A service judges its invariants itself, and one that has changed may judge otherwise.
+			// Check results are not compared: a changed service may evaluate its invariants differently.
 			if (played !== undefined) return { kind: "partly", branch, events, digest, leftOut: leftOut.map((node) => session.plan.nodes[node]?.name ?? "") };
 			const ids = finished ? differingResults(verdicts, verification.verdicts) : [];
 			return ids.length > 0 ? { kind: "verdicts", branch, ids } : { kind: "same", branch, events, digest };
@@ -200,9 +198,9 @@ export async function verifyBranch(session: Session, branch: number, options: Ve
 
 function reexecute(recorded: RecordedRun, { executor, onProgress }: VerifyOptions): Promise<Verification> {
 	return new Promise((resolve, reject) => {
-		let endWatch = (): void => {};
+		let stopWatchdog = (): void => {};
 		const end = (settle: () => void): void => {
-			endWatch();
+			stopWatchdog();
 			settle();
 		};
 		const client = new ClusterClient(
@@ -214,46 +212,46 @@ function reexecute(recorded: RecordedRun, { executor, onProgress }: VerifyOption
 					else if (message.kind === "failed") end(() => reject(fromPlain(message.error)));
 				},
 				onDeath(death) {
-					const why = death.reason === "outOfMemory" ? "ran out of memory" : `failed: ${death.error.message}`;
-					end(() => reject(new QuorateError("verify-differs", `the repeated run ${why}, but the saved run did not`)));
+					const reason = death.reason === "outOfMemory" ? "ran out of memory" : `failed: ${death.error.message}`;
+					end(() => reject(new QuorateError("verify-differs", `the repeated run ${reason}, but the saved run did not`)));
 				},
 			},
 		);
 		if (!sharesThreads(executor)) return;
-		endWatch = watchInlineHandlers(client, watchLimits(executor), ({ node, step, atUs }, verdict) => {
+		stopWatchdog = watchInlineHandlers(client, watchLimits(executor), ({ node, step, atUs }, verdict) => {
 			const name = recorded.plan.nodes[node]?.name ?? `node ${node}`;
-			const what = verdict === "hung" ? "does not respond" : "uses too much memory";
+			const symptom = verdict === "hung" ? "does not respond" : "uses too much memory";
 			const error = new QuorateError(
 				"verify-differs",
-				`the repeated run ${what} at ${formatInstant(atUs)}, in handler ${step} of ${name}, but the saved run did not`,
+				`the repeated run ${symptom} at ${formatInstant(atUs)}, in handler ${step} of ${name}, but the saved run did not`,
 			);
 			void client.terminate().then(() => reject(error));
 		});
 	});
 }
 
-// --- naming the event
+// --- locating the first difference
 
-interface Record {
+interface RecordSlice {
 	readonly words: Int32Array;
 	readonly start: number;
 	readonly length: number;
 }
 
-function textOf(record: Record | undefined, plan: Plan): string | null {
+function describeRecord(record: RecordSlice | undefined, plan: Plan): string | null {
 	if (record === undefined) return null;
 	const event = decodeRecord(record.words, record.start);
 	return typeof event === "string" ? event : `${formatInstant(event.atUs)}  ${eventText(event, plan)}`;
 }
 
-function isSame(a: Record, b: Record): boolean {
+function areRecordsEqual(a: RecordSlice, b: RecordSlice): boolean {
 	if (a.length !== b.length) return false;
 	for (let i = 0; i < a.length; i++) if (a.words[a.start + i] !== b.words[b.start + i]) return false;
 	return true;
 }
 
-function recordsIn(words: Int32Array): Record[] {
-	const records: Record[] = [];
+function splitRecords(words: Int32Array): RecordSlice[] {
+	const records: RecordSlice[] = [];
 	for (let start = 0; start < words.length; ) {
 		const length = words[start + recordLengthWord] as number;
 		records.push({ words, start, length });
@@ -264,18 +262,24 @@ function recordsIn(words: Int32Array): Record[] {
 
 function firstDifference(session: Session, branch: number, { firstIndex, eventCount, words }: Verification & { readonly kind: "differs" }): EventDifference {
 	const { plan } = session;
-	const repeated = recordsIn(words);
+	const repeated = splitRecords(words);
 	const toIndex = firstIndex + eventCount - 1;
-	let sameUntil = firstIndex;
+	let firstUnmatchedIndex = firstIndex;
 	for (const { index, words: stored, start } of session.events({ branch, fromIndex: firstIndex, toIndex })) {
-		const recorded: Record = { words: stored, start, length: stored[start + recordLengthWord] as number };
+		const recorded: RecordSlice = { words: stored, start, length: stored[start + recordLengthWord] as number };
 		const other = repeated[index - firstIndex];
-		if (other === undefined || !isSame(recorded, other)) {
-			return { index, exact: index === sameUntil, fromIndex: sameUntil, recorded: textOf(recorded, plan), repeated: textOf(other, plan) };
+		if (other === undefined || !areRecordsEqual(recorded, other)) {
+			return {
+				index,
+				exact: index === firstUnmatchedIndex,
+				fromIndex: firstUnmatchedIndex,
+				recorded: describeRecord(recorded, plan),
+				repeated: describeRecord(other, plan),
+			};
 		}
-		sameUntil = index + 1;
+		firstUnmatchedIndex = index + 1;
 	}
-	return { index: toIndex, exact: false, fromIndex: sameUntil, recorded: null, repeated: null };
+	return { index: toIndex, exact: false, fromIndex: firstUnmatchedIndex, recorded: null, repeated: null };
 }
 
 function lengthDifference(session: Session, branch: number, verification: Verification & { readonly kind: "otherLength" }): EventDifference {
@@ -287,7 +291,7 @@ function lengthDifference(session: Session, branch: number, verification: Verifi
 			index,
 			exact: true,
 			fromIndex: index,
-			recorded: textOf({ words, start, length: words[start + recordLengthWord] as number }, session.plan),
+			recorded: describeRecord({ words, start, length: words[start + recordLengthWord] as number }, session.plan),
 			repeated: null,
 		};
 	}

@@ -2,59 +2,59 @@ import type { IncomingMessage } from "node:http";
 import { describe, expect, test } from "vitest";
 import { Access } from "./access.ts";
 
-/** As much of a browser as keeps the cookies of one host and sends them to each of its ports. */
+/** Minimal browser cookie store for one host name, shared by all its ports. */
 class CookieJar {
-	readonly #kept = new Map<string, string>();
+	readonly #cookies = new Map<string, string>();
 
 	get size(): number {
-		return this.#kept.size;
+		return this.#cookies.size;
 	}
 
 	request(headers: IncomingMessage["headers"] = {}): IncomingMessage {
-		const cookie = [...this.#kept].map(([name, value]) => `${name}=${value}`).join("; ");
+		const cookie = [...this.#cookies].map(([name, value]) => `${name}=${value}`).join("; ");
 		return { headers: { ...headers, ...(cookie === "" ? {} : { cookie }) } } as IncomingMessage;
 	}
 
 	take(setCookies: readonly string[] | null): void {
 		for (const line of setCookies ?? []) {
-			const [, name = "", value = "", rest = ""] = /^([^=]+)=([^;]*)(.*)$/.exec(line) ?? [];
-			if (/Max-Age=0/.test(rest)) this.#kept.delete(name);
-			else this.#kept.set(name, value);
+			const [, name = "", value = "", attributes = ""] = /^([^=]+)=([^;]*)(.*)$/.exec(line) ?? [];
+			if (/Max-Age=0/.test(attributes)) this.#cookies.delete(name);
+			else this.#cookies.set(name, value);
 		}
 	}
 }
 
-const first = 40_000;
+const firstPort = 40_000;
 const accessAt = (port: number): Access => new Access([`127.0.0.1:${port}`], port, () => port);
 
-describe("the cookies of many starts", () => {
-	test("stay few, and each of the latest starts still knows its browser", () => {
+describe("session cookies", () => {
+	test("stay bounded over many server starts, and the latest 16 remain valid", () => {
 		const jar = new CookieJar();
 		jar.take(["username-8888=another program's; Path=/"]);
-		const starts = Array.from({ length: 300 }, (_, i) => accessAt(first + i));
-		for (const access of starts) {
+		const servers = Array.from({ length: 300 }, (_, i) => accessAt(firstPort + i));
+		for (const access of servers) {
 			jar.take(access.exchange(access.token, jar.request()));
 			expect(access.isKnown(jar.request())).toBe(true);
 			expect(jar.size).toBeLessThanOrEqual(17);
 		}
-		expect(starts.slice(-16).every((access) => access.isKnown(jar.request()))).toBe(true);
+		expect(servers.slice(-16).every((access) => access.isKnown(jar.request()))).toBe(true);
 		expect(jar.request().headers.cookie).toContain("username-8888=");
 	});
 
-	test("of an earlier release, however many, keep nobody out and go first", () => {
+	test("in the old format without a timestamp are evicted first and do not block login", () => {
 		const jar = new CookieJar();
 		jar.take(Array.from({ length: 170 }, (_, i) => `quorate-${i + 1}=${"x".repeat(43)}; Path=/`));
-		const access = accessAt(first);
+		const access = accessAt(firstPort);
 		jar.take(access.exchange(access.token, jar.request()));
 		expect(access.isKnown(jar.request())).toBe(true);
 		expect(jar.size).toBe(16);
 	});
 
-	test("of two browsers of one host are both known, and of one port no other", () => {
-		const access = accessAt(first);
+	test("authenticate two browsers with one server, but not with a later server on the same port", () => {
+		const access = accessAt(firstPort);
 		const jars = [new CookieJar(), new CookieJar()];
 		for (const jar of jars) jar.take(access.exchange(access.token, jar.request()));
 		expect(jars.map((jar) => access.isKnown(jar.request()))).toEqual([true, true]);
-		expect(accessAt(first).isKnown(jars[0]?.request() as IncomingMessage)).toBe(false);
+		expect(accessAt(firstPort).isKnown(jars[0]?.request() as IncomingMessage)).toBe(false);
 	});
 });

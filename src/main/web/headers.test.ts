@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { pageHeaders, safeHeaders } from "./headers.ts";
 
-/** A policy as its directives: what each one lets in. */
-function directivesOf(policy: string | undefined): { readonly [name: string]: string } {
+/** Parses a Content Security Policy into its directives. */
+function parseDirectives(policy: string | undefined): { readonly [name: string]: string } {
 	const parts = (policy ?? "").split("; ").map((part) => part.split(" "));
 	return Object.fromEntries(parts.map(([name = "", ...sources]) => [name, sources.join(" ")]));
 }
 
-/** Whole, so that one more source, or one directive less, does not go unseen. */
-const closed = {
+/** Compared in full, so that an added source or a missing directive fails the test. */
+const baseDirectives = {
 	"default-src": "'none'",
 	"script-src": "'self'",
 	"style-src": "'self'",
@@ -19,10 +19,10 @@ const closed = {
 	"frame-ancestors": "'none'",
 };
 
-describe("the policy of the page", () => {
-	test("in a browser lets in its own files and its own socket, and nobody holds it in a frame", () => {
+describe("Content Security Policy", () => {
+	test("in a browser allows only the page's own files and socket, and forbids framing", () => {
 		const headers = safeHeaders("127.0.0.1:8080");
-		expect(directivesOf(headers["Content-Security-Policy"])).toEqual({ ...closed, "connect-src": "'self' ws://127.0.0.1:8080" });
+		expect(parseDirectives(headers["Content-Security-Policy"])).toEqual({ ...baseDirectives, "connect-src": "'self' ws://127.0.0.1:8080" });
 		expect(headers).toMatchObject({
 			"Cross-Origin-Opener-Policy": "same-origin",
 			"Cross-Origin-Embedder-Policy": "require-corp",
@@ -31,10 +31,10 @@ describe("the policy of the page", () => {
 			"X-Content-Type-Options": "nosniff",
 			"X-Frame-Options": "DENY",
 		});
-		for (const power of ["camera", "microphone", "geolocation", "usb", "serial"]) expect(headers["Permissions-Policy"]).toContain(`${power}=()`);
+		for (const feature of ["camera", "microphone", "geolocation", "usb", "serial"]) expect(headers["Permissions-Policy"]).toContain(`${feature}=()`);
 	});
 
-	test("in the desktop application lets in its own files, and no socket to anybody", () => {
-		expect(directivesOf(pageHeaders()["Content-Security-Policy"])).toEqual({ ...closed, "connect-src": "'self'" });
+	test("in the desktop app allows only the page's own files", () => {
+		expect(parseDirectives(pageHeaders()["Content-Security-Policy"])).toEqual({ ...baseDirectives, "connect-src": "'self'" });
 	});
 });

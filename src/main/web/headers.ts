@@ -1,4 +1,4 @@
-/** What every answer of the web host says about itself: nothing of it is for anybody else. */
+/** Security headers that isolate the page from all other origins. */
 
 const policy = [
 	"default-src 'none'",
@@ -11,7 +11,7 @@ const policy = [
 	"frame-ancestors 'none'",
 ];
 
-/** For the page under a scheme of its own, which speaks through its preload script and to nobody. */
+/** For the page in Electron, which communicates only through its preload script. */
 export function pageHeaders(): { readonly [header: string]: string } {
 	return {
 		"Content-Security-Policy": [...policy, "connect-src 'self'"].join("; "),
@@ -21,7 +21,10 @@ export function pageHeaders(): { readonly [header: string]: string } {
 	};
 }
 
-/** @param host `127.0.0.1:8080`: sockets are named, because not every browser counts them as its own */
+/**
+ * For every response of the web host. @param host such as `127.0.0.1:8080`; named explicitly because `'self'` does not cover
+ * WebSockets in every browser
+ */
 export function safeHeaders(host: string): { readonly [header: string]: string } {
 	return {
 		...pageHeaders(),

@@ -1,16 +1,13 @@
-/**
- * One Ctrl-C can reach a program under npm twice: from the terminal, and from npm, which passes it on. The second signal is not
- * a second request of the user. Thread: main.
- */
+/** Under npm, one Ctrl-C can arrive twice: from the terminal, and forwarded by npm. Detects the duplicate. Thread: main. */
 import { readFileSync } from "node:fs";
 
-const echoMsMax = 1_000;
+const duplicateWindowMs = 1_000;
 
 /**
- * npm starts a program by a shell. Most shells become the program, so that it hears npm. The shell of Debian and Ubuntu stays
- * between them, and passes no signal on.
+ * npm runs scripts through a shell. Most shells exec the script, which then receives npm's signals; dash on Debian and Ubuntu stays
+ * in between and forwards none.
  */
-function hearsNpm(): boolean {
+function receivesNpmSignals(): boolean {
 	if (process.env.npm_lifecycle_event === undefined) return false;
 	try {
 		return readFileSync(`/proc/${process.ppid}/comm`, "utf8").startsWith("npm");
@@ -19,13 +16,13 @@ function hearsNpm(): boolean {
 	}
 }
 
-/** @returns a function to call for each signal, which tells whether the signal only repeats the one before */
-export function interruptEcho({ isRepeated = hearsNpm(), nowMs = () => performance.now() } = {}): () => boolean {
-	let requestMs = Number.NEGATIVE_INFINITY;
+/** @returns a function to call for each signal; it returns true for a duplicate of the previous one */
+export function interruptEcho({ isRepeated = receivesNpmSignals(), nowMs = () => performance.now() } = {}): () => boolean {
+	let lastSignalMs = Number.NEGATIVE_INFINITY;
 	return () => {
-		const isEcho = isRepeated && nowMs() - requestMs < echoMsMax;
-		// Each request is repeated once.
-		requestMs = isEcho ? Number.NEGATIVE_INFINITY : nowMs();
-		return isEcho;
+		const isDuplicate = isRepeated && nowMs() - lastSignalMs < duplicateWindowMs;
+		// Each signal has at most one duplicate.
+		lastSignalMs = isDuplicate ? Number.NEGATIVE_INFINITY : nowMs();
+		return isDuplicate;
 	};
 }

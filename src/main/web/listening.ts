@@ -1,6 +1,6 @@
 /**
- * Where the web host listens, and by which names browsers call it. One address of this computer and never all of them:
- * no browser opens 0.0.0.0, and whoever serves others should know which network they come from.
+ * Resolves the web host's listen address and the Host headers that match it. Wildcard addresses are rejected: browsers cannot open
+ * 0.0.0.0, and exposing the server to a network should be a deliberate choice.
  */
 import { lookup } from "node:dns/promises";
 import { BlockList, isIPv6 } from "node:net";
@@ -8,55 +8,55 @@ import { networkInterfaces } from "node:os";
 import { QuorateError } from "../../shared/errors.ts";
 
 export interface Listening {
-	/** The address to listen on. */
+	/** IP address to bind. */
 	readonly address: string;
-	/** As it stands in a browser's address line. */
+	/** Host name as it appears in a URL. */
 	readonly name: string;
-	/** Only this computer reaches it. */
+	/** True for a loopback address. */
 	readonly isLocal: boolean;
 }
 
-const local = new BlockList();
-local.addSubnet("127.0.0.0", 8, "ipv4");
-local.addAddress("::1", "ipv6");
+const loopback = new BlockList();
+loopback.addSubnet("127.0.0.0", 8, "ipv4");
+loopback.addAddress("::1", "ipv6");
 
-const everywhere = new BlockList();
-everywhere.addAddress("0.0.0.0", "ipv4");
-everywhere.addAddress("::", "ipv6");
+const wildcard = new BlockList();
+wildcard.addAddress("0.0.0.0", "ipv4");
+wildcard.addAddress("::", "ipv6");
 
-/** The port that browsers leave out. */
-const usualPort = 80;
+/** Browsers omit this port from the Host header. */
+const defaultHttpPort = 80;
 
-/** Addresses of this computer that others may reach. */
-function addressesHere(): readonly string[] {
+/** This computer's non-loopback IPv4 addresses. */
+function externalAddresses(): readonly string[] {
 	return Object.values(networkInterfaces())
 		.flatMap((all) => all ?? [])
 		.filter(({ internal, family }) => !internal && family === "IPv4")
 		.map(({ address }) => address);
 }
 
-/** @throws QuorateError `usage` for what is no single address that a browser can open */
-export async function listeningAt(given: string, others: () => readonly string[] = addressesHere): Promise<Listening> {
-	const found = given.trim() === "" ? null : await lookup(given).catch(() => null);
-	const name = found === null ? undefined : URL.parse(`http://${isIPv6(given) ? `[${given}]` : given}/`)?.hostname;
-	if (found === null || name === undefined || name === "") {
+/** @throws QuorateError `usage` if `given` is invalid or a wildcard */
+export async function listeningAt(given: string, listAlternatives: () => readonly string[] = externalAddresses): Promise<Listening> {
+	const resolved = given.trim() === "" ? null : await lookup(given).catch(() => null);
+	const name = resolved === null ? undefined : URL.parse(`http://${isIPv6(given) ? `[${given}]` : given}/`)?.hostname;
+	if (resolved === null || name === undefined || name === "") {
 		throw new QuorateError("usage", `${given.trim() === "" ? "An empty text" : given} is not an address of this computer`, {
 			advice: "Example: --address 192.168.1.5",
 		});
 	}
-	const { address } = found;
-	const family = found.family === 6 ? "ipv6" : "ipv4";
-	if (everywhere.check(address, family)) {
-		const [first = "192.168.1.5", ...more] = others();
+	const { address } = resolved;
+	const family = resolved.family === 6 ? "ipv6" : "ipv4";
+	if (wildcard.check(address, family)) {
+		const [first = "192.168.1.5", ...more] = listAlternatives();
 		throw new QuorateError("usage", `${given} stands for all networks of this computer; a browser cannot open it`, {
 			advice: `Use the address that other computers use for this one: --address ${[first, ...more].join(" or --address ")}`,
 		});
 	}
-	return { address, name, isLocal: local.check(address, family) };
+	return { address, name, isLocal: loopback.check(address, family) };
 }
 
-/** Values of the header `Host` that mean this host; the first is the one to print. */
+/** Accepted values of the Host header; the first is used in the printed URL. */
 export function hostsOf({ name, address, isLocal }: Listening, port: number): readonly string[] {
 	const names = new Set([name, isIPv6(address) ? `[${address}]` : address, ...(isLocal ? ["localhost"] : [])]);
-	return [...names].flatMap((one) => (port === usualPort ? [one, `${one}:${port}`] : [`${one}:${port}`]));
+	return [...names].flatMap((host) => (port === defaultHttpPort ? [host, `${host}:${port}`] : [`${host}:${port}`]));
 }

@@ -1,6 +1,6 @@
 /**
- * Runs the web host until it is told to end: prints its address as the first line, opens a browser if
- * that is wanted, and leaves nothing running. Thread: main.
+ * Runs the web host until a signal arrives: prints its URL as the first line, optionally opens a browser, and shuts down cleanly.
+ * Thread: main.
  */
 
 import type { LabService } from "../lab-service/lab-service.ts";
@@ -12,62 +12,63 @@ import { openWebLab, type WebLabOptions } from "./web-lab.ts";
 
 export interface ServeOptions extends WebLabOptions {
 	readonly open: boolean;
-	/** Whether all ends with the window that was opened; a browser's tab is no window of ours. */
+	/** Whether to exit when the app window is closed. A tab in the default browser cannot be tracked. */
 	readonly endsWithWindow: boolean;
-	/** Session and lab files to open, by their whole paths. */
+	/** Absolute paths of session and lab files to open. */
 	readonly files?: readonly string[];
+	/** Writes to stdout. */
 	say(line: string): void;
+	/** Writes to stderr. */
 	note(line: string): void;
 }
 
 const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
-const interrupted = 130;
+const exitInterrupted = 130;
 
-const openToOthers = [
+const remoteAccessWarning = [
 	"Other computers can open this address. It works for one browser only; then a new address is printed.",
 	"Everyone who opens it can start and change runs, and read and delete your sessions. The connection is not encrypted: use a network that you trust.",
 ].join("\n");
 
-/** Recordings are closed in less, but where something hangs. */
-const closeMsMax = 10_000;
-const internal = 70;
+/** Closing the recordings takes less, unless something hangs. */
+const shutdownTimeoutMs = 10_000;
+const exitInternal = 70;
 
 /**
- * @param end called by the first signal. Those after it end nothing sooner, whoever is impatient and however many programs
- * pass on one Ctrl-C; but when closing has taken too long, they leave at once
+ * Starts a graceful shutdown on the first signal. Further signals are ignored, because one Ctrl-C can arrive several times, until
+ * `shutdownTimeoutMs` has passed; then they exit at once.
  */
-function onSignal(end: () => void): void {
+function shutDownOnSignal(shutDown: () => void): void {
 	let firstMs = Number.POSITIVE_INFINITY;
 	for (const signal of signals) {
 		process.on(signal, () => {
 			const nowMs = performance.now();
-			if (nowMs - firstMs > closeMsMax) process.exit(interrupted);
+			if (nowMs - firstMs > shutdownTimeoutMs) process.exit(exitInterrupted);
 			firstMs = Math.min(firstMs, nowMs);
-			end();
+			shutDown();
 		});
 	}
 }
 
 /**
- * A failure that nobody caught is written to the log at once, and ends the host as a signal does, so that the recordings are
- * closed first.
- * @returns what it was, once there is one
+ * Logs an uncaught exception and starts a graceful shutdown, so that the recordings are closed.
+ * @returns a getter for the first such exception
  */
-function onFailure(log: ErrorLog, end: () => void): () => unknown {
+function shutDownOnUncaughtError(log: ErrorLog, shutDown: () => void): () => unknown {
 	let failure: unknown;
 	process.removeAllListeners("uncaughtException");
 	process.on("uncaughtException", (error) => {
 		log.viewOf(error);
-		if (failure !== undefined) return; // of what ends anyway
+		if (failure !== undefined) return; // already shutting down
 		failure = error;
-		setTimeout(() => process.exit(internal), closeMsMax).unref();
-		end();
+		setTimeout(() => process.exit(exitInternal), shutdownTimeoutMs).unref();
+		shutDown();
 	});
 	return () => failure;
 }
 
-/** In the window that comes first, or in all that are there. */
-async function show(service: LabService, path: string): Promise<void> {
+/** Opens a file in all connected windows, or else in the first that connects. */
+async function openFile(service: LabService, path: string): Promise<void> {
 	try {
 		if (isLabFile(path)) service.tell("ownLab", { lab: await service.openLab(path), isOpened: true });
 		else service.tell("openSession", { session: await service.admit(path) });
@@ -76,25 +77,25 @@ async function show(service: LabService, path: string): Promise<void> {
 	}
 }
 
-/** @throws QuorateError `usage` when the port cannot be had; and what nobody caught, when everything is closed */
+/** @throws QuorateError `usage` if the port is unavailable; also rethrows an uncaught exception after the shutdown */
 export async function serve({ open, endsWithWindow, files = [], say, note, ...options }: ServeOptions): Promise<void> {
-	const { promise: ended, resolve: end } = Promise.withResolvers<void>();
-	onSignal(end);
-	const failure = onFailure(new ErrorLog(options.libraryFolder ?? defaultLibraryFolder()), end);
+	const { promise: shutdownRequested, resolve: shutDown } = Promise.withResolvers<void>();
+	shutDownOnSignal(shutDown);
+	const failure = shutDownOnUncaughtError(new ErrorLog(options.libraryFolder ?? defaultLibraryFolder()), shutDown);
 	const lab = await openWebLab({
 		...options,
 		onEntered: () => (lab.host.isLocal ? undefined : note(`This address was used. Address for the next browser: ${lab.host.url}`)),
 	});
 	say(lab.host.url);
-	if (!lab.host.isLocal) note(openToOthers);
+	if (!lab.host.isLocal) note(remoteAccessWarning);
 	const listener = {
-		onClosed: () => (endsWithWindow ? end() : undefined),
+		onClosed: () => (endsWithWindow ? shutDown() : undefined),
 		onFailed: () => note("The browser did not start. Open the address above in a browser."),
 	};
 	const browser = open ? openBrowser(lab.host.url, listener) : null;
 	if (open && browser === null) note(`${hasDisplay() ? "No browser found" : "No display found"}. Open the address above in a browser.`);
-	for (const file of files) await show(lab.service, file);
-	await ended;
+	for (const file of files) await openFile(lab.service, file);
+	await shutdownRequested;
 	note("Quorate is closing. All runs are saved.");
 	await Promise.all([browser?.close(), lab.close()]);
 	if (failure() !== undefined) throw failure();

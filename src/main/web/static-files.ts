@@ -1,7 +1,4 @@
-/**
- * The built page as a fixed set of files: what is there is listed once, and a request can name nothing
- * else, whatever dots and slashes are in it.
- */
+/** The built page as an allow-list of files, listed once at start-up, which rules out path traversal. */
 import { readdirSync, readFileSync } from "node:fs";
 import { extname, join, relative, sep } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
@@ -9,7 +6,7 @@ import { QuorateError } from "../../shared/errors.ts";
 export interface PageFile {
 	readonly path: string;
 	readonly mediaType: string;
-	/** Its name changes with its content. */
+	/** The name contains a content hash, so the file can be cached indefinitely. */
 	readonly isHashed: boolean;
 }
 
@@ -26,16 +23,16 @@ const mediaTypes: { readonly [extension: string]: string } = {
 	".txt": "text/plain; charset=utf-8",
 };
 
-/** @returns files by address: `/index.html`; `/` is the page itself */
+/** @returns files by URL path; `/` is an alias of `/index.html` */
 export function pageFiles(folder: string): ReadonlyMap<string, PageFile> {
 	const files = new Map<string, PageFile>();
-	for (const entry of listed(folder)) {
+	for (const entry of listEntries(folder)) {
 		if (!entry.isFile()) continue;
 		const path = join(entry.parentPath, entry.name);
 		const mediaType = mediaTypes[extname(entry.name)];
 		if (mediaType === undefined) continue;
-		const address = `/${relative(folder, path).split(sep).join("/")}`;
-		files.set(address, { path, mediaType, isHashed: address.startsWith("/assets/") });
+		const urlPath = `/${relative(folder, path).split(sep).join("/")}`;
+		files.set(urlPath, { path, mediaType, isHashed: urlPath.startsWith("/assets/") });
 	}
 	const page = files.get("/index.html");
 	if (page === undefined) throw new QuorateError("internal", "The window has not been built", { advice: "Build it with: npm run build" });
@@ -43,11 +40,11 @@ export function pageFiles(folder: string): ReadonlyMap<string, PageFile> {
 	return files;
 }
 
-function listed(folder: string) {
+function listEntries(folder: string) {
 	try {
 		return readdirSync(folder, { recursive: true, withFileTypes: true });
 	} catch {
-		return []; // said by the caller, in words that help
+		return []; // the caller reports that the page is not built
 	}
 }
 

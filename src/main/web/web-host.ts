@@ -1,7 +1,4 @@
-/**
- * The web host: serves the built page and the contract's socket to browsers on this machine. Everything
- * else that a request may ask for is refused in one word. Knows no run; the lab service does.
- */
+/** HTTP server for the built page, downloads and the lab service's WebSocket. Rejects every other request. */
 import { createReadStream } from "node:fs";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -19,22 +16,22 @@ export interface WebHostOptions {
 	readonly service: LabService;
 	/** The built page: `out/renderer`. */
 	readonly pageFolder: string;
-	/** 0: any that is free. */
+	/** 0 selects a free port. */
 	readonly port: number;
-	/** The interface to listen on; 127.0.0.1 unless the user asked for another. */
+	/** Address to bind; 127.0.0.1 unless the user chose another. */
 	readonly address: string;
-	/** A browser has come in: there is a new address for the next one. */
+	/** A browser has used the token, so `url` has changed. */
 	readonly onEntered?: () => void;
 }
 
-/** Browsers send the cookies of every other program on this computer as well. */
+/** Generous, because browsers also send the cookies of every other server on this computer. */
 const headerBytesMax = 65_536;
-const requestMsMax = 30_000;
+const requestTimeoutMs = 30_000;
 const connectionsMax = 256;
-const refusals = { 400: "Bad request", 403: "Forbidden", 404: "Not found", 405: "Method not allowed", 421: "Misdirected request", 503: "Too busy" } as const;
-type Status = keyof typeof refusals;
-/** What a person may read who has clicked on a link. */
-const explained: { readonly [S in Status]?: string } = {
+const statusTexts = { 400: "Bad request", 403: "Forbidden", 404: "Not found", 405: "Method not allowed", 421: "Misdirected request", 503: "Too busy" } as const;
+type ErrorStatus = keyof typeof statusTexts;
+/** Messages for errors that a user can reach by following a link. */
+const userMessages: { readonly [S in ErrorStatus]?: string } = {
 	403: "This address works only once. Use the open window, or start Quorate again.",
 	421: "Wrong address. Open exactly the address that Quorate printed.",
 };
@@ -46,15 +43,15 @@ export class WebHost {
 	readonly #files: ReadonlyMap<string, PageFile>;
 	readonly #access: Access;
 	readonly #host: string;
-	readonly #onEntered: () => void;
-	/** Only this computer can reach it. */
+	readonly #onLogin: () => void;
+	/** True if bound to a loopback address. */
 	readonly isLocal: boolean;
 
-	private constructor(server: Server, listening: Listening, { service, pageFolder, onEntered }: WebHostOptions) {
+	private constructor(server: Server, listenAddress: Listening, { service, pageFolder, onEntered }: WebHostOptions) {
 		const { port } = server.address() as AddressInfo;
-		const hosts = hostsOf(listening, port);
-		this.isLocal = listening.isLocal;
-		this.#onEntered = onEntered ?? (() => {});
+		const hosts = hostsOf(listenAddress, port);
+		this.isLocal = listenAddress.isLocal;
+		this.#onLogin = onEntered ?? (() => {});
 		this.#server = server;
 		this.#service = service;
 		this.#files = pageFiles(pageFolder);
@@ -65,20 +62,25 @@ export class WebHost {
 		server.on("upgrade", (request, socket, head) => this.#upgrade(request, socket, head));
 	}
 
-	/** @throws QuorateError `usage` when the address or the port cannot be had */
+	/** @throws QuorateError `usage` if the address or port is unavailable */
 	static async open(options: WebHostOptions): Promise<WebHost> {
-		pageFiles(options.pageFolder); // before anything is opened
-		const listening = await listeningAt(options.address);
-		const server = createServer({ maxHeaderSize: headerBytesMax, requestTimeout: requestMsMax, headersTimeout: requestMsMax, insecureHTTPParser: false });
+		pageFiles(options.pageFolder); // fail before listening if the page is not built
+		const listenAddress = await listeningAt(options.address);
+		const server = createServer({
+			maxHeaderSize: headerBytesMax,
+			requestTimeout: requestTimeoutMs,
+			headersTimeout: requestTimeoutMs,
+			insecureHTTPParser: false,
+		});
 		server.maxConnections = connectionsMax;
 		await new Promise<void>((resolve, reject) => {
-			server.once("error", (error: NodeJS.ErrnoException) => reject(refusedPort(error, options)));
-			server.listen({ port: options.port, host: listening.address, exclusive: true }, resolve);
+			server.once("error", (error: NodeJS.ErrnoException) => reject(listenError(error, options)));
+			server.listen({ port: options.port, host: listenAddress.address, exclusive: true }, resolve);
 		});
-		return new WebHost(server, listening, options);
+		return new WebHost(server, listenAddress, options);
 	}
 
-	/** The address to open; it works once. */
+	/** The URL to open, with a one-time token. */
 	get url(): string {
 		return `http://${this.#host}/?token=${this.#access.token}`;
 	}
@@ -90,45 +92,45 @@ export class WebHost {
 	}
 
 	#serve(request: IncomingMessage, response: ServerResponse): void {
-		request.resume(); // no body is wanted
-		const url = addressOf(request);
-		const status = this.#whyRefused(request, url);
-		if (status !== null) this.#refuse(response, status);
-		else if (url !== null) this.#answer(request, response, url);
+		request.resume(); // discard the body
+		const url = parseRequestUrl(request);
+		const status = this.#rejectionStatus(request, url);
+		if (status !== null) this.#sendError(response, status);
+		else if (url !== null) this.#route(request, response, url);
 	}
 
-	#whyRefused(request: IncomingMessage, url: URL | null): Status | null {
+	#rejectionStatus(request: IncomingMessage, url: URL | null): ErrorStatus | null {
 		if (!this.#access.isOurHost(request)) return 421;
 		if (request.method !== "GET" && request.method !== "HEAD") return 405;
 		if (!this.#access.isOurOrigin(request, { required: false })) return 403;
 		if (url === null) return 400;
-		return isEntrance(url) || this.#access.isKnown(request) ? null : 403;
+		return isLoginUrl(url) || this.#access.isKnown(request) ? null : 403;
 	}
 
-	#answer(request: IncomingMessage, response: ServerResponse, url: URL): void {
+	#route(request: IncomingMessage, response: ServerResponse, url: URL): void {
 		const ticket = /^\/files\/([A-Za-z0-9_-]{16,64})$/.exec(url.pathname)?.[1];
 		const file = this.#files.get(url.pathname);
-		if (isEntrance(url)) this.#exchange(request, response, url.searchParams.get("token") ?? "");
+		if (isLoginUrl(url)) this.#logIn(request, response, url.searchParams.get("token") ?? "");
 		else if (ticket !== undefined) this.#download(request, response, ticket);
-		else if (file !== undefined) this.#page(request, response, file);
+		else if (file !== undefined) this.#servePageFile(request, response, file);
 		else if (url.pathname === "/favicon.ico")
-			response.writeHead(204, safeHeaders(this.#host)).end(); // browsers ask without being told to
-		else this.#refuse(response, 404);
+			response.writeHead(204, safeHeaders(this.#host)).end(); // browsers request it automatically
+		else this.#sendError(response, 404);
 	}
 
-	/** A token that was used before still lets those in who have the cookie: the address is in their history. */
-	#exchange(request: IncomingMessage, response: ServerResponse, token: string): void {
+	/** A used token is accepted from a browser that has the cookie, because the URL stays in its history. */
+	#logIn(request: IncomingMessage, response: ServerResponse, token: string): void {
 		const cookies = request.method === "GET" ? this.#access.exchange(token, request) : null;
 		if (cookies === null && !this.#access.isKnown(request)) {
-			this.#refuse(response, 403);
+			this.#sendError(response, 403);
 			return;
 		}
 		response.writeHead(303, { ...safeHeaders(this.#host), "Set-Cookie": [...(cookies ?? [])], Location: "/", "Cache-Control": "no-store" });
 		response.end();
-		if (cookies !== null) this.#onEntered();
+		if (cookies !== null) this.#onLogin();
 	}
 
-	#page(request: IncomingMessage, response: ServerResponse, file: PageFile): void {
+	#servePageFile(request: IncomingMessage, response: ServerResponse, file: PageFile): void {
 		const body = readPageFile(file);
 		response.writeHead(200, {
 			...safeHeaders(String(request.headers.host)),
@@ -140,72 +142,72 @@ export class WebHost {
 	}
 
 	#download(request: IncomingMessage, response: ServerResponse, ticket: string): void {
-		let kept: ReturnType<LabService["files"]["get"]>;
+		let download: ReturnType<LabService["files"]["get"]>;
 		try {
-			kept = this.#service.files.get(ticket);
+			download = this.#service.files.get(ticket);
 		} catch {
-			this.#refuse(response, 404);
+			this.#sendError(response, 404);
 			return;
 		}
 		response.writeHead(200, {
 			...safeHeaders(this.#host),
 			"Content-Type": "application/octet-stream",
-			"Content-Length": kept.bytes,
-			"Content-Disposition": `attachment; filename*=UTF-8''${encodeURIComponent(kept.name)}`,
+			"Content-Length": download.bytes,
+			"Content-Disposition": `attachment; filename*=UTF-8''${encodeURIComponent(download.name)}`,
 			"Cache-Control": "no-store",
 		});
 		if (request.method === "HEAD") {
 			response.end();
 			return;
 		}
-		pipeline(createReadStream(kept.path, { end: Math.max(0, kept.bytes - 1) }), response, () => {}); // a reader that leaves is no fault
+		pipeline(createReadStream(download.path, { end: Math.max(0, download.bytes - 1) }), response, () => {}); // an aborted download is not an error
 	}
 
 	#upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
 		socket.on("error", () => socket.destroy());
-		const status = this.#whyNoSocket(request);
+		const status = this.#upgradeRejectionStatus(request);
 		if (status === null) {
 			this.#sockets.accept(request, socket, head);
 			return;
 		}
-		socket.end(`HTTP/1.1 ${status} ${refusals[status]}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
+		socket.end(`HTTP/1.1 ${status} ${statusTexts[status]}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
 	}
 
-	#whyNoSocket(request: IncomingMessage): Status | null {
+	#upgradeRejectionStatus(request: IncomingMessage): ErrorStatus | null {
 		if (!this.#access.isOurHost(request)) return 421;
 		if (!this.#access.isOurOrigin(request, { required: true })) return 403;
 		if (!this.#access.isKnown(request)) return 403;
-		if (addressOf(request)?.pathname !== "/lab") return 404;
+		if (parseRequestUrl(request)?.pathname !== "/lab") return 404;
 		return this.#sockets.isFull ? 503 : null;
 	}
 
-	#refuse(response: ServerResponse, status: Status): void {
-		const text = explained[status] ?? refusals[status];
+	#sendError(response: ServerResponse, status: ErrorStatus): void {
+		const text = userMessages[status] ?? statusTexts[status];
 		response.writeHead(status, { ...safeHeaders(this.#host), "Content-Type": "text/plain; charset=utf-8", "Cache-Control": "no-store" });
 		response.end(`${text}\n`);
 	}
 }
 
-/** The address that was printed, with its token. */
-function isEntrance({ pathname, searchParams }: URL): boolean {
+/** True for the printed URL, which carries a token. */
+function isLoginUrl({ pathname, searchParams }: URL): boolean {
 	return pathname === "/" && searchParams.has("token");
 }
 
-/** @returns null for what is no path on this host */
-function addressOf({ url }: IncomingMessage): URL | null {
+/** @returns null unless the request target is a valid absolute path */
+function parseRequestUrl({ url }: IncomingMessage): URL | null {
 	if (url === undefined || !url.startsWith("/") || url.startsWith("//")) return null;
 	try {
 		return new URL(url, "http://host");
 	} catch {
-		return null; // no address at all
+		return null; // malformed
 	}
 }
 
-function refusedPort(error: NodeJS.ErrnoException, { port, address }: WebHostOptions): QuorateError {
+function listenError(error: NodeJS.ErrnoException, { port, address }: WebHostOptions): QuorateError {
 	if (error.code === "EADDRNOTAVAIL")
 		return new QuorateError("usage", `${address} is not an address of this computer`, { advice: "Example: --address 192.168.1.5" });
-	const why = error.code === "EADDRINUSE" ? "is in use" : error.code === "EACCES" ? "is reserved for administrators" : `cannot be used (${error.code})`;
-	return new QuorateError("usage", `Port ${port} of ${address} ${why}`, {
+	const reason = error.code === "EADDRINUSE" ? "is in use" : error.code === "EACCES" ? "is reserved for administrators" : `cannot be used (${error.code})`;
+	return new QuorateError("usage", `Port ${port} of ${address} ${reason}`, {
 		advice: "Use another port with --port. Without --port, Quorate selects a free one.",
 	});
 }

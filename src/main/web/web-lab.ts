@@ -1,4 +1,4 @@
-/** A lab service with the web host around it: everything that `serve` and the browser window need. */
+/** Creates a lab service together with the web host that serves it. */
 import { join } from "node:path";
 import { LabService } from "../lab-service/lab-service.ts";
 import { defaultLibraryFolder } from "../lab-service/library.ts";
@@ -7,15 +7,15 @@ import type { ExecutorName } from "../simulation/cluster-protocol.ts";
 import { WebHost } from "./web-host.ts";
 
 export interface WebLabOptions {
-	/** 0: any that is free. */
+	/** 0 selects a free port. */
 	readonly port?: number;
 	readonly address?: string;
 	readonly libraryFolder?: string;
-	/** For all runs; left out: the best for each. */
+	/** Forces one executor for all runs; by default it is chosen per run. */
 	readonly executor?: ExecutorName;
-	/** The built page; the program's own when left out. */
+	/** The built page; default `out/renderer`. */
 	readonly pageFolder?: string;
-	/** A browser has come in: `host.url` is the address for the next one. */
+	/** A browser has used the token; `host.url` is the URL for the next one. */
 	readonly onEntered?: () => void;
 }
 
@@ -46,7 +46,7 @@ export async function openWebLab(options: WebLabOptions = {}): Promise<WebLab> {
 				try {
 					await host.close();
 				} finally {
-					await service.close(); // and with it what is being recorded
+					await service.close(); // also closes the recordings
 				}
 			},
 		};

@@ -1,6 +1,6 @@
 /**
- * The desktop application around the lab service: windows, menu, files given to it, and an orderly end.
- * Knows the service and Electron, and no run. Runs on Electron's main thread and never blocks it.
+ * The desktop app: connects the lab service to Electron's windows, menu and file dialogs. Runs on Electron's main thread and never
+ * blocks it.
  */
 import { join } from "node:path";
 import { app, BrowserWindow, session as electronSession, shell } from "electron";
@@ -17,7 +17,7 @@ import { isOurPage, openWindow, showWindow } from "./window.ts";
 export class Desktop {
 	readonly #service: LabService;
 	readonly #windows: ElectronWindows;
-	#lastInFront: BrowserWindow | null = null;
+	#lastFocused: BrowserWindow | null = null;
 	readonly #recent = new RecentFiles(join(app.getPath("userData"), "recent.json"));
 
 	constructor(libraryFolder: string) {
@@ -34,7 +34,7 @@ export class Desktop {
 		});
 		this.#windows = new ElectronWindows(this.#service, isOurPage);
 		servePage(electronSession.defaultSession, join(import.meta.dirname, "../renderer"));
-		this.#showMenu();
+		this.#updateMenu();
 	}
 
 	newWindow(): void {
@@ -42,50 +42,50 @@ export class Desktop {
 			errors: this.#service.errors,
 			onMade: (window) => {
 				window.on("focus", () => {
-					this.#lastInFront = window;
+					this.#lastFocused = window;
 				});
 				this.#windows.add(window.webContents);
 			},
 		});
 	}
 
-	/** The user asked for the application: the window that was used last, or a new one. */
+	/** Focuses the most recently used window, or opens one. */
 	show(): void {
-		const window = this.#front;
+		const window = this.#activeWindow;
 		if (window === null) this.newWindow();
 		else showWindow(window);
 	}
 
-	/** Files that the user opened with the application; each is taken into the library and shown. */
+	/** Opens lab files, and imports and opens session files. */
 	async open(paths: readonly string[]): Promise<void> {
 		this.show();
 		for (const path of paths) {
 			try {
-				if (isLabFile(path)) this.#tell("ownLab", { lab: await this.#service.openLab(path), isOpened: true });
-				else this.#tell("openSession", { session: await this.#service.admit(path) });
+				if (isLabFile(path)) this.#pushToActiveWindow("ownLab", { lab: await this.#service.openLab(path), isOpened: true });
+				else this.#pushToActiveWindow("openSession", { session: await this.#service.admit(path) });
 				app.addRecentDocument(path);
 				this.#recent.add(path);
 			} catch (error) {
 				this.#recent.remove(path);
-				this.#tell("notice", { run: null, tone: "warning", text: `${path} could not be opened.`, error: this.#service.errors.viewOf(error) });
+				this.#pushToActiveWindow("notice", { run: null, tone: "warning", text: `${path} could not be opened.`, error: this.#service.errors.viewOf(error) });
 			}
 		}
-		if (paths.length > 0) this.#showMenu();
+		if (paths.length > 0) this.#updateMenu();
 	}
 
-	/** The application may be behind others, and have no window in front at all. */
-	get #front(): BrowserWindow | null {
-		const last = this.#lastInFront;
+	/** The last focused window; no window has focus while the app is in the background. */
+	get #activeWindow(): BrowserWindow | null {
+		const last = this.#lastFocused;
 		return last !== null && !last.isDestroyed() ? last : (BrowserWindow.getAllWindows()[0] ?? null);
 	}
 
-	/** To the window in front alone: what is asked of one is not done by all. */
-	#tell<Name extends "openSession" | "ownLab" | "menu" | "notice">(push: Name, content: Push<Name>): void {
-		const window = this.#front;
+	/** Pushes to the active window only, so that an action is not executed by all windows. */
+	#pushToActiveWindow<Name extends "openSession" | "ownLab" | "menu" | "notice">(push: Name, content: Push<Name>): void {
+		const window = this.#activeWindow;
 		if (window === null || !this.#windows.tell(window.webContents, push, content)) this.#service.tell(push, content);
 	}
 
-	#showMenu(): void {
+	#updateMenu(): void {
 		setMenu({
 			isMac: process.platform === "darwin",
 			recent: this.#recent.files,
@@ -94,12 +94,12 @@ export class Desktop {
 			clearRecent: () => {
 				app.clearRecentDocuments();
 				this.#recent.clear();
-				this.#showMenu();
+				this.#updateMenu();
 			},
 			act: (action) => {
-				// On macOS there is a menu without a window.
+				// On macOS the menu is available without a window.
 				if (BrowserWindow.getAllWindows().length === 0) this.newWindow();
-				this.#tell("menu", { action });
+				this.#pushToActiveWindow("menu", { action });
 			},
 		});
 	}

@@ -1,4 +1,4 @@
-/** The desktop's own dialogs for files. Knows nothing of what is in them. */
+/** Native open and save dialogs. */
 import { copyFile } from "node:fs/promises";
 import { basename, extname, join } from "node:path";
 import { app, BrowserWindow, dialog } from "electron";

@@ -1,6 +1,6 @@
 /**
- * The contract over Electron's own messages: one connection a page, begun anew when the page is loaded
- * again. Only the main frame of a window of ours, showing our own page, is listened to.
+ * IPC transport for Electron: one connection per page, replaced on reload. Accepts messages only from the main frame of our own
+ * windows while it shows our page.
  */
 import { type IpcMainEvent, ipcMain, type WebContents } from "electron";
 import { labFrameBytesMax } from "../../shared/contract/limits.ts";
@@ -9,12 +9,12 @@ import type { Connection } from "../lab-service/connection.ts";
 import type { LabService } from "../lab-service/lab-service.ts";
 
 const frameChannel = "quorate:frame";
-const takenChannel = "quorate:taken";
+const ackChannel = "quorate:taken";
 
 interface Page {
 	readonly contents: WebContents;
 	connection: Connection;
-	/** Sent, and not yet said to be taken. */
+	/** Bytes sent that the page has not acknowledged. */
 	backlogBytes: number;
 }
 
@@ -27,31 +27,31 @@ export class ElectronWindows {
 		this.#service = service;
 		this.#isOurPage = isOurPage;
 		ipcMain.on(frameChannel, (event, frame: unknown) => {
-			const page = this.#pageOf(event);
+			const page = this.#trustedPage(event);
 			if (page !== null && frame instanceof Uint8Array) page.connection.receive(frame);
 		});
-		ipcMain.on(takenChannel, (event, length: unknown) => {
-			const page = this.#pageOf(event);
+		ipcMain.on(ackChannel, (event, length: unknown) => {
+			const page = this.#trustedPage(event);
 			if (page === null || typeof length !== "number" || !(length >= 0 && length <= labFrameBytesMax)) return;
 			page.backlogBytes = Math.max(0, page.backlogBytes - length);
 		});
 	}
 
-	/** A window that has just been made. */
+	/** Registers a new window. */
 	add(contents: WebContents): void {
 		const page: Page = { contents, connection: this.#connect(contents), backlogBytes: 0 };
 		this.#pages.set(contents.id, page);
 		contents.on("did-start-navigation", ({ isMainFrame, isSameDocument }) => {
-			if (isMainFrame && !isSameDocument) this.#renew(page);
+			if (isMainFrame && !isSameDocument) this.#reconnect(page);
 		});
-		contents.on("render-process-gone", () => this.#renew(page));
+		contents.on("render-process-gone", () => this.#reconnect(page));
 		contents.once("destroyed", () => {
 			this.#pages.delete(contents.id);
 			this.#service.disconnect(page.connection);
 		});
 	}
 
-	/** Tells one window. @returns false when nobody listens there yet */
+	/** Pushes to one window. @returns false if it has not completed the handshake */
 	tell<Name extends PushName>(contents: WebContents, push: Name, content: Push<Name>): boolean {
 		const connection = this.#pages.get(contents.id)?.connection;
 		if (connection?.isGreeted !== true) return false;
@@ -59,14 +59,14 @@ export class ElectronWindows {
 		return true;
 	}
 
-	#pageOf({ sender, senderFrame }: IpcMainEvent): Page | null {
+	#trustedPage({ sender, senderFrame }: IpcMainEvent): Page | null {
 		const page = this.#pages.get(sender.id);
 		if (page === undefined || senderFrame === null || senderFrame !== sender.mainFrame) return null;
 		return this.#isOurPage(senderFrame.url) ? page : null;
 	}
 
-	/** What the page before was told is of no use to the one after. */
-	#renew(page: Page): void {
+	/** Replaces the connection after a reload or crash, because the new page has none of the old one's state. */
+	#reconnect(page: Page): void {
 		this.#service.disconnect(page.connection);
 		page.backlogBytes = 0;
 		page.connection = this.#connect(page.contents);

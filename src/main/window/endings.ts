@@ -1,27 +1,25 @@
 /**
- * Every way in which the system asks the application to end. All of them lead to `app.quit()`, and so to the
- * recordings being closed first. Runs on Electron's main thread.
- *
- * @source Electron, shell/browser/electron_browser_main_parts_posix.cc (signals); API of `app`: "before-quit" is not
- * emitted when Windows shuts down; API of `BrowserWindow`: "query-session-end"; API of `powerMonitor`: "shutdown"
+ * Routes signals and system shutdown to `app.quit()`, so that the recordings are closed first. Runs on Electron's main thread.
+ * @source Electron, shell/browser/electron_browser_main_parts_posix.cc (signals); API of `app`: "before-quit" is not emitted when
+ * Windows shuts down; API of `BrowserWindow`: "query-session-end"; API of `powerMonitor`: "shutdown"
  */
 import { app, powerMonitor } from "electron";
 
-/** Given to a second start of the program, it ends the first: Windows has no signal that a program could answer. */
+/** Starting a second instance with this flag quits the first, because Windows has no catchable termination signal. */
 export const endSwitch = "--end-quorate";
 
 /**
- * Once the application is ready, and not before: Chromium sets its own handlers of signals while it starts. They replace
- * earlier ones, and hear one signal; the next one kills, whatever is still to be done.
+ * Call only once the app is ready. During start-up Chromium installs its own signal handlers, which replace earlier ones and let a
+ * second signal kill the process.
  */
 export function endInOrder(): void {
 	for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => app.quit());
-	const delay = (event: { preventDefault(): void }): void => {
+	const quitGracefully = (event: { preventDefault(): void }): void => {
 		event.preventDefault();
 		app.quit();
 	};
-	// macOS and Linux. The event is told of in the documentation, and not in the types.
-	powerMonitor.on("shutdown", delay as () => void);
-	// Windows, which asks each window.
-	app.on("browser-window-created", (_event, window) => window.on("query-session-end", delay));
+	// macOS and Linux. The listener's event parameter is documented, but missing from the types.
+	powerMonitor.on("shutdown", quitGracefully as () => void);
+	// Windows notifies each window.
+	app.on("browser-window-created", (_event, window) => window.on("query-session-end", quitGracefully));
 }

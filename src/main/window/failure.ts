@@ -1,20 +1,19 @@
 /**
- * An error of Electron's main process that nobody caught. It is written to the log at once, and ends the application as
- * everything else does: what is being recorded is closed first. Runs on Electron's main thread.
- *
- * @source Electron, lib/browser/init.ts (its own dialog gives way to a listener); `--unhandled-rejections` is `warn` there
+ * Handles uncaught errors in Electron's main process: logs the error, then quits gracefully so that the recordings are closed. Runs
+ * on Electron's main thread.
+ * @source Electron, lib/browser/init.ts (a listener replaces its default dialog); `--unhandled-rejections` is `warn` there
  */
 import { app, dialog } from "electron";
 import type { ErrorView } from "../../shared/contract/errors.ts";
 import type { ErrorLog } from "../run/error-log.ts";
 
-const internal = 70;
-/** Recordings are closed in less, unless something hangs. */
-const closeMsMax = 10_000;
+const exitInternal = 70;
+/** Closing the recordings takes less, unless something hangs. */
+const shutdownTimeoutMs = 10_000;
 
 export class Failure {
 	readonly #log: ErrorLog;
-	#first: ErrorView | null = null;
+	#firstError: ErrorView | null = null;
 
 	constructor(log: ErrorLog) {
 		this.#log = log;
@@ -22,25 +21,25 @@ export class Failure {
 	}
 
 	get hasHappened(): boolean {
-		return this.#first !== null;
+		return this.#firstError !== null;
 	}
 
 	end(error: unknown): void {
 		const view = this.#log.viewOf(error);
-		if (this.#first !== null) return;
-		this.#first = view;
-		setTimeout(() => app.exit(internal), closeMsMax).unref();
+		if (this.#firstError !== null) return;
+		this.#firstError = view;
+		setTimeout(() => app.exit(exitInternal), shutdownTimeoutMs).unref();
 		app.quit();
 	}
 
-	/** The last step, when everything is closed. */
+	/** Call after everything is closed. Exits, showing the error first if there was one. */
 	leave(): void {
-		if (this.#first === null) {
+		if (this.#firstError === null) {
 			app.quit();
 			return;
 		}
-		const { message, kept, advice } = this.#first;
+		const { message, kept, advice } = this.#firstError;
 		dialog.showErrorBox(message, `Quorate has closed. ${kept}\n${advice}`);
-		app.exit(internal);
+		app.exit(exitInternal);
 	}
 }

@@ -1,11 +1,11 @@
-/** The menus of the desktop application: the window's actions from their table, and items that Electron provides. */
+/** The desktop app's menus, built from the window's action table and Electron's roles. */
 import { basename } from "node:path";
 import type { MenuItemConstructorOptions } from "electron";
 import { type MenuActionId, type MenuEntry, menuEntries } from "../../shared/window-actions.ts";
 
 export interface MenuActions {
 	readonly isMac: boolean;
-	/** Files opened before, the latest first. */
+	/** Recently opened files, newest first. */
 	readonly recent: readonly string[];
 	newWindow(): void;
 	openFile(path: string): void;
@@ -13,14 +13,14 @@ export interface MenuActions {
 	act(action: MenuActionId): void;
 }
 
-/** macOS keeps and shows the list itself. */
+/** macOS maintains the list of recent files itself. */
 function recentMenu({ isMac, recent, openFile, clearRecent }: MenuActions): MenuItemConstructorOptions {
 	if (isMac) return { role: "recentDocuments", submenu: [{ role: "clearRecentDocuments" }] };
 	if (recent.length === 0) return { label: "Open Recent", enabled: false, submenu: [] };
 	return {
 		label: "Open Recent",
 		submenu: [
-			// An ampersand would name the letter after it as a key.
+			// Escape "&", which marks an access key.
 			...recent.map((path) => ({ label: basename(path).replaceAll("&", "&&"), toolTip: path, click: () => openFile(path) })),
 			{ type: "separator" },
 			{ label: "Clear List", click: clearRecent },
@@ -28,8 +28,8 @@ function recentMenu({ isMac, recent, openFile, clearRecent }: MenuActions): Menu
 	};
 }
 
-/** macOS gives a window its keys for text through the menu alone: what has no item here does not work in a field. */
-function textItems(isMac: boolean): MenuItemConstructorOptions[] {
+/** On macOS, text editing shortcuts work only if the menu has an item for them. */
+function textEditingItems(isMac: boolean): MenuItemConstructorOptions[] {
 	if (!isMac) return [{ role: "cut" }, { role: "copy" }, { role: "paste" }, { role: "selectAll" }];
 	return [
 		{ role: "undo" },
@@ -46,11 +46,11 @@ function textItems(isMac: boolean): MenuItemConstructorOptions[] {
 
 export function menuTemplate(actions: MenuActions): MenuItemConstructorOptions[] {
 	const { isMac, newWindow, act } = actions;
-	const item = (wanted: MenuActionId): MenuItemConstructorOptions => {
-		const { menu } = menuEntries.find(({ id }) => id === wanted) as (typeof menuEntries)[number];
+	const item = (actionId: MenuActionId): MenuItemConstructorOptions => {
+		const { menu } = menuEntries.find(({ id }) => id === actionId) as (typeof menuEntries)[number];
 		const { title, accelerator, macAccelerator = accelerator }: MenuEntry = menu;
 		const key = isMac ? macAccelerator : accelerator;
-		return { label: title, click: () => act(wanted), ...(key === undefined ? {} : { accelerator: key }) };
+		return { label: title, click: () => act(actionId), ...(key === undefined ? {} : { accelerator: key }) };
 	};
 	return [
 		...(isMac ? [{ role: "appMenu" as const }] : []),
@@ -70,7 +70,7 @@ export function menuTemplate(actions: MenuActions): MenuItemConstructorOptions[]
 		},
 		{
 			label: "Edit",
-			submenu: [...textItems(isMac), { type: "separator" }, item("undo")],
+			submenu: [...textEditingItems(isMac), { type: "separator" }, item("undo")],
 		},
 		{
 			label: "View",

@@ -1,7 +1,4 @@
-/**
- * `app://quorate/`: the built page under a scheme of its own, so that it has an origin and no way to
- * other files. A request can name what was listed at the start, and nothing else.
- */
+/** Serves the built page at `app://quorate/`, which gives it an origin and no access to other files. */
 import { protocol, type Session } from "electron";
 import { pageHeaders } from "../web/headers.ts";
 import { pageFiles, readPageFile } from "../web/static-files.ts";
@@ -10,7 +7,7 @@ const scheme = "app";
 const host = "quorate";
 export const pageUrl = `${scheme}://${host}/`;
 
-/** Before the application is ready. */
+/** Must be called before the app is ready. */
 export function registerPageScheme(): void {
 	protocol.registerSchemesAsPrivileged([{ scheme, privileges: { standard: true, secure: true, supportFetchAPI: true, corsEnabled: false } }]);
 }

@@ -13,7 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-test("the latest file comes first, once, and is found again", () => {
+test("files are listed newest first, without duplicates, and persist", () => {
 	const recent = new RecentFiles(path);
 	for (const file of ["/a.quorate", "/b.quorate", "/a.quorate"]) recent.add(file);
 	expect(new RecentFiles(path).files).toEqual(["/a.quorate", "/b.quorate"]);
@@ -23,20 +23,20 @@ test("the latest file comes first, once, and is found again", () => {
 	expect(new RecentFiles(path).files).toEqual([]);
 });
 
-test("no more than ten are kept", () => {
+test("at most ten files are listed", () => {
 	const recent = new RecentFiles(path);
 	for (let i = 0; i < 30; i++) recent.add(`/${i}.quorate`);
 	expect(recent.files).toHaveLength(10);
 	expect(recent.files[0]).toBe("/29.quorate");
 });
 
-test.each(["", "{", '{"a":1}', '["relative.quorate", 5, null]', `["/${"x".repeat(70_000)}"]`])("a list that is none is an empty one: %j", (text) => {
+test.each(["", "{", '{"a":1}', '["relative.quorate", 5, null]', `["/${"x".repeat(70_000)}"]`])("a malformed list is read as empty: %j", (text) => {
 	const damaged = join(folder, "recent.json");
 	writeFileSync(damaged, text);
 	expect(new RecentFiles(damaged).files).toEqual([]);
 });
 
-test("a place that cannot be written to only shortens the memory", () => {
+test("the list still works in memory if its file is not writable", () => {
 	writeFileSync(join(folder, "file"), "");
 	const recent = new RecentFiles(join(folder, "file", "recent.json"));
 	recent.add("/a.quorate");

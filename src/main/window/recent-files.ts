@@ -1,7 +1,4 @@
-/**
- * Files that were opened with the application, the latest first, so that the menu can offer them again.
- * Kept in one small file of the application's own; what cannot be kept is no reason to disturb anybody.
- */
+/** The Open Recent list, newest first, stored in a small JSON file. Read and write errors are ignored. */
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, isAbsolute } from "node:path";
 
@@ -22,36 +19,36 @@ export class RecentFiles {
 	}
 
 	add(file: string): void {
-		this.#keep([file, ...this.#files.filter((known) => known !== file)].slice(0, filesMax));
+		this.#save([file, ...this.#files.filter((existing) => existing !== file)].slice(0, filesMax));
 	}
 
 	remove(file: string): void {
-		this.#keep(this.#files.filter((known) => known !== file));
+		this.#save(this.#files.filter((existing) => existing !== file));
 	}
 
 	clear(): void {
-		this.#keep([]);
+		this.#save([]);
 	}
 
-	#keep(files: readonly string[]): void {
+	#save(files: readonly string[]): void {
 		this.#files = files;
 		try {
 			mkdirSync(dirname(this.#path), { recursive: true });
 			writeFileSync(`${this.#path}.next`, JSON.stringify(files));
 			renameSync(`${this.#path}.next`, this.#path);
 		} catch {
-			// The list lasts as long as the application, then.
+			// Not writable: the list is kept in memory only.
 		}
 	}
 }
 
-/** Whatever lies there: absolute paths are taken from it, everything else is left. */
+/** Returns the absolute paths in the file and ignores anything else. */
 function read(path: string): readonly string[] {
 	try {
 		const text = readFileSync(path, "utf8");
-		const found: unknown = text.length > bytesMax ? [] : JSON.parse(text);
-		return Array.isArray(found) ? found.filter((file): file is string => typeof file === "string" && isAbsolute(file)).slice(0, filesMax) : [];
+		const parsed: unknown = text.length > bytesMax ? [] : JSON.parse(text);
+		return Array.isArray(parsed) ? parsed.filter((file): file is string => typeof file === "string" && isAbsolute(file)).slice(0, filesMax) : [];
 	} catch {
-		return []; // nothing was opened yet, or the list was cut short
+		return []; // missing or malformed
 	}
 }

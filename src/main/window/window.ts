@@ -1,7 +1,4 @@
-/**
- * Windows of the application: isolated, sandboxed, and held to their own page. Must not know what is
- * drawn in them. Runs on Electron's main thread.
- */
+/** Creates the app's windows: sandboxed, context-isolated and unable to navigate away. Runs on Electron's main thread. */
 import { join } from "node:path";
 import { app, BrowserWindow, type Session } from "electron";
 import type { ErrorLog } from "../run/error-log.ts";
@@ -9,30 +6,29 @@ import { pageUrl } from "./page-scheme.ts";
 
 const reloadsMax = 5;
 
-/** Address of the development server; an installed application never listens to the environment. */
+/** URL of the development server. A packaged app ignores the environment variable. */
 function developmentUrl(): string | undefined {
 	return app.isPackaged ? undefined : process.env.ELECTRON_RENDERER_URL;
 }
 
-/** Whether an address shows our own page. */
 export function isOurPage(url: string): boolean {
 	const development = developmentUrl();
 	return url.startsWith(pageUrl) || (development !== undefined && URL.parse(url)?.origin === URL.parse(development)?.origin);
 }
 
-/** The page's button copies the seed; it puts words on the clipboard, and never reads any. */
-function mayHave(permission: string, url: string): boolean {
+/** The page may only write to the clipboard, for its copy buttons. */
+function isPermitted(permission: string, url: string): boolean {
 	return permission === "clipboard-sanitized-write" && isOurPage(url.endsWith("/") ? url : `${url}/`);
 }
 
-/** Nothing else of the machine is for the page: no camera, no notifications, no other window. */
-function forbidMost(session: Session): void {
-	session.setPermissionRequestHandler((_contents, permission, answer, { requestingUrl }) => answer(mayHave(permission, requestingUrl)));
-	session.setPermissionCheckHandler((_contents, permission, origin) => mayHave(permission, origin));
+/** Denies every other permission, such as camera, notifications and devices. */
+function restrictPermissions(session: Session): void {
+	session.setPermissionRequestHandler((_contents, permission, respond, { requestingUrl }) => respond(isPermitted(permission, requestingUrl)));
+	session.setPermissionCheckHandler((_contents, permission, origin) => isPermitted(permission, origin));
 	session.setDevicePermissionHandler(() => false);
 }
 
-/** Loads a page again that has crashed. Its runs have gone on meanwhile. A page that crashes again and again stays closed. */
+/** Reloads a crashed page, up to `reloadsMax` times. Its runs continue meanwhile. */
 function reloadAfterCrash({ webContents }: BrowserWindow, errors: ErrorLog): void {
 	let reloads = 0;
 	webContents.on("render-process-gone", (_event, { reason }) => {
@@ -68,12 +64,12 @@ export function openWindow({ errors, onMade }: WindowOptions): BrowserWindow {
 	const { webContents } = window;
 	webContents.setWindowOpenHandler(() => ({ action: "deny" }));
 	webContents.on("will-navigate", (event) => {
-		// The page may load itself again: its button does when the connection is lost.
+		// Allow a reload, which the page offers when it loses its connection.
 		if (event.url !== (developmentUrl() ?? pageUrl)) event.preventDefault();
 	});
 	webContents.on("will-redirect", (event) => event.preventDefault());
 	webContents.on("will-attach-webview", (event) => event.preventDefault());
-	forbidMost(webContents.session);
+	restrictPermissions(webContents.session);
 	reloadAfterCrash(window, errors);
 	window.once("ready-to-show", () => window.show());
 	onMade(window);
