@@ -1,7 +1,4 @@
-/**
- * The window: which screen is shown, which dialog lies over it, and what is told. Knows src/shared
- * only; runs in the renderer.
- */
+/** Root component: renders the current screen, the open dialog and the overlays. */
 import { LoaderCircle } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import { doWindowAction } from "./actions/window-actions.ts";
@@ -36,7 +33,7 @@ import { strings } from "./strings.ts";
 
 export function App({ app }: { readonly app: AppController }): ReactElement {
 	const connection = useStore(app.store, (state) => state.connection);
-	const lostBecause = useStore(app.store, (state) => state.lostBecause);
+	const disconnectReason = useStore(app.store, (state) => state.lostBecause);
 	useEffect(() => {
 		const onKey = (event: KeyboardEvent): void => onWindowKey(app, event);
 		window.addEventListener("keydown", onKey);
@@ -44,12 +41,12 @@ export function App({ app }: { readonly app: AppController }): ReactElement {
 	}, [app]);
 	useEffect(() => watchFocus(), []);
 	useEffect(() => app.onMenu((action) => void doWindowAction(app, action)), [app]);
-	if (connection !== "open") return <Splash isLost={connection === "lost"} because={lostBecause} />;
+	if (connection !== "open") return <Splash isLost={connection === "lost"} because={disconnectReason} />;
 	return (
 		<AppContext value={app}>
 			<Screen />
 			<Dialogs />
-			<Opening />
+			<OpeningIndicator />
 			<SaidHere />
 			<DropZone />
 		</AppContext>
@@ -70,12 +67,12 @@ function Screen(): ReactElement {
 	return page === "labs" ? <LabsScreen /> : <StartScreen />;
 }
 
-function Splash({ isLost, because }: { readonly isLost: boolean; readonly because: string }): ReactElement {
+function Splash({ isLost, because: reason }: { readonly isLost: boolean; readonly because: string }): ReactElement {
 	return (
 		<main className="splash">
 			<Mark />
 			<h1>{isLost ? strings.app.connectionLost : strings.app.name}</h1>
-			<p role="status">{isLost ? because : strings.app.connecting}</p>
+			<p role="status">{isLost ? reason : strings.app.connecting}</p>
 			{isLost && (
 				<>
 					<p>{strings.app.connectionLostAdvice}</p>
@@ -115,8 +112,8 @@ function Dialogs(): ReactElement | null {
 	);
 }
 
-/** Said of what takes long. */
-function Opening(): ReactElement | null {
+/** Busy indicator shown while a run opens. */
+function OpeningIndicator(): ReactElement | null {
 	const isOpening = useStore(useApp().store, (state) => state.isOpening);
 	if (!isOpening) return null;
 	return (

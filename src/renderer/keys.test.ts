@@ -1,4 +1,4 @@
-/** Every key is pressed: what has an effect is what the list of keys shows. */
+/** Presses every key and checks that the keys with an effect are exactly the listed shortcuts. */
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { tinyPlan } from "../../test/support/tiny-plan.ts";
 import type { LinkView, NodeView } from "../shared/projection/snapshot.ts";
@@ -17,7 +17,7 @@ class Element {}
 
 type Selected = { readonly kind: "node"; readonly node: number } | { readonly kind: "link"; readonly link: number } | null;
 
-/** The module needs a page, so it is loaded once there is one. */
+/** The module needs DOM globals, so it is imported after they are stubbed. */
 interface KeysModule {
 	onWindowKey(app: unknown, event: unknown): void;
 }
@@ -39,17 +39,17 @@ beforeAll(async () => {
 });
 afterAll(() => vi.unstubAllGlobals());
 
-/** Takes note of every method that is called, and answers nothing. */
-function noting(done: string[], known: object): unknown {
+/** Returns a proxy of `known` that records calls of any other method in `calls`. */
+function spyOn(calls: string[], known: object): unknown {
 	return new Proxy(known, {
 		get: (target, name) =>
 			name in target
 				? (target as { readonly [name: string | symbol]: unknown })[name]
-				: async (...given: readonly unknown[]) => void done.push(`${String(name)} ${JSON.stringify(given)}`),
+				: async (...args: readonly unknown[]) => void calls.push(`${String(name)} ${JSON.stringify(args)}`),
 	});
 }
 
-interface Pressed {
+interface KeyResult {
 	readonly isTaken: boolean;
 	readonly done: readonly string[];
 }
@@ -57,21 +57,21 @@ interface Pressed {
 function press(
 	key: string,
 	{ selection = null, isCtrl = false, isRunOpen = true }: { readonly selection?: Selected; readonly isCtrl?: boolean; readonly isRunOpen?: boolean } = {},
-): Pressed {
-	const done: string[] = [];
+): KeyResult {
+	const calls: string[] = [];
 	const state = { selection, speed: 1, picked: new Set([0]), shown, cursorUs: null, run: { virtualUs: 5 } };
-	const run = noting(done, { state, plan, acts: noting(done, {}) });
-	const app = noting(done, { state: { current: isRunOpen ? run : null, dialog: null, beside: null } });
-	let isTaken = false;
-	const event = { key, ctrlKey: isCtrl, altKey: false, metaKey: false, defaultPrevented: false, target: null, preventDefault: () => (isTaken = true) };
+	const run = spyOn(calls, { state, plan, acts: spyOn(calls, {}) });
+	const app = spyOn(calls, { state: { current: isRunOpen ? run : null, dialog: null, beside: null } });
+	let isHandled = false;
+	const event = { key, ctrlKey: isCtrl, altKey: false, metaKey: false, defaultPrevented: false, target: null, preventDefault: () => (isHandled = true) };
 	keys.onWindowKey(app, event);
-	return { isTaken, done };
+	return { isTaken: isHandled, done: calls };
 }
 
 const node = { kind: "node", node: 0 } as const;
 const link = { kind: "link", link: 0 } as const;
 
-const asPressed: { readonly [shown: string]: string } = { Space: " ", Esc: "Escape" };
+const browserKeyNames: { readonly [shown: string]: string } = { Space: " ", Esc: "Escape" };
 
 const listed: readonly string[] = windowActions.flatMap((action) => ("keys" in action ? action.keys : []));
 
@@ -80,34 +80,34 @@ test("no key is listed twice", () => {
 	expect(new Set(all).size).toBe(all.length);
 });
 
-describe("what is listed", () => {
-	test("does something when it is pressed, on a node that is selected", () => {
+describe("listed shortcuts", () => {
+	test("each has an effect when a node is selected", () => {
 		const withoutEffect = listed.filter((name) => {
 			const isCtrl = name.startsWith("Ctrl ");
-			const { isTaken, done } = press(isCtrl ? name.slice(5).toLowerCase() : (asPressed[name] ?? name), { selection: node, isCtrl });
-			return !isTaken || done.length === 0;
+			const { isTaken: isHandled, done: calls } = press(isCtrl ? name.slice(5).toLowerCase() : (browserKeyNames[name] ?? name), { selection: node, isCtrl });
+			return !isHandled || calls.length === 0;
 		});
 		expect(withoutEffect).toEqual([]);
 	});
 
-	test("is everything that does something: no key of the keyboard acts and is kept secret", () => {
-		const known = new Set(listed.map((name) => asPressed[name] ?? name));
+	test("no unlisted key has an effect", () => {
+		const known = new Set(listed.map((name) => browserKeyNames[name] ?? name));
 		const printable = Array.from({ length: 95 }, (_, i) => String.fromCharCode(32 + i));
 		const named = ["Escape", "Enter", "Tab", "Home", "End", "PageUp", "PageDown", "Delete", "Insert", "Backspace", "F1", "F2", "F5", "ArrowUp", "ArrowLeft"];
 		for (const key of [...printable, ...named])
-			for (const selection of [node, link, null]) if (press(key, { selection }).isTaken) expect(known, `a key that acts: ${key}`).toContain(key);
+			for (const selection of [node, link, null]) if (press(key, { selection }).isTaken) expect(known, `handled key: ${key}`).toContain(key);
 		for (const key of [...printable, ...named])
-			if (press(key, { isCtrl: true }).isTaken) expect(known, `a key that acts with Ctrl: ${key}`).toContain(`Ctrl ${key.toUpperCase()}`);
+			if (press(key, { isCtrl: true }).isTaken) expect(known, `handled key with Ctrl: ${key}`).toContain(`Ctrl ${key.toUpperCase()}`);
 	});
 
-	test("of what acts on the selection, x is its first act: a node is crashed, a link is cut", () => {
+	test("x runs the selection's primary action: crash a node or cut a link", () => {
 		expect(press("x", { selection: node }).done).toEqual([expect.stringContaining('command ["crash a"')]);
 		expect(press("x", { selection: link }).done).toEqual([expect.stringContaining('command ["cut a b"')]);
-		// Where nothing is selected it says so, and gives no command.
-		expect(press("x").done).toEqual([expect.stringContaining('tell ["note","Select a node')]);
+		// Without a selection it shows a note and sends no command.
+		expect(press("x").done).toEqual([expect.stringContaining('notify ["note","Select a node')]);
 	});
 
-	test("of a run does nothing where none is open", () => {
+	test("run shortcuts do nothing when no run is open", () => {
 		for (const key of [" ", ".", "m", "u", "f", "Q", "x", "1", "n", "/"]) expect(press(key, { isRunOpen: false })).toEqual({ isTaken: false, done: [] });
 		expect(press("?", { isRunOpen: false }).done).toEqual(['openDialog [{"kind":"keys"}]']);
 	});

@@ -1,19 +1,22 @@
-/** Finds the action of a key. Keys are letters as they are typed, and have no effect while somebody types into a field. */
+/**
+ * Dispatches keyboard shortcuts to window actions. Shortcuts match the typed character; those without Ctrl are ignored in text
+ * fields.
+ */
 import { type WindowActionId, windowActions } from "../shared/window-actions.ts";
 import { doWindowAction } from "./actions/window-actions.ts";
 import type { AppController } from "./state/app-controller.ts";
 
-/** Keys whose names differ from those of the browser. */
+/** Shortcut labels that differ from `KeyboardEvent.key`. */
 const browserNames: { readonly [shown: string]: string } = { Space: " ", Esc: "Escape" };
 
-const withCtrl = "Ctrl ";
+const ctrlPrefix = "Ctrl ";
 
-/** By the browser's name of the key; those with Ctrl apart. */
+/** Actions by `KeyboardEvent.key`. */
 const plainKeys = new Map<string, WindowActionId>();
 const ctrlKeys = new Map<string, WindowActionId>();
 for (const action of windowActions)
 	for (const key of "keys" in action ? action.keys : [])
-		if (key.startsWith(withCtrl)) ctrlKeys.set(key.slice(withCtrl.length).toLowerCase(), action.id);
+		if (key.startsWith(ctrlPrefix)) ctrlKeys.set(key.slice(ctrlPrefix.length).toLowerCase(), action.id);
 		else plainKeys.set(browserNames[key] ?? key, action.id);
 
 function isTyping(target: EventTarget | null): boolean {
@@ -24,7 +27,7 @@ function isTyping(target: EventTarget | null): boolean {
 	);
 }
 
-/** Space and Enter press the focused button. But a row of a list is selected as soon as it has the focus, and there Space plays. */
+/** Space and Enter activate the focused button. List rows are the exception: focus already selects them, so Space toggles playback. */
 function pressesButton(target: EventTarget | null, key: string): boolean {
 	if ((key !== " " && key !== "Enter") || !(target instanceof HTMLElement)) return false;
 	const button = target.closest("button, [role=tab], a, summary");

@@ -1,7 +1,4 @@
-/**
- * Entry of the window's page: connects to the lab and mounts the application. Knows src/shared only;
- * runs in the sandboxed renderer, without Node.
- */
+/** Renderer entry point: connects to the lab service and mounts the app. Runs sandboxed, without Node APIs. */
 import "@fontsource-variable/ibm-plex-sans/wght.css";
 import "@fontsource/ibm-plex-mono/400.css";
 import "@fontsource/ibm-plex-mono/600.css";
@@ -27,13 +24,13 @@ import "./style/export.css";
 
 const container = document.getElementById("root");
 if (container === null) throw new Error("the page has no #root element");
-// A lab whose services show themselves opens on them.
+// Open on the services view if the lab has one.
 const app = new AppController({ firstStage: (plan) => (viewsOf(plan).length > 0 ? "services" : undefined) });
-// An event without an error is a remark of the browser, such as a size that it tells one frame later.
+// An error event without an error is a benign browser warning, such as a ResizeObserver loop.
 window.addEventListener("error", ({ error }) => (error == null ? undefined : app.fail(error)));
 window.addEventListener("unhandledrejection", ({ reason }) => app.fail(reason));
 applyTextSize(keptTextSize());
-// Drawings measure their letters, so the fonts come first.
+// Canvases measure text, so the fonts must load first.
 void fontsLoaded().then(() =>
 	createRoot(container).render(
 		<StrictMode>

@@ -1,6 +1,6 @@
 /**
- * Every English word of the window, in one place: a file a part of it under strings/, those of services'
- * views under strings/views/. Sentences of events come from src/shared, as the command line's do.
+ * All UI strings of the window, merged from the tables in strings/. Service views have theirs in strings/views/; event descriptions
+ * come from src/shared, which the CLI also uses.
  */
 import { actingStrings } from "./strings/acting.ts";
 import { assignmentStrings } from "./strings/assignment.ts";

@@ -1,6 +1,6 @@
 /**
- * What an act is: a line of the command grammar, the beginning of one, or a look. The lists of acts of a node,
- * a link, a message and a group are under acting/; menus, buttons and keys are made from them. Pure.
+ * The `Action` model behind the menus, buttons and shortcuts of nodes, links, messages and groups. An action is a command, a command
+ * prefix, a submenu or a pure UI action such as inspect. Pure.
  */
 import { formatCommand } from "../../shared/command-grammar.ts";
 import type { Plan } from "../../shared/plan.ts";
@@ -35,24 +35,24 @@ export interface Action {
 	readonly label: string;
 	readonly icon: ActionIcon;
 	readonly key?: string;
-	/** A command to give, or undefined for what only looks. */
+	/** The command to send; unset for the other kinds of action. */
 	readonly line?: string;
-	/** Why it makes no sense as things are; left out when it does. */
+	/** Why the action is not possible in the current state; unset if it is. */
 	readonly why?: string | undefined;
-	/** What the palette opens with, for an act that is not whole yet. */
+	/** Start of a command that the user completes in the palette. */
 	readonly stem?: string;
-	/** A menu of its own; the first is the usual one. */
+	/** A submenu; the first item is its default. */
 	readonly items?: readonly Action[];
-	/** Begins a group of its own. */
+	/** Draw a separator before this item. */
 	readonly isApart?: boolean;
 }
 
-/** With those of the menus within. */
+/** Replaces each submenu by its items. */
 export function allActions(actions: readonly Action[]): readonly Action[] {
 	return actions.flatMap((action) => (action.items === undefined ? [action] : action.items));
 }
 
-/** The picked nodes against all others; undefined when that cuts nothing. */
+/** The command that partitions the selected nodes from the rest; undefined if either side is empty. */
 export function partitionLine(plan: Plan, picked: ReadonlySet<number>): string | undefined {
 	const inside = plan.nodes.map((_, node) => node).filter((node) => picked.has(node));
 	const outside = plan.nodes.map((_, node) => node).filter((node) => !picked.has(node));

@@ -1,25 +1,25 @@
-/** What can be done to a message under way. Pure. */
+/** Actions for a message in flight. Pure. */
 import { formatCommand } from "../../shared/command-grammar.ts";
 import type { Plan } from "../../shared/plan.ts";
 import type { FlightView } from "../state/contract-types.ts";
 import { strings } from "../strings.ts";
 import type { Action } from "./actions.ts";
 
-const says = strings.actions;
+const labels = strings.actions;
 
-/** A message that is no more can only be looked at. */
+/** A lost message can only be inspected. */
 export function messageActions(plan: Plan, { from, sequence, fate }: Pick<FlightView, "from" | "sequence" | "fate">): readonly Action[] {
 	const sender = plan.nodes[from]?.name ?? "";
 	const delay = (byUs: number): string => formatCommand({ kind: "delay", from, sequence, byUs }, plan);
-	const acts: readonly Action[] = [
-		{ id: "drop", label: says.drop, icon: "cut", key: "x", line: formatCommand({ kind: "drop", from, sequence }, plan) },
-		{ id: "delay", label: says.delayOf("200 ms"), icon: "delay", key: "z", line: delay(200_000) },
-		{ id: "delay2s", label: says.delayOf("2 s"), icon: "delay", line: delay(2_000_000) },
-		{ id: "delayBy", label: says.delayBy, icon: "command", stem: `delay ${sender}#${sequence} ` },
+	const commands: readonly Action[] = [
+		{ id: "drop", label: labels.drop, icon: "cut", key: "x", line: formatCommand({ kind: "drop", from, sequence }, plan) },
+		{ id: "delay", label: labels.delayOf("200 ms"), icon: "delay", key: "z", line: delay(200_000) },
+		{ id: "delay2s", label: labels.delayOf("2 s"), icon: "delay", line: delay(2_000_000) },
+		{ id: "delayBy", label: labels.delayBy, icon: "command", stem: `delay ${sender}#${sequence} ` },
 	];
 	return [
-		...(fate === "lost" ? [] : acts),
-		{ id: "inspect", label: says.inspect, icon: "inspect", key: "Enter", isApart: fate !== "lost" },
-		{ id: "trace", label: says.traceMessage, icon: "events" },
+		...(fate === "lost" ? [] : commands),
+		{ id: "inspect", label: labels.inspect, icon: "inspect", key: "Enter", isApart: fate !== "lost" },
+		{ id: "trace", label: labels.traceMessage, icon: "events" },
 	];
 }

@@ -1,4 +1,4 @@
-/** What can be done to a node: everything that the command grammar knows of one. Pure. */
+/** Actions for a node, covering every node command. Pure. */
 import type { Command } from "../../shared/command.ts";
 import { formatCommand } from "../../shared/command-grammar.ts";
 import type { Plan } from "../../shared/plan.ts";
@@ -8,11 +8,11 @@ import type { Action } from "./actions.ts";
 import { clockActions, slowActions } from "./clock-actions.ts";
 import { type LifeAct, whyNotLife } from "./why-not.ts";
 
-const says = strings.actions;
-/** More drives than these are named by command. */
+const labels = strings.actions;
+/** Further drives are reached through the palette. */
 const drivesShownMax = 6;
 
-/** The default act comes first: crash what runs, restart what does not. */
+/** The default action comes first: restart for a down node, otherwise crash. */
 export function nodeActions(plan: Plan, node: number, view: NodeView | undefined, isPicked: boolean): readonly Action[] {
 	const line = (command: Command): string => formatCommand(command, plan);
 	const nodes = [node];
@@ -20,27 +20,27 @@ export function nodeActions(plan: Plan, node: number, view: NodeView | undefined
 	const isDown = view?.status === "down";
 	const isPaused = view?.status === "paused";
 	const isSlow = (view?.factorMilli ?? 1_000) !== 1_000;
-	const why = (act: LifeAct): string | undefined => (view === undefined ? undefined : whyNotLife(act, nodes, { plan, nodes: { [node]: view } }));
+	const reasonFor = (verb: LifeAct): string | undefined => (view === undefined ? undefined : whyNotLife(verb, nodes, { plan, nodes: { [node]: view } }));
 	const others = plan.nodes.map((_, other) => other).filter((other) => other !== node);
-	const isolate: Action = { id: "isolate", label: says.isolate, icon: "isolate", line: line({ kind: "partition", groups: [nodes, others] }) };
+	const isolate: Action = { id: "isolate", label: labels.isolate, icon: "isolate", line: line({ kind: "partition", groups: [nodes, others] }) };
 	return [
 		isDown
-			? { id: "restart", label: says.restart, icon: "power", key: "x", line: line({ kind: "restart", nodes }) }
-			: { id: "crash", label: says.crash, icon: "powerOff", key: "x", line: line({ kind: "crash", nodes }) },
+			? { id: "restart", label: labels.restart, icon: "power", key: "x", line: line({ kind: "restart", nodes }) }
+			: { id: "crash", label: labels.crash, icon: "powerOff", key: "x", line: line({ kind: "crash", nodes }) },
 		isPaused
-			? { id: "resume", label: says.resume, icon: "play", key: "z", line: line({ kind: "resume", nodes }) }
-			: { id: "pause", label: says.pause, icon: "pause", key: "z", line: line({ kind: "pause", nodes }), why: why("pause") },
+			? { id: "resume", label: labels.resume, icon: "play", key: "z", line: line({ kind: "resume", nodes }) }
+			: { id: "pause", label: labels.pause, icon: "pause", key: "z", line: line({ kind: "pause", nodes }), why: reasonFor("pause") },
 		isSlow
-			? { id: "fast", label: says.fast, icon: "turtle", key: "s", line: line({ kind: "slow", nodes, factorMilli: 1_000 }) }
-			: { id: "slowMenu", label: says.slow, icon: "turtle", items: slowActions(plan, nodes, name) },
+			? { id: "fast", label: labels.fast, icon: "turtle", key: "s", line: line({ kind: "slow", nodes, factorMilli: 1_000 }) }
+			: { id: "slowMenu", label: labels.slow, icon: "turtle", items: slowActions(plan, nodes, name) },
 		...(others.length === 0 ? [] : [isolate]),
-		{ id: "diskMenu", label: says.disk, icon: "drive", items: driveActions(plan, node), isApart: true },
-		{ id: "clockMenu", label: says.clocks, icon: "clock", items: clockActions(plan, nodes, name) },
-		{ id: "ask", label: says.ask, icon: "ask", stem: `ask ${name} `, why: why("ask") },
-		{ id: "inspect", label: says.inspect, icon: "inspect", key: "Enter", isApart: true },
-		{ id: "trace", label: says.trace, icon: "events" },
-		{ id: "pick", label: isPicked ? says.unpick : says.pick, icon: "pick", key: "p" },
-		{ id: "more", label: says.more, icon: "command", key: "/" },
+		{ id: "diskMenu", label: labels.disk, icon: "drive", items: driveActions(plan, node), isApart: true },
+		{ id: "clockMenu", label: labels.clocks, icon: "clock", items: clockActions(plan, nodes, name) },
+		{ id: "ask", label: labels.ask, icon: "ask", stem: `ask ${name} `, why: reasonFor("ask") },
+		{ id: "inspect", label: labels.inspect, icon: "inspect", key: "Enter", isApart: true },
+		{ id: "trace", label: labels.trace, icon: "events" },
+		{ id: "pick", label: isPicked ? labels.unpick : labels.pick, icon: "pick", key: "p" },
+		{ id: "more", label: labels.more, icon: "command", key: "/" },
 	];
 }
 
@@ -49,13 +49,13 @@ function driveActions(plan: Plan, node: number): readonly Action[] {
 	const drives = plan.nodes[node]?.disk.drives ?? 0;
 	const fail = (drive: number): Action => ({
 		id: `failDrive${drive}`,
-		label: drives === 1 ? says.failDrive : says.failDriveOf(drive),
+		label: drives === 1 ? labels.failDrive : labels.failDriveOf(drive),
 		icon: "drive",
 		line: formatCommand({ kind: "failDrive", nodes: [node], drive }, plan),
 	});
 	return [
-		{ id: "wipe", label: says.wipe, icon: "wipe", line: formatCommand({ kind: "wipe", nodes: [node] }, plan) },
+		{ id: "wipe", label: labels.wipe, icon: "wipe", line: formatCommand({ kind: "wipe", nodes: [node] }, plan) },
 		...Array.from({ length: Math.min(drives, drivesShownMax) }, (_, drive) => fail(drive)),
-		...(drives > drivesShownMax ? [{ id: "failDriveBy", label: says.failDriveBy(drives), icon: "command" as const, stem: `fail drive ${name} ` }] : []),
+		...(drives > drivesShownMax ? [{ id: "failDriveBy", label: labels.failDriveBy(drives), icon: "command" as const, stem: `fail drive ${name} ` }] : []),
 	];
 }

@@ -1,4 +1,4 @@
-/** What each action of the window does. Their texts, keys and menus are in src/shared/window-actions.ts. */
+/** Handlers of the window actions. Their labels, shortcuts and menus are in src/shared/window-actions.ts. */
 import { type WindowActionEntry, type WindowActionId, windowActions } from "../../shared/window-actions.ts";
 import { nextSpeed } from "../maths/speed-scale.ts";
 import { actionsOf } from "../parts/ActionMenu.tsx";
@@ -13,48 +13,48 @@ import { strings } from "../strings.ts";
 import { viewsOf } from "../views/registry.ts";
 import { allActions, partitionLine } from "./actions.ts";
 
-type OfRun = (run: RunController, app: AppController) => void;
+type RunHandler = (run: RunController, app: AppController) => void;
 
-/** The focused row or button, where a refusal is shown. */
-function focusedPlace(): Place | undefined {
+/** Position below the focused row or button, for showing a rejection. */
+function focusedPosition(): Place | undefined {
 	const focused = document.activeElement;
 	if (!(focused instanceof HTMLElement) || focused.closest("tr, button") === null) return undefined;
 	const { x, bottom } = focused.getBoundingClientRect();
 	return { x, y: bottom };
 }
 
-/** Gives the command of the selected item that has this key in its menu. If there is none, a note says why. */
+/** Runs the selected item's action with this shortcut, or explains why it cannot. */
 const onSelection =
-	(key: string): OfRun =>
+	(key: string): RunHandler =>
 	(run, app) => {
 		const { selection } = run.state;
 		if (selection?.kind !== "node" && selection?.kind !== "link" && selection?.kind !== "message") {
 			app.tell("note", strings.keys.nothingChosen);
 			return;
 		}
-		const action = allActions(actionsOf(run, selection)).find((one) => one.key === key);
-		if (action?.why !== undefined) app.refuse(sentence(action.why), focusedPlace());
-		else if (action?.line !== undefined) void run.command(action.line, focusedPlace());
+		const action = allActions(actionsOf(run, selection)).find((candidate) => candidate.key === key);
+		if (action?.why !== undefined) app.refuse(sentence(action.why), focusedPosition());
+		else if (action?.line !== undefined) void run.command(action.line, focusedPosition());
 		else app.tell("note", selection.kind === "message" && selection.flight.fate === "lost" ? strings.keys.lostAlready : strings.keys.notForThis);
 	};
 
 const showStage =
-	(stage: StageView): OfRun =>
+	(stage: StageView): RunHandler =>
 	(run, app) => {
 		if (stage === "services" && viewsOf(run.plan).length === 0) app.tell("note", strings.services.none);
 		else if (app.state.beside === null || stagesBeside.includes(stage)) run.setStage(stage);
 	};
 
 const showSide =
-	(side: SideTab): OfRun =>
+	(side: SideTab): RunHandler =>
 	(run) => {
 		run.setSide(side);
 		requestAnimationFrame(() => focusPanel());
 	};
 
-/** The focus goes to the drawing, so that the keys for menus and details act on the message and not on a row of a list. */
+/** Also focuses the topology, so that the menu and inspect keys apply to the message rather than to a list row. */
 const selectMessage =
-	(step: 1 | -1): OfRun =>
+	(step: 1 | -1): RunHandler =>
 	(run) => {
 		run.selectNextMessage(step);
 		if (run.state.selection?.kind === "message") document.querySelector<HTMLElement>(".topology-graph")?.focus({ preventScroll: true });
@@ -69,7 +69,7 @@ function partition(run: RunController): void {
 
 type RunActionId = Extract<(typeof windowActions)[number], { readonly needsRun: true }>["id"];
 
-const ofRun: { readonly [id in RunActionId]: OfRun } = {
+const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	togglePlay: (run) => void run.togglePlay(),
 	stepEvent: (run) => void run.stepEvent(),
 	stepBack: (run) => void run.stepBack(),
@@ -120,7 +120,7 @@ const ofRun: { readonly [id in RunActionId]: OfRun } = {
 	verify: (run, app) => void app.jobs.verify(run.state.run.session),
 };
 
-const ofApp: { readonly [id in Exclude<WindowActionId, RunActionId>]: (app: AppController) => void } = {
+const appHandlers: { readonly [id in Exclude<WindowActionId, RunActionId>]: (app: AppController) => void } = {
 	toggleTheme: (app) => app.cycleTheme(),
 	shortcuts: (app) => app.openDialog({ kind: "keys" }),
 	newRun: (app) => app.home("labs"),
@@ -128,22 +128,22 @@ const ofApp: { readonly [id in Exclude<WindowActionId, RunActionId>]: (app: AppC
 	about: (app) => void app.about(),
 };
 
-/** @returns false if it needs a run and none is open */
+/** @returns false if the action needs a run and none is open */
 export function doWindowAction(app: AppController, id: WindowActionId): boolean {
-	if (Object.hasOwn(ofApp, id)) {
-		ofApp[id as keyof typeof ofApp](app);
+	if (Object.hasOwn(appHandlers, id)) {
+		appHandlers[id as keyof typeof appHandlers](app);
 		return true;
 	}
 	const run = app.state.current;
 	if (run === null) return false;
-	ofRun[id as RunActionId](run, app);
+	runHandlers[id as RunActionId](run, app);
 	return true;
 }
 
-/** Actions for the palette whose texts contain all these words. */
-export function findWindowActions(typed: string): readonly (typeof windowActions)[number][] {
-	const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
-	const isFound = ({ id, text }: Pick<WindowActionEntry, "id" | "text">): boolean =>
+/** Window actions whose label contains every word of `query`, for the palette. */
+export function findWindowActions(query: string): readonly (typeof windowActions)[number][] {
+	const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+	const isMatch = ({ id, text }: Pick<WindowActionEntry, "id" | "text">): boolean =>
 		id !== "palette" && words.every((word) => text.toLowerCase().includes(word));
-	return words.length === 0 ? [] : windowActions.filter(isFound);
+	return words.length === 0 ? [] : windowActions.filter(isMatch);
 }

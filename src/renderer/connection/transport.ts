@@ -1,16 +1,16 @@
 /**
- * Finds the way to the lab: the door that the desktop's preload script opened, or else a WebSocket to
- * the host that served this page. Carries bytes and looks into none of them.
+ * Byte transport to the lab service: Electron's preload bridge if present, otherwise a WebSocket to the page's origin. Does not
+ * parse frames.
  */
 import type { ByteTransport } from "../../shared/contract/client.ts";
 import { strings } from "../strings.ts";
 
-/** What the preload script exposes; functions and bytes are all that crosses. */
+/** The API that the preload script exposes. Only functions and bytes cross it. */
 interface DesktopBridge {
 	readonly host: string;
 	send(frame: Uint8Array): void;
-	/** @returns what ends the listening */
-	onFrame(take: (frame: Uint8Array) => void): () => void;
+	/** @returns a function that unsubscribes */
+	onFrame(listener: (frame: Uint8Array) => void): () => void;
 }
 
 declare global {
@@ -19,52 +19,52 @@ declare global {
 	}
 }
 
-/** The desktop's door lasts as long as the page: it ends when the page does, or when it is left. */
+/** The bridge lives as long as the page, so `onClose` never fires. */
 function bridgeTransport(bridge: DesktopBridge): ByteTransport {
-	let stop = (): void => {};
+	let unsubscribe = (): void => {};
 	return {
 		send: (frame) => bridge.send(frame),
-		onFrame: (take) => {
-			stop = bridge.onFrame(take);
+		onFrame: (listener) => {
+			unsubscribe = bridge.onFrame(listener);
 		},
 		onClose: () => {},
-		close: () => stop(),
+		close: () => unsubscribe(),
 	};
 }
 
-/** The page's own cookie says who is asking; nothing secret is in this address. */
+/** A cookie authenticates the socket; the URL holds no secret. */
 function socketUrl(): string {
 	const url = new URL("/lab", window.location.href);
 	url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
 	return url.href;
 }
 
-/** Frames that are sent before the socket is open wait for it. */
+/** Queues frames until the socket is open. */
 class SocketTransport implements ByteTransport {
 	readonly #socket: WebSocket;
-	readonly #waiting: Uint8Array[] = [];
+	readonly #queue: Uint8Array[] = [];
 
 	constructor(url: string) {
 		this.#socket = new WebSocket(url);
 		this.#socket.binaryType = "arraybuffer";
 		this.#socket.addEventListener("open", () => {
-			for (const frame of this.#waiting.splice(0)) this.#socket.send(frame as Uint8Array<ArrayBuffer>);
+			for (const frame of this.#queue.splice(0)) this.#socket.send(frame as Uint8Array<ArrayBuffer>);
 		});
 	}
 
 	send(frame: Uint8Array): void {
 		if (this.#socket.readyState === WebSocket.OPEN) this.#socket.send(frame as Uint8Array<ArrayBuffer>);
-		else if (this.#socket.readyState === WebSocket.CONNECTING) this.#waiting.push(frame);
+		else if (this.#socket.readyState === WebSocket.CONNECTING) this.#queue.push(frame);
 	}
 
-	onFrame(take: (frame: Uint8Array) => void): void {
+	onFrame(listener: (frame: Uint8Array) => void): void {
 		this.#socket.addEventListener("message", ({ data }) => {
-			if (data instanceof ArrayBuffer) take(new Uint8Array(data));
+			if (data instanceof ArrayBuffer) listener(new Uint8Array(data));
 		});
 	}
 
-	onClose(take: (reason: string) => void): void {
-		this.#socket.addEventListener("close", ({ reason }) => take(reason === "" ? strings.app.connectionEnded : reason), { once: true });
+	onClose(listener: (reason: string) => void): void {
+		this.#socket.addEventListener("close", ({ reason }) => listener(reason === "" ? strings.app.connectionEnded : reason), { once: true });
 	}
 
 	close(): void {

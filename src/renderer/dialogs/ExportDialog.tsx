@@ -1,4 +1,4 @@
-/** What goes out, in which format: everything or what is shown, to other programs, to paper, to be handed in. */
+/** The export dialog: selects the format and the scope (the whole run or the visible part). */
 import { type ReactElement, useMemo, useState } from "react";
 import { shortDuration } from "../../shared/drawing/time-scale.ts";
 import type { ExportFormat } from "../../shared/export-formats.ts";
@@ -12,14 +12,14 @@ import type { AppController } from "../state/app-controller.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { strings } from "../strings.ts";
 
-const says = strings.export;
+const labels = strings.export;
 const pictures = ["png-topology", "png-timeline"] as const;
-const nameLettersMax = 200;
+const nameCharsMax = 200;
 type Picture = (typeof pictures)[number];
 type Choice = ExportFormat | Picture;
 
-/** For whom each is. */
-const forWhom: { readonly [choice in Choice]: "people" | "drawings" | "programs" } = {
+/** The dialog section of each format. */
+const groupOfChoice: { readonly [choice in Choice]: "people" | "drawings" | "programs" } = {
 	html: "people",
 	"svg-topology": "drawings",
 	"png-topology": "drawings",
@@ -34,87 +34,87 @@ const forWhom: { readonly [choice in Choice]: "people" | "drawings" | "programs"
 	shiviz: "programs",
 };
 const groups = ["people", "drawings", "programs"] as const;
-const choices = Object.keys(forWhom) as Choice[];
+const choices = Object.keys(groupOfChoice) as Choice[];
 
 function isPicture(choice: Choice): choice is Picture {
 	return choice === "png-topology" || choice === "png-timeline";
 }
 
-/** The page's own drawing, as it is now. */
+/** Saves the current on-screen drawing as PNG. */
 async function savePicture(app: AppController, run: RunController, choice: Picture): Promise<void> {
 	const svg = choice === "png-topology" ? topologyPicture(run) : timelinePicture(run);
 	const bytes = svg === null ? null : await pngOf(svg).catch(() => null);
 	if (bytes === null) {
-		app.tell("warning", svg === null ? says.notShown : says.notDrawn);
+		app.tell("warning", svg === null ? labels.notShown : labels.notDrawn);
 		return;
 	}
 	const name = `${run.state.run.session}.${choice.slice("png-".length)}.png`;
-	const kept = await app.attempt(app.client.call("files.keep", { name, mediaType: "image/png", bytes }));
-	if (kept !== undefined) await app.save(kept.ticket);
+	const stored = await app.attempt(app.client.call("files.keep", { name, mediaType: "image/png", bytes }));
+	if (stored !== undefined) await app.save(stored.ticket);
 }
 
 function scopeText(scope: Scope, run: RunController): string {
-	const time = scope.fromUs === null || scope.toUs === null ? says.wholeTime : says.range(shortDuration(scope.fromUs), shortDuration(scope.toUs));
-	const nodes = scope.nodes === null ? says.allNodes : says.someNodes(scope.nodes.length, run.plan.nodes.length);
-	return [time, nodes, ...(scope.search === null ? [] : [says.found(scope.search)])].join(", ");
+	const time = scope.fromUs === null || scope.toUs === null ? labels.wholeTime : labels.range(shortDuration(scope.fromUs), shortDuration(scope.toUs));
+	const nodes = scope.nodes === null ? labels.allNodes : labels.someNodes(scope.nodes.length, run.plan.nodes.length);
+	return [time, nodes, ...(scope.search === null ? [] : [labels.found(scope.search)])].join(", ");
 }
 
 export function ExportDialog(): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	const [choice, setChoice] = useState<Choice>("html");
-	const [isShown, setShown] = useState(false);
-	const by = useRunState((state) => state.handedInBy);
-	const shown = useMemo(() => shownScope(run), [run]);
-	const option = (one: Choice): ReactElement => (
-		<label key={one} className="choice">
-			<input type="radio" name="format" value={one} checked={choice === one} onChange={() => setChoice(one)} />
-			<span>{isPicture(one) ? says.pictures[one] : says.formats[one]}</span>
+	const [isVisibleOnly, setVisibleOnly] = useState(false);
+	const author = useRunState((state) => state.handedInBy);
+	const visiblePart = useMemo(() => shownScope(run), [run]);
+	const renderOption = (format: Choice): ReactElement => (
+		<label key={format} className="choice">
+			<input type="radio" name="format" value={format} checked={choice === format} onChange={() => setChoice(format)} />
+			<span>{isPicture(format) ? labels.pictures[format] : labels.formats[format]}</span>
 		</label>
 	);
 	return (
-		<Dialog title={says.title} onClose={() => app.openDialog(null)} className="export-dialog">
+		<Dialog title={labels.title} onClose={() => app.openDialog(null)} className="export-dialog">
 			<form
 				onSubmit={(event) => {
 					event.preventDefault();
 					app.openDialog(null);
 					if (isPicture(choice)) void savePicture(app, run, choice);
-					else void app.jobs.export(exportRequest(run, choice, { scope: isShown ? shown : everything, by }));
+					else void app.jobs.export(exportRequest(run, choice, { scope: isVisibleOnly ? visiblePart : everything, by: author }));
 				}}
 			>
 				{groups.map((group) => (
 					<fieldset key={group} className="choices">
-						<legend className="label">{says.groups[group]}</legend>
-						{choices.filter((one) => forWhom[one] === group).map(option)}
+						<legend className="label">{labels.groups[group]}</legend>
+						{choices.filter((format) => groupOfChoice[format] === group).map(renderOption)}
 						{group === "people" && choice === "html" && (
 							<div className="field export-name">
-								<label htmlFor="export-name">{says.name}</label>
+								<label htmlFor="export-name">{labels.name}</label>
 								<input
 									id="export-name"
 									className="input"
-									// Many sit at one laptop: neither the browser nor the window keeps a name for the next one.
+									// Students share laptops, so the browser must not remember the name.
 									autoComplete="off"
 									spellCheck={false}
-									maxLength={nameLettersMax}
-									value={by}
+									maxLength={nameCharsMax}
+									value={author}
 									onChange={(event) => run.handInAs(event.target.value)}
 									aria-describedby="export-name-hint"
 								/>
-								<small id="export-name-hint">{says.nameHint}</small>
+								<small id="export-name-hint">{labels.nameHint}</small>
 							</div>
 						)}
 					</fieldset>
 				))}
 				<fieldset className="choices" disabled={isPicture(choice)}>
-					<legend className="label">{says.scope}</legend>
+					<legend className="label">{labels.scope}</legend>
 					<label className="choice">
-						<input type="radio" name="scope" value="all" checked={!isShown} onChange={() => setShown(false)} />
-						<span>{says.all}</span>
+						<input type="radio" name="scope" value="all" checked={!isVisibleOnly} onChange={() => setVisibleOnly(false)} />
+						<span>{labels.all}</span>
 					</label>
 					<label className="choice">
-						<input type="radio" name="scope" value="shown" checked={isShown} onChange={() => setShown(true)} />
+						<input type="radio" name="scope" value="shown" checked={isVisibleOnly} onChange={() => setVisibleOnly(true)} />
 						<span>
-							{says.shown} <small>{scopeText(shown, run)}</small>
+							{labels.shown} <small>{scopeText(visiblePart, run)}</small>
 						</span>
 					</label>
 				</fieldset>
@@ -124,10 +124,10 @@ export function ExportDialog(): ReactElement {
 						className="button"
 						onClick={() => void app.attempt(app.client.call("files.session", { session: run.state.run.session })).then((file) => file && app.save(file.ticket))}
 					>
-						{says.session}
+						{labels.session}
 					</button>
 					<button type="submit" className="button primary">
-						{says.start}
+						{labels.start}
 					</button>
 				</div>
 			</form>

@@ -1,4 +1,4 @@
-/** The terms that the window uses, from the same text as in the documents. */
+/** The glossary dialog, rendered from the same Markdown file as the docs. */
 import type { ReactElement } from "react";
 import glossary from "../../../docs/glossary.md?raw";
 import { useApp } from "../parts/context.ts";
@@ -7,7 +7,7 @@ import { Markdown } from "../parts/Markdown.tsx";
 import { strings } from "../strings.ts";
 import "../panels/guide/guide.css";
 
-/** Without its title, which the dialog has. */
+/** Drops the heading, because the dialog has its own title. */
 const text = glossary.slice(glossary.indexOf("\n"));
 
 export function Glossary(): ReactElement {

@@ -1,4 +1,4 @@
-/** The list of keys, made from the table of actions. */
+/** The keyboard shortcuts dialog, generated from the table of window actions. */
 import type { ReactElement } from "react";
 import { type ActionGroup, actionGroups, listKeys, type WindowActionEntry, windowActions } from "../../shared/window-actions.ts";
 import { useApp } from "../parts/context.ts";
@@ -16,19 +16,19 @@ interface KeyGroup {
 	readonly lines: readonly KeyLine[];
 }
 
-/** Actions that share a line, such as the views with the keys 1 to 7, are listed as one. */
+/** Merges actions with the same `line`, such as the views on keys 1 to 7, into one row. */
 function linesOf(entries: readonly Omit<WindowActionEntry, "id">[]): readonly KeyLine[] {
 	const lines = new Map<string, KeyLine>();
 	for (const { text, line, keys = [] } of entries) {
 		if (keys.length === 0) continue;
-		const shown = line === undefined ? text : strings.keys.lines[line];
-		lines.set(shown, { text: shown, keys: [...(lines.get(shown)?.keys ?? []), ...keys] });
+		const label = line === undefined ? text : strings.keys.lines[line];
+		lines.set(label, { text: label, keys: [...(lines.get(label)?.keys ?? []), ...keys] });
 	}
 	return [...lines.values()];
 }
 
 /** `1 2 3 4 5 6 7` is shown as `1 … 7`. */
-function shortened(keys: readonly string[]): readonly string[] {
+function abbreviateKeys(keys: readonly string[]): readonly string[] {
 	return keys.length > 3 && keys.every((key) => /^\d$/.test(key)) ? [`${keys[0]} … ${keys.at(-1)}`] : keys;
 }
 
@@ -37,7 +37,7 @@ const keyGroups: readonly KeyGroup[] = actionGroups.map((id) => ({
 	lines: linesOf([...windowActions, ...listKeys].filter(({ group }) => group === id)),
 }));
 
-/** The columns are about equally high. */
+/** Chosen so that the columns have similar heights. */
 const columns: readonly (readonly ActionGroup[])[] = [["time"], ["selection", "sessions"], ["views", "lists"]];
 
 export function Keys(): ReactElement {
@@ -73,7 +73,7 @@ function KeyList({ group: { id, lines } }: { readonly group: KeyGroup }): ReactE
 				{lines.map(({ text, keys }) => (
 					<div key={text}>
 						<dt>
-							{shortened(keys).map((key) => (
+							{abbreviateKeys(keys).map((key) => (
 								<kbd key={key}>{key}</kbd>
 							))}
 						</dt>

@@ -1,4 +1,4 @@
-/** Sets up a run of a lab: variant, seed, parameters, speed. */
+/** The new-run dialog: variant, seed, parameters and additional commands. */
 import { CircleCheckBig, Dices, Play, SlidersHorizontal, TriangleAlert } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
 import type { CallReply } from "../../shared/contract/calls.ts";
@@ -11,64 +11,64 @@ import { strings } from "../strings.ts";
 import { ParameterField } from "./ParameterField.tsx";
 import { type Changes, changesToSend, shownParameters } from "./parameter-values.ts";
 
-const says = strings.newRun;
-const usualSeed = 42;
+const labels = strings.newRun;
+const defaultSeed = 42;
 const seedMax = 999_999;
-/** Longer numbers are not exact. */
+/** Longer numbers may exceed `Number.MAX_SAFE_INTEGER`. */
 const seedDigitsMax = 15;
 
 /**
- * What is given is what the fields hold at first.
- * @param like a run whose lab is meant, which may be another than the program's lab of that name
+ * The `RunOptions` props are the initial field values.
+ * @param like ID of a run or user lab file whose lab to use instead of the bundled lab of that name
  */
-export function NewRun({ lab, like, ...given }: { readonly lab: string; readonly like?: string } & Partial<RunOptions>): ReactElement {
+export function NewRun({ lab, like, ...initial }: { readonly lab: string; readonly like?: string } & Partial<RunOptions>): ReactElement {
 	const app = useApp();
 	const [described, setDescribed] = useState<CallReply<"labs.describe"> | null>(null);
-	const [variant, setVariant] = useState(given.variant ?? "");
-	const [seed, setSeed] = useState(String(given.seed ?? usualSeed));
-	const [changed, setChanged] = useState<Changes>(given.parameters ?? {});
-	const [story, setStory] = useState((given.story ?? []).join("\n"));
-	const [told, setTold] = useState<{ readonly of: string; readonly remarks: readonly string[] } | null>(null);
+	const [variant, setVariant] = useState(initial.variant ?? "");
+	const [seed, setSeed] = useState(String(initial.seed ?? defaultSeed));
+	const [changed, setChanged] = useState<Changes>(initial.parameters ?? {});
+	const [scenario, setScenario] = useState((initial.story ?? []).join("\n"));
+	const [validation, setValidation] = useState<{ readonly of: string; readonly remarks: readonly string[] } | null>(null);
 	useEffect(() => {
 		void app.attempt(app.client.call("labs.describe", { lab, ...(like === undefined ? {} : { like }) })).then((reply) => reply && setDescribed(reply));
 	}, [app, lab, like]);
-	const about = described?.lab;
-	const broken = about?.variants.find(({ id }) => id === variant)?.breaks;
-	const shown = about === undefined ? [] : shownParameters(about, variant, changed);
+	const description = described?.lab;
+	const failingCheck = description?.variants.find(({ id }) => id === variant)?.breaks;
+	const fields = description === undefined ? [] : shownParameters(description, variant, changed);
 	const change = (name: string, text: string | null): void => {
 		const { [name]: _, ...others } = changed;
 		setChanged(text === null ? others : { ...others, [name]: text });
 	};
-	/** What the fields say; what was told of it is not told again. */
-	const wishes = {
+	/** The form's values. Remarks about them block the start only once. */
+	const options = {
 		lab,
 		...(like === undefined ? {} : { like }),
 		variant: variant === "" ? null : variant,
-		parameters: changesToSend(shown),
-		untilUs: given.untilUs ?? null,
-		story: story.split("\n").filter((line) => line.trim() !== ""),
+		parameters: changesToSend(fields),
+		untilUs: initial.untilUs ?? null,
+		story: scenario.split("\n").filter((line) => line.trim() !== ""),
 	};
-	const asked = JSON.stringify(wishes);
-	const remarks = told?.of === asked ? told.remarks : [];
+	const optionsKey = JSON.stringify(options);
+	const remarks = validation?.of === optionsKey ? validation.remarks : [];
 	const start = async (startPaused: boolean): Promise<void> => {
-		if (told?.of !== asked) {
-			const answer = await app.client.call("labs.remarks", wishes).catch(() => null); // what is wrong is told by the start
-			setTold({ of: asked, remarks: answer?.remarks ?? [] });
-			if (answer !== null && answer.remarks.length > 0) return;
+		if (validation?.of !== optionsKey) {
+			const reply = await app.client.call("labs.remarks", options).catch(() => null); // `app.start` reports invalid options
+			setValidation({ of: optionsKey, remarks: reply?.remarks ?? [] });
+			if (reply !== null && reply.remarks.length > 0) return;
 		}
-		const known = Number.parseInt(seed, 10);
+		const parsedSeed = Number.parseInt(seed, 10);
 		await app.start({
-			...wishes,
-			seed: Number.isSafeInteger(known) && known >= 0 ? known : "random",
+			...options,
+			seed: Number.isSafeInteger(parsedSeed) && parsedSeed >= 0 ? parsedSeed : "random",
 			detail: "full",
-			speed: firstSpeed(given.untilUs ?? about?.durationUs ?? 0),
+			speed: firstSpeed(initial.untilUs ?? description?.durationUs ?? 0),
 			startPaused,
 			exploreRaces: false,
 			session: null,
 		});
 	};
 	return (
-		<Dialog title={about?.title ?? lab} onClose={() => app.openDialog(null)}>
+		<Dialog title={description?.title ?? lab} onClose={() => app.openDialog(null)}>
 			<form
 				className="new-run"
 				onSubmit={(event) => {
@@ -76,23 +76,25 @@ export function NewRun({ lab, like, ...given }: { readonly lab: string; readonly
 					void start(false);
 				}}
 			>
-				<p className="wide prose">{about?.shows}</p>
+				<p className="wide prose">{description?.shows}</p>
 				<div className="field wide">
-					<label htmlFor="variant">{says.variant}</label>
+					<label htmlFor="variant">{labels.variant}</label>
 					<select id="variant" className="select" value={variant} aria-describedby="variant-breaks" onChange={(event) => setVariant(event.target.value)}>
-						<option value="">{says.usual}</option>
-						{about?.variants.map(({ id, title }) => (
+						<option value="">{labels.usual}</option>
+						{description?.variants.map(({ id, title }) => (
 							<option key={id} value={id}>
 								{title}
 							</option>
 						))}
 					</select>
 					<small id="variant-breaks" className="soft">
-						{broken !== undefined && broken !== "" && says.breaks(about?.checks.find(({ id }) => id === broken)?.shows ?? broken)}
+						{failingCheck !== undefined &&
+							failingCheck !== "" &&
+							labels.breaks(description?.checks.find(({ id }) => id === failingCheck)?.shows ?? failingCheck)}
 					</small>
 				</div>
 				<div className="field">
-					<label htmlFor="seed">{says.seed}</label>
+					<label htmlFor="seed">{labels.seed}</label>
 					<span style={{ display: "flex", gap: "0.4rem" }}>
 						<input
 							id="seed"
@@ -104,37 +106,37 @@ export function NewRun({ lab, like, ...given }: { readonly lab: string; readonly
 							aria-describedby="seed-hint"
 						/>
 						<button type="button" className="button" onClick={() => setSeed(String(Math.floor(Math.random() * seedMax)))}>
-							<Dices size={17} aria-hidden="true" /> {says.random}
+							<Dices size={17} aria-hidden="true" /> {labels.random}
 						</button>
 					</span>
 					<small id="seed-hint" className="soft">
-						{says.seedHint}
+						{labels.seedHint}
 					</small>
 				</div>
-				{shown.map((one) => (
-					<ParameterField key={one.parameter.name} shown={one} onChange={(text) => change(one.parameter.name, text)} />
+				{fields.map((field) => (
+					<ParameterField key={field.parameter.name} shown={field} onChange={(text) => change(field.parameter.name, text)} />
 				))}
-				<details className="wide" open={(given.story ?? []).length > 0}>
-					<summary>{says.besides}</summary>
+				<details className="wide" open={(initial.story ?? []).length > 0}>
+					<summary>{labels.besides}</summary>
 					<textarea
 						className="input mono"
 						rows={3}
-						aria-label={says.besides}
-						placeholder={says.besidesHint}
-						value={story}
-						onChange={(event) => setStory(event.target.value)}
+						aria-label={labels.besides}
+						placeholder={labels.besidesHint}
+						value={scenario}
+						onChange={(event) => setScenario(event.target.value)}
 					/>
 				</details>
-				{given.untilUs !== undefined && (
+				{initial.untilUs !== undefined && (
 					<p className="wide soft">
-						{says.until} {formatDurationUs(given.untilUs)}
+						{labels.until} {formatDurationUs(initial.untilUs)}
 					</p>
 				)}
-				{about !== undefined && about.checks.length > 0 && (
+				{description !== undefined && description.checks.length > 0 && (
 					<div className="wide">
-						<p className="label">{says.checks}</p>
+						<p className="label">{labels.checks}</p>
 						<ul className="check-list">
-							{about.checks.map(({ id, shows }) => (
+							{description.checks.map(({ id, shows }) => (
 								<li key={id}>
 									<CircleCheckBig size={15} className="tone-good" aria-hidden="true" /> {shows}
 								</li>
@@ -155,11 +157,11 @@ export function NewRun({ lab, like, ...given }: { readonly lab: string; readonly
 							</ul>
 						</div>
 					)}
-					<button type="button" className="button" disabled={about === undefined} onClick={() => void start(true)}>
-						<SlidersHorizontal size={17} aria-hidden="true" /> {says.setUp}
+					<button type="button" className="button" disabled={description === undefined} onClick={() => void start(true)}>
+						<SlidersHorizontal size={17} aria-hidden="true" /> {labels.setUp}
 					</button>
-					<button type="submit" className="button primary" disabled={about === undefined}>
-						<Play size={17} aria-hidden="true" /> {remarks.length > 0 ? strings.parameters.startAnyway : says.start}
+					<button type="submit" className="button primary" disabled={description === undefined}>
+						<Play size={17} aria-hidden="true" /> {remarks.length > 0 ? strings.parameters.startAnyway : labels.start}
 					</button>
 				</div>
 			</form>

@@ -1,4 +1,4 @@
-/** The command palette: commands to the cluster, completed and explained as they are typed, and the actions of the window. */
+/** The command palette: cluster commands with completion and live validation, and window actions. */
 import { type KeyboardEvent, type ReactElement, type ReactNode, useState } from "react";
 import { completeCommand } from "../../shared/command-completion.ts";
 import { commandUsage, parseCommand } from "../../shared/command-grammar.ts";
@@ -13,11 +13,11 @@ import { Dialog } from "../parts/Dialog.tsx";
 import { sentence } from "../strings/words.ts";
 import { strings } from "../strings.ts";
 
-const says = strings.palette;
-const shownMax = 40;
+const labels = strings.palette;
+const completionsMax = 40;
 const noNodes: readonly NodeView[] = [];
 
-/** A command that can be completed, or an action of the window. */
+/** A command completion or a window action. */
 interface Option {
 	readonly text: string;
 	readonly action?: WindowActionId;
@@ -29,47 +29,47 @@ export function Palette({ line: initial }: { readonly line: string }): ReactElem
 	const run = useRun();
 	const isPast = useRunState((state) => state.cursorUs !== null);
 	const [line, setLine] = useState(initial);
-	const [chosen, setChosen] = useState(0);
-	const [said, setSaid] = useState("");
+	const [activeIndex, setActiveIndex] = useState(0);
+	const [errorText, setErrorText] = useState("");
 	const nodes = useRunState((state) => state.listed?.view.nodes ?? noNodes);
-	/** Why a line that is whole makes no sense as things are. */
-	const reasonAgainst = (text: string): string => {
+	/** Why a complete command is not possible in the current state; empty if it is, or if it does not parse. */
+	const disabledReasonOf = (text: string): string => {
 		try {
 			return whyNot(parseCommand(plainLine(text).trim(), run.plan), { plan: run.plan, nodes }) ?? "";
 		} catch {
 			return "";
 		}
 	};
-	const against = reasonAgainst(line);
+	const warning = disabledReasonOf(line);
 	const options: readonly Option[] = [
 		...completeCommand(line.trimStart(), run.plan)
-			.slice(0, shownMax)
-			.map((text) => ({ text, detail: <small>{line.trimStart().includes(" ") ? reasonAgainst(text) : commandUsage(text)}</small> })),
+			.slice(0, completionsMax)
+			.map((text) => ({ text, detail: <small>{line.trimStart().includes(" ") ? disabledReasonOf(text) : commandUsage(text)}</small> })),
 		...findWindowActions(line).map(({ id, text, ...action }) => ({ text, action: id, detail: "keys" in action && <kbd>{action.keys[0]}</kbd> })),
 	];
 	const complete = ({ text, action }: Option): void => {
 		setLine(action !== undefined || /[#/]$/.test(text) ? text : `${text} `);
-		setChosen(0);
-		setSaid("");
+		setActiveIndex(0);
+		setErrorText("");
 	};
-	const take = (option: Option): void => {
+	const accept = (option: Option): void => {
 		if (option.action === undefined) complete(option);
 		else {
 			app.openDialog(null);
 			doWindowAction(app, option.action);
 		}
 	};
-	const give = async (): Promise<void> => {
+	const submit = async (): Promise<void> => {
 		try {
 			parseCommand(plainLine(line).trim(), run.plan);
 		} catch (error) {
-			setSaid(error instanceof QuorateError ? error.message : strings.errors.unknown);
+			setErrorText(error instanceof QuorateError ? error.message : strings.errors.unknown);
 			return;
 		}
 		const { refusal } = await run.acts.give(line.trim());
-		// Said here, unless another future is shown by now.
+		// Show the rejection in the palette, unless the command switched to a new branch.
 		if (refusal !== "" && app.state.current === run) {
-			setSaid(refusal);
+			setErrorText(refusal);
 			return;
 		}
 		if (app.state.current === run) app.openDialog(null);
@@ -84,54 +84,54 @@ export function Palette({ line: initial }: { readonly line: string }): ReactElem
 		}
 	};
 	const onKeyDown = (event: KeyboardEvent): void => {
-		const option = options[chosen];
-		if (event.key === "ArrowDown") setChosen(Math.min(options.length - 1, chosen + 1));
-		else if (event.key === "ArrowUp") setChosen(Math.max(0, chosen - 1));
+		const option = options[activeIndex];
+		if (event.key === "ArrowDown") setActiveIndex(Math.min(options.length - 1, activeIndex + 1));
+		else if (event.key === "ArrowUp") setActiveIndex(Math.max(0, activeIndex - 1));
 		else if (event.key === "Tab" && !event.shiftKey && option !== undefined) complete(option);
 		else if (event.key === "Enter") {
-			// After a whole word Enter gives the command, or says what is wrong with it; it adds no word of its own.
-			const isChoosing = chosen > 0 || /\S$/.test(line);
-			if (isComplete() || option === undefined || !isChoosing) void give();
-			else take(option);
+			// After a trailing space, Enter submits the line instead of accepting the first completion.
+			const isChoosing = activeIndex > 0 || /\S$/.test(line);
+			if (isComplete() || option === undefined || !isChoosing) void submit();
+			else accept(option);
 		} else return;
 		event.preventDefault();
-		// The dialog keeps the focus within, and would take Tab for a way out of its last field.
+		// Otherwise the dialog's focus trap would handle Tab.
 		event.stopPropagation();
 	};
 	return (
-		<Dialog title={says.title} onClose={() => app.openDialog(null)} className="palette">
+		<Dialog title={labels.title} onClose={() => app.openDialog(null)} className="palette">
 			<input
 				className="input"
 				role="combobox"
 				aria-expanded="true"
 				aria-controls="palette-list"
-				aria-activedescendant={options.length > 0 ? `palette-${chosen}` : undefined}
-				aria-label={says.title}
-				placeholder={says.placeholder}
+				aria-activedescendant={options.length > 0 ? `palette-${activeIndex}` : undefined}
+				aria-label={labels.title}
+				placeholder={labels.placeholder}
 				spellCheck={false}
 				autoComplete="off"
 				value={line}
 				onChange={(event) => {
 					setLine(event.target.value);
-					setChosen(0);
-					setSaid("");
+					setActiveIndex(0);
+					setErrorText("");
 				}}
 				onKeyDown={onKeyDown}
 			/>
-			<p className={said === "" ? "palette-note" : "palette-note bad"} role="status">
-				{said !== "" ? said : against !== "" ? sentence(against) : isPast ? says.hintPast : says.hint}
+			<p className={errorText === "" ? "palette-note" : "palette-note bad"} role="status">
+				{errorText !== "" ? errorText : warning !== "" ? sentence(warning) : isPast ? labels.hintPast : labels.hint}
 			</p>
-			<div className="palette-list" id="palette-list" role="listbox" aria-label={says.title}>
+			<div className="palette-list" id="palette-list" role="listbox" aria-label={labels.title}>
 				{options.map((option, index) => (
-					// biome-ignore lint/a11y/useKeyWithClickEvents: the keys are those of the input above
+					// biome-ignore lint/a11y/useKeyWithClickEvents: the input above handles the keyboard
 					<div
 						key={`${option.action} ${option.text}`}
 						id={`palette-${index}`}
 						role="option"
 						tabIndex={-1}
-						aria-selected={index === chosen}
+						aria-selected={index === activeIndex}
 						className="palette-option"
-						onClick={() => take(option)}
+						onClick={() => accept(option)}
 					>
 						{option.text}
 						{option.detail}

@@ -1,10 +1,10 @@
-/** One parameter of a new run: the value that will run, and a mark where it is not the lab's own. */
+/** Input for one lab parameter, marked if the user or the variant overrides the lab's value. */
 import { RotateCcw } from "lucide-react";
 import type { ReactElement } from "react";
 import { strings } from "../strings.ts";
 import type { ShownParameter } from "./parameter-values.ts";
 
-const says = strings.parameters;
+const labels = strings.parameters;
 
 export function ParameterField({ shown, onChange }: { readonly shown: ShownParameter; readonly onChange: (text: string | null) => void }): ReactElement {
 	const { parameter, text, usual, by } = shown;
@@ -15,10 +15,10 @@ export function ParameterField({ shown, onChange }: { readonly shown: ShownParam
 		<div className={`field parameter by-${by}`}>
 			<label htmlFor={id}>{parameter.title}</label>
 			{choices === null || by === "unused" ? (
-				<input {...common} className="input mono" placeholder={by === "unused" ? says.unused : ""} onChange={(event) => onChange(event.target.value)} />
+				<input {...common} className="input mono" placeholder={by === "unused" ? labels.unused : ""} onChange={(event) => onChange(event.target.value)} />
 			) : (
 				<select {...common} className="select" onChange={(event) => onChange(event.target.value)}>
-					{/* What a guide asked for is shown, though the lab may refuse it. */}
+					{/* Include a value preset by a guide, even if the lab will reject it. */}
 					{[...new Set([...choices, text])].map((choice) => (
 						<option key={choice}>{choice}</option>
 					))}
@@ -27,20 +27,20 @@ export function ParameterField({ shown, onChange }: { readonly shown: ShownParam
 			<small id={`${id}-note`} className="parameter-note">
 				{by === "user" && (
 					<>
-						{says.changed(usual)}
+						{labels.changed(usual)}
 						<button
 							type="button"
 							className="button quiet icon"
-							aria-label={says.reset(parameter.title)}
-							title={says.reset(parameter.title)}
+							aria-label={labels.reset(parameter.title)}
+							title={labels.reset(parameter.title)}
 							onClick={() => onChange(null)}
 						>
 							<RotateCcw size={14} aria-hidden="true" />
 						</button>
 					</>
 				)}
-				{by === "variant" && says.byVariant(usual)}
-				{by === "lab" && "min" in parameter && says.range(parameter.min, parameter.max)}
+				{by === "variant" && labels.byVariant(usual)}
+				{by === "lab" && "min" in parameter && labels.range(parameter.min, parameter.max)}
 			</small>
 		</div>
 	);

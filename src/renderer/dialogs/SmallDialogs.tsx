@@ -1,4 +1,4 @@
-/** Dialogs of one question: the instant to run to, a session's new name. */
+/** Single-field prompt dialogs: "run until" and "rename session". */
 import { type ReactElement, useState } from "react";
 import { sessionId } from "../../shared/contract/schema.ts";
 import { tryParseDurationUs } from "../../shared/units.ts";
@@ -6,31 +6,30 @@ import { useApp, useRun } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
 import { strings } from "../strings.ts";
 
-interface Question {
+interface PromptProps {
 	readonly title: string;
-	/** What its button does. */
 	readonly does: string;
 	readonly label: string;
 	readonly initial: string;
-	/** What is good. */
+	/** Describes the valid input. */
 	readonly hint: string;
 	readonly isGood: (text: string) => boolean;
-	/** Good as it is, and nothing would come of it. */
+	/** The input is valid, but submitting it would change nothing. */
 	readonly isIdle?: (text: string) => boolean;
 	readonly onAnswer: (text: string) => void;
 }
 
-function OneQuestion({ title, does, label, initial, hint, isGood, isIdle, onAnswer }: Question): ReactElement {
+function PromptDialog({ title, does, label, initial, hint, isGood, isIdle, onAnswer }: PromptProps): ReactElement {
 	const app = useApp();
 	const [text, setText] = useState(initial);
-	const canDo = isGood(text) && isIdle?.(text) !== true;
+	const canSubmit = isGood(text) && isIdle?.(text) !== true;
 	return (
 		<Dialog title={title} onClose={() => app.openDialog(null)}>
 			<form
 				className="question"
 				onSubmit={(event) => {
 					event.preventDefault();
-					if (canDo) onAnswer(text);
+					if (canSubmit) onAnswer(text);
 				}}
 			>
 				<label className="field">
@@ -47,7 +46,7 @@ function OneQuestion({ title, does, label, initial, hint, isGood, isIdle, onAnsw
 					{hint}
 				</small>
 				<div className="dialog-foot">
-					<button type="submit" className="button primary" disabled={!canDo}>
+					<button type="submit" className="button primary" disabled={!canSubmit}>
 						{does}
 					</button>
 				</div>
@@ -60,7 +59,7 @@ export function UntilDialog(): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	return (
-		<OneQuestion
+		<PromptDialog
 			title={strings.transport.runUntil}
 			does={strings.transport.run}
 			label={strings.transport.untilTime}
@@ -78,7 +77,7 @@ export function UntilDialog(): ReactElement {
 export function RenameDialog({ session }: { readonly session: string }): ReactElement {
 	const app = useApp();
 	return (
-		<OneQuestion
+		<PromptDialog
 			title={strings.start.renameTitle}
 			does={strings.start.renameTitle}
 			label={strings.start.renameTo}

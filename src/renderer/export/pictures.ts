@@ -1,7 +1,4 @@
-/**
- * The drawings of the stage as SVG, made of what the window knows: for PNG of what is on the screen.
- * The same functions draw them for the command line and the report.
- */
+/** Renders the on-screen topology and timeline as SVG for PNG export, with the same drawing functions as the CLI and the report. */
 
 import { drawingWords } from "../../shared/drawing/labels.ts";
 import { palettes } from "../../shared/drawing/palette.ts";
@@ -16,24 +13,24 @@ import { shownUs } from "../state/run-state.ts";
 import { themeNow } from "../state/theme.ts";
 import { shownPlaces, shownTimeline } from "./shown.ts";
 
-function headingOf({ plan, state }: RunController, last: string): Heading {
+function headingOf({ plan, state }: RunController, timeLabel: string): Heading {
 	const variant = plan.variant === "" ? [] : [`variant ${plan.variant}`];
-	return { title: plan.title, facts: [plan.labId, ...variant, drawingWords.seed(state.run.seed), last] };
+	return { title: plan.title, facts: [plan.labId, ...variant, drawingWords.seed(state.run.seed), timeLabel] };
 }
 
-/** Of a clock that is behind it may be less than nothing. */
-function readingText(us: number): string {
+/** A clock that runs behind can read a negative time. */
+function formatClockReading(us: number): string {
 	return us < 0 ? `−${formatInstant(-us)}` : formatInstant(us);
 }
 
-/** As it is said in files, as far as the window knows it. */
-function withHeld(svg: string, { plan, state: { run } }: RunController, format: string, part: ExportMetadataPart): string {
+/** Embeds the export metadata that the window has available. */
+function withExportMetadata(svg: string, { plan, state: { run } }: RunController, format: string, part: ExportMetadataPart): string {
 	const { seed, session, branch, events, virtualUs, finished } = run;
 	const facts = { format, seed, session, branch, sessionEvents: events, sessionUntilUs: virtualUs, sessionFinished: finished };
 	return withMetadata(svg, metadataAscii(metadataEntriesOf(plan, facts, part)));
 }
 
-/** Null while the drawing is not on the stage. */
+/** Null if the topology is not mounted. */
 export function topologyPicture(run: RunController): string | null {
 	const places = shownPlaces.look(run.id);
 	const { shown, standing } = run.state;
@@ -48,21 +45,21 @@ export function topologyPicture(run: RunController): string | null {
 		heading: headingOf(run, drawingWords.at(formatInstant(shown.view.virtualUs))),
 		palette: palettes[themeNow()],
 	});
-	return withHeld(svg, run, "png-topology", { atUs: shown.view.virtualUs });
+	return withExportMetadata(svg, run, "png-topology", { atUs: shown.view.virtualUs });
 }
 
-/** Null while the diagram is not on the stage, or has nothing in sight yet. */
+/** Null if the timeline is not mounted or has no data yet. */
 export function timelinePicture(run: RunController): string | null {
 	const shown = shownTimeline.look(run.id);
 	if (shown === null || shown.inSight === null) return null;
 	const { scale, inSight } = shown;
 	const { lanes, marks, timeBase, selection, causality } = run.state;
-	// Clocks that are behind show what lies before the beginning of the run.
+	// Clocks that run behind read negative times at the start of the run.
 	const isLocal = timeBase === "local";
 	const part = isByOrder(timeBase) ? inSight.part : null;
-	const stretch = part === null ? scale : { fromUs: part.firstUs, toUs: part.lastUs };
-	const fromUs = Math.max(isLocal ? Number.NEGATIVE_INFINITY : 0, Math.round(stretch.fromUs));
-	const toUs = Math.max(fromUs + 1, Math.round(stretch.toUs));
+	const range = part === null ? scale : { fromUs: part.firstUs, toUs: part.lastUs };
+	const fromUs = Math.max(isLocal ? Number.NEGATIVE_INFINITY : 0, Math.round(range.fromUs));
+	const toUs = Math.max(fromUs + 1, Math.round(range.toUs));
 	const isDense = inSight.level === "density";
 	const nodes = lanes.order.filter((node) => !lanes.hidden.has(node));
 	const svg = timelineSvg({
@@ -82,9 +79,9 @@ export function timelinePicture(run: RunController): string | null {
 		shownUs: shownUs(run.state),
 		selected: selection?.kind === "event" ? selection.index : null,
 		cone: causality,
-		heading: headingOf(run, drawingWords.between(readingText(fromUs), readingText(toUs))),
+		heading: headingOf(run, drawingWords.between(formatClockReading(fromUs), formatClockReading(toUs))),
 		palette: palettes[themeNow()],
 		widthPx: 1_440,
 	});
-	return withHeld(svg, run, "png-timeline", { fromUs, toUs, ...(lanes.hidden.size === 0 ? {} : { nodes }) });
+	return withExportMetadata(svg, run, "png-timeline", { fromUs, toUs, ...(lanes.hidden.size === 0 ? {} : { nodes }) });
 }

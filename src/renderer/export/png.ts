@@ -1,38 +1,35 @@
-/**
- * An SVG as PNG: the page's own drawing of it, at twice the size, so that it is sharp on paper too. What the
- * SVG says of itself goes along.
- */
+/** Rasterises an SVG to PNG at up to twice its size, for sharp prints, and copies the SVG's metadata. */
 import { type PngText, withTexts } from "./png-text.ts";
 
 const scaleMax = 2;
-/** What browsers draw at all. */
+/** Largest canvas side that browsers support. */
 const sidePxMax = 8_192;
-/** Of what the lab keeps for saving. */
+/** Size limit of `files.keep`. */
 const pngBytesMax = 4_000_000;
 
-/** @returns null where the browser cannot draw it */
+/** @returns null if the browser cannot render it within the size limit */
 export async function pngOf(svg: string): Promise<Uint8Array | null> {
 	const image = new Image();
-	// The page's policy has images from data, and from nowhere else.
+	// The page's content security policy allows data URLs for images.
 	image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
 	await image.decode();
 	for (let scale = scaleMax; scale >= 0.5; scale /= 2) {
-		const bytes = await drawn(image, Math.min(scale, sidePxMax / Math.max(image.naturalWidth, image.naturalHeight)));
+		const bytes = await rasterise(image, Math.min(scale, sidePxMax / Math.max(image.naturalWidth, image.naturalHeight)));
 		if (bytes === null) continue;
-		const whole = withTexts(bytes, textsOf(svg));
-		if (whole.length <= pngBytesMax) return whole;
+		const png = withTexts(bytes, metadataTexts(svg));
+		if (png.length <= pngBytesMax) return png;
 	}
 	return null;
 }
 
-/** Its title, and its record for programs. */
-function textsOf(svg: string): readonly PngText[] {
+/** Extracts the title and the machine-readable metadata. */
+function metadataTexts(svg: string): readonly PngText[] {
 	const root = new DOMParser().parseFromString(svg, "image/svg+xml");
-	const said = { Title: root.querySelector("title"), Software: null, quorate: root.querySelector("metadata") };
-	return Object.entries(said).map(([keyword, element]) => ({ keyword, text: element?.textContent ?? "Quorate" }));
+	const elements = { Title: root.querySelector("title"), Software: null, quorate: root.querySelector("metadata") };
+	return Object.entries(elements).map(([keyword, element]) => ({ keyword, text: element?.textContent ?? "Quorate" }));
 }
 
-async function drawn(image: HTMLImageElement, scale: number): Promise<Uint8Array | null> {
+async function rasterise(image: HTMLImageElement, scale: number): Promise<Uint8Array | null> {
 	const canvas = document.createElement("canvas");
 	canvas.width = Math.round(image.naturalWidth * scale);
 	canvas.height = Math.round(image.naturalHeight * scale);

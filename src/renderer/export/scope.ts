@@ -1,10 +1,10 @@
-/** What of a run goes out: everything, or what is shown of it. Knows no page. */
+/** The scope of an export: the whole run or its visible part. No DOM access. */
 import type { Plan } from "../../shared/plan.ts";
 import { isMistake, parseSearch } from "../../shared/search-query.ts";
 import type { RunState } from "../state/run-state.ts";
 import { shownTimeline } from "./shown.ts";
 
-/** As much of a run as decides on it. */
+/** The part of `RunController` that determines the scope. */
 export interface ScopedRun {
 	readonly id: string;
 	readonly plan: Plan;
@@ -12,18 +12,18 @@ export interface ScopedRun {
 }
 
 export interface Scope {
-	/** Null: from the beginning, to the end. */
+	/** Null for an open end. */
 	readonly fromUs: number | null;
 	readonly toUs: number | null;
-	/** Null: all of them. */
+	/** Null for all nodes. */
 	readonly nodes: readonly number[] | null;
-	/** Null: nothing is searched for. */
+	/** Null for no search filter. */
 	readonly search: string | null;
 }
 
 export const everything: Scope = { fromUs: null, toUs: null, nodes: null, search: null };
 
-/** What the timeline has in sight; without one on the stage, the whole time. */
+/** The timeline's visible range, lanes and search. The time range is unbounded if no timeline is mounted. */
 export function shownScope(run: ScopedRun): Scope {
 	const { lanes, search } = run.state;
 	const scale = shownTimeline.look(run.id)?.scale;
@@ -32,7 +32,7 @@ export function shownScope(run: ScopedRun): Scope {
 		fromUs: scale === undefined ? null : Math.max(0, Math.floor(scale.fromUs)),
 		toUs: scale === undefined ? null : Math.max(0, Math.ceil(scale.toUs)),
 		nodes: lanes.hidden.size === 0 ? null : lanes.order.filter((node) => !lanes.hidden.has(node)).sort((a, b) => a - b),
-		// A line that cannot be read finds nothing on the screen either: it hides nothing there.
+		// An invalid search filters nothing on screen either.
 		search: query === null || isMistake(query) ? null : search.trim(),
 	};
 }

@@ -1,6 +1,6 @@
 /**
- * What the stage shows at the moment, for exports of it: the diagram and the drawing offer a look while
- * they are there. Knows neither of them.
+ * Registries through which the mounted timeline and topology expose their current viewport to exports, without a dependency in
+ * either direction.
  */
 import type { TimeScale } from "../../shared/drawing/time-scale.ts";
 import type { Place } from "../state/run-state.ts";
@@ -11,26 +11,26 @@ export interface ShownTimeline {
 	readonly inSight: InSight | null;
 }
 
-type Withdraw = () => void;
+type Unregister = () => void;
 
-/** One thing that is on the stage, or is not. */
-class Offer<Thing> {
-	readonly #looks = new Map<string, () => Thing>();
+/** Maps a run ID to a function that reads a mounted view's state. */
+class ViewRegistry<Value> {
+	readonly #providers = new Map<string, () => Value>();
 
-	/** @param run the run's id */
-	offer(run: string, look: () => Thing): Withdraw {
-		this.#looks.set(run, look);
+	/** @param run the run's ID */
+	offer(run: string, provider: () => Value): Unregister {
+		this.#providers.set(run, provider);
 		return () => {
-			if (this.#looks.get(run) === look) this.#looks.delete(run);
+			if (this.#providers.get(run) === provider) this.#providers.delete(run);
 		};
 	}
 
-	/** Null while it is not on the stage. */
-	look(run: string): Thing | null {
-		return this.#looks.get(run)?.() ?? null;
+	/** Null if the view is not mounted. */
+	look(run: string): Value | null {
+		return this.#providers.get(run)?.() ?? null;
 	}
 }
 
-export const shownTimeline = new Offer<ShownTimeline>();
-/** Every vertex's place in the graph's own measure. */
-export const shownPlaces = new Offer<ReadonlyMap<number, Place>>();
+export const shownTimeline = new ViewRegistry<ShownTimeline>();
+/** Vertex positions in graph coordinates. */
+export const shownPlaces = new ViewRegistry<ReadonlyMap<number, Place>>();

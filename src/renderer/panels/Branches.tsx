@@ -1,4 +1,4 @@
-/** Futures that were tried, as stacked timelines; and two of them side by side. */
+/** The branches view: the session's branches as a tree over time, with buttons to open or compare them. */
 import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX, Eye, GitCompare } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import { shortDuration } from "../../shared/drawing/time-scale.ts";
@@ -8,11 +8,11 @@ import type { BranchView } from "../state/contract-types.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 
-const says = strings.branches;
+const labels = strings.branches;
 const rowPx = 62;
 const widthPx = 250;
 const leftPx = 12;
-/** A branch that has just begun at the end of another has room for its sign. */
+/** Leaves room for the marker of a new branch that starts at the end of its parent. */
 const rightPx = 28;
 const sessionsMax = 20;
 
@@ -21,28 +21,28 @@ export function Branches(): ReactElement {
 	const run = useRun();
 	const branches = useRunState((state) => state.branches);
 	const session = useRunState((state) => state.run.session);
-	const here = useRunState((state) => state.run.branch);
+	const currentBranch = useRunState((state) => state.run.branch);
 	const mode = useRunState((state) => state.run.mode);
-	const inFile = useStore(app.store, (state) => state.sessions.find((one) => one.session === session)?.content?.branches ?? 0);
-	// biome-ignore lint/correctness/useExhaustiveDependencies: what the file holds has changed when one of these has
+	const savedBranchCount = useStore(app.store, (state) => state.sessions.find((other) => other.session === session)?.content?.branches ?? 0);
+	// biome-ignore lint/correctness/useExhaustiveDependencies: a change of mode or branch count means that the session file changed
 	useEffect(() => {
 		void run.refreshBranches();
-	}, [run, mode, inFile]);
+	}, [run, mode, savedBranchCount]);
 	return (
-		<section className="branches" aria-label={says.label}>
+		<section className="branches" aria-label={labels.label}>
 			<div className="section-head" style={{ marginBlockEnd: 0 }}>
-				<h2>{says.label}</h2>
-				<p>{says.hint}</p>
+				<h2>{labels.label}</h2>
+				<p>{labels.hint}</p>
 				<button type="button" className="button" style={{ marginInlineStart: "auto" }} onClick={() => void app.jobs.verify(session)}>
-					{says.verify}
+					{labels.verify}
 				</button>
 			</div>
 			{branches.length === 0 ? (
-				<p className="soft">{says.needsLog}</p>
+				<p className="soft">{labels.needsLog}</p>
 			) : (
-				<Tree
+				<BranchTree
 					branches={branches}
-					here={here}
+					here={currentBranch}
 					onShow={(branch) => void app.openSession(session, branch)}
 					onCompare={(branch) => void app.beside.open(session, branch)}
 				/>
@@ -52,16 +52,16 @@ export function Branches(): ReactElement {
 	);
 }
 
-interface TreeProps {
+interface BranchTreeProps {
 	readonly branches: readonly BranchView[];
 	readonly here: number;
 	readonly onShow: (branch: number) => void;
 	readonly onCompare: (branch: number) => void;
 }
 
-function Tree({ branches, here, onShow, onCompare }: TreeProps): ReactElement {
+function BranchTree({ branches, here: currentBranch, onShow, onCompare }: BranchTreeProps): ReactElement {
 	const rows = layOutBranches(branches);
-	const endUs = branches.reduce((most, { untilUs }) => Math.max(most, untilUs), 1);
+	const endUs = branches.reduce((maxUs, { untilUs }) => Math.max(maxUs, untilUs), 1);
 	const x = (us: number): number => leftPx + (us / endUs) * (widthPx - leftPx - rightPx);
 	const y = (row: number): number => row * rowPx + rowPx / 2;
 	return (
@@ -70,7 +70,7 @@ function Tree({ branches, here, onShow, onCompare }: TreeProps): ReactElement {
 				{rows.map(({ branch, row, parentRow, fromUs, toUs }) => (
 					<g key={branch}>
 						<path
-							className={branch === here ? "here" : ""}
+							className={branch === currentBranch ? "here" : ""}
 							d={
 								parentRow < 0
 									? `M${x(fromUs)} ${y(row)}H${x(toUs)}`
@@ -83,9 +83,9 @@ function Tree({ branches, here, onShow, onCompare }: TreeProps): ReactElement {
 			</svg>
 			<ul>
 				{rows.map(({ branch, row }) => {
-					const view = branches.find((one) => one.branch === branch);
+					const view = branches.find((other) => other.branch === branch);
 					if (view === undefined) return null;
-					// By its number, as everywhere: it is the one thing that no two branches share.
+					// Branches are named by number, which is their only unique attribute.
 					const name = strings.run.branch(branch);
 					const failed = view.checks.filter(({ result }) => result === "failed").length;
 					const undecided = view.checks.filter(({ result }) => result === "undecided").length;
@@ -98,20 +98,20 @@ function Tree({ branches, here, onShow, onCompare }: TreeProps): ReactElement {
 								<p>
 									<strong>{name}</strong>
 									<span className={`state ${tone}`}>
-										<Icon size={16} aria-hidden="true" /> {isOpen ? says.notFinished : strings.start.checkResults(failed, undecided)}
+										<Icon size={16} aria-hidden="true" /> {isOpen ? labels.notFinished : strings.start.checkResults(failed, undecided)}
 									</span>
 								</p>
-								{branch > 0 && <p className="soft number">{says.forkedFrom(view.parent, shortDuration(view.forkUs))}</p>}
+								{branch > 0 && <p className="soft number">{labels.forkedFrom(view.parent, shortDuration(view.forkUs))}</p>}
 							</div>
-							{branch === here ? (
-								<span className="chip warning">{says.here}</span>
+							{branch === currentBranch ? (
+								<span className="chip warning">{labels.here}</span>
 							) : (
 								<>
-									<button type="button" className="button" aria-label={says.openOf(name)} title={says.openOf(name)} onClick={() => onShow(branch)}>
-										<Eye size={16} aria-hidden="true" /> <span className="branch-word">{says.open}</span>
+									<button type="button" className="button" aria-label={labels.openOf(name)} title={labels.openOf(name)} onClick={() => onShow(branch)}>
+										<Eye size={16} aria-hidden="true" /> <span className="branch-word">{labels.open}</span>
 									</button>
-									<button type="button" className="button" aria-label={says.compareOf(name)} title={says.compareOf(name)} onClick={() => onCompare(branch)}>
-										<GitCompare size={16} aria-hidden="true" /> <span className="branch-word">{says.compare}</span>
+									<button type="button" className="button" aria-label={labels.compareOf(name)} title={labels.compareOf(name)} onClick={() => onCompare(branch)}>
+										<GitCompare size={16} aria-hidden="true" /> <span className="branch-word">{labels.compare}</span>
 									</button>
 								</>
 							)}
@@ -123,7 +123,7 @@ function Tree({ branches, here, onShow, onCompare }: TreeProps): ReactElement {
 	);
 }
 
-/** Sessions of the same lab, to be looked at beside this one. */
+/** Other sessions of the same lab, for a side-by-side comparison. */
 function OtherSessions(): ReactElement {
 	const app = useApp();
 	const run = useRun();
@@ -132,12 +132,12 @@ function OtherSessions(): ReactElement {
 	useEffect(() => {
 		void app.listings.refreshSessions();
 	}, [app]);
-	const others = sessions.filter((one) => one.session !== session && one.content?.labId === run.plan.labId);
+	const others = sessions.filter((other) => other.session !== session && other.content?.labId === run.plan.labId);
 	return (
-		<section aria-label={says.session} className="other-sessions">
-			<h3>{says.session}</h3>
+		<section aria-label={labels.session} className="other-sessions">
+			<h3>{labels.session}</h3>
 			{others.length === 0 ? (
-				<p className="soft">{says.noSession}</p>
+				<p className="soft">{labels.noSession}</p>
 			) : (
 				<ul>
 					{others.slice(0, sessionsMax).map(({ session: name, content }) => (
@@ -148,7 +148,7 @@ function OtherSessions(): ReactElement {
 								{content?.variant ? ` · ${content.variant}` : ""}
 							</span>
 							<button type="button" className="button" onClick={() => void app.beside.open(name, 0)}>
-								<GitCompare size={16} aria-hidden="true" /> {says.showBeside}
+								<GitCompare size={16} aria-hidden="true" /> {labels.showBeside}
 							</button>
 						</li>
 					))}

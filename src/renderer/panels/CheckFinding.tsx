@@ -1,15 +1,15 @@
-/** What a check observed, or why it is not decided. */
+/** Shows a check's observed value, or why it is undecided. */
 import type { ReactElement } from "react";
 import type { Standing } from "../../shared/check/result.ts";
 import type { VerdictView } from "../state/contract-types.ts";
 import { strings } from "../strings.ts";
 
-const says = strings.checks;
+const labels = strings.checks;
 
 export function CheckFinding({ check, standing }: { readonly check: VerdictView; readonly standing: Standing }): ReactElement | null {
 	const { observed, reason, evidence } = check;
-	if (standing === "undecided") return <p>{`${says.undecidedBecause}: ${reason}`}</p>;
-	// The evidence says it already.
+	if (standing === "undecided") return <p>{`${labels.undecidedBecause}: ${reason}`}</p>;
+	// Do not repeat the evidence.
 	if (evidence[0]?.text === observed) return null;
-	return <p className="soft">{`${says.observed}: ${observed}`}</p>;
+	return <p className="soft">{`${labels.observed}: ${observed}`}</p>;
 }

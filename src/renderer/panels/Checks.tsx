@@ -1,4 +1,4 @@
-/** The lab's checks: where each stands, and the first event that proves it. The others are in the inspector. */
+/** The checks panel: each check's status and first piece of evidence. The inspector lists the rest. */
 import type { ReactElement } from "react";
 import { meaningOf } from "../../shared/check/check.ts";
 import { formatInstant } from "../../shared/projection/event-text.ts";
@@ -9,27 +9,27 @@ import { strings } from "../strings.ts";
 import { CheckFinding } from "./CheckFinding.tsx";
 import { checkStanding } from "./check-standing.ts";
 
-const says = strings.checks;
+const labels = strings.checks;
 
 export function Checks(): ReactElement {
 	const run = useRun();
 	const checks = useRunState((state) => state.listed?.checks);
-	const isOver = useRunState(isAtEnd);
-	if (checks === undefined || checks.length === 0) return <p className="empty">{says.none}</p>;
+	const hasEnded = useRunState(isAtEnd);
+	if (checks === undefined || checks.length === 0) return <p className="empty">{labels.none}</p>;
 	return (
-		<Scroll label={says.label}>
+		<Scroll label={labels.label}>
 			<ul className="panel-body">
 				{checks.map((check) => {
-					const { standing, tone, Icon, text } = checkStanding(check, isOver);
+					const { standing, tone, Icon, text } = checkStanding(check, hasEnded);
 					const [first, ...others] = check.evidence;
-					const lookCloser = (): void => run.inspect({ kind: "check", id: check.id });
+					const inspect = (): void => run.inspect({ kind: "check", id: check.id });
 					return (
 						<li key={check.id} className={`check ${tone}`}>
 							<span className={`state tone-${tone}`}>
 								<Icon size={17} aria-hidden="true" /> {text}
 							</span>
 							<h3>
-								<button type="button" className="row-name" title={strings.actions.inspect} onClick={lookCloser}>
+								<button type="button" className="row-name" title={strings.actions.inspect} onClick={inspect}>
 									{meaningOf(check.id, run.plan.checks)}
 								</button>
 							</h3>
@@ -48,8 +48,8 @@ export function Checks(): ReactElement {
 								</button>
 							)}
 							{others.length > 0 && (
-								<button type="button" className="neighbour soft" onClick={lookCloser}>
-									{says.moreEvidence(others.length)}
+								<button type="button" className="neighbour soft" onClick={inspect}>
+									{labels.moreEvidence(others.length)}
 								</button>
 							)}
 							<code>

@@ -1,4 +1,4 @@
-/** The event list: virtual, searched by the grammar of the timeline, lit by the selected event. */
+/** The events panel: a virtualised, searchable list that highlights the causes and effects of the selected event. */
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { type KeyboardEvent, type ReactElement, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { eventSchema } from "../../shared/event-schema.ts";
@@ -10,22 +10,22 @@ import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { EventFeed, type EventRow, type FeedPlace, lastAtOrBefore, lastUpTo } from "./event-feed.ts";
 
-const says = strings.events;
+const labels = strings.events;
 const rowHeightPx = 27;
 const searchDelayMs = 200;
-const followEveryMs = 400;
+const followIntervalMs = 400;
 const commitDelayMs = 1_000;
 
 export function Events(): ReactElement {
 	const run = useRun();
 	const search = useRunState((state) => state.search);
-	const [delayed, setDelayed] = useState(search);
+	const [debounced, setDebounced] = useState(search);
 	useEffect(() => {
-		const timer = setTimeout(() => setDelayed(search), searchDelayMs);
+		const timer = setTimeout(() => setDebounced(search), searchDelayMs);
 		return () => clearTimeout(timer);
 	}, [search]);
-	const query = useMemo(() => parseSearch(delayed, run.plan), [delayed, run]);
-	const mistake = isMistake(query) ? query.said : "";
+	const query = useMemo(() => parseSearch(debounced, run.plan), [debounced, run]);
+	const searchError = isMistake(query) ? query.said : "";
 	const feed = useMemo(() => {
 		const usable = isMistake(query) ? parseSearch("", run.plan) : query;
 		return isMistake(usable) ? null : new EventFeed(run, usable);
@@ -39,8 +39,8 @@ export function Events(): ReactElement {
 					className="input mono"
 					type="search"
 					list="event-search-options"
-					aria-label={says.search}
-					placeholder={says.placeholder}
+					aria-label={labels.search}
+					placeholder={labels.placeholder}
 					spellCheck={false}
 					value={search}
 					onChange={(event) => run.setSearch(event.target.value)}
@@ -50,18 +50,21 @@ export function Events(): ReactElement {
 						<option key={option} value={option} />
 					))}
 				</datalist>
-				{mistake !== "" && (
+				{searchError !== "" && (
 					<span className="search-said" role="status">
-						{mistake}
+						{searchError}
 					</span>
 				)}
 			</search>
-			{feed !== null && <Rows key={delayed} feed={feed} />}
+			{feed !== null && <Rows key={debounced} feed={feed} />}
 		</div>
 	);
 }
 
-function classOf({ event }: EventRow, { shownAtUs, past, future }: { readonly shownAtUs: number; readonly past: boolean; readonly future: boolean }): string {
+function rowClassName(
+	{ event }: EventRow,
+	{ shownAtUs, past, future }: { readonly shownAtUs: number; readonly past: boolean; readonly future: boolean },
+): string {
 	const isFault = eventSchema[event.kind].class === "control" && event.kind !== "commandApplied";
 	const parts = ["event-row"];
 	if (isFault) parts.push("fault");
@@ -83,17 +86,17 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 	const causality = useRunState((state) => state.causality);
 	const atUs = useRunState((state) => Math.floor(shownUs(state)));
 	const detail = useRunState((state) => state.run.detail);
-	const box = useRef<HTMLDivElement>(null);
+	const listRef = useRef<HTMLDivElement>(null);
 	const virtual = useVirtualizer({
 		count: rows.length,
-		getScrollElement: () => box.current,
+		getScrollElement: () => listRef.current,
 		estimateSize: () => rowHeightPx,
 		overscan: 12,
 		getItemKey: (index) => rows[index]?.event.index ?? index,
 	});
 	const currentRow = lastAtOrBefore(rows, atUs);
 	const selectedIndex = selection?.kind === "event" ? selection.index : -1;
-	const leave = useFollowing({ feed, rows, box, selectedIndex, scrollToRow: (row, align) => virtual.scrollToIndex(row, { align }) });
+	const stopFollowing = useAutoScroll({ feed, rows, box: listRef, selectedIndex, scrollToRow: (row, align) => virtual.scrollToIndex(row, { align }) });
 	const selected = selectedIndex < 0 ? -1 : rows.findIndex(({ event }) => event.index === selectedIndex);
 	const select = (row: number): void => {
 		const target = rows[row];
@@ -113,43 +116,43 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 		<>
 			<div className="events-bar">
 				<span>
-					{isLoading && rows.length === 0 ? says.loading : says.count({ listed: rows.length, total, isAll: isFirst && isLast, isSearch: !feed.isWhole })}
+					{isLoading && rows.length === 0 ? labels.loading : labels.count({ listed: rows.length, total, isAll: isFirst && isLast, isSearch: !feed.isWhole })}
 				</span>
-				{detail !== "full" && <span>{says.notShown(detail)}</span>}
+				{detail !== "full" && <span>{labels.notShown(detail)}</span>}
 			</div>
 			<div
-				ref={box}
+				ref={listRef}
 				className="scroll listbox"
 				role="listbox"
 				tabIndex={0}
-				aria-label={says.label}
+				aria-label={labels.label}
 				aria-activedescendant={selected < 0 ? undefined : `event-${rows[selected]?.event.index}`}
 				onKeyDown={onKeyDown}
-				onWheel={leave}
-				onTouchMove={leave}
-				onPointerDown={(event) => event.target === box.current && leave()}
+				onWheel={stopFollowing}
+				onTouchMove={stopFollowing}
+				onPointerDown={(event) => event.target === listRef.current && stopFollowing()}
 				onScroll={(event) => {
 					const { scrollTop, scrollHeight, clientHeight } = event.currentTarget;
 					if (scrollTop < 200 && !isFirst) void feed.earlier();
 					if (scrollHeight - scrollTop - clientHeight < 60 && !isLast) void feed.later();
 				}}
 			>
-				{rows.length === 0 && !isLoading && <p className="empty">{says.empty}</p>}
+				{rows.length === 0 && !isLoading && <p className="empty">{labels.empty}</p>}
 				<div style={{ blockSize: virtual.getTotalSize(), position: "relative" }}>
 					{virtual.getVirtualItems().map(({ index, start }) => {
 						const row = rows[index];
 						if (row === undefined) return null;
 						const { event, text } = row;
-						const lit = { past: causality?.past.has(event.index) ?? false, future: causality?.future.has(event.index) ?? false };
+						const highlight = { past: causality?.past.has(event.index) ?? false, future: causality?.future.has(event.index) ?? false };
 						return (
-							// biome-ignore lint/a11y/useKeyWithClickEvents: the keys are those of the list
+							// biome-ignore lint/a11y/useKeyWithClickEvents: the listbox handles the keyboard
 							<div
 								key={event.index}
 								id={`event-${event.index}`}
 								role="option"
 								tabIndex={-1}
 								aria-selected={index === selected}
-								className={classOf(row, { shownAtUs: atUs, ...lit })}
+								className={rowClassName(row, { shownAtUs: atUs, ...highlight })}
 								style={{ transform: `translateY(${start}px)`, blockSize: rowHeightPx }}
 								onClick={() => select(index)}
 								onDoubleClick={() => run.inspect({ kind: "event", index: event.index })}
@@ -165,70 +168,70 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 	);
 }
 
-/** Whoever goes on by the arrow keys scrolls row by row; an event from elsewhere is shown with what came before and after it. */
-function isFarFromSight(box: HTMLDivElement | null, row: number): boolean {
-	if (box === null) return false;
+/** An adjacent row (arrow keys) is scrolled into view; a distant one is centred to show its context. */
+function isFarOffScreen(listRef: HTMLDivElement | null, row: number): boolean {
+	if (listRef === null) return false;
 	const top = row * rowHeightPx;
-	return top < box.scrollTop - 2 * rowHeightPx || top > box.scrollTop + box.clientHeight + rowHeightPx;
+	return top < listRef.scrollTop - 2 * rowHeightPx || top > listRef.scrollTop + listRef.clientHeight + rowHeightPx;
 }
 
-interface Following {
+interface AutoScrollOptions {
 	readonly feed: EventFeed;
 	readonly rows: readonly EventRow[];
 	readonly box: { readonly current: HTMLDivElement | null };
-	/** -1: no event is selected. */
+	/** -1 if no event is selected. */
 	readonly selectedIndex: number;
 	scrollToRow(row: number, align: "end" | "auto" | "center"): void;
 }
 
 /**
- * Has the list show what is looked at: the instant while it moves, the selected event when it was just selected. A list
- * that was scrolled by hand stays where it is while the run goes on, until the user moves the instant.
- * @returns what is to be called when the user scrolls
+ * Scrolls the list to follow the time cursor or a newly selected event. After a manual scroll, the list stays put until the user
+ * moves the cursor.
+ * @returns a callback to call when the user scrolls
  */
-function useFollowing({ feed, rows, box, selectedIndex, scrollToRow }: Following): () => void {
+function useAutoScroll({ feed, rows, box: listRef, selectedIndex, scrollToRow }: AutoScrollOptions): () => void {
 	const run = useRun();
 	const playing = useRunState(isPlaying);
 	const atUs = useRunState((state) => Math.floor(shownUs(state)));
-	// What has come into the file since; not asked for while the run plays, for then it is followed anyway.
+	// Ignored during play, when the timer below refreshes the list.
 	const committed = useRunState((state) => (isPlaying(state) ? -1 : state.run.committedEvents));
-	const goal = useRef<FeedPlace | null>(null);
-	const known = useRef<readonly EventRow[]>([]);
+	const targetRef = useRef<FeedPlace | null>(null);
+	const previousRows = useRef<readonly EventRow[]>([]);
 	const scroll = useRef(scrollToRow);
 	scroll.current = scrollToRow;
 
-	const goToGoal = useCallback(() => {
-		const place = goal.current;
-		const { rows: now } = feed.store.get();
-		if (place === null || now.length === 0) return;
-		if ("index" in place) {
-			const row = Math.max(0, lastUpTo(now, place.index));
-			scroll.current(row, isFarFromSight(box.current, row) ? "center" : "auto");
-		} else scroll.current(Math.max(0, lastAtOrBefore(now, place.atUs)), "end");
-	}, [feed, box]);
+	const scrollToTarget = useCallback(() => {
+		const target = targetRef.current;
+		const { rows: currentRows } = feed.store.get();
+		if (target === null || currentRows.length === 0) return;
+		if ("index" in target) {
+			const row = Math.max(0, lastUpTo(currentRows, target.index));
+			scroll.current(row, isFarOffScreen(listRef.current, row) ? "center" : "auto");
+		} else scroll.current(Math.max(0, lastAtOrBefore(currentRows, target.atUs)), "end");
+	}, [feed, listRef]);
 	const goTo = useCallback(
-		(place: FeedPlace) => {
-			goal.current = place;
-			goToGoal();
-			void feed.show(place);
+		(target: FeedPlace) => {
+			targetRef.current = target;
+			scrollToTarget();
+			void feed.show(target);
 		},
-		[feed, goToGoal],
+		[feed, scrollToTarget],
 	);
 	useEffect(() => () => feed.end(), [feed]);
 
-	// The instant was moved, by hand or by what a paused run was told to do; or it was told to play.
+	// Resume following when the user seeks, steps or starts playback.
 	const last = useRef({ atUs: Number.NaN, playing: false });
 	useEffect(() => {
-		const isByHand = !playing || !last.current.playing || !(atUs >= last.current.atUs);
+		const isUserSeek = !playing || !last.current.playing || !(atUs >= last.current.atUs);
 		last.current = { atUs, playing };
-		if (isByHand) goTo({ atUs });
+		if (isUserSeek) goTo({ atUs });
 	}, [atUs, playing, goTo]);
 
 	useEffect(() => {
 		if (!playing) return;
 		const timer = setInterval(() => {
-			if (goal.current !== null) goTo({ atUs: Math.floor(shownUs(run.state)) });
-		}, followEveryMs);
+			if (targetRef.current !== null) goTo({ atUs: Math.floor(shownUs(run.state)) });
+		}, followIntervalMs);
 		return () => clearInterval(timer);
 	}, [playing, run, goTo]);
 
@@ -236,34 +239,34 @@ function useFollowing({ feed, rows, box, selectedIndex, scrollToRow }: Following
 		if (selectedIndex >= 0) goTo({ index: selectedIndex });
 	}, [selectedIndex, goTo]);
 
-	// What comes into the file of a run that stands.
+	// Load the events that are committed while the run is paused.
 	useEffect(() => {
 		if (committed < 0) return;
-		const look = (): void => void (goal.current === null ? feed.later() : feed.show(goal.current));
-		if (committed > 0) look();
-		// A page may have been under way just then.
-		const timer = setTimeout(look, commitDelayMs);
+		const refresh = (): void => void (targetRef.current === null ? feed.later() : feed.show(targetRef.current));
+		if (committed > 0) refresh();
+		// Retry, in case a page was in flight during the commit.
+		const timer = setTimeout(refresh, commitDelayMs);
 		return () => clearTimeout(timer);
 	}, [committed, feed]);
 
-	// Other rows: the goal is where it is now; without one, what was on top stays there.
+	// When the rows change, scroll to the target or, without one, keep the top row in place.
 	useLayoutEffect(() => {
-		const before = known.current;
-		known.current = rows;
-		if (goal.current !== null) {
-			goToGoal();
+		const before = previousRows.current;
+		previousRows.current = rows;
+		if (targetRef.current !== null) {
+			scrollToTarget();
 			return;
 		}
-		const holder = box.current;
-		if (holder === null) return;
-		const top = Math.floor(holder.scrollTop / rowHeightPx);
+		const list = listRef.current;
+		if (list === null) return;
+		const top = Math.floor(list.scrollTop / rowHeightPx);
 		const event = before[top]?.event.index;
 		if (event === undefined) return;
-		const now = lastUpTo(rows, event);
-		if (now >= 0 && now !== top) holder.scrollTop += (now - top) * rowHeightPx;
-	}, [rows, box, goToGoal]);
+		const newTop = lastUpTo(rows, event);
+		if (newTop >= 0 && newTop !== top) list.scrollTop += (newTop - top) * rowHeightPx;
+	}, [rows, listRef, scrollToTarget]);
 
 	return useCallback(() => {
-		goal.current = null;
+		targetRef.current = null;
 	}, []);
 }

@@ -1,4 +1,4 @@
-/** Notes of people, pinned to events. */
+/** The notes panel: user notes, attached to an event or to the session. */
 import { Pencil, Pin, StickyNote, Trash2 } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
 import { useRun, useRunState } from "../parts/context.ts";
@@ -6,34 +6,34 @@ import { Scroll } from "../parts/Scroll.tsx";
 import type { NoteView } from "../state/contract-types.ts";
 import { strings } from "../strings.ts";
 
-const says = strings.notes;
-const changes = strings.noteChanges;
+const labels = strings.notes;
+const editLabels = strings.noteChanges;
 
 export function Notes(): ReactElement {
 	const run = useRun();
 	const notes = useRunState((state) => state.notes);
 	const selection = useRunState((state) => state.selection);
 	const [text, setText] = useState("");
-	const pinned = selection?.kind === "event" ? selection.index : -1;
+	const eventIndex = selection?.kind === "event" ? selection.index : -1;
 	useEffect(() => {
 		void run.notes.refresh();
 	}, [run]);
 	return (
-		<Scroll label={says.label}>
+		<Scroll label={labels.label}>
 			<div className="panel-body">
 				<form
 					className="field"
 					onSubmit={(event) => {
 						event.preventDefault();
-						if (text.trim() !== "") void run.notes.add(pinned, text.trim()).then((isAdded) => isAdded && setText(""));
+						if (text.trim() !== "") void run.notes.add(eventIndex, text.trim()).then((isAdded) => isAdded && setText(""));
 					}}
 				>
-					<textarea className="input" aria-label={says.add} placeholder={says.placeholder} value={text} onChange={(event) => setText(event.target.value)} />
+					<textarea className="input" aria-label={labels.add} placeholder={labels.placeholder} value={text} onChange={(event) => setText(event.target.value)} />
 					<button type="submit" className="button" disabled={text.trim() === ""}>
-						<StickyNote size={16} aria-hidden="true" /> {says.add} · {pinned < 0 ? says.general : says.pinnedTo(pinned)}
+						<StickyNote size={16} aria-hidden="true" /> {labels.add} · {eventIndex < 0 ? labels.general : labels.pinnedTo(eventIndex)}
 					</button>
 				</form>
-				{notes.length === 0 && <p className="soft">{says.none}</p>}
+				{notes.length === 0 && <p className="soft">{labels.none}</p>}
 				{notes.map((note) => (
 					<Note key={note.id} note={note} />
 				))}
@@ -62,10 +62,10 @@ function Note({ note }: { readonly note: NoteView }): ReactElement {
 						void save();
 					}}
 				>
-					<textarea className="input" aria-label={changes.text} value={draft} onChange={(event) => setDraft(event.target.value)} />
+					<textarea className="input" aria-label={editLabels.text} value={draft} onChange={(event) => setDraft(event.target.value)} />
 					<div className="note-buttons">
 						<button type="submit" className="button" aria-disabled={draft.trim() === ""}>
-							{changes.save}
+							{editLabels.save}
 						</button>
 						<button type="button" className="button quiet" onClick={() => setDraft(null)}>
 							{strings.app.cancel}
@@ -75,24 +75,24 @@ function Note({ note }: { readonly note: NoteView }): ReactElement {
 			)}
 			<div className="note-buttons">
 				{eventIndex < 0 ? (
-					<small>{says.general}</small>
+					<small>{labels.general}</small>
 				) : (
 					<button type="button" className="neighbour" onClick={() => run.inspect({ kind: "event", index: eventIndex })}>
 						<small>
-							<Pin size={13} aria-hidden="true" /> {says.pinnedTo(eventIndex)}
+							<Pin size={13} aria-hidden="true" /> {labels.pinnedTo(eventIndex)}
 						</small>
 					</button>
 				)}
 				{draft === null && (
 					<>
-						<button type="button" className="button quiet icon" aria-label={changes.editNote(text)} title={changes.edit} onClick={() => setDraft(text)}>
+						<button type="button" className="button quiet icon" aria-label={editLabels.editNote(text)} title={editLabels.edit} onClick={() => setDraft(text)}>
 							<Pencil aria-hidden="true" />
 						</button>
 						<button
 							type="button"
 							className="button quiet icon"
-							aria-label={changes.deleteNote(text)}
-							title={changes.delete}
+							aria-label={editLabels.deleteNote(text)}
+							title={editLabels.delete}
 							onClick={() => void run.notes.change(note, null)}
 						>
 							<Trash2 aria-hidden="true" />

@@ -1,4 +1,4 @@
-/** Where one request's time went: the spans of its trace as a waterfall. */
+/** The requests view: recent requests, and the spans of the selected one as a waterfall. */
 import { CircleCheck, CircleDashed, CircleX } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
 import { traceOrders } from "../../shared/contract/log-calls.ts";
@@ -11,69 +11,68 @@ import type { ArrowView, SpanView, TraceSummary } from "../state/contract-types.
 import { coneSideOfWork, isPlaying, shownUs } from "../state/run-state.ts";
 import { strings } from "../strings.ts";
 
-const says = strings.requests;
-const spanUs = 2_000_000;
-const spanText = shortDuration(spanUs);
+const labels = strings.requests;
+const windowUs = 2_000_000;
+const windowText = shortDuration(windowUs);
 const tracesMax = 200;
-const lookEveryUs = 500_000;
+const refreshStepUs = 500_000;
 
 type TraceOrder = (typeof traceOrders)[number];
 
-/** A request taken apart. */
-interface Taken {
+interface TraceDetail {
 	readonly spans: readonly SpanView[];
 	readonly messages: readonly ArrowView[];
 }
 
-interface Found {
+interface TraceList {
 	readonly order: TraceOrder;
 	readonly traces: readonly TraceSummary[];
-	/** Of all that were asked for, those left out too. */
+	/** Total number of matches, including those beyond the limit. */
 	readonly count: number;
 }
 
 export function Requests(): ReactElement {
 	const app = useApp();
 	const run = useRun();
-	// While it plays, asked anew twice a second of the run's time, not with every state.
-	const aboutUs = useRunState((state) => (isPlaying(state) ? Math.ceil(shownUs(state) / lookEveryUs) * lookEveryUs : Math.floor(shownUs(state))));
+	// During play, round to half a second of simulation time, so that not every snapshot triggers a query.
+	const endUs = useRunState((state) => (isPlaying(state) ? Math.ceil(shownUs(state) / refreshStepUs) * refreshStepUs : Math.floor(shownUs(state))));
 	const [order, setOrder] = useState<TraceOrder>("latest");
-	const [found, setFound] = useState<Found>({ order, traces: [], count: 0 });
-	const { traces } = found;
-	const [chosen, setChosen] = useState<TraceSummary | null>(null);
-	const [taken, setTaken] = useState<Taken>({ spans: [], messages: [] });
+	const [list, setList] = useState<TraceList>({ order, traces: [], count: 0 });
+	const { traces } = list;
+	const [selected, setSelected] = useState<TraceSummary | null>(null);
+	const [detail, setDetail] = useState<TraceDetail>({ spans: [], messages: [] });
 	useEffect(() => {
-		const asked = new AbortController();
+		const request = new AbortController();
 		void run
-			.look("log.traces", { fromUs: Math.max(0, aboutUs - spanUs), toUs: aboutUs, order, limit: tracesMax }, asked.signal)
-			.then((answer) => answer !== undefined && !asked.signal.aborted && setFound({ order, ...answer }));
-		return () => asked.abort();
-	}, [run, aboutUs, order]);
-	const choose = async (trace: TraceSummary): Promise<void> => {
-		setChosen(trace);
-		const answer = await app.attempt(run.client.call("log.spans", { run: run.id, traceNode: trace.traceNode, traceSequence: trace.traceSequence }));
-		if (answer !== undefined) setTaken(answer);
+			.look("log.traces", { fromUs: Math.max(0, endUs - windowUs), toUs: endUs, order, limit: tracesMax }, request.signal)
+			.then((reply) => reply !== undefined && !request.signal.aborted && setList({ order, ...reply }));
+		return () => request.abort();
+	}, [run, endUs, order]);
+	const select = async (trace: TraceSummary): Promise<void> => {
+		setSelected(trace);
+		const reply = await app.attempt(run.client.call("log.spans", { run: run.id, traceNode: trace.traceNode, traceSequence: trace.traceSequence }));
+		if (reply !== undefined) setDetail(reply);
 	};
 	return (
-		<section className="requests" aria-label={says.label}>
+		<section className="requests" aria-label={labels.label}>
 			<div className="request-side">
 				<div className="request-head">
-					<fieldset className="segmented" aria-label={says.order}>
-						{traceOrders.map((one) => (
-							<button key={one} type="button" aria-pressed={order === one} onClick={() => setOrder(one)}>
-								{says.orders[one]}
+					<fieldset className="segmented" aria-label={labels.order}>
+						{traceOrders.map((option) => (
+							<button key={option} type="button" aria-pressed={order === option} onClick={() => setOrder(option)}>
+								{labels.orders[option]}
 							</button>
 						))}
 					</fieldset>
-					<p className="soft">{countText(found)}</p>
+					<p className="soft">{countText(list)}</p>
 				</div>
-				<ul className="request-list scroll" aria-label={says.list}>
+				<ul className="request-list scroll" aria-label={labels.list}>
 					{traces.map((trace) => {
 						const Icon = trace.status === "ok" ? CircleCheck : trace.status === "error" ? CircleX : CircleDashed;
-						const isChosen = chosen?.traceNode === trace.traceNode && chosen.traceSequence === trace.traceSequence;
+						const isSelected = selected?.traceNode === trace.traceNode && selected.traceSequence === trace.traceSequence;
 						return (
 							<li key={`${trace.traceNode} ${trace.traceSequence}`}>
-								<button type="button" className="request" aria-pressed={isChosen} onClick={() => void choose(trace)}>
+								<button type="button" className="request" aria-pressed={isSelected} onClick={() => void select(trace)}>
 									<Icon
 										size={16}
 										className={trace.status === "ok" ? "tone-good" : trace.status === "error" ? "tone-bad" : "tone-quiet"}
@@ -82,32 +81,32 @@ export function Requests(): ReactElement {
 									<span>
 										{run.plan.names[trace.name]} #{trace.traceSequence}
 									</span>
-									<span className="number soft">{trace.finishedUs < 0 ? says.open : shortDuration(trace.finishedUs - trace.startedUs)}</span>
+									<span className="number soft">{trace.finishedUs < 0 ? labels.open : shortDuration(trace.finishedUs - trace.startedUs)}</span>
 								</button>
 							</li>
 						);
 					})}
 				</ul>
 			</div>
-			{chosen === null ? <p className="empty">{says.pick}</p> : <Waterfall {...taken} />}
+			{selected === null ? <p className="empty">{labels.pick}</p> : <Waterfall {...detail} />}
 		</section>
 	);
 }
 
-function countText({ order, traces, count }: Found): string {
-	if (count === 0) return order === "failed" ? says.noneFailed : says.none;
-	return (order === "failed" ? says.failed : says.began)(count, traces.length, spanText);
+function countText({ order, traces, count }: TraceList): string {
+	if (count === 0) return order === "failed" ? labels.noneFailed : labels.none;
+	return (order === "failed" ? labels.failed : labels.began)(count, traces.length, windowText);
 }
 
-function Waterfall({ spans, messages }: Taken): ReactElement {
-	const { plan, inspect } = useRunDoors();
+function Waterfall({ spans, messages }: TraceDetail): ReactElement {
+	const { plan, inspect } = usePlanAndInspect();
 	const causality = useRunState((state) => state.causality);
 	const { rows, steps, fromUs, toUs } = layOutRequest(spans, messages);
 	const nameOf = (node: number): string => plan.nodes[node]?.name ?? "";
 	return (
 		<div className="waterfall">
 			<p className="soft">
-				{says.duration} <strong className="number">{shortDuration(toUs - fromUs)}</strong>
+				{labels.duration} <strong className="number">{shortDuration(toUs - fromUs)}</strong>
 			</p>
 			{rows.map(({ span, depth, ...extent }) => {
 				const name = plan.names[span.name] ?? "";
@@ -118,7 +117,7 @@ function Waterfall({ spans, messages }: Taken): ReactElement {
 						depth={depth}
 						who={nameOf(span.node)}
 						what={name}
-						took={span.finishedUs < 0 ? says.open : shortDuration(span.finishedUs - span.startedUs)}
+						took={span.finishedUs < 0 ? labels.open : shortDuration(span.finishedUs - span.startedUs)}
 						form={span.status}
 						isDim={causality !== null}
 						side={coneSideOfWork(causality, span)}
@@ -126,17 +125,17 @@ function Waterfall({ spans, messages }: Taken): ReactElement {
 					/>
 				);
 			})}
-			{steps.length > 0 && <h3>{says.steps}</h3>}
+			{steps.length > 0 && <h3>{labels.steps}</h3>}
 			{steps.map((step) => {
-				const took = shortDuration(step.toUs - step.fromUs);
+				const durationText = shortDuration(step.toUs - step.fromUs);
 				if (step.kind === "stay")
 					return (
 						<Bar
 							key={`stay ${step.came.sentIndex}`}
 							{...step}
 							who={nameOf(step.node)}
-							what={says.stay}
-							took={took}
+							what={labels.stay}
+							took={durationText}
 							form="stay"
 							isDim={causality !== null}
 							side={coneSideOfWork(causality, { startIndex: step.came.endIndex, finishIndex: step.came.endIndex })}
@@ -150,7 +149,7 @@ function Waterfall({ spans, messages }: Taken): ReactElement {
 						{...step}
 						who={`${nameOf(message.from)} \u2192 ${nameOf(message.to)}`}
 						what={plan.names[message.name] ?? ""}
-						took={message.fate === "delivered" ? took : says.fates[message.fate]}
+						took={message.fate === "delivered" ? durationText : labels.fates[message.fate]}
 						form={message.fate}
 						isDim={causality !== null}
 						side={coneSideOfWork(causality, { startIndex: message.sentIndex, finishIndex: message.endIndex })}
@@ -162,7 +161,7 @@ function Waterfall({ spans, messages }: Taken): ReactElement {
 	);
 }
 
-function useRunDoors() {
+function usePlanAndInspect() {
 	const run = useRun();
 	return { plan: run.plan, inspect: (index: number) => run.inspect({ kind: "event", index }) };
 }
@@ -173,14 +172,14 @@ interface BarProps extends Extent {
 	readonly took: string;
 	readonly form: SpanView["status"] | ArrowView["fate"] | "stay";
 	readonly depth?: number;
-	/** Other things are lit. */
+	/** An event is selected, so bars outside its causal cone are dimmed. */
 	readonly isDim: boolean;
 	readonly side: ConeSide | undefined;
 	onPress(): void;
 }
 
 function Bar({ who, what, took, form, depth = 0, isDim, side, leftRatio, widthRatio, onPress }: BarProps): ReactElement {
-	const isLate = leftRatio + widthRatio > 0.75;
+	const isLabelOnLeft = leftRatio + widthRatio > 0.75;
 	return (
 		<div className={isDim && side === undefined ? "span dim" : "span"}>
 			<span style={{ paddingInlineStart: `${depth * 0.9}rem` }}>
@@ -192,10 +191,10 @@ function Bar({ who, what, took, form, depth = 0, isDim, side, leftRatio, widthRa
 					type="button"
 					className={`span-bar ${form}`}
 					style={{ left: `${leftRatio * 100}%`, width: `${widthRatio * 100}%` }}
-					aria-label={`${who} ${what}, ${says.forms[form]}, ${took}`}
+					aria-label={`${who} ${what}, ${labels.forms[form]}, ${took}`}
 					onClick={onPress}
 				/>
-				<span className="span-time" style={isLate ? { right: `${(1 - leftRatio) * 100}%` } : { left: `${(leftRatio + widthRatio) * 100}%` }}>
+				<span className="span-time" style={isLabelOnLeft ? { right: `${(1 - leftRatio) * 100}%` } : { left: `${(leftRatio + widthRatio) * 100}%` }}>
 					{took}
 				</span>
 			</span>

@@ -1,4 +1,4 @@
-/** Where a check stands, as an icon, a word and a tone. */
+/** Maps a check's status to its icon, label and tone. */
 import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX, type LucideIcon } from "lucide-react";
 import { type Standing, standingOf, standingWords } from "../../shared/check/result.ts";
 import type { VerdictView } from "../state/contract-types.ts";
@@ -10,7 +10,7 @@ export interface CheckStanding {
 	readonly text: string;
 }
 
-const signs: { readonly [standing in Standing]: Pick<CheckStanding, "tone" | "Icon"> } = {
+const badgeStyles: { readonly [status in Standing]: Pick<CheckStanding, "tone" | "Icon"> } = {
 	passed: { tone: "good", Icon: CircleCheck },
 	failed: { tone: "bad", Icon: CircleX },
 	undecided: { tone: "warning", Icon: CircleQuestionMark },
@@ -18,8 +18,8 @@ const signs: { readonly [standing in Standing]: Pick<CheckStanding, "tone" | "Ic
 	open: { tone: "quiet", Icon: CircleDashed },
 };
 
-/** @param isOver the run has come to its end, and what is shown is that end */
-export function checkStanding(check: VerdictView, isOver: boolean): CheckStanding {
-	const standing = standingOf(check, isOver);
-	return { standing, ...signs[standing], text: standingWords[standing] };
+/** @param isAtEnd the run has finished and its final state is displayed */
+export function checkStanding(check: VerdictView, isAtEnd: boolean): CheckStanding {
+	const status = standingOf(check, isAtEnd);
+	return { standing: status, ...badgeStyles[status], text: standingWords[status] };
 }

@@ -1,7 +1,6 @@
 /**
- * The events of a list for one search: a stretch of the log around what is looked at, longer by a page in either
- * direction when asked, and another stretch when what is looked at is elsewhere. Without gaps, and of a bounded
- * number of rows. Knows the contract and no view.
+ * Data source of the event list for one search: a contiguous, bounded window of the log around a target. Extends by a page in either
+ * direction on request, and reloads when the target is outside it. No rendering.
  */
 import type { CallRequest } from "../../shared/contract/calls.ts";
 import { type EventPage, type PagedEvent, readEventPage } from "../../shared/contract/event-page.ts";
@@ -16,43 +15,43 @@ export interface EventRow {
 	readonly text: string;
 }
 
-/** What is looked at: an instant, or one event. */
+/** The time or event that the list should show. */
 export type FeedPlace = { readonly atUs: number } | { readonly index: number };
 
 interface FeedState {
 	readonly rows: readonly EventRow[];
 	readonly isLoading: boolean;
-	/** Nothing earlier, or later, fits. */
+	/** There are no earlier (`isFirst`) or later (`isLast`) matches. */
 	readonly isFirst: boolean;
 	readonly isLast: boolean;
-	/** Events of the whole log, whether they fit or not. */
+	/** Number of events in the log, matching or not. */
 	readonly total: number;
 }
 
-/** What a list needs of a run. */
+/** The part of `RunController` that the feed uses. */
 export interface FeedRun {
 	readonly plan: Plan;
 	look(name: "log.events", request: Omit<CallRequest<"log.events">, "run">): Promise<EventPage | undefined>;
 }
 
-interface Asked {
+interface PageRange {
 	readonly backwards: boolean;
 	readonly fromIndex: number | null;
 	readonly toIndex: number | null;
 }
 
-interface Found {
+interface PageResult {
 	readonly rows: readonly EventRow[];
-	/** Where to go on; null: nothing more fits. */
+	/** Index to continue from; null at the end of the log. */
 	readonly next: number | null;
-	/** The last event that was read, whether it fits or not; -1: none. */
+	/** Index of the last event read, matching or not; -1 if none. */
 	readonly lastIndex: number;
 	readonly total: number;
 }
 
 const pageEvents = 400;
 const rowsMax = 20_000;
-/** Pages that held nothing that fits are passed over, so many at a time. */
+/** Maximum number of pages without a match to skip in one load. */
 const emptyPagesMax = 25;
 
 function rowOf(event: PagedEvent, plan: Plan): EventRow {
@@ -63,12 +62,12 @@ export function peerOf({ fields }: PagedEvent): number {
 	return Number(fields.to ?? fields.from ?? -1);
 }
 
-/** The row of the last event at an instant or before it; -1: all are later. */
+/** Row of the last event at or before `atUs`; -1 if none. */
 export function lastAtOrBefore(rows: readonly EventRow[], atUs: number): number {
 	return lastWhere(rows, ({ event }) => event.atUs <= atUs);
 }
 
-/** The row of an event, or of the last before it that fits; -1: all are later. */
+/** Row of the last event with an index up to `index`; -1 if none. */
 export function lastUpTo(rows: readonly EventRow[], index: number): number {
 	return lastWhere(rows, ({ event }) => event.index <= index);
 }
@@ -89,14 +88,15 @@ export class EventFeed {
 	readonly isWhole: boolean;
 	readonly #run: FeedRun;
 	readonly #query: SearchQuery;
-	#earlier: number | null = null;
-	/** -1: nothing was read yet. */
-	#later = -1;
-	#wanted: FeedPlace | null = null;
-	#isShowing = false;
-	/** One question at a time; the last of them. */
-	#asking: Promise<void> = Promise.resolve();
-	#isOver = false;
+	/** Event index from which to load earlier rows. */
+	#earlierIndex: number | null = null;
+	/** Event index from which to load later rows; -1 before the first load. */
+	#laterIndex = -1;
+	#pendingTarget: FeedPlace | null = null;
+	#isSeeking = false;
+	/** Tail of the request queue, which runs one request at a time. */
+	#queue: Promise<void> = Promise.resolve();
+	#isClosed = false;
 
 	constructor(run: FeedRun, query: SearchQuery) {
 		this.#run = run;
@@ -105,77 +105,77 @@ export class EventFeed {
 	}
 
 	end(): void {
-		this.#isOver = true;
+		this.#isClosed = true;
 	}
 
-	/** Has what is around a place; of places that are wanted meanwhile, the last. */
-	async show(place: FeedPlace): Promise<void> {
-		this.#wanted = place;
-		if (this.#isShowing) return;
-		this.#isShowing = true;
-		while (this.#wanted !== null && !this.#isOver) {
-			const wanted: FeedPlace = this.#wanted;
-			this.#wanted = null;
-			await this.#ask(() => this.#cover(wanted));
+	/** Loads the rows around `target`. Of the calls made during a load, only the last takes effect. */
+	async show(target: FeedPlace): Promise<void> {
+		this.#pendingTarget = target;
+		if (this.#isSeeking) return;
+		this.#isSeeking = true;
+		while (this.#pendingTarget !== null && !this.#isClosed) {
+			const next: FeedPlace = this.#pendingTarget;
+			this.#pendingTarget = null;
+			await this.#enqueue(() => this.#cover(next));
 		}
-		this.#isShowing = false;
+		this.#isSeeking = false;
 	}
 
 	async earlier(): Promise<void> {
 		if (this.store.get().isLoading) return;
-		await this.#ask(() => this.#addEarlier());
+		await this.#enqueue(() => this.#addEarlier());
 	}
 
 	async later(): Promise<void> {
 		if (this.store.get().isLoading) return;
-		await this.#ask(() => this.#addLater());
+		await this.#enqueue(() => this.#addLater());
 	}
 
-	#ask(question: () => Promise<void>): Promise<void> {
-		this.#asking = this.#asking.then(async () => {
-			if (this.#isOver) return;
+	#enqueue(task: () => Promise<void>): Promise<void> {
+		this.#queue = this.#queue.then(async () => {
+			if (this.#isClosed) return;
 			this.store.set({ isLoading: true });
-			// The lab said already why it refused; the list stays as it is.
-			await question().catch(ignoreRefusal);
+			// The lab service has already reported the reason; keep the current rows.
+			await task().catch(ignoreRefusal);
 			this.store.set({ isLoading: false });
 		});
-		return this.#asking;
+		return this.#queue;
 	}
 
-	async #cover(place: FeedPlace): Promise<void> {
-		if (this.#later < 0) return this.#begin(place);
-		// What is a little farther on is reached by going on; and a log that grows may have more by now.
-		if (this.#isAfter(place)) await this.#addLater();
-		if (!this.#covers(place)) await this.#begin(place);
+	async #cover(target: FeedPlace): Promise<void> {
+		if (this.#laterIndex < 0) return this.#reload(target);
+		// Try the next page first: the target may be just ahead, or the log may have grown.
+		if (this.#isAfter(target)) await this.#addLater();
+		if (!this.#covers(target)) await this.#reload(target);
 	}
 
-	#covers(place: FeedPlace): boolean {
+	#covers(target: FeedPlace): boolean {
 		const { rows, isFirst, isLast } = this.store.get();
 		const [first, last] = [rows[0], rows.at(-1)];
 		if (first === undefined || last === undefined) return isFirst && isLast;
-		if ("index" in place) return (isFirst || first.event.index <= place.index) && (isLast || place.index <= last.event.index);
-		return (isFirst || first.event.atUs <= place.atUs) && (isLast || place.atUs < last.event.atUs);
+		if ("index" in target) return (isFirst || first.event.index <= target.index) && (isLast || target.index <= last.event.index);
+		return (isFirst || first.event.atUs <= target.atUs) && (isLast || target.atUs < last.event.atUs);
 	}
 
-	#isAfter(place: FeedPlace): boolean {
+	#isAfter(target: FeedPlace): boolean {
 		const last = this.store.get().rows.at(-1);
-		return last === undefined || ("index" in place ? place.index > last.event.index : place.atUs >= last.event.atUs);
+		return last === undefined || ("index" in target ? target.index > last.event.index : target.atUs >= last.event.atUs);
 	}
 
-	/** Begins anew with what happened last up to a place. */
-	async #begin(place: FeedPlace): Promise<void> {
-		const toIndex = "index" in place ? place.index : await this.#lastIndexAt(place.atUs);
-		const before = await this.#find({ backwards: true, fromIndex: null, toIndex });
+	/** Replaces the rows with one page before and one after `target`. */
+	async #reload(target: FeedPlace): Promise<void> {
+		const toIndex = "index" in target ? target.index : await this.#lastIndexAt(target.atUs);
+		const before = await this.#findMatches({ backwards: true, fromIndex: null, toIndex });
 		if (before === undefined) return;
 		const from = toIndex === null ? before.lastIndex + 1 : toIndex + 1;
-		const after = await this.#find({ backwards: false, fromIndex: Math.max(0, from), toIndex: null });
-		if (after === undefined || this.#isOver) return;
-		this.#earlier = before.next;
-		this.#later = after.next ?? Math.max(from, after.lastIndex + 1);
+		const after = await this.#findMatches({ backwards: false, fromIndex: Math.max(0, from), toIndex: null });
+		if (after === undefined || this.#isClosed) return;
+		this.#earlierIndex = before.next;
+		this.#laterIndex = after.next ?? Math.max(from, after.lastIndex + 1);
 		this.store.set({ rows: [...before.rows, ...after.rows], isFirst: before.next === null, isLast: after.next === null, total: after.total });
 	}
 
-	/** Null: there is nothing later, so that the whole log lies before it. */
+	/** Index of the last event at or before `atUs`; null if no event is later. */
 	async #lastIndexAt(atUs: number): Promise<number | null> {
 		const all = { fromIndex: null, toIndex: null, toUs: null, kinds: null, nodes: null, text: null };
 		const page = await this.#run.look("log.events", { ...all, fromUs: Math.max(0, Math.floor(atUs)) + 1, limit: 1, backwards: false });
@@ -184,47 +184,47 @@ export class EventFeed {
 	}
 
 	async #addEarlier(): Promise<void> {
-		if (this.store.get().isFirst || this.#earlier === null) return;
-		const found = await this.#find({ backwards: true, fromIndex: null, toIndex: this.#earlier });
-		if (found === undefined) return;
-		this.#earlier = found.next;
-		const rows = [...found.rows, ...this.store.get().rows];
-		const kept = rows.slice(0, rowsMax);
-		// What is cut off is read again when it is wanted again.
-		if (kept.length < rows.length) {
-			this.#later = (kept.at(-1)?.event.index ?? -1) + 1;
+		if (this.store.get().isFirst || this.#earlierIndex === null) return;
+		const page = await this.#findMatches({ backwards: true, fromIndex: null, toIndex: this.#earlierIndex });
+		if (page === undefined) return;
+		this.#earlierIndex = page.next;
+		const rows = [...page.rows, ...this.store.get().rows];
+		const retained = rows.slice(0, rowsMax);
+		// Evicted rows are reloaded on demand.
+		if (retained.length < rows.length) {
+			this.#laterIndex = (retained.at(-1)?.event.index ?? -1) + 1;
 			this.store.set({ isLast: false });
 		}
-		this.store.set({ rows: kept, isFirst: found.next === null, total: found.total });
+		this.store.set({ rows: retained, isFirst: page.next === null, total: page.total });
 	}
 
 	async #addLater(): Promise<void> {
-		const found = await this.#find({ backwards: false, fromIndex: Math.max(0, this.#later), toIndex: null });
-		if (found === undefined) return;
-		this.#later = found.next ?? Math.max(this.#later, found.lastIndex + 1);
-		const rows = found.rows.length === 0 ? this.store.get().rows : [...this.store.get().rows, ...found.rows];
-		const kept = rows.length > rowsMax ? rows.slice(-rowsMax) : rows;
-		if (kept.length < rows.length) {
-			this.#earlier = (kept[0]?.event.index ?? 0) - 1;
+		const page = await this.#findMatches({ backwards: false, fromIndex: Math.max(0, this.#laterIndex), toIndex: null });
+		if (page === undefined) return;
+		this.#laterIndex = page.next ?? Math.max(this.#laterIndex, page.lastIndex + 1);
+		const rows = page.rows.length === 0 ? this.store.get().rows : [...this.store.get().rows, ...page.rows];
+		const retained = rows.length > rowsMax ? rows.slice(-rowsMax) : rows;
+		if (retained.length < rows.length) {
+			this.#earlierIndex = (retained[0]?.event.index ?? 0) - 1;
 			this.store.set({ isFirst: false });
 		}
-		this.store.set({ rows: kept, isLast: found.next === null, total: found.total });
+		this.store.set({ rows: retained, isLast: page.next === null, total: page.total });
 	}
 
-	/** The next page in a direction that holds anything that fits. */
-	async #find({ backwards, ...range }: Asked): Promise<Found | undefined> {
+	/** Returns the next page in the given direction that has a match. */
+	async #findMatches({ backwards, ...range }: PageRange): Promise<PageResult | undefined> {
 		let { fromIndex, toIndex } = range;
 		let lastIndex = -1;
 		let next: number | null = null;
 		let total = this.store.get().total;
-		for (let pages = 0; pages < emptyPagesMax && !this.#isOver; pages++) {
-			const page = await this.#pageOf({ backwards, fromIndex, toIndex });
+		for (let pages = 0; pages < emptyPagesMax && !this.#isClosed; pages++) {
+			const page = await this.#fetchPage({ backwards, fromIndex, toIndex });
 			if (page === undefined) return undefined;
-			const found = [...readEventPage(page)].sort((a, b) => a.index - b.index);
-			const rows = found
+			const events = [...readEventPage(page)].sort((a, b) => a.index - b.index);
+			const rows = events
 				.map((event) => rowOf(event, this.#run.plan))
 				.filter(({ event, text }) => matches(this.#query, { ...event, peer: peerOf(event), text }));
-			lastIndex = Math.max(lastIndex, found.at(-1)?.index ?? -1);
+			lastIndex = Math.max(lastIndex, events.at(-1)?.index ?? -1);
 			({ nextIndex: next, eventCount: total } = page);
 			if (rows.length > 0 || next === null) return { rows, next, lastIndex, total };
 			if (backwards) toIndex = next;
@@ -233,7 +233,7 @@ export class EventFeed {
 		return { rows: [], next, lastIndex, total };
 	}
 
-	#pageOf({ backwards, fromIndex, toIndex }: Asked): Promise<EventPage | undefined> {
+	#fetchPage({ backwards, fromIndex, toIndex }: PageRange): Promise<EventPage | undefined> {
 		const { nodes, kinds, texts, words, fromUs, toUs } = this.#query;
 		return this.#run.look("log.events", {
 			fromIndex,
@@ -241,7 +241,7 @@ export class EventFeed {
 			fromUs: fromUs ?? null,
 			toUs: toUs ?? null,
 			kinds: kinds.length > 0 ? kinds : null,
-			// A message is looked for at both its ends, of which the lab's filter knows one.
+			// A message matches at either end, but the service's node filter checks only one.
 			nodes: nodes.length > 0 && kinds.length === 0 && texts.length === 0 ? nodes : null,
 			text: words[0]?.slice(0, 200) ?? null,
 			limit: pageEvents,

@@ -1,7 +1,4 @@
-/**
- * The menu of a node, a link, a message under way or a group, opened at a point by a right click or at a row by
- * the keyboard. Shows the list of acts and does what is chosen; what the lab refuses is said at that point.
- */
+/** Context menu of a node, link, message or group. Performs the chosen action and shows a rejection where the menu was opened. */
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronRight } from "lucide-react";
 import { Fragment, type ReactElement } from "react";
@@ -21,7 +18,6 @@ import { strings } from "../strings.ts";
 import { returnFocus } from "./focus.ts";
 import { ActIcon } from "./Icons.tsx";
 
-/** Several nodes that are acted on at once. */
 export interface GroupTarget {
 	readonly kind: "group";
 	readonly name: string;
@@ -36,7 +32,6 @@ export interface MenuTarget {
 	readonly y: number;
 }
 
-/** The nodes of a region, as one thing to act on. */
 export function regionTarget({ plan }: RunController, region: number): GroupTarget {
 	const nodes = plan.nodes.flatMap((node, index) => (node.region === region ? [index] : []));
 	return { kind: "group", name: strings.groups.region(plan.regions[region] ?? ""), nodes };
@@ -68,22 +63,22 @@ export function nameOf(run: RunController, target: ActTarget): string {
 		}
 		case "message": {
 			const { from, to, name, sequence, copy } = target.flight;
-			const says = strings.topology;
-			return says.messageName(says.messageNumber(plan.names[name] ?? "?", sequence, copy), plan.nodes[from]?.name ?? "?", plan.nodes[to]?.name ?? "?");
+			const labels = strings.topology;
+			return labels.messageName(labels.messageNumber(plan.names[name] ?? "?", sequence, copy), plan.nodes[from]?.name ?? "?", plan.nodes[to]?.name ?? "?");
 		}
 		case "group":
 			return target.name;
 	}
 }
 
-/** Finds the events that tell of it. */
-function searchOf(run: RunController, target: ActTarget): string {
+/** Search query for the target's events. */
+function searchQueryFor(run: RunController, target: ActTarget): string {
 	if (target.kind !== "message") return `node=${nameOf(run, target)} `;
 	const message = `${run.plan.nodes[target.flight.from]?.name}#${target.flight.sequence}`;
 	return `${message} text~/${message}\\b/`;
 }
 
-/** Does an act: gives its command, or looks. @param at where the user acted */
+/** Sends the action's command, or performs its UI effect. @param at screen position for a rejection */
 export function doAction(app: AppController, run: RunController, target: ActTarget, action: Action, at?: Place): void {
 	if (action.why !== undefined) {
 		app.refuse(sentence(action.why), at);
@@ -98,7 +93,7 @@ export function doAction(app: AppController, run: RunController, target: ActTarg
 			if (target.kind !== "group") run.inspect(target);
 			return;
 		case "trace":
-			run.setSearch(searchOf(run, target));
+			run.setSearch(searchQueryFor(run, target));
 			run.setSide("events");
 			return;
 		case "pick":
@@ -119,13 +114,13 @@ interface ActionMenuProps {
 	readonly onClose: () => void;
 }
 
-/** There even while it is closed: a menu that is opened by a key begins on its first act. */
+/** Stays mounted while closed, so that opening it by keyboard focuses the first item. */
 export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactElement {
-	// What makes sense may change while one reads: a node that was starting is up.
+	// Re-render while open: a state change can enable or disable actions.
 	useStore(run.store, (state) => (menu === null ? null : state.listed));
 	const onClosed = (event: Event): void => {
 		event.preventDefault();
-		// What was chosen may have opened a dialog, which has the keyboard now.
+		// If the action opened a dialog, the dialog keeps the focus.
 		if (app.state.dialog === null) returnFocus();
 	};
 	return (
@@ -134,7 +129,7 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 				<Menu.Trigger asChild>
 					<span aria-hidden="true" style={{ position: "fixed", left: menu?.x ?? 0, top: menu?.y ?? 0, width: 1, height: 1 }} />
 				</Menu.Trigger>,
-				document.body, // a panel may have a measure of its own
+				document.body, // a panel may be a containing block for fixed elements
 			)}
 			{menu !== null && (
 				<Menu.Portal>
@@ -148,7 +143,7 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 	);
 }
 
-/** What makes no sense now is there all the same, reached and read, with the reason; choosing it does nothing. */
+/** A disabled action stays focusable and shows its reason; selecting it does nothing. */
 function Item({ action, onChoose }: { readonly action: Action; readonly onChoose: (action: Action) => void }): ReactElement {
 	const { icon, label, key, why } = action;
 	const onSelect = (event: Event): void => {

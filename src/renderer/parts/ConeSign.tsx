@@ -1,21 +1,21 @@
-/** Says in a list or a view on which side of the selected event something lies. */
+/** Marker that shows whether an item is a cause or an effect of the selected event. */
 import type { ReactElement } from "react";
 import type { ConeSide } from "../../shared/projection/causal-cone.ts";
 import { strings } from "../strings.ts";
 
-/** `self`: it is the selected event. */
+/** `self` marks the selected event itself. */
 export type SignedSide = ConeSide | "self";
 
 export const coneSigns: { readonly [side in SignedSide]: string } = { past: "◀", future: "▶", both: "◀▶", self: "●" };
 
 export function ConeSign({ side }: { readonly side: SignedSide }): ReactElement {
-	const says = strings.workspace.causal[side];
+	const label = strings.workspace.causal[side];
 	return (
 		<>
-			<span className={`cone-sign ${side}`} aria-hidden="true" title={says}>
+			<span className={`cone-sign ${side}`} aria-hidden="true" title={label}>
 				{coneSigns[side]}
 			</span>
-			<span className="hidden-visually">{says}</span>
+			<span className="hidden-visually">{label}</span>
 		</>
 	);
 }

@@ -1,4 +1,4 @@
-/** A dialog with our own backdrop: traps focus, closes by Escape, names itself to a screen reader. */
+/** Modal dialog with a backdrop, a focus trap, Escape to close and an accessible title. */
 import * as Radix from "@radix-ui/react-dialog";
 import { X } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
@@ -6,7 +6,7 @@ import { strings } from "../strings.ts";
 import { returnFocus } from "./focus.ts";
 import { ToldInDialog } from "./Notices.tsx";
 
-/** Into the first field rather than onto the button that closes. */
+/** Focuses the first field instead of the close button. */
 function focusFirstField(event: Event): void {
 	const field = (event.currentTarget as HTMLElement | null)?.querySelector<HTMLElement>("input, select, textarea");
 	if (!field) return;

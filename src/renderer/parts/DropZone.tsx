@@ -1,4 +1,4 @@
-/** A file that is dropped anywhere on the window is opened, whatever screen is shown. */
+/** Opens files dropped anywhere on the window, on any screen. */
 import { FileDown } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
 import { takeFiles } from "../state/import-files.ts";
@@ -8,7 +8,7 @@ import { useApp } from "./context.ts";
 
 const hasFiles = (event: DragEvent): boolean => event.dataTransfer?.types.includes("Files") ?? false;
 
-/** To be asked for while the event lasts. */
+/** Must be called synchronously in the drop event. */
 function handlesOf(transfer: DataTransfer | null): Promise<readonly (FileHandle | null)[]> {
 	const items = [...(transfer?.items ?? [])].filter(({ kind }) => kind === "file") as readonly (DataTransferItem & {
 		getAsFileSystemHandle?(): Promise<unknown>;
@@ -23,33 +23,33 @@ function handlesOf(transfer: DataTransfer | null): Promise<readonly (FileHandle 
 
 export function DropZone(): ReactElement | null {
 	const app = useApp();
-	const [isOver, setOver] = useState(false);
+	const [isDragging, setDragging] = useState(false);
 	useEffect(() => {
-		const onOver = (event: DragEvent): void => {
+		const onDragOver = (event: DragEvent): void => {
 			if (!hasFiles(event)) return;
 			event.preventDefault();
-			setOver(true);
+			setDragging(true);
 		};
 		const onLeave = (event: DragEvent): void => {
-			// Left for nowhere: the pointer is out of the window.
-			if (event.relatedTarget === null) setOver(false);
+			// No related target: the pointer left the window.
+			if (event.relatedTarget === null) setDragging(false);
 		};
 		const onDrop = (event: DragEvent): void => {
-			setOver(false);
+			setDragging(false);
 			if (!hasFiles(event)) return;
 			event.preventDefault();
 			void takeFiles(app, [...(event.dataTransfer?.files ?? [])], handlesOf(event.dataTransfer));
 		};
-		window.addEventListener("dragover", onOver);
+		window.addEventListener("dragover", onDragOver);
 		window.addEventListener("dragleave", onLeave);
 		window.addEventListener("drop", onDrop);
 		return () => {
-			window.removeEventListener("dragover", onOver);
+			window.removeEventListener("dragover", onDragOver);
 			window.removeEventListener("dragleave", onLeave);
 			window.removeEventListener("drop", onDrop);
 		};
 	}, [app]);
-	if (!isOver) return null;
+	if (!isDragging) return null;
 	return (
 		<div className="drop-zone" aria-hidden="true">
 			<p className="drop-sign">

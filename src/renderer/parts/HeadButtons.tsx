@@ -1,4 +1,4 @@
-/** What every screen has at its head: colours, and the keys. */
+/** Header buttons shared by all screens: text size, theme and keyboard shortcuts. */
 import { Moon, Sun } from "lucide-react";
 import type { ReactElement } from "react";
 import { useStore } from "../state/store.ts";
@@ -9,11 +9,11 @@ import { TextSizeButton } from "./TextSizeButton.tsx";
 export function HeadButtons({ isLong = false }: { readonly isLong?: boolean }): ReactElement {
 	const app = useApp();
 	const theme = useStore(app.store, (state) => state.theme);
-	const says = strings.app.themeButton(strings.app.theme[theme]);
+	const themeLabel = strings.app.themeButton(strings.app.theme[theme]);
 	return (
 		<>
 			<TextSizeButton />
-			<button type="button" className="button quiet icon" aria-label={says} title={says} onClick={() => app.cycleTheme()}>
+			<button type="button" className="button quiet icon" aria-label={themeLabel} title={themeLabel} onClick={() => app.cycleTheme()}>
 				<Sun size={18} className="when-dark" aria-hidden="true" />
 				<Moon size={18} className="when-light" aria-hidden="true" />
 			</button>

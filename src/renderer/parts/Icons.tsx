@@ -1,4 +1,4 @@
-/** Icons by meaning, so that a state or an act looks the same wherever it is shown. */
+/** Icons for node states, link states and actions, so that each looks the same everywhere. */
 import {
 	ArrowRight,
 	ArrowRightLeft,
@@ -54,7 +54,7 @@ const linkIcons: { readonly [state in LinkState]: LucideIcon } = {
 	cut: CircleX,
 };
 
-const acts: { readonly [icon in ActionIcon]: LucideIcon } = {
+const actionIcons: { readonly [icon in ActionIcon]: LucideIcon } = {
 	power: Power,
 	powerOff: PowerOff,
 	pause: Pause,
@@ -99,6 +99,6 @@ export function LinkStateText({ state }: { readonly state: LinkState }): ReactEl
 }
 
 export function ActIcon({ icon }: { readonly icon: ActionIcon }): ReactElement {
-	const Icon = acts[icon];
+	const Icon = actionIcons[icon];
 	return <Icon size={16} aria-hidden="true" />;
 }

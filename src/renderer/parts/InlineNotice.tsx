@@ -1,4 +1,4 @@
-/** Why what the user just wanted made no sense, said where they wanted it. Goes by itself, with Escape, or with what they do next. */
+/** Shows why an action was rejected, at the position where the user acted. Closes on a timeout, Escape or the next input. */
 import { X } from "lucide-react";
 import { type ReactElement, useEffect, useLayoutEffect, useRef } from "react";
 import { useStore } from "../state/store.ts";
@@ -6,40 +6,40 @@ import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
 
 const marginPx = 8;
-/** Nobody has read it before. */
+/** Input within this time does not dismiss the notice. */
 const readMsMin = 1_500;
 
 export function SaidHere(): ReactElement {
 	const app = useApp();
-	const said = useStore(app.store, (state) => state.said);
-	const box = useRef<HTMLDivElement>(null);
+	const rejection = useStore(app.store, (state) => state.said);
+	const noticeRef = useRef<HTMLDivElement>(null);
 	useLayoutEffect(() => {
-		const element = box.current;
-		if (element === null || said === null) return;
+		const element = noticeRef.current;
+		if (element === null || rejection === null) return;
 		const { width, height } = element.getBoundingClientRect();
-		element.style.left = `${Math.max(marginPx, Math.min(said.at.x, window.innerWidth - width - marginPx))}px`;
-		element.style.top = `${Math.max(marginPx, Math.min(said.at.y, window.innerHeight - height - marginPx))}px`;
-	}, [said]);
+		element.style.left = `${Math.max(marginPx, Math.min(rejection.at.x, window.innerWidth - width - marginPx))}px`;
+		element.style.top = `${Math.max(marginPx, Math.min(rejection.at.y, window.innerHeight - height - marginPx))}px`;
+	}, [rejection]);
 	useEffect(() => {
-		if (said === null) return;
-		const saidMs = performance.now();
-		// Whatever the user does next; but not what they were doing while it was said.
-		const onNext = (event: Event): void => {
+		if (rejection === null) return;
+		const shownAtMs = performance.now();
+		// Ignore input that was already in progress when the notice appeared.
+		const onInput = (event: Event): void => {
 			const isEscape = event instanceof KeyboardEvent && event.key === "Escape";
-			if (isEscape || performance.now() - saidMs > readMsMin) app.messages.unsay();
+			if (isEscape || performance.now() - shownAtMs > readMsMin) app.messages.unsay();
 		};
-		window.addEventListener("keydown", onNext);
-		window.addEventListener("pointerdown", onNext);
+		window.addEventListener("keydown", onInput);
+		window.addEventListener("pointerdown", onInput);
 		return () => {
-			window.removeEventListener("keydown", onNext);
-			window.removeEventListener("pointerdown", onNext);
+			window.removeEventListener("keydown", onInput);
+			window.removeEventListener("pointerdown", onInput);
 		};
-	}, [app, said]);
+	}, [app, rejection]);
 	return (
 		<div role="status" className="said-here">
-			{said !== null && (
-				<div ref={box} className="notice warning">
-					<p>{said.text}</p>
+			{rejection !== null && (
+				<div ref={noticeRef} className="notice warning">
+					<p>{rejection.text}</p>
 					<button type="button" className="button quiet icon" aria-label={strings.app.dismiss} onClick={() => app.messages.unsay()}>
 						<X size={15} aria-hidden="true" />
 					</button>

@@ -1,4 +1,4 @@
-/** Work that takes long, with how far it is, what it found, and a way to call it off. */
+/** List of long-running jobs with progress, result and a cancel button. */
 import { Download, X } from "lucide-react";
 import type { ReactElement } from "react";
 import type { JobView } from "../state/contract-types.ts";
@@ -6,7 +6,7 @@ import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
 
-function textOf({ kind, state, error, verdict, file }: JobView): string {
+function jobText({ kind, state, error, verdict, file }: JobView): string {
 	if (state === "cancelled") return strings.job.cancelled;
 	if (error !== null) return error.message;
 	if (verdict !== null) {
@@ -19,7 +19,7 @@ function textOf({ kind, state, error, verdict, file }: JobView): string {
 export function Jobs(): ReactElement {
 	const app = useApp();
 	const all = useStore(app.store, (state) => state.jobs);
-	// What is measured is shown where it was asked for.
+	// The coupling benchmark is shown in its own view.
 	const jobs = all.filter(({ kind }) => kind !== "coupling");
 	return (
 		<div className="jobs" role="status">
@@ -29,7 +29,7 @@ export function Jobs(): ReactElement {
 				return (
 					<div key={job.job} className={isBad ? "notice fault" : `notice work ${state}`}>
 						<div>
-							<p>{textOf(job)}</p>
+							<p>{jobText(job)}</p>
 							{state === "running" && <progress max={Math.max(1, total)} value={done} aria-label={strings.export.working(done, total)} />}
 							{file !== null && (
 								<button type="button" className="button" onClick={() => void app.save(file.ticket)}>

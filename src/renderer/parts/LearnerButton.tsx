@@ -1,4 +1,4 @@
-/** Says who is working, with what can be done to their progress. */
+/** Shows the current learner, with a menu to switch learners and manage their progress. */
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronDown, Users } from "lucide-react";
 import type { ReactElement } from "react";
@@ -7,7 +7,7 @@ import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
 
-const says = strings.learner;
+const labels = strings.learner;
 
 export function LearnerButton(): ReactElement {
 	const app = useApp();
@@ -15,25 +15,25 @@ export function LearnerButton(): ReactElement {
 	if (current === null)
 		return (
 			<button type="button" className="button quiet" onClick={() => app.openDialog({ kind: "learner" })}>
-				<Users aria-hidden="true" /> {says.who}
+				<Users aria-hidden="true" /> {labels.who}
 			</button>
 		);
-	const people = current.people.length === 0 ? says.nameless : says.names(current.people);
-	const acts = [
-		{ label: says.change, act: () => app.openDialog({ kind: "learner", isChange: true }) },
-		{ label: says.other, act: () => app.openDialog({ kind: "learner" }) },
-		{ label: says.saveFile, act: () => void saveLearnerFile(app, current) },
-		{ label: says.reset, act: () => app.openDialog({ kind: "resetProgress" }) },
-		{ label: says.finish, act: () => app.openDialog({ kind: "finish" }) },
+	const people = current.people.length === 0 ? labels.nameless : labels.names(current.people);
+	const actions = [
+		{ label: labels.change, act: () => app.openDialog({ kind: "learner", isChange: true }) },
+		{ label: labels.other, act: () => app.openDialog({ kind: "learner" }) },
+		{ label: labels.saveFile, act: () => void saveLearnerFile(app, current) },
+		{ label: labels.reset, act: () => app.openDialog({ kind: "resetProgress" }) },
+		{ label: labels.finish, act: () => app.openDialog({ kind: "finish" }) },
 	];
 	return (
 		<Menu.Root modal={false}>
-			<Menu.Trigger className="button quiet learner-button" aria-label={says.menu(people)}>
+			<Menu.Trigger className="button quiet learner-button" aria-label={labels.menu(people)}>
 				<Users aria-hidden="true" /> <span className="learner-names">{people}</span> <ChevronDown aria-hidden="true" />
 			</Menu.Trigger>
 			<Menu.Portal>
 				<Menu.Content className="menu" align="end" collisionPadding={8}>
-					{acts.map(({ label, act }) => (
+					{actions.map(({ label, act }) => (
 						<Menu.Item key={label} className="menu-item" onSelect={act}>
 							{label}
 						</Menu.Item>

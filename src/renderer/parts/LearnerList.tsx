@@ -1,10 +1,10 @@
-/** Learners to continue as. Progress and the time of saving tell namesakes apart. */
+/** List of learners to continue as. Progress and save time distinguish equal names. */
 import { Users } from "lucide-react";
 import { type ReactElement, useEffect, useRef } from "react";
 import type { LearnerChoice } from "../state/learner-names.ts";
 import { strings } from "../strings.ts";
 
-const says = strings.learner;
+const labels = strings.learner;
 
 interface LearnerListProps {
 	readonly choices: readonly LearnerChoice[];
@@ -12,8 +12,8 @@ interface LearnerListProps {
 }
 
 function namesOf({ learner, work }: LearnerChoice): string {
-	if (work !== undefined) return says.student(work.student.name, work.student.number);
-	return learner.people.length === 0 ? says.nameless : says.names(learner.people);
+	if (work !== undefined) return labels.student(work.student.name, work.student.number);
+	return learner.people.length === 0 ? labels.nameless : labels.names(learner.people);
 }
 
 export function LearnerList({ choices, onChoose, label = (names) => names }: LearnerListProps & { label?(names: string): string }): ReactElement {
@@ -29,7 +29,7 @@ export function LearnerList({ choices, onChoose, label = (names) => names }: Lea
 							<Users aria-hidden="true" />
 							<span>
 								<strong>{label(namesOf(choice))}</strong>
-								<small>{says.summary(lessons.length, lessons.filter(({ isDone }) => isDone).length, dates.format(learner.savedMs))}</small>
+								<small>{labels.summary(lessons.length, lessons.filter(({ isDone }) => isDone).length, dates.format(learner.savedMs))}</small>
 							</span>
 						</button>
 					</li>
@@ -44,11 +44,11 @@ export function ContinueOffer({ choices, onChoose, onSeparate }: LearnerListProp
 	const section = useRef<HTMLElement>(null);
 	useEffect(() => section.current?.querySelector("button")?.focus(), []);
 	return (
-		<section ref={section} className="learner-offer" aria-label={says.known}>
-			<p>{says.known}</p>
-			<LearnerList choices={choices} onChoose={onChoose} label={says.continueAs} />
+		<section ref={section} className="learner-offer" aria-label={labels.known}>
+			<p>{labels.known}</p>
+			<LearnerList choices={choices} onChoose={onChoose} label={labels.continueAs} />
 			<button type="button" className="button" onClick={onSeparate}>
-				{says.beginSeparately}
+				{labels.beginSeparately}
 			</button>
 		</section>
 	);

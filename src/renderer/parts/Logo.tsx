@@ -1,4 +1,4 @@
-/** The product's mark: five servers around a balancer, the third of them dark. */
+/** The logo: five servers around a load balancer, one of them down. */
 import type { ReactElement } from "react";
 
 export function Mark(): ReactElement {

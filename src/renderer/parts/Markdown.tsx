@@ -1,66 +1,63 @@
-/**
- * Markdown as elements of the page. Read by `marked`, and shown without its HTML: what a text brings of tags,
- * addresses and pictures is only ever text here, whoever wrote it.
- */
+/** Renders Markdown tokens from `marked` as React elements. Safe for untrusted input: HTML, URLs and images become plain text. */
 import { lexer, type MarkedToken, type Token } from "marked";
 import { Fragment, type ReactElement, type ReactNode, useMemo } from "react";
 
 interface MarkdownProps {
 	readonly text: string;
-	/** How code is shown, within a line and as a block of its own. */
+	/** Renders inline code and code blocks. */
 	readonly code: (text: string, isBlock: boolean) => ReactNode;
-	/** The level of its first heading in the page that it is part of. */
+	/** HTML heading level for a top-level Markdown heading. */
 	readonly headingLevel: 2 | 3;
-	/** What stands for plain text, and for a link. Left out: the text itself. */
+	/** Optional renderers for plain text and links. By default, only the text is shown. */
 	readonly plain?: (text: string) => ReactNode;
 	readonly link?: (text: string, href: string) => ReactNode;
 }
 
-export function Markdown({ text, ...show }: MarkdownProps): ReactElement {
+export function Markdown({ text, ...options }: MarkdownProps): ReactElement {
 	const tokens = useMemo(() => lexer(text), [text]);
-	return <>{drawn(tokens, show)}</>;
+	return <>{renderTokens(tokens, options)}</>;
 }
 
-type Show = Omit<MarkdownProps, "text">;
+type RenderOptions = Omit<MarkdownProps, "text">;
 
-function drawn(tokens: readonly Token[] | undefined, show: Show): ReactNode {
-	// biome-ignore lint/suspicious/noArrayIndexKey: a text's parts never change places
-	return tokens?.map((token, index) => <Fragment key={index}>{one(token as MarkedToken, show)}</Fragment>);
+function renderTokens(tokens: readonly Token[] | undefined, options: RenderOptions): ReactNode {
+	// biome-ignore lint/suspicious/noArrayIndexKey: tokens are never reordered
+	return tokens?.map((token, index) => <Fragment key={index}>{renderToken(token as MarkedToken, options)}</Fragment>);
 }
 
-function one(token: MarkedToken, show: Show): ReactNode {
+function renderToken(token: MarkedToken, options: RenderOptions): ReactNode {
 	switch (token.type) {
 		case "heading": {
-			const level = Math.min(6, show.headingLevel + token.depth - 1) as 2 | 3 | 4 | 5 | 6;
+			const level = Math.min(6, options.headingLevel + token.depth - 1) as 2 | 3 | 4 | 5 | 6;
 			const Heading = `h${level}` as const;
-			return <Heading>{drawn(token.tokens, show)}</Heading>;
+			return <Heading>{renderTokens(token.tokens, options)}</Heading>;
 		}
 		case "paragraph":
-			return <p>{drawn(token.tokens, show)}</p>;
+			return <p>{renderTokens(token.tokens, options)}</p>;
 		case "list":
-			return listOf(token, show);
+			return renderList(token, options);
 		case "table":
-			return tableOf(token, show);
+			return renderTable(token, options);
 		case "blockquote":
-			return <blockquote>{drawn(token.tokens, show)}</blockquote>;
+			return <blockquote>{renderTokens(token.tokens, options)}</blockquote>;
 		case "code":
-			return show.code(token.text, true);
+			return options.code(token.text, true);
 		case "codespan":
-			return show.code(token.text, false);
+			return options.code(token.text, false);
 		case "strong":
-			return <strong>{drawn(token.tokens, show)}</strong>;
+			return <strong>{renderTokens(token.tokens, options)}</strong>;
 		case "em":
-			return <em>{drawn(token.tokens, show)}</em>;
+			return <em>{renderTokens(token.tokens, options)}</em>;
 		case "del":
-			return <s>{drawn(token.tokens, show)}</s>;
+			return <s>{renderTokens(token.tokens, options)}</s>;
 		case "link":
-			return show.link?.(token.text, token.href) ?? drawn(token.tokens, show);
+			return options.link?.(token.text, token.href) ?? renderTokens(token.tokens, options);
 		case "br":
 			return <br />;
 		case "hr":
 			return <hr />;
 		case "text":
-			return token.tokens === undefined ? (show.plain?.(token.text) ?? token.text) : drawn(token.tokens, show);
+			return token.tokens === undefined ? (options.plain?.(token.text) ?? token.text) : renderTokens(token.tokens, options);
 		case "escape":
 		case "image":
 			return token.text;
@@ -71,20 +68,20 @@ function one(token: MarkedToken, show: Show): ReactNode {
 	}
 }
 
-function listOf({ ordered, start, items }: MarkedToken & { readonly type: "list" }, show: Show): ReactNode {
-	// biome-ignore lint/suspicious/noArrayIndexKey: a text's parts never change places
-	const entries = items.map((item, index) => <li key={index}>{drawn(item.tokens, show)}</li>);
+function renderList({ ordered, start, items }: MarkedToken & { readonly type: "list" }, options: RenderOptions): ReactNode {
+	// biome-ignore lint/suspicious/noArrayIndexKey: list items are never reordered
+	const entries = items.map((item, index) => <li key={index}>{renderTokens(item.tokens, options)}</li>);
 	return ordered ? <ol start={typeof start === "number" ? start : 1}>{entries}</ol> : <ul>{entries}</ul>;
 }
 
-function tableOf({ header, rows }: MarkedToken & { readonly type: "table" }, show: Show): ReactNode {
+function renderTable({ header, rows }: MarkedToken & { readonly type: "table" }, options: RenderOptions): ReactNode {
 	return (
 		<table>
 			<thead>
 				<tr>
 					{header.map(({ text, tokens }) => (
 						<th key={text} scope="col">
-							{drawn(tokens, show)}
+							{renderTokens(tokens, options)}
 						</th>
 					))}
 				</tr>
@@ -93,7 +90,7 @@ function tableOf({ header, rows }: MarkedToken & { readonly type: "table" }, sho
 				{rows.map((row) => (
 					<tr key={row.map(({ text }) => text).join("|")}>
 						{row.map(({ text, tokens }) => (
-							<td key={text}>{drawn(tokens, show)}</td>
+							<td key={text}>{renderTokens(tokens, options)}</td>
 						))}
 					</tr>
 				))}

@@ -1,19 +1,19 @@
-/** Text in which a number and its unit stay on one line, however narrow the place is. What it says is the same letter by letter. */
+/** Prevents line breaks between a number and its unit, without changing the text. */
 import { Fragment, type ReactElement } from "react";
 import { quantitiesIn } from "./quantities.ts";
 
 export function Unbroken({ text }: { readonly text: string }): ReactElement {
 	return (
 		<>
-			{quantitiesIn(text).map((part, place) =>
-				place % 2 === 1 ? (
-					// biome-ignore lint/suspicious/noArrayIndexKey: a text's parts have nothing else to be told by
-					<span key={place} className="unbroken">
+			{quantitiesIn(text).map((part, index) =>
+				index % 2 === 1 ? (
+					// biome-ignore lint/suspicious/noArrayIndexKey: the parts have no other identity
+					<span key={index} className="unbroken">
 						{part}
 					</span>
 				) : (
-					// biome-ignore lint/suspicious/noArrayIndexKey: a text's parts have nothing else to be told by
-					<Fragment key={place}>{part}</Fragment>
+					// biome-ignore lint/suspicious/noArrayIndexKey: the parts have no other identity
+					<Fragment key={index}>{part}</Fragment>
 				),
 			)}
 		</>

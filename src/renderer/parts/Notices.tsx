@@ -1,6 +1,6 @@
 /**
- * What is told to the user, where it covers nothing: the latest brief note in the free end of a bar, with those before it
- * at hand; what is to be read in rows that make room for themselves; and what came of a dialog in that dialog.
+ * Renders notices without covering content: the latest brief one in a toolbar, the others in rows of their own, and those raised
+ * during a dialog inside it.
  */
 import { X } from "lucide-react";
 import { type KeyboardEvent, type ReactElement, useRef } from "react";
@@ -12,14 +12,14 @@ import { focusStage, isFocusLost } from "./focus.ts";
 import { Jobs } from "./Jobs.tsx";
 import { OwnLabRows } from "./OwnLabRows.tsx";
 
-/** In the free end of a bar: what was done last. */
+/** The latest brief notice, with a button that expands the earlier ones. */
 export function NoteLine(): ReactElement {
 	const app = useApp();
 	const notices = useStore(app.store, (state) => state.notices);
 	const isOpen = useStore(app.store, (state) => state.areNotesOpen);
 	const notes = notices.filter(isBrief);
 	const last = notes.at(-1);
-	const says = strings.app.earlierNotes(notes.length - 1);
+	const moreLabel = strings.app.earlierNotes(notes.length - 1);
 	return (
 		<div className="note-line">
 			{notes.length > 1 && (
@@ -27,21 +27,21 @@ export function NoteLine(): ReactElement {
 					type="button"
 					className="button quiet note-more"
 					aria-expanded={isOpen}
-					aria-label={says}
-					title={says}
+					aria-label={moreLabel}
+					title={moreLabel}
 					onClick={() => app.messages.openNotes(!isOpen)}
 				>
 					+{notes.length - 1}
 				</button>
 			)}
 			<div className="notices" role="status">
-				{last !== undefined && <Row key={last.id} notice={last} />}
+				{last !== undefined && <NoticeRow key={last.id} notice={last} />}
 			</div>
 		</div>
 	);
 }
 
-/** Under a bar: what stays until it was read, and work that takes long. As high as what it says, and nothing when there is none. */
+/** Persistent notices, user lab banners and jobs. Takes no space when empty. */
 export function ToldRows(): ReactElement {
 	const app = useApp();
 	const notices = useStore(app.store, (state) => state.notices);
@@ -50,7 +50,7 @@ export function ToldRows(): ReactElement {
 	return (
 		<div className="told-rows">
 			<div className="notices" role="status">
-				{withoutDialog(notices).map((notice) => (isBrief(notice) && (!isOpen || notice === last) ? null : <Row key={notice.id} notice={notice} />))}
+				{withoutDialog(notices).map((notice) => (isBrief(notice) && (!isOpen || notice === last) ? null : <NoticeRow key={notice.id} notice={notice} />))}
 			</div>
 			<OwnLabRows />
 			<Jobs />
@@ -58,25 +58,25 @@ export function ToldRows(): ReactElement {
 	);
 }
 
-/** In a dialog: whatever was told since it was opened. The page behind it is out of reach. */
+/** Notices raised since the dialog opened, because the page behind it is inert. */
 export function ToldInDialog(): ReactElement {
 	const notices = useStore(useApp().store, (state) => state.notices);
-	const before = useRef(notices.at(-1)?.id ?? 0);
-	const since = notices.filter(({ id }) => id > before.current);
+	const lastIdAtOpen = useRef(notices.at(-1)?.id ?? 0);
+	const newNotices = notices.filter(({ id }) => id > lastIdAtOpen.current);
 	return (
-		<div className={since.length === 0 ? "hidden-visually" : "told-rows in-dialog notices"} role="status">
-			{since.map((notice) => (
-				<Row key={notice.id} notice={notice} />
+		<div className={newNotices.length === 0 ? "hidden-visually" : "told-rows in-dialog notices"} role="status">
+			{newNotices.map((notice) => (
+				<NoticeRow key={notice.id} notice={notice} />
 			))}
 		</div>
 	);
 }
 
-function Row({ notice: { id, tone, text, kept, advice, action } }: { readonly notice: Notice }): ReactElement {
+function NoticeRow({ notice: { id, tone, text, kept, advice, action } }: { readonly notice: Notice }): ReactElement {
 	const app = useApp();
 	const dismiss = (): void => {
 		app.messages.dismiss(id);
-		// The button that had the focus is gone; a dialog looks after its own.
+		// The focused button is gone. Dialogs restore the focus themselves.
 		requestAnimationFrame(() => isFocusLost() && focusStage());
 	};
 	const onKeyDown = (event: KeyboardEvent): void => {
@@ -86,7 +86,7 @@ function Row({ notice: { id, tone, text, kept, advice, action } }: { readonly no
 		dismiss();
 	};
 	return (
-		// biome-ignore lint/a11y/noStaticElementInteractions: its button does the same
+		// biome-ignore lint/a11y/noStaticElementInteractions: Escape is a shortcut for the dismiss button
 		<div className={`notice ${tone}`} onKeyDown={onKeyDown}>
 			<div>
 				<p>{text}</p>

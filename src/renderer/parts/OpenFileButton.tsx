@@ -1,4 +1,4 @@
-/** Opens a file of the user's: by the desktop's own dialog, or by that of the browser. */
+/** Opens a file through the native dialog in Electron, or a file input in the browser. */
 import { FolderOpen } from "lucide-react";
 import { type ReactElement, useRef } from "react";
 import { askForFile, fileEndings, takeFiles } from "../state/import-files.ts";

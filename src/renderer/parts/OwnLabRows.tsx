@@ -1,11 +1,11 @@
-/** Lab files of the user's own: a newer version is offered, and mistakes are shown with their lines. */
+/** Banners for the user's open lab files: offer to run the latest version, or list its errors. */
 import { Play, X } from "lucide-react";
 import type { ReactElement } from "react";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
 
-const says = strings.ownLabFiles;
+const labels = strings.ownLabFiles;
 
 export function OwnLabRows(): ReactElement {
 	const app = useApp();
@@ -14,17 +14,17 @@ export function OwnLabRows(): ReactElement {
 		<div role="status">
 			{labs.map((view) => {
 				const { own, file, lab, version, problem } = view;
-				const isBad = problem !== "";
+				const hasErrors = problem !== "";
 				return (
-					<div key={own} className={isBad ? "notice warning own-lab" : "notice work own-lab"}>
+					<div key={own} className={hasErrors ? "notice warning own-lab" : "notice work own-lab"}>
 						<div>
-							<p>{isBad ? says.hasMistakes(file) : version > 1 ? says.hasChanged(file) : says.isOpen(file)}</p>
-							{isBad && <pre>{problem}</pre>}
-							{isBad && lab !== null && <p>{says.lastVersion}</p>}
+							<p>{hasErrors ? labels.hasMistakes(file) : version > 1 ? labels.hasChanged(file) : labels.isOpen(file)}</p>
+							{hasErrors && <pre>{problem}</pre>}
+							{hasErrors && lab !== null && <p>{labels.lastVersion}</p>}
 						</div>
 						{lab !== null && (
 							<button type="button" className="button" onClick={() => app.openDialog({ kind: "newRun", lab: lab.id, like: own })}>
-								<Play aria-hidden="true" /> {isBad ? says.runLast : says.run}
+								<Play aria-hidden="true" /> {hasErrors ? labels.runLast : labels.run}
 							</button>
 						)}
 						<button type="button" className="button quiet icon" aria-label={strings.app.dismiss} onClick={() => app.dismissOwnLab(own)}>

@@ -6,7 +6,6 @@ interface PickButtonProps {
 	readonly label: string;
 	readonly accept?: string;
 	readonly isFolder?: boolean;
-	/** One file, not several. */
 	readonly isSingle?: boolean;
 	readonly icon?: LucideIcon;
 	pick(files: readonly File[]): void;

@@ -1,18 +1,18 @@
-/** A part of the page that scrolls by itself, and is reached by the keyboard. */
+/** A keyboard-focusable scroll container. */
 import type { ReactElement, ReactNode } from "react";
 
 interface ScrollProps {
-	/** What it is to those who do not see it. */
+	/** Accessible name. */
 	readonly label: string;
 	readonly className?: string;
-	/** Tells what is added to it. */
+	/** Announce added content to screen readers. */
 	readonly isLive?: boolean;
 	readonly children: ReactNode;
 }
 
 export function Scroll({ label, className = "scroll", isLive = false, children }: ScrollProps): ReactElement {
 	return (
-		// biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls is reached by the keyboard
+		// biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be focusable
 		<section className={className} tabIndex={0} aria-label={label} aria-live={isLive ? "polite" : undefined}>
 			{children}
 		</section>

@@ -1,11 +1,11 @@
-/** The "Aa" button: a menu with the sizes of the text. */
+/** The "Aa" button with the text size menu. */
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ALargeSmall, Check } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { applyTextSize, keptTextSize, type TextSize, textSizes } from "../state/text-size.ts";
 import { strings } from "../strings.ts";
 
-const says = strings.textSize;
+const labels = strings.textSize;
 
 export function TextSizeButton(): ReactElement {
 	const [size, setSize] = useState(keptTextSize);
@@ -15,11 +15,11 @@ export function TextSizeButton(): ReactElement {
 	};
 	return (
 		<Menu.Root modal={false}>
-			<Menu.Trigger className="button quiet icon" aria-label={`${says.button}: ${says.names[size]}`} title={says.button}>
+			<Menu.Trigger className="button quiet icon" aria-label={`${labels.button}: ${labels.names[size]}`} title={labels.button}>
 				<ALargeSmall className="icon-lead" aria-hidden="true" />
 			</Menu.Trigger>
 			<Menu.Portal>
-				<Menu.Content className="menu" align="end" collisionPadding={8} aria-label={says.button}>
+				<Menu.Content className="menu" align="end" collisionPadding={8} aria-label={labels.button}>
 					<Menu.RadioGroup value={size} onValueChange={choose}>
 						{textSizes.map((name) => (
 							<Menu.RadioItem key={name} value={name} className="menu-item">
@@ -28,7 +28,7 @@ export function TextSizeButton(): ReactElement {
 										<Check size={16} aria-hidden="true" />
 									</Menu.ItemIndicator>
 								</span>
-								{says.names[name]}
+								{labels.names[name]}
 							</Menu.RadioItem>
 						))}
 					</Menu.RadioGroup>

@@ -1,4 +1,4 @@
-/** The bar on top of a screen: the way back, the title, and what every screen has at its right end. */
+/** A screen's top bar: back button, title, latest notice and the shared header buttons. */
 import { ArrowLeft } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
 import { strings } from "../strings.ts";
@@ -7,11 +7,11 @@ import { Mark } from "./Logo.tsx";
 import { NoteLine } from "./Notices.tsx";
 
 interface TopBarProps {
-	/** Left out on the start page. */
+	/** Omitted on the start page. */
 	readonly back?: { readonly label: string; readonly act: () => void };
-	/** Left out: the name of the program. */
+	/** Defaults to the app's logo and name. */
 	readonly title?: string;
-	/** Buttons of this screen. */
+	/** Screen-specific buttons. */
 	readonly children?: ReactNode;
 }
 

@@ -1,4 +1,4 @@
-/** Shown in place of the window when drawing it fails: a mistake of the program, told with the file that has the details. */
+/** Error boundary: when rendering throws, logs the error and shows where the log is. */
 import { Component, type ReactNode, useEffect, useState } from "react";
 import type { AppController } from "../state/app-controller.ts";
 import { strings } from "../strings.ts";
@@ -18,11 +18,11 @@ export class UnexpectedError extends Component<Props, { readonly error: unknown 
 
 	override render(): ReactNode {
 		const { app, children } = this.props;
-		return this.state.error === undefined ? children : <Failed app={app} error={this.state.error} />;
+		return this.state.error === undefined ? children : <ErrorScreen app={app} error={this.state.error} />;
 	}
 }
 
-function Failed({ app, error }: { readonly app: AppController; readonly error: unknown }): ReactNode {
+function ErrorScreen({ app, error }: { readonly app: AppController; readonly error: unknown }): ReactNode {
 	const [advice, setAdvice] = useState("");
 	useEffect(() => {
 		void app.messages.report(error).then(setAdvice);

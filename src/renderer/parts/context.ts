@@ -1,4 +1,4 @@
-/** Hands the window's controller, and the run that is looked at, to the views. */
+/** React contexts and hooks for the app controller and the current run. */
 import { createContext, useContext } from "react";
 import type { AppController } from "../state/app-controller.ts";
 import type { RunController } from "../state/run-controller.ts";
@@ -10,13 +10,13 @@ export const RunContext = createContext<RunController | null>(null);
 
 export function useApp(): AppController {
 	const app = useContext(AppContext);
-	if (app === null) throw new Error("a view outside of the window");
+	if (app === null) throw new Error("useApp needs an AppContext");
 	return app;
 }
 
 export function useRun(): RunController {
 	const run = useContext(RunContext);
-	if (run === null) throw new Error("a view of a run where there is none");
+	if (run === null) throw new Error("useRun needs a RunContext");
 	return run;
 }
 

@@ -1,68 +1,63 @@
-/**
- * Where the keyboard is: it returns to where it was when a menu or a dialog has gone, and goes to the panel that
- * was asked for. Knows the page, and no state.
- */
+/** Focus management: restores the focus after menus and dialogs, and moves it to the side panel or the stage. Uses only the DOM. */
 
-let last: HTMLElement | null = null;
+let lastFocused: HTMLElement | null = null;
 
-/** Remembers what has the focus, unless it lies in a menu or a dialog. @returns what ends that */
+/** Tracks the last focused element outside menus and dialogs. @returns a function that stops tracking */
 export function watchFocus(): () => void {
 	const onFocus = ({ target }: FocusEvent): void => {
-		if (target instanceof HTMLElement && target.closest("[role=menu], [role=dialog]") === null) last = target;
+		if (target instanceof HTMLElement && target.closest("[role=menu], [role=dialog]") === null) lastFocused = target;
 	};
 	window.addEventListener("focusin", onFocus);
 	return () => window.removeEventListener("focusin", onFocus);
 }
 
-/** To what had it before, or to the panel beside the stage. */
+/** Focuses the last tracked element or, if it is gone, the side panel. */
 export function returnFocus(): void {
-	// A menu that was opened meanwhile has it, and would take its loss for a wish to be closed.
+	// Another menu has opened meanwhile and would close if it lost the focus.
 	if (document.activeElement?.closest("[role=menu]")) return;
-	if (last?.isConnected) last.focus();
+	if (lastFocused?.isConnected) lastFocused.focus();
 	else focusPanel();
 }
 
-const selected = "[aria-selected=true] .row-name";
-const inPanel = [selected, ".row-name", "[role=listbox]", ".scroll[tabindex]", "input, textarea"];
+const selectedRowSelector = "[aria-selected=true] .row-name";
+const focusSelectors = [selectedRowSelector, ".row-name", "[role=listbox]", ".scroll[tabindex]", "input, textarea"];
 
 /**
- * To what is selected in the panel that is shown, or to the first thing in it. Nothing is selected by that.
- * @param isLate the rows of a long table are made a frame later than the table; until then the first row there is
- * comes after it, far out of sight
+ * Focuses the selected or first item of the active panel, without selecting it.
+ * @param isRetry a virtualised table renders its rows a frame late; until then, the first match is in a later table, off screen
  */
-export function focusPanel(isLate = false): void {
+export function focusPanel(isRetry = false): void {
 	const panel = document.querySelector(".side .panel[data-state=active]");
-	for (const wanted of inPanel) {
-		const found = panel?.querySelector<HTMLElement>(wanted);
-		if (!panel || !found) continue;
-		const isFar = wanted !== selected && found.getBoundingClientRect().top > panel.getBoundingClientRect().bottom;
-		if (isFar && !isLate) requestAnimationFrame(() => focusPanel(true));
-		else found.focus({ preventScroll: isFar });
+	for (const selector of focusSelectors) {
+		const element = panel?.querySelector<HTMLElement>(selector);
+		if (!panel || !element) continue;
+		const isOffScreen = selector !== selectedRowSelector && element.getBoundingClientRect().top > panel.getBoundingClientRect().bottom;
+		if (isOffScreen && !isRetry) requestAnimationFrame(() => focusPanel(true));
+		else element.focus({ preventScroll: isOffScreen });
 		return;
 	}
 }
 
-/** The page has nothing that has it. */
 export function isFocusLost(): boolean {
 	return document.activeElement === null || document.activeElement === document.body;
 }
 
-/** To what is looked at as a whole: no button there has the keyboard, so that Space plays. */
+/** Focuses the main area, so that Space toggles playback instead of pressing a button. */
 export function focusStage(): void {
 	document.querySelector<HTMLElement>("main[tabindex]")?.focus({ preventScroll: true });
 }
 
-/** Bars and drawings, where a click is over when it is done; in lists and dialogs one stays where one was. */
-const passing = ".lab-head, .stage, .rail, .lab > .told-rows, .transport";
+/** Regions whose buttons do not keep the focus after a click, unlike those in lists and dialogs. */
+const transientFocusRegions = ".lab-head, .stage, .rail, .lab > .told-rows, .transport";
 
 /**
- * A button that was pressed by mouse gives the keyboard back to the stage: who chooses a view and then presses Space wants
- * the run to play. One that was reached by keys keeps it, and so does one that has handed it on, to a menu or a field.
+ * After a mouse click on a button, moves the focus to the stage, so that Space toggles playback. Does nothing for keyboard
+ * activation or if the button opens a menu or moved the focus itself.
  */
 export function giveBackToStage({ target, detail }: { readonly target: EventTarget; readonly detail: number }): void {
 	const button = target instanceof Element ? target.closest("button") : null;
-	// A click by a key has no count.
+	// `detail` is 0 for keyboard activation.
 	if (button === null || detail === 0 || document.activeElement !== button) return;
-	if (button.closest(passing) === null || button.hasAttribute("aria-haspopup")) return;
+	if (button.closest(transientFocusRegions) === null || button.hasAttribute("aria-haspopup")) return;
 	focusStage();
 }

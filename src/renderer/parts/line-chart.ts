@@ -1,7 +1,4 @@
-/**
- * Curves over time as uPlot draws them, in the page's own colours. Knows no run; the one place that
- * says how a chart looks.
- */
+/** Line charts drawn by uPlot in the theme's colours. All chart styling lives here; it does not depend on runs. */
 import "./language.ts";
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
@@ -11,10 +8,10 @@ export interface Curve {
 	readonly name: string;
 	readonly values: readonly (number | null)[];
 	readonly colour: ColourName;
-	/** Told apart without colour, too. */
+	/** Distinguishes the curve without colour. */
 	readonly dash?: readonly number[];
 	readonly isFilled?: boolean;
-	/** Drawn as steps: a value holds until the next one. */
+	/** Each value holds until the next point. */
 	readonly isStepped?: boolean;
 }
 
@@ -22,21 +19,21 @@ export interface LineChart {
 	/** Ascending. */
 	readonly xs: readonly number[];
 	readonly curves: readonly Curve[];
-	/** How a value is written at the left. */
+	/** Formats a y-axis value. */
 	readonly text: (value: number) => string;
 	readonly xText: (x: number) => string;
 	readonly heightPx: number;
-	/** A dashed line across, which is always in sight. */
+	/** A horizontal dashed threshold line, always within the y range. */
 	readonly limit?: number;
-	/** In sight at least. */
+	/** The y axis extends at least to this value. */
 	readonly yMax?: number;
-	/** A thick line down, with a dot on top: an instant that is looked at. */
+	/** A vertical marker with a dot, e.g. for the selected time. */
 	readonly markX?: number;
 	readonly xRange?: readonly [from: number, to: number];
 	readonly axisPx?: number;
 }
 
-function optionsOf({ curves, text, xText, heightPx, limit, yMax, markX, xRange, axisPx }: LineChart, width: number): uPlot.Options {
+function plotOptions({ curves, text, xText, heightPx, limit, yMax, markX, xRange, axisPx }: LineChart, width: number): uPlot.Options {
 	const palette = readPalette();
 	const axis = {
 		stroke: palette.soft,
@@ -77,7 +74,7 @@ function optionsOf({ curves, text, xText, heightPx, limit, yMax, markX, xRange, 
 		ctx.stroke();
 		ctx.restore();
 	};
-	const least = Math.max(yMax ?? 1e-6, limit === undefined ? 0 : limit * 1.25);
+	const yRangeMin = Math.max(yMax ?? 1e-6, limit === undefined ? 0 : limit * 1.25);
 	const xScale: uPlot.Scale = { time: false };
 	if (xRange !== undefined) xScale.range = [xRange[0], xRange[1]];
 	return {
@@ -86,7 +83,7 @@ function optionsOf({ curves, text, xText, heightPx, limit, yMax, markX, xRange, 
 		legend: { show: false },
 		cursor: { show: false },
 		hooks: { draw: [drawLimit, drawMark] },
-		scales: { x: xScale, y: { range: (_chart, _least, most) => [0, Math.max(least, (most ?? 0) * 1.1)] } },
+		scales: { x: xScale, y: { range: (_chart, _min, dataMax) => [0, Math.max(yRangeMin, (dataMax ?? 0) * 1.1)] } },
 		axes: [
 			{ ...axis, size: 32, values: (_chart, splits) => splits.map(xText) },
 			{ ...axis, size: axisPx ?? 68, values: (_chart, splits) => splits.map(text) },
@@ -104,14 +101,14 @@ function seriesOf({ name, dash, isFilled, isStepped }: Curve, stroke: string): u
 	return line;
 }
 
-/** Draws into the holder, as wide as it is. @returns what takes it away again */
-export function drawLineChart(holder: HTMLElement, chart: LineChart): () => void {
+/** Draws the chart at the container's width. @returns a function that destroys it */
+export function drawLineChart(container: HTMLElement, chart: LineChart): () => void {
 	const data = [[...chart.xs], ...chart.curves.map(({ values }) => [...values])] as unknown as uPlot.AlignedData;
-	const drawn = new uPlot(optionsOf(chart, holder.clientWidth), data, holder);
-	const resized = new ResizeObserver(() => drawn.setSize({ width: holder.clientWidth, height: chart.heightPx }));
-	resized.observe(holder);
+	const plot = new uPlot(plotOptions(chart, container.clientWidth), data, container);
+	const resizeObserver = new ResizeObserver(() => plot.setSize({ width: container.clientWidth, height: chart.heightPx }));
+	resizeObserver.observe(container);
 	return () => {
-		resized.disconnect();
-		drawn.destroy();
+		resizeObserver.disconnect();
+		plot.destroy();
 	};
 }

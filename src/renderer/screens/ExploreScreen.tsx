@@ -1,4 +1,4 @@
-/** "Explore with all tools": a run with the list of tools, one or two views, a panel, and its time. */
+/** The "Explore with all tools" screen: tool rail, one or two views, side panel and playback controls. */
 import * as Tabs from "@radix-ui/react-tabs";
 import { ArrowLeft, CircleCheck, CircleQuestionMark, CircleX, Copy, Dices, Download, LoaderCircle, SquareTerminal, Undo2 } from "lucide-react";
 import { type ComponentType, lazy, type ReactElement, type ReactNode, Suspense, useEffect } from "react";
@@ -30,19 +30,19 @@ const Guide = lazy(async () => ({ default: (await import("../panels/guide/Guide.
 const Requests = lazy(async () => ({ default: (await import("../panels/Requests.tsx")).Requests }));
 
 export function ExploreScreen({ run }: { readonly run: RunController }): ReactElement {
-	// A run that has just been opened can be acted on by the keyboard at once.
-	const hasShown = useStore(run.store, (state) => state.shown !== null);
+	// Focus the panel once the run has loaded, so that the keyboard works at once.
+	const hasSnapshot = useStore(run.store, (state) => state.shown !== null);
 	useEffect(() => {
-		if (hasShown && isFocusLost()) focusPanel();
-	}, [hasShown]);
+		if (hasSnapshot && isFocusLost()) focusPanel();
+	}, [hasSnapshot]);
 	return (
 		<RunContext value={run}>
 			<Frame>
-				<Head />
+				<Header />
 				<ToolList />
 				<Stage />
 				<ToldRows />
-				<Side />
+				<SidePanel />
 				<Transport />
 			</Frame>
 		</RunContext>
@@ -51,11 +51,11 @@ export function ExploreScreen({ run }: { readonly run: RunController }): ReactEl
 
 function Frame({ children }: { readonly children: ReactNode }): ReactElement {
 	const run = useRun();
-	const isPair = useStore(useApp().store, (state) => state.beside !== null);
+	const isComparing = useStore(useApp().store, (state) => state.beside !== null);
 	const side = useRunState((state) => state.side);
 	return (
 		<Tabs.Root
-			className={isPair ? "lab has-beside" : "lab"}
+			className={isComparing ? "lab has-beside" : "lab"}
 			value={side}
 			onValueChange={(tab) => run.setSide(tab as SideTab)}
 			orientation="vertical"
@@ -67,7 +67,7 @@ function Frame({ children }: { readonly children: ReactNode }): ReactElement {
 	);
 }
 
-function Head(): ReactElement {
+function Header(): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	const seed = useRunState((state) => state.run.seed);
@@ -81,7 +81,7 @@ function Head(): ReactElement {
 			() => app.tell("warning", `${strings.run.seed} ${seed}`),
 		);
 	};
-	/** All as in this run but the seed. */
+	/** Opens the new-run dialog with this run's settings and the next seed. */
 	const runAgain = async (): Promise<void> => {
 		const setup = await app.attempt(app.client.call("runs.setup", { run: run.id }));
 		if (setup === undefined) return;
@@ -143,11 +143,11 @@ function ModeChip(): ReactElement {
 	const isLive = useRunState((state) => state.run.kind === "live");
 	const isPast = useRunState((state) => state.cursorUs !== null);
 	const playing = useRunState(isPlaying);
-	const isEarly = useRunState((state) => canBeResumed(state.run));
+	const hasEndedEarly = useRunState((state) => canBeResumed(state.run));
 	const problem = useRunState(({ run }) => (run.mode === "ended" ? (run.error?.message ?? null) : null));
 	const executor = useRunState((state) => state.run.executor);
 	const busy = useRunState((state) => state.busy ?? (state.readRatio === null ? null : "reading"));
-	if (busy !== null) return <Busy at={busy} />;
+	if (busy !== null) return <BusyChip at={busy} />;
 	if (mode === "failed") return <span className="chip bad">{strings.run.failed}</span>;
 	if (problem !== null)
 		return (
@@ -158,12 +158,12 @@ function ModeChip(): ReactElement {
 	if (isPast) return <span className="chip accent">{isLive && mode !== "ended" ? strings.run.past : strings.run.recorded}</span>;
 	return (
 		<span className={playing ? "chip good" : "chip"} title={isLive ? strings.run.threads[executor] : undefined}>
-			{mode === "ended" ? (isEarly ? strings.run.endedEarly : strings.run.endedShort) : playing ? strings.run.playing : strings.run.paused}
+			{mode === "ended" ? (hasEndedEarly ? strings.run.endedEarly : strings.run.endedShort) : playing ? strings.run.playing : strings.run.paused}
 		</span>
 	);
 }
 
-function Busy({ at }: { readonly at: "forking" | "reading" }): ReactElement {
+function BusyChip({ at }: { readonly at: "forking" | "reading" }): ReactElement {
 	const percent = useRunState(({ readRatio }) => (readRatio === null ? null : Math.floor(readRatio * 100)));
 	return (
 		<span className="chip warning">
@@ -175,13 +175,13 @@ function Busy({ at }: { readonly at: "forking" | "reading" }): ReactElement {
 
 function CheckPill(): ReactElement | null {
 	const run = useRun();
-	const count = (wanted: (check: VerdictView) => boolean) => (state: RunState) => state.listed?.checks.filter(wanted).length ?? 0;
+	const count = (predicate: (check: VerdictView) => boolean) => (state: RunState) => state.listed?.checks.filter(predicate).length ?? 0;
 	const all = useRunState(count(() => true));
 	const ok = useRunState(count((check) => check.ok));
 	const failed = useRunState(count(({ result }) => result === "failed"));
-	const isOver = useRunState(isAtEnd);
+	const hasEnded = useRunState(isAtEnd);
 	if (all === 0) return null;
-	const undecided = isOver ? all - ok - failed : 0;
+	const undecided = hasEnded ? all - ok - failed : 0;
 	const Icon = failed > 0 ? CircleX : undecided > 0 ? CircleQuestionMark : CircleCheck;
 	const tone = failed > 0 ? "tone-bad" : undecided > 0 ? "tone-warning" : "tone-good";
 	return (
@@ -196,23 +196,23 @@ function Stage(): ReactElement {
 	const stage = useRunState((state) => state.stage);
 	const below = useRunState((state) => state.below);
 	const beside = useStore(app.store, (state) => state.beside);
-	const names = stage === "split" ? (["topology", "timeline"] as const) : [stage, ...(below === null || beside !== null ? [] : [below])];
+	const visibleViews = stage === "split" ? (["topology", "timeline"] as const) : [stage, ...(below === null || beside !== null ? [] : [below])];
 	return (
 		<main className="stage" tabIndex={-1}>
 			<div className="stage-bar">
-				<h2>{names.map((view) => strings.stage.names[view]).join(" · ")}</h2>
+				<h2>{visibleViews.map((view) => strings.stage.names[view]).join(" · ")}</h2>
 				<NoteLine />
 			</div>
 			{beside === null ? (
-				<div className={names.length > 1 ? "stage-body has-two" : "stage-body"}>
-					{names.map((view) => (
+				<div className={visibleViews.length > 1 ? "stage-body has-two" : "stage-body"}>
+					{visibleViews.map((view) => (
 						<View key={view} view={view} />
 					))}
 				</div>
 			) : (
 				<SideBySide beside={beside}>
-					<div className={names.length > 1 ? "stage-body has-two" : "stage-body"}>
-						{names.map((view) => (
+					<div className={visibleViews.length > 1 ? "stage-body has-two" : "stage-body"}>
+						{visibleViews.map((view) => (
 							<View key={view} view={view} />
 						))}
 					</div>
@@ -232,10 +232,10 @@ const views: { readonly [view in Exclude<StageView, "split">]: ComponentType } =
 };
 
 function View({ view }: { readonly view: Exclude<StageView, "split"> }): ReactElement {
-	const Shown = views[view];
+	const Component = views[view];
 	return (
 		<Suspense fallback={<div />}>
-			<Shown />
+			<Component />
 		</Suspense>
 	);
 }
@@ -249,7 +249,7 @@ const panels: { readonly [tab in SideTab]: ComponentType } = {
 	guide: Guide,
 };
 
-function Side(): ReactElement {
+function SidePanel(): ReactElement {
 	return (
 		<div className="side">
 			{sideTabs.map((tab) => {

@@ -1,4 +1,4 @@
-/** All labs by topic, what is running, and the library of sessions. */
+/** The labs screen: labs by topic, live runs and the session library. */
 import type { ReactElement } from "react";
 import { useApp } from "../parts/context.ts";
 import { ToldRows } from "../parts/Notices.tsx";

@@ -1,4 +1,4 @@
-/** The whole run as a line: what is behind, faults, and the instant that is shown, which a hand or keys move. */
+/** The scrubber: a slider over the whole run, drawn on a canvas and backed by a native range input. */
 import { type ReactElement, useEffect, useRef } from "react";
 import { clockText } from "../../shared/drawing/time-scale.ts";
 import { frameTurns } from "../drawing/page-frames.ts";
@@ -10,19 +10,19 @@ import { ScrubberPainter } from "./scrubber-painter.ts";
 export function Scrubber(): ReactElement {
 	const run = useRun();
 	const canvas = useRef<HTMLCanvasElement>(null);
-	// The drawing follows every state; who hears the slider needs a few a second.
+	// The canvas follows every snapshot; the input needs only the throttled time, for screen readers.
 	const us = useRunState((state) => Math.floor(listedUs(state)));
 	const untilUs = useRunState((state) => state.run.untilUs);
 	const marksOmitted = useRunState((state) => state.marksOmitted);
 	useEffect(() => {
 		if (canvas.current === null) return;
 		const painter = new ScrubberPainter(run.store, canvas.current);
-		const sizes = new ResizeObserver(() => painter.resize());
-		sizes.observe(canvas.current);
-		const leave = frameTurns.join(painter);
+		const resizeObserver = new ResizeObserver(() => painter.resize());
+		resizeObserver.observe(canvas.current);
+		const unregister = frameTurns.join(painter);
 		return () => {
-			leave();
-			sizes.disconnect();
+			unregister();
+			resizeObserver.disconnect();
 		};
 	}, [run]);
 	return (

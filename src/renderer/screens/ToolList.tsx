@@ -1,4 +1,4 @@
-/** All tools of a run in one list, with their keys: views for the middle, one or two at a time, and panels for the side. */
+/** Tool rail of the run screen: selects one or two main views and the side panel, and shows their shortcuts. */
 import * as Tabs from "@radix-ui/react-tabs";
 import {
 	BookOpen,
@@ -27,7 +27,7 @@ import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { viewsOf } from "../views/registry.ts";
 
-const says = strings.explore;
+const labels = strings.explore;
 const viewIcons: { readonly [view in StageView]: LucideIcon } = {
 	split: Rows2,
 	topology: Waypoints,
@@ -46,7 +46,7 @@ const panelIcons: { readonly [tab in SideTab]: LucideIcon } = {
 	guide: BookOpen,
 };
 
-/** Keys of the actions that share a line in the list of keys; they stand there in the order of the views, and of the panels. */
+/** Shortcuts of the actions in one row of the shortcut list, in the order of `stageViews` or `sideTabs`. */
 const keysOf = (line: WindowActionEntry["line"]): readonly string[] =>
 	windowActions.flatMap((action: WindowActionEntry) => (action.line === line ? [action.keys?.[0] ?? ""] : []));
 const viewKeys = keysOf("stage");
@@ -58,19 +58,19 @@ export function ToolList(): ReactElement {
 	const hasServices = useMemo(() => viewsOf(run.plan).length > 0, [run]);
 	const views = stageViews.filter((view) => (beside === null || stagesBeside.includes(view)) && (view !== "services" || hasServices));
 	return (
-		<nav className="rail" aria-label={says.tools}>
-			<h2 id="rail-views">{says.inMiddle}</h2>
+		<nav className="rail" aria-label={labels.tools}>
+			<h2 id="rail-views">{labels.inMiddle}</h2>
 			<ul aria-labelledby="rail-views">
 				{views.map((view) => (
-					<View key={view} view={view} isPair={beside !== null} />
+					<ViewButton key={view} view={view} isPair={beside !== null} />
 				))}
 			</ul>
 			{beside === null && (
 				<>
-					<h2>{says.atSide}</h2>
+					<h2>{labels.atSide}</h2>
 					<Tabs.List className="side-tabs" aria-label={strings.side.label}>
 						{sideTabs.map((tab) => (
-							<Panel key={tab} tab={tab} />
+							<PanelTab key={tab} tab={tab} />
 						))}
 					</Tabs.List>
 				</>
@@ -79,14 +79,14 @@ export function ToolList(): ReactElement {
 	);
 }
 
-function View({ view, isPair }: { readonly view: StageView; readonly isPair: boolean }): ReactElement {
+function ViewButton({ view, isPair: isComparing }: { readonly view: StageView; readonly isPair: boolean }): ReactElement {
 	const run = useRun();
 	const isAbove = useRunState((state) => state.stage === view);
 	const isBelow = useRunState((state) => state.below === view);
 	const name = strings.stage.names[view];
 	const key = viewKeys[stageViews.indexOf(view)] ?? "";
 	const Icon = viewIcons[view];
-	const below = isBelow ? says.closeBelow(name) : says.addBelow(name);
+	const belowLabel = isBelow ? labels.closeBelow(name) : labels.addBelow(name);
 	return (
 		<li className="tool-row">
 			<button
@@ -102,8 +102,8 @@ function View({ view, isPair }: { readonly view: StageView; readonly isPair: boo
 					<kbd>{key}</kbd>
 				</span>
 			</button>
-			{!isPair && view !== "split" && !isAbove && (
-				<button type="button" className="tool-below" aria-label={below} title={below} onClick={() => run.showBelow(isBelow ? null : view)}>
+			{!isComparing && view !== "split" && !isAbove && (
+				<button type="button" className="tool-below" aria-label={belowLabel} title={belowLabel} onClick={() => run.showBelow(isBelow ? null : view)}>
 					{isBelow ? <X aria-hidden="true" /> : <Plus aria-hidden="true" />}
 				</button>
 			)}
@@ -111,7 +111,7 @@ function View({ view, isPair }: { readonly view: StageView; readonly isPair: boo
 	);
 }
 
-function Panel({ tab }: { readonly tab: SideTab }): ReactElement {
+function PanelTab({ tab }: { readonly tab: SideTab }): ReactElement {
 	const key = panelKeys[sideTabs.indexOf(tab)] ?? "";
 	const Icon = panelIcons[tab];
 	return (
@@ -127,11 +127,11 @@ function Panel({ tab }: { readonly tab: SideTab }): ReactElement {
 
 function CheckCount(): ReactElement | null {
 	const count = (isCounted: (check: { readonly ok: boolean }) => boolean) => (state: RunState) => state.listed?.checks.filter(isCounted).length ?? 0;
-	const all = useRunState(count(() => true));
-	const ok = useRunState(count((check) => check.ok));
-	return all === 0 ? null : (
-		<span className="tool-count number" title={says.checks(ok, all)}>
-			{ok}/{all}
+	const total = useRunState(count(() => true));
+	const okCount = useRunState(count((check) => check.ok));
+	return total === 0 ? null : (
+		<span className="tool-count number" title={labels.checks(okCount, total)}>
+			{okCount}/{total}
 		</span>
 	);
 }

@@ -1,6 +1,6 @@
 /**
- * Draws the scrubber: what is behind, what was recorded, faults by form, and the instant. Looks at the run in every
- * frame, and paints when that has moved something by half a pixel.
+ * Paints the scrubber: elapsed and recorded ranges, fault markers and the time cursor. Checks the run every frame and repaints once
+ * something has moved by half a pixel.
  */
 
 import { ticksOf, xOf } from "../../shared/drawing/time-scale.ts";
@@ -18,9 +18,9 @@ const tickFont = `11px ${monoFont}`;
 export class ScrubberPainter implements Drawing {
 	readonly #store: Store<RunState>;
 	readonly #canvas: HTMLCanvasElement;
-	/** Read once and when it changes: asking the page in every frame would have it laid out in every frame. */
+	/** Cached, because measuring on every frame would force a layout. */
 	#size = { width: 0, height: 0, scale: 1 };
-	#painted: readonly unknown[] = [];
+	#paintedInputs: readonly unknown[] = [];
 
 	constructor(store: Store<RunState>, canvas: HTMLCanvasElement) {
 		this.#store = store;
@@ -38,14 +38,14 @@ export class ScrubberPainter implements Drawing {
 
 	due(): "now" | false {
 		const state = this.#store.get();
-		const halfPx = ([shownUs(state), state.run.virtualUs] as const).map((us) => Math.round(this.#at(us) * 2));
-		const look = [...halfPx, state.run.untilUs, state.run.forkUs, state.marks, state.divergence, this.#size, readPalette()];
-		if (look.every((part, i) => Object.is(part, this.#painted[i]))) return false;
-		this.#painted = look;
+		const halfPx = ([shownUs(state), state.run.virtualUs] as const).map((us) => Math.round(this.#xAt(us) * 2));
+		const inputs = [...halfPx, state.run.untilUs, state.run.forkUs, state.marks, state.divergence, this.#size, readPalette()];
+		if (inputs.every((part, i) => Object.is(part, this.#paintedInputs[i]))) return false;
+		this.#paintedInputs = inputs;
 		return "now";
 	}
 
-	#at(us: number): number {
+	#xAt(us: number): number {
 		return marginPx + xOf(this.#scale, us);
 	}
 
@@ -65,8 +65,8 @@ export class ScrubberPainter implements Drawing {
 			context.lineWidth = 7;
 			context.lineCap = "round";
 			context.beginPath();
-			context.moveTo(this.#at(0), trackY);
-			context.lineTo(this.#at(toUs), trackY);
+			context.moveTo(this.#xAt(0), trackY);
+			context.lineTo(this.#xAt(toUs), trackY);
 			context.stroke();
 		};
 		line(untilUs, palette.line);
@@ -76,17 +76,17 @@ export class ScrubberPainter implements Drawing {
 		context.fillStyle = palette.soft;
 		context.textAlign = "center";
 		for (const tick of ticksOf(this.#scale, 110)) context.fillText(tick.label, Math.min(width - 16, Math.max(12, marginPx + tick.xPx)), height - 1);
-		if (forkUs > 0) paintFork(context, this.#at(forkUs), palette.accent);
-		if (state.divergence !== null) paintDivergence(context, this.#at(state.divergence.atUs), palette.bad);
+		if (forkUs > 0) paintFork(context, this.#xAt(forkUs), palette.accent);
+		if (state.divergence !== null) paintDivergence(context, this.#xAt(state.divergence.atUs), palette.bad);
 		for (const { atUs, kind } of state.marks) {
 			const mark = runMarkOf(kind);
-			if (mark !== null) paintMark(context, this.#at(atUs), mark, palette.bad, palette.good);
+			if (mark !== null) paintMark(context, this.#xAt(atUs), mark, palette.bad, palette.good);
 		}
 		context.fillStyle = palette.select;
 		context.strokeStyle = palette.ink;
 		context.lineWidth = 2.5;
 		context.beginPath();
-		context.arc(this.#at(shownUs(state)), trackY, 8, 0, Math.PI * 2);
+		context.arc(this.#xAt(shownUs(state)), trackY, 8, 0, Math.PI * 2);
 		context.fill();
 		context.stroke();
 	}

@@ -1,4 +1,4 @@
-/** The window as a whole: which screen, which dialog and which run is shown. Its other jobs have files of their own. Draws nothing. */
+/** Top-level controller of the window: selects the screen, dialog and run to show, and owns the other controllers. No rendering. */
 import type { CallRequest } from "../../shared/contract/calls.ts";
 import { LabClient } from "../../shared/contract/client.ts";
 import type { OwnLabView } from "../../shared/contract/own-lab-calls.ts";
@@ -28,7 +28,7 @@ import { applyTheme, keptTheme, nextTheme } from "./theme.ts";
 
 export interface AppDependencies {
 	readonly client?: LabClient;
-	/** What a run of a lab is opened on; undefined: on what every run is. */
+	/** Initial view for a run of this plan; undefined for the default. */
 	firstStage(plan: Plan): StageView | undefined;
 }
 
@@ -39,15 +39,14 @@ export class AppController implements AppHost {
 	readonly jobs: Jobs;
 	readonly listings: Listings;
 	readonly lessons: Lessons;
-	/** A second run, beside the one that is shown. */
+	/** The second run of a side-by-side comparison. */
 	readonly beside: RunBeside;
-	/** Who is working, and how far they are. */
+	/** Learner profiles and their progress. */
 	readonly learners: Learners;
-	/** The hand-ins that a teacher marks. */
 	readonly marking: Marking;
 	readonly stored: StoredRuns;
 	readonly #firstStage: AppDependencies["firstStage"];
-	readonly #onMenu = new Set<(action: Push<"menu">["action"]) => void>();
+	readonly #menuListeners = new Set<(action: Push<"menu">["action"]) => void>();
 
 	constructor({ client = new LabClient(connectToLab()), firstStage }: AppDependencies) {
 		this.client = client;
@@ -84,8 +83,8 @@ export class AppController implements AppHost {
 
 	// --- screens
 
-	show(run: RunView, said = ""): void {
-		if (said !== "") this.tell("note", said, { run: run.run });
+	show(run: RunView, message = ""): void {
+		if (message !== "") this.tell("note", message, { run: run.run });
 		void this.openRun(run);
 	}
 
@@ -94,16 +93,16 @@ export class AppController implements AppHost {
 		this.openDialog(null);
 		try {
 			const opened = await RunController.open(this, run);
-			const before = this.state.current;
-			const first = this.#firstStage(opened.plan);
-			if (first !== undefined) opened.setStage(first);
-			if (before !== null) {
-				const { stage, side, timeBase, serviceView } = before.state;
-				if (before.plan.labId === opened.plan.labId) opened.setStage(stage);
+			const previous = this.state.current;
+			const initialStage = this.#firstStage(opened.plan);
+			if (initialStage !== undefined) opened.setStage(initialStage);
+			if (previous !== null) {
+				const { stage, side, timeBase, serviceView } = previous.state;
+				if (previous.plan.labId === opened.plan.labId) opened.setStage(stage);
 				opened.setServiceView(serviceView);
 				opened.setSide(side === "inspect" ? "nodes" : side);
 				opened.setTimeBase(timeBase);
-				before.close();
+				previous.close();
 			}
 			this.beside.close();
 			this.store.set({ current: opened, isExploring: true, notices: whileShown(this.state.notices, run.run) });
@@ -162,52 +161,52 @@ export class AppController implements AppHost {
 		if (opened !== undefined) await this.openRun(opened.run);
 	}
 
-	/** A lab file of the user's own. When it is opened, a run of it is set up; when it has changed, one is offered. */
+	/** Shows a user's lab file: opens the new-run dialog if it was just opened, or offers a new run if it changed. */
 	showOwnLab(view: OwnLabView, { isOpened }: { readonly isOpened: boolean }): void {
 		this.store.set({ ownLabs: [...this.state.ownLabs.filter(({ own }) => own !== view.own), view] });
 		if (isOpened && view.lab !== null && view.problem === "") this.openDialog({ kind: "newRun", lab: view.lab.id, like: view.own });
 	}
 
-	/** It is shown again when it changes. */
+	/** The banner returns when the file changes. */
 	dismissOwnLab(dismissed: string): void {
 		this.store.set({ ownLabs: this.state.ownLabs.filter(({ own }) => own !== dismissed) });
 	}
 
-	/** Ends a run that some window looks at, or none. */
+	/** Ends a run, whether or not a window shows it. */
 	async endRun({ run, session }: RunView): Promise<void> {
 		const ended = await this.attempt(this.client.call("runs.stop", { run }));
 		if (ended !== undefined && this.state.current?.id !== run) this.tell("note", strings.run.endedByHand(session));
 	}
 
-	// --- what runs and lessons need of the window
+	// --- host interface for runs and lessons
 
-	tell(...told: Parameters<Messages["tell"]>): void {
-		this.messages.tell(...told);
+	tell(...args: Parameters<Messages["tell"]>): void {
+		this.messages.tell(...args);
 	}
 
-	refuse(...told: Parameters<Messages["refuse"]>): void {
-		this.messages.refuse(...told);
+	refuse(...args: Parameters<Messages["refuse"]>): void {
+		this.messages.refuse(...args);
 	}
 
-	fail(...told: Parameters<Messages["fail"]>): void {
-		this.messages.fail(...told);
+	fail(...args: Parameters<Messages["fail"]>): void {
+		this.messages.fail(...args);
 	}
 
 	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined> {
 		return this.messages.attempt(reply);
 	}
 
-	/** Saves a file that was made. */
+	/** Saves the generated file that `ticket` identifies. */
 	save(ticket: string): ReturnType<Jobs["save"]> {
 		return this.jobs.save(ticket);
 	}
 
 	onMenu(listener: (action: Push<"menu">["action"]) => void): () => void {
-		this.#onMenu.add(listener);
-		return () => this.#onMenu.delete(listener);
+		this.#menuListeners.add(listener);
+		return () => this.#menuListeners.delete(listener);
 	}
 
-	/** Which Quorate this is. */
+	/** Shows the app and engine versions. */
 	async about(): Promise<void> {
 		const { appVersion, engineVersion } = await this.client.welcome;
 		this.tell("note", strings.app.about(appVersion, engineVersion));
@@ -222,22 +221,22 @@ export class AppController implements AppHost {
 	#listen(): void {
 		const { client } = this;
 		client.onClose((error) => this.store.set({ connection: "lost", lostBecause: error.message }));
-		const current = (run: string): RunController | undefined =>
+		const controllerOf = (run: string): RunController | undefined =>
 			[this.state.current, this.state.beside?.there].find((controller) => controller?.id === run) ?? undefined;
-		client.on("status", (status) => current(status.run.run)?.onStatus(status));
-		client.on("reading", ({ run, done, total }) => current(run)?.onReading(done, total));
-		client.on("paused", (paused) => current(paused.run)?.onPaused(paused));
-		client.on("lines", ({ run, lines }) => current(run)?.onLines(lines));
+		client.on("status", (status) => controllerOf(status.run.run)?.onStatus(status));
+		client.on("reading", ({ run, done, total }) => controllerOf(run)?.onReading(done, total));
+		client.on("paused", (paused) => controllerOf(paused.run)?.onPaused(paused));
+		client.on("lines", ({ run, lines }) => controllerOf(run)?.onLines(lines));
 		client.on("run", ({ run }) => {
-			if (run.isScratch !== true) this.store.set({ runs: [...this.state.runs.filter((one) => one.run !== run.run), run] });
-			current(run.run)?.onRun(run);
+			if (run.isScratch !== true) this.store.set({ runs: [...this.state.runs.filter((other) => other.run !== run.run), run] });
+			controllerOf(run.run)?.onRun(run);
 		});
-		client.on("runClosed", ({ run }) => this.store.set({ runs: this.state.runs.filter((one) => one.run !== run) }));
+		client.on("runClosed", ({ run }) => this.store.set({ runs: this.state.runs.filter((other) => other.run !== run) }));
 		client.on("notice", ({ tone, text, error }) => this.tell(tone, text, error ?? {}));
 		client.on("openSession", ({ session }) => void this.openSession(session));
 		client.on("ownLab", ({ lab, isOpened }) => this.showOwnLab(lab, { isOpened }));
 		client.on("menu", ({ action }) => {
-			for (const listener of this.#onMenu) listener(action);
+			for (const listener of this.#menuListeners) listener(action);
 		});
 	}
 }

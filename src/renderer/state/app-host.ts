@@ -1,4 +1,4 @@
-/** What jobs of the window that have files of their own need of it. Types only. */
+/** The part of `AppController` that its sub-controllers depend on. Types only. */
 import type { AppState, Dialog } from "./app-state.ts";
 import type { RunView } from "./contract-types.ts";
 import type { Learners } from "./learner.ts";

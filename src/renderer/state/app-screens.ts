@@ -31,10 +31,10 @@ export class AppScreens implements Screens {
 	route(): Route | null {
 		const { isOpening, page, assignment, lesson, current } = this.#app.state;
 		if (isOpening) return null;
-		const marked = page === "marking" ? this.#app.marking.store.get().opened?.assignment : undefined;
+		const markedAssignment = page === "marking" ? this.#app.marking.store.get().opened?.assignment : undefined;
 		return {
 			page,
-			assignment: (page === "assignment" ? assignment?.id : marked) ?? null,
+			assignment: (page === "assignment" ? assignment?.id : markedAssignment) ?? null,
 			lesson: lesson?.id ?? null,
 			run: current === null ? null : { session: current.state.run.session, branch: current.state.run.branch },
 		};
@@ -42,16 +42,16 @@ export class AppScreens implements Screens {
 
 	async show(route: Route): Promise<void> {
 		const app = this.#app;
-		const shown = this.route();
-		const isLessonOpen = route.lesson !== null && route.lesson === shown?.lesson && route.assignment === shown.assignment;
+		const currentRoute = this.route();
+		const isLessonOpen = route.lesson !== null && route.lesson === currentRoute?.lesson && route.assignment === currentRoute.assignment;
 		if (isLessonOpen) app.lessons.comeBack();
 		else {
 			if (!(await this.#showPage(route))) return;
 			if (route.lesson === null && route.run === null) return;
 			await this.#loaded;
 			// The user or the host may have opened something else meanwhile.
-			const now = this.route();
-			if (now?.page !== route.page || now.lesson !== null || now.run !== null) return;
+			const latestRoute = this.route();
+			if (latestRoute?.page !== route.page || latestRoute.lesson !== null || latestRoute.run !== null) return;
 			if (route.lesson !== null) await this.#showLesson(route.lesson);
 		}
 		if (route.run === null) return;
@@ -62,7 +62,7 @@ export class AppScreens implements Screens {
 	async #showPage({ page, assignment }: Route): Promise<boolean> {
 		const app = this.#app;
 		if (page === "assignment") {
-			await this.#loaded; // or it would ask a known student's name
+			await this.#loaded; // otherwise the page would ask a known student for their name
 			if (assignment !== null && app.lessons.reopenAssignment(assignment)) return true;
 			app.home();
 			app.tell("note", strings.app.reopenAssignment);
@@ -78,7 +78,7 @@ export class AppScreens implements Screens {
 		const { marking } = this.#app;
 		if (marking.store.get().opened?.assignment === assignment) return;
 		// Not awaited: it continues interrupted marking, which can take minutes.
-		if ((await marking.begun()).some((begun) => begun.assignment === assignment)) void this.#app.attempt(marking.continue(assignment));
+		if ((await marking.begun()).some((started) => started.assignment === assignment)) void this.#app.attempt(marking.continue(assignment));
 	}
 
 	/** A lesson stays closed if its student has finished on this computer. */

@@ -1,4 +1,4 @@
-/** What the window as a whole is showing, and what it begins with. Pure. */
+/** Top-level state of the window and its initial value. Pure. */
 import type { Assignment } from "../../shared/assignment/assignment.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import type { OwnLabView } from "../../shared/contract/own-lab-calls.ts";
@@ -40,38 +40,39 @@ export interface AppState {
 	readonly hasOpenDialog: boolean;
 	/** The teacher's tools are turned off on this computer. */
 	readonly areAnswersOff: boolean;
+	/** The bundled labs. */
 	readonly labs: readonly LabSummary[];
-	/** Files among the labs that cannot be used, and why. */
+	/** Lab files that failed to load, with the reason. */
 	readonly invalidLabs: CallReply<"labs.list">["invalid"];
 	readonly lessons: CallReply<"lessons.list">["lessons"];
-	/** Lesson files that cannot be used, and why. */
+	/** Lesson files that failed to load, with the reason. */
 	readonly invalidLessons: CallReply<"lessons.list">["invalid"];
 	/** Lab files that were opened or have changed, until the user dismisses them. */
 	readonly ownLabs: readonly OwnLabView[];
 	readonly sessions: readonly SessionView[];
 	readonly runs: readonly RunView[];
-	/** What is shown while neither a lesson nor a run is. */
+	/** The page shown when no lesson or run is open. */
 	readonly page: Route["page"];
-	/** That a student works on. */
+	/** The assignment that the student has opened. */
 	readonly assignment: Assignment | null;
 	readonly lesson: LessonController | null;
-	/** The run is shown with all tools. Only a lesson has another way to show it. */
+	/** The run is shown with all tools. False while the lesson page is in front. */
 	readonly isExploring: boolean;
 	readonly current: RunController | null;
-	/** Another run beside the current one. */
+	/** Side-by-side comparison with a second run. */
 	readonly beside: RunComparison | null;
 	readonly isOpening: boolean;
 	readonly dialog: Dialog | null;
 	readonly notices: readonly Notice[];
-	/** All notes are read, not only the latest. */
+	/** The list of brief notices is expanded; otherwise only the latest is shown. */
 	readonly areNotesOpen: boolean;
-	/** Why what the user just wanted made no sense, where they wanted it. */
+	/** Why the user's last action was rejected, shown where they acted. */
 	readonly said: Said | null;
 	readonly jobs: readonly JobView[];
 	readonly theme: Theme;
 }
 
-/** What two runs are shown in. */
+/** The views available in a side-by-side comparison. */
 export const stagesBeside: readonly StageView[] = ["split", "topology", "timeline", "services", "charts"];
 
 export function initialAppState(theme: Theme): AppState {

@@ -1,7 +1,4 @@
-/**
- * How things were put: places of nodes, order of lanes. Kept with the session a moment after the last move.
- * Draws nothing.
- */
+/** Controls node positions and lane order, and saves them with the session (debounced). No rendering. */
 import type { LabClient } from "../../shared/contract/client.ts";
 import { moveLane, placeLane, toggleLane } from "../../shared/drawing/timeline/lanes.ts";
 import type { Plan } from "../../shared/plan.ts";
@@ -9,7 +6,7 @@ import { readLayout, writeLayout } from "./kept-layout.ts";
 import type { Place, RunState } from "./run-state.ts";
 import type { Store } from "./store.ts";
 
-const saveMs = 600;
+const saveDelayMs = 600;
 
 export class Arrangement {
 	readonly #client: LabClient;
@@ -23,51 +20,51 @@ export class Arrangement {
 		this.#store = store;
 	}
 
-	/** As it was left, if that is known. */
+	/** Loads the saved layout, if any. */
 	async restore(): Promise<void> {
 		const { session } = this.#store.get().run;
-		const kept = await this.#client.call("sessions.readLayout", { session }).catch(() => ({ text: null }));
-		const layout = kept.text === null ? undefined : readLayout(kept.text, this.#plan);
+		const saved = await this.#client.call("sessions.readLayout", { session }).catch(() => ({ text: null }));
+		const layout = saved.text === null ? undefined : readLayout(saved.text, this.#plan);
 		if (layout !== undefined) this.#store.set(layout);
 	}
 
-	movePlace(node: number, place: Place): void {
-		this.resetPlaces(new Map(this.#store.get().places).set(node, place));
+	movePlace(node: number, position: Place): void {
+		this.resetPlaces(new Map(this.#store.get().places).set(node, position));
 	}
 
-	resetPlaces(places: ReadonlyMap<number, Place>): void {
-		this.#store.set({ places });
-		this.#keep();
+	resetPlaces(positions: ReadonlyMap<number, Place>): void {
+		this.#store.set({ places: positions });
+		this.#scheduleSave();
 	}
 
 	moveLane(node: number, direction: 1 | -1): void {
 		this.#store.set({ lanes: moveLane(this.#store.get().lanes, node, direction) });
-		this.#keep();
+		this.#scheduleSave();
 	}
 
-	/** To where another one is. */
-	placeLane(node: number, at: number): void {
-		this.#store.set({ lanes: placeLane(this.#store.get().lanes, node, at) });
-		this.#keep();
+	/** Moves a lane to another index. */
+	placeLane(node: number, index: number): void {
+		this.#store.set({ lanes: placeLane(this.#store.get().lanes, node, index) });
+		this.#scheduleSave();
 	}
 
 	toggleLane(node: number): void {
 		this.#store.set({ lanes: toggleLane(this.#store.get().lanes, node) });
-		this.#keep();
+		this.#scheduleSave();
 	}
 
 	showAllLanes(): void {
 		this.#store.set({ lanes: { ...this.#store.get().lanes, hidden: new Set() } });
-		this.#keep();
+		this.#scheduleSave();
 	}
 
-	#keep(): void {
+	#scheduleSave(): void {
 		clearTimeout(this.#timer);
 		this.#timer = setTimeout(() => {
-			const { run, places, lanes } = this.#store.get();
-			const text = writeLayout({ places, lanes }, this.#plan);
-			// A layout that cannot be kept is no reason to disturb anybody.
+			const { run, places: positions, lanes } = this.#store.get();
+			const text = writeLayout({ places: positions, lanes }, this.#plan);
+			// A failed layout save is not worth a notice.
 			this.#client.call("sessions.writeLayout", { session: run.session, text }).catch(() => {});
-		}, saveMs);
+		}, saveDelayMs);
 	}
 }

@@ -1,20 +1,20 @@
 /**
- * What programs stated last, for the view of a service: asked of the lab whenever another instant is
- * shown, one question at a time and no oftener than states of a run are told. Draws nothing.
+ * Fetches the latest published facts at the displayed time, for service views. Keeps one request in flight and is throttled below
+ * the rate of status pushes. No rendering.
  */
 import type { LabClient } from "../../shared/contract/client.ts";
 import { statusEveryMs } from "../../shared/contract/pushes.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 import { ignoreRefusal } from "./ignore-refusal.ts";
 
-const everyMs = statusEveryMs * 2;
-/** What a page takes to read an answer and draw it, roughly; it shall have several times that for everything else. */
-const restMsPerEntry = 0.1;
+const intervalMs = statusEveryMs * 2;
+/** Extra cooldown per entry: several times the cost of parsing and drawing it, so that the page stays responsive. */
+const cooldownMsPerEntry = 0.1;
 
 export interface LatestFactsRequest {
-	/** Null: the present of a live run. */
+	/** Null for the present of a live run. */
 	readonly atUs: number | null;
-	/** Another present, another number: what was answered before is out of date. */
+	/** Changes when the present advances, which invalidates the previous response. */
 	readonly version: number;
 }
 
@@ -23,19 +23,19 @@ export interface LatestFactsFeedDependencies {
 	readonly run: string;
 	/** Indexes into the plan's names. */
 	readonly names: readonly number[];
-	/** @param request what it answers */
+	/** @param request the request that `entries` answers */
 	onBoard(entries: readonly FactEntry[], request: LatestFactsRequest): void;
 }
 
 export class LatestFactsFeed {
 	readonly #dependencies: LatestFactsFeedDependencies;
 	#request: LatestFactsRequest | null = null;
-	#answered: LatestFactsRequest | null = null;
+	#lastAnswered: LatestFactsRequest | null = null;
 	#isBusy = false;
 	#isClosed = false;
-	#askedMs = Number.NEGATIVE_INFINITY;
-	/** The longer the last answer, the later the next question. */
-	#restMs = everyMs;
+	#requestedAtMs = Number.NEGATIVE_INFINITY;
+	/** Minimum time between requests; grows with the size of the last response. */
+	#cooldownMs = intervalMs;
 	#timer: ReturnType<typeof setTimeout> | undefined;
 
 	constructor(dependencies: LatestFactsFeedDependencies) {
@@ -44,7 +44,7 @@ export class LatestFactsFeed {
 
 	want(request: LatestFactsRequest): void {
 		this.#request = request;
-		this.#ask();
+		this.#fetch();
 	}
 
 	close(): void {
@@ -52,29 +52,30 @@ export class LatestFactsFeed {
 		clearTimeout(this.#timer);
 	}
 
-	#ask(): void {
-		const wish = this.#request;
+	#fetch(): void {
+		const request = this.#request;
 		const { client, run, names, onBoard } = this.#dependencies;
-		if (this.#isClosed || this.#isBusy || wish === null || names.length === 0 || (this.#answered !== null && isSameWish(wish, this.#answered))) return;
-		const waitMs = this.#askedMs + this.#restMs - performance.now();
+		if (this.#isClosed || this.#isBusy || request === null || names.length === 0 || (this.#lastAnswered !== null && isSameWish(request, this.#lastAnswered)))
+			return;
+		const waitMs = this.#requestedAtMs + this.#cooldownMs - performance.now();
 		clearTimeout(this.#timer);
 		if (waitMs > 0) {
-			this.#timer = setTimeout(() => this.#ask(), waitMs);
+			this.#timer = setTimeout(() => this.#fetch(), waitMs);
 			return;
 		}
 		this.#isBusy = true;
-		this.#askedMs = performance.now();
+		this.#requestedAtMs = performance.now();
 		client
-			.call("log.board", { run, atUs: wish.atUs === null ? null : Math.round(wish.atUs), names: [...names] })
+			.call("log.board", { run, atUs: request.atUs === null ? null : Math.round(request.atUs), names: [...names] })
 			.then(({ entries }) => {
-				this.#answered = wish;
-				this.#restMs = everyMs + entries.length * restMsPerEntry;
-				if (!this.#isClosed) onBoard(entries, wish);
+				this.#lastAnswered = request;
+				this.#cooldownMs = intervalMs + entries.length * cooldownMsPerEntry;
+				if (!this.#isClosed) onBoard(entries, request);
 			})
-			.catch(ignoreRefusal) // nothing is committed yet; asked again with the next state
+			.catch(ignoreRefusal) // nothing is committed yet; retried later
 			.finally(() => {
 				this.#isBusy = false;
-				this.#timer = setTimeout(() => this.#ask(), this.#restMs);
+				this.#timer = setTimeout(() => this.#fetch(), this.#cooldownMs);
 			});
 	}
 }

@@ -4,83 +4,84 @@ import { causalityMax } from "./event-detail.ts";
 import type { RunState } from "./run-state.ts";
 import { Store } from "./store.ts";
 
-const lit = (index: number, future: readonly number[]) => ({ index, past: new Set<number>(), future: new Set(future) }) as unknown as RunState["causality"];
+const causalityOf = (index: number, future: readonly number[]) =>
+	({ index, past: new Set<number>(), future: new Set(future) }) as unknown as RunState["causality"];
 const detail = (neighbours: number) => ({ neighbours: Array.from({ length: neighbours }) }) as unknown as RunState["detail"];
 
-function world() {
+function setUp() {
 	const store = new Store({
 		selection: { kind: "event", index: 5 },
-		causality: lit(5, []),
+		causality: causalityOf(5, []),
 		detail: detail(1),
 		run: { mode: "running", committedEvents: 10 },
 	} as unknown as RunState);
-	const asked: number[] = [];
-	const answers: ((found: LookedAtEvent | undefined) => void)[] = [];
+	const requested: number[] = [];
+	const resolvers: ((result: LookedAtEvent | undefined) => void)[] = [];
 	let nowMs = 0;
-	const keeper = new CausalityRefresh({
+	const refresher = new CausalityRefresh({
 		store,
 		nowMs: () => nowMs,
 		look: (index) => {
-			asked.push(index);
-			return new Promise((resolve) => answers.push(resolve));
+			requested.push(index);
+			return new Promise((resolve) => resolvers.push(resolve));
 		},
 	});
 	const run = (mode: string, committedEvents: number): Promise<void> => {
 		store.set({ run: { mode, committedEvents } as unknown as RunState["run"] });
-		return keeper.onRun();
+		return refresher.onRun();
 	};
-	keeper.onSelected();
-	return { store, asked, answers, keeper, run, pass: (ms: number) => (nowMs += ms) };
+	refresher.onSelected();
+	return { store, asked: requested, answers: resolvers, keeper: refresher, run, pass: (ms: number) => (nowMs += ms) };
 }
 
-test("what came of the selected event meanwhile is lit as the run goes on, one question at a time", async () => {
-	const { store, asked, answers, run, pass } = world();
+test("refreshes the selected event's effects while the run advances, one request at a time", async () => {
+	const { store, asked: requested, answers: resolvers, run, pass } = setUp();
 	void run("running", 20);
-	expect(asked).toEqual([]);
+	expect(requested).toEqual([]);
 	pass(1_000);
 	const first = run("running", 30);
 	pass(5_000);
 	void run("running", 40);
-	expect(asked).toEqual([5]);
-	answers[0]?.({ causality: lit(5, [22]), detail: detail(1) });
+	expect(requested).toEqual([5]);
+	resolvers[0]?.({ causality: causalityOf(5, [22]), detail: detail(1) });
 	await Promise.resolve();
 	await Promise.resolve();
 	expect([...(store.get().causality?.future ?? [])]).toEqual([22]);
-	// What came while the answer was under way is asked for.
-	expect(asked).toEqual([5, 5]);
-	answers[1]?.({ causality: lit(5, [22, 33]), detail: detail(1) });
+	// Events that were committed during the request trigger another one.
+	expect(requested).toEqual([5, 5]);
+	resolvers[1]?.({ causality: causalityOf(5, [22, 33]), detail: detail(1) });
 	await first;
 	expect([...(store.get().causality?.future ?? [])]).toEqual([22, 33]);
 });
 
-test("a run that stands still is asked at once, and no more until there is more of it", async () => {
-	const { asked, answers, run, store } = world();
+test("refreshes a paused run at once, and again only after new events", async () => {
+	const { asked: requested, answers: resolvers, run, store } = setUp();
 	const before = store.get().detail;
 	const done = run("paused", 11);
-	answers[0]?.({ causality: lit(5, [10]), detail: detail(1) });
+	resolvers[0]?.({ causality: causalityOf(5, [10]), detail: detail(1) });
 	await done;
 	await run("paused", 11);
-	expect(asked).toEqual([5]);
+	expect(requested).toEqual([5]);
 	expect(store.get().detail).toBe(before);
-	const more = run("paused", 12);
-	answers[1]?.({ causality: lit(5, [10]), detail: detail(2) });
-	await more;
+	const secondRefresh = run("paused", 12);
+	resolvers[1]?.({ causality: causalityOf(5, [10]), detail: detail(2) });
+	await secondRefresh;
 	expect(store.get().detail?.neighbours).toHaveLength(2);
 });
 
-test("an answer about an event that is no longer selected lights nothing, and a future that is full is not asked for", async () => {
-	const { asked, answers, run, store } = world();
+test("ignores a response for a deselected event and stops refreshing a full future cone", async () => {
+	const { asked: requested, answers: resolvers, run, store } = setUp();
 	const late = run("paused", 11);
-	store.set({ selection: { kind: "event", index: 7 }, causality: lit(7, []) });
-	answers[0]?.({ causality: lit(5, [10]), detail: detail(1) });
+	store.set({ selection: { kind: "event", index: 7 }, causality: causalityOf(7, []) });
+	resolvers[0]?.({ causality: causalityOf(5, [10]), detail: detail(1) });
 	await late;
 	expect(store.get().causality?.index).toBe(7);
 	store.set({
-		causality: lit(
+		causality: causalityOf(
 			7,
 			Array.from({ length: causalityMax }, (_, i) => i),
 		),
 	});
 	await run("paused", 99);
-	expect(asked).toEqual([5]);
+	expect(requested).toEqual([5]);
 });

@@ -1,7 +1,6 @@
 /**
- * Keeps what is lit true while a run goes on: what comes of the selected event grows, and its past does not. Asks
- * again when more of the run is in its file, one question at a time, and while it plays no oftener than is needed to
- * follow it with the eye. Once its future is as long as is ever told, nothing more is asked.
+ * Keeps the causal highlight current while a run advances: the selected event's future grows, its past does not. Reloads after new
+ * events are committed, one request at a time and throttled during play. Stops once the future reaches `causalityMax`.
  */
 import { causalityMax } from "./event-detail.ts";
 import type { RunState } from "./run-state.ts";
@@ -9,47 +8,47 @@ import type { Store } from "./store.ts";
 
 export type LookedAtEvent = Pick<RunState, "detail" | "causality">;
 
-const everyMs = 1_000;
+const intervalMs = 1_000;
 
 export interface CausalityRefreshDependencies {
 	readonly store: Store<RunState>;
-	/** Undefined: it could not be told. */
+	/** Resolves to undefined on failure. */
 	look(index: number): Promise<LookedAtEvent | undefined>;
 	nowMs?(): number;
 }
 
 export class CausalityRefresh {
 	readonly #dependencies: CausalityRefreshDependencies;
-	/** Events of the run when its last answer was asked for. */
+	/** Number of committed events at the last request. */
 	#seenEvents = -1;
-	#askedMs = Number.NEGATIVE_INFINITY;
+	#requestedAtMs = Number.NEGATIVE_INFINITY;
 	#isBusy = false;
 
 	constructor(dependencies: CausalityRefreshDependencies) {
 		this.#dependencies = dependencies;
 	}
 
-	/** An event was looked at anew. */
+	/** Call when an event is selected and loaded. */
 	onSelected(): void {
 		this.#seenEvents = this.#dependencies.store.get().run.committedEvents;
-		this.#askedMs = this.#now();
+		this.#requestedAtMs = this.#now();
 	}
 
-	/** The run was told of. */
+	/** Call on every update of the run. */
 	async onRun(): Promise<void> {
 		const { store, look } = this.#dependencies;
 		const { selection, causality, run } = store.get();
 		if (this.#isBusy || selection?.kind !== "event" || causality?.index !== selection.index || causality.future.size >= causalityMax) return;
-		if (run.committedEvents <= this.#seenEvents || (run.mode === "running" && this.#now() < this.#askedMs + everyMs)) return;
+		if (run.committedEvents <= this.#seenEvents || (run.mode === "running" && this.#now() < this.#requestedAtMs + intervalMs)) return;
 		this.#isBusy = true;
 		this.onSelected();
-		const found = await look(selection.index);
+		const loaded = await look(selection.index);
 		this.#isBusy = false;
-		const now = store.get();
-		if (found?.causality == null || now.selection?.kind !== "event" || now.selection.index !== selection.index) return;
-		// What is open in the inspector stays as it is while there is nothing new of it.
-		const isNews = found.detail?.neighbours.length !== now.detail?.neighbours.length;
-		store.set({ causality: found.causality, ...(isNews ? { detail: found.detail } : {}) });
+		const latest = store.get();
+		if (loaded?.causality == null || latest.selection?.kind !== "event" || latest.selection.index !== selection.index) return;
+		// Keep the old detail unless it changed, so that the inspector is not reset.
+		const hasChanged = loaded.detail?.neighbours.length !== latest.detail?.neighbours.length;
+		store.set({ causality: loaded.causality, ...(hasChanged ? { detail: loaded.detail } : {}) });
 		await this.onRun();
 	}
 

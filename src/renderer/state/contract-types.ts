@@ -1,6 +1,4 @@
-/**
- * The contract's shapes by the names that the window uses for them. Types only.
- */
+/** Type aliases for the schemas of the lab service contract. */
 import type { CallReply } from "../../shared/contract/calls.ts";
 import type { branchView, jobView, noteView, sessionView } from "../../shared/contract/library-views.ts";
 import type { Push } from "../../shared/contract/pushes.ts";

@@ -1,4 +1,4 @@
-/** One event looked at closely: its neighbours in causal order, and its whole causal past and future. */
+/** Loads an event with its causal neighbours and its causal past and future. */
 import type { LabClient } from "../../shared/contract/client.ts";
 import { readEventPage } from "../../shared/contract/event-page.ts";
 import type { Plan } from "../../shared/plan.ts";
@@ -6,7 +6,7 @@ import { causalCone } from "../../shared/projection/causal-cone.ts";
 import { coneRings } from "../../shared/projection/cone-rings.ts";
 import type { RunState } from "./run-state.ts";
 
-/** Events of a cone that are told on either side. */
+/** Maximum number of events fetched for each side of the causal cone. */
 export const causalityMax = 5_000;
 
 export async function lookAtEvent(
@@ -15,15 +15,15 @@ export async function lookAtEvent(
 	index: number,
 	signal?: AbortSignal,
 ): Promise<Pick<RunState, "detail" | "causality">> {
-	const asked = signal === undefined ? {} : { signal };
-	const [found, { past, future, truncated, ...reached }] = await Promise.all([
-		client.call("log.event", { run, index }, asked),
-		client.call("log.causality", { run, index, limit: causalityMax }, asked),
+	const options = signal === undefined ? {} : { signal };
+	const [reply, { past, future, truncated, ...reached }] = await Promise.all([
+		client.call("log.event", { run, index }, options),
+		client.call("log.causality", { run, index, limit: causalityMax }, options),
 	]);
-	const event = readEventPage(found.page)[0];
+	const event = readEventPage(reply.page)[0];
 	const cone = causalCone(reached);
 	return {
-		detail: event === undefined ? null : { event, neighbours: found.neighbours },
+		detail: event === undefined ? null : { event, neighbours: reply.neighbours },
 		causality: { index, past: new Set(past), future: new Set(future), cone, rings: coneRings(cone, plan), truncated },
 	};
 }

@@ -1,7 +1,7 @@
-/** For requests that are sent again later, or whose answer the page can do without. */
+/** Error handler for requests that are retried later or whose response is optional. */
 import { isUnloggedBug } from "../../shared/errors.ts";
 
-/** Ignores what the lab service refused. A bug of the page is reported (main.tsx listens). */
+/** Ignores rejections by the lab service. Bugs in the page become unhandled rejections, which main.tsx reports. */
 export function ignoreRefusal(error: unknown): undefined {
 	if (isUnloggedBug(error)) void Promise.reject(error);
 }

@@ -7,34 +7,34 @@ import { readFileText } from "./file-text.ts";
 import { type FileHandle, openOwnLab } from "./own-labs.ts";
 import { uploadFile } from "./upload.ts";
 
-const says = strings.start;
-const sessionEnding = ".quorate";
-const progressEnding = ".json";
-const labEndings = [".yaml", ".yml"] as const;
-export const fileEndings = [sessionEnding, ...labEndings, progressEnding] as const;
+const labels = strings.start;
+const sessionExtension = ".quorate";
+const progressExtension = ".json";
+const labExtensions = [".yaml", ".yml"] as const;
+export const fileEndings = [sessionExtension, ...labExtensions, progressExtension] as const;
 
-/** @param handles of the same files, where the browser has them */
+/** @param handles file system handles in the order of `files`, if the browser provides them */
 export async function takeFiles(
 	app: AppController,
 	files: readonly File[],
 	handles: Promise<readonly (FileHandle | null)[]> = Promise.resolve([]),
 ): Promise<void> {
-	const endsWith = (ending: string) => files.find(({ name }) => name.toLowerCase().endsWith(ending));
-	const found = endsWith(sessionEnding);
-	const progress = endsWith(progressEnding);
-	const lab = labEndings.map(endsWith).find((file) => file !== undefined);
+	const findByExtension = (extension: string) => files.find(({ name }) => name.toLowerCase().endsWith(extension));
+	const session = findByExtension(sessionExtension);
+	const progress = findByExtension(progressExtension);
+	const lab = labExtensions.map(findByExtension).find((file) => file !== undefined);
 	const [first] = files;
-	if (first === undefined) app.tell("warning", says.noFileDropped, { advice: says.noSessionAdvice });
-	else if (found === undefined && lab !== undefined) await openOwnLab(app, lab, (await handles)[files.indexOf(lab)] ?? null);
-	else if (found === undefined && progress !== undefined) await takeJson(app, progress);
-	else if (found === undefined) app.tell("warning", says.noSessionFile(first.name), { advice: says.noSessionAdvice });
+	if (first === undefined) app.tell("warning", labels.noFileDropped, { advice: labels.noSessionAdvice });
+	else if (session === undefined && lab !== undefined) await openOwnLab(app, lab, (await handles)[files.indexOf(lab)] ?? null);
+	else if (session === undefined && progress !== undefined) await importJson(app, progress);
+	else if (session === undefined) app.tell("warning", labels.noSessionFile(first.name), { advice: labels.noSessionAdvice });
 	else {
-		if (files.length > 1) app.tell("note", says.oneFileOnly(found.name));
-		await takeFile(app, found);
+		if (files.length > 1) app.tell("note", labels.oneFileOnly(session.name));
+		await importSession(app, session);
 	}
 }
 
-/** Asks for a file by the desktop's own dialog, and opens it. */
+/** Opens a file chosen in the native file dialog. */
 export async function askForFile(app: AppController): Promise<void> {
 	const opened = await app.attempt(app.client.call("files.open", {}));
 	if (opened?.session) await app.openSession(opened.session);
@@ -42,8 +42,8 @@ export async function askForFile(app: AppController): Promise<void> {
 	if (opened?.text !== undefined) await takeFiles(app, [new File([opened.text.content], opened.text.name)]);
 }
 
-/** An assignment, or the progress of somebody. */
-async function takeJson(app: AppController, file: File): Promise<void> {
+/** Imports an assignment or a learner's progress file. */
+async function importJson(app: AppController, file: File): Promise<void> {
 	try {
 		const text = await readFileText(file, assignmentLimits.fileBytes);
 		if (/"format"\s*:\s*"quorate-(assignment|key)"/.test(text)) app.lessons.openAssignment(readAssignment(text, file.name));
@@ -53,7 +53,7 @@ async function takeJson(app: AppController, file: File): Promise<void> {
 	}
 }
 
-async function takeFile(app: AppController, file: File): Promise<void> {
+async function importSession(app: AppController, file: File): Promise<void> {
 	const session = await app.attempt(uploadFile(app.client, file));
 	if (session === undefined) return;
 	await app.listings.refreshSessions();

@@ -1,7 +1,6 @@
 /**
- * What is shown of a run, and whatever hangs on the instant it is shown at: states the lab tells, states that are asked of the
- * log, what lists are told of them, who leads and who is suspected. One question at a time; of those that come meanwhile
- * the last is asked, and at once when the answer is long in coming. Draws nothing.
+ * Publishes the snapshot at the displayed time, whether pushed by a live run or fetched from the log, along with the throttled list
+ * snapshot and the node roles. Keeps one request in flight; the latest seek wins and cancels a slow request. No rendering.
  */
 import { serviceStanding } from "../../os/standing.ts";
 import type { LabClient } from "../../shared/contract/client.ts";
@@ -11,8 +10,8 @@ import { ListPace } from "./list-pace.ts";
 import { isPlaying, type RunState } from "./run-state.ts";
 import type { Store } from "./store.ts";
 
-/** An answer that takes longer is waited for with a word. */
-const busySaidMs = 350;
+/** A request that takes longer shows the busy indicator. */
+const busyDelayMs = 350;
 
 export interface InstantFeedDependencies {
 	readonly client: LabClient;
@@ -22,12 +21,11 @@ export interface InstantFeedDependencies {
 
 export class InstantFeed {
 	readonly #dependencies: InstantFeedDependencies;
-	readonly #standing: LatestFactsFeed;
-	readonly #lists: ListPace;
-	#wantedUs: number | null = null;
-	/** The question that is out. */
-	#asked: AbortController | null = null;
-	/** Its answer takes so long that a word is said about it. */
+	readonly #roleFacts: LatestFactsFeed;
+	readonly #listThrottle: ListPace;
+	#pendingUs: number | null = null;
+	#inFlight: AbortController | null = null;
+	/** The request in flight has exceeded `busyDelayMs`. */
 	#isSlow = false;
 	#isClosed = false;
 
@@ -35,8 +33,8 @@ export class InstantFeed {
 		const { client, store } = dependencies;
 		const { plan, run } = store.get();
 		this.#dependencies = dependencies;
-		this.#lists = new ListPace((listed) => store.set({ listed }));
-		this.#standing = new LatestFactsFeed({
+		this.#listThrottle = new ListPace((listed) => store.set({ listed }));
+		this.#roleFacts = new LatestFactsFeed({
 			client,
 			run: run.run,
 			names: serviceStanding.namesIn(plan),
@@ -46,47 +44,47 @@ export class InstantFeed {
 
 	close(): void {
 		this.#isClosed = true;
-		this.#asked?.abort();
-		this.#standing.close();
-		this.#lists.close();
+		this.#inFlight?.abort();
+		this.#roleFacts.close();
+		this.#listThrottle.close();
 	}
 
-	/** @param told what else has changed: every change asks all parts of the page whether it is one for them */
-	show(shown: InstantView, told: Partial<RunState> = {}): void {
+	/** @param changes other fields to set in the same update, because each update runs every selector of the page */
+	show(shown: InstantView, changes: Partial<RunState> = {}): void {
 		const { store } = this.#dependencies;
-		store.set({ ...told, shown, shownMs: performance.now() });
-		this.#lists.offer(shown, !isPlaying(store.get()));
+		store.set({ ...changes, shown, shownMs: performance.now() });
+		this.#listThrottle.offer(shown, !isPlaying(store.get()));
 		const { cursorUs } = store.get();
-		this.#standing.want(cursorUs === null ? { atUs: null, version: shown.view.events } : { atUs: shown.view.virtualUs, version: 0 });
+		this.#roleFacts.want(cursorUs === null ? { atUs: null, version: shown.view.events } : { atUs: shown.view.virtualUs, version: 0 });
 	}
 
-	/** Everything as it was at an instant, when the log has answered. */
+	/** Fetches and shows the snapshot at `atUs`. */
 	want(atUs: number): void {
-		this.#wantedUs = atUs;
-		if (this.#asked === null) void this.#ask();
-		// Quick answers are shown on the way to where the user goes; nobody waits for a slow one of where he was.
-		else if (this.#isSlow) this.#asked.abort();
+		this.#pendingUs = atUs;
+		if (this.#inFlight === null) void this.#fetch();
+		// Fast responses are shown while the user scrubs; a slow one for an old time is not worth waiting for.
+		else if (this.#isSlow) this.#inFlight.abort();
 	}
 
-	async #ask(): Promise<void> {
+	async #fetch(): Promise<void> {
 		const { client, store, fail } = this.#dependencies;
-		while (this.#wantedUs !== null && !this.#isClosed) {
-			const atUs = this.#wantedUs;
-			this.#wantedUs = null;
-			const asked = new AbortController();
-			this.#asked = asked;
+		while (this.#pendingUs !== null && !this.#isClosed) {
+			const atUs = this.#pendingUs;
+			this.#pendingUs = null;
+			const request = new AbortController();
+			this.#inFlight = request;
 			this.#isSlow = false;
-			const saying = setTimeout(() => {
+			const busyTimer = setTimeout(() => {
 				this.#isSlow = true;
 				store.set({ busy: store.get().busy ?? "reading" });
-			}, busySaidMs);
-			const view = await client.call("log.view", { run: store.get().run.run, atUs }, { signal: asked.signal }).catch((error: unknown) => {
-				if (!asked.signal.aborted) fail(error);
+			}, busyDelayMs);
+			const view = await client.call("log.view", { run: store.get().run.run, atUs }, { signal: request.signal }).catch((error: unknown) => {
+				if (!request.signal.aborted) fail(error);
 			});
-			clearTimeout(saying);
+			clearTimeout(busyTimer);
 			if (store.get().busy === "reading") store.set({ busy: null });
 			if (view !== undefined && store.get().cursorUs !== null) this.show(view);
 		}
-		this.#asked = null;
+		this.#inFlight = null;
 	}
 }

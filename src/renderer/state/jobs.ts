@@ -1,4 +1,4 @@
-/** Work of the lab service that takes long, and the files that come of it. Draws nothing. */
+/** Starts and tracks long-running jobs of the lab service and saves their output files. No rendering. */
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import type { LabClient } from "../../shared/contract/client.ts";
 import { strings } from "../strings.ts";
@@ -17,7 +17,7 @@ export class Jobs {
 	readonly #store: Store<AppState>;
 	readonly #client: LabClient;
 	readonly #messages: Messages;
-	/** Exports of this window that are not saved yet. */
+	/** IDs of export jobs started by this window and not saved yet. */
 	readonly #exports = new Set<string>();
 
 	constructor({ store, client, messages }: JobsDependencies) {
@@ -32,7 +32,7 @@ export class Jobs {
 		if (started !== undefined) this.#onJob(started.job);
 	}
 
-	/** One box or many, on this machine. */
+	/** Starts the benchmark of tight against loose coupling on this computer. */
 	async measureCoupling(): Promise<void> {
 		const started = await this.#messages.attempt(this.#client.call("jobs.coupling", {}));
 		if (started !== undefined) this.#onJob(started.job);
@@ -46,15 +46,15 @@ export class Jobs {
 		this.#saveExport(started.job.job);
 	}
 
-	/** Calls off what goes on, which then says so; puts away what is over. */
+	/** Cancels a running job, which stays listed as cancelled, or removes a finished one. */
 	forget(job: string): void {
 		const { jobs } = this.#store.get();
-		const known = jobs.find((one) => one.job === job);
+		const known = jobs.find((other) => other.job === job);
 		if (known?.state === "running") void this.#messages.attempt(this.#client.call("jobs.cancel", { job }));
-		else this.#store.set({ jobs: jobs.filter((one) => one.job !== job) });
+		else this.#store.set({ jobs: jobs.filter((other) => other.job !== job) });
 	}
 
-	/** @returns what became of a file that was made; undefined: it failed, which was told */
+	/** @returns the outcome, or undefined after a failure, which has been reported */
 	async save(ticket: string): Promise<CallReply<"files.save">["kind"] | undefined> {
 		const saved = await this.#messages.attempt(this.#client.call("files.save", { ticket }));
 		if (saved?.kind === "saved") this.#messages.tell("note", strings.export.saved(saved.name));
@@ -67,20 +67,20 @@ export class Jobs {
 		return saved?.kind;
 	}
 
-	/** An export of this window is saved as soon as it is ready. Its row stays for a while, to save it again. */
+	/** Saves this window's export once it is ready. The row stays for a while so that the user can save again. */
 	#saveExport(job: string): void {
-		const file = this.#store.get().jobs.find((one) => one.job === job)?.file;
+		const file = this.#store.get().jobs.find((other) => other.job === job)?.file;
 		if (file == null || !this.#exports.delete(job)) return;
-		void this.save(file.ticket).then((became) => {
-			if (became === "saved" || became === "download") setTimeout(() => this.forget(job), noteMs);
+		void this.save(file.ticket).then((outcome) => {
+			if (outcome === "saved" || outcome === "download") setTimeout(() => this.forget(job), noteMs);
 		});
 	}
 
 	#onJob(job: JobView): void {
 		const { jobs } = this.#store.get();
-		const known = jobs.find((one) => one.job === job.job);
+		const known = jobs.find((other) => other.job === job.job);
 		if (known !== undefined && known.state !== "running" && job.state === "running") return;
-		this.#store.set({ jobs: [...jobs.filter((one) => one.job !== job.job), job] });
+		this.#store.set({ jobs: [...jobs.filter((other) => other.job !== job.job), job] });
 		this.#saveExport(job.job);
 	}
 }

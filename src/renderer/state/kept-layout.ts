@@ -1,6 +1,6 @@
 /**
- * How somebody has arranged a session: places of nodes, order of lanes. Kept as text beside the
- * session, by names, so that it still fits when the lab has grown. Whatever cannot be read is left out.
+ * Serialises a session's layout (node positions and lane order) to JSON. Nodes are keyed by name, so the layout survives edits of
+ * the lab. Invalid entries are ignored.
  */
 
 import { initialOrder, type LaneOrder } from "../../shared/drawing/timeline/lanes.ts";
@@ -14,7 +14,7 @@ export interface KeptLayout {
 }
 
 const layoutVersion = 1;
-const farthest = 100_000;
+const coordinateMax = 100_000;
 
 export function writeLayout({ places, lanes }: KeptLayout, plan: Plan): string {
 	const names = indexOf(plan).vertexNames;
@@ -27,29 +27,29 @@ export function writeLayout({ places, lanes }: KeptLayout, plan: Plan): string {
 	});
 }
 
-function isPlace(value: unknown): value is readonly [number, number] {
-	return Array.isArray(value) && value.length === 2 && value.every((part) => typeof part === "number" && Math.abs(part) <= farthest);
+function isPosition(value: unknown): value is readonly [number, number] {
+	return Array.isArray(value) && value.length === 2 && value.every((part) => typeof part === "number" && Math.abs(part) <= coordinateMax);
 }
 
-function parsed(text: string): { readonly [key: string]: unknown } | undefined {
+function parseObject(text: string): { readonly [key: string]: unknown } | undefined {
 	try {
 		const value: unknown = JSON.parse(text);
 		return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as { readonly [key: string]: unknown }) : undefined;
 	} catch {
-		return undefined; // somebody else's text: the drawing is laid out anew
+		return undefined; // not JSON: use the default layout
 	}
 }
 
 export function readLayout(text: string, plan: Plan): KeptLayout | undefined {
-	const value = parsed(text);
+	const value = parseObject(text);
 	if (value?.version !== layoutVersion) return undefined;
 	const { vertexOf } = indexOf(plan);
 	const vertices = (names: unknown): number[] =>
 		(Array.isArray(names) ? names : []).flatMap((name) => (typeof name === "string" ? (vertexOf(name) ?? []) : [])).filter((node) => node < plan.nodes.length);
 	const places = new Map<number, Place>();
-	for (const [name, place] of Object.entries((value.places ?? {}) as object)) {
+	for (const [name, position] of Object.entries((value.places ?? {}) as object)) {
 		const vertex = vertexOf(name);
-		if (vertex !== undefined && isPlace(place)) places.set(vertex, { x: place[0], y: place[1] });
+		if (vertex !== undefined && isPosition(position)) places.set(vertex, { x: position[0], y: position[1] });
 	}
 	const order = [...new Set([...vertices(value.order), ...initialOrder(plan.nodes.length).order])];
 	const hidden = new Set(vertices(value.hidden));

@@ -2,30 +2,30 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { InstantView } from "./contract-types.ts";
 import { ListPace, listedEveryMs } from "./list-pace.ts";
 
-/** Told apart by their instant alone. */
+/** A stub snapshot, identified by its time. */
 const viewAt = (virtualUs: number): InstantView => ({ view: { virtualUs } }) as InstantView;
 
-describe("what lists are told of a stream of states", () => {
+describe("throttling list updates", () => {
 	const listed: number[] = [];
-	let pace: ListPace;
+	let throttle: ListPace;
 	beforeEach(() => {
 		vi.useFakeTimers();
 		listed.length = 0;
-		pace = new ListPace(
+		throttle = new ListPace(
 			({ view }) => listed.push(view.virtualUs),
 			() => Date.now(),
 		);
 	});
 	afterEach(() => vi.useRealTimers());
 
-	const stream = (states: number, everyMs: number): void => {
+	const stream = (states: number, intervalMs: number): void => {
 		for (let state = 0; state < states; state++) {
-			pace.offer(viewAt(state), false);
-			vi.advanceTimersByTime(everyMs);
+			throttle.offer(viewAt(state), false);
+			vi.advanceTimersByTime(intervalMs);
 		}
 	};
 
-	it("is the first at once, then a few a second, however many come", () => {
+	it("emits the first snapshot at once, then a few per second", () => {
 		stream(1, 0);
 		expect(listed).toEqual([0]);
 		stream(60, 1_000 / 60);
@@ -33,23 +33,23 @@ describe("what lists are told of a stream of states", () => {
 		expect(listed.length).toBeGreaterThan(4);
 	});
 
-	it("is the last of them in the end, and once", () => {
+	it("emits the last snapshot exactly once", () => {
 		stream(3, 1);
 		vi.advanceTimersByTime(10 * listedEveryMs);
 		expect(listed).toEqual([0, 2]);
 	});
 
-	it("is what somebody asked for, at once, and nothing older after it", () => {
+	it("emits an urgent snapshot at once and drops the pending one", () => {
 		stream(2, 1);
-		pace.offer(viewAt(77), true);
+		throttle.offer(viewAt(77), true);
 		expect(listed).toEqual([0, 77]);
 		vi.advanceTimersByTime(10 * listedEveryMs);
 		expect(listed).toEqual([0, 77]);
 	});
 
-	it("is nothing after the run was left", () => {
+	it("emits nothing after close", () => {
 		stream(2, 1);
-		pace.close();
+		throttle.close();
 		vi.advanceTimersByTime(10 * listedEveryMs);
 		expect(listed).toEqual([0]);
 	});

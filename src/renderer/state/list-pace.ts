@@ -1,43 +1,43 @@
 /**
- * Lets new states of a run through to lists and panels a few times a second: nobody reads numbers faster,
- * and making their rows anew is the dearest thing a page does. The last one always comes. Drawings do not wait for it.
+ * Throttles snapshots for lists and panels to a few per second: nobody reads numbers faster, and rendering rows is the page's
+ * largest cost. The last snapshot is always emitted. Canvases bypass the throttle.
  */
 import type { InstantView } from "./contract-types.ts";
 
 export const listedEveryMs = 125;
 
 export class ListPace {
-	readonly #list: (view: InstantView) => void;
+	readonly #emit: (view: InstantView) => void;
 	readonly #nowMs: () => number;
-	#waiting: InstantView | null = null;
-	#listedMs = Number.NEGATIVE_INFINITY;
+	#pending: InstantView | null = null;
+	#emittedAtMs = Number.NEGATIVE_INFINITY;
 	#timer: ReturnType<typeof setTimeout> | undefined;
 
-	constructor(list: (view: InstantView) => void, nowMs = () => performance.now()) {
-		this.#list = list;
+	constructor(emit: (view: InstantView) => void, nowMs = () => performance.now()) {
+		this.#emit = emit;
 		this.#nowMs = nowMs;
 	}
 
-	/** @param isHurried it is what somebody asked for, not one of a stream */
-	offer(view: InstantView, isHurried: boolean): void {
-		const waitMs = this.#listedMs + listedEveryMs - this.#nowMs();
-		this.#waiting = view;
-		if (isHurried || waitMs <= 0) this.#pass();
-		else this.#timer ??= setTimeout(() => this.#pass(), waitMs);
+	/** @param isUrgent emit at once, because the user requested this snapshot */
+	offer(view: InstantView, isUrgent: boolean): void {
+		const waitMs = this.#emittedAtMs + listedEveryMs - this.#nowMs();
+		this.#pending = view;
+		if (isUrgent || waitMs <= 0) this.#flush();
+		else this.#timer ??= setTimeout(() => this.#flush(), waitMs);
 	}
 
 	close(): void {
 		clearTimeout(this.#timer);
-		this.#waiting = null;
+		this.#pending = null;
 	}
 
-	#pass(): void {
+	#flush(): void {
 		clearTimeout(this.#timer);
 		this.#timer = undefined;
-		const view = this.#waiting;
+		const view = this.#pending;
 		if (view === null) return;
-		this.#waiting = null;
-		this.#listedMs = this.#nowMs();
-		this.#list(view);
+		this.#pending = null;
+		this.#emittedAtMs = this.#nowMs();
+		this.#emit(view);
 	}
 }

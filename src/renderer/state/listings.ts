@@ -1,4 +1,4 @@
-/** What can be opened: labs, lessons, sessions and runs, as the lab service lists them. Draws nothing. */
+/** Loads the lists of labs, lessons, sessions and runs from the lab service. No rendering. */
 import type { LabClient } from "../../shared/contract/client.ts";
 import type { AppState } from "./app-state.ts";
 import type { Messages } from "./messages.ts";
@@ -15,7 +15,7 @@ export class Listings {
 	readonly #store: Store<AppState>;
 	readonly #client: LabClient;
 	readonly #messages: Messages;
-	#sessionsAsked = 0;
+	#lastSessionsRequestId = 0;
 
 	constructor({ store, client, messages }: ListingsDependencies) {
 		this.#store = store;
@@ -25,18 +25,18 @@ export class Listings {
 	}
 
 	async refreshSessions(): Promise<void> {
-		const asked = ++this.#sessionsAsked;
-		const listed = await this.#messages.attempt(this.#client.call("sessions.list", {}));
-		// What was asked later knows more, whichever answer comes first.
-		if (listed !== undefined && asked === this.#sessionsAsked) this.#store.set({ sessions: listed.sessions });
+		const requestId = ++this.#lastSessionsRequestId;
+		const reply = await this.#messages.attempt(this.#client.call("sessions.list", {}));
+		// Responses can arrive out of order; only the latest request counts.
+		if (reply !== undefined && requestId === this.#lastSessionsRequestId) this.#store.set({ sessions: reply.sessions });
 	}
 
 	async refreshRuns(): Promise<void> {
-		const listed = await this.#messages.attempt(this.#client.call("runs.list", {}));
-		if (listed !== undefined) this.#store.set({ runs: listed.runs });
+		const reply = await this.#messages.attempt(this.#client.call("runs.list", {}));
+		if (reply !== undefined) this.#store.set({ runs: reply.runs });
 	}
 
-	/** @param others loaded at the same time, before labs and lessons are shown */
+	/** @param others further loading to await before labs and lessons are shown */
 	async refreshAll(others: Promise<unknown>): Promise<void> {
 		const [labs, lessons] = await Promise.all([
 			this.#messages.attempt(this.#client.call("labs.list", {})),

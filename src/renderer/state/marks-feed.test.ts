@@ -4,41 +4,41 @@ import { MarksFeed } from "./marks-feed.ts";
 import type { RunState } from "./run-state.ts";
 import { Store } from "./store.ts";
 
-/** A lab that answers when it is told to, and what is known of a run's marks. */
-function made() {
-	const waiting: ((faults: readonly string[]) => void)[] = [];
-	const client = { call: () => new Promise((resolve) => waiting.push((faults) => resolve({ faults }))) } as unknown as LabClient;
+/** Creates a feed with a fake client that responds when `respond` is called. */
+function setUp() {
+	const pending: ((faults: readonly string[]) => void)[] = [];
+	const client = { call: () => new Promise((resolve) => pending.push((faults) => resolve({ faults }))) } as unknown as LabClient;
 	const store = new Store({ run: { run: "r1", untilUs: 10 }, marks: [] } as unknown as RunState);
-	const left = new AbortController();
-	const answer = async (...faults: readonly string[]): Promise<void> => {
-		waiting.shift()?.(faults);
+	const lifetime = new AbortController();
+	const respond = async (...faults: readonly string[]): Promise<void> => {
+		pending.shift()?.(faults);
 		for (let turns = 0; turns < 5; turns++) await Promise.resolve();
 	};
-	return { feed: new MarksFeed(client, store, left.signal), store, left, waiting, answer };
+	return { feed: new MarksFeed(client, store, lifetime.signal), store, left: lifetime, waiting: pending, answer: respond };
 }
 
-test("marks that matter are asked again when a question about them was out already", async () => {
-	const { feed, store, waiting, answer } = made();
+test("a forced refresh during a request is repeated after it", async () => {
+	const { feed, store, waiting: pending, answer: respond } = setUp();
 	feed.refresh(true);
 	feed.refresh(true);
 	feed.refresh(true);
-	expect(waiting).toHaveLength(1);
-	await answer("crash");
+	expect(pending).toHaveLength(1);
+	await respond("crash");
 	expect(store.get().marks).toEqual(["crash"]);
-	expect(waiting).toHaveLength(1);
-	await answer("crash", "restart");
+	expect(pending).toHaveLength(1);
+	await respond("crash", "restart");
 	expect(store.get().marks).toEqual(["crash", "restart"]);
-	expect(waiting).toHaveLength(0);
+	expect(pending).toHaveLength(0);
 });
 
-test("a run that goes on is not asked with every state of it, and one that nobody looks at not at all", async () => {
-	const { feed, left, waiting, answer } = made();
+test("unforced refreshes are throttled, and a closed run is not refreshed", async () => {
+	const { feed, left: lifetime, waiting: pending, answer: respond } = setUp();
 	feed.refresh(true);
-	await answer();
+	await respond();
 	feed.refresh();
 	feed.refresh();
-	expect(waiting).toHaveLength(0);
-	left.abort();
+	expect(pending).toHaveLength(0);
+	lifetime.abort();
 	feed.refresh(true);
-	expect(waiting).toHaveLength(0);
+	expect(pending).toHaveLength(0);
 });

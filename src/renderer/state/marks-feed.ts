@@ -1,43 +1,43 @@
-/** Marks of faults for the scrubber: asked anew while a run goes on, twice a second at most, one question at a time. Draws nothing. */
+/** Fetches the scrubber's fault markers as a run advances: at most twice a second, one request at a time. No rendering. */
 import type { LabClient } from "../../shared/contract/client.ts";
 import type { RunState } from "./run-state.ts";
 import type { Store } from "./store.ts";
 
-const everyMs = 500;
+const intervalMs = 500;
 
 export class MarksFeed {
 	readonly #client: LabClient;
 	readonly #store: Store<RunState>;
-	/** Nobody looks at the run any more. */
-	readonly #left: AbortSignal;
-	#askedMs = 0;
+	/** Aborted when the run is closed. */
+	readonly #closeSignal: AbortSignal;
+	#requestedAtMs = 0;
 	#isBusy = false;
-	/** What the answer that is waited for tells may be out of date. */
-	#isWanted = false;
+	/** A forced refresh arrived during a request, whose response may be stale. */
+	#isRefreshQueued = false;
 
-	constructor(client: LabClient, store: Store<RunState>, left: AbortSignal) {
+	constructor(client: LabClient, store: Store<RunState>, closeSignal: AbortSignal) {
 		this.#client = client;
 		this.#store = store;
-		this.#left = left;
+		this.#closeSignal = closeSignal;
 	}
 
-	/** @param atOnce it matters: a run that has ended tells no more */
-	refresh(atOnce = false): void {
-		if (this.#left.aborted || (!atOnce && performance.now() - this.#askedMs < everyMs)) return;
-		if (this.#isBusy) this.#isWanted ||= atOnce;
-		else void this.#ask();
+	/** @param isForced skip the throttle, e.g. when the run has ended and no further update will come */
+	refresh(isForced = false): void {
+		if (this.#closeSignal.aborted || (!isForced && performance.now() - this.#requestedAtMs < intervalMs)) return;
+		if (this.#isBusy) this.#isRefreshQueued ||= isForced;
+		else void this.#fetch();
 	}
 
-	async #ask(): Promise<void> {
+	async #fetch(): Promise<void> {
 		const { run } = this.#store.get();
-		this.#askedMs = performance.now();
+		this.#requestedAtMs = performance.now();
 		this.#isBusy = true;
 		const range = { fromUs: 0, toUs: run.untilUs, buckets: 1, nodes: [0] };
-		const density = await this.#client.call("log.density", { run: run.run, ...range }, { signal: this.#left }).catch(() => undefined);
+		const density = await this.#client.call("log.density", { run: run.run, ...range }, { signal: this.#closeSignal }).catch(() => undefined);
 		this.#isBusy = false;
 		if (density !== undefined) this.#store.set({ marks: density.faults, marksOmitted: density.faultsOmitted });
-		if (!this.#isWanted) return;
-		this.#isWanted = false;
+		if (!this.#isRefreshQueued) return;
+		this.#isRefreshQueued = false;
 		this.refresh(true);
 	}
 }

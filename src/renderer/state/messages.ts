@@ -1,4 +1,4 @@
-/** What the window tells the user: notices, errors, and why an action was not possible. Draws nothing. */
+/** User notifications: notices, errors and inline rejections. No rendering. */
 import { errorStackCharsMax } from "../../shared/contract/calls.ts";
 import type { LabClient } from "../../shared/contract/client.ts";
 import { isUnloggedBug, QuorateError } from "../../shared/errors.ts";
@@ -8,29 +8,29 @@ import { isBrief, type Notice, withNotice } from "./notices.ts";
 import type { Place } from "./run-state.ts";
 import type { Store } from "./store.ts";
 
-/** Long enough for who reads slowly, and for a computer that is busy: nobody should miss that a file was saved. */
+/** Display time of a note: long enough that slow readers on a busy computer do not miss it. */
 export const noteMs = 15_000;
-const saidMs = 9_000;
+const rejectionDurationMs = 9_000;
 
 export class Messages {
 	readonly #store: Store<AppState>;
 	readonly #client: LabClient;
-	#count = 0;
+	#lastId = 0;
 
 	constructor(store: Store<AppState>, client: LabClient) {
 		this.#store = store;
 		this.#client = client;
 	}
 
-	tell(tone: Notice["tone"], text: string, more: Partial<Notice> = {}): void {
-		const id = ++this.#count;
-		const { kept = "", advice = "", run, isOfDialog, action } = more;
+	tell(tone: Notice["tone"], text: string, details: Partial<Notice> = {}): void {
+		const id = ++this.#lastId;
+		const { kept = "", advice = "", run, isOfDialog, action } = details;
 		const notice: Notice = { id, tone, text, kept, advice, run, isOfDialog, action };
 		this.#store.set({ notices: withNotice(this.#store.get().notices, notice) });
 		if (tone === "note") this.#dismissLater(id);
 	}
 
-	/** None goes while all of them are open: somebody reads. */
+	/** Dismissal is postponed while the list of notes is expanded. */
 	#dismissLater(id: number): void {
 		setTimeout(() => (this.#store.get().areNotesOpen ? this.#dismissLater(id) : this.dismiss(id)), noteMs);
 	}
@@ -40,9 +40,9 @@ export class Messages {
 			this.tell("warning", text);
 			return;
 		}
-		const id = ++this.#count;
+		const id = ++this.#lastId;
 		this.#store.set({ said: { id, text, at } });
-		setTimeout(() => this.unsay(id), saidMs);
+		setTimeout(() => this.unsay(id), rejectionDurationMs);
 	}
 
 	unsay(id = this.#store.get().said?.id): void {
@@ -55,7 +55,7 @@ export class Messages {
 		this.#store.set({ notices, areNotesOpen: state.areNotesOpen && notices.filter(isBrief).length > 1 });
 	}
 
-	/** Shows the notes before the latest, or puts them away. */
+	/** Expands or collapses the list of earlier notes. */
 	openNotes(areNotesOpen: boolean): void {
 		this.#store.set({ areNotesOpen });
 	}
@@ -67,7 +67,7 @@ export class Messages {
 		} else void this.report(error).then((advice) => this.tell("fault", strings.errors.unknown, { advice, isOfDialog }));
 	}
 
-	/** Has an unexpected error written to the log. @returns where that is; nothing when the connection is lost */
+	/** Writes an unexpected error to the service's log. @returns advice that names the log; empty if the connection is lost */
 	async report(error: unknown): Promise<string> {
 		const { stack = "" } = error instanceof Error ? error : {};
 		const text = stack.includes(String(error)) ? stack : `${String(error)}\n${stack}`; // not every browser begins a stack with the message
@@ -75,7 +75,7 @@ export class Messages {
 		return reply?.advice ?? "";
 	}
 
-	/** Undefined when it failed, which was told. */
+	/** Awaits `reply`. On failure, reports the error and returns undefined. */
 	async attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined> {
 		try {
 			return await reply;

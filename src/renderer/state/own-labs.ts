@@ -1,42 +1,39 @@
-/**
- * Lab files of the user's own that were given to the window: they are sent to the lab service, and followed as far as the
- * browser lets the window see their changes. Draws nothing.
- */
+/** Uploads a user's lab files to the lab service and polls them for changes, if the browser allows it. No rendering. */
 import { type OwnLabView, ownLabBytesMax } from "../../shared/contract/own-lab-calls.ts";
 import { strings } from "../strings.ts";
 import type { AppController } from "./app-controller.ts";
 
-const says = strings.ownLabFiles;
-const lookEveryMs = 1_000;
+const labels = strings.ownLabFiles;
+const pollIntervalMs = 1_000;
 
-/** What is used of a `FileSystemFileHandle`, which not every browser has. */
+/** The subset of `FileSystemFileHandle` that is used. Some browsers lack that API. */
 export interface FileHandle {
 	getFile(): Promise<File>;
 }
 
-async function send(app: AppController, file: File, own: string | null): Promise<OwnLabView | undefined> {
+async function upload(app: AppController, file: File, own: string | null): Promise<OwnLabView | undefined> {
 	if (file.size > ownLabBytesMax) {
-		app.tell("warning", says.tooLarge(file.name));
+		app.tell("warning", labels.tooLarge(file.name));
 		return undefined;
 	}
 	const bytes = new Uint8Array(await file.arrayBuffer());
 	return (await app.attempt(app.client.call("ownLabs.open", { own, name: file.name, bytes })))?.lab;
 }
 
-/** @param handle with it, the window reads the newer versions of the file by itself */
+/** @param handle if given, the file is reloaded when it changes */
 export async function openOwnLab(app: AppController, file: File, handle: FileHandle | null): Promise<void> {
-	const lab = await send(app, file, null);
+	const lab = await upload(app, file, null);
 	if (lab === undefined) return;
 	app.showOwnLab(lab, { isOpened: true });
-	if (handle !== null) follow(app, lab.own, handle, file.lastModified);
+	if (handle !== null) watch(app, lab.own, handle, file.lastModified);
 }
 
-function follow(app: AppController, own: string, handle: FileHandle, knownMs: number): void {
+function watch(app: AppController, own: string, handle: FileHandle, lastModifiedMs: number): void {
 	setTimeout(async () => {
-		const file = await handle.getFile().catch(() => null); // moved, or just being replaced by an editor
-		const isChanged = file !== null && file.lastModified !== knownMs;
-		const lab = isChanged ? await send(app, file, own).catch(() => undefined) : undefined;
+		const file = await handle.getFile().catch(() => null); // moved, or being replaced by an editor
+		const isChanged = file !== null && file.lastModified !== lastModifiedMs;
+		const lab = isChanged ? await upload(app, file, own).catch(() => undefined) : undefined;
 		if (lab !== undefined) app.showOwnLab(lab, { isOpened: false });
-		follow(app, own, handle, file?.lastModified ?? knownMs);
-	}, lookEveryMs);
+		watch(app, own, handle, file?.lastModified ?? lastModifiedMs);
+	}, pollIntervalMs);
 }

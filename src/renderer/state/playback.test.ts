@@ -1,21 +1,21 @@
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
 
-interface Played {
+interface PlaybackState {
 	readonly cursorUs: number;
 	readonly isReplaying: boolean;
 	readonly speed: number | "max";
 	readonly run: { readonly virtualUs: number };
 }
 
-interface PlayedStore {
-	get(): Played;
-	set(change: Partial<Played>): void;
+interface PlaybackStore {
+	get(): PlaybackState;
+	set(change: Partial<PlaybackState>): void;
 }
 
-/** The modules are the page's own: they are loaded as such. */
+/** Imported dynamically, because these modules need DOM types that the tests are compiled without. */
 interface Modules {
-	readonly Store: new (state: Played) => PlayedStore;
-	readonly Playback: new (store: PlayedStore, host: object) => { start(): void; stop(): void };
+	readonly Store: new (state: PlaybackState) => PlaybackStore;
+	readonly Playback: new (store: PlaybackStore, host: object) => { start(): void; stop(): void };
 }
 
 let modules: Modules;
@@ -38,19 +38,19 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-/** The browser shows a frame so much later. */
+/** Advances the clock and runs the pending animation frames. */
 function frame(afterMs: number): void {
 	nowMs += afterMs;
 	for (const step of frames.splice(0)) step(nowMs);
 }
 
-function playing(speed: Played["speed"], cursorUs = 0) {
+function startPlayback(speed: PlaybackState["speed"], cursorUs = 0) {
 	const store = new modules.Store({ cursorUs, isReplaying: false, speed, run: { virtualUs: 20_000_000 } });
-	const wanted: number[] = [];
+	const requestedTimes: number[] = [];
 	let ends = 0;
-	const playback = new modules.Playback(store, { wantView: (atUs: number) => void wanted.push(atUs), onEnd: () => void ends++ });
+	const playback = new modules.Playback(store, { wantView: (atUs: number) => void requestedTimes.push(atUs), onEnd: () => void ends++ });
 	playback.start();
-	return { store, wanted, playback, ends: () => ends };
+	return { store, wanted: requestedTimes, playback, ends: () => ends };
 }
 
 test.each([
@@ -58,27 +58,27 @@ test.each([
 	[1, 100_000],
 	[4, 400_000],
 	["max", 10_000_000],
-] as const)("at %s times its speed a tenth of a second shows so much of the run: %i us", (speed, us) => {
-	const { store, wanted } = playing(speed);
+] as const)("at speed %s, 100 ms of playback advances %i us", (speed, us) => {
+	const { store, wanted: requestedTimes } = startPlayback(speed);
 	for (let i = 0; i < 5; i++) frame(20);
 	expect(store.get().cursorUs).toBeCloseTo(us, 3);
-	expect(wanted).toEqual([...wanted].sort((a, b) => a - b));
-	expect(wanted.every(Number.isInteger)).toBe(true);
+	expect(requestedTimes).toEqual([...requestedTimes].sort((a, b) => a - b));
+	expect(requestedTimes.every(Number.isInteger)).toBe(true);
 });
 
-test("a speed that is changed meanwhile holds from the next frame on", () => {
-	const { store } = playing(1);
+test("a speed change applies from the next frame", () => {
+	const { store } = startPlayback(1);
 	frame(100);
 	store.set({ speed: 10 });
 	frame(100);
 	expect(store.get().cursorUs).toBeCloseTo(1_100_000, 3);
 });
 
-test("it stops at the end of what was recorded, once, and where it is told to", () => {
-	const over = playing(1, 19_950_000);
+test("playback stops once at the end of the recording, or on request", () => {
+	const nearEnd = startPlayback(1, 19_950_000);
 	frame(100);
-	expect([over.ends(), over.store.get().isReplaying, frames.length]).toEqual([1, false, 0]);
-	const stopped = playing(0.01);
+	expect([nearEnd.ends(), nearEnd.store.get().isReplaying, frames.length]).toEqual([1, false, 0]);
+	const stopped = startPlayback(0.01);
 	frame(33);
 	stopped.playback.stop();
 	frame(1_000);

@@ -1,7 +1,4 @@
-/**
- * Plays back what was recorded: moves the instant that is looked at as fast as the speed says, frame by frame.
- * Draws nothing.
- */
+/** Replays a recording by advancing the time cursor on each animation frame at the selected speed. No rendering. */
 import type { RunState } from "./run-state.ts";
 import type { Store } from "./store.ts";
 
@@ -9,7 +6,7 @@ const maxRatio = 100;
 
 export interface PlaybackHost {
 	wantView(atUs: number): void;
-	/** Everything that was recorded has been shown. */
+	/** Called when the cursor reaches the end of the recording. */
 	onEnd(): void;
 }
 
@@ -36,7 +33,7 @@ export class Playback {
 		if (isReplaying) this.#store.set({ isReplaying: false, cursorUs: Math.round(cursorUs ?? 0) });
 	}
 
-	/** No frame any more, whatever the state says. */
+	/** Cancels the pending frame without changing the state. */
 	end(): void {
 		cancelAnimationFrame(this.#frame);
 	}

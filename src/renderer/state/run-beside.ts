@@ -1,4 +1,4 @@
-/** A second run beside the one that is shown: another branch, or another session. Draws nothing. */
+/** Opens, closes and swaps the second run of a side-by-side comparison. No rendering. */
 import type { AppHost } from "./app-host.ts";
 import { stagesBeside } from "./app-state.ts";
 import { RunComparison } from "./run-comparison.ts";
@@ -11,19 +11,19 @@ export class RunBeside {
 		this.#app = app;
 	}
 
-	/** Shows another branch, or another session, beside the run that is looked at. */
+	/** Shows another branch or session next to the current run. */
 	async open(session: string, branch: number): Promise<void> {
 		const { current } = this.#app.state;
 		if (current === null) return;
 		const run = await this.#app.stored.open(session, branch);
-		const there = run === undefined ? undefined : await this.#app.attempt(RunController.open(this.#app, run));
-		if (there === undefined) return;
+		const other = run === undefined ? undefined : await this.#app.attempt(RunController.open(this.#app, run));
+		if (other === undefined) return;
 		if (this.#app.state.current !== current) {
-			there.close();
+			other.close();
 			return;
 		}
 		this.close();
-		this.#app.store.set({ beside: new RunComparison(current, there), dialog: null });
+		this.#app.store.set({ beside: new RunComparison(current, other), dialog: null });
 		if (!stagesBeside.includes(current.state.stage)) current.setStage("split");
 	}
 
@@ -32,7 +32,7 @@ export class RunBeside {
 		this.#app.store.set({ beside: null });
 	}
 
-	/** The other one becomes the one that is acted on. */
+	/** Makes the second run the current one, and vice versa. */
 	async swap(): Promise<void> {
 		const { beside } = this.#app.state;
 		if (beside === null) return;

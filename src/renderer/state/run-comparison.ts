@@ -1,16 +1,16 @@
 /**
- * Two runs side by side: the one that is looked at and another, at the same instant, with the first event in
- * which they differ. The other follows; it is never acted on. Draws nothing.
+ * Compares two runs side by side: keeps the second at the time of the current one and finds the first differing event. The second
+ * run is read-only. No rendering.
  */
 import type { CompareView } from "./contract-types.ts";
 import type { RunController } from "./run-controller.ts";
 import { shownUs } from "./run-state.ts";
 import { Store } from "./store.ts";
 
-const compareEveryMs = 1_500;
+const compareIntervalMs = 1_500;
 
 export interface BesideState {
-	/** Null: not compared yet. */
+	/** Null until the first comparison. */
 	readonly found: CompareView | null;
 }
 
@@ -18,30 +18,30 @@ export class RunComparison {
 	readonly store = new Store<BesideState>({ found: null });
 	readonly here: RunController;
 	readonly there: RunController;
-	readonly #stop: () => void;
+	readonly #unsubscribe: () => void;
 	#atUs = -1;
-	#comparedAt = "";
+	#comparedVersion = "";
 	#isBusy = false;
 	#timer: ReturnType<typeof setTimeout> | undefined;
 	#isClosed = false;
 
-	constructor(here: RunController, there: RunController) {
-		this.here = here;
-		this.there = there;
-		this.#stop = here.store.subscribe(() => this.#follow());
-		this.#follow();
+	constructor(current: RunController, other: RunController) {
+		this.here = current;
+		this.there = other;
+		this.#unsubscribe = current.store.subscribe(() => this.#syncTime());
+		this.#syncTime();
 		void this.#compare();
 	}
 
 	close(): void {
 		this.#isClosed = true;
-		this.#stop();
+		this.#unsubscribe();
 		clearTimeout(this.#timer);
 		this.here.setDivergence(null);
 		this.there.close();
 	}
 
-	/** Shows the first event in which they differ, in both. */
+	/** Selects the first differing event in both runs. */
 	goToDivergence(): void {
 		const { found } = this.store.get();
 		const first = found?.here ?? found?.there;
@@ -51,28 +51,28 @@ export class RunComparison {
 		if (found?.there) void this.there.select({ kind: "event", index: found.there.index });
 	}
 
-	#follow(): void {
+	#syncTime(): void {
 		const atUs = Math.floor(shownUs(this.here.state));
 		if (atUs === this.#atUs) return;
 		this.#atUs = atUs;
 		this.there.seek(atUs);
-		this.#compareSoon();
+		this.#scheduleCompare();
 	}
 
-	#compareSoon(): void {
+	#scheduleCompare(): void {
 		if (this.#isBusy || this.#timer !== undefined || this.#isClosed) return;
 		this.#timer = setTimeout(() => {
 			this.#timer = undefined;
 			void this.#compare();
-		}, compareEveryMs);
+		}, compareIntervalMs);
 	}
 
-	/** Once they differ they differ for good; until then every event more may be the one. */
+	/** A divergence is final once found; until then, compare again whenever either run has new events. */
 	async #compare(): Promise<void> {
 		const version = `${this.here.state.run.committedEvents} ${this.there.state.run.committedEvents}`;
 		const known = this.store.get().found;
-		if (version === this.#comparedAt || (known !== null && known.here !== null && known.there !== null)) return;
-		this.#comparedAt = version;
+		if (version === this.#comparedVersion || (known !== null && known.here !== null && known.there !== null)) return;
+		this.#comparedVersion = version;
 		this.#isBusy = true;
 		const found = await this.here.look("log.compare", { other: this.there.id });
 		this.#isBusy = false;

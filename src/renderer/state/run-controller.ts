@@ -1,6 +1,6 @@
 /**
- * Drives one run for the window: time forwards and back, commands, forks, selections. Turns the lab's
- * pushes and replies into the run's state; views call it and read the state. Draws nothing.
+ * Controls one run in the window: playback, seeking, commands, branches and selection. Turns the lab service's pushes and replies
+ * into `RunState`, which views read. No rendering.
  */
 import type { MessageShapes } from "../../shared/body-shape.ts";
 import type { CallName, CallReply, CallRequest } from "../../shared/contract/calls.ts";
@@ -36,46 +36,49 @@ import {
 import { Store } from "./store.ts";
 
 const linesMax = 500;
-/** How long a log may be silent while it is read. */
-const readingForgottenMs = 3_000;
-const looksMax = 8;
-const lookAgainMs = 400;
+/** The read progress is hidden after this long without an update. */
+const readProgressTimeoutMs = 3_000;
+const queryAttemptsMax = 8;
+const queryRetryMs = 400;
 
 type LogCall = Extract<CallName, `log.${string}`>;
 
 export class RunController {
 	readonly store: Store<RunState>;
 	readonly plan: Plan;
-	/** What services call the parts of their messages. */
+	/** Field names of the services' message bodies. */
 	readonly bodies: MessageShapes;
 	readonly arrangement: Arrangement;
 	readonly acts: RunCommands;
 	readonly notes: RunNotes;
 	readonly #host: RunHost;
 	readonly #playback: Playback;
-	readonly #cone: CausalityRefresh;
-	readonly #instants: InstantFeed;
+	readonly #causalityRefresh: CausalityRefresh;
+	readonly #snapshots: InstantFeed;
 	readonly #marks: MarksFeed;
-	#closed = false;
-	/** What the run goes on until, in words. */
-	#waitsFor = "";
-	/** Nobody looks at it any more. */
-	readonly #left = new AbortController();
-	/** Into the selected event. */
-	#looking = new AbortController();
-	#reading: ReturnType<typeof setTimeout> | undefined;
+	#isClosed = false;
+	/** Label of the pending "run until" condition; empty if there is none. */
+	#waitLabel = "";
+	/** Aborted by `close`. */
+	readonly #lifetime = new AbortController();
+	/** Cancels the requests for the selected event. */
+	#selectionAbort = new AbortController();
+	#readProgressTimer: ReturnType<typeof setTimeout> | undefined;
 
 	constructor(host: RunHost, run: RunView, plan: Plan, bodies: MessageShapes = {}) {
 		this.#host = host;
 		this.plan = plan;
 		this.bodies = bodies;
 		this.store = new Store(initialRunState(run, plan));
-		this.#cone = new CausalityRefresh({ store: this.store, look: (index) => lookAtEvent(host.client, { run: run.run, plan }, index).catch(ignoreRefusal) });
+		this.#causalityRefresh = new CausalityRefresh({
+			store: this.store,
+			look: (index) => lookAtEvent(host.client, { run: run.run, plan }, index).catch(ignoreRefusal),
+		});
 		this.arrangement = new Arrangement(host.client, plan, this.store);
-		this.#instants = new InstantFeed({ client: host.client, store: this.store, fail: (error) => host.fail(error) });
-		this.#marks = new MarksFeed(host.client, this.store, this.#left.signal);
+		this.#snapshots = new InstantFeed({ client: host.client, store: this.store, fail: (error) => host.fail(error) });
+		this.#marks = new MarksFeed(host.client, this.store, this.#lifetime.signal);
 		this.#playback = new Playback(this.store, {
-			wantView: (atUs) => this.#instants.want(atUs),
+			wantView: (atUs) => this.#snapshots.want(atUs),
 			onEnd: () => (this.canGoOn ? this.#toPresent() : this.seek(this.state.run.virtualUs)),
 		});
 		this.notes = new RunNotes({ client: host.client, store: this.store, attempt: (reply) => this.#try(reply) });
@@ -84,9 +87,9 @@ export class RunController {
 
 	static async open(host: RunHost, run: RunView): Promise<RunController> {
 		const described = await host.client.call("runs.describe", { run: run.run });
-		// Frozen as it arrived, tuples are lists to the compiler; the contract has checked the plan.
+		// The schema types the plan's tuples as arrays; the contract has already validated it.
 		const controller = new RunController(host, described.run, described.plan as unknown as Plan, described.bodies);
-		await controller.#begin();
+		await controller.#initialise();
 		return controller;
 	}
 
@@ -103,57 +106,57 @@ export class RunController {
 	}
 
 	close(): void {
-		this.#closed = true;
-		this.#left.abort();
-		this.#looking.abort();
+		this.#isClosed = true;
+		this.#lifetime.abort();
+		this.#selectionAbort.abort();
 		this.#playback.end();
-		this.#instants.close();
-		// One that is gone meanwhile needs no leaving.
+		this.#snapshots.close();
+		// Fails harmlessly if the run is already gone.
 		this.client.call("runs.unwatch", { run: this.id }).catch(() => {});
 	}
 
-	// --- what the lab tells
+	// --- pushes from the lab service
 
 	onStatus(status: StatusPush): void {
 		const { run, speed, paceRatio, now } = status;
 		const { cursorUs } = this.state;
-		this.#tellEnd(run);
-		const told = { run, speed, paceRatio, present: now };
-		if (cursorUs === null) this.#instants.show(now, told);
-		else this.store.set(told);
+		this.#notifyIfEnded(run);
+		const changes = { run, speed, paceRatio, present: now };
+		if (cursorUs === null) this.#snapshots.show(now, changes);
+		else this.store.set(changes);
 		this.#marks.refresh();
-		void this.#cone.onRun();
+		void this.#causalityRefresh.onRun();
 	}
 
 	onRun(run: RunView): void {
-		const was = this.state.run;
-		this.#tellEnd(run);
+		const previous = this.state.run;
+		this.#notifyIfEnded(run);
 		this.store.set({ run });
-		if (was.mode !== run.mode || was.committedEvents !== run.committedEvents) this.#marks.refresh(true);
-		void this.#cone.onRun();
+		if (previous.mode !== run.mode || previous.committedEvents !== run.committedEvents) this.#marks.refresh(true);
+		void this.#causalityRefresh.onRun();
 	}
 
-	/** A fork ends the recording of what it comes from; that is no news. */
-	#tellEnd({ mode, finished, session }: RunView): void {
+	/** Notifies the user when the run ends, unless branching ended it. */
+	#notifyIfEnded({ mode, finished, session }: RunView): void {
 		if (this.state.run.mode === mode || mode !== "ended" || this.state.busy === "forking") return;
 		this.#host.tell("note", finished ? strings.run.ended : strings.run.endedByHand(session), { run: this.id });
 	}
 
-	/** What it was to go on until has come, perhaps before anybody could look. */
+	/** Reports that the "run until" condition was met, which can happen too fast to see. */
 	onPaused({ reason, virtualUs }: PausedPush): void {
-		if (this.#waitsFor !== "" && reason === "predicate") this.#host.tell("note", strings.run.cameTo(this.#waitsFor, virtualUs), { run: this.id });
-		this.#waitsFor = "";
+		if (this.#waitLabel !== "" && reason === "predicate") this.#host.tell("note", strings.run.cameTo(this.#waitLabel, virtualUs), { run: this.id });
+		this.#waitLabel = "";
 	}
 
 	onLines(lines: readonly LineView[]): void {
 		this.store.set({ lines: [...this.state.lines, ...lines].slice(-linesMax) });
 	}
 
-	/** A log is read for the first time: how far. What breaks off tells no end, so the word goes by itself. */
+	/** Progress of the first read of a log. An aborted read sends no final update, hence the timeout. */
 	onReading(done: number, total: number): void {
-		clearTimeout(this.#reading);
+		clearTimeout(this.#readProgressTimer);
 		this.store.set({ readRatio: done < total ? done / total : null });
-		if (done < total) this.#reading = setTimeout(() => this.store.set({ readRatio: null }), readingForgottenMs);
+		if (done < total) this.#readProgressTimer = setTimeout(() => this.store.set({ readRatio: null }), readProgressTimeoutMs);
 	}
 
 	// --- time
@@ -168,7 +171,7 @@ export class RunController {
 		if (cursorUs === null) {
 			if (run.mode === "paused") await this.#try(this.client.call("runs.play", { run: this.id }));
 			if (this.canGoOn) return;
-			// It is over: what was recorded is played.
+			// The run has ended: replay it.
 			this.seek(0);
 			this.#playback.start();
 			return;
@@ -182,7 +185,7 @@ export class RunController {
 		else this.#playback.stop();
 	}
 
-	/** The run has a present that can go on. */
+	/** Whether the run is live and has not ended. */
 	get canGoOn(): boolean {
 		return canGoOn(this.state.run);
 	}
@@ -192,13 +195,13 @@ export class RunController {
 		if (this.canGoOn) await this.#try(this.client.call("runs.setSpeed", { run: this.id, speed: speedOfRun(speed) }));
 	}
 
-	/** Looks at an instant; the run itself pauses, so that nothing is missed meanwhile. */
+	/** Moves the cursor to `atUs` and pauses a live run, so that the user misses nothing. */
 	seek(atUs: number): void {
 		const { run, cursorUs } = this.state;
 		const boundedUs = Math.min(Math.max(0, Math.round(atUs)), run.virtualUs);
 		if (cursorUs === null && run.mode === "running") void this.#try(this.client.call("runs.pause", { run: this.id }));
 		this.store.set({ cursorUs: boundedUs });
-		this.#instants.want(boundedUs);
+		this.#snapshots.want(boundedUs);
 	}
 
 	toStart(): void {
@@ -206,7 +209,7 @@ export class RunController {
 		this.seek(0);
 	}
 
-	/** Back to the present; when that is shown already, on to the end. */
+	/** Returns to the present or, if already there, runs to the end. */
 	async toEnd(): Promise<void> {
 		this.#playback.stop();
 		const { cursorUs, run } = this.state;
@@ -221,7 +224,7 @@ export class RunController {
 	#toPresent(): void {
 		const { present } = this.state;
 		this.store.set({ cursorUs: null, isReplaying: false });
-		if (present !== null) this.#instants.show(present);
+		if (present !== null) this.#snapshots.show(present);
 	}
 
 	async stepEvent(): Promise<void> {
@@ -230,7 +233,7 @@ export class RunController {
 	}
 
 	async stepMessage(): Promise<void> {
-		this.#waitsFor = "";
+		this.#waitLabel = "";
 		if (this.state.cursorUs === null) await this.#try(this.client.call("runs.stepMessage", { run: this.id }));
 		else await this.#stepRecorded({ kinds: ["messageDelivered"], backwards: false });
 	}
@@ -241,19 +244,19 @@ export class RunController {
 		await this.#stepRecorded({ kinds: null, backwards: true });
 	}
 
-	/** @param said what is waited for, as it was chosen */
-	async runUntil(until: { readonly untilUs: number | null; readonly waitFor: WaitFor | null }, said = ""): Promise<void> {
+	/** @param label describes the condition in the notice shown when it is met */
+	async runUntil(until: { readonly untilUs: number | null; readonly waitFor: WaitFor | null }, label = ""): Promise<void> {
 		if (!this.canGoOn) {
 			if (until.untilUs !== null) this.seek(until.untilUs);
 			else this.#host.tell("warning", strings.run.notLive);
 			return;
 		}
 		this.#toPresent();
-		this.#waitsFor = said;
+		this.#waitLabel = label;
 		await this.#try(this.client.call("runs.runUntil", { run: this.id, ...until }));
 	}
 
-	/** Moves to the next or previous instant at which something happened, and selects what did unless a node is looked into. */
+	/** Seeks to the next or previous event time and selects that event, unless a node is being inspected. */
 	async #stepRecorded({ kinds, backwards }: { readonly kinds: readonly EventKind[] | null; readonly backwards: boolean }): Promise<void> {
 		const atUs = shownUs(this.state);
 		const bounds = backwards ? { fromUs: null, toUs: Math.max(0, atUs - 1) } : { fromUs: atUs + 1, toUs: null };
@@ -263,52 +266,52 @@ export class RunController {
 		const event = page === undefined ? undefined : readEventPage(page)[0];
 		if (event !== undefined) {
 			this.seek(event.atUs);
-			// Whoever looks into a node wants to see what the step changes in it.
+			// Keep an inspected node selected, so that the user sees what the step changes.
 			const { selection, side } = this.state;
 			if (selection?.kind !== "node" || side !== "inspect") void this.select({ kind: "event", index: event.index });
 		} else if (backwards) this.seek(0);
 		else if (this.canGoOn) this.#toPresent();
 	}
 
-	// --- acting
+	// --- commands
 
-	/** At the present, a command; looking back, another future that begins with it. @param at where the user acted */
-	command(line: string, at?: Place): Promise<boolean> {
-		return this.acts.command(line, at);
+	/** See `RunCommands.command`. */
+	command(line: string, position?: Place): Promise<boolean> {
+		return this.acts.command(line, position);
 	}
 
-	/** Another future from an instant on; this one is kept. */
+	/** Starts a new branch at `atUs`. */
 	fork(atUs: number): Promise<boolean> {
 		return this.acts.fork(atUs);
 	}
 
-	// --- looking
+	// --- selection and layout
 
 	async select(selection: Selection): Promise<void> {
-		// What is still asked about the event before this one is called off: its cone may take long.
-		this.#looking.abort();
-		this.#looking = new AbortController();
-		const { signal } = this.#looking;
+		// Cancel the requests for the previous selection: a causal cone can be slow to compute.
+		this.#selectionAbort.abort();
+		this.#selectionAbort = new AbortController();
+		const { signal } = this.#selectionAbort;
 		this.store.set({ selection, detail: null, causality: selection?.kind === "event" ? this.state.causality : null });
 		if (selection?.kind !== "event") return;
 		const { index } = selection;
-		this.#cone.onSelected();
-		const found = await this.#try(lookAtEvent(this.client, { run: this.id, plan: this.plan }, index, signal), signal);
-		if (!signal.aborted) this.store.set(found ?? { detail: null, causality: null });
+		this.#causalityRefresh.onSelected();
+		const loaded = await this.#try(lookAtEvent(this.client, { run: this.id, plan: this.plan }, index, signal), signal);
+		if (!signal.aborted) this.store.set(loaded ?? { detail: null, causality: null });
 	}
 
-	/** Selects what a list or a drawing was asked about, and opens the inspector on it. */
+	/** Selects an item and opens the inspector. */
 	inspect(selection: Selection): void {
 		this.store.set({ side: "inspect" });
 		void this.select(selection);
 	}
 
-	/** Goes from message to message of those that are drawn. */
+	/** Cycles the selection through the messages in flight. */
 	selectNextMessage(step: 1 | -1): void {
 		const { selection, shown } = this.state;
 		const flights = shown?.flights ?? [];
-		const at = selection?.kind === "message" ? flights.findIndex((flight) => isSameFlight(flight, selection.flight)) : -1;
-		const flight = flights[at < 0 ? (step > 0 ? 0 : flights.length - 1) : (at + step + flights.length) % flights.length];
+		const position = selection?.kind === "message" ? flights.findIndex((flight) => isSameFlight(flight, selection.flight)) : -1;
+		const flight = flights[position < 0 ? (step > 0 ? 0 : flights.length - 1) : (position + step + flights.length) % flights.length];
 		if (flight !== undefined) void this.select({ kind: "message", flight });
 	}
 
@@ -327,7 +330,7 @@ export class RunController {
 		if (stage === "branches") void this.refreshBranches();
 	}
 
-	/** Shows a second view below the first; null: only the first. */
+	/** Shows a second view below the first; null removes it. */
 	showBelow(below: RunState["below"]): void {
 		const stage = this.state.stage === "split" ? "topology" : this.state.stage;
 		if (below === stage) return;
@@ -362,16 +365,16 @@ export class RunController {
 		if (described !== undefined) this.store.set({ branches: described.branches });
 	}
 
-	/** Who hands in a report of this run; forgotten with it. */
+	/** Sets the author name for this run's report. It is not persisted. */
 	handInAs(handedInBy: string): void {
 		this.store.set({ handedInBy });
 	}
 
-	async #begin(): Promise<void> {
+	async #initialise(): Promise<void> {
 		const { run } = this.state;
-		// Asked first: it takes longest.
+		// Requested first because it is the slowest.
 		void this.look("log.view", { atUs: run.kind === "live" ? run.virtualUs : 0 }).then((view) => {
-			if (view !== undefined && this.state.shown === null) this.#instants.show(view);
+			if (view !== undefined && this.state.shown === null) this.#snapshots.show(view);
 		});
 		await this.arrangement.restore();
 		await this.#try(this.client.call("runs.watch", { run: this.id }));
@@ -380,29 +383,29 @@ export class RunController {
 	}
 
 	/**
-	 * Asks about the log. A branch that has just begun is not in its file yet, so what is refused is asked
-	 * again a few times; then it is left. Nobody wants to know any more when the run is looked at no longer.
-	 * @param given nobody wants to know any more
+	 * Queries the event log. Retries a few times, because a new branch is not in the session file at once.
+	 * @param cancelSignal cancels the query, as does closing the run
+	 * @returns undefined if cancelled or if every attempt failed
 	 */
-	async look<Name extends LogCall>(name: Name, request: Omit<CallRequest<Name>, "run">, given?: AbortSignal): Promise<CallReply<Name> | undefined> {
-		const signal = given === undefined ? this.#left.signal : AbortSignal.any([this.#left.signal, given]);
-		for (let tries = 0; tries < looksMax && !signal.aborted; tries++) {
+	async look<Name extends LogCall>(name: Name, request: Omit<CallRequest<Name>, "run">, cancelSignal?: AbortSignal): Promise<CallReply<Name> | undefined> {
+		const signal = cancelSignal === undefined ? this.#lifetime.signal : AbortSignal.any([this.#lifetime.signal, cancelSignal]);
+		for (let attempt = 0; attempt < queryAttemptsMax && !signal.aborted; attempt++) {
 			try {
 				return await this.client.call(name, { ...request, run: this.id } as unknown as CallRequest<Name>, { signal });
 			} catch {
 				if (signal.aborted) return undefined;
-				await new Promise((resolve) => setTimeout(resolve, lookAgainMs));
+				await new Promise((resolve) => setTimeout(resolve, queryRetryMs));
 			}
 		}
 		return undefined;
 	}
 
-	/** @param given nobody wants to know any more */
-	async #try<Reply>(reply: Promise<Reply>, given?: AbortSignal): Promise<Reply | undefined> {
+	/** Awaits `reply` and reports a failure, unless the run was closed or `cancelSignal` was aborted. */
+	async #try<Reply>(reply: Promise<Reply>, cancelSignal?: AbortSignal): Promise<Reply | undefined> {
 		try {
 			return await reply;
 		} catch (error) {
-			if (!this.#closed && given?.aborted !== true) this.#host.fail(error);
+			if (!this.#isClosed && cancelSignal?.aborted !== true) this.#host.fail(error);
 			return undefined;
 		}
 	}

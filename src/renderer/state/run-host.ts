@@ -1,4 +1,4 @@
-/** What a run that is looked at needs of the window around it. Types only. */
+/** The part of the window that a `RunController` depends on. Types only. */
 import type { LabClient } from "../../shared/contract/client.ts";
 import type { RunView } from "./contract-types.ts";
 import type { Notice } from "./notices.ts";
@@ -6,13 +6,13 @@ import type { Place } from "./run-state.ts";
 
 export interface RunHost {
 	readonly client: LabClient;
-	/** Shows another run, such as a fork of this one. */
-	show(run: RunView, said: string): void;
-	/** @param about `run`: the run that it is true of as long as that one is shown */
-	tell(tone: "note" | "warning" | "fault", text: string, about?: Partial<Pick<Notice, "run" | "kept" | "advice" | "action">>): void;
-	/** What the user just wanted made no sense. @param at where they acted; a notice where that is not known */
+	/** Switches to another run, such as a new branch, and shows `message` as a notice. */
+	show(run: RunView, message: string): void;
+	/** Shows a notice. With `details.run`, it is removed when that run is no longer shown. */
+	tell(tone: "note" | "warning" | "fault", text: string, details?: Partial<Pick<Notice, "run" | "kept" | "advice" | "action">>): void;
+	/** Shows why an action was rejected: at screen position `at`, or else as a notice. */
 	refuse(text: string, at?: Place): void;
 	fail(error: unknown): void;
-	/** Undefined when it failed, which was told. */
+	/** Awaits `reply`. On failure, reports the error and returns undefined. */
 	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined>;
 }

@@ -1,4 +1,4 @@
-/** The notes of the run that is shown: read from its session, added, changed and deleted there. */
+/** Lists, adds, edits and deletes the notes in the current run's session. */
 import type { LabClient } from "../../shared/contract/client.ts";
 import type { NoteView } from "./contract-types.ts";
 import type { RunState } from "./run-state.ts";
@@ -7,7 +7,7 @@ import type { Store } from "./store.ts";
 interface RunNotesDependencies {
 	readonly client: LabClient;
 	readonly store: Store<RunState>;
-	/** Tells the user what was refused. @returns undefined then */
+	/** Awaits `reply`. On failure, reports the error and returns undefined. */
 	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined>;
 }
 
@@ -20,8 +20,8 @@ export class RunNotes {
 
 	async refresh(): Promise<void> {
 		const { client, store, attempt } = this.#dependencies;
-		const listed = await attempt(client.call("notes.list", { session: store.get().run.session }));
-		if (listed !== undefined) store.set({ notes: listed.notes });
+		const reply = await attempt(client.call("notes.list", { session: store.get().run.session }));
+		if (reply !== undefined) store.set({ notes: reply.notes });
 	}
 
 	async add(eventIndex: number, text: string): Promise<boolean> {
@@ -33,13 +33,13 @@ export class RunNotes {
 		return true;
 	}
 
-	/** @param newText null: it is deleted */
+	/** @param newText null deletes the note */
 	async change(changed: NoteView, newText: string | null): Promise<boolean> {
 		const { client, store, attempt } = this.#dependencies;
 		const { id, ...note } = changed;
-		const done = await attempt(client.call("notes.change", { session: store.get().run.session, note, newText }));
-		if (done === undefined) return false;
-		store.set({ notes: store.get().notes.flatMap((one) => (one.id !== id ? [one] : newText === null ? [] : [{ ...one, text: newText }])) });
+		const reply = await attempt(client.call("notes.change", { session: store.get().run.session, note, newText }));
+		if (reply === undefined) return false;
+		store.set({ notes: store.get().notes.flatMap((other) => (other.id !== id ? [other] : newText === null ? [] : [{ ...other, text: newText }])) });
 		return true;
 	}
 }

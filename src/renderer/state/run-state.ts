@@ -1,6 +1,4 @@
-/**
- * What the window knows of one run: where it is, what is drawn of it, what is selected. Data only.
- */
+/** The window's state for one run (time cursor, snapshots, selection and layout) with pure selectors. */
 import type { PagedEvent } from "../../shared/contract/event-page.ts";
 import { initialOrder, type LaneOrder } from "../../shared/drawing/timeline/lanes.ts";
 import type { Plan } from "../../shared/plan.ts";
@@ -10,11 +8,11 @@ import { noStanding, type ReportedStatus } from "../../shared/projection/reporte
 import type { Speed } from "../maths/speed-scale.ts";
 import type { BranchView, EventNeighbour, FlightView, InstantView, LineView, NoteView, RunView } from "./contract-types.ts";
 
-/** What can be acted on. */
+/** An item that commands can target. */
 export type Target =
 	| { readonly kind: "node"; readonly node: number }
 	| { readonly kind: "link"; readonly link: number }
-	/** A message under way, as it was when it was picked. */
+	/** A message in flight, as it was when selected. */
 	| { readonly kind: "message"; readonly flight: FlightView };
 
 export type Selection = Target | { readonly kind: "event"; readonly index: number } | { readonly kind: "check"; readonly id: string } | null;
@@ -26,25 +24,25 @@ export const sideTabs = ["nodes", "events", "inspect", "checks", "notes", "guide
 export type SideTab = (typeof sideTabs)[number];
 
 export const timeBases = ["true", "local", "causal", "vector"] as const;
-/** Which time the diagram's horizontal axis shows. */
+/** The clock on the timeline's horizontal axis. */
 export type TimeBase = (typeof timeBases)[number];
 
-/** An event that is looked at closely, with its neighbours in causal order. */
+/** The selected event with its direct causal neighbours. */
 export interface EventDetail {
 	readonly event: PagedEvent;
 	readonly neighbours: readonly EventNeighbour[];
 }
 
-/** What led to the selected event and what came of it: what every view lights. */
+/** Causes and effects of the selected event, which all views highlight. */
 export interface Causality {
-	/** The event itself. */
+	/** Index of the selected event. */
 	readonly index: number;
-	/** Events by index; bounded, see `truncated`. */
+	/** Event indexes; may be incomplete, see `truncated`. */
 	readonly past: ReadonlySet<number>;
 	readonly future: ReadonlySet<number>;
-	/** Nodes, links and messages that they reach. */
+	/** The nodes, links and messages that these events touch. */
 	readonly cone: CausalCone;
-	/** What drawings light of it. */
+	/** The part of the cone that drawings highlight. */
 	readonly rings: ConeRings;
 	readonly truncated: boolean;
 }
@@ -57,51 +55,52 @@ export interface Place {
 export interface RunState {
 	readonly run: RunView;
 	readonly plan: Plan;
-	/** The latest that a live run told. */
+	/** The latest snapshot pushed by a live run. */
 	readonly present: InstantView | null;
-	/** What is drawn: of the present, or of the instant looked back at. */
+	/** The snapshot to draw: the present, or the state at `cursorUs`. */
 	readonly shown: InstantView | null;
-	/** The same for lists and panels: while a run goes on, a few times a second (`list-pace.ts`). */
+	/** `shown`, throttled for lists and panels (`list-throttle.ts`). */
 	readonly listed: InstantView | null;
-	/** The instant looked back at; null: the present of a live run. */
+	/** The past time being viewed; null for the present of a live run. */
 	readonly cursorUs: number | null;
-	/** Playing back what was recorded. */
 	readonly isReplaying: boolean;
 	readonly speed: Speed;
-	/** Virtual seconds a wall second, as measured. */
+	/** Measured simulation seconds per wall-clock second. */
 	readonly paceRatio: number;
 	/** `performance.now()` when `shown` arrived. */
 	readonly shownMs: number;
+	/** Recent lines of output from the run. */
 	readonly lines: readonly LineView[];
 	readonly selection: Selection;
-	/** Nodes picked for a partition. */
+	/** Nodes selected for a partition. */
 	readonly picked: ReadonlySet<number>;
 	readonly detail: EventDetail | null;
 	readonly causality: Causality | null;
 	readonly places: ReadonlyMap<number, Place>;
 	readonly lanes: LaneOrder;
 	readonly stage: StageView;
-	/** A second view below it; null in the split view, which has two already. */
+	/** A second view below `stage`; null in the split view, which already has two. */
 	readonly below: Exclude<StageView, "split"> | null;
-	/** Title of the service's view that is shown; empty: the first. */
+	/** Title of the selected service view; empty for the first. */
 	readonly serviceView: string;
 	readonly side: SideTab;
 	readonly timeBase: TimeBase;
 	readonly search: string;
-	/** Who hands in what goes out, as typed. Many sit at one laptop, so it is kept here alone and ends with the page's run. */
+	/** Author name for reports. Never persisted, because students share laptops. */
 	readonly handedInBy: string;
 	/** Faults over the whole run, for the scrubber. */
 	readonly marks: readonly FaultMark[];
-	/** Older ones than those. */
+	/** Number of older faults missing from `marks`. */
 	readonly marksOmitted: number;
 	readonly branches: readonly BranchView[];
 	readonly notes: readonly NoteView[];
+	/** Leaders and suspected nodes, as published by the services. */
 	readonly standing: ReportedStatus;
-	/** Something takes long enough to say so. */
+	/** The slow operation in progress, for the busy indicator. */
 	readonly busy: "forking" | "reading" | null;
-	/** How much of a log has been read that is read for the first time. */
+	/** Progress (0 to 1) of the first read of the log. */
 	readonly readRatio: number | null;
-	/** The first event that is not so in the run beside this one. */
+	/** The first event that differs from the compared run. */
 	readonly divergence: { readonly index: number; readonly atUs: number } | null;
 }
 
@@ -154,39 +153,39 @@ export function isPlaying({ run, cursorUs, isReplaying }: RunState): boolean {
 	return cursorUs === null ? run.mode === "running" : isReplaying;
 }
 
-/** The run has come to its own end, and that is what is drawn. */
+/** Whether the run has finished and its final state is displayed. */
 export function isAtEnd(state: RunState): boolean {
 	const { run, shown } = state;
 	return run.finished && (shown?.view.virtualUs ?? 0) >= run.virtualUs - 1;
 }
 
-/** The same message, wherever it is meanwhile. */
+/** Compares message identity, ignoring the position on the route. */
 export function isSameFlight(a: FlightView, b: FlightView): boolean {
 	return a.from === b.from && a.sequence === b.sequence && a.copy === b.copy && a.to === b.to;
 }
 
-/** The instant that is drawn. */
+/** The displayed time. */
 export function shownUs({ cursorUs, run, shown }: RunState): number {
 	return cursorUs ?? shown?.view.virtualUs ?? run.virtualUs;
 }
 
-/** The same, as lists and panels know it. */
+/** The displayed time, throttled for lists and panels. */
 export function listedUs({ cursorUs, run, listed }: RunState): number {
 	return cursorUs ?? listed?.view.virtualUs ?? run.virtualUs;
 }
 
-/** Where an event stands to the selected one; undefined: it was concurrent, or nothing is selected. */
+/** Causal relation of an event to the selected one; undefined if concurrent or if no event is selected. */
 export function coneSideOfEvent(causality: Causality | null, index: number): ConeMessageSide | "self" | undefined {
 	if (causality === null) return undefined;
 	if (index === causality.index) return "self";
 	return causality.past.has(index) ? "past" : causality.future.has(index) ? "future" : undefined;
 }
 
-/** Where work stands to the selected event: on both sides when it began before it and ended after it. */
+/** Causal relation of a work span to the selected event; "both" if it starts in its past and ends in its future. */
 export function coneSideOfWork(causality: Causality | null, work: { readonly startIndex: number; readonly finishIndex: number }): ConeSide | undefined {
-	const [began, ended] = [coneSideOfEvent(causality, work.startIndex), coneSideOfEvent(causality, work.finishIndex)];
-	const isPast = began === "past" || ended === "past" || ended === "self";
-	const isFuture = began === "future" || began === "self" || ended === "future";
+	const [startSide, endSide] = [coneSideOfEvent(causality, work.startIndex), coneSideOfEvent(causality, work.finishIndex)];
+	const isPast = startSide === "past" || endSide === "past" || endSide === "self";
+	const isFuture = startSide === "future" || startSide === "self" || endSide === "future";
 	if (isPast && isFuture) return "both";
 	return isPast ? "past" : isFuture ? "future" : undefined;
 }

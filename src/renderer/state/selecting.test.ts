@@ -1,4 +1,4 @@
-/** What is asked about an event that somebody has selected, and then another. */
+/** Tests the requests that `RunController.select` sends and cancels. */
 import { beforeAll, expect, test } from "vitest";
 
 const plan = { nodes: [{ name: "a" }], links: [], switches: [], names: [] };
@@ -9,42 +9,42 @@ interface Controller {
 	readonly state: { readonly selection: unknown; readonly detail: unknown; readonly causality: unknown };
 }
 
-/** The module is the page's own: it is loaded as such. */
+/** Imported dynamically, because the module needs DOM types that the tests are compiled without. */
 let RunController: new (host: object, run: object, plan: object) => Controller;
 beforeAll(async () => {
 	const loaded: { readonly RunController: typeof RunController } = await import(/* @vite-ignore */ new URL("./run-controller.ts", import.meta.url).href);
 	({ RunController } = loaded);
 });
 
-interface Asked {
+interface PendingRequest {
 	readonly name: string;
 	readonly index: number;
 	readonly signal: AbortSignal;
 	refuse(error: Error): void;
 }
 
-function world() {
-	const asked: Asked[] = [];
+function setUp() {
+	const requests: PendingRequest[] = [];
 	const failures: unknown[] = [];
 	const call = (name: string, { index }: { readonly index: number }, { signal }: { readonly signal: AbortSignal }): Promise<never> =>
-		new Promise((_, refuse) => {
-			asked.push({ name, index, signal, refuse });
-			signal.addEventListener("abort", () => refuse(new Error("called off")));
+		new Promise((_, reject) => {
+			requests.push({ name, index, signal, refuse: reject });
+			signal.addEventListener("abort", () => reject(new Error("cancelled")));
 		});
 	const host = { client: { call }, fail: (error: unknown) => failures.push(error) };
-	return { asked, failures, controller: new RunController(host, run, plan) };
+	return { asked: requests, failures, controller: new RunController(host, run, plan) };
 }
 
-test("of the event before it nothing is asked any more, and that is no failure", async () => {
-	const { asked, failures, controller } = world();
+test("selecting another event cancels the previous requests without an error", async () => {
+	const { asked: requests, failures, controller } = setUp();
 	const first = controller.select({ kind: "event", index: 5 });
-	expect(asked.map(({ name, index, signal }) => [name, index, signal.aborted])).toEqual([
+	expect(requests.map(({ name, index, signal }) => [name, index, signal.aborted])).toEqual([
 		["log.event", 5, false],
 		["log.causality", 5, false],
 	]);
 	void controller.select({ kind: "event", index: 7 });
 	await first;
-	expect(asked.map(({ index, signal }) => [index, signal.aborted])).toEqual([
+	expect(requests.map(({ index, signal }) => [index, signal.aborted])).toEqual([
 		[5, true],
 		[5, true],
 		[7, false],
@@ -54,10 +54,10 @@ test("of the event before it nothing is asked any more, and that is no failure",
 	expect(controller.state.selection).toEqual({ kind: "event", index: 7 });
 });
 
-test("what cannot be told of the event that is selected is a failure, and lights nothing", async () => {
-	const { asked, failures, controller } = world();
+test("a failed request for the selected event is reported and highlights nothing", async () => {
+	const { asked: requests, failures, controller } = setUp();
 	const selecting = controller.select({ kind: "event", index: 5 });
-	for (const { refuse } of asked) refuse(new Error("the file has gone"));
+	for (const { refuse } of requests) refuse(new Error("the file has gone"));
 	await selecting;
 	expect(failures).toEqual([new Error("the file has gone")]);
 	expect([controller.state.detail, controller.state.causality]).toEqual([null, null]);

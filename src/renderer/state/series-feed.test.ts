@@ -2,64 +2,64 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { SeriesView } from "./contract-types.ts";
 import { restMs, SeriesFeed, type SeriesRequest } from "./series-feed.ts";
 
-const wish = (toUs: number): SeriesRequest => ({ toUs, isAllInFile: true, isOver: false });
+const requestUpTo = (toUs: number): SeriesRequest => ({ toUs, isAllInFile: true, isOver: false });
 
-describe("what charts ask of the log", () => {
-	let answers: ((series: SeriesView | undefined) => void)[];
-	const asked: number[] = [];
-	const taken: number[] = [];
+describe("fetching chart series", () => {
+	let resolvers: ((series: SeriesView | undefined) => void)[];
+	const requested: number[] = [];
+	const delivered: number[] = [];
 	let feed: SeriesFeed;
 	beforeEach(() => {
 		vi.useFakeTimers();
-		answers = [];
-		asked.length = 0;
-		taken.length = 0;
+		resolvers = [];
+		requested.length = 0;
+		delivered.length = 0;
 		feed = new SeriesFeed({
 			look(toUs) {
-				asked.push(toUs);
-				return new Promise((resolve) => answers.push(resolve));
+				requested.push(toUs);
+				return new Promise((resolve) => resolvers.push(resolve));
 			},
-			take: (_, { toUs }) => taken.push(toUs),
+			take: (_, { toUs }) => delivered.push(toUs),
 		});
 	});
 	afterEach(() => vi.useRealTimers());
-	const answer = async (): Promise<void> => {
-		answers.shift()?.({} as SeriesView);
+	const respond = async (): Promise<void> => {
+		resolvers.shift()?.({} as SeriesView);
 		await vi.advanceTimersByTimeAsync(0);
 	};
 
-	it("is one thing at a time, then the last that was wanted meanwhile, after a rest", async () => {
-		for (const toUs of [1, 2, 3]) feed.want(wish(toUs));
-		expect(asked).toEqual([1]);
-		await answer();
-		expect(taken).toEqual([1]);
+	it("sends one request at a time, then the latest pending one after a cooldown", async () => {
+		for (const toUs of [1, 2, 3]) feed.want(requestUpTo(toUs));
+		expect(requested).toEqual([1]);
+		await respond();
+		expect(delivered).toEqual([1]);
 		await vi.advanceTimersByTimeAsync(restMs - 1);
-		expect(asked).toEqual([1]);
+		expect(requested).toEqual([1]);
 		await vi.advanceTimersByTimeAsync(1);
-		expect(asked).toEqual([1, 3]);
-		await answer();
+		expect(requested).toEqual([1, 3]);
+		await respond();
 		await vi.advanceTimersByTimeAsync(10 * restMs);
-		expect(asked).toEqual([1, 3]);
-		feed.want(wish(4));
-		expect(asked).toEqual([1, 3, 4]);
+		expect(requested).toEqual([1, 3]);
+		feed.want(requestUpTo(4));
+		expect(requested).toEqual([1, 3, 4]);
 	});
 
-	it("goes on after a question that nobody could answer", async () => {
-		feed.want(wish(1));
-		feed.want(wish(2));
-		answers.shift()?.(undefined);
+	it("continues after a failed request", async () => {
+		feed.want(requestUpTo(1));
+		feed.want(requestUpTo(2));
+		resolvers.shift()?.(undefined);
 		await vi.advanceTimersByTimeAsync(restMs);
-		expect(asked).toEqual([1, 2]);
-		expect(taken).toEqual([]);
+		expect(requested).toEqual([1, 2]);
+		expect(delivered).toEqual([]);
 	});
 
-	it("is nothing any more once the charts are gone", async () => {
-		feed.want(wish(1));
-		feed.want(wish(2));
+	it("sends and delivers nothing after close", async () => {
+		feed.want(requestUpTo(1));
+		feed.want(requestUpTo(2));
 		feed.close();
-		await answer();
+		await respond();
 		await vi.advanceTimersByTimeAsync(10 * restMs);
-		expect(asked).toEqual([1]);
-		expect(taken).toEqual([]);
+		expect(requested).toEqual([1]);
+		expect(delivered).toEqual([]);
 	});
 });

@@ -1,14 +1,14 @@
 /**
- * Asks for what charts draw, as often as makes sense: one question at a time, for each is a walk over the whole log,
- * with a rest in between. Of what is wanted meanwhile the last is asked for. Draws nothing.
+ * Fetches chart series. Each request scans the whole log, so only one is in flight, with a cooldown after it; the latest pending
+ * request wins. No rendering.
  */
 import type { SeriesView } from "./contract-types.ts";
 
 export interface SeriesRequest {
 	readonly toUs: number;
-	/** All that happened up to there was in the file when it was wished for. */
+	/** All events up to `toUs` were committed when the request was made. */
 	readonly isAllInFile: boolean;
-	/** The run goes no further. */
+	/** The run has ended. */
 	readonly isOver: boolean;
 }
 
@@ -21,33 +21,33 @@ export const restMs = 700;
 
 export class SeriesFeed {
 	readonly #dependencies: SeriesFeedDependencies;
-	#request: SeriesRequest | null = null;
+	#pending: SeriesRequest | null = null;
 	#isBusy = false;
 	#isClosed = false;
-	#rest: ReturnType<typeof setTimeout> | undefined;
+	#cooldownTimer: ReturnType<typeof setTimeout> | undefined;
 
 	constructor(dependencies: SeriesFeedDependencies) {
 		this.#dependencies = dependencies;
 	}
 
 	want(request: SeriesRequest): void {
-		this.#request = request;
-		if (!this.#isBusy) void this.#ask();
+		this.#pending = request;
+		if (!this.#isBusy) void this.#fetch();
 	}
 
 	close(): void {
 		this.#isClosed = true;
-		clearTimeout(this.#rest);
+		clearTimeout(this.#cooldownTimer);
 	}
 
-	async #ask(): Promise<void> {
-		const wish = this.#request;
-		this.#request = null;
-		this.#isBusy = wish !== null && !this.#isClosed;
-		if (wish === null || this.#isClosed) return;
-		const series = await this.#dependencies.look(wish.toUs);
+	async #fetch(): Promise<void> {
+		const request = this.#pending;
+		this.#pending = null;
+		this.#isBusy = request !== null && !this.#isClosed;
+		if (request === null || this.#isClosed) return;
+		const series = await this.#dependencies.look(request.toUs);
 		if (this.#isClosed) return;
-		if (series !== undefined) this.#dependencies.take(series, wish);
-		this.#rest = setTimeout(() => void this.#ask(), restMs);
+		if (series !== undefined) this.#dependencies.take(series, request);
+		this.#cooldownTimer = setTimeout(() => void this.#fetch(), restMs);
 	}
 }

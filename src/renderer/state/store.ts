@@ -1,7 +1,4 @@
-/**
- * A box that holds one immutable state and tells who looks at it. React reads it through
- * `useSyncExternalStore`; drawing loops read it directly. Knows nothing of what it holds.
- */
+/** Observable holder of an immutable state object. React reads it through `useSyncExternalStore`; drawing loops read it directly. */
 import { useCallback, useRef, useSyncExternalStore } from "react";
 
 export class Store<State extends object> {
@@ -16,7 +13,7 @@ export class Store<State extends object> {
 		return this.#state;
 	}
 
-	/** Replaces some of the fields; tells only when one of them is another value. */
+	/** Merges `changes` and notifies the listeners if any field changed. */
 	set(changes: Partial<State>): void {
 		const keys = Object.keys(changes) as (keyof State)[];
 		if (keys.every((key) => Object.is(this.#state[key], changes[key]))) return;
@@ -30,7 +27,7 @@ export class Store<State extends object> {
 	};
 }
 
-/** Renders again when what is selected is another value; selectors return parts of the state, or primitives. */
+/** Re-renders when the selected value changes. `select` must return a stable reference or a primitive. */
 export function useStore<State extends object, Part>(store: Store<State>, select: (state: State) => Part): Part {
 	const selector = useRef(select);
 	selector.current = select;

@@ -1,6 +1,6 @@
 /**
- * Opens runs out of the list of sessions, or out of a file. One with a hidden fault is not opened as long as a lesson asks for the
- * fault: then only the page of the lesson shows it. Teachers open every run. Draws nothing.
+ * Opens runs from saved sessions. A run with a hidden fault stays closed while a lesson still asks the student to find that fault;
+ * only the lesson page shows it. Teachers can open any run. No rendering.
  */
 
 import { strings } from "../strings.ts";
@@ -13,7 +13,7 @@ import { userLanguage } from "./user-language.ts";
 export interface StoredRunsDependencies {
 	readonly host: Pick<RunHost, "client" | "attempt" | "tell">;
 	readonly learners: Learners;
-	/** Those that the lab service knows. */
+	/** The runs that the lab service has open. */
 	runs(): readonly RunView[];
 	/** The window shows a page for teachers. */
 	isTeaching(): boolean;
@@ -26,29 +26,29 @@ export class StoredRuns {
 		this.#dependencies = dependencies;
 	}
 
-	/** @returns undefined when it is not opened; the user was told why */
+	/** @returns undefined if the run was not opened; the user has been notified */
 	async open(session: string, branch = 0): Promise<RunView | undefined> {
 		const { host, runs } = this.#dependencies;
 		const live = runs().find((run) => run.session === session && run.branch === branch && run.kind === "live");
 		const run = live ?? (await host.attempt(host.client.call("runs.open", { session, branch, salvage: true })))?.run;
-		return run === undefined || (await this.#isAskedFor(run)) ? undefined : run;
+		return run === undefined || (await this.#isLockedByLesson(run)) ? undefined : run;
 	}
 
-	async #isAskedFor(run: RunView): Promise<boolean> {
+	async #isLockedByLesson(run: RunView): Promise<boolean> {
 		const { host, learners, isTeaching } = this.#dependencies;
 		if (!run.hasHiddenFault || isTeaching()) return false;
-		// A file can be opened together with the program, before it is known who works.
+		// A file can be opened at startup, before the learners are loaded.
 		await host.attempt(learners.load());
 		const { current, all } = learners.store.get();
-		const asking = await lessonAskingFor(run, current === null ? all : [current], {
+		const lockingLesson = await lessonAskingFor(run, current === null ? all : [current], {
 			readLesson: (lesson) =>
 				host.client.call("lessons.read", { lesson, language: userLanguage() }).then(
 					(reply) => reply.lesson,
-					() => undefined, // it is not on this computer
+					() => undefined, // the lesson is not installed
 				),
 			readLog: async (key) => (await host.attempt(learners.readLog(key))) ?? [],
 		});
-		if (asking !== null) host.tell("warning", strings.lesson.faultAsked(asking.title), { run: run.run });
-		return asking !== null;
+		if (lockingLesson !== null) host.tell("warning", strings.lesson.faultAsked(lockingLesson.title), { run: run.run });
+		return lockingLesson !== null;
 	}
 }

@@ -1,19 +1,16 @@
-/**
- * How large text and controls are: as the window's size gives it, larger, or compact. Remembered on this computer. Canvases,
- * which style sheets do not reach, ask here by how much their own measures grow.
- */
+/** The text size preference, saved in localStorage. Also provides the scale factor for canvases, which CSS does not reach. */
 export const textSizes = ["compact", "normal", "large"] as const;
 export type TextSize = (typeof textSizes)[number];
 
 const storageKey = "quorate.textSize";
-const rootPxAtFirst = 16;
+const baseFontPx = 16;
 
 export function keptTextSize(): TextSize {
 	try {
-		const kept = localStorage.getItem(storageKey);
-		return textSizes.find((size) => size === kept) ?? "normal";
+		const saved = localStorage.getItem(storageKey);
+		return textSizes.find((size) => size === saved) ?? "normal";
 	} catch {
-		return "normal"; // the browser stores nothing
+		return "normal"; // localStorage is unavailable
 	}
 }
 
@@ -22,11 +19,11 @@ export function applyTextSize(size: TextSize): void {
 	try {
 		localStorage.setItem(storageKey, size);
 	} catch {
-		// It lasts until the page is loaded again.
+		// Without localStorage, the setting lasts until the page reloads.
 	}
-	// Drawings fit themselves to their new room.
+	// Make the canvases resize.
 	window.dispatchEvent(new Event("resize"));
 }
 
-/** How much larger text is than at 1280 by 720, in whole pixels of the text. */
-export const textScale = (): number => Math.round(Number.parseFloat(getComputedStyle(document.documentElement).fontSize)) / rootPxAtFirst || 1;
+/** Ratio of the root font size, rounded to whole pixels, to its size in a 1280 by 720 window. */
+export const textScale = (): number => Math.round(Number.parseFloat(getComputedStyle(document.documentElement).fontSize)) / baseFontPx || 1;

@@ -1,6 +1,6 @@
 /**
- * Light, dark, or as the system says; remembered on this computer. Also hands the colours that are in force
- * to the canvases, which style sheets do not reach.
+ * The theme preference (light, dark or system), saved in localStorage. Also provides the active palette to canvases, which CSS does
+ * not reach.
  */
 import { type DrawingColour, type DrawingPalette, type DrawingTheme, palettes } from "../../shared/drawing/palette.ts";
 
@@ -15,25 +15,25 @@ const storageKey = "quorate.theme";
 
 export function keptTheme(): Theme {
 	try {
-		const kept = localStorage.getItem(storageKey);
-		return themes.find((theme) => theme === kept) ?? "system";
+		const saved = localStorage.getItem(storageKey);
+		return themes.find((theme) => theme === saved) ?? "system";
 	} catch {
-		return "system"; // storage is switched off: the system's wish is as good
+		return "system"; // localStorage is unavailable
 	}
 }
 
-const systemIsDark = matchMedia("(prefers-color-scheme: dark)");
-const wantsStillness = matchMedia("(prefers-reduced-motion: reduce)");
+const darkSchemeQuery = matchMedia("(prefers-color-scheme: dark)");
+const reducedMotionQuery = matchMedia("(prefers-reduced-motion: reduce)");
 
-/** What the page looks like now. */
+/** The effective theme, with "system" resolved. */
 export function themeNow(): DrawingTheme {
 	const chosen = document.documentElement.dataset.theme;
 	if (chosen === "light" || chosen === "dark") return chosen;
-	return systemIsDark.matches ? "dark" : "light";
+	return darkSchemeQuery.matches ? "dark" : "light";
 }
 
 export function nextTheme(theme: Theme): Theme {
-	const isDark = theme === "system" ? systemIsDark.matches : theme === "dark";
+	const isDark = theme === "system" ? darkSchemeQuery.matches : theme === "dark";
 	return isDark ? "light" : "dark";
 }
 
@@ -42,24 +42,24 @@ export function applyTheme(theme: Theme): void {
 	try {
 		localStorage.setItem(storageKey, theme);
 	} catch {
-		// Not remembered, then.
+		// Without localStorage, the theme lasts until the page reloads.
 	}
-	tellAll();
+	notifyListeners();
 }
 
-/** The colours that are in force: the same object as long as they are. */
+/** The active palette. Its identity is stable until the theme changes. */
 export const readPalette = (): Palette => palettes[themeNow()];
 
 const listeners = new Set<() => void>();
-const tellAll = (): void => {
+const notifyListeners = (): void => {
 	for (const listener of [...listeners]) listener();
 };
-systemIsDark.addEventListener("change", tellAll);
+darkSchemeQuery.addEventListener("change", notifyListeners);
 
-/** Told when other colours are in force, whoever chose them: the user, or the system. @returns no longer told */
+/** Subscribes to theme changes by the user or the system. @returns a function that unsubscribes */
 export function onTheme(listener: () => void): () => void {
 	listeners.add(listener);
 	return () => listeners.delete(listener);
 }
 
-export const reducesMotion = (): boolean => wantsStillness.matches;
+export const reducesMotion = (): boolean => reducedMotionQuery.matches;

@@ -59,8 +59,8 @@ export const lookingStrings = {
 		entered: "On this link since",
 		arrives: "Arrives",
 		lostAt: "Lost at",
-		since: (instant: string, ago: string) => `${instant}, ${ago} ago`,
-		till: (instant: string, left: string) => `${instant}, in ${left}`,
+		since: (time: string, ago: string) => `${time}, ${ago} ago`,
+		till: (time: string, left: string) => `${time}, in ${left}`,
 		unknown: "not known",
 		noLonger: "no longer in transit",
 		noBody: "Empty",
@@ -96,7 +96,7 @@ export const lookingStrings = {
 			normal: (mean: string, deviation: string) => `plus ${mean} on average, standard deviation ${deviation}`,
 			lognormal: (median: string, sigma: number) => `plus a lognormal value, median ${median}, sigma ${sigma}`,
 			exponential: (mean: string) => `plus an exponential value, mean ${mean}`,
-			empirical: (most: string) => `plus measured values, up to ${most}`,
+			empirical: (maximum: string) => `plus measured values, up to ${maximum}`,
 		},
 		fifo: "preserved",
 		noFifo: "not preserved",
@@ -127,7 +127,7 @@ export const lookingStrings = {
 		observed: "Observed",
 		undecidedBecause: "Not decided because",
 		moreEvidence: (count: number) => plural(count, "more event"),
-		/** `undecided` is 0 as long as the run goes on. */
+		/** `undecided` is 0 until the run ends. */
 		summary: ({ failed, undecided, ok, all }: { readonly failed: number; readonly undecided: number; readonly ok: number; readonly all: number }) => {
 			if (failed > 0) return `${plural(failed, "check")} failed`;
 			return undecided > 0 ? `${plural(undecided, "check")} not decided` : `${ok} of ${plural(all, "check")} OK`;
@@ -165,7 +165,7 @@ export const lookingStrings = {
 		more: (count: number) => `${count} more`,
 		lanesAbove: (count: number) => `${plural(count, "more lane")} above`,
 		lanesBelow: (count: number) => `${plural(count, "more lane")} below`,
-		laneMoved: (name: string, place: number, count: number) => `${name} is lane ${place} of ${count}`,
+		laneMoved: (name: string, position: number, count: number) => `${name} is lane ${position} of ${count}`,
 		partition: "partition",
 		down: "down",
 		lamport: "Lamport time",
@@ -214,7 +214,7 @@ export const lookingStrings = {
 	},
 	charts: {
 		label: "Charts",
-		selected: (instant: string) => `Selected event at ${instant} (line with a dot)`,
+		selected: (time: string) => `Selected event at ${time} (line with a dot)`,
 		latency: "Duration of finished requests",
 		load: "Load of the busiest node",
 		flow: "Messages per second",

@@ -9,7 +9,7 @@ export const labStrings = {
 	run: {
 		ended: "Run finished. Step back, or create a branch.",
 		endedByHand: (session: string) => `Run ended. It is saved in “${session}”. Step back, create a branch, or continue the run.`,
-		refused: (line: string, why: string) => `“${line}” had no effect: ${why}.`,
+		refused: (line: string, reason: string) => `“${line}” had no effect: ${reason}.`,
 		runAgain: "Run again with this version",
 		ranAgain: "This is a new session with the same lab, seed and commands.",
 		wentOn: "The run continues.",
@@ -23,7 +23,7 @@ export const labStrings = {
 		goOnHint: "Continue the run from its end",
 		notLive: "This run is not live. Create a branch to continue.",
 		nothingToUndo: "There is no command to undo.",
-		cameTo: (what: string, atUs: number) => `At ${shortDuration(atUs)}, ${what}.`,
+		cameTo: (condition: string, atUs: number) => `At ${shortDuration(atUs)}, ${condition}.`,
 		undone: "Undone in a new branch. The old branch is kept.",
 		forked: "New branch created. The old branch is kept.",
 		forkedWith: (line: string) => `New branch created with “${line}”. The old branch is kept.`,

@@ -1,4 +1,4 @@
-/** Lab files of the user's own that are open in the window. */
+/** Texts of the banner for a user's open lab file. */
 export const ownLabFileStrings = {
 	ownLabFiles: {
 		isOpen: (file: string) => `“${file}” is open. When you save changes, you can run them at once.`,

@@ -1,9 +1,9 @@
-/** The fields of a new run that set the lab's parameters. */
+/** Texts of the parameter fields in the new-run dialog. */
 export const parameterStrings = {
 	parameters: {
-		changed: (usual: string) => `Changed from ${usual}`,
+		changed: (defaultText: string) => `Changed from ${defaultText}`,
 		reset: (title: string) => `Reset ${title}`,
-		byVariant: (usual: string) => `Set by the variant. In the lab: ${usual}`,
+		byVariant: (defaultText: string) => `Set by the variant. In the lab: ${defaultText}`,
 		unused: "Not used in this variant",
 		range: (min: string | number, max: string | number) => `${min} to ${max}`,
 		remarks: "Before you start",

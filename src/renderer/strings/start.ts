@@ -1,20 +1,20 @@
-/** Texts of the start screen, of the dialog for a new run, and of parts that every screen has. */
+/** Texts of the start screen, the new-run dialog and the shared components. */
 import type { LabTopic } from "../../shared/lab/topics.ts";
 import { plural } from "./words.ts";
 
-function size(bytes: number): string {
+function formatSize(bytes: number): string {
 	if (bytes <= 999_000) return `${Math.ceil(bytes / 1e3)} kB`;
 	return bytes <= 999e6 ? `${(bytes / 1e6).toFixed(1)} MB` : `${(bytes / 1e9).toFixed(1)} GB`;
 }
 
 export const startStrings = {
 	library: {
-		sessionsSize: (bytes: number) => `Size: ${size(bytes)}`,
-		markingSize: (bytes: number) => `Hand-ins: ${size(bytes)}`,
-		trashSize: (bytes: number) => `Trash: ${size(bytes)}`,
+		sessionsSize: (bytes: number) => `Size: ${formatSize(bytes)}`,
+		markingSize: (bytes: number) => `Hand-ins: ${formatSize(bytes)}`,
+		trashSize: (bytes: number) => `Trash: ${formatSize(bytes)}`,
 		emptyTrash: "Empty trash…",
 		confirmTitle: "Empty the trash?",
-		confirmText: (sessions: number, bytes: number) => `This deletes ${plural(sessions, "session")} (${size(bytes)}). You cannot undo it.`,
+		confirmText: (sessions: number, bytes: number) => `This deletes ${plural(sessions, "session")} (${formatSize(bytes)}). You cannot undo it.`,
 		confirm: "Empty trash",
 		emptied: "The trash is empty.",
 	},
@@ -81,7 +81,7 @@ export const startStrings = {
 		brokenOff: "not finished",
 		incomplete: "incomplete file",
 		events: (count: number) => plural(count, "event"),
-		/** The count stops at a thousand. */
+		/** The count is capped at 1,000. */
 		marksOmitted: (count: number) => `${plural(count, "later command")}${count < 1_000 ? "" : " or more"} not marked here`,
 		nodes: (count: number) => plural(count, "node"),
 		branches: (count: number) => plural(count, "branch", "branches"),

@@ -1,4 +1,4 @@
-/** Texts that every screen has: the size of the text. */
+/** Texts of the text size menu. */
 
 export const windowStrings = {
 	textSize: {

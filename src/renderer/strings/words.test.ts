@@ -4,7 +4,7 @@ import { nodeStatuses } from "../../shared/projection/snapshot.ts";
 import { strings } from "../strings.ts";
 import { viewParts } from "./views/parts.ts";
 
-test("a state has one word in tables, in drawings and in views of services", () => {
+test("tables, drawings and service views use the same label for each state", () => {
 	expect(strings.nodeStates).toEqual(drawingWords.nodeStates);
 	expect(strings.linkStates).toEqual(drawingWords.linkStates);
 	for (const status of nodeStatuses) expect(viewParts.status[status]).toBe(strings.nodeStates[status]);

@@ -1,6 +1,7 @@
 /** Helpers for counts and sentences. */
 
-export const plural = (count: number, one: string, many = `${one}s`): string => `${count.toLocaleString("en")} ${count === 1 ? one : many}`;
+export const plural = (count: number, singular: string, pluralForm = `${singular}s`): string =>
+	`${count.toLocaleString("en")} ${count === 1 ? singular : pluralForm}`;
 
-/** A reason as a sentence of its own. Its first letter stays, because it can belong to the name of a node. */
+/** Adds a full stop. Does not capitalise, because the text may start with a node name. */
 export const sentence = (reason: string): string => `${reason}.`;

@@ -1,4 +1,4 @@
-/** The diagram's canvas and what a hand does on it: pointer and keyboard. */
+/** The timeline's canvas and its pointer and keyboard handling. */
 import { ChevronDown, ChevronUp } from "lucide-react";
 import { type CSSProperties, type KeyboardEvent, type MouseEvent, type PointerEvent, type ReactElement, useRef, useState } from "react";
 import { bandSentence } from "../../shared/drawing/timeline/band-words.ts";
@@ -9,24 +9,24 @@ import { textScale } from "../state/text-size.ts";
 import { strings } from "../strings.ts";
 import type { Diagram } from "./diagram.ts";
 
-const says = strings.timeline;
-/** Nearer to an edge than this, a lane that is dragged takes the others along. */
-const edgePx = 16;
+const labels = strings.timeline;
+/** Dragging a lane this close to an edge scrolls the lanes. */
+const autoScrollEdgePx = 16;
 
 interface Drag {
 	readonly x: number;
 	readonly y: number;
 	readonly moved: boolean;
-	/** The lane whose name was taken. */
+	/** The lane being dragged by its name. */
 	readonly lane: number | undefined;
 }
 
-interface Place {
+interface Point {
 	readonly x: number;
 	readonly y: number;
 }
 
-function placeOf(event: MouseEvent): Place {
+function pointerPosition(event: MouseEvent): Point {
 	const box = event.currentTarget.getBoundingClientRect();
 	const scale = textScale();
 	return { x: (event.clientX - box.x) / scale, y: (event.clientY - box.y) / scale };
@@ -35,16 +35,16 @@ function placeOf(event: MouseEvent): Place {
 export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current: HTMLCanvasElement | null }; readonly diagram: Diagram | null }): ReactElement {
 	const run = useRun();
 	const [hint, setHint] = useState("");
-	const [said, say] = useState("");
+	const [announcement, announce] = useState("");
 	const drag = useRef<Drag | null>(null);
 	const onPointerMove = (event: PointerEvent): void => {
 		if (diagram === null) return;
-		const at = placeOf(event);
+		const at = pointerPosition(event);
 		const from = drag.current;
 		if (from === null) {
-			const found = whatIsAt(at, diagram, run);
-			(event.currentTarget as HTMLElement).style.cursor = found.cursor;
-			setHint(found.hint);
+			const hover = hoverInfoAt(at, diagram, run);
+			(event.currentTarget as HTMLElement).style.cursor = hover.cursor;
+			setHint(hover.hint);
 			return;
 		}
 		const moved = from.moved || Math.abs(at.x - from.x) + Math.abs(at.y - from.y) > 3;
@@ -60,17 +60,17 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 	};
 	const onPointerUp = (): void => {
 		if (diagram === null || diagram.draggedLane === null) return;
-		say(laneWords(run, diagram.draggedLane));
+		announce(laneMovedText(run, diagram.draggedLane));
 		diagram.draggedLane = null;
 		diagram.touch();
 	};
 	const onClick = (event: MouseEvent): void => {
 		const moved = drag.current?.moved ?? false;
 		drag.current = null;
-		if (diagram !== null && !moved) clickAt(placeOf(event), diagram, run);
+		if (diagram !== null && !moved) clickAt(pointerPosition(event), diagram, run);
 	};
 	const onDoubleClick = (event: MouseEvent): void => {
-		const at = placeOf(event);
+		const at = pointerPosition(event);
 		const node = diagram?.lanes.at(at.y);
 		const spot = diagram?.spotAt(at.x, at.y);
 		if (at.x < namesPx && node !== undefined) run.arrangement.toggleLane(node);
@@ -78,7 +78,7 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 	};
 	return (
 		<div className="timeline-stage">
-			{/* biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: it takes keys as an application does */}
+			{/* biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: the canvas handles its own keyboard input */}
 			<canvas
 				ref={canvas}
 				className="timeline-canvas"
@@ -86,9 +86,9 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 				style={{ blockSize: "100%" }}
 				tabIndex={0}
 				role="application"
-				aria-label={`${says.label}. ${says.keys}`}
+				aria-label={`${labels.label}. ${labels.keys}`}
 				onPointerDown={(event) => {
-					const at = placeOf(event);
+					const at = pointerPosition(event);
 					drag.current = { ...at, moved: false, lane: at.x < namesPx ? diagram?.lanes.at(at.y) : undefined };
 					event.currentTarget.setPointerCapture(event.pointerId);
 				}}
@@ -97,18 +97,18 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 				onPointerCancel={onPointerUp}
 				onClick={onClick}
 				onDoubleClick={onDoubleClick}
-				onKeyDown={(event) => diagram !== null && onDiagramKey(event, diagram, run, say)}
+				onKeyDown={(event) => diagram !== null && onDiagramKey(event, diagram, run, announce)}
 			/>
-			<LanesBeyond diagram={diagram} />
+			<OffscreenLanes diagram={diagram} />
 			<p className="hidden-visually" role="status">
-				{said}
+				{announcement}
 			</p>
 		</div>
 	);
 }
 
-/** How many lanes are out of sight, and a way to them. */
-function LanesBeyond({ diagram }: { readonly diagram: Diagram | null }): ReactElement | null {
+/** Buttons that count the lanes scrolled out of view and page to them. */
+function OffscreenLanes({ diagram }: { readonly diagram: Diagram | null }): ReactElement | null {
 	if (diagram === null) return null;
 	const { above, below } = diagram.lanes.beyond;
 	return (
@@ -118,37 +118,37 @@ function LanesBeyond({ diagram }: { readonly diagram: Diagram | null }): ReactEl
 					type="button"
 					className="lanes-beyond above"
 					style={{ "--lanes-top": `${diagram.lanes.topPx}px` } as CSSProperties}
-					aria-label={says.lanesAbove(above)}
-					title={says.lanesAbove(above)}
+					aria-label={labels.lanesAbove(above)}
+					title={labels.lanesAbove(above)}
 					onClick={() => diagram.lanes.page(-1)}
 				>
-					<ChevronUp size={14} aria-hidden="true" /> {says.more(above)}
+					<ChevronUp size={14} aria-hidden="true" /> {labels.more(above)}
 				</button>
 			)}
 			{below > 0 && (
 				<button
 					type="button"
 					className="lanes-beyond below"
-					aria-label={says.lanesBelow(below)}
-					title={says.lanesBelow(below)}
+					aria-label={labels.lanesBelow(below)}
+					title={labels.lanesBelow(below)}
 					onClick={() => diagram.lanes.page(1)}
 				>
-					<ChevronDown size={14} aria-hidden="true" /> {says.more(below)}
+					<ChevronDown size={14} aria-hidden="true" /> {labels.more(below)}
 				</button>
 			)}
 		</>
 	);
 }
 
-function laneWords(run: RunController, node: number): string {
+function laneMovedText(run: RunController, node: number): string {
 	const { order, hidden } = run.state.lanes;
-	const shown = order.filter((lane) => !hidden.has(lane));
-	return says.laneMoved(run.plan.nodes[node]?.name ?? "", shown.indexOf(node) + 1, shown.length);
+	const visibleLanes = order.filter((lane) => !hidden.has(lane));
+	return labels.laneMoved(run.plan.nodes[node]?.name ?? "", visibleLanes.indexOf(node) + 1, visibleLanes.length);
 }
 
-function whatIsAt({ x, y }: Place, diagram: Diagram, run: RunController): { readonly cursor: string; readonly hint: string } {
+function hoverInfoAt({ x, y }: Point, diagram: Diagram, run: RunController): { readonly cursor: string; readonly hint: string } {
 	const { timeBase } = run.state;
-	if (y < axisPx) return { cursor: "ew-resize", hint: timeBase === "causal" || timeBase === "vector" ? says.rank[timeBase] : "" };
+	if (y < axisPx) return { cursor: "ew-resize", hint: timeBase === "causal" || timeBase === "vector" ? labels.rank[timeBase] : "" };
 	const lane = x < namesPx ? diagram.lanes.at(y) : undefined;
 	if (lane !== undefined) return { cursor: "grab", hint: run.plan.nodes[lane]?.name ?? "" };
 	const band = diagram.bandAt(x, y);
@@ -156,12 +156,12 @@ function whatIsAt({ x, y }: Place, diagram: Diagram, run: RunController): { read
 	return { cursor: diagram.spotAt(x, y) === undefined ? "grab" : "pointer", hint: "" };
 }
 
-function dragLane(lane: number, { y }: Place, diagram: Diagram, run: RunController, heightPx: number): void {
+function dragLane(lane: number, { y }: Point, diagram: Diagram, run: RunController, heightPx: number): void {
 	diagram.draggedLane = lane;
-	if (y > heightPx - edgePx) diagram.lanes.by(edgePx / 2);
-	else if (y < axisPx + edgePx) diagram.lanes.by(-edgePx / 2);
-	const over = diagram.lanes.at(y);
-	if (over !== undefined && over !== lane) run.arrangement.placeLane(lane, over);
+	if (y > heightPx - autoScrollEdgePx) diagram.lanes.by(autoScrollEdgePx / 2);
+	else if (y < axisPx + autoScrollEdgePx) diagram.lanes.by(-autoScrollEdgePx / 2);
+	const laneUnderPointer = diagram.lanes.at(y);
+	if (laneUnderPointer !== undefined && laneUnderPointer !== lane) run.arrangement.placeLane(lane, laneUnderPointer);
 	diagram.touch();
 }
 
@@ -170,7 +170,7 @@ function seekAt(x: number, diagram: Diagram, run: RunController): void {
 	if (atUs !== undefined) run.seek(atUs);
 }
 
-function clickAt({ x, y }: Place, diagram: Diagram, run: RunController): void {
+function clickAt({ x, y }: Point, diagram: Diagram, run: RunController): void {
 	if (y < axisPx && x > namesPx) {
 		seekAt(x, diagram, run);
 		return;
@@ -183,15 +183,15 @@ function clickAt({ x, y }: Place, diagram: Diagram, run: RunController): void {
 	else void run.select(spot === undefined ? null : { kind: "event", index: spot.index });
 }
 
-function onDiagramKey(event: KeyboardEvent, diagram: Diagram, run: RunController, say: (words: string) => void): void {
+function onDiagramKey(event: KeyboardEvent, diagram: Diagram, run: RunController, announce: (text: string) => void): void {
 	const { selection, detail } = run.state;
 	const stepPx = event.shiftKey ? 300 : 60;
 	switch (event.key) {
 		case "ArrowLeft":
 		case "ArrowRight": {
 			const direction = event.key === "ArrowRight" ? 1 : -1;
-			const along = diagram.model.inSight?.events.filter(({ node }) => node === detail?.event.node) ?? [];
-			const next = selection?.kind === "event" ? along[along.findIndex(({ index }) => index === selection.index) + direction] : undefined;
+			const laneEvents = diagram.model.inSight?.events.filter(({ node }) => node === detail?.event.node) ?? [];
+			const next = selection?.kind === "event" ? laneEvents[laneEvents.findIndex(({ index }) => index === selection.index) + direction] : undefined;
 			if (next !== undefined && !event.shiftKey) void run.select({ kind: "event", index: next.index });
 			else diagram.pan(direction * stepPx);
 			break;
@@ -205,7 +205,7 @@ function onDiagramKey(event: KeyboardEvent, diagram: Diagram, run: RunController
 			const lane = selection?.kind === "node" ? selection.node : detail?.event.node;
 			if (event.altKey && lane !== undefined) {
 				run.arrangement.moveLane(lane, event.key === "ArrowUp" ? -1 : 1);
-				say(laneWords(run, lane));
+				announce(laneMovedText(run, lane));
 				break;
 			}
 			const first = diagram.spots.find(({ x }) => x > diagram.scale.widthPx / 2);

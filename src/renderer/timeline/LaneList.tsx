@@ -1,11 +1,11 @@
-/** Which lanes are shown, and in which order: a list that stays open while it is worked on. By mouse and by keyboard. */
+/** Popover for hiding and reordering lanes by mouse or keyboard. Stays open between changes. */
 import * as Dialog from "@radix-ui/react-dialog";
 import { ChevronDown, ChevronUp, Rows3 } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import { useRun, useRunState } from "../parts/context.ts";
 import { strings } from "../strings.ts";
 
-const says = strings.timeline;
+const labels = strings.timeline;
 
 export function LaneList(): ReactElement {
 	const [isOpen, setOpen] = useState(false);
@@ -14,10 +14,10 @@ export function LaneList(): ReactElement {
 		<Dialog.Root modal={false} open={isOpen} onOpenChange={setOpen}>
 			<div className="lane-list-place">
 				<Dialog.Trigger className="button quiet lane-list-button">
-					<Rows3 size={16} aria-hidden="true" /> {hidden > 0 ? says.hidden(hidden) : says.lanes}
+					<Rows3 size={16} aria-hidden="true" /> {hidden > 0 ? labels.hidden(hidden) : labels.lanes}
 				</Dialog.Trigger>
 				<Dialog.Content className="menu lane-list" aria-describedby={undefined}>
-					<Dialog.Title className="menu-label label">{says.lanesTitle}</Dialog.Title>
+					<Dialog.Title className="menu-label label">{labels.lanesTitle}</Dialog.Title>
 					<Lanes />
 				</Dialog.Content>
 			</div>
@@ -30,21 +30,21 @@ function Lanes(): ReactElement {
 	const { order, hidden } = useRunState((state) => state.lanes);
 	const names = useMemo(() => run.plan.nodes.map(({ name }) => name), [run]);
 	const list = useRef<HTMLUListElement>(null);
-	/** The button that moved a lane: the row is put elsewhere, and the focus goes with it. */
-	const moved = useRef("");
+	/** The move button that was pressed, to refocus after its row is reordered. */
+	const pressedButton = useRef("");
 	useEffect(() => {
-		if (order.length > 0 && moved.current !== "") list.current?.querySelector<HTMLElement>(`[data-move="${moved.current}"]`)?.focus();
-		moved.current = "";
+		if (order.length > 0 && pressedButton.current !== "") list.current?.querySelector<HTMLElement>(`[data-move="${pressedButton.current}"]`)?.focus();
+		pressedButton.current = "";
 	}, [order]);
 	const move = (lane: number, direction: 1 | -1): void => {
-		moved.current = `${lane} ${direction}`;
+		pressedButton.current = `${lane} ${direction}`;
 		run.arrangement.moveLane(lane, direction);
 	};
-	const shown = order.filter((lane) => !hidden.has(lane));
-	const mover = (lane: number, direction: 1 | -1): ReactElement => {
+	const visibleLanes = order.filter((lane) => !hidden.has(lane));
+	const moveButton = (lane: number, direction: 1 | -1): ReactElement => {
 		const name = names[lane] ?? "";
-		const label = direction < 0 ? says.laneUp(name) : says.laneDown(name);
-		const isLast = hidden.has(lane) || (direction < 0 ? shown[0] : shown.at(-1)) === lane;
+		const label = direction < 0 ? labels.laneUp(name) : labels.laneDown(name);
+		const isDisabled = hidden.has(lane) || (direction < 0 ? visibleLanes[0] : visibleLanes.at(-1)) === lane;
 		return (
 			<button
 				type="button"
@@ -52,8 +52,8 @@ function Lanes(): ReactElement {
 				data-move={`${lane} ${direction}`}
 				aria-label={label}
 				title={label}
-				aria-disabled={isLast}
-				onClick={() => !isLast && move(lane, direction)}
+				aria-disabled={isDisabled}
+				onClick={() => !isDisabled && move(lane, direction)}
 			>
 				{direction < 0 ? <ChevronUp size={16} aria-hidden="true" /> : <ChevronDown size={16} aria-hidden="true" />}
 			</button>
@@ -67,15 +67,15 @@ function Lanes(): ReactElement {
 						<label>
 							<input type="checkbox" checked={!hidden.has(lane)} onChange={() => run.arrangement.toggleLane(lane)} /> {names[lane]}
 						</label>
-						{mover(lane, -1)}
-						{mover(lane, 1)}
+						{moveButton(lane, -1)}
+						{moveButton(lane, 1)}
 					</li>
 				))}
 			</ul>
 			<div className="lane-list-foot">
-				<span className="soft">{says.lanesHint}</span>
+				<span className="soft">{labels.lanesHint}</span>
 				<button type="button" className="button quiet" aria-disabled={hidden.size === 0} onClick={() => run.arrangement.showAllLanes()}>
-					{says.showAll}
+					{labels.showAll}
 				</button>
 			</div>
 		</>

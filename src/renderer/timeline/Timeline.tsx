@@ -1,6 +1,6 @@
 /**
- * The timeline: a space-time diagram in a canvas, with zoom, pan, four kinds of time, lanes that can be
- * hidden and moved, and a keyboard that does all of it.
+ * The timeline view: a space-time diagram on a canvas with zoom, pan, four time bases, and lanes that can be hidden and reordered.
+ * Fully keyboard-operable.
  */
 import { Maximize, ZoomIn, ZoomOut } from "lucide-react";
 import { type ReactElement, useEffect, useRef, useState } from "react";
@@ -18,8 +18,8 @@ import { LaneList } from "./LaneList.tsx";
 import { TimelineLegend } from "./TimelineLegend.tsx";
 import type { InSight, OrderPart } from "./timeline-model.ts";
 
-const says = strings.timeline;
-const bandsToldMax = 60;
+const labels = strings.timeline;
+const listedBandsMax = 60;
 
 export function Timeline(): ReactElement {
 	const run = useRun();
@@ -35,24 +35,24 @@ export function Timeline(): ReactElement {
 	useEffect(() => {
 		const element = canvas.current;
 		if (element === null) return;
-		const made = new Diagram(run, element);
-		made.onChange = () => setVersion((version) => version + 1);
-		const unsubscribe = run.store.subscribe(made.touch);
-		const resized = new ResizeObserver(() => made.resize());
-		resized.observe(element);
+		const created = new Diagram(run, element);
+		created.onChange = () => setVersion((version) => version + 1);
+		const unsubscribe = run.store.subscribe(created.touch);
+		const resizeObserver = new ResizeObserver(() => created.resize());
+		resizeObserver.observe(element);
 		const onWheel = (event: WheelEvent): void => {
 			event.preventDefault();
 			const box = element.getBoundingClientRect();
-			if (event.clientX - box.x < namesPx) made.lanes.by(event.deltaY);
-			else if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) made.pan(event.deltaX + event.deltaY);
-			else made.zoom(Math.exp(-event.deltaY / 300), event.clientX - box.x - namesPx);
+			if (event.clientX - box.x < namesPx) created.lanes.by(event.deltaY);
+			else if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) created.pan(event.deltaX + event.deltaY);
+			else created.zoom(Math.exp(-event.deltaY / 300), event.clientX - box.x - namesPx);
 		};
 		element.addEventListener("wheel", onWheel, { passive: false });
-		setDiagram(made);
+		setDiagram(created);
 		return () => {
-			made.end();
+			created.end();
 			unsubscribe();
-			resized.disconnect();
+			resizeObserver.disconnect();
 			element.removeEventListener("wheel", onWheel);
 		};
 	}, [run]);
@@ -62,69 +62,69 @@ export function Timeline(): ReactElement {
 		diagram?.touch();
 	}, [diagram, timeBase, lanes, theme]);
 
-	// The last events of a run that has just stopped are in its file a little later; on a slow disk, much later.
+	// Refetch on commit: a paused run's last events reach the file later, much later on a slow disk.
 	useEffect(() => {
 		if (committed >= 0) diagram?.ask();
 	}, [diagram, committed]);
 
 	const zoom = (factor: number): void => diagram?.zoomHere(factor);
-	const sight = diagram?.model.inSight;
+	const visible = diagram?.model.inSight;
 	return (
 		<section className="timeline-box" aria-label={strings.stage.names.timeline}>
 			<div className="timeline-bar">
-				<select className="select time-base" aria-label={says.base} value={timeBase} onChange={(event) => run.setTimeBase(event.target.value as TimeBase)}>
+				<select className="select time-base" aria-label={labels.base} value={timeBase} onChange={(event) => run.setTimeBase(event.target.value as TimeBase)}>
 					{timeBases.map((base) => (
 						<option key={base} value={base}>
-							{says.bases[base]}
+							{labels.bases[base]}
 						</option>
 					))}
 				</select>
 				<span className="soft number" role="status">
-					{sight && countWords(sight, diagram.part, playing)}
+					{visible && eventCountText(visible, diagram.part, playing)}
 				</span>
-				{sight && sight.bandsOmitted > 0 && (
-					<span className="chip warning" title={says.bandsOmittedHint}>
-						{says.bandsOmitted(sight.bandsOmitted)}
+				{visible && visible.bandsOmitted > 0 && (
+					<span className="chip warning" title={labels.bandsOmittedHint}>
+						{labels.bandsOmitted(visible.bandsOmitted)}
 					</span>
 				)}
 				<span style={{ marginInlineStart: "auto" }} />
 				<LaneList />
-				<button type="button" className="button icon quiet" aria-label={says.zoomOut} title={says.zoomOut} onClick={() => zoom(0.5)}>
+				<button type="button" className="button icon quiet" aria-label={labels.zoomOut} title={labels.zoomOut} onClick={() => zoom(0.5)}>
 					<ZoomOut size={17} aria-hidden="true" />
 				</button>
-				<button type="button" className="button icon quiet" aria-label={says.zoomIn} title={says.zoomIn} onClick={() => zoom(2)}>
+				<button type="button" className="button icon quiet" aria-label={labels.zoomIn} title={labels.zoomIn} onClick={() => zoom(2)}>
 					<ZoomIn size={17} aria-hidden="true" />
 				</button>
-				<button type="button" className="button icon quiet" aria-label={says.fit} title={says.fit} onClick={() => diagram?.showAll()}>
+				<button type="button" className="button icon quiet" aria-label={labels.fit} title={labels.fit} onClick={() => diagram?.showAll()}>
 					<Maximize size={17} aria-hidden="true" />
 				</button>
 			</div>
 			<DiagramCanvas canvas={canvas} diagram={diagram} />
 			<p className="hidden-visually">{diagram?.cutWords}</p>
-			<FaultsInSight bands={sight?.bands ?? []} omitted={sight?.bandsOmitted ?? 0} />
-			<TimelineLegend hasCopies={sight?.arrows.some(isCopy) ?? false} />
+			<FaultList bands={visible?.bands ?? []} omitted={visible?.bandsOmitted ?? 0} />
+			<TimelineLegend hasCopies={visible?.arrows.some(isCopy) ?? false} />
 		</section>
 	);
 }
 
-/** How much of what is in sight is drawn, and how. */
-function countWords({ level, eventCount }: InSight, part: OrderPart | null, playing: boolean): string {
-	if (part !== null) return says.part({ side: part.side, count: part.eventCount, total: Math.max(part.eventCount, eventCount), isPlaying: playing });
-	return level === "density" ? says.density(eventCount) : says.exact(eventCount);
+/** Status text: how many events are in range and how they are drawn. */
+function eventCountText({ level, eventCount }: InSight, part: OrderPart | null, playing: boolean): string {
+	if (part !== null) return labels.part({ side: part.side, count: part.eventCount, total: Math.max(part.eventCount, eventCount), isPlaying: playing });
+	return level === "density" ? labels.density(eventCount) : labels.exact(eventCount);
 }
 
-/** What the bands say, for those who do not see them. */
-function FaultsInSight({ bands, omitted }: { readonly bands: readonly Band[]; readonly omitted: number }): ReactElement | null {
+/** The fault bands as text for screen readers. */
+function FaultList({ bands, omitted }: { readonly bands: readonly Band[]; readonly omitted: number }): ReactElement | null {
 	const run = useRun();
 	const headUs = useRunState((state) => state.listed?.view.virtualUs ?? state.run.virtualUs);
 	if (bands.length === 0) return null;
-	const more = omitted + Math.max(0, bands.length - bandsToldMax);
+	const more = omitted + Math.max(0, bands.length - listedBandsMax);
 	return (
-		<ul className="hidden-visually" aria-label={says.faultsInSight}>
-			{bands.slice(0, bandsToldMax).map((band) => (
+		<ul className="hidden-visually" aria-label={labels.faultsInSight}>
+			{bands.slice(0, listedBandsMax).map((band) => (
 				<li key={`${band.index} ${band.kind} ${band.direction}`}>{bandSentence(band, run.plan, headUs)}</li>
 			))}
-			{more > 0 && <li>{says.moreFaults(more)}</li>}
+			{more > 0 && <li>{labels.moreFaults(more)}</li>}
 		</ul>
 	);
 }

@@ -1,7 +1,4 @@
-/**
- * The diagram's scale and its drawing loop: how much of the run is in sight, what is asked for it, and when it
- * is painted again. Knows the run and a canvas, and no React.
- */
+/** Viewport and paint loop of the timeline: zoom, pan, following the time cursor, data requests and hit testing. No React. */
 import type { PagedEvent } from "../../shared/contract/event-page.ts";
 import type { Band } from "../../shared/drawing/bands.ts";
 import { clampScale, panBy, reveal, type TimeBounds, type TimeScale, usAt, xOf, zoomAt } from "../../shared/drawing/time-scale.ts";
@@ -24,20 +21,21 @@ import { FoundEvents } from "./found-events.ts";
 import { type LaneRoom, LaneScroll } from "./lane-scroll.ts";
 import { type OrderPart, TimelineModel } from "./timeline-model.ts";
 
-const firstSpanUs = 600_000;
+const initialSpanUs = 600_000;
 /**
- * While time goes on. The file of a run is half a second behind it, and answers about a recording come later than its
- * instants: so much is in sight that this is the smaller part.
+ * Visible span during play, in wall-clock time. The session file lags half a second behind the run and responses add latency; this
+ * span keeps the unloaded part small.
  */
-const shownMs = 4_000;
-const followRatio = 0.78;
-const reachPx = 12;
+const playSpanMs = 4_000;
+const cursorRatio = 0.78;
+const hitRadiusPx = 12;
+/** Auto zoom: from this many visible events, zoom in to about `autoZoomTargetEvents`; below `sparseEvents`, zoom out. */
 const crowdedEvents = 700;
-const clearEvents = 260;
-const quietEvents = 12;
-const stepBackRatio = 4;
+const autoZoomTargetEvents = 260;
+const sparseEvents = 12;
+const zoomOutFactor = 4;
 const spreadRatioMax = 40;
-/** More faults of the network at once are shown as how many. */
+/** Further concurrent network faults are only counted. */
 const stripRowsMax = 3;
 const noEvents: readonly PagedEvent[] = [];
 
@@ -45,31 +43,31 @@ export class Diagram implements Drawing {
 	scale: TimeScale;
 	spots: readonly Spot[] = [];
 	readonly lanes: LaneScroll;
-	/** The lane that a hand is moving. */
+	/** The lane being dragged. */
 	draggedLane: number | null = null;
 	readonly #run: RunController;
 	readonly #canvas: HTMLCanvasElement;
 	readonly model: TimelineModel;
-	readonly #withdraw: () => void;
-	readonly #leave: () => void;
+	readonly #unregisterViewport: () => void;
+	readonly #leaveFrameLoop: () => void;
 	#isDirty = true;
-	/** A hand is moving it. */
-	#isHeld = false;
+	/** The user changed the viewport, so paint in the next frame. */
+	#isUserDriven = false;
 	#size = { width: 0, height: 0, scale: 1 };
-	/** Until somebody zooms, the diagram chooses how much to show. */
+	/** The diagram chooses the zoom until the user zooms. */
 	isOwnChoice = true;
 	#last = { shownUs: -1, headUs: -1, isPlaying: false };
-	/** At the instant that is shown it has chosen what to show already, too much being in sight. */
-	#hasComeCloser = false;
-	#hasReadings = false;
-	/** By order, where a hand has moved the part that is drawn of too many events; null: it is at the instant. */
+	/** Auto zoom has zoomed in at this cursor time, so it must not zoom out again. */
+	#hasZoomedIn = false;
+	#hasLocalClocks = false;
+	/** On a logical time axis with too many events: the time that the user panned to. Null to follow the cursor. */
 	#aroundUs: number | null = null;
 	#partScale: { readonly part: OrderPart; readonly scale: TimeScale } | null = null;
-	readonly #found: FoundEvents;
+	readonly #searchMatches: FoundEvents;
 	#strip: BandStrip = emptyStrip;
-	#stripOf: { readonly bands: readonly Band[] | undefined; readonly ordered: boolean } | undefined;
-	#places: { readonly events: unknown; readonly scale: unknown; readonly timeBase: TimeBase; readonly places: TimelineLayout } | null = null;
-	/** Where the instant lies on each lane, in words; empty where the clock of the run says it. */
+	#stripInputs: { readonly bands: readonly Band[] | undefined; readonly ordered: boolean } | undefined;
+	#layoutCache: { readonly events: unknown; readonly scale: unknown; readonly timeBase: TimeBase; readonly places: TimelineLayout } | null = null;
+	/** Screen reader text for the cursor's position on each lane; empty if the run's clock already gives it. */
 	cutWords = "";
 	onChange: () => void = () => {};
 
@@ -80,89 +78,89 @@ export class Diagram implements Drawing {
 		const widthPx = Math.max(50, this.#size.width - namesPx);
 		const atUs = shownUs(run.state);
 		this.scale = clampScale(
-			{ fromUs: atUs - firstSpanUs * followRatio, toUs: atUs + firstSpanUs * (1 - followRatio), widthPx },
+			{ fromUs: atUs - initialSpanUs * cursorRatio, toUs: atUs + initialSpanUs * (1 - cursorRatio), widthPx },
 			{ startUs: 0, endUs: run.state.run.virtualUs },
 		);
 		this.model = new TimelineModel(run.client, run.id, run.plan, () => {
 			this.#isDirty = true;
-			this.#choose();
-			this.#revealReadings();
+			this.#autoZoom();
+			this.#revealLocalCursors();
 			this.onChange();
 		});
-		this.#found = new FoundEvents(run.plan);
-		const room = (): LaneRoom => ({ heightPx: this.#size.height, topPx: axisPx + stripHeightPx(this.strip) });
-		this.lanes = new LaneScroll(run, room, () => {
+		this.#searchMatches = new FoundEvents(run.plan);
+		const viewport = (): LaneRoom => ({ heightPx: this.#size.height, topPx: axisPx + stripHeightPx(this.strip) });
+		this.lanes = new LaneScroll(run, viewport, () => {
 			this.#isDirty = true;
-			this.#isHeld = true;
+			this.#isUserDriven = true;
 			this.onChange();
 		});
-		this.#leave = frameTurns.join(this);
-		this.#withdraw = shownTimeline.offer(run.id, () => ({ scale: this.scale, inSight: this.model.inSight }));
+		this.#leaveFrameLoop = frameTurns.join(this);
+		this.#unregisterViewport = shownTimeline.offer(run.id, () => ({ scale: this.scale, inSight: this.model.inSight }));
 		this.ask();
 	}
 
 	end(): void {
-		this.#leave();
+		this.#leaveFrameLoop();
 		this.model.end();
-		this.#withdraw();
+		this.#unregisterViewport();
 	}
 
-	/** A busy run shows as much as can be told apart, a quiet one as much as has anything in it. */
-	#choose(): void {
+	/** Zooms in on a crowded range and out of a sparse one. */
+	#autoZoom(): void {
 		const { scale, bounds } = this;
 		const eventCount = this.model.inSight?.eventCount ?? 0;
 		if (!this.isOwnChoice || this.#last.isPlaying) return;
-		// There is no more of it than what has happened, however long it may go on.
-		const isWhole = scale.fromUs <= bounds.startUs && scale.toUs >= this.#onAxis({ startUs: 0, endUs: this.#run.state.run.virtualUs }).endUs;
-		const isQuiet = eventCount < quietEvents && !this.#hasComeCloser && !isWhole;
-		if (!isQuiet && eventCount < crowdedEvents) return;
-		this.#hasComeCloser ||= !isQuiet;
+		// The whole recorded range is visible, so zooming out would add nothing.
+		const showsEverything = scale.fromUs <= bounds.startUs && scale.toUs >= this.#axisBounds({ startUs: 0, endUs: this.#run.state.run.virtualUs }).endUs;
+		const isSparse = eventCount < sparseEvents && !this.#hasZoomedIn && !showsEverything;
+		if (!isSparse && eventCount < crowdedEvents) return;
+		this.#hasZoomedIn ||= !isSparse;
 		const anchorPx = Math.min(scale.widthPx, Math.max(0, xOf(scale, this.#axisUs(shownUs(this.#run.state)))));
-		this.setScale(zoomAt(scale, { factor: isQuiet ? 1 / stepBackRatio : eventCount / clearEvents, anchorPx }, bounds));
+		this.setScale(zoomAt(scale, { factor: isSparse ? 1 / zoomOutFactor : eventCount / autoZoomTargetEvents, anchorPx }, bounds));
 	}
 
-	/** The instant that is looked at stays where it is, while it is in sight. */
+	/** Zooms around the time cursor if it is visible, otherwise around the centre. */
 	zoomHere(factor: number): void {
 		const { part } = this;
 		if (part !== null && factor > 1) {
-			this.#closer(part, factor, this.#aroundUs ?? shownUs(this.#run.state));
+			this.#zoomIntoPart(part, factor, this.#aroundUs ?? shownUs(this.#run.state));
 			return;
 		}
 		const x = xOf(this.scale, this.#axisUs(shownUs(this.#run.state)));
 		this.zoom(factor, x >= 0 && x <= this.scale.widthPx ? x : this.scale.widthPx / 2);
 	}
 
-	/** By own clocks, once: the instant is seen at each of them, unless they are so far apart that nothing else would be. */
-	#revealReadings(): void {
-		const clocks = this.#ownClocks;
-		const isNew = clocks !== null && !this.#hasReadings;
-		this.#hasReadings = clocks !== null;
+	/** On switching to node clocks, widens the range once to show the cursor on every lane, unless the skew is too large. */
+	#revealLocalCursors(): void {
+		const clocks = this.#localClocks;
+		const isNew = clocks !== null && !this.#hasLocalClocks;
+		this.#hasLocalClocks = clocks !== null;
 		if (!isNew || !this.isOwnChoice || this.#last.isPlaying) return;
 		const { fromUs, toUs } = clocks.spreadUs(shownUs(this.#run.state));
-		const nowUs = this.scale.toUs - this.scale.fromUs;
-		if ((fromUs >= this.scale.fromUs && toUs <= this.scale.toUs) || toUs - fromUs > nowUs * spreadRatioMax) return;
-		const spanUs = Math.max(nowUs, (toUs - fromUs) * 1.4);
+		const currentSpanUs = this.scale.toUs - this.scale.fromUs;
+		if ((fromUs >= this.scale.fromUs && toUs <= this.scale.toUs) || toUs - fromUs > currentSpanUs * spreadRatioMax) return;
+		const spanUs = Math.max(currentSpanUs, (toUs - fromUs) * 1.4);
 		this.setScale({ ...this.scale, fromUs: (fromUs + toUs - spanUs) / 2, toUs: (fromUs + toUs + spanUs) / 2 });
 	}
 
-	/** By hand: from now on the zoom is left alone. */
+	/** Manual zoom, which turns auto zoom off. */
 	zoom(factor: number, anchorPx: number): void {
 		const { part } = this;
 		if (part !== null && factor > 1) {
-			this.#closer(part, factor, this.instantAt(anchorPx + namesPx) ?? part.lastUs);
+			this.#zoomIntoPart(part, factor, this.instantAt(anchorPx + namesPx) ?? part.lastUs);
 			return;
 		}
 		this.isOwnChoice = false;
 		this.moveTo(zoomAt(this.scale, { factor, anchorPx }, this.bounds));
 	}
 
-	/** Of a part of what is in sight: all else goes out of sight, and then some of it. */
-	#closer(part: OrderPart, factor: number, atUs: number): void {
+	/** Zooms into the drawn subset of events, rather than into the whole visible range. */
+	#zoomIntoPart(part: OrderPart, factor: number, atUs: number): void {
 		this.isOwnChoice = false;
 		this.moveTo({ ...this.scale, ...closerStretch(part, { atUs, factor }) });
 	}
 
-	/** By hand, along the axis. A part of too many events goes by what is drawn of them. */
+	/** Manual pan. If only a subset of the events is drawn, moves that subset. */
 	pan(deltaPx: number): void {
 		const { part, bounds } = this;
 		const events = this.#drawnEvents;
@@ -177,52 +175,52 @@ export class Diagram implements Drawing {
 		this.moveTo(reveal(this.scale, this.#aroundUs, bounds));
 	}
 
-	/** Where places are by order and not all that is in sight is drawn. */
+	/** The drawn subset on a logical time axis with too many events; otherwise null. */
 	get part(): OrderPart | null {
 		return isByOrder(this.#run.state.timeBase) ? (this.model.inSight?.part ?? null) : null;
 	}
 
-	/** By hand, too: it is painted in the very next frame. */
+	/** Sets the scale in response to user input and paints in the next frame. */
 	moveTo(scale: TimeScale): void {
-		this.#isHeld = true;
+		this.#isUserDriven = true;
 		this.setScale(scale);
 	}
 
 	get bounds(): TimeBounds {
 		const { virtualUs, untilUs } = this.#run.state.run;
-		return this.#onAxis({ startUs: 0, endUs: Math.max(virtualUs, untilUs) });
+		return this.#axisBounds({ startUs: 0, endUs: Math.max(virtualUs, untilUs) });
 	}
 
-	/** Everything that has happened. */
+	/** Fits the whole recorded range. */
 	showAll(): void {
 		this.isOwnChoice = false;
 		this.#aroundUs = null;
-		const { startUs, endUs } = this.#onAxis({ startUs: 0, endUs: this.#run.state.run.virtualUs });
+		const { startUs, endUs } = this.#axisBounds({ startUs: 0, endUs: this.#run.state.run.virtualUs });
 		this.moveTo({ ...this.scale, fromUs: startUs, toUs: endUs + (endUs - startUs) * 0.02 });
 	}
 
-	/** Clocks that are behind show what lies before the run, and those that are ahead what lies after it. */
-	#onAxis(bounds: TimeBounds): TimeBounds {
-		return this.#ownClocks?.boundsOf(bounds) ?? bounds;
+	/** On the node clock axis, extends the bounds by the clocks' skew. */
+	#axisBounds(bounds: TimeBounds): TimeBounds {
+		return this.#localClocks?.boundsOf(bounds) ?? bounds;
 	}
 
-	get #ownClocks(): LocalClocks | null {
+	get #localClocks(): LocalClocks | null {
 		return this.#run.state.timeBase === "local" ? this.model.clocks : null;
 	}
 
-	/** Where on the axis an instant is, when it has to be at one place. */
+	/** Maps a simulation time to a single axis position; with node clocks, the middle of their readings. */
 	#axisUs(atUs: number): number {
-		return this.#ownClocks?.middleUs(atUs) ?? atUs;
+		return this.#localClocks?.middleUs(atUs) ?? atUs;
 	}
 
-	/** The instant at a place of the axis. By order places mean none: there it is that of the latest event that is drawn at it. */
+	/** Simulation time at `x`. On a logical time axis, the time of the latest event drawn there. */
 	instantAt(x: number): number | undefined {
 		if (isByOrder(this.#run.state.timeBase)) {
-			const latest = this.spots.reduce((most, spot) => (Math.abs(spot.x - x) <= reachPx ? Math.max(most, spot.index) : most), -1);
+			const latest = this.spots.reduce((maxIndex, spot) => (Math.abs(spot.x - x) <= hitRadiusPx ? Math.max(maxIndex, spot.index) : maxIndex), -1);
 			return this.model.inSight?.events.find(({ index }) => index === latest)?.atUs;
 		}
 		const us = usAt(this.scale, x - namesPx);
-		return this.#ownClocks?.instantUs(us) ?? us;
+		return this.#localClocks?.instantUs(us) ?? us;
 	}
 
 	touch = (): void => {
@@ -248,7 +246,7 @@ export class Diagram implements Drawing {
 		this.model.want({ scale: this.scale, nodes, timeBase, headUs: run.virtualUs, aroundUs, isPlaying: isPlaying(state) });
 	}
 
-	/** While time goes on, the instant stays at its place and the diagram moves under it. */
+	/** During play, the cursor keeps its position and the diagram scrolls under it. */
 	move(): boolean {
 		const before = this.#last;
 		this.#follow();
@@ -256,7 +254,7 @@ export class Diagram implements Drawing {
 	}
 
 	due(): "now" | "soon" | false {
-		return this.#isDirty ? (this.#isHeld ? "now" : "soon") : false;
+		return this.#isDirty ? (this.#isUserDriven ? "now" : "soon") : false;
 	}
 
 	#follow(): void {
@@ -266,46 +264,46 @@ export class Diagram implements Drawing {
 		const playing = isPlaying(state);
 		if (atUs === this.#last.shownUs && headUs === this.#last.headUs && playing === this.#last.isPlaying) return;
 		const spanUs = this.#spanUs(playing);
-		this.#hasComeCloser = false;
+		this.#hasZoomedIn = false;
 		this.#aroundUs = null;
 		this.#last = { shownUs: atUs, headUs, isPlaying: playing };
 		const axisUs = this.#axisUs(atUs);
 		const next =
 			playing || spanUs !== this.scale.toUs - this.scale.fromUs
-				? { ...this.scale, fromUs: axisUs - spanUs * followRatio, toUs: axisUs + spanUs * (1 - followRatio) }
+				? { ...this.scale, fromUs: axisUs - spanUs * cursorRatio, toUs: axisUs + spanUs * (1 - cursorRatio) }
 				: reveal(this.scale, axisUs, this.bounds);
 		this.setScale(next);
 	}
 
-	/** How much there is to be in sight from now on: as much as there is, unless time begins or ends to go on. */
+	/** The span to show next. With auto zoom, it follows the speed during play and shrinks again on pause. */
 	#spanUs(playing: boolean): number {
-		const nowUs = this.scale.toUs - this.scale.fromUs;
-		if (!this.isOwnChoice || (!playing && !this.#last.isPlaying)) return nowUs;
-		if (!playing) return Math.min(nowUs, firstSpanUs);
+		const currentSpanUs = this.scale.toUs - this.scale.fromUs;
+		if (!this.isOwnChoice || (!playing && !this.#last.isPlaying)) return currentSpanUs;
+		if (!playing) return Math.min(currentSpanUs, initialSpanUs);
 		const { speed, paceRatio } = this.#run.state;
-		// At full speed the pace changes all the time: it is followed in steps.
+		// At full speed the pace fluctuates, so round it to a power of two.
 		const ratio = speed === "max" ? 2 ** Math.round(Math.log2(Math.max(1, paceRatio))) : speed;
-		return ratio * shownMs * 1_000;
+		return ratio * playSpanMs * 1_000;
 	}
 
-	/** Faults of the network have rows of their own above the lanes; by order they have no place, and that is said. */
+	/** Rows of network faults above the lanes. A logical time axis cannot position them and shows a note instead. */
 	get strip(): BandStrip {
 		const bands = this.model.inSight?.bands;
 		const ordered = isByOrder(this.#run.state.timeBase);
-		if (bands === this.#stripOf?.bands && ordered === this.#stripOf?.ordered) return this.#strip;
-		this.#stripOf = { bands, ordered };
+		if (bands === this.#stripInputs?.bands && ordered === this.#stripInputs?.ordered) return this.#strip;
+		this.#stripInputs = { bands, ordered };
 		this.#strip = bands === undefined ? emptyStrip : ordered ? stripByOrder(bands) : stripOf(bands, stripRowsMax);
 		return this.#strip;
 	}
 
-	/** The fault of the network whose bar is at a place. */
+	/** The network fault whose bar is at this point. */
 	bandAt(x: number, y: number): Band | undefined {
 		const row = Math.floor((y - axisPx - 2) / stripRowPx);
 		if (y < axisPx + 2 || x < namesPx) return undefined;
 		const atUs = usAt(this.scale, x - namesPx);
 		const slackUs = (this.scale.toUs - this.scale.fromUs) * (3 / this.scale.widthPx);
-		for (const [band, itsRow] of this.strip.rows)
-			if (itsRow === row && atUs >= band.fromUs - slackUs && atUs <= (band.toUs ?? Number.POSITIVE_INFINITY) + slackUs) return band;
+		for (const [band, bandRow] of this.strip.rows)
+			if (bandRow === row && atUs >= band.fromUs - slackUs && atUs <= (band.toUs ?? Number.POSITIVE_INFINITY) + slackUs) return band;
 		return undefined;
 	}
 
@@ -314,17 +312,17 @@ export class Diagram implements Drawing {
 		if (context === null) return;
 		this.lanes.revealSelected();
 		this.lanes.by(0);
-		[this.#isDirty, this.#isHeld] = [false, false];
+		[this.#isDirty, this.#isUserDriven] = [false, false];
 		const scene = this.#scene();
-		const places = this.#placesOf(scene);
-		this.spots = drawTimeline(new CanvasSurface(context, widthOf), scene, places);
-		const cut = isPlaying(this.#run.state) ? "" : cutSentence(scene, places);
+		const layout = this.#layoutOf(scene);
+		this.spots = drawTimeline(new CanvasSurface(context, widthOf), scene, layout);
+		const cut = isPlaying(this.#run.state) ? "" : cutSentence(scene, layout);
 		if (cut === this.cutWords) return;
 		this.cutWords = cut;
 		this.onChange();
 	}
 
-	/** A part that is drawn takes the place of what is in sight; the same object while it is the same. */
+	/** The scale of the drawn subset, if there is one. Memoised, so that its identity is stable. */
 	get #drawnScale(): TimeScale {
 		const { part, scale } = this;
 		if (part === null) return scale;
@@ -333,7 +331,7 @@ export class Diagram implements Drawing {
 		return this.#partScale.scale;
 	}
 
-	/** Too many of them come of a question that was put when places were by a clock: the next answer has a part of them. */
+	/** Empty while the data is left over from a clock axis and too large to order; the next response has a subset. */
 	get #drawnEvents(): readonly PagedEvent[] {
 		const events = this.model.inSight?.events ?? noEvents;
 		return this.part === null && isByOrder(this.#run.state.timeBase) && events.length > 2 * orderedEventsMax ? noEvents : events;
@@ -361,7 +359,7 @@ export class Diagram implements Drawing {
 			selected: state.selection?.kind === "event" ? state.selection.index : null,
 			selectedNode: this.draggedLane ?? (state.selection?.kind === "node" ? state.selection.node : null),
 			cone: state.causality,
-			matched: this.#found.among(inSight?.events, state.search),
+			matched: this.#searchMatches.among(inSight?.events, state.search),
 			divergence: state.divergence,
 			topPx: 0,
 			widthPx: this.#size.width,
@@ -369,18 +367,18 @@ export class Diagram implements Drawing {
 		};
 	}
 
-	/** Found anew only when something in sight is another: orders of many events are dear. */
-	#placesOf(scene: TimelineScene): TimelineLayout {
+	/** Memoised, because ordering many events is expensive. */
+	#layoutOf(scene: TimelineScene): TimelineLayout {
 		const { events, scale, timeBase } = scene;
-		const known = this.#places;
-		if (known?.events === events && known.scale === scale && known.timeBase === timeBase) return known.places;
-		this.#places = { events, scale, timeBase, places: new TimelineLayout(scene) };
-		return this.#places.places;
+		const cached = this.#layoutCache;
+		if (cached?.events === events && cached.scale === scale && cached.timeBase === timeBase) return cached.places;
+		this.#layoutCache = { events, scale, timeBase, places: new TimelineLayout(scene) };
+		return this.#layoutCache.places;
 	}
 
 	spotAt(x: number, y: number): Spot | undefined {
 		let best: Spot | undefined;
-		let bestPx = reachPx;
+		let bestPx = hitRadiusPx;
 		for (const spot of this.spots) {
 			const px = Math.hypot(spot.x - x, spot.y - y);
 			if (px < bestPx) [best, bestPx] = [spot, px];

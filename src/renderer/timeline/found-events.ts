@@ -1,4 +1,4 @@
-/** Which events in sight a search finds; found anew only when they or the search are others. Knows no canvas. */
+/** Memoises which of the visible events match the search. */
 import type { PagedEvent } from "../../shared/contract/event-page.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
@@ -13,15 +13,15 @@ export class FoundEvents {
 		this.#plan = plan;
 	}
 
-	/** By index; null where nothing is searched. */
+	/** Indexes of the matching events; null without a valid search. */
 	among(events: readonly PagedEvent[] | undefined, search: string): ReadonlySet<number> | null {
 		if (this.#last?.events === events && this.#last?.search === search) return this.#last.found;
 		const query = parseSearch(search, this.#plan);
-		const found =
+		const indexes =
 			isMistake(query) || query.isEmpty || events === undefined
 				? null
 				: new Set(events.flatMap((event) => (matches(query, { ...event, peer: peerOf(event), text: eventText(event, this.#plan) }) ? [event.index] : [])));
-		this.#last = { events, search, found };
-		return found;
+		this.#last = { events, search, found: indexes };
+		return indexes;
 	}
 }

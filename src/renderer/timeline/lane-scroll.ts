@@ -1,14 +1,11 @@
-/**
- * Lanes of the diagram where there are more of them than height: how far they are scrolled, which one is where, and
- * what lies beyond. Knows the run's lanes and no canvas.
- */
+/** Vertical scrolling of the timeline's lanes: offset, hit testing and counts of off-screen lanes. No canvas access. */
 import { type LaneLayout, lanesBeyond, layOutLanes } from "../../shared/drawing/timeline/lanes.ts";
 import type { RunController } from "../state/run-controller.ts";
 
 export interface LaneRoom {
-	/** Of the whole diagram. */
+	/** Height of the whole diagram. */
 	readonly heightPx: number;
-	/** Where the first lane begins. */
+	/** Top of the first lane. */
 	readonly topPx: number;
 }
 
@@ -16,76 +13,76 @@ const pageRatio = 0.8;
 
 export class LaneScroll {
 	readonly #run: RunController;
-	readonly #room: () => LaneRoom;
+	readonly #viewport: () => LaneRoom;
 	readonly #onScroll: () => void;
 	#scrollPx = 0;
-	#revealed: number | undefined;
+	#revealedNode: number | undefined;
 
-	constructor(run: RunController, room: () => LaneRoom, onScroll: () => void) {
+	constructor(run: RunController, viewport: () => LaneRoom, onScroll: () => void) {
 		this.#run = run;
-		this.#room = room;
+		this.#viewport = viewport;
 		this.#onScroll = onScroll;
 	}
 
-	get #laid(): LaneLayout {
-		return layOutLanes(this.#run.state.lanes, this.#room());
+	get #unscrolled(): LaneLayout {
+		return layOutLanes(this.#run.state.lanes, this.#viewport());
 	}
 
-	/** Lanes where they are drawn. */
+	/** The lane layout with the scroll offset applied. */
 	get layout(): LaneLayout {
-		const laid = this.#laid;
+		const unscrolled = this.#unscrolled;
 		const scrollPx = this.#scrollPx;
 		return {
-			...laid,
+			...unscrolled,
 			yOf: (node) => {
-				const y = laid.yOf(node);
+				const y = unscrolled.yOf(node);
 				return y === undefined ? undefined : y - scrollPx;
 			},
-			nodeAt: (yPx) => laid.nodeAt(yPx + scrollPx),
+			nodeAt: (yPx) => unscrolled.nodeAt(yPx + scrollPx),
 		};
 	}
 
 	get topPx(): number {
-		return this.#room().topPx;
+		return this.#viewport().topPx;
 	}
 
-	/** How high the part of the lanes is that is seen at once. */
-	get #viewPx(): number {
-		const { heightPx, topPx } = this.#room();
+	/** Height of the visible lane area. */
+	get #visibleHeightPx(): number {
+		const { heightPx, topPx } = this.#viewport();
 		return Math.max(0, heightPx - topPx);
 	}
 
 	get beyond(): { readonly above: number; readonly below: number } {
-		return lanesBeyond(this.#laid, { scrollPx: this.#scrollPx, viewPx: this.#viewPx });
+		return lanesBeyond(this.#unscrolled, { scrollPx: this.#scrollPx, viewPx: this.#visibleHeightPx });
 	}
 
-	/** @param deltaPx 0: as far as it can be, with the lanes there are now */
+	/** @param deltaPx 0 only clamps the offset to the current lanes */
 	by(deltaPx: number): void {
-		const extraPx = Math.max(0, this.#laid.heightPx - this.#room().heightPx);
-		const scrollPx = Math.min(extraPx, Math.max(0, this.#scrollPx + deltaPx));
+		const overflowPx = Math.max(0, this.#unscrolled.heightPx - this.#viewport().heightPx);
+		const scrollPx = Math.min(overflowPx, Math.max(0, this.#scrollPx + deltaPx));
 		if (scrollPx === this.#scrollPx) return;
 		this.#scrollPx = scrollPx;
 		this.#onScroll();
 	}
 
 	page(direction: 1 | -1): void {
-		this.by(direction * Math.max(this.#laid.laneHeightPx, this.#viewPx * pageRatio));
+		this.by(direction * Math.max(this.#unscrolled.laneHeightPx, this.#visibleHeightPx * pageRatio));
 	}
 
-	/** The lane at a place of the diagram. */
+	/** The node whose lane is at `y`. */
 	at(y: number): number | undefined {
 		return y < this.topPx ? undefined : this.layout.nodeAt(y);
 	}
 
-	/** What was selected anywhere is not left below the fold. */
+	/** Scrolls the lane of a new selection into view. */
 	revealSelected(): void {
 		const { selection, detail } = this.#run.state;
 		const node = selection?.kind === "node" ? selection.node : selection?.kind === "event" ? detail?.event.node : undefined;
-		if (node === this.#revealed) return;
-		this.#revealed = node;
+		if (node === this.#revealedNode) return;
+		this.#revealedNode = node;
 		const { yOf, laneHeightPx } = this.layout;
 		const y = node === undefined ? undefined : yOf(node);
 		if (y === undefined) return;
-		this.by(Math.min(0, y - laneHeightPx / 2 - this.topPx) + Math.max(0, y + laneHeightPx / 2 - this.#room().heightPx));
+		this.by(Math.min(0, y - laneHeightPx / 2 - this.topPx) + Math.max(0, y + laneHeightPx / 2 - this.#viewport().heightPx));
 	}
 }

@@ -1,6 +1,6 @@
 /**
- * The lasso: a line drawn around nodes picks them for a partition. It lies over the drawing while it is
- * drawn, from its button or from a press with Shift held. A press that does not move picks one node.
+ * Overlay for selecting nodes for a partition by drawing around them. Started by the lasso button or Shift+drag. A click without
+ * movement toggles one node.
  */
 import type { Core } from "cytoscape";
 import { type PointerEvent, type ReactElement, useEffect, useRef, useState } from "react";
@@ -10,12 +10,12 @@ import { strings } from "../strings.ts";
 import { nodeId, nodeRadius } from "./graph.ts";
 import { isInside } from "./pointing.ts";
 
-/** Less than this is a click by a hand that is not still. */
-const drawnPxMin = 8;
+/** Less movement counts as a click. */
+const dragPxMin = 8;
 
 export interface LassoProps {
 	readonly graph: { readonly current: Core | null };
-	/** Where the pointer was pressed already; null: it is still to be. */
+	/** Start point if the pointer is already down; otherwise null. */
 	readonly from: Point | null;
 	readonly onDone: () => void;
 }
@@ -23,27 +23,27 @@ export interface LassoProps {
 export function LassoLayer({ graph, from, onDone }: LassoProps): ReactElement {
 	const run = useRun();
 	const layer = useRef<SVGSVGElement>(null);
-	/** The line itself: a fast hand moves more often than the page is drawn. */
-	const line = useRef<Point[]>(from === null ? [] : [from]);
+	/** A ref, because pointer events can arrive faster than renders. */
+	const path = useRef<Point[]>(from === null ? [] : [from]);
 	const [points, setPoints] = useState<readonly Point[]>([]);
-	const at = (event: { readonly clientX: number; readonly clientY: number }): Point => {
+	const localPoint = (event: { readonly clientX: number; readonly clientY: number }): Point => {
 		const box = layer.current?.getBoundingClientRect();
 		return { x: event.clientX - (box?.x ?? 0), y: event.clientY - (box?.y ?? 0) };
 	};
 	const add = (event: PointerEvent | globalThis.PointerEvent): void => {
-		if (line.current.length === 0) return;
-		line.current.push(at(event));
-		setPoints([...line.current]);
+		if (path.current.length === 0) return;
+		path.current.push(localPoint(event));
+		setPoints([...path.current]);
 	};
 	const finish = (): void => {
-		const made = graph.current;
-		const [first] = line.current;
-		if (made !== null && first !== undefined) {
-			const far = line.current.some(({ x, y }) => Math.hypot(x - first.x, y - first.y) >= drawnPxMin);
-			const places = run.plan.nodes.map((_, node) => made.getElementById(nodeId(node)).renderedPosition());
-			if (far) run.pick(places.flatMap((place, node) => (isInside(line.current, place) ? [node] : [])));
+		const core = graph.current;
+		const [first] = path.current;
+		if (core !== null && first !== undefined) {
+			const isDrag = path.current.some(({ x, y }) => Math.hypot(x - first.x, y - first.y) >= dragPxMin);
+			const positions = run.plan.nodes.map((_, node) => core.getElementById(nodeId(node)).renderedPosition());
+			if (isDrag) run.pick(positions.flatMap((position, node) => (isInside(path.current, position) ? [node] : [])));
 			else {
-				const node = places.findIndex(({ x, y }) => Math.hypot(x - first.x, y - first.y) <= nodeRadius * made.zoom() * 1.2);
+				const node = positions.findIndex(({ x, y }) => Math.hypot(x - first.x, y - first.y) <= nodeRadius * core.zoom() * 1.2);
 				if (node >= 0) run.togglePicked(node);
 			}
 		}
@@ -53,7 +53,7 @@ export function LassoLayer({ graph, from, onDone }: LassoProps): ReactElement {
 	latest.current = { add, finish };
 	useEffect(() => {
 		if (from === null) return;
-		// Pressed before this layer lay under the pointer, so the rest of the press is heard by the window.
+		// The press began before this layer was mounted, so listen on the window.
 		const onMove = (event: globalThis.PointerEvent): void => latest.current.add(event);
 		const onUp = (): void => latest.current.finish();
 		window.addEventListener("pointermove", onMove);
@@ -71,7 +71,7 @@ export function LassoLayer({ graph, from, onDone }: LassoProps): ReactElement {
 			role="img"
 			onPointerDown={(event) => {
 				event.currentTarget.setPointerCapture(event.pointerId);
-				line.current = [at(event)];
+				path.current = [localPoint(event)];
 			}}
 			onPointerMove={from === null ? add : undefined}
 			onPointerUp={from === null ? finish : undefined}

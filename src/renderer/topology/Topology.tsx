@@ -1,6 +1,6 @@
 /**
- * The drawing of the cluster: places, state and messages under way, with menus, lasso and keys. What
- * can be done here can be done in the workspace list as well.
+ * The topology view: nodes, links and messages in flight, with context menus, lasso and keyboard navigation. The nodes panel offers
+ * the same actions.
  */
 import type { Core, EdgeSingular } from "cytoscape";
 import { Lasso, Maximize, Network, Unplug, X, ZoomIn, ZoomOut } from "lucide-react";
@@ -21,17 +21,17 @@ import { Legend } from "./Legend.tsx";
 import { nearestInDirection } from "./pointing.ts";
 import { Scene } from "./scene.ts";
 
-const says = strings.topology;
-/** A message is hit when it is no farther from the pointer. */
-const messagePx = 14;
-/** Where a menu opens when what it is about is not to be seen. */
-const aside: Point = { x: 80, y: 80 };
+const labels = strings.topology;
+/** Hit radius for messages. */
+const messageHitRadiusPx = 14;
+/** Menu position if its target is not visible. */
+const fallbackMenuPosition: Point = { x: 80, y: 80 };
 
-function canAct(selection: NonNullable<Selection>): selection is Target {
+function isTarget(selection: NonNullable<Selection>): selection is Target {
 	return selection.kind === "node" || selection.kind === "link" || selection.kind === "message";
 }
 
-/** Where one lies on the other; nothing when it is not shown. */
+/** An overlay's box within the stage; empty if it is hidden. */
 function boxIn(stage: HTMLElement, { offsetLeft: left, offsetTop: top, offsetWidth, offsetHeight }: HTMLElement): readonly Box[] {
 	return stage.isConnected && offsetWidth > 0 ? [{ left, top, right: left + offsetWidth, bottom: top + offsetHeight }] : [];
 }
@@ -40,46 +40,46 @@ export function Topology(): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	const picked = useRunState((state) => state.picked);
-	const holder = useRef<HTMLDivElement>(null);
-	const standing = useRef<HTMLCanvasElement>(null);
-	const moving = useRef<HTMLCanvasElement>(null);
+	const containerRef = useRef<HTMLDivElement>(null);
+	const staticCanvas = useRef<HTMLCanvasElement>(null);
+	const messageCanvas = useRef<HTMLCanvasElement>(null);
 	const graph = useRef<Core | null>(null);
 	const scene = useRef<Scene | null>(null);
 	const [menu, setMenu] = useState<MenuTarget | null>(null);
 	const [lasso, setLasso] = useState<{ readonly from: Point | null } | null>(null);
 
-	const fitting = useRef<Fitting | null>(null);
+	const fitterRef = useRef<Fitting | null>(null);
 
 	useEffect(() => {
-		if (holder.current === null || standing.current === null || moving.current === null) return;
-		const made = makeGraph(holder.current, run.plan, run.state.places);
-		const withdraw = shownPlaces.offer(run.id, () => placesOf(made));
-		const painted = new Scene(run, made, { standing: standing.current, moving: moving.current });
-		graph.current = made;
-		scene.current = painted;
+		if (containerRef.current === null || staticCanvas.current === null || messageCanvas.current === null) return;
+		const core = makeGraph(containerRef.current, run.plan, run.state.places);
+		const unregister = shownPlaces.offer(run.id, () => placesOf(core));
+		const painter = new Scene(run, core, { standing: staticCanvas.current, moving: messageCanvas.current });
+		graph.current = core;
+		scene.current = painter;
 		const openMenu = (target: Target, event: MouseEvent): void => {
 			void run.select(target);
 			setMenu({ target, x: event.clientX, y: event.clientY });
 		};
-		const messageAt = (place: Point): Target | undefined => {
-			const message = painted.nearestMessage(place, messagePx);
+		const messageAt = (point: Point): Target | undefined => {
+			const message = painter.nearestMessage(point, messageHitRadiusPx);
 			return message === undefined ? undefined : { kind: "message", flight: message.flight };
 		};
-		made.on("tap", "node.node", ({ target }) => void run.select({ kind: "node", node: vertexOf(target.id()) }));
-		made.on("dbltap", "node.node", ({ target }) => run.inspect({ kind: "node", node: vertexOf(target.id()) }));
-		made.on("cxttap", "node.node", ({ target, originalEvent }) => openMenu({ kind: "node", node: vertexOf(target.id()) }, originalEvent as MouseEvent));
-		// A message lies on its link: it is what was meant when it is that near.
-		made.on("tap", "edge", ({ target, renderedPosition }) => void run.select(messageAt(renderedPosition) ?? { kind: "link", link: vertexOf(target.id()) }));
-		made.on("dbltap", "edge", ({ target, renderedPosition }) => run.inspect(messageAt(renderedPosition) ?? { kind: "link", link: vertexOf(target.id()) }));
-		made.on("cxttap", "edge", ({ target, renderedPosition, originalEvent }) =>
+		core.on("tap", "node.node", ({ target }) => void run.select({ kind: "node", node: vertexOf(target.id()) }));
+		core.on("dbltap", "node.node", ({ target }) => run.inspect({ kind: "node", node: vertexOf(target.id()) }));
+		core.on("cxttap", "node.node", ({ target, originalEvent }) => openMenu({ kind: "node", node: vertexOf(target.id()) }, originalEvent as MouseEvent));
+		// A message near the pointer takes precedence over its link.
+		core.on("tap", "edge", ({ target, renderedPosition }) => void run.select(messageAt(renderedPosition) ?? { kind: "link", link: vertexOf(target.id()) }));
+		core.on("dbltap", "edge", ({ target, renderedPosition }) => run.inspect(messageAt(renderedPosition) ?? { kind: "link", link: vertexOf(target.id()) }));
+		core.on("cxttap", "edge", ({ target, renderedPosition, originalEvent }) =>
 			openMenu(messageAt(renderedPosition) ?? { kind: "link", link: vertexOf(target.id()) }, originalEvent as MouseEvent),
 		);
-		made.on("tap", ({ target, renderedPosition }) => {
-			if (target === made || target.isParent?.()) void run.select(messageAt(renderedPosition) ?? null);
+		core.on("tap", ({ target, renderedPosition }) => {
+			if (target === core || target.isParent?.()) void run.select(messageAt(renderedPosition) ?? null);
 		});
-		made.on("dbltap cxttap", ({ target, type, renderedPosition, originalEvent }) => {
-			const isRegion = target !== made && target.isParent?.() === true;
-			const message = target === made || isRegion ? messageAt(renderedPosition) : undefined;
+		core.on("dbltap cxttap", ({ target, type, renderedPosition, originalEvent }) => {
+			const isRegion = target !== core && target.isParent?.() === true;
+			const message = target === core || isRegion ? messageAt(renderedPosition) : undefined;
 			if (message === undefined) {
 				const { clientX: x, clientY: y } = originalEvent as MouseEvent;
 				if (isRegion && type === "cxttap") setMenu({ target: regionTarget(run, vertexOf(target.id())), x, y });
@@ -88,33 +88,33 @@ export function Topology(): ReactElement {
 			if (type === "cxttap") openMenu(message, originalEvent as MouseEvent);
 			else run.inspect(message);
 		});
-		made.on("mouseover mouseout", "node.node", ({ target, type }) => {
-			painted.hovered = type === "mouseover" ? vertexOf(target.id()) : -1;
+		core.on("mouseover mouseout", "node.node", ({ target, type }) => {
+			painter.hovered = type === "mouseover" ? vertexOf(target.id()) : -1;
 		});
-		made.on("dragfree", "node", ({ target }) => {
-			if (target.isParent()) run.arrangement.resetPlaces(placesOf(made));
+		core.on("dragfree", "node", ({ target }) => {
+			if (target.isParent()) run.arrangement.resetPlaces(placesOf(core));
 			else run.arrangement.movePlace(vertexOf(target.id()), { ...target.position() });
 		});
-		const leave = frameTurns.join(painted);
-		const stage = holder.current;
-		const floats = [...(stage.parentElement?.querySelectorAll<HTMLElement>(".floating") ?? [])];
-		const fitted = new Fitting(made, stage.parentElement?.querySelector<HTMLElement>(".legend") ?? null);
-		fitting.current = fitted;
-		const kept = keptView(run.state.run.session);
-		if (kept === undefined) fitted.fit();
-		else fitted.show(kept);
-		const resized = new ResizeObserver((entries) => {
-			fitted.follow();
-			if (entries.some(({ target }) => target === stage)) painted.resize();
-			painted.cover(floats.flatMap((float) => boxIn(stage, float)));
+		const leaveFrameLoop = frameTurns.join(painter);
+		const stage = containerRef.current;
+		const overlays = [...(stage.parentElement?.querySelectorAll<HTMLElement>(".floating") ?? [])];
+		const fitter = new Fitting(core, stage.parentElement?.querySelector<HTMLElement>(".legend") ?? null);
+		fitterRef.current = fitter;
+		const saved = keptView(run.state.run.session);
+		if (saved === undefined) fitter.fit();
+		else fitter.show(saved);
+		const resizeObserver = new ResizeObserver((entries) => {
+			fitter.follow();
+			if (entries.some(({ target }) => target === stage)) painter.resize();
+			painter.cover(overlays.flatMap((overlay) => boxIn(stage, overlay)));
 		});
-		for (const observed of [stage, ...floats]) resized.observe(observed);
+		for (const observed of [stage, ...overlays]) resizeObserver.observe(observed);
 		return () => {
-			leave();
-			resized.disconnect();
-			keepView(run.state.run.session, fitted.kept);
-			withdraw();
-			made.destroy();
+			leaveFrameLoop();
+			resizeObserver.disconnect();
+			keepView(run.state.run.session, fitter.kept);
+			unregister();
+			core.destroy();
 		};
 	}, [run]);
 
@@ -131,21 +131,21 @@ export function Topology(): ReactElement {
 			const node = nearestInDirection(placesOf(graph.current), selection?.kind === "node" ? selection.node : undefined, direction, run.plan.nodes.length);
 			if (node !== undefined) void run.select({ kind: "node", node });
 		} else if (event.key === "Enter" && selection !== null) run.inspect(selection);
-		else if ((event.key === "ContextMenu" || (event.key === "F10" && event.shiftKey)) && selection !== null && canAct(selection)) {
-			const box = holder.current?.getBoundingClientRect();
-			const at = placeOf(selection);
+		else if ((event.key === "ContextMenu" || (event.key === "F10" && event.shiftKey)) && selection !== null && isTarget(selection)) {
+			const box = containerRef.current?.getBoundingClientRect();
+			const at = positionOf(selection);
 			setMenu({ target: selection, x: (box?.x ?? 0) + at.x, y: (box?.y ?? 0) + at.y });
 		} else return;
 		event.preventDefault();
 		event.stopPropagation();
 	};
 
-	const placeOf = (target: Target): Point => {
-		if (target.kind === "message") return scene.current?.messages.find(({ flight }) => isSameFlight(flight, target.flight))?.at ?? aside;
-		if (target.kind === "node") return graph.current?.getElementById(nodeId(target.node)).renderedPosition() ?? aside;
-		return (graph.current?.getElementById(linkId(target.link)) as EdgeSingular | undefined)?.renderedMidpoint() ?? aside;
+	const positionOf = (target: Target): Point => {
+		if (target.kind === "message") return scene.current?.messages.find(({ flight }) => isSameFlight(flight, target.flight))?.at ?? fallbackMenuPosition;
+		if (target.kind === "node") return graph.current?.getElementById(nodeId(target.node)).renderedPosition() ?? fallbackMenuPosition;
+		return (graph.current?.getElementById(linkId(target.link)) as EdgeSingular | undefined)?.renderedMidpoint() ?? fallbackMenuPosition;
 	};
-	/** With Shift held a press begins a lasso, before the graph hears of it. */
+	/** Shift+press starts a lasso. Runs in the capture phase, so the graph never sees the event. */
 	const onMouseDown = (event: ReactMouseEvent): void => {
 		if (!event.shiftKey || event.button !== 0) return;
 		const box = event.currentTarget.getBoundingClientRect();
@@ -155,45 +155,45 @@ export function Topology(): ReactElement {
 	};
 
 	const zoomBy = (factor: number): void => {
-		const made = graph.current;
-		made?.zoom({ level: made.zoom() * factor, renderedPosition: { x: made.width() / 2, y: made.height() / 2 } });
+		const core = graph.current;
+		core?.zoom({ level: core.zoom() * factor, renderedPosition: { x: core.width() / 2, y: core.height() / 2 } });
 	};
 
 	return (
 		<section className="topology" aria-label={strings.stage.names.topology}>
 			<div
-				ref={holder}
+				ref={containerRef}
 				className="topology-graph"
-				// biome-ignore lint/a11y/noNoninteractiveTabindex: the drawing is moved in by arrow keys
+				// biome-ignore lint/a11y/noNoninteractiveTabindex: the drawing supports arrow key navigation
 				tabIndex={0}
 				role="application"
-				aria-label={says.label}
+				aria-label={labels.label}
 				onKeyDown={onKeyDown}
 				onMouseDownCapture={onMouseDown}
 				onContextMenu={(event) => event.preventDefault()}
 			/>
-			<canvas ref={standing} className="topology-canvas" />
-			<canvas ref={moving} className="topology-canvas" />
+			<canvas ref={staticCanvas} className="topology-canvas" />
+			<canvas ref={messageCanvas} className="topology-canvas" />
 			{lasso !== null && <LassoLayer graph={graph} from={lasso.from} onDone={() => setLasso(null)} />}
 			<div className="floating top">
-				<button type="button" className="button icon" aria-label={says.zoomIn} title={says.zoomIn} onClick={() => zoomBy(1.25)}>
+				<button type="button" className="button icon" aria-label={labels.zoomIn} title={labels.zoomIn} onClick={() => zoomBy(1.25)}>
 					<ZoomIn size={18} aria-hidden="true" />
 				</button>
-				<button type="button" className="button icon" aria-label={says.zoomOut} title={says.zoomOut} onClick={() => zoomBy(0.8)}>
+				<button type="button" className="button icon" aria-label={labels.zoomOut} title={labels.zoomOut} onClick={() => zoomBy(0.8)}>
 					<ZoomOut size={18} aria-hidden="true" />
 				</button>
-				<button type="button" className="button icon" aria-label={says.fit} title={says.fit} onClick={() => fitting.current?.fit()}>
+				<button type="button" className="button icon" aria-label={labels.fit} title={labels.fit} onClick={() => fitterRef.current?.fit()}>
 					<Maximize size={18} aria-hidden="true" />
 				</button>
 				<button
 					type="button"
 					className="button icon"
-					aria-label={says.layOut}
-					title={says.layOut}
+					aria-label={labels.layOut}
+					title={labels.layOut}
 					onClick={() => {
 						if (graph.current === null) return;
 						arrange(graph.current, run.plan, new Map());
-						fitting.current?.fit();
+						fitterRef.current?.fit();
 						run.arrangement.resetPlaces(new Map());
 					}}
 				>
@@ -208,13 +208,13 @@ export function Topology(): ReactElement {
 						type="button"
 						className="button"
 						aria-pressed={lasso !== null}
-						title={says.lassoHint}
+						title={labels.lassoHint}
 						onClick={() => setLasso(lasso === null ? { from: null } : null)}
 					>
-						<Lasso size={17} aria-hidden="true" /> {says.lasso}
+						<Lasso size={17} aria-hidden="true" /> {labels.lasso}
 					</button>
 				)}
-				{lasso !== null && <p className="lasso-hint">{says.lassoHint}</p>}
+				{lasso !== null && <p className="lasso-hint">{labels.lassoHint}</p>}
 			</div>
 			<Legend />
 			<ActionMenu app={app} run={run} menu={menu} onClose={() => setMenu(null)} />
@@ -236,10 +236,10 @@ function PickedBar({ picked }: { readonly picked: ReadonlySet<number> }): ReactE
 					run.pick([]);
 				}}
 			>
-				<Unplug size={17} aria-hidden="true" /> {says.partitionPicked(picked.size)}
+				<Unplug size={17} aria-hidden="true" /> {labels.partitionPicked(picked.size)}
 			</button>
 			<button type="button" className="button" onClick={() => run.pick([])}>
-				<X size={16} aria-hidden="true" /> {says.clearPicked}
+				<X size={16} aria-hidden="true" /> {labels.clearPicked}
 			</button>
 		</>
 	);

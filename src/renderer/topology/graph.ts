@@ -1,7 +1,6 @@
 /**
- * The graph under the drawing: Cytoscape holds places, regions, zoom and what is under the pointer. It
- * draws nothing itself; everything that is to be seen is painted over it. Knows a plan and places, and no
- * state of a run.
+ * The invisible Cytoscape graph under the topology's canvases. It provides positions, regions, layout, zoom and hit testing, and
+ * draws nothing. Depends on the plan, not on the run's state.
  */
 import cytoscape, { type Core, type ElementDefinition, type StylesheetJson } from "cytoscape";
 import fcose from "cytoscape-fcose";
@@ -18,26 +17,26 @@ cytoscape.use(fcose);
 export { nodeRadius };
 
 const layoutSeed = 1;
-const roomPx = { top: 48, bottom: 34, left: 48, right: 112 };
-/** The same where the buttons are beside the drawing, not above it: a low stage is wide enough for that. */
-const roomBetweenPx = { ...roomPx, top: 14, left: 120, right: 180 };
-/** Lines of words below the lowest node; on a low stage its clock has no room anyhow. */
-const wordsLines = { high: 3, low: 2 };
-const lowPx = 260;
-/** Between the lowest words and the legend, with what they keep from their node. */
+const marginsPx = { top: 48, bottom: 34, left: 48, right: 112 };
+/** Alternative margins that keep the buttons beside the drawing, which suits a short, wide stage. */
+const sideMarginsPx = { ...marginsPx, top: 14, left: 120, right: 180 };
+/** Label lines to reserve below the lowest node; a short stage has no room for the clock line. */
+const labelLines = { high: 3, low: 2 };
+const shortStagePx = 260;
+/** Gap between the lowest label and the legend, including the label's offset from its node. */
 const legendGapPx = 14;
 const fitZoomMax = 1.5;
-/** Names in the drawing are read from afar. */
-const lettersRatio = 1.15;
-export const topologyTextScale = (): number => lettersRatio * textScale();
+/** Labels are enlarged so that they can be read from a distance. */
+const labelScale = 1.15;
+export const topologyTextScale = (): number => labelScale * textScale();
 
 export const nodeId = (vertex: number): string => `n${vertex}`;
 const regionId = (region: number): string => `r${region}`;
 export const linkId = (link: number): string => `l${link}`;
 export const vertexOf = (id: string): number => Number(id.slice(1));
 
-/** The policy of the page refuses style elements; Cytoscape leaves it where it finds one by this name. */
-function standInForStyleElement(): void {
+/** The content security policy forbids style elements. Cytoscape does not add its own if this ID exists. */
+function suppressCytoscapeStylesheet(): void {
 	const id = "__________cytoscape_stylesheet";
 	if (document.getElementById(id) !== null) return;
 	const marker = document.createElement("template");
@@ -45,8 +44,8 @@ function standInForStyleElement(): void {
 	document.head.append(marker);
 }
 
-/** Somewhere of its own until it is put into its place: a link between two nodes in one place has no length. */
-function apart(vertex: number): Place {
+/** A distinct initial position, because a link between coincident nodes has zero length. */
+function initialPosition(vertex: number): Place {
 	return { x: (vertex % 16) * 100, y: Math.floor(vertex / 16) * 100 };
 }
 
@@ -58,14 +57,14 @@ function elementsOf(plan: Plan): ElementDefinition[] {
 			(node, index): ElementDefinition => ({
 				data: { id: nodeId(index), ...parent(node.region) },
 				classes: `node ${shapeOf(node.role)}`,
-				position: apart(index),
+				position: initialPosition(index),
 			}),
 		),
 		...plan.switches.map(
 			(node, index): ElementDefinition => ({
 				data: { id: nodeId(plan.nodes.length + index), ...parent(node.region) },
 				classes: "switch",
-				position: apart(plan.nodes.length + index),
+				position: initialPosition(plan.nodes.length + index),
 			}),
 		),
 		...plan.links.map((link, index): ElementDefinition => ({ data: { id: linkId(index), source: nodeId(link.a), target: nodeId(link.b) }, classes: "link" })),
@@ -81,38 +80,38 @@ const cytoscapeShapes: { readonly [shape: string]: string } = {
 	square: "round-rectangle",
 };
 
-/** Forms and sizes for the pointer, and nothing that could be seen: no colour of the page's theme comes in here. */
-const forms = [
+/** Shapes and sizes for hit testing only. Everything is transparent, so no theme colours are needed. */
+const hitTestStyles = [
 	{ selector: "node", style: { width: nodeRadius * 2, height: nodeRadius * 2, "background-opacity": 0, "border-width": 0, "overlay-opacity": 0 } },
-	...Object.entries(cytoscapeShapes).map(([shape, form]) => ({ selector: `node.${shape}`, style: { shape: form } })),
+	...Object.entries(cytoscapeShapes).map(([shape, cytoscapeShape]) => ({ selector: `node.${shape}`, style: { shape: cytoscapeShape } })),
 	{ selector: "node.switch", style: { width: 24, height: 24, shape: "octagon" } },
 	{ selector: "node.region", style: { shape: "round-rectangle", padding: "34px" } },
 	{ selector: "edge", style: { width: 9, "line-opacity": 0, "curve-style": "straight", "overlay-opacity": 0 } },
 ] as unknown as StylesheetJson;
 
-/** Makes the graph; nodes whose place is not known are laid out. */
-export function makeGraph(container: HTMLElement, plan: Plan, places: ReadonlyMap<number, Place>): Core {
-	standInForStyleElement();
+/** Creates the graph and lays out the nodes that have no saved position. */
+export function makeGraph(container: HTMLElement, plan: Plan, positions: ReadonlyMap<number, Place>): Core {
+	suppressCytoscapeStylesheet();
 	const graph = cytoscape({
 		container,
 		elements: elementsOf(plan),
-		style: forms,
+		style: hitTestStyles,
 		minZoom: 0.03,
 		maxZoom: 4,
 		boxSelectionEnabled: false,
 		autounselectify: true,
 		layout: { name: "preset" },
 	});
-	arrange(graph, plan, places);
+	arrange(graph, plan, positions);
 	return graph;
 }
 
-/** Puts nodes where they were left, where the lab wants them, or where the layout thinks best. */
-export function arrange(graph: Core, plan: Plan, places: ReadonlyMap<number, Place>): void {
+/** Positions each node by its saved position, else the lab's, else the automatic layout. */
+export function arrange(graph: Core, plan: Plan, positions: ReadonlyMap<number, Place>): void {
 	const known = wantedPlaces(plan);
-	for (const [vertex, place] of places) known.set(vertex, place);
+	for (const [vertex, position] of positions) known.set(vertex, position);
 	graph.batch(() => {
-		for (const [vertex, place] of known) graph.getElementById(nodeId(vertex)).position({ ...place });
+		for (const [vertex, position] of known) graph.getElementById(nodeId(vertex)).position({ ...position });
 	});
 	const vertexCount = plan.nodes.length + plan.switches.length;
 	if (known.size < vertexCount) layOut(graph, known);
@@ -122,7 +121,7 @@ function layOut(graph: Core, known: ReadonlyMap<number, Place>): void {
 	const fixed = [...known].map(([vertex, position]) => ({ nodeId: nodeId(vertex), position }));
 	const random = Math.random;
 	let state = layoutSeed;
-	// The layout draws random numbers; the same lab shall look the same every time.
+	// fCoSE uses Math.random; seed it so that a lab always gets the same layout.
 	Math.random = () => {
 		state = (Math.imul(state, 48_271) >>> 0) % 2_147_483_647 || 1;
 		return state / 2_147_483_647;
@@ -144,83 +143,86 @@ function layOut(graph: Core, known: ReadonlyMap<number, Place>): void {
 	}
 }
 
-/** What somebody has put before their eyes. */
+/** A viewport that the user has set. */
 export interface KeptView {
 	readonly zoom: number;
-	/** What of the drawing is in the middle of the stage. */
+	/** The graph coordinates at the centre of the stage. */
 	readonly middle: Readonly<Place>;
 }
 
-/** Shows everything as long as nobody has moved or zoomed the drawing, and from then on what they have put before their eyes. */
+/** Keeps the graph fitted to the stage until the user pans or zooms, then preserves their viewport. */
 export class Fitting {
 	readonly #graph: Core;
 	readonly #legend: HTMLElement | null;
-	#zoom = 0;
-	#pan: Readonly<Place> = { x: 0, y: 0 };
-	/** As large as the stage was when it was last to be seen. */
+	#fittedZoom = 0;
+	#fittedPan: Readonly<Place> = { x: 0, y: 0 };
+	/** The stage's size when it was last visible. */
 	#size = { width: 0, height: 0 };
 
-	/** @param legend stands over the lower edge */
+	/** @param legend overlays the bottom edge */
 	constructor(graph: Core, legend: HTMLElement | null) {
 		this.#graph = graph;
 		this.#legend = legend;
 	}
 
-	/** With room for the names below, what is said beside nodes, the buttons and the legend. */
+	/** Fits the graph, leaving room for labels, buttons and the legend. */
 	fit(): void {
 		const graph = this.#graph;
 		const box = graph.elements().boundingBox({ includeLabels: false, includeOverlays: false });
-		const fitted = [roomPx, roomBetweenPx].map((room) => this.#viewWithin(room, box)).reduce((best, other) => (other.zoom > best.zoom ? other : best));
+		const fitted = [marginsPx, sideMarginsPx].map((margins) => this.#viewWithin(margins, box)).reduce((best, other) => (other.zoom > best.zoom ? other : best));
 		if (fitted.zoom > 0) graph.viewport(fitted);
-		[this.#zoom, this.#pan] = [graph.zoom(), { ...graph.pan() }];
+		[this.#fittedZoom, this.#fittedPan] = [graph.zoom(), { ...graph.pan() }];
 		this.#size = { width: graph.width(), height: graph.height() };
 	}
 
 	/** @returns a zoom of 0 if there is no room */
-	#viewWithin(room: typeof roomPx, box: { readonly x1: number; readonly y1: number; readonly w: number; readonly h: number }): { zoom: number; pan: Place } {
+	#viewWithin(
+		margins: typeof marginsPx,
+		box: { readonly x1: number; readonly y1: number; readonly w: number; readonly h: number },
+	): { zoom: number; pan: Place } {
 		const graph = this.#graph;
-		const width = graph.width() - room.left - room.right;
+		const width = graph.width() - margins.left - margins.right;
 		const zoomFor = (heightPx: number): number => Math.min(width / box.w, heightPx / box.h, fitZoomMax * textScale());
 		const legendPx = this.#legend?.offsetHeight ? graph.height() - this.#legend.offsetTop + legendGapPx : 0;
-		const free = graph.height() - room.top - Math.max(room.bottom, legendPx);
-		// How large the words will be depends on the zoom that leaves room for them.
-		const height = free - labelTypeOf(nodeRadius * zoomFor(free), topologyTextScale()).lineHeight * (free < lowPx ? wordsLines.low : wordsLines.high);
+		const free = graph.height() - margins.top - Math.max(margins.bottom, legendPx);
+		// The label size depends on the zoom, so estimate it from the zoom without labels.
+		const height = free - labelTypeOf(nodeRadius * zoomFor(free), topologyTextScale()).lineHeight * (free < shortStagePx ? labelLines.low : labelLines.high);
 		if (box.w <= 0 || width <= 0 || height <= 0) return { zoom: 0, pan: { x: 0, y: 0 } };
 		const zoom = zoomFor(height);
-		return { zoom, pan: { x: room.left + (width - box.w * zoom) / 2 - box.x1 * zoom, y: room.top + (height - box.h * zoom) / 2 - box.y1 * zoom } };
+		return { zoom, pan: { x: margins.left + (width - box.w * zoom) / 2 - box.x1 * zoom, y: margins.top + (height - box.h * zoom) / 2 - box.y1 * zoom } };
 	}
 
-	/** What was kept, on a stage of any size. */
+	/** Restores a saved viewport on a stage of any size. */
 	show({ zoom, middle }: KeptView): void {
 		const [width, height] = [this.#graph.width(), this.#graph.height()];
 		this.#graph.viewport({ zoom, pan: { x: width / 2 - middle.x * zoom, y: height / 2 - middle.y * zoom } });
 		this.#size = { width, height };
 	}
 
-	/** The stage, or what lies over it, may have another size: what a hand has put into the middle stays there, and as large. */
+	/** Call when the stage or an overlay resizes. Refits, or keeps the user's centre and zoom. */
 	follow(): void {
 		this.#graph.resize();
-		// A stage that is not to be seen says nothing of what will be.
+		// A hidden stage has no usable size.
 		if (this.#graph.width() <= 0 || this.#graph.height() <= 0) return;
-		const kept = this.kept;
-		if (kept === null) this.fit();
-		else this.show(kept);
+		const saved = this.kept;
+		if (saved === null) this.fit();
+		else this.show(saved);
 	}
 
-	/** Null where nobody has touched what was fitted. */
+	/** The user's viewport; null if it is still the fitted one. */
 	get kept(): KeptView | null {
 		const { x, y } = this.#graph.pan();
 		const zoom = this.#graph.zoom();
-		if (zoom === this.#zoom && x === this.#pan.x && y === this.#pan.y) return null;
+		if (zoom === this.#fittedZoom && x === this.#fittedPan.x && y === this.#fittedPan.y) return null;
 		return { zoom, middle: { x: (this.#size.width / 2 - x) / zoom, y: (this.#size.height / 2 - y) / zoom } };
 	}
 }
 
-/** Every place as it is now. */
+/** The current position of every vertex. */
 export function placesOf(graph: Core): Map<number, Place> {
-	const places = new Map<number, Place>();
+	const positions = new Map<number, Place>();
 	graph.nodes(".node, .switch").forEach((node) => {
-		places.set(vertexOf(node.id()), { ...node.position() });
+		positions.set(vertexOf(node.id()), { ...node.position() });
 	});
-	return places;
+	return positions;
 }

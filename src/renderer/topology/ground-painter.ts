@@ -1,6 +1,6 @@
 /**
- * Draws what nodes stand on: frames of regions, boundaries of a partition, links with their state and what
- * is written on them. A link's state is told by its strokes and a sign as well as by colour. Canvas only.
+ * Paints the layer below the nodes: region frames, partition boundaries, links and their labels. A link's state is shown by dash
+ * pattern and symbol as well as colour.
  */
 
 import type { Point } from "../../shared/drawing/message-path.ts";
@@ -29,7 +29,7 @@ export function paintRegion(context: CanvasRenderingContext2D, { left, top, righ
 	context.fillText(name, left + 11, top + sizePx + 5);
 }
 
-/** What numbers in or beside nodes are numbers of. */
+/** Paints the caption that explains the numbers in or next to nodes. */
 export function paintHeading(context: CanvasRenderingContext2D, { text, sizePx, box }: HeadingPlace, palette: Palette): void {
 	context.fillStyle = faded(palette.paper, 0.9);
 	context.beginPath();
@@ -46,9 +46,9 @@ export interface LinkFace {
 	readonly view: LinkView | undefined;
 	readonly state: LinkState;
 	readonly isSelected: boolean;
-	/** Null: nothing is lit. */
+	/** Null if no event is selected. */
 	readonly lit: ConeSide | "dim" | null;
-	/** Many links are drawn finer. */
+	/** Thinner strokes, for graphs with many links. */
 	readonly isFine: boolean;
 }
 
@@ -65,31 +65,31 @@ function strokeLine(context: CanvasRenderingContext2D, { from, to }: Line, colou
 	context.setLineDash([]);
 }
 
-export function paintLink(context: CanvasRenderingContext2D, { line, state, isSelected, lit, isFine }: LinkFace, palette: Palette): void {
+export function paintLink(context: CanvasRenderingContext2D, { line, state, isSelected, lit: highlight, isFine: isThin }: LinkFace, palette: Palette): void {
 	if (isSelected) strokeLine(context, line, faded(palette.select, 0.6), 12);
 	const isPlain = state === "up";
-	const colour = isPlain ? (isFine ? faded(palette.faint, 0.55) : palette.faint) : palette[linkTones[state]];
-	if (lit === "future" || lit === "both") strokeLine(context, line, palette.future, 5);
-	if (lit === "past") strokeLine(context, line, palette.past, 5, [3, 5]);
-	if (lit === "both") strokeLine(context, line, palette.past, 5, [3, 9]);
-	context.globalAlpha = lit === "dim" ? 0.35 : 1;
-	strokeLine(context, line, colour, isPlain ? (isFine ? 1.2 : 2) : 3.2, dashes[state]);
+	const colour = isPlain ? (isThin ? faded(palette.faint, 0.55) : palette.faint) : palette[linkTones[state]];
+	if (highlight === "future" || highlight === "both") strokeLine(context, line, palette.future, 5);
+	if (highlight === "past") strokeLine(context, line, palette.past, 5, [3, 5]);
+	if (highlight === "both") strokeLine(context, line, palette.past, 5, [3, 9]);
+	context.globalAlpha = highlight === "dim" ? 0.35 : 1;
+	strokeLine(context, line, colour, isPlain ? (isThin ? 1.2 : 2) : 3.2, dashes[state]);
 	context.globalAlpha = 1;
 }
 
-/** Where a link bears the sign of its state, if it bears one. */
+/** Position of the link's state symbol, if it has one. */
 export function signOf({ line, view, state }: LinkFace): Point | undefined {
 	return linkSignAt(line, state, view?.forward === "cut");
 }
 
-/** The sign on a link that is not as it should be. */
-export function paintLinkSign(context: CanvasRenderingContext2D, face: LinkFace, palette: Palette): void {
-	const at = signOf(face);
+/** Paints the symbol on a cut or holding link. */
+export function paintLinkSign(context: CanvasRenderingContext2D, link: LinkFace, palette: Palette): void {
+	const at = signOf(link);
 	if (at === undefined) return;
 	const {
 		line: { from, to },
 		state,
-	} = face;
+	} = link;
 	context.save();
 	context.translate(at.x, at.y);
 	context.fillStyle = palette.paper;
@@ -115,7 +115,7 @@ export function paintLinkSign(context: CanvasRenderingContext2D, face: LinkFace,
 	context.restore();
 }
 
-/** What a link takes and loses, level, so that nobody turns their head. */
+/** Paints a link's latency and loss label, always horizontal. */
 export function paintLinkWords(
 	context: CanvasRenderingContext2D,
 	{ x, y }: Point,
@@ -133,7 +133,7 @@ export function paintLinkWords(
 	context.fillText(text, x, y + sizePx * 0.36);
 }
 
-/** A closed band around a part, with its letter: the network ends at it. */
+/** Paints the outline and letter of one partition group. */
 export function paintBoundary(context: CanvasRenderingContext2D, { corners: hull, part: group, letter }: PartShape, palette: Palette): void {
 	context.beginPath();
 	for (const { x, y } of hull) context.lineTo(x, y);

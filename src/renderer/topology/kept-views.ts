@@ -1,21 +1,18 @@
-/**
- * What somebody has put before their eyes of the drawing of a session, while it is not on the stage: another part of the
- * window was looked at, or a fork of the run. Kept as long as the window is there, and of the latest sessions only.
- */
+/** In-memory LRU cache of the user's topology viewport per session, so that it survives switching views or branches. */
 import type { KeptView } from "./graph.ts";
 
 const sessionsMax = 32;
-const views = new Map<string, KeptView>();
+const viewports = new Map<string, KeptView>();
 
-/** Undefined where nobody has touched what was fitted. */
+/** Undefined if the user has not panned or zoomed. */
 export function keptView(session: string): KeptView | undefined {
-	return views.get(session);
+	return viewports.get(session);
 }
 
-/** @param view null: as it was fitted */
-export function keepView(session: string, view: KeptView | null): void {
-	views.delete(session);
-	if (view !== null) views.set(session, view);
-	const [oldest] = views.keys();
-	if (views.size > sessionsMax && oldest !== undefined) views.delete(oldest);
+/** @param viewport null removes the entry */
+export function keepView(session: string, viewport: KeptView | null): void {
+	viewports.delete(session);
+	if (viewport !== null) viewports.set(session, viewport);
+	const [oldest] = viewports.keys();
+	if (viewports.size > sessionsMax && oldest !== undefined) viewports.delete(oldest);
 }

@@ -1,7 +1,6 @@
 /**
- * Draws messages on their way. Form as well as colour tells what becomes of one: a filled envelope goes, a
- * ring answers, a cross is lost, two bars are held back; behind a copy lies a second sheet. Each form is drawn once and
- * then stamped.
+ * Paints messages in flight. Shape as well as colour shows the kind: envelope for a message, ring for a reply, cross for lost, two
+ * bars for held, and a second sheet behind a duplicate. Each shape is cached as a sprite.
  */
 import { sheetBehind, sheetEdge } from "../../shared/drawing/duplicate-icon.ts";
 import type { MessageForm, MessageLook } from "../../shared/drawing/flights.ts";
@@ -72,40 +71,40 @@ function drawSheet(context: CanvasRenderingContext2D, s: number, palette: Palett
 	context.stroke();
 }
 
-/** Stamps of one size in one palette. */
+/** Sprite cache for one size, palette and pixel ratio. */
 export class MessageStamps {
-	readonly #stamps = new Map<string, HTMLCanvasElement>();
-	#made: readonly unknown[] = [];
+	readonly #sprites = new Map<string, HTMLCanvasElement>();
+	#cacheInputs: readonly unknown[] = [];
 
 	paint(context: CanvasRenderingContext2D, { x, y }: Point, look: MessageLook, sizePx: number, palette: Palette): void {
 		const half = sizePx * 1.6 + 2;
-		context.drawImage(this.#stampOf(look, sizePx, half, palette), x - half, y - half, half * 2, half * 2);
+		context.drawImage(this.#spriteOf(look, sizePx, half, palette), x - half, y - half, half * 2, half * 2);
 	}
 
-	#stampOf({ form, isCopy }: MessageLook, sizePx: number, half: number, palette: Palette): HTMLCanvasElement {
+	#spriteOf({ form, isCopy }: MessageLook, sizePx: number, half: number, palette: Palette): HTMLCanvasElement {
 		const ratio = window.devicePixelRatio;
-		if (this.#made[0] !== sizePx || this.#made[1] !== palette || this.#made[2] !== ratio) {
-			this.#stamps.clear();
-			this.#made = [sizePx, palette, ratio];
+		if (this.#cacheInputs[0] !== sizePx || this.#cacheInputs[1] !== palette || this.#cacheInputs[2] !== ratio) {
+			this.#sprites.clear();
+			this.#cacheInputs = [sizePx, palette, ratio];
 		}
 		const key = `${form} ${isCopy}`;
-		const known = this.#stamps.get(key);
-		if (known !== undefined) return known;
-		const stamp = document.createElement("canvas");
-		stamp.width = stamp.height = Math.ceil(half * 2 * ratio);
-		const context = stamp.getContext("2d");
+		const cached = this.#sprites.get(key);
+		if (cached !== undefined) return cached;
+		const sprite = document.createElement("canvas");
+		sprite.width = sprite.height = Math.ceil(half * 2 * ratio);
+		const context = sprite.getContext("2d");
 		if (context !== null) {
-			context.scale(stamp.width / (half * 2), stamp.height / (half * 2));
+			context.scale(sprite.width / (half * 2), sprite.height / (half * 2));
 			context.translate(half, half);
 			if (isCopy) drawSheet(context, sizePx, palette);
 			drawForm(context, form, form === "lost" ? sizePx * 1.2 : sizePx, palette);
 		}
-		this.#stamps.set(key, stamp);
-		return stamp;
+		this.#sprites.set(key, sprite);
+		return sprite;
 	}
 }
 
-/** Around a message that is selected, or that led to what is (dashed), or that came of it. */
+/** Paints a ring around a selected message, a cause (dashed) or an effect. */
 export function paintMessageHalo(
 	context: CanvasRenderingContext2D,
 	{ x, y }: Point,

@@ -1,7 +1,6 @@
 /**
- * Draws one node: outline by role, state by colour and icon, load as a filling bar with the line at 80 %,
- * how many messages wait in a corner; and the words beside it. Less of it the smaller it gets. Draws on a
- * canvas; knows no graph.
+ * Paints one node and its label: shape by role, colour and icon by state, a load bar with the 80% line, and a queue badge. Smaller
+ * nodes get less detail.
  */
 import type { Box } from "../../shared/drawing/boxes.ts";
 import { nodeIcons } from "../../shared/drawing/node-icons.ts";
@@ -26,31 +25,31 @@ import { faded, type Palette } from "../state/theme.ts";
 export interface NodeFace extends NodeSaying {
 	readonly x: number;
 	readonly y: number;
-	/** Half of its size on the screen. */
+	/** In screen pixels. */
 	readonly radiusPx: number;
 	readonly shape: NodeShape;
 	readonly utilisationRatio: number;
 	readonly isSelected: boolean;
-	/** Its words are written even where there is no room for them. */
+	/** Show the full label even if it overlaps others. */
 	readonly isNamed: boolean;
 	readonly isPicked: boolean;
 	readonly isSuspected: boolean;
 	readonly isInRegion: boolean;
-	/** Part of the causal past or future of what is selected, or of neither; null: nothing is. */
+	/** Side of the selected event's causal cone; "dim" if outside it, null if no event is selected. */
 	readonly lit: ConeSide | "dim" | null;
 }
 
 const paths = new Map<NodeState, Path2D>();
 
 function iconOf(state: NodeState): Path2D {
-	const known = paths.get(state);
-	if (known !== undefined) return known;
+	const cached = paths.get(state);
+	if (cached !== undefined) return cached;
 	const path = new Path2D(nodeIcons[state]);
 	paths.set(state, path);
 	return path;
 }
 
-function outline(
+function traceOutline(
 	context: CanvasRenderingContext2D,
 	shape: NodeShape,
 	{ x, y, radiusPx: r }: { readonly x: number; readonly y: number; readonly radiusPx: number },
@@ -91,34 +90,34 @@ function outline(
 const barSteps = 40;
 const dimRatio = 0.42;
 
-/** Everything that would make it look different: faces that are alike need no new painting. */
-export function faceKey(face: NodeFace, level: LabelLevel): string {
-	const { state, queue, suspectedBy, clockText, skewUs, utilisationRatio, isSelected, isNamed, isPicked, lit } = face;
-	const bar = face.radiusPx < barRadiusPx ? loadTone(utilisationRatio) : Math.round(Math.min(1, utilisationRatio) * barSteps);
+/** Cache key over the node's appearance: equal keys need no repaint. */
+export function faceKey(node: NodeFace, level: LabelLevel): string {
+	const { state, queue, suspectedBy, clockText, skewUs, utilisationRatio, isSelected, isNamed, isPicked, lit: highlight } = node;
+	const bar = node.radiusPx < barRadiusPx ? loadTone(utilisationRatio) : Math.round(Math.min(1, utilisationRatio) * barSteps);
 	const clock = level >= 3 || isNamed ? clockText : "";
 	const skew = skewText(skewUs);
-	return [state, queue, suspectedBy, clock, skew, bar, level, isSelected, isNamed, isPicked, lit].join("|");
+	return [state, queue, suspectedBy, clock, skew, bar, level, isSelected, isNamed, isPicked, highlight].join("|");
 }
 
-/** @param inside stands where the icon of a node that is up would */
-export function paintNode(context: CanvasRenderingContext2D, face: NodeFace, palette: Palette, inside?: InsideNumber): void {
-	const { x, y, radiusPx: r, state } = face;
+/** @param inside a number that replaces the icon of a running node */
+export function paintNode(context: CanvasRenderingContext2D, node: NodeFace, palette: Palette, inside?: InsideNumber): void {
+	const { x, y, radiusPx: r, state } = node;
 	const colour = palette[nodeTones[state]];
-	const isGone = state === "down" || state === "booting";
-	context.globalAlpha = face.lit === "dim" && !face.isSelected ? dimRatio : 1;
-	if (face.isSelected || face.isPicked) halo(context, face, palette);
-	if (face.lit !== null && face.lit !== "dim") coneHalo(context, face, face.lit, palette);
-	outline(context, face.shape, face);
+	const isOffline = state === "down" || state === "booting";
+	context.globalAlpha = node.lit === "dim" && !node.isSelected ? dimRatio : 1;
+	if (node.isSelected || node.isPicked) paintSelectionHalo(context, node, palette);
+	if (node.lit !== null && node.lit !== "dim") paintConeHalo(context, node, node.lit, palette);
+	traceOutline(context, node.shape, node);
 	context.fillStyle = palette.raised;
 	context.fill();
-	context.fillStyle = faded(colour, state === "up" ? 0.1 : isGone ? 0.06 : 0.2);
+	context.fillStyle = faded(colour, state === "up" ? 0.1 : isOffline ? 0.06 : 0.2);
 	context.fill();
 	context.strokeStyle = colour;
 	context.lineWidth = Math.max(1.6, r * 0.085);
-	context.setLineDash(isGone ? [r * 0.28, r * 0.2] : []);
+	context.setLineDash(isOffline ? [r * 0.28, r * 0.2] : []);
 	context.stroke();
 	context.setLineDash([]);
-	const hasBar = r >= barRadiusPx && !isGone;
+	const hasBar = r >= barRadiusPx && !isOffline;
 	const middle = hasBar ? y - r * 0.2 : y;
 	if (inside !== undefined && state === "up") {
 		context.font = `700 ${inside.sizePx}px ${sansFont}`;
@@ -126,40 +125,40 @@ export function paintNode(context: CanvasRenderingContext2D, face: NodeFace, pal
 		context.fillStyle = palette.ink;
 		context.fillText(inside.text, x, middle + inside.sizePx * 0.36);
 	} else paintIcon(context, { state, colour, x, y: middle, sizePx: r * (hasBar ? 0.92 : 1.15) });
-	if (hasBar) paintBar(context, face, palette);
-	else if (!isGone && face.utilisationRatio > loadLimitRatio) paintOverload(context, face, palette);
-	if (face.queue > 0 && r >= 8) paintQueue(context, face, palette);
+	if (hasBar) paintBar(context, node, palette);
+	else if (!isOffline && node.utilisationRatio > loadLimitRatio) paintOverload(context, node, palette);
+	if (node.queue > 0 && r >= 8) paintQueue(context, node, palette);
 	context.globalAlpha = 1;
 }
 
-function halo(context: CanvasRenderingContext2D, face: NodeFace, palette: Palette): void {
-	outline(context, face.shape, { ...face, radiusPx: face.radiusPx + 5 });
+function paintSelectionHalo(context: CanvasRenderingContext2D, node: NodeFace, palette: Palette): void {
+	traceOutline(context, node.shape, { ...node, radiusPx: node.radiusPx + 5 });
 	context.strokeStyle = palette.select;
 	context.lineWidth = 4;
-	context.setLineDash(face.isPicked && !face.isSelected ? [6, 5] : []);
+	context.setLineDash(node.isPicked && !node.isSelected ? [6, 5] : []);
 	context.stroke();
 	context.setLineDash([]);
 }
 
-/** Rings of small nodes keep off their neighbours. */
+/** Ring gap and width, scaled down so that small nodes' rings do not touch their neighbours. */
 function coneRings(radiusPx: number): { readonly gap: number; readonly width: number } {
 	return { gap: Math.max(3, Math.min(5, radiusPx * 0.24)), width: Math.max(2, Math.min(3, radiusPx * 0.15)) };
 }
 
-/** What led here is dashed, what came of it is whole: the past is open to many, the future follows. */
-function coneHalo(context: CanvasRenderingContext2D, face: NodeFace, side: ConeSide, palette: Palette): void {
-	const lit = coneRings(face.radiusPx);
+/** Dashed ring for causes, solid ring for effects. */
+function paintConeHalo(context: CanvasRenderingContext2D, node: NodeFace, side: ConeSide, palette: Palette): void {
+	const rings = coneRings(node.radiusPx);
 	const ring = (gapPx: number, colour: string, dash: readonly number[]): void => {
-		outline(context, face.shape, { ...face, radiusPx: face.radiusPx + gapPx });
+		traceOutline(context, node.shape, { ...node, radiusPx: node.radiusPx + gapPx });
 		context.strokeStyle = colour;
-		context.lineWidth = lit.width;
+		context.lineWidth = rings.width;
 		context.setLineDash([...dash]);
 		context.stroke();
 		context.setLineDash([]);
 	};
-	const inner = lit.gap + (face.isSelected || face.isPicked ? 5 : 0);
-	if (side !== "future") ring(inner, palette.past, [lit.width * 1.3, lit.width * 1.3]);
-	if (side !== "past") ring(side === "both" ? inner + lit.gap : inner, palette.future, []);
+	const inner = rings.gap + (node.isSelected || node.isPicked ? 5 : 0);
+	if (side !== "future") ring(inner, palette.past, [rings.width * 1.3, rings.width * 1.3]);
+	if (side !== "past") ring(side === "both" ? inner + rings.gap : inner, palette.future, []);
 }
 
 function paintIcon(
@@ -178,19 +177,19 @@ function paintIcon(
 	context.restore();
 }
 
-function paintBar(context: CanvasRenderingContext2D, face: NodeFace, palette: Palette): void {
-	const { frame, filled, over, line } = loadBar(face, face.radiusPx, face.utilisationRatio);
+function paintBar(context: CanvasRenderingContext2D, node: NodeFace, palette: Palette): void {
+	const { frame, filled, over, line } = loadBar(node, node.radiusPx, node.utilisationRatio);
 	const fill = ({ left, top, right, bottom }: Box, colour: string): void => {
 		context.fillStyle = colour;
 		context.fillRect(left, top, right - left, bottom - top);
 	};
 	fill(frame, palette.surface);
-	fill(filled, palette[loadTone(face.utilisationRatio)]);
+	fill(filled, palette[loadTone(node.utilisationRatio)]);
 	context.strokeStyle = over === undefined ? palette.soft : palette.bad;
 	context.lineWidth = over === undefined ? 1 : 1.8;
 	context.strokeRect(frame.left, frame.top, frame.right - frame.left, frame.bottom - frame.top);
 	if (over !== undefined) fill(over, palette.bad);
-	// The line has a ground of its own: it is seen on whatever fills the bar.
+	// Outline the limit line, so that it is visible on any fill.
 	for (const [colour, width] of [
 		[palette.raised, 4.6],
 		[palette.ink, 2.4],
@@ -204,11 +203,11 @@ function paintBar(context: CanvasRenderingContext2D, face: NodeFace, palette: Pa
 	}
 }
 
-/** Too small for a bar: who is over the line is full to its middle, with the line upon it. */
-function paintOverload(context: CanvasRenderingContext2D, face: NodeFace, palette: Palette): void {
-	const { x, y, radiusPx: r } = face;
+/** Marks an overloaded node that is too small for a bar, by filling its lower part. */
+function paintOverload(context: CanvasRenderingContext2D, node: NodeFace, palette: Palette): void {
+	const { x, y, radiusPx: r } = node;
 	context.save();
-	outline(context, face.shape, face);
+	traceOutline(context, node.shape, node);
 	context.clip();
 	context.fillStyle = palette.bad;
 	context.fillRect(x - r * 1.2, y + r * 0.4, r * 2.4, r);
@@ -217,7 +216,7 @@ function paintOverload(context: CanvasRenderingContext2D, face: NodeFace, palett
 	context.restore();
 }
 
-/** How far its clock is off, where no words beside it say so. */
+/** Paints a clock skew tag, for nodes whose label does not show the skew. */
 export function paintSkewTag(context: CanvasRenderingContext2D, tag: SkewTag, palette: Palette, isDim: boolean): void {
 	const { left, right, top, bottom } = tag.box;
 	context.globalAlpha = isDim ? dimRatio + 0.2 : 1;
@@ -237,7 +236,7 @@ export function paintSkewTag(context: CanvasRenderingContext2D, tag: SkewTag, pa
 	context.globalAlpha = 1;
 }
 
-/** How many wait, at a corner: it is seen from afar where words are too small. */
+/** Paints the queue length as a corner badge, legible even when labels are not. */
 function paintQueue(context: CanvasRenderingContext2D, { x, y, radiusPx: r, queue }: NodeFace, palette: Palette): void {
 	const sizePx = Math.max(10, Math.min(13, r * 0.44));
 	const font = `700 ${sizePx}px ${sansFont}`;
@@ -257,11 +256,11 @@ function paintQueue(context: CanvasRenderingContext2D, { x, y, radiusPx: r, queu
 	context.fillText(text, right - width / 2, middle + sizePx * 0.36);
 }
 
-/** How far halos reach out of a node: its words give way to them. */
-function haloPx({ isSelected, isPicked, lit, radiusPx }: NodeFace): number {
-	const own = isSelected || isPicked ? 6 : 0;
+/** How far the halos extend beyond the node; the label is offset by this. */
+function haloPx({ isSelected, isPicked, lit: highlight, radiusPx }: NodeFace): number {
+	const selectionPx = isSelected || isPicked ? 6 : 0;
 	const { gap } = coneRings(radiusPx);
-	return own + (lit === null || lit === "dim" ? 0 : lit === "both" ? gap * 2 + 1 : gap + 1);
+	return selectionPx + (highlight === null || highlight === "dim" ? 0 : highlight === "both" ? gap * 2 + 1 : gap + 1);
 }
 
 function fontOf({ face }: WordLine, type: LabelType): string {
@@ -269,15 +268,15 @@ function fontOf({ face }: WordLine, type: LabelType): string {
 	return face === "word" ? `650 ${type.word}px ${sansFont}` : `500 ${type.digits}px ${monoFont}`;
 }
 
-/** The words beside a node; where lines run through them, on a ground of their own. */
+/** Paints a node's label, with a backdrop if links or other labels cross it. */
 export function paintNodeWords(
 	context: CanvasRenderingContext2D,
-	face: NodeFace,
+	node: NodeFace,
 	{ side, box, clash, crossed }: PlacedLabel,
 	{ type, level, hasSpare }: { readonly type: LabelType; readonly level: LabelLevel; readonly hasSpare: boolean },
 	palette: Palette,
 ): void {
-	const lines = nodeLines(face, face.isNamed ? 3 : level, face.isNamed || hasSpare).map((line) => {
+	const lines = nodeLines(node, node.isNamed ? 3 : level, node.isNamed || hasSpare).map((line) => {
 		const font = fontOf(line, type);
 		const gap = type[line.face] * runGapRatio;
 		const widths = line.runs.map(({ text }) => widthOf(text, font));
@@ -286,12 +285,12 @@ export function paintNodeWords(
 	const width = Math.max(...lines.map((line) => line.width));
 	const height = lines.length * type.lineHeight;
 	const centre = (box.left + box.right) / 2;
-	const aside = haloPx(face);
-	const left = side === "right" ? box.left + aside : side === "left" ? box.right - width - aside : centre - width / 2;
-	const top = side === "below" ? box.top + aside : side === "above" ? box.bottom - height - aside : (box.top + box.bottom - height) / 2;
-	context.globalAlpha = face.lit === "dim" && !face.isSelected ? dimRatio + 0.2 : 1;
+	const offsetPx = haloPx(node);
+	const left = side === "right" ? box.left + offsetPx : side === "left" ? box.right - width - offsetPx : centre - width / 2;
+	const top = side === "below" ? box.top + offsetPx : side === "above" ? box.bottom - height - offsetPx : (box.top + box.bottom - height) / 2;
+	context.globalAlpha = node.lit === "dim" && !node.isSelected ? dimRatio + 0.2 : 1;
 	if (crossed > 0 || clash > 0) {
-		context.fillStyle = faded(face.isInRegion ? palette.surface : palette.paper, 0.85);
+		context.fillStyle = faded(node.isInRegion ? palette.surface : palette.paper, 0.85);
 		context.beginPath();
 		context.roundRect(left - 4, top - 1, width + 8, height + 2, 5);
 		context.fill();

@@ -1,7 +1,7 @@
-/** What a shape encloses, and what lies in the direction of an arrow key. Pure. */
+/** Geometry for lasso selection and arrow key navigation. Pure. */
 import type { Point } from "../../shared/drawing/message-path.ts";
 
-/** True when a closed line runs around the point. */
+/** Point-in-polygon test by ray casting. */
 export function isInside(polygon: readonly Point[], { x, y }: Point): boolean {
 	let inside = false;
 	for (let i = 0, j = polygon.length - 1; i < polygon.length; j = i++) {
@@ -11,18 +11,18 @@ export function isInside(polygon: readonly Point[], { x, y }: Point): boolean {
 	return inside;
 }
 
-/** The nearest node that way; what lies aside counts as twice as far. Without a start, the first node. */
-export function nearestInDirection(places: ReadonlyMap<number, Point>, from: number | undefined, direction: Point, nodeCount: number): number | undefined {
-	const start = from === undefined ? undefined : places.get(from);
-	if (start === undefined) return places.has(0) ? 0 : undefined;
+/** The nearest node in `direction`, with sideways distance weighted double. Without `from`, the first node. */
+export function nearestInDirection(positions: ReadonlyMap<number, Point>, from: number | undefined, direction: Point, nodeCount: number): number | undefined {
+	const start = from === undefined ? undefined : positions.get(from);
+	if (start === undefined) return positions.has(0) ? 0 : undefined;
 	let best: number | undefined;
 	let bestCost = Number.POSITIVE_INFINITY;
-	for (const [node, place] of places) {
-		const [dx, dy] = [place.x - start.x, place.y - start.y];
+	for (const [node, position] of positions) {
+		const [dx, dy] = [position.x - start.x, position.y - start.y];
 		const ahead = dx * direction.x + dy * direction.y;
-		const aside = Math.abs(dx * direction.y) + Math.abs(dy * direction.x);
+		const sideways = Math.abs(dx * direction.y) + Math.abs(dy * direction.x);
 		if (node === from || node >= nodeCount || ahead <= 0) continue;
-		const cost = ahead + aside * 2;
+		const cost = ahead + sideways * 2;
 		if (cost < bestCost) [best, bestCost] = [node, cost];
 	}
 	return best;

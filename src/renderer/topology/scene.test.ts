@@ -1,17 +1,17 @@
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 
-/** The module is the page's own: it is loaded when there is what it takes for a page. */
+/** The module needs DOM globals, so it is imported after they are stubbed. */
 interface SceneModule {
 	readonly Scene: new (run: unknown, graph: unknown, canvases: unknown) => { drawnUs(state: unknown, nowMs: number): number };
 }
 
 let module: SceneModule;
-const stillness = { matches: false, addEventListener: () => {} };
+const reducedMotion = { matches: false, addEventListener: () => {} };
 
 beforeAll(async () => {
 	for (const [name, value] of Object.entries({
 		document: { documentElement: { dataset: {} } },
-		matchMedia: (query: string): object => (query.includes("reduced-motion") ? stillness : { matches: false, addEventListener: () => {} }),
+		matchMedia: (query: string): object => (query.includes("reduced-motion") ? reducedMotion : { matches: false, addEventListener: () => {} }),
 		devicePixelRatio: 1,
 	}))
 		vi.stubGlobal(name, value);
@@ -31,15 +31,15 @@ const running = {
 	shown: { view: { virtualUs: 5_000_000 } },
 };
 
-test("between two states of a run messages go on at its pace, for a quarter of a second at most", () => {
-	stillness.matches = false;
+test("extrapolates the time between snapshots at the run's pace, for at most 250 ms", () => {
+	reducedMotion.matches = false;
 	const scene = sceneOf();
 	expect(scene.drawnUs(running, 1_100)).toBe(5_200_000);
 	expect(scene.drawnUs(running, 9_000)).toBe(5_500_000);
 	expect(scene.drawnUs({ ...running, run: { ...running.run, mode: "paused" } }, 1_100)).toBe(5_000_000);
 });
 
-test("for who wishes for stillness nothing moves by itself: each state is drawn as it was told", () => {
-	stillness.matches = true;
+test("does not extrapolate when the user prefers reduced motion", () => {
+	reducedMotion.matches = true;
 	expect(sceneOf().drawnUs(running, 1_100)).toBe(5_000_000);
 });

@@ -1,7 +1,6 @@
 /**
- * The drawing of the cluster at the instant that is shown, on two canvases over the graph: what stands is
- * painted when something of it looks different, messages in every frame in which they move. Reads the
- * run's state and the graph's places. Runs in the window's loop of frames.
+ * Paints the cluster at the displayed time on two canvases over the graph. The static layer is repainted when its appearance
+ * changes, the message layer on every frame with movement. Driven by the shared frame loop.
  */
 import type { Core } from "cytoscape";
 import type { Box } from "../../shared/drawing/boxes.ts";
@@ -28,20 +27,20 @@ import { type LinkFace, paintBoundary, paintHeading, paintLink, paintLinkSign, p
 import { MessageStamps, paintMessageHalo } from "./message-painter.ts";
 import { faceKey, type NodeFace, paintNode, paintNodeWords, paintSkewTag } from "./node-painter.ts";
 
-/** Drawn further than the lab has told, at most: the next state is due long before. */
-const guessMsMax = 250;
-/** With more links than this each is drawn finer. */
-const fineLinksMin = 24;
-/** A message out of the light, so much of it is left. */
-const dimMessageRatio = 0.3;
-const linkWordsPx = 12.5;
+/** Limit for extrapolating past the last snapshot; the next one is due much sooner. */
+const extrapolationMsMax = 250;
+/** From this many links on, they are drawn thinner. */
+const thinLinksMin = 24;
+/** Opacity of messages outside the selected event's causal cone. */
+const dimMessageAlpha = 0.3;
+const linkLabelPx = 12.5;
 
 export interface DrawnMessage {
 	readonly flight: FlightView;
 	readonly at: Point;
 }
 
-/** One over the other, over the graph. */
+/** Two stacked canvases above the graph. */
 export interface SceneCanvases {
 	readonly standing: HTMLCanvasElement;
 	readonly moving: HTMLCanvasElement;
@@ -66,27 +65,27 @@ export class Scene implements Drawing {
 	readonly #graph: Core;
 	readonly #canvases: SceneCanvases;
 	readonly #flights: InFlightPositions;
-	readonly #stamps = new MessageStamps();
-	/** As large as the stage; read once and when that changes. */
+	readonly #sprites = new MessageStamps();
+	/** The stage's size, cached and updated by `resize`. */
 	#size = { width: 0, height: 0 };
 	#covered: readonly Box[] = [];
-	/** What the standing part was looked at for, and what it looked like. */
-	#looked: readonly unknown[] = [];
-	#key = "";
-	#isDue = false;
-	#moved: readonly unknown[] = [];
-	/** Counts what a hand or a layout did to places, zoom and size. */
+	/** The inputs last checked for the static layer; `#staticKey` is the appearance they produced. */
+	#staticInputs: readonly unknown[] = [];
+	#staticKey = "";
+	#isRepaintDue = false;
+	#messageInputs: readonly unknown[] = [];
+	/** Incremented whenever positions, zoom or size change. */
 	#version = 0;
 	#paintedVersion = -1;
 	#geometry: Geometry | null = null;
-	/** The words as what matters lets them be, and for what they were placed. */
-	#worded: { readonly key: string; readonly geometry: Geometry; readonly layout: Geometry } | null = null;
-	#shown: unknown = null;
-	/** Painted over messages on their way, and under what was lost: both are read. */
-	#linkWords: readonly LinkLabel[] = [];
-	/** The node under the pointer: its words are written however small it is. */
+	/** Cached label placement, with the notable nodes and geometry that it was computed for. */
+	#labelCache: { readonly key: string; readonly geometry: Geometry; readonly layout: Geometry } | null = null;
+	#lastSnapshot: unknown = null;
+	/** Painted above moving messages but below lost ones, so that both stay legible. */
+	#linkLabels: readonly LinkLabel[] = [];
+	/** The node under the pointer, whose label is always shown; -1 if none. */
 	hovered = -1;
-	/** Of the last frame, for the pointer. */
+	/** Messages drawn in the last frame, for hit testing. */
 	messages: DrawnMessage[] = [];
 
 	constructor(run: RunController, graph: Core, canvases: SceneCanvases) {
@@ -104,23 +103,23 @@ export class Scene implements Drawing {
 		this.#version++;
 	}
 
-	/** The instant to draw: between two states of a running lab, as far as time has gone on since. */
+	/** The time to draw, extrapolated from the last snapshot while a live run plays. */
 	drawnUs(state: RunState, nowMs: number): number {
 		const us = shownUs(state);
 		if (state.cursorUs !== null || !isPlaying(state) || reducesMotion()) return us;
-		return us + Math.min(guessMsMax, Math.max(0, nowMs - state.shownMs)) * 1_000 * state.paceRatio;
+		return us + Math.min(extrapolationMsMax, Math.max(0, nowMs - state.shownMs)) * 1_000 * state.paceRatio;
 	}
 
 	move(nowMs: number): boolean {
 		const { state } = this.#run;
-		const isFresh = state.shown !== this.#shown && isPlaying(state);
-		this.#shown = state.shown;
+		const isFresh = state.shown !== this.#lastSnapshot && isPlaying(state);
+		this.#lastSnapshot = state.shown;
 		const atUs = this.drawnUs(state, nowMs);
 		const flights = state.shown?.flights;
-		const moving = [flights, state.selection, state.causality, flights?.length ? Math.round(atUs) : 0, this.#version, this.#linkWords, readPalette()];
-		// Nothing under way, or time stands still: the last frame is good.
-		if (isSame(moving, this.#moved)) return isFresh;
-		this.#moved = moving;
+		const inputs = [flights, state.selection, state.causality, flights?.length ? Math.round(atUs) : 0, this.#version, this.#linkLabels, readPalette()];
+		// Nothing moved: keep the last frame.
+		if (isSame(inputs, this.#messageInputs)) return isFresh;
+		this.#messageInputs = inputs;
 		const context = prepare(this.#canvases.moving, this.#size);
 		if (context !== null) this.#paintMessages(context, state, atUs);
 		return isFresh;
@@ -129,99 +128,101 @@ export class Scene implements Drawing {
 	due(): "now" | "soon" | false {
 		if (this.#version !== this.#paintedVersion) return "now";
 		const { shown, selection, picked, causality, standing } = this.#run.state;
-		const looked = [shown, selection, picked, causality, standing, this.hovered, readPalette()];
-		if (isSame(looked, this.#looked)) return this.#isDue ? "soon" : false;
-		this.#looked = looked;
-		const key = this.#keyOf(this.#run.state);
-		if (key !== this.#key) [this.#key, this.#isDue] = [key, true];
-		return this.#isDue ? "soon" : false;
+		const inputs = [shown, selection, picked, causality, standing, this.hovered, readPalette()];
+		if (isSame(inputs, this.#staticInputs)) return this.#isRepaintDue ? "soon" : false;
+		this.#staticInputs = inputs;
+		const key = this.#appearanceKeyOf(this.#run.state);
+		if (key !== this.#staticKey) [this.#staticKey, this.#isRepaintDue] = [key, true];
+		return this.#isRepaintDue ? "soon" : false;
 	}
 
 	paint(): void {
 		const { state } = this.#run;
-		this.#isDue = false;
+		this.#isRepaintDue = false;
 		if (this.#paintedVersion !== this.#version) {
 			this.#paintedVersion = this.#version;
 			this.#geometry = null;
-			this.#moved = [];
+			this.#messageInputs = [];
 		}
-		this.#key = this.#keyOf(state);
+		this.#staticKey = this.#appearanceKeyOf(state);
 		const context = prepare(this.#canvases.standing, this.#size);
 		if (context === null) return;
 		const palette = readPalette();
-		const faces = this.#faces(state);
-		const geometry = this.#wordsFor(faces);
+		const nodes = this.#nodeModels(state);
+		const geometry = this.#withLabels(nodes);
 		context.textBaseline = "alphabetic";
 		const titlePx = Math.min(15, Math.max(12, 16 * this.#graph.zoom()));
 		for (const region of geometry.regions) paintRegion(context, region, titlePx, palette);
 		this.#paintPartition(context, state, geometry, palette);
 		this.#paintLinks(context, state, geometry, palette);
 		this.#paintSwitches(context, geometry, palette);
-		this.#paintNodes(context, faces, geometry, palette);
+		this.#paintNodes(context, nodes, geometry, palette);
 	}
 
-	/** Where everything goes, until a hand moves something. */
+	/** Screen geometry, cached until positions, zoom or size change. */
 	#layOut(): Geometry {
 		if (this.#geometry !== null) return this.#geometry;
 		const zoom = this.#graph.zoom();
 		const pan = this.#graph.pan();
 		const { plan } = this.#run;
-		const places = Array.from({ length: plan.nodes.length + plan.switches.length }, (_, vertex) => {
+		const positions = Array.from({ length: plan.nodes.length + plan.switches.length }, (_, vertex) => {
 			const { x, y } = this.#graph.getElementById(nodeId(vertex)).position();
 			return { x: x * zoom + pan.x, y: y * zoom + pan.y };
 		});
 		const radiusPx = nodeRadius * zoom;
-		this.#geometry = { ...layOutTopology(plan, places, radiusPx, indexOf(plan).vertexNames, measure, this.#sight()), places, radiusPx };
+		this.#geometry = { ...layOutTopology(plan, positions, radiusPx, indexOf(plan).vertexNames, measure, this.#visibleArea()), places: positions, radiusPx };
 		return this.#geometry;
 	}
 
-	/** What is to be seen of the drawing, and what lies over it. */
-	#sight(): Sight {
+	/** The visible area and the overlays that cover it. */
+	#visibleArea(): Sight {
 		return { left: 0, top: 0, right: this.#size.width, bottom: this.#size.height, covered: this.#covered, textScale: topologyTextScale() };
 	}
 
-	/** @param boxes on the drawing that buttons and the legend lie upon */
+	/** @param boxes the areas covered by buttons and the legend */
 	cover(boxes: readonly Box[]): void {
 		this.#covered = boxes;
 		this.#version++;
 	}
 
-	/** With the names of what matters placed first; placed anew only when something else matters. */
-	#wordsFor(faces: readonly NodeFace[]): Geometry {
+	/** Geometry with the labels of notable nodes placed first. Recomputed only when those nodes change. */
+	#withLabels(nodes: readonly NodeFace[]): Geometry {
 		const geometry = this.#layOut();
-		const notable = notableNodes(faces);
+		const notable = notableNodes(nodes);
 		const key = notable.map(({ node, isNamed }) => (isNamed ? -1 - node : node)).join();
-		if (this.#worded?.key === key && this.#worded.geometry === geometry) return this.#worded.layout;
-		const layout = { ...geometry, ...bringForward(geometry, indexOf(this.#run.plan).vertexNames, notable, measure, this.#sight()) };
-		this.#worded = { key, geometry, layout };
+		if (this.#labelCache?.key === key && this.#labelCache.geometry === geometry) return this.#labelCache.layout;
+		const layout = { ...geometry, ...bringForward(geometry, indexOf(this.#run.plan).vertexNames, notable, measure, this.#visibleArea()) };
+		this.#labelCache = { key, geometry, layout };
 		return layout;
 	}
 
-	/** What the standing part looks like, in as few letters as tell it from anything else. */
-	#keyOf(state: RunState): string {
-		const faces = this.#faces(state);
-		const { levels } = this.#wordsFor(faces);
+	/** Cache key over the static layer's appearance. */
+	#appearanceKeyOf(state: RunState): string {
+		const nodes = this.#nodeModels(state);
+		const { levels } = this.#withLabels(nodes);
 		const { shown, selection } = state;
 		const links = shown?.view.links.map((view) => linkStateOf(view)[0] + view.changes.join()).join("") ?? "";
 		const { partition } = shown?.view ?? {};
 		const cone = state.causality?.index ?? -1;
-		const chosen = selection?.kind === "link" ? selection.link : -1;
-		return [...faces.map((face, node) => faceKey(face, levels[node] ?? 0)), links, JSON.stringify(partition), cone, chosen, readPalette().paper].join(";");
+		const selectedLink = selection?.kind === "link" ? selection.link : -1;
+		return [...nodes.map((model, node) => faceKey(model, levels[node] ?? 0)), links, JSON.stringify(partition), cone, selectedLink, readPalette().paper].join(
+			";",
+		);
 	}
 
-	#faces(state: RunState): readonly NodeFace[] {
+	#nodeModels(state: RunState): readonly NodeFace[] {
 		const { shown, selection, picked, causality, detail, standing } = state;
 		const { places, radiusPx } = this.#layOut();
 		const isMoving = isPlaying(state);
 		return (shown?.view.nodes ?? []).flatMap((view, node): NodeFace[] => {
-			const place = places[node];
+			const position = places[node];
 			const clock = shown?.clocks[node];
-			if (place === undefined) return [];
+			if (position === undefined) return [];
 			const isSelected = (selection?.kind === "node" && selection.node === node) || (causality !== null && detail?.event.node === node);
 			const text = clock === undefined ? "" : clockText(clock.wallUs).main;
 			return [
 				{
-					...place,
+					...position,
 					radiusPx,
 					name: view.name,
 					shape: shapeOf(view.role),
@@ -230,7 +231,7 @@ export class Scene implements Drawing {
 					suspectedBy: standing.suspectedBy.get(node) ?? 0,
 					utilisationRatio: view.utilisationRatio,
 					queue: queueOf(view),
-					// Thousandths that run cannot be read.
+					// Drop the digits that change too fast to read.
 					clockText: isMoving ? text.slice(0, -2) : text,
 					skewUs: clock?.skewUs ?? 0,
 					isSelected,
@@ -249,20 +250,22 @@ export class Scene implements Drawing {
 
 	#paintLinks(context: CanvasRenderingContext2D, { shown, selection, causality }: RunState, geometry: Geometry, palette: Palette): void {
 		const { plan } = this.#run;
-		const faces = geometry.lines.flatMap((line, link): LinkFace[] => {
+		const links = geometry.lines.flatMap((line, link): LinkFace[] => {
 			const view = shown?.view.links[link];
 			if (line === undefined) return [];
 			const isSelected = selection?.kind === "link" && selection.link === link;
-			const lit = causality === null ? null : causality.rings.ofLink(link);
-			return [{ line, view, state: stateOf(view), isSelected, lit, isFine: plan.links.length >= fineLinksMin }];
+			const highlight = causality === null ? null : causality.rings.ofLink(link);
+			return [{ line, view, state: stateOf(view), isSelected, lit: highlight, isFine: plan.links.length >= thinLinksMin }];
 		});
-		for (const face of faces) paintLink(context, face, palette);
+		for (const link of links) paintLink(context, link, palette);
 		const texts = linkTexts(plan, shown?.view.links);
-		const signs = faces.flatMap((face) => signOf(face) ?? []);
-		for (const face of faces) paintLinkSign(context, face, palette);
-		const places = placeLinkWords(geometry, texts, signs, linkWordsPx, measure);
-		const words = places.flatMap((at, link) => (at === undefined ? [] : [{ ...at, text: texts[link] ?? "", state: stateOf(shown?.view.links[link]) }]));
-		if (JSON.stringify(words) !== JSON.stringify(this.#linkWords)) this.#linkWords = words;
+		const signs = links.flatMap((link) => signOf(link) ?? []);
+		for (const link of links) paintLinkSign(context, link, palette);
+		const labelPositions = placeLinkWords(geometry, texts, signs, linkLabelPx, measure);
+		const linkLabels = labelPositions.flatMap((at, link) =>
+			at === undefined ? [] : [{ ...at, text: texts[link] ?? "", state: stateOf(shown?.view.links[link]) }],
+		);
+		if (JSON.stringify(linkLabels) !== JSON.stringify(this.#linkLabels)) this.#linkLabels = linkLabels;
 	}
 
 	#paintSwitches(context: CanvasRenderingContext2D, { spots, labels, type }: Geometry, palette: Palette): void {
@@ -291,26 +294,26 @@ export class Scene implements Drawing {
 		});
 	}
 
-	#paintNodes(context: CanvasRenderingContext2D, faces: readonly NodeFace[], geometry: Geometry, palette: Palette): void {
+	#paintNodes(context: CanvasRenderingContext2D, nodes: readonly NodeFace[], geometry: Geometry, palette: Palette): void {
 		const { labels, levels, texts, insides, headings, hasSpare, type } = geometry;
-		faces.forEach((face, node) => {
-			paintNode(context, face, palette, levels[node] === 0 && !face.isNamed ? insides[node] : undefined);
+		nodes.forEach((model, node) => {
+			paintNode(context, model, palette, levels[node] === 0 && !model.isNamed ? insides[node] : undefined);
 		});
 		for (const heading of headings) paintHeading(context, heading, palette);
-		const isSpare = (face: NodeFace, node: number): boolean => face.isNamed || (levels[node] ?? 0) > 1 || hasSpare[node] === true;
-		const skews = faces.map((face, node) =>
-			untoldSkew({ ...face, name: texts[node] ?? face.name }, face.isNamed ? 3 : (levels[node] ?? 0), isSpare(face, node)),
+		const isSpare = (model: NodeFace, node: number): boolean => model.isNamed || (levels[node] ?? 0) > 1 || hasSpare[node] === true;
+		const skews = nodes.map((model, node) =>
+			untoldSkew({ ...model, name: texts[node] ?? model.name }, model.isNamed ? 3 : (levels[node] ?? 0), isSpare(model, node)),
 		);
-		const queues = new Set(faces.flatMap(({ queue }, node) => (queue > 0 ? [node] : [])));
-		for (const tag of skewTags(geometry, skews, queues, measure, this.#covered)) paintSkewTag(context, tag, palette, faces[tag.node]?.lit === "dim");
-		// What is chosen is written last: over whatever it had to be put upon.
-		for (const isLast of [false, true])
-			faces.forEach((face, node) => {
+		const queues = new Set(nodes.flatMap(({ queue }, node) => (queue > 0 ? [node] : [])));
+		for (const tag of skewTags(geometry, skews, queues, measure, this.#covered)) paintSkewTag(context, tag, palette, nodes[tag.node]?.lit === "dim");
+		// Paint selected and hovered labels last, on top of whatever they overlap.
+		for (const isTopPass of [false, true])
+			nodes.forEach((model, node) => {
 				const label = labels[node];
-				if (label === undefined || face.isNamed !== isLast) return;
+				if (label === undefined || model.isNamed !== isTopPass) return;
 				const level = levels[node] ?? 0;
-				if (face.isNamed || level > 0)
-					paintNodeWords(context, { ...face, name: texts[node] ?? face.name }, label, { type, level, hasSpare: isSpare(face, node) }, palette);
+				if (model.isNamed || level > 0)
+					paintNodeWords(context, { ...model, name: texts[node] ?? model.name }, label, { type, level, hasSpare: isSpare(model, node) }, palette);
 			});
 	}
 
@@ -330,20 +333,20 @@ export class Scene implements Drawing {
 			if (this.#flights.formOf(flight) === "lost") lost.push(drawn);
 			else this.#paintMessage(context, drawn, state, sizePx, palette);
 		}
-		for (const { text, state: linkState, ...at } of this.#linkWords) {
+		for (const { text, state: linkState, ...at } of this.#linkLabels) {
 			const colour = linkState === "up" ? palette.soft : palette[linkTones[linkState]];
-			paintLinkWords(context, at, { text, sizePx: linkWordsPx, colour }, palette);
+			paintLinkWords(context, at, { text, sizePx: linkLabelPx, colour }, palette);
 		}
 		for (const drawn of lost) this.#paintMessage(context, drawn, state, sizePx, palette);
 	}
 
 	#paintMessage(context: CanvasRenderingContext2D, { flight, at }: DrawnMessage, { selection, causality }: RunState, sizePx: number, palette: Palette): void {
 		const side = causality === null ? undefined : coneSideOfMessage(causality.cone, flight);
-		context.globalAlpha = causality !== null && causality.cone.nodes.size > 0 && side === undefined ? dimMessageRatio : 1;
+		context.globalAlpha = causality !== null && causality.cone.nodes.size > 0 && side === undefined ? dimMessageAlpha : 1;
 		if (selection?.kind === "message" && isSameFlight(selection.flight, flight))
 			paintMessageHalo(context, at, sizePx, { colour: palette.select, isDashed: false });
 		else if (side !== undefined) paintMessageHalo(context, at, sizePx, { colour: palette[side], isDashed: side === "past" });
-		this.#stamps.paint(context, at, this.#flights.lookOf(flight), sizePx, palette);
+		this.#sprites.paint(context, at, this.#flights.lookOf(flight), sizePx, palette);
 		context.globalAlpha = 1;
 	}
 

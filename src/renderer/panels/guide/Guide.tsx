@@ -1,6 +1,6 @@
 /**
- * The lab's guide beside the run, if it has one, otherwise its lessons and variants. What a guide names can be had with a
- * click: another run is set up, a check or a node is shown.
+ * The guide panel: the lab's guide or, without one, its lessons and variants. Code in a guide becomes a button if it names a run, a
+ * check or a node.
  */
 import { Play } from "lucide-react";
 import { type ReactElement, type ReactNode, useEffect, useState } from "react";
@@ -13,22 +13,22 @@ import { LabIntro } from "./LabIntro.tsx";
 import { type Mention, mentionOf } from "./mention.ts";
 import "./guide.css";
 
-const says = strings.guide;
+const labels = strings.guide;
 
 export function Guide(): ReactElement | null {
 	const app = useApp();
 	const { plan, id } = useRun();
-	/** `none`: a recording of a lab that this program does not have. */
+	/** `none`: the session's lab is not installed. */
 	const [described, setDescribed] = useState<CallReply<"labs.describe"> | "none" | null>(null);
 	useEffect(() => {
 		app.client.call("labs.describe", { lab: plan.labId, like: id }).then(setDescribed, () => setDescribed("none"));
 	}, [app, plan, id]);
 	if (described === null) return null;
-	if (described === "none") return <p className="panel-body soft">{says.none}</p>;
+	if (described === "none") return <p className="panel-body soft">{labels.none}</p>;
 	const variants = described.lab.variants.map(({ id }) => id);
 	const code = (text: string, isBlock: boolean): ReactNode => <Code text={text} isBlock={isBlock} mention={mentionOf(text, { plan, variants })} />;
 	return (
-		<Scroll label={says.label}>
+		<Scroll label={labels.label}>
 			<div className="panel-body guide">
 				{described.guideFrom === "program" && <p className="soft">{strings.ownLabs.guideOfProgram}</p>}
 				{described.guide === "" ? <LabIntro lab={described.lab} /> : <Markdown text={described.guide} code={code} headingLevel={2} />}
@@ -48,18 +48,18 @@ function Code({ text, isBlock, mention }: CodeProps): ReactElement {
 	const run = useRun();
 	const plain = <code>{text}</code>;
 	if (mention === null) return isBlock ? <pre>{plain}</pre> : plain;
-	const act = (): void => {
+	const onClick = (): void => {
 		if (mention.kind === "run") app.openDialog({ kind: "newRun", lab: run.plan.labId, like: run.id, ...mention.wishes });
 		else if (mention.kind === "check") run.setSide("checks");
 		else run.inspect({ kind: "node", node: mention.node });
 	};
-	const what = says.does[mention.kind];
+	const hint = labels.does[mention.kind];
 	return isBlock ? (
-		<button type="button" className="button guide-run" title={text} onClick={act}>
-			<Play size={16} aria-hidden="true" /> {says.setUp}
+		<button type="button" className="button guide-run" title={text} onClick={onClick}>
+			<Play size={16} aria-hidden="true" /> {labels.setUp}
 		</button>
 	) : (
-		<button type="button" className={`mention does-${mention.kind}`} aria-label={`${text}: ${what}`} title={what} onClick={act}>
+		<button type="button" className={`mention does-${mention.kind}`} aria-label={`${text}: ${hint}`} title={hint} onClick={onClick}>
 			<code>{text}</code>
 		</button>
 	);

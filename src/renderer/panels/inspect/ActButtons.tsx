@@ -1,4 +1,4 @@
-/** The first acts of what is inspected, as buttons, and all of them behind one more. */
+/** Buttons for the inspected item's first actions, and a menu button for all of them. */
 import { MoreHorizontal } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { ActionMenu, actionsOf, doAction, type MenuTarget, nameOf } from "../../parts/ActionMenu.tsx";
@@ -9,7 +9,7 @@ import { strings } from "../../strings.ts";
 
 const buttonsMax = 3;
 
-function below(element: HTMLElement): Place {
+function pointBelow(element: HTMLElement): Place {
 	const { x, bottom } = element.getBoundingClientRect();
 	return { x, y: bottom };
 }
@@ -18,12 +18,12 @@ export function ActButtons({ target }: { readonly target: Target }): ReactElemen
 	const app = useApp();
 	const run = useRun();
 	const [menu, setMenu] = useState<MenuTarget | null>(null);
-	// What can be done depends on how it is.
+	// Re-render when the target's state, and thus its actions, change.
 	useRunState((state) =>
 		target.kind === "node" ? state.listed?.view.nodes[target.node]?.status : target.kind === "link" ? state.listed?.view.links[target.link] : null,
 	);
 	useRunState((state) => (target.kind === "node" ? state.listed?.view.nodes[target.node]?.factorMilli : null));
-	const says = strings.actions.menu(nameOf(run, target));
+	const menuLabel = strings.actions.menu(nameOf(run, target));
 	return (
 		<div className="inspect-actions">
 			{actionsOf(run, target)
@@ -35,10 +35,10 @@ export function ActButtons({ target }: { readonly target: Target }): ReactElemen
 						key={action.id}
 						type="button"
 						className="button"
-						// With the reason when it is pressed all the same.
+						// Stays clickable, so that a click can show the reason.
 						aria-disabled={action.why !== undefined}
 						title={action.why}
-						onClick={(event) => doAction(app, run, target, action, below(event.currentTarget))}
+						onClick={(event) => doAction(app, run, target, action, pointBelow(event.currentTarget))}
 					>
 						<ActIcon icon={action.icon} /> {action.label}
 						{action.key !== undefined && (
@@ -48,7 +48,13 @@ export function ActButtons({ target }: { readonly target: Target }): ReactElemen
 						)}
 					</button>
 				))}
-			<button type="button" className="button" aria-haspopup="menu" title={says} onClick={(event) => setMenu({ target, ...below(event.currentTarget) })}>
+			<button
+				type="button"
+				className="button"
+				aria-haspopup="menu"
+				title={menuLabel}
+				onClick={(event) => setMenu({ target, ...pointBelow(event.currentTarget) })}
+			>
 				<MoreHorizontal aria-hidden="true" /> {strings.explore.more}
 			</button>
 			<ActionMenu app={app} run={run} menu={menu} onClose={() => setMenu(null)} />

@@ -1,4 +1,4 @@
-/** A check looked at closely: its result, and if it failed, the event that caused it. */
+/** Inspector for a check: its result, its evidence and the event that caused a failure. */
 import { GitFork, Locate } from "lucide-react";
 import type { ReactElement } from "react";
 import { meaningOf } from "../../../shared/check/check.ts";
@@ -10,15 +10,15 @@ import { CheckFinding } from "../CheckFinding.tsx";
 import { checkStanding } from "../check-standing.ts";
 import { Neighbours } from "./Neighbours.tsx";
 
-const says = strings.inspect;
+const labels = strings.inspect;
 
 export function CheckInspector({ id }: { readonly id: string }): ReactElement | null {
 	const run = useRun();
-	const check = useRunState((state) => state.listed?.checks.find((one) => one.id === id));
-	const isOver = useRunState(isAtEnd);
+	const check = useRunState((state) => state.listed?.checks.find((candidate) => candidate.id === id));
+	const hasEnded = useRunState(isAtEnd);
 	if (check === undefined) return null;
-	const { standing, tone, Icon, text } = checkStanding(check, isOver);
-	const isBroken = tone === "bad";
+	const { standing, tone, Icon, text } = checkStanding(check, hasEnded);
+	const hasFailed = tone === "bad";
 	const [first] = check.evidence;
 	return (
 		<Scroll label={strings.side.inspect}>
@@ -32,7 +32,7 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 				<p>{meaningOf(id, run.plan.checks)}</p>
 				<code className="check-expression">{check.expression}</code>
 				<CheckFinding check={check} standing={standing} />
-				{isBroken && first !== undefined && (
+				{hasFailed && first !== undefined && (
 					<div className="inspect-actions">
 						<button
 							type="button"
@@ -42,16 +42,16 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 								run.inspect({ kind: "event", index: first.index });
 							}}
 						>
-							<Locate size={16} aria-hidden="true" /> {says.goThere}
+							<Locate size={16} aria-hidden="true" /> {labels.goThere}
 						</button>
 						<button type="button" className="button" onClick={() => void run.fork(first.atUs)}>
-							<GitFork size={16} aria-hidden="true" /> {says.forkBefore}
+							<GitFork size={16} aria-hidden="true" /> {labels.forkBefore}
 						</button>
 					</div>
 				)}
-				{first === undefined && isBroken && <p className="soft">{says.noEvent}</p>}
-				{first !== undefined && isBroken && <Neighbours title={says.brokeIt} items={[first]} />}
-				{check.evidence.length > (isBroken ? 1 : 0) && <Neighbours title={says.showsIt} items={isBroken ? check.evidence.slice(1) : check.evidence} />}
+				{first === undefined && hasFailed && <p className="soft">{labels.noEvent}</p>}
+				{first !== undefined && hasFailed && <Neighbours title={labels.brokeIt} items={[first]} />}
+				{check.evidence.length > (hasFailed ? 1 : 0) && <Neighbours title={labels.showsIt} items={hasFailed ? check.evidence.slice(1) : check.evidence} />}
 			</div>
 		</Scroll>
 	);

@@ -1,4 +1,4 @@
-/** What lies on a node's drives: its files with their durable records, and the writes that a crash would still take. */
+/** Shows a node's drives: files with their durable records, and unsynced writes that a crash would lose. */
 import type { ReactElement } from "react";
 import { strings } from "../../strings.ts";
 import { Badge } from "../../views/parts/Badge.tsx";
@@ -7,60 +7,60 @@ import { DataTree } from "./DataTree.tsx";
 
 type Plain = Parameters<typeof textIn>[0];
 
-const says = strings.inspect;
+const labels = strings.inspect;
 const filesMax = 40;
-/** Of one file: the latest are looked for. */
+/** Per file; the latest records are shown. */
 const recordsMax = 8;
 const unsyncedMax = 6;
 
 export interface DrivesProps {
 	readonly disks: unknown;
-	/** As they were when they were looked at last; undefined: nothing is compared. */
+	/** `disks` at the previous inspection; undefined for no diff. */
 	readonly before: unknown;
 }
 
 export function Drives({ disks, before }: DrivesProps): ReactElement {
 	const drives = Array.isArray(disks) ? (disks as readonly Plain[]) : [];
-	const were = Array.isArray(before) ? (before as readonly Plain[]) : null;
-	if (drives.length === 0) return <p className="soft">{says.nothingWritten}</p>;
+	const previousDrives = Array.isArray(before) ? (before as readonly Plain[]) : null;
+	if (drives.length === 0) return <p className="soft">{labels.nothingWritten}</p>;
 	return (
 		<>
 			{drives.map((drive) => {
 				const index = numberIn(drive, "drive");
-				const was = were?.find((other) => numberIn(other, "drive") === index);
-				return <Drive key={index} drive={drive} index={index} was={were === null ? null : was} />;
+				const previous = previousDrives?.find((other) => numberIn(other, "drive") === index);
+				return <Drive key={index} drive={drive} index={index} was={previousDrives === null ? null : previous} />;
 			})}
 		</>
 	);
 }
 
-/** @param was null: nothing is compared */
-function Drive({ drive, index, was }: { readonly drive: Plain; readonly index: number; readonly was: Plain | null }): ReactElement {
+/** @param previous the drive at the previous inspection; null for no diff */
+function Drive({ drive, index, was: previous }: { readonly drive: Plain; readonly index: number; readonly was: Plain | null }): ReactElement {
 	const files = listIn(drive, "files");
 	const unsynced = textsIn(drive, "unsynced");
 	const isDead = flagIn(drive, "dead");
 	return (
-		<section className="inspect-drive" aria-label={says.drive(index)}>
+		<section className="inspect-drive" aria-label={labels.drive(index)}>
 			<p className="inspect-drive-head">
-				<span className="label">{says.drive(index)}</span>
-				{isDead && <Badge tone="bad" icon="cross" text={says.driveDead} />}
+				<span className="label">{labels.drive(index)}</span>
+				{isDead && <Badge tone="bad" icon="cross" text={labels.driveDead} />}
 				{unsynced.length > 0 ? (
-					<Badge tone="warning" icon="warning" text={says.unsynced(unsynced.length)} />
+					<Badge tone="warning" icon="warning" text={labels.unsynced(unsynced.length)} />
 				) : (
-					!isDead && <Badge tone="good" icon="disk" text={says.synced} />
+					!isDead && <Badge tone="good" icon="disk" text={labels.synced} />
 				)}
 			</p>
 			{files.slice(0, filesMax).map((file) => {
 				const path = textIn(file, "path");
-				const before = was === null ? null : listIn(was, "files").find((other) => textIn(other, "path") === path);
+				const before = previous === null ? null : listIn(previous, "files").find((other) => textIn(other, "path") === path);
 				return <File key={path} path={path} records={listIn(file, "records")} before={before === null ? null : listIn(before, "records")} />;
 			})}
-			{files.length > filesMax && <p className="soft">{says.more(files.length - filesMax)}</p>}
+			{files.length > filesMax && <p className="soft">{labels.more(files.length - filesMax)}</p>}
 			{unsynced.length > 0 && (
-				<ul className="inspect-unsynced" aria-label={says.unsynced(unsynced.length)}>
-					{unsynced.slice(-unsyncedMax).map((line, place) => (
-						// biome-ignore lint/suspicious/noArrayIndexKey: two writes may be to one file
-						<li key={place} className="mono">
+				<ul className="inspect-unsynced" aria-label={labels.unsynced(unsynced.length)}>
+					{unsynced.slice(-unsyncedMax).map((line, position) => (
+						// biome-ignore lint/suspicious/noArrayIndexKey: two writes can have the same text
+						<li key={position} className="mono">
 							{line}
 						</li>
 					))}
@@ -73,21 +73,21 @@ function Drive({ drive, index, was }: { readonly drive: Plain; readonly index: n
 interface FileProps {
 	readonly path: string;
 	readonly records: readonly Plain[];
-	/** Null: nothing is compared. */
+	/** The records at the previous inspection; null for no diff. */
 	readonly before: readonly Plain[] | null;
 }
 
 function File({ path, records, before }: FileProps): ReactElement {
 	const from = Math.max(0, records.length - recordsMax);
-	const numbered = (list: readonly Plain[]): object => Object.fromEntries(list.slice(from).map((record, place) => [String(from + place + 1), record]));
+	const numbered = (list: readonly Plain[]): object => Object.fromEntries(list.slice(from).map((record, position) => [String(from + position + 1), record]));
 	const isChanged = before !== null && JSON.stringify(before) !== JSON.stringify(records);
 	return (
 		<details open={records.length <= recordsMax || isChanged}>
 			<summary>
-				<span className="mono">{path}</span> <span className="soft number">{says.records(records.length)}</span>
-				{isChanged && <span className="tree-mark">{says.changed}</span>}
+				<span className="mono">{path}</span> <span className="soft number">{labels.records(records.length)}</span>
+				{isChanged && <span className="tree-mark">{labels.changed}</span>}
 			</summary>
-			{from > 0 && <p className="soft">{says.earlierRecords(from)}</p>}
+			{from > 0 && <p className="soft">{labels.earlierRecords(from)}</p>}
 			<DataTree value={numbered(records)} {...(before === null ? {} : { before: numbered(before) })} />
 		</details>
 	);

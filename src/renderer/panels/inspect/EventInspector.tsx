@@ -1,4 +1,4 @@
-/** An event looked at closely: what it was, what led to it and what came of it. */
+/** Inspector for an event: its fields, causes and effects. */
 import { GitFork, Locate, StickyNote } from "lucide-react";
 import type { ReactElement } from "react";
 import type { PagedEvent } from "../../../shared/contract/event-page.ts";
@@ -14,9 +14,9 @@ import { eventTitle } from "./event-title.ts";
 import { MessageCard, useMessageCard } from "./MessageCard.tsx";
 import { Neighbours } from "./Neighbours.tsx";
 
-const says = strings.inspect;
+const labels = strings.inspect;
 
-const cameIn: readonly EventNeighbour["relation"][] = ["before", "sending", "request", "command"];
+const causeRelations: readonly EventNeighbour["relation"][] = ["before", "sending", "request", "command"];
 
 export function EventInspector(): ReactElement | null {
 	const run = useRun();
@@ -25,39 +25,39 @@ export function EventInspector(): ReactElement | null {
 	const causality = useRunState((state) => state.causality);
 	if (detail === null) return null;
 	const { event, neighbours } = detail;
-	const before = neighbours.filter(({ relation }) => cameIn.includes(relation));
-	const after = neighbours.filter(({ relation }) => !cameIn.includes(relation));
+	const causes = neighbours.filter(({ relation }) => causeRelations.includes(relation));
+	const effects = neighbours.filter(({ relation }) => !causeRelations.includes(relation));
 	return (
 		<Scroll label={strings.side.inspect}>
 			<div className="panel-body">
 				<div>
 					<p className="mono soft inspect-event">
-						{formatInstant(event.atUs)} · #{event.index} · {says.lamport} {event.lamport}
+						{formatInstant(event.atUs)} · #{event.index} · {labels.lamport} {event.lamport}
 					</p>
 					<h2 className="event-title">{eventTitle(event, run.plan)}</h2>
 				</div>
 				<div className="inspect-actions">
 					<button type="button" className="button" onClick={() => run.seek(event.atUs)}>
-						<Locate size={16} aria-hidden="true" /> {says.goThere}
+						<Locate size={16} aria-hidden="true" /> {labels.goThere}
 					</button>
 					<button type="button" className="button" onClick={() => void run.fork(event.atUs)}>
-						<GitFork size={16} aria-hidden="true" /> {says.forkBefore}
+						<GitFork size={16} aria-hidden="true" /> {labels.forkBefore}
 					</button>
 					<button type="button" className="button" onClick={() => run.setSide("notes")}>
-						<StickyNote size={16} aria-hidden="true" /> {says.noteHere}
+						<StickyNote size={16} aria-hidden="true" /> {labels.noteHere}
 					</button>
 				</div>
 				{causality !== null && (
 					<div className="inspect-actions">
-						<span className="chip accent">◀ {says.past(causality.past.size, causality.past.size >= causalityMax)}</span>
-						<span className="chip warning">{says.future(causality.future.size, causality.future.size >= causalityMax)} ▶</span>
+						<span className="chip accent">◀ {labels.past(causality.past.size, causality.past.size >= causalityMax)}</span>
+						<span className="chip warning">{labels.future(causality.future.size, causality.future.size >= causalityMax)} ▶</span>
 					</div>
 				)}
 				{card === null ? (
 					<>
-						{before.length > 0 && <Neighbours title={says.cameIn} items={before} />}
+						{causes.length > 0 && <Neighbours title={labels.cameIn} items={causes} />}
 						<Contents event={event} />
-						{after.length > 0 && <Neighbours title={says.wentOut} items={after} />}
+						{effects.length > 0 && <Neighbours title={labels.wentOut} items={effects} />}
 					</>
 				) : (
 					<MessageCard event={event} card={card} neighbours={neighbours} />
@@ -67,7 +67,7 @@ export function EventInspector(): ReactElement | null {
 	);
 }
 
-/** The event's own fields, and what it carries. */
+/** The event's fields and body. */
 function Contents({ event }: { readonly event: PagedEvent }): ReactElement {
 	const run = useRun();
 	const fields = Object.entries(new Names(run.plan).fields(event)).filter(([, value]) => value !== null);
@@ -75,13 +75,13 @@ function Contents({ event }: { readonly event: PagedEvent }): ReactElement {
 	return (
 		<section className="block">
 			<header>
-				<h3>{says.fields}</h3>
+				<h3>{labels.fields}</h3>
 			</header>
 			<div>
 				<DataTree value={{ kind: event.kind, ...Object.fromEntries(fields) }} />
 				{body !== null && body !== "" && (
 					<>
-						<p className="label">{says.body}</p>
+						<p className="label">{labels.body}</p>
 						<DataTree value={body} />
 					</>
 				)}

@@ -1,4 +1,4 @@
-/** The inspector: what is selected, looked at closely. One file a kind of thing. */
+/** The inspector panel: renders the inspector for the kind of the selection. */
 import type { ReactElement } from "react";
 import { useRunState } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
@@ -8,7 +8,7 @@ import { LinkInspector } from "./LinkInspector.tsx";
 import { MessageInspector } from "./MessageInspector.tsx";
 import { NodeInspector } from "./NodeInspector.tsx";
 
-const says = strings.inspect;
+const labels = strings.inspect;
 
 export function Inspector(): ReactElement {
 	const selection = useRunState((state) => state.selection);
@@ -27,9 +27,9 @@ export function Inspector(): ReactElement {
 			return (
 				<div className="empty">
 					<p>
-						<strong>{says.nothing}</strong>
+						<strong>{labels.nothing}</strong>
 					</p>
-					<p>{says.nothingHint}</p>
+					<p>{labels.nothingHint}</p>
 				</div>
 			);
 	}

@@ -1,4 +1,4 @@
-/** A link looked at closely: how it is, how the lab made it, and what was changed since. */
+/** Inspector for a link: its state, its configuration in the lab and later changes. */
 import type { ReactElement } from "react";
 import { linkStateOf } from "../../../shared/drawing/node-state.ts";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
@@ -13,40 +13,40 @@ import { strings } from "../../strings.ts";
 import { KeyValue, type KeyValueItem } from "../../views/parts/KeyValue.tsx";
 import { ActButtons } from "./ActButtons.tsx";
 
-const says = strings.inspect;
+const labels = strings.inspect;
 
 function jitterText(jitter: JitterModel): string {
 	switch (jitter.kind) {
 		case "constant":
-			return jitter.us === 0 ? says.noJitter : says.jitters.constant(shortDuration(jitter.us));
+			return jitter.us === 0 ? labels.noJitter : labels.jitters.constant(shortDuration(jitter.us));
 		case "uniform":
-			return says.jitters.uniform(shortDuration(jitter.maxUs));
+			return labels.jitters.uniform(shortDuration(jitter.maxUs));
 		case "normal":
-			return says.jitters.normal(shortDuration(jitter.meanUs), shortDuration(jitter.deviationUs));
+			return labels.jitters.normal(shortDuration(jitter.meanUs), shortDuration(jitter.deviationUs));
 		case "lognormal":
-			return says.jitters.lognormal(shortDuration(jitter.medianUs), jitter.sigma);
+			return labels.jitters.lognormal(shortDuration(jitter.medianUs), jitter.sigma);
 		case "exponential":
-			return says.jitters.exponential(shortDuration(jitter.meanUs));
+			return labels.jitters.exponential(shortDuration(jitter.meanUs));
 		case "empirical":
-			return says.jitters.empirical(shortDuration(jitter.quantilesUs.at(-1) ?? 0));
+			return labels.jitters.empirical(shortDuration(jitter.quantilesUs.at(-1) ?? 0));
 	}
 }
 
-function physicsOf({ floorUs, jitter, lossRatio, duplicateRatio, corruptRatio, reorderRatio, bitsPerSecond, fifo }: LinkModel): readonly KeyValueItem[] {
+function linkModelItems({ floorUs, jitter, lossRatio, duplicateRatio, corruptRatio, reorderRatio, bitsPerSecond, fifo }: LinkModel): readonly KeyValueItem[] {
 	const ratios: readonly (readonly [key: string, ratio: number])[] = [
-		[says.facts.loss, lossRatio],
-		[says.facts.duplicate, duplicateRatio],
-		[says.facts.corrupt, corruptRatio],
-		[says.facts.reorder, reorderRatio],
+		[labels.facts.loss, lossRatio],
+		[labels.facts.duplicate, duplicateRatio],
+		[labels.facts.corrupt, corruptRatio],
+		[labels.facts.reorder, reorderRatio],
 	];
 	return [
-		{ key: says.facts.floor, value: shortDuration(floorUs) },
-		{ key: says.facts.jitter, value: jitterText(jitter) },
+		{ key: labels.facts.floor, value: shortDuration(floorUs) },
+		{ key: labels.facts.jitter, value: jitterText(jitter) },
 		...ratios
-			.filter(([, ratio], place) => ratio > 0 || place === 0)
-			.map(([key, ratio]) => ({ key, value: ratio === 0 ? says.nothingLost : formatRatio(ratio) })),
-		{ key: says.facts.bandwidth, value: bitsPerSecond === 0 ? says.unlimited : formatBitsPerSecond(bitsPerSecond) },
-		{ key: says.facts.fifo, value: fifo ? says.fifo : says.noFifo },
+			.filter(([, ratio], index) => ratio > 0 || index === 0)
+			.map(([key, ratio]) => ({ key, value: ratio === 0 ? labels.nothingLost : formatRatio(ratio) })),
+		{ key: labels.facts.bandwidth, value: bitsPerSecond === 0 ? labels.unlimited : formatBitsPerSecond(bitsPerSecond) },
+		{ key: labels.facts.fifo, value: fifo ? labels.fifo : labels.noFifo },
 	];
 }
 
@@ -58,7 +58,7 @@ export function LinkInspector({ link }: { readonly link: number }): ReactElement
 	const { forward, backward } = plan;
 	const names = indexOf(run.plan).vertexNames;
 	const [a, b] = [names[plan.a] ?? "?", names[plan.b] ?? "?"];
-	const isAlike = JSON.stringify(forward) === JSON.stringify(backward);
+	const isSymmetric = JSON.stringify(forward) === JSON.stringify(backward);
 	return (
 		<Scroll label={strings.side.inspect}>
 			<div className="panel-body">
@@ -69,13 +69,13 @@ export function LinkInspector({ link }: { readonly link: number }): ReactElement
 				<ActButtons target={{ kind: "link", link }} />
 				<KeyValue
 					items={[
-						{ key: says.oneWay(a, b), value: strings.linkWays[view.forward] },
-						{ key: says.oneWay(b, a), value: strings.linkWays[view.backward] },
-						{ key: says.facts.dropped, value: view.dropped.toLocaleString("en") },
+						{ key: labels.oneWay(a, b), value: strings.linkWays[view.forward] },
+						{ key: labels.oneWay(b, a), value: strings.linkWays[view.backward] },
+						{ key: labels.facts.dropped, value: view.dropped.toLocaleString("en") },
 					]}
 				/>
 				{view.changes.length > 0 && (
-					<Block title={says.facts.changed}>
+					<Block title={labels.facts.changed}>
 						<ul className="inspect-list">
 							{view.changes.map((change) => (
 								<li key={change}>
@@ -85,12 +85,12 @@ export function LinkInspector({ link }: { readonly link: number }): ReactElement
 						</ul>
 					</Block>
 				)}
-				<Block title={isAlike ? says.bothWays : says.oneWay(a, b)}>
-					<KeyValue items={physicsOf(forward)} />
+				<Block title={isSymmetric ? labels.bothWays : labels.oneWay(a, b)}>
+					<KeyValue items={linkModelItems(forward)} />
 				</Block>
-				{!isAlike && (
-					<Block title={says.oneWay(b, a)}>
-						<KeyValue items={physicsOf(backward)} />
+				{!isSymmetric && (
+					<Block title={labels.oneWay(b, a)}>
+						<KeyValue items={linkModelItems(backward)} />
 					</Block>
 				)}
 			</div>

@@ -1,6 +1,6 @@
 /**
- * A message as a card: what came in, what the node did then, what went out. Shown for the sending and for
- * the delivery of a message alike; a part that there is nothing of is absent.
+ * Card for a message's send or delivery event: its body, how the receiver handled it and what it sent next. Empty sections are
+ * omitted.
  */
 import { type ReactElement, useEffect, useState } from "react";
 import { type PagedEvent, readEventPage } from "../../../shared/contract/event-page.ts";
@@ -14,36 +14,36 @@ import { DataTree } from "./DataTree.tsx";
 import { eventTitle } from "./event-title.ts";
 import { type NeighbourItem, Neighbours } from "./Neighbours.tsx";
 
-const says = strings.inspect;
-/** A node's events that are looked at behind a delivery. */
+const labels = strings.inspect;
+/** Maximum number of the receiver's events to read after a delivery. */
 const eventsMax = 60;
-/** With these something else reached the node: what follows is no longer of the message. */
-const nextCauses: ReadonlySet<EventKind> = new Set(["messageDelivered", "timerFired", "nodeCrashed", "nodeBooted", "nodePaused", "answered"]);
+/** Event kinds that end the handling of the message. */
+const handlerBoundaryKinds: ReadonlySet<EventKind> = new Set(["messageDelivered", "timerFired", "nodeCrashed", "nodeBooted", "nodePaused", "answered"]);
 
 export interface Card {
 	readonly sent: PagedEvent | null;
 	readonly delivered: PagedEvent | null;
-	/** On the receiver, until something else reached it. */
+	/** The receiver's events from the delivery until its next input. */
 	readonly after: readonly PagedEvent[];
 }
 
-/** Null for what is no message, and until the lab has told. */
+/** Null while loading, or if the event is not a send or delivery. */
 export function useMessageCard(detail: EventDetail | null): Card | null {
 	const run = useRun();
 	const [card, setCard] = useState<Card | null>(null);
 	useEffect(() => {
-		let isOver = false;
+		let isCancelled = false;
 		setCard(null);
 		if (detail === null || (detail.event.kind !== "messageSent" && detail.event.kind !== "messageDelivered")) return;
-		void readCard(run, detail).then((found) => !isOver && setCard(found));
+		void loadCard(run, detail).then((loaded) => !isCancelled && setCard(loaded));
 		return () => {
-			isOver = true;
+			isCancelled = true;
 		};
 	}, [run, detail]);
 	return card;
 }
 
-async function readCard(run: RunController, { event, neighbours }: EventDetail): Promise<Card> {
+async function loadCard(run: RunController, { event, neighbours }: EventDetail): Promise<Card> {
 	const other = neighbours.find(({ relation }) => relation === (event.kind === "messageSent" ? "delivery" : "sending"));
 	const page = other === undefined ? undefined : await run.look("log.event", { index: other.index });
 	const counterpart = page === undefined ? null : (readEventPage(page.page)[0] ?? null);
@@ -52,7 +52,7 @@ async function readCard(run: RunController, { event, neighbours }: EventDetail):
 	const filter = { toIndex: null, fromUs: null, toUs: null, kinds: null, text: null, backwards: false };
 	const following = await run.look("log.events", { ...filter, fromIndex: delivered.index + 1, nodes: [delivered.node], limit: eventsMax });
 	const events = following === undefined ? [] : readEventPage(following);
-	const end = events.findIndex(({ kind }) => nextCauses.has(kind));
+	const end = events.findIndex(({ kind }) => handlerBoundaryKinds.has(kind));
 	return { sent, delivered, after: end < 0 ? events : events.slice(0, end) };
 }
 
@@ -67,30 +67,30 @@ export function MessageCard({
 }): ReactElement {
 	const run = useRun();
 	const { plan, bodies } = run;
-	const item = (one: PagedEvent): NeighbourItem => ({ index: one.index, atUs: one.atUs, text: eventText(one, plan, bodies) });
+	const toItem = (other: PagedEvent): NeighbourItem => ({ index: other.index, atUs: other.atUs, text: eventText(other, plan, bodies) });
 	const body = sent === null ? null : carriedBy(sent, plan, bodies);
 	const replies = neighbours.filter(({ relation }) => relation === "reply" || relation === "loss");
-	const out = after.filter(({ kind }) => kind === "messageSent");
-	const did = after.filter(({ kind }) => kind !== "messageSent");
-	const came = [sent, delivered].filter((one): one is PagedEvent => one !== null && one.index !== event.index);
+	const outgoing = after.filter(({ kind }) => kind === "messageSent");
+	const localEvents = after.filter(({ kind }) => kind !== "messageSent");
+	const counterparts = [sent, delivered].filter((other): other is PagedEvent => other !== null && other.index !== event.index);
 	return (
 		<>
 			<section className="block">
 				<header>
-					<h3>{event.kind === "messageSent" ? says.body : says.cameIn}</h3>
+					<h3>{event.kind === "messageSent" ? labels.body : labels.cameIn}</h3>
 				</header>
-				<div>{body === null ? <p className="soft">{says.noBody}</p> : <DataTree value={body} />}</div>
+				<div>{body === null ? <p className="soft">{labels.noBody}</p> : <DataTree value={body} />}</div>
 			</section>
-			{came.length > 0 && (
+			{counterparts.length > 0 && (
 				<Neighbours
-					title={event.kind === "messageSent" ? says.arrivedThere : says.sentThere}
-					items={came.map((one) => ({ ...item(one), text: eventTitle(one, plan) }))}
+					title={event.kind === "messageSent" ? labels.arrivedThere : labels.sentThere}
+					items={counterparts.map((other) => ({ ...toItem(other), text: eventTitle(other, plan) }))}
 				/>
 			)}
-			{delivered === null && replies.length === 0 && <p className="soft">{says.notArrived}</p>}
-			{did.length > 0 && <Neighbours title={says.did} items={did.map(item)} />}
-			{out.length > 0 && <Neighbours title={says.wentOut} items={out.map(item)} />}
-			{replies.length > 0 && <Neighbours title={says.became} items={replies} />}
+			{delivered === null && replies.length === 0 && <p className="soft">{labels.notArrived}</p>}
+			{localEvents.length > 0 && <Neighbours title={labels.did} items={localEvents.map(toItem)} />}
+			{outgoing.length > 0 && <Neighbours title={labels.wentOut} items={outgoing.map(toItem)} />}
+			{replies.length > 0 && <Neighbours title={labels.became} items={replies} />}
 		</>
 	);
 }

@@ -1,4 +1,4 @@
-/** Events around another one, each a button to it. */
+/** A list of related events, each a button that selects it. */
 import type { ReactElement } from "react";
 import { formatInstant } from "../../../shared/projection/event-text.ts";
 import { useRun } from "../../parts/context.ts";
@@ -8,7 +8,7 @@ export interface NeighbourItem {
 	readonly index: number;
 	readonly atUs: number;
 	readonly text: string;
-	/** What it is to the other one. */
+	/** How it relates to the inspected event. */
 	readonly relation?: keyof typeof strings.inspect.relations;
 }
 

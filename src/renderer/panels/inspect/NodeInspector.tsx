@@ -1,7 +1,4 @@
-/**
- * A node looked at closely: what it holds in RAM and on its disks, told apart and with changes marked, the
- * timers it has set, and the messages that wait for it.
- */
+/** Inspector for a node: memory and drives with changes marked, timers and inbox. */
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import { nodeStateOf } from "../../../shared/drawing/node-state.ts";
 import { clockText, shortDuration } from "../../../shared/drawing/time-scale.ts";
@@ -19,59 +16,59 @@ import { DataTree } from "./DataTree.tsx";
 import { Drives } from "./Drives.tsx";
 import { changesIn, dataRows } from "./data-rows.ts";
 
-const says = strings.inspect;
-const lookEveryMs = 500;
+const labels = strings.inspect;
+const refreshIntervalMs = 500;
 const rowsMax = 50;
 
-interface Looked {
+interface InspectionPair {
 	readonly now: NodeInspection;
 	readonly before: NodeInspection | undefined;
 }
 
-/** What was looked at last in each run, so that a node that is come back to shows what has changed meanwhile. */
-const lastLooks = new WeakMap<RunController, Map<number, NodeInspection>>();
+/** Last inspection per run and node, the baseline for marking changes. */
+const lastInspections = new WeakMap<RunController, Map<number, NodeInspection>>();
 
-function seen(run: RunController, node: number, now: NodeInspection): NodeInspection | undefined {
-	const looks = lastLooks.get(run) ?? new Map<number, NodeInspection>();
-	lastLooks.set(run, looks);
-	const before = looks.get(node);
-	looks.set(node, now);
+function swapLastInspection(run: RunController, node: number, current: NodeInspection): NodeInspection | undefined {
+	const byNode = lastInspections.get(run) ?? new Map<number, NodeInspection>();
+	lastInspections.set(run, byNode);
+	const before = byNode.get(node);
+	byNode.set(node, current);
 	return before;
 }
 
-/** Asks again when what is shown has moved, at most twice a second. */
-function useInspection(node: number): { readonly looked: Looked | null; readonly isFailed: boolean } {
+/** Inspects the node again when the displayed state changes, at most twice a second. */
+function useInspection(node: number): { readonly looked: InspectionPair | null; readonly isFailed: boolean } {
 	const run = useRun();
-	const [looked, setLooked] = useState<Looked | null>(null);
+	const [inspections, setInspections] = useState<InspectionPair | null>(null);
 	const [isFailed, setFailed] = useState(false);
 	const atUs = useRunState((state) => Math.floor(shownUs(state)));
 	const isPresent = useRunState(({ cursorUs, run: { mode } }) => cursorUs === null && (mode === "running" || mode === "paused"));
 	const events = useRunState(({ cursorUs, shown }) => (cursorUs === null ? (shown?.view.events ?? 0) : 0));
 	const lastMs = useRef(Number.NEGATIVE_INFINITY);
-	// biome-ignore lint/correctness/useExhaustiveDependencies: an event may change a node without moving the clock
+	// biome-ignore lint/correctness/useExhaustiveDependencies: an event can change a node without advancing the time
 	useEffect(() => {
-		let isOver = false;
-		const waitMs = Math.max(0, lastMs.current + lookEveryMs - performance.now());
+		let isCancelled = false;
+		const waitMs = Math.max(0, lastMs.current + refreshIntervalMs - performance.now());
 		const timer = setTimeout(() => {
 			lastMs.current = performance.now();
 			run.client.call("nodes.inspect", { run: run.id, node, atUs: isPresent ? null : atUs }).then(
-				(now) => {
-					if (isOver) return;
+				(current) => {
+					if (isCancelled) return;
 					setFailed(false);
-					setLooked({ now, before: seen(run, node, now) });
+					setInspections({ now: current, before: swapLastInspection(run, node, current) });
 				},
-				// What is known of it is shown all the same.
+				// Keep showing the last result.
 				() => {
-					if (!isOver) setFailed(true);
+					if (!isCancelled) setFailed(true);
 				},
 			);
 		}, waitMs);
 		return () => {
-			isOver = performance.now() < lastMs.current;
+			isCancelled = performance.now() < lastMs.current;
 			clearTimeout(timer);
 		};
 	}, [run, node, atUs, isPresent, events]);
-	return { looked, isFailed };
+	return { looked: inspections, isFailed };
 }
 
 export function NodeInspector({ node }: { readonly node: number }): ReactElement | null {
@@ -80,21 +77,21 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 	const suspectedBy = useRunState((state) => state.standing.suspectedBy.get(node) ?? 0);
 	const clock = useRunState((state) => state.listed?.clocks[node]);
 	const playing = useRunState(isPlaying);
-	const { looked, isFailed } = useInspection(node);
+	const { looked: inspections, isFailed } = useInspection(node);
 	if (view === undefined) return null;
-	const own = clock === undefined ? "" : clockText(clock.wallUs).main;
-	const crash = `${formatDurationText(view.lastErrorUs)}, ${view.lastError === "command" ? says.byCommand : view.lastError}`;
+	const localTime = clock === undefined ? "" : clockText(clock.wallUs).main;
+	const crash = `${formatDurationText(view.lastErrorUs)}, ${view.lastError === "command" ? labels.byCommand : view.lastError}`;
 	const facts: readonly KeyValueItem[] = [
-		{ key: says.wall, value: clock === undefined || clock.skewUs === 0 ? own : `${own} (${says.skew(shortDuration(clock.skewUs))})` },
-		{ key: says.load, value: `${Math.round(view.utilisationRatio * 100)}%` },
-		{ key: says.wait, value: shortDuration(view.cpuWaitUs) },
-		{ key: says.messages, value: `${view.messagesIn} / ${view.messagesOut}` },
-		{ key: says.boots, value: `${view.incarnation}` },
-		...(view.lastError === "" ? [] : [{ key: says.lastError, value: crash }]),
+		{ key: labels.wall, value: clock === undefined || clock.skewUs === 0 ? localTime : `${localTime} (${labels.skew(shortDuration(clock.skewUs))})` },
+		{ key: labels.load, value: `${Math.round(view.utilisationRatio * 100)}%` },
+		{ key: labels.wait, value: shortDuration(view.cpuWaitUs) },
+		{ key: labels.messages, value: `${view.messagesIn} / ${view.messagesOut}` },
+		{ key: labels.boots, value: `${view.incarnation}` },
+		...(view.lastError === "" ? [] : [{ key: labels.lastError, value: crash }]),
 	];
-	const services = looked?.now.services;
-	// While it plays nearly everything changes, and a mark says nothing.
-	const before = playing ? undefined : looked?.before;
+	const services = inspections?.now.services;
+	// No diff during play, when nearly everything changes.
+	const before = playing ? undefined : inspections?.before;
 	const changes = before === undefined || services == null ? 0 : changesIn(dataRows(services, before.services ?? {}).rows);
 	return (
 		<Scroll label={strings.side.inspect}>
@@ -109,16 +106,16 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 				<KeyValue items={facts} />
 				<section className="block ram">
 					<header>
-						<h3>{says.ram}</h3>
-						<span className="soft">{says.ramHint}</span>
-						{changes > 0 && <span className="tree-mark">{says.changes(changes)}</span>}
+						<h3>{labels.ram}</h3>
+						<span className="soft">{labels.ramHint}</span>
+						{changes > 0 && <span className="tree-mark">{labels.changes(changes)}</span>}
 					</header>
 					<div>
 						{services === null || view.status === "down" ? (
-							<p className="soft">{says.down}</p>
+							<p className="soft">{labels.down}</p>
 						) : services === undefined ? (
 							<p className="soft" role="status">
-								{isFailed ? says.failed : says.looking}
+								{isFailed ? labels.failed : labels.looking}
 							</p>
 						) : (
 							Object.entries(services ?? {}).map(([service, value]) => (
@@ -132,33 +129,33 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 				</section>
 				<section className="block disk">
 					<header>
-						<h3>{says.disk}</h3>
-						<span className="soft">{says.diskHint}</span>
+						<h3>{labels.disk}</h3>
+						<span className="soft">{labels.diskHint}</span>
 					</header>
-					<div>{looked !== null && <Drives disks={looked.now.disks} before={before?.disks} />}</div>
+					<div>{inspections !== null && <Drives disks={inspections.now.disks} before={before?.disks} />}</div>
 				</section>
-				{looked !== null && <Waiting inspection={looked.now} />}
+				{inspections !== null && <TimersAndInbox inspection={inspections.now} />}
 			</div>
 		</Scroll>
 	);
 }
 
-/** What will happen to the node by itself, and what waits for it. */
-function Waiting({ inspection }: { readonly inspection: NodeInspection }): ReactElement {
+/** The node's pending timers and inbox. */
+function TimersAndInbox({ inspection }: { readonly inspection: NodeInspection }): ReactElement {
 	const { plan } = useRun();
 	const { timers, timersOmitted, inbox, inboxOmitted, atUs } = inspection;
 	return (
 		<>
 			{timers !== null && (
 				<List
-					title={says.timers}
+					title={labels.timers}
 					omitted={timersOmitted + Math.max(0, timers.length - rowsMax)}
-					rows={timers.slice(0, rowsMax).map(({ name, dueUs }) => [name, says.dueIn(shortDuration(Math.max(0, dueUs - atUs)))] as const)}
+					rows={timers.slice(0, rowsMax).map(({ name, dueUs }) => [name, labels.dueIn(shortDuration(Math.max(0, dueUs - atUs)))] as const)}
 				/>
 			)}
 			{inbox !== null && (
 				<List
-					title={says.inbox}
+					title={labels.inbox}
 					omitted={inboxOmitted + Math.max(0, inbox.length - rowsMax)}
 					rows={inbox.slice(0, rowsMax).map(({ from, sequence, name }) => [`${plan.names[name] ?? "?"} #${sequence}`, plan.nodes[from]?.name ?? "?"] as const)}
 				/>
@@ -182,13 +179,13 @@ function List({ title, rows, omitted }: ListProps): ReactElement {
 			</header>
 			{rows.length === 0 ? (
 				<div>
-					<p className="soft">{says.none}</p>
+					<p className="soft">{labels.none}</p>
 				</div>
 			) : (
 				<ul className="inspect-list">
-					{rows.map(([name, text], place) => (
-						// biome-ignore lint/suspicious/noArrayIndexKey: two timers may bear one name and be due at one instant
-						<li key={place}>
+					{rows.map(([name, text], index) => (
+						// biome-ignore lint/suspicious/noArrayIndexKey: two timers can have the same name and due time
+						<li key={index}>
 							<span className="mono">{name}</span>
 							<span className="number">{text}</span>
 						</li>

@@ -1,17 +1,17 @@
 /**
- * Plain data as rows of names and values, as short as it can be read: what fits a line is on one, and what is not as
- * it was is marked, down to where it changed. Pure; what it is given comes from programs and may be anything.
+ * Formats plain data as compact tree rows, with a diff against an earlier value. Pure. The input comes from simulated programs and
+ * can have any shape.
  */
 
 export interface DataRow {
 	readonly name: string;
-	/** Null: it is told by the rows below it. */
+	/** Null if the value is expanded into `rows`. */
 	readonly text: string | null;
 	readonly rows: readonly DataRow[];
-	/** Of `rows`, those that are not told. */
+	/** Number of child rows omitted. */
 	readonly hidden: number;
 	readonly change: "changed" | "gone" | null;
-	/** Its name is only its place in a list. */
+	/** `name` is an array index. */
 	readonly isPlace: boolean;
 }
 
@@ -21,10 +21,10 @@ export interface Told {
 }
 
 const depthMax = 6;
-const shownMax = 60;
-/** Of a value that is told on one line; the panel is about so wide. */
+const rowsMax = 60;
+/** Longest value shown on one line; about the panel's width. */
 const lineCharsMax = 38;
-/** Of a list of plain values, which may go over a few lines. */
+/** Limit for an array of primitives, which may wrap. */
 const listCharsMax = 120;
 
 export function isBranch(value: unknown): value is object {
@@ -36,8 +36,8 @@ export function leafText(value: unknown): string {
 	return typeof value === "string" ? value : String(JSON.stringify(value));
 }
 
-/** On one line; null: it is too long for one. */
-function lineOf(value: unknown, depth = 0): string | null {
+/** Formats a value on one line; null if it is too long or too deep. */
+function inlineText(value: unknown, depth = 0): string | null {
 	if (!isBranch(value)) return leafText(value);
 	const entries = Object.entries(value);
 	if (entries.length === 0) return Array.isArray(value) ? "[]" : "{}";
@@ -46,7 +46,7 @@ function lineOf(value: unknown, depth = 0): string | null {
 	const parts: string[] = [];
 	let length = 0;
 	for (const [name, item] of entries) {
-		const text = lineOf(item, depth + 1);
+		const text = inlineText(item, depth + 1);
 		if (text === null) return null;
 		const inner = isBranch(item) ? `[${text}]` : text;
 		parts.push(Array.isArray(value) ? inner : `${name} ${inner}`);
@@ -58,34 +58,36 @@ function lineOf(value: unknown, depth = 0): string | null {
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-/** @param before what it was when it was looked at last; undefined: nothing is compared */
+/** @param before the earlier value to diff against; undefined for no diff */
 export function dataRows(value: object, before?: unknown, depth = 0): Told {
 	const isCompared = before !== undefined;
 	const old = isBranch(before) ? (before as { readonly [name: string]: unknown }) : {};
 	const entries = Object.entries(value);
-	const rows = entries.slice(0, shownMax).map(([name, item]) => rowOf(name, item, { was: old[name], isCompared, isPlace: Array.isArray(value), depth }));
-	const gone = isCompared ? Object.keys(old).filter((name) => !Object.hasOwn(value, name)) : [];
-	const left = gone.map((name): DataRow => ({ name, text: lineOf(old[name]) ?? "…", rows: [], hidden: 0, change: "gone", isPlace: Array.isArray(value) }));
-	return { rows: [...rows, ...left.slice(0, shownMax)], hidden: Math.max(0, entries.length - shownMax) };
+	const rows = entries.slice(0, rowsMax).map(([name, item]) => rowOf(name, item, { was: old[name], isCompared, isPlace: Array.isArray(value), depth }));
+	const removedNames = isCompared ? Object.keys(old).filter((name) => !Object.hasOwn(value, name)) : [];
+	const removedRows = removedNames.map(
+		(name): DataRow => ({ name, text: inlineText(old[name]) ?? "…", rows: [], hidden: 0, change: "gone", isPlace: Array.isArray(value) }),
+	);
+	return { rows: [...rows, ...removedRows.slice(0, rowsMax)], hidden: Math.max(0, entries.length - rowsMax) };
 }
 
-interface Place {
+interface RowContext {
 	readonly was: unknown;
 	readonly isCompared: boolean;
 	readonly isPlace: boolean;
 	readonly depth: number;
 }
 
-function rowOf(name: string, item: unknown, { was, isCompared, isPlace, depth }: Place): DataRow {
-	const line = lineOf(item);
-	const change = isCompared && !isSame(item, was) ? "changed" : null;
-	if (line !== null || !isBranch(item)) return { name, text: line, rows: [], hidden: 0, change, isPlace };
-	if (depth >= depthMax) return { name, text: "…", rows: [], hidden: 0, change, isPlace };
-	const { rows, hidden } = dataRows(item, isCompared ? (was ?? {}) : undefined, depth + 1);
-	return { name, text: null, rows, hidden, change: null, isPlace };
+function rowOf(name: string, item: unknown, { was: previous, isCompared, isPlace: isIndex, depth }: RowContext): DataRow {
+	const line = inlineText(item);
+	const change = isCompared && !isSame(item, previous) ? "changed" : null;
+	if (line !== null || !isBranch(item)) return { name, text: line, rows: [], hidden: 0, change, isPlace: isIndex };
+	if (depth >= depthMax) return { name, text: "…", rows: [], hidden: 0, change, isPlace: isIndex };
+	const { rows, hidden } = dataRows(item, isCompared ? (previous ?? {}) : undefined, depth + 1);
+	return { name, text: null, rows, hidden, change: null, isPlace: isIndex };
 }
 
-/** How much is not as it was. */
+/** Counts the changed and removed rows, recursively. */
 export function changesIn(rows: readonly DataRow[]): number {
-	return rows.reduce((sum, { change, rows: below }) => sum + (change === null ? 0 : 1) + changesIn(below), 0);
+	return rows.reduce((sum, { change, rows: children }) => sum + (change === null ? 0 : 1) + changesIn(children), 0);
 }

@@ -16,7 +16,7 @@ const event = (kind: string, fields: object, body: unknown): DecodedEvent =>
 		body: body === undefined ? new Uint8Array() : encode(body as never),
 	}) as unknown as DecodedEvent;
 
-test("a heading leaves out what the event carries, and nothing else", () => {
+test("the title omits only the event's body", () => {
 	expect(eventTitle(event("factStated", {}, { key: "k" }), plan)).toBe("a published what.was");
 	expect(eventTitle(event("messageSent", { to: 1, sequence: 7, inReplyTo: 0 }, ["x", "y"]), plan)).toBe("a#7 sent to b: what.was");
 	expect(eventTitle(event("measured", { value: 3 }, undefined), plan)).toBe("a measured what.was = 3");

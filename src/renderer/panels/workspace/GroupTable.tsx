@@ -1,4 +1,4 @@
-/** Several nodes at once: the whole cluster, each region, and what was picked. */
+/** Table of node groups: the whole cluster, each region and the selected nodes. */
 import type { ReactElement } from "react";
 import { type GroupTarget, regionTarget } from "../../parts/ActionMenu.tsx";
 import { useRun, useRunState } from "../../parts/context.ts";
@@ -7,25 +7,25 @@ import { rowMenu } from "./RowMenu.tsx";
 import type { TableProps } from "./TargetRow.tsx";
 import { TargetTable } from "./TargetTable.tsx";
 
-const says = strings.groups;
+const labels = strings.groups;
 
 export function GroupTable({ filter, onMenu }: TableProps): ReactElement | null {
 	const run = useRun();
 	const picked = useRunState((state) => state.picked);
 	const { nodes, regions } = run.plan;
 	const groups: readonly GroupTarget[] = [
-		{ kind: "group" as const, name: says.all, nodes: nodes.map((_, node) => node) },
+		{ kind: "group" as const, name: labels.all, nodes: nodes.map((_, node) => node) },
 		...(regions.length > 1 ? regions.map((_, region) => regionTarget(run, region)) : []),
-		{ kind: "group" as const, name: says.picked, nodes: [...picked].sort((a, b) => a - b) },
+		{ kind: "group" as const, name: labels.picked, nodes: [...picked].sort((a, b) => a - b) },
 	].filter((group) => group.nodes.length > 0 && group.name.includes(filter));
 	if (groups.length === 0) return null;
 	return (
 		<TargetTable
-			title={says.title}
-			columns={[{ title: says.group }, { title: says.size, isRight: true }]}
+			title={labels.title}
+			columns={[{ title: labels.group }, { title: labels.size, isRight: true }]}
 			count={groups.length}
-			row={(place) => {
-				const group = groups[place];
+			row={(rowIndex) => {
+				const group = groups[rowIndex];
 				return group === undefined ? null : <Row key={group.name} group={group} onMenu={onMenu} />;
 			}}
 		/>

@@ -1,4 +1,4 @@
-/** Every link with its state and its delay. */
+/** Table of links with their state and latency. */
 import { memo, type ReactElement } from "react";
 import { type LinkState, linkStateOf } from "../../../shared/drawing/node-state.ts";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
@@ -10,7 +10,7 @@ import { strings } from "../../strings.ts";
 import { type TableProps, TargetRow } from "./TargetRow.tsx";
 import { TargetTable } from "./TargetTable.tsx";
 
-const says = strings.workspace;
+const labels = strings.workspace;
 
 function delayText(link: LinkView, floorUs: number): string {
 	const changed = link.changes.find((change) => change.startsWith("floorUs "));
@@ -22,7 +22,7 @@ export function LinkTable({ filter, onMenu }: TableProps): ReactElement {
 	const links = useRunState((state) => state.listed?.view.links);
 	const selection = useRunState((state) => state.selection);
 	const names = indexOf(run.plan).vertexNames;
-	const shown = (links ?? []).flatMap((view, index) => {
+	const matches = (links ?? []).flatMap((view, index) => {
 		const link = run.plan.links[index];
 		if (link === undefined) return [];
 		const name = `${names[link.a]} – ${names[link.b]}`;
@@ -30,17 +30,17 @@ export function LinkTable({ filter, onMenu }: TableProps): ReactElement {
 	});
 	return (
 		<TargetTable
-			title={says.links}
-			columns={[{ title: says.link }, { title: says.state }, { title: says.delay, isRight: true }]}
-			count={shown.length}
-			row={(place) => {
-				const found = shown[place];
-				if (found === undefined) return null;
-				const { view, index, name, floorUs } = found;
+			title={labels.links}
+			columns={[{ title: labels.link }, { title: labels.state }, { title: labels.delay, isRight: true }]}
+			count={matches.length}
+			row={(rowIndex) => {
+				const match = matches[rowIndex];
+				if (match === undefined) return null;
+				const { view, index, name, floorUs } = match;
 				return (
 					<LinkRow
 						key={view.name}
-						place={place}
+						place={rowIndex}
 						link={index}
 						name={name}
 						state={linkStateOf(view)}
@@ -63,7 +63,7 @@ interface LinkRowProps extends Pick<TableProps, "onMenu"> {
 	readonly isSelected: boolean;
 }
 
-/** Made again only when what it shows is another: most states of a run change no link. */
+/** Memoised, because most snapshots change no link. */
 const LinkRow = memo(function LinkRow({ place, link, name, state, delay, isSelected, onMenu }: LinkRowProps): ReactElement {
 	return (
 		<TargetRow place={place} target={{ kind: "link", link }} name={name} isSelected={isSelected} onMenu={onMenu}>

@@ -1,4 +1,4 @@
-/** What is under way at the instant that is shown; folded away until it is wanted, for it changes all the time. */
+/** Table of messages in flight. Collapsed by default, because it changes constantly. */
 import { type ReactElement, useState } from "react";
 import { useRun, useRunState } from "../../parts/context.ts";
 import type { FlightView } from "../../state/contract-types.ts";
@@ -7,7 +7,7 @@ import { strings } from "../../strings.ts";
 import { type TableProps, TargetRow } from "./TargetRow.tsx";
 import { TargetTable } from "./TargetTable.tsx";
 
-const says = strings.workspace;
+const labels = strings.workspace;
 const rowsMax = 40;
 
 export function MessageTable(props: TableProps): ReactElement | null {
@@ -15,7 +15,7 @@ export function MessageTable(props: TableProps): ReactElement | null {
 	const [isOpen, setOpen] = useState(false);
 	return (
 		<details className="messages-under-way" open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
-			<summary className="label">{says.messages(count)}</summary>
+			<summary className="label">{labels.messages(count)}</summary>
 			{isOpen && <Rows {...props} />}
 		</details>
 	);
@@ -26,20 +26,20 @@ function Rows({ filter, onMenu }: TableProps): ReactElement {
 	const flights = useRunState((state) => state.listed?.flights);
 	const selection = useRunState((state) => state.selection);
 	const name = (node: number): string => plan.nodes[node]?.name ?? "?";
-	const wanted = (flights ?? []).filter(({ from, to }) => name(from).includes(filter) || name(to).includes(filter));
+	const matches = (flights ?? []).filter(({ from, to }) => name(from).includes(filter) || name(to).includes(filter));
 	return (
 		<>
 			<TargetTable
-				title={says.message}
-				columns={[{ title: says.message }, { title: says.way }, { title: says.state }]}
-				count={Math.min(rowsMax, wanted.length)}
-				row={(place) => {
-					const flight = wanted[place];
+				title={labels.message}
+				columns={[{ title: labels.message }, { title: labels.way }, { title: labels.state }]}
+				count={Math.min(rowsMax, matches.length)}
+				row={(rowIndex) => {
+					const flight = matches[rowIndex];
 					if (flight === undefined) return null;
 					return (
 						<TargetRow
 							key={`${flight.from} ${flight.to} ${flight.sequence} ${flight.copy} ${flight.link}`}
-							place={place}
+							place={rowIndex}
 							target={{ kind: "message", flight }}
 							name={strings.topology.messageNumber(plan.names[flight.name] ?? "?", flight.sequence, flight.copy)}
 							isSelected={selection?.kind === "message" && isSameFlight(selection.flight, flight)}
@@ -53,7 +53,7 @@ function Rows({ filter, onMenu }: TableProps): ReactElement {
 					);
 				}}
 			/>
-			{wanted.length > rowsMax && <p className="soft more-messages">{says.moreMessages(wanted.length - rowsMax)}</p>}
+			{matches.length > rowsMax && <p className="soft more-messages">{labels.moreMessages(matches.length - rowsMax)}</p>}
 		</>
 	);
 }

@@ -1,4 +1,4 @@
-/** Every node with its state, its load and what it receives. */
+/** Table of nodes with their state, load and incoming message rate. */
 import { memo, type ReactElement } from "react";
 import { loadTone, nodeStateOf } from "../../../shared/drawing/node-state.ts";
 import type { NodeView } from "../../../shared/projection/snapshot.ts";
@@ -8,7 +8,7 @@ import { strings } from "../../strings.ts";
 import { type TableProps, TargetRow } from "./TargetRow.tsx";
 import { TargetTable } from "./TargetTable.tsx";
 
-const says = strings.workspace;
+const labels = strings.workspace;
 
 export function NodeTable({ filter, onMenu }: TableProps): ReactElement {
 	const nodes = useRunState((state) => state.listed?.view.nodes);
@@ -17,25 +17,25 @@ export function NodeTable({ filter, onMenu }: TableProps): ReactElement {
 	const { leaders, suspectedBy } = useRunState((state) => state.standing);
 	const columns = [
 		{ title: strings.actions.pick, isHidden: true },
-		{ title: says.node },
-		{ title: says.state },
-		{ title: says.load },
-		{ title: says.perSecond, isRight: true },
+		{ title: labels.node },
+		{ title: labels.state },
+		{ title: labels.load },
+		{ title: labels.perSecond, isRight: true },
 	];
-	const shown = (nodes ?? []).flatMap((node, index) => (node.name.includes(filter) ? [{ node, index }] : []));
+	const matches = (nodes ?? []).flatMap((node, index) => (node.name.includes(filter) ? [{ node, index }] : []));
 	return (
 		<TargetTable
-			title={says.nodes}
+			title={labels.nodes}
 			columns={columns}
-			count={shown.length}
-			row={(place) => {
-				const found = shown[place];
-				if (found === undefined) return null;
-				const { node, index } = found;
+			count={matches.length}
+			row={(rowIndex) => {
+				const match = matches[rowIndex];
+				if (match === undefined) return null;
+				const { node, index } = match;
 				return (
 					<NodeRow
 						key={node.name}
-						place={place}
+						place={rowIndex}
 						node={node}
 						index={index}
 						isSelected={selection?.kind === "node" && selection.node === index}
@@ -66,7 +66,7 @@ const NodeRow = memo(
 		const percent = Math.round(node.utilisationRatio * 100);
 		const lead = (
 			<td>
-				<input type="checkbox" aria-label={says.pick(node.name)} checked={isPicked} onChange={() => run.togglePicked(index)} />
+				<input type="checkbox" aria-label={labels.pick(node.name)} checked={isPicked} onChange={() => run.togglePicked(index)} />
 			</td>
 		);
 		return (
@@ -84,14 +84,14 @@ const NodeRow = memo(
 			</TargetRow>
 		);
 	},
-	({ node: a, ...before }, { node: b, ...after }) => isSameRow(a, b) && isAlike(before, after),
+	({ node: a, ...before }, { node: b, ...after }) => isSameRow(a, b) && isShallowEqual(before, after),
 );
 
-function isAlike<Props extends object>(a: Props, b: Props): boolean {
+function isShallowEqual<Props extends object>(a: Props, b: Props): boolean {
 	return (Object.keys(a) as (keyof Props)[]).every((key) => Object.is(a[key], b[key]));
 }
 
-/** Only what the row shows: most states differ in numbers that are not in it. */
+/** Compares only the displayed values, since most snapshots differ in other fields. */
 function isSameRow(a: NodeView, b: NodeView): boolean {
 	return (
 		a.status === b.status &&

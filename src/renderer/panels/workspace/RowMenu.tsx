@@ -1,4 +1,4 @@
-/** How a row of the list is asked for its menu: by a right click anywhere on it, by the keys of menus on its name, and by a button at its end. */
+/** Handlers that open a row's context menu: right click, the menu key or Shift+F10, and a button. */
 import { MoreHorizontal } from "lucide-react";
 import type { KeyboardEvent, MouseEvent, ReactElement } from "react";
 import type { ActTarget } from "../../parts/ActionMenu.tsx";
@@ -13,7 +13,7 @@ interface RowMenu {
 	readonly button: ReactElement;
 }
 
-/** @param name what the button says it is for */
+/** @param name the target's name, for the button's accessible label */
 export function rowMenu(target: ActTarget, name: string, onMenu: OpenMenu): RowMenu {
 	const openUnder = ({ currentTarget }: { readonly currentTarget: Element }): void => {
 		const { x, bottom } = currentTarget.getBoundingClientRect();
@@ -24,7 +24,7 @@ export function rowMenu(target: ActTarget, name: string, onMenu: OpenMenu): RowM
 			onMenu(target, { x: event.clientX, y: event.clientY });
 			event.preventDefault();
 		},
-		// Not every system makes a right click of them.
+		// Not every platform fires `contextmenu` for these keys.
 		onKeyDown(event) {
 			if (event.key !== "ContextMenu" && !(event.key === "F10" && event.shiftKey)) return;
 			openUnder(event);

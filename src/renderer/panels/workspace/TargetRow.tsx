@@ -1,7 +1,4 @@
-/**
- * One row of the workspace list: a thing that can be acted on, by its name as a button, with cells of its
- * own and a menu at the end. What is the same for nodes, links and messages is here and nowhere else.
- */
+/** Row shared by the node, link and message tables: a name button, custom cells and a menu button. */
 import type { FocusEvent, KeyboardEvent, ReactElement, ReactNode } from "react";
 import { type CausalCone, type ConeSide, coneSideOfMessage } from "../../../shared/projection/causal-cone.ts";
 import { nameOf } from "../../parts/ActionMenu.tsx";
@@ -16,19 +13,18 @@ export interface TableProps {
 }
 
 export interface TargetRowProps {
-	/** In its table, from 0: of a long one not every row is there to be counted. */
+	/** Zero-based. Needed for `aria-rowindex`, because long tables are virtualised. */
 	readonly place: number;
 	readonly target: Target;
-	/** As the list writes it. */
 	readonly name: string;
 	readonly isSelected: boolean;
-	/** Before the name. */
+	/** Cell before the name. */
 	readonly lead?: ReactNode;
 	readonly children: ReactNode;
 	readonly onMenu: OpenMenu;
 }
 
-/** On which side of the selected event's cone it lies, if it does. */
+/** The target's side of the selected event's causal cone, if any. */
 function sideOf(cone: CausalCone | undefined, target: Target): ConeSide | undefined {
 	if (cone === undefined) return undefined;
 	switch (target.kind) {
@@ -44,7 +40,7 @@ function sideOf(cone: CausalCone | undefined, target: Target): ConeSide | undefi
 export function TargetRow({ place, target, name, isSelected, lead, children, onMenu }: TargetRowProps): ReactElement {
 	const run = useRun();
 	const select = (): void => void run.select(target);
-	// Going through the list selects; coming to it does not, for something else may be looked at.
+	// Moving the focus within the list selects; entering the list keeps the current selection.
 	const onFocus = ({ relatedTarget }: FocusEvent): void => {
 		if (relatedTarget instanceof Element && relatedTarget.closest(".workspace") !== null) select();
 	};

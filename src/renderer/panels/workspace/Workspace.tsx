@@ -1,6 +1,6 @@
 /**
- * The table twin of the topology: every node and link and what is under way between them, and everything
- * that can be done to it, by keyboard and screen reader.
+ * The nodes panel, an accessible equivalent of the topology: all nodes, links and messages, and their actions, for keyboard and
+ * screen reader.
  */
 import { type KeyboardEvent, type ReactElement, useCallback, useState } from "react";
 import { ActionMenu, type MenuTarget } from "../../parts/ActionMenu.tsx";
@@ -13,15 +13,15 @@ import { NodeTable } from "./NodeTable.tsx";
 import type { OpenMenu } from "./RowMenu.tsx";
 import type { TableProps } from "./TargetRow.tsx";
 
-const says = strings.workspace;
+const labels = strings.workspace;
 
-/** Up and down go from row to row, and on into the next table. */
-function moveInRows(event: KeyboardEvent): void {
+/** Moves the focus between rows with the arrow keys, across tables. */
+function moveFocus(event: KeyboardEvent): void {
 	if (event.key !== "ArrowDown" && event.key !== "ArrowUp") return;
 	const names = [...event.currentTarget.querySelectorAll<HTMLElement>(".row-name")];
 	const row = (event.target as HTMLElement).closest("tr")?.querySelector<HTMLElement>(".row-name");
-	const place = row ? names.indexOf(row) : -1;
-	const button = place < 0 ? undefined : names[place + (event.key === "ArrowDown" ? 1 : -1)];
+	const index = row ? names.indexOf(row) : -1;
+	const button = index < 0 ? undefined : names[index + (event.key === "ArrowDown" ? 1 : -1)];
 	if (button === undefined) return;
 	button.focus();
 	event.preventDefault();
@@ -41,14 +41,14 @@ export function Workspace(): ReactElement {
 				<input
 					className="input"
 					type="search"
-					aria-label={says.filter}
-					placeholder={says.filter}
+					aria-label={labels.filter}
+					placeholder={labels.filter}
 					value={filter}
 					onChange={(event) => setFilter(event.target.value)}
 				/>
 			</div>
-			{/* biome-ignore lint/a11y/noStaticElementInteractions: arrow keys go from row to row */}
-			<div className="scroll" onKeyDown={moveInRows}>
+			{/* biome-ignore lint/a11y/noStaticElementInteractions: handles the arrow keys of the rows inside */}
+			<div className="scroll" onKeyDown={moveFocus}>
 				<NodeTable {...tables} />
 				<LinkTable {...tables} />
 				<MessageTable {...tables} />

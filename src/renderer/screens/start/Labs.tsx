@@ -1,4 +1,4 @@
-/** The labs that come with the program, as cards under the headings of the chapter; found by any word of theirs. */
+/** The bundled labs as searchable cards, grouped by topic. */
 import { ArrowRight, TriangleAlert } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
@@ -9,8 +9,8 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { ClusterPicture } from "./Thumbnail.tsx";
 
-const says = strings.start;
-/** Where the program has its labs, in front of every file of theirs. */
+const labels = strings.start;
+/** Path prefix of the bundled lab files. */
 const labsFolder = /^resources[\\/]labs[\\/]/;
 
 export function Labs(): ReactElement {
@@ -18,18 +18,20 @@ export function Labs(): ReactElement {
 	const labs = useStore(app.store, (state) => state.labs);
 	const invalid = useStore(app.store, (state) => state.invalidLabs);
 	const [search, setSearch] = useState("");
-	const wanted = search.trim().toLowerCase();
-	const found = labs.filter(({ id, title, shows, topic }) => `${id} ${title} ${shows} ${says.topics[topic ?? "others"].title}`.toLowerCase().includes(wanted));
+	const query = search.trim().toLowerCase();
+	const matches = labs.filter(({ id, title, shows, topic }) =>
+		`${id} ${title} ${shows} ${labels.topics[topic ?? "others"].title}`.toLowerCase().includes(query),
+	);
 	return (
 		<section aria-labelledby="labs-title">
 			<div className="section-head">
-				<h2 id="labs-title">{says.labs}</h2>
-				<p>{says.labsHint}</p>
+				<h2 id="labs-title">{labels.labs}</h2>
+				<p>{labels.labsHint}</p>
 				<input
 					className="input labs-search"
 					type="search"
-					aria-label={says.searchLabs}
-					placeholder={says.searchLabs}
+					aria-label={labels.searchLabs}
+					placeholder={labels.searchLabs}
 					value={search}
 					onChange={(event) => setSearch(event.target.value)}
 				/>
@@ -49,8 +51,8 @@ export function Labs(): ReactElement {
 					</dl>
 				</details>
 			)}
-			{byTopic(found).map(({ topic, labs: group }) => {
-				const { title, asks } = says.topics[topic ?? "others"];
+			{byTopic(matches).map(({ topic, labs: group }) => {
+				const { title, asks } = labels.topics[topic ?? "others"];
 				const key = topic ?? "others";
 				return (
 					<section key={key} className="topic" aria-labelledby={`topic-${key}`}>
@@ -61,19 +63,19 @@ export function Labs(): ReactElement {
 						<ul className="cards">
 							{group.map((lab) => (
 								<li key={lab.id}>
-									<Card lab={lab} />
+									<LabCard lab={lab} />
 								</li>
 							))}
 						</ul>
 					</section>
 				);
 			})}
-			{labs.length > 0 && found.length === 0 && <p className="soft">{says.noLab}</p>}
+			{labs.length > 0 && matches.length === 0 && <p className="soft">{labels.noLab}</p>}
 		</section>
 	);
 }
 
-function Card({ lab: { id, title, shows, durationUs, cluster } }: { readonly lab: LabSummary }): ReactElement {
+function LabCard({ lab: { id, title, shows, durationUs, cluster } }: { readonly lab: LabSummary }): ReactElement {
 	const app = useApp();
 	return (
 		<button type="button" className="card" onClick={() => app.openDialog({ kind: "newRun", lab: id })}>
@@ -84,10 +86,10 @@ function Card({ lab: { id, title, shows, durationUs, cluster } }: { readonly lab
 			<p>{shows}</p>
 			<span className="card-foot">
 				<span className="mono">
-					{id} · {shortDuration(durationUs)} · {says.nodes(cluster.nodes.filter(({ role }) => role !== "switch").length)}
+					{id} · {shortDuration(durationUs)} · {labels.nodes(cluster.nodes.filter(({ role }) => role !== "switch").length)}
 				</span>
 				<span className="card-go">
-					{says.open} <ArrowRight size={16} aria-hidden="true" />
+					{labels.open} <ArrowRight size={16} aria-hidden="true" />
 				</span>
 			</span>
 		</button>

@@ -1,4 +1,4 @@
-/** Runs that go on, watched or not: to look at one again, or to end it. */
+/** List of live runs, including those that no window shows, with buttons to show or end each. */
 import { CirclePause, CirclePlay, Eye, Square } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
@@ -8,36 +8,36 @@ import { canGoOn } from "../../state/run-commands.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 
-const says = strings.start;
-const lookEveryMs = 2_000;
+const labels = strings.start;
+const pollIntervalMs = 2_000;
 
 export function Running(): ReactElement | null {
 	const app = useApp();
 	const runs = useStore(app.store, (state) => state.runs);
-	const live = runs.filter(canGoOn);
-	const isAny = live.length > 0;
+	const liveRuns = runs.filter(canGoOn);
+	const hasLiveRuns = liveRuns.length > 0;
 	useEffect(() => {
-		if (!isAny) return;
-		const timer = setInterval(() => void app.listings.refreshRuns(), lookEveryMs);
+		if (!hasLiveRuns) return;
+		const timer = setInterval(() => void app.listings.refreshRuns(), pollIntervalMs);
 		return () => clearInterval(timer);
-	}, [app, isAny]);
-	if (!isAny) return null;
+	}, [app, hasLiveRuns]);
+	if (!hasLiveRuns) return null;
 	return (
 		<section aria-labelledby="running-title" className="running">
 			<div className="section-head">
-				<h2 id="running-title">{says.runningTitle}</h2>
-				<p>{says.runningHint}</p>
+				<h2 id="running-title">{labels.runningTitle}</h2>
+				<p>{labels.runningHint}</p>
 			</div>
 			<ul>
-				{live.map((run) => (
-					<Row key={run.run} run={run} />
+				{liveRuns.map((run) => (
+					<RunRow key={run.run} run={run} />
 				))}
 			</ul>
 		</section>
 	);
 }
 
-function Row({ run }: { readonly run: RunView }): ReactElement {
+function RunRow({ run }: { readonly run: RunView }): ReactElement {
 	const app = useApp();
 	const isPaused = run.mode === "paused";
 	const Icon = isPaused ? CirclePause : CirclePlay;
@@ -47,23 +47,23 @@ function Row({ run }: { readonly run: RunView }): ReactElement {
 				<span className="session-name">{run.session}</span>
 				<span className="session-facts">
 					<span className={isPaused ? "state" : "state tone-good"}>
-						<Icon size={15} aria-hidden="true" /> {isPaused ? says.standsStill : says.goesOn}
+						<Icon size={15} aria-hidden="true" /> {isPaused ? labels.standsStill : labels.goesOn}
 					</span>
-					<span>{says.at(shortDuration(run.virtualUs))}</span>
+					<span>{labels.at(shortDuration(run.virtualUs))}</span>
 					{run.branch > 0 && <span>{strings.run.branch(run.branch)}</span>}
 				</span>
 			</span>
-			<button type="button" className="button" aria-label={says.showRun(run.session)} onClick={() => void app.openSession(run.session, run.branch)}>
-				<Eye size={16} aria-hidden="true" /> {says.show}
+			<button type="button" className="button" aria-label={labels.showRun(run.session)} onClick={() => void app.openSession(run.session, run.branch)}>
+				<Eye size={16} aria-hidden="true" /> {labels.show}
 			</button>
 			<button
 				type="button"
 				className="button"
-				aria-label={says.endRun(run.session)}
-				title={says.endRun(run.session)}
+				aria-label={labels.endRun(run.session)}
+				title={labels.endRun(run.session)}
 				onClick={() => void app.endRun(run).then(() => app.listings.refreshRuns())}
 			>
-				<Square size={14} fill="currentColor" aria-hidden="true" /> {says.end}
+				<Square size={14} fill="currentColor" aria-hidden="true" /> {labels.end}
 			</button>
 		</li>
 	);

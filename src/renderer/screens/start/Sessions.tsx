@@ -1,4 +1,4 @@
-/** The library: recent sessions first, found by name, with everything that can be done to them by keyboard. */
+/** The session library: newest first, searchable and operable by keyboard. */
 import { type KeyboardEvent, type ReactElement, useState } from "react";
 import { useApp } from "../../parts/context.ts";
 import { OpenFileButton } from "../../parts/OpenFileButton.tsx";
@@ -7,11 +7,11 @@ import { strings } from "../../strings.ts";
 import { LibraryUsage } from "./LibraryUsage.tsx";
 import { Session } from "./Session.tsx";
 
-const says = strings.start;
-const shownAtFirst = 30;
+const labels = strings.start;
+const pageSize = 30;
 
-/** Up and down go from session to session. */
-function moveInSessions(event: KeyboardEvent): void {
+/** Moves the focus between sessions with the up and down arrow keys. */
+function moveFocus(event: KeyboardEvent): void {
 	if (event.key !== "ArrowDown" && event.key !== "ArrowUp") return;
 	const row = (event.target as HTMLElement).closest(".session");
 	const next = event.key === "ArrowDown" ? row?.nextElementSibling : row?.previousElementSibling;
@@ -25,38 +25,38 @@ export function Sessions(): ReactElement {
 	const app = useApp();
 	const sessions = useStore(app.store, (state) => state.sessions);
 	const [search, setSearch] = useState("");
-	const [shown, setShown] = useState(shownAtFirst);
-	const wanted = search.trim().toLowerCase();
-	const found = sessions.filter(({ session, content }) => `${session} ${content?.title ?? ""}`.toLowerCase().includes(wanted));
+	const [visibleCount, setVisibleCount] = useState(pageSize);
+	const query = search.trim().toLowerCase();
+	const matches = sessions.filter(({ session, content }) => `${session} ${content?.title ?? ""}`.toLowerCase().includes(query));
 	return (
 		<section aria-labelledby="sessions-title">
 			<div className="section-head">
-				<h2 id="sessions-title">{says.sessions}</h2>
-				<p>{says.sessionsHint}</p>
+				<h2 id="sessions-title">{labels.sessions}</h2>
+				<p>{labels.sessionsHint}</p>
 			</div>
 			<LibraryUsage />
 			<input
 				className="input"
 				type="search"
-				aria-label={says.searchSessions}
-				placeholder={says.searchSessions}
+				aria-label={labels.searchSessions}
+				placeholder={labels.searchSessions}
 				value={search}
 				onChange={(event) => setSearch(event.target.value)}
 			/>
-			<ul className="sessions" aria-label={says.sessions} onKeyDown={moveInSessions}>
-				{found.slice(0, shown).map((session) => (
+			<ul className="sessions" aria-label={labels.sessions} onKeyDown={moveFocus}>
+				{matches.slice(0, visibleCount).map((session) => (
 					<Session key={session.session} view={session} />
 				))}
 			</ul>
-			{found.length > shown && (
-				<button type="button" className="button quiet" onClick={() => setShown(shown + shownAtFirst)}>
-					{says.moreSessions(found.length - shown)}
+			{matches.length > visibleCount && (
+				<button type="button" className="button quiet" onClick={() => setVisibleCount(visibleCount + pageSize)}>
+					{labels.moreSessions(matches.length - visibleCount)}
 				</button>
 			)}
-			{found.length > 0 && <p className="soft session-keys">{says.sessionKeys}</p>}
-			{sessions.length === 0 && <p className="soft">{says.noSessions}</p>}
+			{matches.length > 0 && <p className="soft session-keys">{labels.sessionKeys}</p>}
+			{sessions.length === 0 && <p className="soft">{labels.noSessions}</p>}
 			<div className="drop">
-				<p>{says.dropHere}</p>
+				<p>{labels.dropHere}</p>
 				<OpenFileButton />
 			</div>
 		</section>
