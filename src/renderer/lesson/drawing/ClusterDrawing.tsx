@@ -83,7 +83,7 @@ function NodesAndLinks({ run, highlight, hide, isActive, said: captions = nothin
 	const faultyLinks = (layout?.links ?? []).flatMap((placement) => {
 		const view = shown?.view.links[placement.link];
 		const stateText = view === undefined ? undefined : linkStateLabels[linkStateOf(view)];
-		return stateText === undefined ? [] : [{ place: placement, word: stateText }];
+		return stateText === undefined ? [] : [{ placement, stateText }];
 	});
 	const isAtStart = shown === null || shown.view.virtualUs === 0;
 	const stateOf = (node: number): NodeState => {
@@ -112,7 +112,7 @@ function NodesAndLinks({ run, highlight, hide, isActive, said: captions = nothin
 						);
 					})}
 					{faultyLinks.length <= labelledLinksMax &&
-						faultyLinks.map(({ place: placement, word: stateText }) => <LinkLabel key={placement.link} place={placement} word={stateText} />)}
+						faultyLinks.map(({ placement, stateText }) => <LinkLabel key={placement.link} place={placement} word={stateText} />)}
 					{(layout.links.length <= animatedLinksMax ? layout.links : []).map((placement) => (
 						<LinkMessages key={placement.link} place={placement} nodes={layout.nodes} plan={run.plan} traffic={traffic} isMoving={isMoving} />
 					))}

@@ -10,7 +10,8 @@ export type Team = "box" | "many";
 
 export interface WorkTimes {
 	readonly work: string;
-	readonly rows: readonly (WorkCell & { readonly team: Team /** `ratio` is the bar length, 0..1. */; readonly ratio: number })[];
+	/** `ratio` is the bar length, 0..1. */
+	readonly rows: readonly (WorkCell & { readonly team: Team; readonly ratio: number })[];
 	/** Message-passing time divided by shared-memory time; null if unknown or below `slowdownMin`. */
 	readonly longer: number | null;
 }

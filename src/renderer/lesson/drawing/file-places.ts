@@ -26,7 +26,8 @@ export interface FilePlaces {
 	readonly user: {
 		readonly laptop: string;
 		readonly file: string;
-		readonly state: FileState /** `save` is the command that saved the file. */;
+		readonly state: FileState;
+		/** The command that saved the file. */
 		readonly save: string;
 	} | null;
 }

@@ -62,12 +62,12 @@ function nodePosition(memberIndex: number, count: number): Point {
 
 function Graph({ waiters }: { readonly waiters: readonly Waiter[] }): ReactElement {
 	const positions = waiters.map((_, memberIndex) => nodePosition(memberIndex, waiters.length));
-	const edges = waiters.flatMap(({ name, waitsFor, isInRing }, memberIndex) => (waitsFor === null ? [] : [{ name, place: memberIndex, waitsFor, isInRing }]));
+	const edges = waiters.flatMap(({ name, waitsFor, isInRing }, memberIndex) => (waitsFor === null ? [] : [{ name, memberIndex, waitsFor, isInRing }]));
 	const text = labels.graphText(edges.map(({ name, waitsFor }) => labels.edge(name, waiters[waitsFor]?.name ?? "")));
 	return (
 		// biome-ignore lint/a11y/useSemanticElements: fieldset is not available in SVG
 		<svg className="deadlock-graph" viewBox="0 0 440 216" role="group" aria-label={text}>
-			{edges.map(({ place: memberIndex, waitsFor, isInRing }) => (
+			{edges.map(({ memberIndex, waitsFor, isInRing }) => (
 				<Arrow key={memberIndex} from={positions[memberIndex] ?? centre} to={positions[waitsFor] ?? centre} isInRing={isInRing} />
 			))}
 			{waiters.map(({ node, name, isInRing, isThere, indexes }, memberIndex) => (

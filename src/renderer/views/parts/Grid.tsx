@@ -21,6 +21,7 @@ export interface GridRow {
 	readonly title: ReactNode;
 	/** By column id. Missing cells stay empty. */
 	readonly cells: { readonly [column: string]: ReactNode };
+	/** Sets the class `is-<look>`: emphasised, dimmed or marked as an error. */
 	readonly look?: "lit" | "dim" | "bad";
 	/** Source events of the row. */
 	readonly by?: StatedBy;

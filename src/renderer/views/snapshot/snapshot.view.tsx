@@ -56,16 +56,16 @@ function StatusSummary({ bank, snapshots }: { readonly bank: Bank; readonly snap
 
 /** A stacked bar with one segment per account and a hatched one for money in flight, followed by the amounts. */
 function Accounts({ bank: { accounts, underway, held, opening } }: { readonly bank: Bank }): ReactElement {
-	const share = (amount: number): CSSProperties => ({ "--share": Math.max(0, amount) / Math.max(1, opening) }) as CSSProperties;
+	const styleFor = (amount: number): CSSProperties => ({ "--share": Math.max(0, amount) / Math.max(1, opening) }) as CSSProperties;
 	return (
 		<>
 			<div className="bank-bar" aria-hidden="true">
 				{accounts.map(({ node, balance, index }, position) => (
-					<Segment key={node} index={index} look={`hue-${position % hueCount}`} share={share(balance)}>
+					<Segment key={node} index={index} look={`hue-${position % hueCount}`} share={styleFor(balance)}>
 						{balance / opening > 0.06 ? formatMoney(balance) : ""}
 					</Segment>
 				))}
-				<span className="bank-piece is-underway" style={share(underway)} />
+				<span className="bank-piece is-underway" style={styleFor(underway)} />
 			</div>
 			<ul className="bank-accounts">
 				{accounts.map(({ node, name, status, balance, index }, position) => (
