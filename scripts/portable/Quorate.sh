@@ -3,12 +3,12 @@
 here=$(CDPATH= cd -- "$(dirname -- "$0")" && pwd) || exit 1
 program=$here/program
 
-# macOS marks what was downloaded, and then refuses each part of it.
+# macOS quarantines downloaded files and refuses to run them.
 if [ "$(uname)" = Darwin ]; then
 	xattr -dr com.apple.quarantine "$here" 2>/dev/null
 fi
 
-# Many USB sticks do not let programs start (126). Then a copy in the user's own folder is used, made once.
+# Many USB sticks are mounted noexec (exit code 126). In that case, run a one-time copy in the home folder.
 "$program/node" --version >/dev/null 2>&1
 if [ $? -eq 126 ]; then
 	copy=${XDG_CACHE_HOME:-$HOME/.cache}/quorate/@VERSION@-@SYSTEM@

@@ -1,6 +1,6 @@
-"""The work of the lab front-door in SimPy 2: visitors, a balancer that takes servers in turn, and servers with one core.
+"""The front-door workload in SimPy 2: visitors, a round-robin balancer and single-core servers.
 
-Plainer than the lab: no messages, no timeouts, no health checks, no log.
+Simpler than the lab: no messages, no timeouts, no health checks, no log.
 Prints how many visitors were answered, and the processor time in seconds.
 Run it as: front_door_simpy.py SERVERS VISITORS RATE_PER_SECOND
 """

@@ -1,4 +1,4 @@
-/** Helpers for starting a recording: its target file, default name and identity. */
+/** Helpers for starting a recording: its target file, default name and fingerprint. */
 
 import { newSession } from "../run/options.ts";
 import { makingOf } from "../session-store/log-location.ts";
@@ -9,7 +9,7 @@ export function recordedInto(path: string, sessionOptions: Parameters<typeof new
 	return { kind: "at-once", target: { kind: "create", path, session: newSession(sessionOptions) } };
 }
 
-/** Identity of the session file that the task creates. @param fallback returned if it creates none */
+/** Fingerprint of the session file that the task creates. @param fallback returned if it creates none */
 export function makingBy({ recording }: RunTask, fallback: string): string {
 	return recording?.kind === "at-once" && recording.target.kind === "create" ? makingOf(recording.target.session.header) : fallback;
 }
