@@ -98,13 +98,13 @@ export class RequestScheduler {
 			await this.#dependencies.breathe();
 			const running = this.#next();
 			if (running === undefined) break;
-			await running.step(() => this.#dependencies.answer(running.question, () => this.#rest(running)));
+			await running.step(() => this.#dependencies.answer(running.question, () => this.#yieldControl(running)));
 			if (running.isDone) this.#running = this.#running.filter((other) => other !== running);
 		}
 		this.#isBusy = false;
 	}
 
-	async #rest(running: RunningRequest): Promise<void> {
+	async #yieldControl(running: RunningRequest): Promise<void> {
 		if (running.isHurried) await this.#dependencies.breathe();
 		else await running.rest();
 		if (running.isCalledOff) throw calledOff();

@@ -1,41 +1,41 @@
 /**
- * Copies a run from one session into another, row by row and as it is: blocks are not unpacked, and their chains stay
- * valid, because they begin at what the run is of and know nothing of its file. Notes, answers and fields get new numbers.
+ * Copies a run between sessions row by row, without unpacking blocks. Hash chains stay valid because they are rooted in the run's
+ * header, lab and plan, not in the file. Notes, answers and fields get new ids.
  */
 import { sessionLimits } from "../../shared/session.ts";
 import type { Database, SqlValue } from "./database.ts";
 import { allBranches, insertBranch, storedBranch } from "./rows.ts";
 
-interface Place {
+interface RunLocation {
 	readonly database: Database;
 	readonly run: number;
 }
 
-/** Rows of one branch that are copied whole, by key; the columns after `branch`. */
-const rowsOfBranch = [
+/** Per-branch tables that are copied verbatim: table, key column and the remaining columns. */
+const branchTables = [
 	["blocks", "block", "event_count, stored_count, from_us, until_us, part_count, digest, seal"],
 	["commands", "sequence", "at_us, origin, line, seal"],
 ] as const;
 const partColumns = "part, first_offset, stored_count, raw_bytes, checksum, records";
 
-/** @param from a session that was checked; `formatVersion` is its file's */
-export function copyRun(from: Place & { readonly formatVersion: number }, to: Place): void {
+/** @param from a run of a checked session, with its file's format version */
+export function copyRun(from: RunLocation & { readonly formatVersion: number }, to: RunLocation): void {
 	const { header, lab, plan } = from.database.prepare("SELECT header, lab, plan FROM session WHERE id = ?").get(from.run) as Values;
 	to.database.prepare("INSERT INTO session (id, header, lab, plan) VALUES (?, ?, ?, ?)").run(to.run, header as string, lab as string, plan as string);
 	for (const row of allBranches(from.database, from.run)) {
 		insertBranch(to.database, to.run, row);
 		copyBranch(from, to, row.branch);
 	}
-	copyRemarks(from, to);
+	copyNotesAndAnswers(from, to);
 	if (from.formatVersion > 1) copyFiles(from, to);
 }
 
 type Values = { readonly [column: string]: SqlValue };
 
-function copyBranch(from: Place, to: Place, branch: number): void {
+function copyBranch(from: RunLocation, to: RunLocation, branch: number): void {
 	const source = storedBranch(from.run, branch);
 	const target = storedBranch(to.run, branch);
-	for (const [table, key, columns] of rowsOfBranch) {
+	for (const [table, key, columns] of branchTables) {
 		const next = from.database.prepare(`SELECT ${key}, ${columns} FROM ${table} WHERE branch = ? AND ${key} > ? ORDER BY ${key} LIMIT 1`);
 		const insert = to.database.prepare(`INSERT INTO ${table} (branch, ${key}, ${columns}) VALUES (?${", ?".repeat(columns.split(",").length + 1)})`);
 		for (let row = next.get(source, -1); row !== undefined; row = next.get(source, row[key] as number)) {
@@ -45,7 +45,11 @@ function copyBranch(from: Place, to: Place, branch: number): void {
 	}
 }
 
-function copyParts(from: Place, to: Place, { source, target, block }: { readonly source: number; readonly target: number; readonly block: number }): void {
+function copyParts(
+	from: RunLocation,
+	to: RunLocation,
+	{ source, target, block }: { readonly source: number; readonly target: number; readonly block: number },
+): void {
 	const next = from.database.prepare(`SELECT ${partColumns} FROM parts WHERE branch = ? AND block = ? AND part = ?`);
 	const insert = to.database.prepare(`INSERT INTO parts (branch, block, ${partColumns}) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`);
 	for (let part = 0; part < sessionLimits.partsPerBlock; part++) {
@@ -55,7 +59,7 @@ function copyParts(from: Place, to: Place, { source, target, block }: { readonly
 	}
 }
 
-function copyRemarks(from: Place & { readonly formatVersion: number }, to: Place): void {
+function copyNotesAndAnswers(from: RunLocation & { readonly formatVersion: number }, to: RunLocation): void {
 	const shift = storedBranch(to.run, 0) - storedBranch(from.run, 0);
 	for (const [table, subject, columns] of [
 		["notes", "note", "event_index, wall_ms, text"],
@@ -72,8 +76,8 @@ function copyRemarks(from: Place & { readonly formatVersion: number }, to: Place
 	}
 }
 
-/** Files, and fields of the run and its branches. What was said of the whole session is from now on said of the run. */
-function copyFiles(from: Place, to: Place): void {
+/** Copies files and the fields of the run and its branches. Session-level fields become fields of the run. */
+function copyFiles(from: RunLocation, to: RunLocation): void {
 	const next = from.database.prepare("SELECT id, path, checksum, content FROM files WHERE run = ? AND id > ? ORDER BY id LIMIT 1");
 	const insert = to.database.prepare("INSERT INTO files (run, path, checksum, content) VALUES (?, ?, ?, ?)");
 	for (let row = next.get(from.run, 0); row !== undefined; row = next.get(from.run, row.id as number)) {
@@ -87,8 +91,8 @@ function copyFiles(from: Place, to: Place): void {
 }
 
 function copyFields(
-	from: Place,
-	to: Place,
+	from: RunLocation,
+	to: RunLocation,
 	{ subject, of, as }: { readonly subject: string; readonly of: number; readonly as: readonly [string, number] },
 ): void {
 	for (const { name, value } of from.database

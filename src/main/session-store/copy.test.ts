@@ -34,24 +34,24 @@ function record(): DirectRecorder {
 
 const close = (recorder: DirectRecorder): void => recorder.close({ untilUs: 1_000_000_000, finished: true, verdicts: [] });
 
-function contents(at: string) {
-	const session = openSession(at);
+function contents(file: string) {
+	const session = openSession(file);
 	const head = session.head();
 	const events = [...session.events()].length;
 	session.close();
 	return { events, digest: Buffer.from(head.digest).toString("hex"), finished: head.finished };
 }
 
-/** Another program wants the file for itself. @returns whether SQLite refuses, because somebody else has a lock on it */
-function isRefusedToOthers(at: string): boolean {
+/** @returns whether another process gets SQLITE_BUSY when it tries to lock the file exclusively */
+function isLockedForOthers(file: string): boolean {
 	const sqlite = createRequire(import.meta.url).resolve("better-sqlite3");
-	const script = `const db = new (require(${JSON.stringify(sqlite)}))(${JSON.stringify(at)}, { timeout: 0 });
+	const script = `const db = new (require(${JSON.stringify(sqlite)}))(${JSON.stringify(file)}, { timeout: 0 });
 		try { db.pragma("locking_mode = EXCLUSIVE"); db.exec("BEGIN EXCLUSIVE; CREATE TABLE intruder (a); ROLLBACK"); console.log("had it"); } catch (error) { console.log(error.code); }`;
 	return spawnSync(process.execPath, ["-e", script], { encoding: "utf8" }).stdout.startsWith("SQLITE_BUSY");
 }
 
-describe("a copy of a session", () => {
-	test("is the same session, in one file, and the first is as it was", async () => {
+describe("copySession", () => {
+	test("makes an identical single-file copy and leaves the source unchanged", async () => {
 		close(record());
 		const before = readFileSync(path);
 		await copySession(path, copy);
@@ -61,7 +61,7 @@ describe("a copy of a session", () => {
 		expect(readdirSync(folder).sort()).toEqual(["copy.quorate", "run.quorate"]);
 	});
 
-	test("has what is only in a journal beside it, and is one file all the same", async () => {
+	test("merges data that is only in the journal into the copy", async () => {
 		close(record());
 		const before = contents(path);
 		leaveUnclosed(path);
@@ -70,25 +70,25 @@ describe("a copy of a session", () => {
 		expect(readdirSync(folder).filter((name) => name.startsWith("copy"))).toEqual(["copy.quorate"]);
 	});
 
-	test("of a run that goes on holds what was committed", async () => {
+	test("copies the committed part of a live recording", async () => {
 		const recorder = record();
 		await copySession(path, copy);
 		expect(contents(copy)).toMatchObject({ events: contents(path).events, finished: false });
 		close(recorder);
 	});
 
-	test.skipIf(process.platform === "win32")("takes no lock from whoever reads the file in this same process", async () => {
+	test.skipIf(process.platform === "win32")("preserves the locks of readers in the same process", async () => {
 		close(record());
 		const reader = Database.open(path, "read");
 		reader.execute("BEGIN; SELECT count(*) FROM sqlite_schema");
-		expect(isRefusedToOthers(path)).toBe(true);
+		expect(isLockedForOthers(path)).toBe(true);
 		await copySession(path, copy);
-		expect(isRefusedToOthers(path)).toBe(true);
+		expect(isLockedForOthers(path)).toBe(true);
 		reader.close();
-		expect(isRefusedToOthers(path)).toBe(false);
+		expect(isLockedForOthers(path)).toBe(false);
 	});
 
-	test("that has lost its end, or was never one, is the same bytes", async () => {
+	test("copies a truncated or non-session file byte for byte", async () => {
 		close(record());
 		truncateSync(path, 20_000);
 		await copySession(path, copy);
@@ -99,7 +99,7 @@ describe("a copy of a session", () => {
 		expect(readFileSync(copy, "utf8")).toBe("My holidays");
 	});
 
-	test("of what is not there is refused, and nothing is left", async () => {
+	test("rejects a missing source and leaves no files", async () => {
 		await expect(copySession(path, copy)).rejects.toMatchObject({ code: "session-not-found" });
 		expect(readdirSync(folder)).toEqual([]);
 	});

@@ -1,7 +1,6 @@
 /**
- * Copies a session while others may be reading it. Through SQLite: on most systems a process that opens and
- * closes a file by other means loses every lock it holds there, and with them the safety of its other readers
- * and writers.
+ * Copies a session while it may be in use. The copy goes through SQLite because on POSIX systems, closing any other descriptor of
+ * the file releases all of the process's locks on it, which would endanger its other readers and writers.
  */
 import { constants, copyFileSync, existsSync, rmSync } from "node:fs";
 import { basename } from "node:path";
@@ -10,29 +9,29 @@ import { Database, isUnreadable, needsCopy, translateError } from "./database.ts
 import { companions } from "./identity.ts";
 
 /**
- * The copy is one file, with what a killed run left in its journal. What is no sound database is copied byte
- * for byte, and so is what may not be written where it lies: none of us can hold a lock there.
+ * Produces a single file that includes the journal of a killed run. Falls back to a byte copy for an invalid database or a read-only
+ * location, where this process cannot hold a lock.
  *
  * @param target must not exist
- * @throws QuorateError `disk-full`, `session-locked`, `session-not-found`; nothing is left of the copy then
+ * @throws QuorateError `disk-full`, `session-locked` or `session-not-found`; the partial copy is removed
  */
 export async function copySession(path: string, target: string): Promise<void> {
 	try {
-		const obstacle = await copyPages(path, target);
-		if (obstacle !== null) copyBytes(path, target);
-		if (!isUnreadable(obstacle)) becomeOneFile(target);
+		const readError = await copyPages(path, target);
+		if (readError !== null) copyBytes(path, target);
+		if (!isUnreadable(readError)) mergeJournal(target);
 	} catch (error) {
 		for (const suffix of ["", ...companions]) rmSync(target + suffix, { force: true });
-		throw inWords(error, path);
+		throw toCopyError(error, path);
 	}
 }
 
-/** @returns why SQLite cannot read it there; null when it is copied */
+/** @returns null on success, or the error that keeps SQLite from reading the file in place */
 async function copyPages(path: string, target: string): Promise<unknown> {
 	try {
 		const database = Database.open(path, "read");
 		try {
-			// One state of it, whatever is written meanwhile.
+			// A read transaction pins one snapshot despite concurrent writes.
 			database.execute("BEGIN; SELECT count(*) FROM sqlite_schema");
 			await database.copyTo(target);
 			return null;
@@ -50,7 +49,7 @@ function copyBytes(path: string, target: string): void {
 	for (const suffix of ["-wal", "-journal", ""]) if (existsSync(path + suffix)) copyFileSync(path + suffix, target + suffix, constants.COPYFILE_EXCL);
 }
 
-function becomeOneFile(path: string): void {
+function mergeJournal(path: string): void {
 	const database = Database.open(path, "write");
 	try {
 		database.pragma("journal_mode = DELETE");
@@ -59,10 +58,10 @@ function becomeOneFile(path: string): void {
 	}
 }
 
-function inWords(error: unknown, path: string): Error {
-	const said = translateError(error, path);
-	const { code } = said as Partial<NodeJS.ErrnoException>;
-	if (code !== "disk-full" && code !== "ENOSPC" && code !== "EFBIG" && code !== "EDQUOT") return said;
+function toCopyError(error: unknown, path: string): Error {
+	const translated = translateError(error, path);
+	const { code } = translated as Partial<NodeJS.ErrnoException>;
+	if (code !== "disk-full" && code !== "ENOSPC" && code !== "EFBIG" && code !== "EDQUOT") return translated;
 	return new QuorateError("disk-full", `Disk full: ${basename(path)} could not be copied`, {
 		kept: "The session was not changed, and no incomplete copy is left.",
 		advice: "Free some space, then try again.",

@@ -1,15 +1,15 @@
 /**
- * The one door to SQLite: opens a file with every guard up, runs prepared statements, and turns
- * SQLite's codes into errors a person can act on. Must not know what a session is.
+ * The SQLite wrapper: opens files with hardened settings, caches prepared statements and translates SQLite errors into actionable
+ * ones. Must not depend on the session schema.
  *
- * Thread: whichever owns the connection (recorder thread for writing, any for reading).
+ * Thread: the owner of the connection (the recorder thread for writing, any for reading).
  */
 import Sqlite from "better-sqlite3";
 import { QuorateError } from "../../shared/errors.ts";
 import { diskFull, isDiskFull, placeErrorOf } from "./file-errors.ts";
 
 export type SqlValue = null | number | string | Uint8Array;
-/** A row as it came from a file: every column is to be looked at before it is believed. */
+/** An untrusted row. Validate each column before use. */
 export type Row = { readonly [column: string]: unknown };
 
 export interface Statement {
@@ -18,7 +18,7 @@ export interface Statement {
 	all(...values: readonly SqlValue[]): readonly Row[];
 }
 
-/** Words of SQLite, of a parser or of a file, fit to be shown: no control characters, no endless lines. */
+/** Makes text from SQLite, a parser or a file safe to show: removes control characters and limits the length. */
 export function shownText(text: string): string {
 	return text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, " ").slice(0, 300);
 }
@@ -30,7 +30,7 @@ export function noSession(path: string): QuorateError {
 	});
 }
 
-/** @returns what a person should hear about an error of SQLite or of the file system; other errors pass unchanged */
+/** Translates SQLite and file system errors into user-facing ones. Returns other errors unchanged. */
 export function translateError(error: unknown, path: string): Error {
 	if (!(error instanceof Sqlite.SqliteError)) return placeErrorOf(error, path) ?? (error as Error);
 	const { code } = error;
@@ -38,7 +38,7 @@ export function translateError(error: unknown, path: string): Error {
 	if (code === "SQLITE_FULL") return diskFull(path);
 	if (code.startsWith("SQLITE_BUSY") || code.startsWith("SQLITE_LOCKED"))
 		return new QuorateError("session-locked", `${path} is used by another program`, { advice: "Wait until that program has finished." });
-	// A stick that was pulled says nothing about what is on it.
+	// A read error, such as from an unplugged USB drive, does not mean that the file is damaged.
 	if (code === "SQLITE_IOERR_READ")
 		return new QuorateError("session-not-found", `The disk cannot read ${path}`, {
 			kept: "The file was not changed.",
@@ -63,28 +63,28 @@ export function translateError(error: unknown, path: string): Error {
 }
 
 /**
- * True for the codes that say: reading would need something that this place does not give. It may not be written, has no
- * room or no locks, shares no memory between programs (network drives), or its path is too long for SQLite.
+ * Whether the file cannot be read in place: the location is read-only or full, supports no locks or shared memory (network drives),
+ * or its path is too long for SQLite.
  */
 export function needsCopy(error: unknown): boolean {
 	return error instanceof Sqlite.SqliteError && /^SQLITE_(READONLY|CANTOPEN|FULL|PROTOCOL|IOERR_(SHM|LOCK|RDLOCK|WRITE|TRUNCATE))/.test(error.code);
 }
 
-/** True when another program or thread uses the file at this moment. */
+/** Whether another connection holds a conflicting lock. */
 export function isBusy(error: unknown): boolean {
 	return error instanceof Sqlite.SqliteError && error.code.startsWith("SQLITE_BUSY");
 }
 
-/** True for the codes that say: these bytes are no sound database. */
+/** Whether the file is corrupt or not a database. */
 export function isUnreadable(error: unknown): boolean {
 	return error instanceof Sqlite.SqliteError && /^SQLITE_(CORRUPT|NOTADB)/.test(error.code);
 }
 
 /**
- * Readers wait while a commit is written, and a commit waits for those who read at that moment. Both take long only on a
- * slow disk, or while a long session is copied. Other writers are kept out by the lock beside the file, at once.
+ * Readers and commits block each other, but for long only on a slow disk or while a large session is copied. A second writer fails
+ * immediately at the lock file.
  */
-const waitMs = 60_000;
+const busyTimeoutMs = 60_000;
 
 export class Database {
 	readonly path: string;
@@ -97,14 +97,14 @@ export class Database {
 	}
 
 	/**
-	 * @param mode `create`: the file is made if it does not exist, and must not be in use (see `waitForOthers`); `write`, `read`:
-	 *   it must exist
-	 * @throws the raw SQLite error; callers choose the words
+	 * @param mode `create` creates a missing file and fails at once if it is busy (see `enableBusyTimeout`); `write` and `read` need
+	 * an existing file
+	 * @throws the raw SQLite error, for the caller to translate
 	 */
 	static open(path: string, mode: "create" | "write" | "read"): Database {
-		const database = new Sqlite(path, { readonly: mode === "read", fileMustExist: mode !== "create", timeout: mode === "create" ? 0 : waitMs });
+		const database = new Sqlite(path, { readonly: mode === "read", fileMustExist: mode !== "create", timeout: mode === "create" ? 0 : busyTimeoutMs });
 		try {
-			// The library switches on SQLite's defensive mode by itself; the rest of the guards are these.
+			// better-sqlite3 already enables defensive mode.
 			database.pragma("trusted_schema = OFF");
 			database.pragma("cell_size_check = ON");
 			database.pragma("mmap_size = 0");
@@ -116,15 +116,15 @@ export class Database {
 		}
 	}
 
-	/** From now on. A file that is being created must not be in use. */
+	/** Makes a connection that was opened with `create` wait for locks. */
 	waitForOthers(): void {
-		this.pragma(`busy_timeout = ${waitMs}`);
+		this.pragma(`busy_timeout = ${busyTimeoutMs}`);
 	}
 
-	/** Statements are prepared once and kept; the text must be a constant of the program. */
+	/** Statements are cached by their text, which must therefore be a constant. */
 	prepare(sql: string): Statement {
-		const known = this.#statements.get(sql);
-		if (known !== undefined) return known;
+		const cached = this.#statements.get(sql);
+		if (cached !== undefined) return cached;
 		const raw = this.#database.prepare<SqlValue[], Row>(sql);
 		const statement: Statement = {
 			run: (...values) => void raw.run(...values),
@@ -139,14 +139,14 @@ export class Database {
 		this.#database.exec(sql);
 	}
 
-	/** What `action` reads is of one state of the file. It is short, because a writer waits for it, and it leaves nothing half read. */
+	/** Runs `action` in a read transaction. It must be short, because it blocks the writer, and must leave no statement unfinished. */
 	reading<Result>(action: () => Result): Result {
 		if (this.inTransaction) return action();
 		this.prepare("BEGIN").run();
 		try {
 			return action();
 		} finally {
-			// Nothing was written. A COMMIT would fail for a page that was found damaged, whatever came of that.
+			// Nothing was written, and COMMIT would fail after any damaged page was read.
 			if (this.inTransaction) this.prepare("ROLLBACK").run();
 		}
 	}
@@ -156,7 +156,7 @@ export class Database {
 		return this.#database.pragma(text, { simple: true });
 	}
 
-	/** Copies the database, page by page, as this connection sees it. @throws the raw SQLite error */
+	/** Copies this connection's snapshot with the backup API. @throws the raw SQLite error */
 	async copyTo(target: string): Promise<void> {
 		await this.#database.backup(target);
 	}

@@ -1,4 +1,4 @@
-/** Records on the thread that runs the kernel. */
+/** Recorder that writes synchronously on the kernel's thread. */
 import type { LogBlock } from "../../core/log-sink.ts";
 import type { QuorateError } from "../../shared/errors.ts";
 import type { NoteChange, RecordedCommand } from "../../shared/session.ts";
@@ -55,9 +55,9 @@ export class DirectRecorder implements SessionRecorder {
 	close(end?: RecordingEnd): void {
 		if (this.#closed) return;
 		this.#closed = true;
-		const endIfWell = this.#failure === null ? end : undefined;
+		const endUnlessFailed = this.#failure === null ? end : undefined;
 		try {
-			this.#job.close(endIfWell);
+			this.#job.close(endUnlessFailed);
 		} catch (error) {
 			this.#failure ??= asQuorateError(error, this.path);
 		}

@@ -11,23 +11,23 @@ const folder = mkdtempSync(join(tmpdir(), "quorate-durable-"));
 afterEach(() => vi.restoreAllMocks());
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** SQLite's own word for: each commit is on the disk before it is said to be made. */
-const full = 2;
+/** `PRAGMA synchronous = FULL`: a commit returns only after it is on disk. */
+const synchronousFull = 2;
 
-test("what was committed outlasts a power cut: each commit is on the disk, in a new file and in one that is written on", () => {
+test("commits are synced to disk, in both new and reopened files", () => {
 	const open = vi.spyOn(Database, "open");
 	const path = join(folder, "run.quorate");
 	const settings: unknown[] = [];
-	for (const begin of [() => SessionWriter.create(path, syntheticSession()), () => SessionWriter.open(path)]) {
+	for (const openWriter of [() => SessionWriter.create(path, syntheticSession()), () => SessionWriter.open(path)]) {
 		open.mockClear();
-		const writer = begin();
+		const writer = openWriter();
 		const [database] = open.mock.results.filter(({ type, value }) => type === "return" && value.path === path).slice(-1);
 		settings.push([database?.value.pragma("journal_mode"), database?.value.pragma("synchronous")]);
 		writer.close();
 	}
 	expect(settings).toEqual([
-		["truncate", full],
-		["truncate", full],
+		["truncate", synchronousFull],
+		["truncate", synchronousFull],
 	]);
 });
 
@@ -43,6 +43,6 @@ test.each([
 	["SQLITE_IOERR_FSYNC", { code: "disk-full", kept: "The run is saved up to the last successful write." }],
 	["SQLITE_IOERR_READ", { code: "session-not-found", message: "The disk cannot read /stick/run.quorate", kept: "The file was not changed." }],
 	["SQLITE_IOERR_SHORT_READ", { code: "session-damaged" }],
-])("a disk that is pulled out, or breaks, is not taken for a damaged session: %s", (code, said) => {
-	expect(translateError(sqliteError(code), "/stick/run.quorate")).toMatchObject(said);
+])("an I/O error is not reported as a damaged session: %s", (code, expected) => {
+	expect(translateError(sqliteError(code), "/stick/run.quorate")).toMatchObject(expected);
 });

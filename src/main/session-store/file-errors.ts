@@ -1,16 +1,16 @@
-/** Texts for errors of the file system whose cause is a path or a disk, and not this program. */
+/** Translates file system errors that are caused by a path or a disk, not by a bug. */
 import { statfsSync } from "node:fs";
 import { dirname } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 
-const freeBytesOfFullDisk = 65_536;
+const diskFullThresholdBytes = 65_536;
 
 export function isDiskFull(path: string): boolean {
 	try {
 		const { bavail, bsize } = statfsSync(dirname(path));
-		return bavail * bsize < freeBytesOfFullDisk;
+		return bavail * bsize < diskFullThresholdBytes;
 	} catch {
-		return false; // the question cannot be asked here; the error is then reported as it came
+		return false; // free space is unknown, so the original error is reported
 	}
 }
 
@@ -21,7 +21,7 @@ export function diskFull(path: string): QuorateError {
 	});
 }
 
-const placeErrors: { readonly [code: string]: string } = {
+const reasonByErrno: { readonly [code: string]: string } = {
 	EACCES: "you have no permission",
 	EPERM: "you have no permission",
 	EROFS: "the disk is read-only",
@@ -35,17 +35,17 @@ const placeErrors: { readonly [code: string]: string } = {
 	EBUSY: "it is used by another program",
 };
 
-const textMax = 200;
+const pathCharsMax = 200;
 
-/** @returns undefined for an error that may be a mistake of this program */
+/** @returns undefined for any other error, which may be a bug */
 export function placeErrorOf(error: unknown, path = (error as NodeJS.ErrnoException | undefined)?.path ?? "a file"): QuorateError | undefined {
 	const code = error instanceof Error ? (error as NodeJS.ErrnoException).code : undefined;
 	if (code === undefined) return undefined;
 	if (code === "ENOSPC" || code === "EDQUOT" || code === "EFBIG") return diskFull(path);
-	const why = placeErrors[code];
-	if (why === undefined) return undefined;
-	const shown = path.length > textMax ? `${path.slice(0, textMax)}...` : path;
-	return new QuorateError("session-not-found", `${shown} cannot be used: ${why} (${code})`, {
+	const reason = reasonByErrno[code];
+	if (reason === undefined) return undefined;
+	const shown = path.length > pathCharsMax ? `${path.slice(0, pathCharsMax)}...` : path;
+	return new QuorateError("session-not-found", `${shown} cannot be used: ${reason} (${code})`, {
 		kept: "Nothing was changed.",
 		advice: "Check the path, the disk and your permissions for the folder.",
 	});

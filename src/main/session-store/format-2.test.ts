@@ -1,4 +1,4 @@
-/** What format 2 brought: the lab's files, answers, fields, several runs in a file, and room for what later versions add. */
+/** Features of format 2: lab files, answers, fields, multiple runs per file and forward compatibility. */
 import { copyFileSync, mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -66,12 +66,17 @@ const eventsOf = (session: Session): string[] =>
 describe("a session of format 2", () => {
 	beforeEach(() => record(path, { seed: 7, eventCount: 1_500 }));
 
-	it("holds the guide and the other files of the lab", () => {
-		const found = read(path, (session) => [session.guide(), session.labFilePaths(), [...(session.labFile("pictures/one.png") ?? [])], session.labFile("none")]);
-		expect(found).toEqual([guide, ["guide.md", "pictures/one.png"], [1, 2, 3], undefined]);
+	it("stores the guide and other lab files", () => {
+		const actual = read(path, (session) => [
+			session.guide(),
+			session.labFilePaths(),
+			[...(session.labFile("pictures/one.png") ?? [])],
+			session.labFile("none"),
+		]);
+		expect(actual).toEqual([guide, ["guide.md", "pictures/one.png"], [1, 2, 3], undefined]);
 	});
 
-	it("holds answers and the name of the person, and lets go of an answer with its fields", () => {
+	it("stores answers and the person's name, and deletes an answer's fields with it", () => {
 		const mark = (of: number) => ({ subject: "answer", of, name: "mark" }) as const;
 		const id = write(path, (writer) => {
 			writer.annotations.setField(personField, "Ada");
@@ -89,14 +94,14 @@ describe("a session of format 2", () => {
 		expect(read(path, (session) => [[...session.answers()], session.field(mark(id))])).toEqual([[], undefined]);
 	});
 
-	it("notices that a file of the lab was altered", () => {
+	it("detects an altered lab file", () => {
 		const database = Database.open(path, "write");
 		database.execute("UPDATE files SET content = x'00' WHERE path = 'lab/guide.md'");
 		database.close();
 		expect(() => openSession(path)).toThrow("a file of its lab does not match its checksum");
 	});
 
-	it("takes several runs, and keeps them apart", () => {
+	it("stores several runs separately", () => {
 		const second = SessionWriter.addRun(path, syntheticSession({ seed: 8 }));
 		second.annotations.addNote({ ...note, text: "of the second" });
 		second.close();
@@ -106,7 +111,7 @@ describe("a session of format 2", () => {
 		expect(() => openSession(path, { run: 2 })).toThrow("Run not found: 2");
 	});
 
-	it("takes over a run of another session, with all that belongs to it", () => {
+	it("imports a run of another session with its branches and annotations", () => {
 		const other = join(folder, "other.quorate");
 		record(other, { seed: 9, eventCount: 2_200 });
 		write(other, (writer) => {
@@ -115,7 +120,7 @@ describe("a session of format 2", () => {
 			writer.annotations.setField(personField, "Grace");
 			writer.annotations.addAnswer(answer);
 		});
-		const facts = (session: Session) => [
+		const contentOf = (session: Session) => [
 			session.header,
 			session.branches,
 			eventsOf(session),
@@ -125,13 +130,13 @@ describe("a session of format 2", () => {
 			session.guide(),
 		];
 		const source = openSession(other);
-		const expected = facts(source);
-		const first = read(path, facts);
+		const expected = contentOf(source);
+		const first = read(path, contentOf);
 		expect(SessionWriter.copyRun(path, source)).toBe(1);
 		source.close();
-		expect(read(path, facts, 1)).toEqual(expected);
+		expect(read(path, contentOf, 1)).toEqual(expected);
 		expect(read(path, (session) => session.field({ subject: "run", of: 0, name: "person" }), 1)).toBe("Grace");
-		expect(read(path, facts)).toEqual(first);
+		expect(read(path, contentOf)).toEqual(first);
 	});
 });
 
@@ -140,7 +145,7 @@ const laterColumns =
 const laterTables =
 	"CREATE TABLE drawings (id INTEGER PRIMARY KEY, name TEXT NOT NULL, svg ANY, UNIQUE (name)) STRICT; INSERT INTO drawings VALUES (1, 'one', x'01')";
 
-/** Writes what a later version of the program could: columns, tables, fields, files elsewhere, and more in header and plan. */
+/** Simulates a later version by adding columns, tables, fields, files outside `lab/`, and header and plan keys. */
 function writeAsLaterVersion(file: string): void {
 	const database = Database.open(file, "write");
 	database.execute(`${laterColumns}; ${laterTables}`);
@@ -163,7 +168,7 @@ function writeAsLaterVersion(file: string): void {
 	database.close();
 }
 
-describe("what a later version of the program added", () => {
+describe("data added by a later version", () => {
 	const laterRows = (): unknown[] => {
 		const database = Database.open(path, "read");
 		const sqls = ["SELECT id, subject, name, since FROM fields", "SELECT * FROM files", "SELECT header, plan FROM session", "SELECT * FROM drawings"];
@@ -177,7 +182,7 @@ describe("what a later version of the program added", () => {
 		writeAsLaterVersion(path);
 	});
 
-	it("stays when this version writes to the file", () => {
+	it("is preserved when this version writes to the file", () => {
 		const before = laterRows();
 		write(path, (writer) => {
 			writer.annotations.addNote(note);
@@ -187,7 +192,7 @@ describe("what a later version of the program added", () => {
 		expect(read(path, (session) => [session.laterFields, [...session.notes()].length, session.field(personField)])).toEqual([["mood", "weather"], 1, "Grace"]);
 	});
 
-	it("is sealed", () => {
+	it("is covered by the seal", () => {
 		const database = Database.open(path, "write");
 		database.execute("UPDATE fields SET value = '{\"r\":2}'");
 		database.close();
@@ -205,17 +210,17 @@ describe("a session of format 1", () => {
 
 	beforeEach(() => copyFileSync(join(import.meta.dirname, "../../../test/sessions/format-1.quorate"), path));
 
-	it("gets the present format when something is added to it, and holds what it held", () => {
-		const facts = (session: Session) => [session.header, session.plan, session.labText, session.branches, eventsOf(session), [...session.commands()]];
-		const before = read(path, facts);
+	it("is migrated on the first write and keeps its content", () => {
+		const contentOf = (session: Session) => [session.header, session.plan, session.labText, session.branches, eventsOf(session), [...session.commands()]];
+		const before = read(path, contentOf);
 		expect(formatOf()).toBe(1);
 		write(path, (writer) => writer.annotations.setField(personField, "Ada"));
 		expect(formatOf()).toBe(2);
-		expect(read(path, facts)).toEqual(before);
+		expect(read(path, contentOf)).toEqual(before);
 		expect(read(path, (session) => session.field(personField))).toBe("Ada");
 	});
 
-	it("stays what it is when the disk has no room for the present format", () => {
+	it("is unchanged if the disk is too full for the migration", () => {
 		const before = read(path, eventsOf);
 		expect(() => SessionWriter.open(path, { bytesMax: statSync(path).size })).toThrow("Disk full");
 		expect(formatOf()).toBe(1);

@@ -1,4 +1,4 @@
-/** A session that is read while its writer goes on. */
+/** Reading a session while it is still being written. */
 import { mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -33,7 +33,7 @@ afterEach(() => {
 	rmSync(folder, { recursive: true, force: true });
 });
 
-function goOn(untilUs: number): void {
+function advanceTo(untilUs: number): void {
 	kernel.advance({ untilUs });
 	kernel.flush();
 	job.commit();
@@ -50,13 +50,13 @@ function contentOf(session: Session): unknown {
 	return { branches, notes: [...session.notes()], damage: session.damage };
 }
 
-it("is, whenever it is looked at again, what it would be if it were opened then", () => {
+it("a refreshed session equals a newly opened one", () => {
 	let session = openSession(path, { depth: "structure" });
 	for (let step = 1; step <= 16; step++) {
 		if (step % 3 === 0) job.command({ sequence: step, atUs: step, origin: "user", line: `pause web-${step}` });
 		if (step === 7) job.note({ branch: 0, eventIndex: 3, wallMs: 1, text: "look here" });
 		if (step === 11) job.writer.createBranch({ parent: 0, forkIndex: 1_024, forkUs: 60_000, name: "other" });
-		goOn(step * 61_000);
+		advanceTo(step * 61_000);
 		const grown = session.grown();
 		if (grown === null) throw new Error("it was sound and has only grown");
 		session = grown;
@@ -69,30 +69,30 @@ it("is, whenever it is looked at again, what it would be if it were opened then"
 	session.close();
 });
 
-it("is looked at where it is new, however long it is", () => {
-	goOn(1_000_000);
+it("a refresh reads only the new blocks", () => {
+	advanceTo(1_000_000);
 	let session = openSession(path, { depth: "structure" });
 	const prepare = vi.spyOn(Database.prototype, "prepare");
-	const blocksLookedAt = (): number => prepare.mock.calls.filter(([sql]) => sql.includes("FROM blocks")).length;
+	const blockReads = (): number => prepare.mock.calls.filter(([sql]) => sql.includes("FROM blocks")).length;
 	expect(session.head().eventCount).toBeGreaterThan(3 * 1_024);
 	for (const untilUs of [1_000_500, 1_001_000, 1_001_500]) {
-		goOn(untilUs);
+		advanceTo(untilUs);
 		prepare.mockClear();
 		session = session.grown() as Session;
-		// The open block, a new one perhaps, and that there is none behind it.
-		expect(blocksLookedAt()).toBeLessThanOrEqual(3);
+		// The open block, possibly a new one, and the probe past the end.
+		expect(blockReads()).toBeLessThanOrEqual(3);
 	}
 	prepare.mockRestore();
 	session.close();
 });
 
-it("what is half read of it goes on where it was", () => {
-	goOn(200_000);
+it("an open iterator continues after a refresh", () => {
+	advanceTo(200_000);
 	const session = openSession(path, { depth: "structure" });
 	const { eventCount } = session.head();
 	const events = session.events();
 	const before = [events.next().value?.index, events.next().value?.index];
-	goOn(400_000);
+	advanceTo(400_000);
 	const grown = session.grown();
 	expect(grown?.head().eventCount).toBeGreaterThan(eventCount);
 	expect([...before, ...[...events].map(({ index }) => index)]).toEqual(Array.from({ length: eventCount }, (_, i) => i));
@@ -104,10 +104,10 @@ it.each([
 	["whose head was altered", "UPDATE branches SET event_count = event_count - 1"],
 	["whose seal was altered", "UPDATE seal SET value = zeroblob(32)"],
 	["that has a command nobody gave", "INSERT INTO commands VALUES (0, 99, 5, 'user', 'crash web-1', zeroblob(32))"],
-])("one %s is opened anew, which tells", (_, sql) => {
-	goOn(200_000);
+])("a session %s cannot be refreshed, and reopening it reports the damage", (_, sql) => {
+	advanceTo(200_000);
 	const session = openSession(path, { depth: "structure" });
-	goOn(300_000);
+	advanceTo(300_000);
 	const intruder = Database.open(path, "write");
 	intruder.execute(sql);
 	intruder.close();
@@ -116,8 +116,8 @@ it.each([
 	expect(errorOf(() => openSession(path, { depth: "structure" })).code).toBe("session-damaged");
 });
 
-it.runIf(process.platform !== "win32")("another file in its place is opened anew", () => {
-	goOn(200_000);
+it.runIf(process.platform !== "win32")("a session whose file was moved away cannot be refreshed", () => {
+	advanceTo(200_000);
 	const session = openSession(path, { depth: "structure" });
 	renameSync(path, `${path}.away`);
 	expect(session.grown()).toBeNull();

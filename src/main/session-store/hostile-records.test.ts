@@ -21,7 +21,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Somebody who can write the file can seal it: such a file is sound to the last byte, and its records are anything. */
+/** Anyone who can write a file can also seal it, so a file with valid checksums may have arbitrary records. */
 function forge(path: string, detail: (typeof sessionDetails)[number], block: Partial<PackedBlock>): void {
 	const writer = SessionWriter.create(path, syntheticSession({ detail }));
 	writer.writeBlock(0, { block: 0, eventCount: 1, storedCount: 1, fromUs: 0, untilUs: 0, digest: new Uint8Array(32), parts: [], complete: true, ...block });
@@ -37,25 +37,25 @@ async function readEverything(path: string): Promise<void> {
 	}
 }
 
-/** Words that look like records more often than chance would have it. */
+/** Random words, biased towards the shape of valid records. */
 const plausibleWords = fc
 	.array(
 		fc.oneof(
 			fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 }).map((word) => [word]),
 			fc
 				.tuple(fc.constantFrom(...eventKinds), fc.nat(12), fc.nat(40), fc.array(fc.integer({ min: -2, max: 70 }), { maxLength: 24 }))
-				.map(([kind, offset, more, rest]) => {
+				.map(([kind, offset, bodyBytes, rest]) => {
 					const { id, fixedWords, bodyLengthWord } = layoutOf(kind);
-					const words = [offset, id, fixedWords + (bodyLengthWord < 0 ? 0 : Math.ceil(more / 4)), ...rest];
-					if (bodyLengthWord > 0) words[bodyLengthWord + 1] = more;
-					return Array.from({ length: fixedWords + 1 + Math.ceil(more / 4) }, (_, i) => words[i] ?? 0);
+					const words = [offset, id, fixedWords + (bodyLengthWord < 0 ? 0 : Math.ceil(bodyBytes / 4)), ...rest];
+					if (bodyLengthWord > 0) words[bodyLengthWord + 1] = bodyBytes;
+					return Array.from({ length: fixedWords + 1 + Math.ceil(bodyBytes / 4) }, (_, i) => words[i] ?? 0);
 				}),
 		),
 		{ minLength: 1, maxLength: 6 },
 	)
 	.map((runs) => Int32Array.from(runs.flat()));
 
-it("forged records are read or refused, and never do anything else", async () => {
+it("forged records are either read or rejected as damaged", async () => {
 	let files = 0;
 	await fc.assert(
 		fc.asyncProperty(plausibleWords, fc.integer({ min: 1, max: 8 }), fc.constantFrom(...sessionDetails), async (words, storedCount, detail) => {
@@ -74,7 +74,7 @@ it("forged records are read or refused, and never do anything else", async () =>
 	);
 });
 
-it("a blob that unpacks to more than it says is refused without being unpacked", async () => {
+it("a decompression bomb is rejected without being decompressed", async () => {
 	const path = join(folder, "bomb.quorate");
 	const records = new Uint8Array(zstdCompressSync(new Uint8Array(300_000_000)));
 	forge(path, "full", { parts: [{ firstOffset: 0, storedCount: 1, rawBytes: 64, checksum: sha256(records), records }] });

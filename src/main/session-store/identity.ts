@@ -1,21 +1,21 @@
-/** Tells a file from any other that was ever in its place, and what lies beside it. */
+/** Identifies a file independently of its path, and lists the sidecar files of a session. */
 import { existsSync, statSync } from "node:fs";
 
-/** @returns "" when there is no file */
+/** @returns "" if the file does not exist */
 export function identityOf(path: string): string {
 	const stat = statSync(path, { throwIfNoEntry: false, bigint: true });
 	return stat === undefined ? "" : `${stat.dev}:${stat.ino}:${stat.birthtimeNs}`;
 }
 
-/** @returns 0 when there is no such file, or when a file cannot even have that name */
+/** @returns 0 if the file does not exist or the name is invalid */
 export function bytesOf(path: string): number {
 	return existsSync(path) ? statSync(path).size : 0;
 }
 
-/** What may lie beside a session while it is written, and stays there when the program that writes it is killed. */
+/** Suffixes of the files that exist next to a session while it is written, or after its writer was killed. */
 export const companions = ["-wal", "-shm", "-journal", "-lock"] as const;
 
-/** The program that wrote the session did not close it, or still writes. */
+/** Whether the session is still being written or was not closed cleanly. */
 export function isUnclosed(path: string): boolean {
 	return companions.some((suffix) => existsSync(path + suffix));
 }

@@ -1,9 +1,8 @@
 /**
- * Looks a session file over before anybody reads from it, and says of what is damaged how much can
- * still be trusted. Runs on an open database and never writes.
+ * Checks a session file before it is read, and determines how much of a damaged file can be trusted. Never writes.
  *
- * Order matters: nothing is asked of a table before the schema is known to be ours to the letter, and
- * every chain begins at the root (header, lab and plan), so an intact link vouches for all before it.
+ * Order matters: no table is queried until the schema is known to match exactly. Every hash chain starts at the root (header, lab
+ * and plan), so an intact link authenticates everything before it.
  */
 
 import { blockEvents } from "../../core/log-sink.ts";
@@ -19,64 +18,63 @@ import { applicationId, fitsFormat, isKnownFormat, type SchemaRow, schemaVersion
 import { type BranchRow, sealOfBlock, sealOfCommand, sealOfRoot, sealOfSession, sha256 } from "./seal.ts";
 import { readHeader, readPlan, type StoredHeader } from "./session-json.ts";
 
-/** `full` reads every byte of the log and checks it; `structure` all but the records, which are checked when read. */
+/** `full` verifies every byte of the log. `structure` skips the records, which are verified when read. */
 export type CheckDepth = "full" | "structure";
 
-/** A place in the chain of a branch's own blocks: after so many of them. */
+/** A position in the chain of a branch's own blocks, after `blocks` blocks. */
 interface BlockLink {
 	readonly blocks: number;
 	readonly seal: Uint8Array;
 	readonly last: BlockRow | undefined;
 }
 
-/** A place in the chain of a branch's commands. */
+/** A position in the chain of a branch's commands. */
 interface CommandLink {
 	readonly commands: number;
 	readonly seal: Uint8Array;
-	/** Its number; -1 before all. */
+	/** Sequence number of the last command; -1 at the start. */
 	readonly sequence: number;
 }
 
-/** What a branch turned out to hold. */
+/** The verified content of a branch. */
 export interface CheckedBranch {
 	readonly row: BranchRow;
 	readonly firstBlock: number;
-	/** Own blocks whose links hold. */
+	/** Number of the branch's own blocks with intact links. */
 	readonly intactBlocks: number;
 	readonly lastBlock: BlockRow | undefined;
-	/** Commands whose links hold. */
+	/** Number of commands with intact links. */
 	readonly intactCommands: number;
-	/** Where the chains can be taken up again when there is more: after the last full block, and after the last command. */
+	/** Resume points for an incremental check: after the last full block, and after the last command. */
 	readonly wholeBlocks: BlockLink;
 	readonly lastCommand: CommandLink;
-	/** Seals of own blocks are needed where branches fork; undefined beyond the intact ones. */
+	/** Seal of a block, where a child branch's chain may start. Undefined beyond the intact blocks. */
 	sealAt(block: number): Uint8Array | undefined;
 }
 
 export interface CheckedSession {
-	/** Of the file. */
+	/** Format version of the file, which may be newer than the header's. */
 	readonly formatVersion: number;
-	/** The one of its runs that was looked at. */
+	/** Index of the checked run. */
 	readonly run: number;
-	/** Where the chains of each run begin. */
+	/** Chain root of each run in the file. */
 	readonly roots: readonly Uint8Array[];
 	readonly header: SessionHeader;
-	/** Fields of header and plan that only a later version of the program knows. */
+	/** Header and plan fields that were written by a later version. */
 	readonly laterFields: readonly string[];
 	readonly labText: string;
 	readonly planText: string;
 	readonly plan: Plan;
 	readonly root: Uint8Array;
 	readonly branches: ReadonlyMap<number, CheckedBranch>;
-	/** Sentences; empty when the file is sound. */
+	/** Descriptions of the damage; empty for an intact file. */
 	readonly reasons: readonly string[];
-	/** What the reasons are about. */
 	readonly damaged: ReadonlySet<DamagedPart>;
 }
 
 const schemaRowsMax = 64;
 
-function damaged(path: string, reason: string): QuorateError {
+function damagedError(path: string, reason: string): QuorateError {
 	return new QuorateError("session-damaged", `${path} is damaged: ${reason}`, {
 		kept: "The file was not changed.",
 		advice: "Use a copy of the file, if you have one.",
@@ -84,8 +82,8 @@ function damaged(path: string, reason: string): QuorateError {
 }
 
 /**
- * @returns the version of the file's format
- * @throws QuorateError `session-unsupported` for what is no session, or one of a later version
+ * @returns the file's format version
+ * @throws QuorateError `session-unsupported` if the file is not a session or has a later format
  */
 function identify(database: Database, path: string): number {
 	if (database.pragma("application_id") !== applicationId) throw noSession(path);
@@ -99,7 +97,8 @@ function identify(database: Database, path: string): number {
 
 function checkSchema(database: Database, path: string, formatVersion: number): void {
 	const rows = database.prepare("SELECT type, name, tbl_name, sql FROM sqlite_schema LIMIT ?").all(schemaRowsMax + 1) as readonly unknown[];
-	if (rows.length > schemaRowsMax || !fitsFormat(rows as readonly SchemaRow[], formatVersion)) throw damaged(path, "its tables are not those of a session");
+	if (rows.length > schemaRowsMax || !fitsFormat(rows as readonly SchemaRow[], formatVersion))
+		throw damagedError(path, "its tables are not those of a session");
 }
 
 function quickCheck(database: Database, reasons: string[]): void {
@@ -117,18 +116,18 @@ function readTexts(database: Database, path: string, run: number): { header: str
 	const { headerBytes, labBytes, planBytes } = sessionLimits;
 	const fits = (size: unknown, max: number) => typeof size === "number" && size <= max;
 	if (sizes === undefined || !fits(sizes.header, headerBytes) || !fits(sizes.lab, labBytes) || !fits(sizes.plan, planBytes))
-		throw damaged(path, "its header is missing or has an invalid size");
+		throw damagedError(path, "its header is missing or has an invalid size");
 	const row = database.prepare("SELECT header, lab, plan FROM session WHERE id = ?").get(run);
-	if (typeof row?.header !== "string" || typeof row.lab !== "string" || typeof row.plan !== "string") throw damaged(path, "its header is not text");
+	if (typeof row?.header !== "string" || typeof row.lab !== "string" || typeof row.plan !== "string") throw damagedError(path, "its header is not text");
 	return { header: row.header, lab: row.lab, plan: row.plan };
 }
 
 function unwrap<Value>(value: Value | QuorateError, path: string): Value {
-	if (value instanceof QuorateError) throw damaged(path, value.message);
+	if (value instanceof QuorateError) throw damagedError(path, value.message);
 	return value;
 }
 
-/** Whether every part of a block holds the bytes its checksum was taken of. */
+/** Verifies the checksum of every part of a block. */
 function recordsAreIntact(database: Database, stored: number, row: BlockRow): boolean {
 	return row.parts.every((part, index) => {
 		const records = partRecords(database, stored, row.block, index);
@@ -136,8 +135,8 @@ function recordsAreIntact(database: Database, stored: number, row: BlockRow): bo
 	});
 }
 
-/** Runs a read that a damaged page may end. */
-function attempt<Value>(read: () => Value): Value | string {
+/** Runs a read and returns a message instead of throwing if it hits a damaged page. */
+function tryRead<Value>(read: () => Value): Value | string {
 	try {
 		return read();
 	} catch (error) {
@@ -145,27 +144,27 @@ function attempt<Value>(read: () => Value): Value | string {
 	}
 }
 
-interface Chain extends BlockLink {
-	/** After the last full block. */
+interface ChainResult extends BlockLink {
+	/** Position after the last full block. */
 	readonly whole: BlockLink;
 	readonly problem: string | undefined;
 }
 
-/** Follows a branch's blocks from a place in the chain as long as their links hold. */
-function followBlocks(database: Database, branch: number, { run, firstBlock, from, depth }: Follow): Chain {
+/** Follows a branch's block chain from `from` until it ends or a link is broken. */
+function followBlocks(database: Database, branch: number, { run, firstBlock, from, depth }: FollowOptions): ChainResult {
 	const stored = storedBranch(run, branch);
 	let { seal, last } = from;
 	let whole = from;
 	for (let { blocks } = from; ; blocks++) {
 		const block = firstBlock + blocks;
-		const end = (problem: string | undefined): Chain => ({ blocks, seal, last, whole, problem });
+		const end = (problem: string | undefined): ChainResult => ({ blocks, seal, last, whole, problem });
 		if (block >= sessionLimits.blocks) return end("there are too many blocks");
-		const row = attempt(() => blockRow(database, stored, block));
+		const row = tryRead(() => blockRow(database, stored, block));
 		if (row === undefined) return end(undefined);
 		if (typeof row === "string") return end(row);
 		if (last !== undefined && last.eventCount < blockEvents) return end(`block ${block} follows one that is not full`);
 		if (!sameBytes(row.seal, sealOfBlock(seal, branch, row))) return end(`block ${block} does not match its checksum`);
-		const intact = depth === "structure" || attempt(() => recordsAreIntact(database, stored, row));
+		const intact = depth === "structure" || tryRead(() => recordsAreIntact(database, stored, row));
 		if (intact !== true) return end(typeof intact === "string" ? intact : `the records of block ${block} do not match their checksum`);
 		seal = row.seal;
 		last = row;
@@ -173,9 +172,9 @@ function followBlocks(database: Database, branch: number, { run, firstBlock, fro
 	}
 }
 
-interface Follow {
+interface FollowOptions {
 	readonly run: number;
-	/** Of the branch's own. */
+	/** The first block that the branch does not share with its parent. */
 	readonly firstBlock: number;
 	readonly from: BlockLink;
 	readonly depth: CheckDepth;
@@ -186,7 +185,7 @@ function followCommands(database: Database, branch: number, run: number, from: C
 	for (let { commands } = from; ; commands++) {
 		const end = (problem: string | undefined) => ({ commands, seal, sequence, problem });
 		if (commands >= sessionLimits.commands) return end("there are too many commands");
-		const row = attempt(() => commandRow(database, storedBranch(run, branch), sequence));
+		const row = tryRead(() => commandRow(database, storedBranch(run, branch), sequence));
 		if (row === undefined || typeof row === "string") return end(row);
 		if (!sameBytes(row.seal, sealOfCommand(seal, branch, row))) return end(`command ${row.sequence} does not match its checksum`);
 		seal = row.seal;
@@ -194,8 +193,8 @@ function followCommands(database: Database, branch: number, run: number, from: C
 	}
 }
 
-/** A branch row to go on with when the real one cannot be read: only the trunk needs nothing from it. */
-const lostTrunk: BranchRow = {
+/** Placeholder for an unreadable row of the main branch, the only branch that can be checked without its row. */
+const placeholderMainBranch: BranchRow = {
 	branch: 0,
 	parent: -1,
 	forkIndex: 0,
@@ -212,14 +211,14 @@ const lostTrunk: BranchRow = {
 	commandSeal: new Uint8Array(32),
 };
 
-interface Checking {
+interface CheckContext {
 	readonly formatVersion: number;
 	readonly run: number;
 	readonly roots: readonly Uint8Array[];
 	readonly depth: CheckDepth;
 	readonly reasons: string[];
 	readonly damaged: Set<DamagedPart>;
-	/** Branches that were found sound before, in what has only grown since. */
+	/** Branches verified by an earlier check, for an incremental one. */
 	readonly known: ReadonlyMap<number, CheckedBranch>;
 }
 
@@ -227,34 +226,34 @@ function checkBranch(
 	database: Database,
 	branch: number,
 	checked: ReadonlyMap<number, CheckedBranch>,
-	{ run, roots, depth, reasons, damaged, known }: Checking,
+	{ run, roots, depth, reasons, damaged, known }: CheckContext,
 ): CheckedBranch | undefined {
 	const root = roots[run] as Uint8Array;
-	const found = attempt(() => branchRow(database, run, branch));
-	const complain = (reason: string, part: DamagedPart = "events"): void => {
+	const storedRow = tryRead(() => branchRow(database, run, branch));
+	const report = (reason: string, part: DamagedPart = "events"): void => {
 		reasons.push(branch === 0 ? reason : `in branch ${branch}, ${reason}`);
 		damaged.add(part);
 	};
-	if (typeof found === "string" || found === undefined) {
-		complain(found ?? "its header is missing");
+	if (typeof storedRow === "string" || storedRow === undefined) {
+		report(storedRow ?? "its header is missing");
 		if (branch > 0) return undefined;
 	}
-	const row = typeof found === "string" || found === undefined ? lostTrunk : found;
+	const row = typeof storedRow === "string" || storedRow === undefined ? placeholderMainBranch : storedRow;
 	const firstBlock = Math.floor(row.forkIndex / blockEvents);
 	const start = firstBlock === 0 ? root : checked.get(row.parent)?.sealAt(firstBlock - 1);
 	if (start === undefined) {
-		complain("its parent branch is damaged");
+		report("its parent branch is damaged");
 		return undefined;
 	}
-	const before = known.get(branch);
-	const chain = followBlocks(database, branch, { run, firstBlock, from: before?.wholeBlocks ?? { blocks: 0, seal: start, last: undefined }, depth });
-	const commands = followCommands(database, branch, run, before?.lastCommand ?? { commands: 0, seal: root, sequence: -1 });
-	if (chain.problem !== undefined) complain(chain.problem);
-	else if (chain.blocks !== row.blockCount || !sameBytes(chain.seal, row.blockSeal)) complain("its blocks do not match its header");
+	const previous = known.get(branch);
+	const chain = followBlocks(database, branch, { run, firstBlock, from: previous?.wholeBlocks ?? { blocks: 0, seal: start, last: undefined }, depth });
+	const commands = followCommands(database, branch, run, previous?.lastCommand ?? { commands: 0, seal: root, sequence: -1 });
+	if (chain.problem !== undefined) report(chain.problem);
+	else if (chain.blocks !== row.blockCount || !sameBytes(chain.seal, row.blockSeal)) report("its blocks do not match its header");
 	else if (chain.last !== undefined && (row.eventCount !== chain.last.block * blockEvents + chain.last.eventCount || !sameBytes(row.digest, chain.last.digest)))
-		complain("its header does not match its last block");
-	if (commands.problem !== undefined) complain(commands.problem, "commands");
-	else if (commands.commands !== row.commandCount || !sameBytes(commands.seal, row.commandSeal)) complain("its commands do not match its header", "commands");
+		report("its header does not match its last block");
+	if (commands.problem !== undefined) report(commands.problem, "commands");
+	else if (commands.commands !== row.commandCount || !sameBytes(commands.seal, row.commandSeal)) report("its commands do not match its header", "commands");
 	const sealAt = (block: number): Uint8Array | undefined => {
 		if (block < firstBlock) return checked.get(row.parent)?.sealAt(block);
 		const sealed = block < firstBlock + chain.blocks ? blockRow(database, storedBranch(run, branch), block) : undefined;
@@ -266,13 +265,13 @@ function checkBranch(
 
 interface IntegrityCheckOptions {
 	readonly depth: CheckDepth;
-	/** Which of the file's runs. */
+	/** Index of the run to check. */
 	readonly run?: number;
 }
 
 /**
- * @returns what the file holds of a run, and what is wrong with it
- * @throws QuorateError `session-unsupported`, `session-damaged` when not even the header can be trusted, or `usage` when it has no such run
+ * @returns the run's verified content and any damage
+ * @throws QuorateError `session-unsupported`, `session-damaged` if even the header is invalid, or `usage` for an unknown run
  */
 export function checkSession(database: Database, path: string, { depth, run = 0 }: IntegrityCheckOptions): CheckedSession {
 	try {
@@ -281,8 +280,8 @@ export function checkSession(database: Database, path: string, { depth, run = 0 
 		const reasons: string[] = [];
 		quickCheck(database, reasons);
 		const damagedParts = new Set<DamagedPart>(reasons.length > 0 ? ["pages"] : []);
-		const runs = attempt(() => runCount(database));
-		if (typeof runs === "string") throw damaged(path, runs);
+		const runs = tryRead(() => runCount(database));
+		if (typeof runs === "string") throw damagedError(path, runs);
 		if (run >= runs) throw new QuorateError("usage", `Run not found: ${run}. ${path} has the runs 0 to ${runs - 1}`);
 		const texts = readTexts(database, path, run);
 		const { header, laterFields } = headerOf(texts.header, path, formatVersion);
@@ -311,7 +310,7 @@ export function checkSession(database: Database, path: string, { depth, run = 0 
 function headerOf(text: string, path: string, formatVersion: number): { readonly header: StoredHeader; readonly laterFields: readonly string[] } {
 	const { value: header, laterFields } = unwrap(readHeader(text, formatVersion), path);
 	if (header.formatVersion > formatVersion || (header.formatVersion > 1 && header.serviceVersions === undefined))
-		throw damaged(path, "its header has another format than the file");
+		throw damagedError(path, "its header has another format than the file");
 	if (header.eventSchemaVersion > eventSchemaVersion)
 		throw new QuorateError(
 			"session-unsupported",
@@ -321,49 +320,48 @@ function headerOf(text: string, path: string, formatVersion: number): { readonly
 	return { header, laterFields };
 }
 
-/** When format 1 was written, every service had version 1. */
+/** All services had version 1 in format 1. */
 function versionsOfFormat1({ nodes }: Plan): SessionHeader["serviceVersions"] {
 	return Object.fromEntries(nodes.flatMap(({ services }) => services.map(({ service }) => [service, 1])));
 }
 
 /**
- * The same of a session that was sound a moment ago and that its one writer has gone on with: the chains are taken up where
- * they ended then, so that what is new is looked at and nothing else.
- * @returns undefined when it is not what it was with more of it, and has to be looked over as a whole
+ * Incrementally checks an intact session that its writer has appended to, by resuming the chains where the previous check ended.
+ * @returns undefined if the file has changed in any other way and needs a full check
  */
 export function checkGrown(database: Database, known: CheckedSession): CheckedSession | undefined {
 	const reasons: string[] = [];
 	const { formatVersion, run, roots } = known;
 	try {
 		const branches = checkBranches(database, { formatVersion, run, roots, depth: "structure", reasons, damaged: new Set(), known: known.branches });
-		const isLess = [...known.branches].some(([branch, { row }]) => {
+		const hasShrunk = [...known.branches].some(([branch, { row }]) => {
 			const now = branches.get(branch)?.row;
 			return now === undefined || now.forkIndex !== row.forkIndex || now.parent !== row.parent || now.eventCount < row.eventCount;
 		});
-		return reasons.length > 0 || isLess ? undefined : { ...known, branches };
+		return reasons.length > 0 || hasShrunk ? undefined : { ...known, branches };
 	} catch {
-		return undefined; // whatever it is, a look at the whole file tells it
+		return undefined; // a full check will report the error
 	}
 }
 
-function checkBranches(database: Database, checking: Checking): ReadonlyMap<number, CheckedBranch> {
-	const { run, reasons, damaged, depth, formatVersion } = checking;
-	const counted = attempt(() => branchCount(database, run));
+function checkBranches(database: Database, context: CheckContext): ReadonlyMap<number, CheckedBranch> {
+	const { run, reasons, damaged, depth, formatVersion } = context;
+	const counted = tryRead(() => branchCount(database, run));
 	if (typeof counted === "string") reasons.push(counted);
 	const branches = new Map<number, CheckedBranch>();
 	for (let branch = 0; branch < (typeof counted === "number" ? counted : 1); branch++) {
-		const checked = checkBranch(database, branch, branches, checking);
+		const checked = checkBranch(database, branch, branches, context);
 		if (checked !== undefined) branches.set(branch, checked);
 	}
 	if (reasons.length > 0) return branches;
-	if (depth === "full" && formatVersion > 1 && attempt(() => filesAreIntact(database)) !== true) reasons.push("a file of its lab does not match its checksum");
-	const sealed = attempt(() => sealIsSound(database, checking, branches));
+	if (depth === "full" && formatVersion > 1 && tryRead(() => filesAreIntact(database)) !== true) reasons.push("a file of its lab does not match its checksum");
+	const sealed = tryRead(() => isSealValid(database, context, branches));
 	if (sealed !== true) reasons.push("its checksum is wrong: a header, a check result or a note was changed");
 	if (reasons.length > 0) damaged.add("annotations");
 	return branches;
 }
 
-function sealIsSound(database: Database, { formatVersion, run, roots }: Checking, branches: ReadonlyMap<number, CheckedBranch>): boolean {
+function isSealValid(database: Database, { formatVersion, run, roots }: CheckContext, branches: ReadonlyMap<number, CheckedBranch>): boolean {
 	const runs = roots.map((root, other) => ({
 		root,
 		branches: other === run ? [...branches.values()].map(({ row }) => row) : allBranches(database, other),

@@ -1,11 +1,9 @@
 /**
- * One writer a session: a small database beside the file, `name.quorate-lock`, whose exclusive lock
- * the writer holds for as long as it lives. The operating system drops that lock however the process
- * ends, so a killed writer locks nobody out, and readers of the session never touch it. SQLite's own
- * exclusive mode was the other choice; it would have shut readers out of a running session.
+ * Enforces one writer per session with an exclusive lock on an empty sidecar database, `name.quorate-lock`. The operating system
+ * releases the lock however the process ends, so a killed writer blocks nobody. Readers never touch it. SQLite's exclusive mode on
+ * the session itself would lock readers out of a running session.
  *
- * The lock file holds nothing. It is removed when the writer is done; one that a kill left behind is
- * harmless and used again.
+ * The writer removes the lock file on close. A stale one is harmless and is reused.
  */
 import { rmSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
@@ -28,7 +26,7 @@ function tryLock(path: string): Database | "busy" | "moved" {
 		if ((error as { code?: string }).code?.startsWith("SQLITE_BUSY")) return "busy";
 		throw error;
 	}
-	// Whoever held the lock before may have removed the file between our opening and our locking it.
+	// The previous holder may have deleted the file between our open and our lock.
 	if (before !== "" && identityOf(path) === before) return database;
 	database.close();
 	return "moved";
@@ -36,16 +34,16 @@ function tryLock(path: string): Database | "busy" | "moved" {
 
 function release(path: string, database: Database): void {
 	try {
-		rmSync(path, { force: true }); // while still locked, so that nobody can have taken it meanwhile
+		rmSync(path, { force: true }); // delete while still locked, so that no other writer can own it
 	} catch {
-		// Windows removes no open file; below it is tried again
+		// Windows cannot delete an open file; retried below
 	}
 	database.close();
 	if (process.platform !== "win32") return;
 	try {
 		rmSync(path, { force: true });
 	} catch {
-		// another writer has opened it already: it is theirs now
+		// another writer has already opened it
 	}
 }
 

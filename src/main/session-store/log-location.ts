@@ -1,23 +1,23 @@
-/** Where a log lies, and walking it in either direction. Knows the store's reader, and no run. */
+/** Locates a log in a session file, reads record headers and iterates backwards. Independent of live runs. */
 import { blockEvents } from "../../core/log-sink.ts";
 import { readUs, recordAtWord, recordKindWord, recordNodeWord } from "../../shared/event-record.ts";
 import { type EventKind, eventSchema } from "../../shared/event-schema.ts";
 import type { SessionHeader } from "../../shared/session.ts";
 import type { Session, StoredEvent } from "./reader.ts";
 
-/** A branch of a session, as the service knows it at the moment of a question. */
+/** A branch of a session, as the lab service knows it at the time of a query. */
 export interface LogLocation {
 	readonly path: string;
 	readonly branch: number;
-	/** What is provably intact of a damaged file is enough. */
+	/** Accept the intact prefix of a damaged file. */
 	readonly salvage: boolean;
-	/** Of which making it must be (`makingOf`), so that another file of the same name is not taken for it; left out: any. */
+	/** Expected `fingerprintOf` the session, to detect a replaced file. Not checked if omitted. */
 	readonly making?: string;
-	/** Events that the recorder says are in the file. */
+	/** Number of events that the recorder has reported as committed. */
 	readonly committedEvents: number;
 }
 
-/** Tells a session from any other that was ever made in its place. */
+/** Distinguishes a session from others that were created at the same path. */
 export function makingOf({ digestHeader, createdMs }: SessionHeader): string {
 	return `${createdMs} ${digestHeader}`;
 }
@@ -26,7 +26,7 @@ export function makingOf({ digestHeader, createdMs }: SessionHeader): string {
 export interface OpenLog {
 	readonly session: Session;
 	readonly branch: number;
-	/** Events in reach. */
+	/** Number of readable events. */
 	readonly eventCount: number;
 }
 
@@ -36,7 +36,7 @@ export const kindOf = ({ words, start }: StoredEvent): number => words[start + r
 export const nodeOf = ({ words, start }: StoredEvent): number => words[start + recordNodeWord] as number;
 export const atUsOf = ({ words, start }: StoredEvent): number => readUs(words, start + recordAtWord);
 
-/** Events from `fromIndex` down to the first, newest first; a block is held at a time. */
+/** Yields events from `fromIndex` down to `toIndex`, holding one block in memory at a time. */
 export function* backwards({ session, branch }: OpenLog, fromIndex: number, toIndex = 0): Generator<StoredEvent> {
 	for (let block = Math.floor(fromIndex / blockEvents); block >= 0 && (block + 1) * blockEvents > toIndex; block--) {
 		const events = [

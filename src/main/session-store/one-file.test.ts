@@ -1,4 +1,4 @@
-/** A session is one file: while it is written, when it was closed, and after a crash as soon as it is opened for writing. */
+/** A session is a single file while it is written, after it is closed, and after a crash once it is opened for writing. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
@@ -28,15 +28,15 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-describe("a session that is watched while it is recorded", () => {
-	it("is whole in its one file with each commit, and nothing stays beside it although somebody still reads", () => {
+describe("a session that is read during recording", () => {
+	it("is complete in one file after each commit, and leaves no sidecar files despite open readers", () => {
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() }, () => 0);
-		const watching = openSession(path);
+		const idleReader = openSession(path);
 		const { events, log } = play(recorder, 20_000);
 		recorder.commit();
-		const reading = openSession(path);
-		const half = reading.events();
-		half.next();
+		const activeReader = openSession(path);
+		const iterator = activeReader.events();
+		iterator.next();
 		copyFileSync(path, copy);
 		expectSame(readAll(copy), numbered(events));
 		expect([existsSync(`${path}-wal`), statSync(`${path}-journal`).size]).toEqual([false, 0]);
@@ -44,16 +44,16 @@ describe("a session that is watched while it is recorded", () => {
 		recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
 		expect(recorder.failure).toBeNull();
 		expect(readdirSync(folder).sort()).toEqual(["copy.quorate", "run.quorate"]);
-		expect([...half].length).toBe(events.length - 1);
-		watching.close();
-		reading.close();
+		expect([...iterator].length).toBe(events.length - 1);
+		idleReader.close();
+		activeReader.close();
 		copyFileSync(path, copy);
 		expectSame(readAll(copy), numbered(events));
 	});
 });
 
-describe.runIf(process.platform !== "win32")("a session that is moved from outside while it is recorded", () => {
-	it("is whole where it is then, and what is put in its place is left alone", () => {
+describe.runIf(process.platform !== "win32")("a session that is moved externally during recording", () => {
+	it("is complete at its new path, and a new file at the old path is untouched", () => {
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() }, () => 0);
 		const moved = join(folder, "moved.quorate");
 		const { events } = play(recorder, 3_000, {
@@ -72,8 +72,8 @@ describe.runIf(process.platform !== "win32")("a session that is moved from outsi
 	});
 });
 
-describe("another program that keeps reading the file", () => {
-	it("makes the end of the run wait until it has read", async () => {
+describe("another program that holds a read lock", () => {
+	it("delays the final commit until the lock is released", async () => {
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() }, () => 0);
 		const script = `const db = new (require(${JSON.stringify(createRequire(import.meta.url).resolve("better-sqlite3"))}))(${JSON.stringify(path)});
 			db.exec("BEGIN; SELECT count(*) FROM blocks"); console.log("reads"); setTimeout(() => db.exec("COMMIT"), 500)`;
@@ -86,7 +86,7 @@ describe("another program that keeps reading the file", () => {
 		await once(other, "exit");
 	});
 
-	it("delays a commit and loses nothing", () => {
+	it("delays a commit without losing events", () => {
 		const open = vi.spyOn(Database, "open");
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() }, () => 0);
 		for (const { value } of open.mock.results) if (value.path === path) value.pragma("busy_timeout = 0");
@@ -108,7 +108,7 @@ describe("another program that keeps reading the file", () => {
 });
 
 describe("a session that an earlier version did not close", () => {
-	it("is read with its journal; a copy without it says what is missing, where it is and what to do", () => {
+	it("is read with its WAL file, and a copy without it explains what is missing", () => {
 		const { events } = record(path, "full", 3_000);
 		leaveUnclosed(path);
 		expectSame(readAll(path), numbered(events));
@@ -118,40 +118,40 @@ describe("a session that an earlier version did not close", () => {
 			message: expect.stringMatching(/copy\.quorate is incomplete: the latest part of the run is missing\. It was saved in copy\.quorate-wal$/),
 			advice: expect.stringMatching(/^Copy copy\.quorate-wal into the same folder\. Or open the original file once in Quorate, and copy it again\./),
 		});
-		const some = openSession(copy, { damaged: "prefix" });
-		expect(some.damage?.reasons[0]).toMatch(/the latest part of the run is missing/);
-		some.close();
+		const salvaged = openSession(copy, { damaged: "prefix" });
+		expect(salvaged.damage?.reasons[0]).toMatch(/the latest part of the run is missing/);
+		salvaged.close();
 	});
 
-	it("is read from a copy where programs cannot share memory, as on network drives", () => {
+	it("is read from a temporary copy if shared memory is unavailable, as on network drives", () => {
 		const { events } = record(path, "full", 3_000);
 		leaveUnclosed(path);
 		const open = Database.open;
-		const refused = vi.spyOn(Database, "open").mockImplementation((where, mode) => {
+		const openSpy = vi.spyOn(Database, "open").mockImplementation((file, mode) => {
 			if (mode === "read") throw sqliteError("SQLITE_IOERR_SHMMAP");
-			return open(where, mode);
+			return open(file, mode);
 		});
 		try {
 			expectSame(readAll(path), numbered(events));
-			expect(refused).toHaveBeenCalledWith(path, "read");
+			expect(openSpy).toHaveBeenCalledWith(path, "read");
 		} finally {
-			refused.mockRestore();
+			openSpy.mockRestore();
 		}
 		expect(readdirSync(folder).sort()).toEqual(["run.quorate", "run.quorate-wal"]);
 	});
 
-	it("is one file as soon as it is opened for writing, or settled", () => {
+	it("becomes one file when it is opened for writing or recovered", () => {
 		const { events } = record(path, "full", 3_000);
-		for (const makeWhole of [() => SessionWriter.open(path).close(), () => settleSession(path)]) {
+		for (const recover of [() => SessionWriter.open(path).close(), () => settleSession(path)]) {
 			leaveUnclosed(path);
 			expect(isUnclosed(path)).toBe(true);
-			makeWhole();
+			recover();
 			expect(readdirSync(folder)).toEqual(["run.quorate"]);
 			expectSame(readAll(path), numbered(events));
 		}
 	});
 
-	it("is as it was before a commit that was interrupted", async () => {
+	it("rolls back an interrupted commit", async () => {
 		const { events } = record(path, "full", 10_000);
 		interruptCommit(path);
 		copyFileSync(path, copy);
@@ -168,7 +168,7 @@ describe("a session that an earlier version did not close", () => {
 		expectSame(readAll(path), numbered(events));
 	});
 
-	it("is left alone while it is being written, and so is what is no session", () => {
+	it("is not recovered while it is being written, or if it is not a session", () => {
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() });
 		writeFileSync(`${path}-wal`, "something");
 		expect(errorOf(() => settleSession(path)).code).toBe("session-locked");
@@ -181,8 +181,8 @@ describe("a session that an earlier version did not close", () => {
 	});
 });
 
-describe("a session that was copied in part", () => {
-	it("says that its end is missing, how much of it, and what to do", () => {
+describe("a partially copied session", () => {
+	it("reports how many bytes are missing and what to do", () => {
 		record(path, "full", 3_000);
 		const { size } = statSync(path);
 		const half = Math.floor(size / 2);
@@ -194,7 +194,7 @@ describe("a session that was copied in part", () => {
 		});
 	});
 
-	it("never opens as if it were whole, wherever it ends", () => {
+	it("is rejected wherever it is truncated", () => {
 		record(path, "full", 3_000);
 		const whole = readFileSync(path);
 		const parts = Array.from({ length: 12 }, (_, i) => Math.floor((whole.length * (i + 1)) / 13));
@@ -213,8 +213,8 @@ describe("a session that was copied in part", () => {
 	});
 });
 
-describe("what is left beside a session that was deleted", () => {
-	it("does not stand in the way of a new one, unless it holds events", () => {
+describe("sidecar files of a deleted session", () => {
+	it("do not block a new session unless they contain events", () => {
 		for (const suffix of ["-wal", "-shm"]) writeFileSync(path + suffix, "");
 		writeFileSync(`${path}-journal`, "what a commit would have overwritten");
 		SessionWriter.create(path, syntheticSession()).close();
@@ -232,7 +232,7 @@ describe("what is left beside a session that was deleted", () => {
 describe("long names", () => {
 	const chinese = (count: number): string => `${"课".repeat(count)}.quorate`;
 
-	it.runIf(process.platform === "linux")("are used as far as the disk takes them, and refused with the limit beyond", () => {
+	it.runIf(process.platform === "linux")("are accepted up to the file system's limit, and rejected beyond it", () => {
 		SessionWriter.create(join(folder, chinese(79)), syntheticSession()).close();
 		for (const name of [chinese(80), `${"x".repeat(258)}.quorate`]) {
 			const path = join(folder, name);
@@ -242,7 +242,7 @@ describe("long names", () => {
 			});
 		}
 		expect(errorOf(() => openSession(join(folder, "x".repeat(300)))).code).toBe("usage");
-		// A file of that name, made elsewhere, can be read.
+		// An existing file with a longer name can still be read.
 		copyFileSync(join(folder, chinese(79)), join(folder, chinese(82)));
 		openSession(join(folder, chinese(82))).close();
 	});

@@ -1,6 +1,6 @@
 /**
- * A file taken in hand to write on: locked against a second writer, opened, its size bounded, and let go of whatever
- * happens. Knows nothing of what a session holds.
+ * Helpers for opening a file for writing: lock it, open it, limit its size and clean up on failure. Independent of the session
+ * schema.
  *
  * Thread: the writer's.
  */
@@ -14,8 +14,8 @@ import { requireWritableName } from "./path.ts";
 import { pageBytes } from "./schema.ts";
 
 /**
- * Of a file that is not there any more, what lies beside it is removed unless it holds events.
- * @throws QuorateError `session-exists` when there is a file of that name, or the latest part of one
+ * Also removes the stale sidecar files of a deleted session, unless they contain events.
+ * @throws QuorateError `session-exists` if the file or a non-empty `-wal` file exists
  */
 export function refuseExisting(path: string): void {
 	if (existsSync(path))
@@ -32,14 +32,14 @@ export function refuseExisting(path: string): void {
 }
 
 /**
- * SQLite says of a place that may not be written no more than that it cannot open a file.
- * @throws the error of the file system
+ * Checked up front, because SQLite reports a read-only location only as "cannot open".
+ * @throws the file system error
  */
 export function requireWritable(path: string): void {
 	accessSync(path, constants.W_OK);
 }
 
-/** The lock is the action's to keep; it is released when the action fails. */
+/** On success `action` owns the lock. If it throws, the lock is released. */
 export function withLock<Result>(path: string, action: (lock: SessionLock) => Result): Result {
 	let lock: SessionLock | undefined;
 	try {
@@ -54,8 +54,8 @@ export function withLock<Result>(path: string, action: (lock: SessionLock) => Re
 }
 
 /**
- * A file that could not become a session is not left behind.
- * @throws QuorateError `disk-full`; the raw error for all else
+ * Creates a database and removes the file if `action` fails.
+ * @throws QuorateError `disk-full`, or else the raw error
  */
 export function makingFile<Result>(path: string, action: (database: Database) => Result): Result {
 	try {
@@ -67,7 +67,7 @@ export function makingFile<Result>(path: string, action: (database: Database) =>
 	}
 }
 
-/** The database is the action's to keep; it is closed when the action fails. */
+/** On success `action` owns the database. If it throws, the database is closed. */
 export function withDatabase<Result>(path: string, mode: "create" | "write", action: (database: Database) => Result): Result {
 	const database = Database.open(path, mode);
 	try {
@@ -78,7 +78,7 @@ export function withDatabase<Result>(path: string, mode: "create" | "write", act
 	}
 }
 
-/** @param bytesMax the file is not to grow beyond this; undefined: no bound but the disk's */
+/** @param bytesMax maximum file size; undefined for no limit */
 export function limitSize(database: Database, bytesMax: number | undefined): void {
 	if (bytesMax !== undefined) database.pragma(`max_page_count = ${Math.max(1, Math.floor(bytesMax / pageBytes))}`);
 }

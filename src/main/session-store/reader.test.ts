@@ -16,8 +16,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-describe("what cannot be opened", () => {
-	it("is told by name when it is not there", () => {
+describe("an invalid session file", () => {
+	it("is reported as not found if the file or its folder is missing", () => {
 		expect(errorOf(() => openSession(path))).toMatchObject({ code: "session-not-found" });
 		expect(errorOf(() => openSession(join(folder, "none/run.quorate")))).toMatchObject({ code: "session-not-found" });
 		expect(errorOf(() => openSession(folder))).toMatchObject({ code: "session-not-found" });
@@ -27,20 +27,20 @@ describe("what cannot be opened", () => {
 	it.each([
 		["an empty file", Buffer.alloc(0), "session-damaged"],
 		["a text", Buffer.from("five web servers\n".repeat(100)), "session-unsupported"],
-	])("is refused when it is %s", (_, bytes, code) => {
+	])("is rejected if it is %s", (_, bytes, code) => {
 		writeFileSync(path, bytes);
 		expect(errorOf(() => openSession(path)).code).toBe(code);
 		expect(readFileSync(path).equals(bytes)).toBe(true);
 	});
 
-	it("is refused when it is another program's database", () => {
+	it("is rejected if it is another program's database", () => {
 		const database = Database.open(path, "create");
 		database.execute("CREATE TABLE session (id INTEGER PRIMARY KEY)");
 		database.close();
 		expect(errorOf(() => openSession(path)).code).toBe("session-unsupported");
 	});
 
-	it("is refused, with the version, when a later program wrote it", () => {
+	it("is rejected with its format version if a later version wrote it", () => {
 		record(path, "full", 100);
 		const database = Database.open(path, "write");
 		database.execute("PRAGMA user_version = 3");
@@ -75,7 +75,7 @@ describe("what cannot be opened", () => {
 			"INSERT INTO branches SELECT 1, -1, fork_index, fork_us, name, event_count, until_us, digest, finished, verdicts, block_count, block_seal, command_count, command_seal FROM branches",
 		],
 		["no seal", "DELETE FROM seal"],
-	])("is refused when somebody made it hold %s", (_, sql) => {
+	])("is rejected after tampering: %s", (_, sql) => {
 		record(path, "full", 3_000);
 		const database = Database.open(path, "write");
 		database.execute(sql);
@@ -85,7 +85,7 @@ describe("what cannot be opened", () => {
 		expect(error.message).toContain(path);
 	});
 
-	it("is offered up to the damage when asked for, and no further", () => {
+	it("can be salvaged up to the first damaged block", () => {
 		const { events } = record(path, "full", 5_000);
 		const database = Database.open(path, "write");
 		database.execute("UPDATE parts SET records = zeroblob(10) WHERE block = 3");
@@ -99,7 +99,7 @@ describe("what cannot be opened", () => {
 		session.close();
 	});
 
-	it("is found out when it is read, if it was not looked at when it was opened", () => {
+	it("fails on read if its records were not checked on open", () => {
 		record(path, "full", 3_000);
 		const database = Database.open(path, "write");
 		database.execute("UPDATE parts SET records = zeroblob(10) WHERE block = 1");
@@ -110,7 +110,7 @@ describe("what cannot be opened", () => {
 		session.close();
 	});
 
-	it("is not created over something else", () => {
+	it("is not overwritten by a new session", () => {
 		writeFileSync(path, "my thesis");
 		expect(errorOf(() => SessionWriter.create(path, syntheticSession())).code).toBe("session-exists");
 		expect(readFileSync(path, "utf8")).toBe("my thesis");

@@ -1,8 +1,8 @@
 /**
- * Reads sessions. A file is looked over as a whole when it is opened and its records again when they
- * are read; nothing is ever written to it, and memory does not grow with its length.
+ * Read-only access to sessions. A file is checked when it is opened, and its records again when they are read. Memory does not grow
+ * with the file size.
  *
- * Thread: any but the window's.
+ * Thread: any except the one that serves the window.
  */
 
 import { statSync } from "node:fs";
@@ -36,7 +36,7 @@ import { type BlockRow, blockRow, commandRow, partRecords, storedBranch } from "
 import { sha256 } from "./seal.ts";
 import { readVerdicts } from "./session-json.ts";
 
-/** One stored event. Keeping it keeps the words of its whole block. */
+/** A stored event. Retaining it retains the words of its whole block. */
 export interface StoredEvent {
 	readonly index: number;
 	readonly words: Int32Array;
@@ -47,13 +47,13 @@ export interface StoredBlock {
 	readonly block: number;
 	readonly firstIndex: number;
 	readonly eventCount: number;
-	/** Chain value after these events. */
+	/** Value of the digest chain after this block. */
 	readonly digest: Uint8Array;
 	readonly fromUs: number;
 	readonly untilUs: number;
 }
 
-/** Bounds are inclusive; leave one out and there is none. */
+/** Bounds are inclusive and optional. */
 export interface EventQuery {
 	readonly branch?: number;
 	readonly fromIndex?: number;
@@ -63,16 +63,16 @@ export interface EventQuery {
 }
 
 export interface OpenOptions {
-	/** `refuse` (the default): a damaged file is an error. `prefix`: what is provably intact is offered, see `damage`. */
+	/** `refuse` (default) throws for a damaged file. `prefix` opens its intact prefix; see `damage`. */
 	readonly damaged?: "refuse" | "prefix";
 	readonly depth?: CheckDepth;
-	/** Which of the file's runs; the first unless told. */
+	/** Index of the run in the file; 0 by default. */
 	readonly run?: number;
 }
 
 interface BranchView extends SessionBranch {
 	readonly checked: CheckedBranch;
-	/** Events that can be read. */
+	/** Number of readable events. */
 	readonly readable: number;
 }
 
@@ -82,17 +82,17 @@ export class Session {
 	readonly plan: Plan;
 	readonly planText: string;
 	readonly labText: string;
-	/** Null unless the file was opened in spite of its damage. */
+	/** Null unless a damaged file was opened with `prefix`. */
 	readonly damage: SessionDamage | null;
-	/** The same as it is told to people: what is wrong, what is still as it was written, and what to do. */
+	/** `damage` as a user-facing error. */
 	readonly problem: QuorateError | null;
-	/** Where the chains begin: a hash of header, lab and plan. */
+	/** Root of the hash chains: a hash of header, lab and plan. */
 	readonly root: Uint8Array;
-	/** The same of every run of the file. */
+	/** The root of every run in the file. */
 	readonly roots: readonly Uint8Array[];
-	/** Which of the file's runs this is. */
+	/** Index of this run in the file. */
 	readonly run: number;
-	/** Fields of header and plan that only a later version of the program knows. They stay in the file. */
+	/** Header and plan fields that were written by a later version. They are preserved. */
 	readonly laterFields: readonly string[];
 	readonly #database: Database;
 	readonly #branches: ReadonlyMap<number, BranchView>;
@@ -113,8 +113,8 @@ export class Session {
 		this.#database = file.database;
 		this.#file = file;
 		this.#checked = checked;
-		const sound = checked.reasons.length === 0;
-		const views = [...checked.branches.values()].map((branch) => viewOf(branch, sound)).filter((view) => view !== undefined);
+		const isIntact = checked.reasons.length === 0;
+		const views = [...checked.branches.values()].map((branch) => viewOf(branch, isIntact)).filter((view) => view !== undefined);
 		this.#branches = new Map(views.map((view) => [view.branch, view]));
 		const reasons = [...(file.lack === null ? [] : [file.lack.reason]), ...checked.reasons];
 		const parts = new Set<DamagedPart>([...(file.lack === null ? [] : (["end"] as const)), ...checked.damaged]);
@@ -134,44 +134,44 @@ export class Session {
 		return this.#branch(branch).head;
 	}
 
-	/** Every command of the branch from the run's beginning, in order: a branch holds its parent's too. */
+	/** All commands of the branch in order, including those inherited from its parent. */
 	*commands(branch = 0): Generator<RecordedCommand> {
 		let after = -1;
 		for (let i = 0; i < this.#branch(branch).checked.intactCommands; i++) {
 			const row = this.#read(() => commandRow(this.#database, storedBranch(this.run, branch), after));
-			if (typeof row !== "object") throw this.#damaged(row ?? "a command is missing");
+			if (typeof row !== "object") throw this.#damagedError(row ?? "a command is missing");
 			after = row.sequence;
 			yield { sequence: row.sequence, atUs: row.atUs, origin: row.origin, line: row.line };
 		}
 	}
 
 	notes(): Generator<SessionNote> {
-		return this.#remarks(noteRow);
+		return this.#annotationRows(noteRow);
 	}
 
-	/** Answers to the questions of the lab's guide. Format 1 kept them as notes. */
+	/** Answers to the lab guide's questions. Format 1 stores them as notes. */
 	answers(): Generator<SessionAnswer> {
-		return this.#remarks(answerRow);
+		return this.#annotationRows(answerRow);
 	}
 
 	/**
-	 * The guide that belonged to the lab when the run was made.
-	 * @returns undefined when the file has none: a session of format 1, or a lab without a guide
+	 * The lab's guide at the time of recording.
+	 * @returns undefined for a format 1 session or a lab without a guide
 	 */
 	guide(): string | undefined {
 		const content = this.labFile(guideFile);
 		return content === undefined ? undefined : new TextDecoder().decode(content);
 	}
 
-	/** A file of the lab's folder, as it was when the run was made. */
+	/** A file of the lab's folder at the time of recording. */
 	labFile(path: string): Uint8Array | undefined {
 		if (!this.#hasAnnotations) return undefined;
 		const file = this.#read(() => labFileRow(this.#database, this.run, path));
-		if (typeof file === "string") throw this.#damaged(file);
+		if (typeof file === "string") throw this.#damagedError(file);
 		return file?.content;
 	}
 
-	/** Paths of the files of the lab's folder, sorted. */
+	/** Sorted paths of the stored lab files. */
 	labFilePaths(): readonly string[] {
 		return this.#hasAnnotations ? this.#read(() => labFilePaths(this.#database, this.run)) : [];
 	}
@@ -180,30 +180,30 @@ export class Session {
 		return this.#hasAnnotations ? this.#read(() => fieldValue(this.#database, this.run, field)) : undefined;
 	}
 
-	/** A field of a damaged file, which anybody may have changed: for those who say so to their reader. */
+	/** Reads a field even from a damaged file, where it may have been tampered with. Callers must tell the user so. */
 	unsealedField(field: FieldName): JsonValue | undefined {
 		return this.#checked.formatVersion === 1 ? undefined : this.#read(() => fieldValue(this.#database, this.run, field));
 	}
 
-	/** Of those that format 2 brought. Only the seal vouches for them. */
+	/** Whether lab files and fields (format 2) are available. Only the seal authenticates them, so the file must be intact. */
 	get #hasAnnotations(): boolean {
 		return this.damage === null && this.#checked.formatVersion > 1;
 	}
 
-	*#remarks<Remark extends { readonly id: number }>(
-		rowAfter: (database: Database, run: number, after: number) => Remark | string | undefined,
-	): Generator<Remark> {
-		if (this.damage !== null) return; // only the seal vouches for them
+	*#annotationRows<Annotation extends { readonly id: number }>(
+		rowAfter: (database: Database, run: number, after: number) => Annotation | string | undefined,
+	): Generator<Annotation> {
+		if (this.damage !== null) return; // only the seal authenticates them
 		for (let after = 0; ; ) {
 			const row = this.#read(() => rowAfter(this.#database, this.run, after));
 			if (row === undefined) return;
-			if (typeof row === "string") throw this.#damaged(row);
+			if (typeof row === "string") throw this.#damagedError(row);
 			after = row.id;
 			yield row;
 		}
 	}
 
-	/** The links of the digest chain, from the one that holds event `fromIndex`. */
+	/** Block metadata, starting at the block that contains event `fromIndex`. */
 	*blocks({ branch = 0, fromIndex = 0 }: { readonly branch?: number; readonly fromIndex?: number } = {}): Generator<StoredBlock> {
 		const { readable } = this.#branch(branch);
 		for (let block = Math.floor(fromIndex / blockEvents); block * blockEvents < readable; block++) {
@@ -215,7 +215,7 @@ export class Session {
 
 	/**
 	 * Stored events in order. Blocks outside the bounds are not read.
-	 * @throws QuorateError `session-damaged` where records turn out not to be what was written
+	 * @throws QuorateError `session-damaged` if records fail their check
 	 */
 	*events(query: EventQuery = {}): Generator<StoredEvent> {
 		const { branch = 0, fromUs = 0, toUs = Number.POSITIVE_INFINITY } = query;
@@ -226,21 +226,21 @@ export class Session {
 			const { owner, row } = this.#block(branch, block);
 			if (row.fromUs > toUs) return;
 			for (const part of row.parts.keys()) {
-				for (const found of this.#partEvents(owner, row, part)) {
-					if (found.index < fromIndex) continue;
-					if (found.index > toIndex) return;
-					const atUs = readUs(found.words, found.start + recordAtWord);
+				for (const event of this.#partEvents(owner, row, part)) {
+					if (event.index < fromIndex) continue;
+					if (event.index > toIndex) return;
+					const atUs = readUs(event.words, event.start + recordAtWord);
 					if (atUs > toUs) return;
-					if (atUs >= fromUs) yield found;
+					if (atUs >= fromUs) yield event;
 				}
 			}
 		}
 	}
 
 	/**
-	 * The session as its file holds it by now: what has come since is looked at, and nothing else. Takes the place of this one,
-	 * which only what is half read may still be read from.
-	 * @returns null when it has to be opened anew; this one is to be closed then
+	 * Returns a session that includes newly committed data, checking only that data. It replaces this one, whose open iterators remain
+	 * valid.
+	 * @returns null if the file must be reopened; the caller must then close this session
 	 */
 	grown(): Session | null {
 		try {
@@ -248,11 +248,11 @@ export class Session {
 			const checked = this.#read(() => checkGrown(this.#database, this.#checked));
 			return checked === undefined ? null : new Session(this.path, checked, this.#file);
 		} catch {
-			return null; // whoever opens it anew is told why it cannot be read
+			return null; // reopening will report the error
 		}
 	}
 
-	/** Copies this run into another session, which is being written. */
+	/** Copies this run into another session that is open for writing. */
 	copyInto(database: Database, run: number): void {
 		this.#read(() => copyRun({ database: this.#database, run: this.run, formatVersion: this.#checked.formatVersion }, { database, run }));
 	}
@@ -264,46 +264,46 @@ export class Session {
 	*#partEvents(owner: number, row: BlockRow, part: number): Generator<StoredEvent> {
 		const { words, firstOffset, storedCount, eventCount } = this.#partWords(owner, row, part);
 		const prefixed = this.header.detail !== "full";
-		let at = 0;
+		let position = 0;
 		let offset = firstOffset - 1;
 		for (let i = 0; i < storedCount; i++) {
-			const next = prefixed ? words[at++] : offset + 1;
-			const length = recordLength(words, at);
-			if (next === undefined || next <= offset || next >= eventCount || length === 0) throw this.#damaged(`the records of block ${row.block} are invalid`);
+			const next = prefixed ? words[position++] : offset + 1;
+			const length = recordLength(words, position);
+			if (next === undefined || next <= offset || next >= eventCount || length === 0) throw this.#damagedError(`the records of block ${row.block} are invalid`);
 			offset = next;
-			yield { index: row.block * blockEvents + offset, words, start: at };
-			at += length;
+			yield { index: row.block * blockEvents + offset, words, start: position };
+			position += length;
 		}
-		if (at !== words.length) throw this.#damaged(`block ${row.block} has more data than its records`);
+		if (position !== words.length) throw this.#damagedError(`block ${row.block} has more data than its records`);
 	}
 
-	#partWords(owner: number, { block, eventCount }: BlockRow, part: number): PartLabels {
+	#partWords(owner: number, { block, eventCount }: BlockRow, part: number): UnpackedPart {
 		const stored = storedBranch(this.run, owner);
 		const { row, records } = this.#read(() => ({
-			// The last block may have been written again, with more events, since its row was read.
+			// The last block may have been rewritten with more events since its row was read.
 			row: blockRow(this.#database, stored, block),
 			records: partRecords(this.#database, stored, block, part),
 		}));
 		const sealed = typeof row === "object" && row.eventCount >= eventCount ? row.parts[part] : undefined;
 		if (typeof row !== "object" || sealed === undefined || records === undefined || !sameBytes(sha256(records), sealed.checksum))
-			throw this.#damaged(`the records of block ${block} do not match their checksum`);
+			throw this.#damagedError(`the records of block ${block} do not match their checksum`);
 		const words = unpack(records, sealed.rawBytes);
-		if (words === undefined) throw this.#damaged(`the records of block ${block} cannot be unpacked`);
+		if (words === undefined) throw this.#damagedError(`the records of block ${block} cannot be unpacked`);
 		return { words, firstOffset: sealed.firstOffset, storedCount: sealed.storedCount, eventCount: row.eventCount };
 	}
 
-	/** The block as this branch sees it, and the branch that holds it. */
+	/** Resolves a block of a branch to the ancestor that stores it. */
 	#block(branch: number, block: number): { readonly owner: number; readonly row: BlockRow } {
 		let view = this.#branch(branch);
 		while (block < view.checked.firstBlock) view = this.#branch(view.parent);
 		const { lastBlock } = view.checked;
 		if (lastBlock?.block === block) return { owner: view.branch, row: lastBlock };
 		const row = this.#read(() => blockRow(this.#database, storedBranch(this.run, view.branch), block));
-		if (typeof row !== "object") throw this.#damaged(row ?? `block ${block} is missing`);
+		if (typeof row !== "object") throw this.#damagedError(row ?? `block ${block} is missing`);
 		return { owner: view.branch, row };
 	}
 
-	/** The first block that reaches `us`: blocks are in order of time. */
+	/** Binary search for the first block that ends at or after `us`. */
 	#firstBlockUntil(branch: number, readable: number, us: number): number {
 		let low = 0;
 		let high = Math.ceil(readable / blockEvents);
@@ -321,7 +321,7 @@ export class Session {
 		return view;
 	}
 
-	/** What is read together is of one state of the file; between two readings its writer can go on. */
+	/** Reads one consistent snapshot. The writer can commit between calls. */
 	#read<Value>(action: () => Value): Value {
 		try {
 			return this.#database.reading(action);
@@ -330,35 +330,35 @@ export class Session {
 		}
 	}
 
-	#damaged(reason: string): QuorateError {
+	#damagedError(reason: string): QuorateError {
 		return new QuorateError("session-damaged", `${this.path} is damaged: ${reason}`, { kept: "The file was not changed." });
 	}
 }
 
-interface PartLabels {
+interface UnpackedPart {
 	readonly words: Int32Array;
 	readonly firstOffset: number;
 	readonly storedCount: number;
-	/** Of its block, by now. */
+	/** Current event count of the part's block. */
 	readonly eventCount: number;
 }
 
-/** @returns undefined for a branch nothing of which can be trusted */
-function viewOf(checked: CheckedBranch, sound: boolean): BranchView | undefined {
+/** @returns undefined if no part of the branch can be trusted */
+function viewOf(checked: CheckedBranch, isIntact: boolean): BranchView | undefined {
 	const { row, firstBlock, intactBlocks, lastBlock } = checked;
 	const { branch, parent, forkIndex, forkUs } = row;
-	if (sound) {
+	if (isIntact) {
 		const verdicts = readVerdicts(row.verdicts);
 		if (verdicts instanceof QuorateError) throw verdicts;
 		const head = { eventCount: row.eventCount, untilUs: row.untilUs, digest: row.digest, finished: row.finished === 1, verdicts };
 		return { branch, parent, forkIndex, forkUs, name: row.name, head, checked, readable: row.eventCount };
 	}
-	// Own blocks vouch for where the branch forked; without any there is nothing to go by.
+	// Only a branch's own blocks authenticate its fork point.
 	if (lastBlock === undefined) return branch === 0 ? prefixView(checked, 0) : undefined;
 	return prefixView(checked, (firstBlock + intactBlocks - 1) * blockEvents + lastBlock.eventCount);
 }
 
-/** A branch of a damaged file: the events its links prove, and nothing that only the head could tell. */
+/** View of a branch in a damaged file: the events with intact links, without the unverifiable head data. */
 function prefixView(checked: CheckedBranch, readable: number): BranchView {
 	const { branch, parent, forkIndex, forkUs } = checked.row;
 	const digest = checked.lastBlock?.digest ?? new Uint8Array(32);
@@ -367,10 +367,10 @@ function prefixView(checked: CheckedBranch, readable: number): BranchView {
 }
 
 /**
- * @throws QuorateError `session-not-found`, `session-unsupported` (no session, or a later format),
- *   `session-damaged` (saying what is wrong, and how many events could still be read)
+ * @throws QuorateError `session-not-found`, `session-unsupported` (not a session, or a later format) or `session-damaged` (with the
+ * reason and the number of intact events)
  */
-export function openSession(givenPath: string, { damaged = "refuse", depth = "full", run = 0 }: OpenOptions = {}): Session {
+export function openSession(givenPath: string, { damaged: damagedError = "refuse", depth = "full", run = 0 }: OpenOptions = {}): Session {
 	const path = checkedPath(givenPath);
 	if (!statSync(path, { throwIfNoEntry: false })?.isFile()) throw new QuorateError("session-not-found", `File not found: ${path}`);
 	let file: ReadableFile | undefined;
@@ -379,31 +379,31 @@ export function openSession(givenPath: string, { damaged = "refuse", depth = "fu
 		file = opened;
 		const checked = opened.database.reading(() => checkSession(opened.database, path, { depth, run }));
 		const session = new Session(path, checked, opened);
-		if (session.problem !== null && damaged === "refuse") throw refusal(session.problem, session.head().eventCount);
+		if (session.problem !== null && damagedError === "refuse") throw withSalvageAdvice(session.problem, session.head().eventCount);
 		return session;
 	} catch (error) {
 		file?.close();
-		throw file?.lack ? lackError(path, file.lack, error) : translateError(error, path);
+		throw file?.lack ? missingDataError(path, file.lack, error) : translateError(error, path);
 	}
 }
 
-/** So much may be missing of a file that what SQLite says of the rest helps nobody. */
-function lackError(path: string, lack: Lack, error: unknown): Error {
+/** For an incomplete file, the missing data is a more useful message than SQLite's error. */
+function missingDataError(path: string, missingData: Lack, error: unknown): Error {
 	const translated = translateError(error, path);
-	return !(translated instanceof QuorateError) || translated.message.includes(lack.reason) ? translated : incomplete(path, lack);
+	return !(translated instanceof QuorateError) || translated.message.includes(missingData.reason) ? translated : incomplete(path, missingData);
 }
 
-function problemOf(path: string, damage: SessionDamage, lack: Lack | null): QuorateError {
+function problemOf(path: string, damage: SessionDamage, missingData: Lack | null): QuorateError {
 	const readable = damage.readableEvents.get(0) ?? 0;
 	const kept = readable > 0 ? `The first ${readable} events are undamaged. ` : "";
-	if (lack !== null) return incomplete(path, lack, kept);
+	if (missingData !== null) return incomplete(path, missingData, kept);
 	return new QuorateError("session-damaged", `${path} is damaged: ${damage.reasons[0] ?? "its checksum is wrong"}`, {
 		kept: `${kept}The file was not changed.`,
 		advice: "If it is a copy, open the original once in Quorate and copy it again.",
 	});
 }
 
-function refusal({ code, message, kept, advice }: QuorateError, readable: number): QuorateError {
+function withSalvageAdvice({ code, message, kept, advice }: QuorateError, readable: number): QuorateError {
 	if (readable === 0) return new QuorateError(code, message, { kept, advice });
 	return new QuorateError(code, message, { kept, advice: `${advice} To read the undamaged part: quorate info --salvage.` });
 }

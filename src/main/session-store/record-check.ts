@@ -1,4 +1,4 @@
-/** Whether words that came from a file are a record: the cheap half of `decodeRecord`, for readers in a hurry. */
+/** Fast structural check of a record from an untrusted file: the cheap half of `decodeRecord`. */
 import { headerWords, layoutOf, recordLengthWord } from "../../shared/event-record.ts";
 import { eventKindById, eventKinds } from "../../shared/event-schema.ts";
 
@@ -10,7 +10,7 @@ for (const kind of eventKinds) {
 	bodyLengthWord[layout.id] = layout.bodyLengthWord;
 }
 
-/** @returns the record's length in words, or 0 when there is no sound record at `start` */
+/** @returns the record's length in words, or 0 if there is no valid record at `start` */
 export function recordLength(words: Int32Array, start: number): number {
 	if (start < 0 || start + headerWords > words.length) return 0;
 	const id = words[start] as number;

@@ -1,24 +1,24 @@
 /**
- * What the cluster thread and the recorder thread say to each other. A buffer of words is given away
- * with its block and comes back empty, so recording allocates next to nothing once it is
- * running; blocks that follow each other closely share a batch, because a message costs more than a copy.
+ * Messages between the cluster thread and the recorder thread. Word buffers are transferred with their blocks and returned for
+ * reuse, so recording barely allocates in the steady state. Consecutive blocks share a batch, because a message costs more than a
+ * copy.
  */
 import { type ErrorCode, QuorateError } from "../../shared/errors.ts";
 import type { NoteChange, RecordedCommand } from "../../shared/session.ts";
 import type { BlockInput, RecordingEnd, RecordingTarget } from "./recording.ts";
 
-/** Words of the shared control block. */
+/** Word indices in the shared control block. */
 export const control = {
 	/** See `recorderStates`. */
 	state: 0,
-	/** Bytes handed over and not yet in the file's open transaction. */
+	/** Bytes that were sent but are not yet in the file's open transaction. */
 	queuedBytes: 1,
-	/** Counts up with every message handled; the client sleeps on it. */
+	/** Incremented for each handled message; the client waits on it. */
 	progress: 2,
 	branch: 3,
-	/** A 64-bit count, written as one. */
+	/** A 64-bit counter, written atomically. */
 	committedEvents: 4,
-	/** Index into sessionDetails: what the file wants to be given. */
+	/** The file's detail level, as an index into `sessionDetails`. */
 	detail: 6,
 	words: 8,
 } as const;
@@ -30,7 +30,7 @@ export interface RecorderInit {
 	readonly control: SharedArrayBuffer;
 }
 
-/** One thing to record; a block's records lie in the buffer of its batch. */
+/** One item to record. A block's records are in the buffer of its batch. */
 export type RecorderItem =
 	| {
 			readonly kind: "block";
@@ -45,11 +45,11 @@ export type RecorderItem =
 
 export interface RecorderBatch {
 	readonly items: readonly RecorderItem[];
-	/** Absent when no records are stored. */
+	/** Null if no records are stored. */
 	readonly buffer: ArrayBuffer | null;
-	/** What it counts for in the queue. */
+	/** The batch's share of `queuedBytes`. */
 	readonly bytes: number;
-	/** What to do when the items are written. */
+	/** Action after the items are written. */
 	readonly then: "nothing" | "commit" | "close" | { readonly moveTo: string };
 	readonly end: RecordingEnd | null;
 }
@@ -59,13 +59,13 @@ export interface PlainError {
 	readonly message: string;
 	readonly kept: string;
 	readonly advice: string;
-	/** Where it was thrown: lost between threads unless it is sent. */
+	/** Sent explicitly, because it would be lost between threads. */
 	readonly stack: string;
 }
 
 export type FromRecorder =
 	| { readonly kind: "failed"; readonly error: PlainError }
-	/** `error`: why it has the name it had. */
+	/** `error` is set if the rename failed. */
 	| { readonly kind: "moved"; readonly error: PlainError | null }
 	| { readonly kind: "buffer"; readonly buffer: ArrayBuffer };
 

@@ -1,4 +1,4 @@
-/** What a recording says of itself is true of its file. */
+/** `committedEvents` of a recording must match its file. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,7 +16,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(join(path, ".."), { recursive: true, force: true }));
 
-/** Branches of the file, and how many events can be read of each. */
+/** Number of readable events in each branch of the file. */
 function branchesInFile(): readonly number[] {
 	const session = openSession(path);
 	const counts = session.branches.map(({ branch }) => [...session.events({ branch })].length);
@@ -24,41 +24,41 @@ function branchesInFile(): readonly number[] {
 	return counts;
 }
 
-/** A file with a trunk of some blocks. @returns how many events it holds, and its log to go on with */
-function recordTrunk() {
+/** Records a main branch of a few blocks. @returns its session, event count and end time */
+function recordMainBranch() {
 	const session = syntheticSession();
 	const log = syntheticLog(session);
-	const trunk = new DirectRecorder({ kind: "create", path, session });
-	log.addSink(trunk);
-	playSyntheticRun(log, { eventCount: 2_000, onCommand: (command) => trunk.onCommand(command) });
+	const recorder = new DirectRecorder({ kind: "create", path, session });
+	log.addSink(recorder);
+	playSyntheticRun(log, { eventCount: 2_000, onCommand: (command) => recorder.onCommand(command) });
 	log.flush();
-	trunk.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
+	recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
 	return { session, events: log.eventCount, untilUs: log.lastUs };
 }
 
 const forkOf = (forkUs: number, forkIndex: number) => ({ kind: "fork", path, branch: { parent: 0, forkIndex, forkUs, name: "what if" } }) as const;
 
-test("a branch that begins in the middle of a block is committed with that block, and not before", () => {
-	const { session, events, untilUs } = recordTrunk();
+test("a branch that starts mid-block is not committed before that block", () => {
+	const { session, events, untilUs } = recordMainBranch();
 	const job = new RecordingJob(forkOf(untilUs, 1_500), () => 0);
 	job.commit();
 	expect(job.committedEvents).toBe(0);
 	expect(branchesInFile()).toEqual([events]);
 
-	const again = syntheticLog(session);
+	const replayLog = syntheticLog(session);
 	const selector = new BlockSelector("full");
-	again.addSink({ onBlock: (block) => block.block > 0 && job.block(selector.input(block, selector.select(block))) });
-	playSyntheticRun(again, { eventCount: 1_600 });
-	again.flush();
+	replayLog.addSink({ onBlock: (block) => block.block > 0 && job.block(selector.input(block, selector.select(block))) });
+	playSyntheticRun(replayLog, { eventCount: 1_600 });
+	replayLog.flush();
 	expect(job.committedEvents).toBe(0);
 	job.commit();
-	expect(job.committedEvents).toBe(again.eventCount);
-	expect(branchesInFile()).toEqual([events, again.eventCount]);
+	expect(job.committedEvents).toBe(replayLog.eventCount);
+	expect(branchesInFile()).toEqual([events, replayLog.eventCount]);
 	job.close(undefined);
 });
 
-test("a branch that never came to its first block leaves the file as it was", () => {
-	const { events, untilUs } = recordTrunk();
+test("a branch that never writes its first block leaves the file unchanged", () => {
+	const { events, untilUs } = recordMainBranch();
 	const job = new RecordingJob(forkOf(untilUs, 1_500), () => 0);
 	job.note({ branch: 1, eventIndex: 1_499, text: "here it begins", wallMs: 0 });
 	job.commit();
@@ -66,8 +66,8 @@ test("a branch that never came to its first block leaves the file as it was", ()
 	expect(branchesInFile()).toEqual([events]);
 });
 
-test("a branch between two blocks needs none of its own", () => {
-	const { events, untilUs } = recordTrunk();
+test("a branch that starts on a block boundary is committed without a block of its own", () => {
+	const { events, untilUs } = recordMainBranch();
 	const job = new RecordingJob(forkOf(untilUs, blockEvents), () => 0);
 	job.commit();
 	expect(job.committedEvents).toBe(blockEvents);

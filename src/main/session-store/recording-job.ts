@@ -1,6 +1,6 @@
 /**
- * Recording a run, the file's side of it: packs, writes, and commits when it is time. The same on the
- * recorder thread and without one.
+ * The file side of a recording: compresses and writes blocks, and commits periodically. Used by both the recorder thread and the
+ * direct recorder.
  */
 import { QuorateError } from "../../shared/errors.ts";
 import type { NoteChange, RecordedCommand } from "../../shared/session.ts";
@@ -9,7 +9,7 @@ import { translateError } from "./database.ts";
 import type { BlockInput, RecordingEnd, RecordingTarget } from "./recording.ts";
 import { SessionWriter } from "./writer.ts";
 
-/** A commit at least this often while there is something to commit. */
+/** Longest time that written data stays uncommitted. */
 export const commitEveryMs = 500;
 const commitBlocksMax = 256;
 const commitBytesMax = 16_777_216;
@@ -41,21 +41,21 @@ export class RecordingJob {
 	#blocks = 0;
 	#bytes = 0;
 
-	/** @param nowMs a wall clock; decides when to commit and nothing else */
+	/** @param nowMs a wall clock, used only to schedule commits */
 	constructor(target: RecordingTarget, nowMs: () => number) {
 		const { writer, branch } = openTarget(target);
 		this.writer = writer;
 		this.branch = branch;
 		this.#nowMs = nowMs;
-		// A branch that has just begun is not in the file before its first commit.
-		if (target.kind === "fork") this.#dirty();
+		// A new branch is not in the file until its first commit.
+		if (target.kind === "fork") this.#markDirty();
 	}
 
 	block(input: BlockInput): void {
 		const { run, ...rest } = input;
 		const parts = packRun(run);
 		this.writer.writeBlock(this.branch, { ...rest, storedCount: run.storedCount, parts });
-		this.#dirty();
+		this.#markDirty();
 		this.#blocks++;
 		for (const part of parts) this.#bytes += part.records.length;
 		this.commitIfDue();
@@ -63,12 +63,12 @@ export class RecordingJob {
 
 	command(command: RecordedCommand): void {
 		this.writer.writeCommand(this.branch, command);
-		this.#dirty();
+		this.#markDirty();
 	}
 
 	note(note: NoteChange): void {
 		this.writer.annotations.changeNote(note);
-		this.#dirty();
+		this.#markDirty();
 	}
 
 	commitIfDue(): void {
@@ -102,7 +102,7 @@ export class RecordingJob {
 		}
 	}
 
-	#dirty(): void {
+	#markDirty(): void {
 		if (this.#dirtySinceMs < 0) this.#dirtySinceMs = this.#nowMs();
 	}
 }

@@ -1,8 +1,7 @@
 /**
- * Recording a run, the kernel's side of it: where to, what is handed over, and what of it a level of
- * detail stores. Two recorders have this face: direct-recorder.ts does all on the caller's thread,
- * threads/recorder/recorder-client.ts leaves everything but one copy to the recorder thread. Must not load
- * SQLite, for the cluster thread loads it.
+ * The kernel side of a recording: targets, the recorder interface, and the selection of records by detail level. direct-recorder.ts
+ * implements the interface on the caller's thread. threads/recorder/recorder-client.ts makes one copy and leaves the rest to the
+ * recorder thread. Must not import SQLite, because the cluster thread imports this module.
  */
 import type { LogBlock, LogSink } from "../../core/log-sink.ts";
 import type { QuorateError } from "../../shared/errors.ts";
@@ -17,84 +16,78 @@ import {
 	storedKinds,
 } from "../../shared/session.ts";
 
-/** What a new session is of. */
+/** The inputs that define a new session. */
 export interface NewSession {
 	readonly header: SessionHeader;
-	/** The lab as its author wrote it (YAML). */
+	/** The lab's YAML source. */
 	readonly labText: string;
 	/** Canonical JSON of the compiled plan. */
 	readonly planText: string;
-	/** Other files of the lab's folder: its guide. */
+	/** Other files of the lab's folder, such as its guide. */
 	readonly labFiles?: readonly LabFile[];
 }
 
 export interface NewBranch {
 	readonly parent: number;
-	/** Events shared with the parent. */
+	/** Number of events shared with the parent. */
 	readonly forkIndex: number;
 	readonly forkUs: number;
 	readonly name: string;
 }
 
-/**
- * Where a run is recorded to.
- * `bytesMax`: the file is not to grow beyond this; when it would, that is a full disk. Left out: no bound but the disk's.
- */
-export type RecordingTarget = { readonly bytesMax?: number } & RecordingPlace;
+/** Destination of a recording. `bytesMax` limits the file size; exceeding it is reported as a full disk. */
+export type RecordingTarget = { readonly bytesMax?: number } & RecordingDestination;
 
-type RecordingPlace =
-	/** `replaces`: a session of that name makes way. */
+type RecordingDestination =
+	/** `replaces` overwrites an existing session of that name. */
 	| { readonly kind: "create"; readonly path: string; readonly session: NewSession; readonly replaces?: boolean }
-	/** A new branch of a session that exists. The kernel repeats the run up to the fork; only what follows is stored. */
+	/** A new branch of an existing session. The kernel replays the run up to the branch point, and only later events are stored. */
 	| { readonly kind: "fork"; readonly path: string; readonly branch: NewBranch }
-	/** More of a branch that exists. The kernel repeats what there is; it is compared, and what follows is stored. */
+	/** Resumes an existing branch. The kernel replays the stored events, which are compared, and later events are appended. */
 	| { readonly kind: "continue"; readonly path: string; readonly branch: number };
 
 export interface RecordingEnd {
-	/** True time up to which the run was carried. */
+	/** Simulation time that the run reached. */
 	readonly untilUs: number;
-	/** False when it was broken off. */
+	/** False if the run was interrupted. */
 	readonly finished: boolean;
 	readonly verdicts: readonly RecordedVerdict[];
 }
 
-/**
- * A sink that keeps a session. Nothing it does can change the run: when the file can take no more,
- * it says so in `failure`, and forgets what it is given from then on.
- */
+/** A log sink that writes a session. It never affects the run: after a write error it sets `failure` and discards further input. */
 export interface SessionRecorder extends LogSink {
 	readonly path: string;
 	readonly branch: number;
 	onBlock(block: LogBlock): void;
-	/** Every command, in order of sequence, before the block that holds its event. */
+	/** Called for every command in sequence order, before the block that contains its event. */
 	onCommand(command: RecordedCommand): void;
-	/** A remark of a person about a branch that the file has. */
+	/** Records a change to a note on an existing branch. */
 	onNote(note: NoteChange): void;
-	/** Asks that everything handed over be made durable without delay. Flush the log first, for its open block. */
+	/** Requests an immediate commit. Flush the log first to include its open block. */
 	commit(): void;
 	/**
-	 * Has the file under another name from now on, and waits until that is done. Whoever reads it lets go of it first.
-	 * @throws QuorateError as SessionWriter.moveTo does: it goes on under the name it had
+	 * Renames the file and blocks until that is done. Readers must close it first.
+	 * @throws QuorateError as SessionWriter.moveTo does; recording then continues under the old name
 	 */
 	moveTo(path: string): void;
-	/** Why nothing is recorded any more, or null. What was committed before is in the file. */
+	/** The error that stopped the recording, or null. Earlier commits remain in the file. */
 	readonly failure: QuorateError | null;
-	/** Events in the file's last commit. */
+	/** Event count as of the last commit. */
 	readonly committedEvents: number;
-	/** Commits and closes the file; waits until that is done. Errors end in `failure`. */
+	/** Commits and closes the file, and blocks until that is done. Errors are stored in `failure`. */
 	close(end?: RecordingEnd): void;
 }
 
-/** Records chosen for storage, as they travel to the recorder. */
+/** The records of a block that were selected for storage. */
 export interface StoredRun {
 	readonly words: Int32Array;
 	readonly wordCount: number;
 	readonly storedCount: number;
-	/** True: each record is preceded by its offset. */
+	/** Whether each record is preceded by its offset in the block. */
 	readonly prefixed: boolean;
 }
 
-/** A block on its way to the file. */
+/** A block to be written. */
 export interface BlockInput {
 	readonly block: number;
 	readonly eventCount: number;
@@ -106,9 +99,9 @@ export interface BlockInput {
 }
 
 /**
- * Copies the records whose kind is stored into `out`, each behind its offset within the block.
- * @param stored 1 at each kind id to keep
- * @returns how many there are
+ * Copies the records of stored kinds into `out`, each preceded by its offset in the block.
+ * @param stored 1 for each kind id to store
+ * @returns the number of records copied
  */
 function selectRecords(block: LogBlock, stored: Uint8Array, out: RecordBuffer): number {
 	const { words, wordCount } = block;
@@ -128,7 +121,7 @@ function selectRecords(block: LogBlock, stored: Uint8Array, out: RecordBuffer): 
 	return count;
 }
 
-/** Picks out of the kernel's blocks what a level of detail stores. */
+/** Selects the records that a detail level stores. */
 export class BlockSelector {
 	readonly #detail: SessionDetail;
 	readonly #stored: Uint8Array;
@@ -139,7 +132,7 @@ export class BlockSelector {
 		this.#stored = storedKinds(detail);
 	}
 
-	/** @returns a view of the records to store: of the block's own words, or of a scratch valid until the next call */
+	/** @returns a view of the block's own words, or of a scratch buffer that is valid until the next call */
 	select(block: LogBlock): StoredRun {
 		if (this.#detail === "full") return { words: block.words, wordCount: block.wordCount, storedCount: block.eventCount, prefixed: false };
 		const storedCount = selectRecords(block, this.#stored, this.#scratch);

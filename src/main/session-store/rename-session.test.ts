@@ -1,4 +1,4 @@
-/** A session that is given another name while it is written. */
+/** Renaming a session while it is being recorded. */
 import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -25,8 +25,8 @@ const recorders = [
 	["on a thread of its own", RecorderClient],
 ] as const;
 
-/** Records a run, with something done in the middle of it. @returns its events */
-function recordWith(Recorder: (typeof recorders)[number][1], inTheMiddle: (recorder: SessionRecorder) => void): number {
+/** Records a run and calls `midRun` partway through. @returns the event count */
+function recordWith(Recorder: (typeof recorders)[number][1], midRun: (recorder: SessionRecorder) => void): number {
 	const session = syntheticSession();
 	const recorder = new Recorder({ kind: "create", path, session });
 	const log = syntheticLog(session);
@@ -34,7 +34,7 @@ function recordWith(Recorder: (typeof recorders)[number][1], inTheMiddle: (recor
 	log.addSink({
 		onBlock: (block) => {
 			recorder.onBlock(block);
-			if (++seen === 2) inTheMiddle(recorder);
+			if (++seen === 2) midRun(recorder);
 		},
 	});
 	playSyntheticRun(log, { eventCount: 5_000, onCommand: (command) => recorder.onCommand(command) });
@@ -44,21 +44,21 @@ function recordWith(Recorder: (typeof recorders)[number][1], inTheMiddle: (recor
 	return log.eventCount;
 }
 
-/** The recorder's thread needs nothing of this one, which stands still meanwhile. */
-function untilCommitted(recorder: SessionRecorder): void {
-	const nobody = new Int32Array(new SharedArrayBuffer(4));
-	while (recorder.committedEvents === 0 && recorder.failure === null) Atomics.wait(nobody, 0, 0, 1);
+/** Blocking is safe, because the recorder thread does not depend on this one. */
+function waitForCommit(recorder: SessionRecorder): void {
+	const sleepCell = new Int32Array(new SharedArrayBuffer(4));
+	while (recorder.committedEvents === 0 && recorder.failure === null) Atomics.wait(sleepCell, 0, 0, 1);
 }
 
-function eventsIn(where: string): number {
-	const session = openSession(where);
+function eventsIn(file: string): number {
+	const session = openSession(file);
 	const count = [...session.events()].length;
 	expect([session.damage, session.head().finished]).toEqual([null, true]);
 	session.close();
 	return count;
 }
 
-it.each(recorders)("goes on in it, and nothing is left under the old one (%s)", (_, Recorder) => {
+it.each(recorders)("recording continues under the new name and leaves no old files (%s)", (_, Recorder) => {
 	const events = recordWith(Recorder, (recorder) => {
 		recorder.moveTo(target);
 		expect(recorder.path).toBe(target);
@@ -68,32 +68,32 @@ it.each(recorders)("goes on in it, and nothing is left under the old one (%s)", 
 	expect(readdirSync(folder)).toEqual(["after.quorate"]);
 });
 
-it.runIf(process.platform !== "win32").each(recorders)("goes on in it also while somebody reads it, who reads on (%s)", (_, Recorder) => {
+it.runIf(process.platform !== "win32").each(recorders)("an open reader keeps working across the rename (%s)", (_, Recorder) => {
 	const events = recordWith(Recorder, (recorder) => {
 		recorder.commit();
-		untilCommitted(recorder);
+		waitForCommit(recorder);
 		const reader = openSession(path, { depth: "structure" });
-		const reading = reader.events();
-		reading.next();
+		const iterator = reader.events();
+		iterator.next();
 		recorder.moveTo(target);
-		expect([...reading].length).toBe(reader.head().eventCount - 1);
+		expect([...iterator].length).toBe(reader.head().eventCount - 1);
 		reader.close();
 	});
 	expect(eventsIn(target)).toBe(events);
 	expect(readdirSync(folder)).toEqual(["after.quorate"]);
 });
 
-it.each(recorders)("takes no name that is taken (%s)", (_, Recorder) => {
+it.each(recorders)("an existing target is not overwritten (%s)", (_, Recorder) => {
 	writeFileSync(target, "somebody's own");
 	const events = recordWith(Recorder, (recorder) => expect(errorOf(() => recorder.moveTo(target))).toMatchObject({ code: "session-exists" }));
 	expect(eventsIn(path)).toBe(events);
 	expect(readFileSync(target, "utf8")).toBe("somebody's own");
 });
 
-it.runIf(process.platform !== "win32").each(recorders)("does not take another file for its own (%s)", (_, Recorder) => {
+it.runIf(process.platform !== "win32").each(recorders)("a file that replaced the session is not renamed (%s)", (_, Recorder) => {
 	const events = recordWith(Recorder, (recorder) => {
 		recorder.commit();
-		untilCommitted(recorder);
+		waitForCommit(recorder);
 		renameSync(path, join(folder, "away.quorate"));
 		writeFileSync(path, "somebody's own");
 		expect(errorOf(() => recorder.moveTo(target))).toMatchObject({ code: "session-not-found" });

@@ -1,13 +1,13 @@
-/** Renames the file of a session that is open, and explains what prevents it. Knows no database. */
+/** Renames the file of an open session and builds the related errors. Independent of the database. */
 import { renameSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
 import { identityOf } from "./identity.ts";
 
 const kept = "Its name was not changed, and the run continues.";
 
-/** @param identity of the file that is meant @throws QuorateError `session-not-found` when another file, or none, is there */
+/** @param identity of the expected file @throws QuorateError `session-not-found` if the file is missing or was replaced */
 export function requireSame(path: string, identity: string): void {
-	if (identityOf(path) !== identity) throw cannotMove(path, "it was moved or replaced");
+	if (identityOf(path) !== identity) throw renameError(path, "it was moved or replaced");
 }
 
 /** @throws QuorateError `session-not-found` */
@@ -16,8 +16,8 @@ export function renameTo(path: string, target: string): void {
 		renameSync(path, target);
 	} catch (error) {
 		const { code = "unknown" } = error as NodeJS.ErrnoException;
-		// Windows gives no other name to a file that somebody has open.
-		throw process.platform === "win32" && ["EBUSY", "EPERM", "EACCES"].includes(code) ? isBeingRead(path) : cannotMove(path, code);
+		// Windows cannot rename a file that is open.
+		throw process.platform === "win32" && ["EBUSY", "EPERM", "EACCES"].includes(code) ? isBeingRead(path) : renameError(path, code);
 	}
 }
 
@@ -35,6 +35,6 @@ export function wasReadTooLong(path: string): QuorateError {
 	});
 }
 
-function cannotMove(path: string, why: string): QuorateError {
-	return new QuorateError("session-not-found", `${path} cannot be renamed (${why})`, { kept, advice: "Check your permissions for the folder." });
+function renameError(path: string, reason: string): QuorateError {
+	return new QuorateError("session-not-found", `${path} cannot be renamed (${reason})`, { kept, advice: "Check your permissions for the folder." });
 }

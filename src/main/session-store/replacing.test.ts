@@ -24,8 +24,8 @@ function eventCount(): number {
 	return session.head().eventCount;
 }
 
-describe("a new session in the place of an old one", () => {
-	test("leaves nothing of it, and nothing else is touched", () => {
+describe("replacing a session", () => {
+	test("removes the old session's files and no others", () => {
 		record(path, "full", 10);
 		for (const suffix of ["-wal", "-journal"]) writeFileSync(path + suffix, "");
 		writeFileSync(join(folder, "notes.txt"), "mine");
@@ -34,12 +34,12 @@ describe("a new session in the place of an old one", () => {
 		expect(eventCount()).toBe(0);
 	});
 
-	test("is made like any other when there is no old one", () => {
+	test("creates the session if there is no old one", () => {
 		replace();
 		expect(readdirSync(folder)).toEqual(["run.quorate"]);
 	});
 
-	test("that cannot be made leaves the old one as it was", () => {
+	test("keeps the old session if creation fails", () => {
 		record(path, "full", 10);
 		const before = readFileSync(path);
 		expect(errorOf(() => replace(8_192))).toMatchObject({ code: "disk-full", kept: "Nothing was saved there." });
@@ -47,13 +47,13 @@ describe("a new session in the place of an old one", () => {
 		expect(readFileSync(path).equals(before)).toBe(true);
 	});
 
-	test("does not replace what is no session", () => {
+	test("rejects a file that is not a session", () => {
 		writeFileSync(path, "a shopping list");
 		expect(errorOf(replace)).toMatchObject({ code: "usage", kept: "The file was not changed." });
 		expect(readdirSync(folder)).toEqual(["run.quorate"]);
 	});
 
-	test("does not replace, or even open, what somebody writes: closing it would give up the locks of this process", () => {
+	test("does not even open a locked file, because closing it would release this process's locks", () => {
 		writeFileSync(path, "not even a session: it was never looked at");
 		const lock = lockSession(path);
 		try {

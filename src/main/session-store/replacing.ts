@@ -1,4 +1,4 @@
-/** Puts a new session in the place of an old one. The old one is gone only when the new one is there. */
+/** Replaces a session file. The old one is deleted only after the new one has been created. */
 import { closeSync, existsSync, openSync, readSync, renameSync, rmSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
 import { applicationId } from "./schema.ts";
@@ -6,47 +6,47 @@ import { applicationId } from "./schema.ts";
 const applicationIdOffset = 68;
 const headerBytes = 72;
 
-/** Whether the file says of itself that it is a session; what is in it may be damaged. */
+/** Checks only the file header, so the content may be damaged. */
 function isSession(path: string): boolean {
 	const header = Buffer.alloc(headerBytes);
 	const file = openSync(path, "r");
 	try {
 		const length = readSync(file, header, 0, headerBytes, 0);
-		if (length === 0) return true; // an empty file is nobody's loss
+		if (length === 0) return true; // an empty file is safe to replace
 		return length === headerBytes && header.toString("latin1", 0, 15) === "SQLite format 3" && header.readInt32BE(applicationIdOffset) === applicationId;
 	} finally {
 		closeSync(file);
 	}
 }
 
-/** What belongs to a session that was not closed. */
-const parts = ["", "-wal", "-journal"];
+/** The session file and the journals of an unclosed session. */
+const suffixes = ["", "-wal", "-journal"];
 
 /**
- * Call it with the session's lock: closing any handle of a file gives up all locks that the process holds on it, and this
- * process might write it.
- * @param make makes the new session; when it fails, the old one is where it was
- * @throws QuorateError `usage` for what is no session
+ * The caller must hold the session lock: closing any descriptor of a file releases all of the process's locks on it, and this
+ * process might be writing it.
+ * @param create creates the new session; if it throws, the old one is restored
+ * @throws QuorateError `usage` if the existing file is not a session
  */
-export function replaceSession<Result>(path: string, make: () => Result): Result {
-	if (!existsSync(path)) return make();
+export function replaceSession<Result>(path: string, create: () => Result): Result {
+	if (!existsSync(path)) return create();
 	if (!isSession(path)) {
 		throw new QuorateError("usage", `${path} is not a Quorate session file, so --force does not replace it`, {
 			kept: "The file was not changed.",
 			advice: "Use another name.",
 		});
 	}
-	const old = `${path}-old`;
+	const backup = `${path}-old`;
 	const move = (from: string, to: string): void => {
-		for (const part of parts) if (existsSync(from + part)) renameSync(from + part, to + part);
+		for (const suffix of suffixes) if (existsSync(from + suffix)) renameSync(from + suffix, to + suffix);
 	};
-	move(path, old);
+	move(path, backup);
 	try {
-		const made = make();
-		for (const part of parts) rmSync(old + part, { force: true });
-		return made;
+		const created = create();
+		for (const suffix of suffixes) rmSync(backup + suffix, { force: true });
+		return created;
 	} catch (error) {
-		move(old, path);
+		move(backup, path);
 		throw error;
 	}
 }

@@ -1,5 +1,5 @@
 /**
- * A run that is continued first repeats itself: what it brings again is held against what the file has.
+ * A continued run first replays its stored part. These checks compare the replayed blocks with the file.
  *
  * Thread: the writer's.
  */
@@ -13,18 +13,18 @@ import { type BlockRow, partRecords } from "./rows.ts";
 
 /** @throws QuorateError `verify-differs` */
 export function checkRepeats(path: string, stored: BlockRow | undefined, block: PackedBlock): void {
-	// While a run repeats itself, its open block is flushed too; only whole blocks can be compared.
+	// The replay also flushes partial blocks, but only blocks of equal length can be compared.
 	if (stored === undefined || stored.eventCount !== block.eventCount || sameBytes(stored.digest, block.digest)) return;
-	throw differs(path, block.block, block.eventCount);
+	throw mismatchError(path, block.block, block.eventCount);
 }
 
 export interface GoingOn {
 	readonly path: string;
 	readonly database: Database;
 	readonly branch: number;
-	/** The last block of the file; it was not full. */
+	/** The file's last block, which is partial. */
 	readonly stored: BlockRow | undefined;
-	/** What takes its place: it must begin with the same records. */
+	/** Its replacement, which must start with the same records. */
 	readonly block: PackedBlock;
 }
 
@@ -37,10 +37,10 @@ export function checkGoesOn({ path, database, branch, stored, block }: GoingOn):
 	}
 	const old = Buffer.concat(stored.parts.map((part, i) => rawOf(partRecords(database, branch, block.block, i), part.rawBytes)));
 	const fresh = Buffer.concat(block.parts.map((part) => rawOf(part.records, part.rawBytes)));
-	if (stored.eventCount > block.eventCount || !old.equals(fresh.subarray(0, old.length))) throw differs(path, block.block, stored.eventCount);
+	if (stored.eventCount > block.eventCount || !old.equals(fresh.subarray(0, old.length))) throw mismatchError(path, block.block, stored.eventCount);
 }
 
-function differs(path: string, block: number, eventCount: number): QuorateError {
+function mismatchError(path: string, block: number, eventCount: number): QuorateError {
 	const first = block * blockEvents;
 	return new QuorateError("verify-differs", `${path} cannot be continued: when repeated, its events ${first} to ${first + eventCount - 1} differ`, {
 		kept: "The file was not changed.",

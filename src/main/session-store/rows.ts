@@ -1,9 +1,9 @@
 /**
- * Rows of a session file, there and back. Reading believes nothing: a row comes out as a checked
- * value, as undefined when it is not there, or as a sentence saying what is wrong with it.
+ * Reads and writes the rows of a session file. Reads trust nothing: they return a validated value, undefined for a missing row, or a
+ * string that describes the defect.
  *
- * A file holds several runs, and the numbers of a run's branches begin at 0. In the file, `branch` is the number
- * that `storedBranch` gives; functions that take a run do that themselves.
+ * A file holds several runs, each with branches numbered from 0. The `branch` column holds the number from `storedBranch`. Functions
+ * that take a run convert it themselves.
  */
 import { blockEvents } from "../../core/log-sink.ts";
 import { type CommandOrigin, commandOrigins } from "../../shared/event-schema.ts";
@@ -16,7 +16,7 @@ export function whole(value: unknown, min: number, max: number = Number.MAX_SAFE
 	return Number.isSafeInteger(value) && (value as number) >= min && (value as number) <= max;
 }
 
-/** A number that is whole and in range, or NaN, which no comparison survives. */
+/** Returns the column if it is an integer in range, otherwise NaN, which fails every comparison. */
 export function integer(row: Row, column: string, min: number, max?: number): number {
 	const value = row[column];
 	return whole(value, min, max) ? value : Number.NaN;
@@ -34,7 +34,7 @@ export function anyNaN(values: readonly unknown[]): boolean {
 	return values.some(Number.isNaN);
 }
 
-/** The number by which the file knows a branch of a run. */
+/** The file-wide number of a run's branch. */
 export function storedBranch(run: number, branch: number): number {
 	return run * sessionLimits.branches + branch;
 }
@@ -42,7 +42,6 @@ export function storedBranch(run: number, branch: number): number {
 const branchColumns =
 	"branch, parent, fork_index, fork_us, name, event_count, until_us, digest, finished, verdicts, block_count, block_seal, command_count, command_seal";
 
-/** @returns the row of a branch */
 export function branchRow(database: Database, run: number, branch: number): BranchRow | string | undefined {
 	const stored = storedBranch(run, branch);
 	const size = database.prepare("SELECT octet_length(verdicts) AS verdicts, octet_length(name) AS name FROM branches WHERE branch = ?").get(stored);
@@ -73,21 +72,21 @@ export function branchRow(database: Database, run: number, branch: number): Bran
 	return { branch, ...numbers, name, verdicts, digest, blockSeal, commandSeal };
 }
 
-/** How many branches a run has, bounded. */
+/** @returns the run's branch count, or a message if it is out of range */
 export function branchCount(database: Database, run: number): number | string {
 	const sql = "SELECT count(*) AS count FROM branches WHERE branch >= ? AND branch < ?";
 	const count = database.prepare(sql).get(storedBranch(run, 0), storedBranch(run + 1, 0))?.count;
 	return whole(count, 1, sessionLimits.branches) ? count : "it has no branches, or too many";
 }
 
-/** How many runs the file has, bounded. They are numbered from 0. */
+/** @returns the file's run count, or a message if it is out of range or the runs are not numbered from 0 */
 export function runCount(database: Database): number | string {
 	const row = database.prepare("SELECT count(*) AS count, min(id) AS first, max(id) AS last FROM session").get();
-	const isSound = whole(row?.count, 1, sessionLimits.runs) && row.first === 0 && row.last === row.count - 1;
-	return isSound ? (row.count as number) : "it has no runs, or too many";
+	const isValid = whole(row?.count, 1, sessionLimits.runs) && row.first === 0 && row.last === row.count - 1;
+	return isValid ? (row.count as number) : "it has no runs, or too many";
 }
 
-/** For a file that was checked; throws nothing but what SQLite throws. */
+/** For a checked file: skips invalid rows and throws only SQLite errors. */
 export function allBranches(database: Database, run: number): readonly BranchRow[] {
 	const count = branchCount(database, run);
 	const rows: BranchRow[] = [];
@@ -142,7 +141,7 @@ export interface BlockRow extends SealedBlock {
 	readonly seal: Uint8Array;
 }
 
-/** A block and its parts, without the records. @param branch as the file numbers it, here and in what follows */
+/** Reads a block and its parts without their records. @param branch the stored branch number, as in all functions below */
 export function blockRow(database: Database, branch: number, block: number): BlockRow | string | undefined {
 	const row = database
 		.prepare("SELECT event_count, stored_count, from_us, until_us, part_count, digest, seal FROM blocks WHERE branch = ? AND block = ?")
@@ -180,7 +179,7 @@ function partRow(database: Database, branch: number, block: number, part: number
 	return { firstOffset, storedCount, rawBytes, checksum };
 }
 
-/** The compressed records of a part, or undefined when they are not there or larger than anything ever written. */
+/** The compressed records of a part, or undefined if they are missing or too large. */
 export function partRecords(database: Database, branch: number, block: number, part: number): Uint8Array | undefined {
 	const where = "FROM parts WHERE branch = ? AND block = ? AND part = ?";
 	const bytes = database.prepare(`SELECT octet_length(records) AS bytes ${where}`).get(branch, block, part)?.bytes;
@@ -189,7 +188,7 @@ export function partRecords(database: Database, branch: number, block: number, p
 	return records instanceof Uint8Array ? records : undefined;
 }
 
-/** Stores a block, in place of an earlier and shorter version of itself. */
+/** Stores a block, replacing any earlier partial version of it. */
 export function insertBlock(
 	database: Database,
 	branch: number,
@@ -219,7 +218,7 @@ export interface CommandRow extends RecordedCommand {
 	readonly seal: Uint8Array;
 }
 
-/** The first command of a branch numbered above `after`. */
+/** The branch's first command with a sequence number above `after`. */
 export function commandRow(database: Database, branch: number, after: number): CommandRow | string | undefined {
 	const where = "FROM commands WHERE branch = ? AND sequence > ? ORDER BY sequence LIMIT 1";
 	const size = database.prepare(`SELECT octet_length(line) AS line ${where}`).get(branch, after);

@@ -1,9 +1,9 @@
 /**
- * The tables of a session file. A file whose schema is not that of its format is refused before anything in it is asked.
- * Later versions may add columns and tables that hold nothing but values. docs/session-format.md explains the columns.
+ * The tables of a session file. A file whose schema does not match its format is rejected before any table is queried. Later
+ * versions may add plain data columns and tables. docs/session-format.md describes the columns.
  */
 
-/** "Quor": tells a session from any other SQLite file. */
+/** "Quor" in ASCII. Identifies a session among SQLite files. */
 export const applicationId = 0x51_75_6f_72;
 /** `user_version` of the file; equals sessionFormatVersion. */
 export const schemaVersion = 2;
@@ -44,13 +44,13 @@ const tablesOfFormat1: Tables = [
 	],
 ];
 
-/** What format 2 has besides. A file of format 1 is given these when it is written to. */
+/** Tables added in format 2. A format 1 file gets them on its first write. */
 export const tablesSinceFormat1: Tables = [
 	["files", "CREATE TABLE files (id INTEGER PRIMARY KEY, run INTEGER NOT NULL, path TEXT NOT NULL, checksum BLOB NOT NULL, content BLOB NOT NULL) STRICT"],
 	["fields", "CREATE TABLE fields (id INTEGER PRIMARY KEY, subject TEXT NOT NULL, of INTEGER NOT NULL, name TEXT NOT NULL, value TEXT NOT NULL) STRICT"],
 ];
 
-/** In the order in which they are created, by name. */
+/** All tables, in creation order. */
 export const tables: Tables = [...tablesOfFormat1, ...tablesSinceFormat1];
 
 /** A row of `sqlite_schema`. */
@@ -63,32 +63,32 @@ export interface SchemaRow {
 
 const type = "(INTEGER|REAL|TEXT|BLOB|ANY)";
 const literal = "(NULL|-?[0-9]{1,15}|'[^']{0,99}'|x'[0-9a-f]{0,99}')";
-/** What a later version may have added to a table of ours. Whoever does not know it can still add rows. */
+/** Columns that a later version may append to a known table. They must allow inserts that omit them. */
 const laterColumns = new RegExp(`^(, [a-z_]+ ${type}(( NOT NULL)? DEFAULT ${literal})?)*$`);
-/** A table of a later version. Nothing in it is computed: there are no expressions, and no checks. */
+/** A table that a later version may add: no expressions and no CHECK constraints. */
 const laterTable = new RegExp(
 	`^CREATE TABLE [a-z_]+ \\([a-z_]+ ${type}( PRIMARY KEY)?( NOT NULL)?( DEFAULT ${literal})?(, [a-z_]+ ${type}( NOT NULL)?( DEFAULT ${literal})?)*(, (PRIMARY KEY|UNIQUE) \\([a-z_, ]+\\))*\\) STRICT(, WITHOUT ROWID)?$`,
 );
 
-/** Where the columns of a table end, and what ties them together begins. */
+/** Offset at which a table's column list ends and its constraints begin. */
 function endOfColumns(sql: string): number {
 	const constraint = /, (PRIMARY KEY|UNIQUE) \(/.exec(sql);
 	return constraint === null ? sql.lastIndexOf(")") : constraint.index;
 }
 
-function isOurs(sql: string, expected: string): boolean {
+function matchesKnownTable(sql: string, expected: string): boolean {
 	const end = endOfColumns(expected);
-	const rest = expected.length - end;
+	const suffixLength = expected.length - end;
 	if (!sql.startsWith(expected.slice(0, end)) || !sql.endsWith(expected.slice(end)) || sql.length < expected.length) return false;
-	return laterColumns.test(sql.slice(end, sql.length - rest));
+	return laterColumns.test(sql.slice(end, sql.length - suffixLength));
 }
 
-/** The index behind a PRIMARY KEY or a UNIQUE. SQLite itself makes it, and nobody else can give such a name. */
-function isOwnIndex({ type, name, tbl_name: table, sql }: SchemaRow): boolean {
+/** Whether the row is an automatic index for a PRIMARY KEY or UNIQUE constraint. Only SQLite can create such names. */
+function isAutoIndex({ type, name, tbl_name: table, sql }: SchemaRow): boolean {
 	return type === "index" && sql === null && typeof name === "string" && name.startsWith(`sqlite_autoindex_${String(table)}_`);
 }
 
-/** For each format that can be read, its tables. Format 1 is complete; format 2 may have more. */
+/** Tables of each readable format. Format 1 is fixed; format 2 may be extended. */
 const formats: ReadonlyMap<unknown, { readonly created: Tables; readonly mayHaveMore: boolean }> = new Map([
 	[1, { created: tablesOfFormat1, mayHaveMore: false }],
 	[schemaVersion, { created: tables, mayHaveMore: true }],
@@ -98,18 +98,18 @@ export function isKnownFormat(version: unknown): version is number {
 	return formats.has(version);
 }
 
-/** Whether a file has the tables of its format, and beside them nothing that could act by itself. */
+/** Whether a file has the tables of its format and nothing executable, such as triggers, views or expressions. */
 export function fitsFormat(rows: readonly SchemaRow[], version: number): boolean {
 	const { created = [], mayHaveMore = false } = formats.get(version) ?? {};
 	const expected = new Map(created);
-	const found = rows.filter((row) => !isOwnIndex(row));
+	const declared = rows.filter((row) => !isAutoIndex(row));
 	return (
-		created.every(([name]) => found.some((row) => row.name === name)) &&
-		found.every(({ type, name, tbl_name: table, sql }) => {
+		created.every(([name]) => declared.some((row) => row.name === name)) &&
+		declared.every(({ type, name, tbl_name: table, sql }) => {
 			if (type !== "table" || typeof sql !== "string" || name !== table) return false;
-			const ours = expected.get(String(name));
-			if (!mayHaveMore) return sql === ours;
-			return ours === undefined ? laterTable.test(sql) : isOurs(sql, ours);
+			const expectedSql = expected.get(String(name));
+			if (!mayHaveMore) return sql === expectedSql;
+			return expectedSql === undefined ? laterTable.test(sql) : matchesKnownTable(sql, expectedSql);
 		})
 	);
 }

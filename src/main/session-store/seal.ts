@@ -1,22 +1,21 @@
 /**
- * What binds a session together: every row that matters is hashed into a chain, and the seal over all
- * chains is renewed in each commit, so that no altered byte that matters goes unnoticed. It guards
- * against damage, not against forgery: who can write the file can write a seal; a forged run is found
- * by running it again.
+ * Integrity hashes of a session. Every significant row is hashed into a chain, and each commit updates the seal, a hash over all
+ * chains, so any alteration is detected. This guards against corruption, not forgery: anyone who can write the file can recompute
+ * the seal. Forgery is detected by re-running the session.
  */
 import { createHash, type Hash } from "node:crypto";
 
-/** Hashes typed fields without ambiguity: each is written with its kind and its length. */
+/** Hashes typed fields unambiguously by prefixing each with its type and length. */
 export class SealHash {
 	readonly #hash: Hash = createHash("sha256");
 	readonly #scratch = new DataView(new ArrayBuffer(9));
 
-	/** @param purpose says what is hashed, so that one kind of row can never pass for another */
+	/** @param purpose a domain separator, so that one kind of row cannot pass for another */
 	constructor(purpose: string) {
 		this.text(purpose);
 	}
 
-	/** A safe integer. */
+	/** @param value a safe integer */
 	integer(value: number): this {
 		this.#field(1, value);
 		return this;
@@ -35,7 +34,7 @@ export class SealHash {
 		return this;
 	}
 
-	/** 32 bytes. Ends this hash. */
+	/** Finalises the hash and returns its 32 bytes. */
 	value(): Uint8Array {
 		return new Uint8Array(this.#hash.digest());
 	}
@@ -51,7 +50,7 @@ export function sha256(bytes: Uint8Array): Uint8Array {
 	return new Uint8Array(createHash("sha256").update(bytes).digest());
 }
 
-/** Where every chain of a session begins: what the run is of. */
+/** The root of all of a run's chains. */
 export function sealOfRoot({ header, lab, plan }: { readonly header: string; readonly lab: string; readonly plan: string }): Uint8Array {
 	return new SealHash("quorate root 1").text(header).text(lab).text(plan).value();
 }
@@ -73,7 +72,7 @@ export interface SealedBlock {
 	readonly parts: readonly SealedPart[];
 }
 
-/** Next link of a branch's chain of blocks. */
+/** Next link in a branch's block chain. */
 export function sealOfBlock(previous: Uint8Array, branch: number, row: SealedBlock): Uint8Array {
 	const hash = new SealHash("quorate block 1").bytes(previous).integer(branch).integer(row.block).integer(row.eventCount).integer(row.storedCount);
 	hash.integer(row.fromUs).integer(row.untilUs).bytes(row.digest).integer(row.parts.length);
@@ -88,12 +87,12 @@ export interface SealedCommand {
 	readonly line: string;
 }
 
-/** Next link of a branch's chain of commands. */
+/** Next link in a branch's command chain. */
 export function sealOfCommand(previous: Uint8Array, branch: number, row: SealedCommand): Uint8Array {
 	return new SealHash("quorate command 1").bytes(previous).integer(branch).integer(row.sequence).integer(row.atUs).text(row.origin).text(row.line).value();
 }
 
-/** A row of `branches`, as it lies in the file. */
+/** A row of the `branches` table. */
 export interface BranchRow {
 	readonly branch: number;
 	readonly parent: number;

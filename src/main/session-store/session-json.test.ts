@@ -5,23 +5,23 @@ import { QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { type ReadJson, readHeader, readPlan, readVerdicts } from "./session-json.ts";
 
-const present = 2;
+const currentFormat = 2;
 
-function problemOf(value: unknown): string {
+function errorMessageOf(value: unknown): string {
 	expect(value).toBeInstanceOf(QuorateError);
 	return (value as QuorateError).message;
 }
 
-describe("the JSON of a session", () => {
-	it("gives a plan back as it was", () => {
+describe("session JSON", () => {
+	it("round-trips a plan", () => {
 		const plan = syntheticPlan(7);
-		expect(readPlan(canonicalJson(plan), present)).toEqual({ value: plan, laterFields: [] });
+		expect(readPlan(canonicalJson(plan), currentFormat)).toEqual({ value: plan, laterFields: [] });
 	});
 
-	it("gives back drives that wear out", () => {
+	it("round-trips drive failure rates", () => {
 		const [first, ...others] = syntheticPlan(7).nodes as readonly [Plan["nodes"][number], ...Plan["nodes"]];
 		const nodes = [{ ...first, disk: { ...first.disk, annualFailures: 0.0365, startFailureRatio: 0.01 } }, ...others];
-		expect(readPlan(canonicalJson({ ...syntheticPlan(7), nodes }), present)).toMatchObject({ value: { nodes } });
+		expect(readPlan(canonicalJson({ ...syntheticPlan(7), nodes }), currentFormat)).toMatchObject({ value: { nodes } });
 	});
 
 	const link = syntheticPlan().links[0] as Plan["links"][number];
@@ -36,48 +36,48 @@ describe("the JSON of a session", () => {
 		["too many nodes", { nodes: Array.from({ length: 1_025 }, () => node) }],
 		["a node in no region", { nodes: [{ ...node, region: 4 }] }],
 		["a clock that runs backwards", { nodes: [{ ...node, clock: { kind: "linear", offsetUs: 0, driftPpm: -2_000_000 } }] }],
-	])("refuses a plan with %s", (_, change) => {
-		expect(problemOf(readPlan(canonicalJson({ ...syntheticPlan(), ...change }), present))).toContain("plan");
+	])("rejects a plan with %s", (_, change) => {
+		expect(errorMessageOf(readPlan(canonicalJson({ ...syntheticPlan(), ...change }), currentFormat))).toContain("plan");
 	});
 
-	it("leaves out of a plan what only a later version knows, and names it", () => {
+	it("strips and lists plan fields of a later version", () => {
 		const [, ...others] = syntheticPlan().nodes;
 		const nodes = [{ ...node, colour: "red", disk: { ...node.disk, brand: "best" } }, ...others];
-		const { value, laterFields } = readPlan(canonicalJson({ ...syntheticPlan(), nodes, mood: 1 }), present) as ReadJson<Plan>;
+		const { value, laterFields } = readPlan(canonicalJson({ ...syntheticPlan(), nodes, mood: 1 }), currentFormat) as ReadJson<Plan>;
 		expect(value).toEqual(syntheticPlan());
 		expect([...laterFields].sort()).toEqual(["mood", "nodes.0.colour", "nodes.0.disk.brand"]);
 	});
 
-	it("refuses what is wrong in a plan with fields of a later version", () => {
-		expect(problemOf(readPlan(canonicalJson({ ...syntheticPlan(), mood: 1, links: [{ ...link, a: 99 }] }), present))).toContain("ends nowhere");
+	it("still rejects an invalid plan that has fields of a later version", () => {
+		expect(errorMessageOf(readPlan(canonicalJson({ ...syntheticPlan(), mood: 1, links: [{ ...link, a: 99 }] }), currentFormat))).toContain("ends nowhere");
 	});
 
-	it("refuses fields of a later version in format 1, which has none", () => {
-		expect(problemOf(readPlan(canonicalJson({ ...syntheticPlan(), mood: 1 }), 1))).toContain("mood");
+	it("rejects unknown fields in format 1", () => {
+		expect(errorMessageOf(readPlan(canonicalJson({ ...syntheticPlan(), mood: 1 }), 1))).toContain("mood");
 	});
 
-	it("refuses a header that lacks a part, or has one of the wrong kind", () => {
+	it("rejects a header with a missing or mistyped field", () => {
 		const { header } = syntheticSession();
-		expect(readHeader(canonicalJson(header), present)).toEqual({ value: header, laterFields: [] });
+		expect(readHeader(canonicalJson(header), currentFormat)).toEqual({ value: header, laterFields: [] });
 		for (const key of Object.keys(header)) {
-			if (key !== "serviceVersions") expect(problemOf(readHeader(canonicalJson({ ...header, [key]: undefined }), present))).toContain(key);
-			expect(problemOf(readHeader(canonicalJson({ ...header, [key]: [] }), present))).toContain(key);
+			if (key !== "serviceVersions") expect(errorMessageOf(readHeader(canonicalJson({ ...header, [key]: undefined }), currentFormat))).toContain(key);
+			expect(errorMessageOf(readHeader(canonicalJson({ ...header, [key]: [] }), currentFormat))).toContain(key);
 		}
 	});
 
-	it("keeps whatever proves a verdict", () => {
+	it("preserves the evidence of check results", () => {
 		const verdicts = [{ id: "calm", ok: false, evidence: [{ index: 3, text: "x" }], value: 0.5 }];
 		expect(readVerdicts(canonicalJson(verdicts))).toEqual(verdicts);
-		expect(problemOf(readVerdicts('[{"id":"calm"}]'))).toContain("ok");
+		expect(errorMessageOf(readVerdicts('[{"id":"calm"}]'))).toContain("ok");
 	});
 
-	it("says so in plain words when a text is no JSON, without quoting it", () => {
-		expect(problemOf(readPlan("\u001b[2J{", present))).toBe("the plan is no JSON");
-		expect(problemOf(readPlan(`{"\u001b[2J`, present))).toBe("the plan is no JSON");
+	it("reports invalid JSON without quoting it", () => {
+		expect(errorMessageOf(readPlan("\u001b[2J{", currentFormat))).toBe("the plan is no JSON");
+		expect(errorMessageOf(readPlan(`{"\u001b[2J`, currentFormat))).toBe("the plan is no JSON");
 	});
 
-	it("puts no control character of a file into a message", () => {
+	it("keeps control characters from the file out of messages", () => {
 		const plan = { ...syntheticPlan(), "\u001b[2Jevil": 1 };
-		expect(problemOf(readPlan(JSON.stringify(plan), 1))).not.toMatch(/\p{Cc}/u);
+		expect(errorMessageOf(readPlan(JSON.stringify(plan), 1))).not.toMatch(/\p{Cc}/u);
 	});
 });

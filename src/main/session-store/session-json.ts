@@ -1,7 +1,6 @@
 /**
- * The JSON inside a session, checked before anybody believes it: header, plan, verdicts. What is
- * checked of a plan is what the kernel takes for granted (indices, bounds); whether the lab makes
- * sense was decided when it was compiled.
+ * Validates the JSON in a session: header, plan and check results. A plan is checked only for what the kernel assumes (indices and
+ * bounds); the lab compiler has checked its meaning.
  */
 import { z } from "zod";
 import { QuorateError } from "../../shared/errors.ts";
@@ -20,7 +19,7 @@ const version = z.int().min(1);
 const headerSchema = z.strictObject({
 	formatVersion: z.int().min(1),
 	engineVersion: version,
-	/** Format 1 was written while every service had version 1. */
+	/** Absent in format 1, where every service had version 1. */
 	serviceVersions: z.record(name, version).optional(),
 	eventSchemaVersion: z.int().min(1),
 	labId: name,
@@ -76,7 +75,7 @@ const disk = z.strictObject({
 	startFailureRatio: ratio.optional(),
 });
 
-/** What a lab may configure a service with. JSON has no bytes, and the file limits the depth by its size. */
+/** A service's configuration value. JSON cannot hold bytes, and the file size bounds the depth. */
 const plainValue = z.json();
 
 const node = z.strictObject({
@@ -115,9 +114,9 @@ const planSchema = z
 	})
 	.superRefine((plan, context) => {
 		const vertices = plan.nodes.length + plan.switches.length;
-		const complain = (message: string) => context.addIssue({ code: "custom", message });
-		for (const link of plan.links) if (link.a >= vertices || link.b >= vertices) complain(`link ${link.name} ends nowhere`);
-		for (const { name, region } of [...plan.nodes, ...plan.switches]) if (region >= plan.regions.length) complain(`${name} lies in no region`);
+		const addIssue = (message: string) => context.addIssue({ code: "custom", message });
+		for (const link of plan.links) if (link.a >= vertices || link.b >= vertices) addIssue(`link ${link.name} ends nowhere`);
+		for (const { name, region } of [...plan.nodes, ...plan.switches]) if (region >= plan.regions.length) addIssue(`${name} lies in no region`);
 	});
 
 const verdictsSchema = z.array(z.looseObject({ id: name, ok: z.boolean() })).max(65_536);
@@ -130,12 +129,12 @@ function firstProblem(error: z.ZodError): string {
 
 export interface ReadJson<Value> {
 	readonly value: Value;
-	/** Fields that only a later version knows, as paths. They are not in the value; the file keeps them. */
+	/** Paths of fields from a later version. They are removed from `value` but stay in the file. */
 	readonly laterFields: readonly string[];
 }
 
-/** Takes out of a value what a schema does not know. @returns the paths of that */
-function takeLaterFields(value: unknown, issues: readonly z.core.$ZodIssue[]): readonly string[] {
+/** Deletes the keys that the schema does not know from `value`. @returns their paths */
+function stripLaterFields(value: unknown, issues: readonly z.core.$ZodIssue[]): readonly string[] {
 	return issues.flatMap((issue) => {
 		if (issue.code !== "unrecognized_keys") return [];
 		const owner = issue.path.reduce<unknown>((inner, key) => (inner as { [key: PropertyKey]: unknown })[key], value);
@@ -144,49 +143,46 @@ function takeLaterFields(value: unknown, issues: readonly z.core.$ZodIssue[]): r
 	});
 }
 
-interface Reading {
+interface ParseOptions {
 	readonly text: string;
 	readonly schema: z.ZodType<unknown>;
 	readonly what: string;
-	/** In format 1 there are no fields of later versions. */
+	/** False for format 1, which allows no fields of later versions. */
 	readonly mayHaveLater: boolean;
 }
 
-function read<Value>({ text, schema, what, mayHaveLater }: Reading): ReadJson<Value> | QuorateError {
+function read<Value>({ text, schema, what, mayHaveLater }: ParseOptions): ReadJson<Value> | QuorateError {
 	try {
 		const value: unknown = JSON.parse(text);
 		const parsed = schema.safeParse(value);
 		if (parsed.success) return { value: parsed.data as Value, laterFields: [] };
-		const laterFields = mayHaveLater ? takeLaterFields(value, parsed.error.issues) : [];
-		const again = laterFields.length === 0 ? parsed : schema.safeParse(value);
-		if (again.success) return { value: again.data as Value, laterFields };
-		return new QuorateError("session-damaged", `the ${what} is not sound: ${firstProblem(again.error)}`);
+		const laterFields = mayHaveLater ? stripLaterFields(value, parsed.error.issues) : [];
+		const reparsed = laterFields.length === 0 ? parsed : schema.safeParse(value);
+		if (reparsed.success) return { value: reparsed.data as Value, laterFields };
+		return new QuorateError("session-damaged", `the ${what} is not sound: ${firstProblem(reparsed.error)}`);
 	} catch {
-		return new QuorateError("session-damaged", `the ${what} is no JSON`); // the parser would quote the file at us
+		return new QuorateError("session-damaged", `the ${what} is no JSON`); // the parser's message would quote the file
 	}
 }
 
-/** As it is in the file: format 1 has no versions of services. */
+/** The header as stored. Format 1 has no service versions. */
 export type StoredHeader = Omit<SessionHeader, "serviceVersions"> & Partial<Pick<SessionHeader, "serviceVersions">>;
 
-/** @returns the header, or what is wrong with it */
 export function readHeader(text: string, formatVersion: number): ReadJson<StoredHeader> | QuorateError {
 	return read({ text, schema: headerSchema, what: "header", mayHaveLater: formatVersion > 1 });
 }
 
-/** @returns the plan, or what is wrong with it */
 export function readPlan(text: string, formatVersion: number): ReadJson<Plan> | QuorateError {
 	return read({ text, schema: planSchema, what: "plan", mayHaveLater: formatVersion > 1 });
 }
 
-/** @returns the verdicts, or what is wrong with them */
 export function readVerdicts(text: string): readonly RecordedVerdict[] | QuorateError {
 	const verdicts = read<readonly RecordedVerdict[]>({ text, schema: verdictsSchema, what: "list of verdicts", mayHaveLater: false });
 	return verdicts instanceof QuorateError ? verdicts : verdicts.value;
 }
 
 type Same<A, B> = [A] extends [B] ? ([B] extends [A] ? true : false) : false;
-/** The schemas and the types they stand for are one: these lines do not compile when one of them moves alone. */
+/** Compile-time checks that each schema has the same keys as its type. */
 const headerIsComplete: Same<keyof z.infer<typeof headerSchema>, keyof SessionHeader> = true;
 const planIsComplete: Same<keyof z.infer<typeof planSchema>, keyof Plan> = true;
 void headerIsComplete;

@@ -1,8 +1,8 @@
 /**
- * Makes one file of a session that was not closed: what lies in a journal beside it is written back, or an interrupted
- * commit is undone, and the journal is removed. Reads nothing of the session itself.
+ * Recovers a session that was not closed into a single file: applies its WAL or rolls back an interrupted commit, then removes the
+ * journal. Does not read the session's content.
  *
- * Thread: any that may wait for a disk.
+ * Thread: any that may block on disk I/O.
  */
 import { existsSync } from "node:fs";
 import type { Database } from "./database.ts";
@@ -13,9 +13,9 @@ import { checkedPath } from "./path.ts";
 import { applicationId } from "./schema.ts";
 
 /**
- * Does nothing to a file that is no session.
- * @throws QuorateError `session-locked` (it is being written, or an earlier version reads it), `session-not-found`,
- *   `session-damaged`, `disk-full`: nothing of it is lost
+ * Leaves a file that is not a session untouched.
+ * @throws QuorateError `session-locked` (it is being written, or an earlier version is reading it), `session-not-found`,
+ * `session-damaged` or `disk-full`; no data is lost
  */
 export function settleSession(givenPath: string): void {
 	const path = checkedPath(givenPath);
@@ -31,7 +31,7 @@ export function settleSession(givenPath: string): void {
 	});
 }
 
-/** One that a killed writer left, and that holds nothing which has to be undone, is removed only with the way of writing. */
+/** SQLite deletes a killed writer's journal that needs no rollback only when the journal mode changes. */
 function removeJournal(database: Database): void {
 	database.pragma("journal_mode = TRUNCATE");
 	database.pragma("journal_mode = DELETE");

@@ -1,6 +1,6 @@
 /**
- * A database that several processes share: schema versions, transactions and error messages. Each transaction opens the file
- * anew, so no lock or stale handle outlives it. Blocks its thread.
+ * A database shared by several processes, with schema migrations, transactions and user-facing errors. Each transaction reopens the
+ * file, so no lock or stale handle outlives it. Blocks its thread.
  */
 import { mkdirSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";

@@ -1,15 +1,15 @@
 /**
- * What was thrown, as a QuorateError. What the file system says of a place is no mistake of this program, whoever asked for
- * it; anything unknown is an internal error, and keeps its stack.
+ * Converts any thrown value to a QuorateError. File system errors about a path or disk become user errors. Anything else becomes an
+ * internal error with its original stack.
  */
 import { QuorateError } from "../../shared/errors.ts";
 import { placeErrorOf } from "./file-errors.ts";
 
 export function fromUnknown(error: unknown): QuorateError {
 	if (error instanceof QuorateError) return error;
-	const ofPlace = placeErrorOf(error);
-	if (ofPlace !== undefined) return ofPlace;
-	const known = new QuorateError("internal", error instanceof Error ? `${error.name}: ${error.message}` : String(error));
-	if (error instanceof Error && error.stack !== undefined) known.stack = error.stack;
-	return known;
+	const fileError = placeErrorOf(error);
+	if (fileError !== undefined) return fileError;
+	const internal = new QuorateError("internal", error instanceof Error ? `${error.name}: ${error.message}` : String(error));
+	if (error instanceof Error && error.stack !== undefined) internal.stack = error.stack;
+	return internal;
 }

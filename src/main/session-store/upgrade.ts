@@ -1,6 +1,6 @@
 /**
- * Brings a file of an older format to the present one, in one transaction: whoever looks finds the old file or the new
- * one. Nothing that was written is changed; tables are added, and the seal is made anew.
+ * Migrates a file to the current format in one transaction. Existing data is unchanged: the migration adds tables and recomputes the
+ * seal.
  */
 import { annotationsDigest } from "./annotations.ts";
 import type { Database } from "./database.ts";
@@ -8,7 +8,7 @@ import { allBranches } from "./rows.ts";
 import { schemaVersion, tablesSinceFormat1 } from "./schema.ts";
 import { sealOfSession } from "./seal.ts";
 
-/** @param root of its one run, in a file that was checked */
+/** @param root the root hash of the file's only run; the file must have been checked */
 export function upgradeFormat(database: Database, root: Uint8Array): void {
 	if (database.pragma("user_version") === schemaVersion) return;
 	database.execute(`BEGIN IMMEDIATE; PRAGMA user_version = ${schemaVersion}`);

@@ -1,8 +1,8 @@
 /**
- * The file of a session that is being written: its connection, its lock and its name. After each commit the one file holds
- * everything. SQLite keeps what a commit overwrites in `-journal` until the commit is on the disk. (Its other way of
- * writing, write-ahead, leaves the latest changes in `-wal` for as long as anybody reads.) Knows nothing of what a session
- * holds.
+ * The connection, lock and path of a session that is being written. Independent of the session schema.
+ *
+ * Uses a rollback journal, so the main file is complete after every commit. WAL mode would leave recent changes in `-wal` for as
+ * long as anyone reads.
  *
  * Thread: the writer's.
  */
@@ -17,7 +17,7 @@ export interface WritableFileDependencies {
 	readonly path: string;
 	readonly database: Database;
 	readonly lock: SessionLock;
-	/** The file is not to grow beyond this; undefined: no bound but the disk's. */
+	/** Maximum file size; undefined for no limit. */
 	readonly bytesMax: number | undefined;
 }
 
@@ -26,12 +26,12 @@ export class WritableFile {
 	#database: Database;
 	#lock: SessionLock;
 	#isOpen = true;
-	#isAway = false;
-	/** So that no other file is taken for it. */
+	#isMoved = false;
+	/** Used to detect that the file was moved or replaced. */
 	#identity = "";
 	readonly #bytesMax: number | undefined;
 
-	/** Takes over an open database and its lock. */
+	/** Takes ownership of an open database and its lock. */
 	constructor({ path, database, lock, bytesMax }: WritableFileDependencies) {
 		this.#path = path;
 		this.#database = database;
@@ -39,26 +39,26 @@ export class WritableFile {
 		this.#bytesMax = bytesMax;
 	}
 
-	/** The file holds a session by now, and its writer goes on with it. */
+	/** Configures the connection for writing. Call once the file contains a session. */
 	begin(): void {
 		prepareToWrite(this.#database, this.#bytesMax);
 		this.#identity = identityOf(this.#path);
 	}
 
 	/**
-	 * SQLite writes no journal for a file that was moved or removed from outside. What is recorded still goes into it, with a
-	 * journal in memory, until somebody puts it back.
+	 * SQLite writes no journal for a file that was moved or deleted externally. Recording then continues with an in-memory journal
+	 * until the file is back.
 	 */
 	beginTransaction(): void {
-		const isAway = identityOf(this.#path) !== this.#identity;
-		if (isAway !== this.#isAway) this.#database.pragma(`journal_mode = ${isAway ? "MEMORY" : "TRUNCATE"}`);
-		this.#isAway = isAway;
+		const isMoved = identityOf(this.#path) !== this.#identity;
+		if (isMoved !== this.#isMoved) this.#database.pragma(`journal_mode = ${isMoved ? "MEMORY" : "TRUNCATE"}`);
+		this.#isMoved = isMoved;
 		this.#database.execute("BEGIN IMMEDIATE");
 	}
 
 	/**
-	 * Makes the open transaction survive the process, and a power cut. Waits for those who read at this moment.
-	 * @returns false when they read for too long: the transaction is still open, and can be committed later
+	 * Commits durably, after waiting for current readers.
+	 * @returns false if that wait timed out; the transaction stays open and can be committed later
 	 */
 	commit(): boolean {
 		try {
@@ -78,15 +78,15 @@ export class WritableFile {
 		return this.#database;
 	}
 
-	/** False once it is closed, or could not be opened again under any name. */
+	/** False after `close`, or if reopening failed during a rename. */
 	get isOpen(): boolean {
 		return this.#isOpen;
 	}
 
 	/**
-	 * Has the file under another name from now on, on the same disk. Everything is committed before.
-	 * @throws QuorateError `session-exists`, `session-not-found` (it was not where it was put), `session-locked` (Windows, while
-	 *   somebody reads it): it keeps the name it had
+	 * Renames the file within the same disk. Everything must be committed first.
+	 * @throws QuorateError `session-exists`, `session-not-found` (moved externally) or `session-locked` (on Windows, while it is being
+	 * read); the old name then remains
 	 */
 	moveTo(path: string): void {
 		requireSame(this.#path, this.#identity);
@@ -96,16 +96,16 @@ export class WritableFile {
 			try {
 				renameTo(this.#path, path);
 			} catch (error) {
-				this.#openAgain(this.#path);
+				this.#reopen(this.#path);
 				throw error;
 			}
-			this.#openAgain(path);
+			this.#reopen(path);
 			this.#lock.release();
 			return lock;
 		});
 	}
 
-	/** Releases the file; nothing stays beside it. */
+	/** Closes the file and removes its sidecar files. */
 	close(): void {
 		this.#closeDatabase();
 		this.#lock.release();
@@ -116,12 +116,12 @@ export class WritableFile {
 		try {
 			this.#database.pragma("journal_mode = DELETE");
 		} catch {
-			// an empty journal stays beside the file, and does no harm
+			// a leftover empty journal is harmless
 		}
 		this.#database.close();
 	}
 
-	#openAgain(path: string): void {
+	#reopen(path: string): void {
 		this.#database = withDatabase(path, "write", (database) => {
 			prepareToWrite(database, this.#bytesMax);
 			return database;
@@ -134,10 +134,10 @@ export class WritableFile {
 function prepareToWrite(database: Database, bytesMax: number | undefined): void {
 	database.waitForOthers();
 	leaveWal(database);
-	// An emptied journal costs less than one that is made and removed with each commit.
+	// Truncating the journal is cheaper than creating and deleting it for each commit.
 	database.pragma("journal_mode = TRUNCATE");
 	database.pragma("synchronous = FULL");
-	// Others can read until the commit itself: no page is written before. A commit is never large (recording-job.ts).
+	// Without spilling, readers are blocked only during the commit itself. Transactions are small (see recording-job.ts).
 	database.pragma("cache_spill = OFF");
 	limitSize(database, bytesMax);
 }

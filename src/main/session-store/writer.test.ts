@@ -20,7 +20,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 describe("a session", () => {
-	it.each(sessionDetails)("gives back at detail %s exactly the events that it stores", (detail) => {
+	it.each(sessionDetails)("at detail %s reads back exactly the stored events", (detail) => {
 		const { events, log, commands } = record(path, detail, 5_000);
 		const stored = storedKinds(detail);
 		const session = openSession(path);
@@ -37,7 +37,7 @@ describe("a session", () => {
 		expect(readdirSync(folder)).toEqual(["run.quorate"]);
 	});
 
-	it("finds events by index and by time, at both ends inclusive", () => {
+	it("finds events by index and by time, with inclusive bounds", () => {
 		const { events, timesUs } = record(path, "full", 5_000);
 		const all = numbered(events);
 		expectSame(readAll(path, { fromIndex: 1_023, toIndex: 2_048 }), all.slice(1_023, 2_049));
@@ -59,7 +59,7 @@ describe("a session", () => {
 		);
 	});
 
-	it("tells its blocks with the chain value after each", () => {
+	it("lists its blocks with their digests", () => {
 		const { log, events } = record(path, "summary", 3_000);
 		const session = openSession(path);
 		const blocks = [...session.blocks()];
@@ -72,7 +72,7 @@ describe("a session", () => {
 		expect(Buffer.from(blocks.at(-1)?.digest ?? []).toString("hex")).toBe(log.digest());
 	});
 
-	it("keeps a block of huge messages in parts of bounded size", () => {
+	it("splits a block of huge messages into parts of bounded size", () => {
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() });
 		const { events } = play(recorder, 100, {
 			afterwards: (log) => {
@@ -82,11 +82,11 @@ describe("a session", () => {
 		recorder.close();
 		expectSame(readAll(path), numbered(events));
 		const database = Database.open(path, "read");
-		expect(database.prepare("SELECT count(*) AS parts, max(raw_bytes) < 5000000 AS bounded FROM parts").get()).toEqual({ parts: 5, bounded: 1 }); // four such messages to a part
+		expect(database.prepare("SELECT count(*) AS parts, max(raw_bytes) < 5000000 AS bounded FROM parts").get()).toEqual({ parts: 5, bounded: 1 }); // four messages per part
 		database.close();
 	});
 
-	it("keeps notes, and forgets removed ones", () => {
+	it("stores and removes notes", () => {
 		record(path, "full", 100);
 		const writer = SessionWriter.open(path);
 		const first = writer.annotations.addNote({ branch: 0, eventIndex: 3, wallMs: 12, text: "look here" });
@@ -100,8 +100,8 @@ describe("a session", () => {
 	});
 });
 
-describe("a session that is written on", () => {
-	it("continues a run that repeats itself, from the middle of a block", () => {
+describe("writing to a session", () => {
+	it("continues a replayed run from the middle of a block", () => {
 		record(path, "full", 2_500);
 		const recorder = new DirectRecorder({ kind: "continue", path, branch: 0 });
 		const { events, log, commands } = play(recorder, 6_000);
@@ -117,7 +117,7 @@ describe("a session that is written on", () => {
 	it.each([
 		["in a whole block", 2_500],
 		["in the last block, which was not full", 900],
-	])("refuses a run that does not repeat itself, %s, and keeps the old one", (_, eventCount) => {
+	])("rejects a replay that differs %s, and keeps the stored run", (_, eventCount) => {
 		const { events } = record(path, "full", eventCount);
 		const recorder = new DirectRecorder({ kind: "continue", path, branch: 0 });
 		const { log } = play(recorder, 6_000, { seed: 8 });
@@ -126,10 +126,10 @@ describe("a session that is written on", () => {
 		expectSame(readAll(path), numbered(events));
 	});
 
-	it("keeps the old future beside a branch, and a branch of that", () => {
-		const trunk = record(path, "full", 5_000);
+	it("stores branches without changing their parent", () => {
+		const main = record(path, "full", 5_000);
 		const fork = (parent: number, forkIndex: number, name: string, lines: number): Played => {
-			const recorder = new DirectRecorder({ kind: "fork", path, branch: { parent, forkIndex, forkUs: trunk.timesUs[forkIndex] as number, name } });
+			const recorder = new DirectRecorder({ kind: "fork", path, branch: { parent, forkIndex, forkUs: main.timesUs[forkIndex] as number, name } });
 			const played = play(recorder, forkIndex, {
 				afterwards: (log) => {
 					for (let i = 0; i < lines; i++) logEvent(log, "logLine", { atUs: log.lastUs, node: 0 }, { level: 1 }, `${name} ${i}`);
@@ -149,7 +149,7 @@ describe("a session that is written on", () => {
 			[2, 0, 1_024, "or else"],
 			[3, 0, 1_024, "branch 3"],
 		]);
-		expectSame(read(session), numbered(trunk.events));
+		expectSame(read(session), numbered(main.events));
 		expectSame(read(session, { branch: 1 }), numbered(first.events));
 		expectSame(read(session, { branch: 2, fromIndex: 500 }), numbered(second.events).slice(500));
 		expect([...session.commands(1)]).toEqual(first.commands);
@@ -157,7 +157,7 @@ describe("a session that is written on", () => {
 		session.close();
 	});
 
-	it("can be read meanwhile, at its last commit, by any number of readers", () => {
+	it("lets any number of readers see the last commit", () => {
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() }, () => 0);
 		const early = openSession(path);
 		const { events } = play(recorder, 3_000);
@@ -172,7 +172,7 @@ describe("a session that is written on", () => {
 		expectSame(readAll(path), numbered(events));
 	});
 
-	it("shows a reader the run as it was opened, whatever is added meanwhile", () => {
+	it("gives a reader the snapshot from when it opened the file", () => {
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() }, () => 0);
 		const { events } = play(recorder, 1_500, { afterwards: (log) => void log.flush() });
 		recorder.commit();
@@ -186,7 +186,7 @@ describe("a session that is written on", () => {
 		recorder.close();
 	});
 
-	it("is committed by itself, half a second after the last time", () => {
+	it("commits automatically after half a second", () => {
 		let nowMs = 0;
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() }, () => nowMs);
 		const committed: number[] = [];
@@ -200,11 +200,11 @@ describe("a session that is written on", () => {
 		});
 		playSyntheticRun(log, { eventCount: 8_192 });
 		recorder.close();
-		// Blocks come at 0, 200, 400, 600 ms: the fourth finds the first 600 ms old.
+		// Blocks arrive at 0, 200, 400 and 600 ms, so the fourth triggers the commit.
 		expect(committed.slice(0, 8)).toEqual([0, 0, 0, 4_096, 4_096, 4_096, 4_096, 8_192]);
 	});
 
-	it("is not opened for writing twice", () => {
+	it("allows only one writer", () => {
 		record(path, "full", 100);
 		const writer = SessionWriter.open(path);
 		expect(errorOf(() => SessionWriter.open(path)).code).toBe("session-locked");
@@ -214,10 +214,10 @@ describe("a session that is written on", () => {
 	});
 });
 
-describe("a disk that is full", () => {
-	it.each([60_000, 200_000])("ends the recording at %i bytes, not the run, and what was committed can be read", (bytesMax) => {
+describe("a full disk", () => {
+	it.each([60_000, 200_000])("at %i bytes stops the recording but not the run, and committed events stay readable", (bytesMax) => {
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession(), bytesMax });
-		let safe = 0;
+		let committedEvents = 0;
 		const log = syntheticLog(syntheticSession());
 		const events: string[] = [];
 		log.addSink(recorder);
@@ -228,18 +228,18 @@ describe("a disk that is full", () => {
 				recorder.onCommand(command);
 				log.flush();
 				recorder.commit();
-				safe = recorder.committedEvents;
+				committedEvents = recorder.committedEvents;
 			},
 		});
 		expect(recorder.failure).toMatchObject({ code: "disk-full" });
 		recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
-		expectSame(readAll(path), numbered(events.slice(0, safe)));
-		expect(safe).toBeGreaterThan(0);
+		expectSame(readAll(path), numbered(events.slice(0, committedEvents)));
+		expect(committedEvents).toBeGreaterThan(0);
 		expect(events.length).toBeGreaterThan(19_999);
 		expect(readdirSync(folder)).toEqual(["run.quorate"]);
 	});
 
-	it("from the start leaves no half a file", () => {
+	it("during creation leaves no partial file", () => {
 		const target: RecordingTarget = { kind: "create", path, session: syntheticSession(), bytesMax: 8_192 };
 		expect(errorOf(() => new DirectRecorder(target)).code).toBe("disk-full");
 		expect(readdirSync(folder)).toEqual([]);

@@ -1,9 +1,8 @@
 /**
- * Writes a session: creates the file or opens it to add a branch, takes blocks, commands and notes,
- * and commits them with a fresh seal. All or nothing between two commits; a failure rolls back to the
- * last one and ends this writer.
+ * Writes a session: creates or opens the file, stores blocks, commands and notes, and commits them with an updated seal. A failure
+ * rolls back to the last commit and disables the writer.
  *
- * Thread: the recorder thread (or the caller's own, in tests and for short work).
+ * Thread: the recorder thread, or the caller's in tests and for short tasks.
  */
 import { existsSync } from "node:fs";
 import { blockEvents } from "../../core/log-sink.ts";
@@ -29,34 +28,34 @@ import { type BranchRow, type SealedRun, sealOfBlock, sealOfCommand, sealOfRoot,
 import { upgradeFormat } from "./upgrade.ts";
 import { WritableFile } from "./writable-file.ts";
 
-/** A branch while it is written: its row, and the chain up to its last complete block. */
+/** Write state of a branch: its row, and its chain up to the last complete block. */
 interface OpenBranch {
 	row: BranchRow;
 	readonly firstBlock: number;
-	/** Own blocks that will not change again. */
+	/** Number of the branch's own blocks that are final. */
 	completeBlocks: number;
-	/** Chain value after them. */
+	/** Chain value after the complete blocks. */
 	sealBefore: Uint8Array;
 	lastSequence: number;
-	/** This writer wrote the open block, or saw that the new one begins like it. */
+	/** Whether this writer wrote the partial last block, or has verified that the new data extends it. */
 	extends: boolean;
 }
 
-const none = new Uint8Array(32);
+const zeroHash = new Uint8Array(32);
 
-/** A new branch off the middle of a block has its own copy of that block; without it nobody could read the branch. */
-function lacksItsStart({ row, firstBlock, extends: isOurs }: OpenBranch): boolean {
-	return isOurs && row.blockCount === 0 && row.forkIndex > firstBlock * blockEvents;
+/** A branch that starts mid-block needs its own copy of that block, and is unreadable until it has one. */
+function lacksFirstBlock({ row, firstBlock, extends: ownsTail }: OpenBranch): boolean {
+	return ownsTail && row.blockCount === 0 && row.forkIndex > firstBlock * blockEvents;
 }
 
-function tooManyRuns(path: string): QuorateError {
+function tooManyRunsError(path: string): QuorateError {
 	return new QuorateError("usage", `${path} is full: a session has at most ${sessionLimits.runs} runs`, { kept: "The file was not changed." });
 }
 
 export interface CreateOptions {
-	/** The file is not to grow beyond this; left out: no bound but the disk's. */
+	/** Maximum file size; unlimited if omitted. */
 	readonly bytesMax?: number | undefined;
-	/** A session of that name makes way. */
+	/** Overwrite an existing session of that name. */
 	readonly replaces?: boolean | undefined;
 }
 
@@ -66,7 +65,7 @@ interface OpenRun {
 	readonly runs: readonly SealedRun[];
 }
 
-/** Writes what a run is of. @returns where its chains begin */
+/** Inserts a run's header, lab, plan and lab files. @returns its root hash */
 function insertRun(database: Database, run: number, session: NewSession): Uint8Array {
 	const header = canonicalJson(session.header);
 	assertSizes(session, header);
@@ -75,13 +74,13 @@ function insertRun(database: Database, run: number, session: NewSession): Uint8A
 	return sealOfRoot({ header, lab: session.labText, plan: session.planText });
 }
 
-/** The tables of a new session, in a transaction that stays open. */
-function beginFile(database: Database, bytesMax: number | undefined): void {
+/** Creates the tables of a new session and leaves the transaction open. */
+function initialiseFile(database: Database, bytesMax: number | undefined): void {
 	database.execute(`PRAGMA page_size = ${pageBytes}; PRAGMA auto_vacuum = NONE; PRAGMA encoding = 'UTF-8'; PRAGMA synchronous = FULL`);
 	limitSize(database, bytesMax);
 	database.execute(`BEGIN; PRAGMA application_id = ${applicationId}; PRAGMA user_version = ${schemaVersion}`);
 	for (const [, sql] of tables) database.execute(sql);
-	database.prepare("INSERT INTO seal VALUES (0, ?)").run(none);
+	database.prepare("INSERT INTO seal VALUES (0, ?)").run(zeroHash);
 }
 
 export class SessionWriter {
@@ -90,12 +89,12 @@ export class SessionWriter {
 	readonly annotations: AnnotationWriter;
 	readonly #file: WritableFile;
 	readonly #root: Uint8Array;
-	/** Which run of the file is written. */
+	/** Index of the run that is being written. */
 	readonly #run: number;
-	/** All runs of the file; this one's branches are in #branches. */
+	/** All runs of the file. The current run's branches are in `#branches` instead. */
 	readonly #runs: readonly SealedRun[];
 	readonly #branches: OpenBranch[] = [];
-	#annotationsDigest: Uint8Array = none;
+	#annotationsDigest: Uint8Array = zeroHash;
 	#hasFailed = false;
 
 	private constructor(file: WritableFile, { header, run, runs }: OpenRun) {
@@ -115,26 +114,30 @@ export class SessionWriter {
 		return this.#file.database;
 	}
 
-	get #isDead(): boolean {
+	get #isUnusable(): boolean {
 		return this.#hasFailed || !this.#file.isOpen;
 	}
 
 	/**
-	 * Makes the file, with an empty trunk, and commits it.
+	 * Creates and commits a file with an empty main branch.
 	 * @throws QuorateError `session-exists`, `session-locked`, `session-not-found` (no such folder), `disk-full`
 	 */
 	static create(givenPath: string, session: NewSession, { bytesMax, replaces = false }: CreateOptions = {}): SessionWriter {
 		const path = checkedPath(givenPath);
 		return withLock(path, (lock) => {
-			const make = () => SessionWriter.#make(path, session, { bytesMax, lock });
-			return replaces ? replaceSession(path, make) : make();
+			const createFile = () => SessionWriter.#createFile(path, session, { bytesMax, lock });
+			return replaces ? replaceSession(path, createFile) : createFile();
 		});
 	}
 
-	static #make(path: string, session: NewSession, { bytesMax, lock }: { readonly bytesMax: number | undefined; readonly lock: SessionLock }): SessionWriter {
+	static #createFile(
+		path: string,
+		session: NewSession,
+		{ bytesMax, lock }: { readonly bytesMax: number | undefined; readonly lock: SessionLock },
+	): SessionWriter {
 		refuseExisting(path);
 		return makingFile(path, (database) => {
-			beginFile(database, bytesMax);
+			initialiseFile(database, bytesMax);
 			const root = insertRun(database, 0, session);
 			const file = new WritableFile({ path, database, lock, bytesMax });
 			const writer = new SessionWriter(file, { header: session.header, run: 0, runs: [{ root, branches: [] }] });
@@ -145,23 +148,22 @@ export class SessionWriter {
 	}
 
 	/**
-	 * Opens a finished or broken-off session to write on: a branch, more of a branch, or notes. A file of an older format
-	 * gets the present one.
+	 * Opens a finished or interrupted session to add a branch, continue one or write notes. Migrates an older format.
 	 * @throws QuorateError `session-not-found`, `session-locked`, `session-damaged`, `session-unsupported`
 	 */
 	static open(givenPath: string, { bytesMax, run = 0 }: { readonly bytesMax?: number | undefined; readonly run?: number } = {}): SessionWriter {
 		return SessionWriter.#reopen(givenPath, { bytesMax, run }, (file, { header, runs }) => {
 			const writer = new SessionWriter(file, { header, run, runs });
 			writer.#annotationsDigest = annotationsDigest(file.database, schemaVersion);
-			for (const row of allBranches(file.database, run)) writer.#adopt(row);
+			for (const row of allBranches(file.database, run)) writer.#loadBranch(row);
 			return writer;
 		});
 	}
 
-	/** Adds another run to a session, of the same lab or another, with an empty trunk. */
+	/** Adds a run of any lab to a session, with an empty main branch. */
 	static addRun(givenPath: string, session: NewSession): SessionWriter {
 		return SessionWriter.#reopen(givenPath, {}, (file, { runs }) => {
-			if (runs.length >= sessionLimits.runs) throw tooManyRuns(file.path);
+			if (runs.length >= sessionLimits.runs) throw tooManyRunsError(file.path);
 			file.database.execute("BEGIN IMMEDIATE");
 			const root = insertRun(file.database, runs.length, session);
 			const writer = new SessionWriter(file, { header: session.header, run: runs.length, runs: [...runs, { root, branches: [] }] });
@@ -171,7 +173,7 @@ export class SessionWriter {
 	}
 
 	/**
-	 * Makes a file of a run of another session, with all that belongs to it, and commits.
+	 * Creates and commits a file with a full copy of another session's run.
 	 * @throws QuorateError as `create` does
 	 */
 	static createFrom(givenPath: string, from: Session): SessionWriter {
@@ -179,7 +181,7 @@ export class SessionWriter {
 		return withLock(path, (lock) => {
 			refuseExisting(path);
 			return makingFile(path, (database) => {
-				beginFile(database, undefined);
+				initialiseFile(database, undefined);
 				const file = new WritableFile({ path, database, lock, bytesMax: undefined });
 				const writer = SessionWriter.#withCopy(file, from, []);
 				file.begin();
@@ -188,24 +190,24 @@ export class SessionWriter {
 		});
 	}
 
-	/** Inside an open transaction, which it commits. */
+	/** Needs an open transaction, and commits it. */
 	static #withCopy(file: WritableFile, from: Session, runs: readonly SealedRun[]): SessionWriter {
 		const run = runs.length;
 		from.copyInto(file.database, run);
 		const writer = new SessionWriter(file, { header: from.header, run, runs: [...runs, { root: from.root, branches: [] }] });
 		writer.#annotationsDigest = annotationsDigest(file.database, schemaVersion);
-		for (const row of allBranches(file.database, run)) writer.#adopt(row);
+		for (const row of allBranches(file.database, run)) writer.#loadBranch(row);
 		writer.commit();
 		return writer;
 	}
 
 	/**
-	 * Copies a run out of another session, with all that belongs to it, and commits.
-	 * @returns its number here
+	 * Appends a full copy of another session's run, and commits.
+	 * @returns the index of the new run
 	 */
 	static copyRun(givenPath: string, from: Session): number {
 		const writer = SessionWriter.#reopen(givenPath, {}, (file, { runs }) => {
-			if (runs.length >= sessionLimits.runs) throw tooManyRuns(file.path);
+			if (runs.length >= sessionLimits.runs) throw tooManyRunsError(file.path);
 			file.database.execute("BEGIN IMMEDIATE");
 			return SessionWriter.#withCopy(file, from, runs);
 		});
@@ -216,30 +218,30 @@ export class SessionWriter {
 	static #reopen(
 		givenPath: string,
 		{ bytesMax, run = 0 }: { readonly bytesMax?: number | undefined; readonly run?: number },
-		begin: (file: WritableFile, found: Omit<OpenRun, "run">) => SessionWriter,
+		begin: (file: WritableFile, existing: Omit<OpenRun, "run">) => SessionWriter,
 	): SessionWriter {
 		const path = checkedPath(givenPath);
 		if (!existsSync(path)) throw new QuorateError("session-not-found", `File not found: ${path}`);
 		return withLock(path, (lock) => {
 			requireWritable(path);
-			const session = openSession(path, { run }); // refuses what is damaged before a byte is written
+			const session = openSession(path, { run }); // rejects a damaged file before anything is written
 			const { header, root, roots } = session;
 			session.close();
 			return withDatabase(path, "write", (database) => {
 				const file = new WritableFile({ path, database, lock, bytesMax });
 				file.begin();
 				upgradeFormat(database, root);
-				return begin(file, { header, runs: roots.map((known, other) => ({ root: known, branches: allBranches(database, other) })) });
+				return begin(file, { header, runs: roots.map((runRoot, other) => ({ root: runRoot, branches: allBranches(database, other) })) });
 			});
 		});
 	}
 
-	/** The run's number in its file. */
+	/** Index of the run in its file. */
 	get run(): number {
 		return this.#run;
 	}
 
-	/** Starts a branch off `parent`. @returns its number */
+	/** @returns the number of the new branch */
 	createBranch(branch: NewBranch): number {
 		const parent = this.#branch(branch.parent);
 		assert(branch.forkIndex >= 0 && branch.forkIndex <= parent.row.eventCount, `a fork at event ${branch.forkIndex} of a branch with ${parent.row.eventCount}`);
@@ -247,13 +249,12 @@ export class SessionWriter {
 		const firstBlock = Math.floor(branch.forkIndex / blockEvents);
 		const seal = firstBlock === 0 ? this.#root : this.#storedBlock(branch.parent, firstBlock - 1)?.seal;
 		assert(seal !== undefined, "the block before the fork is stored");
-		return this.#guard(() => this.#addBranch(branch, seal));
+		return this.#transact(() => this.#addBranch(branch, seal));
 	}
 
 	/**
-	 * Stores a block. A block the branch shares with its parent, or has already, is compared instead:
-	 * a run that is continued first repeats itself.
-	 * @throws QuorateError `verify-differs` when a repeated block is not what was recorded
+	 * Stores a block. A continued run replays first, so a block that the branch already has or inherits is compared instead.
+	 * @throws QuorateError `verify-differs` if a replayed block differs from the stored one
 	 */
 	writeBlock(branch: number, block: PackedBlock): void {
 		const open = this.#branch(branch);
@@ -277,7 +278,7 @@ export class SessionWriter {
 			});
 		}
 		open.extends = true;
-		this.#guard(() => {
+		this.#transact(() => {
 			const seal = sealOfBlock(open.sealBefore, branch, block);
 			insertBlock(this.#database, storedBranch(this.#run, branch), block, seal);
 			open.row = {
@@ -296,12 +297,12 @@ export class SessionWriter {
 		});
 	}
 
-	/** Records a command; one that a continued run repeats is passed over. Call it before the block that holds its event. */
+	/** Records a command, unless a continued run is replaying it. Call before writing the block that contains its event. */
 	writeCommand(branch: number, command: RecordedCommand): void {
 		const open = this.#branch(branch);
 		if (command.sequence <= open.lastSequence) return;
 		assert(open.row.commandCount < sessionLimits.commands && command.line.length * 3 <= sessionLimits.lineBytes, "a session's commands are bounded");
-		this.#guard(() => {
+		this.#transact(() => {
 			const seal = sealOfCommand(open.row.commandSeal, branch, command);
 			insertCommand(this.#database, storedBranch(this.#run, branch), command, seal);
 			open.row = { ...open.row, commandCount: open.row.commandCount + 1, commandSeal: seal };
@@ -309,19 +310,19 @@ export class SessionWriter {
 		});
 	}
 
-	/** Says how a branch ended, or how far it came. */
+	/** Records a branch's end time, completion and check results. */
 	setHead(branch: number, head: { readonly untilUs: number; readonly finished: boolean; readonly verdicts: readonly RecordedVerdict[] }): void {
 		const open = this.#branch(branch);
 		const verdicts = canonicalJson(head.verdicts);
 		assert(verdicts.length * 3 <= sessionLimits.verdictBytes, "The check results are too large for a session");
-		this.#guard(() => {
+		this.#transact(() => {
 			open.row = { ...open.row, untilUs: Math.max(open.row.untilUs, head.untilUs), finished: head.finished ? 1 : 0, verdicts };
 		});
 	}
 
 	#annotate<Result>(branch: number, change: (database: Database) => Result): Result {
 		if (this.#branches[branch] === undefined) throw new QuorateError("usage", `Branch not found: ${branch}`);
-		return this.#guard(() => {
+		return this.#transact(() => {
 			const result = change(this.#database);
 			this.#annotationsDigest = annotationsDigest(this.#database, schemaVersion);
 			return result;
@@ -332,18 +333,15 @@ export class SessionWriter {
 		return this.#branch(branch).row.eventCount;
 	}
 
-	/** All that was written survives the process, and readers see it. */
+	/** Whether all writes are durable and visible to readers. */
 	get isCommitted(): boolean {
 		return !this.#database.inTransaction;
 	}
 
-	/**
-	 * Makes everything so far survive the process. Does nothing when nothing is new, and waits for the first block of a new
-	 * branch. When somebody reads the file for too long, everything is kept for the next commit.
-	 */
+	/** Commits pending writes. Deferred while a new branch lacks its first block, or if readers hold the file for too long. */
 	commit(): void {
-		if (this.isCommitted || this.#branches.some(lacksItsStart)) return;
-		this.#guard(() => {
+		if (this.isCommitted || this.#branches.some(lacksFirstBlock)) return;
+		this.#transact(() => {
 			for (const { row } of this.#branches) updateBranch(this.#database, this.#run, row);
 			const branches = this.#branches.map(({ row }) => row);
 			const runs = this.#runs.with(this.#run, { root: this.#root, branches });
@@ -353,9 +351,9 @@ export class SessionWriter {
 	}
 
 	/**
-	 * Commits, and has its file under another name from now on, on the same disk. Nobody may be reading it meanwhile.
-	 * @throws QuorateError `session-exists`, `session-locked` (somebody reads it, or its branch has just begun), `session-not-found`
-	 *   (it was not where it was put): it goes on under the name it had
+	 * Commits and renames the file within the same disk. Readers must close it first.
+	 * @throws QuorateError `session-exists`, `session-locked` (it is being read, or a new branch lacks its first block) or
+	 * `session-not-found` (moved externally); writing then continues under the old name
 	 */
 	moveTo(givenPath: string): void {
 		const path = checkedPath(givenPath);
@@ -364,20 +362,20 @@ export class SessionWriter {
 		this.#file.moveTo(path);
 	}
 
-	/** Commits, makes one file of it, and releases it. */
+	/** Commits, removes the sidecar files and releases the lock. */
 	close(): void {
 		try {
-			if (!this.#isDead) this.commit();
+			if (!this.#isUnusable) this.commit();
 			if (this.isCommitted) return;
-			const isNeverBegun = this.#branches.some(lacksItsStart);
+			const isBranchIncomplete = this.#branches.some(lacksFirstBlock);
 			this.#database.execute("ROLLBACK");
-			if (!this.#isDead && !isNeverBegun) throw wasReadTooLong(this.path);
+			if (!this.#isUnusable && !isBranchIncomplete) throw wasReadTooLong(this.path);
 		} finally {
 			this.#file.close();
 		}
 	}
 
-	/** Commits an empty trunk. */
+	/** Commits an empty main branch. */
 	#begin(): void {
 		this.#annotationsDigest = annotationsDigest(this.#database, schemaVersion);
 		this.#addBranch({ parent: -1, forkIndex: 0, forkUs: 0, name: "trunk" }, this.#root);
@@ -392,7 +390,7 @@ export class SessionWriter {
 			name: branch.name === "" ? `branch ${number}` : branch.name,
 			eventCount: branch.forkIndex,
 			untilUs: branch.forkUs,
-			digest: number === 0 ? sha256(Buffer.from(this.header.digestHeader, "latin1")) : none,
+			digest: number === 0 ? sha256(Buffer.from(this.header.digestHeader, "latin1")) : zeroHash,
 			finished: 0,
 			verdicts: "[]",
 			blockCount: 0,
@@ -405,29 +403,29 @@ export class SessionWriter {
 		return number;
 	}
 
-	/** Takes over a branch that the file holds. */
-	#adopt(row: BranchRow): void {
+	/** Loads the write state of a stored branch. */
+	#loadBranch(row: BranchRow): void {
 		const firstBlock = Math.floor(row.forkIndex / blockEvents);
-		const last = this.#storedOwn(row.branch, firstBlock + row.blockCount - 1);
+		const last = this.#ownBlock(row.branch, firstBlock + row.blockCount - 1);
 		const completeBlocks = row.blockCount - (last !== undefined && last.eventCount < blockEvents ? 1 : 0);
-		const lastComplete = completeBlocks === row.blockCount ? last : this.#storedOwn(row.branch, firstBlock + completeBlocks - 1);
-		const before = firstBlock === 0 ? this.#root : this.#storedBlock(row.parent, firstBlock - 1)?.seal;
-		assert(before !== undefined, "the block before the fork is stored");
+		const lastComplete = completeBlocks === row.blockCount ? last : this.#ownBlock(row.branch, firstBlock + completeBlocks - 1);
+		const forkSeal = firstBlock === 0 ? this.#root : this.#storedBlock(row.parent, firstBlock - 1)?.seal;
+		assert(forkSeal !== undefined, "the block before the fork is stored");
 		const sequence = this.#database.prepare("SELECT max(sequence) AS last FROM commands WHERE branch = ?").get(storedBranch(this.#run, row.branch))?.last;
 		const lastSequence = typeof sequence === "number" ? sequence : -1;
-		const sealBefore = completeBlocks === 0 ? before : lastComplete?.seal;
+		const sealBefore = completeBlocks === 0 ? forkSeal : lastComplete?.seal;
 		assert(sealBefore !== undefined, "the last complete block is stored");
 		this.#branches.push({ row, firstBlock, completeBlocks, sealBefore, lastSequence, extends: false });
 	}
 
-	/** A block as a branch sees it: its own, or its ancestors'. */
+	/** Looks up a block in the branch, or in the ancestor that stores it. */
 	#storedBlock(branch: number, block: number) {
-		let at = this.#branch(branch);
-		while (block < at.firstBlock) at = this.#branch(at.row.parent);
-		return this.#storedOwn(at.row.branch, block);
+		let owner = this.#branch(branch);
+		while (block < owner.firstBlock) owner = this.#branch(owner.row.parent);
+		return this.#ownBlock(owner.row.branch, block);
 	}
 
-	#storedOwn(branch: number, block: number) {
+	#ownBlock(branch: number, block: number) {
 		const row = blockRow(this.#database, storedBranch(this.#run, branch), block);
 		assert(typeof row !== "string", "a session that was checked has sound rows");
 		return row;
@@ -439,9 +437,9 @@ export class SessionWriter {
 		return open;
 	}
 
-	/** Runs a change inside the open transaction; any failure undoes everything since the last commit. */
-	#guard<Result>(change: () => Result): Result {
-		assert(!this.#isDead, "this writer has failed or was closed");
+	/** Runs a change in the open transaction. Any failure rolls back to the last commit. */
+	#transact<Result>(change: () => Result): Result {
+		assert(!this.#isUnusable, "this writer has failed or was closed");
 		try {
 			if (!this.#database.inTransaction) this.#file.beginTransaction();
 			return change();
@@ -450,7 +448,7 @@ export class SessionWriter {
 			try {
 				if (this.#database.inTransaction) this.#database.execute("ROLLBACK");
 			} catch {
-				// closing the connection rolls back as well
+				// closing the connection also rolls back
 			}
 			throw translateError(error, this.path);
 		}

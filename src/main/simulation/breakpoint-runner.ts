@@ -1,6 +1,6 @@
 /**
- * Carries a run on until something happens that somebody waits for: an event, a new leader, a check that
- * begins to fail. Knows nothing of wall time but what it is told. Runs on the cluster thread.
+ * Advances a run until a breakpoint hits: an event, a new leader or a check that starts to fail. Does not read the wall clock. Runs
+ * on the cluster thread.
  */
 import type { CheckSet } from "../../core/checks/check-set.ts";
 import type { Kernel } from "../../core/kernel.ts";
@@ -12,17 +12,16 @@ import type { Breakpoint } from "./cluster-protocol.ts";
 export interface GuardLimit {
 	readonly untilUs: number;
 	readonly windowsMax: number;
-	/** Looked at after every window while checks are watched: that takes longer. */
+	/** Polled after each window while checks are watched, because evaluating them makes windows slower. */
 	isTimeUp(): boolean;
 }
 
 export class BreakpointRunner {
-	/** What was waited for has happened. */
 	isWanted = false;
 	readonly #kernel: Kernel;
 	readonly #checks: CheckSet;
 	#unwatch: (() => void) | null = null;
-	/** How the checks stand, by id, if the failure of one is waited for. */
+	/** Latest result of each check by id, while a `checkFails` breakpoint is set. */
 	#results: ReadonlyMap<string, CheckResult> | null = null;
 
 	constructor(kernel: Kernel, checks: CheckSet) {
@@ -30,11 +29,11 @@ export class BreakpointRunner {
 		this.#checks = checks;
 	}
 
-	/** @param known what nodes stated so far of who leads @throws QuorateError `usage` for a node that does not exist */
+	/** @param known the leadership facts published so far @throws QuorateError `usage` for an unknown node */
 	watch(predicate: Breakpoint | null, known: readonly FactEntry[]): void {
 		this.#unwatch?.();
 		this.#unwatch = null;
-		this.#results = predicate?.kind === "checkFails" ? this.#resultsNow() : null;
+		this.#results = predicate?.kind === "checkFails" ? this.#currentResults() : null;
 		if (predicate === null || predicate.kind === "checkFails") return;
 		const { plan, log } = this.#kernel;
 		const stop = (): void => {
@@ -49,16 +48,16 @@ export class BreakpointRunner {
 		if (this.#results === null) return this.#kernel.advance({ untilUs, windowsMax });
 		for (;;) {
 			const outcome = this.#kernel.advance({ untilUs, windowsMax: 1 });
-			const before: ReadonlyMap<string, CheckResult> = this.#results;
-			const now = this.#resultsNow();
-			// One that fails counts once, and so does one that passed so far and does so no more.
-			this.#results = now;
-			this.isWanted = [...now].some(([id, result]) => result !== before.get(id) && (result === "failed" || before.get(id) === "passed"));
+			const previous: ReadonlyMap<string, CheckResult> = this.#results;
+			const current = this.#currentResults();
+			// Hits once when a check becomes failed, or stops being passed.
+			this.#results = current;
+			this.isWanted = [...current].some(([id, result]) => result !== previous.get(id) && (result === "failed" || previous.get(id) === "passed"));
 			if (this.isWanted || outcome !== "windows" || isTimeUp()) return outcome;
 		}
 	}
 
-	#resultsNow(): ReadonlyMap<string, CheckResult> {
+	#currentResults(): ReadonlyMap<string, CheckResult> {
 		return new Map(this.#checks.verdicts(this.#kernel.nowUs).map(({ id, result }) => [id, result]));
 	}
 }

@@ -1,4 +1,4 @@
-/** Stops a run at what somebody waits for: an event of a kind, or a new leader. */
+/** Log observers that stop a run at a breakpoint: an event of a given kind, or a new leader. */
 import type { EventObserver } from "../../core/log-sink.ts";
 import { serviceStanding } from "../../os/standing.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -10,7 +10,7 @@ import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 import { decodeOrNull } from "../../shared/projection/preview.ts";
 import type { Breakpoint } from "./cluster-protocol.ts";
 
-/** @returns what looks at each event and calls `stop` when it is the one */
+/** @returns an observer that calls `stop` for each matching event */
 export function eventWatch(plan: Plan, predicate: Breakpoint & { readonly kind: "event" }, stop: () => void): EventObserver {
 	const node = predicate.node === undefined ? -1 : indexOf(plan).nodeNames.indexOf(predicate.node);
 	if (predicate.node !== undefined && node < 0)
@@ -26,32 +26,32 @@ export function eventWatch(plan: Plan, predicate: Breakpoint & { readonly kind: 
 }
 
 const factName = offsetOf("factStated", "name");
-const goneIds: ReadonlySet<number> = new Set([kindId("nodeCrashed"), kindId("nodeBooted")]);
+const resetKindIds: ReadonlySet<number> = new Set([kindId("nodeCrashed"), kindId("nodeBooted")]);
 
 /**
- * Looks at what nodes state, and calls `stop` when one says that it leads which did not before.
- * @param known what they stated before, the latest last
+ * Returns an observer that calls `stop` when a node that was not a leader publishes that it is.
+ * @param known earlier facts, oldest first
  */
 export function leaderWatch(
 	plan: Plan,
 	{ known, afterUs }: { readonly known: readonly Pick<FactEntry, "node" | "name" | "value">[]; readonly afterUs: number },
 	stop: () => void,
 ): EventObserver {
-	const leading = new Set<number>();
-	const take = (node: number, name: number, value: FactEntry["value"]): boolean => {
-		const said = serviceStanding.leadershipIn(plan.names[name] ?? "", value);
-		const isNew = said === "elected" || (said === "leads" && !leading.has(node));
-		if (said === "leads") leading.add(node);
-		if (said === "follows") leading.delete(node);
+	const leaders = new Set<number>();
+	const applyFact = (node: number, name: number, value: FactEntry["value"]): boolean => {
+		const leadership = serviceStanding.leadershipIn(plan.names[name] ?? "", value);
+		const isNew = leadership === "elected" || (leadership === "leads" && !leaders.has(node));
+		if (leadership === "leads") leaders.add(node);
+		if (leadership === "follows") leaders.delete(node);
 		return isNew;
 	};
-	for (const { node, name, value } of known) take(node, name, value);
+	for (const { node, name, value } of known) applyFact(node, name, value);
 	return {
-		kindIds: new Set([kindId("factStated"), ...goneIds]),
+		kindIds: new Set([kindId("factStated"), ...resetKindIds]),
 		onEvent(words, start) {
 			const node = words[start + recordNodeWord] as number;
-			if (goneIds.has(words[start] as number)) leading.delete(node);
-			else if (take(node, words[start + factName] as number, decodeOrNull(bodyOf(words, start)) as FactEntry["value"])) {
+			if (resetKindIds.has(words[start] as number)) leaders.delete(node);
+			else if (applyFact(node, words[start + factName] as number, decodeOrNull(bodyOf(words, start)) as FactEntry["value"])) {
 				if (readUs(words, start + recordAtWord) > afterUs) stop();
 			}
 		},

@@ -1,7 +1,6 @@
 /**
- * What the main thread and the cluster thread say to each other: the task a run begins with, what a
- * user may ask of it while it runs, and what it tells. Plain data, so that it can be posted. Must not
- * know threads, files or views.
+ * Messages between the main thread and the cluster thread: a run's initial task, control requests and status reports. Plain data for
+ * `postMessage`. Must not depend on threads, files or views.
  */
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import type { SetTimer } from "../../core/executor.ts";
@@ -18,99 +17,98 @@ import type { PlainError } from "../session-store/recorder-protocol.ts";
 import type { RecordingTarget } from "../session-store/recording.ts";
 import type { LostMessage } from "./recent-losses.ts";
 
-/** Virtual seconds a wall second: 0.01 to 100, or as fast as it can. */
+/** Simulated seconds per wall second (0.01 to 100), or `max` for unpaced. */
 export type Speed = number | "max";
 export const speedMin = 0.01;
 export const speedMax = 100;
 
 export type ExecutorName = "threads" | "inline" | "groups";
 
-/** Whether nodes share threads, so that a hanging program is found from outside and the run is repeated without it. */
+/** If nodes share threads, a hung handler is detected from outside and the run is replayed with that node halted. */
 export function sharesThreads({ name }: Pick<ExecutorOptions, "name">): boolean {
 	return name !== "threads";
 }
 
-/** When a run stops by itself before its end; looked at after every window. */
+/** A condition that pauses a run. Evaluated after every window. */
 export type Breakpoint =
 	| { readonly kind: "checkFails" }
-	/** Some node says that it leads which did not lead before. */
+	/** A node that was not a leader publishes that it is. */
 	| { readonly kind: "leader"; readonly afterUs: number }
-	/** An event of this kind, at this node if one is named, after this instant. */
+	/** An event of this kind, optionally limited to one node and to times after `afterUs`. */
 	| { readonly kind: "event"; readonly event: EventKind; readonly node?: string; readonly afterUs?: number };
 
 export interface ExecutorOptions {
 	readonly name: ExecutorName;
-	/** Of each ring of a node's thread; the executor's own choice when left out. */
+	/** Size of each ring buffer of a node thread; the executor has a default. */
 	readonly ringBytes?: number;
-	/** A handler that has not returned after so long is stopped. */
+	/** A handler that runs longer than this is stopped. */
 	readonly watchdogMs: number;
-	/** Heap of a node's thread; with `inline` and `groups`, of each thread that nodes share. */
+	/** Heap limit of each node thread, or of each shared thread with `inline` and `groups`. */
 	readonly heapMb: number;
 }
 
-/** Another run to repeat first: everything before `atUs` must be as it was recorded. */
+/** The branch point in a recorded run. Everything before `atUs` is replayed and must match the recording. */
 export interface ForkPoint {
 	readonly atUs: number;
-	/** Chain value after the last whole block before the fork, if any: what the repetition must reach. */
+	/** Digest that the replay must reach after the last full block before the branch point; null if there is no such block. */
 	readonly expected: { readonly block: number; readonly digest: Uint8Array } | null;
 }
 
-/** Where the run is recorded. A branch's fork index is known only once the run has come to it. */
+/** Where the run is recorded. A branch's start index is known only when the replay reaches it. */
 export type RecordingTask =
 	| { readonly kind: "at-once"; readonly target: RecordingTarget }
-	/** A branch without a name is called by its number. */
+	/** An empty name defaults to the branch number. */
 	| { readonly kind: "from-fork"; readonly path: string; readonly parent: number; readonly name: string };
 
 export interface RunTask {
 	readonly plan: Plan;
 	readonly seed: number;
 	readonly executor: ExecutorOptions;
-	/** Of an earlier run to repeat, or given before the start. */
+	/** Commands to replay from an earlier run, or commands given before the start. */
 	readonly commands: readonly RecordedCommand[];
-	/** Everything strictly before this instant happens. */
+	/** Exclusive end time. */
 	readonly untilUs: number;
 	readonly speed: Speed;
 	readonly startPaused: boolean;
-	/** As fast as it can until here: the run is being repeated, and this much was seen already. */
+	/** Replay unpaced up to this time, which the user has already seen. */
 	readonly catchUpUs: number;
-	/** Lines are told of events from this index on. */
+	/** Index of the first event to report as a line. */
 	readonly linesFromIndex: number;
 	readonly fork: ForkPoint | null;
-	/** Given at the fork, or at once where there is none; an instant that has passed means at once. */
+	/** Submitted at the branch point, or at the start if there is none. A time in the past means immediately. */
 	readonly wishes: readonly { readonly atUs: number; readonly line: string }[];
 	readonly pauseWhen: Breakpoint | null;
 	readonly recording: RecordingTask | null;
-	/** Wall time between two states told; 0: none but the last. */
+	/** Wall time between status reports. With 0, only the final outcome is reported. */
 	readonly statusEveryMs: number;
 	readonly tellLines: boolean;
-	/** Keeps what only a window shows: what programs stated last, messages under way. Left out: it does not. */
+	/** Also track the state that only a window needs: latest facts and in-flight messages. Off by default. */
 	readonly forWindow?: boolean;
 }
 
-/** What a cluster thread is started for. */
 export type ClusterJob =
 	| { readonly kind: "run"; readonly task: RunTask }
 	| { readonly kind: "verify"; readonly recorded: RecordedRun; readonly executor: ExecutorOptions };
 
 export type ToCluster =
 	| { readonly kind: "stop" }
-	/** `move` comes back with the pause that it ends in. */
+	/** `move` is a request id that the resulting `paused` message echoes. */
 	| { readonly kind: "pause" | "resume" | "step"; readonly move?: number }
 	| { readonly kind: "speed"; readonly speed: Speed }
-	/** The part of the time that it may work at most, above 0; 1 at first. */
+	/** Largest fraction of wall time that the run may use. Above 0; initially 1. */
 	| { readonly kind: "share"; readonly ratio: number }
-	/** Runs on until here and pauses. */
+	/** Runs to this time and pauses. */
 	| { readonly kind: "runUntil"; readonly untilUs: number; readonly move?: number }
 	| { readonly kind: "pauseWhen"; readonly predicate: Breakpoint | null }
 	| { readonly kind: "command"; readonly id: number; readonly line: string; readonly atUs: number }
-	/** A remark of a person, for the file. */
+	/** A note change to record. */
 	| { readonly kind: "note"; readonly note: NoteChange }
 	| { readonly kind: "inspect"; readonly id: number; readonly node: number }
 	/** `names`: indices into the plan's names. */
 	| { readonly kind: "board"; readonly id: number; readonly names: readonly number[] }
-	/** The file it is recorded in shall have another name. */
+	/** Renames the session file. */
 	| { readonly kind: "moveFile"; readonly id: number; readonly path: string }
-	/** Wants to be told when the file has everything that has happened by now. */
+	/** Requests an `inFile` reply once all events so far are committed. */
 	| { readonly kind: "untilInFile"; readonly id: number };
 
 export type RunMode = "running" | "paused" | "ended";
@@ -120,40 +118,40 @@ export interface RunStatus {
 	readonly virtualUs: number;
 	readonly untilUs: number;
 	readonly wallMs: number;
-	/** Virtual seconds a wall second, lately. */
+	/** Recently measured simulated seconds per wall second. */
 	readonly paceRatio: number;
 	readonly speed: Speed;
 	readonly view: ProjectionSnapshot;
-	/** Where the checks stand, in the plan's order. */
+	/** Current check results, in plan order. */
 	readonly checks: readonly CheckVerdict[];
 	readonly committedEvents: number;
-	/** Left out unless the run is for a window. */
+	/** Present only with `forWindow`. */
 	readonly drawn?: DrawnNow;
 }
 
-/** What only a window draws. */
+/** State that only a window draws. */
 export interface DrawnNow {
-	/** What each node's wall clock shows, in the plan's order. */
+	/** Each node's wall clock reading, in plan order. */
 	readonly wallsUs: readonly number[];
-	/** On links, in the order in which they will arrive. */
+	/** In-flight messages, in arrival order. */
 	readonly flights: readonly InFlightSummary[];
-	/** More are on links than are told. */
+	/** Number of in-flight messages beyond the limit of `flights`. */
 	readonly omitted: number;
-	/** What was lost a moment ago. */
+	/** Recently lost messages. */
 	readonly lost: readonly LostMessage[];
 }
 
-/** One notable event as people read it. */
+/** A notable event as readable text. */
 export interface EventLine {
 	readonly index: number;
 	readonly atUs: number;
-	/** `fault`: done to the cluster; `warning`: something went wrong by itself; `note`: all else. */
+	/** `fault`: an injected fault; `warning`: an error that nobody injected; `note`: anything else. */
 	readonly tone: "fault" | "warning" | "note";
 	readonly text: string;
 }
 
 export interface RunOutcome {
-	/** True when the run came to its end, false when it was stopped before. */
+	/** False if the run was stopped before its end. */
 	readonly finished: boolean;
 	readonly virtualUs: number;
 	readonly wallMs: number;
@@ -164,21 +162,21 @@ export interface RunOutcome {
 	readonly verdicts: readonly CheckVerdict[];
 	readonly commands: readonly RecordedCommand[];
 	readonly committedEvents: number;
-	/** Why the file is not whole, if it is not. */
+	/** The error that left the file incomplete, if any. */
 	readonly recordingFailure: PlainError | null;
 }
 
-/** What a node holds and what waits for it. */
+/** A node's memory, disks, timers and inbox. */
 export interface NodeContents {
-	/** RAM by service; null when the node is down. */
+	/** Memory by service; null if the node is down. */
 	readonly services: { readonly [service: string]: Inspection } | null;
 	readonly disks: PlainValue;
-	/** When it was looked at, and what its wall clock showed. */
+	/** Simulation time of the inspection. `wallUs` is the node's wall clock at that time. */
 	readonly atUs: number;
 	readonly wallUs: number;
 	readonly timers: readonly SetTimer[];
 	readonly timersOmitted: number;
-	/** In the order in which they came. */
+	/** In arrival order. */
 	readonly inbox: readonly WaitingMessage[];
 	readonly inboxOmitted: number;
 }
@@ -188,27 +186,27 @@ export interface WaitingMessage {
 	readonly sequence: number;
 	/** Index into the plan's names. */
 	readonly name: number;
-	/** When it came to the node. */
+	/** Arrival time. */
 	readonly atUs: number;
 }
 
 export type FromCluster =
 	| { readonly kind: "status"; readonly status: RunStatus }
-	/** `omitted`: lines left out since the last message, because there were too many. */
+	/** `omitted`: lines dropped since the last message because of the limit. */
 	| { readonly kind: "lines"; readonly lines: readonly EventLine[]; readonly omitted: number }
-	/** `move`: of the request that it went on by; 0 where that had none. */
+	/** `move`: id of the request that led to this pause, or 0. */
 	| { readonly kind: "paused"; readonly virtualUs: number; readonly reason: "asked" | "until" | "predicate" | "step"; readonly move: number }
 	| { readonly kind: "commandTaken"; readonly id: number; readonly command: RecordedCommand }
 	| { readonly kind: "commandRefused"; readonly id: number; readonly error: PlainError }
-	/** Follows `commandTaken`: its instant has come. Why it made no sense then; empty when it took effect, or is for later. */
+	/** Follows `commandTaken`. `rejectionReason` is empty if the command took effect or is scheduled for later. */
 	| { readonly kind: "commandDone"; readonly id: number; readonly refusal: string }
-	/** `refusals`: of those whose instant has come. */
+	/** Acknowledges `initialCommands`. `rejectionReasons` covers only those that were due immediately. */
 	| { readonly kind: "wishesTaken"; readonly commands: readonly RecordedCommand[]; readonly refusals: readonly string[] }
 	| ({ readonly kind: "inspected"; readonly id: number } & NodeContents)
 	| ({ readonly kind: "board"; readonly id: number; readonly atUs: number } & LatestFactsPart)
-	/** `error`: why its file has the name it had. */
+	/** `error` is set if the rename failed. */
 	| { readonly kind: "fileMoved"; readonly id: number; readonly path: string; readonly error: PlainError | null }
-	/** Everything that had happened when that was asked is in the file; or nothing is recorded. */
+	/** Reply to `untilInFile`: all events up to the request are committed, or the run is not recorded. */
 	| { readonly kind: "inFile"; readonly id: number; readonly committedEvents: number }
 	| { readonly kind: "recording"; readonly path: string; readonly branch: number }
 	| { readonly kind: "verifyProgress"; readonly events: number }

@@ -1,7 +1,6 @@
 /**
- * Hands every command to the recorder in the moment the log tells of it, so that a file never holds an
- * event of a command without the command. The log is the only source: what is not in it did not happen.
- * Runs on the cluster thread.
+ * Passes each command to the recorder as soon as its event is logged, so that a file never has a command's event without the
+ * command. The log is the only source of truth. Runs on the cluster thread.
  */
 import type { RecordedCommand as GivenCommand } from "../../core/kernel.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
@@ -17,21 +16,21 @@ const sequenceWord = offsetOf("commandApplied", "commandSequence");
 const originWord = offsetOf("commandApplied", "origin");
 
 export interface CommandSource {
-	/** Commands of the lab. */
+	/** The lab's scenario commands. */
 	readonly story: readonly ScheduledCommand[];
-	/** All others. */
+	/** All other commands. */
 	readonly commands: readonly GivenCommand[];
 }
 
 export class CommandRecorder implements EventObserver {
 	readonly kindIds: ReadonlySet<number> = new Set([kindId("commandApplied"), refusedId]);
 	readonly #source: CommandSource;
-	readonly #take: (command: RecordedCommand, refusal: string) => void;
+	readonly #onCommand: (command: RecordedCommand, rejectionReason: string) => void;
 
-	/** @param take is told why a command was refused; empty: it was not */
-	constructor(source: CommandSource, take: (command: RecordedCommand, refusal: string) => void) {
+	/** @param onCommand receives an empty `rejectionReason` for an applied command */
+	constructor(source: CommandSource, onCommand: (command: RecordedCommand, rejectionReason: string) => void) {
 		this.#source = source;
-		this.#take = take;
+		this.#onCommand = onCommand;
 	}
 
 	onEvent(words: Int32Array, start: number): void {
@@ -39,15 +38,15 @@ export class CommandRecorder implements EventObserver {
 		const origin = commandOrigins[words[start + originWord] as number];
 		const body = decode(bodyOf(words, start));
 		assert(origin !== undefined && typeof body === "string", "a command's event holds its origin and line");
-		const line = words[start] === refusedId ? this.#refusedLine(body, atUs, origin === "lab") : body;
-		this.#take({ sequence: words[start + sequenceWord] as number, atUs, origin, line }, body.slice(line.length + 2));
+		const line = words[start] === refusedId ? this.#rejectedLine(body, atUs, origin === "lab") : body;
+		this.#onCommand({ sequence: words[start + sequenceWord] as number, atUs, origin, line }, body.slice(line.length + 2));
 	}
 
-	/** The event of a refusal says why behind the line; which part is the line, those who gave it know. */
-	#refusedLine(body: string, atUs: number, isStory: boolean): string {
-		const given = isStory ? this.#source.story : this.#source.commands;
+	/** A rejection's body is `line: reason`. The line may itself contain `: `, so it is matched against the submitted commands. */
+	#rejectedLine(body: string, atUs: number, isScenario: boolean): string {
+		const submitted = isScenario ? this.#source.story : this.#source.commands;
 		let longest = "";
-		for (const command of given) {
+		for (const command of submitted) {
 			if (command.atUs === atUs && command.line.length > longest.length && body.startsWith(`${command.line}: `)) longest = command.line;
 		}
 		assert(longest !== "", "a refused command was given by somebody");

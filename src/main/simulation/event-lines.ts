@@ -1,7 +1,6 @@
 /**
- * Picks the events that people want to read as they happen (faults, repairs, what programs say) and
- * turns them into lines. Bounded: between two takes it keeps so many and counts the rest. Runs on the
- * cluster thread.
+ * Formats notable events (faults, repairs and program logs) as lines for live display. Buffers up to `linesMax` between two calls of
+ * `take` and counts the rest. Runs on the cluster thread.
  */
 import type { EventObserver } from "../../core/log-sink.ts";
 import { type DecodedEvent, decodeRecord, readUs, recordAtWord } from "../../shared/event-record.ts";
@@ -16,12 +15,12 @@ const linesMax = 200;
 const repairs: ReadonlySet<EventKind> = new Set<EventKind>(["nodeBooted", "nodeRestarting", "nodeResumed", "linkHealed", "networkHealed", "asked", "answered"]);
 const kinds = eventKinds.filter((kind) => eventSchema[kind].class === "control" || kind === "logLine" || kind === "diskFailed" || kind === "answered");
 
-/** Commands whose effect has no event of its own. */
+/** Whether the command's effect has no event of its own. */
 function isSilent(line: unknown): boolean {
 	return typeof line === "string" && /^(drop|delay) /.test(line);
 }
 
-/** @returns undefined for what is told by another event, or is not worth a line */
+/** @returns undefined if another event covers this one or it is not worth a line */
 function toneOf(event: DecodedEvent): EventLine["tone"] | undefined {
 	switch (event.kind) {
 		case "commandApplied":
@@ -49,7 +48,7 @@ export class EventLines implements EventObserver {
 	#lines: EventLine[] = [];
 	#omitted = 0;
 
-	/** @param from events before it, or before its instant, were told already or are no news */
+	/** @param from events before this index or time were already reported or are only replayed */
 	constructor(plan: Plan, from: { readonly index: number; readonly atUs: number }) {
 		this.#plan = plan;
 		this.#from = from;
@@ -69,7 +68,7 @@ export class EventLines implements EventObserver {
 		return this.#lines.length === 0;
 	}
 
-	/** What came since the last take. */
+	/** Returns and clears the buffered lines. */
 	take(): { readonly lines: readonly EventLine[]; readonly omitted: number } {
 		const taken = { lines: this.#lines, omitted: this.#omitted };
 		this.#lines = [];

@@ -1,69 +1,69 @@
 /**
- * Shared words in which a thread that runs handlers says where it is, so that another can notice one
- * that never returns and name it. One writer, any number of readers; nothing here decides a result.
+ * Shared memory in which a thread publishes the handler that it is running, so that another thread can identify a hung one. One
+ * writer, any number of readers. Never affects a run's result.
  */
 import { readUs, writeUs } from "../../shared/event-record.ts";
 
-/** Counts up with every handler begun; 0 while none runs would be ambiguous, so that has its own word. */
+/** Incremented at each handler start. It wraps through 0, so `insideWord` says whether a handler is running. */
 const countWord = 0;
 const insideWord = 1;
 const nodeWord = 2;
 const stepWord = 3;
 const atWord = 4;
 const incarnationWord = 6;
-/** A cache line for each thread that runs handlers. */
-const words = 16;
+/** One cache line per thread. */
+const slotWords = 16;
 
 export interface HandlerPlace {
 	readonly node: number;
 	readonly incarnation: number;
 	readonly step: number;
 	readonly atUs: number;
-	/** Differs from handler to handler. */
+	/** Changes with each handler invocation. */
 	readonly count: number;
 }
 
 export class HandlerProgress {
 	readonly memory: SharedArrayBuffer;
-	readonly #words: Int32Array;
+	readonly #slotWords: Int32Array;
 
-	/** @param slot of the thread, from 0 */
+	/** @param slot the thread's index */
 	constructor(memory: SharedArrayBuffer = HandlerProgress.memoryFor(1), slot = 0) {
 		this.memory = memory;
-		this.#words = new Int32Array(memory, slot * words * 4, words);
+		this.#slotWords = new Int32Array(memory, slot * slotWords * 4, slotWords);
 	}
 
 	static memoryFor(threads: number): SharedArrayBuffer {
-		return new SharedArrayBuffer(threads * words * 4);
+		return new SharedArrayBuffer(threads * slotWords * 4);
 	}
 
 	enter(node: number, incarnation: number, step: number, atUs: number): void {
-		const memory = this.#words;
+		const memory = this.#slotWords;
 		memory[nodeWord] = node;
 		memory[incarnationWord] = incarnation;
 		memory[stepWord] = step;
 		writeUs(memory, atWord, atUs);
 		memory[insideWord] = 1;
-		// Published last; whoever sees the same count for seconds also sees what was written before it.
+		// Published last, so a reader that sees a stable count also sees the fields above.
 		Atomics.store(memory, countWord, ((memory[countWord] as number) + 1) | 0);
 	}
 
 	leave(): void {
-		Atomics.store(this.#words, insideWord, 0);
+		Atomics.store(this.#slotWords, insideWord, 0);
 	}
 
-	/** The handler that runs now on one of the threads that share this memory, or null. */
+	/** A handler that is running on any thread that shares this memory, or null. */
 	static readAny(memory: SharedArrayBuffer): HandlerPlace | null {
-		for (let slot = 0; slot * words * 4 < memory.byteLength; slot++) {
-			const place = new HandlerProgress(memory, slot).read();
-			if (place !== null) return place;
+		for (let slot = 0; slot * slotWords * 4 < memory.byteLength; slot++) {
+			const handler = new HandlerProgress(memory, slot).read();
+			if (handler !== null) return handler;
 		}
 		return null;
 	}
 
-	/** The handler that runs now, or null. */
+	/** The running handler, or null. */
 	read(): HandlerPlace | null {
-		const memory = this.#words;
+		const memory = this.#slotWords;
 		const count = Atomics.load(memory, countWord);
 		if (Atomics.load(memory, insideWord) === 0) return null;
 		return {

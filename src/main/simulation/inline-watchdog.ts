@@ -1,21 +1,20 @@
 /**
- * Looks from the main thread at a board on which handlers say where they are, and calls when one has
- * not returned for too long, or takes memory without end. Counts looks, not wall time alone: a machine
- * that slept, or was busy elsewhere, hangs nobody.
+ * Polls handler progress from the main thread and reports a handler that runs too long or keeps allocating. It counts polls instead
+ * of elapsed time, so a suspended or busy computer causes no false alarm.
  */
 import type { ExecutorOptions } from "./cluster-protocol.ts";
 import type { HandlerPlace } from "./handler-progress.ts";
 
-const looksAtLeast = 8;
+const pollsMin = 8;
 const periodMsMax = 250;
-/** A handler that does not return and takes this much meanwhile would have taken the rest as well. */
-const greedyBytes = 67_108_864;
+/** A hung handler whose memory grew by this much is reported as out of memory. */
+const runawayGrowthBytes = 67_108_864;
 
 export type HandlerVerdict = "hung" | "outOfMemory";
 
 export interface WatchedThread {
 	readonly board: { read(): HandlerPlace | null };
-	/** Heap and what lies outside of it; answers even while a handler runs. Rejects when the thread is gone. */
+	/** Heap plus external memory. Resolves even while a handler runs, and rejects if the thread has exited. */
 	memoryBytes(): Promise<number>;
 }
 
@@ -24,71 +23,75 @@ export interface WatchLimits {
 	readonly memoryBytes: number;
 }
 
-class Watch {
+class Watchdog {
 	readonly #thread: WatchedThread;
 	readonly #limits: WatchLimits;
-	readonly #onVerdict: (place: HandlerPlace, verdict: HandlerVerdict) => void;
+	readonly #onFailure: (handler: HandlerPlace, failure: HandlerVerdict) => void;
 	readonly #timer: NodeJS.Timeout;
-	readonly #looksMax: number;
-	#looks = 0;
+	readonly #pollsMax: number;
+	#polls = 0;
 	#lastCount = -1;
 	#firstBytes = 0;
 	#bytes = 0;
-	#over = false;
+	#isStopped = false;
 
-	constructor(thread: WatchedThread, limits: WatchLimits, onVerdict: (place: HandlerPlace, verdict: HandlerVerdict) => void) {
+	constructor(thread: WatchedThread, limits: WatchLimits, onFailure: (handler: HandlerPlace, failure: HandlerVerdict) => void) {
 		this.#thread = thread;
 		this.#limits = limits;
-		this.#onVerdict = onVerdict;
-		const periodMs = Math.max(1, Math.min(periodMsMax, Math.floor(limits.handlerMs / looksAtLeast)));
-		this.#looksMax = Math.ceil(limits.handlerMs / periodMs);
-		this.#timer = setInterval(() => this.#look(), periodMs);
+		this.#onFailure = onFailure;
+		const periodMs = Math.max(1, Math.min(periodMsMax, Math.floor(limits.handlerMs / pollsMin)));
+		this.#pollsMax = Math.ceil(limits.handlerMs / periodMs);
+		this.#timer = setInterval(() => this.#poll(), periodMs);
 		this.#timer.unref();
 	}
 
 	end(): void {
-		this.#over = true;
+		this.#isStopped = true;
 		clearInterval(this.#timer);
 	}
 
-	#look(): void {
-		const place = this.#thread.board.read();
-		if (place === null || place.count !== this.#lastCount) {
-			this.#lastCount = place?.count ?? -1;
-			this.#looks = 0;
+	#poll(): void {
+		const handler = this.#thread.board.read();
+		if (handler === null || handler.count !== this.#lastCount) {
+			this.#lastCount = handler?.count ?? -1;
+			this.#polls = 0;
 			this.#firstBytes = 0;
 			return;
 		}
-		this.#looks++;
-		if (this.#looks >= this.#looksMax) this.#judge(place, this.#bytes - this.#firstBytes > greedyBytes ? "outOfMemory" : "hung");
-		else this.#weigh(place);
+		this.#polls++;
+		if (this.#polls >= this.#pollsMax) this.#report(handler, this.#bytes - this.#firstBytes > runawayGrowthBytes ? "outOfMemory" : "hung");
+		else this.#checkMemory(handler);
 	}
 
-	#weigh(place: HandlerPlace): void {
+	#checkMemory(handler: HandlerPlace): void {
 		this.#thread.memoryBytes().then(
 			(bytes) => {
-				if (this.#over || this.#lastCount !== place.count) return;
+				if (this.#isStopped || this.#lastCount !== handler.count) return;
 				if (this.#firstBytes === 0) this.#firstBytes = bytes;
 				this.#bytes = bytes;
-				if (bytes > this.#limits.memoryBytes && this.#thread.board.read()?.count === place.count) this.#judge(place, "outOfMemory");
+				if (bytes > this.#limits.memoryBytes && this.#thread.board.read()?.count === handler.count) this.#report(handler, "outOfMemory");
 			},
-			() => {}, // the thread is gone, which is told elsewhere
+			() => {}, // the thread has exited, which is reported elsewhere
 		);
 	}
 
-	#judge(place: HandlerPlace, verdict: HandlerVerdict): void {
+	#report(handler: HandlerPlace, failure: HandlerVerdict): void {
 		this.end();
-		this.#onVerdict(place, verdict);
+		this.#onFailure(handler, failure);
 	}
 }
 
-/** @returns what ends the watch; it ends by itself when it calls */
-export function watchInlineHandlers(thread: WatchedThread, limits: WatchLimits, onVerdict: (place: HandlerPlace, verdict: HandlerVerdict) => void): () => void {
-	const watch = new Watch(thread, limits, onVerdict);
-	return () => watch.end();
+/** @returns a function that stops the watchdog; it also stops after its first report */
+export function watchInlineHandlers(
+	thread: WatchedThread,
+	limits: WatchLimits,
+	onFailure: (handler: HandlerPlace, failure: HandlerVerdict) => void,
+): () => void {
+	const watchdog = new Watchdog(thread, limits, onFailure);
+	return () => watchdog.end();
 }
 
-/** Of an executor whose nodes share threads. With several of them, the memory of one is not known: its heap has a limit of its own. */
+/** Limits for an executor with shared threads. With `groups`, per-thread memory is unknown, so only each heap's own limit applies. */
 export function watchLimits({ name, watchdogMs, heapMb }: ExecutorOptions): WatchLimits {
 	return { handlerMs: watchdogMs, memoryBytes: name === "groups" ? Number.POSITIVE_INFINITY : heapMb * 1_048_576 };
 }

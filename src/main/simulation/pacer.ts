@@ -1,10 +1,10 @@
 /**
- * How far virtual time may have come at a wall instant. Falls back rather than hurries: a machine that
- * cannot keep up, or that slept, goes on from where it is. Knows no kernel; the wall clock is given.
+ * Maps wall time to a target simulation time. A computer that lags or was suspended continues from its current position instead of
+ * catching up. The caller supplies the wall clock.
  */
 import type { Speed } from "./cluster-protocol.ts";
 
-/** Beyond this lag the pace starts anew from where the run is. */
+/** Beyond this lag, the pacer re-anchors at the run's current time. */
 const lagMsMax = 250;
 
 export class Pacer {
@@ -22,14 +22,14 @@ export class Pacer {
 		return this.#speed;
 	}
 
-	/** Starts the pace anew: after a change of speed, a pause or a leap. */
+	/** Restarts pacing from this point. Call after a speed change, a pause or a jump. */
 	anchor(nowMs: number, virtualUs: number, speed: Speed = this.#speed): void {
 		this.#speed = speed;
 		this.#anchorMs = nowMs;
 		this.#anchorUs = virtualUs;
 	}
 
-	/** The instant up to which the run should have been carried by now. */
+	/** The simulation time that the run should have reached at `nowMs`. */
 	targetUs(nowMs: number, virtualUs: number): number {
 		if (this.#speed === "max") return Number.POSITIVE_INFINITY;
 		const targetUs = this.#anchorUs + Math.floor((nowMs - this.#anchorMs) * 1_000 * this.#speed);
@@ -40,7 +40,7 @@ export class Pacer {
 		return targetUs;
 	}
 
-	/** Wall time until the run may come to `virtualUs`; 0 when it may already. */
+	/** Wall time until `virtualUs` is due; 0 if it already is. */
 	msUntil(virtualUs: number, nowMs: number): number {
 		if (this.#speed === "max") return 0;
 		return Math.max(0, this.#anchorMs + (virtualUs - this.#anchorUs) / (1_000 * this.#speed) - nowMs);

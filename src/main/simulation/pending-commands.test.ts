@@ -1,10 +1,10 @@
-/** Commands to a run, as its driver takes and answers them. */
+/** How the run driver accepts and acknowledges commands. */
 import { describe, expect, test } from "vitest";
 import { ask, drive, drivenPlan, past, paused, plainDigest, script } from "../../../test/support/driving.ts";
 import type { RunTask, ToCluster } from "./cluster-protocol.ts";
 
 describe("commands", () => {
-	test("given while running are answered with the instant they take effect, and repeat the run", async () => {
+	test("sent to a running run are acknowledged with their time, and replay to the same digest", async () => {
 		const { driving, outcome } = await drive({
 			task: { speed: 10 },
 			at: script(
@@ -23,20 +23,20 @@ describe("commands", () => {
 		expect(outcome.digest).not.toBe(plainDigest());
 	});
 
-	test("that do not parse are refused with a sentence, and change nothing", async () => {
+	test("that do not parse are rejected and change nothing", async () => {
 		const { driving, outcome } = await drive({ at: script({ when: past(-1), act: ask({ kind: "command", id: 1, line: "crash c", atUs: 0 }) }) });
 		expect(driving.of("commandRefused").map(({ id, error }) => [id, error.code])).toEqual([[1, "command-invalid"]]);
 		expect(outcome.digest).toBe(plainDigest());
 	});
 
-	test("for a time that the run does not come to are refused", async () => {
+	test("after the end of the run are rejected", async () => {
 		const act = ask({ kind: "command", id: 1, line: "crash b", atUs: drivenPlan.untilUs });
 		const { driving, outcome } = await drive({ at: script({ when: past(-1), act }) });
 		expect(driving.of("commandRefused").map(({ error }) => error.message)).toEqual([expect.stringContaining("The run ends at")]);
 		expect(outcome.digest).toBe(plainDigest());
 	});
 
-	test("are told as lines: what was done, what went wrong", async () => {
+	test("are reported as lines, with their effects and warnings", async () => {
 		const { driving } = await drive({
 			task: {
 				tellLines: true,
@@ -56,7 +56,7 @@ describe("commands", () => {
 		]);
 	});
 
-	test("let a node be inspected", async () => {
+	test("can inspect a node", async () => {
 		const { driving } = await drive({
 			task: { speed: 10 },
 			at: script({ when: past(100_000), act: ask({ kind: "inspect", id: 3, node: 1 }, { kind: "inspect", id: 4, node: 99 }) }),
@@ -68,11 +68,11 @@ describe("commands", () => {
 	});
 });
 
-describe("a command to a run that stands still", () => {
+describe("a command to a paused run", () => {
 	const recording: RunTask["recording"] = { kind: "at-once", target: { kind: "continue", path: "memory", branch: 0 } };
 	const command = (id: number, line: string): ToCluster => ({ kind: "command", id, line, atUs: 0 });
 
-	test("shows at once, in the state, the lines and the file, and is the same run as without the pause", async () => {
+	test("shows immediately in the status, lines and file, and gives the same run as without the pause", async () => {
 		let seen: { readonly status: unknown; readonly recorded: number; readonly events: number; readonly lines: readonly string[] } | null = null;
 		const { driving, outcome } = await drive({
 			task: { speed: 1, statusEveryMs: 10, tellLines: true, recording },
@@ -100,7 +100,7 @@ describe("a command to a run that stands still", () => {
 		expect(driving.of("paused")).toHaveLength(1);
 	});
 
-	test("in the middle of an instant comes after all of it, and at the run's end never", async () => {
+	test("between steps applies after all events of that time, and replays to the same digest", async () => {
 		const { driving, outcome } = await drive({
 			task: { speed: "max" },
 			at: script(
@@ -115,7 +115,7 @@ describe("a command to a run that stands still", () => {
 		expect(outcome.digest).toBe(plainDigest(outcome.commands));
 	});
 
-	test("is done before a fork that starts paused is shown", async () => {
+	test("is applied before the first status of a branch that starts paused", async () => {
 		const { driving } = await drive({
 			task: { statusEveryMs: 10, startPaused: true, fork: { atUs: 500_000, expected: null }, wishes: [{ atUs: 500_000, line: "crash b" }] },
 			at: script({ when: ({ rests }) => rests > 1_000, act: ask({ kind: "stop" }) }),
@@ -123,7 +123,7 @@ describe("a command to a run that stands still", () => {
 		expect(driving.of("status")[0]?.status).toMatchObject({ mode: "paused", virtualUs: 500_000, view: { nodes: [{ status: "up" }, { status: "down" }] } });
 	});
 
-	test("has been done when a run is continued from there", async () => {
+	test("is already applied when the run is continued from that time", async () => {
 		const commands = [
 			{ atUs: 400_000, line: "crash a", origin: "user" },
 			{ atUs: 500_000, line: "crash b", origin: "user" },
@@ -136,7 +136,7 @@ describe("a command to a run that stands still", () => {
 		expect(driving.of("status")[0]?.status).toMatchObject({ mode: "paused", virtualUs: 500_000, view: { nodes: [{ status: "down" }, { status: "down" }] } });
 	});
 
-	test("that is meant for later waits, and starts nothing", async () => {
+	test("for a later time waits and does not advance the run", async () => {
 		const { driving } = await drive({
 			task: { statusEveryMs: 10, startPaused: true },
 			at: script(

@@ -1,7 +1,4 @@
-/**
- * Takes commands from whoever watches a run, and tells each what came of it, once its instant has come.
- * Runs on the cluster thread.
- */
+/** Accepts users' commands for a run and reports each one's outcome when it is due. Runs on the cluster thread. */
 import type { Kernel, RecordedCommand } from "../../core/kernel.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { plainLine } from "../../shared/typed-text.ts";
@@ -13,19 +10,19 @@ export class PendingCommands {
 	readonly #kernel: Kernel;
 	readonly #untilUs: number;
 	readonly #post: (message: FromCluster) => void;
-	/** Commands for now that have not come to pass. */
-	readonly #given: { readonly id: number; readonly atUs: number; readonly line: string }[] = [];
-	/** Of the wishes that are being taken. */
-	#refusals: string[] | null = null;
+	/** Commands that are due now but have not been applied yet. */
+	readonly #pending: { readonly id: number; readonly atUs: number; readonly line: string }[] = [];
+	/** Collects rejections while the initial commands are submitted. */
+	#rejectionReasons: string[] | null = null;
 
-	/** @param untilUs the run's end */
+	/** @param untilUs end time of the run */
 	constructor(kernel: Kernel, untilUs: number, post: (message: FromCluster) => void) {
 		this.#kernel = kernel;
 		this.#untilUs = untilUs;
 		this.#post = post;
 	}
 
-	/** @returns the command as the run has it, or null when it is none */
+	/** @returns the scheduled command, or null if it was rejected */
 	take({ id, line, atUs }: { readonly id: number; readonly line: string; readonly atUs: number }): RecordedCommand | null {
 		try {
 			if (atUs > this.#kernel.commandUs && atUs >= this.#untilUs)
@@ -35,7 +32,7 @@ export class PendingCommands {
 			const { commandUs } = this.#kernel;
 			if (command.atUs > commandUs) this.#post({ kind: "commandDone", id, refusal: "" });
 			else if (commandUs >= this.#untilUs) this.#post({ kind: "commandDone", id, refusal: "The run has ended" });
-			else this.#given.push({ id, ...command });
+			else this.#pending.push({ id, ...command });
 			return command;
 		} catch (error) {
 			if (!(error instanceof QuorateError)) throw error;
@@ -44,20 +41,20 @@ export class PendingCommands {
 		}
 	}
 
-	/** Takes what was wished for before the run began. @param settle lets those come to pass that are for now, if any may */
-	takeWishes(wishes: RunTask["wishes"], settle: (commands: readonly RecordedCommand[]) => void): void {
-		const commands = wishes.map(({ atUs, line }) => this.#kernel.command(line, atUs));
-		this.#refusals = [];
-		settle(commands);
-		this.#post({ kind: "wishesTaken", commands, refusals: this.#refusals });
-		this.#refusals = null;
+	/** Submits the task's initial commands. @param applyDue applies those that are due now, if the run allows it */
+	takeWishes(initialCommands: RunTask["wishes"], applyDue: (commands: readonly RecordedCommand[]) => void): void {
+		const commands = initialCommands.map(({ atUs, line }) => this.#kernel.command(line, atUs));
+		this.#rejectionReasons = [];
+		applyDue(commands);
+		this.#post({ kind: "wishesTaken", commands, refusals: this.#rejectionReasons });
+		this.#rejectionReasons = null;
 	}
 
-	/** A user's command has come to pass, or made no sense: whoever gave it is told. */
-	onCommand({ atUs, line }: Pick<RecordedCommand, "atUs" | "line">, refusal: string): void {
-		if (refusal !== "") this.#refusals?.push(refusal);
-		const place = this.#given.findIndex((given) => given.atUs === atUs && given.line === line);
-		const [done] = place < 0 ? [] : this.#given.splice(place, 1);
-		if (done !== undefined) this.#post({ kind: "commandDone", id: done.id, refusal });
+	/** Reports the outcome of a user's command to its sender. */
+	onCommand({ atUs, line }: Pick<RecordedCommand, "atUs" | "line">, rejectionReason: string): void {
+		if (rejectionReason !== "") this.#rejectionReasons?.push(rejectionReason);
+		const index = this.#pending.findIndex((pending) => pending.atUs === atUs && pending.line === line);
+		const [done] = index < 0 ? [] : this.#pending.splice(index, 1);
+		if (done !== undefined) this.#post({ kind: "commandDone", id: done.id, refusal: rejectionReason });
 	}
 }

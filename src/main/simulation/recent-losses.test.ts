@@ -15,9 +15,9 @@ function lossesOf(build: (log: LogBuilder) => void): RecentLosses {
 	return losses;
 }
 
-const drop = (log: LogBuilder, atUs: number, over: { readonly [field: string]: number } = {}, node = firstLink.a): number =>
-	log.add("messageDropped", { atUs, node }, { sequence: 7, copy: 0, to: firstLink.b, name: 1, link: 0, reason: "cut", ...over });
-const seen = (over: Partial<InFlightSummary> = {}): InFlightSummary => ({
+const drop = (log: LogBuilder, atUs: number, overrides: { readonly [field: string]: number } = {}, node = firstLink.a): number =>
+	log.add("messageDropped", { atUs, node }, { sequence: 7, copy: 0, to: firstLink.b, name: 1, link: 0, reason: "cut", ...overrides });
+const flightOf = (overrides: Partial<InFlightSummary> = {}): InFlightSummary => ({
 	from: firstLink.a,
 	to: firstLink.b,
 	link: 0,
@@ -28,21 +28,21 @@ const seen = (over: Partial<InFlightSummary> = {}): InFlightSummary => ({
 	copy: 0,
 	name: 1,
 	isReply: false,
-	...over,
+	...overrides,
 });
 
-describe("what was lost lately", () => {
-	test("stands where it was seen under way, and where it was lost if it never was", () => {
-		expect(lossesOf((log) => drop(log, 200)).since(0, [seen()])).toMatchObject([{ enteredUs: 100, arrivesUs: 300, lostUs: 200, link: 0 }]);
+describe("a recently lost message", () => {
+	test("keeps its last seen flight times, or uses the loss time if it was never seen", () => {
+		expect(lossesOf((log) => drop(log, 200)).since(0, [flightOf()])).toMatchObject([{ enteredUs: 100, arrivesUs: 300, lostUs: 200, link: 0 }]);
 		expect(lossesOf((log) => drop(log, 200)).since(0, [])).toMatchObject([{ enteredUs: 200, arrivesUs: 200, lostUs: 200 }]);
-		// Another copy, another message, another link.
-		const others = [seen({ copy: 1 }), seen({ sequence: 8 }), seen({ link: 1 })];
+		// A different copy, message and link.
+		const others = [flightOf({ copy: 1 }), flightOf({ sequence: 8 }), flightOf({ link: 1 })];
 		expect(lossesOf((log) => drop(log, 200)).since(0, others)).toMatchObject([{ enteredUs: 200, arrivesUs: 200 }]);
 	});
 
-	test("was held by a clog: where it stands is not known, but which way it went is", () => {
+	test("that was held on a link has a direction but no arrival time", () => {
 		const [lost] = lossesOf((log) => drop(log, 200, { to: firstLink.a }, firstLink.b)).since(0, [
-			seen({ from: firstLink.b, to: firstLink.a, direction: "backward", arrivesUs: Number.POSITIVE_INFINITY }),
+			flightOf({ from: firstLink.b, to: firstLink.a, direction: "backward", arrivesUs: Number.POSITIVE_INFINITY }),
 		]);
 		expect(lost).toMatchObject({ enteredUs: 100, arrivesUs: 200, lostUs: 200, direction: "backward" });
 	});
@@ -61,20 +61,20 @@ describe("what was lost lately", () => {
 		expect(lostAfter((log) => log.add("networkHealed", { atUs: 3 }, {}))).toEqual([4]);
 	});
 
-	test("knows its way from the ends of its link, and none where there is no link", () => {
-		const ways = lossesOf((log) => {
+	test("gets its direction from the link's ends, if it has a link", () => {
+		const losses = lossesOf((log) => {
 			drop(log, 1);
 			drop(log, 2, { to: firstLink.a }, firstLink.b);
 			drop(log, 3, { link: -1 });
 		}).since(0, []);
-		expect(ways.map(({ link, direction }) => [link, direction])).toEqual([
+		expect(losses.map(({ link, direction }) => [link, direction])).toEqual([
 			[0, "forward"],
 			[0, "backward"],
 			[-1, "forward"],
 		]);
 	});
 
-	test("is forgotten after its time, and the oldest first when there is much of it", () => {
+	test("expires, and the oldest are evicted first above the limit", () => {
 		const losses = lossesOf((log) => {
 			for (let i = 0; i < 1_000; i++) drop(log, i, { sequence: i });
 		});
@@ -86,9 +86,9 @@ describe("what was lost lately", () => {
 		expect([many.length, many.at(-1)?.sequence]).toEqual([64, 999]);
 	});
 
-	test("is looked up once: what it is told by later does not change its place", () => {
+	test("is matched with a flight only once", () => {
 		const losses = lossesOf((log) => drop(log, 200));
-		const first = losses.since(0, [seen()]);
-		expect(losses.since(0, [seen({ enteredUs: 1 })])).toEqual(first);
+		const first = losses.since(0, [flightOf()]);
+		expect(losses.since(0, [flightOf({ enteredUs: 1 })])).toEqual(first);
 	});
 });

@@ -1,25 +1,23 @@
 /**
- * Messages that were lost a moment ago, so that a window can show where: an observer of the log that keeps
- * the last few. The log does not tell how far a message had come; what was seen of it under way before
- * does. Runs on the cluster thread; knows no view.
+ * Log observer that retains the latest lost messages, so that a window can show where they were lost. The log does not record how
+ * far a message got, so that is taken from the previous in-flight report. Runs on the cluster thread.
  */
 import type { InFlightSummary } from "../../core/network/network.ts";
 import { kindId, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
 
-/** A message that is no more. */
 export interface LostMessage extends InFlightSummary {
-	/** Between `enteredUs` and `arrivesUs`, at which it would have come to the end of its link. */
+	/** Between `enteredUs` and `arrivesUs`, the time at which it would have reached the end of its link. */
 	readonly lostUs: number;
 }
 
 interface Loss {
 	readonly flight: LostMessage;
-	/** As the log tells it; -1: on none. */
+	/** Link of the drop event, or -1. */
 	readonly link: number;
 }
 
-const keptMax = 64;
+const retainedMax = 64;
 
 const linkHealed = kindId("linkHealed");
 const networkHealed = kindId("networkHealed");
@@ -36,8 +34,8 @@ export class RecentLosses {
 	readonly kindIds: ReadonlySet<number> = new Set([kindId("messageDropped"), linkHealed, networkHealed]);
 	readonly #plan: Plan;
 	#lost: Loss[] = [];
-	/** Those that have not been looked up among the messages seen under way. */
-	#fresh = 0;
+	/** Number of latest losses that were not yet matched with in-flight messages. */
+	#unmatchedCount = 0;
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
@@ -45,15 +43,15 @@ export class RecentLosses {
 
 	onEvent(words: Int32Array, start: number): void {
 		const kind = words[start + recordKindWord];
-		if (kind === networkHealed) this.#forget(() => true);
-		else if (kind === linkHealed) this.#forget(({ link }) => link === words[start + healedWord]);
+		if (kind === networkHealed) this.#remove(() => true);
+		else if (kind === linkHealed) this.#remove(({ link }) => link === words[start + healedWord]);
 		else this.#add(words, start);
 	}
 
-	/** What a fault did is not shown any more when the fault is healed. */
-	#forget(isHealed: (loss: Loss) => boolean): void {
+	/** Losses are hidden once their fault is healed. */
+	#remove(isHealed: (loss: Loss) => boolean): void {
 		this.#lost = this.#lost.filter((loss) => !isHealed(loss));
-		this.#fresh = Math.min(this.#fresh, this.#lost.length);
+		this.#unmatchedCount = Math.min(this.#unmatchedCount, this.#lost.length);
 	}
 
 	#add(words: Int32Array, start: number): void {
@@ -68,39 +66,39 @@ export class RecentLosses {
 			sequence: words[start + sequenceWord] as number,
 			copy: words[start + copyWord] as number,
 			name: words[start + nameWord] as number,
-			isReply: false, // the log does not tell here
+			isReply: false, // not recorded in the drop event
 			enteredUs: lostUs,
 			arrivesUs: lostUs,
 			lostUs,
 		};
 		this.#lost.push({ flight, link });
-		this.#fresh++;
-		if (this.#lost.length >= 2 * keptMax) this.#lost = this.#lost.slice(-keptMax);
+		this.#unmatchedCount++;
+		if (this.#lost.length >= 2 * retainedMax) this.#lost = this.#lost.slice(-retainedMax);
 	}
 
-	/** @param seen messages under way when this was asked last */
-	since(fromUs: number, seen: readonly InFlightSummary[]): readonly LostMessage[] {
-		this.#lost = this.#lost.filter(({ flight: { lostUs } }) => lostUs >= fromUs).slice(-keptMax);
-		const first = Math.max(0, this.#lost.length - this.#fresh);
-		this.#fresh = 0;
-		if (first < this.#lost.length && seen.length > 0) this.#place(first, seen);
+	/** @param inFlight the in-flight messages at the previous call */
+	since(fromUs: number, inFlight: readonly InFlightSummary[]): readonly LostMessage[] {
+		this.#lost = this.#lost.filter(({ flight: { lostUs } }) => lostUs >= fromUs).slice(-retainedMax);
+		const first = Math.max(0, this.#lost.length - this.#unmatchedCount);
+		this.#unmatchedCount = 0;
+		if (first < this.#lost.length && inFlight.length > 0) this.#matchFlights(first, inFlight);
 		return this.#lost.map(({ flight }) => flight);
 	}
 
-	#place(first: number, seen: readonly InFlightSummary[]): void {
-		const places = new Map(seen.map((flight) => [keyOf(flight), flight]));
+	#matchFlights(first: number, inFlight: readonly InFlightSummary[]): void {
+		const flightsByKey = new Map(inFlight.map((flight) => [keyOf(flight), flight]));
 		for (let i = first; i < this.#lost.length; i++) {
 			const { flight, link } = this.#lost[i] as Loss;
-			const place = places.get(keyOf(flight));
-			// One that went on over another link since is not where it was seen.
-			if (place === undefined || place.link !== link) continue;
-			const { direction, enteredUs, isReply } = place;
-			const arrivesUs = Number.isFinite(place.arrivesUs) ? Math.max(place.arrivesUs, flight.lostUs) : flight.lostUs;
+			const matchFlights = flightsByKey.get(keyOf(flight));
+			// A message that has moved to another link is no longer where it was seen.
+			if (matchFlights === undefined || matchFlights.link !== link) continue;
+			const { direction, enteredUs, isReply } = matchFlights;
+			const arrivesUs = Number.isFinite(matchFlights.arrivesUs) ? Math.max(matchFlights.arrivesUs, flight.lostUs) : flight.lostUs;
 			this.#lost[i] = { link, flight: { ...flight, link, direction, enteredUs, arrivesUs, isReply } };
 		}
 	}
 
-	/** Which way it crossed its link, as far as its ends tell; a link between switches is left out. */
+	/** Infers the direction from the link's ends. Gives link -1 for a link between two switches. */
 	#crossing({ from, to, link }: { readonly from: number; readonly to: number; readonly link: number }): Pick<InFlightSummary, "link" | "direction"> {
 		const ends = this.#plan.links[link];
 		if (ends === undefined) return { link: -1, direction: "forward" };

@@ -1,7 +1,6 @@
 /**
- * Stands in for the recorder while a run repeats its past: keeps only the last link of the digest
- * chain, so that the repetition can be compared with what was recorded, and passes blocks on once the
- * fork is reached. Runs on the cluster thread.
+ * Stands in for the recorder while a branch replays its parent. Captures the digest to compare with the recording, and forwards
+ * blocks from the branch point on. Runs on the cluster thread.
  */
 import type { LogBlock, LogSink } from "../../core/log-sink.ts";
 import { sameBytes } from "../../shared/bytes.ts";
@@ -22,7 +21,7 @@ export class ReplaySink implements LogSink {
 		this.#target?.onBlock(block);
 	}
 
-	/** @throws QuorateError `verify-differs` when the past was not repeated */
+	/** @throws QuorateError `verify-differs` if the replay differs from the recording */
 	check(): void {
 		if (this.#expected === null) return;
 		if (this.#reached !== null && sameBytes(this.#reached, this.#expected.digest)) return;
@@ -32,7 +31,7 @@ export class ReplaySink implements LogSink {
 		});
 	}
 
-	/** From now on blocks go to `target`; the open one comes whole. */
+	/** Forwards later blocks to `target`, including the whole of the currently open block. */
 	open(target: LogSink): void {
 		this.#target = target;
 	}

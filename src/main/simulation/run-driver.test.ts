@@ -4,31 +4,31 @@ import type { RecordedCommand } from "../../core/kernel.ts";
 import type { ToCluster } from "./cluster-protocol.ts";
 
 describe("a driven run", () => {
-	test("is the run itself, at any speed", async () => {
+	test("has the same digest at any speed", async () => {
 		const digests = await Promise.all((["max", 0.5, 100] as const).map(async (speed) => (await drive({ task: { speed } })).outcome.digest));
 		expect(digests).toEqual([plainDigest(), plainDigest(), plainDigest()]);
 	});
 
-	test("takes as long as its speed says", async () => {
+	test("takes the wall time that its speed implies", async () => {
 		const { outcome } = await drive({ task: { speed: 4 } });
 		expect(outcome.wallMs).toBeGreaterThan(490);
 		expect(outcome.wallMs).toBeLessThan(530);
 	});
 
-	test("does not wait for each event by itself: that would keep a core busy", async () => {
+	test("does not wake up for every event, which would keep a core busy", async () => {
 		const { driving, outcome } = await drive({ task: { speed: 5 } }); // four events every two milliseconds
 		expect(outcome.wallMs).toBeLessThan(430);
 		expect(driving.rests).toBeLessThan(outcome.wallMs / 4);
 	});
 
-	test("rests for the part of the time that is left to others", async () => {
+	test("sleeps in proportion to its CPU share", async () => {
 		const alone = await drive();
 		const shared = await drive({ at: script({ when: () => true, act: ask({ kind: "share", ratio: 0.001 }) }) });
 		expect(shared.outcome.digest).toBe(plainDigest());
 		expect(shared.outcome.wallMs).toBeGreaterThan(alone.outcome.wallMs * 20);
 	});
 
-	test("ends finished, with verdicts, view and digest", async () => {
+	test("finishes with check results, view and digest", async () => {
 		const { outcome } = await drive();
 		expect(outcome).toMatchObject({ finished: true, virtualUs: 2_000_000, digest: plainDigest(), commands: [], recordingFailure: null });
 		expect(outcome.verdicts.map(({ id, ok }) => [id, ok])).toEqual([["answered", true]]);
@@ -36,7 +36,7 @@ describe("a driven run", () => {
 		expect(outcome.view.messages.sent).toBe(outcome.view.messages.delivered);
 	});
 
-	test("tells states at the pace asked for, and the last one at its end", async () => {
+	test("reports its status at the requested interval and at the end", async () => {
 		const { driving } = await drive({ task: { speed: 1, statusEveryMs: 100 } });
 		const states = driving.of("status").map(({ status }) => status);
 		expect(states.length).toBeGreaterThan(17);
@@ -45,12 +45,12 @@ describe("a driven run", () => {
 		expect(states.at(10)?.paceRatio).toBeCloseTo(1, 1);
 	});
 
-	test("tells messages under way and lost ones to a window, and nobody else", async () => {
+	test("reports in-flight and lost messages only for a window", async () => {
 		const loss = { atUs: 1_000_000, line: "set link a b lossRatio 1" };
 		const { driving } = await drive({ task: { speed: 0.1, statusEveryMs: 1, forWindow: true, wishes: [loss] } });
 		const states = driving.of("status").map(({ status }) => status);
-		const flying = states.filter(({ drawn: messages }) => (messages?.flights.length ?? 0) > 0);
-		expect(flying.length).toBeGreaterThan(10);
+		const withFlights = states.filter(({ drawn: messages }) => (messages?.flights.length ?? 0) > 0);
+		expect(withFlights.length).toBeGreaterThan(10);
 		for (const { virtualUs, drawn: messages, view } of states) {
 			const { sent, delivered, dropped } = view.messages;
 			expect(messages?.wallsUs).toEqual([virtualUs, virtualUs]);
@@ -63,44 +63,44 @@ describe("a driven run", () => {
 		expect(plain.driving.of("status").every(({ status }) => status.drawn === undefined)).toBe(true);
 	});
 
-	test("is stopped when asked, unfinished, with what has happened", async () => {
+	test("stops on request with an unfinished outcome", async () => {
 		const { driving, outcome } = await drive({ task: { speed: 1 }, at: script({ when: ({ wallMs }) => wallMs > 500, act: ask({ kind: "stop" }) }) });
 		expect(outcome.finished).toBe(false);
 		expect(outcome.virtualUs).toBeGreaterThan(480_000);
 		expect(outcome.virtualUs).toBeLessThan(520_000);
 		expect(outcome.digest).toBe(plainDigest([], outcome.virtualUs));
-		expect(driving.of("ended")).toEqual([]); // that is the thread's to say
+		expect(driving.of("ended")).toEqual([]); // the cluster thread posts `ended`, not the driver
 	});
 
-	test("that continues a file is not stopped before it is where the file ends", async () => {
+	test("that continues a file does not stop before reaching the file's end", async () => {
 		const { outcome } = await drive({ task: { speed: 1, catchUpUs: 1_500_000 }, at: script({ when: () => true, act: ask({ kind: "stop" }) }) });
 		expect(outcome).toMatchObject({ finished: false, virtualUs: 1_500_000 });
 	});
 });
 
 describe("pausing", () => {
-	test("stands still, steps one event at a time, and goes on to the same end", async () => {
-		const instants: number[] = [];
-		const look = (request: ToCluster) => (driving: Driving) => {
-			instants.push(driving.driver.nowUs, driving.driver.events);
+	test("allows single steps and resumes to the same digest", async () => {
+		const samples: number[] = [];
+		const sampleThenSend = (request: ToCluster) => (driving: Driving) => {
+			samples.push(driving.driver.nowUs, driving.driver.events);
 			driving.ask(request);
 		};
 		const { outcome } = await drive({
 			task: { startPaused: true },
 			at: script(
 				{ when: ({ rests }) => rests >= 5, act: ask({ kind: "step" }) },
-				{ when: paused(1), act: look({ kind: "step" }) },
-				{ when: paused(2), act: look({ kind: "runUntil", untilUs: 1_000_000 }) },
-				{ when: paused(3), act: look({ kind: "resume" }) },
+				{ when: paused(1), act: sampleThenSend({ kind: "step" }) },
+				{ when: paused(2), act: sampleThenSend({ kind: "runUntil", untilUs: 1_000_000 }) },
+				{ when: paused(3), act: sampleThenSend({ kind: "resume" }) },
 			),
 		});
-		expect(instants.slice(0, 2)).toEqual([0, 1]); // the first node boots
-		expect(instants.slice(2, 4)).toEqual([0, 2]); // the second
-		expect(instants[4]).toBe(1_000_000);
+		expect(samples.slice(0, 2)).toEqual([0, 1]); // the first node boots
+		expect(samples.slice(2, 4)).toEqual([0, 2]); // the second
+		expect(samples[4]).toBe(1_000_000);
 		expect(outcome.digest).toBe(plainDigest());
 	});
 
-	test("happens at an event that was waited for", async () => {
+	test("happens at an event breakpoint", async () => {
 		const { driving, outcome } = await drive({
 			task: { pauseWhen: { kind: "event", event: "messageDelivered", node: "b", afterUs: 700_000 } },
 			at: script({ when: paused(1), act: ask({ kind: "pauseWhen", predicate: null }, { kind: "resume" }) }),
@@ -112,7 +112,7 @@ describe("pausing", () => {
 		expect(outcome.digest).toBe(plainDigest());
 	});
 
-	test("happens when a check begins to fail, and only then", async () => {
+	test("happens only when a check starts to fail", async () => {
 		const { driving } = await drive({
 			task: { pauseWhen: { kind: "checkFails" }, wishes: [{ atUs: 500_000, line: "crash b" }] },
 			at: script({ when: paused(1), act: ask({ kind: "resume" }) }),
@@ -124,26 +124,26 @@ describe("pausing", () => {
 	});
 });
 
-describe("a run that takes over from one that hung", () => {
+describe("a run that is replayed after a hang", () => {
 	const commands: readonly RecordedCommand[] = [
 		{ atUs: 500_000, line: "pause b", origin: "user" },
 		{ atUs: 0, line: "halt b incarnation 1 step 5 hung", origin: "watchdog" },
 	];
 
-	test("catches up without a pace", async () => {
+	test("catches up unpaced", async () => {
 		const { outcome } = await drive({ task: { speed: 1, catchUpUs: 1_500_000, commands } });
 		expect(outcome.wallMs).toBeLessThan(600);
 		expect(outcome.commands.map(({ origin }) => origin)).toEqual(["user", "watchdog"]);
 	});
 
-	test("tells no line twice", async () => {
+	test("reports no line twice", async () => {
 		const lines = async (linesFromIndex: number) => {
 			const { driving } = await drive({ task: { linesFromIndex, tellLines: true, commands } });
 			return driving.of("lines").flatMap(({ lines: batch }) => batch);
 		};
 		const all = await lines(0);
-		const verdict = all.findIndex(({ text }) => text === "b was stopped because its program did not respond");
-		expect(verdict).toBeGreaterThanOrEqual(0);
-		expect(await lines((all[verdict]?.index ?? 0) + 1)).toEqual(all.slice(verdict + 1));
+		const haltIndex = all.findIndex(({ text }) => text === "b was stopped because its program did not respond");
+		expect(haltIndex).toBeGreaterThanOrEqual(0);
+		expect(await lines((all[haltIndex]?.index ?? 0) + 1)).toEqual(all.slice(haltIndex + 1));
 	});
 });

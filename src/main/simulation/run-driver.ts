@@ -1,8 +1,7 @@
 /**
- * Drives one run on the cluster thread: advances the kernel in short slices, looks between them for
- * what the user asks, keeps to the pace, tells the main thread where it is and sees that the file is
- * current. Wall time lives here and nowhere below: nothing in this module can change what happens, only
- * when it is looked at.
+ * Drives one run on the cluster thread. Advances the kernel in short slices, and between them handles requests, paces the run,
+ * reports status and flushes the recording. Wall time is not used below this layer, and here it affects only when the run is
+ * observed, never its events.
  */
 import { CheckSet } from "../../core/checks/check-set.ts";
 import type { Executor } from "../../core/executor.ts";
@@ -27,29 +26,29 @@ import { RunRecording } from "./run-recording.ts";
 export interface RunDriverDependencies {
 	readonly task: RunTask;
 	readonly executor: Executor;
-	/** For checks that a service judges itself. */
+	/** Needed for the invariants that services define. */
 	readonly services: ServiceRegistry;
 	openRecorder(target: RecordingTarget): SessionRecorder;
 	post(message: FromCluster): void;
-	/** Milliseconds of wall time from any beginning. */
+	/** Wall time from an arbitrary origin. */
 	nowMs(): number;
-	/** Lets the thread's event loop turn, and waits at most so long for what it brings. */
+	/** Yields to the event loop and waits up to `ms`, or until a request arrives. */
 	rest(ms: number): Promise<void>;
 }
 
-/** A slice of work should take about this long: a user's act is looked at after it. */
+/** Target duration of a slice. Requests are handled between slices. */
 const sliceMsMin = 4;
 const sliceMsMax = 12;
 const windowsMaxLimit = 1_048_576;
-/** The longest rest while time is only passing. */
-const restMsMax = 20;
-/** The shortest one of a run that is in time: to wait for each event by itself would keep a core busy. */
-const restMsMin = 4;
-/** A request ends a rest at once. */
-const pausedRestMs = 250;
-/** While the file has yet to take in what was given to it. */
-const commitRestMs = 5;
-const paceOverMs = 1_000;
+/** Longest sleep while waiting for the next event to be due. */
+const sleepMsMax = 20;
+/** Shortest sleep of a run that keeps its pace. Waking for every event would keep a core busy. */
+const sleepMsMin = 4;
+/** Can be long, because a request interrupts the sleep. */
+const pausedSleepMs = 250;
+/** Polling interval while a commit is pending. */
+const commitPollMs = 5;
+const paceWindowMs = 1_000;
 
 export class RunDriver {
 	readonly #dependencies: RunDriverDependencies;
@@ -57,26 +56,26 @@ export class RunDriver {
 	readonly #kernel: Kernel;
 	readonly #view: Projection;
 	readonly #checks: CheckSet;
-	/** Null: the run is for no window. */
-	readonly #windowSide: LiveState | null;
+	/** Null for a headless run. */
+	readonly #liveState: LiveState | null;
 	readonly #lines: EventLines;
-	readonly #file: RunRecording;
-	readonly #desk: PendingCommands;
-	readonly #guard: BreakpointRunner;
+	readonly #recording: RunRecording;
+	readonly #pendingCommands: PendingCommands;
+	readonly #breakpoints: BreakpointRunner;
 	readonly #startMs: number;
 	readonly #pacer: Pacer;
 	#requests: ToCluster[] = [];
 	#mode: RunMode = "running";
-	#stopped = false;
+	#isStopped = false;
 	#goalUs: number;
-	/** What it goes on by, or stands still by; see `ToCluster`. */
+	/** Id of the latest pause, resume or step request; see `ToCluster`. */
 	#move = 0;
 	#windowsMax = 64;
-	/** Part of the time that it may work: others come first. */
+	/** Largest fraction of wall time that this run may use. */
 	#shareRatio = 1;
 	#statusDueMs = 0;
-	/** Of the file, as it was told last. */
-	#toldCommitted = 0;
+	/** `committedEvents` of the last status report. */
+	#reportedCommittedEvents = 0;
 	#pace: { readonly fromMs: number; readonly fromUs: number; readonly ratio: number };
 
 	constructor(dependencies: RunDriverDependencies) {
@@ -85,21 +84,21 @@ export class RunDriver {
 		this.#task = task;
 		this.#startMs = dependencies.nowMs();
 		this.#goalUs = task.untilUs;
-		// First, because a file that cannot be made is known before any node is started.
-		this.#file = new RunRecording(dependencies);
+		// First, so that a file error surfaces before any node starts.
+		this.#recording = new RunRecording(dependencies);
 		this.#kernel = this.#makeKernel(executor);
-		this.#desk = new PendingCommands(this.#kernel, task.untilUs, (message) => dependencies.post(message));
+		this.#pendingCommands = new PendingCommands(this.#kernel, task.untilUs, (message) => dependencies.post(message));
 		this.#view = new Projection(task.plan);
 		this.#lines = new EventLines(task.plan, { index: task.linesFromIndex, atUs: task.fork?.atUs ?? 0 });
 		const { log } = this.#kernel;
 		log.observe({ onEvent: (words, start) => this.#view.apply(words, start) });
-		log.observe(new CommandRecorder(this.#kernel, (command, refusal) => this.#onCommand(command, refusal)));
+		log.observe(new CommandRecorder(this.#kernel, (command, rejectionReason) => this.#onCommand(command, rejectionReason)));
 		if (task.tellLines) log.observe(this.#lines);
 		this.#checks = new CheckSet(task.plan, dependencies.services);
 		log.observe(this.#checks);
-		this.#windowSide = task.forWindow === true ? new LiveState(this.#kernel) : null;
-		this.#guard = new BreakpointRunner(this.#kernel, this.#checks);
-		this.#file.attach(this.#kernel);
+		this.#liveState = task.forWindow === true ? new LiveState(this.#kernel) : null;
+		this.#breakpoints = new BreakpointRunner(this.#kernel, this.#checks);
+		this.#recording.attach(this.#kernel);
 		this.#pacer = new Pacer(task.speed, this.#startMs, 0);
 		this.#pace = { fromMs: this.#startMs, fromUs: 0, ratio: 0 };
 	}
@@ -109,41 +108,41 @@ export class RunDriver {
 		try {
 			return new Kernel({ plan, seed, executor, commands, sha256 });
 		} catch (error) {
-			this.#file.close();
+			this.#recording.close();
 			throw error;
 		}
 	}
 
-	/** Something the user asks; looked at before the next slice. */
+	/** Queues a request, which is handled before the next slice. */
 	ask(request: ToCluster): void {
 		this.#requests.push(request);
 	}
 
-	/** Runs until the end or until it is stopped. @throws what the kernel or the executor throws */
+	/** Runs until the end or a stop request. @throws errors of the kernel or the executor */
 	async run(): Promise<RunOutcome> {
-		await this.#repeat();
+		await this.#replay();
 		if (this.#task.startPaused) this.#mode = "paused";
-		this.#show();
-		this.#watch(this.#task.pauseWhen);
+		this.#syncState();
+		this.#setBreakpoint(this.#task.pauseWhen);
 		while (!this.#isOver()) {
-			this.#obey();
+			this.#handleRequests();
 			if (this.#isOver()) break;
-			const restMs = this.#mode === "paused" ? this.#pausedRestMs() : this.#slice();
-			await this.#dependencies.rest(this.#file.isWaitedFor ? Math.min(commitRestMs, restMs) : restMs);
-			this.#tell();
+			const sleepMs = this.#mode === "paused" ? this.#pausedSleepMs() : this.#runSlice();
+			await this.#dependencies.rest(this.#recording.isWaitedFor ? Math.min(commitPollMs, sleepMs) : sleepMs);
+			this.#report();
 		}
 		return this.#end();
 	}
 
-	/** Gives the file what there is, without an end. For runs that failed. */
+	/** Flushes and closes the recording of a failed run, without marking an end. */
 	abandon(): PlainError | null {
 		try {
 			this.#kernel.flush();
 		} catch {
-			// the log itself may be what failed; what was handed over before is committed below
+			// the log itself may have failed; earlier blocks are still committed below
 		}
-		this.#file.close();
-		const { failure } = this.#file;
+		this.#recording.close();
+		const { failure } = this.#recording;
 		return failure === null ? null : toPlain(failure);
 	}
 
@@ -155,72 +154,72 @@ export class RunDriver {
 		return this.#kernel.log.eventCount;
 	}
 
-	/** Repeats what was recorded or seen before, as fast as it can, and gives what is new at its place. */
-	async #repeat(): Promise<void> {
+	/** Replays the recorded or already seen part unpaced, then submits the initial commands. */
+	async #replay(): Promise<void> {
 		const { fork, catchUpUs, wishes } = this.#task;
-		const repeatUntilUs = Math.min(this.#goalUs, Math.max(fork?.atUs ?? 0, catchUpUs));
-		while (this.#kernel.nowUs < repeatUntilUs && !this.#stopped) {
-			this.#advance(repeatUntilUs);
+		const replayUntilUs = Math.min(this.#goalUs, Math.max(fork?.atUs ?? 0, catchUpUs));
+		while (this.#kernel.nowUs < replayUntilUs && !this.#isStopped) {
+			this.#advance(replayUntilUs);
 			await this.#dependencies.rest(0);
-			// All requests belong to the present, and wait until it is reached. Only a branch that has not begun can be given up: a
-			// file that has more than was repeated would get an earlier end.
-			this.#stopped = fork !== null && this.#requests.some(({ kind }) => kind === "stop");
+			// Requests wait until the replay has caught up. Only a branch that has not started may stop early: a continued file would get
+			// an end before its stored events.
+			this.#isStopped = fork !== null && this.#requests.some(({ kind }) => kind === "stop");
 		}
-		if (fork !== null && !this.#stopped) this.#file.takeFork(this.#kernel, fork.atUs);
-		// What was done to it when it stood still there had been done: that much is in its file.
-		if (fork === null) this.#settle(this.#task.commands.filter(({ atUs }) => atUs === repeatUntilUs));
-		if (wishes.length > 0) this.#desk.takeWishes(wishes, (commands) => this.#task.startPaused && this.#settle(commands));
+		if (fork !== null && !this.#isStopped) this.#recording.takeFork(this.#kernel, fork.atUs);
+		// Commands given while the run was paused at this time are already in its file, so apply them.
+		if (fork === null) this.#applyDueCommands(this.#task.commands.filter(({ atUs }) => atUs === replayUntilUs));
+		if (wishes.length > 0) this.#pendingCommands.takeWishes(wishes, (commands) => this.#task.startPaused && this.#applyDueCommands(commands));
 		this.#pacer.anchor(this.#dependencies.nowMs(), this.#kernel.nowUs);
-		// What was repeated is no measure of what follows.
-		if (repeatUntilUs > 0) this.#pace = { fromMs: this.#dependencies.nowMs(), fromUs: this.#kernel.nowUs, ratio: 0 };
+		// Exclude the replay from the pace measurement.
+		if (replayUntilUs > 0) this.#pace = { fromMs: this.#dependencies.nowMs(), fromUs: this.#kernel.nowUs, ratio: 0 };
 	}
 
-	#onCommand(command: FileCommand, refusal: string): void {
-		if (command.origin === "user") this.#desk.onCommand(command, refusal);
-		this.#file.onCommand(command);
+	#onCommand(command: FileCommand, rejectionReason: string): void {
+		if (command.origin === "user") this.#pendingCommands.onCommand(command, rejectionReason);
+		this.#recording.onCommand(command);
 	}
 
 	#isOver(): boolean {
-		if (this.#stopped || this.#file.failure !== null) return true;
+		if (this.#isStopped || this.#recording.failure !== null) return true;
 		return this.#mode === "running" && this.#kernel.nowUs >= this.#task.untilUs;
 	}
 
-	/** One slice of work. @returns how long to rest after it */
-	#slice(): number {
+	/** Runs one slice. @returns how long to sleep afterwards, in milliseconds */
+	#runSlice(): number {
 		const nowMs = this.#dependencies.nowMs();
 		const { nowUs } = this.#kernel;
 		const targetUs = Math.min(this.#goalUs, this.#pacer.targetUs(nowMs, nowUs));
 		if (targetUs > nowUs) this.#advance(targetUs);
-		if (this.#guard.isWanted) this.#pause("predicate");
+		if (this.#breakpoints.isWanted) this.#pause("predicate");
 		else if (this.#kernel.nowUs >= this.#goalUs && this.#goalUs < this.#task.untilUs) this.#pause("until");
 		const nextUs = Math.min(this.#goalUs, this.#kernel.nextUs);
 		const endMs = this.#dependencies.nowMs();
-		const isInTime = this.#pacer.speed !== "max" && this.#kernel.nowUs >= targetUs;
-		const dueMs = Math.max(isInTime ? restMsMin : 0, this.#pacer.msUntil(nextUs, endMs));
-		return Math.max((endMs - nowMs) * (1 / this.#shareRatio - 1), Math.min(restMsMax, dueMs));
+		const isOnPace = this.#pacer.speed !== "max" && this.#kernel.nowUs >= targetUs;
+		const dueMs = Math.max(isOnPace ? sleepMsMin : 0, this.#pacer.msUntil(nextUs, endMs));
+		return Math.max((endMs - nowMs) * (1 / this.#shareRatio - 1), Math.min(sleepMsMax, dueMs));
 	}
 
-	/** Advances by so many windows that it takes a slice's time. */
+	/** Advances by a number of windows that adapts to the target slice duration. */
 	#advance(untilUs: number): void {
 		const startMs = this.#dependencies.nowMs();
 		const isTimeUp = (): boolean => this.#dependencies.nowMs() - startMs > sliceMsMin;
-		const outcome = this.#guard.advance({ untilUs, windowsMax: this.#windowsMax, isTimeUp });
+		const outcome = this.#breakpoints.advance({ untilUs, windowsMax: this.#windowsMax, isTimeUp });
 		const tookMs = this.#dependencies.nowMs() - startMs;
 		if (outcome === "windows" && tookMs < sliceMsMin) this.#windowsMax = Math.min(windowsMaxLimit, this.#windowsMax * 2);
 		else if (tookMs > sliceMsMax) this.#windowsMax = Math.max(1, this.#windowsMax >>> 1);
 	}
 
-	#obey(): void {
+	#handleRequests(): void {
 		const requests = this.#requests;
 		if (requests.length === 0) return;
 		this.#requests = [];
-		for (const request of requests) this.#carryOut(request);
+		for (const request of requests) this.#handle(request);
 	}
 
-	#carryOut(request: ToCluster): void {
+	#handle(request: ToCluster): void {
 		switch (request.kind) {
 			case "stop":
-				this.#stopped = true;
+				this.#isStopped = true;
 				return;
 			case "pause":
 				this.#move = request.move ?? 0;
@@ -244,53 +243,53 @@ export class RunDriver {
 				this.#shareRatio = request.ratio;
 				return;
 			case "pauseWhen":
-				this.#watch(request.predicate);
+				this.#setBreakpoint(request.predicate);
 				return;
 			case "command":
-				this.#give(request);
+				this.#submitCommand(request);
 				return;
 			case "note":
-				this.#file.onNote(request.note);
+				this.#recording.onNote(request.note);
 				return;
 			case "inspect":
 				this.#dependencies.post({ kind: "inspected", id: request.id, ...contentsOf(this.#kernel, request.node) });
 				return;
 			case "board":
-				this.#tellBoard(request.id, request.names);
+				this.#reportFacts(request.id, request.names);
 				return;
 			case "moveFile":
 				this.#moveFile(request.id, request.path);
 				return;
 			case "untilInFile":
-				this.#file.tellWhenIn(request.id, this.#kernel, this.#dependencies.nowMs());
+				this.#recording.tellWhenIn(request.id, this.#kernel, this.#dependencies.nowMs());
 				return;
 		}
 	}
 
 	#pause(reason: "asked" | "until" | "predicate" | "step"): void {
-		this.#guard.isWanted = false;
+		this.#breakpoints.isWanted = false;
 		this.#mode = "paused";
-		this.#show();
+		this.#syncState();
 		this.#dependencies.post({ kind: "paused", virtualUs: this.#kernel.nowUs, reason, move: this.#move });
 	}
 
-	/** Commands for now take effect though the run stands still; at the run's end nothing does. */
-	#settle(commands: readonly RecordedCommand[]): void {
+	/** Applies commands that are due now even though the run is paused. Nothing is applied at the run's end. */
+	#applyDueCommands(commands: readonly RecordedCommand[]): void {
 		const { commandUs } = this.#kernel;
 		if (commandUs >= this.#task.untilUs || commands.every(({ atUs }) => atUs > commandUs)) return;
 		this.#kernel.settle();
-		this.#guard.isWanted = false; // it stands still already
+		this.#breakpoints.isWanted = false; // already paused
 	}
 
-	/** State, log and file agree: whatever stands still can be looked at in all of them. */
-	#show(): void {
+	/** Makes a status report due and flushes the file, so that status, log and file agree while paused. */
+	#syncState(): void {
 		this.#statusDueMs = 0;
-		this.#file.flush(this.#kernel, this.#dependencies.nowMs());
+		this.#recording.flush(this.#kernel, this.#dependencies.nowMs());
 	}
 
-	/** A request ends a rest; the recorder, which has its own thread, does not. */
-	#pausedRestMs(): number {
-		return this.#file.isBehind(this.#kernel) ? commitRestMs : pausedRestMs;
+	/** Polls while the file is behind, because the recorder thread does not interrupt the sleep. */
+	#pausedSleepMs(): number {
+		return this.#recording.isBehind(this.#kernel) ? commitPollMs : pausedSleepMs;
 	}
 
 	#resume(goalUs: number, { move = 0 }: { readonly move?: number }): void {
@@ -301,56 +300,56 @@ export class RunDriver {
 		this.#statusDueMs = 0;
 	}
 
-	#watch(predicate: Breakpoint | null): void {
-		const known = predicate?.kind === "leader" ? this.#windowSide?.board(serviceStanding.namesIn(this.#task.plan)).entries : undefined;
-		this.#guard.watch(predicate, known ?? []);
+	#setBreakpoint(predicate: Breakpoint | null): void {
+		const known = predicate?.kind === "leader" ? this.#liveState?.board(serviceStanding.namesIn(this.#task.plan)).entries : undefined;
+		this.#breakpoints.watch(predicate, known ?? []);
 	}
 
-	#give(request: ToCluster & { readonly kind: "command" }): void {
-		const command = this.#desk.take(request);
+	#submitCommand(request: ToCluster & { readonly kind: "command" }): void {
+		const command = this.#pendingCommands.take(request);
 		if (command === null || this.#mode !== "paused") return;
-		this.#settle([command]);
-		this.#show();
+		this.#applyDueCommands([command]);
+		this.#syncState();
 	}
 
-	#tellBoard(id: number, names: readonly number[]): void {
-		const part = this.#windowSide?.board(names) ?? { entries: [], omitted: 0 };
+	#reportFacts(id: number, names: readonly number[]): void {
+		const part = this.#liveState?.board(names) ?? { entries: [], omitted: 0 };
 		this.#dependencies.post({ kind: "board", id, atUs: this.#kernel.nowUs, ...part });
 	}
 
 	#moveFile(id: number, path: string): void {
 		try {
-			this.#file.moveTo(path);
+			this.#recording.moveTo(path);
 			this.#dependencies.post({ kind: "fileMoved", id, path, error: null });
 		} catch (error) {
 			this.#dependencies.post({ kind: "fileMoved", id, path, error: toPlain(fromUnknown(error)) });
 		}
 	}
 
-	/** Tells the main thread where the run is, and gives the file its open block, when either is due. */
-	#tell(): void {
+	/** Reports to the main thread and flushes the open block, when either is due. */
+	#report(): void {
 		const nowMs = this.#dependencies.nowMs();
-		this.#file.serve(this.#kernel, nowMs);
-		this.#file.flushIfDue(this.#kernel, nowMs);
+		this.#recording.serve(this.#kernel, nowMs);
+		this.#recording.flushIfDue(this.#kernel, nowMs);
 		const { statusEveryMs } = this.#task;
-		this.#tellLines();
+		this.#reportLines();
 		if (statusEveryMs === 0 || (nowMs < this.#statusDueMs && !this.#hasFileCaughtUp())) return;
 		this.#statusDueMs = nowMs + statusEveryMs;
 		this.#measurePace(nowMs);
-		this.#tellStatus(nowMs);
+		this.#reportStatus(nowMs);
 	}
 
 	#hasFileCaughtUp(): boolean {
-		return this.#mode === "paused" && this.#file.committedEvents !== this.#toldCommitted;
+		return this.#mode === "paused" && this.#recording.committedEvents !== this.#reportedCommittedEvents;
 	}
 
-	#tellLines(): void {
+	#reportLines(): void {
 		if (!this.#lines.isEmpty) this.#dependencies.post({ kind: "lines", ...this.#lines.take() });
 	}
 
-	#tellStatus(nowMs: number): void {
+	#reportStatus(nowMs: number): void {
 		this.#view.advanceTo(this.#kernel.nowUs);
-		this.#toldCommitted = this.#file.committedEvents;
+		this.#reportedCommittedEvents = this.#recording.committedEvents;
 		this.#dependencies.post({
 			kind: "status",
 			status: {
@@ -362,37 +361,37 @@ export class RunDriver {
 				speed: this.#pacer.speed,
 				view: this.#view.snapshot(),
 				checks: this.#checks.verdicts(this.#kernel.nowUs),
-				committedEvents: this.#toldCommitted,
-				...(this.#windowSide === null ? {} : { drawn: this.#windowSide.drawn(this.#shownRatio) }),
+				committedEvents: this.#reportedCommittedEvents,
+				...(this.#liveState === null ? {} : { drawn: this.#liveState.drawn(this.#viewerPaceRatio) }),
 			},
 		});
 	}
 
-	/** Virtual seconds a second of whoever watches. */
-	get #shownRatio(): number {
+	/** Simulated seconds per wall second, as the viewer perceives it. */
+	get #viewerPaceRatio(): number {
 		return this.#pacer.speed === "max" ? Math.max(1, this.#pace.ratio) : this.#pacer.speed;
 	}
 
 	#measurePace(nowMs: number): void {
 		const { fromMs, fromUs } = this.#pace;
 		const { nowUs } = this.#kernel;
-		if (nowMs - fromMs < paceOverMs && this.#pace.ratio > 0) return;
+		if (nowMs - fromMs < paceWindowMs && this.#pace.ratio > 0) return;
 		if (nowMs > fromMs) this.#pace = { fromMs: nowMs, fromUs: nowUs, ratio: (nowUs - fromUs) / 1_000 / (nowMs - fromMs) };
 	}
 
 	#end(): RunOutcome {
 		this.#mode = "ended";
 		const { log, commands, nowUs } = this.#kernel;
-		const finished = !this.#stopped && nowUs >= this.#task.untilUs && this.#file.failure === null;
+		const finished = !this.#isStopped && nowUs >= this.#task.untilUs && this.#recording.failure === null;
 		this.#view.advanceTo(nowUs);
 		const verdicts = this.#checks.verdicts(nowUs);
 		const wallMs = this.#dependencies.nowMs() - this.#startMs;
 		this.#kernel.flush();
-		this.#file.close({ untilUs: nowUs, finished, verdicts: verdicts as unknown as readonly RecordedVerdict[] });
-		this.#tellLines();
-		if (this.#task.statusEveryMs > 0) this.#tellStatus(this.#dependencies.nowMs());
+		this.#recording.close({ untilUs: nowUs, finished, verdicts: verdicts as unknown as readonly RecordedVerdict[] });
+		this.#reportLines();
+		if (this.#task.statusEveryMs > 0) this.#reportStatus(this.#dependencies.nowMs());
 		this.#kernel.close();
-		const { failure } = this.#file;
+		const { failure } = this.#recording;
 		return {
 			finished,
 			virtualUs: nowUs,
@@ -402,7 +401,7 @@ export class RunDriver {
 			view: this.#view.snapshot(),
 			verdicts,
 			commands,
-			committedEvents: this.#file.committedEvents,
+			committedEvents: this.#recording.committedEvents,
 			recordingFailure: failure === null ? null : toPlain(failure),
 		};
 	}

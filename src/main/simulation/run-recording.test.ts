@@ -1,4 +1,4 @@
-/** What a driven run gives its file. */
+/** How the run driver records to its file. */
 import { describe, expect, test } from "vitest";
 import { ask, type Driving, drive, drivenPlan, drivenRegistry, drivenTask, past, plainDigest, script } from "../../../test/support/driving.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
@@ -10,7 +10,7 @@ import { RunDriver } from "./run-driver.ts";
 describe("recording", () => {
 	const recording: RunTask["recording"] = { kind: "at-once", target: { kind: "continue", path: "memory", branch: 0 } };
 
-	test("gives the file every block, every command in order, and an end", async () => {
+	test("writes every block, every command in order, and the end", async () => {
 		const { driving, outcome } = await drive({
 			task: {
 				recording,
@@ -32,12 +32,12 @@ describe("recording", () => {
 		expect(outcome.digest).toBe(plainDigest(outcome.commands));
 	});
 
-	test("makes what there is durable now and then, also while little happens", async () => {
+	test("commits periodically, even when little happens", async () => {
 		const { driving } = await drive({ task: { recording, speed: 0.5 } });
 		expect(driving.recorder?.commits).toBeGreaterThanOrEqual(6);
 	});
 
-	test("that fails ends the run, and says why", async () => {
+	test("that fails ends the run and reports the error", async () => {
 		const { outcome, driving } = await drive({ task: { recording, speed: 10 }, recorderFailsAt: 0 });
 		expect(outcome.finished).toBe(false);
 		expect(outcome.recordingFailure).toMatchObject({ code: "disk-full" });
@@ -45,36 +45,36 @@ describe("recording", () => {
 		expect(driving.recorder?.closed).toBe(true);
 	});
 
-	test("that cannot begin starts nothing", () => {
-		const refuse = (): never => {
+	test("that cannot be opened prevents the run from starting", () => {
+		const failToOpen = (): never => {
 			throw new QuorateError("session-exists", "there is one");
 		};
-		const parts = {
+		const dependencies = {
 			task: { ...drivenTask, recording },
 			executor: new InlineExecutor(drivenRegistry),
 			services: drivenRegistry,
-			openRecorder: refuse,
+			openRecorder: failToOpen,
 			post: () => {},
 			nowMs: () => 0,
 			rest: async () => {},
 		};
-		expect(() => new RunDriver(parts)).toThrow("there is one");
+		expect(() => new RunDriver(dependencies)).toThrow("there is one");
 	});
 });
 
-describe("whoever waits for the file", () => {
+describe("a flush request", () => {
 	const recording: RunTask["recording"] = { kind: "at-once", target: { kind: "continue", path: "memory", branch: 0 } };
-	const wait = (id: number) => ({ kind: "untilInFile", id }) as const;
+	const flushRequest = (id: number) => ({ kind: "untilInFile", id }) as const;
 
-	test("is told when everything that had happened is in it, and no sooner; many together cost one commit", async () => {
-		const eventsWhenAsked = new Map<number, number>();
+	test("is acknowledged only after its events are committed, and concurrent requests share one commit", async () => {
+		const eventsAtRequest = new Map<number, number>();
 		const commits: number[] = [];
-		const asking =
+		const requestFlush =
 			(...ids: readonly number[]) =>
 			(driving: Driving): void => {
 				for (const id of ids) {
-					eventsWhenAsked.set(id, driving.driver.events);
-					driving.ask(wait(id));
+					eventsAtRequest.set(id, driving.driver.events);
+					driving.ask(flushRequest(id));
 				}
 			};
 		const { driving } = await drive({
@@ -82,40 +82,40 @@ describe("whoever waits for the file", () => {
 			at: script(
 				{
 					when: past(300_000),
-					act: (here) => {
-						if (here.recorder !== null) here.recorder.isStuck = true;
-						asking(1)(here);
+					act: (current) => {
+						if (current.recorder !== null) current.recorder.isStuck = true;
+						requestFlush(1)(current);
 					},
 				},
-				{ when: past(305_000), act: asking(2, 3, 4) },
+				{ when: past(305_000), act: requestFlush(2, 3, 4) },
 				{
 					when: past(310_000),
-					act: (here) => {
-						expect(here.of("inFile")).toEqual([]);
-						if (here.recorder !== null) here.recorder.isStuck = false;
-						commits.push(here.recorder?.commits ?? 0);
+					act: (current) => {
+						expect(current.of("inFile")).toEqual([]);
+						if (current.recorder !== null) current.recorder.isStuck = false;
+						commits.push(current.recorder?.commits ?? 0);
 					},
 				},
-				{ when: ({ told }) => told.filter(({ kind }) => kind === "inFile").length === 4, act: (here) => void commits.push(here.recorder?.commits ?? 0) },
+				{ when: ({ told }) => told.filter(({ kind }) => kind === "inFile").length === 4, act: (current) => void commits.push(current.recorder?.commits ?? 0) },
 			),
 		});
-		const told = driving.of("inFile");
-		expect(told.map(({ id }) => id)).toEqual([1, 2, 3, 4]);
-		for (const { id, committedEvents } of told) expect(committedEvents).toBeGreaterThanOrEqual(eventsWhenAsked.get(id) ?? Number.POSITIVE_INFINITY);
+		const replies = driving.of("inFile");
+		expect(replies.map(({ id }) => id)).toEqual([1, 2, 3, 4]);
+		for (const { id, committedEvents } of replies) expect(committedEvents).toBeGreaterThanOrEqual(eventsAtRequest.get(id) ?? Number.POSITIVE_INFINITY);
 		expect((commits[1] ?? 0) - (commits[0] ?? 0)).toBe(1);
 	});
 
-	test("has what was asked for before, a step too", async () => {
+	test("covers the effects of earlier requests, including steps", async () => {
 		let events = 0;
 		const { driving } = await drive({
 			task: { recording, startPaused: true },
 			at: script(
-				{ when: ({ rests }) => rests >= 5, act: ask({ kind: "step" }, { kind: "step" }, { kind: "step" }, wait(7)) },
+				{ when: ({ rests }) => rests >= 5, act: ask({ kind: "step" }, { kind: "step" }, { kind: "step" }, flushRequest(7)) },
 				{
 					when: ({ told }) => told.some(({ kind }) => kind === "inFile"),
-					act: (here) => {
-						events = here.driver.events;
-						here.ask({ kind: "resume" });
+					act: (current) => {
+						events = current.driver.events;
+						current.ask({ kind: "resume" });
 					},
 				},
 			),
@@ -124,13 +124,13 @@ describe("whoever waits for the file", () => {
 		expect(driving.of("inFile")).toEqual([{ kind: "inFile", id: 7, committedEvents: events }]);
 	});
 
-	test("waits for nothing where nothing is recorded", async () => {
-		const { driving } = await drive({ task: { speed: 1 }, at: script({ when: past(300_000), act: ask(wait(1)) }) });
+	test("is acknowledged immediately if the run is not recorded", async () => {
+		const { driving } = await drive({ task: { speed: 1 }, at: script({ when: past(300_000), act: ask(flushRequest(1)) }) });
 		expect(driving.of("inFile")).toEqual([{ kind: "inFile", id: 1, committedEvents: 0 }]);
 	});
 });
 
-describe("a fork", () => {
+describe("a branch", () => {
 	const earlier: readonly RecordedCommand[] = [{ atUs: 300_000, line: "pause b", origin: "user" }];
 	const fork: Partial<RunTask> = {
 		commands: earlier,
@@ -139,7 +139,7 @@ describe("a fork", () => {
 		recording: { kind: "from-fork", path: "memory", parent: 0, name: "mine" },
 	};
 
-	test("repeats the past without a pace, then goes its own way from its instant on", async () => {
+	test("replays its parent unpaced, then diverges at the branch point", async () => {
 		const { outcome, driving } = await drive({ task: { ...fork, speed: 1 } });
 		expect(outcome.digest).toBe(plainDigest([...earlier, { atUs: 1_200_000, line: "resume b", origin: "user" }]));
 		expect(outcome.wallMs).toBeGreaterThan(990);
@@ -147,7 +147,7 @@ describe("a fork", () => {
 		expect(driving.of("wishesTaken")[0]?.commands).toEqual([{ atUs: 1_200_000, line: "resume b", origin: "user" }]);
 	});
 
-	test("records from its instant on, with the commands that came before", async () => {
+	test("records from the branch point, including earlier commands", async () => {
 		const before = new Kernel({ plan: drivenPlan, seed: 1, executor: new InlineExecutor(drivenRegistry), commands: earlier });
 		before.advance({ untilUs: 1_000_000 });
 		const { driving } = await drive({ task: fork });
@@ -159,7 +159,7 @@ describe("a fork", () => {
 		expect(driving.recorder?.commands.map(({ line }) => line)).toEqual(["pause b", "resume b"]);
 	});
 
-	test("whose past is not what was recorded is refused", async () => {
+	test("is rejected if its replay differs from the recording", async () => {
 		const expected = { block: 0, digest: new Uint8Array(32) };
 		await expect(drive({ task: { ...fork, fork: { atUs: 1_900_000, expected } } })).rejects.toThrow(/cannot be continued/);
 	});

@@ -1,7 +1,6 @@
 /**
- * A run's way into its file: from its first event on, from its fork on, or not at all. Sees that the file
- * is never far behind the run, and equal to it when it stands still. Runs on the cluster thread; the
- * writing is the recorder's.
+ * Connects a run to its recorder: from the first event, from the branch point, or not at all. Keeps the file close behind the run,
+ * and level with it while paused. Runs on the cluster thread; the recorder does the writing.
  */
 import type { Kernel } from "../../core/kernel.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -10,7 +9,7 @@ import type { RecordingEnd, RecordingTarget, SessionRecorder } from "../session-
 import type { FromCluster, RunTask } from "./cluster-protocol.ts";
 import { ReplaySink } from "./replay-sink.ts";
 
-/** The open block is given to the file at least this often. */
+/** Longest interval between flushes of the open block. */
 const flushEveryMs = 500;
 
 export interface RunRecordingDependencies {
@@ -21,39 +20,39 @@ export interface RunRecordingDependencies {
 
 export class RunRecording {
 	readonly #dependencies: RunRecordingDependencies;
-	readonly #forkSink: ReplaySink | null;
-	/** Of a run whose file begins with its fork, those before it. */
+	readonly #replaySink: ReplaySink | null;
+	/** Commands before the branch point, buffered until the recorder opens. */
 	readonly #earlyCommands: RecordedCommand[] = [];
 	#recorder: SessionRecorder | null = null;
 	#flushedMs = 0;
 	#flushedEvents = 0;
-	/** Who waits until the file has so many events. */
-	#waiting: { readonly id: number; readonly events: number }[] = [];
+	/** Flush requests, each waiting for `events` to be committed. */
+	#flushRequests: { readonly id: number; readonly events: number }[] = [];
 
-	/** Opens the file of a run that is recorded from its first event on. @throws why it cannot be made */
+	/** Opens the file if the run is recorded from its first event. @throws if the file cannot be opened */
 	constructor(dependencies: RunRecordingDependencies) {
 		const { recording, fork } = dependencies.task;
 		this.#dependencies = dependencies;
-		this.#forkSink = fork === null ? null : new ReplaySink(fork);
-		if (recording?.kind === "at-once") this.#record(recording.target);
+		this.#replaySink = fork === null ? null : new ReplaySink(fork);
+		if (recording?.kind === "at-once") this.#openRecorder(recording.target);
 	}
 
-	/** Before the first event. */
+	/** Call before the first event. */
 	attach({ log }: Kernel): void {
-		if (this.#forkSink !== null) log.addSink(this.#forkSink);
+		if (this.#replaySink !== null) log.addSink(this.#replaySink);
 		if (this.#recorder !== null) log.addSink(this.#recorder);
 	}
 
-	/** The past has been repeated: from here on it is a run of its own. @throws QuorateError `verify-differs` when it is another past */
+	/** Starts recording the branch after the replay. @throws QuorateError `verify-differs` if the replay differs from the recording */
 	takeFork(kernel: Kernel, atUs: number): void {
-		this.#forkSink?.check();
+		this.#replaySink?.check();
 		const { recording } = this.#dependencies.task;
 		if (recording?.kind !== "from-fork") return;
 		const { path, parent, name } = recording;
-		const recorder = this.#record({ kind: "fork", path, branch: { parent, forkIndex: kernel.log.eventCount, forkUs: atUs, name } });
+		const recorder = this.#openRecorder({ kind: "fork", path, branch: { parent, forkIndex: kernel.log.eventCount, forkUs: atUs, name } });
 		for (const command of this.#earlyCommands) recorder.onCommand(command);
 		this.#earlyCommands.length = 0;
-		this.#forkSink?.open(recorder);
+		this.#replaySink?.open(recorder);
 	}
 
 	onCommand(command: RecordedCommand): void {
@@ -61,19 +60,19 @@ export class RunRecording {
 		else if (this.#dependencies.task.recording !== null) this.#earlyCommands.push(command);
 	}
 
-	/** A remark of a person; durable without delay. */
+	/** Records a note change and commits immediately. */
 	onNote(note: NoteChange): void {
 		this.#recorder?.onNote(note);
 		this.#recorder?.commit();
 	}
 
-	/** @throws QuorateError: it has the name it had */
+	/** @throws QuorateError if the rename fails; the old name then remains */
 	moveTo(path: string): void {
 		if (this.#recorder === null) throw new QuorateError("usage", "this run is not recorded");
 		this.#recorder.moveTo(path);
 	}
 
-	/** Why nothing is recorded any more, or null. */
+	/** The error that stopped the recording, or null. */
 	get failure(): QuorateError | null {
 		return this.#recorder?.failure ?? null;
 	}
@@ -82,28 +81,27 @@ export class RunRecording {
 		return this.#recorder?.committedEvents ?? 0;
 	}
 
-	/** It has yet to take in what was given to it. */
+	/** Whether some logged events are not committed yet. */
 	isBehind({ log }: Kernel): boolean {
 		return this.#recorder !== null && this.committedEvents < log.eventCount;
 	}
 
-	/** Somebody waits for what is on its way into it. */
 	get isWaitedFor(): boolean {
-		return this.#waiting.length > 0;
+		return this.#flushRequests.length > 0;
 	}
 
-	/** Tells when the file has everything that has happened by now. */
+	/** Posts `inFile` once all events so far are committed. */
 	tellWhenIn(id: number, kernel: Kernel, nowMs: number): void {
-		this.#waiting.push({ id, events: kernel.log.eventCount });
+		this.#flushRequests.push({ id, events: kernel.log.eventCount });
 		this.serve(kernel, nowMs);
 	}
 
-	/** Tells those whose events are in the file, and gives it what the others wait for: however many ask, one commit after another. */
+	/** Acknowledges satisfied flush requests and flushes for the rest, with at most one commit in progress. */
 	serve(kernel: Kernel, nowMs: number): void {
 		const { committedEvents } = this;
-		const isIn = ({ events }: { readonly events: number }): boolean => this.#recorder === null || events <= committedEvents;
-		for (const { id } of this.#waiting.filter(isIn)) this.#dependencies.post({ kind: "inFile", id, committedEvents });
-		this.#waiting = this.#waiting.filter((wait) => !isIn(wait));
+		const isCommitted = ({ events }: { readonly events: number }): boolean => this.#recorder === null || events <= committedEvents;
+		for (const { id } of this.#flushRequests.filter(isCommitted)) this.#dependencies.post({ kind: "inFile", id, committedEvents });
+		this.#flushRequests = this.#flushRequests.filter((request) => !isCommitted(request));
 		if (this.isWaitedFor && committedEvents >= this.#flushedEvents) this.flush(kernel, nowMs);
 	}
 
@@ -111,7 +109,7 @@ export class RunRecording {
 		if (nowMs - this.#flushedMs >= flushEveryMs) this.flush(kernel, nowMs);
 	}
 
-	/** Gives it what there is, to be made durable. */
+	/** Passes the open block to the recorder and requests a commit. */
 	flush({ log }: Kernel, nowMs: number): void {
 		if (this.#recorder === null) return;
 		this.#flushedMs = nowMs;
@@ -121,12 +119,12 @@ export class RunRecording {
 		this.#recorder.commit();
 	}
 
-	/** @param end left out for runs that failed */
+	/** @param end omitted for a failed run */
 	close(end?: RecordingEnd): void {
 		this.#recorder?.close(end);
 	}
 
-	#record(target: RecordingTarget): SessionRecorder {
+	#openRecorder(target: RecordingTarget): SessionRecorder {
 		const recorder = this.#dependencies.openRecorder(target);
 		this.#recorder = recorder;
 		this.#dependencies.post({ kind: "recording", path: recorder.path, branch: recorder.branch });

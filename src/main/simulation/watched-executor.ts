@@ -1,6 +1,6 @@
 /**
- * The inline executor, telling a progress board which handler it is in, so that the main thread can
- * stop this one when a handler never returns. Runs on the cluster thread; changes no result.
+ * Wraps the inline executor to publish the running handler, so that the main thread can terminate this thread if a handler hangs.
+ * Runs on the cluster thread and does not affect results.
  */
 import type { BootInput, Delivery, Executor, NodeControl, NodeInspection, WindowResult } from "../../core/executor.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
@@ -12,12 +12,12 @@ import type { HandlerProgress } from "./handler-progress.ts";
 export class WatchedExecutor implements Executor {
 	readonly name = "inline";
 	readonly #inner: InlineExecutor;
-	readonly #board: HandlerProgress;
+	readonly #progress: HandlerProgress;
 	#incarnations = new Int32Array(0);
 
-	constructor(registry: ServiceRegistry, board: HandlerProgress) {
-		this.#board = board;
-		this.#inner = new InlineExecutor(registry, (node, step, atUs) => board.enter(node, this.#incarnations[node] as number, step, atUs));
+	constructor(registry: ServiceRegistry, progress: HandlerProgress) {
+		this.#progress = progress;
+		this.#inner = new InlineExecutor(registry, (node, step, atUs) => progress.enter(node, this.#incarnations[node] as number, step, atUs));
 	}
 
 	open(plan: Plan, seed: number): void {
@@ -44,7 +44,7 @@ export class WatchedExecutor implements Executor {
 
 	runWindow(nodes: readonly number[], endUs: number, handlersMax: number): void {
 		this.#inner.runWindow(nodes, endUs, handlersMax);
-		this.#board.leave();
+		this.#progress.leave();
 	}
 
 	records(node: number): RecordBuffer {
