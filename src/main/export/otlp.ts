@@ -121,8 +121,8 @@ class OtlpWriter {
 	*end(): Generator<string> {
 		for (const node of [...new Set([...this.#open.values()].map((span) => span.node))])
 			yield* this.#abortSpans(node, this.#lastUs, "not finished at the end of the run");
-		for (const endMessage of this.#messages.left)
-			yield* this.#add(endMessage.from, this.#messageSpan(endMessage, 0, { endUs: this.#lastUs, status: { code: codes.unset }, fate: "underWay" }));
+		for (const message of this.#messages.left)
+			yield* this.#add(message.from, this.#messageSpan(message, 0, { endUs: this.#lastUs, status: { code: codes.unset }, fate: "underWay" }));
 		for (const [node, { spans }] of this.#batches) if (spans.length > 0) yield this.#serialiseBatch(node, spans);
 	}
 
@@ -175,8 +175,8 @@ class OtlpWriter {
 
 	#trackRequest(event: IndexedEvent): void {
 		if (event.fields.expects !== "reply") return;
-		const endMessage = { from: event.node, sequence: Number(event.fields.sequence), copy: 0 };
-		this.#requests.set(`${endMessage.from}:${endMessage.sequence}`, this.#idsOf(event, 0));
+		const message = { from: event.node, sequence: Number(event.fields.sequence), copy: 0 };
+		this.#requests.set(`${message.from}:${message.sequence}`, this.#idsOf(event, 0));
 		if (this.#requests.size <= requestsMax) return;
 		for (const oldest of this.#requests.keys()) {
 			this.#requests.delete(oldest);
@@ -195,21 +195,21 @@ class OtlpWriter {
 		return { traceId: traceId(traceNode, Number(fields.traceSequence)), ...own, ...parent };
 	}
 
-	#endMessage({ message: endMessage, copy }: MessageEnd, end: IndexedEvent): readonly string[] {
+	#endMessage({ message, copy }: MessageEnd, end: IndexedEvent): readonly string[] {
 		const isLost = end.kind === "messageDropped";
 		const status = isLost ? { code: codes.error, message: `lost: ${String(end.fields.reason)}` } : { code: codes.ok };
-		return this.#add(endMessage.from, this.#messageSpan(endMessage, copy, { endUs: end.atUs, status, fate: isLost ? "lost" : "delivered" }));
+		return this.#add(message.from, this.#messageSpan(message, copy, { endUs: end.atUs, status, fate: isLost ? "lost" : "delivered" }));
 	}
 
-	#messageSpan(endMessage: SentMessage, copy: number, end: { readonly endUs: number; readonly status: Json; readonly fate: string }): Json {
-		const { from, to, sequence, sentUs, sent } = endMessage;
+	#messageSpan(message: SentMessage, copy: number, end: { readonly endUs: number; readonly status: Json; readonly fate: string }): Json {
+		const { from, to, sequence, sentUs, sent } = message;
 		const inReplyTo = Number(sent.fields.inReplyTo);
 		const request = inReplyTo === 0 ? undefined : this.#requests.get(`${to}:${inReplyTo}`);
 		if (request !== undefined) this.#requests.delete(`${to}:${inReplyTo}`);
 		const { traceId: requestTrace, spanId: requestSpan } = request ?? {};
 		return {
 			...this.#idsOf(sent, copy),
-			name: `message ${this.#names.field("name", endMessage.name) ?? ""}`,
+			name: `message ${this.#names.field("name", message.name) ?? ""}`,
 			kind: kinds.producer,
 			startTimeUnixNano: nanos(sentUs),
 			endTimeUnixNano: nanos(Math.max(sentUs, end.endUs)),
@@ -231,18 +231,18 @@ class OtlpWriter {
 	#add(node: number, span: Json): readonly string[] {
 		const text = JSON.stringify(span);
 		const full: string[] = [];
-		let serialiseBatch = this.#batches.get(node);
-		if (serialiseBatch === undefined || serialiseBatch.letters + text.length > batchCharsMax) {
-			if (serialiseBatch !== undefined && serialiseBatch.spans.length > 0) full.push(this.#serialiseBatch(node, serialiseBatch.spans));
-			serialiseBatch = { spans: [], letters: 0 };
-			this.#batches.set(node, serialiseBatch);
+		let batch = this.#batches.get(node);
+		if (batch === undefined || batch.letters + text.length > batchCharsMax) {
+			if (batch !== undefined && batch.spans.length > 0) full.push(this.#serialiseBatch(node, batch.spans));
+			batch = { spans: [], letters: 0 };
+			this.#batches.set(node, batch);
 		}
-		serialiseBatch.spans.push(text);
-		serialiseBatch.letters += text.length;
-		if (serialiseBatch.spans.length < batchSpans) return full;
+		batch.spans.push(text);
+		batch.letters += text.length;
+		if (batch.spans.length < batchSpans) return full;
 		// Reset instead of deleted, to keep the node order of the final flush.
 		this.#batches.set(node, { spans: [], letters: 0 });
-		return [...full, this.#serialiseBatch(node, serialiseBatch.spans)];
+		return [...full, this.#serialiseBatch(node, batch.spans)];
 	}
 
 	#serialiseBatch(node: number, spans: readonly string[]): string {
@@ -277,18 +277,18 @@ const lineEnd = "]}\n";
 export function* otlpText(source: ExportSource, filter: ExportFilter): Generator<string> {
 	const writer = new OtlpWriter(source, metadataOf(source, filter, "otlp"));
 	let lineBytes = 0;
-	const withSeparator = (serialiseBatch: string): string => {
-		const bytes = Buffer.byteLength(serialiseBatch) + 1;
+	const withSeparator = (batch: string): string => {
+		const bytes = Buffer.byteLength(batch) + 1;
 		const isFirst = lineBytes === 0;
 		const isFull = !isFirst && lineBytes + bytes + lineStart.length + lineEnd.length > lineBytesMax;
 		lineBytes = isFull ? bytes : lineBytes + bytes;
-		return `${isFirst ? "" : isFull ? lineEnd + lineStart : ","}${serialiseBatch}`;
+		return `${isFirst ? "" : isFull ? lineEnd + lineStart : ","}${batch}`;
 	};
 	yield lineStart;
 	for (const event of wantedEvents(source, filter)) {
 		if (event === null) yield "";
 		else yield* writer.take(event).map(withSeparator);
 	}
-	for (const serialiseBatch of writer.end()) yield withSeparator(serialiseBatch);
+	for (const batch of writer.end()) yield withSeparator(batch);
 	yield lineEnd;
 }

@@ -40,8 +40,8 @@ function record(path: string, story: readonly string[]): number {
 
 const range = { fromUs: 0, toUs: 2_000_000 };
 const page = { fromIndex: 0, toIndex: null, fromUs: null, toUs: null, kinds: null, nodes: null, text: null, limit: 10, backwards: false };
-const noProgress = (): never => expect.unreachable("what is read at once is not told of");
-const noYield = (): Promise<void> => Promise.reject(new Error("one slice has no rest"));
+const noProgress = (): never => expect.unreachable("unexpected progress report");
+const noYield = (): Promise<void> => Promise.reject(new Error("unexpected yield"));
 const unslicedHooks: Pace = { tell: noProgress, rest: noYield };
 
 /** Queries a reader that reads the whole log in one slice. */
@@ -106,7 +106,7 @@ describe.each(queries)("%s", (query) => {
 		const reader = new LogReader({ registry, sliceEvents: 500 });
 		const read = vi.spyOn(Session.prototype, "events");
 		let yields = 0;
-		const rest = (): Promise<void> => (++yields < 2 ? Promise.resolve() : Promise.reject(new QuorateError("cancelled", "it was called off")));
+		const rest = (): Promise<void> => (++yields < 2 ? Promise.resolve() : Promise.reject(new QuorateError("cancelled", "Cancelled")));
 		await expect(reader.answer(query, paramsOf(query), { tell: () => {}, rest })).rejects.toMatchObject({ code: "cancelled" });
 		// One read per slice, or per block when scanning backwards, plus the lookup of the first or last event.
 		expect(read.mock.calls.length).toBeLessThanOrEqual(5);
@@ -151,7 +151,7 @@ describe("log comparison", () => {
 	});
 
 	test("stops when cancelled", async () => {
-		const rest = (): Promise<void> => Promise.reject(new QuorateError("cancelled", "it was called off"));
+		const rest = (): Promise<void> => Promise.reject(new QuorateError("cancelled", "Cancelled"));
 		const blocks = vi.spyOn(Session.prototype, "blocks");
 		await expect(
 			new LogReader({ registry, sliceEvents: 256 }).answer("log.compare", { place, other: place }, { tell: noProgress, rest }),

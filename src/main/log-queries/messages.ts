@@ -159,7 +159,7 @@ export function flightsAt(log: OpenLog, tracker: MessageTracker, nextIndex: numb
 	const flights: Flight[] = [];
 	for (const [key, arrow] of tracker.open) {
 		if (flights.length >= limit) break;
-		const onEnded = ends.get(key);
+		const end = ends.get(key);
 		flights.push({
 			from: arrow.from,
 			to: arrow.to,
@@ -170,8 +170,8 @@ export function flightsAt(log: OpenLog, tracker: MessageTracker, nextIndex: numb
 			link: -1,
 			backward: false,
 			enteredUs: arrow.sentUs,
-			arrivesUs: onEnded?.endUs ?? -1,
-			fate: onEnded === undefined ? "unknown" : onEnded.fate === "lost" ? "lost" : "delivered",
+			arrivesUs: end?.endUs ?? -1,
+			fate: end === undefined ? "unknown" : end.fate === "lost" ? "lost" : "delivered",
 			lostUs: null,
 		});
 	}

@@ -16,11 +16,11 @@ import type { RunTask } from "../simulation/cluster-protocol.ts";
 import type { KeptLab, ReadOwnLab } from "./labs.ts";
 
 export type LogCall = Exclude<CallName & `log.${string}`, "log.compare">;
-/** The contract's log calls, with the run id replaced by a log location. */
+/** The contract's log calls, with the run id replaced by `place`, the location of its log. */
 type LogQueries = {
 	readonly [Call in LogCall]: {
-		readonly asked: { readonly place: LogLocation; readonly request: Omit<CallRequest<Call>, "run"> };
-		readonly answer: CallReply<Call>;
+		readonly params: { readonly place: LogLocation; readonly request: Omit<CallRequest<Call>, "run"> };
+		readonly result: CallReply<Call>;
 	};
 };
 
@@ -47,61 +47,64 @@ export interface CompiledRequest {
 }
 
 interface OtherQueries {
-	readonly labs: { readonly asked: null; readonly answer: CallReply<"labs.list"> };
-	readonly lab: { readonly asked: { readonly lab: string; readonly kept?: KeptLab | undefined }; readonly answer: CallReply<"labs.describe"> };
-	readonly ownLab: { readonly asked: { readonly path: string; readonly fileName: string }; readonly answer: ReadOwnLab };
-	readonly lessons: { readonly asked: CallRequest<"lessons.list">; readonly answer: CallReply<"lessons.list"> };
-	readonly lesson: { readonly asked: CallRequest<"lessons.read">; readonly answer: CallReply<"lessons.read"> };
-	readonly lessonExport: { readonly asked: CallRequest<"lessons.export">; readonly answer: { readonly bytes: Uint8Array } };
-	readonly compile: { readonly asked: LabOptions; readonly answer: CompiledRequest };
-	readonly setup: { readonly asked: { readonly plan: Plan; readonly labText: string }; readonly answer: CallReply<"runs.setup"> };
-	readonly "log.compare": { readonly asked: { readonly place: LogLocation; readonly other: LogLocation }; readonly answer: CallReply<"log.compare"> };
-	readonly open: { readonly asked: { readonly place: LogLocation }; readonly answer: OpenedBranch };
+	readonly labs: { readonly params: null; readonly result: CallReply<"labs.list"> };
+	readonly lab: { readonly params: { readonly lab: string; readonly kept?: KeptLab | undefined }; readonly result: CallReply<"labs.describe"> };
+	readonly ownLab: { readonly params: { readonly path: string; readonly fileName: string }; readonly result: ReadOwnLab };
+	readonly lessons: { readonly params: CallRequest<"lessons.list">; readonly result: CallReply<"lessons.list"> };
+	readonly lesson: { readonly params: CallRequest<"lessons.read">; readonly result: CallReply<"lessons.read"> };
+	readonly lessonExport: { readonly params: CallRequest<"lessons.export">; readonly result: { readonly bytes: Uint8Array } };
+	readonly compile: { readonly params: LabOptions; readonly result: CompiledRequest };
+	readonly setup: { readonly params: { readonly plan: Plan; readonly labText: string }; readonly result: CallReply<"runs.setup"> };
+	readonly "log.compare": { readonly params: { readonly place: LogLocation; readonly other: LogLocation }; readonly result: CallReply<"log.compare"> };
+	readonly open: { readonly params: { readonly place: LogLocation }; readonly result: OpenedBranch };
 	/** Summary of a file for the session library. */
-	readonly summary: { readonly asked: { readonly path: string }; readonly answer: Pick<CallReply<"sessions.list">["sessions"][number], "content" | "problem"> };
-	readonly describe: { readonly asked: { readonly path: string }; readonly answer: Omit<CallReply<"sessions.describe">, "session"> };
-	readonly notes: { readonly asked: { readonly path: string }; readonly answer: CallReply<"notes.list"> };
+	readonly summary: {
+		readonly params: { readonly path: string };
+		readonly result: Pick<CallReply<"sessions.list">["sessions"][number], "content" | "problem">;
+	};
+	readonly describe: { readonly params: { readonly path: string }; readonly result: Omit<CallReply<"sessions.describe">, "session"> };
+	readonly notes: { readonly params: { readonly path: string }; readonly result: CallReply<"notes.list"> };
 	readonly addNote: {
-		readonly asked: {
+		readonly params: {
 			readonly path: string;
 			readonly note: { readonly branch: number; readonly eventIndex: number; readonly wallMs: number; readonly text: string };
 		};
-		readonly answer: CallReply<"notes.add">;
+		readonly result: CallReply<"notes.add">;
 	};
-	readonly changeNote: { readonly asked: { readonly path: string; readonly note: NoteChange }; readonly answer: null };
-	readonly prepareFork: { readonly asked: { readonly wishes: BranchOptions }; readonly answer: RunTask };
-	readonly prepareRerun: { readonly asked: { readonly path: string; readonly branch: number }; readonly answer: Rerun };
+	readonly changeNote: { readonly params: { readonly path: string; readonly note: NoteChange }; readonly result: null };
+	readonly prepareFork: { readonly params: { readonly wishes: BranchOptions }; readonly result: RunTask };
+	readonly prepareRerun: { readonly params: { readonly path: string; readonly branch: number }; readonly result: Rerun };
 	/** Builds the task that resumes an interrupted recording. */
 	readonly prepareContinue: {
-		readonly asked: { readonly path: string; readonly branch: number; readonly executor: ExecutorWishes; readonly speed: RunTask["speed"] };
-		readonly answer: RunTask;
+		readonly params: { readonly path: string; readonly branch: number; readonly executor: ExecutorWishes; readonly speed: RunTask["speed"] };
+		readonly result: RunTask;
 	};
 	/** Closes the file, so that it can be moved. */
-	readonly forget: { readonly asked: { readonly path: string }; readonly answer: null };
+	readonly forget: { readonly params: { readonly path: string }; readonly result: null };
 	/** Merges the journal files left by a killed process into the session file. */
-	readonly settle: { readonly asked: { readonly path: string }; readonly answer: null };
+	readonly settle: { readonly params: { readonly path: string }; readonly result: null };
 	/** Copies a session to a single file, even while it is being read. */
-	readonly copy: { readonly asked: { readonly path: string; readonly target: string }; readonly answer: null };
+	readonly copy: { readonly params: { readonly path: string; readonly target: string }; readonly result: null };
 	/** Lists the graded questions of lessons. */
-	readonly questions: { readonly asked: { readonly lessons: readonly AssignedLesson[] }; readonly answer: readonly LessonQuestions[] };
+	readonly questions: { readonly params: { readonly lessons: readonly AssignedLesson[] }; readonly result: readonly LessonQuestions[] };
 	/** Extracts one run of a session into its own file. */
-	readonly takeRun: { readonly asked: { readonly path: string; readonly run: number; readonly target: string }; readonly answer: null };
+	readonly takeRun: { readonly params: { readonly path: string; readonly run: number; readonly target: string }; readonly result: null };
 	/** Runs the full integrity check on a file. */
-	readonly check: { readonly asked: { readonly path: string }; readonly answer: null };
-	readonly verify: { readonly asked: { readonly path: string; readonly branch: number | null }; readonly answer: VerifyFindings };
+	readonly check: { readonly params: { readonly path: string }; readonly result: null };
+	readonly verify: { readonly params: { readonly path: string; readonly branch: number | null }; readonly result: VerifyFindings };
 	/** Runs the coupling benchmark on this computer, on its own threads. */
-	readonly coupling: { readonly asked: null; readonly answer: CouplingReport };
+	readonly coupling: { readonly params: null; readonly result: CouplingReport };
 	readonly export: {
-		readonly asked: { readonly place: LogLocation; readonly request: Omit<CallRequest<"jobs.export">, "run">; readonly target: string };
-		readonly answer: { readonly bytes: number };
+		readonly params: { readonly place: LogLocation; readonly request: Omit<CallRequest<"jobs.export">, "run">; readonly target: string };
+		readonly result: { readonly bytes: number };
 	};
 }
 
 export type VerifyFindings = NonNullable<CallReply<"jobs.verify">["job"]["verdict"]>;
 export type Questions = LogQueries & OtherQueries;
 export type QuestionName = keyof Questions;
-export type Asked<Name extends QuestionName> = Questions[Name]["asked"];
-export type Answer<Name extends QuestionName> = Questions[Name]["answer"];
+export type Asked<Name extends QuestionName> = Questions[Name]["params"];
+export type Answer<Name extends QuestionName> = Questions[Name]["result"];
 
 export interface AskedReader {
 	readonly id: number;

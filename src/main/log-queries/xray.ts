@@ -73,8 +73,8 @@ class XrayScan {
 
 	result(truncated: boolean): Xray {
 		for (const [node, step] of this.#steps) this.#endStep(node, step);
-		const workByNode = [...this.#workByNode].map(([node, counts]) => ({ node, ...counts })).sort((a, b) => a.firstUs - b.firstUs || a.node - b.node);
-		return { machines: workByNode, hops: [...this.#hops.values()].slice(0, 2_000), truncated };
+		const machines = [...this.#workByNode].map(([node, counts]) => ({ node, ...counts })).sort((a, b) => a.firstUs - b.firstUs || a.node - b.node);
+		return { machines, hops: [...this.#hops.values()].slice(0, 2_000), truncated };
 	}
 
 	#count(event: StoredEvent, kind: number, node: number, step: Step): void {
@@ -125,9 +125,9 @@ class XrayScan {
 
 	#addHop(from: number, to: number): void {
 		const key = `${from} ${to}`;
-		const addHop = this.#hops.get(key);
-		if (addHop === undefined) this.#hops.set(key, { from, to, messages: 1 });
-		else addHop.messages++;
+		const hop = this.#hops.get(key);
+		if (hop === undefined) this.#hops.set(key, { from, to, messages: 1 });
+		else hop.messages++;
 	}
 
 	#endStep(node: number, { isOurs: belongsToTrace, counts, atUs }: Step): void {

@@ -58,7 +58,7 @@ it("a refreshed session equals a newly opened one", () => {
 		if (step === 11) job.writer.createBranch({ parent: 0, forkIndex: 1_024, forkUs: 60_000, name: "other" });
 		advanceTo(step * 61_000);
 		const grown = session.grown();
-		if (grown === null) throw new Error("it was sound and has only grown");
+		if (grown === null) throw new Error("refresh failed on an intact session");
 		session = grown;
 		const fresh = openSession(path, { depth: "structure" });
 		expect(contentOf(session)).toEqual(contentOf(fresh));
@@ -103,7 +103,7 @@ it.each([
 	["whose new block was altered", "UPDATE blocks SET until_us = until_us + 1 WHERE block = (SELECT max(block) FROM blocks)"],
 	["whose head was altered", "UPDATE branches SET event_count = event_count - 1"],
 	["whose seal was altered", "UPDATE seal SET value = zeroblob(32)"],
-	["that has a command nobody gave", "INSERT INTO commands VALUES (0, 99, 5, 'user', 'crash web-1', zeroblob(32))"],
+	["with a forged command", "INSERT INTO commands VALUES (0, 99, 5, 'user', 'crash web-1', zeroblob(32))"],
 ])("a session %s cannot be refreshed, and reopening it reports the damage", (_, sql) => {
 	advanceTo(200_000);
 	const session = openSession(path, { depth: "structure" });

@@ -61,7 +61,7 @@ it("forged records are either read or rejected as damaged", async () => {
 		fc.asyncProperty(plausibleWords, fc.integer({ min: 1, max: 8 }), fc.constantFrom(...sessionDetails), async (words, storedCount, detail) => {
 			const path = join(folder, `${files++}.quorate`);
 			const [part] = packRun({ words, wordCount: words.length, storedCount: 1, prefixed: true });
-			if (part === undefined) throw new Error("one part");
+			if (part === undefined) throw new Error("expected one part");
 			forge(path, detail, { eventCount: 8, storedCount, parts: [{ ...part, firstOffset: 0, storedCount }] });
 			try {
 				await readEverything(path);

@@ -370,7 +370,7 @@ function prefixView(checked: CheckedBranch, readable: number): BranchView {
  * @throws QuorateError `session-not-found`, `session-unsupported` (not a session, or a later format) or `session-damaged` (with the
  * reason and the number of intact events)
  */
-export function openSession(givenPath: string, { damaged: damagedError = "refuse", depth = "full", run = 0 }: OpenOptions = {}): Session {
+export function openSession(givenPath: string, { damaged = "refuse", depth = "full", run = 0 }: OpenOptions = {}): Session {
 	const path = checkedPath(givenPath);
 	if (!statSync(path, { throwIfNoEntry: false })?.isFile()) throw new QuorateError("session-not-found", `File not found: ${path}`);
 	let file: ReadableFile | undefined;
@@ -379,7 +379,7 @@ export function openSession(givenPath: string, { damaged: damagedError = "refuse
 		file = opened;
 		const checked = opened.database.reading(() => checkSession(opened.database, path, { depth, run }));
 		const session = new Session(path, checked, opened);
-		if (session.problem !== null && damagedError === "refuse") throw withSalvageAdvice(session.problem, session.head().eventCount);
+		if (session.problem !== null && damaged === "refuse") throw withSalvageAdvice(session.problem, session.head().eventCount);
 		return session;
 	} catch (error) {
 		file?.close();

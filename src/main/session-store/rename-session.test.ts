@@ -21,8 +21,8 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const recorders = [
-	["on this thread", DirectRecorder],
-	["on a thread of its own", RecorderClient],
+	["direct", DirectRecorder],
+	["recorder thread", RecorderClient],
 ] as const;
 
 /** Records a run and calls `midRun` partway through. @returns the event count */

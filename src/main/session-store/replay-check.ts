@@ -30,7 +30,7 @@ export interface GoingOn {
 
 /** @throws QuorateError `verify-differs` */
 export function checkGoesOn({ path, database, branch, stored, block }: GoingOn): void {
-	assert(stored !== undefined, "an open block is stored");
+	assert(stored !== undefined, "the partial block is missing");
 	if (stored.eventCount === block.eventCount) {
 		checkRepeats(path, stored, block);
 		return;
@@ -50,6 +50,6 @@ function mismatchError(path: string, block: number, eventCount: number): Quorate
 
 function rawOf(records: Uint8Array | undefined, rawBytes: number): Uint8Array {
 	const words = records === undefined ? undefined : unpack(records, rawBytes);
-	assert(words !== undefined, "a session that was checked unpacks");
+	assert(words !== undefined, "a block of a checked session cannot be decompressed");
 	return new Uint8Array(words.buffer, words.byteOffset, words.byteLength);
 }

@@ -27,14 +27,14 @@ describe("session JSON", () => {
 	const link = syntheticPlan().links[0] as Plan["links"][number];
 	const node = syntheticPlan().nodes[0] as Plan["nodes"][number];
 	it.each<[string, object]>([
-		["a link that ends nowhere", { links: [{ ...link, b: 99 }] }],
-		["a link without delay", { links: [{ ...link, forward: { ...link.forward, floorUs: 0 } }] }],
-		["a loss of more than all", { links: [{ ...link, backward: { ...link.backward, lossRatio: 1.5 } }] }],
-		["a jitter of no kind", { links: [{ ...link, forward: { ...link.forward, jitter: { kind: "weather" } } }] }],
-		["half a microsecond", { untilUs: 0.5 }],
+		["a link to an unknown vertex", { links: [{ ...link, b: 99 }] }],
+		["a link with zero latency", { links: [{ ...link, forward: { ...link.forward, floorUs: 0 } }] }],
+		["a loss ratio above 1", { links: [{ ...link, backward: { ...link.backward, lossRatio: 1.5 } }] }],
+		["an unknown jitter kind", { links: [{ ...link, forward: { ...link.forward, jitter: { kind: "weather" } } }] }],
+		["a fractional time", { untilUs: 0.5 }],
 		["no nodes", { nodes: [] }],
 		["too many nodes", { nodes: Array.from({ length: 1_025 }, () => node) }],
-		["a node in no region", { nodes: [{ ...node, region: 4 }] }],
+		["a node in an unknown region", { nodes: [{ ...node, region: 4 }] }],
 		["a clock that runs backwards", { nodes: [{ ...node, clock: { kind: "linear", offsetUs: 0, driftPpm: -2_000_000 } }] }],
 	])("rejects a plan with %s", (_, change) => {
 		expect(errorMessageOf(readPlan(canonicalJson({ ...syntheticPlan(), ...change }), currentFormat))).toContain("plan");

@@ -115,8 +115,8 @@ describe("writing to a session", () => {
 	});
 
 	it.each([
-		["in a whole block", 2_500],
-		["in the last block, which was not full", 900],
+		["in a full block", 2_500],
+		["in the partial last block", 900],
 	])("rejects a replay that differs %s, and keeps the stored run", (_, eventCount) => {
 		const { events } = record(path, "full", eventCount);
 		const recorder = new DirectRecorder({ kind: "continue", path, branch: 0 });

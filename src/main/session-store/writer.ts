@@ -248,7 +248,7 @@ export class SessionWriter {
 		assert(this.#branches.length < sessionLimits.branches, "The session has too many branches");
 		const firstBlock = Math.floor(branch.forkIndex / blockEvents);
 		const seal = firstBlock === 0 ? this.#root : this.#storedBlock(branch.parent, firstBlock - 1)?.seal;
-		assert(seal !== undefined, "the block before the fork is stored");
+		assert(seal !== undefined, "the block before the branch point is missing");
 		return this.#transact(() => this.#addBranch(branch, seal));
 	}
 
@@ -301,7 +301,10 @@ export class SessionWriter {
 	writeCommand(branch: number, command: RecordedCommand): void {
 		const open = this.#branch(branch);
 		if (command.sequence <= open.lastSequence) return;
-		assert(open.row.commandCount < sessionLimits.commands && command.line.length * 3 <= sessionLimits.lineBytes, "a session's commands are bounded");
+		assert(
+			open.row.commandCount < sessionLimits.commands && command.line.length * 3 <= sessionLimits.lineBytes,
+			"too many commands, or the command is too long",
+		);
 		this.#transact(() => {
 			const seal = sealOfCommand(open.row.commandSeal, branch, command);
 			insertCommand(this.#database, storedBranch(this.#run, branch), command, seal);
@@ -410,11 +413,11 @@ export class SessionWriter {
 		const completeBlocks = row.blockCount - (last !== undefined && last.eventCount < blockEvents ? 1 : 0);
 		const lastComplete = completeBlocks === row.blockCount ? last : this.#ownBlock(row.branch, firstBlock + completeBlocks - 1);
 		const forkSeal = firstBlock === 0 ? this.#root : this.#storedBlock(row.parent, firstBlock - 1)?.seal;
-		assert(forkSeal !== undefined, "the block before the fork is stored");
+		assert(forkSeal !== undefined, "the block before the branch point is missing");
 		const sequence = this.#database.prepare("SELECT max(sequence) AS last FROM commands WHERE branch = ?").get(storedBranch(this.#run, row.branch))?.last;
 		const lastSequence = typeof sequence === "number" ? sequence : -1;
 		const sealBefore = completeBlocks === 0 ? forkSeal : lastComplete?.seal;
-		assert(sealBefore !== undefined, "the last complete block is stored");
+		assert(sealBefore !== undefined, "the last complete block is missing");
 		this.#branches.push({ row, firstBlock, completeBlocks, sealBefore, lastSequence, extends: false });
 	}
 
@@ -427,7 +430,7 @@ export class SessionWriter {
 
 	#ownBlock(branch: number, block: number) {
 		const row = blockRow(this.#database, storedBranch(this.#run, branch), block);
-		assert(typeof row !== "string", "a session that was checked has sound rows");
+		assert(typeof row !== "string", "a checked session has an invalid block row");
 		return row;
 	}
 

@@ -37,7 +37,7 @@ export class CommandRecorder implements EventObserver {
 		const atUs = readUs(words, start + recordAtWord);
 		const origin = commandOrigins[words[start + originWord] as number];
 		const body = decode(bodyOf(words, start));
-		assert(origin !== undefined && typeof body === "string", "a command's event holds its origin and line");
+		assert(origin !== undefined && typeof body === "string", "a command event lacks its origin or line");
 		const line = words[start] === refusedId ? this.#rejectedLine(body, atUs, origin === "lab") : body;
 		this.#onCommand({ sequence: words[start + sequenceWord] as number, atUs, origin, line }, body.slice(line.length + 2));
 	}
@@ -49,7 +49,7 @@ export class CommandRecorder implements EventObserver {
 		for (const command of submitted) {
 			if (command.atUs === atUs && command.line.length > longest.length && body.startsWith(`${command.line}: `)) longest = command.line;
 		}
-		assert(longest !== "", "a refused command was given by somebody");
+		assert(longest !== "", "a rejected command matches no submitted command");
 		return longest;
 	}
 }

@@ -25,12 +25,12 @@ export interface HandlerPlace {
 
 export class HandlerProgress {
 	readonly memory: SharedArrayBuffer;
-	readonly #slotWords: Int32Array;
+	readonly #words: Int32Array;
 
 	/** @param slot the thread's index */
 	constructor(memory: SharedArrayBuffer = HandlerProgress.memoryFor(1), slot = 0) {
 		this.memory = memory;
-		this.#slotWords = new Int32Array(memory, slot * slotWords * 4, slotWords);
+		this.#words = new Int32Array(memory, slot * slotWords * 4, slotWords);
 	}
 
 	static memoryFor(threads: number): SharedArrayBuffer {
@@ -38,7 +38,7 @@ export class HandlerProgress {
 	}
 
 	enter(node: number, incarnation: number, step: number, atUs: number): void {
-		const memory = this.#slotWords;
+		const memory = this.#words;
 		memory[nodeWord] = node;
 		memory[incarnationWord] = incarnation;
 		memory[stepWord] = step;
@@ -49,7 +49,7 @@ export class HandlerProgress {
 	}
 
 	leave(): void {
-		Atomics.store(this.#slotWords, insideWord, 0);
+		Atomics.store(this.#words, insideWord, 0);
 	}
 
 	/** A handler that is running on any thread that shares this memory, or null. */
@@ -63,7 +63,7 @@ export class HandlerProgress {
 
 	/** The running handler, or null. */
 	read(): HandlerPlace | null {
-		const memory = this.#slotWords;
+		const memory = this.#words;
 		const count = Atomics.load(memory, countWord);
 		if (Atomics.load(memory, insideWord) === 0) return null;
 		return {

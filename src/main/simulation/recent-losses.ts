@@ -89,11 +89,11 @@ export class RecentLosses {
 		const flightsByKey = new Map(inFlight.map((flight) => [keyOf(flight), flight]));
 		for (let i = first; i < this.#lost.length; i++) {
 			const { flight, link } = this.#lost[i] as Loss;
-			const matchFlights = flightsByKey.get(keyOf(flight));
+			const lastSeen = flightsByKey.get(keyOf(flight));
 			// A message that has moved to another link is no longer where it was seen.
-			if (matchFlights === undefined || matchFlights.link !== link) continue;
-			const { direction, enteredUs, isReply } = matchFlights;
-			const arrivesUs = Number.isFinite(matchFlights.arrivesUs) ? Math.max(matchFlights.arrivesUs, flight.lostUs) : flight.lostUs;
+			if (lastSeen === undefined || lastSeen.link !== link) continue;
+			const { direction, enteredUs, isReply } = lastSeen;
+			const arrivesUs = Number.isFinite(lastSeen.arrivesUs) ? Math.max(lastSeen.arrivesUs, flight.lostUs) : flight.lostUs;
 			this.#lost[i] = { link, flight: { ...flight, link, direction, enteredUs, arrivesUs, isReply } };
 		}
 	}
