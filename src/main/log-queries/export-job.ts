@@ -2,7 +2,7 @@
 import { QuorateError } from "../../shared/errors.ts";
 import { isMistake, parseSearch, type SearchQuery } from "../../shared/search-query.ts";
 import { writeFileAtomically } from "../export/atomic-file.ts";
-import { exportSession } from "../export/export.ts";
+import { type DrawingOptions, exportSession } from "../export/export.ts";
 import { countingSource } from "../export/progress-source.ts";
 import type { ExportFilter } from "../export/source.ts";
 import type { OpenLog } from "../session-store/log-location.ts";
@@ -30,7 +30,7 @@ export async function exportLog(
 		...(nodes === null ? {} : { nodes: new Set(nodes) }),
 		...(search === undefined ? {} : { search, searchLine: (request.search ?? "").trim() }),
 	};
-	const drawingOptions =
+	const drawingOptions: DrawingOptions =
 		drawing === null
 			? {}
 			: {
