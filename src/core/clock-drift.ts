@@ -1,8 +1,8 @@
 /**
- * The oscillator under a node's clock: segments of constant drift, walked in order, integrated in
- * whole numbers. A reading is whole microseconds and a rest in millionths of one; seconds and the
- * remainder of a span are multiplied apart, so no product leaves the safe integers in 285 years.
- * Must not know of wall clocks, boots or commands' reasons. Runs on the node's thread.
+ * The oscillator behind a node's clock: integrates consecutive segments of constant drift in exact integer arithmetic. A reading is
+ * whole microseconds plus a remainder in millionths of a microsecond. Whole seconds and the sub-second part of a span are multiplied
+ * separately, so products stay safe integers for 285 years.
+ * Independent of wall clocks and boots. Runs on the node's thread.
  */
 import { assert } from "../shared/errors.ts";
 import type { ClockModel } from "../shared/plan.ts";
@@ -10,19 +10,19 @@ import { usMax } from "../shared/units.ts";
 import { belowOf, type Philox, purposes } from "./random.ts";
 
 const million = 1_000_000;
-/** A triangle wave is cut into this many steps a period. */
+/** The triangle wave of a periodic model is approximated by this many constant steps per period. */
 const stepsPerPeriod = 32;
-/** A look ahead over a random walk stops here: about 60 ms of work. */
+/** Limit on looking ahead through a random walk: about 60 ms of work. */
 const segmentsAheadMax = 1_000_000;
 
-/** A run of constant drift: plain data. */
+/** An interval of constant drift. Plain data. */
 export interface DriftSegment {
-	/** Number of the model's segment, from 0, or -1 when the drift is forced and lasts for good. */
+	/** Zero-based index among the model's segments; -1 if a command has overridden the drift permanently. */
 	readonly index: number;
-	/** True time of its start, and the oscillator then. */
+	/** Simulation time at which the segment starts, and the oscillator reading at that time. */
 	readonly startUs: number;
 	readonly oscillatorUs: number;
-	/** Millionths of a microsecond beyond, 0 .. 999,999. */
+	/** Fractional part of `oscillatorUs`, in millionths of a microsecond (0 to 999,999). */
 	readonly rest: number;
 	readonly driftPpm: number;
 }
@@ -31,21 +31,21 @@ function assertDrift(driftPpm: number): void {
 	assert(Number.isSafeInteger(driftPpm) && driftPpm > -million && driftPpm <= million, `a drift of ${driftPpm} ppm`);
 }
 
-/** A position on the oscillator: always at the segment of the latest instant asked for. */
+/** Forward-only cursor over the drift segments, positioned at the latest time queried. */
 export class DriftCursor {
 	readonly #model: ClockModel;
 	readonly #node: number;
 	readonly #philox: Philox;
-	/** Of a whole period of a periodic model: what the oscillator gains. */
+	/** Oscillator advance over one full period of a periodic model. */
 	readonly #periodGainUs: number = 0;
-	readonly #periodGainRest: number = 0;
+	readonly #periodGainRemainder: number = 0;
 
 	#index = 0;
 	#startUs = 0;
 	#oscillatorUs = 0;
-	#rest = 0;
+	#remainder = 0;
 	#driftPpm = 0;
-	/** First instant of the next segment, and the oscillator then; Infinity: never. */
+	/** Start time of the next segment and the oscillator reading at that time; Infinity if there is none. */
 	#endUs = Number.POSITIVE_INFINITY;
 	#endOscillatorUs = Number.POSITIVE_INFINITY;
 
@@ -62,7 +62,7 @@ export class DriftCursor {
 				this.#move(stepStart(model.periodUs, step + 1));
 			}
 			this.#periodGainUs = this.#oscillatorUs;
-			this.#periodGainRest = this.#rest;
+			this.#periodGainRemainder = this.#remainder;
 		}
 		if (model.kind === "randomWalk") {
 			assertDrift(-Math.abs(model.limitPpm));
@@ -76,27 +76,27 @@ export class DriftCursor {
 	}
 
 	segment(): DriftSegment {
-		return { index: this.#index, startUs: this.#startUs, oscillatorUs: this.#oscillatorUs, rest: this.#rest, driftPpm: this.#driftPpm };
+		return { index: this.#index, startUs: this.#startUs, oscillatorUs: this.#oscillatorUs, rest: this.#remainder, driftPpm: this.#driftPpm };
 	}
 
-	restore({ index, startUs, oscillatorUs, rest, driftPpm }: DriftSegment): void {
+	restore({ index, startUs, oscillatorUs, rest: remainder, driftPpm }: DriftSegment): void {
 		this.#index = index;
 		this.#startUs = startUs;
 		this.#oscillatorUs = oscillatorUs;
-		this.#rest = rest;
+		this.#remainder = remainder;
 		this.#driftPpm = driftPpm;
 		this.#findEnd();
 	}
 
-	/** Oscillator at a true time that is not before the current segment. */
+	/** Oscillator reading at `trueUs`, which must not precede the current segment. */
 	oscillatorAt(trueUs: number): number {
 		if (trueUs >= this.#endUs) this.#advanceTo(trueUs);
 		const spanUs = trueUs - this.#startUs;
 		assert(spanUs >= 0, "a clock read back in time");
-		return this.#driftPpm === 0 ? this.#oscillatorUs + spanUs : this.#oscillatorUs + gain(spanUs, this.#driftPpm, this.#rest);
+		return this.#driftPpm === 0 ? this.#oscillatorUs + spanUs : this.#oscillatorUs + gain(spanUs, this.#driftPpm, this.#remainder);
 	}
 
-	/** From `atUs` on the drift is this, for good. */
+	/** Permanently overrides the model's drift from `atUs` on. */
 	force(driftPpm: number, atUs: number): void {
 		assertDrift(driftPpm);
 		this.oscillatorAt(atUs);
@@ -106,26 +106,32 @@ export class DriftCursor {
 		this.#findEnd();
 	}
 
-	/** True when the current segment lasts until the oscillator shows this. */
+	/** Whether the oscillator reaches this reading by the end of the current segment. */
 	covers(oscillatorUs: number): boolean {
 		return oscillatorUs <= this.#endOscillatorUs;
 	}
 
-	/** First instant of a covered reading; the segment's start for readings before it; Infinity beyond all instants. */
+	/**
+	 * Earliest time at which the oscillator reaches a reading that the segment `covers`. Returns the segment's start for earlier
+	 * readings, Infinity beyond `usMax`.
+	 */
 	firstAt(oscillatorUs: number): number {
 		const neededUs = oscillatorUs - this.#oscillatorUs;
 		if (neededUs <= 0) return this.#startUs;
-		const atUs = this.#startUs + shortestSpan(neededUs, this.#driftPpm, this.#rest);
+		const atUs = this.#startUs + shortestSpan(neededUs, this.#driftPpm, this.#remainder);
 		return atUs <= usMax ? atUs : Number.POSITIVE_INFINITY;
 	}
 
-	/** Walks on to the segment that covers the reading. @returns as `firstAt`, or the start of the first segment too far ahead to look at */
+	/**
+	 * Advances to the segment that covers the reading.
+	 * @returns the same as `firstAt`, or the start of the segment at which `segmentsAheadMax` was reached
+	 */
 	seek(oscillatorUs: number): number {
 		for (let segments = 0; !this.covers(oscillatorUs); segments++) {
 			if (this.#endUs > usMax) return Number.POSITIVE_INFINITY;
 			if (segments === segmentsAheadMax) return this.#startUs;
 			const neededUs = oscillatorUs - this.#oscillatorUs;
-			// A period gains at least a microsecond less than this says, so two periods of slack never overshoot.
+			// The divisor overestimates a period's gain, and two periods of slack ensure that the skip never overshoots.
 			if (this.#model.kind === "periodic") this.#skipPeriods(Math.floor(neededUs / (this.#periodGainUs + 1)) - 2);
 			this.#next();
 		}
@@ -146,21 +152,21 @@ export class DriftCursor {
 		this.#findEnd();
 	}
 
-	/** From the same place in one period to that in a later one: every period gains the same. */
+	/** Jumps to the same phase of a later period. Exact, because every period has the same gain. */
 	#skipPeriods(periods: number): void {
 		if (this.#model.kind !== "periodic" || periods <= 0) return;
-		this.#oscillatorUs += periods * this.#periodGainUs + (gain(periods, this.#periodGainRest, this.#rest) - periods);
-		this.#rest = restAfter(periods, this.#periodGainRest, this.#rest);
+		this.#oscillatorUs += periods * this.#periodGainUs + (gain(periods, this.#periodGainRemainder, this.#remainder) - periods);
+		this.#remainder = remainderAfter(periods, this.#periodGainRemainder, this.#remainder);
 		this.#startUs += periods * this.#model.periodUs;
 		this.#index += periods * stepsPerPeriod;
 		this.#findEnd();
 	}
 
-	/** Moves the start of the current segment on within it. */
+	/** Moves the start of the current segment forward to `toUs`, which must lie within it. */
 	#move(toUs: number): void {
 		const spanUs = toUs - this.#startUs;
-		this.#oscillatorUs += gain(spanUs, this.#driftPpm, this.#rest);
-		this.#rest = restAfter(spanUs, this.#driftPpm, this.#rest);
+		this.#oscillatorUs += gain(spanUs, this.#driftPpm, this.#remainder);
+		this.#remainder = remainderAfter(spanUs, this.#driftPpm, this.#remainder);
 		this.#startUs = toUs;
 	}
 
@@ -173,57 +179,56 @@ export class DriftCursor {
 			const spanUs = stepStart(model.periodUs, step + 1) - stepStart(model.periodUs, step);
 			this.#endUs = Math.max(this.#startUs, this.#startUs + spanUs);
 		}
-		const bounded = this.#endUs <= usMax;
-		this.#endOscillatorUs = bounded ? this.#oscillatorUs + gain(this.#endUs - this.#startUs, this.#driftPpm, this.#rest) : Number.POSITIVE_INFINITY;
+		const isBounded = this.#endUs <= usMax;
+		this.#endOscillatorUs = isBounded ? this.#oscillatorUs + gain(this.#endUs - this.#startUs, this.#driftPpm, this.#remainder) : Number.POSITIVE_INFINITY;
 	}
 
-	#driftOf(index: number, beforePpm: number): number {
+	#driftOf(index: number, previousPpm: number): number {
 		const model = this.#model;
 		if (model.kind === "periodic") return wavePpm(model.amplitudePpm, index % stepsPerPeriod);
 		if (model.kind !== "randomWalk" || index === 0) return 0;
 		this.#philox.draw(purposes.clock, this.#node, index, Math.floor(index / 4_294_967_296));
-		const moved = beforePpm + belowOf(this.#philox.w0, 2 * model.stepPpm + 1) - model.stepPpm;
-		return Math.max(-model.limitPpm, Math.min(model.limitPpm, moved));
+		const nextPpm = previousPpm + belowOf(this.#philox.w0, 2 * model.stepPpm + 1) - model.stepPpm;
+		return Math.max(-model.limitPpm, Math.min(model.limitPpm, nextPpm));
 	}
 }
 
-/** What the oscillator gains over a span, beyond its reading at the start: whole microseconds. */
-function gain(spanUs: number, driftPpm: number, rest: number): number {
+/** Whole microseconds by which the oscillator advances over a span. */
+function gain(spanUs: number, driftPpm: number, remainder: number): number {
 	const seconds = Math.floor(spanUs / million);
-	return spanUs + seconds * driftPpm + Math.floor(((spanUs - seconds * million) * driftPpm + rest) / million);
+	return spanUs + seconds * driftPpm + Math.floor(((spanUs - seconds * million) * driftPpm + remainder) / million);
 }
 
-/** What is left over of a microsecond after a span. */
-function restAfter(spanUs: number, driftPpm: number, rest: number): number {
-	const millionths = (spanUs - Math.floor(spanUs / million) * million) * driftPpm + rest;
+/** The sub-microsecond remainder after a span, in millionths. */
+function remainderAfter(spanUs: number, driftPpm: number, remainder: number): number {
+	const millionths = (spanUs - Math.floor(spanUs / million) * million) * driftPpm + remainder;
 	return millionths - Math.floor(millionths / million) * million;
 }
 
 /**
- * The shortest span over which the oscillator gains `neededUs` or more: the least s with
- * `s * rate + rest >= neededUs * 1e6`. Whole multiples of the rate are divided out first, so that
- * every product is exact. Infinity when it is longer than any span there is.
+ * The shortest span over which the oscillator advances by at least `neededUs`: the least s with `s * rate + remainder >= neededUs *
+ * 1e6`. Whole multiples of the rate are divided out first to keep every product exact. Returns Infinity beyond `usMax`.
  */
-function shortestSpan(neededUs: number, driftPpm: number, rest: number): number {
+function shortestSpan(neededUs: number, driftPpm: number, remainder: number): number {
 	if (driftPpm === 0) return neededUs;
 	const rate = million + driftPpm;
 	const seconds = Math.floor(neededUs / rate);
 	if (seconds > usMax / million) return Number.POSITIVE_INFINITY;
-	// Below 2e12 over at most 2e6: too coarse a fraction to be rounded past a whole number.
-	return seconds * million + Math.ceil(((neededUs - seconds * rate) * million - rest) / rate);
+	// The numerator is below 2e12 and the denominator at most 2e6, so rounding cannot cross an integer.
+	return seconds * million + Math.ceil(((neededUs - seconds * rate) * million - remainder) / rate);
 }
 
-/** Start of a step within its period: steps differ by a microsecond at most. */
+/** Offset of a step within its period. Step lengths differ by at most 1 us. */
 function stepStart(periodUs: number, step: number): number {
 	const whole = Math.floor(periodUs / stepsPerPeriod);
 	return step * whole + Math.floor((step * (periodUs - whole * stepsPerPeriod)) / stepsPerPeriod);
 }
 
-/** The triangle wave in the middle of a step: from 0 up to the amplitude, down through 0, and back. */
+/** Value of the triangle wave at the midpoint of a step: 0, +amplitude, 0, -amplitude, 0. */
 function wavePpm(amplitudePpm: number, step: number): number {
 	const quarter = stepsPerPeriod / 4;
-	const place = step + 0.5;
-	const height = place < quarter ? place : place < 3 * quarter ? 2 * quarter - place : place - 4 * quarter;
+	const phase = step + 0.5;
+	const height = phase < quarter ? phase : phase < 3 * quarter ? 2 * quarter - phase : phase - 4 * quarter;
 	const ppm = Math.round((Math.abs(height) / quarter) * amplitudePpm);
 	return height < 0 ? 0 - ppm : ppm;
 }

@@ -8,29 +8,32 @@ import { Kernel } from "./kernel.ts";
 
 const registry = new Map([[chatter.name, chatter]]);
 
-test("the clocks of a run are what its kernel keeps, whatever is done to them, forwards and back", () => {
-	const acts = fc.array(fc.tuple(fc.nat(60_000), fc.constantFrom("clock n0 +3s", "clock n1 -1ms", "drift n0 -400ppm", "drift n1 90000ppm", "restart n0")), {
-		maxLength: 6,
-	});
+test("ClockHistory matches the kernel's clocks under random commands, queried forwards and backwards", () => {
+	const timedCommands = fc.array(
+		fc.tuple(fc.nat(60_000), fc.constantFrom("clock n0 +3s", "clock n1 -1ms", "drift n0 -400ppm", "drift n1 90000ppm", "restart n0")),
+		{
+			maxLength: 6,
+		},
+	);
 	fc.assert(
-		fc.property(randomLab(3), acts, (lab, given) => {
+		fc.property(randomLab(3), timedCommands, (lab, script) => {
 			const kernel = new Kernel({ ...lab, executor: new InlineExecutor(registry) });
 			const { plan, seed } = lab;
-			const seen: { readonly atUs: number; readonly walls: readonly number[] }[] = [];
-			const look = (): void => void seen.push({ atUs: kernel.nowUs, walls: plan.nodes.map((_, node) => kernel.wallUs(node)) });
-			for (const [waitUs, line] of given) {
+			const samples: { readonly atUs: number; readonly walls: readonly number[] }[] = [];
+			const sample = (): void => void samples.push({ atUs: kernel.nowUs, walls: plan.nodes.map((_, node) => kernel.wallUs(node)) });
+			for (const [waitUs, line] of script) {
 				kernel.advance({ untilUs: Math.min(plan.untilUs, kernel.nowUs + waitUs) });
-				look();
+				sample();
 				kernel.command(line);
 			}
 			kernel.advance({ untilUs: plan.untilUs });
-			look();
+			sample();
 			const commands = [...plan.story, ...kernel.commands];
-			const book = new ClockHistory(plan, seed, commands);
-			// At the instant of a command the kernel stands before it, the book after it.
-			const between = seen.filter(({ atUs }) => commands.every((command) => command.atUs !== atUs));
-			for (const { atUs, walls } of [...between, ...between.toReversed()]) {
-				expect(book.at(atUs)).toEqual(walls.map((wallUs) => ({ wallUs, skewUs: wallUs - atUs })));
+			const history = new ClockHistory(plan, seed, commands);
+			// At a command's exact time the kernel was sampled before the command and the history after it, so skip those samples.
+			const comparable = samples.filter(({ atUs }) => commands.every((command) => command.atUs !== atUs));
+			for (const { atUs, walls: wallTimes } of [...comparable, ...comparable.toReversed()]) {
+				expect(history.at(atUs)).toEqual(wallTimes.map((wallUs) => ({ wallUs, skewUs: wallUs - atUs })));
 			}
 		}),
 		{ seed: 17, numRuns: 60 },

@@ -1,6 +1,6 @@
 /**
- * What the clocks of a run show at any instant, without the run: a clock is a function of its model, the
- * seed and the commands about clocks. Knows no log and no thread.
+ * Computes every node's clock reading at any time without running the simulation: a clock depends only on its model, the seed and
+ * the `clock` and `drift` commands.
  */
 
 import type { Command } from "../shared/command.ts";
@@ -20,34 +20,34 @@ export class ClockHistory {
 	readonly #seed: number;
 	readonly #commands: ClockCommand[] = [];
 	#clocks: readonly NodeClock[] = [];
-	#applied = 0;
+	#appliedCount = 0;
 	#nowUs = Number.POSITIVE_INFINITY;
 
-	/** @param commands the story's and the users' */
+	/** @param commands both scenario and user commands */
 	constructor(plan: Plan, seed: number, commands: Iterable<{ readonly atUs: number; readonly line: string }>) {
 		this.#plan = plan;
 		this.#seed = seed;
 		for (const command of commands) this.add(command);
 	}
 
-	/** One more command; those about other things are passed over. */
+	/** Adds a command; ignores those that do not affect clocks. */
 	add({ atUs, line }: { readonly atUs: number; readonly line: string }): void {
-		if (!line.startsWith("clock ") && !line.startsWith("drift ")) return; // lines are canonical, and few are about clocks
+		if (!line.startsWith("clock ") && !line.startsWith("drift ")) return; // cheap filter: lines are canonical, and few affect clocks
 		const command = parseCommand(line, this.#plan);
 		if (command.kind !== "clockStep" && command.kind !== "clockDrift") return;
-		let at = this.#commands.length;
-		while (at > 0 && (this.#commands[at - 1] as ClockCommand).atUs > atUs) at--;
-		this.#commands.splice(at, 0, { ...command, atUs });
-		if (atUs <= this.#nowUs) this.#nowUs = Number.POSITIVE_INFINITY; // begin anew
+		let index = this.#commands.length;
+		while (index > 0 && (this.#commands[index - 1] as ClockCommand).atUs > atUs) index--;
+		this.#commands.splice(index, 0, { ...command, atUs });
+		if (atUs <= this.#nowUs) this.#nowUs = Number.POSITIVE_INFINITY; // forces a reset on the next query
 	}
 
-	/** What every node believes at an instant of true time. */
+	/** Each node's wall clock and skew at a simulation time. */
 	at(atUs: number): readonly ClockReading[] {
-		if (atUs < this.#nowUs) this.#begin();
+		if (atUs < this.#nowUs) this.#reset();
 		this.#nowUs = atUs;
-		for (let command = this.#commands[this.#applied]; command !== undefined && command.atUs <= atUs; command = this.#commands[this.#applied]) {
+		for (let command = this.#commands[this.#appliedCount]; command !== undefined && command.atUs <= atUs; command = this.#commands[this.#appliedCount]) {
 			this.#apply(command);
-			this.#applied++;
+			this.#appliedCount++;
 		}
 		return this.#clocks.map((clock) => {
 			const wallUs: number = clock.wallUs(atUs);
@@ -55,10 +55,10 @@ export class ClockHistory {
 		});
 	}
 
-	#begin(): void {
+	#reset(): void {
 		const philox = new Philox(this.#seed);
 		this.#clocks = this.#plan.nodes.map(({ clock }, node) => new NodeClock(clock, node, philox, { atUs: 0, state: null }));
-		this.#applied = 0;
+		this.#appliedCount = 0;
 	}
 
 	#apply(command: ClockCommand): void {

@@ -13,7 +13,7 @@ function clockOf(model: ClockModel, bootUs = 0, seed = 1): NodeClock {
 }
 
 describe("models", () => {
-	test("a perfect clock shows the true time, mono from its boot and wall from its offset", () => {
+	test("a perfect clock follows simulation time: mono from boot, wall plus its offset", () => {
 		const clock = clockOf({ kind: "perfect", offsetUs: 500 }, 1_000);
 		expect([clock.monoUs(1_000), clock.wallUs(1_000)]).toEqual([0, 1_500]);
 		expect([clock.monoUs(3_000), clock.wallUs(3_000)]).toEqual([2_000, 3_500]);
@@ -21,20 +21,20 @@ describe("models", () => {
 		expect(clock.nextChangeUs(3_000)).toBe(Number.POSITIVE_INFINITY);
 	});
 
-	test("a linear clock gains its parts per million, from time 0 on the wall and from boot on mono", () => {
+	test("a linear clock drifts from time 0 on the wall clock and from boot on the monotonic clock", () => {
 		const clock = clockOf({ kind: "linear", offsetUs: 0, driftPpm: 200 }, 10 * million);
 		expect(clock.wallUs(10 * million)).toBe(10_002_000);
 		expect(clock.monoUs(11 * million)).toBe(1_000_200);
 	});
 
-	test("a clock may all but stand still, and a timer on it still ends at the first right instant", () => {
+	test("timer deadlines are exact on a nearly stopped clock", () => {
 		const clock = clockOf({ kind: "linear", offsetUs: 0, driftPpm: -999_999 });
 		expect(clock.monoUs(5 * million - 1)).toBe(4);
 		expect(clock.trueAtMono(5)).toBe(5 * million);
 		expect(clock.trueAtMono(usMax)).toBe(Number.POSITIVE_INFINITY);
 	});
 
-	test("a periodic clock is right after every whole period and most wrong at its half", () => {
+	test("a periodic clock has zero skew after each period and maximum skew at half a period", () => {
 		const clock = clockOf({ kind: "periodic", offsetUs: 0, amplitudePpm: 1_600, periodUs: 32 * million });
 		// Half a period at an average of half the amplitude.
 		expect(clock.wallUs(16 * million)).toBe(16 * million + 12_800);
@@ -43,17 +43,17 @@ describe("models", () => {
 		expect(clock.nextChangeUs(48 * million)).toBe(49 * million);
 	});
 
-	test("a step moves the wall at its instant and never mono", () => {
+	test("a step model moves the wall clock at its time and leaves mono unchanged", () => {
 		const clock = clockOf({ kind: "step", offsetUs: 0, stepUs: -300, atUs: 1_000 });
 		expect([clock.wallUs(999), clock.wallUs(1_000), clock.monoUs(1_000)]).toEqual([999, 700, 1_000]);
 	});
 
-	test("a strobe jumps there and back every period", () => {
+	test("a strobe model toggles its offset every period", () => {
 		const clock = clockOf({ kind: "strobe", offsetUs: 0, amplitudeUs: 50, periodUs: 100 });
 		expect([0, 99, 100, 199, 200, 300].map((atUs) => clock.wallUs(atUs) - atUs)).toEqual([0, 0, 50, 50, 0, 50]);
 	});
 
-	test("a random walk starts at zero, moves by at most its step a period, and stays within its limit", () => {
+	test("a random walk starts at zero, changes by at most one step per period and stays within its limit", () => {
 		const clock = clockOf({ kind: "randomWalk", offsetUs: 0, stepPpm: 30, limitPpm: 100, periodUs: million });
 		const readings = Array.from({ length: 5_001 }, (_, second) => clock.monoUs(second * million) as number);
 		const drifts = readings.slice(1).map((reading, i) => reading - (readings[i] as number) - million);
@@ -63,7 +63,7 @@ describe("models", () => {
 		expect(Math.min(...drifts)).toBe(-100);
 	});
 
-	test("a random walk is the node's own and the seed's", () => {
+	test("a random walk depends on the node and the seed", () => {
 		const model: ClockModel = { kind: "randomWalk", offsetUs: 0, stepPpm: 50, limitPpm: 500, periodUs: million };
 		const readingOf = (node: number, seed: number): number => new NodeClock(model, node, new Philox(seed), { atUs: 0, state: null }).wallUs(1_000 * million);
 		expect(readingOf(1, 1)).toBe(readingOf(1, 1));
@@ -80,20 +80,20 @@ describe("models", () => {
 		{ kind: "randomWalk", offsetUs: 0, stepPpm: 1, limitPpm: 1_000_000, periodUs: 1 },
 		{ kind: "randomWalk", offsetUs: 0, stepPpm: -1, limitPpm: 1, periodUs: 1 },
 		{ kind: "strobe", offsetUs: 0, amplitudeUs: 1, periodUs: 0 },
-	])("%j is no clock", (model) => {
+	])("rejects the invalid model %j", (model) => {
 		expect(() => clockOf(model)).toThrow("invariant");
 	});
 });
 
 describe("commands and reboots", () => {
-	test("a step by command moves the wall and not mono", () => {
+	test("a step command moves the wall clock but not mono", () => {
 		const clock = clockOf({ kind: "perfect", offsetUs: 0 });
 		clock.step(2 * million);
 		clock.step(-500);
 		expect([clock.wallUs(1_000), clock.monoUs(1_000)]).toEqual([2_000_500, 1_000]);
 	});
 
-	test("a forced drift replaces the model's from its instant on, without a jump", () => {
+	test("a forced drift replaces the model's drift without a jump", () => {
 		const clock = clockOf({ kind: "linear", offsetUs: 0, driftPpm: 1_000 });
 		clock.setDrift(-500_000, 10 * million);
 		expect(clock.monoUs(10 * million)).toBe(10_010_000);
@@ -103,7 +103,7 @@ describe("commands and reboots", () => {
 		expect(clock.monoUs(13 * million)).toBe(12_010_000);
 	});
 
-	test("a forced drift lasts, whatever segments the model would go through", () => {
+	test("a forced drift overrides all later segments of the model", () => {
 		for (const model of [
 			{ kind: "periodic", offsetUs: 0, amplitudePpm: 5_000, periodUs: million },
 			{ kind: "randomWalk", offsetUs: 0, stepPpm: 5_000, limitPpm: 50_000, periodUs: million },
@@ -115,7 +115,7 @@ describe("commands and reboots", () => {
 		}
 	});
 
-	test("the wall runs on across a reboot and mono starts again", () => {
+	test("the wall clock continues across a reboot and mono restarts at 0", () => {
 		const model: ClockModel = { kind: "randomWalk", offsetUs: 77, stepPpm: 500, limitPpm: 5_000, periodUs: 300_000 };
 		const philox = new Philox(3);
 		const first = new NodeClock(model, 4, philox, { atUs: 0, state: null });
@@ -129,15 +129,15 @@ describe("commands and reboots", () => {
 		expect(third.wallUs(33_333_333)).toBe(reference.wallUs(33_333_333));
 	});
 
-	test("no clock is read back beyond a change of drift", () => {
+	test("reading before the last drift change throws", () => {
 		const clock = clockOf({ kind: "perfect", offsetUs: 0 });
 		clock.setDrift(5, 1_000);
 		expect(() => clock.monoUs(999)).toThrow("back in time");
 	});
 });
 
-describe("centuries", () => {
-	test("285 years of drift lose no microsecond", () => {
+describe("very long runs", () => {
+	test("285 years of drift are exact to the microsecond", () => {
 		for (const driftPpm of [-999_999, -7, -1]) {
 			const clock = clockOf({ kind: "linear", offsetUs: 0, driftPpm });
 			const expected = (BigInt(usMax) * BigInt(million + driftPpm)) / BigInt(million);
@@ -151,13 +151,13 @@ describe("centuries", () => {
 		{ kind: "linear", offsetUs: 0, driftPpm: -7 },
 		{ kind: "periodic", offsetUs: 0, amplitudePpm: 7, periodUs: million },
 		{ kind: "randomWalk", offsetUs: 0, stepPpm: 1, limitPpm: 7, periodUs: million },
-	])("%j never shows what lies beyond the end of time", (model) => {
+	])("%j returns Infinity for readings beyond usMax", (model) => {
 		const clock = clockOf(model, 5 * million);
 		expect(clock.trueAtMono(usMax)).toBe(Number.POSITIVE_INFINITY);
 		expect(clock.trueAtMono(Number.POSITIVE_INFINITY)).toBe(Number.POSITIVE_INFINITY);
 	});
 
-	test("a slow clock's far timer ends at the last instant there is, or never", () => {
+	test("a distant deadline on a slow clock is exact up to usMax and Infinity beyond it", () => {
 		const clock = clockOf({ kind: "perfect", offsetUs: 0 });
 		clock.setDrift(-500_000, usMax - 4 * million - 1);
 		const monoUs = usMax - 4 * million - 1;
@@ -165,14 +165,14 @@ describe("centuries", () => {
 		expect(clock.trueAtMono(monoUs + 2 * million + 1)).toBe(Number.POSITIVE_INFINITY);
 	});
 
-	test("a periodic clock at the end of time finds its last instants", () => {
+	test("a periodic clock resolves deadlines just below usMax", () => {
 		const clock = clockOf({ kind: "periodic", offsetUs: 0, amplitudePpm: 1_600, periodUs: 32 * million });
 		const lastUs = clock.trueAtMono(usMax - 20_000);
 		expect(lastUs).toBeLessThanOrEqual(usMax);
 		expect(clock.monoUs(lastUs)).toBe(usMax - 20_000);
 	});
 
-	test("a periodic clock skips centuries in a moment and is where its periods bring it", () => {
+	test("a periodic clock skips centuries quickly and exactly", () => {
 		const clock = clockOf({ kind: "periodic", offsetUs: 0, amplitudePpm: 1_600, periodUs: 32 * million });
 		const wholePeriods = Math.floor((2 * century) / (32 * million)) * 32 * million;
 		expect(clock.wallUs(wholePeriods)).toBe(wholePeriods);
@@ -180,11 +180,11 @@ describe("centuries", () => {
 		expect(clock.trueAtMono(wholePeriods + century)).toBeGreaterThan(wholePeriods);
 	});
 
-	test("a random walk looked at too far ahead gives an earlier instant to ask again, not a wrong one", () => {
+	test("a random walk returns an earlier retry time when the look-ahead limit is reached", () => {
 		const clock = clockOf({ kind: "randomWalk", offsetUs: 0, stepPpm: 10, limitPpm: 1_000, periodUs: 1_000 });
-		const askAgainUs = clock.trueAtMono(1_200 * million);
-		expect(askAgainUs).toBeGreaterThan(900 * million);
-		expect(clock.monoUs(askAgainUs)).toBeLessThan(1_200 * million);
+		const retryAtUs = clock.trueAtMono(1_200 * million);
+		expect(retryAtUs).toBeGreaterThan(900 * million);
+		expect(clock.monoUs(retryAtUs)).toBeLessThan(1_200 * million);
 		const exactUs = clock.trueAtMono(1_200 * million);
 		expect(clock.monoUs(exactUs - 1)).toBe(1_200 * million - 1);
 		expect(clock.monoUs(exactUs)).toBe(1_200 * million);
@@ -213,8 +213,8 @@ const model: fc.Arbitrary<ClockModel> = fc
 	)
 	.map(([offsetUs, rest]) => ({ offsetUs, ...rest }));
 
-/** Instants in order, with gaps from nothing to seconds. */
-const instants = fc.array(fc.oneof(fc.nat(3), fc.nat(50_000), fc.nat(2 * million)), { minLength: 2, maxLength: 30 }).map((gaps) => {
+/** Non-decreasing times, with gaps from 0 to seconds. */
+const sortedTimes = fc.array(fc.oneof(fc.nat(3), fc.nat(50_000), fc.nat(2 * million)), { minLength: 2, maxLength: 30 }).map((gaps) => {
 	let atUs = 0;
 	return gaps.map((gap) => {
 		atUs += gap;
@@ -222,10 +222,10 @@ const instants = fc.array(fc.oneof(fc.nat(3), fc.nat(50_000), fc.nat(2 * million
 	});
 });
 
-const forced = fc.option(fc.tuple(fc.nat(29), driftPpm), { nil: null });
+const forcedDrift = fc.option(fc.tuple(fc.nat(29), driftPpm), { nil: null });
 
-/** The oscillator by adding up every segment with big integers, from the model's definition. */
-function slowOscillator(atUs: number, driftAt: (segmentStartUs: number) => { ppm: number; endUs: number }): bigint {
+/** Reference oscillator: sums every segment with bigints. */
+function referenceOscillator(atUs: number, driftAt: (segmentStartUs: number) => { ppm: number; endUs: number }): bigint {
 	let millionths = 0n;
 	let startUs = 0;
 	while (startUs < atUs) {
@@ -238,9 +238,9 @@ function slowOscillator(atUs: number, driftAt: (segmentStartUs: number) => { ppm
 }
 
 describe("properties", () => {
-	test("mono never goes back, and wall minus mono changes only by the steps of model and commands", () => {
+	test("mono never decreases, and wall minus mono changes only at steps", () => {
 		fc.assert(
-			fc.property(model, instants, forced, (anyModel, times, force) => {
+			fc.property(model, sortedTimes, forcedDrift, (anyModel, times, force) => {
 				const clock = clockOf(anyModel, times[0]);
 				let before = { monoUs: 0, gapUs: null as number | null };
 				const stepAt = (atUs: number): number => {
@@ -261,14 +261,14 @@ describe("properties", () => {
 		);
 	});
 
-	test("trueAtMono is the first instant at which mono has arrived, and looking ahead moves nothing", () => {
+	test("trueAtMono returns the earliest time at which mono reaches the target, without side effects", () => {
 		fc.assert(
-			fc.property(model, instants, forced, fc.nat(5 * million), (anyModel, times, force, aheadUs) => {
+			fc.property(model, sortedTimes, forcedDrift, fc.nat(5 * million), (anyModel, times, force, aheadUs) => {
 				const make = (): NodeClock => clockOf(anyModel, times[0]);
 				const clock = make();
 				const untouched = make();
 				times.forEach((atUs, index) => {
-					if (force !== null && force[0] === index) for (const one of [clock, untouched]) one.setDrift(force[1], atUs);
+					if (force !== null && force[0] === index) for (const target of [clock, untouched]) target.setDrift(force[1], atUs);
 					const nowMonoUs = clock.monoUs(atUs);
 					const targetUs = nowMonoUs + 1 + (aheadUs % (index * 50_000 + 1));
 					const reachedUs = clock.trueAtMono(targetUs);
@@ -283,15 +283,18 @@ describe("properties", () => {
 		);
 	});
 
-	test("a reading is the exact sum of its segments, however the instants in between are chosen", () => {
+	test("a reading is the exact sum of its segments, regardless of intermediate reads", () => {
 		fc.assert(
-			fc.property(fc.integer({ min: -999_999, max: 999_999 }), periodUs, instants, (amplitudePpm, period, times) => {
+			fc.property(fc.integer({ min: -999_999, max: 999_999 }), periodUs, sortedTimes, (amplitudePpm, period, times) => {
 				const anyModel: ClockModel = { kind: "periodic", offsetUs: 0, amplitudePpm, periodUs: period };
 				const lastUs = (times.at(-1) as number) % 30_000;
-				// What the model's drift is, asked of a clock of its own that only tells its segments.
-				const teller = clockOf(anyModel);
-				const driftAt = (atUs: number): { ppm: number; endUs: number } => ({ ppm: teller.state(atUs).segment.driftPpm, endUs: teller.nextChangeUs(atUs) });
-				const expected = slowOscillator(lastUs, driftAt);
+				// A separate clock supplies the drift segments.
+				const segmentSource = clockOf(anyModel);
+				const driftAt = (atUs: number): { ppm: number; endUs: number } => ({
+					ppm: segmentSource.state(atUs).segment.driftPpm,
+					endUs: segmentSource.nextChangeUs(atUs),
+				});
+				const expected = referenceOscillator(lastUs, driftAt);
 				const direct = clockOf(anyModel);
 				expect(BigInt(direct.wallUs(lastUs))).toBe(expected);
 				const stepwise = clockOf(anyModel);
@@ -302,7 +305,7 @@ describe("properties", () => {
 		);
 	});
 
-	test("skipping whole periods agrees with walking through them", () => {
+	test("skipping whole periods agrees with stepping through them", () => {
 		fc.assert(
 			fc.property(
 				fc.integer({ min: -999_999, max: 999_999 }),
@@ -322,9 +325,9 @@ describe("properties", () => {
 		);
 	});
 
-	test("the next change is where the drift changes", () => {
+	test("nextChangeUs is the start of the next segment", () => {
 		fc.assert(
-			fc.property(model, instants, (anyModel, times) => {
+			fc.property(model, sortedTimes, (anyModel, times) => {
 				const clock = clockOf(anyModel);
 				for (const atUs of times) {
 					const endUs = clock.nextChangeUs(atUs);

@@ -1,15 +1,13 @@
 /**
- * A node's clock: what the node believes the time is, as a function of the true time.
+ * A node's local clock as a function of simulation ("true") time t.
  *
- *     oscillator(t) = integral from 0 to t of (1 + drift ppm), running on while the node is down
+ *     oscillator(t) = integral from 0 to t of (1 + drift ppm), also while the node is down
  *     mono(t)       = oscillator(t) - oscillator(boot)
- *     wall(t)       = oscillator(t) + offset + the model's steps + steps by command
+ *     wall(t)       = oscillator(t) + offset + model steps + commanded steps
  *
- * Drift is constant within segments, so the integral is exact integer arithmetic: whole
- * microseconds, and a rest in millionths of one. Nothing is lost in centuries. Wall and mono read
- * the same oscillator, so their difference changes at steps only. It must not know of timers or
- * programs. Runs on the node's thread (and in the kernel, which keeps a clock a node to know the
- * state a reboot starts from).
+ * Drift is piecewise constant, so the integral is exact integer arithmetic (see clock-drift.ts). Wall and mono share the oscillator,
+ * so their difference changes only at steps. Independent of timers and services. Runs on the node's thread; the kernel also keeps
+ * one per node to supply the state for a reboot.
  */
 import { assert } from "../shared/errors.ts";
 import type { ClockModel } from "../shared/plan.ts";
@@ -17,102 +15,100 @@ import { type LocalUs, usMax } from "../shared/units.ts";
 import { DriftCursor, type DriftSegment } from "./clock-drift.ts";
 import type { Philox } from "./random.ts";
 
-/** What a clock remembers besides its model: plain data, so that it survives a reboot. */
+/** Clock state that survives a reboot. Plain data. */
 export interface ClockState {
-	/** The drift segment the clock was in, and the oscillator at its start. */
 	readonly segment: DriftSegment;
-	/** Steps by command so far. */
+	/** Sum of all commanded steps. */
 	readonly stepUs: number;
 }
 
 export interface ClockBoot {
-	/** True time of the boot; mono counts from here. */
+	/** Simulation time of the boot; mono counts from here. */
 	readonly atUs: number;
-	/** From `NodeClock.state` at an instant not after the boot; null: undisturbed since time 0. */
+	/** Result of `NodeClock.state` at or before the boot; null if no command has changed the clock. */
 	readonly state: ClockState | null;
 }
 
 export class NodeClock {
 	readonly #model: ClockModel;
 	readonly #oscillator: DriftCursor;
-	/** Looks ahead without moving the clock. */
-	readonly #ahead: DriftCursor;
+	/** Scratch cursor for looking ahead without moving `#oscillator`. */
+	readonly #lookahead: DriftCursor;
 	readonly #bootOscillatorUs: number;
 	#stepUs = 0;
-	/** The wall clock's distance from the oscillator, but for the model's own steps. */
+	/** Wall clock minus oscillator, excluding the model's own steps. */
 	#offsetUs: number;
-	readonly #modelSteps: boolean;
+	readonly #hasModelSteps: boolean;
 
 	/**
-	 * @param model drifts are whole ppm, above -1,000,000 and up to 1,000,000; periods whole microseconds, 1 at least
-	 * @param node keys the draws of a random walk
+	 * @param model drifts are integer ppm in (-1,000,000, 1,000,000]; periods are integer microseconds, at least 1
+	 * @param node keys the random draws of a random walk
 	 */
 	constructor(model: ClockModel, node: number, philox: Philox, boot: ClockBoot) {
 		assert(model.kind !== "strobe" || model.periodUs >= 1, "a strobe without a period");
 		this.#model = model;
 		this.#oscillator = new DriftCursor(model, node, philox);
-		this.#ahead = new DriftCursor(model, node, philox);
+		this.#lookahead = new DriftCursor(model, node, philox);
 		if (boot.state !== null) {
 			this.#oscillator.restore(boot.state.segment);
 			this.#stepUs = boot.state.stepUs;
 		}
 		this.#bootOscillatorUs = this.#oscillator.oscillatorAt(boot.atUs);
 		this.#offsetUs = model.offsetUs + this.#stepUs;
-		this.#modelSteps = model.kind === "step" || model.kind === "strobe";
+		this.#hasModelSteps = model.kind === "step" || model.kind === "strobe";
 	}
 
-	/** Microseconds since boot on the node's oscillator. True times never decrease from call to call. */
+	/** Monotonic time since boot. `trueUs` must not decrease between calls. */
 	monoUs(trueUs: number): LocalUs {
 		return (this.#oscillator.oscillatorAt(trueUs) - this.#bootOscillatorUs) as LocalUs;
 	}
 
-	/** What the node believes the time is. True times never decrease from call to call. */
+	/** Local wall-clock time. `trueUs` must not decrease between calls. */
 	wallUs(trueUs: number): LocalUs {
-		const smooth = this.#oscillator.oscillatorAt(trueUs) + this.#offsetUs;
-		return (this.#modelSteps ? smooth + modelStepUs(this.#model, trueUs) : smooth) as LocalUs;
+		const smoothUs = this.#oscillator.oscillatorAt(trueUs) + this.#offsetUs;
+		return (this.#hasModelSteps ? smoothUs + modelStepUs(this.#model, trueUs) : smoothUs) as LocalUs;
 	}
 
 	/**
-	 * The first true time at which mono shows `monoUs` or more, as long as no command changes the
-	 * drift. A reading that lies in the past gives an instant that is not later than now. A random walk
-	 * is looked through period by period; beyond a million of them the answer is an instant before the
-	 * right one, at which to ask again.
-	 * @returns Infinity when that is later than any instant there is
+	 * Earliest simulation time at which mono reaches `monoUs`, assuming no further drift command. A past reading yields a time at or
+	 * before now. A random walk is searched for at most a million periods; beyond that the result is an earlier time at which the
+	 * caller must retry.
+	 * @returns Infinity if the time is beyond `usMax`
 	 */
 	trueAtMono(monoUs: number): number {
 		const oscillatorUs = monoUs + this.#bootOscillatorUs;
 		if (!(oscillatorUs <= usMax)) return Number.POSITIVE_INFINITY;
 		if (this.#oscillator.covers(oscillatorUs)) return this.#oscillator.firstAt(oscillatorUs);
-		this.#ahead.restore(this.#oscillator.segment());
-		return this.#ahead.seek(oscillatorUs);
+		this.#lookahead.restore(this.#oscillator.segment());
+		return this.#lookahead.seek(oscillatorUs);
 	}
 
-	/** The next true time at which the drift changes by itself, or Infinity. */
+	/** Next simulation time at which the model changes the drift, or Infinity. */
 	nextChangeUs(trueUs: number): number {
 		this.#oscillator.oscillatorAt(trueUs);
 		return this.#oscillator.endUs;
 	}
 
-	/** The wall clock jumps. */
+	/** Steps the wall clock; mono is unaffected. */
 	step(deltaUs: number): void {
 		assert(Number.isSafeInteger(deltaUs), `a clock step of ${deltaUs} us`);
 		this.#stepUs += deltaUs;
 		this.#offsetUs += deltaUs;
 	}
 
-	/** From `atUs` on the oscillator drifts this much, whatever the model says. */
+	/** Overrides the model's drift from `atUs` on. */
 	setDrift(driftPpm: number, atUs: number): void {
 		this.#oscillator.force(driftPpm, atUs);
 	}
 
-	/** What a later boot needs for the wall clock to run on. @param trueUs not before any earlier read */
+	/** State for continuing the wall clock after a reboot. `trueUs` must not precede an earlier read. */
 	state(trueUs: number): ClockState {
 		this.#oscillator.oscillatorAt(trueUs);
 		return { segment: this.#oscillator.segment(), stepUs: this.#stepUs };
 	}
 }
 
-/** How far the model itself has moved the wall clock by hand, so to say, at a true time. */
+/** Wall-clock offset that a step or strobe model contributes at `trueUs`. */
 function modelStepUs(model: ClockModel, trueUs: number): number {
 	if (model.kind === "step") return trueUs >= model.atUs ? model.stepUs : 0;
 	if (model.kind === "strobe") return Math.floor(trueUs / model.periodUs) % 2 === 1 ? model.amplitudeUs : 0;

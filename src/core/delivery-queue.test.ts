@@ -3,28 +3,28 @@ import { expect, test } from "vitest";
 import { DeliveryQueue } from "./delivery-queue.ts";
 import { InFlightMessage } from "./network/flight.ts";
 
-function numbered(sequence: number): InFlightMessage {
+function messageWithSequence(sequence: number): InFlightMessage {
 	return Object.assign(new InFlightMessage(), { sequence });
 }
 
-test("gives messages in the order they came, however they are taken", () => {
-	const act = fc.oneof(fc.constant("push" as const), fc.nat(5));
+test("stays FIFO under any mix of push and drop", () => {
+	const operation = fc.oneof(fc.constant("push" as const), fc.nat(5));
 	fc.assert(
-		fc.property(fc.array(act, { maxLength: 100 }), (acts) => {
+		fc.property(fc.array(operation, { maxLength: 100 }), (operations) => {
 			const queue = new DeliveryQueue();
-			let waiting: number[] = [];
-			for (const [sequence, act] of acts.entries()) {
-				if (act === "push") {
-					queue.push(numbered(sequence));
-					waiting.push(sequence);
+			let expected: number[] = [];
+			for (const [sequence, operation] of operations.entries()) {
+				if (operation === "push") {
+					queue.push(messageWithSequence(sequence));
+					expected.push(sequence);
 				} else {
-					const count = Math.min(act, waiting.length);
+					const count = Math.min(operation, expected.length);
 					queue.drop(count);
-					waiting = waiting.slice(count);
+					expected = expected.slice(count);
 				}
-				expect(queue.length).toBe(waiting.length);
-				expect(queue.first?.sequence).toBe(waiting[0]);
-				expect(queue.waiting().map(({ sequence }) => sequence)).toEqual(waiting);
+				expect(queue.length).toBe(expected.length);
+				expect(queue.first?.sequence).toBe(expected[0]);
+				expect(queue.waiting().map(({ sequence }) => sequence)).toEqual(expected);
 			}
 			queue.drop();
 			expect([queue.length, queue.first, queue.waiting()]).toEqual([0, undefined, []]);
@@ -33,8 +33,8 @@ test("gives messages in the order they came, however they are taken", () => {
 	);
 });
 
-test("drops no more than wait", () => {
+test("dropping more messages than are queued throws", () => {
 	const queue = new DeliveryQueue();
-	queue.push(numbered(1));
-	expect(() => queue.drop(2)).toThrow(/than wait/);
+	queue.push(messageWithSequence(1));
+	expect(() => queue.drop(2)).toThrow(/queue length/);
 });

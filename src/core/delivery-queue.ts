@@ -1,12 +1,12 @@
 /**
- * Messages in the order they come to a node's door. The array is used again when it has run empty: a
- * window brings a handful, and a run has millions of windows. Pure.
+ * FIFO queue of messages awaiting delivery to a node. Reuses its array once empty, because a run has millions of windows with a few
+ * messages each.
  */
 import { assert } from "../shared/errors.ts";
 import type { Delivery } from "./executor.ts";
 
 export class DeliveryQueue {
-	/** Waiting are those from `#head` up to `#end`; what lies elsewhere is undefined, and keeps nothing alive. */
+	/** Live entries are in [`#head`, `#end`); other slots are cleared so that messages can be garbage-collected. */
 	readonly #items: (Delivery | undefined)[] = [];
 	#head = 0;
 	#end = 0;
@@ -15,7 +15,6 @@ export class DeliveryQueue {
 		return this.#end - this.#head;
 	}
 
-	/** The one that came first, if any. */
 	get first(): Delivery | undefined {
 		return this.#items[this.#head];
 	}
@@ -24,9 +23,9 @@ export class DeliveryQueue {
 		this.#items[this.#end++] = delivery;
 	}
 
-	/** Forgets so many of those that came first. */
+	/** Removes the oldest `count` messages (default: all). */
 	drop(count = this.length): void {
-		assert(count <= this.length, "no more are dropped than wait");
+		assert(count <= this.length, "count does not exceed the queue length");
 		for (let dropped = 0; dropped < count; dropped++) this.#items[this.#head++] = undefined;
 		if (this.#head < this.#end) return;
 		this.#head = 0;

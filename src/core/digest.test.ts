@@ -15,9 +15,9 @@ function chainOf(records: readonly (readonly number[])[], header = "h"): string 
 describe("the digest", () => {
 	test("changes with any bit of any event", () => {
 		fc.assert(
-			fc.property(fc.array(record, { minLength: 1, maxLength: 5 }), fc.nat(), fc.nat(), fc.nat(31), (records, which, word, bit) => {
+			fc.property(fc.array(record, { minLength: 1, maxLength: 5 }), fc.nat(), fc.nat(), fc.nat(31), (records, recordIndex, word, bit) => {
 				const changed = records.map((words) => [...words]);
-				const target = changed[which % changed.length] as number[];
+				const target = changed[recordIndex % changed.length] as number[];
 				target[word % target.length] = (target[word % target.length] as number) ^ (1 << bit);
 				expect(chainOf(changed)).not.toBe(chainOf(records));
 			}),
@@ -25,7 +25,7 @@ describe("the digest", () => {
 		);
 	});
 
-	test("changes with the order, the number and the header of events", () => {
+	test("depends on the order and number of events and on the header", () => {
 		const [a, b] = [
 			[1, 6, 0, 0, 0, 0],
 			[2, 6, 0, 0, 0, 0],
@@ -34,26 +34,26 @@ describe("the digest", () => {
 		expect(new Set(digests).size).toBe(digests.length);
 	});
 
-	test("does not depend on where in a buffer an event lies", () => {
+	test("does not depend on an event's offset in its buffer", () => {
 		const chain = new DigestChain("h");
 		chain.add(Int32Array.from([9, 9, 9, 1, 6, 0, 0, 0, 0, 9]), 3, 6);
 		expect(toHex(chain.value())).toBe(chainOf([[1, 6, 0, 0, 0, 0]]));
 	});
 
-	test("links blocks by SHA-256 over the value before and the hashes", () => {
+	test("chains blocks by SHA-256 over the previous value and the event hashes", () => {
 		const previous = new Uint8Array(32).fill(3);
 		const hashes = new Uint8Array(blockEvents * 8).fill(5);
 		expect(toHex(digestOfBlock(previous, hashes))).toBe(createHash("sha256").update(previous).update(hashes).digest("hex"));
 	});
 
-	test("reading the value of an open block changes nothing", () => {
-		const looked = new DigestChain("h");
-		const silent = new DigestChain("h");
+	test("reading the value of an open block has no side effects", () => {
+		const polled = new DigestChain("h");
+		const unpolled = new DigestChain("h");
 		for (let i = 0; i < blockEvents + 10; i++) {
 			const words = Int32Array.from([i, 6, i, 0, 0, 0]);
-			looked.value();
-			for (const chain of [looked, silent]) if (chain.add(words, 0, 6)) chain.closeBlock();
+			polled.value();
+			for (const chain of [polled, unpolled]) if (chain.add(words, 0, 6)) chain.closeBlock();
 		}
-		expect(toHex(looked.value())).toBe(toHex(silent.value()));
+		expect(toHex(polled.value())).toBe(toHex(unpolled.value()));
 	});
 });

@@ -1,22 +1,20 @@
 /**
- * The fingerprint of a run. Every event is folded into a cheap 64-bit hash of all its words; every
- * block of 1,024 hashes into one link of a SHA-256 chain. Two runs with the same chain value had, as
- * far as anybody can find, the same events; and two that differ are told apart block by block.
+ * The digest of a run. Each event gets a cheap 64-bit hash of all its words, and each block of 1,024 hashes becomes one link of a
+ * SHA-256 chain. Equal chain values mean equal events for practical purposes; differing runs can be compared block by block.
  *
- * The hash of an event is there to notice differences, not to withstand an adversary; the chain binds
- * them in order and number.
+ * The event hash detects accidental differences and is not cryptographic. The chain fixes the order and number of events.
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { assert } from "../shared/errors.ts";
 import { blockEvents } from "./log-sink.ts";
 
-/** Of any bytes. The one of Node is faster, but `core` may not use Node. */
+/** Injectable, because Node's implementation is faster but `core` cannot import it. */
 export type Sha256 = (bytes: Uint8Array) => Uint8Array;
 
-/** Bytes of one event's hash within a block. */
+/** Size of one event hash. */
 const hashBytes = 8;
 
-/** ASCII only: the header is made of numbers, ids and hex. */
+/** ASCII suffices: the header contains only numbers, ids and hex. */
 function asciiBytes(text: string): Uint8Array {
 	const bytes = new Uint8Array(text.length);
 	for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i) & 0x7f;
@@ -29,7 +27,7 @@ export function toHex(bytes: Uint8Array): string {
 	return hex;
 }
 
-/** Chain value of a block: SHA-256 over the chain value before it and the hashes of its events. */
+/** Chain value of a block: SHA-256 over the previous chain value and the block's event hashes. */
 export function digestOfBlock(previous: Uint8Array, hashes: Uint8Array, hash: Sha256 = sha256): Uint8Array {
 	const input = new Uint8Array(previous.length + hashes.length);
 	input.set(previous);
@@ -45,7 +43,7 @@ export class DigestChain {
 	#inBlock = 0;
 	#events = 0;
 
-	/** @param header what the run is of: versions, lab, seed. Two runs with different headers never agree. */
+	/** @param header identifies the run (versions, lab, seed) and seeds the chain */
 	constructor(header: string, hash: Sha256 = sha256) {
 		this.#sha256 = hash;
 		this.#chain = hash(asciiBytes(header));
@@ -55,14 +53,17 @@ export class DigestChain {
 		return this.#events;
 	}
 
-	/** Events in the block not yet closed. */
+	/** Number of events in the open block. */
 	get openCount(): number {
 		return this.#inBlock;
 	}
 
-	/** Folds one record in. @returns true when it filled the block; the caller then calls `closeBlock` */
+	/**
+	 * Hashes one record.
+	 * @returns true if the block is full; the caller must then call `closeBlock`
+	 */
 	add(words: Int32Array, start: number, length: number): boolean {
-		// Rotations are written out, and constants above 2^31 are signed: so all of it stays in whole numbers of 32 bits.
+		// Rotations are inlined and constants above 2^31 are written as negatives, so V8 stays in int32 arithmetic.
 		let a = 0x2f0b4c47 ^ length;
 		let b = 0x6a09e667;
 		const end = start + length;
@@ -77,15 +78,15 @@ export class DigestChain {
 		a ^= a >>> 13;
 		b = Math.imul(b ^ a, -0x3d4d51cb);
 		b ^= b >>> 16;
-		const at = this.#inBlock * 2;
-		this.#hashWords[at] = a;
-		this.#hashWords[at + 1] = b;
+		const offset = this.#inBlock * 2;
+		this.#hashWords[offset] = a;
+		this.#hashWords[offset + 1] = b;
 		this.#inBlock++;
 		this.#events++;
 		return this.#inBlock === blockEvents;
 	}
 
-	/** Ends a full block and moves the chain on. @returns the new chain value */
+	/** Closes a full block and returns the new chain value. */
 	closeBlock(): Uint8Array {
 		assert(this.#inBlock === blockEvents, "only a full block is closed");
 		this.#chain = this.value();
@@ -93,7 +94,7 @@ export class DigestChain {
 		return this.#chain;
 	}
 
-	/** Chain value over everything so far, the open block included. */
+	/** Chain value over all events, including the open block. */
 	value(): Uint8Array {
 		if (this.#inBlock === 0) return this.#chain;
 		return digestOfBlock(this.#chain, this.#hashes.subarray(0, this.#inBlock * hashBytes), this.#sha256);

@@ -1,7 +1,6 @@
 /**
- * What every drive of the cluster holds, as told by the log: the kernel's side of the disks. A crash
- * takes the node's RAM with it; what is on the platter by then is decided here, from the synced writes
- * and a draw for each unsynced one. Also what the inspector shows as "on disk".
+ * The kernel's mirror of every drive, rebuilt from disk events. A crash destroys the node's own copy, so this module decides what
+ * survives: all synced writes, plus a random outcome for each unsynced one. The inspector reads disk contents from here too.
  */
 import { wholeOf } from "../shared/byte-range.ts";
 import { decodeRange, type PlainValue } from "../shared/codec.ts";
@@ -26,48 +25,47 @@ interface MirroredDrive {
 	isDead: boolean;
 }
 
-const writtenDrive = offsetOf("diskWritten", "drive");
-const writtenSequence = offsetOf("diskWritten", "diskSequence");
-const writtenOperation = offsetOf("diskWritten", "operation");
-const syncedDrive = offsetOf("diskSynced", "drive");
+const writtenDriveOffset = offsetOf("diskWritten", "drive");
+const writtenSequenceOffset = offsetOf("diskWritten", "diskSequence");
+const writtenOperationOffset = offsetOf("diskWritten", "operation");
+const syncedDriveOffset = offsetOf("diskSynced", "drive");
 
 export class DurableDisks {
 	readonly #plan: Plan;
 	readonly #philox: Philox;
-	/** Drives are made when first written: ten thousand empty ones cost nothing. */
+	/** Per node. Created lazily, so that thousands of unused drives cost nothing. */
 	readonly #drives: Map<number, MirroredDrive>[];
-	/** Of each node: how often its drives were wiped, all at once. */
-	readonly #wipes: number[];
+	/** Per node: how often its drives have been wiped. */
+	readonly #wipeCounts: number[];
 
 	constructor(plan: Plan, philox: Philox) {
 		this.#plan = plan;
 		this.#philox = philox;
 		this.#drives = plan.nodes.map(() => new Map());
-		this.#wipes = plan.nodes.map(() => 0);
+		this.#wipeCounts = plan.nodes.map(() => 0);
 	}
 
 	onWritten(node: number, words: Int32Array, start: number): void {
 		const [path, record] = decodeRange(wholeOf(bodyOf(words, start))) as [string, Uint8Array];
-		const operation = diskOperations[words[start + writtenOperation] as number] as DiskOperation;
-		this.#drive(node, words[start + writtenDrive] as number).pending.push({
-			diskSequence: words[start + writtenSequence] as number,
+		const operation = diskOperations[words[start + writtenOperationOffset] as number] as DiskOperation;
+		this.#drive(node, words[start + writtenDriveOffset] as number).pending.push({
+			diskSequence: words[start + writtenSequenceOffset] as number,
 			operation,
 			path,
 			record,
 		});
 	}
 
-	/** A drive does one thing after the other: whatever reached it before the sync is safe after it. */
+	/** A drive executes operations in order, so a sync makes all earlier writes durable. */
 	onSynced(node: number, words: Int32Array, start: number): void {
-		const drive = this.#drive(node, words[start + syncedDrive] as number);
+		const drive = this.#drive(node, words[start + syncedDriveOffset] as number);
 		for (const write of drive.pending) drive.durable.apply(write);
 		drive.pending = [];
 	}
 
 	/**
-	 * Decides the fate of every unsynced write: torn with the plan's ratio, else lost or kept with even
-	 * odds, each on its own (a drive's cache keeps no order). Keyed by the write, so another crash
-	 * earlier or later changes nothing here.
+	 * Resolves each unsynced write independently (a drive cache may reorder): torn with the plan's `tornRatio`, otherwise lost or
+	 * persisted with equal probability. The draw is keyed by the write, so other crashes do not affect it.
 	 */
 	onCrash(node: number): { readonly lost: number; readonly torn: number } {
 		const tornRatio = this.#plan.nodes[node]?.disk.tornRatio ?? 0;
@@ -87,14 +85,14 @@ export class DurableDisks {
 		return { lost, torn };
 	}
 
-	/** Dead drives stay dead. */
+	/** Erases the node's drives. Failed drives stay failed. */
 	wipe(node: number): void {
 		const drives = this.#drives[node] as Map<number, MirroredDrive>;
 		for (const [index, { isDead }] of drives) if (!isDead) drives.delete(index);
-		(this.#wipes[node] as number)++;
+		(this.#wipeCounts[node] as number)++;
 	}
 
-	/** The drive dies, with all that was on it. */
+	/** Fails a drive permanently and discards its contents. */
 	fail(node: number, index: number): void {
 		const drive = this.#drive(node, index);
 		drive.durable = new DriveFiles();
@@ -106,11 +104,11 @@ export class DurableDisks {
 		return this.#drives[node]?.get(index)?.isDead ?? false;
 	}
 
-	/** Durable contents, one image a drive, in order. */
+	/** Durable contents of each of the node's drives, in drive order. */
 	images(node: number): DriveImage[] {
 		const drives = this.#drives[node] as Map<number, MirroredDrive>;
 		const count = this.#plan.nodes[node]?.disk.drives ?? 0;
-		const generation = 1 + (this.#wipes[node] ?? 0);
+		const generation = 1 + (this.#wipeCounts[node] ?? 0);
 		return Array.from({ length: count }, (_, index) => {
 			const drive = drives.get(index);
 			if (drive?.isDead) return { files: [], isDead: true };
@@ -118,7 +116,7 @@ export class DurableDisks {
 		});
 	}
 
-	/** For the inspector: files with their durable values and how many writes are not yet safe. */
+	/** For the inspector: each drive's durable files and unsynced writes. */
 	inspect(node: number): PlainValue {
 		const drives = this.#drives[node] as Map<number, MirroredDrive>;
 		return [...drives.keys()]

@@ -1,10 +1,9 @@
 /**
- * How nodes are run: the seam between the kernel, which decides what happens and in what order, and
- * the threads (or none) on which programs execute. Both executors drive the same NodeRuntime, so a
- * run's log cannot depend on which one was used.
+ * The interface between the kernel, which orders events, and the threads (if any) on which nodes run. Every executor drives the same
+ * `NodeRuntime`, so the log cannot depend on the choice of executor.
  *
- * All calls are synchronous and come from the kernel's own thread. Inputs staged for a node are seen
- * by it in the order staged, before any event of the next window.
+ * All calls are synchronous and come from the kernel's thread. A node sees its staged inputs in staging order, before any event of
+ * the next window.
  */
 
 import type { ByteRange } from "../shared/byte-range.ts";
@@ -16,26 +15,25 @@ import type { Inspection } from "./node-api.ts";
 /** Durable files of one drive. */
 export interface DriveImage {
 	readonly isDead?: boolean;
-	/** 1 unless it was wiped; see `Drive.generation`. */
+	/** Starts at 1 and increases with each wipe; see `Drive.generation`. */
 	readonly generation?: number;
 	readonly files: readonly { readonly path: string; readonly records: readonly Uint8Array[]; readonly appendable: boolean }[];
 }
 
 export interface BootInput {
 	readonly node: number;
-	/** The node's own part of the plan. */
 	readonly plan: NodePlan;
 	readonly incarnation: number;
-	/** True time of the boot. */
+	/** Simulation time of the boot. */
 	readonly atUs: number;
 	readonly lamport: number;
-	/** Counters that outlive a crash, so that no identity is ever used twice. */
+	/** Counters that survive a crash, so that ids are never reused. */
 	readonly sequences: NodeSequences;
-	/** The clock runs on while the node is down; null: undisturbed since time 0. */
+	/** Clock state, which keeps running while the node is down; null if no command has changed the clock. */
 	readonly clock: ClockState | null;
 	readonly factorMilli: number;
 	readonly drives: readonly DriveImage[];
-	/** Stop instead of running this handler (a recorded verdict of the watchdog); -1: never. */
+	/** Handler step at which to crash instead of running (replays a watchdog halt); -1 for none. */
 	readonly haltAtStep: number;
 	readonly haltReason: "hung" | "outOfMemory";
 }
@@ -46,11 +44,11 @@ export interface NodeSequences {
 	readonly span: number;
 	readonly disk: number;
 	readonly draw: number;
-	/** Handlers run so far. */
+	/** Number of handlers run so far. */
 	readonly step: number;
 }
 
-/** A message at the receiver's door. */
+/** A message that has arrived at its receiver. */
 export interface Delivery {
 	readonly atUs: number;
 	readonly tie: number;
@@ -59,7 +57,7 @@ export interface Delivery {
 	readonly copy: number;
 	readonly name: number;
 	readonly expectsReply: boolean;
-	/** Sequence of the receiver's own message that this answers; 0: none (sequences count from 1). */
+	/** Sequence number of the request that this message replies to; 0 if none (sequences start at 1). */
 	readonly inReplyTo: number;
 	readonly sentUs: number;
 	readonly lamport: number;
@@ -67,11 +65,11 @@ export interface Delivery {
 	readonly traceSequence: number;
 	readonly spanNode: number;
 	readonly spanSequence: number;
-	/** Encoded; nobody writes to it any more. */
+	/** Encoded and immutable. */
 	readonly body: ByteRange;
 }
 
-/** Control that a running node must know of, at exactly `atUs`; already logged by the kernel. */
+/** A command that a running node applies at exactly `atUs`. The kernel has already logged it. */
 export type NodeControl =
 	| { readonly kind: "pause" | "resume"; readonly atUs: number }
 	| { readonly kind: "slow"; readonly atUs: number; readonly factorMilli: number }
@@ -81,63 +79,62 @@ export type NodeControl =
 	| { readonly kind: "clockDrift"; readonly atUs: number; readonly driftPpm: number }
 	| { readonly kind: "ask"; readonly atUs: number; readonly askSequence: number; readonly line: string };
 
-/** Why a node stopped by itself inside a window. Its records up to then stand. */
+/** A crash of a node inside a window. Its earlier records remain valid. */
 export interface NodeFailure {
 	readonly reason: "exception" | "hung" | "outOfMemory";
-	/** True time of the handler that did not end. Records of a thrown handler stand, those of a hung one do not. */
+	/** Simulation time of the failed handler. */
 	readonly atUs: number;
-	/** Its number: handlers of the node, all incarnations, count from 1. */
+	/** Number of the failed handler, counted from 1 across all incarnations. */
 	readonly step: number;
 	readonly detail: string;
 }
 
 /** What a node reports at the barrier. */
 export interface WindowResult {
-	/** The node's earliest pending event, or Infinity. */
+	/** Time of the node's earliest pending event, or Infinity. */
 	nextUs: number;
-	/** Handlers run in this window. */
+	/** Number of handlers run in this window. */
 	handlers: number;
 	failure: NodeFailure | null;
 	sequences: NodeSequences;
 	lamport: number;
 }
 
-/** A timer of a node that is set. */
 export interface SetTimer {
 	/** Index into the plan's names. */
 	readonly name: number;
-	/** True time at which it is due, as the node's clock goes now. */
+	/** Simulation time at which the timer fires, at the clock's current drift. */
 	readonly dueUs: number;
 }
 
-/** What a running node holds. */
+/** Snapshot of a running node for the inspector. */
 export interface NodeInspection {
 	/** By service name. */
 	readonly services: { readonly [service: string]: Inspection };
-	/** The next to be due first; so many at most. */
+	/** Earliest first; truncated, see `timersOmitted`. */
 	readonly timers: readonly SetTimer[];
 	readonly timersOmitted: number;
 }
 
 export interface Executor {
 	readonly name: "inline" | "threads" | "groups";
-	/** Called once. Threads may be made here or at the first boot. */
+	/** Called once. Threads may start here or at the first boot. */
 	open(plan: Plan, seed: number): void;
 	boot(input: BootInput): void;
-	/** The node's RAM ceases to exist. Staged inputs are forgotten. */
+	/** Discards the node's memory and staged inputs. */
 	stop(node: number): void;
 	deliver(node: number, delivery: Delivery): void;
 	control(node: number, control: NodeControl): void;
 	/**
-	 * Runs every node of `nodes` up to (not including) `endUs`, at most `handlersMax` handlers each.
-	 * Returns when all are done; then `records` and `result` of those nodes hold their news.
+	 * Runs each of `nodes` up to `endUs` (exclusive), for at most `handlersMax` handlers each. Blocks until all have finished; their
+	 * output is then available from `records` and `result`.
 	 * @param nodes ascending indices of the nodes with staged inputs or events before `endUs`
 	 */
 	runWindow(nodes: readonly number[], endUs: number, handlersMax: number): void;
-	/** Records the node wrote in the last window, in order. Valid until the next call. */
+	/** The node's records from the last window, in order. Valid until the next call. */
 	records(node: number): RecordBuffer;
 	result(node: number): WindowResult;
-	/** What a node holds; null when it is down. */
+	/** Returns null if the node is down. */
 	inspect(node: number): NodeInspection | null;
 	close(): void;
 }

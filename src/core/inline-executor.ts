@@ -1,7 +1,4 @@
-/**
- * Runs every node on the kernel's own thread, one after another. Same runtime, same records, same
- * codec as with threads: only the parallelism is missing.
- */
+/** Runs all nodes sequentially on the kernel's thread, with the same runtime, records and codec as the threaded executors. */
 import { assert, fail } from "../shared/errors.ts";
 import type { RecordBuffer } from "../shared/event-record.ts";
 import type { Plan } from "../shared/plan.ts";
@@ -12,7 +9,7 @@ import { NodeRuntime } from "./node-runtime.ts";
 export class InlineExecutor implements Executor {
 	readonly name = "inline";
 	readonly #registry: ServiceRegistry;
-	/** Told before every handler, so that whoever watches this thread can name the one that hangs. */
+	/** Called before every handler, so that the watchdog can identify one that hangs. */
 	readonly #onHandlerStart: ((node: number, step: number, atUs: number) => void) | null;
 	#runtimes: (NodeRuntime | null)[] = [];
 	#plan: Plan | null = null;
@@ -33,8 +30,8 @@ export class InlineExecutor implements Executor {
 		assert(this.#plan !== null, "the executor is open");
 		assert(this.#runtimes[boot.node] === null, "a node is stopped before it boots again");
 		const runtime = new NodeRuntime({ plan: this.#plan, seed: this.#seed, services: this.#registry, boot });
-		const watch = this.#onHandlerStart;
-		if (watch !== null) runtime.onHandlerStart = (step, atUs) => watch(boot.node, step, atUs);
+		const onHandlerStart = this.#onHandlerStart;
+		if (onHandlerStart !== null) runtime.onHandlerStart = (step, atUs) => onHandlerStart(boot.node, step, atUs);
 		this.#runtimes[boot.node] = runtime;
 	}
 

@@ -1,4 +1,4 @@
-/** What the inspector is told of a node besides its services: timers that are set, and messages that wait. */
+/** Tests the inspector's view of a node's pending timers and queued messages. */
 import { describe, expect, test } from "vitest";
 import { registryOf, service, tinyPlan } from "../../test/support/tiny-plan.ts";
 import { InlineExecutor } from "./inline-executor.ts";
@@ -36,7 +36,7 @@ describe("timers", () => {
 		},
 	});
 
-	test("are told with their names, the next one first; a cancelled one and one that fired are gone", () => {
+	test("are listed by name, earliest first, excluding cancelled and fired ones", () => {
 		const kernel = kernelOf(twoTimers);
 		kernel.advance({ untilUs: 1_000 });
 		expect(timersOf(kernel)).toEqual([
@@ -47,13 +47,13 @@ describe("timers", () => {
 		expect(timersOf(kernel)).toEqual([["p.late", 20_000]]);
 	});
 
-	test("are due when the node's clock says so, however that is changed", () => {
+	test("have due times that follow drift changes", () => {
 		const kernel = kernelOf(twoTimers, [[10_000, "drift a 1000000ppm"]]);
 		kernel.advance({ untilUs: 11_000 });
 		expect(timersOf(kernel)).toEqual([["p.late", 15_000]]);
 	});
 
-	test("are bounded, and the rest is counted", () => {
+	test("are truncated, with a count of the omitted ones", () => {
 		const kernel = kernelOf((ctx) => ({
 			boot() {
 				for (let i = 1; i <= 1_500; i++) ctx.after(10_000 + i, "p.late", () => {});
@@ -64,15 +64,15 @@ describe("timers", () => {
 		expect(kernel.inspectNode(0)?.timersOmitted).toBe(500);
 	});
 
-	test("of a node that is down are none", () => {
+	test("are unavailable while the node is down", () => {
 		const kernel = kernelOf(twoTimers, [[2_000, "crash a"]]);
 		kernel.advance({ untilUs: 3_000 });
 		expect(kernel.inspectNode(0)).toBeNull();
 	});
 });
 
-describe("messages that wait", () => {
-	test("stand at a paused node's door in the order in which they came, until it goes on", () => {
+describe("the inbox", () => {
+	test("holds a paused node's messages in arrival order until it resumes", () => {
 		const kernel = kernelOf(
 			() => ({}),
 			[
@@ -83,15 +83,15 @@ describe("messages that wait", () => {
 		kernel.advance({ untilUs: 10_400 });
 		expect(kernel.inbox(0)).toEqual([]);
 		kernel.advance({ untilUs: 20_000 });
-		const waiting = kernel.inbox(0);
-		expect(waiting.length).toBeGreaterThan(5);
-		expect(waiting.map(({ from, atUs }) => [from, atUs > 10_500])).toEqual(waiting.map(() => [1, true]));
-		expect(waiting.map(({ sequence }) => sequence)).toEqual(waiting.map((_, i) => (waiting[0]?.sequence ?? 0) + i));
+		const queued = kernel.inbox(0);
+		expect(queued.length).toBeGreaterThan(5);
+		expect(queued.map(({ from, atUs }) => [from, atUs > 10_500])).toEqual(queued.map(() => [1, true]));
+		expect(queued.map(({ sequence }) => sequence)).toEqual(queued.map((_, i) => (queued[0]?.sequence ?? 0) + i));
 		kernel.advance({ untilUs: 21_000 });
 		expect(kernel.inbox(0)).toEqual([]);
 	});
 
-	test("are those of the same instant, when a run was stopped within it", () => {
+	test("holds undelivered messages of the current time while single-stepping", () => {
 		const kernel = kernelOf(() => ({}));
 		kernel.advance({ untilUs: 5_000 });
 		for (let steps = 0; kernel.inbox(0).length === 0 && steps < 100; steps++) kernel.step();

@@ -5,7 +5,7 @@ import { InlineExecutor } from "./inline-executor.ts";
 import { Kernel } from "./kernel.ts";
 import type { NodeContext, ServiceDefinition } from "./node-api.ts";
 
-/** States 1, 2, 3 ... every 10 ms; promises to stay below five, and in the end to have come to three. */
+/** Publishes 1, 2, 3, ... every 10 ms. Its invariants require the count to stay below 5 and to reach 3 by the end. */
 const counter: ServiceDefinition = {
 	name: "counter",
 	version: 1,
@@ -74,46 +74,46 @@ const counter: ServiceDefinition = {
 
 const registry = registryOf(counter);
 
-function boardAt(untilUs: number, lookUs = untilUs, services = registry, labUntilUs?: number) {
+function evaluateAt(untilUs: number, queryAtUs = untilUs, services = registry, labUntilUs?: number) {
 	const checks = ["counter.low", "counter.done", "counter.compared", "counter.arrived"].map((name) => ({ id: name, expression: `holds ${name}`, shows: "" }));
 	const tiny = tinyPlan({ nodes: { a: { services: ["counter"] } }, links: [], untilUs, checks }, registry);
 	const plan = labUntilUs === undefined ? tiny : { ...tiny, labUntilUs };
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
-	const board = new CheckSet(plan, services);
-	kernel.log.observe(board);
-	kernel.advance({ untilUs: lookUs });
-	return board.verdicts(lookUs);
+	const checkSet = new CheckSet(plan, services);
+	kernel.log.observe(checkSet);
+	kernel.advance({ untilUs: queryAtUs });
+	return checkSet.verdicts(queryAtUs);
 }
 
-function verdictsAt(...at: Parameters<typeof boardAt>) {
-	const [low, done] = boardAt(...at).map(({ ok, final, observed, evidence }) => ({ ok, final, observed, events: evidence.map(({ atUs }) => atUs) }));
+function summariesAt(...args: Parameters<typeof evaluateAt>) {
+	const [low, done] = evaluateAt(...args).map(({ ok, final, observed, evidence }) => ({ ok, final, observed, events: evidence.map(({ atUs }) => atUs) }));
 	return [low, done];
 }
 
-const resultsAt = (...at: Parameters<typeof boardAt>) => boardAt(...at).map(({ result, reason }) => [result, reason]);
+const resultsAt = (...args: Parameters<typeof evaluateAt>) => evaluateAt(...args).map(({ result, reason }) => [result, reason]);
 
 describe("holds NAME", () => {
-	test("is judged by the service from what its nodes state", () => {
-		expect(verdictsAt(45_000)).toEqual([
+	test("is evaluated by the service's invariant from published facts", () => {
+		expect(summariesAt(45_000)).toEqual([
 			{ ok: true, final: true, observed: "no violation", events: [] },
 			{ ok: true, final: true, observed: "no violation", events: [] },
 		]);
 	});
 
-	test("names the first event that broke it", () => {
-		expect(verdictsAt(75_000)[0]).toEqual({ ok: false, final: true, observed: "a is at 5", events: [50_000] });
+	test("reports the first violating event as evidence", () => {
+		expect(summariesAt(75_000)[0]).toEqual({ ok: false, final: true, observed: "a is at 5", events: [50_000] });
 	});
 
-	test("has its last word at the end of the run and not before", () => {
-		expect(verdictsAt(25_000)[1]).toMatchObject({ ok: false, observed: "only came to 2" });
-		expect(verdictsAt(45_000, 25_000)[1]).toMatchObject({ ok: true, final: false });
+	test("applies the end condition only when the run ends", () => {
+		expect(summariesAt(25_000)[1]).toMatchObject({ ok: false, observed: "only came to 2" });
+		expect(summariesAt(45_000, 25_000)[1]).toMatchObject({ ok: true, final: false });
 	});
 
-	test("is not decided where no program can judge it, rather than passed unseen", () => {
+	test("is undecided if no service defines the invariant", () => {
 		expect(resultsAt(45_000, 45_000, new Map())[0]).toEqual(["undecided", "no service of this lab checks it"]);
 	});
 
-	test("is not decided while and where no fact was about it", () => {
+	test("is undecided until a relevant fact is published", () => {
 		expect(resultsAt(5_000).slice(0, 2)).toEqual([
 			["undecided", "no program has published a fact about it"],
 			["failed", ""],
@@ -121,12 +121,12 @@ describe("holds NAME", () => {
 		expect(resultsAt(45_000, 5_000)[0]).toEqual(["undecided", "no program has published a fact about it"]);
 	});
 
-	test("says why where its judge could not decide", () => {
+	test("reports the reason that the invariant gives for being undecided", () => {
 		expect(resultsAt(15_000)[2]).toEqual(["undecided", "too few to compare"]);
 		expect(resultsAt(25_000)[2]).toEqual(["passed", ""]);
 	});
 
-	test("is open until the end where it is about the end", () => {
+	test("is undecided until the end if the invariant sets isAboutEnd", () => {
 		expect(resultsAt(45_000, 35_000)[3]).toEqual(["undecided", "it is checked at the end of the run"]);
 		expect(resultsAt(45_000)[3]).toEqual(["passed", ""]);
 		expect(resultsAt(25_000)[3]).toEqual(["failed", ""]);
@@ -134,7 +134,7 @@ describe("holds NAME", () => {
 	});
 });
 
-test("a verdict at the lab's end is revised when the run continues", () => {
+test("a result at the lab's end is revised when the run continues", () => {
 	const checks = [{ id: "done", expression: "holds counter.done", shows: "" }];
 	const plan = tinyPlan({ nodes: { a: { services: ["counter"] } }, links: [], untilUs: 25_000, checks }, registry);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });

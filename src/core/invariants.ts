@@ -1,7 +1,6 @@
 /**
- * Holds a run to the invariants of its services: decodes the facts that nodes state and gives them to
- * whoever judges. Knows services only through the registry; runs on the kernel's thread, as an observer
- * that can change nothing.
+ * Evaluates the invariants of a run's services: decodes published facts and feeds them to each invariant's fold. A read-only log
+ * observer on the kernel's thread.
  */
 import { decode } from "../shared/codec.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../shared/event-record.ts";
@@ -11,53 +10,54 @@ import type { EventObserver } from "./log-sink.ts";
 import type { Fact, Invariant, InvariantFold, ServiceRegistry } from "./node-api.ts";
 
 export interface Breach {
-	/** Index of the event that broke it; -1: found at the end. */
+	/** Index of the violating event; -1 if the violation was found at the end of the run. */
 	readonly event: number;
-	/** True time; -1: found at the end. */
+	/** Simulation time; -1 if found at the end of the run. */
 	readonly atUs: number;
+	/** Description of the violation. */
 	readonly what: string;
 }
 
 export interface InvariantVerdict {
 	readonly name: string;
 	readonly shows: string;
-	/** The first time it did not hold; null: none is known. */
+	/** The first violation, if any. */
 	readonly breach: Breach | null;
-	/** Why it cannot be said whether it holds; empty when it can, and when it is broken. */
+	/** Why the invariant is undecided; empty if it holds or is violated. */
 	readonly undecided: string;
 }
 
-/** Every invariant of the services that a plan's nodes run, in order of name. */
+/** The invariants of all services in the plan, sorted by name. */
 export function invariantsOf(plan: Plan, registry: ServiceRegistry): readonly Invariant[] {
 	const services = new Set(plan.nodes.flatMap(({ services: used }) => used.map(({ service }) => service)));
-	const found = [...services].flatMap((name) => registry.get(name)?.invariants ?? []);
-	const byName = new Map(found.map((invariant) => [invariant.name, invariant]));
+	const invariants = [...services].flatMap((name) => registry.get(name)?.invariants ?? []);
+	const byName = new Map(invariants.map((invariant) => [invariant.name, invariant]));
 	return [...byName.keys()].sort().map((name) => byName.get(name) as Invariant);
 }
 
-interface Judged {
+interface InvariantState {
 	readonly invariant: Invariant;
 	readonly fold: InvariantFold;
 	breach: Breach | null;
-	/** Asked for its last word; what is stated afterwards opens the question again. */
+	/** The fold's `end` has been evaluated. Reset by any later fact. */
 	isConcluded: boolean;
-	/** What had not happened yet when the run was ended before the lab's time. */
+	/** The unmet end condition, if the run was stopped before the lab's end. */
 	missing: string;
-	/** Why it could not be said whether it holds, each from an event on; an empty text: it could be said. */
+	/** History of the reason for being undecided, by starting event; an empty reason means decided. */
 	readonly reasons: { readonly fromEvent: number; readonly reason: string }[];
 }
 
-const noFact = "no program has published a fact about it";
-const onlyAtEnd = "it is checked at the end of the run";
+const noFactReason = "no program has published a fact about it";
+const onlyAtEndReason = "it is checked at the end of the run";
 
-function judgedOf(invariant: Invariant): Judged {
+function initialState(invariant: Invariant): InvariantState {
 	const fold = invariant.start();
-	const reason = fold.undecided === undefined ? noFact : (fold.undecided() ?? "");
+	const reason = fold.undecided === undefined ? noFactReason : (fold.undecided() ?? "");
 	return { invariant, fold, breach: null, isConcluded: false, missing: "", reasons: [{ fromEvent: -1, reason }] };
 }
 
-/** Notes why a judge cannot decide after an event, if that has changed. Once it can, it can until the end. */
-function noteReason({ fold, reasons }: Judged, index: number): void {
+/** Records a change in the reason for being undecided. Once decided, an invariant stays decided. */
+function recordUndecidedReason({ fold, reasons }: InvariantState, index: number): void {
 	const last = reasons.at(-1)?.reason;
 	if (last === "") return;
 	const reason = fold.undecided?.() ?? "";
@@ -70,64 +70,64 @@ const nameOffset = offsetOf("factStated", "name");
 export class InvariantWatch implements EventObserver {
 	readonly kindIds: ReadonlySet<number> = new Set([factId]);
 	readonly #plan: Plan;
-	readonly #judged: readonly Judged[];
-	/** Who wants a fact, by index of its name. */
-	readonly #byName: (readonly Judged[])[];
+	readonly #states: readonly InvariantState[];
+	/** Subscribed invariants, by the name index of the fact. */
+	readonly #statesByFact: (readonly InvariantState[])[];
 
 	constructor(plan: Plan, invariants: readonly Invariant[]) {
 		this.#plan = plan;
-		this.#judged = invariants.map(judgedOf);
-		this.#byName = plan.names.map((name) => this.#judged.filter(({ invariant }) => invariant.facts.includes(name)));
+		this.#states = invariants.map(initialState);
+		this.#statesByFact = plan.names.map((name) => this.#states.filter(({ invariant }) => invariant.facts.includes(name)));
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
-		const judges = this.#byName[words[start + nameOffset] as number] ?? [];
-		if (judges.length === 0) return;
+		const subscribers = this.#statesByFact[words[start + nameOffset] as number] ?? [];
+		if (subscribers.length === 0) return;
 		const fact: Fact = {
 			node: this.#plan.nodes[words[start + recordNodeWord] as number]?.name ?? "",
 			name: this.#plan.names[words[start + nameOffset] as number] ?? "",
 			value: decode(bodyOf(words, start)),
 			atUs: readUs(words, start + recordAtWord),
 		};
-		for (const judged of judges) {
-			judged.isConcluded = false;
-			// A run may continue past the lab's end. Its result must not depend on when verdicts were requested before.
-			if (judged.breach?.event === -1) judged.breach = null;
-			const what = judged.fold.onFact(fact);
-			if (what !== null && judged.breach === null) judged.breach = { event: index, atUs: fact.atUs, what };
-			noteReason(judged, index);
+		for (const state of subscribers) {
+			state.isConcluded = false;
+			// A run may continue past the lab's end. Its result must not depend on when results were requested earlier.
+			if (state.breach?.event === -1) state.breach = null;
+			const description = state.fold.onFact(fact);
+			if (description !== null && state.breach === null) state.breach = { event: index, atUs: fact.atUs, what: description };
+			recordUndecidedReason(state, index);
 		}
 	}
 
 	/**
-	 * Of each, in order.
-	 * @param isOver the run has come to its end, so that what can be said only then is asked too
+	 * The result of each invariant, in order.
+	 * @param isOver whether the run has ended, so that end conditions are evaluated too
 	 */
 	verdicts(isOver = true): readonly InvariantVerdict[] {
-		return this.#judged.map((judged) => {
-			if (isOver) this.#conclude(judged);
-			const { invariant, fold, breach, missing, reasons } = judged;
-			const early = isOver ? missing : invariant.isAboutEnd === true ? onlyAtEnd : "";
-			const reason = early || (fold.undecided === undefined ? reasons.at(-1)?.reason : fold.undecided()) || "";
+		return this.#states.map((state) => {
+			if (isOver) this.#conclude(state);
+			const { invariant, fold, breach, missing, reasons } = state;
+			const endReason = isOver ? missing : invariant.isAboutEnd === true ? onlyAtEndReason : "";
+			const reason = endReason || (fold.undecided === undefined ? reasons.at(-1)?.reason : fold.undecided()) || "";
 			return { name: invariant.name, shows: invariant.shows, breach, undecided: breach !== null ? "" : reason };
 		});
 	}
 
-	/** As they stood after the event of this index, before the run was over. */
+	/** The results as of the event at `index`, without end conditions. */
 	verdictsAfter(index: number): readonly InvariantVerdict[] {
-		return this.#judged.map(({ invariant: { name, shows, isAboutEnd }, breach, reasons }) => {
-			const isBroken = breach !== null && breach.event >= 0 && breach.event <= index;
-			const reason = isAboutEnd === true ? onlyAtEnd : (reasons.findLast(({ fromEvent }) => fromEvent <= index)?.reason ?? "");
-			return { name, shows, breach: isBroken ? breach : null, undecided: isBroken ? "" : reason };
+		return this.#states.map(({ invariant: { name, shows, isAboutEnd }, breach, reasons }) => {
+			const isViolated = breach !== null && breach.event >= 0 && breach.event <= index;
+			const reason = isAboutEnd === true ? onlyAtEndReason : (reasons.findLast(({ fromEvent }) => fromEvent <= index)?.reason ?? "");
+			return { name, shows, breach: isViolated ? breach : null, undecided: isViolated ? "" : reason };
 		});
 	}
 
-	#conclude(judged: Judged): void {
-		if (judged.isConcluded || judged.breach !== null) return;
-		judged.isConcluded = true;
-		const what = judged.fold.end?.(this.#plan.untilUs) ?? null;
-		const isEarly = judged.invariant.isAboutEnd === true && this.#plan.labUntilUs !== undefined;
-		judged.missing = what !== null && isEarly ? `${what}; the lab goes on until ${formatDurationUs(this.#plan.labUntilUs ?? 0)}` : "";
-		if (what !== null && !isEarly) judged.breach = { event: -1, atUs: -1, what };
+	#conclude(state: InvariantState): void {
+		if (state.isConcluded || state.breach !== null) return;
+		state.isConcluded = true;
+		const description = state.fold.end?.(this.#plan.untilUs) ?? null;
+		const isEarly = state.invariant.isAboutEnd === true && this.#plan.labUntilUs !== undefined;
+		state.missing = description !== null && isEarly ? `${description}; the lab goes on until ${formatDurationUs(this.#plan.labUntilUs ?? 0)}` : "";
+		if (description !== null && !isEarly) state.breach = { event: -1, atUs: -1, what: description };
 	}
 }

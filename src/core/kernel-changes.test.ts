@@ -5,11 +5,11 @@ import { kernelChanges, kernelDiffers } from "./kernel-changes.ts";
 
 const plan = tinyPlan({ nodes: { a: { services: [] } } }, registryOf());
 
-test("every version of the kernel says what it changed", () => {
+test("every engine version has an entry in kernelChanges", () => {
 	expect([...new Set(kernelChanges.map(({ version }) => version))]).toEqual(Array.from({ length: engineVersion - 1 }, (_, index) => index + 2));
 });
 
-test("only runs that can notice a change are concerned", () => {
+test("a change affects only runs that use the changed behaviour", () => {
 	expect(kernelDiffers(1, { plan, lines: ["crash a", "heal all"] })).toBe(false);
 	expect(kernelDiffers(1, { plan, lines: ["set link a b lossRatio 1", "heal all"] })).toBe(true);
 	expect(kernelDiffers(2, { plan, lines: ["set link a b lossRatio 1", "heal all"] })).toBe(false);

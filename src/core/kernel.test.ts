@@ -7,7 +7,7 @@ import type { Message, NodeContext } from "./node-api.ts";
 
 const echo = service("echo", ["echo.say"], (ctx: NodeContext) => ({ on: { "echo.say": (message: Message) => ctx.reply(message, message.body) } }));
 
-/** Calls the echo every 10 ms and logs what comes back. */
+/** Calls the echo service every 10 ms and logs the result. */
 const caller = service("caller", ["echo.say", "caller.tick"], (ctx: NodeContext) => ({
 	boot() {
 		ctx.every(10_000, "caller.tick", function* () {
@@ -28,7 +28,7 @@ const worker = service("worker", ["worker.work"], (ctx: NodeContext) => ({
 	},
 }));
 
-/** Appends the boot number, syncs it, then appends without syncing; logs what the disk held at boot. */
+/** Logs the file's contents at boot, appends its incarnation and syncs, then appends again without syncing. */
 const diary = service("diary", [], (ctx: NodeContext) => ({
 	*boot() {
 		const drive = ctx.drives[0];
@@ -77,7 +77,7 @@ const pair: TinyPlan = {
 };
 
 describe("a run", () => {
-	test("calls, answers and timeouts reach the programs", () => {
+	test("delivers calls, replies and timeouts to services", () => {
 		const { list } = run(pair);
 		const answers = list.of("logLine", "a").map(({ body }) => body);
 		expect(answers.length).toBe(99);
@@ -85,19 +85,19 @@ describe("a run", () => {
 		expect(answers.filter((text) => String(text).startsWith('got {"n":')).length).toBeGreaterThan(80);
 	});
 
-	test("repeats itself to the byte, and another seed gives another run", () => {
+	test("has the same digest for the same seed and a different one for another seed", () => {
 		expect(run(pair).digest).toBe(run(pair).digest);
 		expect(run(pair, { seed: 2 }).digest).not.toBe(run(pair).digest);
 	});
 
-	test("does not depend on how it is driven: in one go, by windows, by instants or by single steps", () => {
-		const whole = run(pair, { untilUs: 200_000 }).digest;
+	test("has the same digest when advanced at once, by window, by time slice or by single step", () => {
+		const atOnce = run(pair, { untilUs: 200_000 }).digest;
 		const byWindows = run(pair, {
 			drive(kernel) {
 				while (kernel.advance({ untilUs: 200_000, windowsMax: 1 }) !== "until");
 			},
 		}).digest;
-		const byInstants = run(pair, {
+		const byTimeSlices = run(pair, {
 			drive(kernel) {
 				for (let us = 0; us <= 200_000; us += 37) kernel.advance({ untilUs: us });
 				kernel.advance({ untilUs: 200_000 });
@@ -108,10 +108,10 @@ describe("a run", () => {
 				while (kernel.step(200_000));
 			},
 		}).digest;
-		expect([byWindows, byInstants, bySteps]).toEqual([whole, whole, whole]);
+		expect([byWindows, byTimeSlices, bySteps]).toEqual([atOnce, atOnce, atOnce]);
 	});
 
-	test("accounts for every message: sent = delivered + dropped + still on its way", () => {
+	test("accounts for every message: sent = delivered + dropped + in flight", () => {
 		const { list, kernel } = run({
 			...pair,
 			physics: { ...pair.physics, duplicateRatio: 0.1, corruptRatio: 0.1 },
@@ -125,7 +125,7 @@ describe("a run", () => {
 		expect(new Set(list.of("messageDropped").map(({ fields }) => fields.reason))).toEqual(new Set(["loss", "corruption", "nodeDown"]));
 	});
 
-	test("stamps events so that every message is received later than it was sent (Lamport)", () => {
+	test("gives every delivery a higher Lamport timestamp than its send", () => {
 		const { list } = run(pair);
 		const sentAt = new Map(list.of("messageSent").map(({ node, fields, lamport }) => [`${node}#${fields.sequence}`, lamport]));
 		for (const { fields, lamport } of list.of("messageDelivered"))
@@ -134,7 +134,7 @@ describe("a run", () => {
 });
 
 describe("commands", () => {
-	test("a crash empties the RAM, a restart boots after its delay with the next incarnation", () => {
+	test("a crash stops the node, and a restart boots the next incarnation after the boot delay", () => {
 		const { list } = run({
 			...pair,
 			story: [
@@ -150,13 +150,13 @@ describe("commands", () => {
 		expect(list.of("messageDelivered", "b").some(({ atUs }) => atUs >= 100_000 && atUs < 210_000)).toBe(false);
 	});
 
-	test("one that makes no sense is refused with a reason and changes nothing", () => {
+	test("an inapplicable command is rejected with a reason and has no effect", () => {
 		const { list } = run({ ...pair, story: [[100_000, "resume b"]] });
 		expect(list.of("commandRefused").map(({ body }) => body)).toEqual(["resume b: b is up, not paused"]);
 		expect(list.of("nodeResumed")).toEqual([]);
 	});
 
-	test("given while running, they are recorded, and the record repeats the run", () => {
+	test("interactive commands are recorded, and replaying them reproduces the run", () => {
 		const first = run(pair, {
 			drive(kernel) {
 				kernel.advance({ untilUs: 123_456 });
@@ -173,7 +173,7 @@ describe("commands", () => {
 		expect(run(pair, { commands: first.kernel.commands }).digest).toBe(first.digest);
 	});
 
-	test("given after a single step, they land after all that has happened, and repeat", () => {
+	test("commands issued while single-stepping replay to the same digest", () => {
 		const first = run(pair, {
 			drive(kernel) {
 				kernel.advance({ untilUs: 100_000 });
@@ -186,7 +186,7 @@ describe("commands", () => {
 		expect(run(pair, { commands: first.kernel.commands }).digest).toBe(first.digest);
 	});
 
-	test("a paused node loses nothing: what came is handled at its resumption", () => {
+	test("a paused node handles all queued messages when it resumes", () => {
 		const { list } = run({
 			...pair,
 			physics: {},
@@ -201,7 +201,7 @@ describe("commands", () => {
 		expect(list.of("messageDropped")).toEqual([]);
 	});
 
-	test("messages at a paused node's door are lost when it crashes", () => {
+	test("messages queued at a paused node are dropped when it crashes", () => {
 		const { list, kernel } = run({
 			...pair,
 			physics: {},
@@ -216,13 +216,13 @@ describe("commands", () => {
 });
 
 describe("a node", () => {
-	const askWork = service("asker", ["worker.work"], (ctx: NodeContext) => ({
+	const requester = service("asker", ["worker.work"], (ctx: NodeContext) => ({
 		boot() {
 			for (let i = 0; i < 3; i++) ctx.send("b", "worker.work", 10_000);
 		},
 	}));
-	const workRegistry = registryOf(askWork, worker);
-	const finishes = (cores: number, story: TinyPlan["story"] = []): number[] => {
+	const workRegistry = registryOf(requester, worker);
+	const finishTimes = (cores: number, story: TinyPlan["story"] = []): number[] => {
 		const plan = tinyPlan({ nodes: { a: { services: ["asker"] }, b: { services: ["worker"], cores } }, story }, workRegistry);
 		const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(workRegistry) });
 		const list = new EventList(plan);
@@ -231,25 +231,25 @@ describe("a node", () => {
 		return list.of("computeFinished", "b").map(({ atUs }) => atUs);
 	};
 
-	test("works on as many things at once as it has cores, the rest queue", () => {
-		expect(finishes(1)).toEqual([11_000, 21_000, 31_000]);
-		expect(finishes(2)).toEqual([11_000, 11_000, 21_000]);
+	test("runs one computation per core and queues the rest", () => {
+		expect(finishTimes(1)).toEqual([11_000, 21_000, 31_000]);
+		expect(finishTimes(2)).toEqual([11_000, 11_000, 21_000]);
 	});
 
-	test("slowed four times takes four times as long for what is left", () => {
-		expect(finishes(1, [[6_000, "slow b 4x"]])).toEqual([6_000 + 4 * 5_000, 26_000 + 40_000, 66_000 + 40_000]);
+	test("takes four times as long for its remaining work after slow 4x", () => {
+		expect(finishTimes(1, [[6_000, "slow b 4x"]])).toEqual([6_000 + 4 * 5_000, 26_000 + 40_000, 66_000 + 40_000]);
 	});
 
-	test("paused stands still: its work ends later by the pause", () => {
+	test("finishes its work later by the length of a pause", () => {
 		expect(
-			finishes(1, [
+			finishTimes(1, [
 				[6_000, "pause b"],
 				[106_000, "resume b"],
 			]),
 		).toEqual([111_000, 121_000, 131_000]);
 	});
 
-	test("keeps what it synced through a crash, and not what it only wrote", () => {
+	test("keeps synced writes across a crash, but not unsynced ones", () => {
 		const disk = { drives: 1, capacityBytes: 10_000, writeUs: 100, readUs: 100, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio: 0, tornRatio: 1 };
 		const { list } = run({
 			nodes: { a: { services: ["diary"], disk } },
@@ -266,7 +266,7 @@ describe("a node", () => {
 		]);
 	});
 
-	test("that sends itself a message while handling one from itself gets each as it was sent", () => {
+	test("can send to itself while handling its own message", () => {
 		const counter = service("counter", ["counter.next"], (ctx: NodeContext) => ({
 			boot() {
 				ctx.startSpan("counter.next");
@@ -279,9 +279,9 @@ describe("a node", () => {
 				},
 			},
 		}));
-		const own = registryOf(counter);
-		const plan = tinyPlan({ nodes: { a: { services: ["counter"] } }, links: [] }, own);
-		const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(own) });
+		const counterRegistry = registryOf(counter);
+		const plan = tinyPlan({ nodes: { a: { services: ["counter"] } }, links: [] }, counterRegistry);
+		const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(counterRegistry) });
 		const list = new EventList(plan);
 		kernel.log.observe(list);
 		kernel.advance({ untilUs: 1_000 });
@@ -289,13 +289,13 @@ describe("a node", () => {
 		expect(list.of("messageDelivered").map(({ fields }) => fields.sequence)).toEqual([1, 2, 3]);
 	});
 
-	test("whose program throws crashes at that handler, whose effects never happened", () => {
+	test("crashes when a handler throws, and that handler's effects are discarded", () => {
 		const { list } = run({ nodes: { a: { services: ["bomb"] } }, links: [] });
 		expect(list.of("logLine")).toEqual([]);
 		expect(list.of("nodeCrashed").map(({ atUs, fields, body }) => [atUs, fields.reason, body])).toEqual([[7_000, "exception", "Error: no such luck"]]);
 	});
 
-	test("stops instead of running the handler that a recorded verdict names", () => {
+	test("crashes at the step named by a recorded halt command", () => {
 		const commands: RecordedCommand[] = [{ atUs: 0, line: "halt b incarnation 1 step 4 hung", origin: "watchdog" }];
 		const { list } = run({ ...pair, physics: {} }, { commands });
 		expect(list.of("messageDelivered", "b").length).toBe(2);

@@ -1,11 +1,10 @@
 /**
- * The kernel: a conservative parallel discrete-event simulation in windows. Every window runs all
- * nodes up to a bound that no message sent inside it can reach, joins what they did into one log in
- * key order, and hands their messages to the network. Faults and users' acts cap the windows, so they
- * land on exact instants.
+ * The simulation kernel: conservative parallel discrete-event simulation in time windows. A window is no longer than the network's
+ * lookahead, so no message sent in it can arrive in it and nodes can run independently. The kernel then merges their records into
+ * the log in a fixed order and passes sent messages to the network. Windows also end at each command, so commands apply at their
+ * exact time.
  *
- * A run is a function of (plan, seed, commands): how windows are cut, on which threads nodes run and
- * how fast the caller drives it cannot be found in the log.
+ * A run is a function of (plan, seed, commands): window boundaries, threads and pacing never affect the log.
  *
  * @source Nicol: The Cost of Conservative Synchronization in Parallel Discrete Event Simulations (JACM 1993), YAWNS
  */
@@ -33,10 +32,10 @@ import { type InFlightSummary, Network } from "./network/network.ts";
 import type { Inspection, PlainValue } from "./node-api.ts";
 import { Philox } from "./random.ts";
 
-/** A command that is part of a run's identity besides the lab's own story. */
+/** A command from outside the lab's scenario. Recorded, because the run depends on it. */
 export interface RecordedCommand {
 	readonly atUs: number;
-	/** Canonical line. */
+	/** Canonical command text. */
 	readonly line: string;
 	readonly origin: Exclude<CommandOrigin, "lab">;
 }
@@ -46,32 +45,32 @@ export interface KernelOptions {
 	/** Non-negative safe integer. */
 	readonly seed: number;
 	readonly executor: Executor;
-	/** Commands of an earlier run to repeat, or given before the start. */
+	/** Commands to replay from an earlier run, or scheduled before the start. */
 	readonly commands?: readonly RecordedCommand[];
 	readonly sha256?: Sha256 | undefined;
 }
 
 export interface AdvanceLimit {
-	/** Everything strictly before this instant may happen. */
+	/** Exclusive upper bound on simulation time. */
 	readonly untilUs: number;
-	/** Stop after this many windows, so that the caller can look around. */
+	/** Return after this many windows, so that the caller can do other work. */
 	readonly windowsMax?: number;
 }
 
-/** Without a link there is no bound to a window but this: what the nodes write in it has to be held. */
+/** Caps a window when the lookahead is unbounded (no links), because a window's records are buffered in memory. */
 const windowUsMax = 1_000_000;
 
 const sentId = kindId("messageSent");
 const deliveredId = kindId("messageDelivered");
 const writtenId = kindId("diskWritten");
 const syncedId = kindId("diskSynced");
-const deliveredFrom = offsetOf("messageDelivered", "from");
+const deliveredFromOffset = offsetOf("messageDelivered", "from");
 
 export class Kernel {
 	readonly plan: Plan;
 	readonly seed: number;
 	readonly log: EventLog;
-	/** Commands of the lab: those that its plan names, then hidden faults. */
+	/** The lab's scenario: the plan's commands, followed by the randomly drawn hidden faults. */
 	readonly story: readonly ScheduledCommand[];
 	readonly #executor: Executor;
 	readonly #events: KernelEvents;
@@ -81,18 +80,19 @@ export class Kernel {
 	readonly #control = new ControlQueue();
 	readonly #merge = new WindowMerge({
 		onInstant: (atUs) => this.#network.advanceHops(atUs),
-		onRecord: (node, records, start, length) => this.#take(node, records, start, length),
-		onFailure: (node, failure) => this.#fail(node, failure),
+		onRecord: (node, records, start, length) => this.#applyRecord(node, records, start, length),
+		onFailure: (node, failure) => this.#handleFailure(node, failure),
 	});
 	readonly #targets: CommandTargets;
-	/** Of messages on their way. */
+	/** Storage for the bodies of in-flight messages. */
 	readonly #bodies = new ByteArena();
 	readonly #recorded: RecordedCommand[] = [];
 	#commandSequence = 0;
-	/** Everything before this instant has happened. */
+	/** All events before this time have been processed. */
 	#horizonUs = 0;
+	/** Earliest time for a new command. Ahead of the horizon after a single step, which has processed events at the horizon itself. */
 	#commandFloorUs = 0;
-	#stopRequested = false;
+	#isStopRequested = false;
 
 	constructor({ plan, seed, executor, commands = [], sha256 }: KernelOptions) {
 		assert(Number.isSafeInteger(seed) && seed >= 0, "a seed is a non-negative safe integer");
@@ -117,7 +117,7 @@ export class Kernel {
 		this.#targets = { cluster: this.#cluster, network: this.#network, events: this.#events };
 		executor.open(plan, seed);
 		for (let node = 0; node < plan.nodes.length; node++) this.#control.add({ kind: "boot", atUs: 0, node, bootToken: 0 });
-		for (const death of driveFailures(plan, philox)) this.#control.add({ kind: "wear", ...death });
+		for (const failure of driveFailures(plan, philox)) this.#control.add({ kind: "wear", ...failure });
 		this.story = [...plan.story, ...drawHiddenFaults(plan, philox)];
 		for (const { atUs, line } of this.story) this.#control.add({ kind: "command", atUs, line, origin: "lab" });
 		for (const command of commands) {
@@ -126,17 +126,17 @@ export class Kernel {
 		}
 	}
 
-	/** Everything strictly before this instant has happened. */
+	/** Current simulation time: all events strictly before it have been processed. */
 	get nowUs(): number {
 		return this.#horizonUs;
 	}
 
-	/** When a command takes effect that is given now: the earliest instant after all that has happened. */
+	/** The time at which a command issued now would take effect: after every processed event. */
 	get commandUs(): number {
 		return this.#commandFloorUs;
 	}
 
-	/** Commands beyond the lab's story, in the order given: with plan and seed they are the run. */
+	/** User and watchdog commands in the order issued. With the plan and the seed they determine the run. */
 	get commands(): readonly RecordedCommand[] {
 		return this.#recorded;
 	}
@@ -145,15 +145,15 @@ export class Kernel {
 		return this.#cluster.states;
 	}
 
-	/** Instant of the next thing to happen, or Infinity. */
+	/** Time of the next event or command, or Infinity. */
 	get nextUs(): number {
 		return Math.min(this.#control.nextUs, this.#nextEventUs());
 	}
 
 	/**
-	 * A user's act, at the earliest instant after all that has happened (or at `atUs`, if later).
-	 * @throws QuorateError `command-invalid` when the line does not parse
-	 * @returns when it takes effect and its canonical line
+	 * Schedules and records a user command at `commandUs`, or at `atUs` if that is later.
+	 * @returns the command's time and canonical text
+	 * @throws QuorateError `command-invalid` if the line does not parse
 	 */
 	command(line: string, atUs = 0): RecordedCommand {
 		const command = parseCommand(line, this.plan);
@@ -163,24 +163,24 @@ export class Kernel {
 		return recorded;
 	}
 
-	/** Asks `advance` to return after the present window; for observers that wait for something. */
+	/** Makes `advance` return after the current window. For observers such as breakpoints. */
 	requestStop(): void {
-		this.#stopRequested = true;
+		this.#isStopRequested = true;
 	}
 
 	/**
-	 * Runs windows until `untilUs`, or as the limits say.
-	 * @returns `until` when everything before `untilUs` has happened
+	 * Runs windows until a limit is reached or a stop is requested.
+	 * @returns why it returned; `until` means that all events before `untilUs` have been processed
 	 */
 	advance({ untilUs, windowsMax = Number.POSITIVE_INFINITY }: AdvanceLimit): "until" | "windows" | "stopped" {
-		assert(untilUs <= Number.MAX_SAFE_INTEGER, "a run has an end");
-		this.#stopRequested = false;
+		assert(untilUs <= Number.MAX_SAFE_INTEGER, "untilUs is finite and within the safe integer range");
+		this.#isStopRequested = false;
 		for (let windows = 0; ; windows++) {
-			if (this.#stopRequested) return "stopped";
+			if (this.#isStopRequested) return "stopped";
 			if (windows >= windowsMax) return "windows";
 			const nextUs = this.nextUs;
 			if (nextUs >= untilUs) {
-				this.#reach(Math.max(this.#horizonUs, untilUs));
+				this.#advanceHorizon(Math.max(this.#horizonUs, untilUs));
 				return "until";
 			}
 			if (this.#control.nextUs <= nextUs) this.#applyControl();
@@ -189,12 +189,12 @@ export class Kernel {
 	}
 
 	/**
-	 * Runs the single next handler, command or network event before `untilUs`, in log order.
-	 * @returns false when there is none
+	 * Runs the next handler, command or network event before `untilUs`, in log order.
+	 * @returns false if there is none
 	 */
 	step(untilUs = Number.POSITIVE_INFINITY): boolean {
 		const eventsBefore = this.log.eventCount;
-		// A node may be asked in vain: its clock was changed, and nothing is due after all.
+		// A step may log nothing: after a clock change, a node's reported next time can be too early.
 		while (this.log.eventCount === eventsBefore) {
 			const nextUs = this.nextUs;
 			if (nextUs >= untilUs) return false;
@@ -205,8 +205,8 @@ export class Kernel {
 	}
 
 	/**
-	 * Lets everything happen that lies before `commandUs`, then what is done from outside at that instant, and
-	 * nothing that nodes or messages do at it: a run that stands still shows what was done to it.
+	 * Applies the commands that are due at `commandUs`, after finishing all earlier events, but runs no node or network event at that
+	 * time. This lets a paused run show the effect of a command immediately.
 	 */
 	settle(): void {
 		const floorUs = this.#commandFloorUs;
@@ -215,22 +215,21 @@ export class Kernel {
 		while (this.#control.nextUs <= floorUs) this.#applyControl();
 	}
 
-	/** State of a node's services, by service name; null when it is down. */
+	/** State of a node's services by service name; null if the node is down. */
 	inspect(node: number): { readonly [service: string]: Inspection } | null {
 		return this.#executor.inspect(node)?.services ?? null;
 	}
 
-	/** The same with its timers; null when it is down. */
+	/** Like `inspect`, but includes pending timers. */
 	inspectNode(node: number): NodeInspection | null {
 		return this.#executor.inspect(node);
 	}
 
-	/** What the node's wall clock shows now. */
 	wallUs(node: number): number {
 		return this.#cluster.wallUs(node, this.#horizonUs);
 	}
 
-	/** Messages that have arrived at a node and wait: it is paused, or was stopped within an instant. */
+	/** Messages that have arrived but are not yet handled, because the node is paused or the run is being single-stepped. */
 	inbox(node: number): readonly Delivery[] {
 		const { held, staged } = this.#cluster.state(node);
 		return [...staged.waiting(), ...held];
@@ -240,7 +239,7 @@ export class Kernel {
 		return this.#disks.inspect(node);
 	}
 
-	/** @param limit so many at most, of those that arrive first */
+	/** @param limit return at most this many, earliest arrival first */
 	inFlight(limit?: number): readonly InFlightSummary[] {
 		return this.#network.inFlight(limit);
 	}
@@ -249,7 +248,7 @@ export class Kernel {
 		return this.#network.inFlightCount;
 	}
 
-	/** Gives the log's last, open block to the sinks. */
+	/** Sends the log's partial last block to the sinks. */
 	flush(): void {
 		this.log.flush();
 	}
@@ -264,14 +263,14 @@ export class Kernel {
 		return nextUs;
 	}
 
-	#reach(horizonUs: number): void {
+	#advanceHorizon(horizonUs: number): void {
 		this.#horizonUs = horizonUs;
 		this.#commandFloorUs = Math.max(this.#commandFloorUs, horizonUs);
 	}
 
 	#applyControl(): void {
 		const entry = this.#control.take();
-		this.#reach(entry.atUs);
+		this.#advanceHorizon(entry.atUs);
 		if (entry.kind === "boot") {
 			const state = this.#cluster.state(entry.node);
 			if (state.bootToken === entry.bootToken) this.#cluster.boot(entry.atUs, entry.node);
@@ -283,9 +282,9 @@ export class Kernel {
 		}
 		const command = parseCommand(entry.line, this.plan);
 		const applied = { sequence: ++this.#commandSequence, origin: entry.origin, line: entry.line };
-		const refusal = whyRefused(command, this.#targets);
-		if (refusal !== null) {
-			this.#events.commandRefused(entry.atUs, applied, refusal);
+		const rejectionReason = whyRefused(command, this.#targets);
+		if (rejectionReason !== null) {
+			this.#events.commandRefused(entry.atUs, applied, rejectionReason);
 			return;
 		}
 		this.#events.commandApplied(entry.atUs, applied);
@@ -306,14 +305,14 @@ export class Kernel {
 	}
 
 	#runWindow(endUs: number): void {
-		assert(endUs > this.#horizonUs, "a window takes the run further");
+		assert(endUs > this.#horizonUs, "a window ends after the horizon");
 		this.#stageDeliveries(endUs);
-		const active: number[] = [];
+		const activeNodes: number[] = [];
 		const { states } = this.#cluster;
-		for (let node = 0; node < states.length; node++) if ((states[node] as NodeState).nextUs < endUs) active.push(node);
-		if (active.length > 0) this.#runNodes(active, endUs, Number.POSITIVE_INFINITY);
+		for (let node = 0; node < states.length; node++) if ((states[node] as NodeState).nextUs < endUs) activeNodes.push(node);
+		if (activeNodes.length > 0) this.#runNodes(activeNodes, endUs, Number.POSITIVE_INFINITY);
 		this.#network.advanceHops(endUs);
-		this.#reach(endUs);
+		this.#advanceHorizon(endUs);
 	}
 
 	#runNodes(nodes: readonly number[], endUs: number, handlersMax: number): void {
@@ -322,18 +321,18 @@ export class Kernel {
 			const result = this.#executor.result(node);
 			const records = this.#executor.records(node);
 			this.#cluster.takeResult(node, result);
-			if (result.failure !== null) this.#returnUnhandled(node, records, result.failure);
+			if (result.failure !== null) this.#dropUnhandled(node, records, result.failure);
 			else if (handlersMax === Number.POSITIVE_INFINITY) this.#cluster.state(node).staged.drop();
-			else this.#forgetHandled(node, records);
+			else this.#unstageHandled(node, records);
 			this.#merge.add(node, records, result.failure);
 		}
 		this.#merge.run();
 	}
 
-	/** Appends a node's record and lets the world feel it. */
-	#take(node: number, records: RecordBuffer, start: number, length: number): void {
+	/** Appends a node's record to the log and applies its effect to the network or the disks. */
+	#applyRecord(node: number, records: RecordBuffer, start: number, length: number): void {
 		const { words } = records;
-		assert(words[start + recordNodeWord] === node, "a node writes of itself alone");
+		assert(words[start + recordNodeWord] === node, "a node writes only its own records");
 		this.log.append(words, start, length);
 		switch (words[start + recordKindWord]) {
 			case sentId:
@@ -349,38 +348,39 @@ export class Kernel {
 	}
 
 	#send(node: number, records: RecordBuffer, start: number): void {
-		if (receiverOf(records, start) === node) return; // the runtime delivers these itself
+		if (receiverOf(records, start) === node) return; // the runtime delivers loopback messages itself
 		const flight = flightOf(records, start, this.#bodies);
-		// No value encodes to nothing: an empty body is one that the runtime found too large to send.
+		// Every value encodes to at least one byte, so an empty body marks a message that exceeded the size limit.
 		if (lengthOf(flight.body) === 0) this.#events.messageDropped(flight.sentUs, flight, -1, "tooLarge");
 		else this.#network.send(flight);
 	}
 
-	#fail(node: number, failure: NodeFailure): void {
+	#handleFailure(node: number, failure: NodeFailure): void {
 		const { reason, atUs, step } = failure;
-		if (reason !== "exception") this.#recordVerdict(atUs, { node, incarnation: this.#cluster.state(node).incarnation, step, reason });
+		if (reason !== "exception") this.#recordHalt(atUs, { node, incarnation: this.#cluster.state(node).incarnation, step, reason });
 		this.#cluster.crash(atUs, node, reason, failure.detail);
 	}
 
-	/** A run that repeats an earlier one has the verdict among its commands already. */
-	#recordVerdict(atUs: number, verdict: WatchdogVerdict): void {
-		const line = formatVerdict(verdict, this.plan);
+	/** Records and logs a watchdog halt. In a replay, the command is already recorded. */
+	#recordHalt(atUs: number, halt: WatchdogVerdict): void {
+		const line = formatVerdict(halt, this.plan);
 		if (!this.#recorded.some((command) => command.line === line)) this.#recorded.push({ atUs, line, origin: "watchdog" });
 		this.#events.commandApplied(atUs, { sequence: ++this.#commandSequence, origin: "watchdog", line });
 	}
 
-	/** Messages staged for a node that stopped before it came to them find it down. */
-	#returnUnhandled(node: number, records: RecordBuffer, failure: NodeFailure): void {
-		this.#forgetHandled(node, records);
+	/** Drops the staged messages that a failed node did not get to, with reason `nodeDown`. */
+	#dropUnhandled(node: number, records: RecordBuffer, failure: NodeFailure): void {
+		this.#unstageHandled(node, records);
 		const state = this.#cluster.state(node);
 		for (const delivery of state.staged.waiting()) this.#cluster.turnAway(delivery, failure.atUs);
 		state.staged.drop();
 	}
 
-	#forgetHandled(node: number, { words, length }: RecordBuffer): void {
+	/** Removes from the node's staged messages those that its records show as delivered. */
+	#unstageHandled(node: number, { words, length }: RecordBuffer): void {
 		let handled = 0;
 		for (let start = 0; start < length; start += words[start + recordLengthWord] as number) {
-			if (words[start + recordKindWord] === deliveredId && words[start + deliveredFrom] !== node) handled++;
+			if (words[start + recordKindWord] === deliveredId && words[start + deliveredFromOffset] !== node) handled++;
 		}
 		this.#cluster.state(node).staged.drop(handled);
 	}

@@ -1,29 +1,29 @@
 /**
- * Where the log goes: the kernel appends, sinks look on. A sink runs on the kernel's thread and must
- * copy what it keeps. Nothing a sink does can change the run.
+ * Consumers of the event log. Observers and sinks run on the kernel's thread, must copy any data they retain, and cannot affect the
+ * run.
  */
 
-/** Watches single events as they are appended. */
+/** Receives each event as it is appended. */
 export interface EventObserver {
-	/** Kinds (by id) the observer wants; undefined: all. Asked when it joins. */
+	/** Event kind ids to receive; undefined for all. Read at registration. */
 	readonly kindIds?: ReadonlySet<number>;
-	/** `words` holds the record at `start`; `index` is its position in the log, from 0. */
+	/** The record is in `words` at `start`; `index` is its zero-based position in the log. */
 	onEvent(words: Int32Array, start: number, index: number): void;
 }
 
-/** A run of consecutive events, at most `blockEvents`, all of one block of the digest chain. */
+/** The events of one block of the digest chain, at most `blockEvents`. */
 export interface LogBlock {
-	/** Number of the block; the first event's index is `block * blockEvents`. */
+	/** Block number; the first event's index is `block * blockEvents`. */
 	readonly block: number;
 	readonly eventCount: number;
-	/** The records, back to back; valid during the call only. */
+	/** Concatenated records. Valid only during the call. */
 	readonly words: Int32Array;
 	readonly wordCount: number;
 	/** Chain value after these events: 32 bytes. */
 	readonly digest: Uint8Array;
-	/** False for the still growing last block, which will be written again. */
+	/** False for the partial last block, which is emitted again as it grows. */
 	readonly complete: boolean;
-	/** True time of the last event. */
+	/** Simulation time of the last event. */
 	readonly untilUs: number;
 }
 

@@ -1,10 +1,12 @@
 /**
- * What a node program sees: the only door between the operating system (src/os) and the kernel.
+ * The API between services (src/os) and the simulation kernel. Services import nothing else from `core`.
  *
- * A service is a set of event handlers over an injected context. Nothing is ambient: no clock but the
- * node's own skewed one, no randomness but the seeded one, no memory that outlives a crash but the
- * disk. Handlers run to completion; work in several steps is a generator task, so no microtask order
- * is ever involved. State lives in the closure or object that `start` makes: that is the node's RAM.
+ * A service is a set of event handlers that uses an injected `NodeContext` for all I/O, time and randomness, which makes runs
+ * deterministic. It sees only its node's own, possibly skewed, clock. State held in the closure or object created by `start` is the
+ * node's memory and is lost in a crash; only synced disk writes are durable.
+ *
+ * Handlers run to completion and take no simulation time (use `compute` to model CPU cost). Multi-step work is a generator `Task`,
+ * never a promise, so microtask order cannot affect a run. If a handler throws, its effects are discarded and the node crashes.
  */
 import type { MessageShapes } from "../shared/body-shape.ts";
 import type { PlainValue } from "../shared/codec.ts";
@@ -13,61 +15,68 @@ import type { LocalUs } from "../shared/units.ts";
 
 export type { PlainValue } from "../shared/codec.ts";
 
-/** A step a task waits for; made by the context's methods only. */
+/** An opaque value that a task yields in order to suspend. Only the context's methods create one. */
 export interface Wait {
 	readonly wait: "reply" | "timer" | "compute" | "disk" | "signal";
 }
 
 /**
- * Sequential work: `const reply = yield* ctx.call(...)`. A crash simply forgets it.
+ * A coroutine, written as a generator: `const result = yield* ctx.call(...)`. A crash discards it without running `finally` blocks.
  *
- * What a context's method begins, it begins at once; `yield*` only waits for the end. So three calls
- * made before the first `yield*` are under way side by side, and a write not waited for is written all the same.
+ * Context operations start when they are called; `yield*` only waits for the result. Three calls made before the first `yield*`
+ * therefore run concurrently, and a write that is never awaited still happens.
  */
 export type Task<Result = void> = IterableIterator<Wait, Result, unknown>;
 
-/** A handler may act at once or be a task. */
+/** The return type of a handler: nothing, or a task, which the runtime starts immediately. */
 export type Handled = void | Task<unknown>;
 
 export interface Message<Body = PlainValue> {
-	/** Sender's node name. */
+	/** Name of the sending node. */
 	readonly from: string;
 	/** Full message name, such as `http.request`. */
 	readonly name: string;
-	/** Decoded copy; the receiver's own. */
+	/** A decoded copy, not shared with the sender. */
 	readonly body: Body;
-	/** Sender's sequence number of this message. */
+	/** Per-sender sequence number, from 1. Not reset by a restart, so (`from`, `sequence`) identifies a message. */
 	readonly sequence: number;
-	/** True when the sender awaits a reply. */
+	/** True if the message was sent with `call`; answer it with `reply`. */
 	readonly expectsReply: boolean;
-	/** Arrived a second time through a duplicating link: 0 for the original. */
+	/** 0 for the original, non-zero for a duplicate made by the network. */
 	readonly copy: number;
 }
 
 export interface CallOptions {
-	/** On the caller's own clock. */
+	/** Measured on the caller's monotonic clock, from the time at which the request leaves the node. */
 	readonly timeoutUs: number;
 }
 
-/** What `call` gives: the reply, or why there is none. */
+/**
+ * The reply to a `call`, or an error. After `timeout` or `cancelled`, the receiver may still have handled the request. A `tooLarge`
+ * request exceeded `messageBytesMax` and was not delivered.
+ */
 export type CallResult<Body = PlainValue> =
 	| { readonly ok: true; readonly from: string; readonly body: Body }
 	| { readonly ok: false; readonly error: "timeout" | "tooLarge" | "cancelled" };
 
-/** A question under way, and the task that waits for its answer. */
+/** A pending request. `yield*` it to wait for the result. */
 export interface Call<Body = PlainValue> extends Task<CallResult<Body>> {
-	/** Waits no longer: the task goes on with `cancelled` once the present handler has returned. An answer finds nobody. */
+	/**
+	 * Stops waiting: the task resumes with `cancelled` after the current handler returns, and a later reply is ignored. No effect on a
+	 * completed call.
+	 */
 	cancel(): void;
 }
 
 export interface Timer {
 	cancel(): void;
+	/** False once the timer is cancelled or, for a one-shot timer, has fired. */
 	readonly active: boolean;
 }
 
-/** A timer that is set, set again and stopped for as long as the node runs: an election timeout, a lease. */
+/** A reusable one-shot timer, such as an election timeout or a lease expiry. */
 export interface Alarm {
-	/** Goes off `delayUs` from now on the node's own clock, and not when it was set to before. */
+	/** Fires after `delayUs` on the node's monotonic clock, replacing any earlier deadline. */
 	set(delayUs: number): void;
 	stop(): void;
 	readonly isSet: boolean;
@@ -77,190 +86,228 @@ export interface PeerInfo {
 	readonly name: string;
 	readonly role: string;
 	readonly region: string;
-	/** Services the node boots, by name. */
+	/** Names of the services that the node runs. */
 	readonly services: readonly string[];
 }
 
+/** Seeded random numbers: one deterministic stream per node, which continues across restarts. */
 export interface Random {
-	/** Uniform integer, 0 <= result < below. */
+	/** Uniform integer in [0, below). */
 	below(below: number): number;
-	/** Uniform, 0 <= result < 1, 32 bits. */
+	/** Uniform in [0, 1), with 32 bits of resolution. */
 	ratio(): number;
+	/** True with probability `ratio`. */
 	chance(ratio: number): boolean;
-	/** Exponential with this mean, rounded to a whole number. */
+	/** Exponentially distributed, rounded to an integer. */
 	exponential(mean: number): number;
-	/** Normal, rounded to a whole number. */
+	/** Normally distributed, rounded to an integer; may be negative. */
 	normal(mean: number, deviation: number): number;
+	/** Returns a shuffled copy. */
 	shuffle<T>(items: readonly T[]): T[];
+	/** Returns a uniformly chosen item. `items` must not be empty. */
 	pick<T>(items: readonly T[]): T;
 }
 
+/**
+ * The result of a drive operation. `readError` is transient, `corrupt` means that a crash tore the write, and `dead` that the drive
+ * has failed permanently.
+ */
 export type DiskResult<Value = void> =
 	| { readonly ok: true; readonly value: Value }
 	| { readonly ok: false; readonly error: "full" | "readError" | "notFound" | "corrupt" | "dead" };
 
 /**
- * One drive: named files. `put` replaces a file, `append` adds a record to it, `remove` deletes it.
- * All three are in the drive's cache when they return and survive a crash only after `sync`.
+ * A drive with a flat namespace of files. Operations take simulation time and execute one at a time, in call order.
+ *
+ * A completed `put`, `append` or `remove` is only in the drive's cache until a later `sync` completes. In a crash, each unsynced
+ * write is independently persisted, lost or torn.
  */
 export interface Drive {
+	/** Creates or replaces a file. */
 	put(path: string, value: PlainValue): Task<DiskResult>;
+	/** Adds a record to a file, creating the file if necessary. */
 	append(path: string, record: PlainValue): Task<DiskResult>;
 	remove(path: string): Task<DiskResult>;
+	/** Makes all earlier writes to this drive durable. */
 	sync(): Task<DiskResult>;
-	/** The value last put. */
+	/** Reads the value of the last `put`. */
 	get(path: string): Task<DiskResult<PlainValue>>;
-	/** The records appended, oldest first; stops before a torn one. */
+	/** Reads the appended records, oldest first, up to the first torn one. */
 	records(path: string): Task<DiskResult<readonly PlainValue[]>>;
-	/** Paths with this prefix, sorted. Costs nothing: a directory in RAM. */
+	/** The sorted paths that start with `prefix`. Takes no simulation time. */
 	list(prefix: string): readonly string[];
 	usedBytes(): number;
 	readonly capacityBytes: number;
-	/** Counts the disks in this place, from 1: a wiped one is another. Whoever kept a promise on the first has lost it on the second. */
+	/** Starts at 1 and increases whenever the drive is wiped. A change means that even synced data, such as a vote, has been lost. */
 	readonly generation: number;
-	/** It has died: the bus does not see it any more, and whatever is asked of it fails with `dead`. Asking costs nothing. */
+	/** True once the drive has failed permanently. Every operation then fails with `dead`. */
 	readonly isDead: boolean;
 }
 
-/** Part of a request's work; its context travels in every message sent while it is current. */
+/** A timed unit of work in a distributed trace. Messages sent while it is current carry its trace context. */
 export interface Span {
-	/** Its number at this node: with the node's name, the name of the request if it is the first span of one. */
+	/** Per-node span number. For a root span, the node name and this number identify the trace. */
 	readonly sequence: number;
+	/** Ends the span; later calls are ignored. Checks derive errors, throughput and percentiles from finished spans. */
 	finish(status: "ok" | "error", attributes?: { readonly [key: string]: PlainValue }): void;
 }
 
-/** A hand-made wait: a task waits for it, somebody else fires it once. */
+/** A one-shot event for synchronising tasks on one node. */
 export interface Signal<Value> {
+	/** Resumes all waiters with `value` after the current handler returns. Later calls are ignored. */
 	fire(value: Value): void;
+	/** Waits for `fire`; completes immediately if it has already been called. */
 	wait(): Task<Value>;
 	readonly fired: boolean;
 }
 
+/**
+ * A service's access to its node. Every message, timer, span, measurement and fact `name` must be declared in
+ * `ServiceDefinition.names`; an undeclared one throws.
+ */
 export interface NodeContext {
 	readonly self: PeerInfo;
-	/** Every node of the cluster but this one, in plan order. */
+	/** All other nodes of the cluster, in plan order. Static: it does not show which nodes are up. */
 	readonly peers: readonly PeerInfo[];
-	/** Every node of the cluster, this one included, in plan order. */
+	/** All nodes of the cluster including this one, in plan order. */
 	readonly nodes: readonly PeerInfo[];
-	/** Counts boots, from 1. */
+	/** Boot count, from 1. */
 	readonly incarnation: number;
-	/** Microseconds since boot on the node's own oscillator: never steps, may drift. */
+	/** Monotonic clock: microseconds since boot. May drift, but never jumps. */
 	monoUs(): LocalUs;
-	/** What the node believes the time is: may step. */
+	/** Wall clock. May be offset from other nodes, drift, and jump in either direction. */
 	wallUs(): LocalUs;
 	readonly random: Random;
 	readonly drives: readonly Drive[];
 
-	/** Fire and forget. An unknown node name is a programming error. */
+	/** Sends a one-way message, which the network may lose, delay, reorder or duplicate. Throws if `to` is not a node name. */
 	send(to: string, name: string, body: PlainValue): void;
+	/** Sends a request and waits for the first reply or the timeout. Never retries. */
 	call<Body = PlainValue>(to: string, name: string, body: PlainValue, options: CallOptions): Call<Body>;
-	/** Answers a message whose sender awaits it; ignored by a sender that does not any more. */
+	/** Replies to a `call`. Does nothing for a one-way message; the caller ignores late and duplicate replies. */
 	reply(message: Message<unknown>, body: PlainValue): void;
 
-	/** Runs `action` after `delayUs` on the node's own clock, for the request at hand. `name` is one of the service's names. */
+	/** Runs `action` once after `delayUs` on the monotonic clock, in the current trace. */
 	after(delayUs: number, name: string, action: () => Handled): Timer;
-	/** Housekeeping: runs `action` again and again, for no request. */
+	/**
+	 * Runs `action` every `periodUs` (at least 1), starting one period from now, outside any trace. Periods missed during a pause are
+	 * skipped.
+	 */
 	every(periodUs: number, name: string, action: () => Handled): Timer;
-	/** Housekeeping that is put off: an alarm, not yet set. What it starts belongs to no request. */
+	/** Creates an alarm that is not yet set. Its action runs outside any trace. */
 	alarm(name: string, action: () => Handled): Alarm;
+	/** Suspends the task for `delayUs` on the monotonic clock. */
 	sleep(delayUs: number, name: string): Task;
-	/** Starts a task beside the current one. */
+	/** Starts a concurrent task in the current trace. It runs up to its first wait before `spawn` returns. */
 	spawn(task: Task<unknown>): void;
 	signal<Value>(): Signal<Value>;
 
-	/** Occupies one core for `durationUs` at normal speed; queues when all are busy. */
+	/** Occupies one core for `durationUs` (longer on a slowed node). Work queues in FIFO order while all cores are busy. */
 	compute(durationUs: number): Task;
-	/** Cores busy now, and pieces of work waiting. */
+	/** Current load: busy cores, queued computations and total cores. */
 	cpu(): { readonly busy: number; readonly waiting: number; readonly cores: number };
 
+	/** Starts a span as a child of the current one, or as the root of a new trace, and makes it current. */
 	startSpan(name: string): Span;
+	/** Logs a line, by default at level `info`. The text is part of the run's digest. */
 	log(text: string, level?: "debug" | "info" | "warn" | "error"): void;
-	/** Reports a number under one of the service's names; whole numbers only. */
+	/** Records a measurement for charts and checks. `value` must be a safe integer. */
 	measure(name: string, value: number): void;
-	/** States for the record what the service's invariants are judged by, under one of its names. */
+	/** Publishes a fact for invariants, checks and views. Other nodes cannot see it. */
 	fact<Name extends string>(name: Name, value: FactValue<Name>): void;
 }
 
-/** What the inspector shows: plain data, RAM and disk apart. Outside the digest. */
+/** A snapshot of a service's state for the inspector. Not part of the digest. */
 export type Inspection = { readonly [field: string]: PlainValue };
 
-/** One running service on one node. */
+/** One instance of a service on one node. Created anew at every boot. */
 export interface Service {
+	/** Runs once per boot, after all services of the node have been created. */
 	boot?(): Handled;
-	/** Handlers by full message name. */
+	/** Message handlers by full message name. Only one service of a node may handle a given name. */
 	readonly on?: { readonly [messageName: string]: (message: Message<never>) => Handled };
-	/** A line typed by a user; the returned text is the answer. */
+	/** Handles the user's `ask` command and returns the response text. Only the node's first service with this method is called. */
 	ask?(line: string): string | Task<string>;
+	/** Must have no side effects, because it is called at arbitrary times. */
 	inspect?(): Inspection;
 }
 
-/** What a node stated by `ctx.fact`. */
+/** A value published with `ctx.fact`. */
 export interface Fact {
 	readonly node: string;
 	readonly name: string;
 	readonly value: PlainValue;
-	/** True time. */
+	/** Simulation time, not the node's clock. */
 	readonly atUs: number;
 }
 
-/** One judgement of an invariant over one run. Facts come in the order of the log; a sentence says what is broken. */
+/** Evaluates one invariant over one run. `onFact` and `end` return a description of the violation, or null. */
 export interface InvariantFold {
+	/** Called in log order for each fact listed in `Invariant.facts`. */
 	onFact(fact: Fact): string | null;
-	/** Asked once the run is over, at the end of its time. */
+	/** Called when the run has reached its end time, for conditions that need the whole history. */
 	end?(untilUs: number): string | null;
 	/**
-	 * Why nothing can be said yet, or why it could not be decided in the end; null when it can be said. Once there is
-	 * something to judge, there is until the end. Left out: the first fact is enough.
+	 * Why there is not enough data for a result, or null. After returning null once, it must keep doing so until `end` is called. If
+	 * omitted, the invariant is decided from the first fact on.
 	 */
 	undecided?(): string | null;
 }
 
 /**
- * A property that a service promises whatever happens, judged from outside by what its nodes state:
- * "no two leaders in one term". A lab holds its run to it by `holds NAME`.
+ * A property that a service guarantees under any faults, such as "no two leaders in one term". It is evaluated outside the nodes,
+ * from their published facts. A lab checks it with `holds NAME`.
  */
 export interface Invariant {
-	/** One of the service's names. */
+	/** Must be declared in the service's `names`. */
 	readonly name: string;
-	/** The property in one sentence, with its source. */
+	/** The property in one user-facing sentence, with its source. */
 	readonly shows: string;
-	/** The facts it is judged by. */
+	/** Names of the facts that the fold receives. */
 	readonly facts: readonly string[];
 	/**
-	 * Its `end` says what should have happened by the end of the lab's time. Before that time nothing can be said, and
-	 * in a run that was ended sooner it is not decided.
+	 * True for a liveness property, which `end` checks at the lab's end time. It is undecided before then, and cannot fail at the end
+	 * of a shorter run.
 	 */
 	readonly isAboutEnd?: boolean;
+	/** Creates the fold for one run. */
 	start(): InvariantFold;
 }
 
 export interface ServiceDefinition {
 	readonly name: string;
-	/** Raised whenever the same configuration, messages and commands would give other events than before. */
+	/** Increment whenever the same configuration, messages and commands would produce different events. */
 	readonly version: number;
 	/**
-	 * Whether everything that the service sends, answers and publishes waits until what it wrote before is synced (output
-	 * commit, core/node/output-gate.ts). Left out: it does. A service that says no gives the reason there.
+	 * Output commit (default: true): the service's messages, facts and `ask` responses are held until its earlier writes are synced,
+	 * and the runtime issues the sync. A service that opts out must document why. See core/node/output-gate.ts.
 	 */
 	readonly outputCommit?: boolean | ((config: never) => boolean);
-	/** One sentence. */
+	/** A one-sentence description for users. */
 	readonly summary: string;
-	/** Every message, timer, span, measure, fact and invariant name the service uses that no other service it talks to declares. */
+	/**
+	 * Every message, timer, span, measurement, fact and invariant name that the service uses, except those declared by services that
+	 * it talks to.
+	 */
 	readonly names: readonly string[];
 	readonly invariants?: readonly Invariant[];
-	/** Of its messages whose bodies are no tables: what the parts are called. Each message is described by one service. */
+	/** Field names for displaying this service's positional message bodies. Only one service describes each message. */
 	readonly bodies?: MessageShapes;
-	/** What its programs throw to stop their node on purpose, as a cut of its power does. It counts as no program error. */
+	/** Matches the errors that the service throws to crash its node deliberately. These do not count as program errors. */
 	readonly stopsNode?: RegExp;
-	/** Its programs may hang or use up the memory on purpose, so each node of its lab runs on a thread of its own. */
+	/** Set if the service may deliberately hang or exhaust memory. Every node of the lab then runs on its own thread. */
 	readonly needsOwnThread?: boolean;
-	/** Reads and completes the lab's configuration; throws an Error whose message says what was expected. */
+	/**
+	 * Validates the lab's configuration and fills in defaults. The result is passed to `start`.
+	 * @throws Error with a message that says what was expected
+	 */
 	configure(config: PlainValue): unknown;
+	/** Creates the service instance; called at every boot. */
 	start(ctx: NodeContext, config: never): Service;
 }
 
-/** Services by name; injected by the entries, so the kernel knows none. */
+/** Services by name. Injected by the entry points, so that the kernel depends on no service. */
 export type ServiceRegistry = ReadonlyMap<string, ServiceDefinition>;
 
-/** Where a node finds the services it boots: a registry, or what fetches one when it is asked for. */
+/** The lookup that a node needs at boot: a registry, or a lazy loader. */
 export type ServiceSource = Pick<ServiceRegistry, "get">;

@@ -1,10 +1,10 @@
 /**
- * One node at work: takes deliveries and control, runs its programs' handlers in key order up to an
- * instant, and leaves records of all they did. Runs on the node's own thread or inline; knows nothing
- * of other nodes, of the network or of who drives it.
+ * The event loop of one node: accepts deliveries and control commands, runs service handlers in deterministic order up to a given
+ * time, and writes a record of each effect. Runs on the node's own thread or inline, and is independent of other nodes, the network
+ * and the executor.
  *
- * A handler either happens whole or not at all: if it throws, its records are taken back and the node
- * fails at that step, exactly as if the watchdog had stopped it there.
+ * Handlers are atomic: if one throws, its records are rolled back and the node fails at that step, just as if the watchdog had
+ * halted it there.
  */
 
 import { assert } from "../shared/errors.ts";
@@ -29,54 +29,54 @@ export interface NodeRuntimeOptions {
 	readonly boot: BootInput;
 }
 
-/** Timers in one inspection. */
-const timersTold = 1_000;
-/** Longest text kept of what a program threw. */
-const failureTextMax = 500;
+/** Maximum number of timers listed by `inspect`. */
+const inspectedTimersMax = 1_000;
+/** Maximum length of a recorded exception message. */
+const failureTextLengthMax = 500;
 
 type MessageHandler = (message: Message<never>) => Handled;
 
-/** True when delivery `a` comes before `b` at one instant. */
+/** Orders deliveries with the same time by (tie, sender, sequence). */
 function arrivesBefore(a: Delivery, tie: number, from: number, sequence: number): boolean {
 	if (a.tie !== tie) return a.tie < tie;
 	if (a.from !== from) return a.from < from;
 	return a.sequence < sequence;
 }
 
-/** A context of its own: tasks hold on to it for long, and should not hold on to the message. */
+/** Copies the trace context, so that long-lived tasks do not keep the message alive. */
 function traceOf({ traceNode, traceSequence, spanNode, spanSequence }: Delivery): TraceContext {
 	return traceNode < 0 ? noTrace : { traceNode, traceSequence, spanNode, spanSequence };
 }
 
 export class NodeRuntime {
-	/** Records since the last `clear()`. */
+	/** Records written since the executor last cleared the buffer. */
 	readonly out: RecordBuffer;
-	/** News for the barrier; refreshed by `run`. */
+	/** Updated by `run`. */
 	readonly result: WindowResult;
-	/** Told before every handler, so that a watchdog can name the one that never returns. */
+	/** Called before every handler, so that the watchdog can identify one that hangs. */
 	onHandlerStart: ((step: number, atUs: number) => void) | null = null;
 
 	readonly #machine: Machine;
-	/** Of the services that say everything at once. */
+	/** Shared by all services without output commit. */
 	readonly #context: ProgramContext;
-	readonly #contextParts: Omit<ContextDependencies, "gate">;
+	readonly #contextDependencies: Omit<ContextDependencies, "gate">;
 	readonly #boot: BootInput;
 	readonly #services: { readonly name: string; readonly service: Service; readonly gate: OutputGate | null }[] = [];
 	readonly #gates: OutputGate[] = [];
-	/** By the message's name, as an index into the plan's names. */
+	/** Indexed by the message's position in `plan.names`. */
 	readonly #handlers: (MessageHandler | undefined)[];
 	readonly #arrived = new DeliveryQueue();
 	#pausedAtUs = -1;
-	/** After a pause nothing happens earlier than the resumption. */
-	#floorUs = 0;
+	/** Time of the last resume. Events that fell due during the pause run at this time. */
+	#resumedAtUs = 0;
 	#failure: NodeFailure | null = null;
 
 	constructor({ plan, seed, services, boot }: NodeRuntimeOptions) {
 		this.#boot = boot;
 		this.#machine = new Machine(plan, seed, boot);
 		this.#handlers = plan.names.map(() => undefined);
-		this.#contextParts = { machine: this.#machine, calls: new PendingCalls(this.#machine), loop: (delivery) => this.#loop(delivery) };
-		this.#context = new ProgramContext({ ...this.#contextParts, gate: null });
+		this.#contextDependencies = { machine: this.#machine, calls: new PendingCalls(this.#machine), loop: (delivery) => this.#deliverToSelf(delivery) };
+		this.#context = new ProgramContext({ ...this.#contextDependencies, gate: null });
 		this.out = this.#machine.recorder.out;
 		this.result = { nextUs: boot.atUs, handlers: 0, failure: null, sequences: this.#machine.sequences, lamport: boot.lamport };
 		this.#machine.schedule({
@@ -88,7 +88,7 @@ export class NodeRuntime {
 		});
 	}
 
-	/** Stages a message; calls come in key order. */
+	/** Stages a message. Must be called in delivery order. */
 	deliver(delivery: Delivery): void {
 		this.#arrived.push(delivery);
 	}
@@ -103,7 +103,7 @@ export class NodeRuntime {
 				if (this.#pausedAtUs < 0) return;
 				machine.shiftDevices(control.atUs - this.#pausedAtUs);
 				this.#pausedAtUs = -1;
-				this.#floorUs = control.atUs;
+				this.#resumedAtUs = control.atUs;
 				return;
 			case "slow":
 				machine.slow(control.factorMilli, control.atUs);
@@ -136,7 +136,7 @@ export class NodeRuntime {
 		}
 	}
 
-	/** Runs handlers before `endUs`, at most `handlersMax` of them, then refreshes `result`. */
+	/** Runs at most `handlersMax` handlers before `endUs`, then updates `result`. */
 	run(endUs: number, handlersMax: number): void {
 		let handlers = 0;
 		if (this.#pausedAtUs < 0) {
@@ -155,10 +155,10 @@ export class NodeRuntime {
 	}
 
 	#timers(): Pick<NodeInspection, "timers" | "timersOmitted"> {
-		const set = this.#machine.events.standing().filter(({ deadlineMonoUs }) => deadlineMonoUs >= 0);
-		set.sort((a, b) => a.atUs - b.atUs || a.sequence - b.sequence);
-		const timers = set.slice(0, timersTold).map(({ name, atUs }) => ({ name, dueUs: Math.min(usMax, atUs) }));
-		return { timers, timersOmitted: set.length - timers.length };
+		const pending = this.#machine.events.standing().filter(({ deadlineMonoUs }) => deadlineMonoUs >= 0);
+		pending.sort((a, b) => a.atUs - b.atUs || a.sequence - b.sequence);
+		const timers = pending.slice(0, inspectedTimersMax).map(({ name, atUs }) => ({ name, dueUs: Math.min(usMax, atUs) }));
+		return { timers, timersOmitted: pending.length - timers.length };
 	}
 
 	#nextUs(): number {
@@ -166,21 +166,21 @@ export class NodeRuntime {
 		const arrived = this.#arrived.first;
 		const local = this.#machine.events.peek();
 		const nextUs = Math.min(arrived?.atUs ?? Number.POSITIVE_INFINITY, local?.atUs ?? Number.POSITIVE_INFINITY);
-		return Math.max(nextUs, this.#floorUs);
+		return Math.max(nextUs, this.#resumedAtUs);
 	}
 
-	/** Runs the earliest event if it lies before `endUs`. @returns whether it did */
+	/** Runs the earliest event if it is before `endUs`. Returns whether one ran. */
 	#runNext(endUs: number): boolean {
 		const arrived = this.#arrived.first;
 		const local = this.#machine.events.peek();
 		if (arrived !== undefined && (local === undefined || this.#arrivesFirst(arrived, local))) {
-			if (Math.max(arrived.atUs, this.#floorUs) >= endUs) return false;
+			if (Math.max(arrived.atUs, this.#resumedAtUs) >= endUs) return false;
 			this.#arrived.drop(1);
 			this.#step(arrived.atUs, traceOf(arrived), arrived, null);
 			return true;
 		}
 		if (local === undefined) return false;
-		const atUs = Math.max(local.atUs, this.#floorUs);
+		const atUs = Math.max(local.atUs, this.#resumedAtUs);
 		if (atUs >= endUs) return false;
 		this.#machine.events.pop();
 		if (this.#machine.postpone(local, atUs)) return this.#runNext(endUs);
@@ -194,17 +194,17 @@ export class NodeRuntime {
 		return arrivesBefore(arrived, local.tie, this.#machine.node, local.sequence);
 	}
 
-	/** One handler: of a message that arrived, or of something of the node's own. */
+	/** Runs one handler atomically, for either an arrived message or a local event. */
 	#step(atUs: number, trace: TraceContext, arrived: Delivery | null, local: LocalEvent | null): void {
 		const { recorder, tasks, sequences } = this.#machine;
-		const nowUs = atUs < this.#floorUs ? this.#floorUs : atUs;
+		const nowUs = atUs < this.#resumedAtUs ? this.#resumedAtUs : atUs;
 		const step = ++sequences.step;
 		if (step === this.#boot.haltAtStep) {
 			this.#fail({ reason: this.#boot.haltReason, atUs: nowUs, step, detail: "" });
 			return;
 		}
 		this.onHandlerStart?.(step, nowUs);
-		const undo = { length: this.out.length, lamport: recorder.lamport };
+		const checkpoint = { length: this.out.length, lamport: recorder.lamport };
 		recorder.nowUs = nowUs;
 		tasks.trace = trace;
 		try {
@@ -216,10 +216,10 @@ export class NodeRuntime {
 			tasks.drain();
 			for (const gate of this.#gates) gate.sync();
 		} catch (error) {
-			this.out.length = undo.length;
-			recorder.lamport = undo.lamport;
+			this.out.length = checkpoint.length;
+			recorder.lamport = checkpoint.lamport;
 			const detail = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-			this.#fail({ reason: "exception", atUs: nowUs, step, detail: detail.slice(0, failureTextMax) });
+			this.#fail({ reason: "exception", atUs: nowUs, step, detail: detail.slice(0, failureTextLengthMax) });
 		}
 	}
 
@@ -233,14 +233,14 @@ export class NodeRuntime {
 			assert(definition !== undefined, `the service ${name} is in the registry`);
 			const settings = definition.configure(config) as never;
 			const { outputCommit = true } = definition;
-			const waits = this.#machine.drives.length > 0 && (typeof outputCommit === "function" ? outputCommit(settings) : outputCommit);
-			const gate = waits ? new OutputGate(this.#machine.drives, this.#machine.tasks) : null;
+			const hasOutputCommit = this.#machine.drives.length > 0 && (typeof outputCommit === "function" ? outputCommit(settings) : outputCommit);
+			const gate = hasOutputCommit ? new OutputGate(this.#machine.drives, this.#machine.tasks) : null;
 			if (gate !== null) this.#gates.push(gate);
-			const service = definition.start(gate === null ? this.#context : new ProgramContext({ ...this.#contextParts, gate }), settings);
+			const service = definition.start(gate === null ? this.#context : new ProgramContext({ ...this.#contextDependencies, gate }), settings);
 			this.#services.push({ name, service, gate });
 			for (const [messageName, handler] of Object.entries(service.on ?? {})) {
 				const index = this.#machine.plan.names.indexOf(messageName);
-				if (index < 0) continue; // of a service that no node of this plan boots: nobody can send it
+				if (index < 0) continue; // no service in this plan can send it
 				assert(this.#handlers[index] === undefined, `one service alone handles ${messageName}`);
 				this.#handlers[index] = handler;
 			}
@@ -253,7 +253,7 @@ export class NodeRuntime {
 		recorder.delivered(delivery);
 		const message = new ReceivedMessage(delivery, plan);
 		if (delivery.inReplyTo !== 0) {
-			this.#contextParts.calls.answer(message, delivery.inReplyTo);
+			this.#contextDependencies.calls.answer(message, delivery.inReplyTo);
 			return;
 		}
 		const handler = this.#handlers[delivery.name];
@@ -261,7 +261,7 @@ export class NodeRuntime {
 		else tasks.start(handler(message as Message as Message<never>));
 	}
 
-	#loop(delivery: Delivery): void {
+	#deliverToSelf(delivery: Delivery): void {
 		this.#machine.schedule({
 			atUs: delivery.atUs,
 			rank: eventRanks.delivery,
@@ -273,18 +273,18 @@ export class NodeRuntime {
 
 	#ask(askSequence: number, line: string): void {
 		const { recorder, tasks } = this.#machine;
-		const asked = this.#services.find(({ service }) => service.ask !== undefined);
-		const answer = asked?.service.ask?.(line);
-		const say = (text: string): void => {
-			if (asked?.gate?.isClosed === true) asked.gate.hold(() => recorder.answered(askSequence, text));
+		const responder = this.#services.find(({ service }) => service.ask !== undefined);
+		const answer = responder?.service.ask?.(line);
+		const respond = (text: string): void => {
+			if (responder?.gate?.isClosed === true) responder.gate.hold(() => recorder.answered(askSequence, text));
 			else recorder.answered(askSequence, text);
 		};
-		if (answer === undefined) say("nobody on this node answers questions");
-		else if (typeof answer === "string") say(answer);
+		if (answer === undefined) respond("nobody on this node answers questions");
+		else if (typeof answer === "string") respond(answer);
 		else
 			tasks.start(
 				(function* () {
-					say(yield* answer);
+					respond(yield* answer);
 				})(),
 			);
 	}

@@ -11,8 +11,8 @@ import { type RecordedRun, type Verification, Verifier } from "./verify.ts";
 
 const seed = 3;
 
-/** Answers after a write to its disk, and throws now and then. */
-const server = (answer: number) =>
+/** Replies after a disk write, and throws on 2% of requests. */
+const server = (replyBody: number) =>
 	service("server", ["say", "nap"], (ctx: NodeContext) => ({
 		on: {
 			*say(message: Message) {
@@ -20,19 +20,19 @@ const server = (answer: number) =>
 				const drive = ctx.drives[0];
 				if (drive !== undefined) yield* drive.append("log", ctx.random.below(9));
 				yield* ctx.sleep(200, "nap");
-				ctx.reply(message, answer);
+				ctx.reply(message, replyBody);
 			},
 		},
 	}));
-const client = (pauseUs: number) =>
+const client = (periodUs: number) =>
 	service("client", ["say", "tick"], (ctx: NodeContext) => ({
 		boot: () =>
-			void ctx.every(pauseUs, "tick", function* () {
+			void ctx.every(periodUs, "tick", function* () {
 				for (const { name } of ctx.peers) yield* ctx.call(name, "say", null, { timeoutUs: 5_000 });
 			}),
 	}));
 
-const before = registryOf(client(1_000), server(1));
+const originalRegistry = registryOf(client(1_000), server(1));
 const plan = tinyPlan(
 	{
 		nodes: { a: { services: ["client"] }, b: { services: ["server"] }, c: { services: ["server"] } },
@@ -46,19 +46,19 @@ const plan = tinyPlan(
 			[350_000, "cut a b"],
 		],
 	},
-	before,
+	originalRegistry,
 );
 
-/** Records the run, and what the nodes of `played` did in it. `falsify` makes up another log before anything is digested. */
-function record(played: readonly number[], falsify: (words: Int32Array) => void = () => {}): RecordedRun {
-	const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(before) });
+/** Records a run, including the records of the `played` nodes. `tamper` may alter each record before it is digested. */
+function record(played: readonly number[], tamper: (words: Int32Array) => void = () => {}): RecordedRun {
+	const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(originalRegistry) });
 	const log = new EventLog(digestHeader({ labId: plan.labId, labVersion: plan.labVersion, seed }));
 	const digests: string[] = [];
 	const records: Int32Array[] = [];
 	kernel.log.observe({
 		onEvent(words, start, index) {
 			const record = words.slice(start, start + (words[start + recordLengthWord] as number));
-			falsify(record);
+			tamper(record);
 			log.append(record, 0, record.length);
 			if (index % blockEvents === blockEvents - 1) digests.push(log.digest());
 			if (played.includes(record[recordNodeWord] as number) && isPlayed(record, 0)) records.push(record);
@@ -78,24 +78,24 @@ function verify(recorded: RecordedRun, registry: ServiceRegistry): Verification 
 	}
 }
 
-describe("nodes that do what a record says", () => {
-	test("give the recorded run to the last event, whatever their programs would do now", () => {
+describe("nodes played back from their records", () => {
+	test("reproduce the recorded run even if their services have changed", () => {
 		expect(verify(record([1, 2]), registryOf(client(1_000), server(2))).kind).toBe("same");
 		expect(verify(record([0]), registryOf(client(7_777), server(1))).kind).toBe("same");
 		expect(verify(record([0, 1, 2]), new Map()).kind).toBe("same");
 	});
 
-	test("leave the others to be judged", () => {
+	test("do not hide changes in the nodes that are re-executed", () => {
 		expect(verify(record([0]), registryOf(client(1_000), server(2))).kind).toBe("differs");
 		expect(verify(record([1, 2]), registryOf(client(1_001), server(1))).kind).toBe("differs");
 		expect(verify(record([1]), registryOf(client(1_000), server(2))).kind).toBe("differs");
 	});
 
-	test("cannot have been told what nobody sent", () => {
-		const falsify = (words: Int32Array): void => {
-			const isOne = words[recordKindWord] === kindId("messageDelivered") && words[recordNodeWord] === 1 && readUs(words, recordAtWord) > 200_000;
-			if (isOne) words[offsetOf("messageDelivered", "sequence")] = 9_999;
+	test("expose a recorded delivery of a message that was never sent", () => {
+		const tamper = (words: Int32Array): void => {
+			const isTarget = words[recordKindWord] === kindId("messageDelivered") && words[recordNodeWord] === 1 && readUs(words, recordAtWord) > 200_000;
+			if (isTarget) words[offsetOf("messageDelivered", "sequence")] = 9_999;
 		};
-		expect(verify(record([1, 2], falsify), before).kind).toBe("differs");
+		expect(verify(record([1, 2], tamper), originalRegistry).kind).toBe("differs");
 	});
 });

@@ -1,9 +1,9 @@
 /**
- * Repeats a recorded run although some of its programs are no longer what they were: those nodes do what the record says
- * they did, and all others run. The kernel does everything else as ever (network, faults, disks), so its log must be
- * the recorded one, to the byte, if whatever did run still does the same.
+ * Verifies a run in which some services have changed since recording: their nodes are played back from the recorded events, and all
+ * other nodes are re-executed. The kernel simulates network, faults and disks as usual, so the log is byte-identical if the
+ * re-executed nodes still behave the same.
  *
- * A message that reaches a played node is the one that was really sent: where the record has another, the logs differ.
+ * Deliveries to a played node are logged as actually sent, not as recorded, so a mismatch changes the digest.
  */
 import { decode } from "../shared/codec.ts";
 import {
@@ -24,18 +24,18 @@ import type { Plan } from "../shared/plan.ts";
 import type { BootInput, Delivery, Executor, NodeControl, NodeFailure, NodeInspection, WindowResult } from "./executor.ts";
 
 export interface PlayedNodes {
-	/** Ascending. */
+	/** Node indices, ascending. */
 	readonly nodes: readonly number[];
-	/** What `isPlayed` picked of the log, in its order, in pieces of whole records. */
+	/** The records selected by `isPlayed`, in log order, in chunks of whole records. */
 	readonly records: readonly Int32Array[];
 }
 
 const sentId = kindId("messageSent");
 const deliveredId = kindId("messageDelivered");
 const crashedId = kindId("nodeCrashed");
-const crashReason = offsetOf("nodeCrashed", "reason");
-const byCommand = crashReasons.indexOf("command");
-const delivered = {
+const crashReasonOffset = offsetOf("nodeCrashed", "reason");
+const commandCrashReason = crashReasons.indexOf("command");
+const deliveredOffsets = {
 	from: offsetOf("messageDelivered", "from"),
 	sequence: offsetOf("messageDelivered", "sequence"),
 	copy: offsetOf("messageDelivered", "copy"),
@@ -44,19 +44,19 @@ const delivered = {
 	sentUs: offsetOf("messageDelivered", "sentUs"),
 };
 
-/** 1 at the kinds that nodes write themselves. */
-const writtenByNodes = eventKindById.map((kind, id) => (kind !== undefined && eventSchema[kind].class === "node") || id === sentId || id === deliveredId);
+/** By kind id: whether nodes, not the kernel, write this kind. */
+const isWrittenByNode = eventKindById.map((kind, id) => (kind !== undefined && eventSchema[kind].class === "node") || id === sentId || id === deliveredId);
 
-/** Whether a record of a node tells what its programs did: an event of their own, or a crash that they caused. */
+/** Whether playback needs this record: an event written by the node, or a crash that its services caused. */
 export function isPlayed(words: Int32Array, start: number): boolean {
 	const kind = words[start + recordKindWord] as number;
-	return writtenByNodes[kind] === true || (kind === crashedId && words[start + crashReason] !== byCommand);
+	return isWrittenByNode[kind] === true || (kind === crashedId && words[start + crashReasonOffset] !== commandCrashReason);
 }
 
 class PlayedNode {
 	readonly out = new RecordBuffer();
 	readonly result: WindowResult;
-	/** Of other nodes, in order, and not handled yet. */
+	/** Unhandled messages from other nodes, in arrival order. */
 	readonly arrived: Delivery[] = [];
 	readonly #boot: BootInput;
 
@@ -68,30 +68,30 @@ class PlayedNode {
 	play(words: Int32Array, start: number): void {
 		const kind = words[start + recordKindWord];
 		if (kind === crashedId) this.result.failure = this.#failureOf(words, start);
-		else if (kind === deliveredId && words[start + delivered.from] !== this.#boot.node) this.#receive(words, start);
+		else if (kind === deliveredId && words[start + deliveredOffsets.from] !== this.#boot.node) this.#receive(words, start);
 		else this.#append(words, start);
 		this.result.lamport = words[start + recordLamportWord] as number;
 	}
 
 	#append(words: Int32Array, start: number): number {
-		const at = this.out.length;
+		const outStart = this.out.length;
 		this.out.append(words, start, words[start + recordLengthWord] as number);
-		return at;
+		return outStart;
 	}
 
-	/** What came is told as it came; what did not come is not told. */
+	/** Logs a recorded delivery with the fields of the message that actually arrived; omits it if none did. */
 	#receive(words: Int32Array, start: number): void {
 		const delivery = this.arrived[0];
 		if (delivery === undefined || delivery.atUs > readUs(words, start + recordAtWord)) return;
 		this.arrived.shift();
-		const at = this.#append(words, start);
+		const outStart = this.#append(words, start);
 		const out = this.out.words;
-		for (const field of ["from", "sequence", "copy", "name", "inReplyTo"] as const) out[at + delivered[field]] = delivery[field];
-		writeUs(out, at + delivered.sentUs, delivery.sentUs);
+		for (const field of ["from", "sequence", "copy", "name", "inReplyTo"] as const) out[outStart + deliveredOffsets[field]] = delivery[field];
+		writeUs(out, outStart + deliveredOffsets.sentUs, delivery.sentUs);
 	}
 
 	#failureOf(words: Int32Array, start: number): NodeFailure {
-		const reason = crashReasons[words[start + crashReason] as number] as NodeFailure["reason"];
+		const reason = crashReasons[words[start + crashReasonOffset] as number] as NodeFailure["reason"];
 		const detail = String(decode(bodyOf(words, start)));
 		return { reason, atUs: readUs(words, start + recordAtWord), step: this.#boot.haltAtStep, detail };
 	}
@@ -99,16 +99,16 @@ class PlayedNode {
 
 export class PlaybackExecutor implements Executor {
 	readonly #inner: Executor;
-	readonly #isPlayed: ReadonlySet<number>;
+	readonly #playedNodes: ReadonlySet<number>;
 	readonly #nodes = new Map<number, PlayedNode>();
-	readonly #pieces: readonly Int32Array[];
-	#piece = 0;
-	#at = 0;
+	readonly #chunks: readonly Int32Array[];
+	#chunkIndex = 0;
+	#offset = 0;
 
 	constructor(inner: Executor, { nodes, records }: PlayedNodes) {
 		this.#inner = inner;
-		this.#isPlayed = new Set(nodes);
-		this.#pieces = records.filter(({ length }) => length > 0);
+		this.#playedNodes = new Set(nodes);
+		this.#chunks = records.filter(({ length }) => length > 0);
 	}
 
 	get name(): Executor["name"] {
@@ -120,7 +120,7 @@ export class PlaybackExecutor implements Executor {
 	}
 
 	boot(input: BootInput): void {
-		if (this.#isPlayed.has(input.node)) this.#nodes.set(input.node, new PlayedNode(input));
+		if (this.#playedNodes.has(input.node)) this.#nodes.set(input.node, new PlayedNode(input));
 		else this.#inner.boot(input);
 	}
 
@@ -135,22 +135,22 @@ export class PlaybackExecutor implements Executor {
 	}
 
 	control(node: number, control: NodeControl): void {
-		if (!this.#isPlayed.has(node)) this.#inner.control(node, control);
+		if (!this.#playedNodes.has(node)) this.#inner.control(node, control);
 	}
 
 	runWindow(nodes: readonly number[], endUs: number, handlersMax: number): void {
-		const running = nodes.filter((node) => !this.#isPlayed.has(node));
+		const running = nodes.filter((node) => !this.#playedNodes.has(node));
 		if (running.length > 0) this.#inner.runWindow(running, endUs, handlersMax);
 		for (const { out } of this.#nodes.values()) out.clear();
 		for (let words = this.#words; words !== undefined && this.#nextUs < endUs; words = this.#words) {
-			// A node that the record has up and the repetition has down: its events are missing, and the logs differ.
-			this.#nodes.get(words[this.#at + recordNodeWord] as number)?.play(words, this.#at);
-			this.#at += words[this.#at + recordLengthWord] as number;
-			if (this.#at < words.length) continue;
-			this.#piece++;
-			this.#at = 0;
+			// If the node is down here but was up in the recording, its records are skipped and the logs differ.
+			this.#nodes.get(words[this.#offset + recordNodeWord] as number)?.play(words, this.#offset);
+			this.#offset += words[this.#offset + recordLengthWord] as number;
+			if (this.#offset < words.length) continue;
+			this.#chunkIndex++;
+			this.#offset = 0;
 		}
-		// When the next of them all does something: the kernel may ask in vain.
+		// Report the next record of any played node; waking a node early is harmless.
 		for (const { result } of this.#nodes.values()) result.nextUs = this.#nextUs;
 	}
 
@@ -163,7 +163,7 @@ export class PlaybackExecutor implements Executor {
 	}
 
 	inspect(node: number): NodeInspection | null {
-		return this.#isPlayed.has(node) ? null : this.#inner.inspect(node);
+		return this.#playedNodes.has(node) ? null : this.#inner.inspect(node);
 	}
 
 	close(): void {
@@ -171,11 +171,11 @@ export class PlaybackExecutor implements Executor {
 	}
 
 	get #words(): Int32Array | undefined {
-		return this.#pieces[this.#piece];
+		return this.#chunks[this.#chunkIndex];
 	}
 
 	get #nextUs(): number {
 		const words = this.#words;
-		return words === undefined ? Number.POSITIVE_INFINITY : readUs(words, this.#at + recordAtWord);
+		return words === undefined ? Number.POSITIVE_INFINITY : readUs(words, this.#offset + recordAtWord);
 	}
 }

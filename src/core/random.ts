@@ -1,12 +1,11 @@
 /**
- * Randomness as a function: the same (seed, purpose, i, j, k) gives the same words for ever, and no
- * draw depends on how many were made before it. So an added message or a removed fault shifts
- * nobody else's draws.
+ * Counter-based random numbers: the output is a pure function of (seed, purpose, i, j, k) and independent of earlier draws. Adding a
+ * message or removing a fault therefore changes no other random value.
  *
  * @source Salmon, Moraes, Dror, Shaw: Parallel Random Numbers: As Easy as 1, 2, 3 (SC'11), Philox4x32-10
  */
 
-/** One number a purpose; part of every counter. Never renumbered. */
+/** Stream ids, part of every counter. Never renumber them: that would change all runs. */
 export const purposes = { link: 1, jitter: 2, program: 3, disk: 4, clock: 5, tie: 6, hiddenFault: 7 } as const;
 
 const multiplier0 = 0xd2511f53;
@@ -26,11 +25,11 @@ function multiplyHigh(a: number, b: number): number {
 	return (aHigh * bHigh + (middle >>> 16) + (middle2 >>> 16)) >>> 0;
 }
 
-/** A source of draws for one seed. Holds scratch space, no state: calls may come in any order. */
+/** Generator for one seed. Stateless apart from its output fields, so draws may be made in any order. */
 export class Philox {
 	readonly #key0: number;
 	readonly #key1: number;
-	/** The four words of the last `draw`, unsigned 32-bit. */
+	/** Output of the last `draw`: four unsigned 32-bit words. */
 	w0 = 0;
 	w1 = 0;
 	w2 = 0;
@@ -42,7 +41,7 @@ export class Philox {
 		this.#key1 = Math.floor(seed / 4_294_967_296) >>> 0;
 	}
 
-	/** Fills `w0..w3` for this counter. The first component is usually a purpose. */
+	/** Computes `w0` to `w3` for a counter. `c0` is usually one of `purposes`. */
 	draw(c0: number, c1: number, c2: number, c3: number): void {
 		let x0 = c0 >>> 0;
 		let x1 = c1 >>> 0;
@@ -69,12 +68,12 @@ export class Philox {
 	}
 }
 
-/** A word as a ratio: 0 <= result < 1, exact. */
+/** Maps a 32-bit word exactly to [0, 1). */
 export function ratioOf(word: number): number {
 	return word / 4_294_967_296;
 }
 
-/** Uniform integer in 0 .. below - 1 from one word (multiply-shift; bias below 2^-32 * below). */
+/** Maps a 32-bit word to an integer in [0, below) by multiply-shift; the bias is less than below / 2^32. */
 export function belowOf(word: number, below: number): number {
 	return Math.floor((word / 4_294_967_296) * below);
 }

@@ -9,20 +9,20 @@ function makeRing(dataBytes: number, offsetBytes = 0): RingPlace {
 	return { memory: new SharedArrayBuffer(offsetBytes + ringFootprintBytes(dataBytes)), offsetBytes, dataBytes };
 }
 
-/** Moves both positions of a fresh ring to just before their wrap at 2^32. */
-function age(place: RingPlace): void {
-	const words = new Int32Array(place.memory, place.offsetBytes);
-	const position = -(place.dataBytes / 4) | 0;
+/** Moves head and tail of a fresh ring to just before they wrap at 2^32. */
+function moveNearWrap(region: RingPlace): void {
+	const words = new Int32Array(region.memory, region.offsetBytes);
+	const position = -(region.dataBytes / 4) | 0;
 	words[0] = position;
 	words[32] = position;
 }
 
-function frame(length: number, mark: number): Int32Array {
-	return Int32Array.from({ length }, (_, index) => Math.imul(mark + 1, 2_654_435_761) + index);
+function frame(length: number, tag: number): Int32Array {
+	return Int32Array.from({ length }, (_, index) => Math.imul(tag + 1, 2_654_435_761) + index);
 }
 
-/** @returns null in place of an assertion's error */
-function orAssertion<Result>(work: () => Result): Result | null {
+/** Returns null if `work` fails an assertion. */
+function nullOnAssertion<Result>(work: () => Result): Result | null {
 	try {
 		return work();
 	} catch (error) {
@@ -31,49 +31,49 @@ function orAssertion<Result>(work: () => Result): Result | null {
 	}
 }
 
-function take(reader: RingReader): number[] | null {
+function peek(reader: RingReader): number[] | null {
 	const start = reader.next();
 	return start < 0 ? null : [...reader.words.subarray(start, start + reader.length)];
 }
 
 describe("a ring", () => {
-	test("gives back every frame whole, in order, for any size, any frames and any interleaving", () => {
+	test("delivers frames intact and in order for any ring size, frame sizes and interleaving", () => {
 		const step = fc.oneof(
-			fc.record({ act: fc.constant("write" as const), share: fc.nat(1_000) }),
-			fc.constant({ act: "publish" as const }),
-			fc.constant({ act: "read" as const }),
-			fc.constant({ act: "release" as const }),
+			fc.record({ operation: fc.constant("write" as const), share: fc.nat(1_000) }),
+			fc.constant({ operation: "publish" as const }),
+			fc.constant({ operation: "read" as const }),
+			fc.constant({ operation: "release" as const }),
 		);
 		fc.assert(
-			fc.property(fc.integer({ min: 7, max: 12 }), fc.boolean(), fc.array(step, { maxLength: 400 }), (sizeBits, old, steps) => {
-				const place = makeRing(2 ** sizeBits, 64);
-				if (old) age(place);
-				const writer = new RingWriter(place);
-				const reader = new RingReader(place);
+			fc.property(fc.integer({ min: 7, max: 12 }), fc.boolean(), fc.array(step, { maxLength: 400 }), (sizeBits, isNearWrap, steps) => {
+				const region = makeRing(2 ** sizeBits, 64);
+				if (isNearWrap) moveNearWrap(region);
+				const writer = new RingWriter(region);
+				const reader = new RingReader(region);
 				const committed: number[][] = [];
 				let published = 0;
-				let shown = false;
-				for (const [mark, { act, ...rest }] of steps.entries()) {
-					if (act === "write") {
-						const words = frame(Math.floor(((rest as { share: number }).share / 1_000) * writer.payloadWordsMax), mark);
+				let hasFrame = false;
+				for (const [tag, { operation, ...rest }] of steps.entries()) {
+					if (operation === "write") {
+						const words = frame(Math.floor(((rest as { share: number }).share / 1_000) * writer.payloadWordsMax), tag);
 						if (writer.tryWrite(words, 0, words.length)) committed.push([...words]);
-					} else if (act === "publish") {
+					} else if (operation === "publish") {
 						writer.publish();
 						published = committed.length;
-					} else if (act === "read") {
-						const got = take(reader);
-						shown = got !== null;
-						expect(got).toEqual(published > 0 ? committed[0] : null);
-					} else if (shown) {
+					} else if (operation === "read") {
+						const payload = peek(reader);
+						hasFrame = payload !== null;
+						expect(payload).toEqual(published > 0 ? committed[0] : null);
+					} else if (hasFrame) {
 						reader.release();
 						committed.shift();
 						published--;
-						shown = false;
+						hasFrame = false;
 					}
 				}
 				writer.publish();
 				for (const words of committed) {
-					expect(take(reader)).toEqual(words);
+					expect(peek(reader)).toEqual(words);
 					reader.release();
 				}
 				expect(reader.next()).toBe(-1);
@@ -82,21 +82,21 @@ describe("a ring", () => {
 		);
 	});
 
-	test("takes the longest frame wherever its head is, once it is empty", () => {
-		const place = makeRing(ringBytesMin);
-		const writer = new RingWriter(place);
-		const reader = new RingReader(place);
+	test("accepts a maximum-size frame at any head position when empty", () => {
+		const region = makeRing(ringBytesMin);
+		const writer = new RingWriter(region);
+		const reader = new RingReader(region);
 		for (let shift = 0; shift < 200; shift++) {
 			const words = frame(shift % 3 === 0 ? writer.payloadWordsMax : shift % 5, shift);
 			expect(writer.tryWrite(words, 0, words.length)).toBe(true);
 			writer.publish();
-			expect(take(reader)).toEqual([...words]);
+			expect(peek(reader)).toEqual([...words]);
 			reader.release();
 			expect(reader.next()).toBe(-1);
 		}
 	});
 
-	test("writes all of a frame or nothing", () => {
+	test("writes a frame completely or not at all", () => {
 		const writer = new RingWriter(makeRing(ringBytesMin));
 		const reader = new RingReader(makeRing(ringBytesMin));
 		expect(writer.tryWrite(frame(15, 0), 0, 15)).toBe(true);
@@ -105,37 +105,37 @@ describe("a ring", () => {
 		expect(reader.next()).toBe(-1);
 	});
 
-	test("shows nothing before it is published, then the whole batch", () => {
-		const place = makeRing(1_024);
-		const writer = new RingWriter(place);
-		const reader = new RingReader(place);
+	test("makes a batch visible only when it is published", () => {
+		const region = makeRing(1_024);
+		const writer = new RingWriter(region);
+		const reader = new RingReader(region);
 		for (let index = 0; index < 3; index++) writer.tryWrite(Int32Array.of(index), 0, 1);
 		expect(reader.next()).toBe(-1);
 		writer.publish();
 		for (let index = 0; index < 3; index++) {
-			expect(take(reader)).toEqual([index]);
+			expect(peek(reader)).toEqual([index]);
 			reader.release();
 		}
 	});
 
-	test("forgets a reservation that is not committed", () => {
-		const place = makeRing(256);
-		const writer = new RingWriter(place);
-		const reader = new RingReader(place);
+	test("discards an uncommitted reservation", () => {
+		const region = makeRing(256);
+		const writer = new RingWriter(region);
+		const reader = new RingReader(region);
 		writer.words[writer.reserve(20)] = 1;
 		const start = writer.reserve(2);
 		writer.words[start] = 7;
 		writer.commit(1);
 		writer.publish();
-		expect(take(reader)).toEqual([7]);
+		expect(peek(reader)).toEqual([7]);
 		reader.release();
 		expect(reader.next()).toBe(-1);
 	});
 
-	test("returns from a wait at its timeout, and at once when there is something", () => {
-		const place = makeRing(256);
-		const writer = new RingWriter(place);
-		const reader = new RingReader(place);
+	test("waitForFrame times out when empty and returns immediately when a frame is ready", () => {
+		const region = makeRing(256);
+		const writer = new RingWriter(region);
+		const reader = new RingReader(region);
 		expect(reader.next()).toBe(-1);
 		expect(reader.waitForFrame(10, 1)).toBe(false);
 		writer.tryWrite(Int32Array.of(1), 0, 1);
@@ -143,31 +143,31 @@ describe("a ring", () => {
 		expect(reader.waitForFrame(0, Number.POSITIVE_INFINITY)).toBe(true);
 	});
 
-	test("refuses a frame that it could never hold, and one that outgrows the room made for it", () => {
+	test("rejects an oversized reservation and a commit larger than its reservation", () => {
 		const writer = new RingWriter(makeRing(ringBytesMin));
-		expect(() => writer.reserve(writer.payloadWordsMax + 1)).toThrow(/can hold/);
-		expect(() => writer.reserve(-1)).toThrow(/can hold/);
+		expect(() => writer.reserve(writer.payloadWordsMax + 1)).toThrow(/fits the ring/);
+		expect(() => writer.reserve(-1)).toThrow(/fits the ring/);
 		writer.reserve(3);
-		expect(() => writer.commit(4)).toThrow(/room made/);
+		expect(() => writer.commit(4)).toThrow(/reservation/);
 		writer.commit(3);
-		expect(() => writer.commit(1)).toThrow(/room made/);
+		expect(() => writer.commit(1)).toThrow(/reservation/);
 	});
 
-	test("gives frames that lie within it, or stops at an assertion, whatever its memory holds", () => {
+	test("with corrupt memory, returns only in-bounds frames or fails an assertion", () => {
 		const anyWord = fc.oneof(fc.integer({ min: -3, max: 40 }), fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 }));
 		const sizeWords = ringBytesMin / 4;
 		fc.assert(
 			fc.property(anyWord, anyWord, fc.array(anyWord, { minLength: sizeWords, maxLength: sizeWords }), (head, tail, data) => {
-				const place = makeRing(ringBytesMin);
-				const words = new Int32Array(place.memory);
+				const region = makeRing(ringBytesMin);
+				const words = new Int32Array(region.memory);
 				words[0] = head;
 				words[32] = tail;
 				words.set(data, ringHeaderWords);
-				const reader = orAssertion(() => new RingReader(place));
+				const reader = nullOnAssertion(() => new RingReader(region));
 				if (reader === null) return;
-				// At most a frame a word, so one look more finds the ring empty.
-				for (let looks = 0; looks <= sizeWords; looks++) {
-					const start = orAssertion(() => reader.next());
+				// There is at most one frame per word, so one more read must find the ring empty.
+				for (let reads = 0; reads <= sizeWords; reads++) {
+					const start = nullOnAssertion(() => reader.next());
 					if (start === null || start < 0) return;
 					expect(start).toBeGreaterThan(ringHeaderWords);
 					expect(start + reader.length).toBeLessThanOrEqual(ringHeaderWords + sizeWords);
@@ -179,7 +179,7 @@ describe("a ring", () => {
 		);
 	});
 
-	test.each([0, 64, 100, 384, 2 ** 29])("refuses a size of %i bytes", (dataBytes) => {
+	test.each([0, 64, 100, 384, 2 ** 29])("rejects a size of %i bytes", (dataBytes) => {
 		expect(() => ringFootprintBytes(dataBytes)).toThrow(QuorateError);
 	});
 });

@@ -1,44 +1,43 @@
 /**
- * A queue of frames between exactly two threads, over shared memory: one produces, one consumes.
+ * Lock-free single-producer, single-consumer queue of frames in shared memory.
  *
- * The memory is a run of 32-bit words: four cache lines of header, then a power of two of data words.
+ * Layout in 32-bit words: four cache lines of header, then a power-of-two number of data words.
  *
- *     word  0   head: words ever written, published by the producer
+ *     word  0   head: total words written, published by the producer
  *     word 16   1 while the consumer sleeps
- *     word 32   tail: words ever read, published by the consumer
+ *     word 32   tail: total words read, published by the consumer
  *     word 48   1 while the producer sleeps
  *     word 64   data
  *
- * A frame is a length word and that many payload words, always contiguous: where it would not fit
- * before the end, a padding word (-1) sends the reader back to the start. Positions run on for ever
- * and wrap at 2^32; each side keeps its own in private and looks at the other's only when its last
- * knowledge of it says full or empty. Both write and read in place, and publish once a batch.
+ * A frame is a length word followed by its payload and is always contiguous: if it does not fit before the end, a padding word (-1)
+ * sends the reader back to the start. Positions only increase and wrap at 2^32. Each side caches the other's position and reloads it
+ * only when the ring appears full or empty. Both sides work in place and publish once per batch.
  *
- * Sizes and batches decide how fast words travel, never which or in what order.
+ * Ring and batch sizes affect throughput only, never content or order.
  *
- * @source Lamport, Proving the Correctness of Multiprocess Programs (1977), 3; cached indices after
- *   Lee, Bu, Chandranmenon: MCRingBuffer (ANCS'10)
+ * @source Lamport, Proving the Correctness of Multiprocess Programs (1977), 3; cached indices after Lee, Bu, Chandranmenon:
+ * MCRingBuffer (ANCS'10)
  */
 import { assert } from "../shared/errors.ts";
 
-const lineWords = 16;
+const cacheLineWords = 16;
 const headWord = 0;
-const readerSleepsWord = lineWords;
-const tailWord = 2 * lineWords;
-const writerSleepsWord = 3 * lineWords;
-export const ringHeaderWords = 4 * lineWords;
+const readerSleepsWord = cacheLineWords;
+const tailWord = 2 * cacheLineWords;
+const writerSleepsWord = 3 * cacheLineWords;
+export const ringHeaderWords = 4 * cacheLineWords;
 
 const padding = -1;
 export const ringBytesMin = 128;
 const ringBytesMax = 268_435_456;
 
-/** Bytes of shared memory that a ring with `dataBytes` of room takes. */
+/** Total size of a ring with `dataBytes` of capacity, including its header. */
 export function ringFootprintBytes(dataBytes: number): number {
 	assert(dataBytes >= ringBytesMin && dataBytes <= ringBytesMax && (dataBytes & (dataBytes - 1)) === 0, `a ring's size is a power of two, not ${dataBytes}`);
 	return ringHeaderWords * 4 + dataBytes;
 }
 
-/** Where a ring lies: `offsetBytes` is a multiple of 64. The memory is all zeros at first. */
+/** The shared memory of a ring. Must start zeroed, and `offsetBytes` must be a multiple of 64. */
 export interface RingPlace {
 	readonly memory: SharedArrayBuffer;
 	readonly offsetBytes: number;
@@ -50,9 +49,9 @@ function wordsOf({ memory, offsetBytes, dataBytes }: RingPlace): Int32Array {
 }
 
 /**
- * Sleeps until the word differs from `seen`, after looking `spins` times; `sleepsWord` tells the
- * other side that a notify is worth its price.
- * @returns whether the word differs
+ * Spins `spins` times, then sleeps until `word` differs from `seen`. Sets `sleepsWord` while asleep, so that the other side calls
+ * the costly `Atomics.notify` only when needed.
+ * @returns whether the word has changed
  */
 function waitForChange(
 	words: Int32Array,
@@ -60,60 +59,57 @@ function waitForChange(
 ): boolean {
 	for (let spin = 0; spin < spins; spin++) if (Atomics.load(words, word) !== seen) return true;
 	Atomics.store(words, sleepsWord, 1);
-	// The other side publishes first and looks at the flag second, so one of us sees the other.
+	// The other side publishes before it reads the flag, so no wake-up is lost.
 	if (Atomics.load(words, word) === seen) Atomics.wait(words, word, seen, timeoutMs);
 	Atomics.store(words, sleepsWord, 0);
 	return Atomics.load(words, word) !== seen;
 }
 
-/** The producer's end. */
 export class RingWriter {
-	/** The ring's words; `reserve` says where to write. */
+	/** The ring's memory; write at the index that `reserve` returns. */
 	readonly words: Int32Array;
 	/** The same memory as bytes. */
 	readonly bytes: Uint8Array;
-	/** Longest payload that is sure to fit into an empty ring, wherever its head is. */
+	/** Largest payload that fits into an empty ring at any head position. */
 	readonly payloadWordsMax: number;
 	readonly #mask: number;
 	#head: number;
 	#publishedHead: number;
-	#knownTail: number;
-	/** Position of the frame being written: the head, or after the padding. */
+	#cachedTail: number;
+	/** Position of the reserved frame: the head, or the start of the ring after padding. */
 	#frame = 0;
-	/** Payload words of the frame being written. */
-	#reserved = 0;
+	#reservedWords = 0;
 
-	constructor(place: RingPlace) {
-		this.words = wordsOf(place);
+	constructor(region: RingPlace) {
+		this.words = wordsOf(region);
 		this.bytes = new Uint8Array(this.words.buffer, this.words.byteOffset, this.words.byteLength);
-		const sizeWords = place.dataBytes / 4;
+		const sizeWords = region.dataBytes / 4;
 		this.#mask = sizeWords - 1;
 		this.payloadWordsMax = sizeWords / 2 - 1;
 		this.#head = Atomics.load(this.words, headWord);
 		this.#publishedHead = this.#head;
-		this.#knownTail = this.#loadTail();
+		this.#cachedTail = this.#loadTail();
 	}
 
 	/**
-	 * Makes room for one frame, all or nothing. The frame exists once it is committed; reserving again
-	 * forgets it.
+	 * Reserves space for one frame. A reservation that is not committed is discarded by the next one.
 	 * @param payloadWords 0 to `payloadWordsMax`
-	 * @returns index into `words` of the first payload word, or -1 when the ring is too full
+	 * @returns index into `words` of the first payload word, or -1 if there is not enough space
 	 */
 	reserve(payloadWords: number): number {
-		assert(payloadWords >= 0 && payloadWords <= this.payloadWordsMax, "a frame is one that its ring can hold");
+		assert(payloadWords >= 0 && payloadWords <= this.payloadWordsMax, "a frame fits the ring");
 		const mask = this.#mask;
 		const head = this.#head;
-		const toEnd = mask + 1 - (head & mask);
-		const padded = payloadWords >= toEnd ? toEnd : 0;
-		const needed = padded + payloadWords + 1;
-		if (mask + 1 - ((head - this.#knownTail) | 0) < needed) {
-			this.#knownTail = this.#loadTail();
-			if (mask + 1 - ((head - this.#knownTail) | 0) < needed) return -1;
+		const wordsToEnd = mask + 1 - (head & mask);
+		const paddingWords = payloadWords >= wordsToEnd ? wordsToEnd : 0;
+		const neededWords = paddingWords + payloadWords + 1;
+		if (mask + 1 - ((head - this.#cachedTail) | 0) < neededWords) {
+			this.#cachedTail = this.#loadTail();
+			if (mask + 1 - ((head - this.#cachedTail) | 0) < neededWords) return -1;
 		}
-		const frame = (head + padded) | 0;
+		const frame = (head + paddingWords) | 0;
 		this.#frame = frame;
-		this.#reserved = payloadWords;
+		this.#reservedWords = payloadWords;
 		return ringHeaderWords + (frame & mask) + 1;
 	}
 
@@ -123,18 +119,18 @@ export class RingWriter {
 		return tail;
 	}
 
-	/** Ends the reserved frame. @param payloadWords at most as many as reserved */
+	/** Completes the reserved frame. `payloadWords` must not exceed the reservation. */
 	commit(payloadWords: number): void {
-		assert(payloadWords >= 0 && payloadWords <= this.#reserved, "a frame is no longer than the room made for it");
+		assert(payloadWords >= 0 && payloadWords <= this.#reservedWords, "a frame fits its reservation");
 		const mask = this.#mask;
 		const frame = this.#frame;
 		if (frame !== this.#head) this.words[ringHeaderWords + (this.#head & mask)] = padding;
 		this.words[ringHeaderWords + (frame & mask)] = payloadWords;
 		this.#head = (frame + payloadWords + 1) | 0;
-		this.#reserved = 0;
+		this.#reservedWords = 0;
 	}
 
-	/** Copies a whole frame. @returns false, and nothing is written, when the ring is too full */
+	/** Copies a frame into the ring. Returns false and writes nothing if there is not enough space. */
 	tryWrite(source: Int32Array, from: number, payloadWords: number): boolean {
 		const start = this.reserve(payloadWords);
 		if (start < 0) return false;
@@ -143,7 +139,7 @@ export class RingWriter {
 		return true;
 	}
 
-	/** Shows every committed frame to the consumer, and wakes it if it sleeps. */
+	/** Makes all committed frames visible to the consumer and wakes it if necessary. */
 	publish(): void {
 		if (this.#head === this.#publishedHead) return;
 		this.#publishedHead = this.#head;
@@ -151,57 +147,59 @@ export class RingWriter {
 		if (Atomics.load(this.words, readerSleepsWord) !== 0) Atomics.notify(this.words, headWord);
 	}
 
-	/** Publishes, then waits until the consumer has taken something. @returns false at the timeout */
+	/** Publishes, then blocks until the consumer frees space. Returns false on timeout. */
 	waitForRoom(spins: number, timeoutMs: number): boolean {
 		this.publish();
-		return waitForChange(this.words, { word: tailWord, sleepsWord: writerSleepsWord, seen: this.#knownTail, spins, timeoutMs });
+		return waitForChange(this.words, { word: tailWord, sleepsWord: writerSleepsWord, seen: this.#cachedTail, spins, timeoutMs });
 	}
 }
 
-/** The consumer's end. */
 export class RingReader {
-	/** The ring's words; `next` says where to read. */
+	/** The ring's memory; read at the index that `next` returns. */
 	readonly words: Int32Array;
 	/** The same memory as bytes. */
 	readonly bytes: Uint8Array;
-	/** Payload words of the frame that `next` found. */
+	/** Payload length in words of the frame that `next` returned. */
 	length = 0;
 	readonly #mask: number;
 	#tail: number;
 	#publishedTail: number;
-	#knownHead: number;
+	#cachedHead: number;
 
-	constructor(place: RingPlace) {
-		this.words = wordsOf(place);
+	constructor(region: RingPlace) {
+		this.words = wordsOf(region);
 		this.bytes = new Uint8Array(this.words.buffer, this.words.byteOffset, this.words.byteLength);
-		this.#mask = place.dataBytes / 4 - 1;
+		this.#mask = region.dataBytes / 4 - 1;
 		this.#tail = Atomics.load(this.words, tailWord);
 		this.#publishedTail = this.#tail;
-		this.#knownHead = this.#loadHead();
+		this.#cachedHead = this.#loadHead();
 	}
 
 	/**
-	 * Looks at the oldest frame; it stays until `release`.
-	 * @returns index into `words` of its first payload word, or -1 when the ring is empty
+	 * Peeks at the oldest frame, which stays in the ring until `release`.
+	 * @returns index into `words` of its first payload word, or -1 if the ring is empty
 	 */
 	next(): number {
-		if (this.#tail === this.#knownHead) {
+		if (this.#tail === this.#cachedHead) {
 			this.publish();
-			this.#knownHead = this.#loadHead();
-			if (this.#tail === this.#knownHead) return -1;
+			this.#cachedHead = this.#loadHead();
+			if (this.#tail === this.#cachedHead) return -1;
 		}
 		const mask = this.#mask;
-		let at = ringHeaderWords + (this.#tail & mask);
-		let length = this.words[at] as number;
+		let index = ringHeaderWords + (this.#tail & mask);
+		let length = this.words[index] as number;
 		if (length === padding) {
-			// A frame always follows its padding: both were published together.
+			// Padding is always followed by a frame, because both are published together.
 			this.#tail = (this.#tail + mask + 1 - (this.#tail & mask)) | 0;
-			at = ringHeaderWords;
-			length = this.words[at] as number;
+			index = ringHeaderWords;
+			length = this.words[index] as number;
 		}
-		assert(length >= 0 && length < ((this.#knownHead - this.#tail) | 0) && (this.#tail & mask) + length <= mask, "a frame lies whole before the head");
+		assert(
+			length >= 0 && length < ((this.#cachedHead - this.#tail) | 0) && (this.#tail & mask) + length <= mask,
+			"a frame is contiguous and ends before the head",
+		);
 		this.length = length;
-		return at + 1;
+		return index + 1;
 	}
 
 	#loadHead(): number {
@@ -210,14 +208,14 @@ export class RingReader {
 		return head;
 	}
 
-	/** Gives the frame's words back; the producer learns of it at the latest when the ring runs empty. */
+	/** Frees the current frame. The tail is published lazily, at the latest when the ring is empty. */
 	release(): void {
 		this.#tail = (this.#tail + this.length + 1) | 0;
-		// A slow consumer of a long batch must not let the producer believe in a full ring.
+		// Publish every quarter ring, so that a long batch does not stall the producer.
 		if (((this.#tail - this.#publishedTail) | 0) > this.#mask >>> 2) this.publish();
 	}
 
-	/** Tells the producer what has been released, and wakes it if it sleeps. */
+	/** Makes released space visible to the producer and wakes it if necessary. */
 	publish(): void {
 		if (this.#tail === this.#publishedTail) return;
 		this.#publishedTail = this.#tail;
@@ -225,14 +223,14 @@ export class RingReader {
 		if (Atomics.load(this.words, writerSleepsWord) !== 0) Atomics.notify(this.words, tailWord);
 	}
 
-	/** After `next` found nothing: waits until something is published. @returns false at the timeout */
+	/** Blocks until a frame is published; call after `next` returned -1. Returns false on timeout. */
 	waitForFrame(spins: number, timeoutMs: number): boolean {
 		this.publish();
-		return waitForChange(this.words, { word: headWord, sleepsWord: readerSleepsWord, seen: this.#knownHead, spins, timeoutMs });
+		return waitForChange(this.words, { word: headWord, sleepsWord: readerSleepsWord, seen: this.#cachedHead, spins, timeoutMs });
 	}
 }
 
-/** Copies words; most runs are shorter than a typed-array call and its view are worth. */
+/** Uses a plain loop for short copies, where `subarray` and `set` cost more than they save. */
 export function copyWords(source: Int32Array, from: number, target: Int32Array, to: number, count: number): void {
 	if (count < 48) for (let i = 0; i < count; i++) target[to + i] = source[from + i] as number;
 	else target.set(source.subarray(from, from + count), to);

@@ -6,12 +6,12 @@ import { RingReceiver, RingSender } from "./ring-channel.ts";
 const seed = 20_260_102;
 
 function makeChannel(dataBytes: number): { readonly sender: RingSender; readonly receiver: RingReceiver } {
-	const place = { memory: new SharedArrayBuffer(ringFootprintBytes(dataBytes)), offsetBytes: 0, dataBytes };
-	return { sender: new RingSender(place), receiver: new RingReceiver(place) };
+	const region = { memory: new SharedArrayBuffer(ringFootprintBytes(dataBytes)), offsetBytes: 0, dataBytes };
+	return { sender: new RingSender(region), receiver: new RingReceiver(region) };
 }
 
-function message(length: number, mark: number): Int32Array {
-	return Int32Array.from({ length }, (_, index) => Math.imul(mark + 1, 40_503) ^ index);
+function message(length: number, tag: number): Int32Array {
+	return Int32Array.from({ length }, (_, index) => Math.imul(tag + 1, 40_503) ^ index);
 }
 
 function received({ words, start, length }: RingReceiver): number[] {
@@ -19,36 +19,36 @@ function received({ words, start, length }: RingReceiver): number[] {
 }
 
 describe("a channel", () => {
-	test("carries messages of any length in order through a ring of any size, however the two sides take turns", () => {
+	test("delivers messages of any length in order for any ring size and interleaving", () => {
 		const step = fc.oneof(
-			{ weight: 4, arbitrary: fc.record({ act: fc.constant("send" as const), length: fc.oneof(fc.nat(12), fc.nat(3_000)) }) },
-			{ weight: 2, arbitrary: fc.constant({ act: "flush" as const, length: 0 }) },
-			{ weight: 4, arbitrary: fc.constant({ act: "receive" as const, length: 0 }) },
+			{ weight: 4, arbitrary: fc.record({ operation: fc.constant("send" as const), length: fc.oneof(fc.nat(12), fc.nat(3_000)) }) },
+			{ weight: 2, arbitrary: fc.constant({ operation: "flush" as const, length: 0 }) },
+			{ weight: 4, arbitrary: fc.constant({ operation: "receive" as const, length: 0 }) },
 		);
 		fc.assert(
 			fc.property(fc.integer({ min: 7, max: 14 }), fc.array(step, { maxLength: 200 }), (sizeBits, steps) => {
 				const { sender, receiver } = makeChannel(2 ** sizeBits);
-				const waiting: number[][] = [];
-				for (const [mark, { act, length }] of steps.entries()) {
-					if (act === "send") {
-						const words = message(length, mark);
+				const expected: number[][] = [];
+				for (const [tag, { operation, length }] of steps.entries()) {
+					if (operation === "send") {
+						const words = message(length, tag);
 						sender.send(words, 0, length);
-						waiting.push([...words]);
-					} else if (act === "flush") sender.flush();
-					else if (receiver.receive()) expect(received(receiver)).toEqual(waiting.shift());
+						expected.push([...words]);
+					} else if (operation === "flush") sender.flush();
+					else if (receiver.receive()) expect(received(receiver)).toEqual(expected.shift());
 				}
-				for (let turns = 0; waiting.length > 0 && turns < 1_000_000; turns++) {
+				for (let turns = 0; expected.length > 0 && turns < 1_000_000; turns++) {
 					sender.flush();
-					while (receiver.receive()) expect(received(receiver)).toEqual(waiting.shift());
+					while (receiver.receive()) expect(received(receiver)).toEqual(expected.shift());
 				}
-				expect(waiting).toEqual([]);
+				expect(expected).toEqual([]);
 				expect(sender.deferred).toBe(false);
 			}),
 			{ seed, numRuns: 300 },
 		);
 	});
 
-	test("sends a message of a mebibyte through a ring of four kibibytes", () => {
+	test("sends a 1 MiB message through a 4 KiB ring", () => {
 		const { sender, receiver } = makeChannel(4_096);
 		const words = message(262_144, 1);
 		sender.send(words, 0, words.length);
@@ -62,34 +62,34 @@ describe("a channel", () => {
 		expect(received(receiver)).toEqual([...words.subarray(0, 3)]);
 	});
 
-	test("refuses fragments that do not add up to their message", () => {
+	test("rejects fragments whose lengths do not add up", () => {
 		const dataBytes = 256;
-		const place = { memory: new SharedArrayBuffer(ringFootprintBytes(dataBytes)), offsetBytes: 0, dataBytes };
-		const writer = new RingWriter(place);
-		const receiver = new RingReceiver(place);
-		const says = (...frames: readonly (readonly number[])[]): (() => boolean) => {
+		const region = { memory: new SharedArrayBuffer(ringFootprintBytes(dataBytes)), offsetBytes: 0, dataBytes };
+		const writer = new RingWriter(region);
+		const receiver = new RingReceiver(region);
+		const receiveAfterWriting = (...frames: readonly (readonly number[])[]): (() => boolean) => {
 			for (const frame of frames) writer.tryWrite(Int32Array.from(frame), 0, frame.length);
 			writer.publish();
 			return () => receiver.receive();
 		};
-		expect(says([2, 7], [0, 8, 9])()).toBe(true);
-		expect(says([2, 7], [0, 8])).toThrow(/add up/);
+		expect(receiveAfterWriting([2, 7], [0, 8, 9])()).toBe(true);
+		expect(receiveAfterWriting([2, 7], [0, 8])).toThrow(/add up/);
 	});
 
 	test.each([
-		["no word of how much is to come", [], /begins with/],
-		["less than nothing to come", [-1, 5], /can hold/],
-		["more to come than anybody may say", [2 ** 31 - 1, 5], /can hold/],
-	])("refuses a frame with %s", (_, frame, complaint) => {
+		["no header", [], /has a header/],
+		["a negative remaining length", [-1, 5], /in range/],
+		["a remaining length above the limit", [2 ** 31 - 1, 5], /in range/],
+	])("rejects a frame with %s", (_, frame, expectedError) => {
 		const dataBytes = 256;
-		const place = { memory: new SharedArrayBuffer(ringFootprintBytes(dataBytes)), offsetBytes: 0, dataBytes };
-		const writer = new RingWriter(place);
+		const region = { memory: new SharedArrayBuffer(ringFootprintBytes(dataBytes)), offsetBytes: 0, dataBytes };
+		const writer = new RingWriter(region);
 		writer.tryWrite(Int32Array.from(frame), 0, frame.length);
 		writer.publish();
-		expect(() => new RingReceiver(place).receive()).toThrow(complaint);
+		expect(() => new RingReceiver(region).receive()).toThrow(expectedError);
 	});
 
-	test("lets a message be written in place, as words and as bytes, in the ring and in the backlog", () => {
+	test("supports in-place writes as words and bytes, in the ring and in the backlog", () => {
 		const { sender, receiver } = makeChannel(256);
 		for (let index = 0; index < 40; index++) {
 			const start = sender.open(2);
@@ -102,8 +102,8 @@ describe("a channel", () => {
 			sender.flush();
 			expect(receiver.receive()).toBe(true);
 			expect(receiver.words[receiver.start]).toBe(index);
-			const at = (receiver.start + 1) * 4;
-			expect([...receiver.bytes.subarray(at, at + 4)]).toEqual([1, 2, 3, index]);
+			const byteOffset = (receiver.start + 1) * 4;
+			expect([...receiver.bytes.subarray(byteOffset, byteOffset + 4)]).toEqual([1, 2, 3, index]);
 		}
 		expect(receiver.receive()).toBe(false);
 	});

@@ -1,30 +1,28 @@
 /**
- * Messages of any length over a ring: what does not fit waits in a backlog on the sender's side, what
- * is longer than an eighth of the ring travels in fragments. The order is kept and the sender never
- * blocks, so neither a program nor virtual time can notice how large a ring is.
+ * Ordered messages of any length over a ring buffer. Messages that do not fit wait in a sender-side backlog, and those longer than
+ * an eighth of the ring are fragmented. The sender never blocks, so the ring size cannot affect the simulation.
  *
- * Every frame begins with the number of words of its message that are still to come after it: 0 for
- * a whole message or a last fragment.
+ * Each frame starts with the number of words of its message that remain after it: 0 for a whole message or a last fragment.
  */
 import { assert } from "../shared/errors.ts";
 import { copyWords, type RingPlace, RingReader, RingWriter } from "./ring-buffer.ts";
 
 const frameHeaderWords = 1;
-/** A ring holds at least this many of the longest frames, so that both sides keep moving. */
+/** A ring holds at least this many maximum-size frames, so that both sides can make progress. */
 const framesPerRing = 8;
-/** A channel refuses to hoard more than this for a receiver that does not take it: a gigabyte. */
+/** Backlog limit (1 GiB), in case the receiver stops reading. */
 const backlogWordsMax = 268_435_456;
-/** An emptied backlog, or the space of one long message, is given back beyond this. */
+/** An empty backlog larger than this is released. */
 const idleWordsMax = 65_536;
 
-/** Messages that wait for room: `[length, words...]` back to back in `words[from .. to)`. */
+/** Messages waiting for ring space, stored as consecutive `[length, words...]` in `words[from .. to)`. */
 class Backlog {
 	words: Int32Array = new Int32Array(256);
 	bytes: Uint8Array = new Uint8Array(this.words.buffer);
 	from = 0;
 	to = 0;
 
-	/** Makes room for a message of this length. @returns index of its first word */
+	/** Allocates a message of `length` words and returns the index of its first word. */
 	add(length: number): number {
 		assert(this.to - this.from + 1 + length <= backlogWordsMax, "a backlog of messages stays within a gigabyte");
 		if (this.to + 1 + length > this.words.length) this.#makeRoom(1 + length);
@@ -34,7 +32,7 @@ class Backlog {
 		return start;
 	}
 
-	/** Forgets what has been sent. */
+	/** Resets the backlog if it is empty, and shrinks it if it is oversized. */
 	settle(): void {
 		if (this.from < this.to) return;
 		this.from = 0;
@@ -57,33 +55,33 @@ class Backlog {
 	}
 }
 
-/** The sending end; it alone may write to the ring. */
+/** The sending end; must be the ring's only writer. */
 export class RingSender {
-	/** Where the open message is written: the ring itself, or the backlog. Valid until `close`. */
+	/** The buffer that holds the open message: the ring or the backlog. Valid until `close`. */
 	words: Int32Array;
 	/** The same memory as bytes. */
 	bytes: Uint8Array;
 	readonly #ring: RingWriter;
 	readonly #frameWordsMax: number;
 	readonly #backlog = new Backlog();
-	/** Words of the fragment being sent that have left already. */
-	#sentOfFirst = 0;
+	/** Words of the oldest backlog message that have been sent already. */
+	#sentWords = 0;
 	#openLength = -1;
 
-	constructor(place: RingPlace) {
-		this.#ring = new RingWriter(place);
-		this.#frameWordsMax = place.dataBytes / 4 / framesPerRing - 1;
+	constructor(region: RingPlace) {
+		this.#ring = new RingWriter(region);
+		this.#frameWordsMax = region.dataBytes / 4 / framesPerRing - 1;
 		this.words = this.#ring.words;
 		this.bytes = this.#ring.bytes;
 	}
 
-	/** True while messages wait for room in the ring. */
+	/** Whether messages are waiting in the backlog. */
 	get deferred(): boolean {
 		return this.#backlog.from < this.#backlog.to;
 	}
 
 	/**
-	 * Starts a message of exactly this length, to be written in place and then closed.
+	 * Starts a message of exactly `length` words. The caller writes it in place, then calls `close`.
 	 * @returns index into `words` of its first word
 	 */
 	open(length: number): number {
@@ -116,7 +114,7 @@ export class RingSender {
 		this.close();
 	}
 
-	/** Moves what was deferred into the ring, as far as there is room, and shows everything to the receiver. */
+	/** Moves as much of the backlog as fits into the ring, then publishes. */
 	flush(): void {
 		const backlog = this.#backlog;
 		while (backlog.from < backlog.to && this.#sendFragment()) {}
@@ -124,7 +122,7 @@ export class RingSender {
 		this.#ring.publish();
 	}
 
-	/** With messages deferred: waits until the receiver makes room. @returns false at the timeout */
+	/** Blocks until the receiver frees space; call while there is a backlog. Returns false on timeout. */
 	waitForRoom(spins: number, timeoutMs: number): boolean {
 		return this.#ring.waitForRoom(spins, timeoutMs);
 	}
@@ -132,44 +130,44 @@ export class RingSender {
 	#sendFragment(): boolean {
 		const backlog = this.#backlog;
 		const length = backlog.words[backlog.from] as number;
-		const left = length - this.#sentOfFirst;
-		const count = Math.min(left, this.#frameWordsMax - frameHeaderWords);
+		const unsentWords = length - this.#sentWords;
+		const count = Math.min(unsentWords, this.#frameWordsMax - frameHeaderWords);
 		const start = this.#ring.reserve(count + frameHeaderWords);
 		if (start < 0) return false;
-		this.#ring.words[start] = left - count;
-		copyWords(backlog.words, backlog.from + 1 + this.#sentOfFirst, this.#ring.words, start + frameHeaderWords, count);
+		this.#ring.words[start] = unsentWords - count;
+		copyWords(backlog.words, backlog.from + 1 + this.#sentWords, this.#ring.words, start + frameHeaderWords, count);
 		this.#ring.commit(count + frameHeaderWords);
-		this.#sentOfFirst += count;
-		if (this.#sentOfFirst === length) {
+		this.#sentWords += count;
+		if (this.#sentWords === length) {
 			backlog.from += 1 + length;
-			this.#sentOfFirst = 0;
+			this.#sentWords = 0;
 		}
 		return true;
 	}
 }
 
-/** The receiving end; it alone may read the ring. */
+/** The receiving end; must be the ring's only reader. */
 export class RingReceiver {
-	/** Where the message lies: the ring itself, or its assembled fragments. Valid until the next `receive`. */
+	/** The buffer that holds the current message: the ring, or the reassembled fragments. Valid until the next `receive`. */
 	words: Int32Array;
 	/** The same memory as bytes. */
 	bytes: Uint8Array;
-	/** The message's first word. */
+	/** Index of the message's first word. */
 	start = 0;
-	/** Words of the message. */
+	/** Length of the message in words. */
 	length = 0;
 	readonly #ring: RingReader;
 	#holdsFrame = false;
 	#assembly: Int32Array | null = null;
-	#assembled = 0;
+	#assembledWords = 0;
 
-	constructor(place: RingPlace) {
-		this.#ring = new RingReader(place);
+	constructor(region: RingPlace) {
+		this.#ring = new RingReader(region);
 		this.words = this.#ring.words;
 		this.bytes = this.#ring.bytes;
 	}
 
-	/** Takes the next whole message, if there is one; the one before is gone then. */
+	/** Advances to the next complete message and invalidates the previous one. Returns false if there is none. */
 	receive(): boolean {
 		if (this.#holdsFrame) {
 			this.#ring.release();
@@ -179,38 +177,38 @@ export class RingReceiver {
 			const frame = this.#ring.next();
 			if (frame < 0) return false;
 			const length = this.#ring.length - frameHeaderWords;
-			assert(length >= 0, "a frame begins with what is to come after it");
-			const toCome = this.#ring.words[frame] as number;
-			if (toCome === 0 && this.#assembly === null) {
+			assert(length >= 0, "a frame has a header");
+			const remainingWords = this.#ring.words[frame] as number;
+			if (remainingWords === 0 && this.#assembly === null) {
 				this.#holdsFrame = true;
-				this.#show(this.#ring.words, this.#ring.bytes, frame + frameHeaderWords, length);
+				this.#setCurrent(this.#ring.words, this.#ring.bytes, frame + frameHeaderWords, length);
 				return true;
 			}
-			if (this.#assemble(frame + frameHeaderWords, length, toCome)) return true;
+			if (this.#assemble(frame + frameHeaderWords, length, remainingWords)) return true;
 		}
 	}
 
-	/** After `receive` found nothing: waits until something comes. @returns false at the timeout */
+	/** Blocks until a frame is published; call after `receive` returned false. Returns false on timeout. */
 	waitForFrame(spins: number, timeoutMs: number): boolean {
 		return this.#ring.waitForFrame(spins, timeoutMs);
 	}
 
-	#assemble(from: number, length: number, toCome: number): boolean {
-		assert(toCome >= 0 && toCome <= backlogWordsMax, "a message is one that a backlog can hold");
-		this.#assembly ??= new Int32Array(length + toCome);
+	#assemble(from: number, length: number, remainingWords: number): boolean {
+		assert(remainingWords >= 0 && remainingWords <= backlogWordsMax, "the remaining length is in range");
+		this.#assembly ??= new Int32Array(length + remainingWords);
 		const assembly = this.#assembly;
-		assert(this.#assembled + length + toCome === assembly.length, "fragments of one message add up to it");
-		copyWords(this.#ring.words, from, assembly, this.#assembled, length);
-		this.#assembled += length;
+		assert(this.#assembledWords + length + remainingWords === assembly.length, "fragments of one message add up to it");
+		copyWords(this.#ring.words, from, assembly, this.#assembledWords, length);
+		this.#assembledWords += length;
 		this.#ring.release();
-		if (toCome > 0) return false;
-		this.#show(assembly, new Uint8Array(assembly.buffer), 0, this.#assembled);
+		if (remainingWords > 0) return false;
+		this.#setCurrent(assembly, new Uint8Array(assembly.buffer), 0, this.#assembledWords);
 		this.#assembly = null;
-		this.#assembled = 0;
+		this.#assembledWords = 0;
 		return true;
 	}
 
-	#show(words: Int32Array, bytes: Uint8Array, start: number, length: number): void {
+	#setCurrent(words: Int32Array, bytes: Uint8Array, start: number, length: number): void {
 		this.words = words;
 		this.bytes = bytes;
 		this.start = start;

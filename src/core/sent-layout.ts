@@ -1,4 +1,4 @@
-/** Where the words of a messageSent record stand: a node writes them, and the kernel reads them. Any thread. */
+/** Field offsets of a `messageSent` record, shared by the node that writes it and the kernel that reads it. */
 import { layoutOf, offsetOf } from "../shared/event-record.ts";
 
 export const sentLayout = layoutOf("messageSent");
@@ -8,6 +8,6 @@ export const sentAt = {
 	name: offsetOf("messageSent", "name"),
 	expects: offsetOf("messageSent", "expects"),
 	inReplyTo: offsetOf("messageSent", "inReplyTo"),
-	/** Of four: the trace's node and sequence, and the span's. */
+	/** First of four consecutive words: trace node, trace sequence, span node, span sequence. */
 	trace: offsetOf("messageSent", "traceNode"),
 };

@@ -28,11 +28,11 @@ const plan = tinyPlan(
 const commands: readonly RecordedCommand[] = [{ atUs: 500_000, line: "restart b", origin: "user" }];
 
 interface Recorded extends RecordedRun {
-	/** Every record, by its index. */
+	/** Every record as text, by log index. */
 	readonly records: readonly string[];
 }
 
-/** Records a run, cut off after so many events if told so. */
+/** Records a run, optionally truncated after `eventsMax` events. */
 function record({ seed = 1, eventsMax = Number.POSITIVE_INFINITY, of = plan }: { seed?: number; eventsMax?: number; of?: Plan } = {}): Recorded {
 	const kernel = new Kernel({ plan: of, seed, executor: new InlineExecutor(registry), commands });
 	const digests: string[] = [];
@@ -76,79 +76,79 @@ function recordsOf(words: Int32Array): string[] {
 }
 
 describe("a recorded run", () => {
-	const whole = record();
+	const fullRun = record();
 
-	test("is long enough for these tests to mean something", () => {
-		expect(whole.eventCount).toBeGreaterThan(2 * blockEvents);
-		expect(whole.eventCount % blockEvents).not.toBe(0);
+	test("spans several blocks and ends in a partial one (test precondition)", () => {
+		expect(fullRun.eventCount).toBeGreaterThan(2 * blockEvents);
+		expect(fullRun.eventCount % blockEvents).not.toBe(0);
 	});
 
-	test("that is what its plan, seed and commands give is the same, however the re-execution is sliced", () => {
-		const digest = Buffer.from(whole.digests.subarray(-digestBytes)).toString("hex");
-		for (const windows of [1, 7, 100_000]) expect(verify(whole, windows)).toMatchObject({ kind: "same", events: whole.eventCount, digest });
+	test("verifies as the same for any slice size", () => {
+		const digest = Buffer.from(fullRun.digests.subarray(-digestBytes)).toString("hex");
+		for (const windows of [1, 7, 100_000]) expect(verify(fullRun, windows)).toMatchObject({ kind: "same", events: fullRun.eventCount, digest });
 	});
 
 	test.each([1, 2, 700, blockEvents - 1, blockEvents, blockEvents + 1, 2 * blockEvents, 2 * blockEvents + 77])(
-		"broken off after %i events is the same up to there",
+		"verifies as the same when truncated after %i events",
 		(eventsMax) => {
 			expect(verify(record({ eventsMax }))).toMatchObject({ kind: "same", events: eventsMax });
 		},
 	);
 
-	test.each([700, blockEvents + 300])("broken off after %i events in a block that is not full, and of another seed, differs there", (eventsMax) => {
+	test.each([700, blockEvents + 300])("differs when truncated after %i events, within a block, with the digests of another seed", (eventsMax) => {
 		const verification = verify({ ...record({ eventsMax }), digests: record({ eventsMax, seed: 2 }).digests });
 		expect(verification.kind).toBe("differs");
 	});
 
-	test("broken off whose last, open block was altered differs in it", () => {
-		const cut = record({ eventsMax: blockEvents + 300 });
-		const digests = cut.digests.slice();
+	test("differs in its partial last block if that digest is altered", () => {
+		const truncated = record({ eventsMax: blockEvents + 300 });
+		const digests = truncated.digests.slice();
 		digests[digestBytes] = (digests[digestBytes] as number) ^ 1;
-		expect(verify({ ...cut, digests })).toMatchObject({ kind: "differs", firstIndex: blockEvents, eventCount: 300 });
+		expect(verify({ ...truncated, digests })).toMatchObject({ kind: "differs", firstIndex: blockEvents, eventCount: 300 });
 	});
 
-	test("broken off before its first event is the same", () => {
-		expect(verify({ ...whole, eventCount: 0, untilUs: 0, finished: false, digests: new Uint8Array(0) })).toMatchObject({ kind: "same", events: 0 });
+	test("verifies as the same when truncated before its first event", () => {
+		expect(verify({ ...fullRun, eventCount: 0, untilUs: 0, finished: false, digests: new Uint8Array(0) })).toMatchObject({ kind: "same", events: 0 });
 	});
 
-	test("of another seed differs, and the block where it begins comes back", () => {
-		const verification = verify({ ...whole, seed: 2 });
+	test("differs for another seed, and the first differing block is returned", () => {
+		const verification = verify({ ...fullRun, seed: 2 });
 		expect(verification).toMatchObject({ kind: "differs", firstIndex: 0, eventCount: blockEvents });
 		if (verification.kind !== "differs") return;
 		expect(recordsOf(verification.words)).toEqual(record({ seed: 2 }).records.slice(0, blockEvents));
 	});
 
-	test.each([0, 1, 2])("with an altered chain value differs in that block (%i)", (block) => {
-		const digests = whole.digests.slice();
+	test.each([0, 1, 2])("differs in the block whose chain value is altered (%i)", (block) => {
+		const digests = fullRun.digests.slice();
 		digests[block * digestBytes + 5] = (digests[block * digestBytes + 5] as number) ^ 1;
-		const verification = verify({ ...whole, digests });
+		const verification = verify({ ...fullRun, digests });
 		expect(verification).toMatchObject({
 			kind: "differs",
 			firstIndex: block * blockEvents,
-			eventCount: Math.min(blockEvents, whole.eventCount - block * blockEvents),
+			eventCount: Math.min(blockEvents, fullRun.eventCount - block * blockEvents),
 		});
 		if (verification.kind !== "differs") return;
-		expect(recordsOf(verification.words)[0]).toBe(whole.records[block * blockEvents]);
+		expect(recordsOf(verification.words)[0]).toBe(fullRun.records[block * blockEvents]);
 	});
 
-	test("without one of its commands differs from there on", () => {
-		const verification = verify({ ...whole, commands: [] });
-		const firstAfter = whole.records.findIndex((words) => Number(words.split(" ")[2]) === 500_000);
+	test("differs from the block in which a command is missing", () => {
+		const verification = verify({ ...fullRun, commands: [] });
+		const firstAfter = fullRun.records.findIndex((words) => Number(words.split(" ")[2]) === 500_000);
 		expect(verification.kind).toBe("differs");
 		if (verification.kind !== "differs") return;
 		expect(verification.firstIndex).toBe(Math.floor(firstAfter / blockEvents) * blockEvents);
 	});
 
-	test("that claims to be finished and is not, or the other way round, has another length", () => {
-		const cut = record({ eventsMax: 700 });
-		const longer = verify({ ...cut, finished: true, untilUs: plan.untilUs });
+	test("is reported as otherLength if its end time does not match its event count", () => {
+		const truncated = record({ eventsMax: 700 });
+		const longer = verify({ ...truncated, finished: true, untilUs: plan.untilUs });
 		expect(longer).toMatchObject({ kind: "otherLength", recordedEvents: 700 });
-		const early = verify({ ...whole, untilUs: 400_000 });
+		const early = verify({ ...fullRun, untilUs: 400_000 });
 		expect(early.kind).toBe("otherLength");
-		if (early.kind === "otherLength") expect(early.repeatedEvents).toBeLessThan(whole.eventCount);
+		if (early.kind === "otherLength") expect(early.repeatedEvents).toBeLessThan(fullRun.eventCount);
 	});
 
-	test("has its checks judged anew", () => {
+	test("has its checks re-evaluated", () => {
 		const checked = record({ of: { ...plan, checks: [{ id: "calm", expression: "crashes of * == 0", shows: "Nobody crashes." }] } });
 		const verification = verify(checked);
 		expect(verification.kind === "same" && verification.verdicts.map(({ id, ok }) => [id, ok])).toEqual([["calm", false]]);

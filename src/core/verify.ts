@@ -1,9 +1,8 @@
 /**
- * Re-executes a recorded run and compares its events, block by block of the digest chain. Knows no
- * file: what was recorded is given as chain values, and of a block that differs the records are handed
- * back, so that whoever has the file can name the event.
+ * Re-executes a recorded run and compares the digest chain block by block. Does no file access: it takes the recorded chain values
+ * and returns the records of the first differing block, so that the caller can find the exact event.
  *
- * Runs in slices, on whichever thread has the executor; a slice is a number of windows.
+ * Runs in slices of a given number of windows, on the executor's thread.
  */
 import { assert } from "../shared/errors.ts";
 import type { Plan } from "../shared/plan.ts";
@@ -18,53 +17,53 @@ import { PlaybackExecutor, type PlayedNodes } from "./playback-executor.ts";
 
 export const digestBytes = 32;
 
-/** What a file says of a run. */
+/** The data from a session file that verification needs. */
 export interface RecordedRun {
 	readonly plan: Plan;
 	readonly seed: number;
-	/** Beyond the lab's story. */
+	/** Commands from outside the lab's scenario. */
 	readonly commands: readonly RecordedCommand[];
 	readonly eventCount: number;
-	/** True time up to which it was carried, or of its last event if it was broken off. */
+	/** Simulation time reached; for an unfinished run, the time of its last event. */
 	readonly untilUs: number;
 	readonly finished: boolean;
-	/** Chain values, 32 bytes for each block; the last may belong to a block that is not full. */
+	/** One 32-byte chain value per block; the last block may be partial. */
 	readonly digests: Uint8Array;
-	/** Nodes that are not run again, because their programs have changed. */
+	/** Nodes to play back instead of re-executing, because their services have changed. */
 	readonly played?: PlayedNodes | undefined;
 }
 
-/** Where the re-execution went another way: somewhere in these events. */
+/** The first block in which the re-execution differs. */
 export interface BlockDifference {
 	readonly firstIndex: number;
-	/** Recorded events of the block. */
+	/** Number of recorded events in the block. */
 	readonly eventCount: number;
-	/** What the re-execution did instead, back to back from `firstIndex` on; at least as many events if it had them. */
+	/** The re-execution's concatenated records from `firstIndex` on. */
 	readonly words: Int32Array;
 }
 
 export type Verification =
 	| { readonly kind: "same"; readonly events: number; readonly digest: string; readonly verdicts: readonly CheckVerdict[] }
 	| ({ readonly kind: "differs" } & BlockDifference)
-	/** The re-execution ended before its time, or goes on where the recorded run ended. */
+	/** The re-execution produced fewer events than were recorded, or more than a finished run has. */
 	| { readonly kind: "otherLength"; readonly recordedEvents: number; readonly repeatedEvents: number; readonly lastUs: number };
 
 export class Verifier implements LogSink, EventObserver {
 	readonly #recorded: RecordedRun;
 	readonly #kernel: Kernel;
 	readonly #checks: CheckSet;
-	/** Complete blocks, all of them recorded as such. */
-	readonly #fullBlocks: number;
-	#wantsOpenBlock = false;
+	/** Number of complete blocks in the recording. */
+	readonly #fullBlockCount: number;
+	#isOpenBlockDifferent = false;
 	#difference: BlockDifference | null = null;
 	#result: Verification | null = null;
 
-	/** @param services for checks that a service judges itself */
+	/** @param services supplies the invariants for `holds` checks */
 	constructor(recorded: RecordedRun, executor: Executor, services: ServiceRegistry = new Map(), sha256?: Sha256) {
 		const { plan, seed, commands, eventCount, digests, played } = recorded;
 		assert(digests.length === Math.ceil(eventCount / blockEvents) * digestBytes, "a chain value for each recorded block");
 		this.#recorded = recorded;
-		this.#fullBlocks = Math.floor(eventCount / blockEvents);
+		this.#fullBlockCount = Math.floor(eventCount / blockEvents);
 		this.#kernel = new Kernel({ plan, seed, executor: played === undefined ? executor : new PlaybackExecutor(executor, played), commands, sha256 });
 		this.#checks = new CheckSet(plan, services);
 		this.#kernel.log.addSink(this);
@@ -72,17 +71,17 @@ export class Verifier implements LogSink, EventObserver {
 		this.#kernel.log.observe(this.#checks);
 	}
 
-	/** Events repeated so far. */
+	/** Number of events re-executed so far. */
 	get events(): number {
 		return this.#kernel.log.eventCount;
 	}
 
-	/** Runs so many windows. @returns the outcome once it is known */
+	/** Runs up to `windowsMax` windows. Returns the result, or null if verification is not finished. */
 	advance(windowsMax: number): Verification | null {
 		if (this.#result !== null) return this.#result;
 		const { eventCount, finished, untilUs } = this.#recorded;
 		if (eventCount === 0 && !finished) return this.#finish();
-		// A run that was broken off has its last event at `untilUs`, and may have had others there.
+		// An unfinished run has events at `untilUs` itself, so include that time.
 		const outcome = this.#kernel.advance({ untilUs: finished ? untilUs : untilUs + 1, windowsMax });
 		const isOver = outcome === "until" || this.#difference !== null || (!finished && this.events >= eventCount) || this.events > eventCount;
 		return isOver ? this.#finish() : null;
@@ -90,18 +89,18 @@ export class Verifier implements LogSink, EventObserver {
 
 	onBlock(block: LogBlock): void {
 		if (this.#difference !== null) return;
-		if (this.#wantsOpenBlock) this.#differ(block);
-		else if (block.complete && block.block < this.#fullBlocks && !this.#matches(block.block, block.digest)) this.#differ(block);
+		if (this.#isOpenBlockDifferent) this.#recordDifference(block);
+		else if (block.complete && block.block < this.#fullBlockCount && !this.#matches(block.block, block.digest)) this.#recordDifference(block);
 	}
 
-	/** The block that was not full when the recording ended is compared at the very event that ended it. */
+	/** Compares a partial last block exactly at the last recorded event. */
 	onEvent(_words: Int32Array, _start: number, index: number): void {
 		const { eventCount } = this.#recorded;
 		if (index < eventCount - 1 || this.#difference !== null) return;
 		this.#kernel.requestStop();
-		if (index !== eventCount - 1 || eventCount === this.#fullBlocks * blockEvents) return;
-		if (this.#kernel.log.digest() === toHex(this.#recordedDigest(this.#fullBlocks))) return;
-		this.#wantsOpenBlock = true;
+		if (index !== eventCount - 1 || eventCount === this.#fullBlockCount * blockEvents) return;
+		if (this.#kernel.log.digest() === toHex(this.#recordedDigest(this.#fullBlockCount))) return;
+		this.#isOpenBlockDifferent = true;
 		this.#kernel.flush();
 	}
 
@@ -113,7 +112,7 @@ export class Verifier implements LogSink, EventObserver {
 		return this.#recorded.digests.subarray(block * digestBytes, (block + 1) * digestBytes);
 	}
 
-	#differ({ block, words, wordCount }: LogBlock): void {
+	#recordDifference({ block, words, wordCount }: LogBlock): void {
 		const firstIndex = block * blockEvents;
 		const eventCount = Math.min(blockEvents, this.#recorded.eventCount - firstIndex);
 		this.#difference = { firstIndex, eventCount, words: words.slice(0, wordCount) };

@@ -1,7 +1,7 @@
 /**
- * When a check counts: the closed intervals of virtual time that its `after`, `before` and `between`
- * describe, as far as the log has told. Moments that hang on events open and close an interval each
- * time those events happen (an event at both ends opens an interval that it also closes); what the log holds at the same instant, before the event, is outside.
+ * The closed intervals of simulation time in which a check applies, as given by its `after`, `before` or `between` clause. An
+ * event-based bound opens or closes an interval on every occurrence; if both bounds use the same event, each occurrence opens one
+ * fixed-length interval. Events logged at the same time but before the opening event are outside.
  */
 import { type Moment, momentEvents, type When } from "../../shared/check/check.ts";
 import { kindId, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
@@ -14,12 +14,12 @@ interface Interval {
 	toUs: number;
 }
 
-/** A run with more crashes and restarts than this keeps the latest. */
+/** Beyond this limit, the oldest intervals are dropped. */
 const intervalsMax = 256;
-/** More nodes than these are told by their number. */
+/** Longer node lists are described by their count. */
 const namedNodesMax = 3;
 
-class EventMoment {
+class EventBound {
 	readonly kindId: number;
 	readonly offsetUs: number;
 	readonly #mask: NodeMask;
@@ -35,21 +35,21 @@ class EventMoment {
 	}
 }
 
-function instantOf(moment: Moment): number {
+function fixedTimeUs(moment: Moment): number {
 	return moment.kind === "at" ? moment.us : Number.POSITIVE_INFINITY;
 }
 
 /** `crash of web-3`, `cut`, `restart of any of 5 nodes`. */
-function eventText({ word, nodes }: Extract<Moment, { kind: "event" }>, plan: Plan): string {
+function describeEvent({ word, nodes }: Extract<Moment, { kind: "event" }>, plan: Plan): string {
 	if (nodes === null) return word;
 	if (nodes.length > namedNodesMax) return `${word} of any of ${nodes.length} nodes`;
 	return `${word} of ${nodes.map((node) => plan.nodes[node]?.name ?? "?").join(" or ")}`;
 }
 
-function momentText(moment: Moment, plan: Plan): string {
+function describeBound(moment: Moment, plan: Plan): string {
 	if (moment.kind === "end") return "the end";
 	if (moment.kind === "at") return formatDurationUs(moment.us);
-	return moment.offsetUs === 0 ? eventText(moment, plan) : `${eventText(moment, plan)} + ${formatDurationUs(moment.offsetUs)}`;
+	return moment.offsetUs === 0 ? describeEvent(moment, plan) : `${describeEvent(moment, plan)} + ${formatDurationUs(moment.offsetUs)}`;
 }
 
 function isSameEvent({ from, to }: When): boolean {
@@ -58,37 +58,36 @@ function isSameEvent({ from, to }: When): boolean {
 }
 
 export class ActiveIntervals {
-	/** Kinds that open or close intervals. */
+	/** Event kinds that open or close intervals. */
 	readonly kindIds: ReadonlySet<number>;
-	readonly #from: EventMoment | null;
-	readonly #to: EventMoment | null;
+	readonly #from: EventBound | null;
+	readonly #to: EventBound | null;
 	readonly #toUs: number;
-	/** Both ends hang on the same event: each opens an interval that is closed from the start. */
+	/** Both bounds use the same event, so each interval's end is known when it opens. */
 	readonly #isSameEvent: boolean;
 	#intervals: Interval[] = [];
 	#isOpen = false;
-	/** What opens intervals has happened. */
-	#hasHappened = false;
+	#hasOpeningEventOccurred = false;
 	readonly #when: When;
 	readonly #plan: Plan;
 
 	constructor(when: When, plan: Plan) {
 		this.#when = when;
 		this.#plan = plan;
-		this.#from = when.from.kind === "event" ? new EventMoment(when.from, plan) : null;
-		this.#to = when.to.kind === "event" ? new EventMoment(when.to, plan) : null;
-		this.#toUs = instantOf(when.to);
+		this.#from = when.from.kind === "event" ? new EventBound(when.from, plan) : null;
+		this.#to = when.to.kind === "event" ? new EventBound(when.to, plan) : null;
+		this.#toUs = fixedTimeUs(when.to);
 		this.#isSameEvent = isSameEvent(when);
 		this.kindIds = new Set([this.#from, this.#to].flatMap((moment) => (moment === null ? [] : [moment.kindId])));
-		if (this.#from === null) this.#open(instantOf(when.from));
+		if (this.#from === null) this.#open(fixedTimeUs(when.from));
 	}
 
 	clone(): ActiveIntervals {
-		const twin = new ActiveIntervals(this.#when, this.#plan);
-		twin.#intervals = this.#intervals.map((interval) => ({ ...interval }));
-		twin.#isOpen = this.#isOpen;
-		twin.#hasHappened = this.#hasHappened;
-		return twin;
+		const copy = new ActiveIntervals(this.#when, this.#plan);
+		copy.#intervals = this.#intervals.map((interval) => ({ ...interval }));
+		copy.#isOpen = this.#isOpen;
+		copy.#hasOpeningEventOccurred = this.#hasOpeningEventOccurred;
+		return copy;
 	}
 
 	#open(fromUs: number): void {
@@ -101,7 +100,7 @@ export class ActiveIntervals {
 		this.#intervals.push(interval);
 	}
 
-	/** Whether events of this kind must be noted. Asked for every event, so no set is searched. */
+	/** Whether `onEvent` needs this kind. Called for every event, so it avoids a set lookup. */
 	watches(kind: number): boolean {
 		return this.#from?.kindId === kind || this.#to?.kindId === kind;
 	}
@@ -111,11 +110,11 @@ export class ActiveIntervals {
 		return this.#when.isLastOnly === true && (this.#from?.matches(words, start) ?? false);
 	}
 
-	/** Call for events it watches, before the event is counted. */
+	/** Updates the intervals. Call for each watched event before the check counts it. */
 	note(words: Int32Array, start: number): void {
 		const atUs = readUs(words, start + recordAtWord);
 		const isFrom = this.#from?.matches(words, start) ?? false;
-		if (isFrom) this.#hasHappened = true;
+		if (isFrom) this.#hasOpeningEventOccurred = true;
 		if (this.isResetBy(words, start)) {
 			this.#intervals = [];
 			this.#isOpen = false;
@@ -126,7 +125,7 @@ export class ActiveIntervals {
 		}
 		if (this.#isOpen && this.#to?.matches(words, start)) {
 			const interval = this.#intervals[this.#intervals.length - 1] as Interval;
-			// Counted from a fixed instant, an interval is not closed by what happened before it.
+			// An interval with a fixed start ignores closing events before that start.
 			if (this.#from !== null || atUs >= interval.fromUs) {
 				interval.toUs = atUs + this.#to.offsetUs;
 				this.#isOpen = false;
@@ -143,39 +142,39 @@ export class ActiveIntervals {
 		return false;
 	}
 
-	/** Whether any of this span, both ends included, lies in an interval. */
+	/** Whether the closed span overlaps any interval. */
 	touches(fromUs: number, toUs: number): boolean {
 		return this.#intervals.some((interval) => toUs >= interval.fromUs && fromUs <= interval.toUs);
 	}
 
-	/** Whether the whole of this span lies in one interval. */
+	/** Whether the span lies entirely within one interval. */
 	covers(fromUs: number, toUs: number): boolean {
 		return this.#intervals.some((interval) => fromUs >= interval.fromUs && toUs <= interval.toUs);
 	}
 
-	/** Time within the intervals up to `endUs`. */
+	/** Total length of the intervals up to `endUs`. */
 	lengthUs(endUs: number): number {
 		let total = 0;
 		for (const { fromUs, toUs } of this.#intervals) total += Math.max(0, Math.min(toUs, endUs) - fromUs);
 		return total;
 	}
 
-	/** The longest of the intervals, as far as `endUs`. */
+	/** Length of the longest interval, clipped to `endUs`. */
 	longestUs(endUs: number): number {
 		return this.#intervals.reduce((longest, { fromUs, toUs }) => Math.max(longest, Math.min(toUs, endUs) - fromUs), 0);
 	}
 
-	/** Why nothing was looked at, or an empty text when something was. */
+	/** Explains why no interval has been active by `endUs`; empty if one has. */
 	gap(endUs: number): string {
 		if (this.#intervals.some(({ fromUs, toUs }) => fromUs <= endUs && fromUs <= toUs)) return "";
 		const { from, to } = this.#when;
-		if (from.kind !== "event") return `the run did not reach ${momentText(from, this.#plan)}`;
-		if (!this.#hasHappened) return `no ${eventText(from, this.#plan)} happened`;
-		const [began, ended] = [momentText(from, this.#plan), momentText(to, this.#plan)];
-		return this.#intervals.some(({ fromUs, toUs }) => fromUs <= toUs) ? `${began} has not happened yet` : `${ended} happened before ${began}`;
+		if (from.kind !== "event") return `the run did not reach ${describeBound(from, this.#plan)}`;
+		if (!this.#hasOpeningEventOccurred) return `no ${describeEvent(from, this.#plan)} happened`;
+		const [fromText, toText] = [describeBound(from, this.#plan), describeBound(to, this.#plan)];
+		return this.#intervals.some(({ fromUs, toUs }) => fromUs <= toUs) ? `${fromText} has not happened yet` : `${toText} happened before ${fromText}`;
 	}
 
-	/** Whether nothing after `endUs` can count any more. */
+	/** Whether no time after `endUs` can be active. */
 	isOver(endUs: number): boolean {
 		return this.#from === null && this.#intervals.every(({ toUs }) => toUs < endUs);
 	}

@@ -1,24 +1,22 @@
 /**
- * The busiest window of one node's CPU, found while the log goes by. Time is cut into steps of a
- * hundredth of the window; a window covers a hundred whole steps, so it moves by a hundredth of itself.
+ * Streaming sliding-window sum of one node's CPU time. A window consists of 100 steps and slides by one step.
  *
- * Pieces of work are known when they finish. On one core they finish in order, so every step before
- * the last finish is settled; on several, a step is settled nine windows later, and a piece of work
- * longer than that counts for its last nine windows.
+ * A computation is reported only when it finishes. On one core computations finish in order, so every step before the latest finish
+ * is final. On several cores a step becomes final nine windows later, and a longer computation counts only for its last nine
+ * windows.
  */
 
-/** Steps in a window. */
 export const windowSteps = 100;
 const lateStepsMax = 9 * windowSteps;
-/** A power of two with room for a window and all late steps. */
+/** A power of two that holds one window plus `lateStepsMax`. */
 const ringSteps = 1_024;
 const ringMask = ringSteps - 1;
 
 export interface WindowSink {
 	/**
-	 * A whole window in which there was work.
-	 * @param lastStep its last step, for `lastIndexIn`
-	 * @param busyUs CPU time spent in it, of all cores
+	 * Called for each complete window that contains work.
+	 * @param lastStep the window's last step, for `lastIndexIn`
+	 * @param busyUs CPU time in the window, summed over all cores
 	 */
 	onWindow(lastStep: number, busyUs: number): void;
 }
@@ -27,11 +25,11 @@ export class BusyWindow {
 	readonly #stepUs: number;
 	readonly #lateSteps: number;
 	readonly #busyUs = new Float64Array(ringSteps);
-	readonly #indexes = new Float64Array(ringSteps).fill(-1);
-	/** The first step that is not settled. */
-	#next = 0;
-	/** The newest step with work in it. */
-	#newest = -1;
+	readonly #logIndexes = new Float64Array(ringSteps).fill(-1);
+	/** The first step that is not final. */
+	#nextStep = 0;
+	/** The latest step that contains work. */
+	#latestBusyStep = -1;
 	/** CPU time of the window that ends before `#next`. */
 	#sumUs = 0;
 
@@ -41,76 +39,76 @@ export class BusyWindow {
 	}
 
 	clone(): BusyWindow {
-		const twin = new BusyWindow(this.#stepUs, this.#lateSteps === 0 ? 1 : 2);
-		twin.#busyUs.set(this.#busyUs);
-		twin.#indexes.set(this.#indexes);
-		twin.#next = this.#next;
-		twin.#newest = this.#newest;
-		twin.#sumUs = this.#sumUs;
-		return twin;
+		const copy = new BusyWindow(this.#stepUs, this.#lateSteps === 0 ? 1 : 2);
+		copy.#busyUs.set(this.#busyUs);
+		copy.#logIndexes.set(this.#logIndexes);
+		copy.#nextStep = this.#nextStep;
+		copy.#latestBusyStep = this.#latestBusyStep;
+		copy.#sumUs = this.#sumUs;
+		return copy;
 	}
 
-	/** A piece of work occupied a core from `startedUs` to `atUs`. Call in order of `atUs`. */
+	/** Adds a computation that ran from `startedUs` to `atUs` and has the log index `index`. Call in order of `atUs`. */
 	add(startedUs: number, atUs: number, index: number, sink: WindowSink): void {
 		if (atUs <= startedUs) return;
 		const stepUs = this.#stepUs;
 		const last = Math.floor((atUs - 1) / stepUs);
 		const first = Math.max(Math.floor(startedUs / stepUs), last - lateStepsMax);
-		const settled = last - this.#lateSteps;
-		// First what this work does not touch, so that the ring has room for it; then what it completes.
-		this.#settle(Math.min(first, settled), sink);
-		for (let step = Math.max(first, this.#next); step <= last; step++) {
+		const finalBefore = last - this.#lateSteps;
+		// Finalise earlier steps first to free ring slots; the steps that this computation completes follow below.
+		this.#finalise(Math.min(first, finalBefore), sink);
+		for (let step = Math.max(first, this.#nextStep); step <= last; step++) {
 			const slot = step & ringMask;
 			const fromUs = Math.max(startedUs, step * stepUs);
 			const toUs = Math.min(atUs, (step + 1) * stepUs);
 			this.#busyUs[slot] = (this.#busyUs[slot] as number) + toUs - fromUs;
 		}
-		this.#indexes[last & ringMask] = index;
-		if (last > this.#newest) this.#newest = last;
-		this.#settle(settled, sink);
+		this.#logIndexes[last & ringMask] = index;
+		if (last > this.#latestBusyStep) this.#latestBusyStep = last;
+		this.#finalise(finalBefore, sink);
 	}
 
-	/** Settles every step before `until`. */
-	#settle(until: number, sink: WindowSink): void {
-		// Beyond a window after the newest work all is idle.
-		const busyUntil = Math.min(until, this.#newest + 1 + windowSteps);
-		while (this.#next < busyUntil) {
-			const step = this.#next;
+	/** Finalises every step before `until`. */
+	#finalise(until: number, sink: WindowSink): void {
+		// Windows that start after the latest work are idle and can be skipped.
+		const busyUntil = Math.min(until, this.#latestBusyStep + 1 + windowSteps);
+		while (this.#nextStep < busyUntil) {
+			const step = this.#nextStep;
 			this.#sumUs = this.#slide(step, this.#sumUs, sink);
-			const leaving = (step - windowSteps + 1) & ringMask;
-			// The step that leaves the window makes room for one that is a ring ahead.
+			const leavingSlot = (step - windowSteps + 1) & ringMask;
+			// Clear the slot of the step that leaves the window, for reuse.
 			if (step + 1 >= windowSteps) {
-				this.#sumUs -= this.#busyUs[leaving] as number;
-				this.#busyUs[leaving] = 0;
-				this.#indexes[leaving] = -1;
+				this.#sumUs -= this.#busyUs[leavingSlot] as number;
+				this.#busyUs[leavingSlot] = 0;
+				this.#logIndexes[leavingSlot] = -1;
 			}
-			this.#next++;
+			this.#nextStep++;
 		}
-		if (this.#next < until) this.#next = until;
+		if (this.#nextStep < until) this.#nextStep = until;
 	}
 
-	/** Takes a step into the sum; tells the window that ends with it. @returns the sum */
+	/** Adds a step to the sum, emits the window that ends with it, and returns the new sum. */
 	#slide(step: number, sumUs: number, sink: WindowSink): number {
-		// Beyond the newest work the ring still holds steps of a round ago.
-		const sum = step > this.#newest ? sumUs : sumUs + (this.#busyUs[step & ringMask] as number);
+		// Slots beyond the latest work hold stale data from the previous lap.
+		const sum = step > this.#latestBusyStep ? sumUs : sumUs + (this.#busyUs[step & ringMask] as number);
 		if (step + 1 >= windowSteps && sum > 0) sink.onWindow(step, sum);
 		return sum;
 	}
 
-	/** Position in the log of the last piece of work that finished in the window ending with this step, or -1. Ask while told of it. */
+	/** Log index of the last computation that finished in the window ending at `lastStep`, or -1. Valid only during `onWindow`. */
 	lastIndexIn(lastStep: number): number {
-		for (let at = Math.min(lastStep, this.#newest); at > lastStep - windowSteps && at >= 0; at--) {
-			const index = this.#indexes[at & ringMask] as number;
+		for (let step = Math.min(lastStep, this.#latestBusyStep); step > lastStep - windowSteps && step >= 0; step--) {
+			const index = this.#logIndexes[step & ringMask] as number;
 			if (index >= 0) return index;
 		}
 		return -1;
 	}
 
-	/** Tells the windows that end by `endUs` and are not settled yet; changes nothing. */
+	/** Emits the windows that end by `endUs` and are not final yet, without changing state. */
 	peek(endUs: number, sink: WindowSink): void {
-		const until = Math.min(Math.floor(endUs / this.#stepUs), this.#newest + 1 + windowSteps);
+		const until = Math.min(Math.floor(endUs / this.#stepUs), this.#latestBusyStep + 1 + windowSteps);
 		let sumUs = this.#sumUs;
-		for (let step = this.#next; step < until; step++) {
+		for (let step = this.#nextStep; step < until; step++) {
 			sumUs = this.#slide(step, sumUs, sink);
 			if (step + 1 >= windowSteps) sumUs -= this.#busyUs[(step - windowSteps + 1) & ringMask] as number;
 		}

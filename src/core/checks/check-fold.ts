@@ -1,6 +1,6 @@
 /**
- * What every check's fold is: an observer of the log that can give its verdict at any time. The log
- * may be live or read back from a file; a fold cannot tell, and keeps no more than a bounded summary.
+ * Common interface and helpers of check folds. A fold observes the log, keeps a bounded summary, and can report its verdict at any
+ * time. It works the same on a live log and on one read from a file.
  */
 import type { Operator } from "../../shared/check/check.ts";
 import type { CheckResult } from "../../shared/check/result.ts";
@@ -8,9 +8,9 @@ import type { CheckPlan, Plan } from "../../shared/plan.ts";
 import { formatDurationText } from "../../shared/units.ts";
 import type { EventObserver } from "../log-sink.ts";
 
-/** An event that proves a verdict. */
+/** An event that supports a verdict. */
 export interface Evidence {
-	/** Position in the log. */
+	/** Log index. */
 	readonly index: number;
 	readonly atUs: number;
 	readonly text: string;
@@ -18,61 +18,61 @@ export interface Evidence {
 
 export interface CheckVerdict {
 	readonly id: string;
-	/** True for `passed` alone. */
+	/** Whether `result` is `passed`. */
 	readonly ok: boolean;
-	/** What can be said at this time. Before the end, `passed` means so far, and `undecided` may still become either. */
+	/** Before the end of the run, `passed` means "so far", and `undecided` may still pass or fail. */
 	readonly result: CheckResult;
-	/** Why it is not decided; empty when it is. */
+	/** Why the check is undecided; otherwise empty. */
 	readonly reason: string;
-	/** True once nothing that follows can change the result. */
+	/** True once no later event can change the result. */
 	readonly final: boolean;
 	readonly expression: string;
-	/** What was seen, as a person would say it. */
+	/** The observed value, as user-facing text. */
 	readonly observed: string;
-	/** The first few events that prove it; empty when it is the absence of events that does. */
+	/** The first few supporting events; empty if the verdict rests on the absence of events. */
 	readonly evidence: readonly Evidence[];
 }
 
 export interface CheckFold extends EventObserver {
 	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
-	/** @param endUs how far the run has been carried; does not change the fold */
+	/** The verdict for a run that has reached `endUs`. Does not change the fold. */
 	verdict(endUs: number): CheckVerdict;
-	/** What its subject comes to by then, in the unit of the check; null: there was nothing to measure. */
+	/** The measured value at `endUs`, in the check's unit; null if there is no data. */
 	value(endUs: number): number | string | null;
 	/**
-	 * Another fold that stands where this one does. It may lean on this one, so it must never be carried further
-	 * in the log than this one has been.
+	 * Copies the current state. The clone may share state with the original, so it must never be fed beyond the original's position in
+	 * the log.
 	 */
 	clone(): CheckFold;
 }
 
-/** What a fold has found by `endUs`. */
+/** A fold's raw evaluation at `endUs`, from which `buildVerdict` derives the verdict. */
 export interface Finding {
 	readonly endUs: number;
-	/** Whether what was seen is as the check wants it. */
+	/** Whether the observed value satisfies the check. */
 	readonly holds: boolean;
-	/** Why there was nothing to look at; empty when there was something. */
+	/** Why there was no data to evaluate; empty if there was. */
 	readonly nothing: string;
-	/** Nothing that follows can change this. */
+	/** No later event can change the outcome. */
 	readonly isSettled: boolean;
 	readonly observed: string;
 	readonly evidence: readonly Evidence[];
 }
 
-/** The verdict on what a fold has found. What is missing counts as failed only when the lab's time is over. */
-export function verdictOn({ id, expression }: Pick<CheckPlan, "id" | "expression">, plan: Plan, finding: Finding): CheckVerdict {
-	const { endUs, holds, nothing, isSettled, observed, evidence } = finding;
+/** A check that does not hold but still could is undecided until the lab's end time, and fails only then. */
+export function verdictOn({ id, expression }: Pick<CheckPlan, "id" | "expression">, plan: Plan, evaluation: Finding): CheckVerdict {
+	const { endUs, holds, nothing, isSettled, observed, evidence } = evaluation;
 	const labUntilUs = plan.labUntilUs ?? plan.untilUs;
-	const isMissing = !holds && !isSettled && endUs < labUntilUs;
-	const reason = nothing !== "" ? nothing : isMissing ? `the lab runs until ${formatDurationText(labUntilUs)}` : "";
+	const canStillPass = !holds && !isSettled && endUs < labUntilUs;
+	const reason = nothing !== "" ? nothing : canStillPass ? `the lab runs until ${formatDurationText(labUntilUs)}` : "";
 	const result = reason !== "" ? "undecided" : holds ? "passed" : "failed";
 	return { id, ok: result === "passed", result, reason, final: isSettled, expression, observed, evidence: result === "passed" ? [] : evidence };
 }
 
 export const evidenceMax = 5;
 
-/** The first few pieces of evidence. */
+/** Retains the first `evidenceMax` items. */
 export class EvidenceList {
 	readonly items: Evidence[];
 
@@ -89,12 +89,12 @@ export class EvidenceList {
 	}
 }
 
-/** True when too much breaks the check, so that what came on top of the limit is the proof. */
+/** Whether too high a value violates the check, so that the events beyond the limit are evidence. */
 export function isUpperBound(operator: Operator): boolean {
 	return operator === "<=" || operator === "<" || operator === "==";
 }
 
-/** True when too little breaks it. */
+/** Whether too low a value violates the check. */
 export function isLowerBound(operator: Operator): boolean {
 	return operator === ">=" || operator === ">";
 }

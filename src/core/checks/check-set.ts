@@ -1,7 +1,4 @@
-/**
- * The checks of a plan, ready to look on: read once, then folded over the log as it is written or as
- * it is read back. Runs on the kernel's thread.
- */
+/** Parses the checks of a plan and folds them over a live or recorded log. Runs on the kernel's thread. */
 import { type Check, programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
@@ -19,14 +16,14 @@ import { StateFold } from "./state-fold.ts";
 import { UtilisationFold } from "./utilisation-fold.ts";
 
 /**
- * @param services for checks that a service judges itself (`holds NAME`)
- * @throws QuorateError `check-invalid` (a compiled plan's checks have been read before)
+ * @param services supplies the invariants for `holds NAME`
+ * @throws QuorateError `check-invalid` (never for a compiled plan, whose checks are already validated)
  */
 export function createCheckFold(checkPlan: CheckPlan, plan: Plan, services: ServiceRegistry = new Map()): CheckFold {
 	return foldOf(parseCheck(checkPlan.expression, plan), checkPlan, plan, services);
 }
 
-/** For a check that has been read. */
+/** Creates the fold for an already parsed check. */
 export function foldOf(check: Check, checkPlan: CheckPlan, plan: Plan, services: ServiceRegistry): CheckFold {
 	const { subject } = check;
 	switch (subject.kind) {
@@ -52,18 +49,18 @@ export function foldOf(check: Check, checkPlan: CheckPlan, plan: Plan, services:
 	}
 }
 
-/** One fold for each check of the plan, in its order, and one for programs that fail by themselves. */
+/** One fold per check in plan order, plus the built-in check for program errors. */
 function createCheckFolds(plan: Plan, services: ServiceRegistry = new Map()): CheckFold[] {
 	const builtIn = builtInCheck(plan);
 	return [...plan.checks, ...(builtIn === null ? [] : [builtIn])].map((check) => createCheckFold(check, plan, services));
 }
 
-/** All checks of a plan as one observer. */
+/** All checks of a plan as a single observer. */
 export class CheckSet implements EventObserver {
 	readonly kindIds: ReadonlySet<number>;
 	readonly #plan: Plan;
 	readonly #folds: readonly CheckFold[];
-	/** Folds that want a kind, by its id. */
+	/** Indexed by event kind id. */
 	readonly #foldsByKind: (readonly CheckFold[])[] = [];
 
 	constructor(plan: Plan, services: ServiceRegistry = new Map(), folds: readonly CheckFold[] = createCheckFolds(plan, services)) {
@@ -78,7 +75,7 @@ export class CheckSet implements EventObserver {
 		if (folds !== undefined) for (const fold of folds) fold.onEvent(words, start, index);
 	}
 
-	/** Another board that stands where this one does; it must never be carried further than this one has been. */
+	/** Copies the current state. The clone must never be fed beyond the original's position in the log. */
 	clone(): CheckSet {
 		return new CheckSet(
 			this.#plan,
@@ -87,7 +84,7 @@ export class CheckSet implements EventObserver {
 		);
 	}
 
-	/** Where the checks stand, in the plan's order, when the run has been carried to `endUs`; then program errors, if there are any. */
+	/** The verdicts at `endUs` in plan order, followed by the built-in check for program errors unless it passes. */
 	verdicts(endUs: number): readonly CheckVerdict[] {
 		return this.#folds.map((fold) => fold.verdict(endUs)).filter(({ id, ok }) => id !== programErrorsCheck.id || !ok);
 	}

@@ -34,12 +34,12 @@ describe("requests", () => {
 	const probe = request(log, 8 * second, web3, "health.probe");
 	log.add("messageSent", { atUs: 8 * second, node: balancer }, { sequence: 9, to: web3, name: names.indexOf("http.request"), expects: "nothing" });
 
-	test("holds where nobody asks in the time that counts", () => {
+	test("passes if no request is sent in the active interval", () => {
 		expect(verdict("requests http.request to web-3 == 0 between 7500ms and end", log)).toMatchObject({ ok: true, observed: "0", evidence: [] });
 		expect(verdict("requestsTo web-3 == 0 after 9s", log).ok).toBe(true);
 	});
 
-	test("fails with the requests that prove it, health checks apart from the rest", () => {
+	test("fails with the matching requests as evidence, filtered by message name", () => {
 		const failed = verdict("requests http.request to web-3 == 0 between 6s and end", log);
 		expect(failed).toMatchObject({ ok: false, final: true, observed: "1" });
 		expect(failed.evidence).toEqual([{ index: late, atUs: 7 * second, text: "balancer sent http.request to web-3 (balancer#2)" }]);
@@ -47,22 +47,22 @@ describe("requests", () => {
 		expect(verdict("requests from client-1 == 0", log).ok).toBe(true);
 	});
 
-	test("an interval is closed: both of its ends belong to it", () => {
+	test("an interval includes both of its ends", () => {
 		expect(verdict("requests to web-3 == 1 between 7s and 7s", log).ok).toBe(true);
 		expect(verdict("requests to web-3 == 1 before 5s", log).ok).toBe(true);
 	});
 
-	test("evidence is what came on top of the limit, the first five of it", () => {
-		const many = new LogBuilder();
-		for (let i = 0; i < 10; i++) request(many, i * second, web3);
-		expect(verdict("requests to web-3 <= 2", many).evidence.map(({ index }) => index)).toEqual([2, 3, 4, 5, 6]);
-		expect(verdict("requests to web-3 < 2", many).evidence.map(({ index }) => index)).toEqual([1, 2, 3, 4, 5]);
-		expect(verdict("requests to web-3 >= 11", many)).toMatchObject({ ok: false, final: false, evidence: [] });
-		expect(verdict("requests to web-3 >= 10", many)).toMatchObject({ ok: true, final: true });
+	test("the evidence is the first five events beyond the limit", () => {
+		const longLog = new LogBuilder();
+		for (let i = 0; i < 10; i++) request(longLog, i * second, web3);
+		expect(verdict("requests to web-3 <= 2", longLog).evidence.map(({ index }) => index)).toEqual([2, 3, 4, 5, 6]);
+		expect(verdict("requests to web-3 < 2", longLog).evidence.map(({ index }) => index)).toEqual([1, 2, 3, 4, 5]);
+		expect(verdict("requests to web-3 >= 11", longLog)).toMatchObject({ ok: false, final: false, evidence: [] });
+		expect(verdict("requests to web-3 >= 10", longLog)).toMatchObject({ ok: true, final: true });
 	});
 });
 
-describe("moments that hang on events", () => {
+describe("event-based interval bounds", () => {
 	const log = new LogBuilder();
 	const crash = (atUs: number, node: number): number => log.add("nodeCrashed", { atUs, node }, { reason: "command" });
 	const restart = (atUs: number, node: number): number => log.add("nodeRestarting", { atUs, node });
@@ -70,23 +70,23 @@ describe("moments that hang on events", () => {
 	crash(2 * second, web1);
 	crash(6 * second, web3);
 	request(log, 6.3 * second, web3);
-	const bad = request(log, 6.7 * second, web3);
+	const firstViolation = request(log, 6.7 * second, web3);
 	restart(9 * second, web3);
 	request(log, 10 * second, web3);
 	crash(12 * second, web3);
-	const worse = request(log, 13 * second, web3);
+	const secondViolation = request(log, 13 * second, web3);
 	restart(14 * second, web3);
 	request(log, 15 * second, web3);
 
-	test("an interval opens and closes each time they happen, at the nodes told", () => {
+	test("an interval opens and closes on every occurrence at the given nodes", () => {
 		const failed = verdict("requests to web-3 == 0 between crash web-3 + 600ms and restart web-3", log);
-		expect(failed.evidence.map(({ index }) => index)).toEqual([bad, worse]);
+		expect(failed.evidence.map(({ index }) => index)).toEqual([firstViolation, secondViolation]);
 		expect(verdict("requests to web-3 == 2 after crash web-1 + 9s", log).observed).toBe("2");
 		expect(verdict("requests to web-3 == 1 before crash web-3", log).ok).toBe(true);
 		expect(verdict("requests to web-3 == 3 between 6s and crash of web-3 +1s", log).observed).toBe("2");
 	});
 
-	test("an event at both ends opens an interval that it also closes", () => {
+	test("the same event at both ends opens one fixed-length interval per occurrence", () => {
 		expect(verdict("requests to web-3 == 3 between crash web-3 and crash web-3 + 1s", log).ok).toBe(true);
 	});
 
@@ -94,7 +94,7 @@ describe("moments that hang on events", () => {
 		expect(verdict("requests to web-3 == 0 between crash web-3 + 5s and restart web-3", log).result).toBe("undecided");
 	});
 
-	test("when the event never happened nothing is decided, and the reason names the nodes it is about", () => {
+	test("a check is undecided if its opening event never occurs, and the reason names the nodes", () => {
 		const undecided = { ok: false, result: "undecided", final: false };
 		expect(verdict("requests to web-3 == 0 after crash web-5", log)).toMatchObject({ ...undecided, reason: "no crash of web-5 happened" });
 		expect(verdict("requests to web-3 >= 1 after crash web-5", log)).toMatchObject({ ...undecided, reason: "no crash of web-5 happened" });
@@ -104,17 +104,17 @@ describe("moments that hang on events", () => {
 		expect(verdict("maxUtilisation <= 0.5 after crash web-5", log)).toMatchObject({ ...undecided, reason: "no crash of web-5 happened" });
 	});
 
-	test("when the event did happen and yet there was nothing to look at, it says which of the two is so", () => {
+	test("the reason distinguishes an interval that has not opened yet from one that closed first", () => {
 		const expression = "requests to web-3 == 0 between crash web-3 + 500ms and restart web-3";
 		const short = new LogBuilder();
 		short.add("nodeCrashed", { atUs: 6 * second, node: web3 }, { reason: "command" });
 		expect(verdict(expression, short, 6.2 * second)).toMatchObject({ result: "undecided", reason: "crash of web-3 + 500ms has not happened yet" });
 		short.add("nodeRestarting", { atUs: 6.3 * second, node: web3 });
-		const nothing = "restart of web-3 happened before crash of web-3 + 500ms";
-		expect(verdict(expression, short)).toMatchObject({ result: "undecided", reason: nothing });
+		const emptyIntervalReason = "restart of web-3 happened before crash of web-3 + 500ms";
+		expect(verdict(expression, short)).toMatchObject({ result: "undecided", reason: emptyIntervalReason });
 		const fold = createCheckFold({ id: "check", expression, shows: "" }, plan);
 		short.feed(fold);
-		expect(fold.clone().verdict(20 * second).reason).toBe(nothing);
+		expect(fold.clone().verdict(20 * second).reason).toBe(emptyIntervalReason);
 		expect(verdict("requests to web-3 == 0 between crash web-3 and 5s", short).reason).toBe("5s happened before crash of web-3");
 	});
 });
@@ -125,12 +125,12 @@ describe("errors", () => {
 	visit(log, second, 2 * second);
 	const elsewhere = visit(log, second, 3 * second, "error", web1);
 
-	test("noClientErrors looks at clients only, from the instant told", () => {
+	test("noClientErrors considers only clients, from the given time on", () => {
 		expect(verdict("noClientErrors after 2s", log).ok).toBe(true);
 		expect(verdict("noClientErrors", log)).toMatchObject({ ok: false, evidence: [{ index: early, text: "visit at client-1 failed after 1 s" }] });
 	});
 
-	test("errors of a span, at nodes", () => {
+	test("errors can be filtered by span name and node", () => {
 		expect(verdict("errors of visit == 0 after 2s", log).evidence.map(({ index }) => index)).toEqual([elsewhere]);
 		expect(verdict("errors of visit at web-1 web-3 == 1", log).ok).toBe(true);
 		expect(verdict("spanErrors visit == 2", log).ok).toBe(true);
@@ -138,57 +138,57 @@ describe("errors", () => {
 	});
 });
 
-describe("a check has three results", () => {
+describe("passed, failed and undecided", () => {
 	const log = new LogBuilder();
 	request(log, second, web3);
 
-	test("a count of 0 passes only where something could have been counted", () => {
+	test("a count of 0 is undecided if there was no activity to count", () => {
 		const empty = new LogBuilder();
 		expect(verdict("errors of visit == 0", empty)).toMatchObject({ result: "undecided", reason: "no visit was finished" });
 		expect(verdict("noClientErrors", empty)).toMatchObject({ result: "undecided", reason: "no request was finished" });
 		expect(verdict("dropped http.request to web-1 == 0", log)).toMatchObject({ result: "undecided", reason: "no http.request was sent" });
 		expect(verdict("dropped http.request to web-3 == 0", log).result).toBe("passed");
-		// That there were none is what these say.
+		// For plain event counts, 0 is meaningful by itself.
 		expect(verdict("crashes == 0", empty).result).toBe("passed");
 		expect(verdict("requests to web-1 == 0", log).result).toBe("passed");
 		expect(verdict("delivered to web-3 >= 1", log).result).toBe("failed");
 	});
 
-	test("a rate of nothing is a failure where something was begun, and not decided where nothing was", () => {
-		const some = new LogBuilder();
-		expect(verdict("throughput of visit >= 1", some)).toMatchObject({ result: "undecided", reason: "no visit was begun" });
-		some.add("spanStarted", { atUs: second, node: client }, { name: names.indexOf("visit") });
-		expect(verdict("throughput of visit >= 1 after 5s", some)).toMatchObject({ result: "failed", reason: "" });
+	test("zero throughput fails if a span was started and is undecided otherwise", () => {
+		const spanLog = new LogBuilder();
+		expect(verdict("throughput of visit >= 1", spanLog)).toMatchObject({ result: "undecided", reason: "no visit was begun" });
+		spanLog.add("spanStarted", { atUs: second, node: client }, { name: names.indexOf("visit") });
+		expect(verdict("throughput of visit >= 1 after 5s", spanLog)).toMatchObject({ result: "failed", reason: "" });
 	});
 
-	test("what may still come has not failed before the lab's time is over", () => {
+	test("a check that can still pass does not fail before the lab's end", () => {
 		expect(verdict("requests to web-3 >= 2", log, 19 * second)).toMatchObject({ result: "undecided", reason: "the lab runs until 20 s", final: false });
 		expect(verdict("requests to web-3 >= 2", log, 20 * second)).toMatchObject({ result: "failed", reason: "" });
 		expect(verdict("requests to web-3 == 0", log, 2 * second)).toMatchObject({ result: "failed", final: true });
 		expect(verdict("requests to web-1 == 0", log, 2 * second)).toMatchObject({ result: "passed", final: false });
 	});
 
-	test("a run that is ended before the lab's time fails only what cannot pass any more", () => {
+	test("a run that ends early fails only the checks that can no longer pass", () => {
 		const short = frontPlan({ untilUs: 5 * second, labUntilUs: 20 * second });
-		const resultOfShort = (expression: string): readonly string[] => {
+		const shortRunResult = (expression: string): readonly string[] => {
 			const fold = createCheckFold({ id: "check", expression, shows: "" }, short);
 			log.feed(fold);
 			const { result, reason } = fold.verdict(5 * second);
 			return [result, reason];
 		};
-		expect(resultOfShort("requests to web-3 >= 2")).toEqual(["undecided", "the lab runs until 20 s"]);
-		expect(resultOfShort("requests to web-3 == 0")).toEqual(["failed", ""]);
-		expect(resultOfShort("requests to web-3 == 1")).toEqual(["passed", ""]);
+		expect(shortRunResult("requests to web-3 >= 2")).toEqual(["undecided", "the lab runs until 20 s"]);
+		expect(shortRunResult("requests to web-3 == 0")).toEqual(["failed", ""]);
+		expect(shortRunResult("requests to web-3 == 1")).toEqual(["passed", ""]);
 	});
 
-	test("the slowest of all does not get quicker", () => {
-		const some = new LogBuilder();
-		visit(some, 0, 2 * second);
-		expect(verdict("p100 of visit <= 1s", some, 3 * second)).toMatchObject({ result: "failed", final: true });
-		expect(verdict("p99 of visit <= 1s", some, 3 * second)).toMatchObject({ result: "undecided", final: false });
+	test("a violated p100 limit is final, but a violated p99 limit is not", () => {
+		const spanLog = new LogBuilder();
+		visit(spanLog, 0, 2 * second);
+		expect(verdict("p100 of visit <= 1s", spanLog, 3 * second)).toMatchObject({ result: "failed", final: true });
+		expect(verdict("p99 of visit <= 1s", spanLog, 3 * second)).toMatchObject({ result: "undecided", final: false });
 	});
 
-	test("a time that no whole stretch fits in says nothing of how busy anybody was", () => {
+	test("utilisation is undecided if the active interval is shorter than its window", () => {
 		expect(verdict("maxUtilisation <= 0.5 after 19500ms", log)).toMatchObject({ result: "undecided", reason: "the checked period is shorter than 1 s" });
 	});
 });
@@ -202,18 +202,18 @@ describe("program errors", () => {
 	crash(balancer, "exception", "Error: the drive has failed, and what the node has yet to say depends on it");
 	const hung = crash(client, "hung");
 
-	test("are nodes that a program stopped by its fault, and not by a command or because its disk failed", () => {
+	test("count exceptions and hangs, but not crash commands or disk failures", () => {
 		const failed = verdict("programErrors == 0", log);
 		expect(failed.evidence.map(({ index }) => index)).toEqual([thrown, hung]);
 		expect(failed.evidence[0]?.text).toBe("web-3 crashed because of a program error: TypeError: no such thing");
 		expect(verdict("programErrors of web-* == 1", log).ok).toBe(true);
 	});
 
-	test("fail every run, and are not named where there are none", () => {
-		const results = (own: string, what: LogBuilder): readonly (readonly [string, string])[] => {
-			const board = new CheckSet(frontPlan({ checks: [{ id: "own", expression: own, shows: "" }] }));
-			what.feed(board);
-			return board.verdicts(20 * second).map(({ id, result }) => [id, result]);
+	test("fail any run through a built-in check that is hidden while it passes", () => {
+		const results = (expression: string, source: LogBuilder): readonly (readonly [string, string])[] => {
+			const checkSet = new CheckSet(frontPlan({ checks: [{ id: "own", expression, shows: "" }] }));
+			source.feed(checkSet);
+			return checkSet.verdicts(20 * second).map(({ id, result }) => [id, result]);
 		};
 		expect(results("crashes >= 1", log)).toEqual([
 			["own", "passed"],
@@ -228,7 +228,7 @@ describe("percentiles", () => {
 	const log = new LogBuilder();
 	for (let i = 1; i <= 100; i++) visit(log, 0, i * 1_000);
 
-	test("nearest rank, exactly at the limit", () => {
+	test("use the nearest rank and are exact at the limit", () => {
 		expect(verdict("p99 of visit <= 99ms", log).ok).toBe(true);
 		expect(verdict("p99 of visit < 99ms", log).ok).toBe(false);
 		expect(verdict("p99 of visit == 99ms", log).ok).toBe(true);
@@ -239,7 +239,7 @@ describe("percentiles", () => {
 		expect(verdict("p99.9 of visit <= 99ms", log).ok).toBe(false);
 	});
 
-	test("fails with the spans that took too long", () => {
+	test("fail with the offending spans as evidence", () => {
 		const failed = verdict("p50 of visit <= 40ms", log);
 		expect(failed.ok).toBe(false);
 		expect(failed.evidence.map(({ index }) => index)).toEqual([40, 41, 42, 43, 44]);
@@ -247,27 +247,27 @@ describe("percentiles", () => {
 		expect(verdict("p50 of visit >= 60ms", log).evidence.map(({ index }) => index)).toEqual([0, 1, 2, 3, 4]);
 	});
 
-	test("of nothing is not decided", () => {
+	test("are undecided without spans", () => {
 		const log = new LogBuilder();
 		expect(verdict("p99 of visit <= 1s", log)).toMatchObject({ ok: false, result: "undecided", reason: "no visit was finished" });
 		visit(log, 0, second);
 		expect(verdict("p99 of visit <= 1s after 2s", log)).toMatchObject({ result: "undecided", reason: "no visit was finished" });
 	});
 
-	test("the verdict is that of a sorted list, and the number told is within one part in 128 above it", () => {
+	test("agree with a sorted list, and the reported value is at most 1/128 too high", () => {
 		const durations = fc.array(fc.integer({ min: 0, max: 10_000_000 }), { minLength: 1, maxLength: 60 });
 		fc.assert(
 			fc.property(durations, fc.integer({ min: 1, max: 100 }), fc.integer({ min: 0, max: 10_000_000 }), (list, percent, limit) => {
-				const some = new LogBuilder();
-				for (const us of list) visit(some, 0, us);
+				const spanLog = new LogBuilder();
+				for (const us of list) visit(spanLog, 0, us);
 				const sorted = [...list].sort((a, b) => a - b);
 				const exact = sorted[Math.ceil((list.length * percent) / 100) - 1] as number;
-				expect(verdict(`p${percent} of visit <= ${limit}us`, some).ok).toBe(exact <= limit);
-				expect(verdict(`p${percent} of visit <= ${exact}us`, some).ok).toBe(true);
-				const told = /^([\d.]+) (µs|ms|s) \(/.exec(verdict(`p${percent} of visit <= ${limit}us`, some).observed);
-				const toldUs = Math.round(Number(told?.[1]) * (told?.[2] === "s" ? 1e6 : told?.[2] === "ms" ? 1e3 : 1));
-				expect(toldUs).toBeGreaterThanOrEqual(exact);
-				expect(toldUs).toBeLessThanOrEqual(exact + exact / 128);
+				expect(verdict(`p${percent} of visit <= ${limit}us`, spanLog).ok).toBe(exact <= limit);
+				expect(verdict(`p${percent} of visit <= ${exact}us`, spanLog).ok).toBe(true);
+				const reported = /^([\d.]+) (µs|ms|s) \(/.exec(verdict(`p${percent} of visit <= ${limit}us`, spanLog).observed);
+				const reportedUs = Math.round(Number(reported?.[1]) * (reported?.[2] === "s" ? 1e6 : reported?.[2] === "ms" ? 1e3 : 1));
+				expect(reportedUs).toBeGreaterThanOrEqual(exact);
+				expect(reportedUs).toBeLessThanOrEqual(exact + exact / 128);
 			}),
 			{ seed: 7, numRuns: 300 },
 		);
@@ -275,7 +275,7 @@ describe("percentiles", () => {
 });
 
 describe("utilisation", () => {
-	test("the busiest second of any server, wherever it begins", () => {
+	test("finds the busiest window of any server at any offset", () => {
 		const log = new LogBuilder();
 		work(log, 200_000, 700_000);
 		const last = work(log, 900_000, 1_200_000);
@@ -286,7 +286,7 @@ describe("utilisation", () => {
 		expect(verdict("maxUtilisation of web-2 <= 0", log)).toMatchObject({ ok: true, observed: "no work in any 1 s" });
 	});
 
-	test("only windows that lie within the time that counts", () => {
+	test("considers only windows within the active interval", () => {
 		const log = new LogBuilder();
 		work(log, 0, 2 * second);
 		expect(verdict("maxUtilisation <= 0.5 after 1500ms", log).ok).toBe(true);
@@ -304,16 +304,16 @@ describe("utilisation", () => {
 		expect(evidence.map(({ index }) => index)).toEqual([99, 199, 299]);
 	});
 
-	test("a long idle time costs nothing and forgets nothing", () => {
+	test("skips a long idle period and retains the earlier peak", () => {
 		const log = new LogBuilder();
 		work(log, 0, 900_000);
 		work(log, 3_000_000_000_000, 3_000_000_100_000);
 		expect(verdict("maxUtilisation == 90%", log, 4_000_000_000_000).ok).toBe(true);
 	});
 
-	test("what a ring of steps held a round ago does not count again", () => {
-		const own = frontPlan({ nodes: plan.nodes.map((node) => ({ ...node, cores: 2 })) });
-		const fold = createCheckFold({ id: "x", expression: "maxUtilisation <= 0 over 100us", shows: "" }, own);
+	test("ignores stale ring slots from the previous lap", () => {
+		const multiCorePlan = frontPlan({ nodes: plan.nodes.map((node) => ({ ...node, cores: 2 })) });
+		const fold = createCheckFold({ id: "x", expression: "maxUtilisation <= 0 over 100us", shows: "" }, multiCorePlan);
 		const log = new LogBuilder();
 		work(log, 1_000, 1_026);
 		work(log, 1_950, 2_000);
@@ -321,41 +321,41 @@ describe("utilisation", () => {
 		expect(fold.verdict(3_000).observed).toContain("busy 25%");
 	});
 
-	/** Intervals that never have more than `cores` at once, in the order of their ends. */
+	/** Busy intervals with at most `cores` overlapping, sorted by end time. */
 	const intervals = (cores: number) =>
-		fc.array(fc.record({ idle: fc.integer({ min: 0, max: 700 }), busy: fc.integer({ min: 1, max: 1_500 }) }), { maxLength: 40 }).map((pieces) => {
+		fc.array(fc.record({ idle: fc.integer({ min: 0, max: 700 }), busy: fc.integer({ min: 1, max: 1_500 }) }), { maxLength: 40 }).map((jobs) => {
 			const freeAt = new Array<number>(cores).fill(0);
-			const found = pieces.map(({ idle, busy }) => {
+			const busyIntervals = jobs.map(({ idle, busy }) => {
 				const core = freeAt.indexOf(Math.min(...freeAt));
 				const from = (freeAt[core] as number) + idle;
 				freeAt[core] = from + busy;
 				return { from, to: from + busy };
 			});
-			return found.sort((a, b) => a.to - b.to || a.from - b.from);
+			return busyIntervals.sort((a, b) => a.to - b.to || a.from - b.from);
 		});
 
-	test.each([1, 3])("is what adding up every window says, with %i cores", (cores) => {
-		const own = frontPlan({ nodes: plan.nodes.map((node) => ({ ...node, cores })) });
+	test.each([1, 3])("agrees with a brute-force sum over every window, with %i cores", (cores) => {
+		const multiCorePlan = frontPlan({ nodes: plan.nodes.map((node) => ({ ...node, cores })) });
 		fc.assert(
 			fc.property(intervals(cores), fc.constantFrom(100, 300, 1_000, 5_000), fc.integer({ min: 0, max: 12_000 }), (list, overUs, endUs) => {
-				const fold = createCheckFold({ id: "x", expression: `maxUtilisation of web-1 <= 0 over ${overUs}us`, shows: "" }, own);
+				const fold = createCheckFold({ id: "x", expression: `maxUtilisation of web-1 <= 0 over ${overUs}us`, shows: "" }, multiCorePlan);
 				const log = new LogBuilder();
 				for (const { from, to } of list) if (to <= endUs) work(log, from, to);
 				log.feed(fold);
-				let most = 0;
+				let peakBusyUs = 0;
 				for (let from = 0; from + overUs <= endUs; from += overUs / 100) {
 					const busy = list.reduce(
-						(sum, piece) => (piece.to > endUs ? sum : sum + Math.max(0, Math.min(piece.to, from + overUs) - Math.max(piece.from, from))),
+						(sum, interval) => (interval.to > endUs ? sum : sum + Math.max(0, Math.min(interval.to, from + overUs) - Math.max(interval.from, from))),
 						0,
 					);
-					most = Math.max(most, busy);
+					peakBusyUs = Math.max(peakBusyUs, busy);
 				}
 				const { observed, result } = fold.verdict(endUs);
-				expect(result).toBe(most > 0 ? "failed" : endUs < overUs ? "undecided" : "passed");
-				const told = /busy ([\d.]+)%/.exec(observed)?.[1];
-				// A piece of work longer than nine windows counts for its last nine, on several cores.
+				expect(result).toBe(peakBusyUs > 0 ? "failed" : endUs < overUs ? "undecided" : "passed");
+				const reported = /busy ([\d.]+)%/.exec(observed)?.[1];
+				// On several cores, a computation counts for at most its last nine windows.
 				const isLong = list.some(({ from, to }) => to - from > overUs * 9);
-				if (!isLong || cores === 1) expect(told ?? "0").toBe(String(Math.floor((most / (overUs * cores)) * 10_000) / 100));
+				if (!isLong || cores === 1) expect(reported ?? "0").toBe(String(Math.floor((peakBusyUs / (overUs * cores)) * 10_000) / 100));
 			}),
 			{ seed: 11, numRuns: 400 },
 		);
@@ -363,7 +363,7 @@ describe("utilisation", () => {
 });
 
 describe("rates, measures, events", () => {
-	test("throughput counts spans that ended well, over the time that counts", () => {
+	test("throughput is the rate of successful spans over the active interval", () => {
 		const log = new LogBuilder();
 		for (let i = 0; i < 40; i++) visit(log, i * 250_000, (i + 1) * 250_000, i % 4 === 0 ? "error" : "ok");
 		expect(verdict("throughput of visit >= 3", log, 10 * second)).toMatchObject({ ok: true, observed: "3 per second" });
@@ -371,7 +371,7 @@ describe("rates, measures, events", () => {
 		expect(verdict("throughput of visit >= 3 between 0s and 5s", log, 10 * second).observed).toBe("3 per second");
 	});
 
-	test("the highest and the lowest number reported", () => {
+	test("highest and lowest check the extremes of a measurement", () => {
 		const log = new LogBuilder();
 		const report = (atUs: number, value: number): number => log.add("measured", { atUs, node: client }, { name: names.indexOf("visit"), value });
 		report(1, 5);
@@ -384,7 +384,7 @@ describe("rates, measures, events", () => {
 		expect(verdict("highest visit of web-1 <= 1", log)).toMatchObject({ ok: false, result: "undecided", reason: "no visit was reported" });
 	});
 
-	test("deliveries, drops by reason, and events of any kind", () => {
+	test("counts deliveries, drops by reason and events of any kind", () => {
 		const log = new LogBuilder();
 		const name = names.indexOf("http.request");
 		log.add("messageDelivered", { atUs: 1, node: web3 }, { from: balancer, sequence: 1, name });
@@ -406,32 +406,32 @@ describe("rates, measures, events", () => {
 	});
 });
 
-test("the board gives the verdicts of the single folds, in the plan's order", () => {
+test("CheckSet returns the verdict of each check in plan order", () => {
 	const log = new LogBuilder();
 	visit(log, 0, second, "error");
 	work(log, 0, second);
 	const checks = ["errors of visit == 0", "maxUtilisation <= 0.8", "crashes == 0"].map((expression, i) => ({ id: `c${i}`, expression, shows: "" }));
-	const board = new CheckSet(frontPlan({ checks }));
-	expect(board.kindIds).toEqual(new Set([kindId("spanFinished"), kindId("computeFinished"), kindId("nodeCrashed")]));
-	log.feed(board);
-	expect(board.verdicts(2 * second).map(({ id, ok }) => [id, ok])).toEqual([
+	const checkSet = new CheckSet(frontPlan({ checks }));
+	expect(checkSet.kindIds).toEqual(new Set([kindId("spanFinished"), kindId("computeFinished"), kindId("nodeCrashed")]));
+	log.feed(checkSet);
+	expect(checkSet.verdicts(2 * second).map(({ id, ok }) => [id, ok])).toEqual([
 		["c0", false],
 		["c1", false],
 		["c2", true],
 	]);
 });
 
-test("asking for a verdict changes nothing", () => {
+test("reading a verdict has no side effects", () => {
 	const fold = createCheckFold({ id: "x", expression: "maxUtilisation <= 0.5", shows: "" }, plan);
-	const [first, second_] = [new LogBuilder(), new LogBuilder()];
-	work(first, 0, 800_000);
-	work(second_, 900_000, 1_700_000);
-	first.feed(fold);
+	const [firstPart, secondPart] = [new LogBuilder(), new LogBuilder()];
+	work(firstPart, 0, 800_000);
+	work(secondPart, 900_000, 1_700_000);
+	firstPart.feed(fold);
 	fold.verdict(20 * second);
 	fold.verdict(20 * second);
-	second_.feed(fold);
-	const whole = new LogBuilder();
-	work(whole, 0, 800_000);
-	work(whole, 900_000, 1_700_000);
-	expect(fold.verdict(3 * second).observed).toBe(verdict("maxUtilisation <= 0.5", whole, 3 * second).observed);
+	secondPart.feed(fold);
+	const fullLog = new LogBuilder();
+	work(fullLog, 0, 800_000);
+	work(fullLog, 900_000, 1_700_000);
+	expect(fold.verdict(3 * second).observed).toBe(verdict("maxUtilisation <= 0.5", fullLog, 3 * second).observed);
 });

@@ -1,6 +1,6 @@
 /**
- * Checks that count events: requests, deliveries, drops, errors, events of a kind, and the rate at
- * which spans end well.
+ * Fold for checks that count events (requests, deliveries, drops, errors, facts, events of a kind) and for throughput, the rate of
+ * successful spans.
  */
 import { type Check, compare } from "../../shared/check/check.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
@@ -23,12 +23,12 @@ export class CountFold implements CheckFold {
 	readonly #isRate: boolean;
 	#events: MatchedEvents;
 	#evidence = new EvidenceList();
-	/** Matching events from this one on (counted from 1) are evidence. */
+	/** One-based count from which matching events become evidence. */
 	readonly #evidenceFrom: number;
 	#count = 0;
-	/** Whether there was anything of which some could have been counted; null: every count says something, 0 as well. */
-	readonly #occasion: Occasion | null;
-	#occasions = 0;
+	/** Activity required for a count of 0 to be meaningful; null if none is required. */
+	readonly #precondition: Occasion | null;
+	#preconditionCount = 0;
 
 	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: CountedSubject }, plan: Plan, services: ServiceRegistry) {
 		this.id = id;
@@ -38,8 +38,8 @@ export class CountFold implements CheckFold {
 		this.#check = check;
 		this.#isRate = check.subject.kind === "throughput";
 		this.#events = new MatchedEvents(matcherOf(check.subject, plan, services), new ActiveIntervals(check.when, plan));
-		this.#occasion = occasionOf(check.subject, plan);
-		this.kindIds = new Set([...this.#events.kindIds, ...(this.#occasion === null ? [] : [this.#occasion.kindId])]);
+		this.#precondition = occasionOf(check.subject, plan);
+		this.kindIds = new Set([...this.#events.kindIds, ...(this.#precondition === null ? [] : [this.#precondition.kindId])]);
 		const isCountLimit = isUpperBound(check.operator) && !this.#isRate;
 		this.#evidenceFrom = isCountLimit ? (check.operator === "<" ? check.value : check.value + 1) : Number.POSITIVE_INFINITY;
 	}
@@ -47,11 +47,11 @@ export class CountFold implements CheckFold {
 	onEvent(words: Int32Array, start: number, index: number): void {
 		if (this.#events.when.isResetBy(words, start)) {
 			this.#count = 0;
-			this.#occasions = 0;
+			this.#preconditionCount = 0;
 			this.#evidence = new EvidenceList();
 		}
 		const atUs = this.#events.take(words, start);
-		if (this.#occasions === 0 && this.#occasion?.isAt(words, start, this.#events.when)) this.#occasions++;
+		if (this.#preconditionCount === 0 && this.#precondition?.isAt(words, start, this.#events.when)) this.#preconditionCount++;
 		if (atUs < 0) return;
 		this.#count++;
 		if (this.#count < this.#evidenceFrom || this.#evidence.isFull) return;
@@ -59,18 +59,18 @@ export class CountFold implements CheckFold {
 	}
 
 	clone(): CountFold {
-		const twin = new CountFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan, this.#services);
-		twin.#events = this.#events.clone();
-		twin.#evidence = new EvidenceList(this.#evidence.items);
-		twin.#count = this.#count;
-		twin.#occasions = this.#occasions;
-		return twin;
+		const copy = new CountFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan, this.#services);
+		copy.#events = this.#events.clone();
+		copy.#evidence = new EvidenceList(this.#evidence.items);
+		copy.#count = this.#count;
+		copy.#preconditionCount = this.#preconditionCount;
+		return copy;
 	}
 
-	/** Why nothing can be said: the time never came, or nothing happened of which some could have been counted. */
-	#nothing(endUs: number): string {
-		const gap = this.#events.when.gap(endUs);
-		return gap !== "" || this.#count > 0 || this.#occasion === null || this.#occasions > 0 ? gap : this.#occasion.missing;
+	/** Why there is no data: no interval was active, or the precondition was not met. Otherwise empty. */
+	#noDataReason(endUs: number): string {
+		const inactiveReason = this.#events.when.gap(endUs);
+		return inactiveReason !== "" || this.#count > 0 || this.#precondition === null || this.#preconditionCount > 0 ? inactiveReason : this.#precondition.missing;
 	}
 
 	value(endUs: number): number {
@@ -81,18 +81,18 @@ export class CountFold implements CheckFold {
 	verdict(endUs: number): CheckVerdict {
 		const { operator, value } = this.#check;
 		const { when } = this.#events;
-		const seen = this.value(endUs);
-		const holds = compare(seen, operator, value);
-		const onlyGrows = !this.#isRate && !this.#check.when.isLastOnly;
-		// If a count only grows, over the limit stays over, and enough stays enough.
-		const isSettled =
-			onlyGrows && ((isUpperBound(operator) && !holds && this.#count > value - (operator === "<" ? 1 : 0)) || (isLowerBound(operator) && holds));
+		const observedValue = this.value(endUs);
+		const holds = compare(observedValue, operator, value);
+		const isMonotonic = !this.#isRate && !this.#check.when.isLastOnly;
+		// For a monotonic count, an exceeded upper bound or a reached lower bound is final.
+		const isDecided =
+			isMonotonic && ((isUpperBound(operator) && !holds && this.#count > value - (operator === "<" ? 1 : 0)) || (isLowerBound(operator) && holds));
 		return verdictOn({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			holds,
-			nothing: this.#nothing(endUs),
-			isSettled: isSettled || when.isOver(endUs),
-			observed: this.#isRate ? `${Math.floor(seen * 100) / 100} per second` : String(this.#count),
+			nothing: this.#noDataReason(endUs),
+			isSettled: isDecided || when.isOver(endUs),
+			observed: this.#isRate ? `${Math.floor(observedValue * 100) / 100} per second` : String(this.#count),
 			evidence: [...this.#evidence.items],
 		});
 	}

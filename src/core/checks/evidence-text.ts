@@ -1,10 +1,10 @@
-/** Texts for the events that prove the result of a check. Only a few per run are needed. */
+/** User-facing descriptions of evidence events. Called only a few times per run, so decoding cost does not matter. */
 import { decodeRecord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { dropText, eventText } from "../../shared/projection/event-text.ts";
 import { formatDurationText } from "../../shared/units.ts";
 
-/** A sentence without its full stop. */
+/** Returns a sentence without a full stop. */
 export function describeRecord(words: Int32Array, start: number, plan: Plan): string {
 	const event = decodeRecord(words, start);
 	if (typeof event === "string") return event;

@@ -1,4 +1,4 @@
-/** Which facts a check looks at: by name, node and fields of the value. Only facts of the name are decoded. */
+/** Matches facts by name, node and value fields. Decodes the body only if name and node match. */
 import type { FactFilter } from "../../shared/check/check.ts";
 import { fitsFields } from "../../shared/check/fact-fields.ts";
 import { bodyOf, kindId, offsetOf, recordNodeWord } from "../../shared/event-record.ts";

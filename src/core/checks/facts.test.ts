@@ -1,4 +1,4 @@
-/** Checks and values of what programs publish, over logs made by hand. */
+/** Tests checks and lesson values over published facts, using synthetic logs. */
 import { describe, expect, test } from "vitest";
 import { frontPlan } from "../../../test/support/plans.ts";
 import { LogBuilder } from "../../../test/support/records.ts";
@@ -18,9 +18,9 @@ const publish = (log: LogBuilder, atUs: number, node: number, name: string, valu
 function verdict(expression: string, log: LogBuilder, endUs = 20 * second): CheckVerdict {
 	const fold = createCheckFold({ id: "check", expression, shows: "" }, plan);
 	log.feed(fold);
-	const twin = fold.clone().verdict(endUs);
-	expect(twin).toEqual(fold.verdict(endUs));
-	return twin;
+	const cloneVerdict = fold.clone().verdict(endUs);
+	expect(cloneVerdict).toEqual(fold.verdict(endUs));
+	return cloneVerdict;
 }
 
 function value(expression: string, log: LogBuilder, endUs = 20 * second): ReadValue {
@@ -29,7 +29,7 @@ function value(expression: string, log: LogBuilder, endUs = 20 * second): ReadVa
 	return fold.read(endUs);
 }
 
-/** web-1 leads; from 5 s to 8 s web-2 leads too; then web-1 crashes. */
+/** web-1 is active from 1 s and web-2 from 5 s; web-1 crashes at 8 s. */
 function twoLeaders(): { readonly log: LogBuilder; readonly second: number } {
 	const log = new LogBuilder();
 	publish(log, second, web1, "role", { role: "active", token: 1 });
@@ -39,8 +39,8 @@ function twoLeaders(): { readonly log: LogBuilder; readonly second: number } {
 	return { log, second: secondLeader };
 }
 
-describe("nodes for which a fact is true", () => {
-	test("are counted now; a node that has crashed has no facts", () => {
+describe("counts of nodes by fact", () => {
+	test("use each node's latest fact and exclude crashed nodes", () => {
 		const { log } = twoLeaders();
 		expect(value("nodes role with role=active", log)).toEqual({ text: "1", number: 1 });
 		expect(value("nodes role", log).number).toBe(1);
@@ -48,7 +48,7 @@ describe("nodes for which a fact is true", () => {
 		expect(value("nodes role of web-2 with role=active with token=2", log).number).toBe(1);
 	});
 
-	test("must fit at every time that the check covers, and the event that made it wrong proves it", () => {
+	test("must hold throughout the active interval, with the violating event as evidence", () => {
 		const { log, second: index } = twoLeaders();
 		const failed = verdict("nodes role with role=active <= 1", log);
 		expect(failed).toMatchObject({ result: "failed", final: true, observed: "2 at 5 s" });
@@ -58,7 +58,7 @@ describe("nodes for which a fact is true", () => {
 		expect(verdict("nodes role with role=active == 2 between 6s and 7s", log).result).toBe("passed");
 	});
 
-	test("may change hands at one time", () => {
+	test("treat changes at the same time as atomic", () => {
 		const log = new LogBuilder();
 		publish(log, second, web1, "role", { role: "active" });
 		publish(log, 2 * second, web2, "role", { role: "active" });
@@ -66,7 +66,7 @@ describe("nodes for which a fact is true", () => {
 		expect(verdict("nodes role with role=active <= 1", log).result).toBe("passed");
 	});
 
-	test("are not decided when nobody has published the fact", () => {
+	test("are undecided if the fact was never published", () => {
 		expect(verdict("nodes role <= 1", new LogBuilder())).toMatchObject({ result: "undecided", reason: "no role was published" });
 	});
 });
@@ -77,7 +77,7 @@ describe("facts", () => {
 	publish(log, 2 * second, web1, "record", { key: "record-1", order: "b", was: { order: "a", token: 1 } });
 	publish(log, 3 * second, web1, "record", { key: "record-2", order: "c d", was: null });
 
-	test("are counted by their fields", () => {
+	test("can be counted with field filters", () => {
 		expect(value("facts record", log).number).toBe(3);
 		expect(value("facts record with was", log).number).toBe(1);
 		expect(value("facts record with was.order=a", log).number).toBe(1);
@@ -86,13 +86,13 @@ describe("facts", () => {
 		expect(verdict("facts record with was == 0", log)).toMatchObject({ result: "failed", observed: "1" });
 	});
 
-	test("have a field that is set only if there is something in it", () => {
+	test("match a bare field filter only if the field is non-empty", () => {
 		const lists = new LogBuilder();
 		for (const lost of [[], ["lamp"], "", new Uint8Array(0)]) publish(lists, second, web1, "record", { key: "", lost });
 		expect(value("facts record with lost", lists).number).toBe(1);
 	});
 
-	test("give a field of the latest one, as a number or a text", () => {
+	test("expose a field of the latest fact as a number or text", () => {
 		expect(value("latest record order", log)).toEqual({ text: "c d", number: null });
 		expect(value("latest record was.token with was", log)).toEqual({ text: "1", number: 1 });
 		expect(value("latest record missing", log)).toEqual({ text: "", number: null });
@@ -100,7 +100,7 @@ describe("facts", () => {
 });
 
 describe("values", () => {
-	test("of a whole check are 1 or 0, and `not` asks for a check that has failed", () => {
+	test("of a full check are 1 or 0, and `not` tests for a failed check", () => {
 		const { log } = twoLeaders();
 		expect(value("crashes of web-* >= 1", log)).toEqual({ text: "yes", number: 1 });
 		expect(value("crashes of web-* >= 2", log)).toEqual({ text: "no", number: 0 });
@@ -109,14 +109,14 @@ describe("values", () => {
 		expect(() => value("not crashes", log)).toThrow("expected a whole check after not");
 	});
 
-	test("of a check that ends at a time are 1 when this time is over, or when nothing can change it", () => {
+	test("of a check with a fixed interval become 1 only once the result is final", () => {
 		const { log } = twoLeaders();
-		const calm = "crashes of web-2 == 0 between 2s and 10s";
-		expect([5, 10, 11].map((seconds) => value(calm, log, seconds * second).number)).toEqual([0, 0, 1]);
+		const noCrashes = "crashes of web-2 == 0 between 2s and 10s";
+		expect([5, 10, 11].map((seconds) => value(noCrashes, log, seconds * second).number)).toEqual([0, 0, 1]);
 		expect(value("crashes >= 1 before 10s", log, 9 * second).number).toBe(1);
 	});
 
-	test("are written for people", () => {
+	test("are formatted for display", () => {
 		const log = new LogBuilder();
 		for (let i = 1; i <= 1_200; i++) log.add("spanFinished", { atUs: i * 10_000, node: 0 }, { name: 3, status: "ok", startedUs: i * 10_000 - 42_000 });
 		expect(value("throughput of visit", log, 12 * second).text).toBe("100");
@@ -126,7 +126,7 @@ describe("values", () => {
 	});
 });
 
-test("a value whose name ends in Us is read as a duration, and compared as a number", () => {
+test("a value whose name ends in Us is formatted as a duration and compared as a number", () => {
 	const log = new LogBuilder();
 	publish(log, second, web1, "record", { roundTripUs: 75_800, status: 3 });
 	expect(value("latest record roundTripUs", log)).toEqual({ text: "75.8 ms", number: 75_800 });

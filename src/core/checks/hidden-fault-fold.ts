@@ -1,4 +1,4 @@
-/** Checks of when a hidden fault hit one of some nodes: "hiddenFault of web-* >= 6s". */
+/** Fold for checks on the time of the first hidden fault at given nodes: "hiddenFault of web-* >= 6s". */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord } from "../../shared/event-record.ts";
 import { commandOrigins } from "../../shared/event-schema.ts";
@@ -16,14 +16,14 @@ import { NodeMask } from "./node-mask.ts";
 type HiddenFaultSubject = Extract<Subject, { kind: "hiddenFault" }>;
 
 const originOffset = offsetOf("commandApplied", "origin");
-const ofLab = commandOrigins.indexOf("lab");
+const labOrigin = commandOrigins.indexOf("lab");
 
 function matcherOf({ nodes }: HiddenFaultSubject, plan: Plan): Matcher {
 	const mask = new NodeMask(nodes, plan.nodes.length);
 	return {
 		kindId: kindId("commandApplied"),
 		matches(words, start) {
-			if (words[start + originOffset] !== ofLab) return false;
+			if (words[start + originOffset] !== labOrigin) return false;
 			const node = hiddenFaultAt({ atUs: readUs(words, start + recordAtWord), line: String(decodeOrNull(bodyOf(words, start))) }, plan);
 			return node !== null && mask.has(node);
 		},
@@ -37,7 +37,7 @@ export class HiddenFaultFold implements CheckFold {
 	readonly #plan: Plan;
 	readonly #check: Check & { readonly subject: HiddenFaultSubject };
 	#events: MatchedEvents;
-	#found: Evidence | null = null;
+	#firstFault: Evidence | null = null;
 
 	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: HiddenFaultSubject }, plan: Plan) {
 		this.id = id;
@@ -50,30 +50,30 @@ export class HiddenFaultFold implements CheckFold {
 
 	onEvent(words: Int32Array, start: number, index: number): void {
 		const atUs = this.#events.take(words, start);
-		if (atUs >= 0) this.#found ??= { index, atUs, text: describeRecord(words, start, this.#plan) };
+		if (atUs >= 0) this.#firstFault ??= { index, atUs, text: describeRecord(words, start, this.#plan) };
 	}
 
 	clone(): HiddenFaultFold {
-		const twin = new HiddenFaultFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
-		twin.#events = this.#events.clone();
-		twin.#found = this.#found;
-		return twin;
+		const copy = new HiddenFaultFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
+		copy.#events = this.#events.clone();
+		copy.#firstFault = this.#firstFault;
+		return copy;
 	}
 
 	value(): number | null {
-		return this.#found?.atUs ?? null;
+		return this.#firstFault?.atUs ?? null;
 	}
 
 	verdict(endUs: number): CheckVerdict {
 		const { operator, value } = this.#check;
-		const nothing = this.#found === null ? "no hidden fault hit these nodes" : "";
+		const noDataReason = this.#firstFault === null ? "no hidden fault hit these nodes" : "";
 		return verdictOn({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
-			holds: this.#found !== null && compare(this.#found.atUs, operator, value),
-			nothing: this.#events.when.gap(endUs) || nothing,
-			isSettled: this.#found !== null || this.#events.when.isOver(endUs),
-			observed: this.#found === null ? nothing : formatDurationText(this.#found.atUs),
-			evidence: this.#found === null ? [] : [this.#found],
+			holds: this.#firstFault !== null && compare(this.#firstFault.atUs, operator, value),
+			nothing: this.#events.when.gap(endUs) || noDataReason,
+			isSettled: this.#firstFault !== null || this.#events.when.isOver(endUs),
+			observed: this.#firstFault === null ? noDataReason : formatDurationText(this.#firstFault.atUs),
+			evidence: this.#firstFault === null ? [] : [this.#firstFault],
 		});
 	}
 }

@@ -1,11 +1,10 @@
 /**
- * Durations in buckets whose width grows with their value: memory stays the same however many are
- * added, and a value is known to within one part in 128 (never told too small).
+ * Fixed-size log-linear histogram of durations. Reported values are never too low and at most 1/128 too high.
  *
  * @source Gil Tene's HdrHistogram: linear buckets within powers of two
  */
 const exactBelow = 256;
-const bucketsAnOctave = 128;
+const bucketsPerOctave = 128;
 const exponentMax = 53;
 
 const powers = Array.from({ length: exponentMax + 1 }, (_, exponent) => {
@@ -22,16 +21,16 @@ function highestBit(value: number): number {
 }
 
 export class Histogram {
-	readonly #counts = new Float64Array(exactBelow + (exponentMax - 8 + 1) * bucketsAnOctave);
+	readonly #counts = new Float64Array(exactBelow + (exponentMax - 8 + 1) * bucketsPerOctave);
 	#max = 0;
 	count = 0;
 
 	clone(): Histogram {
-		const twin = new Histogram();
-		twin.#counts.set(this.#counts);
-		twin.#max = this.#max;
-		twin.count = this.count;
-		return twin;
+		const copy = new Histogram();
+		copy.#counts.set(this.#counts);
+		copy.#max = this.#max;
+		copy.count = this.count;
+		return copy;
 	}
 
 	/** @param value a non-negative safe integer */
@@ -44,23 +43,23 @@ export class Histogram {
 	#bucketOf(value: number): number {
 		if (value < exactBelow) return value;
 		const shift = highestBit(value) - 7;
-		return exactBelow + (shift - 1) * bucketsAnOctave + (Math.floor(value / (powers[shift] as number)) - bucketsAnOctave);
+		return exactBelow + (shift - 1) * bucketsPerOctave + (Math.floor(value / (powers[shift] as number)) - bucketsPerOctave);
 	}
 
-	/** The largest value a bucket holds. */
-	#topOf(bucket: number): number {
+	/** The largest value in a bucket. */
+	#upperBound(bucket: number): number {
 		if (bucket < exactBelow) return bucket;
-		const shift = Math.floor((bucket - exactBelow) / bucketsAnOctave) + 1;
-		const within = ((bucket - exactBelow) % bucketsAnOctave) + bucketsAnOctave;
-		return (within + 1) * (powers[shift] as number) - 1;
+		const shift = Math.floor((bucket - exactBelow) / bucketsPerOctave) + 1;
+		const subBucket = ((bucket - exactBelow) % bucketsPerOctave) + bucketsPerOctave;
+		return (subBucket + 1) * (powers[shift] as number) - 1;
 	}
 
-	/** @returns at least the value of this rank (from 1), and at most one part in 128 more */
+	/** The value at a one-based rank, overestimated by at most 1/128. */
 	atRank(rank: number): number {
-		let seen = 0;
+		let cumulative = 0;
 		for (let bucket = 0; bucket < this.#counts.length; bucket++) {
-			seen += this.#counts[bucket] as number;
-			if (seen >= rank) return Math.min(this.#topOf(bucket), this.#max);
+			cumulative += this.#counts[bucket] as number;
+			if (cumulative >= rank) return Math.min(this.#upperBound(bucket), this.#max);
 		}
 		return this.#max;
 	}

@@ -1,7 +1,6 @@
 /**
- * `holds NAME`: a check that the service itself judges, from the facts its nodes state. What it can say
- * only when the run is over (whether a history has an explanation) it is asked once the run has been
- * carried to its end.
+ * Fold for `holds NAME`: delegates to a service's invariant, which evaluates published facts. End conditions (such as
+ * linearizability of the history) are evaluated only when the run reaches its end.
  */
 import { assert } from "../../shared/errors.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
@@ -9,62 +8,61 @@ import { type InvariantVerdict, InvariantWatch } from "../invariants.ts";
 import type { Invariant } from "../node-api.ts";
 import { type CheckFold, type CheckVerdict, verdictOn } from "./check-fold.ts";
 
-/** No service of this lab promises that. */
-const unjudged = { breach: null, undecided: "no service of this lab checks it" };
+const unknownInvariantResult = { breach: null, undecided: "no service of this lab checks it" };
 
 export class InvariantCheckFold implements CheckFold {
 	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
 	readonly #expression: string;
 	readonly #plan: Plan;
-	/** Null: no service of this lab promises that. */
-	readonly #watch: InvariantWatch | null;
+	/** Null if no service of this lab defines the invariant. */
+	readonly #monitor: InvariantWatch | null;
 	#lastIndex = -1;
 
 	constructor({ id, expression }: CheckPlan, invariant: Invariant | undefined, plan: Plan) {
 		this.id = id;
 		this.#expression = expression;
 		this.#plan = plan;
-		this.#watch = invariant === undefined ? null : new InvariantWatch(plan, [invariant]);
-		this.kindIds = this.#watch?.kindIds ?? new Set();
+		this.#monitor = invariant === undefined ? null : new InvariantWatch(plan, [invariant]);
+		this.kindIds = this.#monitor?.kindIds ?? new Set();
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
 		this.#lastIndex = index;
-		this.#watch?.onEvent(words, start, index);
+		this.#monitor?.onEvent(words, start, index);
 	}
 
 	clone(): CheckFold {
-		return new Follower(this, this.#lastIndex);
+		return new InvariantFoldView(this, this.#lastIndex);
 	}
 
-	/** Whether it could be said at this instant what only the end of a run can tell. */
+	/** Whether the run has ended, so that end conditions can be evaluated. */
 	isOver(endUs: number): boolean {
 		return endUs >= this.#plan.untilUs;
 	}
 
-	/** Violations: 0 or 1. */
+	/** Number of violations: 0 or 1. */
 	value(endUs: number): number {
 		return this.verdict(endUs).result === "failed" ? 1 : 0;
 	}
 
 	verdict(endUs: number): CheckVerdict {
 		const isOver = this.isOver(endUs);
-		return this.#told(this.#watch?.verdicts(isOver)[0] ?? unjudged, isOver);
+		return this.#toVerdict(this.#monitor?.verdicts(isOver)[0] ?? unknownInvariantResult, isOver);
 	}
 
-	/** As it stood after the event of this index, before the run was over. */
+	/** The verdict as of the event at `index`, without end conditions. */
 	verdictAfter(index: number): CheckVerdict {
-		return this.#told(this.#watch?.verdictsAfter(index)[0] ?? unjudged, false);
+		return this.#toVerdict(this.#monitor?.verdictsAfter(index)[0] ?? unknownInvariantResult, false);
 	}
 
-	#told({ breach, undecided }: Pick<InvariantVerdict, "breach" | "undecided">, isOver: boolean): CheckVerdict {
+	#toVerdict({ breach, undecided }: Pick<InvariantVerdict, "breach" | "undecided">, isOver: boolean): CheckVerdict {
 		const evidence = breach === null || breach.event < 0 ? [] : [{ index: breach.event, atUs: breach.atUs, text: breach.what }];
 		return verdictOn({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs: this.#plan.untilUs,
 			holds: breach === null,
 			nothing: undecided,
-			isSettled: breach !== null || isOver || this.#watch === null,
+			isSettled: breach !== null || isOver || this.#monitor === null,
 			observed: breach?.what ?? (undecided === "" ? "no violation" : undecided),
 			evidence,
 		});
@@ -72,24 +70,24 @@ export class InvariantCheckFold implements CheckFold {
 }
 
 /**
- * Stands earlier in the log than the fold it follows. A service's own judgement cannot be copied, but an
- * invariant is broken from its first breach on, and that the other one knows.
+ * Clone of an `InvariantCheckFold`. A service's fold cannot be copied, so this tracks only a log position and asks the original for
+ * its verdict at that position.
  */
-class Follower implements CheckFold {
+class InvariantFoldView implements CheckFold {
 	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
-	readonly #followed: InvariantCheckFold;
-	#seenIndex: number;
+	readonly #original: InvariantCheckFold;
+	#lastIndex: number;
 
-	constructor(followed: InvariantCheckFold, seenIndex: number) {
-		this.id = followed.id;
-		this.kindIds = followed.kindIds;
-		this.#followed = followed;
-		this.#seenIndex = seenIndex;
+	constructor(original: InvariantCheckFold, lastIndex: number) {
+		this.id = original.id;
+		this.kindIds = original.kindIds;
+		this.#original = original;
+		this.#lastIndex = lastIndex;
 	}
 
 	onEvent(_words: Int32Array, _start: number, index: number): void {
-		this.#seenIndex = index;
+		this.#lastIndex = index;
 	}
 
 	value(endUs: number): number {
@@ -97,11 +95,11 @@ class Follower implements CheckFold {
 	}
 
 	verdict(endUs: number): CheckVerdict {
-		assert(!this.#followed.isOver(endUs), "what only the end tells is asked of the fold itself");
-		return this.#followed.verdictAfter(this.#seenIndex);
+		assert(!this.#original.isOver(endUs), "end-of-run verdicts come from the original fold");
+		return this.#original.verdictAfter(this.#lastIndex);
 	}
 
-	clone(): Follower {
-		return new Follower(this.#followed, this.#seenIndex);
+	clone(): InvariantFoldView {
+		return new InvariantFoldView(this.#original, this.#lastIndex);
 	}
 }

@@ -1,6 +1,6 @@
 /**
- * The events that a check looks at: those that its matcher takes, while its time runs. That time hangs on events
- * itself, and is kept here on the way.
+ * Filters the log for a check: accepts events that satisfy its matcher within its active intervals, and updates those intervals as
+ * events pass.
  */
 import { readUs, recordAtWord } from "../../shared/event-record.ts";
 import type { ActiveIntervals } from "./active-intervals.ts";
@@ -18,8 +18,8 @@ export class MatchedEvents {
 	}
 
 	/**
-	 * Shown every event of its kinds, in the order of the log.
-	 * @returns the event's instant, or -1 when the check does not look at it
+	 * Call for every event of `kindIds`, in log order.
+	 * @returns the event's time, or -1 if the check ignores it
 	 */
 	take(words: Int32Array, start: number): number {
 		const kind = words[start] as number;

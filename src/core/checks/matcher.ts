@@ -1,6 +1,6 @@
-/** Tells the events that a check looks at from all others, without decoding any. */
+/** Predicate that selects a check's events from their encoded records. */
 export interface Matcher {
 	readonly kindId: number;
-	/** Asked for events of that kind only. */
+	/** Called only for events of `kindId`. */
 	matches(words: Int32Array, start: number): boolean;
 }

@@ -1,7 +1,4 @@
-/**
- * Which events a check looks at: for each subject one kind of event, and a test of its words that decodes
- * nothing.
- */
+/** Builds the matcher for each check subject: one event kind and a test on the record's raw words. */
 import type { Subject } from "../../shared/check/check.ts";
 import { unreachable } from "../../shared/errors.ts";
 import { kindId, offsetOf, recordNodeWord } from "../../shared/event-record.ts";
@@ -13,15 +10,15 @@ import type { Matcher } from "./matcher.ts";
 import { NodeMask } from "./node-mask.ts";
 import { programErrorMatcher } from "./program-errors.ts";
 
-const sent = { to: offsetOf("messageSent", "to"), name: offsetOf("messageSent", "name"), expects: offsetOf("messageSent", "expects") };
-const delivered = { from: offsetOf("messageDelivered", "from"), name: offsetOf("messageDelivered", "name") };
-const dropped = { to: offsetOf("messageDropped", "to"), name: offsetOf("messageDropped", "name"), reason: offsetOf("messageDropped", "reason") };
+const sentOffsets = { to: offsetOf("messageSent", "to"), name: offsetOf("messageSent", "name"), expects: offsetOf("messageSent", "expects") };
+const deliveredOffsets = { from: offsetOf("messageDelivered", "from"), name: offsetOf("messageDelivered", "name") };
+const droppedOffsets = { to: offsetOf("messageDropped", "to"), name: offsetOf("messageDropped", "name"), reason: offsetOf("messageDropped", "reason") };
 const statusOffset = offsetOf("spanFinished", "status");
 const expectsReply = messageExpectations.indexOf("reply");
 
 type NamedSubject = Pick<Extract<Subject, { kind: "measured" | "percentile" }>, "name" | "nodes">;
 
-/** Events that name what they are of: the numbers and the spans of one name, on some nodes. */
+/** Matches measurements or finished spans by name and node. */
 export function namedMatcher(kind: "measured" | "spanFinished", { name, nodes }: NamedSubject, plan: Plan): Matcher {
 	const [mask, nameOffset] = [new NodeMask(nodes, plan.nodes.length), offsetOf(kind, "name")];
 	return {
@@ -32,17 +29,19 @@ export function namedMatcher(kind: "measured" | "spanFinished", { name, nodes }:
 
 type Route = Pick<Extract<Subject, { kind: "requests" }>, "name" | "to" | "from">;
 
-/** Messages sent of a name, on a way. */
+/** Matches sent messages by name, sender and receiver. */
 export function sentMatcher(route: Route, plan: Plan): Matcher {
 	const [to, from, name] = [new NodeMask(route.to, plan.nodes.length), new NodeMask(route.from, plan.nodes.length), route.name];
 	return {
 		kindId: kindId("messageSent"),
 		matches: (words, start) =>
-			(name < 0 || words[start + sent.name] === name) && to.has(words[start + sent.to] as number) && from.has(words[start + recordNodeWord] as number),
+			(name < 0 || words[start + sentOffsets.name] === name) &&
+			to.has(words[start + sentOffsets.to] as number) &&
+			from.has(words[start + recordNodeWord] as number),
 	};
 }
 
-/** Spans of a name, or of any, on some nodes: where they begin, or where they end in whatever way. */
+/** Matches span starts or finishes of any status, by node and optionally by name. */
 export function spanMatcher(kind: "spanStarted" | "spanFinished", subject: NamedSubject, plan: Plan): Matcher {
 	const [nodes, name, nameOffset] = [new NodeMask(subject.nodes, plan.nodes.length), subject.name, offsetOf(kind, "name")];
 	return {
@@ -53,22 +52,22 @@ export function spanMatcher(kind: "spanStarted" | "spanFinished", subject: Named
 
 export type CountedSubject = Extract<Subject, { kind: "requests" | "delivered" | "dropped" | "errors" | "throughput" | "facts" | "count" | "programErrors" }>;
 
-/** @param services that say which errors are none */
+/** @param services declare which exceptions are intentional (`stopsNode`) */
 export function matcherOf(subject: CountedSubject, plan: Plan, services: ServiceRegistry): Matcher {
 	const nodeCount = plan.nodes.length;
 	switch (subject.kind) {
 		case "requests": {
 			const { kindId: sentId, matches } = sentMatcher(subject, plan);
-			return { kindId: sentId, matches: (words, start) => words[start + sent.expects] === expectsReply && matches(words, start) };
+			return { kindId: sentId, matches: (words, start) => words[start + sentOffsets.expects] === expectsReply && matches(words, start) };
 		}
 		case "delivered": {
 			const [to, from, name] = [new NodeMask(subject.to, nodeCount), new NodeMask(subject.from, nodeCount), subject.name];
 			return {
 				kindId: kindId("messageDelivered"),
 				matches: (words, start) =>
-					(name < 0 || words[start + delivered.name] === name) &&
+					(name < 0 || words[start + deliveredOffsets.name] === name) &&
 					to.has(words[start + recordNodeWord] as number) &&
-					from.has(words[start + delivered.from] as number),
+					from.has(words[start + deliveredOffsets.from] as number),
 			};
 		}
 		case "dropped": {
@@ -77,9 +76,9 @@ export function matcherOf(subject: CountedSubject, plan: Plan, services: Service
 			return {
 				kindId: kindId("messageDropped"),
 				matches: (words, start) =>
-					(name < 0 || words[start + dropped.name] === name) &&
-					(reason < 0 || words[start + dropped.reason] === reason) &&
-					to.has(words[start + dropped.to] as number) &&
+					(name < 0 || words[start + droppedOffsets.name] === name) &&
+					(reason < 0 || words[start + droppedOffsets.reason] === reason) &&
+					to.has(words[start + droppedOffsets.to] as number) &&
 					from.has(words[start + recordNodeWord] as number),
 			};
 		}

@@ -1,4 +1,4 @@
-/** Checks of numbers that programs report: "highest crowd.waiting <= 500". */
+/** Fold for checks on the highest or lowest value of a measurement: "highest crowd.waiting <= 500". */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { offsetOf, readUs } from "../../shared/event-record.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
@@ -22,7 +22,7 @@ export class MeasuredFold implements CheckFold {
 	#events: MatchedEvents;
 	#evidence = new EvidenceList();
 	#extreme: number | null = null;
-	#extremeProof: Evidence | null = null;
+	#extremeEvidence: Evidence | null = null;
 
 	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: MeasuredSubject }, plan: Plan) {
 		this.id = id;
@@ -39,25 +39,25 @@ export class MeasuredFold implements CheckFold {
 		if (atUs < 0) return;
 		const value = readUs(words, start + valueOffset);
 		const isExtreme = this.#extreme === null || (this.#subject.extreme === "highest" ? value > this.#extreme : value < this.#extreme);
-		const isProof = !this.#evidence.isFull && !compare(value, this.#check.operator, this.#check.value);
-		if (!isExtreme && !isProof) return;
-		const proof = { index, atUs, text: describeRecord(words, start, this.#plan) };
-		if (isProof) this.#evidence.add(proof);
+		const isEvidence = !this.#evidence.isFull && !compare(value, this.#check.operator, this.#check.value);
+		if (!isExtreme && !isEvidence) return;
+		const evidence = { index, atUs, text: describeRecord(words, start, this.#plan) };
+		if (isEvidence) this.#evidence.add(evidence);
 		if (!isExtreme) return;
 		this.#extreme = value;
-		this.#extremeProof = proof;
+		this.#extremeEvidence = evidence;
 	}
 
 	clone(): MeasuredFold {
-		const twin = new MeasuredFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
-		twin.#events = this.#events.clone();
-		twin.#evidence = new EvidenceList(this.#evidence.items);
-		twin.#extreme = this.#extreme;
-		twin.#extremeProof = this.#extremeProof;
-		return twin;
+		const copy = new MeasuredFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
+		copy.#events = this.#events.clone();
+		copy.#evidence = new EvidenceList(this.#evidence.items);
+		copy.#extreme = this.#extreme;
+		copy.#extremeEvidence = this.#extremeEvidence;
+		return copy;
 	}
 
-	/** A limit that the extreme must keep on its own side is broken by single values; any other by the extreme alone. */
+	/** Whether any single value can violate the check: an upper bound on `highest` or a lower bound on `lowest`. */
 	get #isLimit(): boolean {
 		const { operator } = this.#check;
 		return this.#subject.extreme === "highest" ? operator === "<=" || operator === "<" : operator === ">=" || operator === ">";
@@ -70,15 +70,15 @@ export class MeasuredFold implements CheckFold {
 	verdict(endUs: number): CheckVerdict {
 		const { operator, value } = this.#check;
 		const holds = this.#extreme !== null && compare(this.#extreme, operator, value);
-		const nothing = this.#extreme === null ? `no ${this.#plan.names[this.#subject.name] ?? "number"} was reported` : "";
-		const proof = this.#extremeProof === null ? [] : [this.#extremeProof];
+		const noDataReason = this.#extreme === null ? `no ${this.#plan.names[this.#subject.name] ?? "number"} was reported` : "";
+		const evidence = this.#extremeEvidence === null ? [] : [this.#extremeEvidence];
 		return verdictOn({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			holds,
-			nothing: this.#events.when.gap(endUs) || nothing,
+			nothing: this.#events.when.gap(endUs) || noDataReason,
 			isSettled: (this.#isLimit && !holds && this.#extreme !== null) || this.#events.when.isOver(endUs),
-			observed: this.#extreme === null ? nothing : String(this.#extreme),
-			evidence: this.#isLimit ? [...this.#evidence.items] : proof,
+			observed: this.#extreme === null ? noDataReason : String(this.#extreme),
+			evidence: this.#isLimit ? [...this.#evidence.items] : evidence,
 		});
 	}
 }

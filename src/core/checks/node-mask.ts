@@ -1,8 +1,8 @@
-/** A set of nodes that is asked for every event: a table, not a search. */
+/** A set of node indices, stored as a lookup table because it is queried for every event. */
 import type { NodeFilter } from "../../shared/check/check.ts";
 
 export class NodeMask {
-	/** Null: every node, and what belongs to none. */
+	/** Null matches every node, and also events without a node. */
 	readonly #members: Uint8Array | null;
 
 	constructor(nodes: NodeFilter, nodeCount: number) {
@@ -10,7 +10,7 @@ export class NodeMask {
 		for (const node of nodes ?? []) (this.#members as Uint8Array)[node] = 1;
 	}
 
-	/** @param node an index, or -1 for an event of no node */
+	/** @param node a node index, or -1 for an event without a node */
 	has(node: number): boolean {
 		return this.#members === null || this.#members[node] === 1;
 	}

@@ -1,6 +1,6 @@
 /**
- * What must have happened before a count says anything: no errors among no visits prove nothing. A count of plain
- * events (crashes, requests, deliveries) needs no occasion: that there were none is what it says.
+ * Activity that must occur before a count is meaningful: zero errors among zero requests proves nothing. Plain event counts
+ * (crashes, requests, deliveries) have no precondition.
  */
 import type { NameFilter } from "../../shared/check/check.ts";
 import { readUs, recordAtWord } from "../../shared/event-record.ts";
@@ -11,12 +11,12 @@ import { type CountedSubject, sentMatcher, spanMatcher } from "./matchers.ts";
 
 export interface Occasion {
 	readonly kindId: number;
-	/** Why nothing can be said when there was none. */
+	/** The reason shown while the precondition is not met. */
 	readonly missing: string;
 	isAt(words: Int32Array, start: number, when: ActiveIntervals): boolean;
 }
 
-function within(matcher: Matcher, missing: string): Occasion {
+function withinIntervals(matcher: Matcher, missing: string): Occasion {
 	return {
 		kindId: matcher.kindId,
 		missing,
@@ -24,18 +24,18 @@ function within(matcher: Matcher, missing: string): Occasion {
 	};
 }
 
-/** @returns null where a count of 0 is a finding by itself */
+/** Returns null if a count of 0 is meaningful by itself. */
 export function occasionOf(subject: CountedSubject, plan: Plan): Occasion | null {
-	const named = (name: NameFilter, other: string): string => (name < 0 ? other : (plan.names[name] ?? other));
+	const nameOr = (name: NameFilter, fallback: string): string => (name < 0 ? fallback : (plan.names[name] ?? fallback));
 	switch (subject.kind) {
 		case "errors":
-			return within(spanMatcher("spanFinished", subject, plan), `no ${named(subject.name, "request")} was finished`);
+			return withinIntervals(spanMatcher("spanFinished", subject, plan), `no ${nameOr(subject.name, "request")} was finished`);
 		case "dropped":
-			return within(sentMatcher(subject, plan), `no ${named(subject.name, "message")} was sent`);
+			return withinIntervals(sentMatcher(subject, plan), `no ${nameOr(subject.name, "message")} was sent`);
 		case "throughput": {
-			// What was begun before the time that counts is due within it.
+			// Spans started before the active interval count too, because they may finish within it.
 			const { kindId, matches } = spanMatcher("spanStarted", subject, plan);
-			const missing = `no ${named(subject.name, "request")} was begun`;
+			const missing = `no ${nameOr(subject.name, "request")} was begun`;
 			return { kindId, missing, isAt: (words, start) => words[start] === kindId && matches(words, start) };
 		}
 		default:

@@ -1,7 +1,6 @@
 /**
- * Checks of how long spans take: "p99 of visit <= 250ms". The verdict is exact, because it needs only
- * the number of spans on either side of the limit; the percentile that is told comes from a histogram
- * and may be up to one part in 128 too large.
+ * Fold for checks on span durations: "p99 of visit <= 250ms". The verdict is exact, because it needs only the number of spans on
+ * each side of the limit. The reported percentile comes from a histogram and may be up to 1/128 too high.
  */
 import type { Check, Subject } from "../../shared/check/check.ts";
 import { offsetOf, readUs } from "../../shared/event-record.ts";
@@ -28,8 +27,8 @@ export class PercentileFold implements CheckFold {
 	#events: MatchedEvents;
 	#histogram = new Histogram();
 	#evidence = new EvidenceList();
-	#below = 0;
-	#equal = 0;
+	#belowCount = 0;
+	#equalCount = 0;
 
 	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: PercentileSubject }, plan: Plan) {
 		this.id = id;
@@ -44,38 +43,38 @@ export class PercentileFold implements CheckFold {
 	onEvent(words: Int32Array, start: number, index: number): void {
 		const atUs = this.#events.take(words, start);
 		if (atUs < 0) return;
-		const tookUs = Math.max(0, atUs - readUs(words, start + startedOffset));
-		this.#histogram.add(tookUs);
+		const durationUs = Math.max(0, atUs - readUs(words, start + startedOffset));
+		this.#histogram.add(durationUs);
 		const { value, operator } = this.#check;
-		if (tookUs < value) this.#below++;
-		else if (tookUs === value) this.#equal++;
+		if (durationUs < value) this.#belowCount++;
+		else if (durationUs === value) this.#equalCount++;
 		if (this.#evidence.isFull) return;
-		// What pulls the percentile to the wrong side: the short ones if it must be long, else the long ones.
-		const isProof = isLowerBound(operator)
-			? tookUs < value || (operator === ">" && tookUs === value)
-			: tookUs > value || (operator === "<" && tookUs === value);
-		if (isProof) this.#evidence.add({ index, atUs, text: describeRecord(words, start, this.#plan) });
+		// Evidence is the spans on the wrong side of the limit: short ones for a lower bound, otherwise long ones.
+		const isEvidence = isLowerBound(operator)
+			? durationUs < value || (operator === ">" && durationUs === value)
+			: durationUs > value || (operator === "<" && durationUs === value);
+		if (isEvidence) this.#evidence.add({ index, atUs, text: describeRecord(words, start, this.#plan) });
 	}
 
 	clone(): PercentileFold {
-		const twin = new PercentileFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
-		twin.#events = this.#events.clone();
-		twin.#histogram = this.#histogram.clone();
-		twin.#evidence = new EvidenceList(this.#evidence.items);
-		twin.#below = this.#below;
-		twin.#equal = this.#equal;
-		return twin;
+		const copy = new PercentileFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
+		copy.#events = this.#events.clone();
+		copy.#histogram = this.#histogram.clone();
+		copy.#evidence = new EvidenceList(this.#evidence.items);
+		copy.#belowCount = this.#belowCount;
+		copy.#equalCount = this.#equalCount;
+		return copy;
 	}
 
-	/** Nearest rank: the smallest value that at least this part of all are no larger than. */
+	/** One-based rank of the percentile, by the nearest-rank method. */
 	#rank(): number {
 		return Math.max(1, Math.ceil((this.#histogram.count * this.#subject.rankMilli) / 100_000));
 	}
 
 	#holds(): boolean {
 		const rank = this.#rank();
-		const isBelow = this.#below >= rank;
-		const isAtMost = this.#below + this.#equal >= rank;
+		const isBelow = this.#belowCount >= rank;
+		const isAtMost = this.#belowCount + this.#equalCount >= rank;
 		switch (this.#check.operator) {
 			case "<":
 				return isBelow;
@@ -92,8 +91,8 @@ export class PercentileFold implements CheckFold {
 		}
 	}
 
-	/** The slowest of all only gets slower. */
-	#isBroken(holds: boolean): boolean {
+	/** The maximum (p100) never decreases, so exceeding an upper bound is final. */
+	#isFinalFailure(holds: boolean): boolean {
 		const { operator } = this.#check;
 		return !holds && this.#histogram.count > 0 && this.#subject.rankMilli === 100_000 && (operator === "<=" || operator === "<");
 	}
@@ -106,13 +105,13 @@ export class PercentileFold implements CheckFold {
 		const { count } = this.#histogram;
 		const name = this.#plan.names[this.#subject.name] ?? "span";
 		const holds = count > 0 && this.#holds();
-		const nothing = count === 0 ? `no ${name} was finished` : "";
+		const noDataReason = count === 0 ? `no ${name} was finished` : "";
 		return verdictOn({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			holds,
-			nothing: this.#events.when.gap(endUs) || nothing,
-			isSettled: this.#isBroken(holds) || this.#events.when.isOver(endUs),
-			observed: count === 0 ? nothing : `${formatDurationText(this.#histogram.atRank(this.#rank()))} (${formatCount(count, "span")})`,
+			nothing: this.#events.when.gap(endUs) || noDataReason,
+			isSettled: this.#isFinalFailure(holds) || this.#events.when.isOver(endUs),
+			observed: count === 0 ? noDataReason : `${formatDurationText(this.#histogram.atRank(this.#rank()))} (${formatCount(count, "span")})`,
 			evidence: [...this.#evidence.items],
 		});
 	}

@@ -1,6 +1,6 @@
 /**
- * Programs that fail by themselves. Every run is held to having none, by a check that shows only when it fails; a lab
- * that expects some says how many, by a check of its own about `programErrors`.
+ * Detects program errors: crashes caused by a service instead of a command. Every run has a built-in check for zero, shown only when
+ * it fails. A lab that expects some overrides it with its own `programErrors` check.
  */
 import { type NodeFilter, programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
@@ -13,25 +13,25 @@ import type { Matcher } from "./matcher.ts";
 import { NodeMask } from "./node-mask.ts";
 
 const reasonOffset = offsetOf("nodeCrashed", "reason");
-const [byCommand, byException] = [crashReasons.indexOf("command"), crashReasons.indexOf("exception")];
-/** A program whose disk fails stops its node rather than go on without it: that is no error of the program. */
-const diskFailure = /: (full|readError|notFound|corrupt|dead)$|: the drive has failed,/;
+const [commandReason, exceptionReason] = [crashReasons.indexOf("command"), crashReasons.indexOf("exception")];
+/** Services deliberately stop their node on a disk failure; that is not a program error. */
+const diskFailurePattern = /: (full|readError|notFound|corrupt|dead)$|: the drive has failed,/;
 
 export function programErrorMatcher(nodes: NodeFilter, plan: Plan, services: ServiceRegistry): Matcher {
 	const mask = new NodeMask(nodes, plan.nodes.length);
-	const isOnPurpose = (node: number, thrown: string): boolean =>
-		diskFailure.test(thrown) || (plan.nodes[node]?.services ?? []).some(({ service }) => services.get(service)?.stopsNode?.test(thrown));
+	const isIntentional = (node: number, errorText: string): boolean =>
+		diskFailurePattern.test(errorText) || (plan.nodes[node]?.services ?? []).some(({ service }) => services.get(service)?.stopsNode?.test(errorText));
 	return {
 		kindId: kindId("nodeCrashed"),
 		matches(words, start) {
 			const [node, reason] = [words[start + recordNodeWord] as number, words[start + reasonOffset]];
-			if (reason === byCommand || !mask.has(node)) return false;
-			return reason !== byException || !isOnPurpose(node, String(decode(bodyOf(words, start))));
+			if (reason === commandReason || !mask.has(node)) return false;
+			return reason !== exceptionReason || !isIntentional(node, String(decode(bodyOf(words, start))));
 		},
 	};
 }
 
-/** The check that every run has; null when the lab has one of its own. */
+/** Returns null if the lab has its own `programErrors` check. */
 export function builtInCheck(plan: Plan): CheckPlan | null {
 	return plan.checks.some(({ expression }) => parseCheck(expression, plan).subject.kind === "programErrors") ? null : programErrorsCheck;
 }

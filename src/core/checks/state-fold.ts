@@ -1,7 +1,7 @@
 /**
- * Checks of what is true at a time: "nodes pair.role with role=active <= 1" counts nodes whose latest fact fits, and a node
- * that has crashed has none; "latest jobs.checkpoint step >= 40" reads a field of the last fact that fits. The check must fit
- * at every time that it covers, where everything that happened at one time counts together.
+ * Fold for checks on current state. "nodes pair.role with role=active <= 1" counts the nodes whose latest fact matches (a crash
+ * clears a node's fact); "latest jobs.checkpoint step >= 40" reads a field of the last matching fact. The check must hold throughout
+ * its active intervals. Changes at the same time are applied atomically.
  */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { fieldOf, fitsFields } from "../../shared/check/fact-fields.ts";
@@ -20,8 +20,8 @@ type State = number | string | null;
 const [factStated, nodeCrashed] = [kindId("factStated"), kindId("nodeCrashed")];
 const nameOffset = offsetOf("factStated", "name");
 
-/** A time at which the check did not fit. */
-interface Misfit {
+/** A time at which the check did not hold. */
+interface StateViolation {
 	readonly atUs: number;
 	readonly state: State;
 	readonly evidence: Evidence | null;
@@ -34,16 +34,17 @@ export class StateFold implements CheckFold {
 	readonly #plan: Plan;
 	readonly #check: Check & { readonly subject: StateSubject };
 	readonly #mask: NodeMask;
-	#when: ActiveIntervals;
-	/** Nodes whose latest fact fits. */
+	#intervals: ActiveIntervals;
+	/** Nodes whose latest fact matches. */
 	#nodes = new Set<number>();
-	/** The field in the last fact that fits. */
+	/** The field's value in the last matching fact. */
 	#latest: State = null;
 	#hasFacts = false;
-	/** The state since then, and what made it. */
+	/** Time of the latest observed event; the current state has held at least since then. */
 	#sinceUs = 0;
+	/** The event that last changed the state. */
 	#cause: Evidence | null = null;
-	#misfit: Misfit | null = null;
+	#violation: StateViolation | null = null;
 
 	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: StateSubject }, plan: Plan) {
 		this.id = id;
@@ -51,27 +52,27 @@ export class StateFold implements CheckFold {
 		this.#plan = plan;
 		this.#check = check;
 		this.#mask = new NodeMask(check.subject.nodes, plan.nodes.length);
-		this.#when = new ActiveIntervals(check.when, plan);
-		this.kindIds = new Set([factStated, nodeCrashed, ...this.#when.kindIds]);
+		this.#intervals = new ActiveIntervals(check.when, plan);
+		this.kindIds = new Set([factStated, nodeCrashed, ...this.#intervals.kindIds]);
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
 		const atUs = readUs(words, start + recordAtWord);
 		if (atUs > this.#sinceUs) {
-			this.#misfit ??= this.#misfitUntil(atUs - 1);
+			this.#violation ??= this.#violationUntil(atUs - 1);
 			this.#sinceUs = atUs;
 		}
 		const kind = words[start + recordKindWord] as number;
-		if (this.#when.watches(kind)) this.#when.note(words, start);
+		if (this.#intervals.watches(kind)) this.#intervals.note(words, start);
 		const node = words[start + recordNodeWord] as number;
-		const before = this.value();
+		const previousValue = this.value();
 		if (kind === nodeCrashed) this.#nodes.delete(node);
-		else if (kind === factStated && words[start + nameOffset] === this.#check.subject.name && this.#mask.has(node)) this.#take(words, start, node);
+		else if (kind === factStated && words[start + nameOffset] === this.#check.subject.name && this.#mask.has(node)) this.#applyFact(words, start, node);
 		else return;
-		if (this.value() !== before) this.#cause = { index, atUs, text: describeRecord(words, start, this.#plan) };
+		if (this.value() !== previousValue) this.#cause = { index, atUs, text: describeRecord(words, start, this.#plan) };
 	}
 
-	#take(words: Int32Array, start: number, node: number): void {
+	#applyFact(words: Int32Array, start: number, node: number): void {
 		const { subject } = this.#check;
 		const value = decodeOrNull(bodyOf(words, start));
 		this.#hasFacts = true;
@@ -87,41 +88,41 @@ export class StateFold implements CheckFold {
 		return this.#check.subject.kind === "nodes" ? this.#nodes.size : this.#latest;
 	}
 
-	/** Whether it fits now. */
+	/** Whether the current state satisfies the comparison. */
 	isTrue(): boolean {
 		const state = this.value();
 		return typeof state === "number" && compare(state, this.#check.operator, this.#check.value);
 	}
 
-	/** Of the time since the last change up to this one. */
-	#misfitUntil(toUs: number): Misfit | null {
+	/** The violation, if the current state fails the check at an active time between `#sinceUs` and `toUs`. */
+	#violationUntil(toUs: number): StateViolation | null {
 		const state = this.value();
-		if (state === null || this.isTrue() || !this.#when.touches(this.#sinceUs, toUs)) return null;
+		if (state === null || this.isTrue() || !this.#intervals.touches(this.#sinceUs, toUs)) return null;
 		return { atUs: this.#sinceUs, state, evidence: this.#cause };
 	}
 
 	clone(): StateFold {
-		const twin = new StateFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
-		twin.#when = this.#when.clone();
-		twin.#nodes = new Set(this.#nodes);
-		twin.#latest = this.#latest;
-		twin.#hasFacts = this.#hasFacts;
-		twin.#sinceUs = this.#sinceUs;
-		twin.#cause = this.#cause;
-		twin.#misfit = this.#misfit;
-		return twin;
+		const copy = new StateFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
+		copy.#intervals = this.#intervals.clone();
+		copy.#nodes = new Set(this.#nodes);
+		copy.#latest = this.#latest;
+		copy.#hasFacts = this.#hasFacts;
+		copy.#sinceUs = this.#sinceUs;
+		copy.#cause = this.#cause;
+		copy.#violation = this.#violation;
+		return copy;
 	}
 
 	verdict(endUs: number): CheckVerdict {
-		const misfit = this.#misfit ?? this.#misfitUntil(Math.max(endUs, this.#sinceUs));
-		const nothing = this.#hasFacts ? "" : `no ${this.#plan.names[this.#check.subject.name] ?? "fact"} was published`;
+		const violation = this.#violation ?? this.#violationUntil(Math.max(endUs, this.#sinceUs));
+		const noDataReason = this.#hasFacts ? "" : `no ${this.#plan.names[this.#check.subject.name] ?? "fact"} was published`;
 		return verdictOn({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
-			holds: misfit === null,
-			nothing: this.#when.gap(endUs) || nothing,
-			isSettled: misfit !== null || this.#when.isOver(endUs),
-			observed: misfit === null ? String(this.value() ?? nothing) : `${misfit.state} at ${formatDurationText(misfit.atUs)}`,
-			evidence: misfit?.evidence == null ? [] : [misfit.evidence],
+			holds: violation === null,
+			nothing: this.#intervals.gap(endUs) || noDataReason,
+			isSettled: violation !== null || this.#intervals.isOver(endUs),
+			observed: violation === null ? String(this.value() ?? noDataReason) : `${violation.state} at ${formatDurationText(violation.atUs)}`,
+			evidence: violation?.evidence == null ? [] : [violation.evidence],
 		});
 	}
 }

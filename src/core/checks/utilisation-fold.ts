@@ -1,6 +1,6 @@
 /**
- * Checks of how busy CPUs are: "maxUtilisation of web-* <= 0.8 over 1s". Looks at every window that
- * lies within the check's time; work that a crash cut short never finished and is not counted.
+ * Fold for checks on CPU utilisation: "maxUtilisation of web-* <= 0.8 over 1s". Considers every window that lies within an active
+ * interval. Work aborted by a crash is not counted.
  */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
@@ -17,7 +17,7 @@ type UtilisationSubject = Extract<Subject, { kind: "utilisation" }>;
 const computeFinished = kindId("computeFinished");
 const startedOffset = offsetOf("computeFinished", "startedUs");
 
-/** What the windows so far amount to. */
+/** The busiest window so far, and the evidence collected. */
 class Peak {
 	ratio = 0;
 	node = -1;
@@ -34,16 +34,16 @@ class Peak {
 	}
 }
 
-/** One node's windows. */
-class NodeWatch implements WindowSink {
+/** Tracks the windows of one node. */
+class NodeTracker implements WindowSink {
 	readonly #fold: UtilisationFold;
 	readonly #node: number;
 	readonly #cores: number;
 	readonly #stepUs: number;
 	busy: BusyWindow;
 	peak: Peak;
-	/** Windows that begin before this overlap one that is evidence already. */
-	#quietUntilUs = 0;
+	/** End of the last evidence window; later evidence must not overlap it. */
+	#evidenceEndUs = 0;
 
 	constructor(fold: UtilisationFold, options: { readonly node: number; readonly cores: number; readonly stepUs: number }, peak: Peak) {
 		this.#fold = fold;
@@ -54,36 +54,36 @@ class NodeWatch implements WindowSink {
 		this.peak = peak;
 	}
 
-	cloneFor(fold: UtilisationFold, peak: Peak): NodeWatch {
-		const twin = new NodeWatch(fold, { node: this.#node, cores: this.#cores, stepUs: this.#stepUs }, peak);
-		twin.busy = this.busy.clone();
-		twin.#quietUntilUs = this.#quietUntilUs;
-		return twin;
+	cloneFor(fold: UtilisationFold, peak: Peak): NodeTracker {
+		const copy = new NodeTracker(fold, { node: this.#node, cores: this.#cores, stepUs: this.#stepUs }, peak);
+		copy.busy = this.busy.clone();
+		copy.#evidenceEndUs = this.#evidenceEndUs;
+		return copy;
 	}
 
 	onWindow(lastStep: number, busyUs: number): void {
 		const toUs = (lastStep + 1) * this.#stepUs;
 		const ratio = busyUs / (this.#fold.overUs * this.#cores);
-		const isProof = toUs - this.#fold.overUs >= this.#quietUntilUs && this.#fold.breaks(ratio);
-		if (!isProof && ratio <= this.peak.ratio) return;
+		const isEvidence = toUs - this.#fold.overUs >= this.#evidenceEndUs && this.#fold.breaks(ratio);
+		if (!isEvidence && ratio <= this.peak.ratio) return;
 		if (!this.#fold.counts(toUs)) return;
 		if (ratio > this.peak.ratio) {
 			this.peak.ratio = ratio;
 			this.peak.node = this.#node;
 			this.peak.toUs = toUs;
 		}
-		if (!isProof || this.peak.evidence.length >= evidenceMax) return;
-		this.#quietUntilUs = toUs;
+		if (!isEvidence || this.peak.evidence.length >= evidenceMax) return;
+		this.#evidenceEndUs = toUs;
 		this.peak.evidence.push({ index: this.busy.lastIndexIn(lastStep), atUs: toUs, text: this.#fold.describe(this.#node, ratio, toUs) });
 	}
 
-	/** Looks at what is not settled, into a peak of its own. */
+	/** Evaluates the non-final windows into `peak`, leaving this tracker unchanged. */
 	peek(endUs: number, peak: Peak): void {
-		const [known, quietUntilUs] = [this.peak, this.#quietUntilUs];
+		const [savedPeak, evidenceEndUs] = [this.peak, this.#evidenceEndUs];
 		this.peak = peak;
 		this.busy.peek(endUs, this);
-		this.peak = known;
-		this.#quietUntilUs = quietUntilUs;
+		this.peak = savedPeak;
+		this.#evidenceEndUs = evidenceEndUs;
 	}
 }
 
@@ -95,9 +95,9 @@ export class UtilisationFold implements CheckFold {
 	readonly #plan: Plan;
 	readonly #check: Check & { readonly subject: UtilisationSubject };
 	readonly #nodes: NodeMask;
-	#when: ActiveIntervals;
+	#intervals: ActiveIntervals;
 	#peak = new Peak();
-	#watches: (NodeWatch | undefined)[];
+	#trackers: (NodeTracker | undefined)[];
 
 	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: UtilisationSubject }, plan: Plan) {
 		this.id = id;
@@ -106,44 +106,44 @@ export class UtilisationFold implements CheckFold {
 		this.#check = check;
 		this.overUs = check.subject.overUs;
 		this.#nodes = new NodeMask(check.subject.nodes, plan.nodes.length);
-		this.#when = new ActiveIntervals(check.when, plan);
-		this.#watches = plan.nodes.map(() => undefined);
-		this.kindIds = new Set([computeFinished, ...this.#when.kindIds]);
+		this.#intervals = new ActiveIntervals(check.when, plan);
+		this.#trackers = plan.nodes.map(() => undefined);
+		this.kindIds = new Set([computeFinished, ...this.#intervals.kindIds]);
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
-		if (this.#when.watches(words[start] as number)) this.#when.note(words, start);
+		if (this.#intervals.watches(words[start] as number)) this.#intervals.note(words, start);
 		if (words[start] !== computeFinished) return;
 		const node = words[start + recordNodeWord] as number;
 		if (!this.#nodes.has(node)) return;
-		const watch = this.#watches[node] ?? this.#watch(node);
-		watch.busy.add(readUs(words, start + startedOffset), readUs(words, start + recordAtWord), index, watch);
+		const tracker = this.#trackers[node] ?? this.#createTracker(node);
+		tracker.busy.add(readUs(words, start + startedOffset), readUs(words, start + recordAtWord), index, tracker);
 	}
 
-	#watch(node: number): NodeWatch {
+	#createTracker(node: number): NodeTracker {
 		const cores = this.#plan.nodes[node]?.cores ?? 1;
-		const watch = new NodeWatch(this, { node, cores, stepUs: this.overUs / windowSteps }, this.#peak);
-		this.#watches[node] = watch;
-		return watch;
+		const tracker = new NodeTracker(this, { node, cores, stepUs: this.overUs / windowSteps }, this.#peak);
+		this.#trackers[node] = tracker;
+		return tracker;
 	}
 
 	clone(): UtilisationFold {
-		const twin = new UtilisationFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
+		const copy = new UtilisationFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
 		const peak = this.#peak.copy();
-		twin.#when = this.#when.clone();
-		twin.#peak = peak;
-		twin.#watches = this.#watches.map((watch) => watch?.cloneFor(twin, peak));
-		return twin;
+		copy.#intervals = this.#intervals.clone();
+		copy.#peak = peak;
+		copy.#trackers = this.#trackers.map((tracker) => tracker?.cloneFor(copy, peak));
+		return copy;
 	}
 
-	/** Whether a window this busy breaks the check by itself. */
+	/** Whether a single window with this utilisation violates the check. */
 	breaks(ratio: number): boolean {
 		return isUpperBound(this.#check.operator) && ratio > 0 && !compare(ratio, this.#check.operator, this.#check.value) && ratio >= this.#check.value;
 	}
 
-	/** Whether a window that ends here lies within the check's time. */
+	/** Whether the window ending at `toUs` lies within an active interval. */
 	counts(toUs: number): boolean {
-		return this.#when.covers(toUs - this.overUs, toUs);
+		return this.#intervals.covers(toUs - this.overUs, toUs);
 	}
 
 	describe(node: number, ratio: number, toUs: number): string {
@@ -153,7 +153,7 @@ export class UtilisationFold implements CheckFold {
 
 	#peakAt(endUs: number): Peak {
 		const peak = this.#peak.copy();
-		for (const watch of this.#watches) watch?.peek(endUs, peak);
+		for (const tracker of this.#trackers) tracker?.peek(endUs, peak);
 		return peak;
 	}
 
@@ -164,12 +164,12 @@ export class UtilisationFold implements CheckFold {
 	verdict(endUs: number): CheckVerdict {
 		const peak = this.#peakAt(endUs);
 		const holds = compare(peak.ratio, this.#check.operator, this.#check.value);
-		const isTooShort = this.#when.longestUs(endUs) < this.overUs;
+		const isTooShort = this.#intervals.longestUs(endUs) < this.overUs;
 		return verdictOn({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			holds,
-			nothing: this.#when.gap(endUs) || (isTooShort ? `the checked period is shorter than ${formatDurationText(this.overUs)}` : ""),
-			isSettled: (isUpperBound(this.#check.operator) && !holds && peak.ratio >= this.#check.value) || this.#when.isOver(endUs),
+			nothing: this.#intervals.gap(endUs) || (isTooShort ? `the checked period is shorter than ${formatDurationText(this.overUs)}` : ""),
+			isSettled: (isUpperBound(this.#check.operator) && !holds && peak.ratio >= this.#check.value) || this.#intervals.isOver(endUs),
 			observed: peak.node < 0 ? `no work in any ${formatDurationText(this.overUs)}` : this.describe(peak.node, peak.ratio, peak.toUs),
 			evidence: peak.evidence.sort((a, b) => a.atUs - b.atUs || a.index - b.index),
 		});

@@ -1,7 +1,7 @@
 /**
- * Values of a run for lessons: what a check measures, as a number and a text, at any time of the log. An expression is a
- * check without its comparison (`errors of visit`), a whole check (`errors of visit >= 1`: 1 if it is true at this time,
- * else 0), or `not` and a check that has failed.
+ * Evaluates lesson value expressions at any point of the log, as a number and as text. An expression is a check without its
+ * comparison (`errors of visit`), a full check (`errors of visit >= 1`: 1 if currently true, else 0), or `not` plus a check (1 if
+ * the check has failed).
  */
 import { compare, type Unit } from "../../shared/check/check.ts";
 import type { ParsedValue } from "../../shared/check/value-expression.ts";
@@ -13,32 +13,32 @@ import type { CheckFold } from "./check-fold.ts";
 import { foldOf } from "./check-set.ts";
 
 export interface ReadValue {
-	/** Empty: there is nothing to measure yet. */
+	/** Empty if there is no data yet. */
 	readonly text: string;
-	/** In microseconds, 0 to 1, or as it is; null for a text, and when there is nothing. */
+	/** Microseconds, a ratio from 0 to 1, or a plain number; null for text values and when there is no data. */
 	readonly number: number | null;
 }
 
-/** Checks compare what a service reports as a plain number. Its name says whether it is a duration: `time.roundTripUs`. */
-function textUnitOf({ subject, unit }: ParsedValue, plan: Plan): Unit {
+/** Services report unitless numbers, so a name ending in `Us` (`time.roundTripUs`) marks a duration for formatting. */
+function displayUnit({ subject, unit }: ParsedValue, plan: Plan): Unit {
 	const name = subject.kind === "measured" ? (plan.names[subject.name] ?? "") : subject.kind === "latest" ? subject.field : "";
 	return /[a-z]Us$/.test(String(name)) ? "us" : unit;
 }
 
-const anything = { operator: ">=", value: 0 } as const;
+const placeholderComparison = { operator: ">=", value: 0 } as const;
 
 export class ValueFold implements EventObserver {
 	readonly kindIds: ReadonlySet<number>;
 	readonly #value: ParsedValue;
-	/** Of the text. */
+	/** Unit used for formatting. */
 	readonly #unit: Unit;
 	readonly #fold: CheckFold;
 
 	constructor(value: ParsedValue, plan: Plan, services: ServiceRegistry) {
 		const { subject, unit, when, comparison } = value;
 		this.#value = value;
-		this.#unit = textUnitOf(value, plan);
-		this.#fold = foldOf({ subject, unit, when, ...(comparison ?? anything) }, { id: "value", expression: "", shows: "" }, plan, services);
+		this.#unit = displayUnit(value, plan);
+		this.#fold = foldOf({ subject, unit, when, ...(comparison ?? placeholderComparison) }, { id: "value", expression: "", shows: "" }, plan, services);
 		this.kindIds = this.#fold.kindIds;
 	}
 
@@ -46,7 +46,7 @@ export class ValueFold implements EventObserver {
 		this.#fold.onEvent(words, start, index);
 	}
 
-	/** @param endUs how far the log has been shown */
+	/** @param endUs the time up to which the log has been fed */
 	read(endUs: number): ReadValue {
 		if (this.#value.comparison !== null) {
 			const isTrue = this.#isTrue(endUs);
@@ -60,13 +60,13 @@ export class ValueFold implements EventObserver {
 	#isTrue(endUs: number): boolean {
 		const { subject, when, comparison, isNegated } = this.#value;
 		if (subject.kind === "nodes" || subject.kind === "latest") {
-			// What counts is the present, not the whole time that a check would cover.
+			// State expressions use the current value only, not the whole active interval.
 			const value = this.#fold.value(endUs);
 			return typeof value === "number" && comparison !== null && compare(value, comparison.operator, comparison.value) !== isNegated;
 		}
 		const { result, final } = this.#fold.verdict(endUs);
-		// "At most 80% between 5s and 15s" is a task: it is done when the time is over, not when it begins.
-		const isUnderWay = when.from.kind === "at" && when.to.kind === "at" && !final;
-		return result === (isNegated ? "failed" : "passed") && !isUnderWay;
+		// A check over a fixed interval ("at most 80% between 5s and 15s") counts only once its result is final.
+		const isPending = when.from.kind === "at" && when.to.kind === "at" && !final;
+		return result === (isNegated ? "failed" : "passed") && !isPending;
 	}
 }

@@ -2,10 +2,10 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { exponential, naturalLog } from "./exact-math.ts";
 
-/** Four units in the last place: the platform's functions, our reference here, may be off by one themselves. */
+/** 4 ulp, because the reference (`Math.log`, `Math.exp`) may itself be off by one. */
 const tolerance = 4 * Number.EPSILON;
 
-test("the logarithm agrees with the platform's to the last bits", () => {
+test("naturalLog agrees with Math.log within the tolerance", () => {
 	fc.assert(
 		fc.property(fc.double({ min: Number.MIN_VALUE, max: Number.MAX_VALUE, noNaN: true }), (x) => {
 			const reference = Math.log(x);
@@ -16,7 +16,7 @@ test("the logarithm agrees with the platform's to the last bits", () => {
 	expect(naturalLog(1)).toBe(0);
 });
 
-test("the exponential agrees with the platform's to the last bits", () => {
+test("exponential agrees with Math.exp within the tolerance", () => {
 	fc.assert(
 		fc.property(fc.double({ min: -700, max: 709, noNaN: true }), (x) => {
 			const reference = Math.exp(x);
@@ -29,6 +29,6 @@ test("the exponential agrees with the platform's to the last bits", () => {
 	expect(exponential(1_000)).toBe(Number.POSITIVE_INFINITY);
 });
 
-test.each([0, -1, Number.NaN, Number.POSITIVE_INFINITY])("there is no logarithm of %d", (x) => {
+test.each([0, -1, Number.NaN, Number.POSITIVE_INFINITY])("naturalLog rejects %d", (x) => {
 	expect(() => naturalLog(x)).toThrow("logarithm");
 });

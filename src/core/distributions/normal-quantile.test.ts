@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { normalQuantile } from "./normal-quantile.ts";
 
-// The check values that AS 241 itself gives, and textbook quantiles to ten digits.
+// Check values from AS 241, and textbook quantiles.
 test.each([
 	[0.25, -0.6744897501960817],
 	[0.001, -3.090232306167814],
@@ -15,19 +15,19 @@ test.each([
 	expect(Math.abs(normalQuantile(p) - expected)).toBeLessThanOrEqual(1e-13 * Math.max(1, Math.abs(expected)));
 });
 
-test("both tails mirror each other and the three formulas meet without a step", () => {
-	let before = Number.NEGATIVE_INFINITY;
+test("is monotonic, symmetric and continuous across its three formulas", () => {
+	let previous = Number.NEGATIVE_INFINITY;
 	for (let i = 1; i < 100_000; i++) {
 		const z = normalQuantile(i / 100_000);
-		expect(z).toBeGreaterThan(before);
-		before = z;
+		expect(z).toBeGreaterThan(previous);
+		previous = z;
 	}
 	for (const p of [0.01, 0.075, 0.2, 0.4]) expect(normalQuantile(1 - p)).toBeCloseTo(-normalQuantile(p), 12);
-	// exp(-25): where the second formula hands over to the third.
-	const handover = 1.388794386496402e-11;
-	expect(Math.abs(normalQuantile(handover * (1 + 1e-12)) - normalQuantile(handover * (1 - 1e-12)))).toBeLessThan(1e-11);
+	// exp(-25): the boundary between the second and third formula.
+	const boundary = 1.388794386496402e-11;
+	expect(Math.abs(normalQuantile(boundary * (1 + 1e-12)) - normalQuantile(boundary * (1 - 1e-12)))).toBeLessThan(1e-11);
 });
 
-test.each([0, 1, -0.5, Number.NaN])("there is no normal quantile at %d", (p) => {
+test.each([0, 1, -0.5, Number.NaN])("normalQuantile rejects %d", (p) => {
 	expect(() => normalQuantile(p)).toThrow("quantile");
 });

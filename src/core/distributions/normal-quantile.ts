@@ -8,13 +8,13 @@
 import { assert } from "../../shared/errors.ts";
 import { naturalLog } from "./exact-math.ts";
 
-/** Numerator and denominator, highest power first. */
+/** Polynomial coefficients of a rational function, highest power first. */
 interface Rational {
 	readonly above: readonly number[];
 	readonly below: readonly number[];
 }
 
-/** For |p - 1/2| <= 0.425, in 0.425^2 - (p - 1/2)^2. */
+/** For |p - 1/2| <= 0.425; the argument is 0.425^2 - (p - 1/2)^2. */
 const central: Rational = {
 	above: [
 		2.5090809287301226727e3, 3.3430575583588128105e4, 6.7265770927008700853e4, 4.5921953931549871457e4, 1.3731693765509461125e4, 1.9715909503065514427e3,
@@ -26,7 +26,7 @@ const central: Rational = {
 	],
 };
 
-/** For r = sqrt(-ln of the smaller tail) <= 5, in r - 1.6. */
+/** For r = sqrt(-ln(min(p, 1 - p))) <= 5; the argument is r - 1.6. */
 const tail: Rational = {
 	above: [
 		7.7454501427834140764e-4, 2.27238449892691845833e-2, 2.4178072517745061177e-1, 1.27045825245236838258, 3.64784832476320460504, 5.7694972214606914055,
@@ -38,7 +38,7 @@ const tail: Rational = {
 	],
 };
 
-/** Beyond, in r - 5. */
+/** For r > 5; the argument is r - 5. */
 const farTail: Rational = {
 	above: [
 		2.01033439929228813265e-7, 2.71155556874348757815e-5, 1.2426609473880784386e-3, 2.6532189526576123093e-2, 2.9656057182850489123e-1, 1.7848265399172913358,

@@ -3,23 +3,22 @@ import { describe, expect, test } from "vitest";
 import type { JitterModel } from "../../shared/plan.ts";
 import { createJitterSampler, JitterSamplers, sampleExponential, sampleNormal } from "./samplers.ts";
 
-const words = 4_294_967_296;
+const wordCount = 4_294_967_296;
 /** Large scales, so that rounding to whole numbers does not hide the tables' own error. */
 const scale = 1_000_000_000;
 
-/** The word at a probability. */
-const wordAt = (probability: number): number => Math.floor(probability * words);
+const wordAt = (probability: number): number => Math.floor(probability * wordCount);
 
-/** Mean over a grid of words, `steps` of them in the middle of equal cells. */
+/** Mean of a sampler over the midpoints of `steps` equal cells. */
 function meanOf(sampler: (word: number) => number, steps = 1 << 18): number {
 	let sum = 0;
-	for (let i = 0; i < steps; i++) sum += sampler(Math.floor(((i + 0.5) / steps) * words));
+	for (let i = 0; i < steps; i++) sum += sampler(Math.floor(((i + 0.5) / steps) * wordCount));
 	return sum / steps;
 }
 
 describe("quantiles against closed forms, within 1 part in 10,000", () => {
 	const probabilities = [0.0001, 0.01, 0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 0.999, 0.9999, 0.999_999];
-	/** To ten digits, from tables. */
+	/** Tabulated normal quantiles, to ten digits. */
 	const normalAt: { readonly [probability: number]: number } = {
 		0.5: 0,
 		0.75: 0.6744897502,
@@ -31,7 +30,7 @@ describe("quantiles against closed forms, within 1 part in 10,000", () => {
 
 	test.each(probabilities)("exponential at %d", (probability) => {
 		const expected = -Math.log(1 - probability) * scale;
-		// Short delays are as wrong as a hundred-thousandth of the mean, not of themselves.
+		// For short delays the tolerance is absolute: 1e-5 of the mean.
 		expect(Math.abs(sampleExponential(scale, wordAt(probability)) - expected)).toBeLessThan(Math.max(1e-4 * expected, 1e-5 * scale));
 	});
 
@@ -48,33 +47,33 @@ describe("quantiles against closed forms, within 1 part in 10,000", () => {
 		}
 	});
 
-	test("uniform takes every whole number from 0 to its maximum equally often", () => {
+	test("uniform yields every integer from 0 to its maximum equally often", () => {
 		const sampler = createJitterSampler({ kind: "uniform", maxUs: 3 });
-		expect([0, words / 4 - 1, words / 4, words / 2 - 1, words / 2, (3 * words) / 4 - 1, (3 * words) / 4, words - 1].map(sampler)).toEqual([
-			0, 0, 1, 1, 2, 2, 3, 3,
-		]);
+		expect(
+			[0, wordCount / 4 - 1, wordCount / 4, wordCount / 2 - 1, wordCount / 2, (3 * wordCount) / 4 - 1, (3 * wordCount) / 4, wordCount - 1].map(sampler),
+		).toEqual([0, 0, 1, 1, 2, 2, 3, 3]);
 	});
 
-	test("empirical quantiles are met at equal steps and interpolated between", () => {
+	test("empirical quantiles are equally spaced and interpolated", () => {
 		const sampler = createJitterSampler({ kind: "empirical", quantilesUs: [100, 200, 1_000] });
-		expect([0, wordAt(0.25), wordAt(0.5), wordAt(0.75), words - 1].map(sampler)).toEqual([100, 150, 200, 600, 1_000]);
-		expect(createJitterSampler({ kind: "empirical", quantilesUs: [7] })(words - 1)).toBe(7);
-		expect(createJitterSampler({ kind: "empirical", quantilesUs: [0, 1_000 * scale] })(words - 1)).toBe(1_000 * scale);
+		expect([0, wordAt(0.25), wordAt(0.5), wordAt(0.75), wordCount - 1].map(sampler)).toEqual([100, 150, 200, 600, 1_000]);
+		expect(createJitterSampler({ kind: "empirical", quantilesUs: [7] })(wordCount - 1)).toBe(7);
+		expect(createJitterSampler({ kind: "empirical", quantilesUs: [0, 1_000 * scale] })(wordCount - 1)).toBe(1_000 * scale);
 	});
 
-	test("the extreme draws stand for the middle of their cell", () => {
-		expect(sampleExponential(scale, words - 1)).toBe(Math.round(33 * Math.LN2 * scale));
+	test("the extreme words map to the midpoints of their cells", () => {
+		expect(sampleExponential(scale, wordCount - 1)).toBe(Math.round(33 * Math.LN2 * scale));
 		// The normal quantile at 2^-33.
 		expect(sampleNormal(0, scale, 0)).toBe(-6_337_957_755);
-		expect(sampleNormal(0, scale, words - 1)).toBe(6_337_957_755);
+		expect(sampleNormal(0, scale, wordCount - 1)).toBe(6_337_957_755);
 	});
 
 	test("no sample is a negative zero", () => {
 		for (let i = 0; i < 1_000; i++) expect(Object.is(sampleNormal(0, 1, wordAt(i / 1_000)), -0)).toBe(false);
 	});
 
-	test("a constant is one", () => {
-		expect([0, words - 1].map(createJitterSampler({ kind: "constant", us: 42 }))).toEqual([42, 42]);
+	test("a constant model ignores the word", () => {
+		expect([0, wordCount - 1].map(createJitterSampler({ kind: "constant", us: 42 }))).toEqual([42, 42]);
 	});
 });
 
@@ -85,7 +84,7 @@ describe("means, within 1 part in 1,000", () => {
 		[{ kind: "lognormal", medianUs: scale, sigma: 0.5 }, scale * Math.exp(0.125)],
 		[{ kind: "lognormal", medianUs: scale, sigma: 1 }, scale * Math.exp(0.5)],
 		[{ kind: "normal", meanUs: 6 * scale, deviationUs: scale }, 6 * scale],
-		// Cut off at zero around zero: half the mean of the absolute value, sqrt(1 / (2 pi)).
+		// A zero-mean normal clamped at zero has the mean sqrt(1 / (2 pi)).
 		[{ kind: "normal", meanUs: 0, deviationUs: scale }, scale * Math.sqrt(1 / (2 * Math.PI))],
 		[{ kind: "empirical", quantilesUs: [0, scale, 4 * scale] }, 1.5 * scale],
 	])("%j", (model, mean) => {
@@ -96,7 +95,7 @@ describe("means, within 1 part in 1,000", () => {
 		expect(Math.abs(meanOf((word) => sampleExponential(20, word)) - 20)).toBeLessThan(0.02);
 	});
 
-	test("a normal deviation is what it says", () => {
+	test("the normal sampler has the requested standard deviation", () => {
 		const variance = meanOf((word) => sampleNormal(0, 1_000, word) ** 2);
 		expect(Math.abs(Math.sqrt(variance) - 1_000)).toBeLessThan(1);
 	});
@@ -114,9 +113,9 @@ const model: fc.Arbitrary<JitterModel> = fc.oneof(
 	}),
 );
 
-const word = fc.oneof(fc.integer({ min: 0, max: words - 1 }), fc.integer({ min: 0, max: 300 }), fc.integer({ min: words - 300, max: words - 1 }));
+const word = fc.oneof(fc.integer({ min: 0, max: wordCount - 1 }), fc.integer({ min: 0, max: 300 }), fc.integer({ min: wordCount - 300, max: wordCount - 1 }));
 
-test("every sampler gives whole microseconds, never negative, never less for a larger word", () => {
+test("every sampler is monotonic and returns non-negative integers", () => {
 	fc.assert(
 		fc.property(model, word, word, (anyModel, first, second) => {
 			const sampler = createJitterSampler(anyModel);
@@ -128,16 +127,17 @@ test("every sampler gives whole microseconds, never negative, never less for a l
 	);
 });
 
-test("neighbouring words never step back, at every seam of the tables", () => {
+test("samplers are monotonic across every octave boundary of the tables", () => {
 	const samplers = [
-		(at: number) => sampleExponential(scale * 1_000, at),
-		(at: number) => sampleNormal(0, scale * 1_000, at),
+		(sampleWord: number) => sampleExponential(scale * 1_000, sampleWord),
+		(sampleWord: number) => sampleNormal(0, scale * 1_000, sampleWord),
 		createJitterSampler({ kind: "lognormal", medianUs: scale, sigma: 1 }),
 	];
 	for (const sampler of samplers)
 		for (let bit = 0; bit < 32; bit++) {
-			for (const centre of [2 ** bit, words - 1 - 2 ** bit])
-				for (let at = Math.max(1, centre - 3); at <= Math.min(words - 1, centre + 3); at++) expect(sampler(at)).toBeGreaterThanOrEqual(sampler(at - 1));
+			for (const centre of [2 ** bit, wordCount - 1 - 2 ** bit])
+				for (let sampleWord = Math.max(1, centre - 3); sampleWord <= Math.min(wordCount - 1, centre + 3); sampleWord++)
+					expect(sampler(sampleWord)).toBeGreaterThanOrEqual(sampler(sampleWord - 1));
 		}
 });
 
@@ -157,6 +157,6 @@ test.each<JitterModel>([
 	{ kind: "empirical", quantilesUs: [] },
 	{ kind: "empirical", quantilesUs: [2, 1] },
 	{ kind: "empirical", quantilesUs: [-1] },
-])("%j is no jitter", (impossible) => {
-	expect(() => createJitterSampler(impossible)).toThrow("jitter");
+])("rejects the invalid model %j", (invalidModel) => {
+	expect(() => createJitterSampler(invalidModel)).toThrow("jitter");
 });

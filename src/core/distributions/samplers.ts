@@ -1,7 +1,6 @@
 /**
- * From one uniform 32-bit word to one whole number of a given distribution: inverse-CDF tables, made
- * with plain arithmetic once and only looked up afterwards. Every sampler is monotone in its word,
- * so a larger draw never means a shorter delay. Pure.
+ * Maps a uniform 32-bit word to an integer from a given distribution, using inverse-CDF tables built with deterministic arithmetic.
+ * Every sampler is monotonic: a larger word never gives a shorter delay.
  */
 import { assert, unreachable } from "../../shared/errors.ts";
 import type { JitterModel } from "../../shared/plan.ts";
@@ -12,53 +11,53 @@ import { buildTailTable, lookUp, type QuantileTable } from "./quantile-table.ts"
 const twoTo31 = 2_147_483_648;
 const wordMax = 4_294_967_295;
 
-/** A table costs milliseconds, and hundreds of node threads that may never need it boot at once. */
-function madeAtFirstUse(make: () => QuantileTable): () => QuantileTable {
+/** Building a table takes milliseconds, and hundreds of node threads that may never need it can boot at once. */
+function lazyTable(build: () => QuantileTable): () => QuantileTable {
 	let table: QuantileTable | undefined;
 	return () => {
-		table ??= make();
+		table ??= build();
 		return table;
 	};
 }
 
-/** Of the exponential distribution with mean 1, by the upper tail: word 0 is the largest value. */
-const exponentialTable = madeAtFirstUse(() => buildTailTable((probability) => -naturalLog(probability)));
+/** Exponential distribution with mean 1, indexed from the upper tail: word 0 is the largest value. */
+const exponentialTable = lazyTable(() => buildTailTable((probability) => -naturalLog(probability)));
 
-/** Of the standard normal distribution, its lower half; the upper one is its mirror image. */
-const normalTable = madeAtFirstUse(() => buildTailTable((probability) => normalQuantile(probability), twoTo31));
+/** Lower half of the standard normal distribution; the upper half follows by symmetry. */
+const normalTable = lazyTable(() => buildTailTable((probability) => normalQuantile(probability), twoTo31));
 
 /** Standard normal value of a word: antisymmetric, `z(~word) = -z(word)`. */
 function standardNormal(word: number): number {
 	return word < twoTo31 ? lookUp(normalTable(), word) : -lookUp(normalTable(), wordMax - word);
 }
 
-/** Exponential with this mean, to the nearest whole number. @param word unsigned 32-bit */
+/** Exponential sample for an unsigned 32-bit word, rounded to an integer. */
 export function sampleExponential(mean: number, word: number): number {
 	return Math.round(mean * lookUp(exponentialTable(), wordMax - word));
 }
 
-/** Normal, to the nearest whole number; may be negative. @param word unsigned 32-bit */
+/** Normal sample for an unsigned 32-bit word, rounded to an integer. May be negative. */
 export function sampleNormal(mean: number, deviation: number, word: number): number {
 	return Math.round(mean + deviation * standardNormal(word)) + 0;
 }
 
-/** One uint32 draw to whole microseconds >= 0, monotone in the draw. */
+/** Maps an unsigned 32-bit word monotonically to a non-negative integer number of microseconds. */
 export type JitterSampler = (word: number) => number;
 
 /**
- * Samplers by model, so that the thousands of links of a mesh share one table. Belongs to one run;
- * a sampler is a function of its model alone, so sharing shows nowhere.
+ * Per-run cache of samplers by model, so that the thousands of links of a mesh share one table. Samplers are pure, so sharing cannot
+ * affect a run.
  */
 export class JitterSamplers {
 	readonly #byModel = new Map<string, JitterSampler>();
 
 	of(model: JitterModel): JitterSampler {
 		const key = JSON.stringify(model);
-		const known = this.#byModel.get(key);
-		if (known !== undefined) return known;
-		const made = createJitterSampler(model);
-		this.#byModel.set(key, made);
-		return made;
+		const cached = this.#byModel.get(key);
+		if (cached !== undefined) return cached;
+		const sampler = createJitterSampler(model);
+		this.#byModel.set(key, sampler);
+		return sampler;
 	}
 }
 
@@ -69,8 +68,8 @@ export function createJitterSampler(model: JitterModel): JitterSampler {
 			return () => us;
 		}
 		case "uniform": {
-			const values = wholeUs(model.maxUs) + 1;
-			return (word) => Math.floor((word / 4_294_967_296) * values);
+			const valueCount = wholeUs(model.maxUs) + 1;
+			return (word) => Math.floor((word / 4_294_967_296) * valueCount);
 		}
 		case "exponential": {
 			const mean = model.meanUs;

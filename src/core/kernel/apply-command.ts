@@ -1,8 +1,4 @@
-/**
- * Carries out one command at its instant: refused with a reason and no effect, or logged and done.
- * A command for several nodes acts on those for which it makes sense, and is refused only when that
- * is none.
- */
+/** Validates and applies a command. A multi-node command applies to the nodes that can accept it, and is rejected only if none can. */
 import type { Command } from "../../shared/command.ts";
 import { unreachable } from "../../shared/errors.ts";
 import type { Network } from "../network/network.ts";
@@ -18,7 +14,7 @@ export interface CommandTargets {
 	readonly events: KernelEvents;
 }
 
-/** @returns why the command makes no sense now, or null; changes nothing */
+/** Why the command cannot be applied in the current state, or null. Has no side effects. */
 export function whyRefused(command: Command, { cluster, network }: CommandTargets): string | null {
 	switch (command.kind) {
 		case "crash":
@@ -30,7 +26,7 @@ export function whyRefused(command: Command, { cluster, network }: CommandTarget
 		case "slow":
 		case "clockStep":
 		case "clockDrift": {
-			const reasons = command.nodes.map((node) => refusalOf(command, node, cluster));
+			const reasons = command.nodes.map((node) => nodeRejectionReason(command, node, cluster));
 			return reasons.every((reason) => reason !== null) ? reasons.join("; ") : null;
 		}
 		case "ask":
@@ -44,7 +40,7 @@ export function whyRefused(command: Command, { cluster, network }: CommandTarget
 
 export function applyCommand(command: Command, atUs: number, targets: CommandTargets): void {
 	if (isNetworkCommand(command)) {
-		announce(command, atUs, targets.events);
+		logNetworkCommand(command, atUs, targets.events);
 		for (const change of targets.network.restoredBy(command)) targets.events.linkRestored(atUs, change);
 		targets.network.apply(command, atUs);
 	} else applyToNodes(command, atUs, targets.cluster);
@@ -58,11 +54,11 @@ function applyToNodes(command: Exclude<Command, NetworkCommand>, atUs: number, c
 		case "halt":
 			break;
 		default:
-			for (const node of command.nodes) if (refusalOf(command, node, cluster) === null) applyToNode(command, node, atUs, cluster);
+			for (const node of command.nodes) if (nodeRejectionReason(command, node, cluster) === null) applyToNode(command, node, atUs, cluster);
 	}
 }
 
-function refusalOf(command: NodesCommand, node: number, cluster: Cluster): string | null {
+function nodeRejectionReason(command: NodesCommand, node: number, cluster: Cluster): string | null {
 	return command.kind === "failDrive" ? cluster.whyDriveRefuses(node, command.drive) : cluster.whyRefused(command.kind, node);
 }
 
@@ -94,8 +90,8 @@ function applyToNode(command: NodesCommand, node: number, atUs: number, cluster:
 	}
 }
 
-/** What the log says of a network command; what becomes of messages, the network says itself. */
-function announce(command: NetworkCommand, atUs: number, events: KernelEvents): void {
+/** Logs the event for a network command. The network itself logs the effects on messages. */
+function logNetworkCommand(command: NetworkCommand, atUs: number, events: KernelEvents): void {
 	switch (command.kind) {
 		case "cut":
 			events.linkMarked("linkCut", atUs, command.link, command.direction);

@@ -1,7 +1,7 @@
 /**
- * The lives of the nodes: boot, crash, restart, pause, resume, slow, wipe, clocks, questions. Each
- * act logs what it does, tells the executor, and keeps what outlives a node's RAM. Called by the
- * kernel at exact instants, with nothing at or after that instant run yet.
+ * Node lifecycle: boot, crash, restart, pause, resume, slow, disk and clock faults, and `ask`. Each operation logs its event,
+ * notifies the executor and updates the state that survives a crash. The kernel calls it at a window boundary, before any event at
+ * that time.
  */
 
 import { nodeStatusWords } from "../../shared/common-labels.ts";
@@ -36,11 +36,11 @@ const never = Number.POSITIVE_INFINITY;
 export class Cluster {
 	readonly states: readonly NodeState[];
 	readonly #dependencies: ClusterDependencies;
-	/** The oscillators run on while their nodes are down. */
+	/** Kept here because clocks keep running while their nodes are down. */
 	readonly #clocks: readonly NodeClock[];
-	/** Machines that went down by a command: not every drive of theirs may start again. */
+	/** Nodes crashed by a command, whose drives may fail to spin up at the next boot. */
 	readonly #lostPower = new Set<number>();
-	#asks = 0;
+	#askSequence = 0;
 
 	constructor(dependencies: ClusterDependencies) {
 		this.#dependencies = dependencies;
@@ -54,29 +54,29 @@ export class Cluster {
 		return state;
 	}
 
-	/** Why this act makes no sense for this node now, or null. */
-	whyRefused(act: "crash" | "restart" | "pause" | "resume" | "slow" | "wipe" | "clockStep" | "clockDrift" | "ask", node: number): string | null {
+	/** Why the node cannot accept this command in its current status, or null. */
+	whyRefused(operation: "crash" | "restart" | "pause" | "resume" | "slow" | "wipe" | "clockStep" | "clockDrift" | "ask", node: number): string | null {
 		const { status } = this.state(node);
 		const name = this.#plan(node).name;
-		const isSo = `${name} is ${nodeStatusWords[status]}`;
-		const is = (...statuses: readonly NodeStatus[]): boolean => statuses.includes(status);
-		switch (act) {
+		const statusText = `${name} is ${nodeStatusWords[status]}`;
+		const hasStatus = (...statuses: readonly NodeStatus[]): boolean => statuses.includes(status);
+		switch (operation) {
 			case "crash":
-				return is("down") ? `${name} is already down` : null;
+				return hasStatus("down") ? `${name} is already down` : null;
 			case "restart":
-				return is("booting") ? `${name} is already starting` : null;
+				return hasStatus("booting") ? `${name} is already starting` : null;
 			case "pause":
-				return is("up") ? null : `${isSo}, so it cannot be paused`;
+				return hasStatus("up") ? null : `${statusText}, so it cannot be paused`;
 			case "resume":
-				return is("paused") ? null : `${isSo}, not paused`;
+				return hasStatus("paused") ? null : `${statusText}, not paused`;
 			case "ask":
-				return is("up", "paused") ? null : `${isSo} and cannot be asked`;
+				return hasStatus("up", "paused") ? null : `${statusText} and cannot be asked`;
 			default:
 				return null;
 		}
 	}
 
-	/** Switches a node on now; its programs start at once. */
+	/** Boots a node immediately, without the boot delay. */
 	boot(atUs: number, node: number): void {
 		const { events, executor, disks } = this.#dependencies;
 		const state = this.state(node);
@@ -85,7 +85,7 @@ export class Cluster {
 		state.incarnation++;
 		events.nodeBooted(atUs, node, state.incarnation);
 		this.#startDrives(atUs, node, state.incarnation);
-		const verdict = this.#dependencies.verdicts.find((candidate) => candidate.node === node && candidate.incarnation === state.incarnation);
+		const halt = this.#dependencies.verdicts.find((candidate) => candidate.node === node && candidate.incarnation === state.incarnation);
 		executor.boot({
 			node,
 			plan: this.#plan(node),
@@ -96,8 +96,8 @@ export class Cluster {
 			clock: this.#clock(node).state(atUs),
 			factorMilli: state.factorMilli,
 			drives: disks.images(node),
-			haltAtStep: verdict?.step ?? -1,
-			haltReason: verdict?.reason ?? "hung",
+			haltAtStep: halt?.step ?? -1,
+			haltReason: halt?.reason ?? "hung",
 		});
 		state.nextUs = atUs;
 	}
@@ -105,17 +105,17 @@ export class Cluster {
 	crash(atUs: number, node: number, reason: CrashReason, detail: string): void {
 		const { events, executor, disks } = this.#dependencies;
 		const state = this.state(node);
-		const running = state.status === "up" || state.status === "paused";
+		const wasRunning = state.status === "up" || state.status === "paused";
 		state.status = "down";
 		state.nextUs = never;
 		state.bootToken++;
 		events.nodeCrashed(atUs, node, { incarnation: state.incarnation, reason, detail });
 		if (reason === "command") this.#lostPower.add(node);
-		if (!running) return;
+		if (!wasRunning) return;
 		executor.stop(node);
-		const fate = disks.onCrash(node);
-		if (fate.lost + fate.torn > 0) events.diskLost(atUs, node, fate);
-		// What waited at a paused node's door finds nobody.
+		const writeLoss = disks.onCrash(node);
+		if (writeLoss.lost + writeLoss.torn > 0) events.diskLost(atUs, node, writeLoss);
+		// Messages queued during a pause are dropped.
 		for (const delivery of state.held) this.turnAway(delivery, atUs);
 		state.held = [];
 	}
@@ -135,30 +135,30 @@ export class Cluster {
 		state.status = "paused";
 		state.nextUs = never;
 		this.#dependencies.events.nodeMarked("nodePaused", atUs, node);
-		this.#tell(node, { kind: "pause", atUs });
+		this.#sendControl(node, { kind: "pause", atUs });
 	}
 
 	resume(atUs: number, node: number): void {
 		const state = this.state(node);
 		state.status = "up";
 		this.#dependencies.events.nodeMarked("nodeResumed", atUs, node);
-		this.#tell(node, { kind: "resume", atUs });
+		this.#sendControl(node, { kind: "resume", atUs });
 		for (const delivery of state.held) this.hand(node, delivery);
 		state.held = [];
-		// What waited has come long ago, and is handled now: no window goes back to it.
+		// Held messages arrived in the past, but are handled at the time of the resume.
 		state.nextUs = atUs;
 	}
 
 	slow(atUs: number, node: number, factorMilli: number): void {
 		this.state(node).factorMilli = factorMilli;
 		this.#dependencies.events.nodeSlowed(atUs, node, factorMilli);
-		this.#tell(node, { kind: "slow", atUs, factorMilli });
+		this.#sendControl(node, { kind: "slow", atUs, factorMilli });
 	}
 
 	wipe(atUs: number, node: number): void {
 		this.#dependencies.events.nodeMarked("diskWiped", atUs, node);
 		this.#dependencies.disks.wipe(node);
-		this.#tell(node, { kind: "wipe", atUs });
+		this.#sendControl(node, { kind: "wipe", atUs });
 	}
 
 	whyDriveRefuses(node: number, drive: number): string | null {
@@ -168,15 +168,15 @@ export class Cluster {
 	failDrive(atUs: number, node: number, drive: number, cause: DriveFailureCause): void {
 		this.#dependencies.events.driveFailed(atUs, node, drive, cause);
 		this.#dependencies.disks.fail(node, drive);
-		this.#tell(node, { kind: "failDrive", atUs, drive });
+		this.#sendControl(node, { kind: "failDrive", atUs, drive });
 	}
 
-	/** A drive's time has come, unless something else killed it before. */
+	/** Fails a drive at the end of its lifetime, unless it has already failed. */
 	wearOut(atUs: number, node: number, drive: number): void {
 		if (!this.#dependencies.disks.isDead(node, drive)) this.failDrive(atUs, node, drive, "wear");
 	}
 
-	/** Drives that ran for years without a stop do not all start again. Drawn for each drive and boot. */
+	/** After a power loss, each drive fails to start with probability `startFailureRatio`, drawn per drive and boot. */
 	#startDrives(atUs: number, node: number, incarnation: number): void {
 		const { drives, startFailureRatio = 0 } = this.#plan(node).disk;
 		const { disks, events, philox } = this.#dependencies;
@@ -192,22 +192,22 @@ export class Cluster {
 	clockStep(atUs: number, node: number, deltaUs: number): void {
 		this.#clock(node).step(deltaUs);
 		this.#dependencies.events.clockStepped(atUs, node, deltaUs);
-		this.#tell(node, { kind: "clockStep", atUs, deltaUs });
+		this.#sendControl(node, { kind: "clockStep", atUs, deltaUs });
 	}
 
 	clockDrift(atUs: number, node: number, driftPpm: number): void {
 		this.#clock(node).setDrift(driftPpm, atUs);
 		this.#dependencies.events.clockDriftChanged(atUs, node, driftPpm);
-		this.#tell(node, { kind: "clockDrift", atUs, driftPpm });
+		this.#sendControl(node, { kind: "clockDrift", atUs, driftPpm });
 	}
 
 	ask(atUs: number, node: number, line: string): void {
-		const askSequence = ++this.#asks;
+		const askSequence = ++this.#askSequence;
 		this.#dependencies.events.asked(atUs, node, askSequence, line);
-		this.#tell(node, { kind: "ask", atUs, askSequence, line });
+		this.#sendControl(node, { kind: "ask", atUs, askSequence, line });
 	}
 
-	/** A message at a node's door. @returns false when nobody opens */
+	/** Accepts an arriving message. Returns false if the node is not running. */
 	receive(node: number, delivery: Delivery): boolean {
 		const state = this.state(node);
 		switch (state.status) {
@@ -222,6 +222,7 @@ export class Cluster {
 		}
 	}
 
+	/** Passes a message to the executor for the current window. */
 	hand(node: number, delivery: Delivery): void {
 		const state = this.state(node);
 		state.staged.push(delivery);
@@ -229,14 +230,14 @@ export class Cluster {
 		this.#dependencies.executor.deliver(node, delivery);
 	}
 
-	/** A message that was handed over, or waited at the door, finds its node down at `atUs`. */
+	/** Returns a staged or held message to the network, which drops it as `nodeDown` no earlier than `atUs`. */
 	turnAway(delivery: Delivery, atUs: number): void {
-		const flight = delivery as InFlightMessage; // the network made it, and knows it again
+		const flight = delivery as InFlightMessage; // every delivery from the network is an InFlightMessage
 		flight.atUs = Math.max(flight.atUs, atUs);
 		this.#dependencies.network.returnDelivery(flight);
 	}
 
-	/** Takes a node's news after a window. */
+	/** Updates a node's state from its window result. */
 	takeResult(node: number, result: WindowResult): void {
 		const state = this.state(node);
 		state.nextUs = result.nextUs;
@@ -244,7 +245,7 @@ export class Cluster {
 		state.sequences = result.sequences;
 	}
 
-	/** True time on a node's wall, for views; the programs see it through their own reading. */
+	/** The node's wall-clock reading, for views. Services read their own copy of the clock. */
 	wallUs(node: number, atUs: number): LocalUs {
 		return this.#clock(node).wallUs(atUs);
 	}
@@ -257,12 +258,12 @@ export class Cluster {
 		return this.#dependencies.plan.nodes[node] as NodePlan;
 	}
 
-	/** Control for a node that runs; one that does not learns it at its boot. */
-	#tell(node: number, control: NodeControl): void {
+	/** Forwards a control to a running node. A stopped node receives the resulting state at its next boot. */
+	#sendControl(node: number, control: NodeControl): void {
 		const state = this.state(node);
 		if (state.status !== "up" && state.status !== "paused") return;
 		this.#dependencies.executor.control(node, control);
-		// A changed clock or speed may have brought its next event forward: ask it.
+		// The control may have moved the node's next event earlier, so run it to refresh `nextUs`.
 		if (state.status === "up") state.nextUs = Math.min(state.nextUs, control.atUs);
 	}
 }

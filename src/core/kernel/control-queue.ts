@@ -1,6 +1,6 @@
 /**
- * The control process: everything that is done to the cluster from outside, in the order
- * (atUs, rank, order given). It caps the windows, so that each act lands on its exact instant.
+ * Queue of boots, drive wear-outs and commands, ordered by (atUs, rank, insertion order). Its next entry caps the current window, so
+ * each entry applies at its exact time.
  */
 import { assert } from "../../shared/errors.ts";
 import type { CommandOrigin } from "../../shared/event-schema.ts";
@@ -10,7 +10,7 @@ export type ControlEntry =
 	| { readonly kind: "wear"; readonly atUs: number; readonly node: number; readonly drive: number }
 	| { readonly kind: "command"; readonly atUs: number; readonly line: string; readonly origin: CommandOrigin };
 
-/** At one instant: boots first, then drives whose time has come, then the lab's story, then the user. */
+/** Order at equal times: boots, drive wear-outs, scenario commands, user commands. */
 function rankOf(entry: ControlEntry): number {
 	if (entry.kind === "boot") return 0;
 	if (entry.kind === "wear") return 1;
@@ -18,7 +18,7 @@ function rankOf(entry: ControlEntry): number {
 }
 
 export class ControlQueue {
-	/** Sorted; stories are short and users slow, so insertion by search is enough. */
+	/** Sorted. Linear insertion suffices, because commands are few. */
 	readonly #entries: ControlEntry[] = [];
 	#head = 0;
 
@@ -27,15 +27,15 @@ export class ControlQueue {
 	}
 
 	add(entry: ControlEntry): void {
-		let at = this.#entries.length;
-		while (at > this.#head && this.#isAfter(this.#entries[at - 1] as ControlEntry, entry)) at--;
-		this.#entries.splice(at, 0, entry);
+		let index = this.#entries.length;
+		while (index > this.#head && this.#isAfter(this.#entries[index - 1] as ControlEntry, entry)) index--;
+		this.#entries.splice(index, 0, entry);
 	}
 
-	/** The next one, which must be there. */
+	/** Removes the earliest entry. The queue must not be empty. */
 	take(): ControlEntry {
 		const entry = this.#entries[this.#head];
-		assert(entry !== undefined, "control is taken when its instant has come");
+		assert(entry !== undefined, "the control queue is not empty");
 		this.#head++;
 		return entry;
 	}

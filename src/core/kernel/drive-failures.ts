@@ -1,8 +1,7 @@
 /**
- * When drives wear out: drawn for each drive from the seed alone, before anything happens, so that nothing
- * that is done to a cluster shifts the death of a drive. Pure; runs on the kernel's thread.
+ * Draws each drive's wear-out time from the seed alone, before the run starts, so that commands cannot shift it.
  *
- * A constant rate, as the models of storage systems assume; the bathtub of real drives is left out.
+ * Uses a constant failure rate, as storage models usually do, instead of the bathtub curve of real drives.
  * @source Patterson, Gibson, Katz: A Case for Redundant Arrays of Inexpensive Disks (SIGMOD 1988), section 6
  */
 import type { Plan } from "../../shared/plan.ts";
@@ -18,16 +17,16 @@ export interface DriveDeath {
 	readonly drive: number;
 }
 
-/** Ascending. */
+/** Sorted by time. */
 export function driveFailures(plan: Plan, philox: Philox): readonly DriveDeath[] {
-	const deaths: DriveDeath[] = [];
+	const wearOuts: DriveDeath[] = [];
 	for (const [node, { disk }] of plan.nodes.entries()) {
 		const { drives, annualFailures = 0 } = disk;
 		for (let drive = 0; annualFailures > 0 && drive < drives; drive++) {
 			philox.draw(purposes.disk, (node << 12) | drive, 0, 2);
 			const atUs = sampleExponential(yearUs / annualFailures, philox.w0);
-			if (atUs < usMax) deaths.push({ atUs, node, drive });
+			if (atUs < usMax) wearOuts.push({ atUs, node, drive });
 		}
 	}
-	return deaths.sort((a, b) => a.atUs - b.atUs || a.node - b.node || a.drive - b.drive);
+	return wearOuts.sort((a, b) => a.atUs - b.atUs || a.node - b.node || a.drive - b.drive);
 }

@@ -12,7 +12,7 @@ const sender = service("sender", ["word", "sender.next"], (ctx) => ({
 const listener = service("listener", ["word"], () => ({ on: { word: () => {} } }));
 const registry = registryOf(sender, listener);
 
-/** What a run of a sender and a listener tells, after these commands. */
+/** Runs a sender and a listener under the given scenario. */
 function run(...story: readonly (readonly [atUs: number, line: string])[]) {
 	const jitter = { kind: "exponential", meanUs: 1 } as const;
 	const nodes = { a: { services: ["sender"] }, b: { services: ["listener"] } };
@@ -30,25 +30,25 @@ function run(...story: readonly (readonly [atUs: number, line: string])[]) {
 	});
 	kernel.advance({ untilUs: plan.untilUs });
 	const arrivals = list.of("messageDelivered", "b").map(({ atUs }) => atUs);
-	const open = bands.bands.filter(({ toUs }) => toUs === undefined || toUs === null);
-	return { list, arrivals, open };
+	const openBands = bands.bands.filter(({ toUs }) => toUs === undefined || toUs === null);
+	return { list, arrivals, openBands };
 }
 
-test.each(["heal all", "heal a b"])("%s gives a link back what set link had changed", (heal) => {
+test.each(["heal all", "heal a b"])("%s restores the properties changed by set link", (heal) => {
 	const changes = ["lossRatio 1", "floorUs 5ms", "jitterUs 1ms", "bitsPerSecond 1kbit/s", "duplicateRatio 0.5"];
-	const { list, arrivals, open } = run(...changes.map((change) => [30_000, `set link a b ${change}`] as const), [60_000, heal]);
-	const untouched = run().arrivals;
-	expect(arrivals).toEqual(untouched.filter((atUs) => atUs < 30_000 || atUs > 60_000));
+	const { list, arrivals, openBands } = run(...changes.map((change) => [30_000, `set link a b ${change}`] as const), [60_000, heal]);
+	const baseline = run().arrivals;
+	expect(arrivals).toEqual(baseline.filter((atUs) => atUs < 30_000 || atUs > 60_000));
 	const healed = list.of("linkChanged").filter(({ atUs }) => atUs === 60_000);
 	expect(healed).toHaveLength(changes.length);
-	expect(open).toEqual([]);
+	expect(openBands).toEqual([]);
 });
 
-test("a heal of one direction leaves the other as it was set", () => {
+test("healing one direction leaves the other unchanged", () => {
 	expect(run([30_000, "set link a b lossRatio 1"], [60_000, "heal b -> a"]).arrivals.at(-1)).toBeLessThan(30_100);
 	expect(run([30_000, "set link a b lossRatio 1"], [60_000, "heal a -> b"]).arrivals.at(-1)).toBeGreaterThan(90_000);
 });
 
-test("a heal of what nobody changed tells of no change", () => {
+test("healing an unmodified link logs no linkChanged event", () => {
 	expect(run([30_000, "cut a b"], [60_000, "heal all"]).list.of("linkChanged")).toEqual([]);
 });

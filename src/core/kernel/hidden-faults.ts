@@ -1,9 +1,9 @@
-/** Draws when hidden faults happen and which nodes they hit: from the seed alone, before anything happens. Pure; runs on the kernel's thread. */
+/** Draws the time and target node of each hidden fault from the seed alone, before the run starts. */
 import { commandForOne } from "../../shared/hidden-fault.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan.ts";
 import { belowOf, type Philox, purposes } from "../random.ts";
 
-/** Times that people can read. */
+/** Whole milliseconds keep the times readable. */
 const stepUs = 1_000;
 
 export function drawHiddenFaults(plan: Plan, philox: Philox): readonly ScheduledCommand[] {

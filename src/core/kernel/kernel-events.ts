@@ -1,7 +1,4 @@
-/**
- * Writes the kernel's own events: control and what becomes of messages. One function a kind, so that
- * the rest of the kernel reads as sentences.
- */
+/** Typed writers for the events that originate in the kernel: commands, node lifecycle and network outcomes. */
 import { encode, type PlainValue } from "../../shared/codec.ts";
 import { layoutOf, writeUs } from "../../shared/event-record.ts";
 import {
@@ -38,12 +35,12 @@ export class KernelEvents implements NetworkLog {
 		this.#write("commandApplied", { atUs, node: -1 }, { commandSequence: command.sequence, origin: commandOrigins.indexOf(command.origin) }, command.line);
 	}
 
-	commandRefused(atUs: number, command: { readonly sequence: number; readonly origin: CommandOrigin; readonly line: string }, why: string): void {
+	commandRefused(atUs: number, command: { readonly sequence: number; readonly origin: CommandOrigin; readonly line: string }, reason: string): void {
 		this.#write(
 			"commandRefused",
 			{ atUs, node: -1 },
 			{ commandSequence: command.sequence, origin: commandOrigins.indexOf(command.origin) },
-			`${command.line}: ${why}`,
+			`${command.line}: ${reason}`,
 		);
 	}
 
@@ -67,8 +64,8 @@ export class KernelEvents implements NetworkLog {
 		this.#write("nodeSlowed", { atUs, node }, { factorMilli });
 	}
 
-	diskLost(atUs: number, node: number, fate: { readonly lost: number; readonly torn: number }): void {
-		this.#write("diskLost", { atUs, node }, fate);
+	diskLost(atUs: number, node: number, writeLoss: { readonly lost: number; readonly torn: number }): void {
+		this.#write("diskLost", { atUs, node }, writeLoss);
 	}
 
 	driveFailed(atUs: number, node: number, drive: number, cause: DriveFailureCause): void {

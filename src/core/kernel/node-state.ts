@@ -1,6 +1,4 @@
-/**
- * What the kernel knows of a node that outlives its RAM, and where it stands in its life.
- */
+/** The kernel's state for one node: its lifecycle status and the values that survive a crash. */
 import { DeliveryQueue } from "../delivery-queue.ts";
 import type { Delivery, NodeSequences } from "../executor.ts";
 
@@ -9,16 +7,17 @@ export type NodeStatus = "down" | "booting" | "up" | "paused";
 export interface NodeState {
 	status: NodeStatus;
 	incarnation: number;
-	/** The node's earliest pending event; Infinity while it does not run. */
+	/** Time of the node's earliest pending event; Infinity while it is not running. */
 	nextUs: number;
 	sequences: NodeSequences;
 	lamport: number;
+	/** Slowdown factor in thousandths; 1,000 is normal speed. */
 	factorMilli: number;
-	/** Invalidates a boot on its way when the node is crashed again. */
+	/** Incremented to cancel a scheduled boot when the node is crashed again. */
 	bootToken: number;
-	/** At a paused node's door. */
+	/** Messages that arrived while the node was paused. */
 	held: Delivery[];
-	/** Handed to the node for the present window, in key order. */
+	/** Messages passed to the executor and not yet handled, in delivery order. */
 	readonly staged: DeliveryQueue;
 }
 

@@ -1,4 +1,4 @@
-/** What waits at a paused node's door is handled when it goes on, and by nobody if the node fails as it wakes. */
+/** Tests a node that crashes while handling the messages queued during a pause. */
 import { expect, test } from "vitest";
 import { EventList } from "../../../test/support/event-list.ts";
 import { registryOf, service, tinyPlan } from "../../../test/support/tiny-plan.ts";
@@ -11,7 +11,7 @@ const sender = service("sender", ["word", "sender.next"], (ctx) => ({
 		ctx.every(1_000, "sender.next", () => ctx.send("b", "word", ++number));
 	},
 }));
-/** Fails at the tenth word. */
+/** Throws on the tenth message. */
 const listener = service("listener", ["word"], () => ({
 	on: {
 		word: ({ body }: { readonly body: unknown }) => {
@@ -20,7 +20,7 @@ const listener = service("listener", ["word"], () => ({
 	},
 }));
 
-test("a node that fails as it wakes has handled what came before, and the rest finds it down; time goes on from there", () => {
+test("a crash during resume drops the remaining queued messages, and time never goes back", () => {
 	const registry = registryOf(sender, listener);
 	const story = [
 		[5_500, "pause b"],

@@ -1,4 +1,4 @@
-/** Makes of a messageSent record the message that the network carries. */
+/** Converts a `messageSent` record to an `InFlightMessage`. */
 import type { ByteArena } from "../../shared/byte-range.ts";
 import { type RecordBuffer, readUs, recordAtWord, recordLamportWord, recordNodeWord } from "../../shared/event-record.ts";
 import { InFlightMessage } from "../network/flight.ts";
@@ -8,7 +8,7 @@ export function receiverOf({ words }: RecordBuffer, start: number): number {
 	return words[start + sentAt.to] as number;
 }
 
-/** @param bodies where the body is copied to: the record's buffer is written on */
+/** @param bodies receives a copy of the body, because the record buffer is reused */
 export function flightOf({ words, bytes }: RecordBuffer, start: number, bodies: ByteArena): InFlightMessage {
 	const flight = new InFlightMessage();
 	flight.from = words[start + recordNodeWord] as number;
@@ -23,7 +23,7 @@ export function flightOf({ words, bytes }: RecordBuffer, start: number, bodies: 
 	flight.traceSequence = words[start + sentAt.trace + 1] as number;
 	flight.spanNode = words[start + sentAt.trace + 2] as number;
 	flight.spanSequence = words[start + sentAt.trace + 3] as number;
-	const bodyAt = (start + sentLayout.fixedWords) * 4;
-	flight.body = bodies.keep(bytes, bodyAt, bodyAt + (words[start + sentLayout.bodyLengthWord] as number));
+	const bodyOffset = (start + sentLayout.fixedWords) * 4;
+	flight.body = bodies.keep(bytes, bodyOffset, bodyOffset + (words[start + sentLayout.bodyLengthWord] as number));
 	return flight;
 }

@@ -1,27 +1,27 @@
 /**
- * What the watchdog decided about a handler that did not end. Its clock is no part of a run, so its verdict
- * has to be: it is recorded as a command, and stops the node at the same handler when the run is repeated.
+ * The watchdog's decision to halt a node whose handler hung or ran out of memory. It depends on real time, so it is recorded as a
+ * `halt` command, which stops the node at the same handler in a replay.
  */
 import { formatCommand, parseCommand } from "../../shared/command-grammar.ts";
 import { assert } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan.ts";
 
-/** This node stops instead of running this handler. */
+/** Crashes `node` instead of running handler number `step`. */
 export interface WatchdogVerdict {
 	readonly node: number;
 	readonly incarnation: number;
-	/** Number of the handler: those of all the node's incarnations count from 1. */
+	/** Counted from 1 across all incarnations of the node. */
 	readonly step: number;
 	readonly reason: "hung" | "outOfMemory";
 }
 
-export function formatVerdict(verdict: WatchdogVerdict, plan: Plan): string {
-	return formatCommand({ kind: "halt", ...verdict }, plan);
+export function formatVerdict(halt: WatchdogVerdict, plan: Plan): string {
+	return formatCommand({ kind: "halt", ...halt }, plan);
 }
 
 /** @throws QuorateError `command-invalid` when the line does not parse */
 export function parseVerdict(line: string, plan: Plan): WatchdogVerdict {
 	const command = parseCommand(line, plan);
-	assert(command.kind === "halt", `a watchdog's verdict is a halt, not ${command.kind}`);
+	assert(command.kind === "halt", `a watchdog command is a halt, not ${command.kind}`);
 	return { node: command.node, incarnation: command.incarnation, step: command.step, reason: command.reason };
 }

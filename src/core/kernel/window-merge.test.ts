@@ -10,10 +10,10 @@ interface WindowStream {
 	readonly failure: NodeFailure | null;
 }
 
-/** A stream of records at ascending instants, each carrying its number. */
-function stream(node: number, instants: readonly number[], failureUs?: number): WindowStream {
+/** One node's records in time order, each with its index in the Lamport field. */
+function stream(node: number, times: readonly number[], failureUs?: number): WindowStream {
 	const records = new RecordBuffer();
-	const sorted = [...instants].sort((a, b) => a - b);
+	const sorted = [...times].sort((a, b) => a - b);
 	sorted.forEach((atUs, index) => void records.begin(layoutOf("nodePaused"), atUs, node, index));
 	const last = sorted[sorted.length - 1] ?? 0;
 	return { node, records, failure: failureUs === undefined ? null : { reason: "exception", atUs: Math.max(last, failureUs), step: 1, detail: "" } };
@@ -32,7 +32,7 @@ function merged(streams: readonly WindowStream[]): {
 		onRecord: (node, { words }, start) => order.push([readUs(words, start + recordAtWord), node, words[start + 5] as number]),
 		onFailure: (node, { atUs }) => failures.push([atUs, node]),
 	});
-	// A window before it leaves nothing behind.
+	// Merge an earlier window first, to check that reused cursors retain no state.
 	merge.add(3, stream(3, [2, 7]).records, null);
 	merge.run();
 	for (const list of [order, instants]) list.length = 0;
@@ -41,15 +41,15 @@ function merged(streams: readonly WindowStream[]): {
 	return { order, instants, failures };
 }
 
-const instants = fc.array(fc.nat(20), { maxLength: 12 });
+const timesArbitrary = fc.array(fc.nat(20), { maxLength: 12 });
 
-test("records come by instant, then by node, each node's own order kept, whatever order the nodes are given in", () => {
+test("records are ordered by time, node and per-node order, regardless of the order in which nodes are added", () => {
 	fc.assert(
-		fc.property(fc.array(instants, { maxLength: 12 }), fc.nat(), (perNode, shift) => {
-			const streams = perNode.map((ofNode, node) => stream(node, ofNode));
-			const turned = streams.map((_, index) => streams[(index + shift) % streams.length] as WindowStream);
-			const { order } = merged(turned);
-			const expected = perNode.flatMap((ofNode, node) => [...ofNode].sort((a, b) => a - b).map((atUs, index) => [atUs, node, index]));
+		fc.property(fc.array(timesArbitrary, { maxLength: 12 }), fc.nat(), (perNode, shift) => {
+			const streams = perNode.map((nodeTimes, node) => stream(node, nodeTimes));
+			const rotated = streams.map((_, index) => streams[(index + shift) % streams.length] as WindowStream);
+			const { order } = merged(rotated);
+			const expected = perNode.flatMap((nodeTimes, node) => [...nodeTimes].sort((a, b) => a - b).map((atUs, index) => [atUs, node, index]));
 			expected.sort((a, b) => (a[0] as number) - (b[0] as number) || (a[1] as number) - (b[1] as number) || (a[2] as number) - (b[2] as number));
 			expect(order).toEqual(expected);
 		}),
@@ -57,11 +57,11 @@ test("records come by instant, then by node, each node's own order kept, whateve
 	);
 });
 
-test("each instant is announced once, before its first record", () => {
+test("each distinct time is announced once, before its first record", () => {
 	expect(merged([stream(0, [1, 1, 5]), stream(1, [1, 3])]).instants).toEqual([1, 3, 5]);
 });
 
-test("a failure comes after its node's last record, and before later nodes at that instant", () => {
+test("a failure follows its node's last record and precedes later nodes at the same time", () => {
 	const { order, failures } = merged([stream(1, [4], 4), stream(0, [4]), stream(2, [], 2)]);
 	expect(failures).toEqual([
 		[2, 2],

@@ -1,52 +1,51 @@
 /**
- * The barrier: joins what the nodes of a window wrote into one stream ordered by (atUs, node), each
- * node's own order kept. The order of the log comes from here and from nowhere else, and depends on
- * neither the window's length nor on which node was done first.
+ * K-way merge of the nodes' records for one window, ordered by (atUs, node) and stable within a node. This alone defines the log
+ * order, which therefore depends on neither window length nor thread timing.
  */
 import { RecordBuffer, readUs, recordAtWord, recordLengthWord } from "../../shared/event-record.ts";
 import type { NodeFailure } from "../executor.ts";
 
 export interface MergeSink {
-	/** Called before the first record of each instant. */
+	/** Called before the first record of each distinct time. */
 	onInstant(atUs: number): void;
 	onRecord(node: number, records: RecordBuffer, start: number, length: number): void;
 	onFailure(node: number, failure: NodeFailure): void;
 }
 
-const nothing = new RecordBuffer(0);
+const emptyRecords = new RecordBuffer(0);
 
-/** How far the records of one node have been given. */
+/** Read position in one node's records. */
 class Cursor {
 	node = -1;
-	/** Of what comes next; Infinity when nothing does. */
+	/** Time of the next record or failure; Infinity when exhausted. */
 	atUs = Number.POSITIVE_INFINITY;
-	#records: RecordBuffer = nothing;
-	#at = 0;
-	/** The node stopped inside the window: comes after its last record. */
+	#records: RecordBuffer = emptyRecords;
+	#offset = 0;
+	/** Emitted after the node's last record. */
 	#failure: NodeFailure | null = null;
 
 	open(node: number, records: RecordBuffer, failure: NodeFailure | null): void {
 		this.node = node;
 		this.#records = records;
-		this.#at = 0;
+		this.#offset = 0;
 		this.#failure = failure;
-		this.#look();
+		this.#refreshTime();
 	}
 
 	get done(): boolean {
 		return this.atUs === Number.POSITIVE_INFINITY;
 	}
 
-	/** Gives the sink everything this node did at the present instant. */
+	/** Emits all of this node's records, and its failure, at the current time. */
 	giveInstant(sink: MergeSink): void {
 		const records = this.#records;
 		const atUs = this.atUs;
 		while (this.atUs === atUs) {
-			if (this.#at < records.length) {
-				const length = records.words[this.#at + recordLengthWord] as number;
-				sink.onRecord(this.node, records, this.#at, length);
-				this.#at += length;
-				this.#look();
+			if (this.#offset < records.length) {
+				const length = records.words[this.#offset + recordLengthWord] as number;
+				sink.onRecord(this.node, records, this.#offset, length);
+				this.#offset += length;
+				this.#refreshTime();
 			} else {
 				if (this.#failure !== null) sink.onFailure(this.node, this.#failure);
 				this.atUs = Number.POSITIVE_INFINITY;
@@ -54,20 +53,20 @@ class Cursor {
 		}
 	}
 
-	#look(): void {
-		if (this.#at < this.#records.length) this.atUs = readUs(this.#records.words, this.#at + recordAtWord);
+	#refreshTime(): void {
+		if (this.#offset < this.#records.length) this.atUs = readUs(this.#records.words, this.#offset + recordAtWord);
 		else this.atUs = this.#failure === null ? Number.POSITIVE_INFINITY : this.#failure.atUs;
 	}
 }
 
-function before(a: Cursor, b: Cursor): boolean {
+function isBefore(a: Cursor, b: Cursor): boolean {
 	return a.atUs !== b.atUs ? a.atUs < b.atUs : a.node < b.node;
 }
 
-/** Joins one window after the other, with the same cursors: a run has millions of windows. */
+/** Reuses its cursors between windows, because a run has millions of them. */
 export class WindowMerge {
 	readonly #sink: MergeSink;
-	/** The first `#count` are a heap; those behind them wait to be used again. */
+	/** The first `#count` form a min-heap; the rest are spares. */
 	readonly #cursors: Cursor[] = [];
 	#count = 0;
 
@@ -75,7 +74,7 @@ export class WindowMerge {
 		this.#sink = sink;
 	}
 
-	/** What a node wrote in the window; its records are read when the window is joined. */
+	/** Adds a node's output. The buffer must stay unchanged until `run`. */
 	add(node: number, records: RecordBuffer, failure: NodeFailure | null): void {
 		this.#cursors[this.#count] ??= new Cursor();
 		const cursor = this.#cursors[this.#count] as Cursor;
@@ -83,15 +82,15 @@ export class WindowMerge {
 		if (!cursor.done) this.#count++;
 	}
 
-	/** Gives the sink all that was added. */
+	/** Emits everything added, in merged order. */
 	run(): void {
-		for (let at = (this.#count >>> 1) - 1; at >= 0; at--) this.#siftDown(at);
-		let instantUs = -1;
+		for (let index = (this.#count >>> 1) - 1; index >= 0; index--) this.#siftDown(index);
+		let currentUs = -1;
 		while (this.#count > 0) {
 			const first = this.#cursors[0] as Cursor;
-			if (first.atUs !== instantUs) {
-				instantUs = first.atUs;
-				this.#sink.onInstant(instantUs);
+			if (first.atUs !== currentUs) {
+				currentUs = first.atUs;
+				this.#sink.onInstant(currentUs);
 			}
 			first.giveInstant(this.#sink);
 			if (first.done) {
@@ -107,16 +106,16 @@ export class WindowMerge {
 		const cursors = this.#cursors;
 		const count = this.#count;
 		const item = cursors[from] as Cursor;
-		let at = from;
+		let index = from;
 		for (;;) {
-			let child = at * 2 + 1;
+			let child = index * 2 + 1;
 			if (child >= count) break;
-			if (child + 1 < count && before(cursors[child + 1] as Cursor, cursors[child] as Cursor)) child++;
-			const below = cursors[child] as Cursor;
-			if (!before(below, item)) break;
-			cursors[at] = below;
-			at = child;
+			if (child + 1 < count && isBefore(cursors[child + 1] as Cursor, cursors[child] as Cursor)) child++;
+			const smallerChild = cursors[child] as Cursor;
+			if (!isBefore(smallerChild, item)) break;
+			cursors[index] = smallerChild;
+			index = child;
 		}
-		cursors[at] = item;
+		cursors[index] = item;
 	}
 }

@@ -12,7 +12,7 @@ interface Key {
 	readonly copy: number;
 }
 
-/** Small ranges, so that every part of the key comes to decide. */
+/** Small ranges, so that every key component gets to break a tie. */
 const key = fc.record({
 	atUs: fc.constantFrom(0, 1, 2_147_483_648, 9_007_199_254_740_991),
 	vertex: fc.integer({ min: 0, max: 2 }),
@@ -23,7 +23,7 @@ const key = fc.record({
 });
 
 const partsOf = ({ atUs, vertex, tie, from, sequence, copy }: Key): number[] => [atUs, vertex, tie, from, sequence, copy];
-const distinctKeys = fc.uniqueArray(key, { selector: (one) => partsOf(one).join(), maxLength: 80 });
+const distinctKeys = fc.uniqueArray(key, { selector: (messageKey) => partsOf(messageKey).join(), maxLength: 80 });
 
 function drain(heap: InFlightHeap): number[][] {
 	const out: number[][] = [];
@@ -36,13 +36,13 @@ function byParts(a: number[], b: number[]): number {
 	return 0;
 }
 
-test("flights come out in key order, whatever the order they went in", () => {
+test("pops messages in key order regardless of insertion order", () => {
 	fc.assert(
 		fc.property(
 			distinctKeys.chain((keys) => fc.tuple(fc.constant(keys), fc.shuffledSubarray(keys, { minLength: keys.length }))),
 			([keys, shuffled]) => {
 				const heap = new InFlightHeap();
-				for (const one of shuffled) heap.push(Object.assign(new InFlightMessage(), one));
+				for (const messageKey of shuffled) heap.push(Object.assign(new InFlightMessage(), messageKey));
 				expect(heap.nextUs).toBe(Math.min(Number.POSITIVE_INFINITY, ...keys.map(({ atUs }) => atUs)));
 				expect(drain(heap)).toEqual(keys.map(partsOf).sort(byParts));
 			},
@@ -51,21 +51,21 @@ test("flights come out in key order, whatever the order they went in", () => {
 	);
 });
 
-test("taking some flights out leaves the others in order", () => {
+test("extract leaves the remaining messages in order", () => {
 	fc.assert(
 		fc.property(distinctKeys, fc.integer({ min: 0, max: 3 }), (keys, sequence) => {
 			const heap = new InFlightHeap();
-			for (const one of keys) heap.push(Object.assign(new InFlightMessage(), one));
-			const taken = heap.extract((flight) => flight.sequence === sequence);
-			expect(taken.sort(compareFlights).map(partsOf)).toEqual(
+			for (const messageKey of keys) heap.push(Object.assign(new InFlightMessage(), messageKey));
+			const extracted = heap.extract((flight) => flight.sequence === sequence);
+			expect(extracted.sort(compareFlights).map(partsOf)).toEqual(
 				keys
-					.filter((one) => one.sequence === sequence)
+					.filter((messageKey) => messageKey.sequence === sequence)
 					.map(partsOf)
 					.sort(byParts),
 			);
 			expect(drain(heap)).toEqual(
 				keys
-					.filter((one) => one.sequence !== sequence)
+					.filter((messageKey) => messageKey.sequence !== sequence)
 					.map(partsOf)
 					.sort(byParts),
 			);
@@ -74,7 +74,7 @@ test("taking some flights out leaves the others in order", () => {
 	);
 });
 
-test("a heap grows past its first room", () => {
+test("grows beyond its initial capacity", () => {
 	const heap = new InFlightHeap();
 	for (let i = 0; i < 2_000; i++) heap.push(Object.assign(new InFlightMessage(), { atUs: (i * 7_919) % 2_000, sequence: i }));
 	expect(drain(heap).map(([atUs]) => atUs)).toEqual(Array.from({ length: 2_000 }, (_, i) => i));

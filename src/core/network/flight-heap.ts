@@ -1,110 +1,109 @@
 /**
- * Flights in the order of their event key. A binary heap whose instants lie in a flat array beside
- * the objects, so that most comparisons touch no object at all. The key is total, so the order out
- * does not depend on the order in. Must not know what a flight means. Runs on the kernel's thread.
+ * Binary min-heap of in-flight messages, ordered by `compareFlights`. Arrival times are mirrored in a typed array, so most
+ * comparisons touch no object. The order is total, so it does not depend on insertion order.
  */
 import { assert } from "../../shared/errors.ts";
 import { compareAtSameInstant, InFlightMessage } from "./flight.ts";
 
-/** Fills unused slots, so that a popped flight is not kept alive. */
-const vacant = new InFlightMessage();
+/** Fills unused slots, so that popped messages can be garbage-collected. */
+const placeholder = new InFlightMessage();
 
 export class InFlightHeap {
-	#instants = new Float64Array(256);
-	#flights: InFlightMessage[] = new Array<InFlightMessage>(256).fill(vacant);
+	#times = new Float64Array(256);
+	#flights: InFlightMessage[] = new Array<InFlightMessage>(256).fill(placeholder);
 	#size = 0;
 
 	get size(): number {
 		return this.#size;
 	}
 
-	/** Instant of the first flight, or Infinity. */
+	/** Arrival time of the earliest message, or Infinity. */
 	get nextUs(): number {
-		return this.#size === 0 ? Number.POSITIVE_INFINITY : (this.#instants[0] as number);
+		return this.#size === 0 ? Number.POSITIVE_INFINITY : (this.#times[0] as number);
 	}
 
 	push(flight: InFlightMessage): void {
 		if (this.#size === this.#flights.length) this.#grow();
-		const at = flight.atUs;
-		const instants = this.#instants;
+		const atUs = flight.atUs;
+		const times = this.#times;
 		const flights = this.#flights;
 		let hole = this.#size++;
 		while (hole > 0) {
 			const parent = (hole - 1) >> 1;
-			const parentAt = instants[parent] as number;
-			if (parentAt < at || (parentAt === at && compareAtSameInstant(flights[parent] as InFlightMessage, flight) < 0)) break;
-			instants[hole] = parentAt;
+			const parentUs = times[parent] as number;
+			if (parentUs < atUs || (parentUs === atUs && compareAtSameInstant(flights[parent] as InFlightMessage, flight) < 0)) break;
+			times[hole] = parentUs;
 			flights[hole] = flights[parent] as InFlightMessage;
 			hole = parent;
 		}
-		instants[hole] = at;
+		times[hole] = atUs;
 		flights[hole] = flight;
 	}
 
-	/** Removes the first flight. The heap must not be empty. */
+	/** Removes the earliest message. The heap must not be empty. */
 	pop(): InFlightMessage {
-		assert(this.#size > 0, "a heap is asked for what it holds");
+		assert(this.#size > 0, "the heap is not empty");
 		const first = this.#flights[0] as InFlightMessage;
 		const last = --this.#size;
 		const moved = this.#flights[last] as InFlightMessage;
-		this.#flights[last] = vacant;
-		if (last > 0) this.#sink(0, moved, this.#instants[last] as number);
+		this.#flights[last] = placeholder;
+		if (last > 0) this.#siftDown(0, moved, this.#times[last] as number);
 		return first;
 	}
 
-	/** Every flight, in no order that means anything. */
+	/** All messages, in heap order. */
 	flights(): InFlightMessage[] {
 		return this.#flights.slice(0, this.#size);
 	}
 
-	/** Takes out every flight that `matches`; the caller sorts them. Linear: for commands, not for messages. */
+	/** Removes and returns all matching messages, unsorted. O(n), so only for commands. */
 	extract(matches: (flight: InFlightMessage) => boolean): InFlightMessage[] {
-		const taken: InFlightMessage[] = [];
-		let kept = 0;
+		const extracted: InFlightMessage[] = [];
+		let remaining = 0;
 		for (let i = 0; i < this.#size; i++) {
 			const flight = this.#flights[i] as InFlightMessage;
-			if (matches(flight)) taken.push(flight);
-			else this.#flights[kept++] = flight;
+			if (matches(flight)) extracted.push(flight);
+			else this.#flights[remaining++] = flight;
 		}
-		if (taken.length === 0) return taken;
-		this.#flights.fill(vacant, kept, this.#size);
-		this.#size = kept;
-		for (let i = 0; i < kept; i++) this.#instants[i] = (this.#flights[i] as InFlightMessage).atUs;
-		for (let i = (kept >> 1) - 1; i >= 0; i--) this.#sink(i, this.#flights[i] as InFlightMessage, this.#instants[i] as number);
-		return taken;
+		if (extracted.length === 0) return extracted;
+		this.#flights.fill(placeholder, remaining, this.#size);
+		this.#size = remaining;
+		for (let i = 0; i < remaining; i++) this.#times[i] = (this.#flights[i] as InFlightMessage).atUs;
+		for (let i = (remaining >> 1) - 1; i >= 0; i--) this.#siftDown(i, this.#flights[i] as InFlightMessage, this.#times[i] as number);
+		return extracted;
 	}
 
-	#sink(from: number, flight: InFlightMessage, at: number): void {
-		const instants = this.#instants;
+	#siftDown(from: number, flight: InFlightMessage, atUs: number): void {
+		const times = this.#times;
 		const flights = this.#flights;
 		const size = this.#size;
 		let hole = from;
 		for (;;) {
 			let child = 2 * hole + 1;
 			if (child >= size) break;
-			let childAt = instants[child] as number;
+			let childUs = times[child] as number;
 			const right = child + 1;
 			if (right < size) {
-				const rightAt = instants[right] as number;
-				if (rightAt < childAt || (rightAt === childAt && compareAtSameInstant(flights[right] as InFlightMessage, flights[child] as InFlightMessage) < 0)) {
+				const rightUs = times[right] as number;
+				if (rightUs < childUs || (rightUs === childUs && compareAtSameInstant(flights[right] as InFlightMessage, flights[child] as InFlightMessage) < 0)) {
 					child = right;
-					childAt = rightAt;
+					childUs = rightUs;
 				}
 			}
-			if (at < childAt || (at === childAt && compareAtSameInstant(flight, flights[child] as InFlightMessage) < 0)) break;
-			instants[hole] = childAt;
+			if (atUs < childUs || (atUs === childUs && compareAtSameInstant(flight, flights[child] as InFlightMessage) < 0)) break;
+			times[hole] = childUs;
 			flights[hole] = flights[child] as InFlightMessage;
 			hole = child;
 		}
-		instants[hole] = at;
+		times[hole] = atUs;
 		flights[hole] = flight;
 	}
 
 	#grow(): void {
-		const grown = new Float64Array(this.#instants.length * 2);
-		grown.set(this.#instants);
-		this.#instants = grown;
-		const before = this.#flights.length;
-		for (let i = 0; i < before; i++) this.#flights.push(vacant);
+		const grown = new Float64Array(this.#times.length * 2);
+		grown.set(this.#times);
+		this.#times = grown;
+		const oldCapacity = this.#flights.length;
+		for (let i = 0; i < oldCapacity; i++) this.#flights.push(placeholder);
 	}
 }

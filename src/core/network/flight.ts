@@ -1,21 +1,20 @@
 /**
- * A message on its way: one copy of it, on one link at a time.
+ * One copy of a message in transit (a "flight"), on one link at a time.
  *
- * The kernel makes one for each messageSent record, the network moves it, and at the end the very
- * same object is the receiver's Delivery: one allocation a message. It must not know of links'
- * physics. Runs on the kernel's thread.
+ * The kernel creates it from a `messageSent` record, the network moves it, and the same object becomes the receiver's `Delivery`, so
+ * a message costs one allocation. Runs on the kernel's thread.
  */
 import { type ByteRange, emptyRange } from "../../shared/byte-range.ts";
 import type { Delivery } from "../executor.ts";
 
-/** Why a flight ends where its link ends; `none` lives on. */
+/** Why the message will be dropped at the end of its current link, or `none`. */
 export type FlightFate = "none" | "corruption" | "nodeDown";
 
 export class InFlightMessage implements Delivery {
 	// --- filled by the sender (the kernel) before Network.send
 	from = 0;
 	to = 0;
-	/** Sender's number of the message, from 1. */
+	/** The sender's sequence number, from 1. */
 	sequence = 0;
 	/** Index into the plan's names. */
 	name = 0;
@@ -30,26 +29,27 @@ export class InFlightMessage implements Delivery {
 	body: ByteRange = emptyRange;
 
 	// --- owned by the network
-	/** Arrival at the end of the current link; Infinity while a clogged link holds it. */
+	/** Arrival time at the end of the current link; Infinity while a clogged link holds it. */
 	atUs = 0;
+	/** Tie-breaker among arrivals at the same time; random when the plan explores races. */
 	tie = 0;
-	/** 0: the original. A copy made on hop `h` of copy `c` is `c + 2^h`, so no two copies share a number. */
+	/** 0 for the original. A duplicate of copy `c` made on hop `h` is `c + 2^h`, so copy numbers are unique. */
 	copy = 0;
-	/** Link direction it is on (link * 2, + 1 when backward). */
+	/** Index of the current link direction: link * 2, plus 1 if backward. */
 	direction = -1;
 	/** Vertex at the end of that direction. */
 	vertex = -1;
-	/** Links crossed before this one. */
+	/** Number of links crossed before the current one. */
 	hops = 0;
 	enteredUs = 0;
 	fate: FlightFate = "none";
-	/** While held: what was left of its way when the link clogged, or -1 when it has yet to start. */
+	/** While held: the travel time left when the link clogged, or -1 if the message entered afterwards. */
 	remainingUs = -1;
-	/** Delay by hand that a held message will suffer once it moves. */
+	/** Extra delay from `delay` commands, applied when a held message is released. */
 	extraUs = 0;
 }
 
-/** The event key at one instant: (vertex, tie, from, sequence, copy). @returns negative when `a` comes first */
+/** Compares by (vertex, tie, from, sequence, copy); negative if `a` comes first. */
 export function compareAtSameInstant(a: InFlightMessage, b: InFlightMessage): number {
 	if (a.vertex !== b.vertex) return a.vertex - b.vertex;
 	if (a.tie !== b.tie) return a.tie - b.tie;
@@ -58,29 +58,29 @@ export function compareAtSameInstant(a: InFlightMessage, b: InFlightMessage): nu
 	return a.copy - b.copy;
 }
 
-/** The event key: (atUs, vertex, tie, from, sequence, copy), a total order over all copies in flight. */
+/** Total order over in-flight messages: (atUs, vertex, tie, from, sequence, copy). */
 export function compareFlights(a: InFlightMessage, b: InFlightMessage): number {
 	if (a.atUs !== b.atUs) return a.atUs < b.atUs ? -1 : 1;
 	return compareAtSameInstant(a, b);
 }
 
-/** A second copy with the same content. */
+/** Creates a duplicate with the given copy number. */
 export function copyFlight(original: InFlightMessage, copy: number): InFlightMessage {
-	const twin = new InFlightMessage();
-	twin.from = original.from;
-	twin.to = original.to;
-	twin.sequence = original.sequence;
-	twin.name = original.name;
-	twin.expectsReply = original.expectsReply;
-	twin.inReplyTo = original.inReplyTo;
-	twin.sentUs = original.sentUs;
-	twin.lamport = original.lamport;
-	twin.traceNode = original.traceNode;
-	twin.traceSequence = original.traceSequence;
-	twin.spanNode = original.spanNode;
-	twin.spanSequence = original.spanSequence;
-	twin.body = original.body;
-	twin.copy = copy;
-	twin.hops = original.hops;
-	return twin;
+	const duplicate = new InFlightMessage();
+	duplicate.from = original.from;
+	duplicate.to = original.to;
+	duplicate.sequence = original.sequence;
+	duplicate.name = original.name;
+	duplicate.expectsReply = original.expectsReply;
+	duplicate.inReplyTo = original.inReplyTo;
+	duplicate.sentUs = original.sentUs;
+	duplicate.lamport = original.lamport;
+	duplicate.traceNode = original.traceNode;
+	duplicate.traceSequence = original.traceSequence;
+	duplicate.spanNode = original.spanNode;
+	duplicate.spanSequence = original.spanSequence;
+	duplicate.body = original.body;
+	duplicate.copy = copy;
+	duplicate.hops = original.hops;
+	return duplicate;
 }

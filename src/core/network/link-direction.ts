@@ -1,7 +1,6 @@
 /**
- * One direction of a link: its physics as of now, and what it remembers (the wire's backlog, the
- * last arrival, what it holds while clogged). Must not know of routes, partitions or the log.
- * Runs on the kernel's thread.
+ * One direction of a link: its current parameters and its state (transmit backlog, last arrival, messages held while clogged).
+ * Independent of routes, partitions and the log. Runs on the kernel's thread.
  */
 import type { LinkProperty } from "../../shared/command.ts";
 import { assert } from "../../shared/errors.ts";
@@ -9,13 +8,13 @@ import type { JitterModel, LinkModel } from "../../shared/plan.ts";
 import { createJitterSampler, type JitterSampler, type JitterSamplers } from "../distributions/samplers.ts";
 import type { InFlightMessage } from "./flight.ts";
 
-/** Added to every body on the wire: addresses, checksum, Lamport stamp, trace context. */
+/** Per-message overhead on the wire: addresses, checksum, Lamport timestamp, trace context. */
 export const headerBytes = 64;
 
 const twoTo32 = 4_294_967_296;
 const usPerSecond = 1_000_000;
 
-/** `cut` carries nothing; `clogged` takes everything and lets nothing out. */
+/** A `cut` link carries nothing; a `clogged` link accepts messages and holds them until it is healed. */
 export type LinkState = "live" | "cut" | "clogged";
 
 export interface LinkEnds {
@@ -26,7 +25,7 @@ export interface LinkEnds {
 }
 
 export class LinkDirection {
-	/** link * 2, + 1 when backward. */
+	/** link * 2, plus 1 if backward. */
 	readonly index: number;
 	readonly link: number;
 	readonly from: number;
@@ -35,28 +34,29 @@ export class LinkDirection {
 	readonly reorderUs: number;
 	readonly queueBytes: number;
 
+	/** Minimum latency. */
 	floorUs: number;
 	state: LinkState = "live";
-	/** Draws below these limits (0 .. 2^32) come true. */
+	/** Probabilities scaled to 0 .. 2^32: the fault occurs if the random word is below the limit. */
 	lossLimit = 0;
 	duplicateLimit = 0;
 	corruptLimit = 0;
 	reorderLimit = 0;
 	sampleJitterUs: JitterSampler;
-	/** False when no outcome of this direction depends on the first block of draws. */
+	/** False if jitter, loss, duplication and reordering need no random draw, so that it can be skipped. */
 	needsDraws = false;
 	bitsPerSecond: number;
-	/** While clogged, in the order they will come out. */
+	/** Messages held while clogged, in release order. */
 	held: InFlightMessage[] = [];
 	cloggedSinceUs = 0;
-	/** What commands have set since the lab began or the link was healed. */
+	/** Properties overridden by commands since the last heal. */
 	readonly changed = new Set<LinkProperty>();
 
-	#constantJitter: boolean;
+	#hasConstantJitter: boolean;
 	#lastArrivalUs = 0;
-	/** When the wire has sent all it was given: whole microseconds, and a rest in 1 / bitsPerSecond of one. */
+	/** Time at which the transmit backlog is empty: whole microseconds, plus a remainder in units of 1 / bitsPerSecond us. */
 	#freeUs = 0;
-	#freeRest = 0;
+	#freeRemainder = 0;
 
 	constructor(ends: LinkEnds, physics: LinkModel, samplers: JitterSamplers) {
 		assert(physics.floorUs >= 1 && Number.isSafeInteger(physics.floorUs), `a delay floor of ${physics.floorUs} us`);
@@ -70,15 +70,15 @@ export class LinkDirection {
 		this.floorUs = physics.floorUs;
 		this.bitsPerSecond = physics.bitsPerSecond;
 		this.sampleJitterUs = samplers.of(physics.jitter);
-		this.#constantJitter = physics.jitter.kind === "constant";
+		this.#hasConstantJitter = physics.jitter.kind === "constant";
 		this.lossLimit = physics.lossRatio * twoTo32;
 		this.duplicateLimit = physics.duplicateRatio * twoTo32;
 		this.corruptLimit = physics.corruptRatio * twoTo32;
 		this.reorderLimit = physics.fifo ? 0 : physics.reorderRatio * twoTo32;
-		this.#decideDraws();
+		this.#updateNeedsDraws();
 	}
 
-	/** Routing counts a clogged link as carrying: it takes what comes. */
+	/** A clogged link counts as usable for routing, because it accepts messages. */
 	get carries(): boolean {
 		return this.state !== "cut";
 	}
@@ -89,57 +89,56 @@ export class LinkDirection {
 		else if (property === "duplicateRatio") this.duplicateLimit = limit;
 		else if (property === "corruptRatio") this.corruptLimit = limit;
 		else this.reorderLimit = limit;
-		this.#decideDraws();
+		this.#updateNeedsDraws();
 	}
 
 	setJitter(model: JitterModel): void {
 		this.sampleJitterUs = createJitterSampler(model);
-		this.#constantJitter = model.kind === "constant";
-		this.#decideDraws();
+		this.#hasConstantJitter = model.kind === "constant";
+		this.#updateNeedsDraws();
 	}
 
-	/** What was waiting goes on at the instant it was promised; only later messages feel the new rate. */
+	/** Affects only later messages; queued ones keep their departure times. */
 	setBitsPerSecond(bitsPerSecond: number): void {
-		if (this.#freeRest > 0) this.#freeUs++;
-		this.#freeRest = 0;
+		if (this.#freeRemainder > 0) this.#freeUs++;
+		this.#freeRemainder = 0;
 		this.bitsPerSecond = bitsPerSecond;
 	}
 
-	/** Longest extra delay of a reordered message. A link whose plan names none uses its delay floor. */
+	/** Maximum extra delay of a reordered message. Defaults to the minimum latency. */
 	get reorderSpanUs(): number {
 		return this.reorderUs > 0 ? this.reorderUs : this.floorUs;
 	}
 
 	/**
-	 * Puts a message on the wire behind what already waits. Exact: rests of a microsecond are carried.
-	 * @param bytes header included
-	 * @returns the instant its last bit has left (rounded up), or -1 when the queue has no room
+	 * Queues a message for transmission. Fractions of a microsecond carry over, so no rounding error accumulates.
+	 * @param bytes including the header
+	 * @returns the time at which its last bit is sent (rounded up), or -1 if the queue is full
 	 */
 	serialise(bytes: number, atUs: number): number {
 		const rate = this.bitsPerSecond;
 		if (rate === 0) return atUs;
-		const idle = this.#freeUs < atUs || (this.#freeUs === atUs && this.#freeRest === 0);
-		if (idle) {
+		const isIdle = this.#freeUs < atUs || (this.#freeUs === atUs && this.#freeRemainder === 0);
+		if (isIdle) {
 			this.#freeUs = atUs;
-			this.#freeRest = 0;
+			this.#freeRemainder = 0;
 		} else if (this.#backlogBytes(atUs) + bytes > this.queueBytes) return -1;
-		const work = bytes * 8 * usPerSecond; // in 1 / rate of a microsecond; at most 2^43
-		let wholeUs = Math.floor(work / rate);
-		if (wholeUs * rate > work) wholeUs--;
-		let rest = this.#freeRest + (work - wholeUs * rate);
-		if (rest >= rate) {
-			rest -= rate;
+		const scaledDuration = bytes * 8 * usPerSecond; // in units of 1 / rate us; at most 2^43
+		let wholeUs = Math.floor(scaledDuration / rate);
+		if (wholeUs * rate > scaledDuration) wholeUs--;
+		let remainder = this.#freeRemainder + (scaledDuration - wholeUs * rate);
+		if (remainder >= rate) {
+			remainder -= rate;
 			wholeUs++;
 		}
 		this.#freeUs += wholeUs;
-		this.#freeRest = rest;
-		return rest > 0 ? this.#freeUs + 1 : this.#freeUs;
+		this.#freeRemainder = remainder;
+		return remainder > 0 ? this.#freeUs + 1 : this.#freeUs;
 	}
 
 	/**
-	 * On a FIFO direction, the first instant at or after `arrivalUs` that is later than every arrival
-	 * before: not the same instant, where the event key would decide. A direction that a command told to
-	 * reorder keeps no order until it is told to stop.
+	 * Enforces FIFO order: returns the earliest time at or after `arrivalUs` that is strictly later than every earlier arrival (at
+	 * equal times the event key would decide). FIFO is suspended while a command has enabled reordering.
 	 */
 	inOrder(arrivalUs: number): number {
 		if (arrivalUs > this.#lastArrivalUs) {
@@ -149,30 +148,30 @@ export class LinkDirection {
 		return this.fifo && this.reorderLimit === 0 ? ++this.#lastArrivalUs : arrivalUs;
 	}
 
-	/** Something arrives at this instant: on a FIFO direction, later messages arrive later. */
+	/** Records an arrival time that later messages on a FIFO direction must follow. */
 	noteArrival(arrivesUs: number): void {
 		if (arrivesUs > this.#lastArrivalUs) this.#lastArrivalUs = arrivesUs;
 	}
 
-	/** Nothing is on the link any more. */
+	/** Empties the link. */
 	forget(): void {
 		this.held = [];
 		this.#lastArrivalUs = 0;
 		this.#freeUs = 0;
-		this.#freeRest = 0;
+		this.#freeRemainder = 0;
 	}
 
-	/** A clog stopped the wire for this long; what it held is noted as it goes (`noteArrival`). */
+	/** Shifts the transmit backlog by the duration of a clog. The caller records released messages with `noteArrival`. */
 	thaw(pausedUs: number): void {
 		if (this.#freeUs >= this.cloggedSinceUs) this.#freeUs += pausedUs;
 	}
 
-	/** Bytes given to the wire and not yet sent, the message being sent included. */
+	/** Bytes queued and not yet sent, including the message being transmitted. */
 	#backlogBytes(atUs: number): number {
-		return ((this.#freeUs - atUs) * this.bitsPerSecond + this.#freeRest) / (8 * usPerSecond);
+		return ((this.#freeUs - atUs) * this.bitsPerSecond + this.#freeRemainder) / (8 * usPerSecond);
 	}
 
-	#decideDraws(): void {
-		this.needsDraws = !this.#constantJitter || this.lossLimit > 0 || this.duplicateLimit > 0 || this.reorderLimit > 0;
+	#updateNeedsDraws(): void {
+		this.needsDraws = !this.#hasConstantJitter || this.lossLimit > 0 || this.duplicateLimit > 0 || this.reorderLimit > 0;
 	}
 }

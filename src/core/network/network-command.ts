@@ -1,7 +1,4 @@
-/**
- * Which commands are the network's, what a property of a link may be set to, and setting it. Must
- * not know of messages. Runs on the kernel's thread.
- */
+/** Identifies network commands, and validates, sets and restores link properties. */
 import { type Command, type LinkDirection as CommandDirection, type LinkProperty, linkProperties } from "../../shared/command.ts";
 import { unreachable } from "../../shared/errors.ts";
 import type { LinkModel, Plan } from "../../shared/plan.ts";
@@ -25,7 +22,7 @@ export function isNetworkCommand(command: Command): command is NetworkCommand {
 	}
 }
 
-/** @returns why the property cannot have this value, or null */
+/** Why the value is invalid for the property, or null. */
 export function whyLinkRefuses(plan: Plan, command: Extract<Command, { kind: "setLink" }>): string | null {
 	const { property, value } = command;
 	const link = plan.links[command.link];
@@ -40,22 +37,22 @@ export function whyLinkRefuses(plan: Plan, command: Extract<Command, { kind: "se
 		case "lossRatio":
 		case "duplicateRatio":
 		case "corruptRatio":
-			return whyNoRatio(property, value);
+			return ratioRejectionReason(property, value);
 		default:
 			return unreachable(property);
 	}
 }
 
-function whyNoRatio(property: string, value: number): string | null {
+function ratioRejectionReason(property: string, value: number): string | null {
 	return value >= 0 && value <= 1 ? null : `${property} is ${value}; it must lie between 0 and 1`;
 }
 
-/** A property of a link that a heal sets to its value in the lab. */
+/** A link property that a heal resets to its planned value. */
 export interface Restored {
 	readonly link: number;
 	readonly direction: CommandDirection;
 	readonly property: LinkProperty;
-	/** As a command would set it; null where no command could: a jitter that is not uniform. */
+	/** The value in `set link` terms; null for a non-uniform jitter, which the command cannot express. */
 	readonly value: number | null;
 }
 
@@ -66,23 +63,23 @@ function plannedValue(physics: LinkModel, property: LinkProperty): number | null
 	return jitter.kind === "constant" && jitter.us === 0 ? 0 : null;
 }
 
-/** What of one link is not as in the lab, in the order of the properties; once where both directions go back to one value. */
+/** The overridden properties of a link, in property order. Two directions that return to the same value yield one `both` entry. */
 export function changesOf(plan: Plan, [forward, backward]: readonly [LinkDirection, LinkDirection], direction: CommandDirection): readonly Restored[] {
 	const { link } = forward;
 	const planned = plan.links[link] as Plan["links"][number];
 	return linkProperties.flatMap((property): readonly Restored[] => {
-		const ahead = direction !== "backward" && forward.changed.has(property);
-		const back = direction !== "forward" && backward.changed.has(property);
+		const isForwardChanged = direction !== "backward" && forward.changed.has(property);
+		const isBackwardChanged = direction !== "forward" && backward.changed.has(property);
 		const values = { forward: plannedValue(planned.forward, property), backward: plannedValue(planned.backward, property) };
-		if (ahead && back && values.forward === values.backward) return [{ link, direction: "both", property, value: values.forward }];
+		if (isForwardChanged && isBackwardChanged && values.forward === values.backward) return [{ link, direction: "both", property, value: values.forward }];
 		return [
-			...(ahead ? [{ link, direction: "forward" as const, property, value: values.forward }] : []),
-			...(back ? [{ link, direction: "backward" as const, property, value: values.backward }] : []),
+			...(isForwardChanged ? [{ link, direction: "forward" as const, property, value: values.forward }] : []),
+			...(isBackwardChanged ? [{ link, direction: "backward" as const, property, value: values.backward }] : []),
 		];
 	});
 }
 
-/** Sets what commands have changed to the values of the lab. */
+/** Resets overridden properties to their planned values. */
 export function restore(direction: LinkDirection, physics: LinkModel): void {
 	for (const property of direction.changed) {
 		if (property === "jitterUs") direction.setJitter(physics.jitter);
@@ -91,7 +88,7 @@ export function restore(direction: LinkDirection, physics: LinkModel): void {
 	direction.changed.clear();
 }
 
-/** From now on: what is on the link already keeps what it was given. */
+/** Affects only messages that enter the link later. */
 export function setProperty(direction: LinkDirection, property: LinkProperty, value: number): void {
 	direction.changed.add(property);
 	switch (property) {

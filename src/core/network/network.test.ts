@@ -4,7 +4,7 @@ import { linkPlan, physics } from "../../../test/support/plans.ts";
 import { messageBytesMax } from "../../shared/plan.ts";
 
 /** n0 and n1 on one link. */
-const pair = (over = {}) => graph([linkPlan(0, 1, over)]);
+const pair = (overrides = {}) => graph([linkPlan(0, 1, overrides)]);
 
 describe("routes", () => {
 	/** n0 - s0 - s1 - n1 (floors 10 + 10 + 10) beside n0 - n1 (floor 50); vertices: s0 = 2, s1 = 3. */
@@ -12,7 +12,7 @@ describe("routes", () => {
 		switches: 2,
 	});
 
-	test("a message takes the cheapest live path by delay floors, one link at a time", () => {
+	test("a message takes the live path with the lowest minimum latency, hop by hop", () => {
 		const world = new NetworkWorld(detour);
 		world.send();
 		expect(world.finish()).toEqual(["30 0#1.0 > 1"]);
@@ -27,14 +27,14 @@ describe("routes", () => {
 		expect(world.lines).toEqual(["0 noRoute 0#1.0 link -1"]);
 	});
 
-	test("of two equal ways the link with the smaller index is taken", () => {
+	test("equal-cost paths are resolved by the smaller link index", () => {
 		const world = new NetworkWorld(graph([linkPlan(0, 1, { floorUs: 7 }), linkPlan(0, 1, { floorUs: 7 })]));
 		world.send();
 		expect(world.network.inFlightCount).toBe(1);
 		expect(world.network.inFlight()).toMatchObject([{ link: 0, direction: "forward", enteredUs: 0, arrivesUs: 7, sequence: 1, copy: 0, from: 0, to: 1 }]);
 	});
 
-	test("messages behind a cut go another way from where they are, and those without one are dropped there", () => {
+	test("after a cut, messages are rerouted from their current switch or dropped if no route remains", () => {
 		const world = new NetworkWorld(
 			graph([linkPlan(0, 2, { floorUs: 10 }), linkPlan(2, 1, { floorUs: 10 }), linkPlan(2, 3, { floorUs: 20 }), linkPlan(3, 1, { floorUs: 20 })], {
 				switches: 2,
@@ -48,14 +48,14 @@ describe("routes", () => {
 		expect(world.lines).toEqual(["10 forwarded 0#1.0 vertex 2 link 2", "12 cut 0#1.0 link 2", "16 noRoute 0#2.0 link -1"]);
 	});
 
-	test("a floor changed by command changes the way of later messages", () => {
+	test("changing floorUs reroutes later messages", () => {
 		const world = new NetworkWorld(detour);
 		world.apply({ kind: "setLink", link: 2, direction: "forward", property: "floorUs", value: 31 }, 0);
 		world.send();
 		expect(world.finish()).toEqual(["50 0#1.0 > 1"]);
 	});
 
-	test("the way back can differ from the way there", () => {
+	test("routes can be asymmetric", () => {
 		const oneWay = linkPlan(0, 1, { floorUs: 5 });
 		const world = new NetworkWorld(graph([{ ...oneWay, backward: { ...physics, floorUs: 90 } }, linkPlan(0, 1, { floorUs: 20 })]));
 		world.send({ from: 0, to: 1 });
@@ -65,7 +65,7 @@ describe("routes", () => {
 });
 
 describe("lookahead", () => {
-	test("is the smallest floor of what is not cut", () => {
+	test("is the smallest floorUs of any direction that is not cut", () => {
 		const world = new NetworkWorld(graph([linkPlan(0, 1, { floorUs: 10 }), linkPlan(0, 1, { floorUs: 30 })]));
 		expect(world.network.lookaheadUs()).toBe(10);
 		world.apply({ kind: "cut", link: 0, direction: "forward" }, 0);
@@ -90,7 +90,7 @@ describe("arrivals", () => {
 		expect(world.lines).toEqual(["0 tooLarge 0#2.0 link -1"]);
 	});
 
-	test("a receiver that is down is logged at the message's own instant, between what happens before and after", () => {
+	test("a drop at a down receiver is logged at the arrival time, in order with other events", () => {
 		const world = new NetworkWorld(
 			graph(
 				[
@@ -135,7 +135,7 @@ describe("arrivals", () => {
 });
 
 describe("one-way cuts and partitions", () => {
-	test("a cut drops what crosses in its direction, keeps the other, and refuses later messages", () => {
+	test("a one-way cut drops in-flight and later messages in that direction only", () => {
 		const world = new NetworkWorld(pair());
 		world.send({ from: 0, to: 1 });
 		world.send({ from: 1, to: 0 });
@@ -146,7 +146,7 @@ describe("one-way cuts and partitions", () => {
 		expect(world.lines).toEqual(["500 cut 0#1.0 link 0", "600 noRoute 0#3.0 link -1"]);
 	});
 
-	test("a cut takes effect before an arrival at its instant, a heal before a sending", () => {
+	test("a cut precedes an arrival at the same time, and a heal precedes a send", () => {
 		const world = new NetworkWorld(pair());
 		world.send();
 		world.apply({ kind: "cut", link: 0, direction: "both" }, 1_000);
@@ -155,7 +155,7 @@ describe("one-way cuts and partitions", () => {
 		expect(world.finish()).toEqual(["3000 0#2.0 > 1"]);
 	});
 
-	test("a partition drops what is between its groups and stops what comes, whatever the route", () => {
+	test("a partition drops in-flight and later messages between its groups on any route", () => {
 		const star = graph([linkPlan(0, 3), linkPlan(1, 3), linkPlan(2, 3)], { nodes: 3, switches: 1 });
 		const world = new NetworkWorld(star);
 		world.send({ from: 0, to: 1 });
@@ -179,7 +179,7 @@ describe("one-way cuts and partitions", () => {
 		expect(world.lines).toEqual(["0 partition 0#2.0 link -1"]);
 	});
 
-	test("a node in two groups is refused, and the partition before stays", () => {
+	test("a partition with a node in two groups is rejected, and the previous one remains", () => {
 		const world = new NetworkWorld(pair());
 		world.apply({ kind: "partition", groups: [[0], [1]] }, 0);
 		expect(
@@ -197,7 +197,7 @@ describe("one-way cuts and partitions", () => {
 });
 
 describe("clogs", () => {
-	test("a clog holds what crosses and what comes; a heal lets them arrive in the order they were taken", () => {
+	test("a clog holds in-flight and new messages, and a heal releases them in order", () => {
 		const world = new NetworkWorld(pair({ fifo: false }));
 		world.send({ atUs: 0 });
 		world.send({ atUs: 10 });
@@ -209,7 +209,7 @@ describe("clogs", () => {
 		expect(world.lines).toEqual(["700 held 0#1.0 link 0", "700 held 0#2.0 link 0", "800 held 0#3.0 link 0"]);
 	});
 
-	test("nothing held arrives before the instant after the heal, nor overtakes what was held earlier", () => {
+	test("held messages arrive strictly after the heal and in order", () => {
 		const world = new NetworkWorld(pair({ fifo: false }));
 		for (const atUs of [0, 0, 0]) world.send({ atUs });
 		world.apply({ kind: "clog", link: 0, direction: "forward" }, 1_000);
@@ -217,7 +217,7 @@ describe("clogs", () => {
 		expect(world.finish()).toEqual(["1001 0#1.0 > 1", "1002 0#2.0 > 1", "1003 0#3.0 > 1"]);
 	});
 
-	test("what came while clogged crosses as if sent at the heal, in its order, copies too", () => {
+	test("messages sent during a clog travel as if sent at the heal, in order, and can be duplicated", () => {
 		const world = new NetworkWorld(pair({ fifo: false, duplicateRatio: 0.5, jitter: { kind: "uniform", maxUs: 5_000 } }));
 		world.apply({ kind: "clog", link: 0, direction: "forward" }, 0);
 		for (let i = 0; i < 50; i++) world.send({ atUs: 10 + i });
@@ -231,7 +231,7 @@ describe("clogs", () => {
 		expect(world.arrivals.length).toBeGreaterThan(60);
 	});
 
-	test("on a FIFO link what is sent after the heal arrives after what was held", () => {
+	test("on a FIFO link, messages sent after the heal arrive after the held ones", () => {
 		const world = new NetworkWorld(pair({ floorUs: 1 }));
 		for (let i = 0; i < 3; i++) world.send();
 		world.apply({ kind: "clog", link: 0, direction: "forward" }, 1);
@@ -240,7 +240,7 @@ describe("clogs", () => {
 		expect(world.finish()).toEqual(["2 0#1.0 > 1", "3 0#2.0 > 1", "4 0#3.0 > 1", "5 0#4.0 > 1"]);
 	});
 
-	test("a message held on two links in turn crosses the second one whole", () => {
+	test("a message held on two consecutive links incurs the full latency of the second", () => {
 		const world = new NetworkWorld(graph([linkPlan(0, 2), linkPlan(2, 1)], { switches: 1 }));
 		world.send();
 		world.apply({ kind: "clog", link: 0, direction: "both" }, 900);
@@ -250,7 +250,7 @@ describe("clogs", () => {
 		expect(world.finish()).toEqual(["4000 0#1.0 > 1"]);
 	});
 
-	test("a heal lets go of everything once", () => {
+	test("a heal releases each held message once", () => {
 		const world = new NetworkWorld(pair());
 		world.apply({ kind: "clog", link: 0, direction: "forward" }, 0);
 		world.send();
@@ -260,7 +260,7 @@ describe("clogs", () => {
 		expect(world.finish()).toEqual(["1010 0#1.0 > 1"]);
 	});
 
-	test("a clogged link still counts as a way, and its cut drops what it held", () => {
+	test("a clogged link stays routable, and cutting it drops the held messages", () => {
 		const world = new NetworkWorld(pair());
 		world.apply({ kind: "clog", link: 0, direction: "both" }, 0);
 		world.send({ atUs: 5 });
@@ -270,7 +270,7 @@ describe("clogs", () => {
 		expect(world.lines).toEqual(["5 held 0#1.0 link 0", "10 cut 0#1.0 link 0"]);
 	});
 
-	test("messages behind a clogged hop are held when they reach it", () => {
+	test("a message is held when it reaches a clogged hop", () => {
 		const world = new NetworkWorld(graph([linkPlan(0, 2), linkPlan(2, 1)], { switches: 1 }));
 		world.send();
 		world.apply({ kind: "clog", link: 1, direction: "both" }, 1);
@@ -280,8 +280,8 @@ describe("clogs", () => {
 	});
 });
 
-describe("messages by hand", () => {
-	test("a drop takes every copy in flight, and is refused when there is none", () => {
+describe("drop and delay commands", () => {
+	test("drop removes every copy in flight and is rejected if there is none", () => {
 		const world = new NetworkWorld(pair({ duplicateRatio: 1 }));
 		world.send();
 		expect(world.apply({ kind: "drop", from: 0, sequence: 1 }, 10)).toBeNull();
@@ -290,7 +290,7 @@ describe("messages by hand", () => {
 		expect(world.lines).toEqual(["0 duplicated 0#1.1 link 0", "10 command 0#1.0 link 0", "10 command 0#1.1 link 0"]);
 	});
 
-	test("a delay moves one message and no other", () => {
+	test("delay affects only the given message", () => {
 		const world = new NetworkWorld(pair());
 		world.send({ atUs: 0 });
 		world.send({ atUs: 1 });
@@ -298,7 +298,7 @@ describe("messages by hand", () => {
 		expect(world.finish()).toEqual(["1001 0#2.0 > 1", "1500 0#1.0 > 1"]);
 	});
 
-	test("a held message suffers its delay once it is let go", () => {
+	test("the delay of a held message applies after its release", () => {
 		const world = new NetworkWorld(pair({ fifo: false }));
 		world.send({ atUs: 0 });
 		world.apply({ kind: "clog", link: 0, direction: "forward" }, 900);
@@ -309,7 +309,7 @@ describe("messages by hand", () => {
 		expect(world.finish()).toEqual(["2150 0#1.0 > 1", "3070 0#2.0 > 1"]);
 	});
 
-	test("a delay that is no span, or leads out of time, is refused", () => {
+	test("a negative or overflowing delay is rejected", () => {
 		const world = new NetworkWorld(pair());
 		world.send();
 		expect(world.apply({ kind: "delay", from: 0, sequence: 1, byUs: -1 }, 1)).toContain("0 at least");
@@ -335,7 +335,7 @@ describe("settings", () => {
 		expect(world.finish()).toEqual(["1000 0#1.0 > 1"]);
 	});
 
-	test("a FIFO link told to reorder does so until it is told to stop; then nothing overtakes any more", () => {
+	test("reorderRatio suspends FIFO order until it is reset to 0", () => {
 		const world = new NetworkWorld(pair({ fifo: true }));
 		const reorder = (value: number) => ({ kind: "setLink", link: 0, direction: "both", property: "reorderRatio", value }) as const;
 		world.apply(reorder(1), 0);
@@ -348,7 +348,7 @@ describe("settings", () => {
 		expect(order.slice(50)).toEqual(Array.from({ length: 50 }, (_, i) => i + 51));
 	});
 
-	test("a setting concerns later messages of its direction only", () => {
+	test("a setting affects only later messages in its direction", () => {
 		const world = new NetworkWorld(pair());
 		world.send({ atUs: 0, from: 0, to: 1 });
 		world.apply({ kind: "setLink", link: 0, direction: "forward", property: "lossRatio", value: 1 }, 10);
@@ -358,7 +358,7 @@ describe("settings", () => {
 		expect(world.lines).toEqual(["10 loss 0#2.0 link 0"]);
 	});
 
-	test("other commands are none of the network's business", () => {
+	test("non-network commands are ignored", () => {
 		const world = new NetworkWorld(pair());
 		expect(world.apply({ kind: "crash", nodes: [0] }, 0)).toBeNull();
 	});

@@ -1,12 +1,10 @@
 /**
- * The network: every message between its sending and its arrival. Routes it over the graph one link
- * at a time and obeys faults; what a single link does to it is Transit's affair. It knows nothing of
- * programs, and orders nothing by call order except what is the log's order anyway: a FIFO direction
- * and a bandwidth queue serve messages as they enter, and they enter in log order. Runs on the
+ * The simulated network: routes each message hop by hop from send to arrival, and applies fault commands. `Transit` models a single
+ * link crossing. Call order matters only for FIFO links and bandwidth queues, which messages enter in log order. Runs on the
  * kernel's thread.
  *
- * All draws are keyed by the message's identity, so an added message or a removed fault shifts nobody
- * else's luck.
+ * Random draws are keyed by message identity, so adding a message or removing a fault does not change the outcome for other
+ * messages.
  */
 import { lengthOf } from "../../shared/byte-range.ts";
 import type { Command, LinkDirection as CommandDirection } from "../../shared/command.ts";
@@ -24,23 +22,22 @@ import { Partition } from "./partition.ts";
 import { Routing } from "./routing.ts";
 import { Transit } from "./transit.ts";
 
-/** A message on a link, for views. */
+/** An in-flight message, for views. */
 export interface InFlightSummary {
 	readonly from: number;
 	readonly to: number;
 	readonly link: number;
 	readonly direction: "forward" | "backward";
 	readonly enteredUs: number;
-	/** Instant at which it reaches the end of this link; Infinity while a clog holds it. */
+	/** Arrival time at the end of this link; Infinity while a clog holds the message. */
 	readonly arrivesUs: number;
 	readonly sequence: number;
 	readonly copy: number;
 	readonly name: number;
-	/** It answers another message. */
 	readonly isReply: boolean;
 }
 
-/** Takes a message; false: the receiver is down. */
+/** Receives an arriving message. Returns false if the receiver is down. */
 export type DeliverySink = (node: number, delivery: Delivery) => boolean;
 
 export class Network {
@@ -66,25 +63,22 @@ export class Network {
 		this.#lookaheadUs = this.#smallestFloor();
 	}
 
-	/** Smallest delay floor of any link direction that is not cut: nothing sent now arrives sooner. Infinity: none. */
+	/** The smallest minimum latency of any direction that is not cut, or Infinity. No message sent now can arrive sooner. */
 	lookaheadUs(): number {
 		return this.#lookaheadUs;
 	}
 
-	/** Instant of the next delivery, or Infinity. */
+	/** Time of the next delivery, or Infinity. */
 	nextDeliveryUs(): number {
 		return this.#transit.deliveries.nextUs;
 	}
 
-	/** Instant of the next thing that happens inside the network (an arrival at a switch, a failed checksum), or Infinity. */
+	/** Time of the next internal event (an arrival at a switch or a deferred drop), or Infinity. */
 	nextHopUs(): number {
 		return this.#transit.events.nextUs;
 	}
 
-	/**
-	 * Takes a message from its program at `flight.sentUs`. Call in log order, after the messageSent
-	 * event and after `advanceHops(flight.sentUs)`.
-	 */
+	/** Sends a message at `flight.sentUs`. Call in log order, after its `messageSent` event and after `advanceHops(flight.sentUs)`. */
 	send(flight: InFlightMessage): void {
 		const atUs = flight.sentUs;
 		this.#transit.breakTie(flight);
@@ -97,7 +91,7 @@ export class Network {
 		}
 	}
 
-	/** Runs what happens inside the network strictly before `beforeUs`, in key order. */
+	/** Processes internal events strictly before `beforeUs`, in key order. */
 	advanceHops(beforeUs: number): void {
 		const { events } = this.#transit;
 		while (events.nextUs < beforeUs) {
@@ -109,8 +103,8 @@ export class Network {
 	}
 
 	/**
-	 * Hands out every delivery strictly before `endUs`, in key order. One that the sink refuses is
-	 * logged as nodeDown when `advanceHops` comes to its instant.
+	 * Passes every delivery strictly before `endUs` to the sink, in key order. A rejected one is logged as `nodeDown` when
+	 * `advanceHops` reaches its time.
 	 */
 	takeDeliveries(endUs: number, sink: DeliverySink): void {
 		const { deliveries } = this.#transit;
@@ -121,20 +115,20 @@ export class Network {
 	}
 
 	/**
-	 * Gives back a delivery that was taken and that its node, which stopped meanwhile, never handled: it
-	 * is logged as nodeDown at its `atUs`, which must not lie before the instant the log has reached.
+	 * Takes back a delivery whose node stopped before handling it. It is logged as `nodeDown` at its `atUs`, which must not precede
+	 * the log's latest event.
 	 */
 	returnDelivery(delivery: Delivery): void {
-		assert(delivery instanceof InFlightMessage, "a returned delivery that the network never made");
+		assert(delivery instanceof InFlightMessage, "a returned delivery is an InFlightMessage");
 		this.#transit.bounce(delivery);
 	}
 
-	/** Copies on links. */
+	/** Number of in-flight messages, including duplicates. */
 	get inFlightCount(): number {
 		return this.#transit.count;
 	}
 
-	/** Every copy on a link, or the first so many: those that move in key order, then those that clogs hold. */
+	/** Up to `limit` in-flight messages: moving ones in key order, then those held by clogs. */
 	inFlight(limit = Number.POSITIVE_INFINITY): InFlightSummary[] {
 		return this.#transit.flights(limit).map((flight) => ({
 			from: flight.from,
@@ -150,14 +144,14 @@ export class Network {
 		}));
 	}
 
-	/** The properties that a command would set to their values in the lab. */
+	/** The link properties that a heal command would reset. */
 	restoredBy(command: NetworkCommand): readonly Restored[] {
-		if (command.kind === "heal") return changesOf(this.#plan, this.#bothWays(command.link), command.direction);
+		if (command.kind === "heal") return changesOf(this.#plan, this.#bothDirections(command.link), command.direction);
 		if (command.kind !== "healAll") return [];
-		return this.#plan.links.flatMap((_, link) => changesOf(this.#plan, this.#bothWays(link), "both"));
+		return this.#plan.links.flatMap((_, link) => changesOf(this.#plan, this.#bothDirections(link), "both"));
 	}
 
-	/** @returns why the command would make no sense now, or null; changes nothing */
+	/** Why the command cannot be applied in the current state, or null. Has no side effects. */
 	whyRefused(command: Command): string | null {
 		if (!isNetworkCommand(command)) return null;
 		switch (command.kind) {
@@ -166,32 +160,32 @@ export class Network {
 			case "partition":
 				return this.#partition.whyRefused(command.groups, this.#plan.nodes);
 			case "drop":
-				return this.#whyNoFlight(command, 0);
+				return this.#messageRejectionReason(command, 0);
 			case "delay":
-				return this.#whyNoFlight(command, command.byUs);
+				return this.#messageRejectionReason(command, command.byUs);
 			default:
 				return null;
 		}
 	}
 
 	/**
-	 * Applies a command at a window's edge: everything before `atUs` has happened, nothing at `atUs`
-	 * has. What it drops or holds is logged during the call, in key order.
-	 * @returns why it made no sense and changed nothing, or null
+	 * Applies a command at a window boundary: after all events before `atUs` and before any at `atUs`. Messages that it drops or holds
+	 * are logged during the call, in key order.
+	 * @returns the rejection reason if nothing was changed, otherwise null
 	 */
 	apply(command: Command, atUs: number): string | null {
 		if (!isNetworkCommand(command)) return null;
-		const refusal = this.whyRefused(command);
-		if (refusal !== null) return refusal;
-		assert(this.nextDeliveryUs() >= atUs && this.nextHopUs() >= atUs, "a command comes at an instant the network has reached");
-		this.#carryOut(command, atUs);
+		const reason = this.whyRefused(command);
+		if (reason !== null) return reason;
+		assert(this.nextDeliveryUs() >= atUs && this.nextHopUs() >= atUs, "no network event is pending before a command");
+		this.#execute(command, atUs);
 		if (command.kind === "drop" || command.kind === "delay") return null;
 		this.#routing.topologyChanged();
 		this.#lookaheadUs = this.#smallestFloor();
 		return null;
 	}
 
-	/** A message stands at a switch: on over the way that is cheapest now. */
+	/** Forwards a message from a switch along the currently shortest path. */
 	#forward(flight: InFlightMessage): void {
 		const { atUs, vertex } = flight;
 		const next = this.#routing.next(vertex, flight.to);
@@ -205,7 +199,7 @@ export class Network {
 		this.#transit.enter(flight, direction, atUs);
 	}
 
-	#carryOut(command: NetworkCommand, atUs: number): void {
+	#execute(command: NetworkCommand, atUs: number): void {
 		switch (command.kind) {
 			case "cut":
 				for (const direction of this.#directionsOf(command)) this.#cut(direction, atUs);
@@ -239,11 +233,11 @@ export class Network {
 	}
 
 	#directionsOf({ link, direction }: { readonly link: number; readonly direction: CommandDirection }): LinkDirection[] {
-		const both = this.#bothWays(link);
+		const both = this.#bothDirections(link);
 		return direction === "both" ? [...both] : [both[direction === "forward" ? 0 : 1]];
 	}
 
-	#bothWays(link: number): readonly [LinkDirection, LinkDirection] {
+	#bothDirections(link: number): readonly [LinkDirection, LinkDirection] {
 		return [this.#directions[2 * link] as LinkDirection, this.#directions[2 * link + 1] as LinkDirection];
 	}
 
@@ -260,7 +254,7 @@ export class Network {
 		else direction.state = "live";
 	}
 
-	#whyNoFlight({ from, sequence }: { readonly from: number; readonly sequence: number }, delayUs: number): string | null {
+	#messageRejectionReason({ from, sequence }: { readonly from: number; readonly sequence: number }, delayUs: number): string | null {
 		const flights = this.#transit.flights().filter((flight) => flight.from === from && flight.sequence === sequence);
 		if (flights.length === 0)
 			return `message ${sequence} of ${this.#plan.nodes[from]?.name ?? `node ${from}`} is not on its way: it has arrived, was lost or was never sent`;

@@ -1,42 +1,39 @@
-/**
- * Which nodes are kept from each other, end to end: no route helps. Must not know of links or
- * messages. Runs on the kernel's thread.
- */
+/** The current network partition: groups of nodes that cannot reach each other by any route. */
 import type { NodePlan } from "../../shared/plan.ts";
 
-const outside = -1;
+const noGroup = -1;
 
 export class Partition {
 	readonly #groupOf: Int32Array;
-	#active = false;
+	#isActive = false;
 
 	constructor(nodeCount: number) {
-		this.#groupOf = new Int32Array(nodeCount).fill(outside);
+		this.#groupOf = new Int32Array(nodeCount).fill(noGroup);
 	}
 
-	/** Nodes in no group reach everybody. */
+	/** A node that is in no group can reach every node. */
 	separates(a: number, b: number): boolean {
-		if (!this.#active) return false;
+		if (!this.#isActive) return false;
 		const groupA = this.#groupOf[a] as number;
 		const groupB = this.#groupOf[b] as number;
-		return groupA !== groupB && groupA !== outside && groupB !== outside;
+		return groupA !== groupB && groupA !== noGroup && groupB !== noGroup;
 	}
 
-	/** Replaces the partition before. */
+	/** Replaces the current partition. */
 	set(groups: readonly (readonly number[])[]): void {
 		this.clear();
 		groups.forEach((nodes, group) => {
 			for (const node of nodes) this.#groupOf[node] = group;
 		});
-		this.#active = true;
+		this.#isActive = true;
 	}
 
 	clear(): void {
-		this.#groupOf.fill(outside);
-		this.#active = false;
+		this.#groupOf.fill(noGroup);
+		this.#isActive = false;
 	}
 
-	/** @returns why these groups make no sense, or null */
+	/** Why the groups are invalid, or null. */
 	whyRefused(groups: readonly (readonly number[])[], nodes: readonly NodePlan[]): string | null {
 		const seen = new Set<number>();
 		for (const node of groups.flat()) {

@@ -14,7 +14,7 @@ const edge = fc
 	})
 	.filter(({ from, to }) => from !== to);
 
-/** All-pairs by relaxing until nothing changes: slow and obviously right. */
+/** Reference implementation: Bellman-Ford distances to one destination. */
 function distancesTo(destination: number, edges: readonly Edge[]): number[] {
 	const distances = Array.from({ length: vertexCount }, (_, v) => (v === destination ? 0 : Number.POSITIVE_INFINITY));
 	for (let round = 0; round < vertexCount; round++)
@@ -25,7 +25,7 @@ function distancesTo(destination: number, edges: readonly Edge[]): number[] {
 	return distances;
 }
 
-test("every step is on a cheapest live path through switches, by the first edge that is", () => {
+test("the next hop is the lowest-index edge on a shortest live path through switches", () => {
 	fc.assert(
 		fc.property(fc.array(edge, { maxLength: 40 }), (edges) => {
 			const routing = new Routing(edges, nodeCount, vertexCount);
@@ -49,7 +49,7 @@ test("every step is on a cheapest live path through switches, by the first edge 
 	);
 });
 
-test("a change of the graph is seen once it is told", () => {
+test("routes are recomputed after topologyChanged", () => {
 	const edges = [
 		{ from: 0, to: 1, floorUs: 1, carries: true },
 		{ from: 0, to: 1, floorUs: 2, carries: true },

@@ -1,13 +1,11 @@
 /**
- * Which link a message takes next: the cheapest live path by the sum of delay floors, through
- * switches only (a node never forwards). Ties go to the link direction with the smallest index, so
- * the answer is a function of the graph alone. One table a destination, built when first asked for
- * and thrown away when the topology changes. Must not know of messages. Runs on the kernel's thread.
+ * Next-hop routing along the live path with the lowest total minimum latency. Only switches forward. Ties go to the lowest direction
+ * index, so routes depend on the graph alone. Tables are built lazily per destination and invalidated when the topology changes.
  *
  * @source Dijkstra: A Note on Two Problems in Connexion with Graphs (1959), run backward from the destination
  */
 
-/** What routing needs to know of a link direction, as of now. */
+/** The current routing view of a link direction. */
 export interface Edge {
 	readonly from: number;
 	readonly to: number;
@@ -40,7 +38,7 @@ export class Routing {
 		this.#indexEdges();
 	}
 
-	/** Call after a floor or a link's state changed. */
+	/** Call after a link's `floorUs` or state has changed. */
 	topologyChanged(): void {
 		this.#version++;
 	}
@@ -72,30 +70,30 @@ export class Routing {
 		frontier.push(0, destination);
 		while (frontier.size > 0) {
 			const { distanceUs, vertex } = frontier.pop();
-			if (distanceUs > (distance[vertex] as number)) continue; // a shorter way was found meanwhile
+			if (distanceUs > (distance[vertex] as number)) continue; // stale heap entry
 			this.#relax(vertex, destination, table, distance, frontier);
 		}
 		this.#tableVersion[destination] = this.#version;
 	}
 
-	/** Offers every live edge into `vertex` as a way on. */
+	/** Relaxes every live edge into `vertex`. */
 	#relax(vertex: number, destination: number, table: Int32Array, distance: Float64Array, frontier: Frontier): void {
 		const end = this.#intoStart[vertex + 1] as number;
 		for (let i = this.#intoStart[vertex] as number; i < end; i++) {
 			const index = this.#into[i] as number;
 			const edge = this.#edges[index] as Edge;
 			if (!edge.carries || edge.from === destination) continue;
-			const offered = (distance[vertex] as number) + edge.floorUs;
-			const known = distance[edge.from] as number;
-			if (offered > known || (offered === known && index > (table[edge.from] as number))) continue;
+			const candidateUs = (distance[vertex] as number) + edge.floorUs;
+			const bestUs = distance[edge.from] as number;
+			if (candidateUs > bestUs || (candidateUs === bestUs && index > (table[edge.from] as number))) continue;
 			table[edge.from] = index;
-			distance[edge.from] = offered;
-			if (offered < known && edge.from >= this.#nodeCount) frontier.push(offered, edge.from);
+			distance[edge.from] = candidateUs;
+			if (candidateUs < bestUs && edge.from >= this.#nodeCount) frontier.push(candidateUs, edge.from);
 		}
 	}
 }
 
-/** Vertices to settle, nearest first; which of two equally near ones comes first changes no table. */
+/** Min-heap of vertices by distance. The order among equal distances does not affect the tables. */
 class Frontier {
 	readonly #distances: number[] = [];
 	readonly #vertices: number[] = [];
@@ -111,10 +109,10 @@ class Frontier {
 		while (hole > 0) {
 			const parent = (hole - 1) >> 1;
 			if (distanceUs >= (this.#distances[parent] as number)) break;
-			this.#place(hole, this.#distances[parent] as number, this.#vertices[parent] as number);
+			this.#setSlot(hole, this.#distances[parent] as number, this.#vertices[parent] as number);
 			hole = parent;
 		}
-		this.#place(hole, distanceUs, vertex);
+		this.#setSlot(hole, distanceUs, vertex);
 	}
 
 	pop(): { distanceUs: number; vertex: number } {
@@ -128,14 +126,14 @@ class Frontier {
 			if (child >= size) break;
 			if (child + 1 < size && (this.#distances[child + 1] as number) < (this.#distances[child] as number)) child++;
 			if (distanceUs <= (this.#distances[child] as number)) break;
-			this.#place(hole, this.#distances[child] as number, this.#vertices[child] as number);
+			this.#setSlot(hole, this.#distances[child] as number, this.#vertices[child] as number);
 			hole = child;
 		}
-		if (size > 0) this.#place(hole, distanceUs, vertex);
+		if (size > 0) this.#setSlot(hole, distanceUs, vertex);
 		return first;
 	}
 
-	#place(slot: number, distanceUs: number, vertex: number): void {
+	#setSlot(slot: number, distanceUs: number, vertex: number): void {
 		this.#distances[slot] = distanceUs;
 		this.#vertices[slot] = vertex;
 	}

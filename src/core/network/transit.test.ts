@@ -5,7 +5,7 @@ import { linkPlan, physics } from "../../../test/support/plans.ts";
 import type { LinkModel } from "../../shared/plan.ts";
 import { heldMessagesMax } from "./transit.ts";
 
-const pair = (over: Partial<LinkModel> = {}) => graph([linkPlan(0, 1, over)]);
+const pair = (overrides: Partial<LinkModel> = {}) => graph([linkPlan(0, 1, overrides)]);
 
 /** Sends `count` messages, one every `everyUs`, and runs to the end. */
 function sendMany(world: NetworkWorld, count: number, everyUs: number): NetworkWorld {
@@ -14,30 +14,30 @@ function sendMany(world: NetworkWorld, count: number, everyUs: number): NetworkW
 	return world;
 }
 
-function countOf(world: NetworkWorld, word: string): number {
-	return world.lines.filter((line) => line.includes(` ${word} `)).length;
+function countOf(world: NetworkWorld, eventName: string): number {
+	return world.lines.filter((line) => line.includes(` ${eventName} `)).length;
 }
 
-/** Five standard deviations of a count: a right build fails about once in two million seeds, and ours is fixed. */
+/** Five standard deviations of a binomial count. Correct code exceeds it for about one seed in two million, and the seeds are fixed. */
 function fiveSigma(count: number, ratio: number): number {
 	return 5 * Math.sqrt(count * ratio * (1 - ratio));
 }
 
-describe("chances", () => {
+describe("random faults", () => {
 	const count = 40_000;
 
 	test.each([
 		["loss", "lossRatio"],
 		["corruption", "corruptRatio"],
 		["duplicated", "duplicateRatio"],
-	] as const)("%s comes true in the fraction %s of messages", (word, property) => {
+	] as const)("%s occurs at the rate given by %s", (eventName, property) => {
 		for (const ratio of [0.01, 0.3]) {
 			const world = sendMany(new NetworkWorld(pair({ [property]: ratio }), { seed: 7 }), count, 10);
-			expect(Math.abs(countOf(world, word) - count * ratio)).toBeLessThan(fiveSigma(count, ratio));
+			expect(Math.abs(countOf(world, eventName) - count * ratio)).toBeLessThan(fiveSigma(count, ratio));
 		}
 	});
 
-	test("reordered messages are late by 1 to reorderUs, in the fraction reorderRatio", () => {
+	test("a fraction reorderRatio of messages is delayed by 1 to reorderUs", () => {
 		const world = sendMany(new NetworkWorld(pair({ fifo: false, reorderRatio: 0.2, reorderUs: 500 }), { seed: 7 }), count, 10);
 		const lateUs = world.arrivals.map(({ atUs, sequence }) => atUs - 1_000 - (sequence - 1) * 10).filter((us) => us !== 0);
 		expect(Math.abs(lateUs.length - count * 0.2)).toBeLessThan(fiveSigma(count, 0.2));
@@ -47,7 +47,7 @@ describe("chances", () => {
 		expect(Math.abs(mean - 250.5)).toBeLessThan((5 * 500) / Math.sqrt(12 * lateUs.length));
 	});
 
-	test("reordering without a span of its own uses the delay floor", () => {
+	test("the reordering delay defaults to at most floorUs", () => {
 		const world = sendMany(new NetworkWorld(pair({ fifo: false, reorderRatio: 1 }), { seed: 3 }), 5_000, 10);
 		const lateUs = world.arrivals.map(({ atUs, sequence }) => atUs - 1_000 - (sequence - 1) * 10);
 		expect(Math.min(...lateUs)).toBeGreaterThanOrEqual(1);
@@ -55,38 +55,38 @@ describe("chances", () => {
 		expect(Math.max(...lateUs)).toBeLessThanOrEqual(1_000);
 	});
 
-	test("ratio 0 never and ratio 1 always comes true", () => {
+	test("a fault never occurs at ratio 0 and always at ratio 1", () => {
 		expect(sendMany(new NetworkWorld(pair({ lossRatio: 1 })), 2_000, 1).arrivals).toEqual([]);
 		expect(sendMany(new NetworkWorld(pair()), 2_000, 1).lines).toEqual([]);
-		const doubled = sendMany(new NetworkWorld(pair({ duplicateRatio: 1 })), 2_000, 1);
-		expect(doubled.arrivals.length).toBe(4_000);
+		const duplicated = sendMany(new NetworkWorld(pair({ duplicateRatio: 1 })), 2_000, 1);
+		expect(duplicated.arrivals.length).toBe(4_000);
 	});
 
-	test("the outcomes are independent of each other", () => {
+	test("duplication and corruption are independent", () => {
 		const world = sendMany(new NetworkWorld(pair({ fifo: false, duplicateRatio: 0.5, corruptRatio: 0.5 }), { seed: 11 }), count, 10);
 		const corrupt = new Set(world.lines.filter((line) => line.includes("corruption")).map((line) => line.split(" ")[2]));
-		const doubled = world.lines.filter((line) => line.includes("duplicated")).map((line) => line.split(" ")[2]?.replace(".1", ""));
-		const originalsCorrupt = doubled.filter((original) => corrupt.has(`${original}.0`)).length;
-		const twinsCorrupt = doubled.filter((original) => corrupt.has(`${original}.1`)).length;
-		const bothCorrupt = doubled.filter((original) => corrupt.has(`${original}.0`) && corrupt.has(`${original}.1`)).length;
-		expect(Math.abs(originalsCorrupt - doubled.length / 2)).toBeLessThan(fiveSigma(doubled.length, 0.5));
-		expect(Math.abs(twinsCorrupt - doubled.length / 2)).toBeLessThan(fiveSigma(doubled.length, 0.5));
-		expect(Math.abs(bothCorrupt - doubled.length / 4)).toBeLessThan(fiveSigma(doubled.length, 0.25));
+		const duplicated = world.lines.filter((line) => line.includes("duplicated")).map((line) => line.split(" ")[2]?.replace(".1", ""));
+		const originalsCorrupt = duplicated.filter((original) => corrupt.has(`${original}.0`)).length;
+		const duplicatesCorrupt = duplicated.filter((original) => corrupt.has(`${original}.1`)).length;
+		const bothCorrupt = duplicated.filter((original) => corrupt.has(`${original}.0`) && corrupt.has(`${original}.1`)).length;
+		expect(Math.abs(originalsCorrupt - duplicated.length / 2)).toBeLessThan(fiveSigma(duplicated.length, 0.5));
+		expect(Math.abs(duplicatesCorrupt - duplicated.length / 2)).toBeLessThan(fiveSigma(duplicated.length, 0.5));
+		expect(Math.abs(bothCorrupt - duplicated.length / 4)).toBeLessThan(fiveSigma(duplicated.length, 0.25));
 	});
 
-	test("corruption strikes those that were not lost as often as others", () => {
+	test("corruption is independent of loss", () => {
 		const world = sendMany(new NetworkWorld(pair({ fifo: false, lossRatio: 0.4, corruptRatio: 0.4 }), { seed: 13 }), count, 10);
 		const arrived = count - countOf(world, "loss");
 		expect(Math.abs(countOf(world, "corruption") - arrived * 0.4)).toBeLessThan(fiveSigma(arrived, 0.4));
 	});
 
-	test("each link on the way draws for itself, and so does each message of one instant", () => {
+	test("draws are independent per link and per message sent at the same time", () => {
 		const world = new NetworkWorld(graph([linkPlan(0, 2, { lossRatio: 0.5 }), linkPlan(2, 1, { lossRatio: 0.5 })], { switches: 1 }), { seed: 17 });
 		sendMany(world, 10_000, 0);
 		expect(Math.abs(world.arrivals.length - 2_500)).toBeLessThan(fiveSigma(10_000, 0.25));
 	});
 
-	test("the luck of a message does not depend on when it is sent", () => {
+	test("a message's outcome does not depend on its send time", () => {
 		const lost = (startUs: number): (string | undefined)[] => {
 			const world = new NetworkWorld(pair({ lossRatio: 0.5 }), { seed: 19 });
 			for (let i = 0; i < 100; i++) world.send({ atUs: startUs + i });
@@ -105,8 +105,8 @@ describe("chances", () => {
 	});
 });
 
-describe("copies", () => {
-	test("a path of doubling links gives every copy a number of its own", () => {
+describe("duplicates", () => {
+	test("every copy on a path of duplicating links has a unique number", () => {
 		const links = [linkPlan(0, 2), linkPlan(2, 3), linkPlan(3, 4), linkPlan(4, 1)].map((link) => ({
 			...link,
 			forward: { ...physics, duplicateRatio: 1 },
@@ -117,14 +117,14 @@ describe("copies", () => {
 		expect(world.arrivals.map(({ copy }) => copy).sort((a, b) => a - b)).toEqual(Array.from({ length: 16 }, (_, i) => i));
 	});
 
-	test("a message that has come thirty links is not doubled any more", () => {
+	test("a message is not duplicated after 30 hops", () => {
 		const line = Array.from({ length: 32 }, (_, i) => linkPlan(i === 0 ? 0 : i + 1, i === 31 ? 1 : i + 2, { duplicateRatio: i === 31 ? 1 : 0 }));
 		const world = new NetworkWorld(graph(line, { switches: 31 }));
 		world.send();
 		expect(world.finish()).toEqual(["32000 0#1.0 > 1"]);
 	});
 
-	test("exploring races, a copy may come before its original at the same instant", () => {
+	test("with exploreRaces, a duplicate may precede its original at the same time", () => {
 		const world = new NetworkWorld(pair({ fifo: false, duplicateRatio: 1 }), { exploreRaces: true });
 		for (let i = 0; i < 40; i++) world.send({ atUs: i });
 		world.finish();
@@ -136,7 +136,7 @@ describe("copies", () => {
 });
 
 describe("bandwidth", () => {
-	test("messages sent at once leave one after the other, each after the time its bits take", () => {
+	test("simultaneous messages are serialised at the link's bit rate", () => {
 		// 36 + 64 bytes at 8 Mbit/s: 100 us each.
 		const world = new NetworkWorld(pair({ bitsPerSecond: 8_000_000, queueBytes: 1_000_000 }));
 		for (let i = 0; i < 5; i++) world.send({ atUs: 50 });
@@ -144,7 +144,7 @@ describe("bandwidth", () => {
 		expect(world.arrivals.map(({ atUs }) => atUs)).toEqual([1_150, 1_250, 1_350, 1_450, 1_550]);
 	});
 
-	test("a wire loses no part of a microsecond: a million bits take their second however they are cut", () => {
+	test("transmission times accumulate no rounding error", () => {
 		// 100 bytes at 3 Mbit/s: 266 2/3 us each.
 		const world = new NetworkWorld(pair({ bitsPerSecond: 3_000_000, queueBytes: 10_000_000 }));
 		for (let i = 0; i < 3_750; i++) world.send();
@@ -153,7 +153,7 @@ describe("bandwidth", () => {
 		expect(world.arrivals.at(-1)?.atUs).toBe(1_001_000);
 	});
 
-	test("an idle wire takes any message; what finds no room in the queue is dropped", () => {
+	test("an idle link accepts any size, and a full queue drops messages", () => {
 		const world = new NetworkWorld(pair({ bitsPerSecond: 8_000_000, queueBytes: 250 }));
 		for (let i = 0; i < 4; i++) world.send(); // 100 on the wire, 200 in all, 300 > 250 ...
 		world.send({ atUs: 50 }); // 150 + 100 fit exactly
@@ -164,7 +164,7 @@ describe("bandwidth", () => {
 		expect(world.arrivals.map(({ sequence }) => sequence)).toEqual([1, 2, 5, 7]);
 	});
 
-	test("all who cross a link share its wire", () => {
+	test("all senders share a link's bandwidth", () => {
 		const plan = graph([linkPlan(0, 3), linkPlan(1, 3), linkPlan(3, 2, { bitsPerSecond: 8_000_000, queueBytes: 10_000 })], { nodes: 3, switches: 1 });
 		const world = new NetworkWorld(plan);
 		world.send({ from: 0, to: 2 });
@@ -176,7 +176,7 @@ describe("bandwidth", () => {
 		]);
 	});
 
-	test("a new rate concerns what comes later", () => {
+	test("a new rate affects only later messages", () => {
 		const world = new NetworkWorld(pair({ bitsPerSecond: 8_000_000, queueBytes: 10_000 }));
 		world.send();
 		world.apply({ kind: "setLink", link: 0, direction: "both", property: "bitsPerSecond", value: 800_000 }, 10);
@@ -185,7 +185,7 @@ describe("bandwidth", () => {
 		expect(world.arrivals.map(({ atUs }) => atUs)).toEqual([1_100, 2_100]);
 	});
 
-	test("a new rate never lets a message overtake what the wire still sends", () => {
+	test("a new rate does not let a message overtake one being transmitted", () => {
 		// 100 bytes at 3 Mbit/s: until 266 2/3 us; the next starts at 267.
 		const world = new NetworkWorld(pair({ bitsPerSecond: 3_000_000, queueBytes: 10_000 }));
 		world.send();
@@ -195,7 +195,7 @@ describe("bandwidth", () => {
 		expect(world.arrivals.map(({ atUs }) => atUs)).toEqual([1_267, 1_367]);
 	});
 
-	test("a cut empties the wire", () => {
+	test("a cut clears the transmit queue", () => {
 		const world = new NetworkWorld(pair({ bitsPerSecond: 8_000, queueBytes: 10_000 }));
 		world.send();
 		world.apply({ kind: "cut", link: 0, direction: "both" }, 10);
@@ -205,7 +205,7 @@ describe("bandwidth", () => {
 		expect(world.arrivals.map(({ atUs }) => atUs)).toEqual([101_020]);
 	});
 
-	test("a clog stops the wire, and a heal lets it go on where it stopped", () => {
+	test("a clog pauses transmission and a heal resumes it", () => {
 		const world = new NetworkWorld(pair({ bitsPerSecond: 8_000_000, queueBytes: 10_000 }));
 		world.send();
 		world.send();
@@ -238,10 +238,10 @@ const anyPhysics = fc.record({
 	queueBytes: fc.constantFrom(1_000, 1_000_000),
 });
 
-const sendings = fc.array(fc.record({ gapUs: fc.integer({ min: 0, max: 300 }), from: fc.integer({ min: 0, max: 1 }) }), { minLength: 1, maxLength: 60 });
+const sendSchedule = fc.array(fc.record({ gapUs: fc.integer({ min: 0, max: 300 }), from: fc.integer({ min: 0, max: 1 }) }), { minLength: 1, maxLength: 60 });
 
 describe("properties", () => {
-	test("asked for so many under way, it tells the first of all, and counts the rest", () => {
+	test("inFlight(limit) is a prefix of the full list, and inFlightCount is its length", () => {
 		fc.assert(
 			fc.property(fc.array(fc.tuple(fc.nat(500), fc.nat(3)), { minLength: 1, maxLength: 60 }), fc.nat(70), fc.boolean(), (sends, limit, clogged) => {
 				const world = new NetworkWorld(pair({ fifo: false, duplicateRatio: 0.3, jitter: { kind: "uniform", maxUs: 5 } }));
@@ -255,7 +255,7 @@ describe("properties", () => {
 		);
 	});
 
-	test("a clogged direction holds so many messages and drops the rest, as a full queue does", () => {
+	test("a clogged direction holds heldMessagesMax messages and drops the rest as queueFull", () => {
 		const world = new NetworkWorld(pair());
 		world.apply({ kind: "clog", link: 0, direction: "both" }, 0);
 		for (let i = 0; i < heldMessagesMax + 3; i++) world.send({ atUs: 1 });
@@ -266,10 +266,10 @@ describe("properties", () => {
 		expect(world.arrivals).toHaveLength(heldMessagesMax);
 	});
 
-	test("on a FIFO direction messages arrive in the order of their entering, whatever the physics and clogs", () => {
+	test("a FIFO direction preserves order under any link model and clog", () => {
 		fc.assert(
-			fc.property(anyPhysics, sendings, fc.integer({ min: 0, max: 5_000 }), fc.integer({ min: 0, max: 5_000 }), (over, sends, clogUs, spanUs) => {
-				const world = new NetworkWorld(pair({ ...over, fifo: true, duplicateRatio: 0 }));
+			fc.property(anyPhysics, sendSchedule, fc.integer({ min: 0, max: 5_000 }), fc.integer({ min: 0, max: 5_000 }), (overrides, sends, clogUs, spanUs) => {
+				const world = new NetworkWorld(pair({ ...overrides, fifo: true, duplicateRatio: 0 }));
 				const commands = [
 					{ atUs: clogUs, command: { kind: "clog", link: 0, direction: "both" } as const },
 					{ atUs: clogUs + spanUs, command: { kind: "heal", link: 0, direction: "both" } as const },
@@ -294,9 +294,9 @@ describe("properties", () => {
 		);
 	});
 
-	test("every copy ends exactly once, never before its floor, and the log is in time order", () => {
+	test("every copy is delivered or dropped exactly once, never faster than floorUs, and logged in time order", () => {
 		fc.assert(
-			fc.property(anyPhysics, anyPhysics, sendings, fc.boolean(), (first, second, sends, exploreRaces) => {
+			fc.property(anyPhysics, anyPhysics, sendSchedule, fc.boolean(), (first, second, sends, exploreRaces) => {
 				const plan = graph(
 					[
 						{ name: "a", a: 0, b: 2, forward: first, backward: second },
@@ -311,25 +311,25 @@ describe("properties", () => {
 					world.send({ atUs: sentUs.at(-1) as number, from, to: 1 - from });
 				}
 				world.finish();
-				const doubled = countOf(world, "duplicated");
-				const dropped = ["loss", "corruption", "queueFull"].reduce((sum, word) => sum + countOf(world, word), 0);
-				expect(world.arrivals.length + dropped).toBe(sends.length + doubled);
+				const duplicated = countOf(world, "duplicated");
+				const dropped = ["loss", "corruption", "queueFull"].reduce((sum, eventName) => sum + countOf(world, eventName), 0);
+				expect(world.arrivals.length + dropped).toBe(sends.length + duplicated);
 				expect(new Set(world.arrivals.map(({ sequence, copy }) => `${sequence}.${copy}`)).size).toBe(world.arrivals.length);
 				for (const { atUs, sequence } of world.arrivals) expect(atUs - (sentUs[sequence - 1] as number)).toBeGreaterThanOrEqual(first.floorUs + second.floorUs);
-				const instants = world.lines.map((line) => Number(line.split(" ")[0]));
-				expect(instants).toEqual([...instants].sort((a, b) => a - b));
+				const times = world.lines.map((line) => Number(line.split(" ")[0]));
+				expect(times).toEqual([...times].sort((a, b) => a - b));
 			}),
 			{ seed, numRuns: 200 },
 		);
 	});
 
-	test("draws belong to messages: one message more or fewer changes no other's fate", () => {
+	test("omitting one message does not change the outcome of any other", () => {
 		fc.assert(
-			fc.property(anyPhysics, sendings, fc.integer({ min: 0, max: 59 }), (over, sends, omitted) => {
-				// Without FIFO and a shared wire, messages meet each other in nothing but the draws.
-				const free = { ...over, fifo: false, bitsPerSecond: 0 };
+			fc.property(anyPhysics, sendSchedule, fc.integer({ min: 0, max: 59 }), (overrides, sends, omitted) => {
+				// Without FIFO and a bandwidth limit, messages could interact only through their draws.
+				const independentModel = { ...overrides, fifo: false, bitsPerSecond: 0 };
 				const run = (omit: number) => {
-					const world = new NetworkWorld(pair(free));
+					const world = new NetworkWorld(pair(independentModel));
 					let atUs = 0;
 					sends.forEach(({ gapUs, from }, index) => {
 						atUs += gapUs;
@@ -343,12 +343,12 @@ describe("properties", () => {
 		);
 	});
 
-	test("draws belong to links: another link's faults change nothing here", () => {
-		const two = graph([linkPlan(0, 1, { lossRatio: 0.3, fifo: false, jitter: { kind: "uniform", maxUs: 500 } }), linkPlan(0, 2, { lossRatio: 0.1 })], {
+	test("faults on one link do not change the outcomes on another", () => {
+		const twoLinks = graph([linkPlan(0, 1, { lossRatio: 0.3, fifo: false, jitter: { kind: "uniform", maxUs: 500 } }), linkPlan(0, 2, { lossRatio: 0.1 })], {
 			nodes: 3,
 		});
 		const run = (disturbed: boolean): string[] => {
-			const world = new NetworkWorld(two);
+			const world = new NetworkWorld(twoLinks);
 			if (disturbed) world.apply({ kind: "setLink", link: 1, direction: "both", property: "lossRatio", value: 0.9 }, 0);
 			for (let i = 0; i < 200; i++) world.send({ atUs: i * 10, to: 1 + (i % 2) });
 			return [...world.finish(), ...world.lines].filter((line) => line.endsWith("> 1") || line.endsWith("link 0"));
@@ -356,18 +356,18 @@ describe("properties", () => {
 		expect(run(true)).toEqual(run(false));
 	});
 
-	test("the window's length changes nothing", () => {
+	test("window boundaries do not affect the result", () => {
 		fc.assert(
-			fc.property(anyPhysics, sendings, fc.array(fc.integer({ min: 1, max: 20_000 }), { maxLength: 20 }), (over, sends, stops) => {
-				const plan = graph([linkPlan(0, 2, over), linkPlan(2, 1, over)], { switches: 1 });
-				const run = (edges: readonly number[]): string[] => {
+			fc.property(anyPhysics, sendSchedule, fc.array(fc.integer({ min: 1, max: 20_000 }), { maxLength: 20 }), (overrides, sends, stops) => {
+				const plan = graph([linkPlan(0, 2, overrides), linkPlan(2, 1, overrides)], { switches: 1 });
+				const run = (windowEnds: readonly number[]): string[] => {
 					const world = new NetworkWorld(plan);
 					let atUs = 0;
 					for (const { gapUs, from } of sends) {
 						atUs += gapUs;
 						world.send({ atUs, from, to: 1 - from });
 					}
-					for (const edge of edges) if (edge > atUs) world.runTo(edge);
+					for (const endUs of windowEnds) if (endUs > atUs) world.runTo(endUs);
 					return [...world.finish(), ...world.lines];
 				};
 				expect(run([...stops].sort((a, b) => a - b))).toEqual(run([]));
@@ -376,7 +376,7 @@ describe("properties", () => {
 		);
 	});
 
-	test("the seed decides: the same one repeats, another one differs", () => {
+	test("the same seed repeats the result and another seed changes it", () => {
 		const plan = pair({ lossRatio: 0.3, duplicateRatio: 0.3, fifo: false, jitter: { kind: "exponential", meanUs: 400 } });
 		const run = (worldSeed: number): string => {
 			const world = sendMany(new NetworkWorld(plan, { seed: worldSeed }), 200, 10);
@@ -386,7 +386,7 @@ describe("properties", () => {
 		expect(run(1)).not.toBe(run(2));
 	});
 
-	test("exploring races reorders equal instants, differently by seed, and nothing else", () => {
+	test("exploreRaces reorders only simultaneous arrivals, depending on the seed", () => {
 		const star = graph(
 			[0, 1, 2, 3, 4, 5].map((node) => linkPlan(node, 6)),
 			{ nodes: 7 },

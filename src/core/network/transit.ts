@@ -1,11 +1,10 @@
 /**
- * Messages on links: what a link direction does to a message that enters it, and where the message is
- * until it has crossed. Must not know of routes, partitions or nodes' states. Runs on the kernel's
- * thread.
+ * Models a message crossing one link: queueing, latency, loss, duplication, corruption and clogs. Independent of routes, partitions
+ * and node status. Runs on the kernel's thread.
  *
- * Two heaps: deliveries (arrivals at the receiver) and events (arrivals at a switch, failed checksums,
- * arrivals at a node that is down). Only the latter write to the log, each at its own instant; so the
- * log stays in time order although deliveries are handed out a window in advance.
+ * Moving messages are in one of two heaps: `deliveries` (arrivals at the receiver) and `events` (arrivals at a switch, and drops for
+ * corruption or a down receiver). Only `events` writes to the log, at each event's own time, so the log stays ordered although
+ * deliveries are handed out a window ahead.
  */
 import { lengthOf } from "../../shared/byte-range.ts";
 import type { DropReason } from "../../shared/event-schema.ts";
@@ -16,12 +15,12 @@ import { headerBytes, type LinkDirection } from "./link-direction.ts";
 import type { NetworkLog } from "./network-log.ts";
 
 const twoTo32 = 4_294_967_296;
-/** Copies are numbered by hop in 31 bits; a message that has come further is not doubled any more. */
+/** Copy numbers use one bit per hop and have 31 bits, so messages are not duplicated after this many hops. */
 const duplicatingHopsMax = 30;
-/** What a clogged direction can hold: a wire that is frozen for long must not eat the laptop's memory. */
+/** Bounds the memory used by a direction that stays clogged. */
 export const heldMessagesMax = 65_536;
 
-type Matches = (flight: InFlightMessage) => boolean;
+type MessagePredicate = (flight: InFlightMessage) => boolean;
 
 export interface TransitDependencies {
 	readonly directions: readonly LinkDirection[];
@@ -45,14 +44,13 @@ export class Transit {
 		this.#log = log;
 	}
 
-	/** Gives a message that has just been sent its place among those of the same instant. */
+	/** With `exploreRaces`, assigns a random order among messages that arrive at the same time. */
 	breakTie(flight: InFlightMessage): void {
 		if (!this.#exploreRaces) return;
 		this.#philox.draw(purposes.tie, flight.from, flight.sequence, flight.copy);
 		flight.tie = this.#philox.w0;
 	}
 
-	/** A message starts to cross a link. */
 	enter(flight: InFlightMessage, direction: LinkDirection, atUs: number): void {
 		flight.direction = direction.index;
 		flight.vertex = direction.to;
@@ -61,27 +59,27 @@ export class Transit {
 		else this.#cross(flight, direction, atUs, 0);
 	}
 
-	/** A message arrived, but its receiver is down: the log learns it in its turn. */
+	/** Schedules a `nodeDown` drop for a message whose receiver is down. */
 	bounce(flight: InFlightMessage): void {
 		flight.fate = "nodeDown";
 		flight.direction = -1;
 		this.events.push(flight);
 	}
 
-	/** Every message on a link: first those that move, in key order, then those held, link by link in the order they will go. */
+	/** Up to `limit` messages: moving ones in key order, then held ones by link and release order. */
 	flights(limit = Number.POSITIVE_INFINITY): InFlightMessage[] {
-		const moving = firstOf(this.deliveries.flights().concat(this.events.flights().filter(isOnLink)), limit).sort(compareFlights);
+		const moving = selectEarliest(this.deliveries.flights().concat(this.events.flights().filter(isOnLink)), limit).sort(compareFlights);
 		return moving.concat(...this.#directions.map((direction) => direction.held)).slice(0, limit);
 	}
 
-	/** How many messages are on links. */
+	/** Number of messages on links. */
 	get count(): number {
 		const moving = this.deliveries.size + this.events.flights().filter(isOnLink).length;
 		return this.#directions.reduce((sum, { held }) => sum + held.length, moving);
 	}
 
-	/** Takes messages off their links for good. */
-	drop(matches: Matches, atUs: number, reason: DropReason): void {
+	/** Removes the matching messages and logs their drop. */
+	drop(matches: MessagePredicate, atUs: number, reason: DropReason): void {
 		let dropped = this.#extractMoving(matches);
 		for (const direction of this.#directions) {
 			if (!direction.held.some(matches)) continue;
@@ -91,16 +89,16 @@ export class Transit {
 		for (const flight of dropped) this.#log.messageDropped(atUs, flight, flight.direction >> 1, reason);
 	}
 
-	/** By hand, so even on a FIFO link: later messages may overtake one that is delayed. */
-	delay(matches: Matches, byUs: number): void {
+	/** Applies a `delay` command. Later messages may overtake the delayed one, even on a FIFO link. */
+	delay(matches: MessagePredicate, byUs: number): void {
 		for (const direction of this.#directions) for (const flight of direction.held) if (matches(flight)) flight.extraUs += byUs;
 		for (const flight of this.#extractMoving(matches)) {
 			flight.atUs += byUs;
-			this.#launch(flight);
+			this.#scheduleArrival(flight);
 		}
 	}
 
-	/** The wire freezes: what was on it will have the same way left when it is let go. */
+	/** Holds the messages on a direction; each retains its remaining travel time. */
 	clog(direction: LinkDirection, atUs: number): void {
 		direction.state = "clogged";
 		direction.cloggedSinceUs = atUs;
@@ -111,9 +109,8 @@ export class Transit {
 	}
 
 	/**
-	 * Lets go of what a clog held, in the order it was taken: first what was on the wire, after what was
-	 * left of its way, then what came since, as if sent now. None arrives before one held earlier, and
-	 * none before the instant after the heal; so the next window, which starts with it, knows them all.
+	 * Releases held messages in order. Those that were moving finish their remaining travel time; those that entered later travel as
+	 * if sent now. Arrivals are strictly increasing and strictly after the heal, so the next window sees them all.
 	 */
 	release(direction: LinkDirection, atUs: number): void {
 		const held = direction.held;
@@ -130,57 +127,56 @@ export class Transit {
 			flight.atUs = lastUs;
 			flight.remainingUs = -1;
 			flight.extraUs = 0;
-			this.#launch(flight);
+			this.#scheduleArrival(flight);
 		}
 		direction.noteArrival(lastUs);
 	}
 
 	/**
-	 * Decides all that the link does to the message. One block of draws a message, copy and direction,
-	 * a second one when something rare happens; both are keyed by the message's identity. A message
-	 * occupies the wire even if it is lost afterwards; a second copy does not occupy it again.
-	 * @param notBeforeUs earliest arrival allowed
-	 * @returns the arrival, or -1 when the message was lost
+	 * Decides a message's delay and faults on one link. Uses one Philox draw per message, copy and direction, plus a second for
+	 * duplication, reordering and corruption. A lost message still consumes bandwidth; a duplicate does not.
+	 * @param notBeforeUs earliest allowed arrival
+	 * @returns the arrival time, or -1 if the message was lost
 	 */
 	#cross(flight: InFlightMessage, direction: LinkDirection, atUs: number, notBeforeUs: number): number {
 		const departsUs = direction.serialise(lengthOf(flight.body) + headerBytes, atUs);
 		if (departsUs < 0) return this.#lose(flight, direction, atUs, "queueFull");
 		const philox = this.#philox;
 		let jitterUs: number;
-		let duplicated = false;
-		let reordered = false;
+		let isDuplicated = false;
+		let isReordered = false;
 		if (direction.needsDraws) {
 			philox.draw(purposes.link | (direction.index << 8), flight.from, flight.sequence, flight.copy);
 			if (philox.w0 < direction.lossLimit) return this.#lose(flight, direction, atUs, "loss");
-			duplicated = philox.w1 < direction.duplicateLimit && flight.hops < duplicatingHopsMax;
+			isDuplicated = philox.w1 < direction.duplicateLimit && flight.hops < duplicatingHopsMax;
 			jitterUs = direction.sampleJitterUs(philox.w2);
-			reordered = philox.w3 < direction.reorderLimit;
+			isReordered = philox.w3 < direction.reorderLimit;
 		} else jitterUs = direction.sampleJitterUs(0);
-		let twin: InFlightMessage | null = null;
-		if (duplicated || reordered || direction.corruptLimit > 0) {
+		let duplicate: InFlightMessage | null = null;
+		if (isDuplicated || isReordered || direction.corruptLimit > 0) {
 			philox.draw(purposes.jitter | (direction.index << 8), flight.from, flight.sequence, flight.copy);
 			if (philox.w0 < direction.corruptLimit) flight.fate = "corruption";
-			if (reordered) jitterUs += 1 + Math.floor((philox.w2 / twoTo32) * direction.reorderSpanUs);
-			if (duplicated) {
-				twin = twinOf(flight);
-				twin.atUs = departsUs + direction.floorUs + direction.sampleJitterUs(philox.w1);
-				if (philox.w3 < direction.corruptLimit) twin.fate = "corruption";
+			if (isReordered) jitterUs += 1 + Math.floor((philox.w2 / twoTo32) * direction.reorderSpanUs);
+			if (isDuplicated) {
+				duplicate = createDuplicate(flight);
+				duplicate.atUs = departsUs + direction.floorUs + direction.sampleJitterUs(philox.w1);
+				if (philox.w3 < direction.corruptLimit) duplicate.fate = "corruption";
 			}
 		}
 		const arrivesUs = departsUs + direction.floorUs + jitterUs + flight.extraUs;
 		flight.extraUs = 0;
 		flight.atUs = direction.inOrder(arrivesUs > notBeforeUs ? arrivesUs : notBeforeUs);
-		this.#launch(flight);
-		if (twin !== null) {
-			twin.atUs = direction.inOrder(Math.max(twin.atUs, notBeforeUs));
-			this.breakTie(twin);
-			this.#log.messageDuplicated(atUs, twin, direction.link);
-			this.#launch(twin);
+		this.#scheduleArrival(flight);
+		if (duplicate !== null) {
+			duplicate.atUs = direction.inOrder(Math.max(duplicate.atUs, notBeforeUs));
+			this.breakTie(duplicate);
+			this.#log.messageDuplicated(atUs, duplicate, direction.link);
+			this.#scheduleArrival(duplicate);
 		}
 		return flight.atUs;
 	}
 
-	#launch(flight: InFlightMessage): void {
+	#scheduleArrival(flight: InFlightMessage): void {
 		if (flight.vertex === flight.to && flight.fate === "none") this.deliveries.push(flight);
 		else this.events.push(flight);
 	}
@@ -200,30 +196,29 @@ export class Transit {
 		return -1;
 	}
 
-	/** Takes the matching flights out of both heaps, in key order. */
-	#extractMoving(matches: Matches): InFlightMessage[] {
+	/** Removes the matching messages from both heaps and returns them in key order. */
+	#extractMoving(matches: MessagePredicate): InFlightMessage[] {
 		const events = this.events.extract((flight) => isOnLink(flight) && matches(flight));
 		return this.deliveries.extract(matches).concat(events).sort(compareFlights);
 	}
 }
 
-/** At least the first `limit` in key order, without ordering them all: more where several share an instant. */
-function firstOf(flights: InFlightMessage[], limit: number): InFlightMessage[] {
+/** Selects the `limit` earliest messages without a full key sort; returns more if several tie at the cut-off time. */
+function selectEarliest(flights: InFlightMessage[], limit: number): InFlightMessage[] {
 	if (flights.length <= limit) return flights;
 	const lastUs = Float64Array.from(flights, ({ atUs }) => atUs).sort()[limit - 1] as number;
 	return flights.filter(({ atUs }) => atUs <= lastUs);
 }
 
-/** False for a message that has arrived and only waits for its nodeDown. */
+/** False for a message that has arrived and only awaits its `nodeDown` event. */
 function isOnLink(flight: InFlightMessage): boolean {
 	return flight.direction >= 0;
 }
 
-/** The second copy that a link makes of a message on it. */
-function twinOf(flight: InFlightMessage): InFlightMessage {
-	const twin = copyFlight(flight, flight.copy + (1 << flight.hops));
-	twin.direction = flight.direction;
-	twin.vertex = flight.vertex;
-	twin.enteredUs = flight.enteredUs;
-	return twin;
+function createDuplicate(flight: InFlightMessage): InFlightMessage {
+	const duplicate = copyFlight(flight, flight.copy + (1 << flight.hops));
+	duplicate.direction = flight.direction;
+	duplicate.vertex = flight.vertex;
+	duplicate.enteredUs = flight.enteredUs;
+	return duplicate;
 }

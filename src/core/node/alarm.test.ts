@@ -1,4 +1,4 @@
-/** Alarms, housekeeping and facts, as a program sees them through the context. */
+/** Tests alarms, timers and facts through `NodeContext`. */
 import { describe, expect, test } from "vitest";
 import { EventList } from "../../../test/support/event-list.ts";
 import { registryOf, service, tinyPlan } from "../../../test/support/tiny-plan.ts";
@@ -18,7 +18,7 @@ function run(start: (ctx: NodeContext) => Service, other: (ctx: NodeContext) => 
 }
 
 describe("an alarm", () => {
-	test("goes off once, at the time it was last set to", () => {
+	test("fires once, at the last deadline set", () => {
 		const list = run((ctx) => ({
 			boot() {
 				const alarm = ctx.alarm("p.alarm", () => ctx.log(`off, set: ${alarm.isSet}`));
@@ -30,12 +30,12 @@ describe("an alarm", () => {
 		expect(list.of("logLine", "a").map(({ atUs, body }) => [atUs, body])).toEqual([[23_000, "off, set: false"]]);
 	});
 
-	test("that was stopped stays silent until it is set again, also from its own action", () => {
-		let times = 0;
+	test("does not fire after stop, and can be set again from its own action", () => {
+		let fireCount = 0;
 		const list = run((ctx) => ({
 			boot() {
 				const alarm = ctx.alarm("p.alarm", () => {
-					if (++times < 3) alarm.set(1_000);
+					if (++fireCount < 3) alarm.set(1_000);
 				});
 				alarm.set(5_000);
 				alarm.stop();
@@ -45,7 +45,7 @@ describe("an alarm", () => {
 		expect(list.of("timerFired", "a").flatMap(({ atUs, fields }) => (fields.name === "p.alarm" ? [atUs] : []))).toEqual([11_000, 12_000, 13_000]);
 	});
 
-	test("counts on the node's own clock, and is overdue at the end of a pause", () => {
+	test("that falls due during a pause fires on resume", () => {
 		const list = run(
 			(ctx) => ({
 				boot() {
@@ -63,7 +63,7 @@ describe("an alarm", () => {
 	});
 });
 
-test("what alarms and periods start belongs to no request, what `after` starts does", () => {
+test("`after` inherits the current trace, but alarms and `every` do not", () => {
 	const list = run(
 		(ctx) => ({
 			boot() {
@@ -96,7 +96,7 @@ test("what alarms and periods start belongs to no request, what `after` starts d
 	]);
 });
 
-test("a fact is recorded under its name, with whatever it says; every node is in `nodes`", () => {
+test("a fact is logged with its name and value, and `nodes` includes the node itself", () => {
 	const list = run((ctx) => ({ boot: () => ctx.fact("p.fact", { nodes: ctx.nodes.map(({ name }) => name), self: ctx.self.name }) }));
 	expect(list.of("factStated").map(({ node, fields, body }) => [node, fields.name, body])).toEqual([["a", "p.fact", { nodes: ["a", "b"], self: "a" }]]);
 });

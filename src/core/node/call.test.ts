@@ -1,4 +1,4 @@
-/** Questions under way, as a program sees them through the context. */
+/** Tests the cancellation of calls through `NodeContext`. */
 import { describe, expect, test } from "vitest";
 import { EventList } from "../../../test/support/event-list.ts";
 import { registryOf, service, tinyPlan } from "../../../test/support/tiny-plan.ts";
@@ -6,15 +6,15 @@ import { InlineExecutor } from "../inline-executor.ts";
 import { Kernel } from "../kernel.ts";
 import type { Message, NodeContext, Service } from "../node-api.ts";
 
-const answerAfterUs = 2_000;
+const replyDelayUs = 2_000;
 
-/** What `a` logs when it runs this program beside a `b` that answers a little later. */
-function logOf(start: (ctx: NodeContext) => Service): readonly unknown[] {
+/** Runs the service on `a`, with a `b` that replies after a delay, and returns the log lines of `a`. */
+function runAndGetLog(start: (ctx: NodeContext) => Service): readonly unknown[] {
 	const names = ["p.beat", "p.ask"];
-	const answering = (ctx: NodeContext): Service => ({
-		on: { "p.ask": (message: Message) => void ctx.after(answerAfterUs, "p.beat", () => ctx.reply(message, "yes")) },
+	const responder = (ctx: NodeContext): Service => ({
+		on: { "p.ask": (message: Message) => void ctx.after(replyDelayUs, "p.beat", () => ctx.reply(message, "yes")) },
 	});
-	const registry = registryOf(service("p", names, start), service("q", names, answering));
+	const registry = registryOf(service("p", names, start), service("q", names, responder));
 	const plan = tinyPlan({ nodes: { a: { services: ["p"] }, b: { services: ["q"] } }, untilUs: 100_000 }, registry);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	const list = new EventList(plan);
@@ -24,9 +24,9 @@ function logOf(start: (ctx: NodeContext) => Service): readonly unknown[] {
 	return list.of("logLine", "a").map(({ body }) => body);
 }
 
-describe("a call that is cancelled", () => {
-	test("goes on with that news once the handler has returned, and its answer finds nobody", () => {
-		const lines = logOf((ctx) => ({
+describe("cancelling a call", () => {
+	test("resumes the task with `cancelled` after the handler returns, and the reply is ignored", () => {
+		const lines = runAndGetLog((ctx) => ({
 			*boot() {
 				const call = ctx.call("b", "p.ask", null, { timeoutUs: 50_000 });
 				ctx.after(1_000, "p.beat", () => {
@@ -39,8 +39,8 @@ describe("a call that is cancelled", () => {
 		expect(lines).toEqual(["handler ends", '{"ok":false,"error":"cancelled"}']);
 	});
 
-	test("has no timeout left to fire, and cannot be cancelled twice", () => {
-		const lines = logOf((ctx) => ({
+	test("cancels its timeout and is idempotent", () => {
+		const lines = runAndGetLog((ctx) => ({
 			*boot() {
 				const call = ctx.call("b", "p.ask", null, { timeoutUs: 1_500 });
 				ctx.after(1_000, "p.beat", () => {
@@ -55,8 +55,8 @@ describe("a call that is cancelled", () => {
 		expect(lines).toEqual(['{"ok":false,"error":"cancelled"}', "still alone"]);
 	});
 
-	test("after its answer keeps its answer", () => {
-		const lines = logOf((ctx) => ({
+	test("has no effect after the reply", () => {
+		const lines = runAndGetLog((ctx) => ({
 			*boot() {
 				const call = ctx.call("b", "p.ask", null, { timeoutUs: 50_000 });
 				yield* ctx.sleep(40_000, "p.beat");
@@ -67,8 +67,8 @@ describe("a call that is cancelled", () => {
 		expect(lines).toEqual(['{"ok":true,"from":"b","body":"yes"}']);
 	});
 
-	test("because it was too large to be sent is over already", () => {
-		const lines = logOf((ctx) => ({
+	test("has no effect if the request was too large", () => {
+		const lines = runAndGetLog((ctx) => ({
 			*boot() {
 				const call = ctx.call("b", "p.ask", new Uint8Array(2_000_000), { timeoutUs: 50_000 });
 				call.cancel();

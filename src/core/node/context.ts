@@ -1,6 +1,6 @@
 /**
- * The context handed to programs (core/node-api.ts), over one machine. Everything a program does comes
- * through here and becomes a record; everything it waits for is a suspension settled by the runtime.
+ * Implements `NodeContext` (core/node-api.ts) on a `Machine`. Each effect becomes a record, and each wait a `Suspension` that the
+ * runtime settles.
  */
 import { ByteArena, type ByteRange, emptyRange, lengthOf } from "../../shared/byte-range.ts";
 import { decode, encode, encodeTransient, type PlainValue } from "../../shared/codec.ts";
@@ -22,16 +22,16 @@ import type { Outgoing } from "./recorder.ts";
 import { Suspension } from "./tasks.ts";
 import { OneTimer, RepeatingTimer, ResettableAlarm } from "./timers.ts";
 
-/** A message to the own node skips the network and takes this long. */
+/** Latency of a message that a node sends to itself, which bypasses the network. */
 const loopbackUs = 1;
 
-/** What a node's contexts share, and what one may have for itself. */
+/** `gate` belongs to one service; the rest is shared by all contexts of a node. */
 export interface ContextDependencies {
 	readonly machine: Machine;
 	readonly calls: PendingCalls;
-	/** Hands a message to the own node back to the runtime. */
+	/** Delivers a loopback message. */
 	readonly loop: (delivery: Delivery) => void;
-	/** Of a service that says nothing before its disk has what it wrote; null: it says everything at once. */
+	/** Null if the service does not use output commit. */
 	readonly gate: OutputGate | null;
 }
 
@@ -44,15 +44,15 @@ export class ProgramContext implements NodeContext {
 	readonly drives: readonly Drive[];
 	readonly #machine: Machine;
 	readonly #tables: PlanTables;
-	/** Of messages to the own node, and of those that are held back. */
+	/** Storage for the bodies of loopback and held messages. */
 	readonly #bodies = new ByteArena();
 	readonly #calls: PendingCalls;
-	readonly #loop: (delivery: Delivery) => void;
+	readonly #deliverToSelf: (delivery: Delivery) => void;
 	readonly #gate: OutputGate | null;
 
 	constructor({ machine, calls, loop, gate }: ContextDependencies) {
 		this.#machine = machine;
-		this.#loop = loop;
+		this.#deliverToSelf = loop;
 		this.#calls = calls;
 		this.#gate = gate;
 		this.#tables = planTables(machine.plan);
@@ -75,7 +75,7 @@ export class ProgramContext implements NodeContext {
 	// --- messages
 
 	send(to: string, name: string, body: PlainValue): void {
-		this.#send({ to: this.#node(to), name: this.#name(name), body, expectsReply: false, inReplyTo: 0 });
+		this.#send({ to: this.#nodeIndex(to), name: this.#nameIndex(name), body, expectsReply: false, inReplyTo: 0 });
 	}
 
 	reply(message: Message<unknown>, body: PlainValue): void {
@@ -85,9 +85,9 @@ export class ProgramContext implements NodeContext {
 	}
 
 	call<Body>(to: string, name: string, body: PlainValue, options: CallOptions): Call<Body> {
-		const nameIndex = this.#name(name);
+		const nameIndex = this.#nameIndex(name);
 		const isHeld = this.#gate?.isClosed === true;
-		const sequence = this.#send({ to: this.#node(to), name: nameIndex, body, expectsReply: true, inReplyTo: 0 });
+		const sequence = this.#send({ to: this.#nodeIndex(to), name: nameIndex, body, expectsReply: true, inReplyTo: 0 });
 		if (sequence === 0) return new RefusedCall() as Call as Call<Body>;
 		const call = this.#calls.open(sequence);
 		if (isHeld) this.#gate?.hold(() => this.#calls.startTime(call, nameIndex, options.timeoutUs));
@@ -98,20 +98,20 @@ export class ProgramContext implements NodeContext {
 	// --- time
 
 	after(delayUs: number, name: string, action: () => Handled): Timer {
-		return new OneTimer(this.#machine, delayUs, this.#name(name), action);
+		return new OneTimer(this.#machine, delayUs, this.#nameIndex(name), action);
 	}
 
 	every(periodUs: number, name: string, action: () => Handled): Timer {
-		return new RepeatingTimer(this.#machine, periodUs, this.#name(name), action);
+		return new RepeatingTimer(this.#machine, periodUs, this.#nameIndex(name), action);
 	}
 
 	alarm(name: string, action: () => Handled): Alarm {
-		return new ResettableAlarm(this.#machine, this.#name(name), action);
+		return new ResettableAlarm(this.#machine, this.#nameIndex(name), action);
 	}
 
 	sleep(delayUs: number, name: string): Task {
 		const suspension = new Suspension<void>("timer");
-		this.#machine.scheduleTimer(delayUs, this.#name(name), new DueAction(() => this.#machine.tasks.settle(suspension, undefined)));
+		this.#machine.scheduleTimer(delayUs, this.#nameIndex(name), new DueAction(() => this.#machine.tasks.settle(suspension, undefined)));
 		return suspension;
 	}
 
@@ -137,10 +137,10 @@ export class ProgramContext implements NodeContext {
 		return { busy, waiting, cores };
 	}
 
-	// --- telling
+	// --- observability
 
 	startSpan(name: string): Span {
-		return new OpenSpan(this.#machine, this.#name(name));
+		return new OpenSpan(this.#machine, this.#nameIndex(name));
 	}
 
 	log(text: string, level: "debug" | "info" | "warn" | "error" = "info"): void {
@@ -149,19 +149,20 @@ export class ProgramContext implements NodeContext {
 
 	measure(name: string, value: number): void {
 		if (!Number.isSafeInteger(value)) fail(`measure ${name} takes whole numbers`);
-		this.#machine.recorder.measured(this.#name(name), value);
+		this.#machine.recorder.measured(this.#nameIndex(name), value);
 	}
 
 	fact(name: string, value: PlainValue): void {
 		const { recorder } = this.#machine;
-		const index = this.#name(name);
+		const index = this.#nameIndex(name);
 		if (this.#gate?.isClosed === true) {
-			// As it is now: the service may go on changing it.
-			const stated = decode(encode(value));
-			this.#gate.hold(() => recorder.factStated(index, stated));
+			// Snapshot the value, because the service may mutate it while it is held.
+			const snapshot = decode(encode(value));
+			this.#gate.hold(() => recorder.factStated(index, snapshot));
 		} else recorder.factStated(index, value);
 	}
 
+	/** Returns the message's sequence number, or 0 if it is too large. */
 	#send(message: {
 		readonly to: number;
 		readonly name: number;
@@ -172,26 +173,26 @@ export class ProgramContext implements NodeContext {
 		const machine = this.#machine;
 		const encoded = encodeTransient(message.body);
 		const sequence = ++machine.sequences.message;
-		const tooLarge = lengthOf(encoded) > messageBytesMax;
+		const isTooLarge = lengthOf(encoded) > messageBytesMax;
 		// An oversized message is recorded without its body; the kernel drops it for that reason.
-		const body = tooLarge ? emptyRange : encoded;
+		const body = isTooLarge ? emptyRange : encoded;
 		const { to, name, expectsReply, inReplyTo } = message;
 		const outgoing: Outgoing = { sequence, to, name, expectsReply, inReplyTo, trace: machine.tasks.trace };
 		if (this.#gate?.isClosed === true) {
-			const kept = this.#bodies.keep(body.bytes, body.start, body.end);
-			this.#gate.hold(() => this.#leave(outgoing, kept));
-		} else this.#leave(outgoing, body);
-		return tooLarge ? 0 : sequence;
+			const bodyCopy = this.#bodies.keep(body.bytes, body.start, body.end);
+			this.#gate.hold(() => this.#transmit(outgoing, bodyCopy));
+		} else this.#transmit(outgoing, body);
+		return isTooLarge ? 0 : sequence;
 	}
 
-	/** The message leaves the program. An oversized one gets no further, not even to the own node. */
-	#leave(message: Outgoing, body: ByteRange): void {
+	/** Records the send, and delivers a loopback message unless it is oversized. */
+	#transmit(message: Outgoing, body: ByteRange): void {
 		const machine = this.#machine;
 		const { recorder } = machine;
 		const { sequence, to, name, expectsReply, inReplyTo, trace } = message;
 		recorder.sent(message, body);
 		if (to !== machine.node || lengthOf(body) === 0) return;
-		this.#loop({
+		this.#deliverToSelf({
 			atUs: machine.nowUs() + loopbackUs,
 			tie: machine.tie(sequence, eventRanks.delivery),
 			from: machine.node,
@@ -207,13 +208,13 @@ export class ProgramContext implements NodeContext {
 		});
 	}
 
-	#node(name: string): number {
+	#nodeIndex(name: string): number {
 		const index = this.#tables.nodeIndex.get(name);
 		if (index === undefined) fail(`there is no node called ${name}`);
 		return index;
 	}
 
-	#name(name: string): number {
+	#nameIndex(name: string): number {
 		const index = this.#tables.nameIndex.get(name);
 		if (index === undefined) fail(`"${name}" is not declared among the names of a service`);
 		return index;

@@ -1,23 +1,23 @@
 /**
- * A node's processor: a few cores, one queue, first come first served. Work is given in microseconds
- * at normal speed; a slowed node takes proportionally longer, including work already begun.
+ * A node's CPU: several cores and one FIFO queue. Durations are given at normal speed; slowing a node scales them, including the
+ * remainder of running work.
  */
 import { assert } from "../../shared/errors.ts";
 import type { Due, LocalEvent } from "./local-events.ts";
 import { Suspension } from "./tasks.ts";
 import type { TraceContext } from "./trace.ts";
 
-/** One piece of work, and what its task waits for. */
+/** One computation, and the suspension that its task waits on. */
 export class CpuWork extends Suspension<void> implements Due {
 	readonly askedUs: number;
 	/** At normal speed. */
 	readonly durationUs: number;
-	/** The request it is done for. */
+	/** The trace of the request that it belongs to. */
 	readonly request: TraceContext;
 	startedUs: number;
-	/** True time at which it will be done at the present speed; -1 while it waits. */
+	/** Simulation time of completion at the current speed; -1 while queued. */
 	finishUs = -1;
-	/** Among the events of the node, once it is begun. */
+	/** The completion event, once started. */
 	event: LocalEvent | null = null;
 	readonly #finish: (work: CpuWork) => void;
 
@@ -35,12 +35,12 @@ export class CpuWork extends Suspension<void> implements Due {
 	}
 }
 
-/** Work times factor, rounded up, exact. */
+/** Applies the slowdown factor, rounding up. */
 function scaled(durationUs: number, factorMilli: number): number {
 	return factorMilli === 1_000 ? durationUs : Math.ceil((durationUs * factorMilli) / 1_000);
 }
 
-/** The queue is compacted when this many entries at its front are spent. */
+/** The queue is compacted after this many dequeues. */
 const compactAfter = 1_024;
 
 export class Cpu {
@@ -51,7 +51,7 @@ export class Cpu {
 	#waitingHead = 0;
 	#factorMilli: number;
 
-	/** @param options.schedule arranges for `finished(work)` at `work.finishUs` */
+	/** @param options.schedule must arrange a call of `finished(work)` at `work.finishUs` */
 	constructor(options: { readonly cores: number; readonly factorMilli: number; readonly schedule: (work: CpuWork) => void }) {
 		this.cores = options.cores;
 		this.#factorMilli = options.factorMilli;
@@ -71,13 +71,13 @@ export class Cpu {
 		else this.#waiting.push(work);
 	}
 
-	/** Called at `work.finishUs`: frees the core and starts the next in line. */
+	/** Frees the core and starts the next queued work. Call at `work.finishUs`. */
 	finished(work: CpuWork, nowUs: number): void {
 		const last = this.#running.pop();
 		if (last !== work) {
-			const place = this.#running.indexOf(work);
-			assert(last !== undefined && place >= 0, "only work that runs is finished");
-			this.#running[place] = last;
+			const index = this.#running.indexOf(work);
+			assert(last !== undefined && index >= 0, "only work that runs is finished");
+			this.#running[index] = last;
 		}
 		const next = this.#waiting[this.#waitingHead];
 		if (next === undefined) return;
@@ -89,13 +89,13 @@ export class Cpu {
 		this.#start(next, nowUs);
 	}
 
-	/** Changes the speed; every running work's `finishUs` moves, and the caller reschedules it. */
+	/** Changes the speed and updates `finishUs` of running work; the caller must reschedule the events. */
 	setFactor(factorMilli: number, nowUs: number): void {
 		for (const work of this.#running) work.finishUs = nowUs + Math.ceil(((work.finishUs - nowUs) * factorMilli) / this.#factorMilli);
 		this.#factorMilli = factorMilli;
 	}
 
-	/** A paused node's work stood still for this long; the caller reschedules it. */
+	/** Delays running work by the length of a pause; the caller must reschedule the events. */
 	shift(byUs: number): void {
 		for (const work of this.#running) work.finishUs += byUs;
 	}

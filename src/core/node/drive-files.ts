@@ -1,13 +1,13 @@
 /**
- * The files of one drive as bytes, without time or faults: shared by the running node (which sees the
- * drive's cache) and by the kernel's mirror (which knows what would survive).
+ * The in-memory file table of one drive, without timing or faults. Used by the running node for the drive's cached view and by the
+ * kernel for the durable view.
  */
 import type { diskOperations } from "../../shared/event-schema.ts";
 import type { DriveImage } from "../executor.ts";
 
 export type DiskOperation = (typeof diskOperations)[number];
 
-/** Stands for a record of which only a part reached the platter: its checksum would fail. */
+/** Marks a partially written record, whose checksum would fail. */
 export const tornRecord = new Uint8Array(0);
 
 /** Directory entry and block overhead charged for each file. */
@@ -33,12 +33,12 @@ export class DriveFiles {
 		return this.#usedBytes;
 	}
 
-	/** Bytes the drive would hold more (or less) after this operation. */
+	/** Change in used bytes that the operation would cause; may be negative. */
 	growthOf(change: { readonly operation: DiskOperation; readonly path: string; readonly record: Uint8Array }): number {
 		const file = this.#files.get(change.path);
-		const held = file === undefined ? 0 : file.bytes + fileOverheadBytes;
-		if (change.operation === "remove") return -held;
-		if (change.operation === "put") return change.record.length + fileOverheadBytes - held;
+		const currentBytes = file === undefined ? 0 : file.bytes + fileOverheadBytes;
+		if (change.operation === "remove") return -currentBytes;
+		if (change.operation === "put") return change.record.length + fileOverheadBytes - currentBytes;
 		return change.record.length + (file === undefined ? fileOverheadBytes : 0);
 	}
 

@@ -6,7 +6,7 @@ import { InlineExecutor } from "../inline-executor.ts";
 import { Kernel } from "../kernel.ts";
 import type { DiskResult, Drive, NodeContext, Task } from "../node-api.ts";
 
-/** Runs one node whose program is the given task, at every boot, and lists what came of it. */
+/** Runs one node that executes `script` at every boot, and returns the events. */
 function onDrive(
 	script: (drive: Drive, ctx: NodeContext) => Task,
 	options: { readonly disk?: Partial<DiskPlan>; readonly story?: TinyPlan["story"] } = {},
@@ -21,26 +21,26 @@ function onDrive(
 	return list;
 }
 
-const show = (result: DiskResult<unknown>): string => (result.ok ? JSON.stringify(result.value ?? "done") : result.error);
+const formatResult = (result: DiskResult<unknown>): string => (result.ok ? JSON.stringify(result.value ?? "done") : result.error);
 const lines = (list: EventList): unknown[] => list.of("logLine").map(({ body }) => body);
 
 describe("a drive", () => {
-	test("keeps files: put replaces, append adds, remove deletes, a missing one is not found", () => {
+	test("supports put, append, list and remove, and reports a missing file as notFound", () => {
 		const list = onDrive(function* (drive, ctx) {
 			yield* drive.put("page", 1);
 			yield* drive.put("page", 2);
 			yield* drive.append("log", "a");
 			yield* drive.append("log", "b");
-			ctx.log(show(yield* drive.get("page")));
-			ctx.log(show(yield* drive.records("log")));
+			ctx.log(formatResult(yield* drive.get("page")));
+			ctx.log(formatResult(yield* drive.records("log")));
 			ctx.log(drive.list("").join());
 			yield* drive.remove("page");
-			ctx.log(show(yield* drive.get("page")));
+			ctx.log(formatResult(yield* drive.get("page")));
 		});
 		expect(lines(list)).toEqual(["2", '["a","b"]', "log,page", "notFound"]);
 	});
 
-	test("does one thing after the other, each for its fixed time and its bytes", () => {
+	test("executes operations sequentially, each taking its latency plus transfer time", () => {
 		const list = onDrive(
 			function* (drive, ctx) {
 				ctx.spawn(drive.append("log", new Uint8Array(997))); // 1,000 bytes encoded
@@ -53,13 +53,13 @@ describe("a drive", () => {
 		expect(list.of("diskSynced").map(({ atUs }) => atUs)).toEqual([4_200]);
 	});
 
-	test("that is full refuses, and keeps what it has", () => {
+	test("rejects a write beyond its capacity and keeps existing files", () => {
 		const list = onDrive(
 			function* (drive, ctx) {
-				ctx.log(show(yield* drive.put("small", "x")));
-				ctx.log(show(yield* drive.put("large", new Uint8Array(5_000))));
-				ctx.log(show(yield* drive.get("small")));
-				ctx.log(show(yield* drive.get("large")));
+				ctx.log(formatResult(yield* drive.put("small", "x")));
+				ctx.log(formatResult(yield* drive.put("large", new Uint8Array(5_000))));
+				ctx.log(formatResult(yield* drive.get("small")));
+				ctx.log(formatResult(yield* drive.get("large")));
 			},
 			{ disk: { capacityBytes: 1_000 } },
 		);
@@ -67,11 +67,11 @@ describe("a drive", () => {
 		expect(list.of("diskFailed").map(({ fields }) => fields.reason)).toEqual(["full", "notFound"]);
 	});
 
-	test("two writes under way cannot both be promised the last room", () => {
+	test("reserves space for a pending write", () => {
 		const list = onDrive(
 			function* (drive, ctx) {
 				ctx.spawn(drive.put("one", new Uint8Array(400)));
-				ctx.log(show(yield* drive.put("two", new Uint8Array(400))));
+				ctx.log(formatResult(yield* drive.put("two", new Uint8Array(400))));
 			},
 			{ disk: { capacityBytes: 600 } },
 		);
@@ -79,18 +79,18 @@ describe("a drive", () => {
 		expect(list.of("diskWritten").length).toBe(1);
 	});
 
-	test("with bad sectors tells of the read, and the file is as it was", () => {
+	test("reports transient read errors without changing the file", () => {
 		const list = onDrive(
 			function* (drive, ctx) {
 				yield* drive.put("page", 7);
-				for (let i = 0; i < 40; i++) ctx.log(show(yield* drive.get("page")));
+				for (let i = 0; i < 40; i++) ctx.log(formatResult(yield* drive.get("page")));
 			},
 			{ disk: { readErrorRatio: 0.5 } },
 		);
 		expect(new Set(lines(list))).toEqual(new Set(["readError", "7"]));
 	});
 
-	test("loses or tears in a crash only what was not synced", () => {
+	test("loses or tears only unsynced writes in a crash", () => {
 		const list = onDrive(
 			function* (drive, ctx) {
 				if (ctx.incarnation === 1) {
@@ -101,8 +101,8 @@ describe("a drive", () => {
 					yield* drive.put("page", "torn");
 					return;
 				}
-				ctx.log(show(yield* drive.records("log")));
-				ctx.log(show(yield* drive.get("page")));
+				ctx.log(formatResult(yield* drive.records("log")));
+				ctx.log(formatResult(yield* drive.get("page")));
 			},
 			{
 				disk: { tornRatio: 1 },
@@ -117,7 +117,7 @@ describe("a drive", () => {
 		expect(lines(list)).toEqual(['["kept"]', "corrupt"]);
 	});
 
-	test("keeps or loses each unsynced write by a draw of its own", () => {
+	test("persists or loses each unsynced write independently", () => {
 		const count = 200;
 		const list = onDrive(
 			function* (drive, ctx) {
@@ -131,14 +131,14 @@ describe("a drive", () => {
 				],
 			},
 		);
-		const kept = Number(list.of("measured")[0]?.fields.value);
-		expect(kept + Number(list.of("diskLost")[0]?.fields.lost)).toBe(count);
-		// Even odds: 200 draws lie within 60 .. 140 but once in 10^8 seeds.
-		expect(kept).toBeGreaterThan(60);
-		expect(kept).toBeLessThan(140);
+		const persisted = Number(list.of("measured")[0]?.fields.value);
+		expect(persisted + Number(list.of("diskLost")[0]?.fields.lost)).toBe(count);
+		// With equal odds, 200 draws fall outside 60 .. 140 for about one seed in 10^8.
+		expect(persisted).toBeGreaterThan(60);
+		expect(persisted).toBeLessThan(140);
 	});
 
-	test("a write that had not reached the drive when it crashed never happened", () => {
+	test("discards a write that is still pending at a crash", () => {
 		const list = onDrive(
 			function* (drive, ctx) {
 				if (ctx.incarnation > 1) ctx.log(drive.list("").join() || "empty");
@@ -155,7 +155,7 @@ describe("a drive", () => {
 		expect(lines(list)).toEqual(["empty"]);
 	});
 
-	test("is empty once wiped, for the running program and for the next", () => {
+	test("is empty after a wipe, also after a restart", () => {
 		const list = onDrive(
 			function* (drive, ctx) {
 				if (ctx.incarnation === 1) {
@@ -175,7 +175,7 @@ describe("a drive", () => {
 		expect(lines(list)).toEqual(["empty", "empty"]);
 	});
 
-	test("of a paused node stands still", () => {
+	test("makes no progress while its node is paused", () => {
 		const list = onDrive(
 			function* (drive) {
 				yield* drive.put("page", 1);
@@ -190,15 +190,15 @@ describe("a drive", () => {
 		expect(list.of("diskWritten").map(({ atUs }) => atUs)).toEqual([10_100]);
 	});
 
-	test("that dies fails whatever is asked of it, also what was under way, and its machine's next life finds it dead", () => {
+	test("fails all pending and later operations after a failure, also after a restart", () => {
 		const list = onDrive(
 			function* (drive, ctx) {
 				if (ctx.incarnation === 1) {
 					yield* drive.put("page", 1);
 					yield* drive.sync();
-					ctx.log(show(yield* drive.put("page", 2)));
+					ctx.log(formatResult(yield* drive.put("page", 2)));
 				}
-				ctx.log(`${drive.isDead} ${drive.list("").length} ${show(yield* drive.get("page"))} ${show(yield* drive.sync())}`);
+				ctx.log(`${drive.isDead} ${drive.list("").length} ${formatResult(yield* drive.get("page"))} ${formatResult(yield* drive.sync())}`);
 			},
 			{
 				story: [
@@ -215,12 +215,12 @@ describe("a drive", () => {
 	});
 });
 
-describe("drives that wear out", () => {
+describe("drive wear-out", () => {
 	const yearUs = 365 * 86_400_000_000;
 	const nodeOf = (disk: Partial<DiskPlan>, bootDelayUs = 10_000) => ({ services: ["idle"], disk: { ...plainDisk, ...disk }, bootDelayUs });
 	const idle = service("idle", [], () => ({}));
 
-	function deathsOf(nodes: { readonly [name: string]: Partial<DiskPlan> }, seed: number, options: Partial<TinyPlan> = {}) {
+	function runFailures(nodes: { readonly [name: string]: Partial<DiskPlan> }, seed: number, options: Partial<TinyPlan> = {}) {
 		const registry = registryOf(idle);
 		const plan = tinyPlan(
 			{ nodes: Object.fromEntries(Object.entries(nodes).map(([name, disk]) => [name, nodeOf(disk)])), untilUs: yearUs, ...options },
@@ -233,34 +233,34 @@ describe("drives that wear out", () => {
 		return list.of("driveFailed").map(({ atUs, node, fields }) => ({ atUs, node, drive: fields.drive, cause: fields.cause }));
 	}
 
-	test("die at the rate told: of 1,000 at half a death a year, 393 within the year (four deviations)", () => {
-		const deaths = deathsOf({ a: { drives: 1_000, annualFailures: 0.5 } }, 3);
-		// 1 - e^-0.5 of them, give or take the root of 1,000 x 0.393 x 0.607.
-		expect(Math.abs(deaths.length - 393)).toBeLessThan(62);
-		expect(new Set(deaths.map(({ drive }) => drive)).size).toBe(deaths.length);
-		const firstHalf = deaths.filter(({ atUs }) => atUs < yearUs / 2).length;
+	test("about 393 of 1,000 drives fail in a year at 0.5 annual failures", () => {
+		const failures = runFailures({ a: { drives: 1_000, annualFailures: 0.5 } }, 3);
+		// Expected: 1,000 * (1 - e^-0.5). Tolerance: four standard deviations, 4 * sqrt(1,000 * 0.393 * 0.607).
+		expect(Math.abs(failures.length - 393)).toBeLessThan(62);
+		expect(new Set(failures.map(({ drive }) => drive)).size).toBe(failures.length);
+		const firstHalf = failures.filter(({ atUs }) => atUs < yearUs / 2).length;
 		expect(Math.abs(firstHalf - 221)).toBeLessThan(53);
 	});
 
-	test("die when they would have died, whatever else there is", () => {
-		const alone = deathsOf({ a: { drives: 50, annualFailures: 0.5 } }, 4);
-		const among = deathsOf({ a: { drives: 50, annualFailures: 0.5 }, b: { drives: 50, annualFailures: 2 } }, 4, {
+	test("failure times do not depend on other nodes or on commands", () => {
+		const alone = runFailures({ a: { drives: 50, annualFailures: 0.5 } }, 4);
+		const withOtherNode = runFailures({ a: { drives: 50, annualFailures: 0.5 }, b: { drives: 50, annualFailures: 2 } }, 4, {
 			story: [[yearUs / 2, "crash a"]],
 		});
 		expect(alone.length).toBeGreaterThan(10);
-		expect(among.filter(({ node }) => node === "a")).toEqual(alone);
+		expect(withOtherNode.filter(({ node }) => node === "a")).toEqual(alone);
 	});
 
-	test("do not all start again after their machine lost its power, and each boot draws anew", () => {
-		const deaths = deathsOf({ a: { drives: 1_000, startFailureRatio: 0.1 } }, 5, {
+	test("drives fail to start after a power loss, independently at each boot", () => {
+		const failures = runFailures({ a: { drives: 1_000, startFailureRatio: 0.1 } }, 5, {
 			untilUs: 1_000_000,
 			story: [
 				[100_000, "restart a"],
 				[500_000, "restart a"],
 			],
 		});
-		const [first, second] = [110_000, 510_000].map((us) => deaths.filter(({ atUs, cause }) => atUs === us && cause === "start").length) as [number, number];
-		expect(first + second).toBe(deaths.length);
+		const [first, second] = [110_000, 510_000].map((us) => failures.filter(({ atUs, cause }) => atUs === us && cause === "start").length) as [number, number];
+		expect(first + second).toBe(failures.length);
 		expect(Math.abs(first - 100)).toBeLessThan(38);
 		expect(Math.abs(second - 90)).toBeLessThan(38);
 	});

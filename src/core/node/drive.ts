@@ -1,7 +1,6 @@
 /**
- * One drive as a running node sees it: operations take time, one after another; a full drive and an
- * unreadable sector are told to the program. What survives a crash is decided outside
- * (core/durable-disks.ts), from the records written here.
+ * A drive on a running node: operations are sequential, take time, and can fail. What survives a crash is decided by
+ * core/durable-disks.ts from the records written here.
  */
 import { wholeOf } from "../../shared/byte-range.ts";
 import { decodeRange, encode, type PlainValue } from "../../shared/codec.ts";
@@ -17,11 +16,11 @@ export type DriveRecord =
 	| { readonly kind: "read"; readonly diskSequence: number; readonly bytes: number; readonly path: string }
 	| { readonly kind: "failed"; readonly diskSequence: number; readonly reason: "full" | "readError" | "notFound" | "corrupt" | "dead"; readonly path: string };
 
-/** What a drive needs of its node. */
+/** The node services that a drive depends on. */
 export interface DrivePort {
 	nowUs(): number;
 	nextSequence(): number;
-	/** Suspends the calling task until `atUs`; `complete` runs then, writes the record and gives the result. */
+	/** Returns a task that waits until `atUs`, then calls `complete` for its result. */
 	await<Value>(atUs: number, complete: () => DiskResult<Value>): Task<DiskResult<Value>>;
 	write(drive: number, record: DriveRecord): void;
 }
@@ -34,7 +33,7 @@ export class RunningDrive implements Drive {
 	readonly #philox: Philox;
 	readonly #files: DriveFiles;
 	#busyUntilUs = 0;
-	/** Room promised to operations still on their way. */
+	/** Space reserved by pending writes. */
 	#reservedBytes = 0;
 	#isDead: boolean;
 	#generation: number;
@@ -89,10 +88,10 @@ export class RunningDrive implements Drive {
 		return this.#change("remove", path, tornRecord);
 	}
 
-	/** @param onEnd told before whoever waits for it */
-	sync(onEnd?: (isDone: boolean) => void): Task<DiskResult> {
+	/** @param onEnd called before the waiting task resumes */
+	sync(onEnd?: (isSuccess: boolean) => void): Task<DiskResult> {
 		const diskSequence = this.#port.nextSequence();
-		return this.#port.await<void>(this.#occupy(this.#plan.syncUs, 0), () => {
+		return this.#port.await<void>(this.#enqueue(this.#plan.syncUs, 0), () => {
 			if (this.#isDead) {
 				const failure = this.#fail(diskSequence, "dead", "");
 				onEnd?.(false);
@@ -122,7 +121,7 @@ export class RunningDrive implements Drive {
 		});
 	}
 
-	/** A paused node's drive stood still for this long. */
+	/** Delays pending operations by the length of a pause. */
 	shift(byUs: number): void {
 		this.#busyUntilUs += byUs;
 	}
@@ -132,7 +131,7 @@ export class RunningDrive implements Drive {
 		this.#clear();
 	}
 
-	/** For good, with all that was on it; what was under way fails when it would have been done. */
+	/** Fails permanently and discards all files. Pending operations fail at their completion time. */
 	die(): void {
 		this.#clear();
 		this.#isDead = true;
@@ -146,11 +145,11 @@ export class RunningDrive implements Drive {
 		const diskSequence = this.#port.nextSequence();
 		const change = { operation, path, record };
 		const growth = Math.max(0, this.#files.growthOf(change));
-		const full = this.#files.usedBytes + this.#reservedBytes + growth > this.#plan.capacityBytes;
-		if (!full) this.#reservedBytes += growth;
-		return this.#port.await<void>(this.#occupy(this.#plan.writeUs, full ? 0 : record.length), () => {
+		const isFull = this.#files.usedBytes + this.#reservedBytes + growth > this.#plan.capacityBytes;
+		if (!isFull) this.#reservedBytes += growth;
+		return this.#port.await<void>(this.#enqueue(this.#plan.writeUs, isFull ? 0 : record.length), () => {
 			if (this.#isDead) return this.#fail(diskSequence, "dead", path);
-			if (full) return this.#fail(diskSequence, "full", path);
+			if (isFull) return this.#fail(diskSequence, "full", path);
 			this.#reservedBytes -= growth;
 			this.#files.apply(change);
 			this.#port.write(this.#index, { kind: "written", diskSequence, operation, path, record });
@@ -161,7 +160,7 @@ export class RunningDrive implements Drive {
 	#read<Value>(path: string, interpret: (records: readonly Uint8Array[]) => Value | undefined): Task<DiskResult<Value>> {
 		const diskSequence = this.#port.nextSequence();
 		const bytes = this.#files.bytesOf(path);
-		return this.#port.await<Value>(this.#occupy(this.#plan.readUs, bytes), () => {
+		return this.#port.await<Value>(this.#enqueue(this.#plan.readUs, bytes), () => {
 			if (this.#isDead) return this.#fail(diskSequence, "dead", path);
 			const records = this.#files.records(path);
 			if (records === undefined) return this.#fail(diskSequence, "notFound", path);
@@ -181,8 +180,8 @@ export class RunningDrive implements Drive {
 		return { ok: false, error: reason };
 	}
 
-	/** Queues an operation behind those before it. @returns when it will be done */
-	#occupy(fixedUs: number, bytes: number): number {
+	/** Queues an operation and returns its completion time. */
+	#enqueue(fixedUs: number, bytes: number): number {
 		const rate = this.#plan.bytesPerSecond;
 		const transferUs = rate === 0 ? 0 : Math.ceil((bytes * 1_000_000) / rate);
 		const startUs = Math.max(this.#port.nowUs(), this.#busyUntilUs);

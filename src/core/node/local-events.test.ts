@@ -11,8 +11,8 @@ const key = ({ atUs, rank, tie, sequence }: LocalEvent): readonly number[] => [a
 
 const keys = fc.uniqueArray(fc.tuple(fc.nat(5), fc.nat(3), fc.nat(2), fc.nat(30)), { maxLength: 60, selector: (parts) => parts.join() });
 
-describe("the events of a node", () => {
-	test("gives events in key order, whatever order they came in", () => {
+describe("LocalEvents", () => {
+	test("pops events in key order regardless of insertion order", () => {
 		fc.assert(
 			fc.property(keys, (parts) => {
 				const local = new LocalEvents();
@@ -20,36 +20,36 @@ describe("the events of a node", () => {
 					if (sequence % 2 === 0) local.push(event(atUs, rank, sequence, tie));
 					else local.pushTimeout(event(atUs, rank, sequence, tie));
 				}
-				const given: (readonly number[])[] = [];
-				for (let next = local.pop(); next !== undefined; next = local.pop()) given.push(key(next));
+				const popped: (readonly number[])[] = [];
+				for (let next = local.pop(); next !== undefined; next = local.pop()) popped.push(key(next));
 				const sorted = parts.map((part) => [...part]).sort((a, b) => a.map((value, i) => value - (b[i] as number)).find((difference) => difference !== 0) ?? 0);
-				expect(given).toEqual(sorted);
+				expect(popped).toEqual(sorted);
 			}),
 			{ numRuns: 300, seed: 1 },
 		);
 	});
 
-	test("forgets cancelled events, however many, and counts what stands", () => {
+	test("excludes cancelled events from pop and size", () => {
 		fc.assert(
 			fc.property(keys, fc.array(fc.nat(59)), (parts, cancellations) => {
 				const local = new LocalEvents();
 				const events = parts.map(([atUs, rank, tie, sequence]) => event(atUs, rank, sequence, tie));
-				for (const [index, one] of events.entries()) index % 2 === 0 ? local.push(one) : local.pushTimeout(one);
+				for (const [index, localEvent] of events.entries()) index % 2 === 0 ? local.push(localEvent) : local.pushTimeout(localEvent);
 				for (const index of cancellations) {
-					const one = events[index];
-					if (one !== undefined) local.cancel(one);
+					const localEvent = events[index];
+					if (localEvent !== undefined) local.cancel(localEvent);
 				}
-				const standing = events.filter(({ cancelled }) => !cancelled).length;
-				expect(local.size).toBe(standing);
-				let given = 0;
-				while (local.pop() !== undefined) given++;
-				expect(given).toBe(standing);
+				const pendingCount = events.filter(({ cancelled }) => !cancelled).length;
+				expect(local.size).toBe(pendingCount);
+				let popped = 0;
+				while (local.pop() !== undefined) popped++;
+				expect(popped).toBe(pendingCount);
 			}),
 			{ numRuns: 300, seed: 2 },
 		);
 	});
 
-	test("a fired event cannot be cancelled any more", () => {
+	test("cancelling a fired event has no effect", () => {
 		const local = new LocalEvents();
 		const [first, second] = [event(1, 0, 1), event(2, 0, 2)];
 		local.push(first);
@@ -60,7 +60,7 @@ describe("the events of a node", () => {
 		expect(local.pop()).toBe(second);
 	});
 
-	test.each(["push", "pushTimeout"] as const)("many cancelled timers do not stay (%s)", (push) => {
+	test.each(["push", "pushTimeout"] as const)("cancelled timers do not accumulate (%s)", (push) => {
 		const local = new LocalEvents();
 		const first = event(0, 3, 0);
 		local[push](first);
@@ -73,11 +73,11 @@ describe("the events of a node", () => {
 		expect(local.standing()).toEqual([first]);
 	});
 
-	test("events that are retimed come in their new order", () => {
+	test("rebuild reorders retimed events", () => {
 		const local = new LocalEvents();
 		for (let i = 0; i < 20; i++) i < 10 ? local.push(event(i, 0, i)) : local.pushTimeout(event(i, 0, i));
-		local.rebuild((one) => {
-			one.atUs = 100 - one.atUs;
+		local.rebuild((localEvent) => {
+			localEvent.atUs = 100 - localEvent.atUs;
 		});
 		expect(local.pop()?.sequence).toBe(19);
 		expect(local.peek()?.sequence).toBe(18);

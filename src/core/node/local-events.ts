@@ -1,17 +1,16 @@
 /**
- * What a node has yet to do by itself: timers, finished computations and disk operations, a boot, a
- * user's line, a message to itself. Ordered by the event key (atUs, class, tie, sequence), so that
- * nothing depends on the order of insertion.
+ * Priority queue of a node's local events: timers, CPU and disk completions, boot, `ask` commands and loopback messages. Ordered by
+ * (atUs, rank, tie, sequence), independently of insertion order.
  */
 import { noTrace, type TraceContext } from "./trace.ts";
 
-/** What happens when an event is due: mostly the very object that waits for it, which needs no closure then. */
+/** The target of an event. Usually the waiting object itself, which saves allocating a closure. */
 export interface Due {
-	/** Runs the program, after the triggering record was written. */
+	/** Called when the event fires, after a timer's `timerFired` record has been written. */
 	due(): void;
 }
 
-/** An action of nobody in particular. */
+/** Adapts a function to `Due`. */
 export class DueAction implements Due {
 	readonly due: () => void;
 
@@ -20,9 +19,9 @@ export class DueAction implements Due {
 	}
 }
 
-const nothing: Due = { due: () => undefined };
+const noOp: Due = { due: () => undefined };
 
-/** The `class` of the event key: what happens first when several things fall on one instant. */
+/** Order of events at the same time. */
 export const eventRanks = { start: 0, delivery: 1, completion: 2, timer: 3 } as const;
 
 export interface LocalEventOptions {
@@ -42,16 +41,16 @@ export class LocalEvent {
 	readonly tie: number;
 	/** Unique within the node and the rank. */
 	readonly sequence: number;
-	/** Instant on the node's own clock that a timer waits for; -1 for everything else. */
+	/** A timer's deadline on the monotonic clock; -1 for other events. */
 	readonly deadlineMonoUs: number;
-	/** Of a timer: index of its name. */
+	/** A timer's name index; -1 for other events. */
 	readonly name: number;
 	trace: TraceContext;
 	target: Due;
 	cancelled = false;
-	/** Taken out to happen; it can no longer be cancelled. */
+	/** True once popped; the event can then no longer be cancelled. */
 	fired = false;
-	/** Lies in the queue of timeouts, not in the heap. */
+	/** True if stored in the timeout queue instead of the heap. */
 	isQueued = false;
 
 	constructor(event: LocalEventOptions) {
@@ -66,17 +65,17 @@ export class LocalEvent {
 	}
 }
 
-function before(a: LocalEvent, b: LocalEvent): boolean {
+function isBefore(a: LocalEvent, b: LocalEvent): boolean {
 	if (a.atUs !== b.atUs) return a.atUs < b.atUs;
 	if (a.rank !== b.rank) return a.rank < b.rank;
 	if (a.tie !== b.tie) return a.tie < b.tie;
 	return a.sequence < b.sequence;
 }
 
-/** Fewer cancelled events than this are not worth a sweep. */
-const sweepFrom = { heap: 64, queue: 1_024 } as const;
+/** Minimum number of cancelled events that justifies a sweep. */
+const sweepThreshold = { heap: 64, queue: 1_024 } as const;
 
-/** A binary heap; cancelled events are swept out when they reach the top or outnumber the rest. */
+/** Binary min-heap with lazy deletion: cancelled events are removed when they reach the top or form the majority. */
 class EventHeap {
 	#items: LocalEvent[] = [];
 	#cancelled = 0;
@@ -87,19 +86,19 @@ class EventHeap {
 
 	push(event: LocalEvent): void {
 		const items = this.#items;
-		let at = items.length;
+		let index = items.length;
 		items.push(event);
-		while (at > 0) {
-			const parent = (at - 1) >>> 1;
-			const above = items[parent] as LocalEvent;
-			if (!before(event, above)) break;
-			items[at] = above;
-			at = parent;
+		while (index > 0) {
+			const parent = (index - 1) >>> 1;
+			const parentEvent = items[parent] as LocalEvent;
+			if (!isBefore(event, parentEvent)) break;
+			items[index] = parentEvent;
+			index = parent;
 		}
-		items[at] = event;
+		items[index] = event;
 	}
 
-	/** The earliest event that still stands, or undefined. */
+	/** The earliest pending event. */
 	peek(): LocalEvent | undefined {
 		let top = this.#items[0];
 		while (top?.cancelled) {
@@ -112,16 +111,16 @@ class EventHeap {
 
 	countCancelled(): void {
 		this.#cancelled++;
-		if (this.#cancelled <= sweepFrom.heap || this.#cancelled * 2 <= this.#items.length) return;
+		if (this.#cancelled <= sweepThreshold.heap || this.#cancelled * 2 <= this.#items.length) return;
 		for (const event of this.takeStanding()) this.push(event);
 	}
 
-	/** Empties the heap. */
+	/** Empties the heap and returns its pending events. */
 	takeStanding(): LocalEvent[] {
-		const standing = this.standing();
+		const pending = this.standing();
 		this.#items = [];
 		this.#cancelled = 0;
-		return standing;
+		return pending;
 	}
 
 	standing(): LocalEvent[] {
@@ -133,21 +132,21 @@ class EventHeap {
 		const last = items.pop() as LocalEvent;
 		const length = items.length;
 		if (length === 0) return;
-		let at = 0;
+		let index = 0;
 		for (;;) {
-			let child = at * 2 + 1;
+			let child = index * 2 + 1;
 			if (child >= length) break;
-			if (child + 1 < length && before(items[child + 1] as LocalEvent, items[child] as LocalEvent)) child++;
-			const below = items[child] as LocalEvent;
-			if (!before(below, last)) break;
-			items[at] = below;
-			at = child;
+			if (child + 1 < length && isBefore(items[child + 1] as LocalEvent, items[child] as LocalEvent)) child++;
+			const childEvent = items[child] as LocalEvent;
+			if (!isBefore(childEvent, last)) break;
+			items[index] = childEvent;
+			index = child;
 		}
-		items[at] = last;
+		items[index] = last;
 	}
 }
 
-/** Events that were added in the order in which they are due. */
+/** FIFO queue with lazy deletion, for events that are added in key order. */
 class EventQueue {
 	#items: LocalEvent[] = [];
 	#head = 0;
@@ -157,10 +156,10 @@ class EventQueue {
 		return this.#items.length;
 	}
 
-	/** @returns false: it is due before the last one, so it has no place here */
+	/** Returns false, without adding it, if the event would be out of order. */
 	add(event: LocalEvent): boolean {
 		const items = this.#items;
-		if (this.#head < items.length && before(event, items[items.length - 1] as LocalEvent)) return false;
+		if (this.#head < items.length && isBefore(event, items[items.length - 1] as LocalEvent)) return false;
 		items.push(event);
 		return true;
 	}
@@ -177,16 +176,16 @@ class EventQueue {
 
 	countCancelled(): void {
 		this.#cancelled++;
-		if (this.#cancelled > sweepFrom.queue && this.#cancelled * 2 > this.#items.length - this.#head) this.#items = this.takeStanding();
+		if (this.#cancelled > sweepThreshold.queue && this.#cancelled * 2 > this.#items.length - this.#head) this.#items = this.takeStanding();
 	}
 
-	/** Empties the queue. */
+	/** Empties the queue and returns its pending events. */
 	takeStanding(): LocalEvent[] {
-		const standing = this.standing();
+		const pending = this.standing();
 		this.#items = [];
 		this.#head = 0;
 		this.#cancelled = 0;
-		return standing;
+		return pending;
 	}
 
 	standing(): LocalEvent[] {
@@ -196,24 +195,24 @@ class EventQueue {
 	removeFirst(): void {
 		this.#head++;
 		if (this.#head === this.#items.length) this.#items.length = 0;
-		else if (this.#head < sweepFrom.queue || this.#head * 2 < this.#items.length) return;
+		else if (this.#head < sweepThreshold.queue || this.#head * 2 < this.#items.length) return;
 		else this.#items = this.#items.slice(this.#head);
 		this.#head = 0;
 	}
 }
 
-/** All events of a node in the order of their keys. */
+/** Merges the heap and the timeout queue in key order. */
 export class LocalEvents {
 	readonly #heap = new EventHeap();
-	/** Timeouts of calls: most are set in the order in which they are due, and are cancelled. A heap would take longer. */
+	/** Call timeouts are mostly added in order and then cancelled, so a queue is cheaper than the heap. */
 	readonly #timeouts = new EventQueue();
 
-	/** How many still stand. */
+	/** Number of pending events. */
 	get size(): number {
 		return this.standing().length;
 	}
 
-	/** How many take memory: those that were cancelled lie here until they are swept out. */
+	/** Number of stored events, including cancelled ones that have not been swept. */
 	get lying(): number {
 		return this.#heap.length + this.#timeouts.length;
 	}
@@ -227,19 +226,19 @@ export class LocalEvents {
 		if (!event.isQueued) this.#heap.push(event);
 	}
 
-	/** The earliest event that still stands, or undefined. */
+	/** The earliest pending event. */
 	peek(): LocalEvent | undefined {
 		const timeout = this.#timeouts.peek();
 		const other = this.#heap.peek();
 		if (timeout === undefined) return other;
-		return other === undefined || before(timeout, other) ? timeout : other;
+		return other === undefined || isBefore(timeout, other) ? timeout : other;
 	}
 
-	/** Takes what `peek` showed. */
+	/** Removes the earliest pending event and marks it as fired. */
 	pop(): LocalEvent | undefined {
 		const first = this.peek();
 		if (first === undefined) return undefined;
-		this.#partOf(first).removeFirst();
+		this.#containerOf(first).removeFirst();
 		first.isQueued = false;
 		first.fired = true;
 		return first;
@@ -248,13 +247,13 @@ export class LocalEvents {
 	cancel(event: LocalEvent): void {
 		if (event.cancelled || event.fired) return;
 		event.cancelled = true;
-		// It may lie here until its time; what it would have woken need not.
-		event.target = nothing;
+		// The event may stay stored until its time, so release its references for garbage collection.
+		event.target = noOp;
 		event.trace = noTrace;
-		this.#partOf(event).countCancelled();
+		this.#containerOf(event).countCancelled();
 	}
 
-	/** Lets `retime` change the instant of every event that stands, then restores the order. */
+	/** Lets `retime` change the time of each pending event, then restores the order. */
 	rebuild(retime: (event: LocalEvent) => void): void {
 		for (const event of [...this.#heap.takeStanding(), ...this.#timeouts.takeStanding()]) {
 			retime(event);
@@ -263,12 +262,12 @@ export class LocalEvents {
 		}
 	}
 
-	/** In no order that means anything. */
+	/** All pending events, unsorted. */
 	standing(): LocalEvent[] {
 		return [...this.#heap.standing(), ...this.#timeouts.standing()];
 	}
 
-	#partOf({ isQueued }: LocalEvent): EventHeap | EventQueue {
+	#containerOf({ isQueued }: LocalEvent): EventHeap | EventQueue {
 		return isQueued ? this.#timeouts : this.#heap;
 	}
 }

@@ -1,7 +1,6 @@
 /**
- * The hardware of one node as its programs' context needs it: a sense of now, a clock, a processor,
- * drives, events to come, and the counters that name what it does. No policy; the runtime
- * (node-runtime.ts) drives it.
+ * The simulated hardware of one node: current time, clock, CPU, drives, local event queue and sequence counters. Passive;
+ * node-runtime.ts drives it.
  */
 import type { NodePlan, ProgramPlan } from "../../shared/plan.ts";
 import { NodeClock } from "../clock.ts";
@@ -30,7 +29,7 @@ export class Machine {
 	readonly tasks = new TaskRunner();
 	readonly events = new LocalEvents();
 	readonly sequences: Mutable<NodeSequences>;
-	#completions = 0;
+	#completionSequence = 0;
 
 	constructor(plan: ProgramPlan, seed: number, boot: BootInput) {
 		this.plan = plan;
@@ -49,12 +48,12 @@ export class Machine {
 		);
 	}
 
-	/** True time; the programs' own view of it goes through the clock. */
+	/** Simulation time. Services see it only through `clock`. */
 	nowUs(): number {
 		return this.recorder.nowUs;
 	}
 
-	/** What breaks ties at one instant: 0, or a seeded hash when races are explored. */
+	/** Tie-breaker for events at the same time: 0, or a seeded random value with `exploreRaces`. */
 	tie(sequence: number, rank: number): number {
 		if (!this.plan.exploreRaces) return 0;
 		this.philox.draw(purposes.tie, this.node, sequence, rank << 16);
@@ -68,30 +67,29 @@ export class Machine {
 		return local;
 	}
 
-	/** @param delayUs on the node's own clock, from now */
+	/** @param delayUs from now, on the monotonic clock */
 	scheduleTimer(delayUs: number, name: number, target: Due): LocalEvent {
 		return this.scheduleDeadline(this.#deadlineIn(delayUs), name, target);
 	}
 
 	scheduleDeadline(deadlineMonoUs: number, name: number, target: Due): LocalEvent {
-		const timer = this.#timer(deadlineMonoUs, name, target);
+		const timer = this.#createTimer(deadlineMonoUs, name, target);
 		this.events.push(timer);
 		return timer;
 	}
 
-	/** A timer that will most likely be cancelled. */
+	/** Like `scheduleTimer`, but optimised for timers that are usually cancelled. */
 	scheduleTimeout(delayUs: number, name: number, target: Due): LocalEvent {
-		const timer = this.#timer(this.#deadlineIn(delayUs), name, target);
+		const timer = this.#createTimer(this.#deadlineIn(delayUs), name, target);
 		this.events.pushTimeout(timer);
 		return timer;
 	}
 
-	/** On the node's own clock. */
 	#deadlineIn(delayUs: number): number {
 		return this.clock.monoUs(this.nowUs()) + Math.max(0, Math.floor(delayUs));
 	}
 
-	#timer(deadlineMonoUs: number, name: number, target: Due): LocalEvent {
+	#createTimer(deadlineMonoUs: number, name: number, target: Due): LocalEvent {
 		const sequence = ++this.sequences.timer;
 		return new LocalEvent({
 			atUs: Math.max(this.nowUs(), this.clock.trueAtMono(deadlineMonoUs)),
@@ -106,9 +104,9 @@ export class Machine {
 	}
 
 	/**
-	 * A timer whose clock could not be foreseen far enough asks again.
-	 * @param atUs when it would fire: its instant, or the end of a pause
-	 * @returns whether it was put off
+	 * Requeues a timer that came up before its deadline, which happens when `trueAtMono` hit its look-ahead limit.
+	 * @param atUs when it would fire: its scheduled time, or the end of a pause
+	 * @returns whether it was requeued
 	 */
 	postpone(timer: LocalEvent, atUs: number): boolean {
 		if (timer.deadlineMonoUs < 0 || this.clock.monoUs(atUs) >= timer.deadlineMonoUs) return false;
@@ -132,7 +130,7 @@ export class Machine {
 		this.events.rebuild((event) => this.#retimeWork(event));
 	}
 
-	/** Everything a paused node's devices had begun ends later by the length of the pause. */
+	/** Delays pending CPU and disk completions by the length of a pause. */
 	shiftDevices(byUs: number): void {
 		this.cpu.shift(byUs);
 		for (const drive of this.drives) drive.shift(byUs);
@@ -141,7 +139,7 @@ export class Machine {
 		});
 	}
 
-	/** After the clock's rate was changed by hand: timers keep their deadlines on the node's clock. */
+	/** Recomputes timer times after a drift change; their monotonic deadlines stay the same. */
 	retimeTimers(atUs: number): void {
 		this.events.rebuild((event) => {
 			if (event.deadlineMonoUs >= 0) event.atUs = Math.max(atUs, this.clock.trueAtMono(event.deadlineMonoUs));
@@ -150,7 +148,7 @@ export class Machine {
 
 	#scheduleWork(work: CpuWork): void {
 		const rank = eventRanks.completion;
-		work.event = this.schedule({ atUs: work.finishUs, rank, sequence: ++this.#completions, trace: work.request, target: work });
+		work.event = this.schedule({ atUs: work.finishUs, rank, sequence: ++this.#completionSequence, trace: work.request, target: work });
 	}
 
 	readonly #finishWork = (work: CpuWork): void => {
@@ -176,7 +174,7 @@ export class Machine {
 		this.schedule({
 			atUs,
 			rank: eventRanks.completion,
-			sequence: ++this.#completions,
+			sequence: ++this.#completionSequence,
 			trace: this.tasks.trace,
 			target: new DueAction(() => this.tasks.settle(suspension, complete())),
 		});

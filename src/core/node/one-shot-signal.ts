@@ -1,12 +1,12 @@
-/** A wait made by hand: tasks of a node wait for it, and another of its tasks fires it once. */
+/** Implements `Signal`: a one-shot event that tasks of one node can wait for. */
 import type { Signal, Task } from "../node-api.ts";
 import { Suspension, type TaskRunner } from "./tasks.ts";
 
 export class OneShotSignal<Value> implements Signal<Value> {
 	readonly #tasks: TaskRunner;
-	/** Mostly one task waits, and a list would be made for nothing. */
-	#first: Suspension<Value> | null = null;
-	#others: Suspension<Value>[] | null = null;
+	/** Stored separately, so that the common case of one waiter allocates no array. */
+	#firstWaiter: Suspension<Value> | null = null;
+	#otherWaiters: Suspension<Value>[] | null = null;
 	#outcome: { readonly value: Value } | null = null;
 
 	constructor(tasks: TaskRunner) {
@@ -16,19 +16,19 @@ export class OneShotSignal<Value> implements Signal<Value> {
 	fire(value: Value): void {
 		if (this.#outcome !== null) return;
 		this.#outcome = { value };
-		if (this.#first !== null) this.#tasks.settleLater(this.#first, value);
-		for (const suspension of this.#others ?? []) this.#tasks.settleLater(suspension, value);
-		this.#first = null;
-		this.#others = null;
+		if (this.#firstWaiter !== null) this.#tasks.settleLater(this.#firstWaiter, value);
+		for (const suspension of this.#otherWaiters ?? []) this.#tasks.settleLater(suspension, value);
+		this.#firstWaiter = null;
+		this.#otherWaiters = null;
 	}
 
 	wait(): Task<Value> {
 		const suspension = new Suspension<Value>("signal");
 		if (this.#outcome !== null) suspension.end(this.#outcome.value);
-		else if (this.#first === null) this.#first = suspension;
+		else if (this.#firstWaiter === null) this.#firstWaiter = suspension;
 		else {
-			this.#others ??= [];
-			this.#others.push(suspension);
+			this.#otherWaiters ??= [];
+			this.#otherWaiters.push(suspension);
 		}
 		return suspension;
 	}

@@ -1,4 +1,4 @@
-/** A span from its start to its end: while it is current, what the program does is done inside it. */
+/** Implements `Span`: records its start and finish, and is the current trace context in between. */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { Span } from "../node-api.ts";
 import type { Machine } from "./machine.ts";
@@ -11,9 +11,12 @@ export class OpenSpan implements Span {
 	readonly #parent: TraceContext;
 	readonly #trace: TraceContext;
 	readonly #startedUs: number;
-	#open = true;
+	#isOpen = true;
 
-	/** Starts it: from here on it is the current one. @param name index into the plan's names */
+	/**
+	 * Starts the span and makes it current.
+	 * @param name index into the plan's names
+	 */
 	constructor(machine: Machine, name: number) {
 		const { tasks, recorder, node, sequences } = machine;
 		const parent = tasks.trace;
@@ -35,8 +38,8 @@ export class OpenSpan implements Span {
 	}
 
 	finish(status: "ok" | "error", attributes?: { readonly [key: string]: PlainValue }): void {
-		if (!this.#open) return;
-		this.#open = false;
+		if (!this.#isOpen) return;
+		this.#isOpen = false;
 		const { recorder, tasks } = this.#machine;
 		recorder.spanFinished({
 			sequence: this.sequence,

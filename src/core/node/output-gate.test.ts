@@ -1,4 +1,4 @@
-/** Output commit, as a program and its neighbours see it. */
+/** Tests output commit as observed by a service and its peers. */
 import { describe, expect, test } from "vitest";
 import { EventList } from "../../../test/support/event-list.ts";
 import { plainDisk, registryOf, service, type TinyPlan, tinyPlan } from "../../../test/support/tiny-plan.ts";
@@ -9,16 +9,16 @@ import type { Drive, Message, NodeContext, Service } from "../node-api.ts";
 const names = ["p.fact", "p.ask", "p.later"];
 const { writeUs, syncUs } = plainDisk;
 
-/** Runs the program on `a`; `b` asks it after 10 ms. */
+/** Runs the service on `a`; `b` calls it after 10 ms. */
 function runOn(start: (ctx: NodeContext) => Service, options: { readonly waits?: boolean; readonly story?: TinyPlan["story"]; readonly drives?: number } = {}) {
-	const asking = service("q", names, (ctx) => ({
+	const client = service("q", names, (ctx) => ({
 		*boot() {
 			yield* ctx.sleep(10_000, "p.later");
-			const answer = yield* ctx.call("a", "p.ask", null, { timeoutUs: 50_000 });
-			ctx.log(answer.ok ? String(answer.body) : answer.error);
+			const result = yield* ctx.call("a", "p.ask", null, { timeoutUs: 50_000 });
+			ctx.log(result.ok ? String(result.body) : result.error);
 		},
 	}));
-	const registry = registryOf({ ...service("p", names, start), outputCommit: options.waits ?? true }, asking);
+	const registry = registryOf({ ...service("p", names, start), outputCommit: options.waits ?? true }, client);
 	const disk = { ...plainDisk, drives: options.drives ?? 1 };
 	const plan = tinyPlan({ nodes: { a: { services: ["p"], disk }, b: { services: ["q"] } }, untilUs: 100_000, story: options.story ?? [] }, registry);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
@@ -32,8 +32,8 @@ const drive = (ctx: NodeContext): Drive => ctx.drives[0] as Drive;
 const kinds = (list: EventList): string[] =>
 	list.events.filter(({ node, kind }) => node === "a" && /disk|factStated|messageSent/.test(kind)).map(({ kind }) => kind);
 
-/** Writes, then answers and publishes in the same step. */
-function answering(ctx: NodeContext): Service {
+/** Writes, publishes a fact and replies within one handler. */
+function writeAndReply(ctx: NodeContext): Service {
 	return {
 		on: {
 			"p.ask"(message: Message) {
@@ -46,25 +46,25 @@ function answering(ctx: NodeContext): Service {
 }
 
 describe("a service with output commit", () => {
-	test("is heard when what it wrote is synced: one sync for all, and everything in its order", () => {
-		const list = runOn(answering);
+	test("releases its output in order after a single sync", () => {
+		const list = runOn(writeAndReply);
 		expect(kinds(list)).toEqual(["diskWritten", "diskSynced", "factStated", "messageSent"]);
-		const askedUs = list.of("messageDelivered", "a")[0]?.atUs ?? 0;
-		expect(list.of("messageSent", "a")[0]?.atUs).toBe(askedUs + writeUs + syncUs);
+		const requestAtUs = list.of("messageDelivered", "a")[0]?.atUs ?? 0;
+		expect(list.of("messageSent", "a")[0]?.atUs).toBe(requestAtUs + writeUs + syncUs);
 	});
 
-	test("whose node crashes before the sync has said nothing", () => {
-		const askedUs = runOn(answering).of("messageDelivered", "a")[0]?.atUs ?? 0;
-		const list = runOn(answering, { story: [[askedUs + writeUs + 1, "crash a"]] });
+	test("emits nothing if its node crashes before the sync", () => {
+		const requestAtUs = runOn(writeAndReply).of("messageDelivered", "a")[0]?.atUs ?? 0;
+		const list = runOn(writeAndReply, { story: [[requestAtUs + writeUs + 1, "crash a"]] });
 		expect(kinds(list)).toEqual(["diskWritten"]);
 		expect(list.of("logLine", "b").map(({ body }) => body)).toEqual(["timeout"]);
 	});
 
-	test("does not let another handler tell what is not yet synced", () => {
+	test("also holds the output of other handlers until the sync", () => {
 		let votedFor = "nobody";
 		const list = runOn((ctx) => ({
 			boot() {
-				// The vote is written just before somebody asks for it.
+				// The vote is written just before the request arrives.
 				ctx.after(10_900, "p.later", () => {
 					votedFor = "c";
 					ctx.spawn(drive(ctx).append("log", votedFor));
@@ -76,7 +76,7 @@ describe("a service with output commit", () => {
 		expect(list.of("logLine", "b").map(({ body }) => body)).toEqual(["c"]);
 	});
 
-	test("states a fact as it was, whatever the program does with the value afterwards", () => {
+	test("publishes a held fact with its value at the time of the call", () => {
 		const list = runOn((ctx) => ({
 			boot() {
 				const value = [1];
@@ -92,7 +92,7 @@ describe("a service with output commit", () => {
 		const list = runOn(
 			(ctx) => ({
 				boot() {
-					for (const each of ctx.drives) ctx.spawn(each.put("file", 1));
+					for (const nodeDrive of ctx.drives) ctx.spawn(nodeDrive.put("file", 1));
 					ctx.fact("p.fact", "both");
 				},
 			}),
@@ -101,7 +101,7 @@ describe("a service with output commit", () => {
 		expect(kinds(list)).toEqual(["diskWritten", "diskWritten", "diskSynced", "diskSynced", "factStated"]);
 	});
 
-	test("needs no second sync after one of its own", () => {
+	test("needs no extra sync after an explicit one", () => {
 		const list = runOn((ctx) => ({
 			*boot() {
 				yield* drive(ctx).put("file", 1);
@@ -112,19 +112,19 @@ describe("a service with output commit", () => {
 		expect(kinds(list)).toEqual(["diskWritten", "diskSynced", "factStated"]);
 	});
 
-	test("gives a question its time from the moment it leaves", () => {
+	test("starts a call's timeout when the request is released", () => {
 		const list = runOn((ctx) => ({
 			*boot() {
 				ctx.spawn(drive(ctx).put("file", 1));
-				const answer = yield* ctx.call("b", "p.ask", null, { timeoutUs: 1_000 });
-				ctx.log(answer.ok ? "answered" : answer.error);
+				const result = yield* ctx.call("b", "p.ask", null, { timeoutUs: 1_000 });
+				ctx.log(result.ok ? "answered" : result.error);
 			},
 		}));
 		expect(list.of("messageSent", "a").map(({ atUs }) => atUs)).toEqual([writeUs + syncUs]);
 		expect(list.of("logLine", "a")[0]).toMatchObject({ atUs: writeUs + syncUs + 1_000, body: "timeout" });
 	});
 
-	test("answers a user's line only when it is so", () => {
+	test("holds its response to ask until the sync", () => {
 		const list = runOn(
 			(ctx) => ({
 				ask() {
@@ -137,13 +137,13 @@ describe("a service with output commit", () => {
 		expect(list.of("answered").map(({ atUs, body }) => [atUs, body])).toEqual([[20_000 + writeUs + syncUs, "done"]]);
 	});
 
-	test("stops when its drive fails: what it has yet to say could not be kept", () => {
-		const list = runOn(answering, { story: [[11_050, "fail drive a 0"]] });
+	test("crashes its node if the drive fails while output is held", () => {
+		const list = runOn(writeAndReply, { story: [[11_050, "fail drive a 0"]] });
 		expect(list.of("messageSent", "a")).toEqual([]);
 		expect(list.of("nodeCrashed", "a").map(({ fields }) => fields.reason)).toEqual(["exception"]);
 	});
 });
 
-test("a service without output commit is heard at once", () => {
-	expect(kinds(runOn(answering, { waits: false }))).toEqual(["factStated", "messageSent", "diskWritten"]);
+test("a service without output commit emits its output immediately", () => {
+	expect(kinds(runOn(writeAndReply, { waits: false }))).toEqual(["factStated", "messageSent", "diskWritten"]);
 });

@@ -1,66 +1,66 @@
 /**
- * Output commit: what a service sends, answers or publishes after a write waits until that write is synced. So no other
- * node and no check depends on something that a crash can undo. A service may change its memory, write and answer in one
- * step; the node syncs by itself.
+ * Output commit: messages, facts and `ask` responses that follow a write are held until that write is synced, so no other node or
+ * check depends on state that a crash could undo. A service can update memory, write and reply in one handler; the gate issues the
+ * sync.
  *
- * It holds for every service. Those that say no (`outputCommit` in their definition) have many drives, each with copies of
- * its own, and sync the one drive that an answer is about (files-blocks, drives); or write only what they can compute again
- * (origin). `sync: off` says no for store and quorum-store, because a lab shows that mistake.
+ * On by default. Services that opt out (`outputCommit` in their definition) either sync only the one of many drives that a reply
+ * concerns (files-blocks, drives) or write only recomputable data (origin). `sync: off` disables it for store and quorum-store, so
+ * that a lab can demonstrate the mistake.
  *
- * It does not protect from a wiped disk, which takes synced writes with it: see `generation` of a drive.
+ * It does not protect against a wipe, which erases synced writes too: see `Drive.generation`.
  *
- * @source Strom and Yemini, Optimistic Recovery in Distributed Systems (ACM TOCS 3, 1985), section 2: output is
- * committed when the state it depends on can be recovered
+ * @source Strom and Yemini, Optimistic Recovery in Distributed Systems (ACM TOCS 3, 1985), section 2: output is committed when the
+ * state it depends on can be recovered
  */
 import type { DiskResult, Drive, PlainValue, Task } from "../node-api.ts";
 import type { RunningDrive } from "./drive.ts";
 import type { TaskRunner } from "./tasks.ts";
 import type { TraceContext } from "./trace.ts";
 
-interface Held {
-	/** Writes up to this one must be synced first. */
+interface HeldOutput {
+	/** Number of the last write that must be synced first. */
 	readonly afterWrite: number;
 	readonly trace: TraceContext;
 	readonly say: () => void;
 }
 
 export class OutputGate {
-	/** The drives as the service sees them: the gate counts what it writes. */
+	/** Wrappers for the service to use, which track its writes. */
 	readonly drives: readonly Drive[];
-	readonly #drives: readonly WatchedDrive[];
+	readonly #drives: readonly TrackedDrive[];
 	readonly #tasks: TaskRunner;
-	#writes = 0;
-	#held: Held[] = [];
+	#writeCount = 0;
+	#held: HeldOutput[] = [];
 
 	constructor(drives: readonly RunningDrive[], tasks: TaskRunner) {
 		this.#tasks = tasks;
-		this.#drives = drives.map((drive) => new WatchedDrive(drive, { nextWrite: () => ++this.#writes, synced: () => this.#release() }));
+		this.#drives = drives.map((drive) => new TrackedDrive(drive, { nextWrite: () => ++this.#writeCount, synced: () => this.#release() }));
 		this.drives = this.#drives;
 	}
 
-	/** Whether something was written that a crash could still undo, or is to be said before what comes now. */
+	/** Whether new output must be held: a write is unsynced, or earlier output is still held. */
 	get isClosed(): boolean {
-		return this.#writes > 0 && (this.#held.length > 0 || this.#drives.some(({ oldestUnsynced }) => oldestUnsynced <= this.#writes));
+		return this.#writeCount > 0 && (this.#held.length > 0 || this.#drives.some(({ oldestUnsynced }) => oldestUnsynced <= this.#writeCount));
 	}
 
-	/** Says it as soon as everything written so far is synced; in the order of the calls. */
-	hold(say: () => void): void {
-		this.#held.push({ afterWrite: this.#writes, trace: this.#tasks.trace, say });
+	/** Calls `emit` once all writes so far are synced. Held output keeps its order. */
+	hold(emit: () => void): void {
+		this.#held.push({ afterWrite: this.#writeCount, trace: this.#tasks.trace, say: emit });
 	}
 
-	/** At the end of every handler: one sync for all that it wrote, if somebody waits for it and none is under way. */
+	/** Group commit, called after every handler: syncs each drive that held output waits for, unless it is already syncing. */
 	sync(): void {
 		if (this.#held.length === 0) return;
-		const last = this.#held[this.#held.length - 1] as Held;
+		const last = this.#held[this.#held.length - 1] as HeldOutput;
 		for (const drive of this.#drives) if (drive.oldestUnsynced <= last.afterWrite && !drive.isSyncing) drive.syncOrStop();
 	}
 
 	#release(): void {
 		const { trace } = this.#tasks;
 		const oldestUnsynced = this.#drives.reduce((oldest, drive) => Math.min(oldest, drive.oldestUnsynced), Number.POSITIVE_INFINITY);
-		const kept = this.#held.findIndex(({ afterWrite }) => afterWrite >= oldestUnsynced);
-		const free = this.#held.splice(0, kept < 0 ? this.#held.length : kept);
-		for (const held of free) {
+		const firstBlocked = this.#held.findIndex(({ afterWrite }) => afterWrite >= oldestUnsynced);
+		const released = this.#held.splice(0, firstBlocked < 0 ? this.#held.length : firstBlocked);
+		for (const held of released) {
 			this.#tasks.trace = held.trace;
 			held.say();
 		}
@@ -68,24 +68,24 @@ export class OutputGate {
 	}
 }
 
-interface Watcher {
-	/** Numbers the writes of all drives. */
+interface WriteTracker {
+	/** Allocates a write number, from one counter for all drives. */
 	nextWrite(): number;
-	/** After every sync that has succeeded. */
+	/** Called after each successful sync. */
 	synced(): void;
 }
 
-/** A drive that knows which of the service's writes are not yet synced. */
-class WatchedDrive implements Drive {
+/** Wraps a drive to track its unsynced writes. */
+class TrackedDrive implements Drive {
 	readonly #drive: RunningDrive;
-	readonly #watcher: Watcher;
-	/** Numbers of the writes that are not synced, oldest first. */
+	readonly #tracker: WriteTracker;
+	/** Numbers of the unsynced writes, oldest first. */
 	#unsynced: number[] = [];
-	#syncs = 0;
+	#pendingSyncs = 0;
 
-	constructor(drive: RunningDrive, watcher: Watcher) {
+	constructor(drive: RunningDrive, tracker: WriteTracker) {
 		this.#drive = drive;
-		this.#watcher = watcher;
+		this.#tracker = tracker;
 	}
 
 	get oldestUnsynced(): number {
@@ -93,21 +93,21 @@ class WatchedDrive implements Drive {
 	}
 
 	get isSyncing(): boolean {
-		return this.#syncs > 0;
+		return this.#pendingSyncs > 0;
 	}
 
 	put(path: string, value: PlainValue): Task<DiskResult> {
-		this.#unsynced.push(this.#watcher.nextWrite());
+		this.#unsynced.push(this.#tracker.nextWrite());
 		return this.#drive.put(path, value);
 	}
 
 	append(path: string, record: PlainValue): Task<DiskResult> {
-		this.#unsynced.push(this.#watcher.nextWrite());
+		this.#unsynced.push(this.#tracker.nextWrite());
 		return this.#drive.append(path, record);
 	}
 
 	remove(path: string): Task<DiskResult> {
-		this.#unsynced.push(this.#watcher.nextWrite());
+		this.#unsynced.push(this.#tracker.nextWrite());
 		return this.#drive.remove(path);
 	}
 
@@ -115,22 +115,22 @@ class WatchedDrive implements Drive {
 		return this.#sync(() => undefined);
 	}
 
-	/** For the gate itself: a node that cannot keep what it is about to say must not go on. */
+	/** The gate's own sync. Crashes the node on failure, because held output could never be released. */
 	syncOrStop(): void {
 		this.#sync(() => {
 			throw new Error("the drive has failed, and what the node has yet to say depends on it");
 		});
 	}
 
-	/** A drive does one thing after the other: a sync covers every write that was begun before it. */
+	/** Drives are sequential, so a sync covers every write started before it. */
 	#sync(onFailure: () => void): Task<DiskResult> {
 		const newest = this.#unsynced[this.#unsynced.length - 1] ?? 0;
-		this.#syncs++;
-		return this.#drive.sync((isDone) => {
-			this.#syncs--;
-			if (!isDone) return onFailure();
+		this.#pendingSyncs++;
+		return this.#drive.sync((isSuccess) => {
+			this.#pendingSyncs--;
+			if (!isSuccess) return onFailure();
 			this.#unsynced = this.#unsynced.filter((write) => write > newest);
-			this.#watcher.synced();
+			this.#tracker.synced();
 		});
 	}
 

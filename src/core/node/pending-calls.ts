@@ -1,14 +1,11 @@
-/**
- * The questions of one node that have no answer yet. Each ends once: by its answer, at its timeout, or
- * because its program does not wait any longer.
- */
+/** A node's outstanding calls. Each completes exactly once: by a reply, a timeout or cancellation. */
 import type { Call, CallResult } from "../node-api.ts";
 import type { Due, LocalEvent } from "./local-events.ts";
 import type { Machine } from "./machine.ts";
 import type { ReceivedMessage } from "./received-message.ts";
 import { Suspension } from "./tasks.ts";
 
-/** A question under way: what its task waits for, and what its timeout ends. */
+/** An outstanding call: both the suspension that its task waits on and the target of its timeout. */
 class PendingCall extends Suspension<CallResult> implements Call, Due {
 	readonly sequence: number;
 	timeout: LocalEvent | null = null;
@@ -20,7 +17,7 @@ class PendingCall extends Suspension<CallResult> implements Call, Due {
 		this.sequence = sequence;
 	}
 
-	/** The time is up. */
+	/** Called when the timeout fires. */
 	due(): void {
 		this.#calls.expire(this);
 	}
@@ -30,7 +27,7 @@ class PendingCall extends Suspension<CallResult> implements Call, Due {
 	}
 }
 
-/** Too large to be sent: over before it began. */
+/** A call that has already failed with `tooLarge`. */
 export class RefusedCall extends Suspension<CallResult> implements Call {
 	constructor() {
 		super("reply");
@@ -44,29 +41,29 @@ const timedOut: CallResult = { ok: false, error: "timeout" };
 const cancelled: CallResult = { ok: false, error: "cancelled" };
 
 /** A power of two. */
-const recentCalls = 1_024;
+const slotCount = 1_024;
 
 /**
- * The pending calls by the sequence number of their message. Numbers count up and most calls end soon, so a place in an
- * array is enough for nearly all; the calls that are still pending when another needs their place are kept in a map.
+ * Pending calls by message sequence number. Numbers are consecutive and most calls are short, so a direct-mapped array holds nearly
+ * all of them; a call evicted from its slot moves to a map.
  */
 class CallTable {
-	readonly #recent = new Array<PendingCall | null>(recentCalls).fill(null);
+	readonly #recent = new Array<PendingCall | null>(slotCount).fill(null);
 	readonly #older = new Map<number, PendingCall>();
 
 	add(call: PendingCall): void {
-		const place = call.sequence & (recentCalls - 1);
-		const before = this.#recent[place];
-		if (before) this.#older.set(before.sequence, before);
-		this.#recent[place] = call;
+		const slot = call.sequence & (slotCount - 1);
+		const evicted = this.#recent[slot];
+		if (evicted) this.#older.set(evicted.sequence, evicted);
+		this.#recent[slot] = call;
 	}
 
-	/** @returns null when no call with this number is pending */
+	/** Removes and returns a call; null if it is not pending. */
 	take(sequence: number): PendingCall | null {
-		const place = sequence & (recentCalls - 1);
-		const call = this.#recent[place];
+		const slot = sequence & (slotCount - 1);
+		const call = this.#recent[slot];
 		if (call?.sequence === sequence) {
-			this.#recent[place] = null;
+			this.#recent[slot] = null;
 			return call;
 		}
 		const older = this.#older.get(sequence);
@@ -84,23 +81,26 @@ export class PendingCalls {
 		this.#machine = machine;
 	}
 
-	/** @param sequence the message's that asks */
+	/** @param sequence sequence number of the request message */
 	open(sequence: number): PendingCall {
 		const call = new PendingCall(this, sequence);
 		this.#pending.add(call);
 		return call;
 	}
 
-	/** The question leaves the node: its time begins. @param name of its timeout, an index into the plan's names */
+	/**
+	 * Starts the timeout; call when the request leaves the node.
+	 * @param name the timer's index into the plan's names
+	 */
 	startTime(call: PendingCall, name: number, timeoutUs: number): void {
 		if (!call.done) call.timeout = this.#machine.scheduleTimeout(timeoutUs, name, call);
 	}
 
-	/** A reply has come. Replies to nobody are late and mean nothing. */
+	/** Completes a call with its reply. Late and duplicate replies are ignored. */
 	answer(message: ReceivedMessage, inReplyTo: number): void {
 		const call = this.#pending.take(inReplyTo);
 		if (call === null) return;
-		this.#stopTime(call);
+		this.#cancelTimeout(call);
 		this.#machine.tasks.settle(call, { ok: true, from: message.from, body: message.body });
 	}
 
@@ -112,11 +112,11 @@ export class PendingCalls {
 	cancel(call: PendingCall): void {
 		if (call.done) return;
 		this.#pending.take(call.sequence);
-		this.#stopTime(call);
+		this.#cancelTimeout(call);
 		this.#machine.tasks.settleLater(call, cancelled);
 	}
 
-	#stopTime({ timeout }: PendingCall): void {
+	#cancelTimeout({ timeout }: PendingCall): void {
 		if (timeout !== null) this.#machine.events.cancel(timeout);
 	}
 }

@@ -1,4 +1,4 @@
-/** Tables that depend on the plan alone; made once a plan and shared by its nodes on one thread. */
+/** Lookup tables derived from a plan. Cached, so that all nodes on a thread share them. */
 import type { PeerPlan, ProgramPlan } from "../../shared/plan.ts";
 import type { PeerInfo } from "../node-api.ts";
 
@@ -8,17 +8,17 @@ export interface PlanTables {
 	readonly infos: readonly PeerInfo[];
 }
 
-const tablesOf = new WeakMap<ProgramPlan, PlanTables>();
+const tablesByPlan = new WeakMap<ProgramPlan, PlanTables>();
 
 export function planTables(plan: ProgramPlan): PlanTables {
-	let tables = tablesOf.get(plan);
+	let tables = tablesByPlan.get(plan);
 	if (tables === undefined) {
 		tables = {
 			nodeIndex: new Map(plan.nodes.map(({ name }, index) => [name, index])),
 			nameIndex: new Map(plan.names.map((name, index) => [name, index])),
 			infos: plan.nodes.map((_, index) => peerInfo(plan, index)),
 		};
-		tablesOf.set(plan, tables);
+		tablesByPlan.set(plan, tables);
 	}
 	return tables;
 }

@@ -1,4 +1,4 @@
-/** A program's randomness: one counter-based stream a node, continued across its restarts. */
+/** Implements `Random`: one counter-based stream per node, which continues across restarts. */
 import { sampleExponential, sampleNormal } from "../distributions/samplers.ts";
 import type { Random } from "../node-api.ts";
 import { belowOf, purposes, ratioOf } from "../random.ts";
@@ -12,11 +12,11 @@ export class ProgramRandom implements Random {
 	}
 
 	below(below: number): number {
-		return belowOf(this.#word(), below);
+		return belowOf(this.#nextWord(), below);
 	}
 
 	ratio(): number {
-		return ratioOf(this.#word());
+		return ratioOf(this.#nextWord());
 	}
 
 	chance(ratio: number): boolean {
@@ -24,11 +24,11 @@ export class ProgramRandom implements Random {
 	}
 
 	exponential(mean: number): number {
-		return sampleExponential(mean, this.#word());
+		return sampleExponential(mean, this.#nextWord());
 	}
 
 	normal(mean: number, deviation: number): number {
-		return sampleNormal(mean, deviation, this.#word());
+		return sampleNormal(mean, deviation, this.#nextWord());
 	}
 
 	/** @source Fisher and Yates, in Durstenfeld's form */
@@ -45,7 +45,7 @@ export class ProgramRandom implements Random {
 		return items[this.below(items.length)] as T;
 	}
 
-	#word(): number {
+	#nextWord(): number {
 		const { philox, node, sequences } = this.#machine;
 		philox.draw(purposes.program, node, ++sequences.draw, 0);
 		return philox.w0;

@@ -1,4 +1,4 @@
-/** A delivered message as its program sees it; keeps what a reply needs. */
+/** Implements `Message`, and retains the indices that `reply` needs. */
 import { decodeRange, type PlainValue } from "../../shared/codec.ts";
 import type { PeerPlan, ProgramPlan } from "../../shared/plan.ts";
 import type { Delivery } from "../executor.ts";

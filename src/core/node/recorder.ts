@@ -1,7 +1,4 @@
-/**
- * Writes a node's records: one small function an event kind, straight into the words that the log
- * will hold. Runs on the node's thread; knows nothing but the layout.
- */
+/** Encodes a node's events directly in the log's record format, with one method per event kind. Runs on the node's thread. */
 import type { ByteRange } from "../../shared/byte-range.ts";
 import { encodeTransient, type PlainValue } from "../../shared/codec.ts";
 import { layoutOf, offsetOf, RecordBuffer, writeUs } from "../../shared/event-record.ts";
@@ -12,7 +9,7 @@ import type { CpuWork } from "./cpu.ts";
 import type { DriveRecord } from "./drive.ts";
 import type { TraceContext } from "./trace.ts";
 
-const delivered = layoutOf("messageDelivered");
+const deliveredLayout = layoutOf("messageDelivered");
 const deliveredOffsets = {
 	from: offsetOf("messageDelivered", "from"),
 	sequence: offsetOf("messageDelivered", "sequence"),
@@ -21,23 +18,23 @@ const deliveredOffsets = {
 	inReplyTo: offsetOf("messageDelivered", "inReplyTo"),
 	sentUs: offsetOf("messageDelivered", "sentUs"),
 };
-const timerFired = layoutOf("timerFired");
+const timerFiredLayout = layoutOf("timerFired");
 const timerOffsets = { name: offsetOf("timerFired", "name"), sequence: offsetOf("timerFired", "timerSequence") };
-const computed = layoutOf("computeFinished");
+const computedLayout = layoutOf("computeFinished");
 const computedOffsets = { asked: offsetOf("computeFinished", "askedUs"), started: offsetOf("computeFinished", "startedUs") };
-const written = layoutOf("diskWritten");
+const writtenLayout = layoutOf("diskWritten");
 const writtenOffsets = {
 	drive: offsetOf("diskWritten", "drive"),
 	sequence: offsetOf("diskWritten", "diskSequence"),
 	operation: offsetOf("diskWritten", "operation"),
 };
-const synced = layoutOf("diskSynced");
+const syncedLayout = layoutOf("diskSynced");
 const syncedOffsets = { drive: offsetOf("diskSynced", "drive"), sequence: offsetOf("diskSynced", "diskSequence") };
-const read = layoutOf("diskRead");
+const readLayout = layoutOf("diskRead");
 const readOffsets = { drive: offsetOf("diskRead", "drive"), sequence: offsetOf("diskRead", "diskSequence"), bytes: offsetOf("diskRead", "bytes") };
-const failed = layoutOf("diskFailed");
+const failedLayout = layoutOf("diskFailed");
 const failedOffsets = { drive: offsetOf("diskFailed", "drive"), sequence: offsetOf("diskFailed", "diskSequence"), reason: offsetOf("diskFailed", "reason") };
-const spanStarted = layoutOf("spanStarted");
+const spanStartedLayout = layoutOf("spanStarted");
 const spanStartedOffsets = {
 	sequence: offsetOf("spanStarted", "spanSequence"),
 	name: offsetOf("spanStarted", "name"),
@@ -46,23 +43,23 @@ const spanStartedOffsets = {
 	parentNode: offsetOf("spanStarted", "parentNode"),
 	parentSequence: offsetOf("spanStarted", "parentSequence"),
 };
-const spanFinished = layoutOf("spanFinished");
+const spanFinishedLayout = layoutOf("spanFinished");
 const spanFinishedOffsets = {
 	sequence: offsetOf("spanFinished", "spanSequence"),
 	name: offsetOf("spanFinished", "name"),
 	status: offsetOf("spanFinished", "status"),
 	startedUs: offsetOf("spanFinished", "startedUs"),
 };
-const logLine = layoutOf("logLine");
+const logLineLayout = layoutOf("logLine");
 const logLevelOffset = offsetOf("logLine", "level");
-const measured = layoutOf("measured");
+const measuredLayout = layoutOf("measured");
 const measuredOffsets = { name: offsetOf("measured", "name"), value: offsetOf("measured", "value") };
-const factStated = layoutOf("factStated");
+const factStatedLayout = layoutOf("factStated");
 const factNameOffset = offsetOf("factStated", "name");
-const answered = layoutOf("answered");
+const answeredLayout = layoutOf("answered");
 const answeredOffset = offsetOf("answered", "askSequence");
 
-/** A message of a program, all but its body. */
+/** The header of an outgoing message. */
 export interface Outgoing {
 	readonly sequence: number;
 	readonly to: number;
@@ -102,7 +99,7 @@ export class NodeRecorder {
 
 	delivered(delivery: Delivery): void {
 		if (delivery.lamport > this.lamport) this.lamport = delivery.lamport;
-		const start = this.out.begin(delivered, this.nowUs, this.#node, ++this.lamport);
+		const start = this.out.begin(deliveredLayout, this.nowUs, this.#node, ++this.lamport);
 		const words = this.out.words;
 		words[start + deliveredOffsets.from] = delivery.from;
 		words[start + deliveredOffsets.sequence] = delivery.sequence;
@@ -113,13 +110,13 @@ export class NodeRecorder {
 	}
 
 	timerFired(name: number, timerSequence: number): void {
-		const start = this.#begin(timerFired);
+		const start = this.#begin(timerFiredLayout);
 		this.out.words[start + timerOffsets.name] = name;
 		this.out.words[start + timerOffsets.sequence] = timerSequence;
 	}
 
 	computed(work: CpuWork): void {
-		const start = this.#begin(computed);
+		const start = this.#begin(computedLayout);
 		writeUs(this.out.words, start + computedOffsets.asked, work.askedUs);
 		writeUs(this.out.words, start + computedOffsets.started, work.startedUs);
 	}
@@ -127,27 +124,27 @@ export class NodeRecorder {
 	disk(drive: number, record: DriveRecord): void {
 		switch (record.kind) {
 			case "written": {
-				const start = this.#begin(written, [record.path, record.record]);
+				const start = this.#begin(writtenLayout, [record.path, record.record]);
 				this.out.words[start + writtenOffsets.drive] = drive;
 				this.out.words[start + writtenOffsets.sequence] = record.diskSequence;
 				this.out.words[start + writtenOffsets.operation] = diskOperations.indexOf(record.operation);
 				return;
 			}
 			case "synced": {
-				const start = this.#begin(synced);
+				const start = this.#begin(syncedLayout);
 				this.out.words[start + syncedOffsets.drive] = drive;
 				this.out.words[start + syncedOffsets.sequence] = record.diskSequence;
 				return;
 			}
 			case "read": {
-				const start = this.#begin(read, record.path);
+				const start = this.#begin(readLayout, record.path);
 				this.out.words[start + readOffsets.drive] = drive;
 				this.out.words[start + readOffsets.sequence] = record.diskSequence;
 				this.out.words[start + readOffsets.bytes] = record.bytes;
 				return;
 			}
 			case "failed": {
-				const start = this.#begin(failed, record.path);
+				const start = this.#begin(failedLayout, record.path);
 				this.out.words[start + failedOffsets.drive] = drive;
 				this.out.words[start + failedOffsets.sequence] = record.diskSequence;
 				this.out.words[start + failedOffsets.reason] = diskFailures.indexOf(record.reason);
@@ -157,7 +154,7 @@ export class NodeRecorder {
 	}
 
 	spanStarted(span: { readonly sequence: number; readonly name: number; readonly trace: TraceContext; readonly parent: TraceContext }): void {
-		const start = this.#begin(spanStarted);
+		const start = this.#begin(spanStartedLayout);
 		const words = this.out.words;
 		words[start + spanStartedOffsets.sequence] = span.sequence;
 		words[start + spanStartedOffsets.name] = span.name;
@@ -174,7 +171,7 @@ export class NodeRecorder {
 		readonly startedUs: number;
 		readonly attributes: PlainValue;
 	}): void {
-		const start = this.#begin(spanFinished, span.attributes);
+		const start = this.#begin(spanFinishedLayout, span.attributes);
 		const words = this.out.words;
 		words[start + spanFinishedOffsets.sequence] = span.sequence;
 		words[start + spanFinishedOffsets.name] = span.name;
@@ -183,23 +180,23 @@ export class NodeRecorder {
 	}
 
 	logLine(level: (typeof logLevels)[number], text: string): void {
-		const start = this.#begin(logLine, text);
+		const start = this.#begin(logLineLayout, text);
 		this.out.words[start + logLevelOffset] = logLevels.indexOf(level);
 	}
 
 	measured(name: number, value: number): void {
-		const start = this.#begin(measured);
+		const start = this.#begin(measuredLayout);
 		this.out.words[start + measuredOffsets.name] = name;
 		writeUs(this.out.words, start + measuredOffsets.value, value);
 	}
 
 	factStated(name: number, value: PlainValue): void {
-		const start = this.#begin(factStated, value);
+		const start = this.#begin(factStatedLayout, value);
 		this.out.words[start + factNameOffset] = name;
 	}
 
 	answered(askSequence: number, text: string): void {
-		const start = this.#begin(answered, text);
+		const start = this.#begin(answeredLayout, text);
 		this.out.words[start + answeredOffset] = askSequence;
 	}
 

@@ -1,16 +1,14 @@
 /**
- * Generator tasks: sequential programs without promises, so that no microtask order is ever involved.
- * A task yields a suspension, the runtime settles it at an exact instant, the task goes on. A crash
- * drops the suspensions, and with them the tasks.
+ * Scheduler for generator tasks. A task yields a `Suspension`, and resumes when the runtime settles it. Generators replace promises
+ * so that microtask order cannot affect a run. A crash discards all suspensions and thus all tasks.
  */
 import type { Handled, Task, Wait } from "../node-api.ts";
 import { noTrace, type TraceContext } from "./trace.ts";
 
 /**
- * Something a task waits for, and the task that does nothing else: `yield* suspension` waits for its
- * value. It speaks the generator protocol by itself, and is its own iterator result (not done: itself;
- * done: what was waited for), because a generator and a few results for each of the millions of waits
- * of a run would be most of its garbage.
+ * A pending result that a task waits for with `yield* suspension`. It is its own iterator and iterator result (`value` is itself
+ * until `done`, then the result), because allocating a generator and result objects for each of millions of waits would dominate
+ * garbage collection.
  */
 export class Suspension<Value = unknown> implements Wait, Task<Value> {
 	readonly wait: Wait["wait"];
@@ -31,13 +29,13 @@ export class Suspension<Value = unknown> implements Wait, Task<Value> {
 		return this as unknown as IteratorResult<Wait, Value>;
 	}
 
-	/** The wait is over. */
+	/** Stores the result without resuming the task. */
 	end(value: Value): void {
 		this.done = true;
 		this.value = value;
 	}
 
-	/** A waiting task that is closed from outside simply never goes on. */
+	/** Iterator protocol: a task closed while waiting never resumes. */
 	return(value: Value): IteratorResult<Wait, Value> {
 		return { done: true, value };
 	}
@@ -52,37 +50,37 @@ function isTask(handled: Handled): handled is Task<unknown> {
 }
 
 export class TaskRunner {
-	/** Trace context of whatever runs now; saved and restored around every suspension. */
+	/** The current trace context; saved and restored around every suspension. */
 	trace: TraceContext = noTrace;
-	/** Tasks made ready by a signal: they go on once the present handler has returned. The array is used again and again. */
+	/** Suspensions whose tasks resume after the current handler. The array is reused. */
 	readonly #ready: (Suspension | null)[] = [];
 	#readyCount = 0;
 
-	/** Runs what a handler returned, up to its first wait. */
+	/** If a handler returned a task, runs it up to its first wait. */
 	start(handled: Handled): void {
-		if (isTask(handled)) this.#drive(handled);
+		if (isTask(handled)) this.#runUntilWait(handled);
 	}
 
-	/** Starts a task beside the current one: it inherits the trace, not the turn. */
+	/** Runs a task up to its first wait. It inherits the current trace, which is restored afterwards. */
 	spawn(task: Task<unknown>): void {
 		const trace = this.trace;
-		this.#drive(task);
+		this.#runUntilWait(task);
 		this.trace = trace;
 	}
 
-	/** Ends a wait and lets its task go on at once. */
+	/** Completes a suspension and resumes its task immediately. */
 	settle<Value>(suspension: Suspension<Value>, value: Value): void {
 		suspension.end(value);
 		this.#resume(suspension as Suspension);
 	}
 
-	/** Ends a wait; its task goes on when the present handler has returned. */
+	/** Completes a suspension and resumes its task after the current handler. */
 	settleLater<Value>(suspension: Suspension<Value>, value: Value): void {
 		suspension.end(value);
 		this.#ready[this.#readyCount++] = suspension as Suspension;
 	}
 
-	/** Runs what became ready, in the order it did. Called at the end of every handler. */
+	/** Resumes the tasks queued by `settleLater`, in order. Called after every handler. */
 	drain(): void {
 		for (let i = 0; i < this.#readyCount; i++) {
 			const suspension = this.#ready[i] as Suspension;
@@ -97,10 +95,10 @@ export class TaskRunner {
 		if (task === null) return;
 		suspension.task = null;
 		this.trace = suspension.trace;
-		this.#drive(task);
+		this.#runUntilWait(task);
 	}
 
-	#drive(task: Task<unknown>): void {
+	#runUntilWait(task: Task<unknown>): void {
 		const step = task.next();
 		if (step.done === true) return;
 		const suspension = step.value as Suspension;

@@ -1,6 +1,6 @@
 /**
- * What a program sets to go off later, on its node's own clock: once, again and again, or whenever it
- * was set to last. What is housekeeping belongs to no request; what is done for a request carries its trace.
+ * One-shot, repeating and resettable timers on the node's monotonic clock. A one-shot timer inherits the current trace; the others
+ * run outside any trace.
  */
 import { assert } from "../../shared/errors.ts";
 import type { Alarm, Handled, Timer } from "../node-api.ts";
@@ -8,8 +8,8 @@ import type { Due, LocalEvent } from "./local-events.ts";
 import type { Machine } from "./machine.ts";
 import { noTrace } from "./trace.ts";
 
-/** Runs `schedule` as if no request were at hand. */
-function forNoRequest<Result>({ tasks }: Machine, schedule: () => Result): Result {
+/** Runs `schedule` with an empty trace context. */
+function withoutTrace<Result>({ tasks }: Machine, schedule: () => Result): Result {
 	const { trace } = tasks;
 	tasks.trace = noTrace;
 	const result = schedule();
@@ -17,7 +17,7 @@ function forNoRequest<Result>({ tasks }: Machine, schedule: () => Result): Resul
 	return result;
 }
 
-/** The handle of `after`. */
+/** Implements `ctx.after`. */
 export class OneTimer implements Timer, Due {
 	readonly #machine: Machine;
 	readonly #action: () => Handled;
@@ -42,16 +42,16 @@ export class OneTimer implements Timer, Due {
 	}
 }
 
-/** The handle of `every`. */
+/** Implements `ctx.every`. */
 export class RepeatingTimer implements Timer, Due {
 	readonly #machine: Machine;
 	readonly #periodUs: number;
 	readonly #name: number;
 	readonly #action: () => Handled;
-	/** On the node's own clock. */
+	/** On the monotonic clock. */
 	#deadlineUs: number;
 	#event: LocalEvent;
-	#stopped = false;
+	#isStopped = false;
 
 	constructor(machine: Machine, periodUs: number, name: number, action: () => Handled) {
 		assert(periodUs >= 1, "a period is at least one microsecond");
@@ -60,11 +60,11 @@ export class RepeatingTimer implements Timer, Due {
 		this.#name = name;
 		this.#action = action;
 		this.#deadlineUs = this.#monoUs() + periodUs;
-		this.#event = forNoRequest(machine, () => this.#schedule());
+		this.#event = withoutTrace(machine, () => this.#schedule());
 	}
 
 	due(): void {
-		// Missed periods (a paused node) are skipped, not made up for.
+		// Skip the periods missed during a pause.
 		const missed = Math.ceil((this.#monoUs() - this.#deadlineUs + 1) / this.#periodUs);
 		this.#deadlineUs += this.#periodUs * Math.max(1, missed);
 		this.#event = this.#schedule();
@@ -72,12 +72,12 @@ export class RepeatingTimer implements Timer, Due {
 	}
 
 	cancel(): void {
-		this.#stopped = true;
+		this.#isStopped = true;
 		this.#machine.events.cancel(this.#event);
 	}
 
 	get active(): boolean {
-		return !this.#stopped;
+		return !this.#isStopped;
 	}
 
 	#monoUs(): number {
@@ -89,7 +89,7 @@ export class RepeatingTimer implements Timer, Due {
 	}
 }
 
-/** The handle of `alarm`: one action, set and stopped many times. */
+/** Implements `ctx.alarm`. */
 export class ResettableAlarm implements Alarm, Due {
 	readonly #machine: Machine;
 	readonly #name: number;
@@ -104,7 +104,7 @@ export class ResettableAlarm implements Alarm, Due {
 
 	set(delayUs: number): void {
 		this.stop();
-		this.#event = forNoRequest(this.#machine, () => this.#machine.scheduleTimer(delayUs, this.#name, this));
+		this.#event = withoutTrace(this.#machine, () => this.#machine.scheduleTimer(delayUs, this.#name, this));
 	}
 
 	stop(): void {

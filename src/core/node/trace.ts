@@ -1,11 +1,11 @@
 /**
- * Where in which request a program is: carried by every message and restored for every handler, so
- * that a request's path can be drawn without the programs' help.
+ * The current trace and span. The runtime propagates it through messages and suspensions, so that requests can be traced without
+ * help from services.
  *
- * @source W3C Trace Context, with (node, sequence) in the place of random ids
+ * @source W3C Trace Context, with (node, sequence) instead of random ids
  */
 export interface TraceContext {
-	/** The request: node and span sequence of its root span; node -1 when there is none. */
+	/** Trace id: node and sequence number of the root span. The node is -1 outside any trace. */
 	readonly traceNode: number;
 	readonly traceSequence: number;
 	/** The innermost open span. */

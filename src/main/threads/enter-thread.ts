@@ -1,4 +1,4 @@
-/** What a node's thread does with what it was given: it lives as a node until it is dismissed. */
+/** Entry point of a node thread: runs the node loop with the data passed to the worker, until shutdown. */
 import { workerData } from "node:worker_threads";
 import type { ServiceSource } from "../../core/node-api.ts";
 import { NodeLoop } from "./nodes/node-loop.ts";

@@ -1,6 +1,6 @@
 /**
- * Finds the built files that threads begin in: beside the program, or in out/ when its sources are run as they are, as tests
- * do. A thread takes a third of the time to start from there.
+ * Locates the built entry files of worker threads: next to the running bundle, or in out/ when running from source, as tests do. A
+ * thread starts three times as fast from a bundle.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -11,14 +11,14 @@ type Thread = "cluster" | "coupling" | "group" | "progress" | "reader" | "record
 
 export const threadEntry = (name: `${Thread}-thread`): URL => builtFile(`${name}.js`);
 
-/** Where the threads executor finds the code of its threads. */
+/** The files from which the threads executor starts its workers. */
 export function nodeThreadFiles(): { readonly supervisor: URL; readonly program: URL } {
 	return { supervisor: threadEntry("supervisor-thread"), program: builtFile("node-program/parts.json") };
 }
 
 function builtFile(name: string): URL {
-	const here = import.meta.dirname;
-	const candidates = [join(here, name), join(here, "..", name), join(here, "../../../out/main", name)];
+	const directory = import.meta.dirname;
+	const candidates = [join(directory, name), join(directory, "..", name), join(directory, "../../../out/main", name)];
 	const path = candidates.find((candidate) => existsSync(candidate));
 	assert(path !== undefined, `${name} is part of the program`);
 	return pathToFileURL(path);

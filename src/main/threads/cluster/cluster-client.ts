@@ -1,6 +1,6 @@
 /**
- * The main thread's end of a cluster thread: starts it with a task, passes on what each has to say to
- * the other, and notices how it ends. Never blocks. Knows nothing of what a run means.
+ * The main thread's handle for a cluster thread: starts it with a job, exchanges messages, and reports an unexpected exit. Never
+ * blocks.
  */
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
@@ -9,26 +9,26 @@ import { type HandlerPlace, HandlerProgress } from "../../simulation/handler-pro
 import { threadEntry } from "../thread-entry.ts";
 import type { ClusterThreadData } from "./cluster-thread.ts";
 
-/** How a thread ended that said nothing of an end. */
+/** Why a cluster thread exited without sending a final message. */
 export type ClusterDeath = { readonly reason: "outOfMemory" } | { readonly reason: "died"; readonly error: Error };
 
 export interface ClusterListener {
 	onMessage(message: FromCluster): void;
-	/** Called at most once, and only if the thread had not told its end. */
+	/** Called at most once, and only if the thread sent no final message. */
 	onDeath(death: ClusterDeath): void;
 }
 
-/** Of a thread that all nodes share. A larger one does not fit into the processor's cache, and takes more time. */
+/** Young generation of a thread shared by nodes. A larger one exceeds the CPU cache and is slower. */
 const youngHeapMb = 32;
-const patienceMs = 10_000;
+const shutdownTimeoutMs = 10_000;
 
 export class ClusterClient {
-	/** Where the nodes' handlers are, if nodes share threads. */
+	/** Identifies the running handler when nodes share threads. */
 	readonly board: { read(): HandlerPlace | null };
 	readonly #executor: ExecutorName;
 	readonly #worker: Worker;
 	readonly #exited: Promise<void>;
-	#over = false;
+	#isFinished = false;
 
 	constructor(job: ClusterJob, listener: ClusterListener) {
 		const { name, heapMb } = job.kind === "run" ? job.task.executor : job.executor;
@@ -38,51 +38,51 @@ export class ClusterClient {
 		this.#executor = name;
 		const limits = sharesThreads({ name }) ? { resourceLimits: { maxOldGenerationSizeMb: heapMb, maxYoungGenerationSizeMb: youngHeapMb } } : {};
 		this.#worker = new Worker(threadEntry("cluster-thread"), { workerData: data, name: "cluster", ...limits });
-		const die = (death: ClusterDeath): void => {
-			if (this.#over) return;
-			this.#over = true;
+		const reportDeath = (death: ClusterDeath): void => {
+			if (this.#isFinished) return;
+			this.#isFinished = true;
 			listener.onDeath(death);
 		};
 		this.#worker.on("message", (message: FromCluster) => {
-			if (message.kind === "ended" || message.kind === "verified" || message.kind === "failed") this.#end();
+			if (message.kind === "ended" || message.kind === "verified" || message.kind === "failed") this.#onFinalMessage();
 			listener.onMessage(message);
 		});
 		this.#worker.on("error", (error: Error & { readonly code?: string }) => {
-			die(error.code === "ERR_WORKER_OUT_OF_MEMORY" ? { reason: "outOfMemory" } : { reason: "died", error });
+			reportDeath(error.code === "ERR_WORKER_OUT_OF_MEMORY" ? { reason: "outOfMemory" } : { reason: "died", error });
 		});
 		this.#exited = new Promise((resolve) => {
 			this.#worker.on("exit", (code) => {
-				die({ reason: "died", error: new Error(`the cluster thread left with code ${code}`) });
+				reportDeath({ reason: "died", error: new Error(`the cluster thread left with code ${code}`) });
 				resolve();
 			});
 		});
 	}
 
-	/** It has said its last word, and has some time to see its own threads go. */
-	#end(): void {
-		this.#over = true;
-		setTimeout(() => void this.#worker.terminate(), patienceMs).unref();
+	/** After its final message, the thread gets a grace period to shut down its own workers. */
+	#onFinalMessage(): void {
+		this.#isFinished = true;
+		setTimeout(() => void this.#worker.terminate(), shutdownTimeoutMs).unref();
 	}
 
 	send(message: ToCluster): void {
 		this.#worker.postMessage(message);
 	}
 
-	/** Heap and what lies outside of it. Threads of groups are not known here, so theirs is that of the whole process. */
+	/** Heap plus external memory. With `groups`, the workers are not visible from here, so this is the RSS of the process. */
 	async memoryBytes(): Promise<number> {
 		if (this.#executor === "groups") return process.memoryUsage.rss();
-		const { used_heap_size: heap, external_memory: outside } = await this.#worker.getHeapStatistics();
-		return heap + outside;
+		const { used_heap_size: heap, external_memory: external } = await this.#worker.getHeapStatistics();
+		return heap + external;
 	}
 
-	/** Ends the thread wherever it is; nothing more is heard of it. Resolves when it has gone. */
+	/** Terminates the thread without calling `onDeath`. Resolves when it has exited. */
 	async terminate(): Promise<void> {
-		this.#over = true;
+		this.#isFinished = true;
 		await this.#worker.terminate();
 		await this.#exited;
 	}
 
-	/** Resolves when the thread has gone by itself. */
+	/** Resolves when the thread has exited. */
 	get exited(): Promise<void> {
 		return this.#exited;
 	}

@@ -1,7 +1,6 @@
 /**
- * The cluster thread: one run, from its task to its outcome. Holds the kernel, and either all nodes
- * (inline) or the rings to their threads. Knows no file format and no view; what it tells goes to the
- * main thread.
+ * Entry of the cluster thread, which executes one run or verification. Hosts the kernel and its executor, and reports to the main
+ * thread by messages.
  */
 import { availableParallelism } from "node:os";
 import { type MessagePort, parentPort, workerData } from "node:worker_threads";
@@ -23,20 +22,28 @@ import { nodeThreadFiles, threadEntry } from "../thread-entry.ts";
 
 export interface ClusterThreadData {
 	readonly job: ClusterJob;
-	/** Where handlers run inline say where they are. */
+	/** Shared memory for `HandlerProgress`, which the main thread's watchdog reads. */
 	readonly board: SharedArrayBuffer;
 }
 
-function makeExecutor({ name, ringBytes, watchdogMs, heapMb }: ExecutorOptions, board: SharedArrayBuffer): Executor {
-	const own = new WatchedExecutor(registry, new HandlerProgress(board));
-	if (name === "inline") return own;
-	if (name === "groups") return new GroupsExecutor({ own, groupsMax: availableParallelism(), thread: threadEntry("group-thread"), board, heapMb, ringBytes });
+function makeExecutor({ name, ringBytes, watchdogMs, heapMb }: ExecutorOptions, progressMemory: SharedArrayBuffer): Executor {
+	const localExecutor = new WatchedExecutor(registry, new HandlerProgress(progressMemory));
+	if (name === "inline") return localExecutor;
+	if (name === "groups")
+		return new GroupsExecutor({
+			own: localExecutor,
+			groupsMax: availableParallelism(),
+			thread: threadEntry("group-thread"),
+			board: progressMemory,
+			heapMb,
+			ringBytes,
+		});
 	const rings = ringBytes === undefined ? {} : { inboxBytes: ringBytes, outboxBytes: ringBytes };
 	return new ThreadsExecutor({ files: nodeThreadFiles(), handlerMsMax: watchdogMs, heapMbMax: heapMb, ...rings });
 }
 
-/** Rests that a message ends. */
-class Rest {
+/** A sleep that an incoming message can interrupt. */
+class InterruptibleSleep {
 	#wake: (() => void) | null = null;
 
 	wake(): void {
@@ -59,79 +66,79 @@ class Rest {
 	}
 }
 
-interface Surroundings {
+interface ThreadContext {
 	readonly port: MessagePort;
 	readonly board: SharedArrayBuffer;
 	post(message: FromCluster): void;
 }
 
-function tellFailure(error: unknown, driver: RunDriver | undefined, post: (message: FromCluster) => void): void {
+function reportFailure(error: unknown, driver: RunDriver | undefined, post: (message: FromCluster) => void): void {
 	driver?.abandon();
 	const stack = error instanceof Error ? (error.stack ?? "") : "";
 	post({ kind: "failed", error: toPlain(fromUnknown(error)), virtualUs: driver?.nowUs ?? 0, events: driver?.events ?? 0, stack });
 }
 
-async function run(task: RunTask, { port, board, post }: Surroundings): Promise<void> {
-	const rest = new Rest();
+async function run(task: RunTask, { port, board, post }: ThreadContext): Promise<void> {
+	const sleeper = new InterruptibleSleep();
 	const executor = makeExecutor(task.executor, board);
 	let driver: RunDriver | undefined;
 	try {
-		const running = new RunDriver({
+		const activeDriver = new RunDriver({
 			task,
 			executor,
 			services: registry,
 			openRecorder: (target) => new RecorderClient(target),
 			post,
 			nowMs: () => performance.now(),
-			rest: (ms) => rest.for(ms),
+			rest: (ms) => sleeper.for(ms),
 		});
-		driver = running;
+		driver = activeDriver;
 		port.on("message", (request: ToCluster) => {
-			running.ask(request);
-			rest.wake();
+			activeDriver.ask(request);
+			sleeper.wake();
 		});
-		post({ kind: "ended", outcome: await running.run() });
+		post({ kind: "ended", outcome: await activeDriver.run() });
 	} catch (error) {
-		tellFailure(error, driver, post);
+		reportFailure(error, driver, post);
 		executor.close();
 	}
 }
 
-/** Windows between two looks at the clock. */
-const verifyWindows = 256;
-const verifyTellMs = 100;
+/** Windows per slice of a verification; progress is reported only between slices. */
+const verifySliceWindows = 256;
+const progressIntervalMs = 100;
 
-function verify({ recorded, executor: options }: ClusterJob & { readonly kind: "verify" }, { board, post }: Surroundings): void {
+function verify({ recorded, executor: options }: ClusterJob & { readonly kind: "verify" }, { board, post }: ThreadContext): void {
 	const executor = makeExecutor(options, board);
 	try {
 		const verifier = new Verifier(recorded, executor, registry, sha256);
-		let told = 0;
+		let lastReportMs = 0;
 		for (;;) {
-			const verification = verifier.advance(verifyWindows);
+			const verification = verifier.advance(verifySliceWindows);
 			if (verification !== null) {
 				post({ kind: "verified", verification });
 				return;
 			}
 			const nowMs = performance.now();
-			if (nowMs - told < verifyTellMs) continue;
-			told = nowMs;
+			if (nowMs - lastReportMs < progressIntervalMs) continue;
+			lastReportMs = nowMs;
 			post({ kind: "verifyProgress", events: verifier.events });
 		}
 	} catch (error) {
-		tellFailure(error, undefined, post);
+		reportFailure(error, undefined, post);
 	} finally {
 		executor.close();
 	}
 }
 
-async function live(): Promise<void> {
+async function main(): Promise<void> {
 	const port = parentPort;
 	assert(port !== null, "the cluster runs on a thread of its own");
 	const { job, board } = workerData as ClusterThreadData;
-	const surroundings: Surroundings = { port, board, post: (message) => port.postMessage(message) };
-	if (job.kind === "run") await run(job.task, surroundings);
-	else verify(job, surroundings);
+	const context: ThreadContext = { port, board, post: (message) => port.postMessage(message) };
+	if (job.kind === "run") await run(job.task, context);
+	else verify(job, context);
 	port.close();
 }
 
-void live();
+void main();

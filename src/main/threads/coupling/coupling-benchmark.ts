@@ -1,7 +1,7 @@
 /**
- * One box or many on this machine: the workload that the command line and the window measure alike.
+ * The standard workload of the coupling benchmark (shared memory versus messages), used by both the CLI and the window.
  *
- * Thread: any that may block; the window's own service asks a reader thread to do it.
+ * Blocks the calling thread, so the lab service runs it on a reader thread.
  */
 
 import { availableParallelism } from "node:os";
@@ -9,14 +9,14 @@ import type { CouplingReport } from "../../../shared/contract/coupling.ts";
 import { threadEntry } from "../thread-entry.ts";
 import { type CouplingOptions, measureCoupling } from "./coupling-measure.ts";
 
-/** A few seconds of two processors. */
+/** Takes a few seconds on two cores. */
 const workload = { times: 4_000_000, roundTrips: 5_000, items: 4_000_000, order: 256, lockMs: 200 } as const;
 
-/** As many as there are processors, within reason; one alone shares nothing. */
+/** One thread per core, at most 8, and at least 2 so that there is contention. */
 export function threadsHere(): number {
 	return Math.max(2, Math.min(8, availableParallelism()));
 }
 
-export function runCouplingBenchmark({ threads = threadsHere(), ...more }: Partial<CouplingOptions> = {}): Promise<CouplingReport> {
-	return measureCoupling({ entry: threadEntry("coupling-thread"), threads, ...workload, ...more });
+export function runCouplingBenchmark({ threads = threadsHere(), ...overrides }: Partial<CouplingOptions> = {}): Promise<CouplingReport> {
+	return measureCoupling({ entry: threadEntry("coupling-thread"), threads, ...workload, ...overrides });
 }

@@ -1,15 +1,12 @@
-/**
- * A worker of the measurement of coupling: does what it is told, on memory that it shares or on what it is sent.
- * Runs on a thread of its own; knows nothing of clusters.
- */
+/** Worker thread of the coupling benchmark: executes tasks on shared memory or on data received in messages. */
 import { parentPort } from "node:worker_threads";
 
 export type CouplingOrder =
-	/** Adds to one shared word, as one step or as a reading and a writing. */
+	/** Increments a shared counter, atomically or as a separate read and write. */
 	| { readonly kind: "count"; readonly memory: SharedArrayBuffer; readonly times: number; readonly atomic: boolean }
-	/** Adds up shared numbers. */
+	/** Sums a range of a shared array. */
 	| { readonly kind: "sumShared"; readonly memory: SharedArrayBuffer; readonly numbers: SharedArrayBuffer; readonly from: number; readonly to: number }
-	/** Rows of a product of shared matrices, written where all can see them. */
+	/** Computes rows of a matrix product in shared memory. */
 	| {
 			readonly kind: "rowsShared";
 			readonly memory: SharedArrayBuffer;
@@ -18,20 +15,23 @@ export type CouplingOrder =
 			readonly from: number;
 			readonly to: number;
 	  }
-	/** What follows is answered by a message. */
+	/** The next three tasks reply with a message. */
 	| { readonly kind: "echo"; readonly value: number }
 	| { readonly kind: "sumSent"; readonly numbers: Int32Array }
 	| { readonly kind: "rowsSent"; readonly rows: Float64Array; readonly by: Float64Array; readonly order: number }
-	/** Takes the lock in shared memory and dies with it. */
+	/** Takes the shared lock and throws without releasing it. */
 	| { readonly kind: "dieWithLock"; readonly memory: SharedArrayBuffer }
 	| { readonly kind: "die" };
 
-/** Words of the shared memory: the number that all share, workers that are ready, the start, workers that are done, a lock, workers that are awake. */
+/**
+ * Word offsets in shared memory, one cache line each: the shared counter, the ready count, the start flag, the done count, a lock
+ * and the awake count.
+ */
 export const words = { number: 0, ready: 16, start: 32, done: 48, lock: 64, awake: 80, length: 96 } as const;
 
-const meetMsMax = 20;
+const rendezvousMsMax = 20;
 
-/** Rows times a matrix; both worlds run this very loop. */
+/** Multiplies rows by a square matrix. The shared-memory and message-passing variants both use this loop. */
 export function multiplyRows(rows: Float64Array, by: Float64Array, order: number, out: Float64Array): void {
 	const count = rows.length / order;
 	for (let row = 0; row < count; row++) {
@@ -43,21 +43,21 @@ export function multiplyRows(rows: Float64Array, by: Float64Array, order: number
 	}
 }
 
-/** Threads are woken one after the other: whoever is awake waits a little for the others, if there are cores for all. */
-function meet(shared: Int32Array): void {
-	const everybody = Atomics.load(shared, words.ready);
+/** Threads wake one after another, so spin briefly until all are awake. Bounded, in case there are too few cores. */
+function rendezvous(shared: Int32Array): void {
+	const workerCount = Atomics.load(shared, words.ready);
 	Atomics.add(shared, words.awake, 1);
-	const untilMs = performance.now() + meetMsMax;
-	while (Atomics.load(shared, words.awake) < everybody && performance.now() < untilMs);
+	const untilMs = performance.now() + rendezvousMsMax;
+	while (Atomics.load(shared, words.awake) < workerCount && performance.now() < untilMs);
 }
 
-/** All begin at once, and the last to end wakes whoever waits. */
-function together(memory: SharedArrayBuffer, work: (shared: Int32Array) => void): void {
+/** Runs `work` after the start signal, then reports completion. */
+function runSynchronised(memory: SharedArrayBuffer, work: (shared: Int32Array) => void): void {
 	const shared = new Int32Array(memory);
 	Atomics.add(shared, words.ready, 1);
 	Atomics.notify(shared, words.ready);
 	Atomics.wait(shared, words.start, 0);
-	meet(shared);
+	rendezvous(shared);
 	work(shared);
 	Atomics.add(shared, words.done, 1);
 	Atomics.notify(shared, words.done);
@@ -74,40 +74,40 @@ function sumOf(numbers: Int32Array, from: number, to: number): number {
 	return sum;
 }
 
-function obey(order: CouplingOrder): void {
-	switch (order.kind) {
+function handleTask(task: CouplingOrder): void {
+	switch (task.kind) {
 		case "count":
-			together(order.memory, (shared) => count(shared, order.times, order.atomic));
+			runSynchronised(task.memory, (shared) => count(shared, task.times, task.atomic));
 			return;
 		case "sumShared":
-			together(order.memory, (shared) => void Atomics.add(shared, words.number, sumOf(new Int32Array(order.numbers), order.from, order.to)));
+			runSynchronised(task.memory, (shared) => void Atomics.add(shared, words.number, sumOf(new Int32Array(task.numbers), task.from, task.to)));
 			return;
 		case "rowsShared":
-			together(order.memory, () => {
-				const cells = order.order * order.order;
-				const [a, b, c] = [0, 1, 2].map((index) => new Float64Array(order.matrices, index * cells * 8, cells)) as [Float64Array, Float64Array, Float64Array];
-				const [from, to] = [order.from * order.order, order.to * order.order];
-				multiplyRows(a.subarray(from, to), b, order.order, c.subarray(from, to));
+			runSynchronised(task.memory, () => {
+				const cells = task.order * task.order;
+				const [a, b, c] = [0, 1, 2].map((index) => new Float64Array(task.matrices, index * cells * 8, cells)) as [Float64Array, Float64Array, Float64Array];
+				const [from, to] = [task.from * task.order, task.to * task.order];
+				multiplyRows(a.subarray(from, to), b, task.order, c.subarray(from, to));
 			});
 			return;
 		case "echo":
-			parentPort?.postMessage(order.value);
+			parentPort?.postMessage(task.value);
 			return;
 		case "sumSent":
-			parentPort?.postMessage(sumOf(order.numbers, 0, order.numbers.length));
+			parentPort?.postMessage(sumOf(task.numbers, 0, task.numbers.length));
 			return;
 		case "rowsSent": {
-			const out = new Float64Array(order.rows.length);
-			multiplyRows(order.rows, order.by, order.order, out);
+			const out = new Float64Array(task.rows.length);
+			multiplyRows(task.rows, task.by, task.order, out);
 			parentPort?.postMessage(out, [out.buffer]);
 			return;
 		}
 		case "dieWithLock":
-			Atomics.store(new Int32Array(order.memory), words.lock, 1);
-			throw new Error("died with the lock in its hand");
+			Atomics.store(new Int32Array(task.memory), words.lock, 1);
+			throw new Error("died while holding the lock");
 		case "die":
 			throw new Error("died");
 	}
 }
 
-parentPort?.on("message", obey);
+parentPort?.on("message", handleTask);

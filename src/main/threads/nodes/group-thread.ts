@@ -1,6 +1,6 @@
 /**
- * A thread that runs a group of nodes: does what the kernel's thread says, in its order, and leaves records and results.
- * Its nodes share a heap, and are stopped as those on the kernel's own thread are (main/simulation/inline-watchdog.ts).
+ * Entry of a thread that runs a group of nodes: executes the kernel's messages in order and returns records and results. Its nodes
+ * share a heap, and hangs are handled as for inline nodes (main/simulation/inline-watchdog.ts).
  */
 import { workerData } from "node:worker_threads";
 import type { Executor } from "../../../core/executor.ts";
@@ -32,12 +32,12 @@ export interface GroupThreadData {
 	readonly seed: number;
 	readonly inbox: RingPlace;
 	readonly outbox: RingPlace;
-	/** Where its handlers say where they are. */
+	/** Shared memory for `HandlerProgress`. */
 	readonly board: SharedArrayBuffer;
 	readonly slot: number;
 }
 
-/** Looks at a ring before sleeping on it: the next window is soon there. */
+/** Spin iterations before sleeping on a ring; the next window usually follows soon. */
 const spins = 2_000;
 
 class GroupLoop {
@@ -53,16 +53,16 @@ class GroupLoop {
 		this.#executor.open(plan, seed);
 	}
 
-	/** Never returns: the kernel's thread ends this one. */
+	/** Never returns; the kernel's thread terminates this one. */
 	run(): void {
 		for (let node = -1; ; ) {
 			while (!this.#inbox.receive()) this.#inbox.waitForFrame(spins, Number.POSITIVE_INFINITY);
 			if (this.#inbox.words[this.#inbox.start] === says.node) node = readNode(this.#inbox);
-			else this.#obey(node);
+			else this.#handleMessage(node);
 		}
 	}
 
-	#obey(node: number): void {
+	#handleMessage(node: number): void {
 		const inbox = this.#inbox;
 		switch (inbox.words[inbox.start]) {
 			case says.deliver:
@@ -108,7 +108,7 @@ class GroupLoop {
 		}
 	}
 
-	/** Shows the outbox to the kernel, and waits while it cannot hold what was said. */
+	/** Publishes the outbox, blocking until its backlog is empty. */
 	#flush(): void {
 		this.#outbox.flush();
 		while (this.#outbox.deferred) {

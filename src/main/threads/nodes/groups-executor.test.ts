@@ -5,7 +5,7 @@ import { Kernel } from "../../../core/kernel.ts";
 import { HandlerProgress } from "../../simulation/handler-progress.ts";
 import { GroupsExecutor } from "./groups-executor.ts";
 
-test("a run fails if the thread of a group has ended, and does not wait for ever", () => {
+test("a run fails instead of hanging if a group's thread has exited", () => {
 	const executor = new GroupsExecutor({
 		own: new InlineExecutor(drivenRegistry),
 		groupsMax: 2,

@@ -1,8 +1,7 @@
 /**
- * Runs the nodes in groups, one on the kernel's own thread and each of the others on a thread of its own; never more
- * groups than cores. So a window takes one wake of each thread, and not one of each node. Nodes of a group share a heap:
- * where programs must be kept apart, each node has a thread (threads-executor.ts). A program that uses up the heap of another
- * thread than this one is found like one that hangs, by the time it takes.
+ * Runs the nodes in groups, at most one per core: one on the kernel's thread and the others on worker threads. A window then costs
+ * one wake-up per thread instead of one per node. Nodes in a group share a heap; threads-executor.ts isolates them. Heap exhaustion
+ * on a worker is detected by timeout, like a hang.
  */
 import { Worker } from "node:worker_threads";
 import type { BootInput, Delivery, Executor, NodeControl, NodeInspection, WindowResult } from "../../../core/executor.ts";
@@ -30,18 +29,18 @@ import {
 } from "./node-protocol.ts";
 
 export interface GroupsExecutorOptions {
-	/** Of the group on this thread. */
+	/** Executor for the group on the kernel's thread. */
 	readonly own: Executor;
-	/** How many groups there may be; the cores of the computer. */
+	/** Usually the number of cores. */
 	readonly groupsMax: number;
-	/** The entry of a group's thread. */
+	/** Entry file of a group's thread. */
 	readonly thread: URL;
-	/** One place for each group. */
+	/** Shared memory for `HandlerProgress`, with one slot per group. */
 	readonly board: SharedArrayBuffer;
 	readonly heapMb: number;
-	/** Of each ring, a power of two. Decides speed alone. */
+	/** Size of each ring, a power of two. Affects only speed. */
 	readonly ringBytes?: number | undefined;
-	/** A thread that runs no handler and does not answer for so long has ended. */
+	/** A thread that runs no handler and does not respond for this long is considered dead. */
 	readonly silentMsMax?: number | undefined;
 }
 
@@ -49,13 +48,13 @@ const ringBytesDefault = 1_048_576;
 /** A busy computer may need some seconds to start a thread. */
 const silentMsDefault = 60_000;
 const youngHeapMb = 32;
-/** Looks at a ring before sleeping on it: the groups of a window are done at about the same time. */
+/** Spin iterations before sleeping on a ring; the groups finish a window at about the same time. */
 const spins = 2_000;
-/** With more to send than fits into the ring, it looks for room this often. */
-const roomMs = 1;
+/** Polling interval for ring space while the inbox has a backlog. */
+const backlogPollMs = 1;
 
-/** What the kernel's thread keeps of a node on another one. */
-class NodeNews {
+/** The last window's output of a node on another thread. */
+class NodeOutput {
 	readonly records = new RecordBuffer();
 	readonly result: KeptResult = {
 		nextUs: Number.POSITIVE_INFINITY,
@@ -66,17 +65,17 @@ class NodeNews {
 	};
 }
 
-/** The kernel's end of one group's thread. */
+/** The kernel's handle for one group's thread. */
 class RemoteGroup {
 	readonly #worker: Worker;
 	readonly #inbox: RingSender;
 	readonly #outbox: RingReceiver;
-	readonly #news = new Map<number, NodeNews>();
+	readonly #outputs = new Map<number, NodeOutput>();
 	readonly #progress: HandlerProgress;
 	readonly #silentMsMax: number;
-	/** Whom the last message was about. */
+	/** The node addressed by the last message. */
 	#node = -1;
-	#isAsked = false;
+	#hasPendingRequest = false;
 	#inspection: NodeInspection | null = null;
 
 	constructor(
@@ -85,8 +84,8 @@ class RemoteGroup {
 	) {
 		this.#progress = new HandlerProgress(data.board, data.slot);
 		this.#silentMsMax = silentMsMax;
-		const place = (): RingPlace => ({ memory: new SharedArrayBuffer(ringFootprintBytes(ringBytes)), offsetBytes: 0, dataBytes: ringBytes });
-		const rings = { inbox: place(), outbox: place() };
+		const createRegion = (): RingPlace => ({ memory: new SharedArrayBuffer(ringFootprintBytes(ringBytes)), offsetBytes: 0, dataBytes: ringBytes });
+		const rings = { inbox: createRegion(), outbox: createRegion() };
 		this.#inbox = new RingSender(rings.inbox);
 		this.#outbox = new RingReceiver(rings.outbox);
 		this.#worker = new Worker(thread, {
@@ -97,15 +96,15 @@ class RemoteGroup {
 		this.#worker.unref();
 	}
 
-	newsOf(node: number): NodeNews {
-		const known = this.#news.get(node);
-		if (known !== undefined) return known;
-		const news = new NodeNews();
-		this.#news.set(node, news);
-		return news;
+	newsOf(node: number): NodeOutput {
+		const existing = this.#outputs.get(node);
+		if (existing !== undefined) return existing;
+		const output = new NodeOutput();
+		this.#outputs.set(node, output);
+		return output;
 	}
 
-	/** @returns where to write what this node is told */
+	/** Addresses the following messages to `node` and returns the inbox. */
 	inboxOf(node: number): RingSender {
 		if (node !== this.#node) encodeNode(this.#inbox, node);
 		this.#node = node;
@@ -115,40 +114,40 @@ class RemoteGroup {
 	run(node: number, endUs: number, handlersMax: number): void {
 		this.newsOf(node).records.clear();
 		encodeRun(this.inboxOf(node), endUs, handlersMax);
-		this.#isAsked = true;
+		this.#hasPendingRequest = true;
 	}
 
-	/** Lets the thread begin with what it was told. */
+	/** Ends the batch of requests and publishes it. */
 	start(): void {
-		if (!this.#isAsked) return;
+		if (!this.#hasPendingRequest) return;
 		encodeWord(this.#inbox, says.end);
 		this.#inbox.flush();
 	}
 
-	/** Waits until the thread has answered, and takes its news. */
+	/** Blocks until the thread has responded, and reads its output. */
 	finish(): void {
-		if (!this.#isAsked) return;
+		if (!this.#hasPendingRequest) return;
 		const outbox = this.#outbox;
-		for (let news: NodeNews | null = null; this.#isAsked; ) {
+		for (let output: NodeOutput | null = null; this.#hasPendingRequest; ) {
 			if (!outbox.receive()) {
 				this.#inbox.flush();
-				if (this.#inbox.deferred) outbox.waitForFrame(spins, roomMs);
+				if (this.#inbox.deferred) outbox.waitForFrame(spins, backlogPollMs);
 				else if (!outbox.waitForFrame(spins, this.#silentMsMax) && this.#progress.read() === null)
 					throw new QuorateError("internal", "A thread of the simulation has ended", { advice: "Run with --executor inline." });
 				continue;
 			}
-			const word = outbox.words[outbox.start];
-			if (word === says.node) news = this.newsOf(readNode(outbox));
-			else if (word === says.records) appendRecords(outbox, (news as NodeNews).records);
-			else if (word === says.result) readResult(outbox, (news as NodeNews).result);
-			else if (word === says.inspection) this.#takeInspection();
-			else this.#isAsked = false;
+			const tag = outbox.words[outbox.start];
+			if (tag === says.node) output = this.newsOf(readNode(outbox));
+			else if (tag === says.records) appendRecords(outbox, (output as NodeOutput).records);
+			else if (tag === says.result) readResult(outbox, (output as NodeOutput).result);
+			else if (tag === says.inspection) this.#readInspection();
+			else this.#hasPendingRequest = false;
 		}
 	}
 
 	inspect(node: number): NodeInspection | null {
 		encodeInspect(this.inboxOf(node));
-		this.#isAsked = true;
+		this.#hasPendingRequest = true;
 		this.start();
 		this.finish();
 		return this.#inspection;
@@ -158,9 +157,9 @@ class RemoteGroup {
 		void this.#worker.terminate();
 	}
 
-	#takeInspection(): void {
-		const answer = readInspection(this.#outbox);
-		this.#inspection = "thrown" in answer ? { services: { error: { thrown: answer.thrown } }, timers: [], timersOmitted: 0 } : answer;
+	#readInspection(): void {
+		const response = readInspection(this.#outbox);
+		this.#inspection = "thrown" in response ? { services: { error: { thrown: response.thrown } }, timers: [], timersOmitted: 0 } : response;
 	}
 }
 
@@ -208,14 +207,14 @@ export class GroupsExecutor implements Executor {
 	}
 
 	runWindow(nodes: readonly number[], endUs: number, handlersMax: number): void {
-		const own: number[] = [];
+		const localNodes: number[] = [];
 		for (const node of nodes) {
 			const group = this.#groupOf(node);
-			if (group === null) own.push(node);
+			if (group === null) localNodes.push(node);
 			else group.run(node, endUs, handlersMax);
 		}
 		for (const group of this.#groups) group.start();
-		if (own.length > 0) this.#options.own.runWindow(own, endUs, handlersMax);
+		if (localNodes.length > 0) this.#options.own.runWindow(localNodes, endUs, handlersMax);
 		for (const group of this.#groups) group.finish();
 	}
 
@@ -238,7 +237,7 @@ export class GroupsExecutor implements Executor {
 		for (const group of this.#groups) group.end();
 	}
 
-	/** Null: the group on this thread. Neighbours in the plan are often alike, so each group has some of them. */
+	/** Null for the local group. Assigned round-robin, because adjacent nodes in a plan often have similar load. */
 	#groupOf(node: number): RemoteGroup | null {
 		const count = this.#groups.length + 1;
 		return this.#groups[(node % count) - 1] ?? null;

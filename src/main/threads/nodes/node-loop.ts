@@ -1,10 +1,9 @@
 /**
- * The life of a node's thread: wait to be woken, take what lies in the inbox, run the window, leave
- * records and result in the outbox, sleep. One node, one incarnation; then the thread ends.
+ * Main loop of a node thread: sleep until woken, read the inbox, run the window, and write records and result to the outbox. A
+ * thread serves one incarnation of one node.
  *
- * The records of a handler are in shared memory before the next one starts, so a handler that never
- * returns, or takes the whole heap with it, loses nothing but itself. Where the outbox is full the
- * node stops between two handlers until the kernel has made room: handlers themselves never wait.
+ * Each handler's records reach shared memory before the next handler starts, so a hang or heap exhaustion loses only that handler.
+ * If the outbox is full, the loop blocks between handlers, never inside one.
  */
 
 import type { ServiceSource } from "../../../core/node-api.ts";
@@ -17,7 +16,7 @@ import { encodeInspection, encodeRecords, encodeResult, readBoot, readControl, r
 import { idle, inspecting, lives, reporting, type ThreadMemory } from "./thread-memory.ts";
 import type { WindowBarrier } from "./window-barrier.ts";
 
-/** Looks at a ring before sleeping on it: the kernel answers a call soon or is busy for long. */
+/** Spin iterations before sleeping on a ring. Few, because the kernel either responds at once or is busy for long. */
 const ringSpins = 200;
 
 export interface NodeLoopOptions {
@@ -35,10 +34,10 @@ export class NodeLoop {
 	readonly #outbox: RingSender;
 	readonly #bodies = new ByteArena();
 	#runtime: NodeRuntime | null = null;
-	/** What the kernel finds in the shared word, as long as it has not given the node up. */
+	/** The value last written to the shared progress word. */
 	#progress: number = idle;
-	/** Step of the last handler that was started, if its records have not left. */
-	#unshipped = 0;
+	/** Step of the last handler started, if its records have not been sent; otherwise 0. */
+	#unsentStep = 0;
 
 	constructor(options: NodeLoopOptions) {
 		this.#options = options;
@@ -46,42 +45,42 @@ export class NodeLoop {
 		this.#outbox = new RingSender(options.memory.outbox);
 	}
 
-	/** Returns when the thread is dismissed. */
+	/** Returns when the thread is asked to exit. */
 	live(): void {
 		const { board, slot, memory } = this.#options;
 		memory.life = lives.ready;
 		for (;;) {
-			const wakes = board.wakesOf(slot);
+			const wakeCount = board.wakesOf(slot);
 			if (memory.dismissed) return;
-			if (memory.requests > 0) this.#meetRequest();
-			else board.sleep(slot, wakes);
+			if (memory.requests > 0) this.#serveRequest();
+			else board.sleep(slot, wakeCount);
 		}
 	}
 
-	/** Takes messages up to the next request, and meets it. */
-	#meetRequest(): void {
+	/** Processes messages up to and including the next request. */
+	#serveRequest(): void {
 		const { board, memory } = this.#options;
-		while (!this.#takeMessage()) {}
-		this.#moveTo(idle);
+		while (!this.#processMessage()) {}
+		this.#setProgress(idle);
 		board.handOn();
 		memory.meet();
 		board.finish();
 	}
 
-	/** @returns whether it was a request */
-	#takeMessage(): boolean {
+	/** Processes one message. Returns whether it was a request (run or inspect). */
+	#processMessage(): boolean {
 		const inbox = this.#inbox;
 		while (!inbox.receive()) {
-			// The rest of a long message, or of a long list of them, waits for room.
+			// The kernel has a backlog that did not fit into the ring; wake it to send more.
 			this.#options.board.callKernel();
 			inbox.waitForFrame(ringSpins, Number.POSITIVE_INFINITY);
 		}
 		switch (inbox.words[inbox.start]) {
 			case says.deliver:
-				this.#running().deliver(readDeliver(inbox, this.#bodies));
+				this.#requireRuntime().deliver(readDeliver(inbox, this.#bodies));
 				return false;
 			case says.control:
-				this.#running().control(readControl(inbox));
+				this.#requireRuntime().control(readControl(inbox));
 				return false;
 			case says.boot:
 				this.#boot();
@@ -93,11 +92,11 @@ export class NodeLoop {
 				this.#inspect();
 				return true;
 			default:
-				assert(false, "the kernel says only what it can say");
+				assert(false, "unknown message from the kernel");
 		}
 	}
 
-	#running(): NodeRuntime {
+	#requireRuntime(): NodeRuntime {
 		assert(this.#runtime !== null, "a node is booted before anything else");
 		return this.#runtime;
 	}
@@ -111,47 +110,47 @@ export class NodeLoop {
 	}
 
 	#run(): void {
-		const runtime = this.#running();
+		const runtime = this.#requireRuntime();
 		const { endUs, handlersMax } = readRun(this.#inbox);
 		runtime.out.clear();
 		runtime.run(endUs, handlersMax);
-		this.#moveTo(reporting(this.#unshipped));
-		this.#ship(runtime);
+		this.#setProgress(reporting(this.#unsentStep));
+		this.#sendRecords(runtime);
 		encodeResult(this.#outbox, runtime.result);
 		this.#flush();
 	}
 
 	#startHandler(runtime: NodeRuntime, step: number, atUs: number): void {
-		this.#ship(runtime);
+		this.#sendRecords(runtime);
 		this.#options.memory.mark(step, atUs, runtime.result.sequences);
-		this.#moveTo(step);
-		this.#unshipped = step;
+		this.#setProgress(step);
+		this.#unsentStep = step;
 	}
 
-	/** Puts the records of the handler that has ended into shared memory, all of them. */
-	#ship(runtime: NodeRuntime): void {
+	/** Sends all records of the last handler to the outbox. */
+	#sendRecords(runtime: NodeRuntime): void {
 		if (runtime.out.length > 0) {
-			encodeRecords(this.#outbox, this.#unshipped, runtime.out);
+			encodeRecords(this.#outbox, this.#unsentStep, runtime.out);
 			runtime.out.clear();
-			if (this.#outbox.deferred) this.#moveTo(reporting(this.#unshipped));
+			if (this.#outbox.deferred) this.#setProgress(reporting(this.#unsentStep));
 			this.#flush();
 		}
-		this.#unshipped = 0;
+		this.#unsentStep = 0;
 	}
 
 	#inspect(): void {
-		const runtime = this.#running();
-		this.#moveTo(inspecting);
+		const runtime = this.#requireRuntime();
+		this.#setProgress(inspecting);
 		try {
 			encodeInspection(this.#outbox, runtime.inspect());
 		} catch (error) {
 			encodeInspection(this.#outbox, { thrown: String(error) });
 		}
-		this.#moveTo(reporting(0));
+		this.#setProgress(reporting(0));
 		this.#flush();
 	}
 
-	/** Shows the outbox to the kernel, and waits while it cannot hold what was said. */
+	/** Publishes the outbox, blocking until its backlog is empty. */
 	#flush(): void {
 		this.#outbox.flush();
 		while (this.#outbox.deferred) {
@@ -161,8 +160,8 @@ export class NodeLoop {
 		}
 	}
 
-	/** Goes on, unless the kernel has given this thread up: then it waits here for its end. */
-	#moveTo(progress: number): void {
+	/** Updates the progress word. If the kernel has abandoned this thread, blocks forever and awaits termination. */
+	#setProgress(progress: number): void {
 		if (this.#options.memory.moveProgress(this.#progress, progress)) {
 			this.#progress = progress;
 			return;

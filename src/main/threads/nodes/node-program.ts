@@ -1,22 +1,20 @@
 /**
- * The code that node threads run, compiled once. Every thread is an isolate of its own, and would
- * read, parse and compile the whole program again; so the supervisor does it first and hands out the
- * result. The build leaves the program in parts, one a service (scripts/node-program.ts): here those
- * that a lab boots become one script. What is run from sources is not in parts: then the place is that
- * of a module, and threads load it by themselves.
+ * Compiles the code of node threads once. Each thread is a separate V8 isolate and would otherwise parse and compile everything
+ * again, so the supervisor builds a code cache and shares it. The build emits one part per service (scripts/node-program.ts), and
+ * the parts that a lab needs are joined into one script. When running from source, threads load an ordinary module instead.
  */
 import { Worker, type WorkerOptions } from "node:worker_threads";
 import { assert } from "../../../shared/errors.ts";
 
-/** What parts.json says, beside the parts. */
+/** The contents of parts.json. */
 export interface PartsOfProgram {
-	/** Parts by file name, each with the others that it requires. */
+	/** The dependencies of each part, by file name. */
 	readonly needs: { readonly [part: string]: readonly string[] };
-	/** The part that a service lies in, and what that exports it as. */
+	/** The part that contains each service, and its export name. */
 	readonly services: { readonly [service: string]: { readonly part: string; readonly name: string } };
 }
 
-/** What the first lines of a thread need to go on. */
+/** The data that `bootstrapSource` needs. */
 interface CompiledProgram {
 	readonly source: string;
 	readonly filename: string;
@@ -26,7 +24,7 @@ interface CompiledProgram {
 /** Exports `enterThread`. */
 const mainPart = "main.cjs";
 
-const firstLines = `
+const bootstrapSource = `
 	const { workerData } = require("node:worker_threads");
 	const { Script } = require("node:vm");
 	const { source, filename, code } = workerData.program;
@@ -34,7 +32,7 @@ const firstLines = `
 	main.enterThread(services);
 `;
 
-/** Around the parts: each is run when it is required first, which for a service is when a node boots it. */
+/** A minimal CommonJS loader around the parts. Each part is evaluated on first use; for a service, that is when a node boots it. */
 const loader = {
 	head: "(function (outside) { const parts = {",
 	tail: `};
@@ -47,37 +45,37 @@ const loader = {
 } as const;
 
 export class NodeProgram {
-	readonly #place: URL;
+	readonly #location: URL;
 	readonly #compiled: CompiledProgram | null;
 
 	/**
-	 * @param place parts.json of the built program, or the module that threads begin in
-	 * @param services those that will be booted, by name
+	 * @param location parts.json of the build, or the entry module of node threads
+	 * @param services names of the services that will be booted
 	 */
-	constructor(place: URL, services: readonly string[]) {
-		this.#place = place;
-		this.#compiled = place.pathname.endsWith(".json") ? compile(place, services) : null;
+	constructor(location: URL, services: readonly string[]) {
+		this.#location = location;
+		this.#compiled = location.pathname.endsWith(".json") ? compile(location, services) : null;
 	}
 
 	start(options: WorkerOptions): Worker {
-		if (this.#compiled === null) return new Worker(this.#place, options);
-		return new Worker(firstLines, { ...options, eval: true, workerData: { ...options.workerData, program: this.#compiled } });
+		if (this.#compiled === null) return new Worker(this.#location, options);
+		return new Worker(bootstrapSource, { ...options, eval: true, workerData: { ...options.workerData, program: this.#compiled } });
 	}
 }
 
-/** The script of a program: a function of `require` that gives the main part and where services are found. */
-export function programText(place: URL, services: readonly string[]): string {
+/** Generates the script: a function that takes `require` and returns the main part and a service lookup. */
+export function programText(location: URL, services: readonly string[]): string {
 	const { readFileSync } = process.getBuiltinModule("node:fs");
-	const parts = JSON.parse(readFileSync(place, "utf8")) as PartsOfProgram;
+	const parts = JSON.parse(readFileSync(location, "utf8")) as PartsOfProgram;
 	const used = services.map((service) => {
-		const found = parts.services[service];
-		assert(found !== undefined, `the service ${service} is part of the program`);
-		return { service, ...found };
+		const entry = parts.services[service];
+		assert(entry !== undefined, `the service ${service} is part of the program`);
+		return { service, ...entry };
 	});
-	const files = closureOf([mainPart, ...used.map(({ part }) => part)], parts.needs);
+	const files = dependencyClosure([mainPart, ...used.map(({ part }) => part)], parts.needs);
 	return [
 		loader.head,
-		...files.map((file) => `${JSON.stringify(`./${file}`)}: function (require, exports) {${readFileSync(new URL(file, place), "utf8")}\n},`),
+		...files.map((file) => `${JSON.stringify(`./${file}`)}: function (require, exports) {${readFileSync(new URL(file, location), "utf8")}\n},`),
 		loader.tail,
 		`const services = { ${used.map(({ service, part, name }) => `${JSON.stringify(service)}: () => load(${JSON.stringify(`./${part}`)}).${name}`).join(", ")} };`,
 		`return { main: load("./${mainPart}"), services: { get: (service) => Object.hasOwn(services, service) ? services[service]() : undefined } };`,
@@ -85,20 +83,20 @@ export function programText(place: URL, services: readonly string[]): string {
 	].join("\n");
 }
 
-/** These parts and all that they need, each once. */
-function closureOf(first: readonly string[], needs: PartsOfProgram["needs"]): readonly string[] {
-	const found = new Set(first);
-	for (const part of found) for (const needed of needs[part] ?? []) found.add(needed);
-	return [...found];
+/** The given parts and their transitive dependencies. */
+function dependencyClosure(roots: readonly string[], needs: PartsOfProgram["needs"]): readonly string[] {
+	const closure = new Set(roots);
+	for (const part of closure) for (const needed of needs[part] ?? []) closure.add(needed);
+	return [...closure];
 }
 
-function compile(place: URL, services: readonly string[]): CompiledProgram {
+function compile(location: URL, services: readonly string[]): CompiledProgram {
 	const { createRequire } = process.getBuiltinModule("node:module");
 	const { Script } = process.getBuiltinModule("node:vm");
-	const filename = process.getBuiltinModule("node:url").fileURLToPath(new URL(mainPart, place));
-	const source = programText(place, services);
+	const filename = process.getBuiltinModule("node:url").fileURLToPath(new URL(mainPart, location));
+	const source = programText(location, services);
 	const script = new Script(source, { filename });
-	// Everything is loaded and nothing is entered: what is compiled on the way becomes part of what is kept.
+	// Load every part without entering the loop, so that the code cache includes the functions compiled during loading.
 	const program = script.runInThisContext()(createRequire(filename)) as { readonly services: ReadonlyMap<string, unknown> };
 	for (const service of services) program.services.get(service);
 	const code = script.createCachedData();

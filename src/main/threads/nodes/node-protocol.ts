@@ -1,7 +1,6 @@
 /**
- * What is said over a node's two rings, word by word. The kernel says deliver, control, boot, run and
- * inspect; the node says records, result and inspection. What is said often is laid out by hand, what
- * is rare travels in the codec.
+ * Wire format of the two rings between the kernel and a node thread. The kernel sends deliver, control, boot, run and inspect; the
+ * node sends records, result and inspection. Frequent messages have a fixed word layout, and rare ones use the generic codec.
  */
 import type { BootInput, Delivery, NodeControl, NodeFailure, NodeInspection, NodeSequences, WindowResult } from "../../../core/executor.ts";
 import { copyWords } from "../../../core/ring-buffer.ts";
@@ -11,7 +10,7 @@ import { decodeRange, encode, type PlainValue } from "../../../shared/codec.ts";
 import { assert } from "../../../shared/errors.ts";
 import { type RecordBuffer, readUs, writeUs } from "../../../shared/event-record.ts";
 
-/** The first word of every message. */
+/** Message type, stored in the first word. */
 export const says = {
 	deliver: 1,
 	control: 2,
@@ -21,7 +20,7 @@ export const says = {
 	records: 6,
 	result: 7,
 	inspection: 8,
-	/** Between a group of nodes and the kernel: whom the next messages are about, that a node stops, and that this was all. */
+	/** Group threads only: `node` selects the node for the following messages, `stop` stops it, and `end` ends a batch. */
 	node: 9,
 	stop: 10,
 	end: 11,
@@ -33,7 +32,7 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 const bodyOffset = { length: 1, words: 2 } as const;
 
-function sayBytes(sender: RingSender, kind: number, bytes: Uint8Array): void {
+function sendBytes(sender: RingSender, kind: number, bytes: Uint8Array): void {
 	const start = sender.open(bodyOffset.words + ((bytes.length + 3) >>> 2));
 	sender.words[start] = kind;
 	sender.words[start + bodyOffset.length] = bytes.length;
@@ -41,14 +40,14 @@ function sayBytes(sender: RingSender, kind: number, bytes: Uint8Array): void {
 	sender.close();
 }
 
-/** What the other side's `encode` made: nobody else writes to a ring, so nothing in it is checked again. */
+/** Decodes a codec body without validation, because only our own encoder writes to the ring. */
 function readValue({ bytes, words, start }: RingReceiver): PlainValue {
 	const from = (start + bodyOffset.words) * 4;
 	return decodeRange({ bytes, start: from, end: from + (words[start + bodyOffset.length] as number) });
 }
 
 export function encodeControl(sender: RingSender, control: NodeControl): void {
-	sayBytes(sender, says.control, encode({ ...control }));
+	sendBytes(sender, says.control, encode({ ...control }));
 }
 
 export function readControl(receiver: RingReceiver): NodeControl {
@@ -56,18 +55,18 @@ export function readControl(receiver: RingReceiver): NodeControl {
 }
 
 export function encodeBoot(sender: RingSender, boot: BootInput): void {
-	sayBytes(sender, says.boot, encode(boot as unknown as PlainValue));
+	sendBytes(sender, says.boot, encode(boot as unknown as PlainValue));
 }
 
 export function readBoot(receiver: RingReceiver): BootInput {
 	return readValue(receiver) as unknown as BootInput;
 }
 
-/** What a node holds, or what one of its services threw. */
+/** A node's state, or the error that one of its services threw. */
 export type InspectionAnswer = NodeInspection | { readonly thrown: string };
 
-export function encodeInspection(sender: RingSender, answer: InspectionAnswer): void {
-	sayBytes(sender, says.inspection, encode(answer as unknown as PlainValue));
+export function encodeInspection(sender: RingSender, response: InspectionAnswer): void {
+	sendBytes(sender, says.inspection, encode(response as unknown as PlainValue));
 }
 
 export function readInspection(receiver: RingReceiver): InspectionAnswer {
@@ -76,7 +75,7 @@ export function readInspection(receiver: RingReceiver): InspectionAnswer {
 
 // --- deliveries
 
-const deliverAt = {
+const deliverOffsets = {
 	from: 1,
 	sequence: 2,
 	copy: 3,
@@ -98,67 +97,67 @@ const deliverAt = {
 export function encodeDeliver(sender: RingSender, delivery: Delivery): void {
 	const { body } = delivery;
 	const bodyBytes = lengthOf(body);
-	const start = sender.open(deliverAt.body + ((bodyBytes + 3) >>> 2));
+	const start = sender.open(deliverOffsets.body + ((bodyBytes + 3) >>> 2));
 	const { words, bytes } = sender;
 	words[start] = says.deliver;
-	words[start + deliverAt.from] = delivery.from;
-	words[start + deliverAt.sequence] = delivery.sequence;
-	words[start + deliverAt.copy] = delivery.copy;
-	words[start + deliverAt.name] = delivery.name;
-	words[start + deliverAt.expectsReply] = delivery.expectsReply ? 1 : 0;
-	words[start + deliverAt.inReplyTo] = delivery.inReplyTo;
-	words[start + deliverAt.lamport] = delivery.lamport;
-	words[start + deliverAt.traceNode] = delivery.traceNode;
-	words[start + deliverAt.traceSequence] = delivery.traceSequence;
-	words[start + deliverAt.spanNode] = delivery.spanNode;
-	words[start + deliverAt.spanSequence] = delivery.spanSequence;
-	writeUs(words, start + deliverAt.atUs, delivery.atUs);
-	writeUs(words, start + deliverAt.sentUs, delivery.sentUs);
-	writeUs(words, start + deliverAt.tie, delivery.tie);
-	words[start + deliverAt.bodyBytes] = bodyBytes;
-	copyBytes(body.bytes, body.start, body.end, bytes, (start + deliverAt.body) * 4);
+	words[start + deliverOffsets.from] = delivery.from;
+	words[start + deliverOffsets.sequence] = delivery.sequence;
+	words[start + deliverOffsets.copy] = delivery.copy;
+	words[start + deliverOffsets.name] = delivery.name;
+	words[start + deliverOffsets.expectsReply] = delivery.expectsReply ? 1 : 0;
+	words[start + deliverOffsets.inReplyTo] = delivery.inReplyTo;
+	words[start + deliverOffsets.lamport] = delivery.lamport;
+	words[start + deliverOffsets.traceNode] = delivery.traceNode;
+	words[start + deliverOffsets.traceSequence] = delivery.traceSequence;
+	words[start + deliverOffsets.spanNode] = delivery.spanNode;
+	words[start + deliverOffsets.spanSequence] = delivery.spanSequence;
+	writeUs(words, start + deliverOffsets.atUs, delivery.atUs);
+	writeUs(words, start + deliverOffsets.sentUs, delivery.sentUs);
+	writeUs(words, start + deliverOffsets.tie, delivery.tie);
+	words[start + deliverOffsets.bodyBytes] = bodyBytes;
+	copyBytes(body.bytes, body.start, body.end, bytes, (start + deliverOffsets.body) * 4);
 	sender.close();
 }
 
-/** @param bodies where the message is copied to: the ring is written on */
+/** @param bodies receives a copy of the body, because the ring is overwritten */
 export function readDeliver({ words, bytes, start }: RingReceiver, bodies: ByteArena): Delivery {
-	const bodyFrom = (start + deliverAt.body) * 4;
+	const bodyFrom = (start + deliverOffsets.body) * 4;
 	return {
-		atUs: readUs(words, start + deliverAt.atUs),
-		tie: readUs(words, start + deliverAt.tie),
-		from: words[start + deliverAt.from] as number,
-		sequence: words[start + deliverAt.sequence] as number,
-		copy: words[start + deliverAt.copy] as number,
-		name: words[start + deliverAt.name] as number,
-		expectsReply: words[start + deliverAt.expectsReply] === 1,
-		inReplyTo: words[start + deliverAt.inReplyTo] as number,
-		sentUs: readUs(words, start + deliverAt.sentUs),
-		lamport: words[start + deliverAt.lamport] as number,
-		traceNode: words[start + deliverAt.traceNode] as number,
-		traceSequence: words[start + deliverAt.traceSequence] as number,
-		spanNode: words[start + deliverAt.spanNode] as number,
-		spanSequence: words[start + deliverAt.spanSequence] as number,
-		body: bodies.keep(bytes, bodyFrom, bodyFrom + (words[start + deliverAt.bodyBytes] as number)),
+		atUs: readUs(words, start + deliverOffsets.atUs),
+		tie: readUs(words, start + deliverOffsets.tie),
+		from: words[start + deliverOffsets.from] as number,
+		sequence: words[start + deliverOffsets.sequence] as number,
+		copy: words[start + deliverOffsets.copy] as number,
+		name: words[start + deliverOffsets.name] as number,
+		expectsReply: words[start + deliverOffsets.expectsReply] === 1,
+		inReplyTo: words[start + deliverOffsets.inReplyTo] as number,
+		sentUs: readUs(words, start + deliverOffsets.sentUs),
+		lamport: words[start + deliverOffsets.lamport] as number,
+		traceNode: words[start + deliverOffsets.traceNode] as number,
+		traceSequence: words[start + deliverOffsets.traceSequence] as number,
+		spanNode: words[start + deliverOffsets.spanNode] as number,
+		spanSequence: words[start + deliverOffsets.spanSequence] as number,
+		body: bodies.keep(bytes, bodyFrom, bodyFrom + (words[start + deliverOffsets.bodyBytes] as number)),
 	};
 }
 
 // --- requests
 
-const runAt = { endUs: 1, handlersMax: 3, length: 4 } as const;
-/** Stands for "as many as there are". */
+const runOffsets = { endUs: 1, handlersMax: 3, length: 4 } as const;
+/** Encodes an unbounded `handlersMax`. */
 const unlimited = -1;
 
 export function encodeRun(sender: RingSender, endUs: number, handlersMax: number): void {
-	const start = sender.open(runAt.length);
+	const start = sender.open(runOffsets.length);
 	sender.words[start] = says.run;
-	writeUs(sender.words, start + runAt.endUs, endUs);
-	sender.words[start + runAt.handlersMax] = handlersMax > 0x7fffffff ? unlimited : handlersMax;
+	writeUs(sender.words, start + runOffsets.endUs, endUs);
+	sender.words[start + runOffsets.handlersMax] = handlersMax > 0x7fffffff ? unlimited : handlersMax;
 	sender.close();
 }
 
 export function readRun({ words, start }: RingReceiver): { readonly endUs: number; readonly handlersMax: number } {
-	const handlersMax = words[start + runAt.handlersMax] as number;
-	return { endUs: readUs(words, start + runAt.endUs), handlersMax: handlersMax === unlimited ? Number.POSITIVE_INFINITY : handlersMax };
+	const handlersMax = words[start + runOffsets.handlersMax] as number;
+	return { endUs: readUs(words, start + runOffsets.endUs), handlersMax: handlersMax === unlimited ? Number.POSITIVE_INFINITY : handlersMax };
 }
 
 export function encodeInspect(sender: RingSender): void {
@@ -179,70 +178,70 @@ export function readNode({ words, start }: RingReceiver): number {
 	return words[start + 1] as number;
 }
 
-/** A message of one word. */
-export function encodeWord(sender: RingSender, word: typeof says.stop | typeof says.end): void {
-	sender.words[sender.open(1)] = word;
+/** Sends a message that consists of its tag only. */
+export function encodeWord(sender: RingSender, tag: typeof says.stop | typeof says.end): void {
+	sender.words[sender.open(1)] = tag;
 	sender.close();
 }
 
 // --- records
 
-const recordsAt = { step: 1, records: 2 } as const;
+const recordsOffsets = { step: 1, records: 2 } as const;
 
 /** The records of one handler. */
 export function encodeRecords(sender: RingSender, step: number, records: RecordBuffer): void {
-	const start = sender.open(recordsAt.records + records.length);
+	const start = sender.open(recordsOffsets.records + records.length);
 	sender.words[start] = says.records;
-	sender.words[start + recordsAt.step] = step;
-	copyWords(records.words, 0, sender.words, start + recordsAt.records, records.length);
+	sender.words[start + recordsOffsets.step] = step;
+	copyWords(records.words, 0, sender.words, start + recordsOffsets.records, records.length);
 	sender.close();
 }
 
 export function stepOfRecords({ words, start }: RingReceiver): number {
-	return words[start + recordsAt.step] as number;
+	return words[start + recordsOffsets.step] as number;
 }
 
 export function appendRecords({ words, start, length }: RingReceiver, records: RecordBuffer): void {
-	records.append(words, start + recordsAt.records, length - recordsAt.records);
+	records.append(words, start + recordsOffsets.records, length - recordsOffsets.records);
 }
 
 // --- results
 
-const resultAt = { handlers: 1, lamport: 2, pending: 3, nextUs: 4, sequences: 6, failure: 18 } as const;
+const resultOffsets = { handlers: 1, lamport: 2, pending: 3, nextUs: 4, sequences: 6, failure: 18 } as const;
 const sequenceNames = ["message", "timer", "span", "disk", "draw", "step"] as const;
 
-/** What the kernel's side keeps of a node between windows; the same object every time. */
+/** A window result that the kernel's side reuses between windows. */
 export interface KeptResult extends WindowResult {
 	sequences: Mutable<NodeSequences>;
 }
 
 export function encodeResult(sender: RingSender, result: WindowResult): void {
 	const failure = result.failure === null ? null : encode({ ...result.failure });
-	const start = sender.open(resultAt.failure + 1 + (failure === null ? 0 : (failure.length + 3) >>> 2));
+	const start = sender.open(resultOffsets.failure + 1 + (failure === null ? 0 : (failure.length + 3) >>> 2));
 	const { words } = sender;
 	words[start] = says.result;
-	words[start + resultAt.handlers] = result.handlers;
-	words[start + resultAt.lamport] = result.lamport;
-	const pending = result.nextUs !== Number.POSITIVE_INFINITY;
-	words[start + resultAt.pending] = pending ? 1 : 0;
-	writeUs(words, start + resultAt.nextUs, pending ? result.nextUs : 0);
+	words[start + resultOffsets.handlers] = result.handlers;
+	words[start + resultOffsets.lamport] = result.lamport;
+	const hasNextEvent = result.nextUs !== Number.POSITIVE_INFINITY;
+	words[start + resultOffsets.pending] = hasNextEvent ? 1 : 0;
+	writeUs(words, start + resultOffsets.nextUs, hasNextEvent ? result.nextUs : 0);
 	for (let index = 0; index < sequenceNames.length; index++) {
-		writeUs(words, start + resultAt.sequences + index * 2, result.sequences[sequenceNames[index] as keyof NodeSequences]);
+		writeUs(words, start + resultOffsets.sequences + index * 2, result.sequences[sequenceNames[index] as keyof NodeSequences]);
 	}
-	words[start + resultAt.failure] = failure === null ? 0 : failure.length;
-	if (failure !== null) sender.bytes.set(failure, (start + resultAt.failure + 1) * 4);
+	words[start + resultOffsets.failure] = failure === null ? 0 : failure.length;
+	if (failure !== null) sender.bytes.set(failure, (start + resultOffsets.failure + 1) * 4);
 	sender.close();
 }
 
 export function readResult({ words, bytes, start }: RingReceiver, result: KeptResult): void {
-	result.handlers = words[start + resultAt.handlers] as number;
-	result.lamport = words[start + resultAt.lamport] as number;
-	result.nextUs = words[start + resultAt.pending] === 1 ? readUs(words, start + resultAt.nextUs) : Number.POSITIVE_INFINITY;
+	result.handlers = words[start + resultOffsets.handlers] as number;
+	result.lamport = words[start + resultOffsets.lamport] as number;
+	result.nextUs = words[start + resultOffsets.pending] === 1 ? readUs(words, start + resultOffsets.nextUs) : Number.POSITIVE_INFINITY;
 	for (let index = 0; index < sequenceNames.length; index++) {
-		result.sequences[sequenceNames[index] as keyof NodeSequences] = readUs(words, start + resultAt.sequences + index * 2);
+		result.sequences[sequenceNames[index] as keyof NodeSequences] = readUs(words, start + resultOffsets.sequences + index * 2);
 	}
-	const failureBytes = words[start + resultAt.failure] as number;
-	const failureFrom = (start + resultAt.failure + 1) * 4;
+	const failureBytes = words[start + resultOffsets.failure] as number;
+	const failureFrom = (start + resultOffsets.failure + 1) * 4;
 	result.failure = failureBytes === 0 ? null : readFailure({ bytes, start: failureFrom, end: failureFrom + failureBytes });
 }
 

@@ -24,13 +24,13 @@ const boot: BootInput = {
 	haltReason: "hung",
 };
 
-/** A seat in the middle of a window, and the node's side of its thread. */
+/** A proxy in the middle of a window, with helpers that play the node's thread. */
 function inWindow() {
 	const memory = ThreadMemory.make({ inboxBytes: 1_024, outboxBytes: 4_096 });
-	const seat = new NodeProxy(0);
-	seat.occupy(new NodeThread(1, 0, memory), boot);
-	seat.startWindow();
-	seat.answered = false;
+	const proxy = new NodeProxy(0);
+	proxy.occupy(new NodeThread(1, 0, memory), boot);
+	proxy.startWindow();
+	proxy.answered = false;
 	memory.ask();
 	const outbox = new RingSender(memory.outbox);
 	let progress: number = idle;
@@ -40,7 +40,7 @@ function inWindow() {
 		return moved;
 	};
 	return {
-		seat,
+		seat: proxy,
 		memory,
 		moveTo,
 		start(step: number, atUs: number): boolean {
@@ -69,8 +69,8 @@ function lamportsOf({ words, length }: RecordBuffer): number[] {
 	return stamps;
 }
 
-describe("a seat whose node is given up", () => {
-	test("keeps the handlers that ended and tells the one that did not", () => {
+describe("abandoning a node", () => {
+	test("keeps the records of completed handlers and reports the failed one", () => {
 		const node = inWindow();
 		node.start(11, 600);
 		node.say(11, 41, 42);
@@ -86,7 +86,7 @@ describe("a seat whose node is given up", () => {
 		});
 	});
 
-	test("takes back the records of a handler that ended, but died while it reported", () => {
+	test("discards the records of a handler whose thread died while sending them", () => {
 		const node = inWindow();
 		node.start(11, 600);
 		node.say(11, 41);
@@ -99,7 +99,7 @@ describe("a seat whose node is given up", () => {
 		expect(node.seat.result.lamport).toBe(41);
 	});
 
-	test("hears nothing more of it: its next move finds the seal", () => {
+	test("seals the progress word, so that the thread cannot continue", () => {
 		const node = inWindow();
 		node.start(11, 600);
 		node.seat.giveUp("hung");
@@ -107,7 +107,7 @@ describe("a seat whose node is given up", () => {
 		expect(node.moveTo(reporting(11))).toBe(false);
 	});
 
-	test("falls before its next handler when it died between two, at the earliest input it had", () => {
+	test("between handlers fails the next step at the time of the earliest staged input", () => {
 		const node = inWindow();
 		node.seat.expect(480);
 		node.seat.expect(520);
@@ -118,7 +118,7 @@ describe("a seat whose node is given up", () => {
 	});
 });
 
-test("a seat's node that goes on after a pause falls no earlier than that, whatever came meanwhile", () => {
+test("a node that dies after a resume fails no earlier than the resume", () => {
 	const node = inWindow();
 	node.seat.resume(800);
 	node.seat.expect(520);
@@ -126,7 +126,7 @@ test("a seat's node that goes on after a pause falls no earlier than that, whate
 	expect(node.seat.result.failure).toEqual({ reason: "outOfMemory", atUs: 800, step: 11, detail: "" });
 });
 
-test("a seat is done with a request when the node has both answered and said so", () => {
+test("a request is complete only when the node has sent its result and marked it as done", () => {
 	const node = inWindow();
 	node.result();
 	expect(node.seat.exchange()).toBe(false);

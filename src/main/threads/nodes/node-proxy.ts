@@ -1,6 +1,6 @@
 /**
- * One node as the kernel's side sees it: the thread that runs it, the news of its last window, and
- * what has to be known of it should its thread never answer again.
+ * The kernel-side proxy of a threaded node: holds its thread, the output of its last window, and the state needed to construct a
+ * failure if the thread stops responding.
  */
 import type { BootInput, NodeFailure, NodeInspection } from "../../../core/executor.ts";
 import { assert } from "../../../shared/errors.ts";
@@ -9,13 +9,13 @@ import { appendRecords, type KeptResult, readInspection, readResult, says, stepO
 import { reportedStep, sealed } from "./thread-memory.ts";
 import type { NodeThread } from "./thread-pool.ts";
 
-type Lost = Exclude<NodeFailure["reason"], "exception">;
+type ThreadFailureReason = Exclude<NodeFailure["reason"], "exception">;
 
 export class NodeProxy {
 	readonly node: number;
-	/** Of the last window. */
+	/** Records of the last window. */
 	readonly records = new RecordBuffer();
-	/** News of the last window; the same object every time. */
+	/** Result of the last window; the object is reused. */
 	readonly result: KeptResult = {
 		nextUs: Number.POSITIVE_INFINITY,
 		handlers: 0,
@@ -23,19 +23,19 @@ export class NodeProxy {
 		sequences: { message: 0, timer: 0, span: 0, disk: 0, draw: 0, step: 0 },
 		lamport: 0,
 	};
-	/** The present request has been answered, or never will be. */
+	/** True once the current request has been answered or abandoned. */
 	answered = true;
-	/** Why the thread was given up; null while there is one to talk to. */
-	failed: Lost | null = null;
+	/** Why the thread was abandoned; null while it is usable. */
+	failed: ThreadFailureReason | null = null;
 	#thread: NodeThread | null = null;
-	/** Earliest input staged since the last window. */
+	/** Time of the earliest input staged since the last window. */
 	#stagedUs = Number.POSITIVE_INFINITY;
-	/** After a pause nothing happens earlier than the resumption. */
-	#floorUs = 0;
-	/** Step whose records came last in this window, and how many words stood before them. */
+	/** Time of the last resume; a failure cannot be earlier. */
+	#resumedAtUs = 0;
+	/** Step of the latest records received in this window, and the buffer length before them, for rollback. */
 	#lastStep = -1;
 	#lengthBeforeLast = 0;
-	#inspects = false;
+	#isInspecting = false;
 	#inspection: NodeInspection | null = null;
 
 	constructor(node: number) {
@@ -62,11 +62,11 @@ export class NodeProxy {
 		this.result.sequences = { ...boot.sequences };
 		this.result.lamport = boot.lamport;
 		this.#stagedUs = boot.atUs;
-		this.#floorUs = 0;
+		this.#resumedAtUs = 0;
 		return thread;
 	}
 
-	/** @returns the thread to be dismissed, or null when there is none, or it was given up already */
+	/** Returns the thread for the caller to shut down; null if there is none or it was already abandoned. */
 	leave(): NodeThread | null {
 		const thread = this.failed === null ? this.#thread : null;
 		this.#thread = null;
@@ -74,14 +74,14 @@ export class NodeProxy {
 		return thread;
 	}
 
-	/** Something is staged for this instant. */
+	/** Notes the time of a staged input. */
 	expect(atUs: number): void {
 		if (atUs < this.#stagedUs) this.#stagedUs = atUs;
 	}
 
-	/** It goes on after a pause; what came meanwhile is due from now on. */
+	/** Notes a resume. Inputs that arrived during the pause are due from `atUs`. */
 	resume(atUs: number): void {
-		this.#floorUs = atUs;
+		this.#resumedAtUs = atUs;
 		this.expect(atUs);
 	}
 
@@ -96,32 +96,32 @@ export class NodeProxy {
 	}
 
 	/**
-	 * Passes on what was deferred, and takes what the node has said.
-	 * @returns whether the present request is done with, on both sides
+	 * Flushes the inbox backlog and reads the outbox.
+	 * @returns whether the response has arrived and the node has marked the request as complete
 	 */
 	exchange(): boolean {
 		const { inbox, outbox, memory } = this.thread;
 		if (inbox.deferred) inbox.flush();
-		while (!this.answered && outbox.receive()) this.#hear();
+		while (!this.answered && outbox.receive()) this.#handleMessage();
 		return this.answered && memory.requests === 0;
 	}
 
 	startInspection(): void {
-		this.#inspects = true;
+		this.#isInspecting = true;
 	}
 
 	takeInspection(): NodeInspection | null {
 		const inspection = this.#inspection;
 		this.#inspection = null;
-		this.#inspects = false;
+		this.#isInspecting = false;
 		return inspection;
 	}
 
 	/**
-	 * Ends the node's window at the handler that did not end; what it did before stands.
-	 * @returns false when the node has gone on after all
+	 * Abandons the thread and fails the node at its current handler. Records of earlier handlers remain.
+	 * @returns false if the thread made progress in the meantime
 	 */
-	giveUp(reason: Lost): boolean {
+	giveUp(reason: ThreadFailureReason): boolean {
 		const { memory } = this.thread;
 		const progress = memory.progress;
 		if (!memory.moveProgress(progress, sealed)) return false;
@@ -129,25 +129,25 @@ export class NodeProxy {
 		this.failed = reason;
 		const step = progress > 0 ? progress : reportedStep(progress);
 		if (step > 0) this.#failInHandler(reason, step);
-		else if (!this.answered && !this.#inspects) this.failBeforeHandlers(reason);
+		else if (!this.answered && !this.#isInspecting) this.failBeforeHandlers(reason);
 		this.answered = true;
 		return true;
 	}
 
-	/** The node died between two handlers: the next one never begins. */
-	failBeforeHandlers(reason: Lost): void {
+	/** Fails a node that died between handlers, at the next step. */
+	failBeforeHandlers(reason: ThreadFailureReason): void {
 		const { result } = this;
 		const step = result.sequences.step + 1;
 		result.sequences = { ...result.sequences, step };
 		result.handlers = 1;
-		result.failure = { reason, atUs: Math.max(this.#floorUs, Math.min(this.#stagedUs, result.nextUs)), step, detail: "" };
+		result.failure = { reason, atUs: Math.max(this.#resumedAtUs, Math.min(this.#stagedUs, result.nextUs)), step, detail: "" };
 		result.nextUs = Number.POSITIVE_INFINITY;
 	}
 
-	#failInHandler(reason: Lost, step: number): void {
+	#failInHandler(reason: ThreadFailureReason, step: number): void {
 		const { result, records } = this;
 		const { atUs, sequences } = this.thread.memory.markOf(step);
-		// What it wrote about that handler, if it came so far, does not count.
+		// Discard any records of the failed handler.
 		if (this.#lastStep >= step) records.length = this.#lengthBeforeLast;
 		result.handlers = step - result.sequences.step;
 		result.sequences = sequences;
@@ -156,7 +156,7 @@ export class NodeProxy {
 		result.nextUs = Number.POSITIVE_INFINITY;
 	}
 
-	#hear(): void {
+	#handleMessage(): void {
 		const { outbox } = this.thread;
 		switch (outbox.words[outbox.start]) {
 			case says.records:
@@ -169,20 +169,20 @@ export class NodeProxy {
 				this.answered = true;
 				return;
 			case says.inspection: {
-				const answer = readInspection(outbox);
-				this.#inspection = "thrown" in answer ? { services: { error: { thrown: answer.thrown } }, timers: [], timersOmitted: 0 } : answer;
+				const response = readInspection(outbox);
+				this.#inspection = "thrown" in response ? { services: { error: { thrown: response.thrown } }, timers: [], timersOmitted: 0 } : response;
 				this.answered = true;
 				return;
 			}
 			default:
-				assert(false, "a node says only what it can say");
+				assert(false, "unknown message from a node");
 		}
 	}
 }
 
-/** The Lamport stamp of the last record, or what it was before. */
-function lastLamport({ words, length }: RecordBuffer, before: number): number {
-	let lamport = before;
+/** The Lamport timestamp of the last record, or `fallback` if there is none. */
+function lastLamport({ words, length }: RecordBuffer, fallback: number): number {
+	let lamport = fallback;
 	for (let start = 0; start < length; start += words[start + recordLengthWord] as number) lamport = words[start + recordLamportWord] as number;
 	return lamport;
 }

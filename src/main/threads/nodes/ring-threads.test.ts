@@ -14,7 +14,7 @@ test.each([
 	async ({ dataBytes, messages, lengthMax }) => {
 		const memory = new SharedArrayBuffer(ringFootprintBytes(dataBytes));
 		const consumer = new Worker(new URL("../../../../test/support/ring-consumer.ts", import.meta.url), { workerData: { memory, dataBytes, messages } });
-		const answer = once(consumer, "message");
+		const consumerHash = once(consumer, "message");
 		const sender = new RingSender({ memory, offsetBytes: 0, dataBytes });
 		let hash = 0;
 		for (let message = 0; message < messages; message++) {
@@ -34,7 +34,7 @@ test.each([
 			}
 		}
 		sender.flush();
-		expect(await answer).toEqual([hash]);
+		expect(await consumerHash).toEqual([hash]);
 		await consumer.terminate();
 	},
 );

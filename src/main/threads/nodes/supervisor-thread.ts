@@ -1,4 +1,4 @@
-/** Entry of the supervisor's thread, built into one small file of its own: no node begins before it. */
+/** Entry of the supervisor thread. Built as a small separate bundle, because no node can start until it has loaded. */
 import { parentPort, workerData } from "node:worker_threads";
 import { assert } from "../../../shared/errors.ts";
 import { type KeeperData, type KeeperOrder, ThreadSupervisor } from "./supervisor.ts";
@@ -8,8 +8,8 @@ const data = workerData as KeeperData;
 const supervisor = new ThreadSupervisor(data, new WindowBarrier(data.boardMemory, data.slotCount));
 const port = parentPort;
 assert(port !== null, "the supervisor is a thread");
-port.on("message", (order: KeeperOrder) => {
-	supervisor.obey(order);
-	// Without its port the supervisor lives as long as its threads.
-	if (order.order === "close") port.close();
+port.on("message", (command: KeeperOrder) => {
+	supervisor.obey(command);
+	// With its port closed, the supervisor exits when its last worker does.
+	if (command.order === "close") port.close();
 });

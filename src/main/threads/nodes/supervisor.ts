@@ -1,9 +1,8 @@
 /**
- * The supervisor: a thread that starts node threads and sees them end. The kernel's thread sleeps in
- * windows and hears no events; the supervisor does nothing else, so a node that dies is noticed at once,
- * and starting threads takes no time from the kernel.
+ * The supervisor thread starts node threads and observes their exit. The kernel's thread blocks during windows and cannot receive
+ * worker events; a dedicated thread notices a death immediately and takes thread startup off the kernel's path.
  *
- * A thread is asked to leave first; only one that hangs, or does not go, is terminated.
+ * Threads are asked to exit first, and terminated only if they hang or time out.
  */
 import { type MessagePort, SHARE_ENV, type Worker } from "node:worker_threads";
 import type { ProgramPlan } from "../../../shared/plan.ts";
@@ -11,7 +10,7 @@ import { NodeProgram } from "./node-program.ts";
 import { lives, type RingSizes, ThreadMemory } from "./thread-memory.ts";
 import type { WindowBarrier } from "./window-barrier.ts";
 
-/** What a node thread is given. */
+/** The `workerData` of a node thread. */
 export interface NodeThreadData {
 	readonly boardMemory: SharedArrayBuffer;
 	readonly slotCount: number;
@@ -23,7 +22,7 @@ export interface NodeThreadData {
 }
 
 export interface KeeperData {
-	/** Where the nodes' program lies, as NodeProgram wants it. */
+	/** URL passed to `NodeProgram`. */
 	readonly program: string;
 	readonly boardMemory: SharedArrayBuffer;
 	readonly slotCount: number;
@@ -31,15 +30,15 @@ export interface KeeperData {
 	readonly plan: ProgramPlan;
 	readonly seed: number;
 	readonly heapMbMax: number;
-	/** Where the supervisor says why a thread failed. */
+	/** Port on which the supervisor reports thread errors. */
 	readonly reports: MessagePort;
 }
 
 export type KeeperOrder =
 	| { readonly order: "start"; readonly id: number; readonly slot: number; readonly memory: SharedArrayBuffer }
-	/** The thread has been dismissed: see that it goes. */
+	/** `release`: the thread has been asked to exit; terminate it after a grace period. `terminate`: do so now. */
 	| { readonly order: "release" | "terminate"; readonly id: number }
-	/** All threads have been dismissed: see them go, then leave. */
+	/** All threads have been asked to exit; exit after them. */
 	| { readonly order: "close" };
 
 export interface KeeperReport {
@@ -47,49 +46,49 @@ export interface KeeperReport {
 	readonly text: string;
 }
 
-/** How long a dismissed thread may take to leave. */
-const patienceMs = 1_000;
+/** Grace period for a thread that has been asked to exit. */
+const exitTimeoutMs = 1_000;
 /**
- * New objects of a node live in this much memory until they are collected. Every node's heap grows to it
- * with time, busy or not: with sixteen, fifty nodes took a fifth more memory, and no less time.
+ * Young generation per node. Every heap eventually grows to this size, even when idle: with 16 MB, 50 nodes used 20% more memory and
+ * were no faster.
  */
 const youngHeapMb = 6;
 
-/** Those that any node of the plan boots, each once. */
+/** The distinct services of a plan. */
 function servicesOf({ nodes }: ProgramPlan): readonly string[] {
 	return [...new Set(nodes.flatMap(({ services }) => services.map(({ service }) => service)))];
 }
 
-interface Kept {
+interface SupervisedThread {
 	readonly worker: Worker;
 	readonly memory: ThreadMemory;
 }
 
 export class ThreadSupervisor {
 	readonly #data: KeeperData;
-	readonly #board: WindowBarrier;
+	readonly #barrier: WindowBarrier;
 	readonly #program: NodeProgram;
-	readonly #kept = new Map<number, Kept>();
+	readonly #threads = new Map<number, SupervisedThread>();
 
-	constructor(data: KeeperData, board: WindowBarrier) {
+	constructor(data: KeeperData, barrier: WindowBarrier) {
 		this.#data = data;
-		this.#board = board;
+		this.#barrier = barrier;
 		this.#program = new NodeProgram(new URL(data.program), servicesOf(data.plan));
 	}
 
-	obey(order: KeeperOrder): void {
-		switch (order.order) {
+	obey(command: KeeperOrder): void {
+		switch (command.order) {
 			case "start":
-				this.#start(order);
+				this.#start(command);
 				return;
 			case "release":
-				this.#terminateLater(order.id);
+				this.#terminateLater(command.id);
 				return;
 			case "terminate":
-				this.#terminate(order.id);
+				this.#terminate(command.id);
 				return;
 			case "close":
-				for (const id of this.#kept.keys()) this.#terminateLater(id);
+				for (const id of this.#threads.keys()) this.#terminateLater(id);
 				return;
 		}
 	}
@@ -100,30 +99,30 @@ export class ThreadSupervisor {
 		const worker = this.#program.start({
 			workerData,
 			name: `node-${slot}`,
-			// Nothing of the process is copied for a thread: it has no use for any of it.
+			// Avoid copying the environment for each thread.
 			env: SHARE_ENV,
 			trackUnmanagedFds: false,
 			resourceLimits: { maxOldGenerationSizeMb: heapMbMax, maxYoungGenerationSizeMb: youngHeapMb },
 		});
-		const kept: Kept = { worker, memory: new ThreadMemory(memory, sizes) };
-		this.#kept.set(id, kept);
-		let death: number = lives.exited;
+		const thread: SupervisedThread = { worker, memory: new ThreadMemory(memory, sizes) };
+		this.#threads.set(id, thread);
+		let exitState: number = lives.exited;
 		worker.on("error", (error: Error & { readonly code?: string }) => {
-			death = error.code === "ERR_WORKER_OUT_OF_MEMORY" ? lives.outOfMemory : lives.failed;
-			if (death === lives.failed) this.#data.reports.postMessage({ id, text: error.stack ?? error.message } satisfies KeeperReport);
+			exitState = error.code === "ERR_WORKER_OUT_OF_MEMORY" ? lives.outOfMemory : lives.failed;
+			if (exitState === lives.failed) this.#data.reports.postMessage({ id, text: error.stack ?? error.message } satisfies KeeperReport);
 		});
 		worker.on("exit", () => {
-			this.#kept.delete(id);
-			kept.memory.life = death;
-			this.#board.callKernel();
+			this.#threads.delete(id);
+			thread.memory.life = exitState;
+			this.#barrier.callKernel();
 		});
 	}
 
 	#terminateLater(id: number): void {
-		setTimeout(() => this.#terminate(id), patienceMs).unref();
+		setTimeout(() => this.#terminate(id), exitTimeoutMs).unref();
 	}
 
 	#terminate(id: number): void {
-		void this.#kept.get(id)?.worker.terminate();
+		void this.#threads.get(id)?.worker.terminate();
 	}
 }

@@ -1,10 +1,9 @@
 /**
- * The memory that a node thread shares with the kernel's thread: two rings and a few words that tell
- * how far its handlers have come. One such memory a thread, never used again after it, so that a
- * thread that was given up can do no harm, however late it goes on.
+ * Memory shared between one node thread and the kernel's thread: two rings and a header of status words. It is never reused, so an
+ * abandoned thread cannot do harm even if it continues later.
  *
- * The one word that both sides change is `progress`, by compare-and-exchange: either the handler ended
- * and the node goes on, or the kernel gave it up at that step and nothing it does later counts.
+ * Both sides write only the progress word, by compare-and-exchange. Either the node advances past a handler, or the kernel seals the
+ * word at that step and ignores everything that follows.
  */
 
 import type { NodeSequences } from "../../../core/executor.ts";
@@ -12,39 +11,39 @@ import { type RingPlace, ringFootprintBytes } from "../../../core/ring-buffer.ts
 import { readUs, writeUs } from "../../../shared/event-record.ts";
 
 const progressWord = 0;
-const lifeWord = 16;
-const orderWord = 17;
-/** Requests made by the kernel, and requests met by the node. */
-const askedWord = 18;
-const metWord = 32;
-/** What stood at the start of a handler: one line for even steps, one for odd. */
-const marksWord = 48;
-const markWords = 16;
+const stateWord = 16;
+const exitRequestWord = 17;
+/** Counters of requests issued by the kernel and completed by the node. */
+const issuedWord = 18;
+const completedWord = 32;
+/** Checkpoints taken at the start of a handler: one cache line for even steps, one for odd. */
+const checkpointsWord = 48;
+const checkpointWords = 16;
 const headerBytes = 384;
 
-/** Between two windows. */
+/** Progress value between windows. A positive value is the step of the running handler. */
 export const idle = 0;
-/** Given up by the kernel. */
+/** Progress value after the kernel has abandoned the thread. */
 export const sealed = -1;
-/** Running a service's inspection. */
+/** Progress value during an inspection. */
 export const inspecting = -2;
 
-/** A handler's step is its own progress; this is the progress of a node that ended it and now reports. */
+/** Progress value while the output of a completed handler is being sent. */
 export function reporting(step: number): number {
 	return -16 - step;
 }
 
-/** The step that `reporting` was made of, or -1. */
+/** Inverse of `reporting`; -1 for other progress values. */
 export function reportedStep(progress: number): number {
 	return progress <= -16 ? -16 - progress : -1;
 }
 
-/** Written by the supervisor but for `ready`, which the thread itself reports. */
+/** Lifecycle of a thread. The thread itself sets `ready`; the supervisor sets the exit states. */
 export const lives = { starting: 0, ready: 1, exited: 2, outOfMemory: 3, failed: 4 } as const;
 
 export interface HandlerMark {
 	readonly atUs: number;
-	/** As they were before the handler ran, but for `step`. */
+	/** Counters before the handler ran, except `step`, which is the handler's own. */
 	readonly sequences: NodeSequences;
 }
 
@@ -69,7 +68,7 @@ export class ThreadMemory {
 		this.#words = new Int32Array(memory, 0, headerBytes / 4);
 	}
 
-	/** Zeros, and no more of them than are touched: the system commits pages as they are used. */
+	/** Allocates zeroed memory. The OS commits pages only when they are touched. */
 	static make(sizes: RingSizes): ThreadMemory {
 		return new ThreadMemory(new SharedArrayBuffer(headerBytes + ringFootprintBytes(sizes.inboxBytes) + ringFootprintBytes(sizes.outboxBytes)), sizes);
 	}
@@ -78,67 +77,67 @@ export class ThreadMemory {
 		return Atomics.load(this.#words, progressWord);
 	}
 
-	/** @returns false when the other side was first */
+	/** Compare-and-exchange. Returns false if the other side changed the word first. */
 	moveProgress(from: number, to: number): boolean {
 		return Atomics.compareExchange(this.#words, progressWord, from, to) === from;
 	}
 
-	/** Requests that the node has not met yet. */
+	/** Number of requests that the node has not completed. */
 	get requests(): number {
-		return Atomics.load(this.#words, askedWord) - Atomics.load(this.#words, metWord);
+		return Atomics.load(this.#words, issuedWord) - Atomics.load(this.#words, completedWord);
 	}
 
-	/** The kernel's: one more request lies in the inbox. */
+	/** Kernel side: announces a request in the inbox. */
 	ask(): void {
-		Atomics.add(this.#words, askedWord, 1);
+		Atomics.add(this.#words, issuedWord, 1);
 	}
 
-	/** The node's: its oldest request is met, and the answer lies in the outbox. */
+	/** Node side: marks the oldest request as complete, after its response is in the outbox. */
 	meet(): void {
-		Atomics.add(this.#words, metWord, 1);
+		Atomics.add(this.#words, completedWord, 1);
 	}
 
 	get life(): number {
-		return Atomics.load(this.#words, lifeWord);
+		return Atomics.load(this.#words, stateWord);
 	}
 
-	set life(life: number) {
-		Atomics.store(this.#words, lifeWord, life);
+	set life(state: number) {
+		Atomics.store(this.#words, stateWord, state);
 	}
 
-	/** True once the thread has been told to leave. */
+	/** True once the thread has been asked to exit. */
 	get dismissed(): boolean {
-		return Atomics.load(this.#words, orderWord) !== 0;
+		return Atomics.load(this.#words, exitRequestWord) !== 0;
 	}
 
 	dismiss(): void {
-		Atomics.store(this.#words, orderWord, 1);
+		Atomics.store(this.#words, exitRequestWord, 1);
 	}
 
-	/** The node's, before its progress moves to `step`: what the kernel needs if the handler never ends. */
+	/** Node side: saves what the kernel needs if the handler never returns. Call before setting the progress to `step`. */
 	mark(step: number, atUs: number, sequences: NodeSequences): void {
 		const words = this.#words;
-		const at = marksWord + (step & 1) * markWords;
-		writeUs(words, at, atUs);
-		writeUs(words, at + 2, sequences.message);
-		writeUs(words, at + 4, sequences.timer);
-		writeUs(words, at + 6, sequences.span);
-		writeUs(words, at + 8, sequences.disk);
-		writeUs(words, at + 10, sequences.draw);
+		const offset = checkpointsWord + (step & 1) * checkpointWords;
+		writeUs(words, offset, atUs);
+		writeUs(words, offset + 2, sequences.message);
+		writeUs(words, offset + 4, sequences.timer);
+		writeUs(words, offset + 6, sequences.span);
+		writeUs(words, offset + 8, sequences.disk);
+		writeUs(words, offset + 10, sequences.draw);
 	}
 
-	/** The kernel's, once the progress has stopped at `step`. */
+	/** Kernel side: reads the checkpoint of the step at which progress stopped. */
 	markOf(step: number): HandlerMark {
 		const words = this.#words;
-		const at = marksWord + (step & 1) * markWords;
+		const offset = checkpointsWord + (step & 1) * checkpointWords;
 		return {
-			atUs: readUs(words, at),
+			atUs: readUs(words, offset),
 			sequences: {
-				message: readUs(words, at + 2),
-				timer: readUs(words, at + 4),
-				span: readUs(words, at + 6),
-				disk: readUs(words, at + 8),
-				draw: readUs(words, at + 10),
+				message: readUs(words, offset + 2),
+				timer: readUs(words, offset + 4),
+				span: readUs(words, offset + 6),
+				disk: readUs(words, offset + 8),
+				draw: readUs(words, offset + 10),
 				step,
 			},
 		};

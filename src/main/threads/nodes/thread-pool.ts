@@ -1,7 +1,6 @@
 /**
- * The kernel's hold on its threads: orders them from the supervisor, hands out fresh ones, dismisses used
- * ones. A thread that has run a node is never given to another: what is kept in stock are threads that
- * have loaded their code and seen nothing yet.
+ * The kernel's pool of node threads, which the supervisor starts and stops. Threads are never reused: the pool holds only spares
+ * that have loaded their code and run nothing.
  */
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
 import { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
@@ -11,7 +10,7 @@ import type { KeeperData, KeeperOrder, KeeperReport } from "./supervisor.ts";
 import { lives, type RingSizes, ThreadMemory } from "./thread-memory.ts";
 import type { WindowBarrier } from "./window-barrier.ts";
 
-/** The kernel's end of one node thread. */
+/** The kernel's handle for one node thread. */
 export class NodeThread {
 	readonly id: number;
 	readonly slot: number;
@@ -27,17 +26,16 @@ export class NodeThread {
 		this.outbox = new RingReceiver(memory.outbox);
 	}
 
-	/** The thread has ended, whatever the reason. */
+	/** Whether the thread has exited, for any reason. */
 	get dead(): boolean {
 		return this.memory.life >= lives.exited;
 	}
 }
 
-/** Where the code of threads lies. */
+/** Entry files of the threads. */
 export interface ThreadFiles {
-	/** The supervisor's entry. */
 	readonly supervisor: URL;
-	/** Of nodes: parts.json of what was built, or a module that is a node's thread by itself. */
+	/** Code of node threads: parts.json of the build, or a self-contained entry module. */
 	readonly program: URL;
 }
 
@@ -51,16 +49,16 @@ export interface ThreadPoolOptions {
 }
 
 export class ThreadPool {
-	/** Resolves when the last thread has ended. */
+	/** Resolves when all threads have exited. */
 	readonly closed: Promise<void>;
 	readonly #options: ThreadPoolOptions;
 	readonly #supervisor: Worker;
 	readonly #reports: MessagePort;
 	readonly #freeSlots: number[];
-	/** Started and never used, oldest first. */
-	readonly #fresh: NodeThread[] = [];
+	/** Spare threads, oldest first. */
+	readonly #spares: NodeThread[] = [];
 	readonly #used = new Set<NodeThread>();
-	#ids = 0;
+	#lastId = 0;
 
 	constructor(options: ThreadPoolOptions) {
 		this.#options = options;
@@ -83,48 +81,48 @@ export class ThreadPool {
 			this.#supervisor.on("error", reject);
 			this.#supervisor.on("exit", () => resolve());
 		});
-		// Whoever waits for the end is told; nobody has to.
+		// Avoid an unhandled rejection if nobody awaits `closed`.
 		this.closed.catch(() => undefined);
 	}
 
-	/** Starts a thread for later. */
+	/** Starts a spare thread. */
 	stock(): void {
 		const slot = this.#freeSlots.pop();
-		assert(slot !== undefined, "the board has a slot for every thread");
+		assert(slot !== undefined, "the barrier has a slot for every thread");
 		const memory = ThreadMemory.make(this.#options.sizes);
-		const thread = new NodeThread(++this.#ids, slot, memory);
-		this.#order({ order: "start", id: thread.id, slot, memory: memory.memory });
-		this.#fresh.push(thread);
+		const thread = new NodeThread(++this.#lastId, slot, memory);
+		this.#send({ order: "start", id: thread.id, slot, memory: memory.memory });
+		this.#spares.push(thread);
 	}
 
 	get stocked(): number {
-		return this.#fresh.length;
+		return this.#spares.length;
 	}
 
-	/** A thread that has seen nothing. */
+	/** Returns an unused thread, starting one if there is no spare. */
 	take(): NodeThread {
-		if (this.#fresh.length === 0) this.stock();
-		const thread = this.#fresh.shift() as NodeThread;
+		if (this.#spares.length === 0) this.stock();
+		const thread = this.#spares.shift() as NodeThread;
 		this.#used.add(thread);
 		return thread;
 	}
 
-	/** Asks a thread to leave; it sleeps, or has ended. */
+	/** Asks an idle or exited thread to exit. */
 	dismiss(thread: NodeThread): void {
-		this.#forget(thread);
+		this.#release(thread);
 		thread.memory.dismiss();
 		this.#options.board.wake(thread.slot);
-		this.#order({ order: "release", id: thread.id });
+		this.#send({ order: "release", id: thread.id });
 	}
 
-	/** Ends a thread that cannot be asked any more. */
+	/** Terminates a thread that may be unresponsive. */
 	terminate(thread: NodeThread): void {
-		this.#forget(thread);
+		this.#release(thread);
 		thread.memory.dismiss();
-		this.#order({ order: "terminate", id: thread.id });
+		this.#send({ order: "terminate", id: thread.id });
 	}
 
-	/** What the supervisor has heard of a thread that failed by itself. */
+	/** The error that the supervisor reported for a crashed thread. */
 	reportOn(thread: NodeThread): string {
 		for (;;) {
 			const received = receiveMessageOnPort(this.#reports) as { readonly message: KeeperReport } | undefined;
@@ -134,22 +132,22 @@ export class ThreadPool {
 	}
 
 	close(): void {
-		for (const thread of [...this.#used, ...this.#fresh]) {
+		for (const thread of [...this.#used, ...this.#spares]) {
 			thread.memory.dismiss();
 			this.#options.board.wake(thread.slot);
 		}
 		this.#used.clear();
-		this.#fresh.length = 0;
+		this.#spares.length = 0;
 		this.#reports.close();
-		this.#order({ order: "close" });
+		this.#send({ order: "close" });
 	}
 
-	#forget(thread: NodeThread): void {
+	#release(thread: NodeThread): void {
 		this.#used.delete(thread);
 		this.#freeSlots.push(thread.slot);
 	}
 
-	#order(order: KeeperOrder): void {
-		this.#supervisor.postMessage(order);
+	#send(command: KeeperOrder): void {
+		this.#supervisor.postMessage(command);
 	}
 }

@@ -1,10 +1,9 @@
 /**
- * Runs every node on a thread of its own. The caller's thread, the kernel's, stages inputs straight
- * into the nodes' inboxes, wakes the nodes of a window, sleeps until the last of them is done, and
- * takes what they left in their outboxes.
+ * Runs each node on its own thread. The kernel's thread writes inputs directly to the nodes' inboxes, wakes the active nodes, sleeps
+ * until all have finished, and reads their outboxes.
  *
- * A window ends on one shared counter: the kernel is woken once, whatever the number of nodes. It is
- * called earlier only when a ring is too small for what has to pass through it.
+ * A shared counter ends the window, so the kernel is woken once regardless of the number of nodes. It is woken earlier only when a
+ * ring is full.
  */
 import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
@@ -21,20 +20,20 @@ import { WindowBarrier } from "./window-barrier.ts";
 
 export interface ThreadsExecutorOptions {
 	readonly files: ThreadFiles;
-	/** Data bytes of each node's rings, powers of two. Decide speed alone. */
+	/** Capacity of each node's rings; powers of two. Affects only speed. */
 	readonly inboxBytes?: number;
 	readonly outboxBytes?: number;
-	/** Wall-clock time after which a handler that has not returned is given up. */
+	/** Real time after which a running handler counts as hung. */
 	readonly handlerMsMax?: number;
-	/** Wall-clock time that a thread may take to load its code. */
+	/** Real time that a thread may take to load its code. */
 	readonly startMsMax?: number;
-	/** Old-generation heap of a node, in mebibytes. */
+	/** Old-generation heap limit per node, in MiB. */
 	readonly heapMbMax?: number;
 }
 
-/** Threads in stock once a node has crashed: its restart finds one that is ready. */
+/** Spare threads to keep after the first crash, so that restarts need not wait. */
 const spareThreads = 2;
-/** Looks at the gate for about 50 us: with a core to spare that is cheaper than to be woken. */
+/** Spin for about 50 us before sleeping: with a free core, that is cheaper than a wake-up. */
 const gateSpins = 2_000;
 
 export class ThreadsExecutor implements Executor {
@@ -42,8 +41,8 @@ export class ThreadsExecutor implements Executor {
 	readonly #options: Required<ThreadsExecutorOptions>;
 	readonly #cores = availableParallelism();
 	readonly #watchdog: Watchdog;
-	#seats: readonly NodeProxy[] = [];
-	#board: WindowBarrier | null = null;
+	#proxies: readonly NodeProxy[] = [];
+	#barrier: WindowBarrier | null = null;
 	#pool: ThreadPool | null = null;
 
 	constructor(options: ThreadsExecutorOptions) {
@@ -54,157 +53,157 @@ export class ThreadsExecutor implements Executor {
 	open(plan: Plan, seed: number): void {
 		assert(this.#pool === null, "an executor is opened once");
 		const { files, inboxBytes, outboxBytes, heapMbMax } = this.#options;
-		// A thread that cannot load its code dies unheard, while the kernel waits for it.
+		// Check up front: a thread that fails to load would exit unnoticed while the kernel waits.
 		for (const file of [files.supervisor, files.program]) {
 			if (!existsSync(file)) throw new QuorateError("internal", `a program of the threads, ${file.pathname}, does not exist`);
 		}
 		const sizes: RingSizes = { inboxBytes, outboxBytes };
-		this.#board = WindowBarrier.make(plan.nodes.length + spareThreads);
-		this.#pool = new ThreadPool({ files, plan, seed, board: this.#board, sizes, heapMbMax });
-		this.#seats = plan.nodes.map((_, node) => new NodeProxy(node));
+		this.#barrier = WindowBarrier.make(plan.nodes.length + spareThreads);
+		this.#pool = new ThreadPool({ files, plan, seed, board: this.#barrier, sizes, heapMbMax });
+		this.#proxies = plan.nodes.map((_, node) => new NodeProxy(node));
 		for (let node = 0; node < plan.nodes.length; node++) this.#pool.stock();
 	}
 
 	boot(input: BootInput): void {
-		encodeBoot(this.#seat(input.node).occupy(this.#open().pool.take(), input).inbox, input);
+		encodeBoot(this.#proxy(input.node).occupy(this.#requireOpen().pool.take(), input).inbox, input);
 	}
 
 	stop(node: number): void {
-		const { pool } = this.#open();
-		const thread = this.#seat(node).leave();
+		const { pool } = this.#requireOpen();
+		const thread = this.#proxy(node).leave();
 		if (thread !== null) {
 			if (thread.memory.progress === idle) pool.dismiss(thread);
 			else pool.terminate(thread);
 		}
-		// Its restart should not have to wait for a thread to load its code.
+		// Start a spare, so that the restart need not wait for a thread to load.
 		if (pool.stocked < spareThreads) pool.stock();
 	}
 
 	deliver(node: number, delivery: Delivery): void {
-		const seat = this.#seat(node);
-		seat.expect(delivery.atUs);
-		if (seat.failed === null) encodeDeliver(seat.thread.inbox, delivery);
+		const proxy = this.#proxy(node);
+		proxy.expect(delivery.atUs);
+		if (proxy.failed === null) encodeDeliver(proxy.thread.inbox, delivery);
 	}
 
 	control(node: number, control: NodeControl): void {
-		const seat = this.#seat(node);
-		if (control.kind === "ask") seat.expect(control.atUs);
-		if (control.kind === "resume") seat.resume(control.atUs);
-		if (seat.failed === null) encodeControl(seat.thread.inbox, control);
+		const proxy = this.#proxy(node);
+		if (control.kind === "ask") proxy.expect(control.atUs);
+		if (control.kind === "resume") proxy.resume(control.atUs);
+		if (proxy.failed === null) encodeControl(proxy.thread.inbox, control);
 	}
 
 	runWindow(nodes: readonly number[], endUs: number, handlersMax: number): void {
-		const asked: NodeProxy[] = [];
+		const requested: NodeProxy[] = [];
 		for (const node of nodes) {
-			const seat = this.#seat(node);
-			seat.startWindow();
-			if (seat.failed !== null) {
-				seat.failBeforeHandlers(seat.failed);
+			const proxy = this.#proxy(node);
+			proxy.startWindow();
+			if (proxy.failed !== null) {
+				proxy.failBeforeHandlers(proxy.failed);
 				continue;
 			}
-			encodeRun(seat.thread.inbox, endUs, handlersMax);
-			asked.push(seat);
+			encodeRun(proxy.thread.inbox, endUs, handlersMax);
+			requested.push(proxy);
 		}
-		if (asked.length > 0) this.#request(asked);
-		for (const seat of asked) seat.endWindow();
+		if (requested.length > 0) this.#request(requested);
+		for (const proxy of requested) proxy.endWindow();
 	}
 
 	records(node: number): RecordBuffer {
-		return this.#seat(node).records;
+		return this.#proxy(node).records;
 	}
 
 	result(node: number): WindowResult {
-		return this.#seat(node).result;
+		return this.#proxy(node).result;
 	}
 
 	inspect(node: number): NodeInspection | null {
-		const seat = this.#seat(node);
-		if (!seat.occupied || seat.failed !== null) return null;
-		seat.startInspection();
-		encodeInspect(seat.thread.inbox);
-		this.#request([seat]);
-		// A node that died of an inspection is found dead by its next window, so that the log can say so.
-		return seat.takeInspection();
+		const proxy = this.#proxy(node);
+		if (!proxy.occupied || proxy.failed !== null) return null;
+		proxy.startInspection();
+		encodeInspect(proxy.thread.inbox);
+		this.#request([proxy]);
+		// If the inspection killed the thread, the next window reports the failure, so that it is logged.
+		return proxy.takeInspection();
 	}
 
 	close(): void {
 		this.#pool?.close();
 	}
 
-	/** Resolves once every thread has ended; after `close`. */
+	/** Resolves after `close`, when all threads have exited. */
 	get closed(): Promise<void> {
 		return this.#pool?.closed ?? Promise.resolve();
 	}
 
-	#seat(node: number): NodeProxy {
-		const seat = this.#seats[node];
-		assert(seat !== undefined, `node ${node} exists`);
-		return seat;
+	#proxy(node: number): NodeProxy {
+		const proxy = this.#proxies[node];
+		assert(proxy !== undefined, `node ${node} exists`);
+		return proxy;
 	}
 
-	#open(): { readonly board: WindowBarrier; readonly pool: ThreadPool } {
-		assert(this.#board !== null && this.#pool !== null, "the executor is open");
-		return { board: this.#board, pool: this.#pool };
+	#requireOpen(): { readonly board: WindowBarrier; readonly pool: ThreadPool } {
+		assert(this.#barrier !== null && this.#pool !== null, "the executor is open");
+		return { board: this.#barrier, pool: this.#pool };
 	}
 
-	// --- one request to some nodes, answered by all of them
+	// --- broadcasting a request and awaiting all responses
 
-	#request(seats: readonly NodeProxy[]): void {
-		const { board } = this.#open();
+	#request(proxies: readonly NodeProxy[]): void {
+		const { board } = this.#requireOpen();
 		const seen = board.gate;
 		board.arrange(
-			seats.map(({ thread }) => thread.slot),
-			Math.min(seats.length, this.#cores + 1),
+			proxies.map(({ thread }) => thread.slot),
+			Math.min(proxies.length, this.#cores + 1),
 		);
-		for (const seat of seats) {
-			seat.answered = false;
-			seat.thread.inbox.flush();
-			seat.thread.memory.ask();
+		for (const proxy of proxies) {
+			proxy.answered = false;
+			proxy.thread.inbox.flush();
+			proxy.thread.memory.ask();
 		}
 		board.wakeFirst();
-		this.#await(seats, seen);
+		this.#await(proxies, seen);
 	}
 
-	/** @param seen the gate before anybody was asked */
-	#await(seats: readonly NodeProxy[], seen: number): void {
-		const { board } = this.#open();
-		const spins = seats.length < this.#cores ? gateSpins : 0;
-		for (let waiting = seats; ; ) {
-			const called = board.waitForCall(seen, spins, this.#watchdog.sliceMs);
-			seen = board.gate; // before looking: whoever calls from now on is heard the next time
-			waiting = waiting.filter((seat) => !seat.exchange());
+	/** @param seen the gate's value before the requests were issued */
+	#await(proxies: readonly NodeProxy[], seen: number): void {
+		const { board } = this.#requireOpen();
+		const spins = proxies.length < this.#cores ? gateSpins : 0;
+		for (let waiting = proxies; ; ) {
+			const wasSignalled = board.waitForCall(seen, spins, this.#watchdog.sliceMs);
+			seen = board.gate; // read before polling, so that no later signal is missed
+			waiting = waiting.filter((proxy) => !proxy.exchange());
 			if (waiting.length === 0) break;
-			if (called) this.#watchdog.stir();
-			// Nobody should sleep through its turn; a wake too many costs nothing, one too few the run.
+			if (wasSignalled) this.#watchdog.stir();
+			// After a timeout, wake all waiting nodes: a spurious wake-up is harmless, a lost one would deadlock.
 			else for (const { thread } of waiting) board.wake(thread.slot);
-			if (!called && this.#watchdog.patrol(waiting.map(({ thread }) => thread.memory))) this.#giveUpHung(waiting);
-			this.#bury(waiting);
+			if (!wasSignalled && this.#watchdog.patrol(waiting.map(({ thread }) => thread.memory))) this.#abandonHung(waiting);
+			this.#reapExited(waiting);
 			waiting = waiting.filter(({ failed }) => failed === null);
 			if (waiting.length === 0) break;
 		}
 		this.#watchdog.stir();
 	}
 
-	#giveUpHung(waiting: readonly NodeProxy[]): void {
-		for (const seat of waiting) if (runsProgram(seat.thread.memory) && seat.giveUp("hung")) this.#remove(seat, waiting);
+	#abandonHung(waiting: readonly NodeProxy[]): void {
+		for (const proxy of waiting) if (runsProgram(proxy.thread.memory) && proxy.giveUp("hung")) this.#remove(proxy, waiting);
 	}
 
-	/** Threads that ended by themselves. */
-	#bury(waiting: readonly NodeProxy[]): void {
-		for (const seat of waiting) {
-			if (seat.failed !== null || !seat.thread.dead) continue;
-			const { memory } = seat.thread;
-			assert(memory.life === lives.outOfMemory, `the thread of node ${seat.node} failed: ${this.#open().pool.reportOn(seat.thread)}`);
-			if (seat.giveUp("outOfMemory")) this.#remove(seat, waiting);
+	/** Handles threads that have exited; only heap exhaustion is expected. */
+	#reapExited(waiting: readonly NodeProxy[]): void {
+		for (const proxy of waiting) {
+			if (proxy.failed !== null || !proxy.thread.dead) continue;
+			const { memory } = proxy.thread;
+			assert(memory.life === lives.outOfMemory, `the thread of node ${proxy.node} failed: ${this.#requireOpen().pool.reportOn(proxy.thread)}`);
+			if (proxy.giveUp("outOfMemory")) this.#remove(proxy, waiting);
 		}
 	}
 
-	/** Rids us of a thread that was given up, and of what it would have done for the others. */
-	#remove(seat: NodeProxy, waiting: readonly NodeProxy[]): void {
-		const { board, pool } = this.#open();
-		pool.terminate(seat.thread);
+	/** Terminates an abandoned thread and finishes the window on its behalf. */
+	#remove(proxy: NodeProxy, waiting: readonly NodeProxy[]): void {
+		const { board, pool } = this.#requireOpen();
+		pool.terminate(proxy.thread);
 		board.finish();
-		// It may have held the turn of several: nobody waits for one any more.
+		// It will never pass its turn on, so wake all remaining nodes.
 		for (const other of waiting) if (other.failed === null) board.wake(other.thread.slot);
 	}
 }

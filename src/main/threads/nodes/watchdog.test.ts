@@ -4,17 +4,17 @@ import { idle, inspecting, lives, reporting, ThreadMemory } from "./thread-memor
 import { Watchdog } from "./watchdog.ts";
 
 const sizes = { inboxBytes: 128, outboxBytes: 128 };
-const patience = { handlerMsMax: 100, startMsMax: 1_000 };
+const timeouts = { handlerMsMax: 100, startMsMax: 1_000 };
 
-function memoryAt(progress: number, life: number = lives.ready): ThreadMemory {
+function memoryAt(progress: number, state: number = lives.ready): ThreadMemory {
 	const memory = ThreadMemory.make(sizes);
 	memory.moveProgress(idle, progress);
-	memory.life = life;
+	memory.life = state;
 	return memory;
 }
 
-/** Slices slept through before the verdict; 0: none within twenty. */
-function slicesUntilVerdict(watchdog: Watchdog, waiting: readonly ThreadMemory[], beforeEach: (slice: number) => void = () => undefined): number {
+/** Number of slices until the watchdog reports a hang; 0 if it does not within 20. */
+function slicesUntilHang(watchdog: Watchdog, waiting: readonly ThreadMemory[], beforeEach: (slice: number) => void = () => undefined): number {
 	for (let slice = 1; slice <= 20; slice++) {
 		beforeEach(slice);
 		if (watchdog.patrol(waiting)) return slice;
@@ -23,37 +23,37 @@ function slicesUntilVerdict(watchdog: Watchdog, waiting: readonly ThreadMemory[]
 }
 
 describe("the watchdog", () => {
-	test.each([7, inspecting])("gives up a program (progress %i) after its time has passed in whole slices", (progress) => {
-		const watchdog = new Watchdog(patience);
+	test.each([7, inspecting])("reports a hang (progress %i) once the timeout has passed in whole slices", (progress) => {
+		const watchdog = new Watchdog(timeouts);
 		expect(watchdog.sliceMs).toBe(20);
-		// The first look only takes the picture that the others are compared with.
-		expect(slicesUntilVerdict(watchdog, [memoryAt(progress)])).toBe(6);
+		// The first poll only takes the baseline snapshot.
+		expect(slicesUntilHang(watchdog, [memoryAt(progress)])).toBe(6);
 	});
 
-	test("waits while any node of the window moves: the machine is slow, not the program", () => {
+	test("restarts its timeout while any node of the window makes progress", () => {
 		const hung = memoryAt(7);
 		const busy = memoryAt(1);
-		const verdict = slicesUntilVerdict(new Watchdog(patience), [hung, busy], (slice) => {
+		const slices = slicesUntilHang(new Watchdog(timeouts), [hung, busy], (slice) => {
 			if (slice < 8) busy.moveProgress(slice, slice + 1);
 		});
-		expect(verdict).toBe(12);
+		expect(slices).toBe(12);
 	});
 
-	test("starts anew when somebody called", () => {
-		const watchdog = new Watchdog(patience);
-		expect(slicesUntilVerdict(watchdog, [memoryAt(7)], (slice) => slice === 5 && watchdog.stir())).toBe(9);
+	test("restarts its timeout on reset", () => {
+		const watchdog = new Watchdog(timeouts);
+		expect(slicesUntilHang(watchdog, [memoryAt(7)], (slice) => slice === 5 && watchdog.stir())).toBe(9);
 	});
 
-	test("has nothing to say about a node that is in our own hands", () => {
-		expect(slicesUntilVerdict(new Watchdog(patience), [memoryAt(idle), memoryAt(reporting(3))])).toBe(0);
+	test("does not report a node that is idle or sending output", () => {
+		expect(slicesUntilHang(new Watchdog(timeouts), [memoryAt(idle), memoryAt(reporting(3))])).toBe(0);
 	});
 
-	test("breaks off when threads never start", () => {
+	test("throws if threads never start", () => {
 		const watchdog = new Watchdog({ handlerMsMax: 100, startMsMax: 200 });
-		expect(() => slicesUntilVerdict(watchdog, [memoryAt(idle, lives.starting), memoryAt(idle)])).toThrow(QuorateError);
+		expect(() => slicesUntilHang(watchdog, [memoryAt(idle, lives.starting), memoryAt(idle)])).toThrow(QuorateError);
 	});
 
-	test("lets a program run while other threads are still starting, but not for ever", () => {
-		expect(slicesUntilVerdict(new Watchdog(patience), [memoryAt(7), memoryAt(idle, lives.starting)])).toBe(6);
+	test("reports a hang even while other threads are still starting", () => {
+		expect(slicesUntilHang(new Watchdog(timeouts), [memoryAt(7), memoryAt(idle, lives.starting)])).toBe(6);
 	});
 });

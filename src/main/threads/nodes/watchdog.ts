@@ -1,11 +1,8 @@
 /**
- * Decides that a node's handler will never return. Looks only at words in shared memory, and only
- * while the kernel has slept through a whole slice of wall-clock time.
+ * Detects hung handlers on node threads by polling shared memory, each time the kernel has slept for a whole slice of real time.
  *
- * Time counts against a handler while nothing at all moves in the window: as long as other nodes make
- * progress, the machine is merely slow, and a verdict that depends on its load would make the run
- * differ from its repetition. Slices count as long as they were meant to be, so a machine that was
- * put to sleep accuses nobody.
+ * The timeout runs only while no node in the window makes progress; otherwise the computer is merely slow, and load must not change
+ * a run. Each slice counts with its nominal length, so a system suspend causes no false positive.
  */
 import { QuorateError } from "../../../shared/errors.ts";
 import { inspecting, lives, type ThreadMemory } from "./thread-memory.ts";
@@ -15,49 +12,49 @@ export interface Patience {
 	readonly startMsMax: number;
 }
 
-const slicesPerPatience = 5;
+const slicesPerTimeout = 5;
 const sliceMsMax = 250;
 
 export class Watchdog {
-	/** How long the kernel sleeps before it looks around. */
+	/** How long the kernel sleeps between polls. */
 	readonly sliceMs: number;
-	readonly #patience: Patience;
-	#quietMs = 0;
-	/** What was seen at the last look, a word a node. */
-	#picture = "";
+	readonly #timeouts: Patience;
+	#stalledMs = 0;
+	/** The nodes' status words at the last poll. */
+	#snapshot = "";
 
-	constructor(patience: Patience) {
-		this.#patience = patience;
-		this.sliceMs = Math.max(1, Math.min(sliceMsMax, patience.handlerMsMax / slicesPerPatience));
+	constructor(timeouts: Patience) {
+		this.#timeouts = timeouts;
+		this.sliceMs = Math.max(1, Math.min(sliceMsMax, timeouts.handlerMsMax / slicesPerTimeout));
 	}
 
-	/** Something happened. */
+	/** Restarts the timeout. */
 	stir(): void {
-		this.#quietMs = 0;
+		this.#stalledMs = 0;
 	}
 
 	/**
-	 * After a slice in which nobody called.
-	 * @param waiting the nodes that have not ended their window
-	 * @returns whether those of them that run a program are to be given up
-	 * @throws QuorateError `internal` when nobody runs a program, and still nothing moves
+	 * Call after a slice in which the kernel was not signalled.
+	 * @param waiting the nodes that have not finished their window
+	 * @returns whether those that are running service code should be abandoned
+	 * @throws QuorateError `internal` if no service code is running and nothing has progressed for `startMsMax`
 	 */
 	patrol(waiting: readonly ThreadMemory[]): boolean {
-		const picture = waiting.map(({ progress, life, requests }) => `${progress}/${life}/${requests}`).join();
-		if (picture !== this.#picture) {
-			this.#picture = picture;
-			this.#quietMs = 0;
+		const snapshot = waiting.map(({ progress, life, requests }) => `${progress}/${life}/${requests}`).join();
+		if (snapshot !== this.#snapshot) {
+			this.#snapshot = snapshot;
+			this.#stalledMs = 0;
 			return false;
 		}
-		this.#quietMs += this.sliceMs;
-		if (waiting.some(runsProgram)) return this.#quietMs >= this.#patience.handlerMsMax;
-		if (this.#quietMs < this.#patience.startMsMax) return false;
+		this.#stalledMs += this.sliceMs;
+		if (waiting.some(runsProgram)) return this.#stalledMs >= this.#timeouts.handlerMsMax;
+		if (this.#stalledMs < this.#timeouts.startMsMax) return false;
 		const starting = waiting.filter(({ life }) => life === lives.starting).length;
 		throw new QuorateError("internal", `${waiting.length} node threads do not answer, ${starting} of them have never started`);
 	}
 }
 
-/** True while the node is in a program's hands, not in ours. */
+/** Whether the thread is in a handler or an inspection, as opposed to runtime code. */
 export function runsProgram({ progress }: ThreadMemory): boolean {
 	return progress > 0 || progress === inspecting;
 }

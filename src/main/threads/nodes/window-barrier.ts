@@ -1,29 +1,28 @@
 /**
- * Shared words by which the kernel's thread, the node threads and the supervisor call one another: who
- * takes part in a window, whose turn it is, who sleeps, and when all are done.
+ * Shared-memory barrier between the kernel's thread, the node threads and the supervisor. Tracks the slots in a window, the next one
+ * to wake, sleepers, and completion.
  *
- * Waking a thread costs tens of microseconds and a system call, so the kernel wakes only as many
- * nodes as there are cores; each node that ends its window wakes the next one in the list, and the
- * last one wakes the kernel. Nothing here decides a result: a wake too many is harmless, and every
- * sleeper looks again at what it waits for.
+ * A wake-up costs a system call and tens of microseconds, so the kernel wakes only about one node per core. Each node that finishes
+ * wakes the next in the list, and the last one signals the kernel. Spurious wake-ups are harmless, because every sleeper rechecks
+ * its condition.
  */
-const lineWords = 16;
+const cacheLineWords = 16;
 
-/** Bumped by whoever wants the kernel to look: the last node, a starved one, the supervisor. */
+/** The gate: incremented to signal the kernel, by the last node, a node blocked on a ring, or the supervisor. */
 const gateWord = 0;
-const kernelSleepsWord = lineWords;
-/** Windows that nodes have ended, over all windows; it runs on for ever and wraps. */
-const finishedWord = 2 * lineWords;
-/** Next place in the list to be woken. */
-const nextWord = 3 * lineWords;
-const countWord = 4 * lineWords;
-/** Value of `finished` at which the present window is over. */
-const targetWord = 4 * lineWords + 1;
-const listWord = 5 * lineWords;
+const kernelSleepsWord = cacheLineWords;
+/** Total number of node completions over all windows; wraps around. */
+const finishedWord = 2 * cacheLineWords;
+/** Index in the list of the next slot to wake. */
+const nextWord = 3 * cacheLineWords;
+const countWord = 4 * cacheLineWords;
+/** Value of `finishedWord` at which the current window is complete. */
+const targetWord = 4 * cacheLineWords + 1;
+const listWord = 5 * cacheLineWords;
 
-/** Words of a slot: one cache line a thread, so that a wake touches nobody else. */
+/** Offsets within a slot. Each slot has its own cache line, to avoid false sharing. */
 const wakeOffset = 0;
-/** How many threads sleep on the slot: for a moment two may share it, one of them leaving. */
+/** Number of threads asleep on the slot; briefly 2 while one replaces another. */
 const sleepersOffset = 1;
 
 export class WindowBarrier {
@@ -36,20 +35,23 @@ export class WindowBarrier {
 		this.memory = memory;
 		this.slotCount = slotCount;
 		this.#words = new Int32Array(memory);
-		this.#slotsWord = WindowBarrier.#slotsAt(slotCount);
+		this.#slotsWord = WindowBarrier.#slotsOffset(slotCount);
 	}
 
 	static make(slotCount: number): WindowBarrier {
-		return new WindowBarrier(new SharedArrayBuffer((WindowBarrier.#slotsAt(slotCount) + slotCount * lineWords) * 4), slotCount);
+		return new WindowBarrier(new SharedArrayBuffer((WindowBarrier.#slotsOffset(slotCount) + slotCount * cacheLineWords) * 4), slotCount);
 	}
 
-	static #slotsAt(slotCount: number): number {
-		return listWord + Math.ceil(slotCount / lineWords) * lineWords;
+	static #slotsOffset(slotCount: number): number {
+		return listWord + Math.ceil(slotCount / cacheLineWords) * cacheLineWords;
 	}
 
-	// --- the kernel's side
+	// --- kernel side
 
-	/** Prepares a window for these slots; before any of their inboxes is shown to them. @param firstCount slots that `wakeFirst` will wake */
+	/**
+	 * Prepares a window for these slots. Call before publishing any of their requests.
+	 * @param firstCount number of slots that `wakeFirst` wakes
+	 */
 	arrange(slots: readonly number[], firstCount: number): void {
 		const words = this.#words;
 		for (let index = 0; index < slots.length; index++) words[listWord + index] = slots[index] as number;
@@ -59,9 +61,8 @@ export class WindowBarrier {
 	}
 
 	/**
-	 * Lets the window begin, once every slot of the list has been asked. A node that was still awake may
-	 * have ended it already and handed its turn on to one that had not been asked yet, and went to sleep
-	 * again: those turns are given once more.
+	 * Starts the window; call after publishing all requests. A node that was still awake may already have finished and woken a slot
+	 * whose request was not yet published, so those wake-ups are repeated.
 	 */
 	wakeFirst(): void {
 		const words = this.#words;
@@ -73,12 +74,12 @@ export class WindowBarrier {
 		return Atomics.load(this.#words, gateWord);
 	}
 
-	/** @returns whether somebody called since the gate was `seen` */
+	/** Blocks until the gate differs from `seen`. Returns false on timeout. */
 	waitForCall(seen: number, spins: number, timeoutMs: number): boolean {
 		const words = this.#words;
 		for (let spin = 0; spin < spins; spin++) {
 			if (Atomics.load(words, gateWord) !== seen) return true;
-			relax();
+			spinHint();
 		}
 		Atomics.store(words, kernelSleepsWord, 1);
 		if (Atomics.load(words, gateWord) === seen) Atomics.wait(words, gateWord, seen, timeoutMs);
@@ -86,7 +87,7 @@ export class WindowBarrier {
 		return Atomics.load(words, gateWord) !== seen;
 	}
 
-	// --- anybody
+	// --- any thread
 
 	callKernel(): void {
 		Atomics.add(this.#words, gateWord, 1);
@@ -94,33 +95,32 @@ export class WindowBarrier {
 	}
 
 	wake(slot: number): void {
-		const word = this.#slotsWord + slot * lineWords + wakeOffset;
+		const word = this.#slotsWord + slot * cacheLineWords + wakeOffset;
 		Atomics.add(this.#words, word, 1);
 		if (Atomics.load(this.#words, word + sleepersOffset) !== 0) Atomics.notify(this.#words, word);
 	}
 
-	// --- a node's side
+	// --- node side
 
-	/** Taken before looking for work: a wake after this is not missed. */
+	/** Read before checking for work and pass to `sleep`, so that no wake-up is lost. */
 	wakesOf(slot: number): number {
-		return Atomics.load(this.#words, this.#slotsWord + slot * lineWords + wakeOffset);
+		return Atomics.load(this.#words, this.#slotsWord + slot * cacheLineWords + wakeOffset);
 	}
 
 	/**
-	 * Sleeps until the slot is woken; returns at once if it has been since `seen`. Sleepers are counted, so that
-	 * a thread that leaves does not hide the next one in its slot. One that is ended in its sleep stays counted,
-	 * which costs a call of `notify` a wake and nothing else.
+	 * Sleeps until the slot's wake count differs from `seen`. Sleepers are counted instead of flagged, so that an exiting thread
+	 * cannot hide its successor. A thread terminated while asleep stays counted, which only costs a `notify` per wake-up.
 	 */
 	sleep(slot: number, seen: number): void {
-		const word = this.#slotsWord + slot * lineWords + wakeOffset;
+		const word = this.#slotsWord + slot * cacheLineWords + wakeOffset;
 		Atomics.add(this.#words, word + sleepersOffset, 1);
 		Atomics.wait(this.#words, word, seen);
 		Atomics.sub(this.#words, word + sleepersOffset, 1);
 	}
 
 	/**
-	 * Wakes the next node in the list. Before a node says that it met its request: once the kernel knows
-	 * that, it may write a new list, and a turn taken from that one would be lost.
+	 * Wakes the next node in the list. Call before completing the request: afterwards the kernel may write a new list, and a turn
+	 * taken from that one would be lost.
 	 */
 	handOn(): void {
 		const words = this.#words;
@@ -128,12 +128,12 @@ export class WindowBarrier {
 		if (turn < (words[countWord] as number)) this.wake(words[listWord + turn] as number);
 	}
 
-	/** Ends a node's window, and calls the kernel if it was the last. May come late: the count runs on. */
+	/** Counts a node as finished, and signals the kernel if it was the last. Safe to call late, because the counter is cumulative. */
 	finish(): void {
 		const finished = Atomics.add(this.#words, finishedWord, 1) + 1;
 		if (((finished - Atomics.load(this.#words, targetWord)) | 0) >= 0) this.callKernel();
 	}
 }
 
-/** Tells the core that this is a spin, where the engine knows how to. */
-const relax: () => void = (Atomics as { pause?: () => void }).pause ?? (() => undefined);
+/** Spin-wait hint, if the engine supports `Atomics.pause`. */
+const spinHint: () => void = (Atomics as { pause?: () => void }).pause ?? (() => undefined);

@@ -11,41 +11,41 @@ beforeEach(() => {
 afterEach(() => reader.close());
 afterAll(() => folder.remove());
 
-it("drops what is called off: what it has not begun with, and what it is at, at its next rest", async () => {
+it("cancels queued queries, and a running one at its next yield", async () => {
 	const path = folder.file("long.quorate");
 	record(path, "full", 70_000);
 	const place = { path, branch: 0, salvage: false, committedEvents: 0 };
 	const range = { fromUs: 0, toUs: 12_000_000 };
-	const calls = Array.from({ length: 12 }, () => new AbortController());
-	const answers = calls.map(({ signal }, i) =>
+	const controllers = Array.from({ length: 12 }, () => new AbortController());
+	const results = controllers.map(({ signal }, i) =>
 		reader.ask("log.series", { place, request: { ...range, points: 100 + i, nodes: null } }, { signal }).then(
-			(answer) => answer.points,
+			(result) => result.points,
 			(error: { readonly code: string }) => error.code,
 		),
 	);
-	for (const call of calls.slice(0, -1)) call.abort();
-	// Whoever comes next is answered all the same, and so is the one that is wanted.
+	for (const controller of controllers.slice(0, -1)) controller.abort();
+	// A later query and the one that was not cancelled are still answered.
 	const { past } = await reader.ask("log.causality", { place, request: { index: 0, limit: 10 } });
 	expect(past).toEqual([]);
-	expect(await Promise.all(answers)).toEqual([...calls.slice(0, -1).map(() => "cancelled"), 111]);
-	const late = new AbortController();
-	late.abort();
-	await expect(reader.ask("labs", null, { signal: late.signal })).rejects.toMatchObject({ code: "cancelled" });
+	expect(await Promise.all(results)).toEqual([...controllers.slice(0, -1).map(() => "cancelled"), 111]);
+	const aborted = new AbortController();
+	aborted.abort();
+	await expect(reader.ask("labs", null, { signal: aborted.signal })).rejects.toMatchObject({ code: "cancelled" });
 });
 
-it("reads a file no more while somebody has it to himself, and goes on when that is over", async () => {
+it("defers queries about a file during exclusive access and resumes them afterwards", async () => {
 	const path = folder.file("whole.quorate");
 	await quorate(["run", "ping", "--until", "1s", "--executor", "inline", "--save", path]);
 	const order: string[] = [];
-	let later: Promise<unknown> = Promise.resolve();
-	const before = reader.ask("summary", { path }).then(() => order.push("what was asked before"));
-	const alone = reader.without(path, async () => {
-		later = reader.ask("summary", { path }).then(() => order.push("what was asked meanwhile"));
-		// The thread answers in turn: had the other been put to it, it would come first.
+	let deferredQuery: Promise<unknown> = Promise.resolve();
+	const earlierQuery = reader.ask("summary", { path }).then(() => order.push("earlier query"));
+	const exclusive = reader.without(path, async () => {
+		deferredQuery = reader.ask("summary", { path }).then(() => order.push("deferred query"));
+		// The reader responds in order, so the deferred query would finish first if it had been sent.
 		await reader.ask("labs", null);
-		order.push("what was done alone");
+		order.push("exclusive work");
 	});
-	await Promise.all([before, alone]);
-	await later;
-	expect(order).toEqual(["what was asked before", "what was done alone", "what was asked meanwhile"]);
+	await Promise.all([earlierQuery, exclusive]);
+	await deferredQuery;
+	expect(order).toEqual(["earlier query", "exclusive work", "deferred query"]);
 });

@@ -1,7 +1,6 @@
 /**
- * The reader thread: answers questions about recorded logs, by turns, and drops those that nobody wants
- * answered any more. Its own files, its own time; what it is asked comes from the service, and what it
- * answers goes there.
+ * Entry of a reader thread: answers the lab service's queries about recorded logs, interleaving them cooperatively and dropping
+ * cancelled ones.
  */
 import { parentPort } from "node:worker_threads";
 import { registry } from "../../../os/registry.ts";
@@ -15,30 +14,30 @@ import { placeErrorOf } from "../../session-store/file-errors.ts";
 const port = parentPort;
 assert(port !== null, "the reader is a thread");
 const reader = new LogReader({ registry });
-const tellEveryMs = 100;
-let toldMs = 0;
+const progressIntervalMs = 100;
+let lastProgressMs = 0;
 
-const say = (message: FromReader): void => port.postMessage(message);
-const refuse = (id: number, error: unknown): void =>
-	say({ kind: "refusal", id, error: errorViewOf(placeErrorOf(error) ?? error), stack: error instanceof Error ? (error.stack ?? "") : String(error) });
+const post = (message: FromReader): void => port.postMessage(message);
+const postError = (id: number, error: unknown): void =>
+	post({ kind: "refusal", id, error: errorViewOf(placeErrorOf(error) ?? error), stack: error instanceof Error ? (error.stack ?? "") : String(error) });
 
-async function answer({ id, question, asked }: AskedReader, rest: () => Promise<void>): Promise<void> {
+async function runQuery({ id, question, asked }: AskedReader, rest: () => Promise<void>): Promise<void> {
 	try {
-		const tell = (done: number, total: number): void => {
+		const reportProgress = (done: number, total: number): void => {
 			const nowMs = performance.now();
-			if (nowMs - toldMs < tellEveryMs && done < total) return;
-			toldMs = nowMs;
-			say({ kind: "progress", id, done, total });
+			if (nowMs - lastProgressMs < progressIntervalMs && done < total) return;
+			lastProgressMs = nowMs;
+			post({ kind: "progress", id, done, total });
 		};
-		say({ kind: "answer", id, answer: await reader.answer(question, asked as never, { tell, rest }) });
+		post({ kind: "answer", id, answer: await reader.answer(question, asked as never, { tell: reportProgress, rest }) });
 	} catch (error) {
-		refuse(id, error);
+		postError(id, error);
 	}
 }
 
-const turns = new RequestScheduler({
-	answer,
-	drop: ({ id }) => refuse(id, calledOff()),
+const scheduler = new RequestScheduler({
+	answer: runQuery,
+	drop: ({ id }) => postError(id, calledOff()),
 	breathe: () => new Promise(setImmediate),
 });
-port.on("message", (message: ToReader) => (message.kind === "callOff" ? turns.callOff(message.id) : turns.take(message)));
+port.on("message", (message: ToReader) => (message.kind === "callOff" ? scheduler.callOff(message.id) : scheduler.take(message)));

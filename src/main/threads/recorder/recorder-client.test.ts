@@ -33,19 +33,19 @@ function contentOf(path: string): unknown {
 }
 
 describe("the recorder thread", () => {
-	it.each(["full", "messages", "summary"] as const)("writes at detail %s what a recorder on the same thread writes", (detail) => {
+	it.each(["full", "messages", "summary"] as const)("writes the same content as DirectRecorder at detail %s", (detail) => {
 		const session = syntheticSession({ detail });
-		const near = join(folder, "near.quorate");
-		const far = join(folder, "far.quorate");
-		const client = new RecorderClient({ kind: "create", path: far, session });
+		const directPath = join(folder, "near.quorate");
+		const threadedPath = join(folder, "far.quorate");
+		const client = new RecorderClient({ kind: "create", path: threadedPath, session });
 		const digest = play(client, session, 20_000);
 		expect(client.failure).toBeNull();
-		expect(play(new DirectRecorder({ kind: "create", path: near, session }), session, 20_000)).toBe(digest);
-		expect(contentOf(far)).toEqual(contentOf(near));
+		expect(play(new DirectRecorder({ kind: "create", path: directPath, session }), session, 20_000)).toBe(digest);
+		expect(contentOf(threadedPath)).toEqual(contentOf(directPath));
 		expect(readdirSync(folder)).toEqual(["far.quorate", "near.quorate"]);
 	});
 
-	it("refuses a file that exists, with the reason, before the run begins", () => {
+	it("throws session-exists before the run starts and leaves the file unchanged", () => {
 		const session = syntheticSession();
 		const target = { kind: "create", path: join(folder, "run.quorate"), session } as const;
 		play(new RecorderClient(target), session, 10);
@@ -54,7 +54,7 @@ describe("the recorder thread", () => {
 		expect(readFileSync(target.path).equals(before)).toBe(true);
 	});
 
-	it("lets one writer in and tells the second that the session is in use", () => {
+	it("rejects a second writer with session-locked", () => {
 		const session = syntheticSession();
 		const path = join(folder, "run.quorate");
 		play(new RecorderClient({ kind: "create", path, session }), session, 3_000);

@@ -1,9 +1,9 @@
 /**
- * The cluster thread's end of the recorder: one copy of each block into a buffer that is given away,
- * and back to the run. It waits only when more than `queuedBytesMax` is under way, when the file is
- * opened and when it is closed; it needs no event loop of its own, because a running kernel has none.
+ * The cluster thread's client for the recorder thread: copies each block into a batch buffer and transfers it. Blocks only for
+ * back-pressure (`queuedBytesMax`) and to open, move or close the file. Needs no event loop, because a running kernel does not yield
+ * to one.
  *
- * Thread: the cluster thread (or any other that may block).
+ * Must run on a thread that may block.
  */
 
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
@@ -14,20 +14,19 @@ import { control, type FromRecorder, fromPlain, type RecorderBatch, type Recorde
 import { BlockSelector, type RecordingEnd, type RecordingTarget, type SessionRecorder } from "../../session-store/recording.ts";
 import { threadEntry } from "../thread-entry.ts";
 
-/** Beyond this the kernel waits for the recorder. */
+/** Back-pressure limit: beyond this, the kernel waits for the recorder. */
 const queuedBytesMax = 33_554_432;
-/** What any item counts for, so that empty ones are bounded too. */
-const itemBytes = 16_384;
+/** Nominal size of each item, so that the number of empty ones is bounded too. */
+const itemOverheadBytes = 16_384;
 const batchItemsMax = 16;
-/** Blocks further apart than this travel alone. */
+/** A batch is sent early if the previous one is at least this old. */
 const batchMs = 20;
 const bufferBytes = 1_048_576;
 const sparesMax = 8;
-/** A recorder that handles nothing for this long has died or its disk has. */
-const patienceMs = 120_000;
+/** The recording fails if the recorder makes no progress for this long. */
+const stallTimeoutMs = 120_000;
 const waitMs = 1_000;
 
-/** The recorder's own file: a source beside this one, or a bundle beside or above the one this ended up in. */
 export class RecorderClient implements SessionRecorder {
 	readonly #words: Int32Array;
 	readonly #counts: BigInt64Array;
@@ -35,23 +34,23 @@ export class RecorderClient implements SessionRecorder {
 	readonly #worker: Worker;
 	readonly #selector: BlockSelector;
 	readonly #spares: ArrayBuffer[] = [];
-	/** The batch under way. */
+	/** The batch being assembled. */
 	#items: RecorderItem[] = [];
-	#itemBytes = 0;
+	#batchBytes = 0;
 	#buffer = new Int32Array(0);
 	#usedWords = 0;
 	#lastSentMs = 0;
 	#path: string;
-	/** What the recorder said of the last move. */
-	#moved: { readonly error: QuorateError | null } | null = null;
+	/** Result of the last `moveTo`. */
+	#moveResult: { readonly error: QuorateError | null } | null = null;
 	#failure: QuorateError | null = null;
-	#closed = false;
+	#isClosed = false;
 
 	/**
-	 * Starts the thread and waits until the file is open.
-	 * @param entry recorder-thread, built or not
-	 * @throws QuorateError `session-exists`, `session-locked`, `session-not-found`, `session-damaged`,
-	 *   `session-unsupported`, `disk-full`
+	 * Starts the thread and blocks until the file is open.
+	 * @param entry entry file of the recorder thread
+	 * @throws QuorateError `session-exists`, `session-locked`, `session-not-found`, `session-damaged`, `session-unsupported`,
+	 * `disk-full`
 	 */
 	constructor(target: RecordingTarget, entry: URL = threadEntry("recorder-thread")) {
 		const shared = new SharedArrayBuffer(control.words * 4);
@@ -68,7 +67,7 @@ export class RecorderClient implements SessionRecorder {
 		});
 		this.#worker.on("error", (error) => this.#fail(new QuorateError("internal", `${target.path} could not be written: ${error.message}`)));
 		this.#worker.unref();
-		this.#await(control.state, () => Atomics.load(this.#words, control.state) !== recorderStates.starting);
+		this.#waitUntil(control.state, () => Atomics.load(this.#words, control.state) !== recorderStates.starting);
 		this.#drain();
 		if (this.#failure !== null) throw this.#failure;
 		this.#selector = new BlockSelector(sessionDetails[Atomics.load(this.#words, control.detail)] ?? "full");
@@ -92,7 +91,7 @@ export class RecorderClient implements SessionRecorder {
 	}
 
 	onBlock(block: LogBlock): void {
-		if (this.failure !== null || this.#closed) return;
+		if (this.failure !== null || this.#isClosed) return;
 		const run = this.#selector.select(block);
 		const { run: _, ...input } = this.#selector.input(block, run);
 		const { wordCount, storedCount, prefixed } = run;
@@ -105,65 +104,65 @@ export class RecorderClient implements SessionRecorder {
 	}
 
 	onCommand(command: RecordedCommand): void {
-		if (this.failure !== null || this.#closed) return;
+		if (this.failure !== null || this.#isClosed) return;
 		this.#add({ kind: "command", command }, command.line.length * 2);
 	}
 
 	onNote(note: NoteChange): void {
-		if (this.failure !== null || this.#closed) return;
+		if (this.failure !== null || this.#isClosed) return;
 		this.#add({ kind: "note", note }, (note.text.length + (note.newText?.length ?? 0)) * 2);
 	}
 
 	commit(): void {
-		if (this.failure === null && !this.#closed) this.#send("commit");
+		if (this.failure === null && !this.#isClosed) this.#send("commit");
 	}
 
 	moveTo(path: string): void {
-		if (this.failure !== null || this.#closed) throw this.failure ?? new QuorateError("internal", "This run is no longer saved");
-		this.#moved = null;
+		if (this.failure !== null || this.#isClosed) throw this.failure ?? new QuorateError("internal", "This run is no longer saved");
+		this.#moveResult = null;
 		this.#send({ moveTo: path });
-		this.#await(control.progress, () => Atomics.load(this.#words, control.queuedBytes) === 0);
+		this.#waitUntil(control.progress, () => Atomics.load(this.#words, control.queuedBytes) === 0);
 		this.#drain();
-		const { error } = this.#moved ?? { error: this.failure };
+		const { error } = this.#moveResult ?? { error: this.failure };
 		if (error !== null) throw error;
 		this.#path = path;
 	}
 
 	close(end?: RecordingEnd): void {
-		if (this.#closed) return;
+		if (this.#isClosed) return;
 		if (this.failure === null) {
 			this.#send("close", end);
-			this.#await(control.state, () => Atomics.load(this.#words, control.state) !== recorderStates.recording);
+			this.#waitUntil(control.state, () => Atomics.load(this.#words, control.state) !== recorderStates.recording);
 		}
-		this.#closed = true;
+		this.#isClosed = true;
 		this.#drain();
 		this.#port.close();
-		if (this.#failure !== null) void this.#worker.terminate(); // it has let go of the file, or never will
+		if (this.#failure !== null) void this.#worker.terminate(); // it has closed the file, or is stuck
 	}
 
 	#add(item: RecorderItem, bytes: number): void {
 		this.#items.push(item);
-		this.#itemBytes += itemBytes + bytes;
+		this.#batchBytes += itemOverheadBytes + bytes;
 		if (this.#items.length >= batchItemsMax || performance.now() - this.#lastSentMs >= batchMs) this.#send("nothing");
 	}
 
 	#send(then: RecorderBatch["then"], end?: RecordingEnd): void {
 		const items = this.#items;
 		if (items.length === 0 && then === "nothing") return;
-		const bytes = this.#itemBytes + itemBytes;
-		this.#makeRoom(bytes);
+		const bytes = this.#batchBytes + itemOverheadBytes;
+		this.#waitForRoom(bytes);
 		const buffer = this.#usedWords === 0 ? null : this.#buffer.buffer;
 		if (buffer !== null) this.#buffer = new Int32Array(0);
 		this.#usedWords = 0;
 		this.#items = [];
-		this.#itemBytes = 0;
+		this.#batchBytes = 0;
 		this.#lastSentMs = performance.now();
 		Atomics.add(this.#words, control.queuedBytes, bytes);
 		const batch: RecorderBatch = { items, buffer, bytes, then, end: end ?? null };
 		this.#port.postMessage(batch, buffer === null ? [] : [buffer]);
 	}
 
-	/** Begins a batch with room for so much; what was under way goes first. */
+	/** Sends the current batch and provides a buffer of at least `bytes`. */
 	#makeBuffer(bytes: number): void {
 		this.#send("nothing");
 		if (this.#buffer.byteLength >= bytes) return;
@@ -172,17 +171,17 @@ export class RecorderClient implements SessionRecorder {
 		this.#buffer = new Int32Array(spare ?? new ArrayBuffer(Math.max(bufferBytes, bytes)));
 	}
 
-	/** Back-pressure: one message is always let through, however large. */
-	#makeRoom(bytes: number): void {
+	/** Blocks until the queue has room. An empty queue accepts a batch of any size. */
+	#waitForRoom(bytes: number): void {
 		const fits = () => {
 			const queued = Atomics.load(this.#words, control.queuedBytes);
 			return queued === 0 || queued + bytes <= queuedBytesMax;
 		};
-		if (!fits()) this.#await(control.progress, fits);
+		if (!fits()) this.#waitUntil(control.progress, fits);
 	}
 
-	/** Sleeps until `ready`, waking with every message the recorder handles. A recorder that is stuck ends the recording. */
-	#await(word: number, ready: () => boolean): void {
+	/** Sleeps on `word` until `ready` returns true. Fails the recording if the recorder stalls. */
+	#waitUntil(word: number, ready: () => boolean): void {
 		let idleMs = 0;
 		for (;;) {
 			const seen = Atomics.load(this.#words, word);
@@ -190,18 +189,18 @@ export class RecorderClient implements SessionRecorder {
 			if (ready() || this.#failure !== null) return;
 			const outcome = Atomics.wait(this.#words, word, seen, waitMs);
 			idleMs = outcome === "timed-out" && Atomics.load(this.#words, control.progress) === progress ? idleMs + waitMs : 0;
-			if (idleMs >= patienceMs) this.#fail(new QuorateError("internal", `Writing ${this.path} takes too long`));
+			if (idleMs >= stallTimeoutMs) this.#fail(new QuorateError("internal", `Writing ${this.path} takes too long`));
 		}
 	}
 
-	/** Takes in what the recorder has said; needs no event loop. */
+	/** Receives the recorder's messages synchronously. */
 	#drain(): void {
 		for (;;) {
 			const received = receiveMessageOnPort(this.#port) as { readonly message: FromRecorder } | undefined;
 			if (received === undefined) return;
 			const { message } = received;
 			if (message.kind === "failed") this.#fail(fromPlain(message.error));
-			else if (message.kind === "moved") this.#moved = { error: message.error === null ? null : fromPlain(message.error) };
+			else if (message.kind === "moved") this.#moveResult = { error: message.error === null ? null : fromPlain(message.error) };
 			else if (message.buffer.byteLength === bufferBytes && this.#spares.length < sparesMax) this.#spares.push(message.buffer);
 		}
 	}

@@ -1,7 +1,7 @@
 /**
- * The recorder thread: takes blocks and commands from the cluster thread, compresses and writes them,
- * and commits on time. The file is its alone. An error ends the recording, never the run: from then on
- * it only gives buffers back, so that nobody waits for it.
+ * Entry of the recorder thread: receives blocks and commands from the cluster thread, compresses and writes them, and commits
+ * periodically. It is the file's only writer. An error ends the recording but not the run: the thread keeps returning buffers, so
+ * that the kernel never blocks on it.
  */
 import { type MessagePort, workerData } from "node:worker_threads";
 import { sessionDetails } from "../../../shared/session.ts";
@@ -13,28 +13,28 @@ const words = new Int32Array(shared);
 const counts = new BigInt64Array(shared);
 let job: RecordingJob | undefined;
 
-function say(message: FromRecorder, transfer: ArrayBuffer[] = []): void {
+function post(message: FromRecorder, transfer: ArrayBuffer[] = []): void {
 	port.postMessage(message, transfer);
 }
 
-function enter(state: number): void {
+function setState(state: number): void {
 	Atomics.store(words, control.state, state);
 	Atomics.notify(words, control.state);
 }
 
 function fail(error: unknown): void {
-	say({ kind: "failed", error: toPlain(asQuorateError(error, target.path)) });
+	post({ kind: "failed", error: toPlain(asQuorateError(error, target.path)) });
 	try {
 		job?.close(undefined);
 	} catch {
-		// the first error is the one that is told
+		// only the first error is reported
 	}
 	job = undefined;
 	clearInterval(timer);
-	enter(recorderStates.failed);
+	setState(recorderStates.failed);
 }
 
-function publish(recording: RecordingJob): void {
+function publishCommitted(recording: RecordingJob): void {
 	const committed = recording.committedEvents;
 	if (committed > 0) Atomics.store(counts, control.committedEvents / 2, BigInt(committed));
 }
@@ -56,19 +56,19 @@ function record(recording: RecordingJob, { items, buffer, then, end }: RecorderB
 	if (then === "commit") recording.commit();
 	if (typeof then === "object") move(recording, then.moveTo);
 	if (then === "close") {
-		job = undefined; // whatever comes of it, there is nothing to close any more
+		job = undefined; // clear first, so that a failed close is not retried
 		recording.close(end ?? undefined);
-		enter(recorderStates.closed);
-	} else publish(recording);
+		setState(recorderStates.closed);
+	} else publishCommitted(recording);
 }
 
-/** That it could not be moved is no end of the recording: it has the name it had. */
+/** A failed move does not end the recording; the file keeps its old name. */
 function move(recording: RecordingJob, path: string): void {
 	try {
 		recording.moveTo(path);
-		say({ kind: "moved", error: null });
+		post({ kind: "moved", error: null });
 	} catch (error) {
-		say({ kind: "moved", error: toPlain(asQuorateError(error, path)) });
+		post({ kind: "moved", error: toPlain(asQuorateError(error, path)) });
 	}
 }
 
@@ -78,7 +78,7 @@ function handle(batch: RecorderBatch): void {
 	} catch (error) {
 		fail(error);
 	}
-	if (batch.buffer !== null) say({ kind: "buffer", buffer: batch.buffer }, [batch.buffer]);
+	if (batch.buffer !== null) post({ kind: "buffer", buffer: batch.buffer }, [batch.buffer]);
 	Atomics.sub(words, control.queuedBytes, batch.bytes);
 	Atomics.add(words, control.progress, 1);
 	Atomics.notify(words, control.progress);
@@ -90,7 +90,7 @@ function handle(batch: RecorderBatch): void {
 const timer = setInterval(() => {
 	try {
 		job?.commitIfDue();
-		if (job !== undefined) publish(job);
+		if (job !== undefined) publishCommitted(job);
 	} catch (error) {
 		fail(error);
 	}
@@ -101,7 +101,7 @@ try {
 	Atomics.store(words, control.branch, job.branch);
 	Atomics.store(words, control.detail, sessionDetails.indexOf(job.writer.header.detail));
 	port.on("message", handle);
-	enter(recorderStates.recording);
+	setState(recorderStates.recording);
 } catch (error) {
 	fail(error);
 	port.close();
