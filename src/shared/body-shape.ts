@@ -1,20 +1,20 @@
 /**
- * What the parts of a message's body are called. Bodies travel as short as they can be, many as lists whose places
- * mean something; whoever writes one says here, beside its code, what each place is, and whoever shows one tells
- * it by these names. Knows no service; what it names came over a network and may be anything. Pure.
+ * Field names for message bodies. Many bodies are sent as compact positional tuples; a service declares their shape next to its
+ * code, and viewers use it to label the values. Service-independent and pure. Bodies come from the network and may not match their
+ * shape.
  */
 import type { PlainValue } from "./codec.ts";
 
-/** A name alone: of a value that stands for itself. */
+/** Describes a value. A plain string names a scalar. */
 export type BodyShape =
 	| string
-	/** A number that stands for one of these words. */
+	/** An enum: the number is an index into `words`. */
 	| { readonly name: string; readonly words: readonly string[] }
-	/** A list in which each place has its meaning. */
+	/** A tuple. */
 	| { readonly name?: string; readonly parts: readonly BodyShape[] }
-	/** A list of things that are all alike. */
+	/** A homogeneous list. */
 	| { readonly name?: string; readonly each: BodyShape }
-	/** It has names, and what some of them hold has none. */
+	/** An object, with shapes for the fields that need them. */
 	| { readonly name?: string; readonly within: { readonly [field: string]: BodyShape } };
 
 export interface MessageShape {
@@ -22,13 +22,13 @@ export interface MessageShape {
 	readonly answer?: BodyShape;
 }
 
-/** By the names of messages. What is not in it has names of its own, or no body. */
+/** Keyed by message name. Unlisted messages have named fields already, or no body. */
 export type MessageShapes = { readonly [message: string]: MessageShape };
 
-/** So many names as a list has places, in their order. */
-export type PartsOf<Body extends readonly unknown[]> = { readonly [Place in keyof Body]: BodyShape };
+/** One shape per element of the tuple type. */
+export type PartsOf<Body extends readonly unknown[]> = { readonly [Index in keyof Body]: BodyShape };
 
-/** Shapes within shapes; none is deeper. */
+/** Maximum nesting depth of shapes. */
 export const shapeDepthMax = 6;
 
 function nameOf(shape: BodyShape): string | undefined {
@@ -39,25 +39,25 @@ function isList(value: PlainValue): value is readonly PlainValue[] {
 	return Array.isArray(value);
 }
 
-function contentsOf(value: PlainValue, shape: BodyShape): PlainValue {
+function applyShape(value: PlainValue, shape: BodyShape): PlainValue {
 	if (typeof shape === "string") return value;
 	if ("words" in shape) return typeof value === "number" ? (shape.words[value] ?? value) : value;
-	if ("each" in shape) return isList(value) ? value.map((item) => contentsOf(item, shape.each)) : value;
+	if ("each" in shape) return isList(value) ? value.map((item) => applyShape(item, shape.each)) : value;
 	if ("parts" in shape) {
 		if (!isList(value) || value.length !== shape.parts.length) return value;
-		return Object.fromEntries(shape.parts.map((part, place) => [nameOf(part) ?? String(place), contentsOf(value[place] as PlainValue, part)]));
+		return Object.fromEntries(shape.parts.map((part, index) => [nameOf(part) ?? String(index), applyShape(value[index] as PlainValue, part)]));
 	}
 	if (typeof value !== "object" || value === null || isList(value) || value instanceof Uint8Array) return value;
 	const { within } = shape;
 	return Object.fromEntries(
-		Object.entries(value).map(([field, item]) => [field, Object.hasOwn(within, field) ? contentsOf(item, within[field] as BodyShape) : item]),
+		Object.entries(value).map(([field, item]) => [field, Object.hasOwn(within, field) ? applyShape(item, within[field] as BodyShape) : item]),
 	);
 }
 
-/** The same with names for what has none; whatever is not of that shape stays as it is. */
+/** Labels `value` according to `shape`. Parts that do not match the shape are left unchanged. */
 export function nameBody(value: PlainValue, shape: BodyShape | undefined): PlainValue {
 	if (shape === undefined || value === null) return value;
 	const name = nameOf(shape);
-	const contents = contentsOf(value, shape);
+	const contents = applyShape(value, shape);
 	return name === undefined ? contents : { [name]: contents };
 }

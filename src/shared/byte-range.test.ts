@@ -4,25 +4,25 @@ import { ByteArena, type ByteRange, copyBytes, lengthOf } from "./byte-range.ts"
 
 const bytesOf = ({ bytes, start, end }: ByteRange): number[] => [...bytes.slice(start, end)];
 
-describe("an arena", () => {
-	test("keeps what it was given, whatever is kept afterwards and whatever becomes of the source", () => {
+describe("ByteArena", () => {
+	test("stored copies survive later allocations and changes to the source", () => {
 		fc.assert(
 			fc.property(fc.array(fc.uint8Array({ maxLength: 6_000 }), { maxLength: 60 }), (values) => {
 				const arena = new ByteArena();
-				const kept = values.map((value) => {
+				const ranges = values.map((value) => {
 					const source = new Uint8Array([1, 2, 3, ...value, 4]);
 					const range = arena.keep(source, 3, 3 + value.length);
 					source.fill(0xff);
 					return range;
 				});
-				expect(kept.map(bytesOf)).toEqual(values.map((value) => [...value]));
-				expect(kept.map(lengthOf)).toEqual(values.map(({ length }) => length));
+				expect(ranges.map(bytesOf)).toEqual(values.map((value) => [...value]));
+				expect(ranges.map(lengthOf)).toEqual(values.map(({ length }) => length));
 			}),
 			{ seed: 1, numRuns: 100 },
 		);
 	});
 
-	test("gives what is large an array of its own, so that it keeps nothing small alive", () => {
+	test("a large value gets its own array, so that a small range cannot retain it", () => {
 		const arena = new ByteArena();
 		const small = arena.keep(new Uint8Array(10), 0, 10);
 		const large = arena.keep(new Uint8Array(5_000), 0, 5_000);
@@ -32,7 +32,7 @@ describe("an arena", () => {
 	});
 });
 
-test("a copy moves the bytes asked for and no others, short or long", () => {
+test("copyBytes copies exactly the requested range, short or long", () => {
 	fc.assert(
 		fc.property(fc.uint8Array({ minLength: 1, maxLength: 300 }), fc.nat(300), fc.nat(300), fc.nat(50), (source, a, b, to) => {
 			const [start, end] = [Math.min(a, b, source.length), Math.min(Math.max(a, b), source.length)];

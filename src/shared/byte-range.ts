@@ -1,9 +1,9 @@
 /**
- * Small runs of bytes without an array each. A typed array costs over 200 bytes beside what it holds; a
- * million messages on their way would be made of little else. Pure.
+ * Byte ranges that share a backing array. A typed array has over 200 bytes of overhead, which would dominate memory with a million
+ * messages in flight. Pure.
  */
 
-/** Bytes that lie in a larger array, from `start` up to, not including, `end`. */
+/** The slice `bytes[start, end)`. */
 export interface ByteRange {
 	readonly bytes: Uint8Array;
 	readonly start: number;
@@ -20,7 +20,7 @@ export function lengthOf({ start, end }: ByteRange): number {
 	return end - start;
 }
 
-/** Below this, a loop is faster than a typed-array copy with its view. */
+/** Below this length, a loop is faster than creating a subarray and calling `set`. */
 const loopBytesMax = 64;
 
 /** Copies `source[start, end)` to `target[to...]`. */
@@ -33,18 +33,18 @@ export function copyBytes(source: Uint8Array, start: number, end: number, target
 }
 
 const chunkBytes = 65_536;
-/** What is larger has an array of its own, so that little is kept alive for long by something small. */
+/** Larger values get their own array, so that a small long-lived range retains little memory. */
 const sharedBytesMax = 4_096;
 
-/** Keeps copies, many to an array. An array is garbage when the last range in it is. */
+/** Bump allocator for immutable copies. A chunk is garbage-collected with its last range. */
 export class ByteArena {
 	#chunk = new Uint8Array(0);
 	#used = 0;
 
-	/** A copy of `source[start, end)`; nobody writes to it again. */
+	/** Returns an immutable copy of `source[start, end)`. */
 	keep(source: Uint8Array, start: number, end: number): ByteRange {
 		const length = end - start;
-		// Not `slice`: that of a Node Buffer is no copy, and the encoder's buffer is one.
+		// Not `slice`: on a Node Buffer, such as the encoder's, it returns a view instead of a copy.
 		if (length > sharedBytesMax) return { bytes: new Uint8Array(source.subarray(start, end)), start: 0, end: length };
 		if (this.#used + length > this.#chunk.length) {
 			this.#chunk = new Uint8Array(chunkBytes);

@@ -1,15 +1,12 @@
-/**
- * One value, one text: JSON with sorted keys and no spaces, so that plans, headers and verdicts can be
- * compared and hashed as text. Knows nothing of who hashes it.
- */
+/** Deterministic JSON (sorted keys, no whitespace), so that plans, headers and check results can be compared and hashed as text. */
 import { assert } from "./errors.ts";
 
-/** What JSON can hold. Properties that are undefined are left out. */
+/** Undefined properties are omitted on serialisation. */
 export type JsonValue = null | boolean | number | string | readonly JsonValue[] | { readonly [key: string]: JsonValue | undefined };
 
 /**
- * Keys are sorted by UTF-16 code units; numbers are written as ECMAScript writes them (-0 as 0).
- * @throws QuorateError `internal` for what JSON cannot hold: bytes, functions, NaN and infinities
+ * Keys are sorted by UTF-16 code units; numbers use ECMAScript formatting (-0 becomes 0).
+ * @throws QuorateError `internal` for values that JSON cannot represent: bytes, functions, NaN and infinities
  */
 export function canonicalJson(value: unknown): string {
 	if (value === null || typeof value === "boolean" || typeof value === "string") return JSON.stringify(value);

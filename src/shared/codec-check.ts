@@ -1,10 +1,9 @@
 /**
- * What an encoding may hold besides plain data, and must not: extensions (dates, sets, references,
- * shapes shared between values) and the one byte that stands for nothing. Looks at markers only, builds
- * nothing. For bytes that come from outside. Pure.
+ * Scans untrusted MessagePack for anything but plain data: extensions (dates, sets, references, shared structures) and the reserved
+ * marker 0xc1. Reads only the markers and allocates nothing. Pure.
  */
 
-/** Bytes behind the marker, for markers 0xc0 and above that are no container; -1: never, and what is told by a length. */
+/** Payload size for the markers 0xc0 to 0xd3, indexed from 0xc0; -1 if reserved or length-prefixed. */
 const fixedBytes: readonly number[] = [
 	...[0, -1, 0, 0], // nil, never used, false, true
 	...[-1, -1, -1], // bin
@@ -13,39 +12,40 @@ const fixedBytes: readonly number[] = [
 	...[1, 2, 4, 8, 1, 2, 4, 8], // integers
 ];
 
-/** @returns whether there is an extension or an unused byte among the markers; what is cut short is not judged */
+/** Whether the encoding has an extension or the reserved marker. Does not detect truncation. */
 export function holdsForeign(bytes: Uint8Array): boolean {
-	let at = 0;
-	for (let left = 1; left > 0 && at < bytes.length; left--) {
-		const marker = bytes[at++] as number;
+	let offset = 0;
+	for (let remainingValues = 1; remainingValues > 0 && offset < bytes.length; remainingValues--) {
+		const marker = bytes[offset++] as number;
 		if (marker < 0x80 || marker >= 0xe0) continue;
-		if (marker < 0x90) left += 2 * (marker & 0x0f);
-		else if (marker < 0xa0) left += marker & 0x0f;
-		else if (marker < 0xc0) at += marker & 0x1f;
+		if (marker < 0x90) remainingValues += 2 * (marker & 0x0f);
+		else if (marker < 0xa0) remainingValues += marker & 0x0f;
+		else if (marker < 0xc0) offset += marker & 0x1f;
 		else if (marker < 0xd4) {
 			if (marker === 0xc1 || (marker >= 0xc7 && marker <= 0xc9)) return true;
-			at += marker >= 0xc4 && marker <= 0xc6 ? behindLength(bytes, at, marker - 0xc4) : (fixedBytes[marker - 0xc0] as number);
+			offset += marker >= 0xc4 && marker <= 0xc6 ? prefixedSize(bytes, offset, marker - 0xc4) : (fixedBytes[marker - 0xc0] as number);
 		} else if (marker <= 0xd8) {
-			// The encoder writes a field that is left undefined as an extension of its own.
-			if (marker !== 0xd4 || bytes[at] !== 0) return true;
-			at += 2;
-		} else if (marker <= 0xdb) at += behindLength(bytes, at, marker - 0xd9);
+			// The encoder writes `undefined` as fixext 1 of type 0, which is allowed.
+			if (marker !== 0xd4 || bytes[offset] !== 0) return true;
+			offset += 2;
+		} else if (marker <= 0xdb) offset += prefixedSize(bytes, offset, marker - 0xd9);
 		else {
 			const isWide = marker === 0xdd || marker === 0xdf;
-			left += lengthAt(bytes, at, isWide ? 2 : 1) * (marker >= 0xde ? 2 : 1);
-			at += isWide ? 4 : 2;
+			remainingValues += readLength(bytes, offset, isWide ? 2 : 1) * (marker >= 0xde ? 2 : 1);
+			offset += isWide ? 4 : 2;
 		}
 	}
 	return false;
 }
 
-/** @param size 0, 1 or 2: a length of one, two or four bytes */
-function lengthAt(bytes: Uint8Array, at: number, size: number): number {
+/** @param sizeLog2 0, 1 or 2 for a big-endian length prefix of one, two or four bytes */
+function readLength(bytes: Uint8Array, offset: number, sizeLog2: number): number {
 	let length = 0;
-	for (let i = 0; i < 1 << size; i++) length = length * 256 + (bytes[at + i] ?? 0);
+	for (let i = 0; i < 1 << sizeLog2; i++) length = length * 256 + (bytes[offset + i] ?? 0);
 	return length;
 }
 
-function behindLength(bytes: Uint8Array, at: number, size: number): number {
-	return (1 << size) + lengthAt(bytes, at, size);
+/** Size of a length prefix plus its payload. */
+function prefixedSize(bytes: Uint8Array, offset: number, sizeLog2: number): number {
+	return (1 << sizeLog2) + readLength(bytes, offset, sizeLog2);
 }

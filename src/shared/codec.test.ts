@@ -23,91 +23,91 @@ const value = fc.letrec<{ value: PlainValue }>((tie) => ({
 	),
 })).value;
 
-function isPlain(given: unknown): boolean {
-	if (typeof given !== "object" || given === null) return given === null || ["boolean", "number", "string", "undefined"].includes(typeof given);
-	if (Array.isArray(given)) return given.every(isPlain);
-	const prototype = Object.getPrototypeOf(given);
-	return prototype === Uint8Array.prototype || (prototype === Object.prototype && Object.values(given).every(isPlain));
+function isPlain(input: unknown): boolean {
+	if (typeof input !== "object" || input === null) return input === null || ["boolean", "number", "string", "undefined"].includes(typeof input);
+	if (Array.isArray(input)) return input.every(isPlain);
+	const prototype = Object.getPrototypeOf(input);
+	return prototype === Uint8Array.prototype || (prototype === Object.prototype && Object.values(input).every(isPlain));
 }
 
 describe("the codec", () => {
-	test("gives back what it was given", () => {
+	test("round-trips any plain value", () => {
 		fc.assert(
-			fc.property(value, (given) => {
-				expect(decode(encode(given))).toEqual(given);
+			fc.property(value, (input) => {
+				expect(decode(encode(input))).toEqual(input);
 			}),
 			{ numRuns: 500, seed: 1 },
 		);
 	});
 
-	test("encodes in passing to the same bytes, which the next encoding overwrites, and reads them where they lie", () => {
+	test("encodeTransient produces the same bytes as encode, and decodeRange reads them in place", () => {
 		fc.assert(
-			fc.property(value, value, (given, other) => {
-				const kept = encode(given);
+			fc.property(value, value, (input, other) => {
+				const encoded = encode(input);
 				encode(other);
-				const { bytes, start, end } = encodeTransient(given);
-				expect([...bytes.subarray(start, end)]).toEqual([...kept]);
-				const around = new Uint8Array([9, 9, ...kept, 9]);
-				expect(decodeRange({ bytes: around, start: 2, end: around.length - 1 })).toEqual(given);
-				expect(decodeRange(wholeOf(kept))).toEqual(given);
+				const { bytes, start, end } = encodeTransient(input);
+				expect([...bytes.subarray(start, end)]).toEqual([...encoded]);
+				const padded = new Uint8Array([9, 9, ...encoded, 9]);
+				expect(decodeRange({ bytes: padded, start: 2, end: padded.length - 1 })).toEqual(input);
+				expect(decodeRange(wholeOf(encoded))).toEqual(input);
 			}),
 			{ numRuns: 200, seed: 4 },
 		);
 	});
 
-	test("writes and reads small values as the general encoder does", () => {
-		const whole = fc.oneof(fc.nat(300), fc.integer({ min: -300, max: 70_000 }), fc.maxSafeInteger());
+	test("the small-value fast path agrees with the general codec", () => {
+		const integer = fc.oneof(fc.nat(300), fc.integer({ min: -300, max: 70_000 }), fc.maxSafeInteger());
 		const text = fc.oneof(fc.string({ maxLength: 40 }), fc.constantFrom("visitor", "path", "__proto__", "web-11", "web-21", "é"));
 		const small = fc.letrec<{ value: PlainValue }>((tie) => ({
 			value: fc.oneof(
 				{ maxDepth: 3, withCrossShrink: true },
-				fc.oneof(whole, text, fc.boolean(), fc.constant(null), fc.double({ noNaN: true })),
+				fc.oneof(integer, text, fc.boolean(), fc.constant(null), fc.double({ noNaN: true })),
 				fc.array(tie("value"), { maxLength: 17 }),
 				fc.dictionary(text, tie("value"), { maxKeys: 17, noNullPrototype: true }),
 			),
 		})).value;
 		let count = 0;
 		fc.assert(
-			fc.property(small, (given) => {
-				const { bytes, start, end } = encodeAny(given);
+			fc.property(small, (input) => {
+				const { bytes, start, end } = encodeAny(input);
 				const general = { bytes: bytes.slice(start, end), start: 0, end: end - start };
-				const own = encodeSmall(given);
-				if (own !== null) expect([...own.bytes.subarray(own.start, own.end)]).toEqual([...general.bytes]);
-				const read = decodeSmall(general);
-				if (read !== undefined) expect(read).toEqual(decodeAny(general));
-				if (own !== null && read !== undefined) count++;
+				const fastEncoded = encodeSmall(input);
+				if (fastEncoded !== null) expect([...fastEncoded.bytes.subarray(fastEncoded.start, fastEncoded.end)]).toEqual([...general.bytes]);
+				const fastDecoded = decodeSmall(general);
+				if (fastDecoded !== undefined) expect(fastDecoded).toEqual(decodeAny(general));
+				if (fastEncoded !== null && fastDecoded !== undefined) count++;
 			}),
 			{ numRuns: 3_000, seed: 7 },
 		);
 		expect(count).toBeGreaterThan(500);
 	});
 
-	test("leaves to the general decoder what is cut short or followed by more", () => {
+	test("the fast decoder declines truncated input and trailing bytes", () => {
 		const { bytes, start, end } = encodeAny({ visitor: 70_000, path: "/" });
 		for (let length = 0; length < end - start; length++) expect(decodeSmall({ bytes, start, end: start + length })).toBeUndefined();
 		expect(decodeSmall({ bytes, start, end: end + 1 })).toBeUndefined();
 	});
 
-	test.each([100, 5_000, 100_000])("encodes in passing what an arena then keeps: %d bytes", (length) => {
-		const given = new Uint8Array(length).map((_, at) => at % 251);
-		const { bytes, start, end } = encodeTransient(given);
-		const kept = new ByteArena().keep(bytes, start, end);
+	test.each([100, 5_000, 100_000])("an arena copy of a transient encoding survives the next encoding: %d bytes", (length) => {
+		const input = new Uint8Array(length).map((_, at) => at % 251);
+		const { bytes, start, end } = encodeTransient(input);
+		const stored = new ByteArena().keep(bytes, start, end);
 		encode(new Uint8Array(length).fill(0x55));
-		expect((decodeRange(kept) as Uint8Array).every((byte, at) => byte === given[at])).toBe(true);
+		expect((decodeRange(stored) as Uint8Array).every((byte, at) => byte === input[at])).toBe(true);
 	});
 
-	test("encodes equal values to equal bytes, one after the other or not", () => {
+	test("encodes equal values to equal bytes, regardless of earlier calls", () => {
 		fc.assert(
-			fc.property(value, value, (given, other) => {
-				const first = [...encode(given)];
+			fc.property(value, value, (input, other) => {
+				const first = [...encode(input)];
 				encode(other);
-				expect([...encode(given)]).toEqual(first);
+				expect([...encode(input)]).toEqual(first);
 			}),
 			{ numRuns: 200, seed: 2 },
 		);
 	});
 
-	test.each([10, 5_000])("gives %i bytes back as plain bytes of the receiver's own", (length) => {
+	test.each([10, 5_000])("decodes %i bytes into a plain Uint8Array that the caller owns", (length) => {
 		const encoded = encode({ bulk: new Uint8Array(length).fill(7) });
 		const { bulk } = decode(encoded) as { bulk: Uint8Array };
 		expect(Object.getPrototypeOf(bulk)).toBe(Uint8Array.prototype);
@@ -115,7 +115,7 @@ describe("the codec", () => {
 		expect((decode(encoded) as { bulk: Uint8Array }).bulk[0]).toBe(7);
 	});
 
-	test("refuses bytes that are no encoding, and never gives more than there is", () => {
+	test("arbitrary bytes decode to a value or throw an internal error", () => {
 		fc.assert(
 			fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
 				let outcome: unknown;
@@ -131,10 +131,10 @@ describe("the codec", () => {
 		expect(() => decode(encode("whole").subarray(0, 3))).toThrow(/undecodable/);
 	});
 
-	test("is none the worse for an encoding that somebody has tampered with", () => {
+	test("a corrupted encoding does not affect later calls", () => {
 		fc.assert(
-			fc.property(value, value, fc.array(fc.tuple(fc.nat(40), fc.nat(255)), { minLength: 1, maxLength: 4 }), (given, other, changes) => {
-				const tampered = encode(given);
+			fc.property(value, value, fc.array(fc.tuple(fc.nat(40), fc.nat(255)), { minLength: 1, maxLength: 4 }), (input, other, changes) => {
+				const tampered = encode(input);
 				for (const [at, byte] of changes) tampered[at % tampered.length] = byte;
 				try {
 					expect(isPlain(decode(tampered))).toBe(true);
@@ -147,8 +147,8 @@ describe("the codec", () => {
 		);
 	});
 
-	test("refuses what is no plain data, however deep it lies", () => {
-		const foreign = [
+	test("rejects non-plain data at any depth", () => {
+		const nonPlainEncodings = [
 			[0xc1],
 			[0xd6, 0xff, 0, 0, 0, 1],
 			[0xd4, 0x42, 1],
@@ -156,18 +156,18 @@ describe("the codec", () => {
 			[0xc8, 0, 1, 0x73, 0x90],
 			[0xd4, 0x72, 0x40, 0x91, 0xa1, 0x61, 5],
 		];
-		for (const bytes of foreign) {
+		for (const bytes of nonPlainEncodings) {
 			expect(() => decode(new Uint8Array(bytes))).toThrow(/no plain data/);
 			expect(() => decode(new Uint8Array([0x92, 0xc0, 0x81, 0xa1, 0x61, ...bytes]))).toThrow(/no plain data/);
 		}
-		// The same bytes inside a text or a run of bytes are what they are.
-		for (const bytes of foreign)
+		// The same bytes are legal inside a string or binary value.
+		for (const bytes of nonPlainEncodings)
 			expect(decode(encode({ a: new Uint8Array(bytes), b: [1e9, -40_000, "ï".repeat(300)] }))).toMatchObject({ a: new Uint8Array(bytes) });
 	});
 
-	test("finds nothing foreign in what it has encoded itself, and gives only plain data back", () => {
+	test("accepts its own output and only ever decodes to plain data", () => {
 		fc.assert(
-			fc.property(value, (given) => void expect(() => decode(encode(given))).not.toThrow()),
+			fc.property(value, (input) => void expect(() => decode(encode(input))).not.toThrow()),
 			{ numRuns: 300, seed: 5 },
 		);
 		const markers = fc.constantFrom(
@@ -201,13 +201,13 @@ describe("the codec", () => {
 		);
 		fc.assert(
 			fc.property(fc.array(markers, { maxLength: 12 }), (bytes) => {
-				let given: unknown;
+				let input: unknown;
 				try {
-					given = decode(new Uint8Array(bytes));
+					input = decode(new Uint8Array(bytes));
 				} catch {
 					return;
 				}
-				expect(isPlain(given)).toBe(true);
+				expect(isPlain(input)).toBe(true);
 			}),
 			{ numRuns: 5_000, seed: 6 },
 		);

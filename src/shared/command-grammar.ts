@@ -1,6 +1,6 @@
 /**
- * The one grammar of commands: the story of a lab, the command line and the window all read lines
- * with `parseCommand`, and only what `formatCommand` writes is recorded.
+ * The command grammar. Lab scenarios, the CLI and the window all parse with `parseCommand`, and only the output of `formatCommand`
+ * is recorded.
  *
  *     crash | restart | pause | resume | wipe TARGET...      slow TARGET... 4x
  *     cut | clog | heal A B        one way: A -> B           heal all
@@ -8,7 +8,7 @@
  *     clock TARGET... +2s          drift TARGET... 200ppm    ask NODE "LINE"
  *     drop NODE#SEQUENCE           delay NODE#SEQUENCE 5ms   fail drive TARGET... 17
  *
- * A TARGET is a node's name, a glob such as `web-*`, or `@region`. Pure; runs anywhere.
+ * A TARGET is a node name, a glob such as `web-*`, or `@region`. Pure.
  */
 import type { Command } from "./command.ts";
 import { checkRange, delayUsMax, formatLink, formatLinkProperty, takeLink, takeLinkProperty, takeNode, takeQuantity, takeTargets } from "./command-targets.ts";
@@ -25,9 +25,9 @@ interface Verb {
 	parse(cursor: Cursor, plan: Plan): Command;
 }
 
-const wordMax = 2_147_483_647;
+const int32Max = 2_147_483_647;
 const factorMilliMax = 1_000_000_000;
-/** Fifty years: further than any lab's clock errs, near enough for exact texts. */
+/** Fifty years: beyond any lab's clock error, yet small enough to format exactly. */
 const clockStepUsMax = 18_250 * 86_400_000_000;
 
 const simpleVerb = (kind: "crash" | "restart" | "pause" | "resume" | "wipe"): Verb => ({
@@ -58,25 +58,25 @@ function parsePartition(cursor: Cursor, plan: Plan): Command {
 	return { kind: "partition", groups };
 }
 
-/** `client-1#42` */
+/** Parses a message id such as `client-1#42`. */
 function takeMessage(cursor: Cursor, plan: Plan): { readonly from: number; readonly sequence: number } {
 	const expected = "a message as its sender and number, such as client-1#42";
 	const token = cursor.word(expected);
 	const match = /^([^#]+)#([1-9]\d{0,9})$/.exec(token.text);
 	const name = match?.[1];
 	const sequence = Number(match?.[2]);
-	if (name === undefined || !(sequence <= wordMax)) cursor.fail(token, expected);
+	if (name === undefined || !(sequence <= int32Max)) cursor.fail(token, expected);
 	const from = indexOf(plan).nodesMatching(name);
 	if (from.length !== 1) cursor.fail({ ...token, text: name }, "the sender's name before #", indexOf(plan).nodeNames);
 	return { from: from[0] as number, sequence };
 }
 
-function tryParseWhole(text: string): number | undefined {
+function tryParseInteger(text: string): number | undefined {
 	return /^\d{1,9}$/.test(text) ? Number(text) : undefined;
 }
 
-function takeWhole(cursor: Cursor, expected: string): number {
-	return takeQuantity(cursor, (text) => (/^\d{1,10}$/.test(text) && Number(text) <= wordMax ? Number(text) : undefined), expected);
+function takeInteger(cursor: Cursor, expected: string): number {
+	return takeQuantity(cursor, (text) => (/^\d{1,10}$/.test(text) && Number(text) <= int32Max ? Number(text) : undefined), expected);
 }
 
 function parseAsk(cursor: Cursor, plan: Plan): Command {
@@ -87,12 +87,12 @@ function parseAsk(cursor: Cursor, plan: Plan): Command {
 		cursor.next();
 		return { kind: "ask", node, line: token.text };
 	}
-	// Without quotes the rest of the line is the question, as a person types it in a shell.
+	// Unquoted, the rest of the line is the request, as in a shell.
 	while (cursor.peek().kind !== "end") cursor.next();
 	return { kind: "ask", node, line: cursor.line.slice(token.at).trim() };
 }
 
-function takeSized(cursor: Cursor, plan: Plan, read: (text: string) => number | undefined, expected: string) {
+function takeTargetsAndQuantity(cursor: Cursor, plan: Plan, read: (text: string) => number | undefined, expected: string) {
 	const nodes = takeTargets(cursor, plan, (token) => read(token.text) !== undefined || cursor.peek(1).kind === "end");
 	const token: Token = cursor.peek();
 	return { nodes, token, value: takeQuantity(cursor, read, expected) };
@@ -103,9 +103,9 @@ const halt: Verb = {
 	parse(cursor: Cursor, plan: Plan): Command {
 		const node = takeNode(cursor, plan);
 		if (!cursor.takeWord("incarnation")) cursor.fail(cursor.peek(), "incarnation");
-		const incarnation = takeWhole(cursor, "a number");
+		const incarnation = takeInteger(cursor, "a number");
 		if (!cursor.takeWord("step")) cursor.fail(cursor.peek(), "step");
-		const step = takeWhole(cursor, "a number");
+		const step = takeInteger(cursor, "a number");
 		const token = cursor.word("hung or outOfMemory");
 		const reason = token.text;
 		if (reason !== "hung" && reason !== "outOfMemory") cursor.fail(token, "hung or outOfMemory");
@@ -123,7 +123,7 @@ const verbs: { readonly [verb: string]: Verb } = {
 		usage: "fail drive web-3 0",
 		parse(cursor: Cursor, plan: Plan): Command {
 			if (!cursor.takeWord("drive")) cursor.fail(cursor.peek(), "drive", ["drive"]);
-			const { nodes, token, value } = takeSized(cursor, plan, tryParseWhole, "the number of a drive, from 0");
+			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParseInteger, "the number of a drive, from 0");
 			const last = Math.min(...nodes.map((node) => (plan.nodes[node]?.disk.drives ?? 0) - 1));
 			if (last < 0) cursor.failAt(token.at, "one of these nodes has no drives");
 			checkRange(cursor, token, value, { min: 0, max: last, shown: last === 0 ? "0, the only drive" : `0 to ${last}` });
@@ -133,7 +133,7 @@ const verbs: { readonly [verb: string]: Verb } = {
 	slow: {
 		usage: "slow web-3 4x",
 		parse(cursor: Cursor, plan: Plan): Command {
-			const { nodes, token, value } = takeSized(cursor, plan, tryParseFactorMilli, "a factor such as 4x");
+			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParseFactorMilli, "a factor such as 4x");
 			checkRange(cursor, token, value, { min: 1, max: factorMilliMax, shown: "0.001x to 1000000x" });
 			return { kind: "slow", nodes, factorMilli: value };
 		},
@@ -160,7 +160,7 @@ const verbs: { readonly [verb: string]: Verb } = {
 	clock: {
 		usage: "clock web-3 +2s",
 		parse(cursor: Cursor, plan: Plan): Command {
-			const { nodes, token, value } = takeSized(cursor, plan, tryParseDurationUs, "a clock change such as +2s or -500ms");
+			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParseDurationUs, "a clock change such as +2s or -500ms");
 			checkRange(cursor, token, value, { min: -clockStepUsMax, max: clockStepUsMax, shown: "at most 50 years" });
 			return { kind: "clockStep", nodes, deltaUs: value };
 		},
@@ -168,7 +168,7 @@ const verbs: { readonly [verb: string]: Verb } = {
 	drift: {
 		usage: "drift web-3 200ppm",
 		parse(cursor: Cursor, plan: Plan): Command {
-			const { nodes, token, value } = takeSized(cursor, plan, tryParsePpm, "a drift such as 200ppm or -50ppm");
+			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParsePpm, "a drift such as 200ppm or -50ppm");
 			checkRange(cursor, token, value, {
 				min: driftPpmMin,
 				max: driftPpmMax,
@@ -192,10 +192,10 @@ const verbs: { readonly [verb: string]: Verb } = {
 	halt,
 };
 
-/** Verbs that people use, in the order of the docs. */
+/** User-facing verbs, in documentation order. */
 export const commandVerbs: readonly string[] = Object.keys(verbs).filter((verb) => verb !== "halt");
 
-/** How a line of this verb looks, for help and menus. */
+/** Usage example of a verb, for help and menus. */
 export function commandUsage(verb: string): string | undefined {
 	return Object.hasOwn(verbs, verb) ? verbs[verb]?.usage : undefined;
 }
@@ -210,21 +210,18 @@ function parseFrom(cursor: Cursor, plan: Plan): Command {
 	return command;
 }
 
-/**
- * Reads one line.
- * @throws GrammarError `command-invalid`: where, what was expected and what is near
- */
+/** @throws GrammarError `command-invalid`, with the position, the expected token and a suggestion */
 export function parseCommand(line: string, plan: Plan): Command {
 	return parseFrom(new Cursor(line, "command-invalid"), plan);
 }
 
-/** A line that was copied from a list has its sign in front. */
+/** Normalises pasted text and blanks out a leading list bullet. */
 export function withoutListSign(line: string): string {
 	return plainLine(line).replace(/^(\s*)[-–—•*](?=\s+\d)/, "$1 ");
 }
 
 /**
- * Reads `6s crash web-3`: an instant and a command.
+ * Parses a time followed by a command, such as `6s crash web-3`.
  * @throws GrammarError `command-invalid`
  */
 export function parseScheduled(line: string, plan: Plan): ScheduledCommand {
@@ -234,7 +231,7 @@ export function parseScheduled(line: string, plan: Plan): ScheduledCommand {
 	const atUs = takeQuantity(cursor, tryParseDurationUs, "a time such as 6s or 250ms");
 	checkRange(cursor, token, atUs, { min: 0, max: usMax, shown: "a time of at least 0s" });
 	const verb = cursor.peek();
-	// The watchdog's verdict belongs to a recorded run; in a story it would name a step nobody knows.
+	// Only the watchdog issues `halt`: its step number is meaningless outside a recorded run.
 	if (verb.kind === "word" && verb.text === "halt") cursor.fail(verb, "a command", commandVerbs);
 	return { atUs, line: formatCommand(parseFrom(cursor, plan), plan) };
 }

@@ -1,6 +1,6 @@
 /**
- * The parts that the lines of the command grammar share: targets, links, quantities.
- * Every reader takes its tokens from the cursor or refuses with what was expected. Pure.
+ * Shared productions of the command grammar: targets, links and quantities. Each `take...` function consumes tokens from the cursor
+ * or throws a GrammarError. Pure.
  */
 import { type LinkDirection, type LinkProperty, linkProperties } from "./command.ts";
 import { nearest, someOf } from "./nearest.ts";
@@ -26,11 +26,11 @@ function failTarget(cursor: Cursor, token: Token, plan: Plan): never {
 	if (text.includes("*")) cursor.failAt(at, `no node matches ${text}; nodes: ${someOf(index.nodeNames)}`);
 	if (index.vertexOf(text) !== undefined)
 		cursor.failAt(at, `${text} is a switch or a region, not a node${plan.regions.includes(text) ? `; write @${text} for its nodes` : ""}`);
-	const near = nearest(text, index.nodeNames);
-	cursor.failAt(at, `node not found: "${text}"${near === undefined ? `; nodes: ${someOf(index.nodeNames)}` : `; did you mean ${near}?`}`);
+	const suggestion = nearest(text, index.nodeNames);
+	cursor.failAt(at, `node not found: "${text}"${suggestion === undefined ? `; nodes: ${someOf(index.nodeNames)}` : `; did you mean ${suggestion}?`}`);
 }
 
-/** One target: the nodes it names, ascending and at least one. */
+/** Parses one target into a non-empty, ascending list of nodes. */
 function takeTarget(cursor: Cursor, plan: Plan): readonly number[] {
 	const token = cursor.peek();
 	if (token.kind !== "word") cursor.fail(token, targetExpected, indexOf(plan).nodeNames);
@@ -40,14 +40,14 @@ function takeTarget(cursor: Cursor, plan: Plan): readonly number[] {
 	return nodes;
 }
 
-/** One or more targets up to the first token that is no target: ascending, each node once. */
+/** Parses one or more targets into distinct, ascending nodes. Stops before a token for which `isLast` is true. */
 export function takeTargets(cursor: Cursor, plan: Plan, isLast: (token: Token) => boolean = () => false): readonly number[] {
 	const nodes = new Set(takeTarget(cursor, plan));
 	while (cursor.peek().kind === "word" && !isLast(cursor.peek())) for (const node of takeTarget(cursor, plan)) nodes.add(node);
 	return [...nodes].sort((a, b) => a - b);
 }
 
-/** Exactly one node, by its name. */
+/** Parses a target that must match exactly one node. */
 export function takeNode(cursor: Cursor, plan: Plan): number {
 	const token = cursor.peek();
 	const nodes = takeTarget(cursor, plan);
@@ -74,8 +74,8 @@ export function takeLink(cursor: Cursor, plan: Plan): { readonly link: number; r
 	const link = index.linkBetween(a, b);
 	if (link === undefined) {
 		const names = index.neighboursOf(a).map((vertex) => index.vertexNames[vertex] as string);
-		const has = names.length === 0 ? "has no link" : `has links to ${someOf(names)}`;
-		cursor.failAt(at, `there is no link between ${index.vertexNames[a]} and ${index.vertexNames[b]}; ${index.vertexNames[a]} ${has}`);
+		const linksText = names.length === 0 ? "has no link" : `has links to ${someOf(names)}`;
+		cursor.failAt(at, `there is no link between ${index.vertexNames[a]} and ${index.vertexNames[b]}; ${index.vertexNames[a]} ${linksText}`);
 	}
 	return { link, direction: oneWay ? (plan.links[link]?.a === a ? "forward" : "backward") : "both" };
 }
@@ -87,15 +87,15 @@ export function formatLink(plan: Plan, link: number, direction: LinkDirection): 
 	return direction === "forward" ? `${names[a]} -> ${names[b]}` : `${names[b]} -> ${names[a]}`;
 }
 
-/** Reads a word with `read`, or refuses with what was expected. */
-export function takeQuantity(cursor: Cursor, read: (text: string) => number | undefined, expected: string): number {
+/** Parses the next word with `parse`; fails with `expected` if that returns undefined. */
+export function takeQuantity(cursor: Cursor, parse: (text: string) => number | undefined, expected: string): number {
 	const token = cursor.word(expected);
-	const value = read(token.text);
+	const value = parse(token.text);
 	if (value === undefined) cursor.fail(token, expected);
 	return value;
 }
 
-/** Refuses a quantity that lies outside the range told; `shown` is how a person would write the range. */
+/** Fails if `value` is outside `[min, max]`. `rangeText` describes the range in the error message. */
 export function checkRange(cursor: Cursor, token: Token, value: number, { min, max, shown }: { min: number; max: number; shown: string }): void {
 	if (value < min || value > max) cursor.failAt(token.at, `${token.text} is out of range; expected ${shown}`);
 }
@@ -109,9 +109,9 @@ interface PropertyRule {
 	readonly shown: string;
 }
 
-/** No message is on its way for longer than this. */
+/** Maximum message delay: one day. */
 export const delayUsMax = 86_400_000_000;
-/** As fast as a link may be: 1,000 Gbit/s. */
+/** 1,000 Gbit/s. */
 const bitsPerSecondMax = 1_000_000_000_000;
 
 const ratioRule: PropertyRule = {
@@ -140,7 +140,7 @@ const propertyRules: { readonly [property in LinkProperty]: PropertyRule } = {
 	},
 };
 
-/** The words of lab files are understood as well. */
+/** The property names of lab files are accepted too. */
 const propertyAliases: { readonly [alias: string]: LinkProperty } = {
 	latency: "floorUs",
 	jitter: "jitterUs",

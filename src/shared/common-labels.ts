@@ -1,17 +1,16 @@
-/** Texts that are the same in the window, on the command line, in errors and in reports. Pure. */
+/** Labels shared by the window, the CLI, errors and reports. Pure. */
 import type { NodeStatusView } from "./projection/snapshot.ts";
 
-/** States of a node. */
 export const nodeStatusWords = { down: "down", booting: "starting", up: "up", paused: "paused" } as const satisfies {
 	readonly [status in NodeStatusView]: string;
 };
 
-/** Name of a branch: its number is unique in the session. */
+/** Branch numbers are unique within a session; 0 is the main branch. */
 export function branchWord(branch: number): string {
 	return branch === 0 ? "main branch" : `branch ${branch}`;
 }
 
-/** Where a branch begins. @param instant formatted time */
-export function forkWords(parent: number, instant: string): string {
-	return `from ${branchWord(parent)}, at ${instant}`;
+/** Describes the point at which a branch leaves its parent. */
+export function forkWords(parent: number, formattedTime: string): string {
+	return `from ${branchWord(parent)}, at ${formattedTime}`;
 }

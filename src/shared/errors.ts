@@ -1,6 +1,6 @@
 /**
- * The one type for errors that a user, a file or a lab can cause. It crosses threads and the connection to the window; the
- * command line and the window show its text. A violated assumption of the program itself is an `assert`.
+ * The error type for failures caused by a user, a file or a lab. It is serialised across threads and to the window, and its text is
+ * shown to users. Violated invariants use `assert` instead.
  */
 
 /** Documented codes. A released code keeps its name. */
@@ -16,38 +16,38 @@ export const errorCodes = [
 	"session-locked",
 	"session-damaged",
 	"session-unsupported",
-	/** This version gives other events than the session has, so it cannot be continued. */
+	/** This version produces different events than the session recorded, so it cannot be continued. */
 	"session-outdated",
 	"disk-full",
 	"verify-differs",
-	/** A bug of Quorate (exit status 70). */
+	/** A bug in Quorate (exit status 70). */
 	"internal",
-	/** The lab service does not know this message. Nothing was done. */
+	/** The lab service does not recognise the request. Nothing was done. */
 	"request-invalid",
 	/** Window and lab service have different versions. */
 	"version-differs",
 	"run-not-found",
 	"job-not-found",
-	/** The request needs a live run, or a recorded one. */
+	/** The request needs a live run but got a recorded one, or vice versa. */
 	"run-not-live",
-	/** Too many requests at once. Nothing was done. */
+	/** Too many concurrent requests. Nothing was done. */
 	"too-busy",
-	/** The user cancelled it, or the connection ended. */
+	/** Cancelled by the user or by a closed connection. */
 	"cancelled",
-	/** Not possible in this window, such as a dialog of the desktop application in a browser. */
+	/** Unsupported by this host, such as a native dialog in a browser. */
 	"not-here",
 ] as const;
 export type ErrorCode = (typeof errorCodes)[number];
 
 export interface ErrorDetails {
-	/** What was not lost, in a sentence. Empty if nothing was at risk. */
+	/** A sentence saying which data is safe. Empty if none was at risk. */
 	readonly kept?: string;
-	/** What to do next, in a sentence. */
+	/** A sentence saying what to do next. */
 	readonly advice?: string;
-	/** In a line that somebody typed: the number of characters before the mistake. */
+	/** Zero-based character offset of the error in the input line. */
 	readonly position?: number;
 	readonly cause?: unknown;
-	/** The lab service has written it to its log, if it is a bug. */
+	/** The lab service has already logged this internal error. */
 	readonly isLogged?: boolean;
 }
 
@@ -69,22 +69,21 @@ export class QuorateError extends Error {
 	}
 }
 
-/** An error as people read it: what happened, what was not lost, what to do. */
+/** The user-facing text of an error: what happened, what is safe, what to do. */
 export function sentencesOf({ message, kept, advice }: Pick<QuorateError, "message" | "kept" | "advice">): readonly string[] {
 	return [message, kept, advice].filter((sentence) => sentence !== "");
 }
 
-/** Whether it is a bug that no log has yet. */
 export function isUnloggedBug(error: unknown): boolean {
 	return !(error instanceof QuorateError) || (error.code === "internal" && !error.isLogged);
 }
 
-/** For assumptions of the program. If one is violated, the run ends at once, and its seed and log are saved. Also in production. */
+/** Checks an invariant, also in production. A violation ends the run immediately and saves its seed and log. */
 export function assert(condition: unknown, message: string): asserts condition {
 	if (!condition) fail(message);
 }
 
-/** What `assert` does, for places where a message costs too much to be made each time. */
+/** Throws like `assert`, for hot paths where building the message eagerly is too costly. */
 export function fail(message: string): never {
 	throw new QuorateError("internal", `invariant broken: ${message}`);
 }

@@ -1,16 +1,16 @@
 /**
- * The layout of one event in memory, in a ring and on disk: a run of 32-bit little-endian words.
+ * The binary layout of an event in memory, in a ring buffer and on disk: a sequence of 32-bit little-endian words.
  *
  *     word 0      kind id
  *     word 1      length of the record in words, header and body included
  *     word 2, 3   atUs, low and high half
  *     word 4      node (-1: none)
- *     word 5      Lamport stamp
+ *     word 5      Lamport timestamp
  *     then        the kind's fields in the order of event-schema.ts (`us` takes two words)
- *     then, if the kind has a body: its length in bytes, and the bytes padded with zeros to a word
+ *     then, if the kind has a body: its length in bytes, and the bytes zero-padded to a word
  *
- * Node threads write records, the cluster merges them, the digest covers every word, the store keeps
- * them as they are: nothing is translated between the program's act and the file.
+ * Node threads write records, the cluster thread merges them, the digest covers every word, and the store saves them verbatim. There
+ * is no conversion between program and file.
  */
 import { type ByteRange, copyBytes, lengthOf } from "./byte-range.ts";
 import { assert } from "./errors.ts";
@@ -35,7 +35,7 @@ export function writeUs(words: Int32Array, at: number, value: number): void {
 export function readUs(words: Int32Array, at: number): number {
 	const high = words[at + 1] as number;
 	const low = (words[at] as number) >>> 0;
-	// A product would make a floating number of it, which every object that keeps an instant would have to box.
+	// Multiplying would yield a double, which V8 would box in every object that stores a timestamp.
 	return high === 0 ? low : high * twoTo32 + low;
 }
 
@@ -50,7 +50,7 @@ export interface KindLayout {
 	readonly offsetOf: { readonly [field: string]: number };
 }
 
-function layOut(kind: EventKind): KindLayout {
+function computeLayout(kind: EventKind): KindLayout {
 	const schema = eventSchema[kind];
 	const fields: { name: string; type: FieldType; offset: number }[] = [];
 	const offsetOf: { [field: string]: number } = {};
@@ -64,7 +64,7 @@ function layOut(kind: EventKind): KindLayout {
 	return { kind, id: schema.id, fixedWords: hasBody ? offset + 1 : offset, bodyLengthWord: hasBody ? offset : -1, fields, offsetOf };
 }
 
-const layouts = Object.fromEntries(eventKinds.map((kind) => [kind, layOut(kind)])) as { readonly [K in EventKind]: KindLayout };
+const layouts = Object.fromEntries(eventKinds.map((kind) => [kind, computeLayout(kind)])) as { readonly [K in EventKind]: KindLayout };
 
 export function layoutOf(kind: EventKind): KindLayout {
 	return layouts[kind];
@@ -79,7 +79,7 @@ export function kindId(kind: EventKind): number {
 	return eventSchema[kind].id;
 }
 
-/** A growable run of records; `length` is the words in use. Owned by one writer. */
+/** A growable buffer of records with a single writer. `length` counts the words in use. */
 export class RecordBuffer {
 	words: Int32Array;
 	bytes: Uint8Array;
@@ -94,7 +94,7 @@ export class RecordBuffer {
 		this.length = 0;
 	}
 
-	/** Makes room for `extraWords` more words; every view taken before is stale afterwards. */
+	/** Ensures capacity for `extraWords` more words. Invalidates earlier references to `words` and `bytes`. */
 	reserve(extraWords: number): void {
 		const needed = this.length + extraWords;
 		if (needed <= this.words.length) return;
@@ -105,10 +105,9 @@ export class RecordBuffer {
 	}
 
 	/**
-	 * Starts a record and writes its header; the caller fills the fields at the returned word and
-	 * the layout's offsets.
+	 * Appends a record with its header and body; the caller fills in the fields at the layout's offsets.
 	 * @param body the encoded body, for kinds that have one
-	 * @returns the record's first word
+	 * @returns the index of the record's first word
 	 */
 	begin(layout: KindLayout, atUs: number, node: number, lamport: number, body?: ByteRange): number {
 		const bodyBytes = body === undefined ? 0 : lengthOf(body);
@@ -132,11 +131,11 @@ export class RecordBuffer {
 		return start;
 	}
 
-	/** Copies a whole record (or several) from elsewhere. @returns the copy's first word */
+	/** Appends a copy of one or more whole records. @returns the index of the copy's first word */
 	append(source: Int32Array, from: number, wordCount: number): number {
 		this.reserve(wordCount);
 		const start = this.length;
-		// A typed-array copy costs a call and a view; most records are shorter than that is worth.
+		// For short records, which are most, a loop is cheaper than `subarray` plus `set`.
 		if (wordCount < 48) for (let i = 0; i < wordCount; i++) this.words[start + i] = source[from + i] as number;
 		else this.words.set(source.subarray(from, from + wordCount), start);
 		this.length = start + wordCount;
@@ -154,21 +153,21 @@ export function bodyOf(words: Int32Array, start: number): Uint8Array {
 	return new Uint8Array(words.buffer, words.byteOffset + (start + layout.fixedWords) * 4, length);
 }
 
-/** One event as a plain object, for people and views; hot folds read the words instead. */
+/** An event as a plain object, for display. Hot folds read the words directly. */
 export interface DecodedEvent {
 	readonly kind: EventKind;
 	readonly atUs: number;
 	readonly node: number;
 	readonly lamport: number;
-	/** Numbers as stored; enumerations as their word. */
+	/** Numbers as stored; enum values as strings. */
 	readonly fields: { readonly [field: string]: number | string };
 	/** Encoded body; decode with the codec. */
 	readonly body: Uint8Array;
 }
 
 /**
- * Reads one record that may come from anywhere.
- * @returns the event, or a sentence saying what is wrong with the words
+ * Validates and decodes an untrusted record.
+ * @returns the event, or an error message
  */
 export function decodeRecord(words: Int32Array, start: number): DecodedEvent | string {
 	if (start + headerWords > words.length) return "a record is cut off in its header";

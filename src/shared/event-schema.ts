@@ -1,10 +1,9 @@
 /**
- * All kinds of events, for the log, the session files, the views and the exports.
+ * All event kinds, for the log, session files, views and exports.
  *
- * A kind is a stable number, a version and a fixed list of fields. On the wire and on disk an event
- * is a run of 32-bit words (see event-record.ts); this table alone says what they mean, so readers,
- * docs/events.md and the checks are all derived from it. Ids are never reused; a changed meaning is
- * a new version, and the session format (docs/session-format.md) says how old ones are read.
+ * A kind has a stable id, a version and a fixed list of fields. Events are encoded as 32-bit words (see event-record.ts), and only
+ * this table defines their meaning: decoders, docs/events.md and the checks derive from it. Ids are never reused. A change of
+ * meaning needs a new version; docs/session-format.md describes how old versions are read.
  */
 
 /**
@@ -15,10 +14,9 @@
  */
 export type FieldType = "int" | "us" | "node" | "link" | "vertex" | "name" | readonly string[];
 
-/** Content of the variable part: a codec value of this type, or none. */
+/** Type of the variable-length body, which is encoded with the codec. */
 export type BodyType = "none" | "value" | "text";
 
-/** What the event is about: the control of the cluster, the network or a node. */
 export type EventClass = "control" | "network" | "node";
 
 export interface EventKindSchema {
@@ -32,15 +30,15 @@ export interface EventKindSchema {
 }
 
 export const dropReasons = [
-	"loss", // the link's loss draw
+	"loss", // random loss on the link
 	"corruption", // the checksum failed on arrival
 	"cut", // the link went down while the message crossed it
-	"partition", // a partition stood between sender and receiver
+	"partition", // a partition separated sender and receiver
 	"noRoute", // no live path
-	"queueFull", // the bandwidth queue had no room
+	"queueFull", // the bandwidth queue was full
 	"nodeDown", // the receiver was down on arrival
 	"tooLarge", // over the message limit
-	"command", // dropped by hand
+	"command", // a `drop` command
 ] as const;
 export type DropReason = (typeof dropReasons)[number];
 
@@ -55,7 +53,7 @@ export type CommandOrigin = (typeof commandOrigins)[number];
 
 export const diskOperations = ["append", "put", "remove"] as const;
 export const diskFailures = ["full", "readError", "notFound", "corrupt", "dead"] as const;
-/** `wear`: its time had come; `start`: it did not start again with its machine. */
+/** `wear`: random failure over time; `start`: the drive did not come back when its node restarted. */
 export const driveFailureCauses = ["wear", "start", "command"] as const;
 export type DriveFailureCause = (typeof driveFailureCauses)[number];
 export const spanStatuses = ["ok", "error"] as const;
@@ -66,7 +64,7 @@ export const logLevels = ["debug", "info", "warn", "error"] as const;
 const trace = { traceNode: "node", traceSequence: "int", spanNode: "node", spanSequence: "int" } as const;
 
 export const eventSchema = {
-	// --- control: faults and commands, applied at an exact instant before any node runs at it
+	// --- control: faults and commands, applied before any node runs at the same time
 	commandApplied: {
 		id: 1,
 		version: 1,
@@ -257,7 +255,7 @@ export const eventSchema = {
 		body: "none",
 	},
 
-	// --- node: what programs do
+	// --- node: activity of programs
 	timerFired: {
 		id: 48,
 		version: 1,
@@ -360,5 +358,5 @@ export const eventKindById: readonly (EventKind | undefined)[] = (() => {
 	return byId;
 })();
 
-/** Version of the table as a whole: raised whenever any kind is added or changed. */
+/** Version of the whole table; increment it when a kind is added or changed. */
 export const eventSchemaVersion = 3;

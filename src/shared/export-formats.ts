@@ -1,15 +1,15 @@
-/** The export formats: names, purpose and file endings, for the command line and the window. Pure. */
+/** Names, descriptions and file extensions of the export formats, for the CLI and the window. Pure. */
 
 export const exportFormats = ["jsonl", "csv", "csv-excel", "shiviz", "trace", "otlp", "pcapng", "svg-topology", "svg-timeline", "html"] as const;
 export type ExportFormat = (typeof exportFormats)[number];
 
 export interface ExportFormatFacts {
-	/** What it is for, in a few words. */
+	/** Short user-facing description. */
 	readonly summary: string;
-	/** Of its files, without the dot before it. */
+	/** File extension, without the leading dot. */
 	readonly ending: string;
 	readonly mediaType: string;
-	/** Bytes that are no text: not for a terminal. */
+	/** Binary output must not be written to a terminal. */
 	readonly isBinary: boolean;
 }
 

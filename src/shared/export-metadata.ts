@@ -1,19 +1,19 @@
 /**
- * What an exported file says of itself: of which run it is, and how much of it. One record for every
- * format, so that nothing is left out in silence and a file that has lost its name is still known. Pure.
+ * Metadata embedded in every export: the source run and the filters applied. All formats use the same record, so omissions are
+ * always declared and a renamed file can still be identified. Pure.
  */
 import type { Plan } from "./plan.ts";
 import { formatInstant } from "./projection/event-text.ts";
 import { oneLine } from "./projection/preview.ts";
 
-/** Of the formats' layouts as docs/exports.md tells them; raised when a reader of an older file would misread a newer one. */
+/** Version of the layouts in docs/exports.md. Increment it when an existing reader would misread a new file. */
 const exportFormatVersion = 1;
 
 const namesMax = 40;
 const nameCharsMax = 200;
-const wordsCharsMax = 2_000;
+const textCharsLimit = 2_000;
 
-/** Names of JSON, for programs; docs/exports.md explains each. */
+/** The keys are public; docs/exports.md describes them. */
 export interface ExportMetadata {
 	readonly program: "Quorate";
 	readonly format: string;
@@ -21,25 +21,25 @@ export interface ExportMetadata {
 	readonly lab: string;
 	readonly labVersion?: number;
 	readonly title: string;
-	/** Left out for the lab as it is. */
+	/** Absent for the base lab. */
 	readonly variant?: string;
 	readonly seed: number;
-	/** The session's name: its file's, without the ending. Left out where there is no file. */
+	/** Session file name without the extension. Absent if there is no file. */
 	readonly session?: string;
 	readonly branch: number;
-	/** Of the whole branch, stored or not. */
+	/** Event count of the whole branch, including events that were not stored. */
 	readonly sessionEvents?: number;
 	readonly sessionUntilUs: number;
 	readonly sessionFinished?: boolean;
-	/** Of the whole branch. */
+	/** Digest of the whole branch. */
 	readonly digest?: string;
 	readonly engineVersion?: number;
-	/** The stretch of virtual time that the file is of, both ends included. */
+	/** The exported range of simulation time, inclusive. */
 	readonly fromUs: number;
 	readonly toUs: number;
-	/** Nothing of the branch was left out by choice. */
+	/** No filter was applied. */
 	readonly whole: boolean;
-	/** The same in words: `everything`, or what of it. */
+	/** Human-readable description of the filters, or `everything`. */
 	readonly holds: string;
 	readonly nodes?: readonly string[];
 	readonly kinds?: readonly string[];
@@ -51,11 +51,11 @@ export interface ExportMetadataPart {
 	readonly toUs?: number;
 	readonly nodes?: Iterable<number>;
 	readonly kinds?: Iterable<string>;
-	/** The line of the search. */
+	/** Search query text. */
 	readonly search?: string;
-	/** Of a picture of one instant, and of nothing before or after. */
+	/** Set for a snapshot of a single point in time. */
 	readonly atUs?: number;
-	/** Further reasons for which something may be missing, in words. */
+	/** Human-readable descriptions of any other omissions. */
 	readonly because?: readonly string[];
 }
 
@@ -64,35 +64,35 @@ export type HeldRun = Omit<
 	"program" | "formatVersion" | "fromUs" | "toUs" | "whole" | "holds" | "nodes" | "kinds" | "search" | "lab" | "title" | "variant"
 >;
 
-/** What the file is limited to: a text for each limit, none when it has everything of its session. */
-export function narrowings({ nodes }: Plan, untilUs: number, part: ExportMetadataPart): readonly string[] {
-	const { fromUs = 0, toUs = Number.POSITIVE_INFINITY, kinds, search, atUs, because = [] } = part;
-	const isPart = fromUs > 0 || toUs < untilUs;
-	const range = isPart ? [`from ${formatInstant(fromUs)} to ${formatInstant(Math.max(fromUs, Math.min(toUs, untilUs)))}`] : [];
+/** One description per active filter; empty if the export covers the whole session. */
+export function narrowings({ nodes }: Plan, untilUs: number, scope: ExportMetadataPart): readonly string[] {
+	const { fromUs = 0, toUs = Number.POSITIVE_INFINITY, kinds, search, atUs, because = [] } = scope;
+	const isPartial = fromUs > 0 || toUs < untilUs;
+	const range = isPartial ? [`from ${formatInstant(fromUs)} to ${formatInstant(Math.max(fromUs, Math.min(toUs, untilUs)))}`] : [];
 	return [
 		...(atUs === undefined ? range : [`the cluster at ${formatInstant(atUs)}`]),
-		...(part.nodes === undefined ? [] : [`nodes ${listedNames(namesOf(nodes, part.nodes))}`]),
-		...(kinds === undefined ? [] : [`event kinds ${listedNames([...kinds])}`]),
-		...(search === undefined ? [] : [`events that match “${oneLine(search, wordsCharsMax)}”`]),
+		...(scope.nodes === undefined ? [] : [`nodes ${formatNames(namesOf(nodes, scope.nodes))}`]),
+		...(kinds === undefined ? [] : [`event kinds ${formatNames([...kinds])}`]),
+		...(search === undefined ? [] : [`events that match “${oneLine(search, textCharsLimit)}”`]),
 		...because,
 	];
 }
 
-function namesOf(nodes: Plan["nodes"], wanted: Iterable<number>): readonly string[] {
-	return [...wanted].map((node) => nodes[node]?.name ?? `#${node}`);
+function namesOf(nodes: Plan["nodes"], indices: Iterable<number>): readonly string[] {
+	return [...indices].map((node) => nodes[node]?.name ?? `#${node}`);
 }
 
-function listedNames(names: readonly string[]): string {
+function formatNames(names: readonly string[]): string {
 	if (names.length === 0) return "none";
 	const more = names.length > namesMax ? ` and ${names.length - namesMax} more` : "";
-	return oneLine(names.slice(0, namesMax).join(", "), wordsCharsMax) + more;
+	return oneLine(names.slice(0, namesMax).join(", "), textCharsLimit) + more;
 }
 
-export function metadataEntriesOf(plan: Plan, run: HeldRun, part: ExportMetadataPart): ExportMetadata {
-	const { format, ...facts } = run;
-	const narrowed = narrowings(plan, run.sessionUntilUs, part);
-	const fromUs = part.atUs ?? part.fromUs ?? 0;
-	const { search } = part;
+export function metadataEntriesOf(plan: Plan, run: HeldRun, scope: ExportMetadataPart): ExportMetadata {
+	const { format, ...runInfo } = run;
+	const filters = narrowings(plan, run.sessionUntilUs, scope);
+	const fromUs = scope.atUs ?? scope.fromUs ?? 0;
+	const { search } = scope;
 	return {
 		program: "Quorate",
 		format,
@@ -100,39 +100,39 @@ export function metadataEntriesOf(plan: Plan, run: HeldRun, part: ExportMetadata
 		lab: plan.labId,
 		title: plan.title,
 		...(plan.variant === "" ? {} : { variant: plan.variant }),
-		...facts,
+		...runInfo,
 		fromUs,
-		toUs: part.atUs ?? Math.max(fromUs, Math.min(part.toUs ?? run.sessionUntilUs, run.sessionUntilUs)),
-		whole: narrowed.length === 0,
-		holds: narrowed.length === 0 ? "everything" : narrowed.join("; "),
-		...(part.nodes === undefined ? {} : { nodes: namesOf(plan.nodes, part.nodes) }),
-		...(part.kinds === undefined ? {} : { kinds: [...part.kinds] }),
+		toUs: scope.atUs ?? Math.max(fromUs, Math.min(scope.toUs ?? run.sessionUntilUs, run.sessionUntilUs)),
+		whole: filters.length === 0,
+		holds: filters.length === 0 ? "everything" : filters.join("; "),
+		...(scope.nodes === undefined ? {} : { nodes: namesOf(plan.nodes, scope.nodes) }),
+		...(scope.kinds === undefined ? {} : { kinds: [...scope.kinds] }),
 		...(search === undefined ? {} : { search }),
 	};
 }
 
-/** In one line, for people. */
+/** One-line human-readable summary. */
 export function metadataLine({ lab, variant, seed, session, branch, holds, sessionUntilUs, sessionFinished }: ExportMetadata): string {
 	const short = (name: string): string => oneLine(name, nameCharsMax);
-	const ofVariant = variant === undefined ? [] : [`variant ${short(variant)}`];
-	const run = [short(lab), ...ofVariant, `seed ${seed}`, ...(session === undefined ? [] : [`session ${short(session)}`])];
-	const open = sessionFinished === false ? ", not finished" : "";
-	const length = `${formatInstant(sessionUntilUs)} long${open}`;
+	const variantParts = variant === undefined ? [] : [`variant ${short(variant)}`];
+	const run = [short(lab), ...variantParts, `seed ${seed}`, ...(session === undefined ? [] : [`session ${short(session)}`])];
+	const unfinishedSuffix = sessionFinished === false ? ", not finished" : "";
+	const length = `${formatInstant(sessionUntilUs)} long${unfinishedSuffix}`;
 	const line = `${[...run, ...(branch === 0 ? [] : [`branch ${branch}`]), length].join(", ")}; content: ${holds}`;
-	// What ends a line anywhere must not end this one.
-	return oneLine(line, wordsCharsMax * 2).replace(/[\n\r\u0085\u2028\u2029]/g, " ");
+	// Also remove Unicode line separators.
+	return oneLine(line, textCharsLimit * 2).replace(/[\n\r\u0085\u2028\u2029]/g, " ");
 }
 
-function ascii(held: ExportMetadata): string {
-	return JSON.stringify({ quorate: held }).replace(/[^\x20-\x7e]/g, (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, "0")}`);
+function toAsciiJson(metadata: ExportMetadata): string {
+	return JSON.stringify({ quorate: metadata }).replace(/[^\x20-\x7e]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
-/** As JSON in letters that every encoding has; where there is room for so many letters only, without lists and with short texts. */
-export function metadataAscii(held: ExportMetadata, charsMax = Number.POSITIVE_INFINITY): string {
-	const whole = ascii(held);
-	if (whole.length <= charsMax) return whole;
-	const { nodes: _, kinds: __, search: ___, ...rest } = held;
-	const textCharsMax = Math.floor((charsMax - 1_000) / 5 / 6); // five texts, of six letters a character
+/** Serialises to ASCII-only JSON. If that exceeds `charsMax`, drops the lists and truncates the strings. */
+export function metadataAscii(metadata: ExportMetadata, charsMax = Number.POSITIVE_INFINITY): string {
+	const full = toAsciiJson(metadata);
+	if (full.length <= charsMax) return full;
+	const { nodes: _, kinds: __, search: ___, ...rest } = metadata;
+	const textCharsMax = Math.floor((charsMax - 1_000) / 5 / 6); // five strings, up to six characters per escape
 	const short = Object.entries(rest).map(([name, value]) => [name, typeof value === "string" ? oneLine(value, textCharsMax) : value]);
-	return ascii(Object.fromEntries(short) as unknown as ExportMetadata);
+	return toAsciiJson(Object.fromEntries(short) as unknown as ExportMetadata);
 }

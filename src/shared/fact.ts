@@ -1,7 +1,6 @@
 /**
- * Facts are what programs publish about themselves. A fact's name carries the type of its value: the service that
- * publishes it, and the invariants and views that read it, use the same name, so the compiler finds a field that one of
- * them does not know. Pure.
+ * Facts are values that programs publish about their state. A fact name is branded with its value type, so the compiler checks the
+ * publishing service against the invariants and views that read the fact. Pure.
  */
 import type { PlainValue } from "./codec.ts";
 
@@ -9,17 +8,17 @@ declare const valueType: unique symbol;
 
 export type FactName<Value extends PlainValue = PlainValue> = string & { readonly [valueType]: Value };
 
-/** A plain text stands for a fact whose value has no declared type. */
+/** The value type of a fact name; `PlainValue` for an unbranded string. */
 export type FactValue<Name extends string> = Name extends FactName<infer Value> ? Value : PlainValue;
 
-/** Takes the fact off the board: what it said no longer holds. */
+/** Tombstone: publishing it removes the fact from the fact table. */
 export type Gone = { readonly gone: true };
 
 export function factName<Value extends PlainValue>(name: string): FactName<Value> {
 	return name as FactName<Value>;
 }
 
-/** Whether it is this fact. Only for facts of a running program: what a file says may have any value. */
+/** Narrows a fact by name. The value is not validated, so use it only for live facts, not for facts read from a file. */
 export function isFact<Value extends PlainValue, Fact extends { readonly name: string; readonly value: PlainValue }>(
 	fact: Fact,
 	name: FactName<Value>,

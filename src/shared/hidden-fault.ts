@@ -1,9 +1,9 @@
 /**
- * A fault that nobody is told of: the seed draws its time and the node that it hits.
+ * A fault that is hidden from the user: the seed determines its time and its target node.
  *
  *     6s to 10s crash one of web-* db-*
  *
- * The plan holds only what is possible, so it does not give the fault away. Pure.
+ * The plan stores only the candidates, so it does not reveal the fault. Pure.
  */
 import type { Command } from "./command.ts";
 import { formatCommand, parseCommand, withoutListSign } from "./command-grammar.ts";
@@ -17,15 +17,15 @@ type NodesCommand = Extract<Command, { readonly nodes: readonly number[] }>;
 const usage = "6s to 10s crash one of web-*";
 const oneOf = /\bone\s+of(?=\s)/i;
 
-/** Whether a line of a scenario means a hidden fault, rightly written or not. */
+/** Whether a scenario line is meant as a hidden fault, even if it is malformed. */
 export function isHiddenFault(line: string): boolean {
 	const plain = withoutListSign(line);
 	return oneOf.test(plain.replace(/".*/s, "")) || /^\s*\d\S*\s+to\s/i.test(plain);
 }
 
 /** @throws GrammarError `command-invalid` */
-export function parseHiddenFault(written: string, plan: Plan): HiddenFault {
-	const line = withoutListSign(written);
+export function parseHiddenFault(input: string, plan: Plan): HiddenFault {
+	const line = withoutListSign(input);
 	const cursor = new Cursor(line, "command-invalid");
 	cursor.usage = usage;
 	const fromUs = takeTime(cursor, "the earliest time, such as 6s", 0);
@@ -33,11 +33,11 @@ export function parseHiddenFault(written: string, plan: Plan): HiddenFault {
 	const toUs = takeTime(cursor, "the latest time, such as 10s", fromUs);
 	const { at } = cursor.peek();
 	const rest = line.slice(at);
-	const place = oneOf.exec(rest);
-	if (place === null) cursor.failAt(at, "expected one of before the nodes, such as crash one of web-*");
-	// Blanks in its place: mistakes keep their positions.
-	const command = readCommand(
-		rest.replace(oneOf, (found) => " ".repeat(found.length)),
+	const oneOfMatch = oneOf.exec(rest);
+	if (oneOfMatch === null) cursor.failAt(at, "expected one of before the nodes, such as crash one of web-*");
+	// Replace "one of" with spaces to preserve error positions.
+	const command = parseCommandAt(
+		rest.replace(oneOf, (match) => " ".repeat(match.length)),
 		plan,
 		at,
 	);
@@ -52,7 +52,7 @@ function takeTime(cursor: Cursor, expected: string, min: number): number {
 	return us;
 }
 
-function readCommand(text: string, plan: Plan, at: number): Command {
+function parseCommandAt(text: string, plan: Plan, at: number): Command {
 	try {
 		return parseCommand(text, plan);
 	} catch (error) {
@@ -61,17 +61,17 @@ function readCommand(text: string, plan: Plan, at: number): Command {
 	}
 }
 
-/** As one would type it; with the same plan it reads as the same fault. */
+/** Inverse of `parseHiddenFault` for the same plan. */
 export function formatHiddenFault({ fromUs, toUs, line }: HiddenFault): string {
 	return `${formatDurationUs(fromUs)} to ${formatDurationUs(toUs)} ${line.replace(" ", " one of ")}`;
 }
 
-/** Nodes that it may hit. */
+/** The candidate nodes. */
 export function nodesOfHiddenFault({ line }: HiddenFault, plan: Plan): readonly number[] {
 	return commandOf(line, plan).nodes;
 }
 
-/** @param choose takes how many nodes there are, and gives the place of one */
+/** Returns the command line for one candidate node. @param choose maps the number of candidates to an index */
 export function commandForOne({ line }: HiddenFault, plan: Plan, choose: (count: number) => number): string {
 	const command = commandOf(line, plan);
 	return formatCommand({ ...command, nodes: [command.nodes[choose(command.nodes.length)] as number] }, plan);
@@ -81,12 +81,12 @@ function commandOf(line: string, plan: Plan): NodesCommand {
 	return parseCommand(line, plan) as NodesCommand;
 }
 
-/** Whether a command of the lab was a hidden fault: what the lab says openly is in its scenario. */
+/** Whether a lab-issued command came from a hidden fault, that is, is not listed in the scenario. */
 export function wasHidden({ atUs, line }: ScheduledCommand, { story, hiddenFaults }: Pick<Plan, "story" | "hiddenFaults">): boolean {
 	return hiddenFaults !== undefined && !story.some((command) => command.atUs === atUs && command.line === line);
 }
 
-/** The node that a command of the lab hit, if it was a hidden fault. */
+/** The target node of a lab-issued command if it came from a hidden fault, else null. */
 export function hiddenFaultAt(command: ScheduledCommand, plan: Plan): number | null {
 	return wasHidden(command, plan) ? (commandOf(command.line, plan).nodes[0] ?? null) : null;
 }

@@ -1,2 +1,2 @@
-/** What a message, a file or an attribute may hold: data without identity. */
+/** Serialisable data without object identity, as used in messages, files and attributes. */
 export type PlainValue = null | boolean | number | string | Uint8Array | readonly PlainValue[] | { readonly [key: string]: PlainValue };

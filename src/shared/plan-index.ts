@@ -1,19 +1,16 @@
-/**
- * Looking things up in a plan by the names people type: nodes, switches, regions, links, globs.
- * Built once a plan, kept as long as the plan is. Pure; runs anywhere.
- */
+/** Name lookup in a plan: nodes, switches, regions, links and globs. The index is built once per plan and cached in a WeakMap. Pure. */
 import type { Plan } from "./plan.ts";
 
-/** What a node, switch or region may be called: so that a name is one word of both grammars. */
+/** Valid node, switch and region names. A name must be a single token in the command and check grammars. */
 export const namePattern = /^[A-Za-z][A-Za-z0-9_-]{0,62}$/;
 
 export interface PlanIndex {
 	readonly plan: Plan;
-	/** Names of nodes, then switches: the vertices in order. */
+	/** Indexed by vertex: nodes first, then switches. */
 	readonly vertexNames: readonly string[];
 	readonly nodeNames: readonly string[];
 	vertexOf(name: string): number | undefined;
-	/** @returns the link between two vertices, whichever way round it was written */
+	/** @returns the link between two vertices, in either order */
 	linkBetween(a: number, b: number): number | undefined;
 	/** Vertices that share a link with this one, in plan order. */
 	neighboursOf(vertex: number): readonly number[];
@@ -23,7 +20,7 @@ export interface PlanIndex {
 
 const indexes = new WeakMap<Plan, PlanIndex>();
 
-/** True when `name` fits a pattern in which `*` stands for any characters. Linear in both lengths. */
+/** `*` matches any characters. Linear in both lengths. */
 export function globMatches(glob: string, name: string): boolean {
 	const parts = glob.split("*");
 	if (parts.length === 1) return glob === name;
@@ -33,9 +30,9 @@ export function globMatches(glob: string, name: string): boolean {
 	let at = first.length;
 	const limit = name.length - last.length;
 	for (const part of parts.slice(1, -1)) {
-		const found = name.indexOf(part, at);
-		if (found < 0 || found + part.length > limit) return false;
-		at = found + part.length;
+		const partIndex = name.indexOf(part, at);
+		if (partIndex < 0 || partIndex + part.length > limit) return false;
+		at = partIndex + part.length;
 	}
 	return true;
 }
@@ -50,22 +47,22 @@ function nodesMatching(plan: Plan, vertices: ReadonlyMap<string, number>, target
 	return vertex === undefined || vertex >= plan.nodes.length ? [] : [vertex];
 }
 
-function build(plan: Plan): PlanIndex {
+function buildIndex(plan: Plan): PlanIndex {
 	const nodeNames = plan.nodes.map((node) => node.name);
 	const vertexNames = [...nodeNames, ...plan.switches.map((node) => node.name)];
 	const vertices = new Map(vertexNames.map((name, vertex) => [name, vertex]));
 	const count = vertexNames.length;
 	const links = new Map<number, number>();
 	const neighbours = new Map<number, number[]>();
-	const join = (from: number, to: number, link: number): void => {
+	const connect = (from: number, to: number, link: number): void => {
 		links.set(from * count + to, link);
-		const known = neighbours.get(from);
-		if (known === undefined) neighbours.set(from, [to]);
-		else known.push(to);
+		const list = neighbours.get(from);
+		if (list === undefined) neighbours.set(from, [to]);
+		else list.push(to);
 	};
 	for (const [link, { a, b }] of plan.links.entries()) {
-		join(a, b, link);
-		join(b, a, link);
+		connect(a, b, link);
+		connect(b, a, link);
 	}
 	return {
 		plan,
@@ -79,9 +76,9 @@ function build(plan: Plan): PlanIndex {
 }
 
 export function indexOf(plan: Plan): PlanIndex {
-	const known = indexes.get(plan);
-	if (known !== undefined) return known;
-	const index = build(plan);
+	const cached = indexes.get(plan);
+	if (cached !== undefined) return cached;
+	const index = buildIndex(plan);
 	indexes.set(plan, index);
 	return index;
 }

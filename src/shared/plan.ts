@@ -1,20 +1,19 @@
 /**
- * A compiled lab: everything a run needs to know besides its seed, its commands and the services'
- * code. Plain data with integer indices, so that it is written into the session, sent to threads and
- * compared byte for byte. Produced by shared/lab, consumed by core.
+ * A compiled lab: all inputs of a run except the seed, the commands and the service code. Plain data with integer indices, so that
+ * it can be stored in the session, sent to threads and compared byte for byte. Produced by shared/lab, consumed by core.
  *
- * Vertices of the network graph are numbered nodes first (`0 .. nodes.length - 1`), then switches
- * (a region is a switch too): vertex `nodes.length + i` is `switches[i]`.
+ * Vertices of the network graph are numbered nodes first (`0 .. nodes.length - 1`), then switches (a region is a switch too): vertex
+ * `nodes.length + i` is `switches[i]`.
  */
 import type { PlainValue } from "./codec.ts";
 
-/** How a clock departs from true time. All start with `offsetUs` on the wall clock. */
+/** How a clock deviates from simulation time. `offsetUs` is the initial offset of the wall clock. */
 export type ClockModel = { readonly offsetUs: number } & (
 	| { readonly kind: "perfect" }
 	| { readonly kind: "linear"; readonly driftPpm: number }
 	/** Drift swings as a triangle wave between plus and minus `amplitudePpm`. */
 	| { readonly kind: "periodic"; readonly amplitudePpm: number; readonly periodUs: number }
-	/** The wall clock jumps once, by `stepUs` at true time `atUs`. */
+	/** The wall clock jumps once, by `stepUs` at simulation time `atUs`. */
 	| { readonly kind: "step"; readonly stepUs: number; readonly atUs: number }
 	/** Every `periodUs` the drift moves by a uniform draw within plus or minus `stepPpm`, bounded by `limitPpm`. */
 	| { readonly kind: "randomWalk"; readonly stepPpm: number; readonly limitPpm: number; readonly periodUs: number }
@@ -22,7 +21,7 @@ export type ClockModel = { readonly offsetUs: number } & (
 	| { readonly kind: "strobe"; readonly amplitudeUs: number; readonly periodUs: number }
 );
 
-/** Delay beyond the floor; never negative. Units: microseconds. */
+/** Delay added to the minimum latency (`floorUs`), in microseconds; never negative. */
 export type JitterModel =
 	| { readonly kind: "constant"; readonly us: number }
 	| { readonly kind: "uniform"; readonly maxUs: number }
@@ -36,7 +35,7 @@ export type JitterModel =
 
 /** One direction of a link. */
 export interface LinkModel {
-	/** At least 1. The smallest floor of all live links is the lookahead. */
+	/** Minimum latency, at least 1. The smallest value among live links is the lookahead. */
 	readonly floorUs: number;
 	readonly jitter: JitterModel;
 	readonly lossRatio: number;
@@ -49,7 +48,7 @@ export interface LinkModel {
 	readonly fifo: boolean;
 	/** 0: unlimited. */
 	readonly bitsPerSecond: number;
-	/** Bytes that may wait for the wire; beyond them messages are dropped (`queueFull`). */
+	/** Capacity of the transmit queue; excess messages are dropped (`queueFull`). */
 	readonly queueBytes: number;
 }
 
@@ -65,7 +64,7 @@ export interface LinkPlan {
 
 export interface DiskPlan {
 	readonly drives: number;
-	/** Of each drive. */
+	/** Per drive. */
 	readonly capacityBytes: number;
 	readonly writeUs: number;
 	readonly readUs: number;
@@ -73,11 +72,11 @@ export interface DiskPlan {
 	/** 0: no limit. Added to the fixed costs. */
 	readonly bytesPerSecond: number;
 	readonly readErrorRatio: number;
-	/** Of the unsynced writes at a crash: the chance that one is torn (half written) instead of lost or kept. */
+	/** Probability that a crash tears an unsynced write (half written) instead of losing or keeping it. */
 	readonly tornRatio: number;
-	/** Deaths a drive and year that it lives, at random instants; absent: drives do not wear out. */
+	/** Expected failures per drive-year, at random times. Absent: drives do not wear out. */
 	readonly annualFailures?: number;
-	/** Part of the drives that does not start again after its machine went down by a command; absent: 0. */
+	/** Fraction of drives that fail to start after a command took their node down. Default 0. */
 	readonly startFailureRatio?: number;
 }
 
@@ -88,7 +87,7 @@ export interface ServicePlan {
 
 export interface NodePlan {
 	readonly name: string;
-	/** Free word that views draw by: client, balancer, web, ... */
+	/** Free-form label that selects the drawing: client, balancer, web, ... */
 	readonly role: string;
 	/** Index into `regions`, or -1. */
 	readonly region: number;
@@ -106,14 +105,14 @@ export interface SwitchPlan {
 	readonly region: number;
 }
 
-/** A fault or a user's act of the lab's story. */
+/** A timed command of the lab's scenario. */
 export interface ScheduledCommand {
 	readonly atUs: number;
 	/** Canonical text of the command grammar (shared/command). */
 	readonly line: string;
 }
 
-/** A command for one of several nodes at a time within a range; the seed draws both (`hidden-fault.ts`). */
+/** A command for one of several nodes at a time within a range; the seed determines both (`hidden-fault.ts`). */
 export interface HiddenFault {
 	readonly fromUs: number;
 	/** Inclusive. */
@@ -126,7 +125,7 @@ export interface CheckPlan {
 	readonly id: string;
 	/** Text of the check grammar (shared/check). */
 	readonly expression: string;
-	/** What the property means, for people. */
+	/** User-facing description of the property. */
 	readonly shows: string;
 }
 
@@ -135,26 +134,27 @@ export interface Plan {
 	readonly labVersion: number;
 	readonly title: string;
 	readonly variant: string;
-	/** Parameters as used, for the record. */
+	/** Effective parameter values; informational only. */
 	readonly parameters: { readonly [name: string]: PlainValue };
 	readonly untilUs: number;
-	/** The end that the lab has, where a user wanted an earlier one: what is missing then may still have come. */
+	/** The lab's own end time, if the user shortened the run. An event that is still missing might have happened by then. */
 	readonly labUntilUs?: number;
-	/** Ties at one instant are broken by a seeded hash instead of by source. */
+	/** Simultaneous events are ordered by a seeded hash instead of by source. */
 	readonly exploreRaces: boolean;
 	readonly regions: readonly string[];
 	readonly nodes: readonly NodePlan[];
 	readonly switches: readonly SwitchPlan[];
 	readonly links: readonly LinkPlan[];
+	/** The scenario. */
 	readonly story: readonly ScheduledCommand[];
-	/** Absent: there are none. */
+	/** Absent if there are none. */
 	readonly hiddenFaults?: readonly HiddenFault[];
 	readonly checks: readonly CheckPlan[];
 	/** Every name a service may use for messages, timers, spans and measures; sorted, indexed by events. */
 	readonly names: readonly string[];
 }
 
-/** What every node is told of every other, and of itself. */
+/** The information that every node has about each node, including itself. */
 export interface PeerPlan {
 	readonly name: string;
 	readonly role: string;
@@ -163,7 +163,7 @@ export interface PeerPlan {
 	readonly services: readonly { readonly service: string }[];
 }
 
-/** The part of a plan that a node's programs can notice: a thread a node has no use for the rest, two hundred times. */
+/** The part of a plan that is visible to programs. Saves copying the whole plan to each of hundreds of node threads. */
 export interface ProgramPlan {
 	readonly exploreRaces: boolean;
 	readonly regions: readonly string[];
@@ -182,7 +182,7 @@ export function programPlanOf({ exploreRaces, regions, names, nodes }: Plan): Pr
 
 export const messageBytesMax = 1_048_576;
 export const nodesMax = 1_024;
-/** Of one node. */
+/** Per node. */
 export const drivesMax = 1_000;
-/** Of all nodes together. */
+/** Per cluster. */
 export const drivesInAllMax = 20_000;

@@ -1,7 +1,6 @@
 /**
- * How people write quantities other than time (units.ts): ratios, parts per million, bytes, rates.
- * Every reader returns undefined when the text is not what it reads; every writer's text is read
- * back to the same number. Pure; runs anywhere.
+ * Parsing and formatting of ratios, parts per million, byte sizes and rates (for durations see units.ts). Parsers return undefined
+ * for invalid text; formatted values parse back exactly. Pure.
  */
 
 import { tidyQuantity } from "./typed-text.ts";
@@ -30,14 +29,14 @@ const byteScales: readonly (readonly [unit: string, scale: number])[] = [
 	["B", 1],
 ];
 
-function scaled(digits: string | undefined, unit: string | undefined, scales: readonly (readonly [string, number])[]): number | undefined {
+function applyUnit(digits: string | undefined, unit: string | undefined, scales: readonly (readonly [string, number])[]): number | undefined {
 	const scale = scales.find(([name]) => name === unit)?.[1];
 	if (scale === undefined) return undefined;
 	const value = Math.round(Number(digits) * scale);
 	return Number.isSafeInteger(value) ? value : undefined;
 }
 
-/** Reads `0.1` or `10%`; the result is within 0..1. */
+/** Parses `0.1` or `10%` into a ratio from 0 to 1. */
 export function tryParseRatio(text: string): number | undefined {
 	const match = ratioPattern.exec(tidyQuantity(text));
 	if (!match) return undefined;
@@ -49,7 +48,7 @@ export function formatRatio(ratio: number): string {
 	return String(ratio);
 }
 
-/** Reads `200ppm`, `-50ppm`: whole parts per million of clock rate, no limit but that of exact integers. */
+/** Parses `200ppm` or `-50ppm`. Accepts any safe integer. */
 export function tryParsePpm(text: string): number | undefined {
 	const match = ppmPattern.exec(tidyQuantity(text));
 	if (!match) return undefined;
@@ -61,7 +60,7 @@ export function tryParsePpm(text: string): number | undefined {
 export const driftPpmMin = -999_999;
 export const driftPpmMax = 1_000_000;
 
-/** Reads `4x`, `0.5x` as thousandths: 4000, 500. */
+/** Parses `4x` or `0.5x` into thousandths: 4000, 500. */
 export function tryParseFactorMilli(text: string): number | undefined {
 	const match = factorPattern.exec(tidyQuantity(text));
 	if (!match) return undefined;
@@ -73,11 +72,11 @@ export function formatFactorMilli(milli: number): string {
 	return `${milli / 1_000}x`;
 }
 
-/** Reads `100Mbit/s`, or `unlimited` as 0. */
+/** Parses `100Mbit/s`; `unlimited` is 0. */
 export function tryParseBitsPerSecond(text: string): number | undefined {
 	if (text === "unlimited") return 0;
 	const match = bitRatePattern.exec(tidyQuantity(text));
-	return match ? scaled(match[1], match[2], bitScales) : undefined;
+	return match ? applyUnit(match[1], match[2], bitScales) : undefined;
 }
 
 /** In the largest unit that divides the rate, so that nothing is rounded. */
@@ -87,13 +86,13 @@ export function formatBitsPerSecond(bits: number): string {
 	return `${bits / scale}${unit}/s`;
 }
 
-/** Reads `512B`, `64kB` (thousands), `64KiB` (1,024s), up to GB and GiB. */
+/** Parses `512B`, `64kB` (decimal) or `64KiB` (binary), up to GB and GiB. */
 export function tryParseBytes(text: string): number | undefined {
 	const match = bytesPattern.exec(tidyQuantity(text));
-	return match ? scaled(match[1], match[2], byteScales) : undefined;
+	return match ? applyUnit(match[1], match[2], byteScales) : undefined;
 }
 
-/** Reads `200MB/s`, or `unlimited` as 0. */
+/** Parses `200MB/s`; `unlimited` is 0. */
 export function tryParseBytesPerSecond(text: string): number | undefined {
 	if (text === "unlimited") return 0;
 	const rate = tidyQuantity(text);

@@ -1,6 +1,6 @@
 /**
- * Splits a line of the command grammar or the check grammar into tokens, and words the refusals:
- * where, what was expected, what was found, what is near. Knows neither grammar. Pure.
+ * Tokeniser for the command and check grammars, independent of both. Also builds syntax errors with the position, the expected and
+ * actual token, and a suggestion. Pure.
  */
 import { type ErrorCode, QuorateError } from "./errors.ts";
 import { hint } from "./nearest.ts";
@@ -10,20 +10,20 @@ export type TokenKind = "word" | "text" | "open" | "close" | "arrow" | "compare"
 
 export interface Token {
 	readonly kind: TokenKind;
-	/** As written; for `text` the string without its quotes and escapes. */
+	/** Source text; for a `text` token, the unquoted and unescaped string. */
 	readonly text: string;
-	/** Characters before it on the line. */
+	/** Zero-based offset in the line. */
 	readonly at: number;
 }
 
 /** Long enough for a command that names every node of the largest cluster. */
 const lineCharsMax = 131_072;
 
-/** A line that one of the grammars refuses. */
+/** A syntax error in a command or a check. */
 export class GrammarError extends QuorateError {
-	/** The message without the position, for those who show a place of their own. */
+	/** The message without the position, for callers that report their own location. */
 	readonly complaint: string;
-	/** How the line should look, or an empty text. */
+	/** Usage example; may be empty. */
 	readonly usage: string;
 
 	constructor(code: ErrorCode, complaint: string, position: number, usage: string) {
@@ -33,8 +33,8 @@ export class GrammarError extends QuorateError {
 	}
 }
 
-/** Word processors turn what is typed into these. */
-const signs: ReadonlyMap<string, string> = new Map([
+/** Unicode symbols that word processors substitute, mapped to their ASCII form. */
+const asciiSymbols: ReadonlyMap<string, string> = new Map([
 	["→", "->"],
 	["≤", "<="],
 	["≥", ">="],
@@ -49,9 +49,9 @@ const tokenPattern = new RegExp(
 );
 const kindsByGroup: readonly TokenKind[] = ["arrow", "compare", "open", "close", "text", "word"];
 
-function textOf(kind: TokenKind, written: string): string | undefined {
-	if (kind === "text") return written.startsWith('"') ? unquote(written) : written.slice(1, -1);
-	return signs.get(written) ?? (kind === "word" && /\s/.test(written) ? tidyQuantity(written) : written);
+function textOf(kind: TokenKind, source: string): string | undefined {
+	if (kind === "text") return source.startsWith('"') ? unquote(source) : source.slice(1, -1);
+	return asciiSymbols.get(source) ?? (kind === "word" && /\s/.test(source) ? tidyQuantity(source) : source);
 }
 
 function unquote(quoted: string): string | undefined {
@@ -59,21 +59,21 @@ function unquote(quoted: string): string | undefined {
 		const value: unknown = JSON.parse(quoted);
 		return typeof value === "string" ? value : undefined;
 	} catch {
-		// Only an escape that JSON does not know can fail here; the caller says so with its place.
+		// Only an invalid JSON escape can fail here; the caller reports it with its position.
 		return undefined;
 	}
 }
 
-/** Walks over the tokens of one line. */
+/** Iterates over the tokens of one line. */
 export class Cursor {
 	readonly line: string;
 	readonly #code: ErrorCode;
 	readonly #tokens: readonly Token[];
 	#index = 0;
-	/** How the line should look, once its verb is known; becomes the advice of a refusal. */
+	/** Usage example, set once the verb is known. Becomes the advice of an error. */
 	usage = "";
 
-	/** @throws GrammarError with this code when the line has no tokens of the grammars */
+	/** @throws GrammarError with `code` if the line cannot be tokenised */
 	constructor(line: string, code: ErrorCode) {
 		this.line = line;
 		this.#code = code;
@@ -112,7 +112,7 @@ export class Cursor {
 		return token;
 	}
 
-	/** Takes the next token if it is this word. */
+	/** Consumes the next token if it equals `word`. */
 	takeWord(word: string): boolean {
 		const token = this.peek();
 		if (token.kind !== "word" || token.text !== word) return false;
@@ -124,7 +124,7 @@ export class Cursor {
 		return this.peek().kind === kind ? this.next() : undefined;
 	}
 
-	/** Takes a word or refuses. */
+	/** Consumes a word token or throws. */
 	word(expected: string, candidates: readonly string[] = []): Token {
 		const token = this.peek();
 		if (token.kind !== "word") this.fail(token, expected, candidates);
@@ -136,23 +136,23 @@ export class Cursor {
 		if (token.kind !== "end") this.fail(token, "the end of the line");
 	}
 
-	/** Refuses: expected this, found that token, near it is ... */
+	/** Throws "expected X, but Y", with a suggestion from `candidates`. */
 	fail(token: Token, expected: string, candidates: readonly string[] = []): never {
-		const found = token.kind === "end" ? "the line ends" : `"${token.text}" is written`;
-		this.failAt(token.at, `expected ${expected}, but ${found}${hint(token.text, candidates)}`);
+		const actual = token.kind === "end" ? "the line ends" : `"${token.text}" is written`;
+		this.failAt(token.at, `expected ${expected}, but ${actual}${hint(token.text, candidates)}`);
 	}
 
 	failAt(position: number, message: string): never {
-		const slip = this.#slipAt(position);
-		if (slip === undefined) throw new GrammarError(this.#code, message, position, this.usage);
-		throw new GrammarError(this.#code, `${message} (${slip.message})`, slip.at, this.usage);
+		const typo = this.#typoAt(position);
+		if (typo === undefined) throw new GrammarError(this.#code, message, position, this.usage);
+		throw new GrammarError(this.#code, `${message} (${typo.message})`, typo.at, this.usage);
 	}
 
-	/** A character in the refused word, or right before it, that was probably meant to be another. */
-	#slipAt(position: number): Slip | undefined {
+	/** Finds a likely wrong character in the rejected word or just before it. */
+	#typoAt(position: number): Slip | undefined {
 		const { line } = this;
 		const start = /\d,$/.test(line.slice(0, position)) ? line.slice(0, position - 1).search(/\d+$/) : position;
-		const found = slipIn(/^\S*/.exec(line.slice(start))?.[0] ?? "");
-		return found === undefined ? undefined : { ...found, at: start + found.at };
+		const typo = slipIn(/^\S*/.exec(line.slice(start))?.[0] ?? "");
+		return typo === undefined ? undefined : { ...typo, at: start + typo.at };
 	}
 }

@@ -1,6 +1,6 @@
 /**
- * The search line of the timeline and the event list: `node=web-3 kind=message text~/503/`. Terms are
- * joined by "and"; a bare word is looked for in the text. Reads, explains mistakes, and matches. Pure.
+ * Parser and matcher for the search box of the timeline and the event list: `node=web-3 kind=message text~/503/`. Terms are combined
+ * with AND; a bare word matches the event text. Pure.
  */
 import { type EventKind, eventKinds, eventSchema } from "./event-schema.ts";
 import type { Plan } from "./plan.ts";
@@ -9,12 +9,12 @@ import { plainLine } from "./typed-text.ts";
 import { tryParseDurationUs } from "./units.ts";
 
 export interface SearchQuery {
-	/** Empty: all. */
+	/** Empty matches all nodes. */
 	readonly nodes: readonly number[];
-	/** Empty: all. */
+	/** Empty matches all kinds. */
 	readonly kinds: readonly EventKind[];
 	readonly texts: readonly RegExp[];
-	/** Plain words of the text terms, lower case: for hosts that search without patterns. */
+	/** The literal text terms in lower case, for hosts that search without regular expressions. */
 	readonly words: readonly string[];
 	readonly fromUs: number | undefined;
 	readonly toUs: number | undefined;
@@ -26,7 +26,7 @@ export interface SearchMistake {
 	readonly said: string;
 }
 
-/** Families of kinds, by the words people use. */
+/** Aliases for groups of event kinds. */
 const kindGroups: { readonly [word: string]: readonly EventKind[] } = {
 	message: eventKinds.filter((kind) => kind.startsWith("message")),
 	fault: eventKinds.filter((kind) => eventSchema[kind].class === "control" && !kind.startsWith("command") && kind !== "asked"),
@@ -53,23 +53,23 @@ interface Draft {
 	toUs: number | undefined;
 }
 
-function escaped(text: string): string {
+function escapeRegExp(text: string): string {
 	return text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
 }
 
-function wordTerm(draft: Draft, word: string): undefined {
+function addWordTerm(draft: Draft, word: string): undefined {
 	draft.words.push(word.toLowerCase());
-	draft.texts.push(new RegExp(escaped(word), "i"));
+	draft.texts.push(new RegExp(escapeRegExp(word), "i"));
 }
 
-function kindsOf(value: string): readonly EventKind[] {
+function resolveKinds(value: string): readonly EventKind[] {
 	if (Object.hasOwn(kindGroups, value)) return kindGroups[value] ?? [];
 	const exact = eventKinds.find((kind) => kind.toLowerCase() === value.toLowerCase());
 	if (exact !== undefined) return [exact];
 	return value.length < 3 ? [] : eventKinds.filter((kind) => kind.toLowerCase().includes(value.toLowerCase()));
 }
 
-function patternTerm(draft: Draft, source: string): string | undefined {
+function addPatternTerm(draft: Draft, source: string): string | undefined {
 	if (source.length > patternCharsMax) return `a pattern can have at most ${patternCharsMax} characters`;
 	try {
 		draft.texts.push(new RegExp(source, "i"));
@@ -79,8 +79,12 @@ function patternTerm(draft: Draft, source: string): string | undefined {
 	}
 }
 
-/** @returns what is wrong with the term, or undefined */
-function fieldTerm(draft: Draft, plan: Plan, term: { readonly field: string; readonly operator: string; readonly value: string; readonly isPattern: boolean }) {
+/** @returns an error message, or undefined on success */
+function addFieldTerm(
+	draft: Draft,
+	plan: Plan,
+	term: { readonly field: string; readonly operator: string; readonly value: string; readonly isPattern: boolean },
+) {
 	const { field, operator, value, isPattern } = term;
 	switch (field) {
 		case "node": {
@@ -90,13 +94,13 @@ function fieldTerm(draft: Draft, plan: Plan, term: { readonly field: string; rea
 			return undefined;
 		}
 		case "kind": {
-			const kinds = value.split(",").flatMap(kindsOf);
+			const kinds = value.split(",").flatMap(resolveKinds);
 			if (kinds.length === 0) return `unknown kind of event: ${value}; try ${Object.keys(kindGroups).slice(0, 6).join(", ")}`;
 			draft.kinds.push(...kinds);
 			return undefined;
 		}
 		case "text":
-			return isPattern ? patternTerm(draft, value) : wordTerm(draft, value);
+			return isPattern ? addPatternTerm(draft, value) : addWordTerm(draft, value);
 		case "at": {
 			const us = tryParseDurationUs(value);
 			if (us === undefined) return `${value} is not a time; add a unit, such as 6s`;
@@ -110,9 +114,8 @@ function fieldTerm(draft: Draft, plan: Plan, term: { readonly field: string; rea
 	}
 }
 
-/** Reads a whole line. */
-export function parseSearch(typed: string, plan: Plan): SearchQuery | SearchMistake {
-	const line = plainLine(typed).replace(/[“”„]/g, '"');
+export function parseSearch(input: string, plan: Plan): SearchQuery | SearchMistake {
+	const line = plainLine(input).replace(/[“”„]/g, '"');
 	const draft: Draft = { nodes: [], kinds: [], texts: [], words: [], fromUs: undefined, toUs: undefined };
 	let at = 0;
 	while (line.slice(at).trim() !== "") {
@@ -120,21 +123,21 @@ export function parseSearch(typed: string, plan: Plan): SearchQuery | SearchMist
 		const match = termPattern.exec(line);
 		if (match === null) return { at, said: "invalid search term" };
 		const [, field, operator, pattern, quoted, plain, quotedWord, word] = match;
-		const mistake =
+		const error =
 			field === undefined || operator === undefined
-				? wordTerm(draft, quotedWord ?? word ?? "")
-				: fieldTerm(draft, plan, { field, operator, value: pattern ?? quoted ?? plain ?? "", isPattern: pattern !== undefined });
-		if (mistake !== undefined) return { at: at + (/^\s*/.exec(line.slice(at))?.[0].length ?? 0), said: mistake };
+				? addWordTerm(draft, quotedWord ?? word ?? "")
+				: addFieldTerm(draft, plan, { field, operator, value: pattern ?? quoted ?? plain ?? "", isPattern: pattern !== undefined });
+		if (error !== undefined) return { at: at + (/^\s*/.exec(line.slice(at))?.[0].length ?? 0), said: error };
 		at = termPattern.lastIndex;
 	}
 	return { ...draft, isEmpty: line.trim() === "" };
 }
 
 export function isMistake(query: SearchQuery | SearchMistake): query is SearchMistake {
-	return "said" in query;
+	return "at" in query;
 }
 
-/** What may come next at the end of the line, as whole lines. */
+/** Completions of the last term, as whole lines. */
 export function completeSearch(line: string, plan: Plan): readonly string[] {
 	const partial = /\S*$/.exec(line)?.[0] ?? "";
 	const before = line.slice(0, line.length - partial.length);

@@ -1,13 +1,12 @@
 /**
- * What a session holds, in words that every side uses: the header, the branches, the commands, the
- * notes, and how much may be in each. How it lies in the file is the store's affair
- * (docs/session-format.md); this module must not know SQLite, files or threads.
+ * Types and limits for the contents of a session: header, branches, commands and notes. The file layout belongs to the store
+ * (docs/session-format.md); this module must not depend on SQLite, files or threads.
  */
 import type { JsonValue } from "./canonical-json.ts";
 import type { CheckResult } from "./check/result.ts";
 import { type CommandOrigin, type EventKind, eventKinds, eventSchema } from "./event-schema.ts";
 
-/** Version of the file's layout; raised when an older program could no longer read a new file. */
+/** File format version. Increment it when an older program could not read a new file. */
 export const sessionFormatVersion = 2;
 
 /**
@@ -20,29 +19,29 @@ export const sessionFormatVersion = 2;
 export const sessionDetails = ["full", "messages", "summary"] as const;
 export type SessionDetail = (typeof sessionDetails)[number];
 
-const leftOutOfMessages: ReadonlySet<EventKind> = new Set<EventKind>(["timerFired", "computeFinished", "diskWritten", "diskSynced", "diskRead"]);
+const omittedAtMessagesDetail: ReadonlySet<EventKind> = new Set<EventKind>(["timerFired", "computeFinished", "diskWritten", "diskSynced", "diskRead"]);
 
 function isStored(kind: EventKind, detail: SessionDetail): boolean {
 	switch (detail) {
 		case "full":
 			return true;
 		case "messages":
-			return !leftOutOfMessages.has(kind);
+			return !omittedAtMessagesDetail.has(kind);
 		case "summary":
 			return eventSchema[kind].class === "control";
 	}
 }
 
-/** 1 at every kind id that is stored at this detail. */
+/** Lookup table by kind id: 1 if the kind is stored at this detail level. */
 export function storedKinds(detail: SessionDetail): Uint8Array {
 	const stored = new Uint8Array(256);
 	for (const kind of eventKinds) if (isStored(kind, detail)) stored[eventSchema[kind].id] = 1;
 	return stored;
 }
 
-/** What a run is of and how it was made. Written once, when the session is created. */
+/** Identifies a run and how it was produced. Written once, when the session is created. */
 export interface SessionHeader {
-	/** Of the file in which it was recorded first: an older file gets the present format when something is added to it. */
+	/** Format version at recording time. An older file is upgraded to the current format when it is written to. */
 	readonly formatVersion: number;
 	/** Version of the kernel. */
 	readonly engineVersion: number;
@@ -53,30 +52,30 @@ export interface SessionHeader {
 	readonly labVersion: number;
 	readonly seed: number;
 	readonly detail: SessionDetail;
-	/** Which executor recorded it; does not matter to the events. */
+	/** Informational; the executor does not affect the events. */
 	readonly executor: "inline" | "threads";
-	/** The text the digest chain begins with. */
+	/** Initial input of the digest chain. */
 	readonly digestHeader: string;
-	/** Wall time at which the file was made, milliseconds since 1970; 0 when unknown. */
+	/** File creation time in Unix milliseconds; 0 if unknown. */
 	readonly createdMs: number;
 }
 
-/** A command as the kernel took it, applied or refused. */
+/** A command that the kernel processed, whether applied or refused. */
 export interface RecordedCommand {
-	/** The number its events carry; ascending within a branch. */
+	/** The `commandSequence` of its events; ascending within a branch. */
 	readonly sequence: number;
-	/** The exact instant at which it took effect. */
+	/** The simulation time at which it took effect. */
 	readonly atUs: number;
-	/** `lab`: of the story, which the plan holds too. Others must be given again to repeat the run. */
+	/** `lab` commands come from the scenario in the plan. Others must be reissued to reproduce the run. */
 	readonly origin: CommandOrigin;
 	/** Canonical line of the command grammar. */
 	readonly line: string;
 }
 
-/** The outcome of one check, with whatever proves it. Read its result with `resultOf`: older sessions have `ok` alone. */
+/** The outcome of a check, with its evidence. Read it with `storedResultOf`, because older sessions have only `ok`. */
 export interface RecordedVerdict {
 	readonly id: string;
-	/** True for `passed` alone. */
+	/** True only for `passed`. */
 	readonly ok: boolean;
 	readonly result?: CheckResult;
 	readonly [detail: string]: JsonValue;
@@ -84,30 +83,30 @@ export interface RecordedVerdict {
 
 /** How far a branch has been recorded. */
 export interface SessionHead {
-	/** Events of the run so far; the next one has this index. */
+	/** Also the index of the next event. */
 	readonly eventCount: number;
-	/** True time up to which the run was carried (not before its last event). */
+	/** Simulation time that the run has reached; not before its last event. */
 	readonly untilUs: number;
-	/** Chain value after `eventCount` events: 32 bytes. */
+	/** Digest chain after `eventCount` events: 32 bytes. */
 	readonly digest: Uint8Array;
-	/** False when the recording broke off, or still goes on. */
+	/** False if the recording was interrupted or is still in progress. */
 	readonly finished: boolean;
 	readonly verdicts: readonly RecordedVerdict[];
 }
 
 export interface SessionBranch {
-	/** 0 is the trunk. */
+	/** 0 is the main branch. */
 	readonly branch: number;
-	/** -1 for the trunk. */
+	/** -1 for the main branch. */
 	readonly parent: number;
-	/** Events shared with the parent: own events have this index and above. */
+	/** Number of events shared with the parent, and so the index of the branch's first own event. */
 	readonly forkIndex: number;
 	readonly forkUs: number;
 	readonly name: string;
 	readonly head: SessionHead;
 }
 
-/** A remark of a person, pinned to an event or to nothing (-1). */
+/** A user's note, attached to an event or to none (`eventIndex` -1). */
 export interface SessionNote {
 	readonly id: number;
 	readonly branch: number;
@@ -116,27 +115,27 @@ export interface SessionNote {
 	readonly text: string;
 }
 
-/** A note that is added, changed or removed. It is found by what it says, because it gets its number only in the file. */
+/** Adds, edits or removes a note. The note is identified by its content, because ids are only assigned in the file. */
 export interface NoteChange extends Omit<SessionNote, "id"> {
-	/** Left out: the note is added. Null: it is removed. */
+	/** Undefined adds the note; null removes it. */
 	readonly newText?: string | null;
 }
 
-/** What a person answered to a question of the lab's guide. */
+/** A user's answer to a question in the lab's guide. */
 export interface SessionAnswer {
 	readonly id: number;
 	readonly branch: number;
-	/** The event that the answer points to; -1: none. */
+	/** The event that the answer refers to, or -1. */
 	readonly eventIndex: number;
 	readonly wallMs: number;
-	/** The question as it stood in the guide. */
+	/** The question text at the time of answering. */
 	readonly question: string;
 	readonly answer: string;
 }
 
-/** A file of the lab's folder beside the lab itself, such as its guide. */
+/** A companion file in the lab's folder, such as the guide. */
 export interface LabFile {
-	/** Within the folder, with `/` between its parts. */
+	/** Relative to the folder, `/`-separated. */
 	readonly path: string;
 	readonly content: Uint8Array;
 }
@@ -146,33 +145,32 @@ export const guideFile = "guide.md";
 export const lessonTitleFile = "lesson.txt";
 
 /**
- * Names a value that belongs to the session or to a part of it. What a later version has to say goes there, so that this
- * version keeps it and seals it without knowing it.
+ * Key of an extension field of the session or one of its parts. Later versions store new data in such fields, so that this version
+ * can preserve and seal it without understanding it.
  */
 export interface FieldName {
 	readonly subject: "session" | "run" | "branch" | "note" | "answer";
-	/** Number of the branch, the note or the answer; 0 otherwise. */
+	/** Id of the branch, note or answer; 0 otherwise. */
 	readonly of: number;
 	readonly name: string;
 }
 
-/** The person whose work the session is. */
+/** The author of the session. */
 export const personField: FieldName = { subject: "session", of: 0, name: "person" };
 
-/** `annotations`: headers, check results, notes, answers, fields and files, which the seal alone vouches for. */
+/** `annotations`: headers, check results, notes, answers, fields and files, which only the seal protects. */
 export type DamagedPart = "end" | "pages" | "events" | "commands" | "annotations";
 
-/** What is wrong with a damaged session, and what of it can be trusted. */
+/** Describes the damage to a session and how much of it can be trusted. */
 export interface SessionDamage {
-	/** A sentence for each thing that is wrong; never empty. */
+	/** One user-facing sentence per problem; never empty. */
 	readonly reasons: readonly string[];
-	/** What they are about. */
 	readonly parts: ReadonlySet<DamagedPart>;
-	/** For each branch that can be read at all: events 0 to below this are as they were written. */
+	/** For each readable branch, the length of the intact prefix of its events. */
 	readonly readableEvents: ReadonlyMap<number, number>;
 }
 
-/** Bounds of what a file may claim. A session beyond them is refused, and none beyond them is written. */
+/** Size limits of a session file, enforced on both reading and writing. */
 export const sessionLimits = {
 	headerBytes: 65_536,
 	labBytes: 8_388_608,
@@ -181,9 +179,9 @@ export const sessionLimits = {
 	runs: 1_024,
 	branches: 4_096,
 	nameBytes: 1_024,
-	/** Blocks of 1,024 events a branch: four thousand million events. */
+	/** Per branch, at 1,024 events each: about four billion events. */
 	blocks: 4_194_304,
-	/** Raw bytes of a stored part; more only for a single record that is larger. */
+	/** Target uncompressed size of a stored part; exceeded only by a single larger record. */
 	partBytesWanted: 4_194_304,
 	partBytes: 67_108_864,
 	partsPerBlock: 1_024,
@@ -191,7 +189,7 @@ export const sessionLimits = {
 	lineBytes: 1_048_576,
 	notes: 100_000,
 	noteBytes: 65_536,
-	/** Of one run. */
+	/** Per run. */
 	labFiles: 256,
 	labFileBytes: 16_777_216,
 	fields: 100_000,

@@ -1,6 +1,6 @@
 /**
- * Writes and reads small plain values as the general encoder does, byte for byte, in less time: most messages hold a few
- * numbers and short texts. Whatever else a value holds is left to the general encoder (codec.ts). Pure.
+ * Fast MessagePack path for small values: most messages hold only a few numbers and short strings. Produces the same bytes as the
+ * general encoder (codec.ts), which handles everything else. Pure.
  *
  * @source MessagePack specification
  */
@@ -10,26 +10,26 @@ import type { PlainValue } from "./plain-value.ts";
 const bytesMax = 1_024;
 const target = new Uint8Array(bytesMax);
 const targetView = new DataView(target.buffer);
-/** The longest thing that is written without another look at the room that is left. */
-const roomMin = 40;
-const textMax = 31;
+/** The most bytes that are written between two capacity checks. */
+const headroomBytes = 40;
+const stringLengthMax = 31;
 const itemsMax = 15;
 
-const marks = { map: 0x80, list: 0x90, text: 0xa0, nil: 0xc0, no: 0xc2, yes: 0xc3, float: 0xcb, one: 0xcc, two: 0xcd, four: 0xce } as const;
+const markers = { map: 0x80, list: 0x90, text: 0xa0, nil: 0xc0, no: 0xc2, yes: 0xc3, float: 0xcb, one: 0xcc, two: 0xcd, four: 0xce } as const;
 
-/** @returns the encoding, which the next call overwrites; or null: the value is not small */
+/** @returns the encoding, which the next call overwrites, or null if the value needs the general encoder */
 export function encodeSmall(value: PlainValue): ByteRange | null {
 	const end = write(value, 0);
 	return end < 0 ? null : { bytes: target, start: 0, end };
 }
 
-/** @returns where the next value begins, or -1: this one is for the general encoder */
+/** @returns the offset after the value, or -1 if it needs the general encoder */
 function write(value: PlainValue | undefined, at: number): number {
-	if (at > bytesMax - roomMin) return -1;
+	if (at > bytesMax - headroomBytes) return -1;
 	if (typeof value === "number") return writeNumber(value, at);
 	if (typeof value === "string") return writeText(value, at);
-	if (typeof value === "boolean") target[at] = value ? marks.yes : marks.no;
-	else if (value === null) target[at] = marks.nil;
+	if (typeof value === "boolean") target[at] = value ? markers.yes : markers.no;
+	else if (value === null) target[at] = markers.nil;
 	else if (value === undefined) return -1;
 	else if (value.constructor === Object) return writeMap(value as { readonly [key: string]: PlainValue }, at);
 	else return Array.isArray(value) && value.constructor === Array ? writeList(value, at) : -1;
@@ -39,7 +39,7 @@ function write(value: PlainValue | undefined, at: number): number {
 function writeNumber(value: number, at: number): number {
 	if (value >>> 0 !== value) {
 		if (value >> 0 === value) return -1;
-		target[at] = marks.float;
+		target[at] = markers.float;
 		targetView.setFloat64(at + 1, value);
 		return at + 9;
 	}
@@ -48,17 +48,17 @@ function writeNumber(value: number, at: number): number {
 		return at + 1;
 	}
 	if (value < 0x100) {
-		target[at] = marks.one;
+		target[at] = markers.one;
 		target[at + 1] = value;
 		return at + 2;
 	}
 	if (value < 0x10000) {
-		target[at] = marks.two;
+		target[at] = markers.two;
 		target[at + 1] = value >>> 8;
 		target[at + 2] = value;
 		return at + 3;
 	}
-	target[at] = marks.four;
+	target[at] = markers.four;
 	target[at + 1] = value >>> 24;
 	target[at + 2] = value >>> 16;
 	target[at + 3] = value >>> 8;
@@ -68,8 +68,8 @@ function writeNumber(value: number, at: number): number {
 
 function writeText(text: string, at: number): number {
 	const { length } = text;
-	if (length > textMax) return -1;
-	target[at] = marks.text | length;
+	if (length > stringLengthMax) return -1;
+	target[at] = markers.text | length;
 	for (let i = 0; i < length; i++) {
 		const code = text.charCodeAt(i);
 		if (code >= 0x80) return -1;
@@ -81,7 +81,7 @@ function writeText(text: string, at: number): number {
 function writeMap(value: { readonly [key: string]: PlainValue }, at: number): number {
 	let end = at + 1;
 	let count = 0;
-	// biome-ignore lint/suspicious/noForIn: it makes no list of keys; a plain object has no others than its own
+	// biome-ignore lint/suspicious/noForIn: avoids allocating a key array; a plain object inherits no enumerable keys
 	for (const key in value) {
 		end = writeText(key, end);
 		if (end < 0) return -1;
@@ -89,31 +89,31 @@ function writeMap(value: { readonly [key: string]: PlainValue }, at: number): nu
 		if (end < 0) return -1;
 		count++;
 	}
-	target[at] = marks.map | count;
+	target[at] = markers.map | count;
 	return count > itemsMax ? -1 : end;
 }
 
 function writeList(value: readonly PlainValue[], at: number): number {
 	if (value.length > itemsMax) return -1;
-	target[at] = marks.list | value.length;
+	target[at] = markers.list | value.length;
 	let end = at + 1;
 	for (let i = 0; i < value.length && end >= 0; i++) end = write(value[i], end);
 	return end;
 }
 
-// --- reading
+// --- decoding
 
-/** A power of two. */
-const textsMax = 1_024;
-/** What was read lately, by its length and some of its letters: the same names come again and again. */
-const keys = new Array<string>(textsMax).fill("");
-const texts = new Array<string>(textsMax).fill("");
+/** Must be a power of two. */
+const cacheSize = 1_024;
+/** Direct-mapped caches of recently decoded strings, because the same names recur. */
+const keyCache = new Array<string>(cacheSize).fill("");
+const stringCache = new Array<string>(cacheSize).fill("");
 
 let source: Uint8Array = target;
 let position = 0;
 let sourceEnd = 0;
 
-/** @returns undefined: there is something that only the general decoder reads */
+/** @returns undefined if the input needs the general decoder */
 export function decodeSmall({ bytes, start, end }: ByteRange): PlainValue | undefined {
 	if (end - start > bytesMax) return undefined;
 	source = bytes;
@@ -125,30 +125,30 @@ export function decodeSmall({ bytes, start, end }: ByteRange): PlainValue | unde
 
 function read(): PlainValue | undefined {
 	if (position >= sourceEnd) return undefined;
-	const mark = source[position++] as number;
-	if (mark < marks.map) return mark;
-	if (mark < marks.list) return readMap(mark & 0x0f);
-	if (mark < marks.text) return readList(mark & 0x0f);
-	if (mark < marks.nil) return readText(mark & 0x1f);
-	switch (mark) {
-		case marks.nil:
+	const marker = source[position++] as number;
+	if (marker < markers.map) return marker;
+	if (marker < markers.list) return readMap(marker & 0x0f);
+	if (marker < markers.text) return readList(marker & 0x0f);
+	if (marker < markers.nil) return readText(marker & 0x1f);
+	switch (marker) {
+		case markers.nil:
 			return null;
-		case marks.no:
+		case markers.no:
 			return false;
-		case marks.yes:
+		case markers.yes:
 			return true;
-		case marks.one:
-			return readWhole(1);
-		case marks.two:
-			return readWhole(2);
-		case marks.four:
-			return readWhole(4);
+		case markers.one:
+			return readUint(1);
+		case markers.two:
+			return readUint(2);
+		case markers.four:
+			return readUint(4);
 		default:
 			return undefined;
 	}
 }
 
-function readWhole(bytes: number): number | undefined {
+function readUint(bytes: number): number | undefined {
 	if (position + bytes > sourceEnd) return undefined;
 	let value = 0;
 	for (let i = 0; i < bytes; i++) value = (value << 8) | (source[position++] as number);
@@ -157,42 +157,43 @@ function readWhole(bytes: number): number | undefined {
 
 function readKey(length: number): string | undefined {
 	if (position + length > sourceEnd) return undefined;
-	const place = placeOfText(length);
-	const known = keys[place] as string;
-	if (isNext(known, length)) return known;
-	const text = readNewText(length);
+	const slot = cacheSlot(length);
+	const cached = keyCache[slot] as string;
+	if (tryConsume(cached, length)) return cached;
+	const text = readAscii(length);
 	if (text === undefined) return undefined;
-	// The engine's own copy of a key: with another one, it would search for this one every time.
+	// Cache the internalised string; otherwise V8 would look the key up in its string table on every use.
 	const [key] = Object.keys({ [text]: null }) as [string];
-	keys[place] = key;
+	keyCache[slot] = key;
 	return key;
 }
 
 function readText(length: number): string | undefined {
 	if (position + length > sourceEnd) return undefined;
-	const place = placeOfText(length);
-	const known = texts[place] as string;
-	if (isNext(known, length)) return known;
-	const text = readNewText(length);
-	if (text !== undefined) texts[place] = text;
+	const slot = cacheSlot(length);
+	const cached = stringCache[slot] as string;
+	if (tryConsume(cached, length)) return cached;
+	const text = readAscii(length);
+	if (text !== undefined) stringCache[slot] = text;
 	return text;
 }
 
-function placeOfText(length: number): number {
+/** Hashes the length and three characters of the string at the current position. */
+function cacheSlot(length: number): number {
 	if (length < 2) return length === 0 ? 0 : (source[position] as number);
 	const last = position + length - 1;
-	return (length * 97 + (source[position] as number) * 31 + (source[last - 1] as number) * 13 + (source[last] as number)) & (textsMax - 1);
+	return (length * 97 + (source[position] as number) * 31 + (source[last - 1] as number) * 13 + (source[last] as number)) & (cacheSize - 1);
 }
 
-/** Steps over the text if it comes next. */
-function isNext(text: string, length: number): boolean {
+/** Consumes `text` if it is next in the input. */
+function tryConsume(text: string, length: number): boolean {
 	if (text.length !== length) return false;
 	for (let i = 0; i < length; i++) if (text.charCodeAt(i) !== source[position + i]) return false;
 	position += length;
 	return true;
 }
 
-function readNewText(length: number): string | undefined {
+function readAscii(length: number): string | undefined {
 	const end = position + length;
 	let text = "";
 	while (position < end) {
@@ -206,9 +207,9 @@ function readNewText(length: number): string | undefined {
 function readMap(count: number): PlainValue | undefined {
 	const map: { [key: string]: PlainValue } = {};
 	for (let i = 0; i < count; i++) {
-		const mark = source[position++] as number;
-		if ((mark & 0xe0) !== marks.text) return undefined;
-		const key = readKey(mark & 0x1f);
+		const marker = source[position++] as number;
+		if ((marker & 0xe0) !== markers.text) return undefined;
+		const key = readKey(marker & 0x1f);
 		const value = read();
 		if (key === undefined || value === undefined || key === "__proto__") return undefined;
 		map[key] = value;

@@ -1,16 +1,16 @@
 /**
- * Quantities and how people write them. Everything inside is an integer in the base unit:
- * microseconds, bytes, bits per second, parts per million. Text is English and locale-free.
+ * Parsing and formatting of durations and counts. Internally, quantities are integers in the base unit: microseconds, bytes, bits
+ * per second, parts per million. Text is English and locale-independent.
  */
 import { QuorateError } from "./errors.ts";
 import { slipHint, tidyQuantity } from "./typed-text.ts";
 
 declare const brand: unique symbol;
-/** A node's own clock, microseconds. What is plainly a number is true time, which no program can see. */
+/** Microseconds on a node's local clock. An unbranded number is simulation time, which programs cannot read. */
 export type LocalUs = number & { readonly [brand]: "local" };
 
 export const usPerSecond = 1_000_000;
-/** No instant lies beyond this: 285 years. */
+/** The latest representable time: 285 years. */
 export const usMax = Number.MAX_SAFE_INTEGER;
 
 const timeUnits: readonly (readonly [string, number])[] = [
@@ -23,8 +23,8 @@ const timeUnits: readonly (readonly [string, number])[] = [
 ];
 
 /**
- * Reads `250us`, `1.5ms`, `-2s`, `3min`, `1h`, `1d`, and `10 S` as `10s`. A unit is required.
- * @returns whole microseconds, or undefined when the text is no duration
+ * Parses `250us`, `1.5ms`, `-2s`, `3min`, `1h`, `1d`, and `10 S` as `10s`. A unit is required.
+ * @returns whole microseconds, or undefined if the text is not a duration
  */
 export function tryParseDurationUs(text: string): number | undefined {
 	const match = /^([+-]?)(\d+(?:\.\d+)?)(us|ms|s|min|h|d)$/.exec(tidyQuantity(text));
@@ -36,7 +36,7 @@ export function tryParseDurationUs(text: string): number | undefined {
 	return Number.isSafeInteger(us) ? us + 0 : undefined;
 }
 
-/** @throws QuorateError `usage` naming the text and what was expected */
+/** @throws QuorateError `usage` if the text is not a duration */
 export function parseDurationUs(text: string): number {
 	const us = tryParseDurationUs(text);
 	if (us === undefined)
@@ -49,12 +49,12 @@ export function formatThousands(count: number): string {
 	return String(count).replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
-/** A number of things, in English: `1 thing`, `0 things`, `2 branches`. */
-export function formatCount(count: number, one: string, many = `${one}s`): string {
-	return `${count} ${count === 1 ? one : many}`;
+/** A count with an English noun: `1 event`, `0 events`, `2 branches`. */
+export function formatCount(count: number, singular: string, plural = `${singular}s`): string {
+	return `${count} ${count === 1 ? singular : plural}`;
 }
 
-/** The shortest exact text that `parseDurationUs` reads back: `1.5ms`, `2s`, `0us`. */
+/** The shortest exact text that `parseDurationUs` accepts: `1.5ms`, `2s`, `0us`. */
 export function formatDurationUs(us: number): string {
 	const magnitude = Math.abs(us);
 	const [unit, scale] = magnitude >= 1_000_000 ? ["s", 1_000_000] : magnitude >= 1_000 ? ["ms", 1_000] : ["us", 1];
@@ -69,7 +69,7 @@ export function formatDurationUs(us: number): string {
 	return `${us < 0 ? "-" : ""}${whole}${digits}${unit}`;
 }
 
-/** The same for people, with a space before the unit: `1.5 ms`. */
+/** Like `formatDurationUs`, for display: `1.5 ms`, `20 µs`. */
 export function formatDurationText(us: number): string {
 	return formatDurationUs(us)
 		.replace(/us$/, "µs")

@@ -1,6 +1,6 @@
 /**
- * The actions of the window: one table for its keys, the list of keys, the command palette and the menus of the desktop
- * application. What an action does is in src/renderer/actions/window-actions.ts. Pure.
+ * The table of window actions. It drives key bindings, the shortcut list, the command palette and the desktop menus. The handlers
+ * are in src/renderer/actions/window-actions.ts. Pure.
  */
 
 export const actionGroups = ["time", "selection", "views", "lists", "sessions"] as const;
@@ -9,9 +9,9 @@ export type ActionGroup = (typeof actionGroups)[number];
 /** An item in the menus of the desktop application. */
 export interface MenuEntry {
 	readonly title: string;
-	/** As Electron writes it. */
+	/** In Electron's accelerator syntax. */
 	readonly accelerator?: string;
-	/** On macOS, where it differs. */
+	/** Overrides `accelerator` on macOS. */
 	readonly macAccelerator?: string;
 }
 
@@ -19,11 +19,11 @@ export interface WindowActionEntry {
 	readonly id: string;
 	readonly text: string;
 	readonly group: ActionGroup;
-	/** As the list of keys shows them: `.`, `Space`, `Ctrl K`. */
+	/** As displayed in the shortcut list: `.`, `Space`, `Ctrl K`. */
 	readonly keys?: readonly string[];
-	/** Actions with the same line are one line in the list of keys. */
+	/** Actions with the same value share one row in the shortcut list. */
 	readonly line?: "stage" | "side" | "message";
-	/** It acts on the run that is shown. */
+	/** The action applies to the displayed run. */
 	readonly needsRun?: boolean;
 	readonly menu?: MenuEntry;
 }
@@ -44,7 +44,7 @@ export const windowActions = [
 		group: "time",
 		keys: ["u"],
 		needsRun: true,
-		// On macOS, the keys of other systems are those of "Redo".
+		// On macOS, Cmd+Shift+Z is taken by "Redo".
 		menu: { title: "Undo in New Branch", accelerator: "Ctrl+Shift+Z", macAccelerator: "Cmd+Alt+Z" },
 	},
 	{ id: "endRun", text: "End run (the session is kept)", group: "time", keys: ["Q"], needsRun: true },
@@ -107,7 +107,7 @@ export const windowActions = [
 export type WindowActionId = (typeof windowActions)[number]["id"];
 export type MenuActionId = Extract<(typeof windowActions)[number], { readonly menu: MenuEntry }>["id"];
 
-/** Keys of lists, drawings and fields, which act on them themselves. */
+/** Keys that lists, drawings and fields handle themselves; listed here only for the shortcut list. */
 export const listKeys: readonly Omit<WindowActionEntry, "id">[] = [
 	{ text: "Show all actions", group: "selection", keys: ["⇧F10"] },
 	{ text: "Move in lists and drawings", group: "lists", keys: ["↑", "↓", "←", "→"] },

@@ -8,7 +8,7 @@ import { checkSubjects, parseCheck } from "./check-grammar.ts";
 const plan = frontPlan();
 const parse = (expression: string): Check => parseCheck(expression, plan);
 
-function refusal(expression: string): GrammarError {
+function parseError(expression: string): GrammarError {
 	try {
 		parse(expression);
 	} catch (error) {
@@ -53,7 +53,7 @@ describe("subjects", () => {
 describe("times", () => {
 	const when = (text: string) => parse(`crashes == 0 ${text}`).when;
 
-	test("fixed, open and hanging on events", () => {
+	test("parses fixed, open-ended and event-relative intervals", () => {
 		expect(when("after 2s")).toEqual({ from: { kind: "at", us: 2_000_000 }, to: { kind: "end" } });
 		expect(when("before 1min")).toEqual({ from: { kind: "at", us: 0 }, to: { kind: "at", us: 60_000_000 } });
 		expect(when("between 6s and end")).toEqual({ from: { kind: "at", us: 6_000_000 }, to: { kind: "end" } });
@@ -64,38 +64,38 @@ describe("times", () => {
 		expect(when("after heal +1s")).toEqual({ from: { kind: "event", word: "heal", nodes: null, offsetUs: 1_000_000 }, to: { kind: "end" } });
 	});
 
-	test("a moment before its event, and intervals that run backwards, are refused", () => {
-		expect(refusal("crashes == 0 after crash web-3 -1s").message).toContain("a time before an event is not possible");
-		expect(refusal("crashes == 0 after crash web-3 + x").message).toContain("a duration such as + 600ms");
-		expect(refusal("crashes == 0 between 6s and 5s").message).toContain("later than the second");
-		expect(refusal("crashes == 0 between end and 5s").message).toContain("later than the second");
-		expect(refusal("crashes == 0 between boot web-1 + 2s and boot web-1 + 1s").message).toContain("later than the second");
+	test("rejects negative offsets and reversed intervals", () => {
+		expect(parseError("crashes == 0 after crash web-3 -1s").message).toContain("a time before an event is not possible");
+		expect(parseError("crashes == 0 after crash web-3 + x").message).toContain("a duration such as + 600ms");
+		expect(parseError("crashes == 0 between 6s and 5s").message).toContain("later than the second");
+		expect(parseError("crashes == 0 between end and 5s").message).toContain("later than the second");
+		expect(parseError("crashes == 0 between boot web-1 + 2s and boot web-1 + 1s").message).toContain("later than the second");
 	});
 });
 
-test("refusals say where, what was expected and what is near", () => {
-	const error = refusal("requests http.reqest to web-3 == 0");
+test("errors give the position, the expected token and a suggestion", () => {
+	const error = parseError("requests http.reqest to web-3 == 0");
 	expect(error.code).toBe("check-invalid");
 	expect(error.position).toBe(9);
 	expect(error.complaint).toBe('expected the name of a message, to or from, but "http.reqest" is written; did you mean http.request?');
-	expect(refusal("maxUtilization <= 0.8").message).toContain("did you mean maxUtilisation?");
-	expect(refusal("maxUtilisation of wbe-3 <= 0.8").message).toContain("did you mean web-3?");
-	expect(refusal("maxUtilisation of role:wbe <= 0.8").message).toContain("did you mean role:web?");
-	expect(refusal("maxUtilisation <= 1.2").message).toContain("a ratio from 0 to 1");
-	expect(refusal("maxUtilisation <= 0.8 over 150us").message).toContain("whole steps of 100us");
-	expect(refusal("p101 of visit <= 1s").message).toContain("expected the value to check");
-	expect(refusal("p99 of visit <= 250").message).toContain("a duration such as 250ms");
-	expect(refusal("count nodeCrash == 0").message).toContain("did you mean nodeCrashed?");
-	expect(refusal("dropped because lost == 0").message).toContain("did you mean loss?");
-	expect(refusal("crashes = 0").message).toContain("a comparison");
-	expect(refusal("crashes == 0 afetr 2s").message).toContain("did you mean after?");
-	expect(refusal("crashes == 0 after crsh web-3").message).toContain("did you mean crash?");
-	expect(refusal("noClientErrors == 0").message).toContain("end of the line");
-	expect(refusal("__proto__ == 0").message).toContain("expected the value to check");
+	expect(parseError("maxUtilization <= 0.8").message).toContain("did you mean maxUtilisation?");
+	expect(parseError("maxUtilisation of wbe-3 <= 0.8").message).toContain("did you mean web-3?");
+	expect(parseError("maxUtilisation of role:wbe <= 0.8").message).toContain("did you mean role:web?");
+	expect(parseError("maxUtilisation <= 1.2").message).toContain("a ratio from 0 to 1");
+	expect(parseError("maxUtilisation <= 0.8 over 150us").message).toContain("whole steps of 100us");
+	expect(parseError("p101 of visit <= 1s").message).toContain("expected the value to check");
+	expect(parseError("p99 of visit <= 250").message).toContain("a duration such as 250ms");
+	expect(parseError("count nodeCrash == 0").message).toContain("did you mean nodeCrashed?");
+	expect(parseError("dropped because lost == 0").message).toContain("did you mean loss?");
+	expect(parseError("crashes = 0").message).toContain("a comparison");
+	expect(parseError("crashes == 0 afetr 2s").message).toContain("did you mean after?");
+	expect(parseError("crashes == 0 after crsh web-3").message).toContain("did you mean crash?");
+	expect(parseError("noClientErrors == 0").message).toContain("end of the line");
+	expect(parseError("__proto__ == 0").message).toContain("expected the value to check");
 	expect(() => parseCheck("noClientErrors", frontPlan({ nodes: plan.nodes.slice(1), links: [] }))).toThrow("this lab has none");
 });
 
-test("whatever is typed, the answer is a check or a refusal within the line", () => {
+test("any input yields a check or an error positioned within the line", () => {
 	const words = [
 		...checkSubjects,
 		"of",

@@ -4,21 +4,21 @@
  *     maxUtilisation of web-* <= 0.8 over 1s
  *     noClientErrors after 2s
  *     errors of visit == 0                       spans that ended in error
- *     p99 of visit <= 250ms                      durations of spans
- *     throughput of visit >= 300                 spans that ended well, a second
- *     highest crowd.waiting of crowd <= 500      numbers that programs report
+ *     p99 of visit <= 250ms                      span durations
+ *     throughput of visit >= 300                 successful spans per second
+ *     highest crowd.waiting of crowd <= 500      measurements reported by programs
  *     requests http.request to web-3 == 0 between crash web-3 + 600ms and restart web-3
  *     delivered | dropped [NAME] [to NODES] [from NODES], dropped also [because loss]
  *     count nodeCrashed of web-* <= 1            crashes of web-* <= 1
- *     facts pair.record with was == 0            facts that programs publish, by their fields
- *     nodes pair.role with role=active <= 1      nodes for which such a fact is true, at every time
- *     latest jobs.checkpoint step of box-1 >= 1  a field of the latest such fact, at every time
- *     hiddenFault of web-* >= 6s                 when a hidden fault hit one of them
- *     programErrors of web-* == 0                nodes that an error of a program stopped
- *     holds raft.electionSafety                  what a service promises, judged by itself
+ *     facts pair.record with was == 0            published facts, filtered by field
+ *     nodes pair.role with role=active <= 1      nodes with a matching fact, at all times
+ *     latest jobs.checkpoint step of box-1 >= 1  a field of the latest matching fact, at all times
+ *     hiddenFault of web-* >= 6s                 the time at which a hidden fault hit one of the nodes
+ *     programErrors of web-* == 0                nodes stopped by a program error
+ *     holds raft.electionSafety                  an invariant that a service defines and evaluates
  *
- * Then `after M`, `before M` or `between M and M`, where a moment M is `6s`, `end`, or an event and what
- * follows it: `crash web-3 + 600ms`. Pure; runs anywhere.
+ * Optionally followed by `after T`, `before T` or `between T and T`, where T is `6s`, `end`, or an event with an offset: `crash
+ * web-3 + 600ms`. Pure.
  */
 import { dropReasons, type EventKind, eventKinds } from "../event-schema.ts";
 import type { Plan } from "../plan.ts";
@@ -40,21 +40,21 @@ import {
 import { matching, takeNodes, takeNodesAfter, timeWords } from "./check-nodes.ts";
 import { takeWhen, wholeRun } from "./check-times.ts";
 
-interface Parsed {
+interface ParsedSubject {
 	readonly subject: Subject;
 	readonly unit: Unit;
-	/** For subjects that are whole predicates. */
+	/** Set for subjects that imply their comparison. */
 	readonly comparison?: { readonly operator: Operator; readonly value: number };
 }
 
 interface SubjectRule {
 	readonly usage: string;
-	parse(cursor: Cursor, plan: Plan): Parsed;
+	parse(cursor: Cursor, plan: Plan): ParsedSubject;
 }
 
 const windowUsDefault = 1_000_000;
-/** The window moves in hundredths of itself; see docs/lab-format.md. */
-const windowGrainUs = 100;
+/** The window slides in steps of 1/100 of its length; see docs/lab-format.md. */
+const windowStepUs = 100;
 const windowUsMax = 3_600_000_000;
 
 function takeName(cursor: Cursor, plan: Plan, expected: string): NameFilter {
@@ -93,7 +93,7 @@ function takeOptionalSpan(cursor: Cursor, plan: Plan): { readonly name: NameFilt
 
 function takeEventKind(cursor: Cursor): EventKind {
 	const token = cursor.word("a kind of event", eventKinds);
-	const kind = eventKinds.find((known) => known === token.text);
+	const kind = eventKinds.find((candidate) => candidate === token.text);
 	if (kind === undefined) cursor.fail(token, "a kind of event", eventKinds);
 	return kind;
 }
@@ -101,7 +101,7 @@ function takeEventKind(cursor: Cursor): EventKind {
 function measuredRule(extreme: "highest" | "lowest"): SubjectRule {
 	return {
 		usage: `${extreme} crowd.waiting of crowd <= 500`,
-		parse(cursor: Cursor, plan: Plan): Parsed {
+		parse(cursor: Cursor, plan: Plan): ParsedSubject {
 			const name = takeName(cursor, plan, "the name of a measure");
 			return { subject: { kind: "measured", extreme, name, nodes: takeNodesAfter(cursor, plan, "of") }, unit: "number" };
 		},
@@ -133,7 +133,7 @@ function takeField(cursor: Cursor): string {
 
 const takeFact = (cursor: Cursor, plan: Plan): NameFilter => takeName(cursor, plan, "the name of a fact");
 
-const nothing = { operator: "==", value: 0 } as const;
+const equalsZero = { operator: "==", value: 0 } as const;
 
 const subjects: { readonly [word: string]: SubjectRule } = {
 	maxUtilisation: {
@@ -142,10 +142,10 @@ const subjects: { readonly [word: string]: SubjectRule } = {
 	},
 	noClientErrors: {
 		usage: "noClientErrors after 2s",
-		parse(cursor: Cursor, plan: Plan): Parsed {
+		parse(cursor: Cursor, plan: Plan): ParsedSubject {
 			const nodes = matching(plan, "role:client");
 			if (nodes.length === 0) cursor.failAt(0, "noClientErrors needs nodes with the role client; this lab has none");
-			return { subject: { kind: "errors", name: -1, nodes }, unit: "count", comparison: nothing };
+			return { subject: { kind: "errors", name: -1, nodes }, unit: "count", comparison: equalsZero };
 		},
 	},
 	errors: {
@@ -179,18 +179,22 @@ const subjects: { readonly [word: string]: SubjectRule } = {
 	},
 	dropped: {
 		usage: "dropped http.request to web-3 because loss == 0",
-		parse(cursor: Cursor, plan: Plan): Parsed {
+		parse(cursor: Cursor, plan: Plan): ParsedSubject {
 			const route = takeRoute(cursor, plan);
 			if (!cursor.takeWord("because")) return { subject: { kind: "dropped", ...route, reason: null }, unit: "count" };
 			const token = cursor.word("the reason for a lost message", dropReasons);
-			const reason = dropReasons.find((known) => known === token.text);
+			const reason = dropReasons.find((candidate) => candidate === token.text);
 			if (reason === undefined) cursor.fail(token, "the reason for a lost message", dropReasons);
 			return { subject: { kind: "dropped", ...route, reason }, unit: "count" };
 		},
 	},
 	holds: {
 		usage: "holds raft.electionSafety",
-		parse: (cursor, plan) => ({ subject: { kind: "invariant", name: takeName(cursor, plan, "the name of an invariant") }, unit: "count", comparison: nothing }),
+		parse: (cursor, plan) => ({
+			subject: { kind: "invariant", name: takeName(cursor, plan, "the name of an invariant") },
+			unit: "count",
+			comparison: equalsZero,
+		}),
 	},
 	programErrors: {
 		usage: "programErrors of web-* == 0",
@@ -206,7 +210,7 @@ const subjects: { readonly [word: string]: SubjectRule } = {
 	},
 	latest: {
 		usage: "latest jobs.checkpoint step of machine-1 >= 1",
-		parse(cursor: Cursor, plan: Plan): Parsed {
+		parse(cursor: Cursor, plan: Plan): ParsedSubject {
 			const name = takeFact(cursor, plan);
 			const field = takeField(cursor);
 			return { subject: { kind: "latest", field, ...takeFactFilter(cursor, plan, name) }, unit: "number" };
@@ -214,7 +218,7 @@ const subjects: { readonly [word: string]: SubjectRule } = {
 	},
 	hiddenFault: {
 		usage: "hiddenFault of web-* >= 6s",
-		parse(cursor: Cursor, plan: Plan): Parsed {
+		parse(cursor: Cursor, plan: Plan): ParsedSubject {
 			if (plan.hiddenFaults === undefined) cursor.failAt(0, "hiddenFault is for lessons whose run has a hidden fault");
 			return { subject: { kind: "hiddenFault", nodes: takeNodesAfter(cursor, plan, "of") }, unit: "us" };
 		},
@@ -222,17 +226,17 @@ const subjects: { readonly [word: string]: SubjectRule } = {
 	crashes: countRule("nodeCrashed", "crashes of web-* <= 1"),
 	count: {
 		usage: "count nodeCrashed of web-* <= 1",
-		parse(cursor: Cursor, plan: Plan): Parsed {
+		parse(cursor: Cursor, plan: Plan): ParsedSubject {
 			const event = takeEventKind(cursor);
 			return { subject: { kind: "count", event, nodes: takeNodesAfter(cursor, plan, "of") }, unit: "count" };
 		},
 	},
 };
 
-/** Words a check may begin with, for help and completion; `p99` stands for every percentile. */
+/** The words that can start a check, for help and completion. `p50` and `p99` represent all percentiles. */
 export const checkSubjects: readonly string[] = [...Object.keys(subjects), "p50", "p99"];
 
-/** `p99`, `p99.9`: thousandths of a percent. */
+/** Parses `p99` or `p99.9` into thousandths of a percent. */
 function rankMilliOf(word: string): number | undefined {
 	const match = /^p(\d{1,3}(?:\.\d{1,3})?)$/.exec(word);
 	const milli = match === null ? 0 : Math.round(Number(match[1]) * 1_000);
@@ -249,7 +253,7 @@ function ruleFor(word: string): SubjectRule | undefined {
 	};
 }
 
-const readers: { readonly [unit in Unit]: { readonly expected: string; readonly read: (text: string) => number | undefined } } = {
+const valueParsers: { readonly [unit in Unit]: { readonly expected: string; readonly read: (text: string) => number | undefined } } = {
 	count: { expected: "a whole number", read: (text) => (/^\d{1,15}$/.test(text) ? Number(text) : undefined) },
 	ratio: { expected: "a ratio from 0 to 1, such as 0.8 or 80%", read: tryParseRatio },
 	us: { expected: "a duration such as 250ms", read: tryParseDurationUs },
@@ -258,23 +262,23 @@ const readers: { readonly [unit in Unit]: { readonly expected: string; readonly 
 };
 
 function takeComparison(cursor: Cursor, unit: Unit): { readonly operator: Operator; readonly value: number } {
-	const sign = cursor.peek();
-	const operator = operators.find((known) => known === sign.text);
-	if (sign.kind !== "compare" || operator === undefined) cursor.fail(sign, `a comparison (${operators.join(", ")})`);
+	const operatorToken = cursor.peek();
+	const operator = operators.find((candidate) => candidate === operatorToken.text);
+	if (operatorToken.kind !== "compare" || operator === undefined) cursor.fail(operatorToken, `a comparison (${operators.join(", ")})`);
 	cursor.next();
-	const { expected, read } = readers[unit];
+	const { expected, read } = valueParsers[unit];
 	const token = cursor.word(expected);
 	const value = read(token.text);
 	if (value === undefined) cursor.fail(token, expected);
 	return { operator, value };
 }
 
-function takeOver(cursor: Cursor, subject: Subject): Subject {
+function takeOverClause(cursor: Cursor, subject: Subject): Subject {
 	if (subject.kind !== "utilisation" || !cursor.takeWord("over")) return subject;
 	const token = cursor.word("a duration such as 1s");
 	const overUs = tryParseDurationUs(token.text);
-	const fits = overUs !== undefined && overUs >= windowGrainUs && overUs <= windowUsMax && overUs % windowGrainUs === 0;
-	if (!fits) cursor.fail(token, "a duration from 100us to 1h, in whole steps of 100us");
+	const isValid = overUs !== undefined && overUs >= windowStepUs && overUs <= windowUsMax && overUs % windowStepUs === 0;
+	if (!isValid) cursor.fail(token, "a duration from 100us to 1h, in whole steps of 100us");
 	return { ...subject, overUs };
 }
 
@@ -285,9 +289,9 @@ function takeExpression(cursor: Cursor, plan: Plan, takeLimit: (unit: Unit) => V
 	cursor.usage = rule.usage;
 	const parsed = rule.parse(cursor, plan);
 	const comparison = parsed.comparison ?? takeLimit(parsed.unit);
-	const subject = takeOver(cursor, parsed.subject);
+	const subject = takeOverClause(cursor, parsed.subject);
 	const whenAt = cursor.peek().at;
-	// An invariant is judged over the whole run: what went before decides what may follow.
+	// An invariant depends on all earlier events, so it is always evaluated over the whole run.
 	const when = subject.kind === "invariant" ? wholeRun : takeWhen(cursor, plan);
 	const countsEvents = parsed.unit === "count" && subject.kind !== "nodes";
 	if (when.isLastOnly && !countsEvents) cursor.failAt(whenAt, "after last needs a count of events, such as errors or facts");
@@ -298,8 +302,8 @@ function takeExpression(cursor: Cursor, plan: Plan, takeLimit: (unit: Unit) => V
 const usage = "maxUtilisation of web-* <= 0.8, errors of visit == 0, p99 of visit <= 250ms, requests to web-3 == 0 after 6s";
 
 /**
- * Reads a check against the nodes and names of a plan.
- * @throws GrammarError `check-invalid`: where, what was expected and what is near
+ * Parses a check, resolving its nodes and names in the plan.
+ * @throws GrammarError `check-invalid`, with the position, the expected token and a suggestion
  */
 export function parseCheck(expression: string, plan: Plan): Check {
 	const cursor: Cursor = new Cursor(expression, "check-invalid");
@@ -309,8 +313,8 @@ export function parseCheck(expression: string, plan: Plan): Check {
 }
 
 /**
- * Reads a check, or what stands before its comparison: `errors of visit`, `p99 of visit after 6s`.
- * @throws GrammarError as `parseCheck`
+ * Parses a check whose comparison is optional: `errors of visit`, `p99 of visit after 6s`.
+ * @throws GrammarError like `parseCheck`
  */
 export function parseValue(expression: string, plan: Plan): ValueExpression {
 	const cursor: Cursor = new Cursor(expression, "check-invalid");

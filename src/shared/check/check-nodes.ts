@@ -1,15 +1,15 @@
-/** How checks name nodes: `web-3`, `web-* @east role:client`. */
+/** Node selectors in checks: `web-3`, `web-* @east role:client`. */
 import type { Plan } from "../plan.ts";
 import { indexOf } from "../plan-index.ts";
 import { Cursor, type Token } from "../scanner.ts";
 import type { NodeFilter } from "./check.ts";
 
-/** What may follow the part that a check is about. */
+/** Keywords that start the time clause of a check. */
 export const timeWords = ["after", "before", "between"] as const;
 /** Words that end a list of nodes. */
 const stopWords: readonly string[] = [...timeWords, "over", "and", "to", "from", "because", "at", "of", "with"];
 
-/** Whether the list of nodes goes on with this token. */
+/** Whether the token continues a list of nodes. */
 function isTarget(plan: Plan, token: Token): boolean {
 	if (token.kind !== "word") return false;
 	return indexOf(plan).vertexOf(token.text) !== undefined || !(stopWords.includes(token.text) || /^[+-]/.test(token.text));
@@ -21,15 +21,15 @@ export function matching(plan: Plan, text: string): readonly number[] {
 	return plan.nodes.flatMap((node, index) => (node.role === role ? [index] : []));
 }
 
-/** One or more of: a node's name, a glob, `@region`, `role:web`. */
+/** Parses one or more of: a node name, a glob, `@region`, `role:web`. */
 export function takeNodes(cursor: Cursor, plan: Plan): readonly number[] {
 	const expected = "a node, a pattern such as web-*, a @region or a role such as role:web";
 	const nodes = new Set<number>();
 	do {
 		const token = cursor.word(expected, indexOf(plan).nodeNames);
-		const found = matching(plan, token.text);
-		if (found.length === 0) cursor.fail(token, expected, candidatesFor(plan, token.text));
-		for (const node of found) nodes.add(node);
+		const selected = matching(plan, token.text);
+		if (selected.length === 0) cursor.fail(token, expected, candidatesFor(plan, token.text));
+		for (const node of selected) nodes.add(node);
 	} while (isTarget(plan, cursor.peek()));
 	return [...nodes].sort((a, b) => a - b);
 }
@@ -39,12 +39,13 @@ function candidatesFor(plan: Plan, text: string): readonly string[] {
 	return text.startsWith("@") ? plan.regions.map((region) => `@${region}`) : indexOf(plan).nodeNames;
 }
 
-export function takeNodesAfter(cursor: Cursor, plan: Plan, word: string): NodeFilter {
-	return cursor.takeWord(word) ? takeNodes(cursor, plan) : null;
+/** Parses `KEYWORD NODES`. Returns null (all nodes) if the keyword is absent. */
+export function takeNodesAfter(cursor: Cursor, plan: Plan, keyword: string): NodeFilter {
+	return cursor.takeWord(keyword) ? takeNodes(cursor, plan) : null;
 }
 
 /**
- * Reads nodes as a check names them: `web-3`, `web-* @east role:client`.
+ * Parses a complete node selector: `web-3`, `web-* @east role:client`.
  * @throws GrammarError `check-invalid`
  */
 export function parseNodes(text: string, plan: Plan): readonly number[] {

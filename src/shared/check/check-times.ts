@@ -1,11 +1,11 @@
-/** The times of a check: `after 2s`, `between crash web-3 + 600ms and restart web-3`. */
+/** The time clause of a check: `after 2s`, `between crash web-3 + 600ms and restart web-3`. */
 import type { Plan } from "../plan.ts";
 import type { Cursor } from "../scanner.ts";
 import { tryParseDurationUs, usMax } from "../units.ts";
 import { type Moment, type MomentWord, momentEvents, type When } from "./check.ts";
 import { takeNodes, timeWords } from "./check-nodes.ts";
 
-/** What follows an event: `+ 600ms`, `+600ms` or nothing. */
+/** Parses the optional offset after an event: `+ 600ms` or `+600ms`. */
 function takeOffset(cursor: Cursor): number {
 	const token = cursor.peek();
 	if (token.kind !== "word" || !/^[+-]/.test(token.text)) return 0;
@@ -17,7 +17,7 @@ function takeOffset(cursor: Cursor): number {
 	return us;
 }
 
-function takeMoment(cursor: Cursor, plan: Plan): Moment {
+function takeTimePoint(cursor: Cursor, plan: Plan): Moment {
 	const words = Object.keys(momentEvents) as readonly MomentWord[];
 	const expected = "a time such as 6s, end, or crash web-3 + 600ms";
 	const token = cursor.word(expected);
@@ -27,11 +27,11 @@ function takeMoment(cursor: Cursor, plan: Plan): Moment {
 		if (us < 0 || us > usMax) cursor.fail(token, expected);
 		return { kind: "at", us };
 	}
-	const word = words.find((known) => known === token.text);
+	const word = words.find((candidate) => candidate === token.text);
 	if (word === undefined) cursor.fail(token, expected, [...words, "end"]);
 	cursor.takeWord("of");
-	const isOfNodes = word !== "cut" && word !== "partition" && word !== "heal";
-	const nodes = isOfNodes ? takeNodes(cursor, plan) : null;
+	const hasNodes = word !== "cut" && word !== "partition" && word !== "heal";
+	const nodes = hasNodes ? takeNodes(cursor, plan) : null;
 	return { kind: "event", word, nodes, offsetUs: takeOffset(cursor) };
 }
 
@@ -41,26 +41,26 @@ const end: Moment = { kind: "end" };
 export const wholeRun: When = { from: start, to: end };
 
 function takeAfter(cursor: Cursor, plan: Plan): When {
-	if (!cursor.takeWord("last")) return { from: takeMoment(cursor, plan), to: end };
+	if (!cursor.takeWord("last")) return { from: takeTimePoint(cursor, plan), to: end };
 	const token = cursor.peek();
-	const from = takeMoment(cursor, plan);
+	const from = takeTimePoint(cursor, plan);
 	if (from.kind !== "event") cursor.fail(token, "an event such as crash web-3");
 	return { from, to: end, isLastOnly: true };
 }
 
 export function takeWhen(cursor: Cursor, plan: Plan): When {
 	if (cursor.takeWord("after")) return takeAfter(cursor, plan);
-	if (cursor.takeWord("before")) return { from: start, to: takeMoment(cursor, plan) };
+	if (cursor.takeWord("before")) return { from: start, to: takeTimePoint(cursor, plan) };
 	if (!cursor.takeWord("between")) {
 		if (cursor.peek().kind !== "end") cursor.fail(cursor.peek(), "after, before, between or the end of the line", timeWords);
 		return wholeRun;
 	}
 	const { at } = cursor.peek();
-	const from = takeMoment(cursor, plan);
+	const from = takeTimePoint(cursor, plan);
 	if (!cursor.takeWord("and")) cursor.fail(cursor.peek(), "and, and the second time");
-	const to = takeMoment(cursor, plan);
-	const isSameWord = from.kind === "event" && to.kind === "event" && from.word === to.word && String(from.nodes) === String(to.nodes);
-	const isBackwards = from.kind === "end" || (from.kind === "at" && to.kind === "at" && to.us < from.us) || (isSameWord && to.offsetUs < from.offsetUs);
+	const to = takeTimePoint(cursor, plan);
+	const isSameEvent = from.kind === "event" && to.kind === "event" && from.word === to.word && String(from.nodes) === String(to.nodes);
+	const isBackwards = from.kind === "end" || (from.kind === "at" && to.kind === "at" && to.us < from.us) || (isSameEvent && to.offsetUs < from.offsetUs);
 	if (isBackwards) cursor.failAt(at, "the first time is later than the second");
 	return { from, to };
 }

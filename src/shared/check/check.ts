@@ -1,7 +1,4 @@
-/**
- * What a check says once its text is read: plain data with indices into the plan, ready to be folded
- * over a log (src/core/checks). Pure.
- */
+/** The parsed form of a check: plain data with indices into the plan, evaluated over a log by src/core/checks. Pure. */
 import type { DropReason, EventKind } from "../event-schema.ts";
 import type { CheckPlan } from "../plan.ts";
 
@@ -11,14 +8,14 @@ export type NodeFilter = readonly number[] | null;
 /** An index into the plan's names; -1: any name. */
 export type NameFilter = number;
 
-/** A field of a fact's value; `was.order` is a field of a field. */
+/** A condition on a field of a fact's value. `field` may be a path such as `was.order`. */
 export interface FieldTest {
 	readonly field: string;
-	/** As text; null: any that is set, so not null, false, 0 or empty. */
+	/** Compared as text. Null matches any value except null, false, 0 or empty. */
 	readonly value: string | null;
 }
 
-/** Facts of a name that these nodes published and whose fields fit. */
+/** Selects facts by name, publishing node and field values. */
 export interface FactFilter {
 	readonly name: NameFilter;
 	readonly nodes: NodeFilter;
@@ -26,9 +23,9 @@ export interface FactFilter {
 }
 
 export type Subject =
-	/** The busiest `overUs` of any of the nodes: part of its cores' time spent on programs' work, 0..1. */
+	/** Peak CPU utilisation (0..1) of any of the nodes, over a sliding window of `overUs`. */
 	| { readonly kind: "utilisation"; readonly nodes: NodeFilter; readonly overUs: number }
-	/** Messages sent whose sender waits for a reply. */
+	/** Sent messages that expect a reply. */
 	| { readonly kind: "requests"; readonly name: NameFilter; readonly to: NodeFilter; readonly from: NodeFilter }
 	/** Messages that reached a program, replies included. */
 	| { readonly kind: "delivered"; readonly name: NameFilter; readonly to: NodeFilter; readonly from: NodeFilter }
@@ -37,21 +34,21 @@ export type Subject =
 	| { readonly kind: "errors"; readonly name: NameFilter; readonly nodes: NodeFilter }
 	/** Duration of finished spans, by nearest rank; 50 % is 50,000. */
 	| { readonly kind: "percentile"; readonly rankMilli: number; readonly name: NameFilter; readonly nodes: NodeFilter }
-	/** Spans that ended well, a second. */
+	/** Successful spans per second. */
 	| { readonly kind: "throughput"; readonly name: NameFilter; readonly nodes: NodeFilter }
-	/** The extreme of the numbers that programs report under a name. */
+	/** The maximum or minimum of a named measurement. */
 	| { readonly kind: "measured"; readonly extreme: "highest" | "lowest"; readonly name: NameFilter; readonly nodes: NodeFilter }
-	/** Nodes that stopped because a program threw an error, did not return or took all the memory. */
+	/** Nodes that stopped because a program threw, hung or ran out of memory. */
 	| { readonly kind: "programErrors"; readonly nodes: NodeFilter }
-	/** Breaches of a property that a service promises; judged by the service itself. */
+	/** Violations of an invariant, as evaluated by its service. */
 	| { readonly kind: "invariant"; readonly name: NameFilter }
-	/** Facts published. */
+	/** Number of published facts. */
 	| ({ readonly kind: "facts" } & FactFilter)
-	/** Nodes for which such a fact is true now; must fit at every time of the check. */
+	/** Number of nodes whose current fact matches. The comparison must hold throughout the interval. */
 	| ({ readonly kind: "nodes" } & FactFilter)
-	/** A field of the latest such fact; must fit at every time of the check. */
+	/** A field of the latest matching fact. The comparison must hold throughout the interval. */
 	| ({ readonly kind: "latest"; readonly field: string } & FactFilter)
-	/** When a hidden fault hit one of these nodes for the first time. */
+	/** The time at which a hidden fault first hit one of these nodes. */
 	| { readonly kind: "hiddenFault"; readonly nodes: NodeFilter }
 	/** Events of a kind. */
 	| { readonly kind: "count"; readonly event: EventKind; readonly nodes: NodeFilter };
@@ -59,7 +56,7 @@ export type Subject =
 export const operators = ["<=", ">=", "==", "!=", "<", ">"] as const;
 export type Operator = (typeof operators)[number];
 
-/** What a moment may hang on. */
+/** The events that a time point can be relative to, by keyword. */
 export const momentEvents = {
 	crash: "nodeCrashed",
 	restart: "nodeRestarting",
@@ -78,7 +75,7 @@ export type Moment =
 	/** `offsetUs` after an event of this kind at one of the nodes. */
 	| { readonly kind: "event"; readonly word: MomentWord; readonly nodes: NodeFilter; readonly offsetUs: number };
 
-/** A closed interval; with moments that hang on events, one each time they happen. */
+/** A closed interval. If it is relative to events, it recurs with each occurrence. */
 export interface When {
 	readonly from: Moment;
 	readonly to: Moment;
@@ -86,7 +83,7 @@ export interface When {
 	readonly isLastOnly?: true;
 }
 
-/** How the number is written, in the check and in its verdict. */
+/** How the value is formatted in the check and in its result. */
 export type Unit = "count" | "ratio" | "us" | "perSecond" | "number";
 
 export interface Check {
@@ -98,15 +95,15 @@ export interface Check {
 	readonly when: When;
 }
 
-/** Of every run, unless its lab has a check about `programErrors` itself. No lab can use its id. */
+/** Implicit check of every run whose lab has no `programErrors` check. Its id is not valid in a lab file. */
 export const programErrorsCheck: CheckPlan = { id: "program errors", expression: "programErrors == 0", shows: "No program fails by itself." };
 
-/** What a check means, for people. */
+/** The user-facing description of a check. */
 export function meaningOf(id: string, checks: readonly CheckPlan[]): string {
 	return [...checks, programErrorsCheck].find((check) => check.id === id)?.shows ?? "";
 }
 
-/** What an expression says that need not be a check: a subject, and a comparison if there is one. */
+/** Like a check, but the comparison is optional. */
 export interface ValueExpression {
 	readonly subject: Subject;
 	readonly unit: Unit;

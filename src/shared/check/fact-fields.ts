@@ -1,25 +1,25 @@
-/** Whether the value of a fact has the fields that a check looks for. Pure. */
+/** Matches the value of a fact against the field conditions of a check. Pure. */
 import type { PlainValue } from "../codec.ts";
 import type { FieldTest } from "./check.ts";
 
-/** @param path `role`, or `was.order` for a field of a field; undefined: there is none */
+/** Looks up a dotted path such as `role` or `was.order`. Returns undefined if it does not exist. */
 export function fieldOf(value: PlainValue, path: string): PlainValue | undefined {
-	let found: PlainValue | undefined = value;
+	let current: PlainValue | undefined = value;
 	for (const name of path.split(".")) {
-		if (typeof found !== "object" || found === null || found instanceof Uint8Array || !Object.hasOwn(found, name)) return undefined;
-		found = (found as { readonly [field: string]: PlainValue })[name];
+		if (typeof current !== "object" || current === null || current instanceof Uint8Array || !Object.hasOwn(current, name)) return undefined;
+		current = (current as { readonly [field: string]: PlainValue })[name];
 	}
-	return found;
+	return current;
 }
 
 export function fitsFields(value: PlainValue, fields: readonly FieldTest[]): boolean {
-	return fields.every(({ field, value: wanted }) => {
-		const found = fieldOf(value, field);
-		return wanted === null ? isSet(found) : found !== undefined && String(found) === wanted;
+	return fields.every(({ field, value: expected }) => {
+		const actual = fieldOf(value, field);
+		return expected === null ? isSet(actual) : actual !== undefined && String(actual) === expected;
 	});
 }
 
-/** Not null, 0, false or empty: a text, a list or bytes without content say nothing. */
+/** Truthy, and not an empty list or byte array. */
 function isSet(value: PlainValue | undefined): boolean {
 	return Array.isArray(value) || value instanceof Uint8Array ? value.length > 0 : Boolean(value);
 }

@@ -1,38 +1,38 @@
 import { describe, expect, test } from "vitest";
 import { differingResults, resultOf, standingOf } from "./result.ts";
 
-describe("the result of a check", () => {
-	test("is read from an older session, which has only ok", () => {
+describe("check results", () => {
+	test("are derived from ok in older sessions", () => {
 		expect(resultOf({ ok: true }, true)).toBe("passed");
 		expect(resultOf({ ok: false }, true)).toBe("failed");
 		expect(resultOf({ ok: false, final: false }, false)).toBe("undecided");
 		expect(resultOf({ ok: false, result: "undecided" }, true)).toBe("undecided");
 	});
 
-	test("is final at the end, or when nothing can change it", () => {
+	test("are final at the end of the run, or when they can no longer change", () => {
 		expect([false, true].map((isOver) => standingOf({ result: "passed", final: false }, isOver))).toEqual(["soFar", "passed"]);
 		expect([false, true].map((isOver) => standingOf({ result: "undecided", final: false }, isOver))).toEqual(["open", "undecided"]);
 		expect(standingOf({ result: "failed", final: true }, false)).toBe("failed");
 	});
 });
 
-describe("a repeated run", () => {
-	const now = [
+describe("differingResults", () => {
+	const repeated = [
 		{ id: "a", result: "passed" },
 		{ id: "b", result: "failed" },
 		{ id: "c", result: "undecided" },
 	] as const;
-	const result = (id: string, ok: boolean, known?: string) => ({ id, ok, ...(known === undefined ? {} : { result: known }) });
+	const result = (id: string, ok: boolean, storedResult?: string) => ({ id, ok, ...(storedResult === undefined ? {} : { result: storedResult }) });
 
-	test("agrees with a session of the same results, whatever their texts", () => {
-		expect(differingResults([result("a", true, "passed"), result("b", false, "failed"), result("c", false, "undecided")], now)).toEqual([]);
+	test("reports nothing if the results are equal", () => {
+		expect(differingResults([result("a", true, "passed"), result("b", false, "failed"), result("c", false, "undecided")], repeated)).toEqual([]);
 	});
 
-	test("agrees with an older session, which decided everything and knew no program errors", () => {
-		expect(differingResults([result("a", true), result("b", false), result("c", true)], [...now, { id: "program errors", result: "failed" }])).toEqual([]);
+	test("tolerates older sessions without undecided results or the program errors check", () => {
+		expect(differingResults([result("a", true), result("b", false), result("c", true)], [...repeated, { id: "program errors", result: "failed" }])).toEqual([]);
 	});
 
-	test("names every check that differs, is missing or is new", () => {
-		expect(differingResults([result("a", false), result("c", true, "passed"), result("d", true)], now)).toEqual(["a", "c", "d", "b"]);
+	test("lists checks that differ, are missing or are new", () => {
+		expect(differingResults([result("a", false), result("c", true, "passed"), result("d", true)], repeated)).toEqual(["a", "c", "d", "b"]);
 	});
 });

@@ -1,20 +1,20 @@
-/** What a check can come to, in the words of files and in those that people read. Pure. */
+/** Check results as stored in files, and check statuses as displayed. Pure. */
 import { programErrorsCheck } from "./check.ts";
 
 export const checkResults = ["passed", "failed", "undecided"] as const;
 export type CheckResult = (typeof checkResults)[number];
 
-/** Where a check stands, as people read it. Before the end of the run nothing is final: so far, or open. */
+/** `soFar` and `open` are the provisional forms of `passed` and `undecided` while the run is in progress. */
 export const standingWords = { passed: "passed", failed: "failed", undecided: "not decided", soFar: "OK so far", open: "open" } as const;
 export type Standing = keyof typeof standingWords;
 
-/** @param isOver whether the run has come to its end */
+/** @param isOver whether the run has ended */
 export function standingOf({ result, final }: { readonly result: CheckResult; readonly final: boolean }, isOver: boolean): Standing {
 	if (result === "failed" || final || isOver) return result;
 	return result === "passed" ? "soFar" : "open";
 }
 
-/** A result as sessions and `--json` give it. Sessions of older versions have `ok` alone. */
+/** A result as stored in sessions and `--json` output. Older sessions have only `ok`. */
 export interface WrittenResult {
 	readonly ok: boolean;
 	readonly result?: unknown;
@@ -22,32 +22,31 @@ export interface WrittenResult {
 }
 
 /**
- * @param isOver whether the run had come to its end, after which nothing can change
- * @returns the result; of an older session what its `ok` says
+ * Reads a stored result, falling back to `ok` for older sessions.
+ * @param isOver whether the run had ended
  */
 export function resultOf({ ok, result, final }: WrittenResult, isOver: boolean): CheckResult {
-	const known = checkResults.find((one) => one === result);
-	if (known !== undefined) return known;
+	const parsed = checkResults.find((candidate) => candidate === result);
+	if (parsed !== undefined) return parsed;
 	if (ok) return "passed";
 	return isOver || final === true ? "failed" : "undecided";
 }
 
 /**
- * Whether a repeated run gives the results that a session has. An older session knew no undecided checks and says `ok`
- * or not, and knew no check for program errors; neither is held against it.
- * @returns ids of the checks that differ
+ * Returns the ids of the checks whose results differ between a session and a rerun. Tolerates that older sessions have neither
+ * undecided results nor the program errors check.
  */
 export function differingResults(
 	recorded: readonly (WrittenResult & { readonly id: string })[],
 	repeated: readonly { readonly id: string; readonly result: CheckResult }[],
 ): readonly string[] {
-	const now = new Map(repeated.map(({ id, result }) => [id, result]));
-	const differing = recorded.flatMap((verdict) => {
-		const result = now.get(verdict.id);
-		const isOld = verdict.result === undefined;
-		const isSame = result === resultOf(verdict, true) || (isOld && result === "undecided");
-		return isSame ? [] : [verdict.id];
+	const repeatedById = new Map(repeated.map(({ id, result }) => [id, result]));
+	const differing = recorded.flatMap((stored) => {
+		const result = repeatedById.get(stored.id);
+		const isLegacy = stored.result === undefined;
+		const isSame = result === resultOf(stored, true) || (isLegacy && result === "undecided");
+		return isSame ? [] : [stored.id];
 	});
-	const known = new Set([...recorded.map(({ id }) => id), programErrorsCheck.id]);
-	return [...differing, ...repeated.flatMap(({ id }) => (known.has(id) ? [] : [id]))];
+	const knownIds = new Set([...recorded.map(({ id }) => id), programErrorsCheck.id]);
+	return [...differing, ...repeated.flatMap(({ id }) => (knownIds.has(id) ? [] : [id]))];
 }

@@ -1,18 +1,18 @@
-/** Values as people read them in a lesson: `1,234`, `81%`, `250 ms`. Rounded: checks compare the exact numbers. Pure. */
+/** Formats values for lessons: `1,234`, `81%`, `250 ms`. Only the display is rounded; checks compare exact values. Pure. */
 import { formatThousands, usPerSecond } from "../units.ts";
 import type { Unit } from "./check.ts";
 
-/** Three significant digits, without zeros at the end. */
+/** About three significant digits, without trailing zeros. */
 function rounded(value: number): string {
 	const digits = Math.abs(value) >= 100 ? 0 : Math.abs(value) >= 10 ? 1 : 2;
 	return String(Number(value.toFixed(digits)));
 }
 
 function durationText(us: number): string {
-	const size = Math.abs(us);
-	if (size >= 120 * usPerSecond) return `${rounded(us / (60 * usPerSecond))} min`;
-	if (size >= usPerSecond) return `${rounded(us / usPerSecond)} s`;
-	return size >= 1_000 ? `${rounded(us / 1_000)} ms` : `${rounded(us)} µs`;
+	const magnitude = Math.abs(us);
+	if (magnitude >= 120 * usPerSecond) return `${rounded(us / (60 * usPerSecond))} min`;
+	if (magnitude >= usPerSecond) return `${rounded(us / usPerSecond)} s`;
+	return magnitude >= 1_000 ? `${rounded(us / 1_000)} ms` : `${rounded(us)} µs`;
 }
 
 export function valueText(value: number, unit: Unit): string {

@@ -1,6 +1,6 @@
 /**
- * One box or many, as measured on the machine at hand: what the window is told of it. Wall time throughout; no part
- * of any run. Pure.
+ * Result of the benchmark that compares shared memory with message passing on this computer. All times are wall time; the benchmark
+ * is not part of any run. Pure.
  */
 import { count, type Of, z } from "./schema.ts";
 
@@ -9,22 +9,23 @@ const milliseconds = z.number().min(0);
 
 export const couplingReport = z.strictObject({
 	threads: count,
-	/** Processors that this program may use at once. */
+	/** Available parallelism. */
 	cores: count,
-	/** One access to a word that all share, by all threads at once. */
+	/** All threads increment one shared counter concurrently. */
 	counter: z.strictObject({
 		times: count,
 		atomic: z.strictObject({ counted: count, nanosecondsEach }),
 		plain: z.strictObject({ counted: count, lostRatio: z.number().min(0).max(1), nanosecondsEach }),
-		/** A message there and back. */
+		/** Message round trips, for comparison. */
 		roundTrip: z.strictObject({ times: count, nanosecondsEach }),
 	}),
 	sum: z.strictObject({ items: count, isRight: z.boolean(), sharedMs: milliseconds, sentMs: milliseconds }),
 	matrix: z.strictObject({ order: count, isRight: z.boolean(), sharedMs: milliseconds, sentMs: milliseconds }),
+	/** What happens to the other threads when one is killed. */
 	death: z.strictObject({
-		/** The others, who share memory with the dead one: does the lock come free within the time told? */
+		/** With shared memory: whether the dead thread's lock was released within `waitedMs`. */
 		shared: z.strictObject({ waitedMs: milliseconds, isLockFree: z.boolean() }),
-		/** The others, who share nothing: do they answer? */
+		/** With message passing: whether the other threads still respond. */
 		messages: z.strictObject({ isAnswered: z.boolean() }),
 	}),
 });

@@ -11,23 +11,23 @@ test.each([
 	["an object that says it is one of ours", { code: "usage", message: secret, kept: secret, advice: secret }],
 	["nothing at all", undefined],
 	["null", null],
-])("what the contract does not know, %s, crosses it without its insides", (_, thrown) => {
+])("an unexpected error (%s) is serialised without its details", (_, thrown) => {
 	const view = errorViewOf(thrown);
 	expect(view.code).toBe("internal");
 	expect(JSON.stringify(view)).not.toMatch(/teacher|EACCES|TypeError|\bat \b|\.ts/);
 });
 
-test.each(["ENOSPC", "EDQUOT", "EFBIG"])("a disk that is full (%s) is told as that, without its insides", (code) => {
+test.each(["ENOSPC", "EDQUOT", "EFBIG"])("a full disk (%s) is reported as disk-full, without details", (code) => {
 	const view = errorViewOf(Object.assign(new Error(`${code}: write ${secret}`), { code }));
 	expect(view.code).toBe("disk-full");
 	expect(JSON.stringify(view)).not.toContain("teacher");
 	expect([view.kept, view.advice]).not.toContain("");
 });
 
-test("a refusal crosses with its code, what was kept and what to do, and no more than a window can show", () => {
-	const told = { kept: "All of it.", advice: "Try again." };
-	for (const error of [new QuorateError("too-busy", "wait", told), new QuorateError("session-locked", "locked", told)])
-		expect(errorFromView(errorViewOf(error))).toMatchObject({ name: "QuorateError", code: error.code, message: error.message, ...told });
+test("a QuorateError is serialised with its code and texts, truncated to the limit", () => {
+	const details = { kept: "All of it.", advice: "Try again." };
+	for (const error of [new QuorateError("too-busy", "wait", details), new QuorateError("session-locked", "locked", details)])
+		expect(errorFromView(errorViewOf(error))).toMatchObject({ name: "QuorateError", code: error.code, message: error.message, ...details });
 	const long = "x".repeat(10_000);
 	const view = errorViewOf(new QuorateError("usage", long, { kept: long, advice: long }));
 	expect([view.message.length, view.kept.length, view.advice.length]).toEqual([4_096, 4_096, 4_096]);

@@ -1,4 +1,4 @@
-/** How errors are sent between the window and the lab service. Pure. */
+/** Serialises errors between the lab service and the window. Pure. */
 import { type ErrorCode, QuorateError } from "../errors.ts";
 
 export interface ErrorView {
@@ -10,7 +10,7 @@ export interface ErrorView {
 
 const messageCharsMax = 4_096;
 
-/** Any error, as people may read it. The details of an unexpected one are for the log. */
+/** Converts any error to its user-facing form. Details of unexpected errors are omitted; they belong in the log. */
 export function errorViewOf(error: unknown): ErrorView {
 	if (error instanceof QuorateError) {
 		const { code, message, kept, advice } = error;
@@ -20,10 +20,10 @@ export function errorViewOf(error: unknown): ErrorView {
 	return { code: "internal", message: "Internal error in Quorate", kept: "Your runs are saved.", advice: "" };
 }
 
-const fullCodes: ReadonlySet<unknown> = new Set(["ENOSPC", "EDQUOT", "EFBIG"]);
+const diskFullCodes: ReadonlySet<unknown> = new Set(["ENOSPC", "EDQUOT", "EFBIG"]);
 
 function isDiskFull(error: unknown): boolean {
-	return typeof error === "object" && error !== null && fullCodes.has((error as { readonly code?: unknown }).code);
+	return typeof error === "object" && error !== null && diskFullCodes.has((error as { readonly code?: unknown }).code);
 }
 
 export function errorFromView({ code, message, kept, advice }: ErrorView): QuorateError {

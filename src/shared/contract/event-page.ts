@@ -1,4 +1,4 @@
-/** Takes a page of events apart, and puts one together. Pure. */
+/** Decodes a page of event records. Pure. */
 import { QuorateError } from "../errors.ts";
 import { type DecodedEvent, decodeRecord, recordLengthWord } from "../event-record.ts";
 import type { Of } from "./schema.ts";
@@ -10,13 +10,13 @@ export interface PagedEvent extends DecodedEvent {
 	readonly index: number;
 }
 
-/** The words of a page; bytes that lie at an odd place are copied. */
+/** Views the bytes as words, copying them if they are not 4-byte aligned. */
 function wordsOf(bytes: Uint8Array): Int32Array {
 	const aligned = bytes.byteOffset % 4 === 0 ? bytes : bytes.slice();
 	return new Int32Array(aligned.buffer, aligned.byteOffset, aligned.length >>> 2);
 }
 
-/** @throws QuorateError `internal` when the records are none */
+/** @throws QuorateError `internal` if a record is malformed */
 export function readEventPage({ indexes, words: bytes }: EventPage): readonly PagedEvent[] {
 	const words = wordsOf(bytes);
 	const events: PagedEvent[] = [];

@@ -1,7 +1,6 @@
 /**
- * Frames: what actually travels, in one encoding for every transport. A frame is a codec value; what
- * is inside is checked against the tables of calls and pushes by whoever receives it. Every byte is
- * hostile. Pure.
+ * The frames between window and lab service, encoded with the codec on every transport. The receiver validates their payload against
+ * the schemas of calls and pushes. All input is untrusted. Pure.
  */
 
 import { decode, encode, type PlainValue } from "../codec.ts";
@@ -14,10 +13,10 @@ const hostNames = ["electron", "web"] as const;
 export type HostName = (typeof hostNames)[number];
 
 const windowFrame = z.discriminatedUnion("kind", [
-	/** First of all. */
+	/** The first frame of a connection. */
 	z.strictObject({ kind: z.literal("hello"), contractVersion: z.int().min(0) }),
 	z.strictObject({ kind: z.literal("call"), id: z.int().min(1), call: text(64), request: z.unknown() }),
-	/** Nobody wants the answer to a call any more. What was asked to be done may be done all the same; what was asked is dropped. */
+	/** Cancels a call. A query is dropped; an action may still be carried out. */
 	z.strictObject({ kind: z.literal("cancel"), id: z.int().min(1) }),
 ]);
 export type WindowFrame = Of<typeof windowFrame>;
@@ -28,9 +27,9 @@ const welcome = z.strictObject({
 	appVersion: text(64),
 	engineVersion: z.int(),
 	host: z.enum(hostNames),
-	/** `darwin`, `win32`, `linux` ...: for the names of keys. */
+	/** `darwin`, `win32`, `linux` and so on; selects the key names to display. */
 	platform: text(32),
-	/** What the host can do by itself. */
+	/** The host has a native open dialog. */
 	hasOpenDialog: z.boolean(),
 	/** The lab service refuses the teacher's tools. */
 	areAnswersOff: z.boolean().optional(),
@@ -41,13 +40,13 @@ export type Welcome = Of<typeof welcome>;
 const labFrame = z.discriminatedUnion("kind", [
 	welcome,
 	z.strictObject({ kind: z.literal("reply"), id: z.int().min(1), reply: z.unknown() }),
-	/** `id` 0: about a frame that did not tell which call it was. */
+	/** `id` is 0 if the rejected frame had no call id. */
 	z.strictObject({ kind: z.literal("refusal"), id: z.int().min(0), error: errorView }),
 	z.strictObject({ kind: z.literal("push"), push: text(64), content: z.unknown() }),
 ]);
 export type LabFrame = Of<typeof labFrame>;
 
-/** What was wrong, without quoting what was sent. */
+/** Describes the first validation issue without quoting the input. */
 export function problemOf(error: z.ZodError): string {
 	const issue = error.issues[0];
 	if (issue === undefined) return "it is not what was expected";

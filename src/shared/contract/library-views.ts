@@ -1,4 +1,4 @@
-/** What the lab service tells about labs, sessions, notes and jobs: the shapes of replies. Pure. */
+/** Reply schemas for labs, sessions, notes and jobs. Pure. */
 import { checkResults } from "../check/result.ts";
 import type { LabDescription } from "../lab/describe.ts";
 import { labTopics } from "../lab/topics.ts";
@@ -9,7 +9,7 @@ import { detail, errorView } from "./views.ts";
 export const thumbnailNodesMax = 100;
 export const thumbnailLinksMax = 300;
 
-/** What a small picture of a cluster is drawn from. */
+/** Data for a cluster thumbnail. */
 const clusterView = {
 	/** The plan's first nodes, then switches (role `switch`). */
 	nodes: list(z.strictObject({ role: text(64), region: z.int().min(-1) }), thumbnailNodesMax),
@@ -23,8 +23,9 @@ export const labSummary = z.strictObject({
 	shows: text(65_536),
 	durationUs,
 	topic: z.enum(labTopics).nullable(),
+	/** Sort position within the topic. */
 	place: z.int().nullable(),
-	/** As it is with every parameter at its default. */
+	/** The cluster with default parameters. */
 	cluster: z.strictObject(clusterView),
 });
 export const labDescription = z.looseObject({
@@ -52,26 +53,26 @@ export const branchView = z.strictObject({
 export const thumbnailBuckets = 60;
 export const thumbnailMarksMax = 60;
 
-/** What a picture of a session in the library is drawn from; of its longest branch. Empty far down a long list. */
+/** Data for a session's thumbnail in the library, from its longest branch. Empty for sessions far down a long list. */
 export const thumbnailView = z.strictObject({
 	...clusterView,
-	/** Events in each of `thumbnailBuckets` equal parts of the time up to here. */
+	/** `counts` divides the time up to `untilUs` into `thumbnailBuckets` equal buckets of event counts. */
 	untilUs: instantUs,
 	counts: list(count, thumbnailBuckets),
-	/** What was done to the cluster: the first word of each command. */
+	/** The time and verb of each command. */
 	marks: list(z.strictObject({ atUs: instantUs, verb: text(16) }), thumbnailMarksMax),
 	marksOmitted: count,
 });
 
-/** A file of the library, as far as it can be told without reading it whole. */
+/** Summary of a session file, obtained without reading it completely. */
 export const sessionView = z.strictObject({
 	session: sessionId,
 	bytes: count,
-	/** Wall time, milliseconds since 1970. */
+	/** Modification time in Unix milliseconds. */
 	changedMs: z.number(),
 	/** Being recorded by a run of this service. */
 	isLive: z.boolean(),
-	/** Null when the file could not be looked into. */
+	/** Null if the file could not be read. */
 	content: z
 		.strictObject({
 			labId: text(1_024),
@@ -83,7 +84,7 @@ export const sessionView = z.strictObject({
 			events: count,
 			untilUs: instantUs,
 			branches: count,
-			/** False when the recording broke off; such a run can be continued. */
+			/** False if the recording was interrupted; such a run can be continued. */
 			finished: z.boolean(),
 			/** The lab's checks are written for its own scenario, not for a lesson's, so they are not counted. */
 			isFromLesson: z.boolean(),
@@ -93,7 +94,7 @@ export const sessionView = z.strictObject({
 			thumbnail: thumbnailView,
 		})
 		.nullable(),
-	/** Why there is no content, or less than was recorded. */
+	/** Why the content is missing or incomplete. */
 	problem: errorView.nullable(),
 });
 
@@ -104,17 +105,17 @@ export const jobView = z.strictObject({
 	job: jobId,
 	kind: z.enum(["verify", "export", "coupling"]),
 	state: z.enum(jobStates),
-	/** Events dealt with, and how many there are to deal with. */
+	/** Progress: events processed, out of `total`. */
 	done: count,
 	total: count,
 	error: errorView.nullable(),
-	/** What verify found. */
+	/** Result of a verify job. */
 	verdict: z
 		.strictObject({
 			same: z.boolean(),
-			/** `partly`: what could be run again is the same. `nothing`: not one event could be run again. */
+			/** `partly`: only a part could be re-executed, and it matched. `nothing`: no event could be re-executed. */
 			result: z.enum(["same", "partly", "nothing", "differs"]),
-			/** One sentence a branch. */
+			/** One entry per branch. */
 			branches: list(
 				z.strictObject({
 					branch: branchNumber,
@@ -130,8 +131,8 @@ export const jobView = z.strictObject({
 			),
 		})
 		.nullable(),
-	/** What export made; `files.save` gives it to the user. */
+	/** Result of an export job; pass the ticket to `files.save`. */
 	file: z.strictObject({ ticket, name: text(255), mediaType: text(255), bytes: count }).nullable(),
-	/** What was measured on this machine. */
+	/** Result of a coupling job. */
 	coupling: couplingReport.nullable(),
 });

@@ -1,6 +1,6 @@
-/** How much a frame may hold, for every place it passes. Leans on nothing, so that the preload script can. Pure. */
+/** Frame size limits for all transports. Has no imports, so that the preload script can use it. Pure. */
 
-/** A frame from the window; the largest is a part of an upload or a picture. */
+/** Frames from the window; the largest are upload chunks and images. */
 export const windowFrameBytesMax = 4_194_304;
-/** A frame from the lab; the largest is a page of events or a plan. */
+/** Frames from the lab service; the largest are event pages and plans. */
 export const labFrameBytesMax = 67_108_864;

@@ -1,6 +1,6 @@
 /**
- * Everything the window may ask about a log: pages of events, causality, how much happened where, everything
- * as it was at an instant. Of a run that goes on, everything that had happened when it was asked is in reach. Pure.
+ * Calls that query a run's log: event pages, causality, density, and the state at a given time. For a live run, a query sees all
+ * events up to the time of the call. Pure.
  */
 import { bandKinds } from "../drawing/bands.ts";
 import { coneMessageSides, coneSides } from "../projection/causal-cone.ts";
@@ -8,7 +8,7 @@ import { toldEntriesMax } from "../projection/latest-facts.ts";
 import { bytes, count, index, instantUs, list, nodeIndex, runId, text, z } from "./schema.ts";
 import { arrowView, boardEntry, eventPage, instantView, kind, nodesMax, spanView, traceSummary } from "./views.ts";
 
-/** In what order requests are told. */
+/** Sort orders of `log.traces`. */
 export const traceOrders = ["latest", "slowest", "failed"] as const;
 
 /** Inclusive. */
@@ -19,7 +19,7 @@ export const kindFilter = list(kind, 256).nullable();
 const pageEventsMax = 2_000;
 const bucketsMax = 4_096;
 const pointsMax = 4_096;
-/** Of a plan. */
+/** Per plan. */
 const linksMax = 20_000;
 export const bandsMax = 400;
 
@@ -37,8 +37,8 @@ const bandView = z.strictObject({
 
 export const logCalls = {
 	/**
-	 * A page of events in order, or against it when `backwards`. Bounds are inclusive; null: none.
-	 * `text` finds part of the sentence an event is told by, in any case.
+	 * A page of events, in reverse order if `backwards`. Bounds are inclusive; null is unbounded. `text` is a case-insensitive
+	 * substring of the event's description.
 	 */
 	"log.events": {
 		request: z.strictObject({
@@ -55,7 +55,7 @@ export const logCalls = {
 		}),
 		reply: eventPage,
 	},
-	/** One event, and the events next to it in causal order. */
+	/** One event and its immediate causal neighbours. */
 	"log.event": {
 		request: z.strictObject({ run: runId, index }),
 		reply: z.strictObject({
@@ -64,7 +64,7 @@ export const logCalls = {
 				z.strictObject({
 					index,
 					atUs: instantUs,
-					/** What it is to the event that was asked about. */
+					/** Relation to the requested event. */
 					relation: z.enum(["before", "after", "sending", "delivery", "loss", "request", "reply", "command"]),
 					text: text(1_024),
 				}),
@@ -72,7 +72,10 @@ export const logCalls = {
 			),
 		}),
 	},
-	/** The causal past and future of an event, nearest first; and what they reach, see projection/causal-cone.ts. */
+	/**
+	 * The causal past and future of an event, nearest first, and the nodes, links and messages involved; see
+	 * projection/causal-cone.ts.
+	 */
 	"log.causality": {
 		request: z.strictObject({ run: runId, index, limit: z.int().min(1).max(20_000) }),
 		reply: z.strictObject({
@@ -85,10 +88,7 @@ export const logCalls = {
 			truncated: z.boolean(),
 		}),
 	},
-	/**
-	 * How much happened where: `counts` holds, lane after lane and bucket after bucket, 32-bit numbers.
-	 * A lane a node, in the order asked for.
-	 */
+	/** Event counts per node and time bucket. `counts` is a matrix of 32-bit integers with one row per node, in the requested order. */
 	"log.density": {
 		request: z.strictObject({ run: runId, ...range, buckets: z.int().min(1).max(bucketsMax), nodes: nodeFilter }),
 		reply: z.strictObject({
@@ -98,47 +98,47 @@ export const logCalls = {
 			buckets: count,
 			nodes: list(nodeIndex, nodesMax),
 			counts: bytes(33_554_432),
-			/** Messages lost, over all lanes: 32-bit numbers a bucket. */
+			/** Lost messages of all nodes: one 32-bit integer per bucket. */
 			lost: bytes(65_536),
-			/** Faults and commands, for marks: the most recent when there are too many. */
+			/** Faults and commands, for markers; the most recent if there are too many. */
 			faults: list(z.strictObject({ index, atUs: instantUs, kind, node: z.int(), text: text(1_024) }), 1_000),
 			faultsOmitted: count,
-			/** Stretches of faults that reach into the range, see drawing/bands.ts: the longest when there are too many. */
+			/** Fault intervals that overlap the range (see drawing/bands.ts); the longest if there are too many. */
 			bands: list(bandView, bandsMax),
 			bandsOmitted: count,
 		}),
 	},
-	/** Messages that were under way at any time within the range. */
+	/** Messages that were in flight at any time within the range. */
 	"log.messages": {
 		request: z.strictObject({ run: runId, ...range, nodes: nodeFilter, limit: z.int().min(1).max(5_000) }),
 		reply: z.strictObject({ messages: list(arrowView, 5_000), truncated: z.boolean() }),
 	},
-	/** Everything as it was at an instant: after all that happened up to it, and it included. */
+	/** The state after all events up to and including `atUs`. */
 	"log.view": { request: z.strictObject({ run: runId, atUs: instantUs }), reply: instantView },
 	/**
-	 * What programs had stated up to an instant: the latest of each of these facts, a node and key, oldest
-	 * statement first. Null asks for the end of the log, and of a live run for its present.
+	 * The fact table at `atUs`: the latest value per name, node and key, oldest first. Null means the end of the log, or the present
+	 * of a live run.
 	 */
 	"log.board": {
 		request: z.strictObject({ run: runId, atUs: instantUs.nullable(), names: list(index, 256) }),
 		reply: z.strictObject({ atUs: instantUs, entries: list(boardEntry, toldEntriesMax), omitted: count }),
 	},
 	"log.traces": {
-		/** Of requests that began in the range: which come first, and whether only those that failed. */
+		/** Selects requests that started in the range. `order` sorts them or restricts them to failed ones. */
 		request: z.strictObject({ run: runId, ...range, order: z.enum(traceOrders), limit: z.int().min(1).max(500) }),
-		/** @property count of all of them, those left out too; at least so many when truncated */
+		/** @property count total including omitted traces; a lower bound if `truncated` */
 		reply: z.strictObject({ traces: list(traceSummary, 500), count, truncated: z.boolean() }),
 	},
 	"log.spans": {
 		request: z.strictObject({ run: runId, traceNode: z.int(), traceSequence: z.int() }),
-		/** @property messages that were sent for it, in the order of their sending */
+		/** @property messages the trace's messages, in send order */
 		reply: z.strictObject({ spans: list(spanView, 2_000), messages: list(arrowView, 2_000), truncated: z.boolean() }),
 	},
-	/** Which machines had a hand in a request, and what each did for it, up to an instant. */
+	/** The nodes involved in a request and the work that each did for it, up to `toUs`. */
 	"log.xray": {
 		request: z.strictObject({ run: runId, traceNode: z.int(), traceSequence: z.int(), ...range }),
 		reply: z.strictObject({
-			/** In the order in which they came to it. */
+			/** In order of first involvement. */
 			machines: list(
 				z.strictObject({
 					node: nodeIndex,
@@ -155,23 +155,23 @@ export const logCalls = {
 				nodesMax,
 			),
 			hops: list(z.strictObject({ from: nodeIndex, to: nodeIndex, messages: count }), 2_000),
-			/** There was more than could be looked at. */
+			/** The scan hit its limit. */
 			truncated: z.boolean(),
 		}),
 	},
-	/** Numbers over time, `points` of them, for charts. NaN where there was nothing to measure. */
+	/** Time series for charts, with `points` samples each. NaN marks a sample without data. */
 	"log.series": {
 		request: z.strictObject({ run: runId, ...range, points: z.int().min(1).max(pointsMax), nodes: nodeFilter }),
 		reply: z.strictObject({
 			fromUs: instantUs,
 			stepUs: z.number().min(0),
 			points: count,
-			/** The log has come this far. A point that covers what lies beyond is not whole yet. */
+			/** The end of the log. A sample that extends beyond it is incomplete. */
 			reachUs: instantUs,
 			nodes: list(nodeIndex, nodesMax),
-			/** 0..1, node after node: 32-bit floats. */
+			/** 0..1 as 32-bit floats, one row per node. */
 			utilisation: bytes(33_554_432),
-			/** Of finished spans, microseconds: 32-bit floats. */
+			/** Durations of finished spans in microseconds, as 32-bit floats. */
 			p50Us: bytes(65_536),
 			p99Us: bytes(65_536),
 			spansOk: bytes(65_536),
@@ -180,18 +180,18 @@ export const logCalls = {
 			lost: bytes(65_536),
 		}),
 	},
-	/** What each node's wall clock shows at instants `fromUs + i * stepUs`: 64-bit floats, node after node. */
+	/** Each node's wall clock at the times `fromUs + i * stepUs`: 64-bit floats, one row per node. */
 	"log.clocks": {
 		request: z.strictObject({ run: runId, ...range, points: z.int().min(2).max(512), nodes: nodeFilter }),
 		reply: z.strictObject({ fromUs: instantUs, stepUs: z.number().min(0), points: count, nodes: list(nodeIndex, nodesMax), wallUs: bytes(8_388_608) }),
 	},
-	/** Two runs side by side: the first event in which they differ. */
+	/** Finds the first event in which two runs differ. */
 	"log.compare": {
 		request: z.strictObject({ run: runId, other: runId }),
 		reply: z.strictObject({
-			/** Events that are the same in both. */
+			/** Length of the common prefix. */
 			sameEvents: count,
-			/** Null where that run has no event any more. */
+			/** The differing event of `run` (`here`) and of `other` (`there`); null if that run has no more events. */
 			here: z.strictObject({ index, atUs: instantUs, text: text(1_024) }).nullable(),
 			there: z.strictObject({ index, atUs: instantUs, text: text(1_024) }).nullable(),
 		}),

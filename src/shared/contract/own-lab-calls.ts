@@ -1,27 +1,27 @@
-/** Labs of the user's own: files that are opened like sessions, and may change while they are open. Pure. */
+/** Calls for user-supplied lab files, which are opened like sessions and may change while open. Pure. */
 import { bytes, count, labId, type Of, text, z } from "./schema.ts";
 
-/** Given by the lab service for as long as it runs. */
+/** Assigned by the lab service and valid until it exits. */
 export const ownLabId = z.string().regex(/^o[1-9]\d{0,9}$/);
 export const ownLabBytesMax = 4_000_000;
 export const ownLabsMax = 16;
 
 export const ownLabView = z.strictObject({
 	own: ownLabId,
-	/** Name of the file. */
+	/** File name. */
 	file: text(255),
-	/** Of the last version without mistakes, which can be run; null: there is none yet. */
+	/** The last valid version, which can be run; null if there is none yet. */
 	lab: z.strictObject({ id: labId, title: text(4_096) }).nullable(),
-	/** Rises with each change of the file. */
+	/** Incremented on each change of the file. */
 	version: count,
-	/** Why the file cannot be used as it is now: a line for each mistake, with its line and column. Empty: it can. */
+	/** Errors in the current file, one per line, with line and column. Empty if it is valid. */
 	problem: text(4_096),
 });
 
 export type OwnLabView = Of<typeof ownLabView>;
 
 export const ownLabCalls = {
-	/** A file that was dropped on the window or chosen in a browser. With `own`, it is a newer version of that one. */
+	/** Opens a file that was dropped on the window or selected in a browser. With `own`, it replaces that lab. */
 	"ownLabs.open": {
 		request: z.strictObject({ own: ownLabId.nullable(), name: text(255), bytes: bytes(ownLabBytesMax) }),
 		reply: z.strictObject({ lab: ownLabView }),

@@ -1,4 +1,4 @@
-/** What the lab service tells about runs: the shapes of replies and pushes. Pure. */
+/** Schemas for the replies and pushes that describe runs. Pure. */
 
 import { type MessageShapes, shapeDepthMax } from "../body-shape.ts";
 import { checkResults } from "../check/result.ts";
@@ -11,7 +11,7 @@ import { sessionDetails } from "../session.ts";
 import { branchNumber, bytes, count, durationUs, index, instantUs, list, nodeIndex, runId, sessionId, signedUs, text, z } from "./schema.ts";
 
 export const nodesMax = 1_024;
-/** Of records in one page, four bytes each. */
+/** Maximum size of the records in one event page. */
 export const pageBytesMax = 8_388_608;
 
 export const kind = z.enum(eventKinds as readonly [EventKind, ...EventKind[]]);
@@ -21,7 +21,7 @@ export const detail = z.enum(sessionDetails);
 export const errorView = z.strictObject({ code: z.enum(errorCodes), message: text(65_536), kept: text(65_536), advice: text(65_536) });
 
 const named = z.looseObject({ name: z.string(), region: z.int().min(-1) });
-/** What the window leans on; the rest was checked when the lab was compiled or the file was opened. */
+/** Validates only what the window relies on; the rest was checked when the lab was compiled or the file was opened. */
 export const plan = z
 	.looseObject({
 		labId: z.string(),
@@ -40,11 +40,11 @@ export const plan = z
 		"a node or switch has an unknown region",
 	) as unknown as z.ZodType<Plan>;
 
-/** Shapes within shapes, to a bound. */
-function shapeOf(depth: number): z.ZodType {
+/** Schema of a `BodyShape` with at most `depth` levels of nesting. */
+function bodyShapeSchema(depth: number): z.ZodType {
 	const named = { name: text(64).optional() };
 	if (depth === 0) return text(64);
-	const inner = shapeOf(depth - 1);
+	const inner = bodyShapeSchema(depth - 1);
 	return z.union([
 		text(64),
 		z.strictObject({ name: text(64), words: list(text(64), 64) }),
@@ -53,45 +53,45 @@ function shapeOf(depth: number): z.ZodType {
 		z.strictObject({ ...named, within: z.record(text(64), inner) }),
 	]);
 }
-const shape = shapeOf(shapeDepthMax).optional();
-/** What the parts of bodies are called, by the names of messages; see body-shape.ts. */
+const shape = bodyShapeSchema(shapeDepthMax).optional();
+/** Body shapes by message name; see body-shape.ts. */
 export const messageShapes = z.record(text(200), z.strictObject({ body: shape, answer: shape })) as unknown as z.ZodType<MessageShapes>;
 
-/** `live`: it has a present and can be acted on. `recorded`: it is looked at, and can be forked. */
+/** A `live` run accepts commands. A `recorded` run can be viewed and forked. */
 const runKinds = ["live", "recorded"] as const;
-/** `failed`: the run itself broke off, see its error; what was committed is in the file. */
+/** `failed`: the run aborted with an error; its committed events are in the file. */
 const runModes = ["running", "paused", "ended", "failed"] as const;
 
-/** One run, whether it goes on now or was opened from a file. */
+/** A live or recorded run. */
 export const runView = z.strictObject({
 	run: runId,
 	kind: z.enum(runKinds),
 	mode: z.enum(runModes),
-	/** Where it is recorded. */
+	/** The session that it is recorded in. */
 	session: sessionId,
 	branch: branchNumber,
-	/** The run this one was forked from, while the service still knows it. */
+	/** The run that this one was forked from, while the service still tracks it. */
 	parent: runId.nullable(),
-	/** 0 for a trunk. */
+	/** 0 for the main branch. */
 	forkUs: instantUs,
 	labId: text(1_024),
 	title: text(65_536),
 	variant: text(1_024),
 	seed: z.int().min(0),
-	/** The seed has drawn a fault that a lesson may ask for. */
+	/** The run has a hidden fault, which a lesson may ask about. */
 	hasHiddenFault: z.boolean(),
 	detail,
 	executor: z.enum(["threads", "inline", "groups"]),
-	/** How far it has come. */
+	/** The simulation time reached so far. */
 	virtualUs: instantUs,
 	/** See `scratch` of `runs.start`. */
 	isScratch: z.literal(true).optional(),
-	/** Where it ends by itself. A scratch run never does: the lab's duration or `virtualUs`, whichever is later. */
+	/** The planned end. A scratch run has none, and reports the later of the lab's duration and `virtualUs`. */
 	untilUs: instantUs,
 	events: count,
-	/** How many of them are in the file, and so in reach of queries. */
+	/** Events that are in the file and so visible to queries. */
 	committedEvents: count,
-	/** True when the run came to its own end. */
+	/** True if the run reached its planned end. */
 	finished: z.boolean(),
 	error: errorView.nullable(),
 });
@@ -129,8 +129,8 @@ const snapshot = z.looseObject({
 }) as unknown as z.ZodType<ProjectionSnapshot>;
 
 /**
- * A message on its way. Over one link when the lab is asked of its present; from end to end (`link` -1)
- * when it is told from the log.
+ * A message in flight. For the present of a live run it covers one link; reconstructed from the log it covers the whole route
+ * (`link` is -1).
  */
 export const flightView = z.strictObject({
 	from: z.int(),
@@ -139,38 +139,38 @@ export const flightView = z.strictObject({
 	copy: z.int(),
 	/** Index into the plan's names. */
 	name: z.int(),
-	/** It answers another message, by what its sender said; programs may answer by plain messages too. */
+	/** The sender marked it as a reply; programs may also respond with plain messages. */
 	isReply: z.boolean(),
 	link: z.int(),
 	/** True when it crosses its link from b to a. */
 	backward: z.boolean(),
 	enteredUs: instantUs,
-	/** -1: not known, or not before a clogged link is healed. */
+	/** -1 if unknown, or held until a clogged link is healed. */
 	arrivesUs: z.int().min(-1),
-	/** Told from the log: whether it will arrive. Live, nobody knows yet, and `lost` is one that is no more. */
+	/** From the log: whether it will arrive. Live, the outcome is `unknown`, or `lost` if it was just dropped. */
 	fate: z.enum(["unknown", "delivered", "lost"]),
 	/**
-	 * Live, when it was lost, a moment ago: where it was between `enteredUs` and `arrivesUs`. Both are this instant
-	 * where it is not known how far it had come. Null for all others.
+	 * For a live message that was just lost: the time of the loss, between `enteredUs` and `arrivesUs`. All three are equal if its
+	 * progress is unknown. Otherwise null.
 	 */
 	lostUs: instantUs.nullable(),
 });
 export const flightsMax = 2_000;
 
 export const clockView = z.strictObject({
-	/** What the node believes the time is. */
+	/** The node's wall clock reading. */
 	wallUs: signedUs,
-	/** Its distance from true time. */
+	/** Difference from simulation time. */
 	skewUs: signedUs,
 });
 
 export const verdictView = z.strictObject({
 	id: text(1_024),
-	/** True for `passed` alone. */
+	/** True only for `passed`. */
 	ok: z.boolean(),
-	/** Before the end, `passed` means so far, and `undecided` is open. */
+	/** Before the end of the run, `passed` and `undecided` are provisional. */
 	result: z.enum(checkResults),
-	/** Why it is not decided; empty when it is. */
+	/** Why the check is undecided; otherwise empty. */
 	reason: text(65_536),
 	/** True once nothing that follows can change the result. */
 	final: z.boolean(),
@@ -179,23 +179,23 @@ export const verdictView = z.strictObject({
 	evidence: list(z.strictObject({ index, atUs: instantUs, text: text(65_536) }), 16),
 });
 
-/** Everything that is drawn of one instant. */
+/** All state that is displayed for one point in time. */
 export const instantView = z.strictObject({
 	view: snapshot,
 	flights: list(flightView, flightsMax),
-	/** More are under way than are told. */
+	/** Number of in-flight messages beyond `flightsMax`. */
 	flightsOmitted: count,
 	/** In the plan's order of nodes. */
 	clocks: list(clockView, nodesMax),
 	checks: list(verdictView, 65_536),
 });
 
-/** The latest statement of a node about a thing; see projection/latest-facts.ts. */
+/** The latest fact per node, name and key; see projection/latest-facts.ts. */
 export const boardEntry = z.strictObject({
 	node: nodeIndex,
 	/** Index into the plan's names. */
 	name: count,
-	/** Empty: about the node as a whole. */
+	/** Empty for a fact about the whole node. */
 	key: text(256),
 	index,
 	atUs: instantUs,
@@ -205,34 +205,35 @@ export const boardEntry = z.strictObject({
 
 export const lineView = z.strictObject({ index, atUs: instantUs, tone: z.enum(["fault", "warning", "note"]), text: text(4_096) });
 
-/** A run of records as they lie in the log; `readEventPage` takes them apart. */
+/** Consecutive raw records; decode them with `readEventPage`. */
 export const eventPage = z.strictObject({
-	/** Of each record, ascending. */
+	/** The event index of each record, ascending. */
 	indexes: list(index, 2_000),
-	/** The records one after another: little-endian words as in event-record.ts. */
+	/** The concatenated records: little-endian words as in event-record.ts. */
 	words: bytes(pageBytesMax),
-	/** Where to go on in the same direction; null: there is no more that fits. */
+	/** Start of the next page in the same direction; null if there are no more matches. */
 	nextIndex: index.nullable(),
-	/** Events of the run that are in reach, whether or not they fit. */
+	/** Total number of queryable events, regardless of the filter. */
 	eventCount: count,
 });
 
-/** One message in the log, from its sending to what became of it. */
+/** One message in the log, from its send to its delivery or loss. */
 export const arrowView = z.strictObject({
 	from: nodeIndex,
 	to: nodeIndex,
 	sequence: z.int(),
 	copy: z.int(),
+	/** Index into the plan's names. */
 	name: z.int(),
 	/** It answers another message; see `flightView`. */
 	isReply: z.boolean(),
 	sentIndex: index,
 	sentUs: instantUs,
-	/** -1: still under way where the log ends. */
+	/** -1 if still in flight at the end of the log. */
 	endIndex: z.int().min(-1),
 	endUs: z.int().min(-1),
 	fate: z.enum(["delivered", "lost", "underWay"]),
-	/** Why it was lost; null when it was not. */
+	/** Why it was lost; otherwise null. */
 	reason: z.enum(dropReasons).nullable(),
 });
 
@@ -243,7 +244,7 @@ export const spanView = z.strictObject({
 	parentSequence: z.int(),
 	name: z.int(),
 	startedUs: instantUs,
-	/** -1: not finished where the log ends. */
+	/** -1 if unfinished at the end of the log. */
 	finishedUs: z.int().min(-1),
 	status: z.enum(["ok", "error", "open"]),
 	startIndex: z.int().min(-1),

@@ -1,4 +1,4 @@
-/** How much of a fault there is, in few words: for bands of faults. Pure. */
+/** Short labels for the magnitude of a fault, shown on fault bands. Pure. */
 import { type LinkProperty, linkProperties } from "../command.ts";
 import type { LinkModel } from "../plan.ts";
 import { formatBitsPerSecond } from "../quantities.ts";
@@ -20,10 +20,10 @@ export function linkPropertyOf(name: unknown): LinkProperty | undefined {
 	return linkProperties.find((property) => property === name);
 }
 
-/** A change that sets a link to what it was planned to be ends what was changed before. */
-export function isAsPlanned(physics: LinkModel, property: LinkProperty, value: number): boolean {
-	if (property !== "jitterUs") return physics[property] === value;
-	const { jitter } = physics;
+/** Whether `value` is the link's planned value; setting it ends a `changed` band. */
+export function isAsPlanned(model: LinkModel, property: LinkProperty, value: number): boolean {
+	if (property !== "jitterUs") return model[property] === value;
+	const { jitter } = model;
 	return (jitter.kind === "uniform" && jitter.maxUs === value) || (jitter.kind === "constant" && jitter.us === 0 && value === 0);
 }
 

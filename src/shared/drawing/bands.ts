@@ -1,7 +1,7 @@
 /**
- * Stretches of time in which something was not as planned, put together from the faults that began and ended
- * them: a node down, paused, slow, its clock drifting; the network in parts; a link cut, clogged, changed, both
- * ways or one way. A fold over the faults of a log, so that a stretch is known however far back it began. Pure.
+ * Bands are the time intervals during which a fault is active: a node that is down, paused, slow or drifting; a partition; a link
+ * that is cut, clogged or changed in one or both directions. They are folded from the whole log, so a band is known however early it
+ * began. Pure.
  */
 import type { LinkDirection } from "../command.ts";
 import type { DecodedEvent } from "../event-record.ts";
@@ -15,65 +15,65 @@ export type BandKind = (typeof bandKinds)[number];
 
 export interface Band {
 	readonly kind: BandKind;
-	/** -1: it is no node's. */
+	/** -1 unless the band belongs to a node. */
 	readonly node: number;
-	/** -1: it is no link's. */
+	/** -1 unless the band belongs to a link. */
 	readonly link: number;
 	readonly direction: LinkDirection;
-	/** How much, in words: `20×`, `loses 5 %`; empty where there is nothing to say. */
+	/** Magnitude for display, such as `20×` or `loss 5%`; may be empty. */
 	readonly detail: string;
-	/** Of a partition: nodes that still reach each other. */
+	/** The groups of a partition. */
 	readonly groups: readonly (readonly number[])[];
 	readonly fromUs: number;
-	/** Null while it lasts. */
+	/** Null while the fault is active. */
 	readonly toUs: number | null;
-	/** The event that began it. */
+	/** Index of the event that started the band. */
 	readonly index: number;
 }
 
-/** A band lies on the lane of its node, or it concerns links and so no lane of its own. */
+/** Node bands are drawn on the node's lane; the others in the strip above the lanes. */
 export function isOfNode({ node }: Pick<Band, "node">): boolean {
 	return node >= 0;
 }
 
-/** It carries or does nothing, where others only do it worse than planned. */
+/** Whether the fault is a complete outage rather than a degradation. */
 export function isStopped({ kind }: Pick<Band, "kind">): boolean {
 	return kind === "down" || kind === "paused" || kind === "partition" || kind === "cut" || kind === "clogged";
 }
 
-/** Kinds of faults that do not last, or whose end nobody tells: of others there are bands. */
+/** Whether an event kind is a one-off fault without an end event, and so has no band. */
 export function isPassing(kind: string): boolean {
 	return /^clock|^disk/.test(kind) && kind !== "clockDriftChanged";
 }
 
-type Open = Omit<Band, "toUs">;
+type OpenBand = Omit<Band, "toUs">;
 
-const partsMax = 200;
-/** A log may tell of more: what ended first is forgotten. */
-const keptMax = 20_000;
+const groupsMax = 200;
+/** Beyond this limit, the bands that ended first are discarded. */
+const closedBandsMax = 20_000;
 
-interface Moment {
+interface LogPosition {
 	readonly atUs: number;
 	readonly index: number;
 }
 
-function groupsOf(body: Uint8Array, nodeCount: number): readonly (readonly number[])[] {
+function decodeGroups(body: Uint8Array, nodeCount: number): readonly (readonly number[])[] {
 	const value = decodeOrNull(body);
-	const groups: readonly unknown[] = Array.isArray(value) ? value.slice(0, partsMax) : [];
+	const groups: readonly unknown[] = Array.isArray(value) ? value.slice(0, groupsMax) : [];
 	return groups.map((group) =>
 		Array.isArray(group) ? group.slice(0, nodeCount).filter((node): node is number => Number.isInteger(node) && node >= 0 && node < nodeCount) : [],
 	);
 }
 
-/** Takes the control events of a log in their order. */
+/** Builds bands from control events, which must be fed in log order. */
 export class BandFold {
 	readonly #plan: Plan;
-	/** Of a slot (a node's crash, a link's loss, ...) what lasts, by direction. */
-	readonly #open = new Map<string, Open>();
+	/** Active bands by key: the fault's slot (a node's crash, a link's loss ratio, ...) plus, for links, the direction. */
+	readonly #open = new Map<string, OpenBand>();
 	#closed: Band[] = [];
-	/** Of links: what each direction of a slot is like at the moment. */
-	readonly #ways = new Map<string, { forward: string; backward: string }>();
-	#ordered: readonly Band[] | null = [];
+	/** Current state of both directions for each link slot; empty means as planned. `carry` slots track cuts and clogs. */
+	readonly #linkStates = new Map<string, { forward: string; backward: string }>();
+	#sortedCache: readonly Band[] | null = [];
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
@@ -81,12 +81,12 @@ export class BandFold {
 
 	take({ kind, node, atUs, fields, body }: Pick<DecodedEvent, "kind" | "node" | "atUs" | "fields" | "body">, index: number): void {
 		const now = { atUs, index };
-		if (kind.startsWith("link")) this.#link(kind, fields, body, now);
-		else if (kind.startsWith("network")) this.#network(kind, body, now);
-		else this.#node(kind, node, fields, now);
+		if (kind.startsWith("link")) this.#applyLinkEvent(kind, fields, body, now);
+		else if (kind.startsWith("network")) this.#applyNetworkEvent(kind, body, now);
+		else this.#applyNodeEvent(kind, node, fields, now);
 	}
 
-	#node(kind: EventKind, node: number, fields: DecodedEvent["fields"], now: Moment): void {
+	#applyNodeEvent(kind: EventKind, node: number, fields: DecodedEvent["fields"], now: LogPosition): void {
 		if (this.#plan.nodes[node] === undefined) return;
 		const set = (band: BandKind, detail: string | null): void => this.#set(`${band} ${node}`, detail, { kind: band, node }, now);
 		switch (kind) {
@@ -115,25 +115,25 @@ export class BandFold {
 		}
 	}
 
-	#network(kind: EventKind, body: Uint8Array, now: Moment): void {
+	#applyNetworkEvent(kind: EventKind, body: Uint8Array, now: LogPosition): void {
 		if (kind === "networkPartitioned") {
-			const groups = groupsOf(body, this.#plan.nodes.length);
-			// A new partition takes the place of the last.
+			const groups = decodeGroups(body, this.#plan.nodes.length);
+			// A new partition replaces the previous one.
 			this.#set("partition", null, { kind: "partition" }, now);
 			this.#set("partition", "", { kind: "partition", groups }, now);
 			return;
 		}
 		if (kind !== "networkHealed") return;
 		this.#set("partition", null, { kind: "partition" }, now);
-		for (const [slot, ways] of this.#ways) {
+		for (const [slot, states] of this.#linkStates) {
 			if (!slot.startsWith("carry ")) continue;
-			ways.forward = "";
-			ways.backward = "";
-			this.#showWays(slot, Number(slot.split(" ")[1]), now);
+			states.forward = "";
+			states.backward = "";
+			this.#updateLinkBands(slot, Number(slot.split(" ")[1]), now);
 		}
 	}
 
-	#link(kind: EventKind, fields: DecodedEvent["fields"], body: Uint8Array, now: Moment): void {
+	#applyLinkEvent(kind: EventKind, fields: DecodedEvent["fields"], body: Uint8Array, now: LogPosition): void {
 		const link = Number(fields.link);
 		const planned = this.#plan.links[link];
 		if (planned === undefined) return;
@@ -142,68 +142,69 @@ export class BandFold {
 		const property = linkPropertyOf(change?.property);
 		if (kind === "linkChanged" && property === undefined) return;
 		const slot = property === undefined ? `carry ${link}` : `${property} ${link}`;
-		const ways = this.#ways.get(slot) ?? { forward: "", backward: "" };
-		this.#ways.set(slot, ways);
-		for (const way of ["forward", "backward"] as const) {
-			if (fields.direction !== "both" && fields.direction !== way) continue;
-			if (property === undefined) ways[way] = kind === "linkCut" ? "cut" : kind === "linkClogged" ? "clogged" : "";
+		const states = this.#linkStates.get(slot) ?? { forward: "", backward: "" };
+		this.#linkStates.set(slot, states);
+		for (const direction of ["forward", "backward"] as const) {
+			if (fields.direction !== "both" && fields.direction !== direction) continue;
+			if (property === undefined) states[direction] = kind === "linkCut" ? "cut" : kind === "linkClogged" ? "clogged" : "";
 			else
-				ways[way] = change?.restored === true || isAsPlanned(planned[way], property, Number(change?.value)) ? "" : changeText(property, Number(change?.value));
+				states[direction] =
+					change?.restored === true || isAsPlanned(planned[direction], property, Number(change?.value)) ? "" : changeText(property, Number(change?.value));
 		}
-		this.#showWays(slot, link, now);
+		this.#updateLinkBands(slot, link, now);
 	}
 
-	/** One band where both directions are alike, one each where they are not. */
-	#showWays(slot: string, link: number, now: Moment): void {
-		const { forward, backward } = this.#ways.get(slot) as { forward: string; backward: string };
-		const isAlike = forward === backward;
-		const wanted: { readonly [direction in LinkDirection]: string } = {
-			both: isAlike ? forward : "",
-			forward: isAlike ? "" : forward,
-			backward: isAlike ? "" : backward,
+	/** Opens one band if both directions are in the same state, otherwise one per direction. */
+	#updateLinkBands(slot: string, link: number, now: LogPosition): void {
+		const { forward, backward } = this.#linkStates.get(slot) as { forward: string; backward: string };
+		const isSymmetric = forward === backward;
+		const stateByDirection: { readonly [direction in LinkDirection]: string } = {
+			both: isSymmetric ? forward : "",
+			forward: isSymmetric ? "" : forward,
+			backward: isSymmetric ? "" : backward,
 		};
-		const isCarry = slot.startsWith("carry ");
+		const isConnectivitySlot = slot.startsWith("carry ");
 		for (const direction of ["both", "forward", "backward"] as const) {
-			const what = wanted[direction];
-			const kind: BandKind = isCarry ? (what === "clogged" ? "clogged" : "cut") : "changed";
+			const state = stateByDirection[direction];
+			const kind: BandKind = isConnectivitySlot ? (state === "clogged" ? "clogged" : "cut") : "changed";
 			const key = `${slot} ${direction}`;
 			const open = this.#open.get(key);
-			if (open !== undefined && (isCarry ? open.kind === what : open.detail === what)) continue;
+			if (open !== undefined && (isConnectivitySlot ? open.kind === state : open.detail === state)) continue;
 			this.#set(key, null, { kind }, now);
-			if (what !== "") this.#set(key, isCarry ? "" : what, { kind, link, direction }, now);
+			if (state !== "") this.#set(key, isConnectivitySlot ? "" : state, { kind, link, direction }, now);
 		}
 	}
 
-	/** @param detail null: it is over */
-	#set(key: string, detail: string | null, what: Partial<Band> & { readonly kind: BandKind }, { atUs, index }: Moment): void {
+	/** Opens, replaces or closes the band with this key. @param detail null closes it */
+	#set(key: string, detail: string | null, fields: Partial<Band> & { readonly kind: BandKind }, { atUs, index }: LogPosition): void {
 		const open = this.#open.get(key);
 		if (open?.detail === detail || (open === undefined && detail === null)) return;
-		this.#ordered = null;
+		this.#sortedCache = null;
 		if (open !== undefined) {
 			this.#open.delete(key);
-			// What is taken back within its instant has not lasted.
+			// Drop zero-length bands.
 			if (atUs > open.fromUs) this.#closed.push({ ...open, toUs: atUs });
-			if (this.#closed.length >= keptMax * 2) this.#closed = this.#closed.slice(-keptMax);
+			if (this.#closed.length >= closedBandsMax * 2) this.#closed = this.#closed.slice(-closedBandsMax);
 		}
-		if (detail !== null) this.#open.set(key, { node: -1, link: -1, direction: "both", groups: [], ...what, detail, fromUs: atUs, index });
+		if (detail !== null) this.#open.set(key, { node: -1, link: -1, direction: "both", groups: [], ...fields, detail, fromUs: atUs, index });
 	}
 
-	/** All there are, by the instant of their beginning. */
+	/** All bands, sorted by start time. */
 	get bands(): readonly Band[] {
-		this.#ordered ??= inOrder([...this.#closed, ...[...this.#open.values()].map((open): Band => ({ ...open, toUs: null }))]);
-		return this.#ordered;
+		this.#sortedCache ??= sortByStart([...this.#closed, ...[...this.#open.values()].map((open): Band => ({ ...open, toUs: null }))]);
+		return this.#sortedCache;
 	}
 
-	/** Those that reach into a stretch of time; of too many the longest. */
+	/** The bands that overlap a time range; the longest ones if there are more than `countMax`. */
 	within(fromUs: number, toUs: number, countMax: number): { readonly bands: readonly Band[]; readonly omitted: number } {
-		const found = this.bands.filter((band) => band.fromUs <= toUs && (band.toUs ?? Number.POSITIVE_INFINITY) >= fromUs);
-		if (found.length <= countMax) return { bands: found, omitted: 0 };
+		const overlapping = this.bands.filter((band) => band.fromUs <= toUs && (band.toUs ?? Number.POSITIVE_INFINITY) >= fromUs);
+		if (overlapping.length <= countMax) return { bands: overlapping, omitted: 0 };
 		const lengthOf = (band: Band): number => Math.min(band.toUs ?? toUs, toUs) - Math.max(band.fromUs, fromUs);
-		const longest = [...found].sort((a, b) => lengthOf(b) - lengthOf(a) || a.index - b.index).slice(0, countMax);
-		return { bands: inOrder(longest), omitted: found.length - countMax };
+		const longest = [...overlapping].sort((a, b) => lengthOf(b) - lengthOf(a) || a.index - b.index).slice(0, countMax);
+		return { bands: sortByStart(longest), omitted: overlapping.length - countMax };
 	}
 }
 
-function inOrder(bands: readonly Band[]): readonly Band[] {
+function sortByStart(bands: readonly Band[]): readonly Band[] {
 	return [...bands].sort((a, b) => a.fromUs - b.fromUs || a.index - b.index);
 }

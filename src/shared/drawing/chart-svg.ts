@@ -1,11 +1,11 @@
-/** Lines over time, as SVG for a page: few, told apart by dash and label as well as by colour. Pure. */
+/** Renders a time series chart as inline SVG. Lines are distinguished by dash pattern and label as well as by colour. Pure. */
 import type { DrawingColour, DrawingPalette } from "./palette.ts";
 import { clipText, element, lettering, number, picture } from "./svg.ts";
 import { ticksOf, xOf } from "./time-scale.ts";
 
 export interface ChartLine {
 	readonly name: string;
-	/** Evenly over the range; NaN where there is nothing. */
+	/** Evenly spaced over the time range; NaN marks a gap. */
 	readonly values: ArrayLike<number>;
 }
 
@@ -16,10 +16,10 @@ export interface ChartPicture {
 	readonly fromUs: number;
 	readonly toUs: number;
 	readonly lines: readonly ChartLine[];
-	/** The top of the axis is at least this. */
+	/** Lower bound for the top of the value axis. */
 	readonly valueMin: number;
 	readonly valueText: (value: number) => string;
-	/** A line across, with its name. */
+	/** A labelled horizontal threshold line. */
 	readonly limit?: { readonly value: number; readonly name: string };
 	readonly palette: DrawingPalette;
 }
@@ -29,7 +29,7 @@ const dashes = [undefined, "7 4", "2 3", "10 3 2 3", "4 2", "1 3", "12 4", "6 2 
 const [widthPx, heightPx, left, right, top, bottom] = [880, 250, 64, 150, 16, 34];
 export const chartLinesMax = colours.length;
 
-/** The next round number that is not below. */
+/** Rounds up to 1, 2, 2.5 or 5 times a power of ten. */
 function roundUp(value: number): number {
 	let unit = 1;
 	while (unit < value) unit *= 10;
@@ -40,22 +40,22 @@ function roundUp(value: number): number {
 
 export function chartSvg({ id, title, description, fromUs, toUs, lines, valueMin, valueText, limit, palette }: ChartPicture): string {
 	const shown = lines.slice(0, chartLinesMax);
-	let most = valueMin;
-	for (const { values } of shown) for (let i = 0; i < values.length; i++) if ((values[i] as number) > most) most = values[i] as number;
-	const highest = roundUp(most);
+	let valueMax = valueMin;
+	for (const { values } of shown) for (let i = 0; i < values.length; i++) if ((values[i] as number) > valueMax) valueMax = values[i] as number;
+	const axisMax = roundUp(valueMax);
 	const scale = { fromUs, toUs: Math.max(toUs, fromUs + 1), widthPx: widthPx - left - right };
-	const yOf = (value: number): number => heightPx - bottom - (value / highest) * (heightPx - top - bottom);
+	const yOf = (value: number): number => heightPx - bottom - (value / axisMax) * (heightPx - top - bottom);
 	const grid = [0, 0.25, 0.5, 0.75, 1].map((ratio) => {
-		const y = yOf(highest * ratio);
+		const y = yOf(axisMax * ratio);
 		return (
 			element("path", { d: `M${left} ${number(y)}H${widthPx - right}`, stroke: palette.line }) +
-			lettering(valueText(highest * ratio), { x: left - 8, y: y + 4, size: 11.5, anchor: "end", fill: palette.soft })
+			lettering(valueText(axisMax * ratio), { x: left - 8, y: y + 4, size: 11.5, anchor: "end", fill: palette.soft })
 		);
 	});
 	const ticks = ticksOf(scale, 90).map(({ label, xPx }) =>
 		lettering(label, { x: left + xPx, y: heightPx - bottom + 18, size: 11.5, anchor: "middle", fill: palette.soft }),
 	);
-	const drawn = shown.map(({ values }, line) =>
+	const paths = shown.map(({ values }, line) =>
 		element("path", {
 			d: linePath(values, (i) => left + xOf(scale, fromUs + ((i + 0.5) / values.length) * (toUs - fromUs)), yOf),
 			fill: "none",
@@ -81,24 +81,24 @@ export function chartSvg({ id, title, description, fromUs, toUs, lines, valueMin
 			}) + lettering(clipText(name, 12, right - 52), { x: widthPx - right + 46, y, size: 12, fill: palette.ink })
 		);
 	});
-	const content = [...grid, ...ticks, ...drawn, limitLine, ...legend].join("");
+	const content = [...grid, ...ticks, ...paths, limitLine, ...legend].join("");
 	return picture({ widthPx, heightPx, title, description, background: palette.surface, id }, content, true);
 }
 
 function linePath(values: ArrayLike<number>, xAt: (index: number) => number, yOf: (value: number) => number): string {
 	let d = "";
-	let isPen = false;
+	let isPenDown = false;
 	for (let i = 0; i < values.length; i++) {
 		const value = values[i] as number;
 		if (!Number.isFinite(value)) {
-			isPen = false;
+			isPenDown = false;
 			continue;
 		}
 		const next = values[i + 1];
-		d += `${isPen ? "L" : "M"}${number(xAt(i))} ${number(yOf(value))}`;
-		// A single point between gaps would not be seen.
-		if (!isPen && !(next !== undefined && Number.isFinite(next))) d += "h1.5";
-		isPen = true;
+		d += `${isPenDown ? "L" : "M"}${number(xAt(i))} ${number(yOf(value))}`;
+		// An isolated point would be invisible, so draw a short dash.
+		if (!isPenDown && !(next !== undefined && Number.isFinite(next))) d += "h1.5";
+		isPenDown = true;
 	}
 	return d === "" ? "M0 0" : d;
 }

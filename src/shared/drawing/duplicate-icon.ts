@@ -1,10 +1,10 @@
 /**
- * A message that a link has doubled is two: the copy lies on a second sheet, of which a corner is seen behind whatever
- * sign the message bears. Its form in the unit of all signs of messages, half of an envelope's width. Pure.
+ * Geometry that marks a duplicated message: the corner of a second sheet shows behind the message's icon. The unit is half an
+ * envelope's width, as for all message icons. Pure.
  */
 import type { Point } from "./message-path.ts";
 
-/** What is seen of the sheet, from the middle of the sign; right and down. */
+/** The visible part of the second sheet, relative to the icon's centre; y points down. */
 export const sheetBehind: readonly Point[] = [
 	{ x: -0.42, y: -0.6 },
 	{ x: -0.42, y: -1.3 },
@@ -13,8 +13,8 @@ export const sheetBehind: readonly Point[] = [
 	{ x: 0.8, y: 0.28 },
 ];
 
-/** How thick its edge is, and at least in pixels. */
+/** Stroke width in icon units, and its minimum in pixels. */
 export const sheetEdge = { ratio: 0.26, px: 1.7 };
 
-/** What has become two arrows on the diagram lies so far from its middle on each side. */
+/** On the timeline a duplicate is a double arrow; this is each line's offset from the centre. */
 export const twinPx = 2;

@@ -1,45 +1,42 @@
-/**
- * Where messages under way are on the drawing, and what sign each bears. The same for the window and for
- * the files of drawings. Pure; answers about ways are kept.
- */
+/** Positions and icons of in-flight messages on the topology, shared by the window and SVG exports. Pure; routes are cached. */
 import type { Plan } from "../plan.ts";
 import { indexOf } from "../plan-index.ts";
 import { besideLine, distance, type Point, pointAlong, progressOf, Routes } from "./message-path.ts";
 
-/** A message on its way, as the lab tells of it. */
+/** An in-flight message, as reported by the lab service. */
 export interface MessagePosition {
 	readonly from: number;
 	readonly to: number;
 	readonly name: number;
-	/** 0 or left out: the message itself. Above: a copy that a link has made of it. */
+	/** 0 or absent for the original; positive for a duplicate made by a link. */
 	readonly copy?: number;
-	/** It answers another, by what its sender said. */
+	/** The sender marked it as a reply. */
 	readonly isReply?: boolean;
-	/** The link it is on; -1: on its way as a whole. */
+	/** The link that it is crossing; -1 if the times cover the whole route. */
 	readonly link: number;
 	readonly backward: boolean;
 	readonly enteredUs: number;
-	/** -1: not known. */
+	/** -1 if unknown. */
 	readonly arrivesUs: number;
 	readonly fate: "delivered" | "lost" | "unknown" | string;
-	/** When it was lost, a moment ago; null for all others. */
+	/** The time of the loss for a message that was just lost; otherwise null. */
 	readonly lostUs?: number | null;
 }
 
-/** What becomes of a message is told by form as well as by colour. */
+/** Selects the icon, so that the state of a message is not conveyed by colour alone. */
 export type MessageForm = "message" | "reply" | "lost" | "held";
 
 export interface MessageLook {
 	readonly form: MessageForm;
-	/** It is one that a link has doubled. */
+	/** A duplicate made by a link. */
 	readonly isCopy: boolean;
 }
 
 export const isCopy = ({ copy }: { readonly copy?: number }): boolean => copy !== undefined && copy > 0;
 
-/** Programs may answer by plain messages too. */
-const replyName = /respon|reply|ack|pong|answer|voted|result|granted/i;
-const besidePx = 5;
+/** Recognises replies by name, because programs may also respond with plain messages. */
+const replyNamePattern = /respon|reply|ack|pong|answer|voted|result|granted/i;
+const lineOffsetPx = 5;
 
 export class InFlightPositions {
 	readonly #plan: Plan;
@@ -59,51 +56,54 @@ export class InFlightPositions {
 	formOf(flight: MessagePosition): MessageForm {
 		if (flight.fate === "lost") return "lost";
 		if (flight.arrivesUs < 0 && flight.link >= 0) return "held";
-		return flight.isReply === true || replyName.test(this.#plan.names[flight.name] ?? "") ? "reply" : "message";
+		return flight.isReply === true || replyNamePattern.test(this.#plan.names[flight.name] ?? "") ? "reply" : "message";
 	}
 
 	lookOf(flight: MessagePosition): MessageLook {
 		return { form: this.formOf(flight), isCopy: isCopy(flight) };
 	}
 
-	/** @param radius half a node, in the measure of the places; undefined where it is not to be seen */
-	at(flight: MessagePosition, places: readonly (Point | undefined)[], radius: number, atUs: number): Point | undefined {
-		const vertices = this.#wayOf(flight);
-		const points = vertices.flatMap((vertex) => places[vertex] ?? []);
+	/**
+	 * The message's position at `atUs`, or undefined if it is not visible.
+	 * @param radius node radius, in the units of `positions`
+	 */
+	at(flight: MessagePosition, positions: readonly (Point | undefined)[], radius: number, atUs: number): Point | undefined {
+		const vertices = this.#routeOf(flight);
+		const points = vertices.flatMap((vertex) => positions[vertex] ?? []);
 		const [first, last] = [points[0], points.at(-1)];
 		if (first === undefined || last === undefined || points.length < 2) return undefined;
 		const ratio = this.#ratioOf(flight, vertices, atUs);
-		return ratio === undefined ? undefined : besideLine(first, last, pointAlong(points, outsideNodes(ratio, points, radius)), besidePx);
+		return ratio === undefined ? undefined : besideLine(first, last, pointAlong(points, insetRatio(ratio, points, radius)), lineOffsetPx);
 	}
 
-	/** Part of its way that is to be shown as done. */
+	/** Fraction of the route to show as covered. */
 	#ratioOf({ enteredUs, arrivesUs, lostUs, fate, link }: MessagePosition, vertices: readonly number[], atUs: number): number | undefined {
 		if (lostUs !== undefined && lostUs !== null) {
-			// Live, where it was when it was lost; half-way when nobody knows.
+			// Live: show where it was lost, or half-way if unknown.
 			const ratio = arrivesUs > enteredUs ? (lostUs - enteredUs) / (arrivesUs - enteredUs) : 0.5;
 			return Math.min(0.8, Math.max(0.15, ratio));
 		}
-		const expectedUs = link >= 0 ? (this.#expectedUs[link] ?? 1) : this.#wholeWayUs(vertices);
+		const expectedUs = link >= 0 ? (this.#expectedUs[link] ?? 1) : this.#expectedRouteUs(vertices);
 		const ratio = progressOf({ sentUs: enteredUs, endUs: arrivesUs < 0 ? undefined : arrivesUs, outcome: "inFlight" }, atUs, expectedUs);
-		// A lost message gets no further than most of its way: it does not touch the receiver.
+		// A lost message stops short of the receiver.
 		return ratio !== undefined && fate === "lost" ? ratio * 0.72 : ratio;
 	}
 
-	/** What a message from end to end usually takes. */
-	#wholeWayUs(vertices: readonly number[]): number {
+	/** Expected end-to-end latency. */
+	#expectedRouteUs(vertices: readonly number[]): number {
 		const { linkBetween } = indexOf(this.#plan);
 		return vertices.slice(1).reduce((sum, vertex, i) => sum + (this.#expectedUs[linkBetween(vertices[i] as number, vertex) ?? -1] ?? 1_000), 1);
 	}
 
-	#wayOf({ link, backward, from, to }: MessagePosition): readonly number[] {
+	#routeOf({ link, backward, from, to }: MessagePosition): readonly number[] {
 		const crossed = link < 0 ? undefined : this.#plan.links[link];
 		if (crossed === undefined) return this.#routes.between(from, to);
 		return backward ? [crossed.b, crossed.a] : [crossed.a, crossed.b];
 	}
 }
 
-/** The same part of the way between the edges of the two nodes: within them it could not be seen. */
-function outsideNodes(ratio: number, points: readonly Point[], radius: number): number {
+/** Rescales `ratio` to run between the edges of the two nodes, which would otherwise hide the message. */
+function insetRatio(ratio: number, points: readonly Point[], radius: number): number {
 	const length = points.slice(1).reduce((sum, point, i) => sum + distance(points[i] as Point, point), 0);
 	const margin = Math.min(0.3, (radius * 1.05) / Math.max(1, length));
 	return margin + ratio * (1 - 2 * margin);

@@ -1,4 +1,4 @@
-/** What drawings say, in one place. */
+/** All user-facing text of the drawings. */
 import { nodeStatusWords } from "../common-labels.ts";
 import type { BandKind } from "./bands.ts";
 import type { LinkState, NodeState } from "./node-state.ts";
@@ -26,7 +26,7 @@ export const drawingWords = {
 	queue: (count: number) => `queue ${count}`,
 	suspectedBy: (count: number) => `suspected by ${count}`,
 	partition: "partition",
-	/** Faults that last for a time. */
+	/** Labels of fault bands. */
 	bands: {
 		down: "down",
 		paused: "paused",
@@ -39,19 +39,19 @@ export const drawingWords = {
 	} satisfies {
 		readonly [kind in BandKind]: string;
 	},
-	bandLasts: (what: string, from: string, length: string) => `${what} since ${from}, for ${length} so far`,
-	bandLasted: (what: string, from: string, length: string) => `${what} from ${from} for ${length}`,
+	bandLasts: (title: string, from: string, length: string) => `${title} since ${from}, for ${length} so far`,
+	bandLasted: (title: string, from: string, length: string) => `${title} from ${from} for ${length}`,
 	partOf: (count: number) => `${count} nodes`,
 	network: "network",
 	moreBands: (count: number) => `${count} more`,
-	/** Why faults of the network are missing when events are in causal order. */
+	/** Explains why network faults are missing when the axis shows logical time. */
 	noPlaceByOrder: (count: number) => (count === 1 ? "1 network fault is not shown in this order" : `${count} network faults are not shown in this order`),
 	noPlaceShort: (count: number) => `${count} not shown in this order`,
 	/** Label of the time axis. */
 	axes: { true: "simulation time", local: "node clocks", causal: "L  Lamport time", vector: "Σ  sum of vector clock" },
-	trueInstant: (instant: string) => `simulation time ${instant}`,
-	cutByOrder: (instant: string, lanes: string) => `Consistent cut at ${instant}: ${lanes}. All causes of an event before the cut are before it, too.`,
-	cutByClocks: (instant: string, lanes: string) => `Clocks at simulation time ${instant}: ${lanes}.`,
+	trueInstant: (time: string) => `simulation time ${time}`,
+	cutByOrder: (time: string, lanes: string) => `Consistent cut at ${time}: ${lanes}. All causes of an event before the cut are before it, too.`,
+	cutByClocks: (time: string, lanes: string) => `Clocks at simulation time ${time}: ${lanes}.`,
 	cutAfter: (name: string, event: string) => `${name} after ${event}`,
 	cutBefore: (name: string) => `${name} before its first event here`,
 	cutReading: (name: string, reading: string) => `${name} ${reading}`,
@@ -60,7 +60,7 @@ export const drawingWords = {
 	partitionGroup: "group of a partition",
 	density: "number of events",
 	seed: (seed: number) => `seed ${seed}`,
-	at: (instant: string) => `at ${instant}`,
+	at: (time: string) => `at ${time}`,
 	between: (from: string, to: string) => `${from} to ${to}`,
 	linkChange: (link: string, state: string) => `${link}: ${state}`,
 	omitted: (count: number) => `${count} messages are not drawn`,

@@ -1,4 +1,4 @@
-/** A sign for each state of a node: strokes on a field of 24 by 24. */
+/** SVG path data of the icon for each node state, stroked on a 24 by 24 grid. */
 import type { NodeState } from "./node-state.ts";
 
 export const nodeIcons: { readonly [state in NodeState]: string } = {

@@ -1,12 +1,12 @@
 /**
- * One word, one tone and one icon for what a node or a link is like: state is never told by colour
- * alone, so the three are decided together. Pure; knows the projection's views.
+ * Derives the display state of nodes and links from the projection. The state selects label, tone and icon together, so that nothing
+ * is conveyed by colour alone. Pure.
  */
 import type { LinkView, NodeView } from "../projection/snapshot.ts";
 
 export type Tone = "good" | "bad" | "warning" | "quiet" | "accent";
 
-/** Each has its own icon, colour and word. */
+/** Each state has its own icon and label. */
 export const nodeStates = ["up", "leader", "slow", "paused", "suspected", "booting", "down"] as const;
 export type NodeState = (typeof nodeStates)[number];
 
@@ -25,7 +25,7 @@ export interface Roles {
 	readonly isSuspected: boolean;
 }
 
-/** What matters most wins: a node that is down is not also slow. */
+/** Returns the state with the highest priority: a node that is down is not also shown as slow. */
 export function nodeStateOf(node: NodeView, { isLeader, isSuspected }: Roles): NodeState {
 	switch (node.status) {
 		case "down":
@@ -52,24 +52,24 @@ export function linkStateOf({ forward, backward, changes }: LinkView): LinkState
 	return changes.length > 0 ? "changed" : "up";
 }
 
-/** A load above this is in the red: the line on every bar. */
+/** Load above this is shown in red; every load bar marks it with a line. */
 export const loadLimitRatio = 0.8;
 
 export function loadTone(utilisationRatio: number): Tone {
 	return utilisationRatio > loadLimitRatio ? "bad" : utilisationRatio > loadLimitRatio * 0.75 ? "warning" : "good";
 }
 
-/** A shorter wait is none. */
-const waitWorthUs = 1_000;
+/** Shorter CPU waits count as no queue. */
+const queueWaitUsMin = 1_000;
 
-/** About how many messages wait: as many as come in while one waits. @source Little (1961) */
+/** Estimates the queue length as arrival rate times waiting time. @source Little (1961) */
 export function queueOf({ cpuWaitUs, messagesInPerSecond }: NodeView): number {
-	return cpuWaitUs < waitWorthUs ? 0 : Math.max(1, Math.round((messagesInPerSecond * cpuWaitUs) / 1_000_000));
+	return cpuWaitUs < queueWaitUsMin ? 0 : Math.max(1, Math.round((messagesInPerSecond * cpuWaitUs) / 1_000_000));
 }
 
 export type NodeShape = "circle" | "diamond" | "square" | "hexagon" | "cylinder" | "octagon";
 
-/** A node's outline by its role; a role nobody knows is a square like the servers. */
+/** Unknown roles are drawn as squares, like servers. */
 export function shapeOf(role: string): NodeShape {
 	if (/client|crowd|user|load/.test(role)) return "circle";
 	if (/balancer|proxy|gateway|front/.test(role)) return "diamond";

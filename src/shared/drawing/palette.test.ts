@@ -1,4 +1,4 @@
-/** Colours are told apart by every kind of eye, in both themes; words are read on what lies under them. */
+/** Both themes must be distinguishable with colour vision deficiencies and have sufficient text contrast. */
 import { describe, expect, test } from "vitest";
 import { type NodeState, nodeStates, nodeTones } from "./node-state.ts";
 import { type DrawingColour, type DrawingTheme, drawingThemes, faded, palettes } from "./palette.ts";
@@ -6,18 +6,18 @@ import { type DrawingColour, type DrawingTheme, drawingThemes, faded, palettes }
 type Rgb = readonly [number, number, number];
 
 function linear(colour: string): Rgb {
-	const part = (at: number): number => {
+	const channel = (at: number): number => {
 		const value = Number.parseInt(colour.slice(at, at + 2), 16) / 255;
 		return value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4;
 	};
-	return [part(1), part(3), part(5)];
+	return [channel(1), channel(3), channel(5)];
 }
 
 /**
- * What the eye makes of it, on linear light.
+ * Simulation matrices for linear RGB.
  * @source Machado, Oliveira, Fernandes: A Physiologically-based Model for Simulation of Color Vision Deficiency (2009), severity 1.0
  */
-const eyes: { readonly [eye: string]: readonly Rgb[] } = {
+const visionMatrices: { readonly [vision: string]: readonly Rgb[] } = {
 	"an eye that sees all colours": [
 		[1, 0, 0],
 		[0, 1, 0],
@@ -40,8 +40,8 @@ const eyes: { readonly [eye: string]: readonly Rgb[] } = {
 	],
 };
 
-function seen([r, g, b]: Rgb, eye: readonly Rgb[]): Rgb {
-	const [red, green, blue] = eye.map(([x, y, z]) => Math.min(1, Math.max(0, x * r + y * g + z * b)));
+function simulate([r, g, b]: Rgb, vision: readonly Rgb[]): Rgb {
+	const [red, green, blue] = vision.map(([x, y, z]) => Math.min(1, Math.max(0, x * r + y * g + z * b)));
 	return [red ?? 0, green ?? 0, blue ?? 0];
 }
 
@@ -57,22 +57,22 @@ function oklab([r, g, b]: Rgb): Rgb {
 	];
 }
 
-/** Hundredths; below 2 nobody sees a difference. */
-function difference(a: string, b: string, eye: readonly Rgb[]): number {
-	const [one, other] = [oklab(seen(linear(a), eye)), oklab(seen(linear(b), eye))];
-	return Math.hypot(one[0] - other[0], one[1] - other[1], one[2] - other[2]) * 100;
+/** Oklab distance times 100; below 2 it is imperceptible. */
+function difference(a: string, b: string, vision: readonly Rgb[]): number {
+	const [first, second] = [oklab(simulate(linear(a), vision)), oklab(simulate(linear(b), vision))];
+	return Math.hypot(first[0] - second[0], first[1] - second[1], first[2] - second[2]) * 100;
 }
 
 function contrast(a: string, b: string): number {
-	const light = (colour: string): number => {
+	const luminance = (colour: string): number => {
 		const [r, g, b2] = linear(colour);
 		return 0.2126 * r + 0.7152 * g + 0.0722 * b2;
 	};
-	const [high = 0, low = 0] = [light(a), light(b)].sort((x, y) => y - x);
+	const [high = 0, low = 0] = [luminance(a), luminance(b)].sort((x, y) => y - x);
 	return (high + 0.05) / (low + 0.05);
 }
 
-/** What must not be mistaken for one another wherever it is told by a mark and not by a word. */
+/** Colours that must be distinguishable, because they are used on marks without a label. */
 const pairs: readonly (readonly [DrawingColour, DrawingColour])[] = [
 	["good", "bad"],
 	["good", "accent"],
@@ -87,33 +87,33 @@ const pairs: readonly (readonly [DrawingColour, DrawingColour])[] = [
 	["select", "good"],
 	["select", "bad"],
 ];
-const seenApart = 7;
+const differenceMin = 7;
 
 describe.each(drawingThemes)("in the %s theme", (theme: DrawingTheme) => {
 	const palette = palettes[theme];
 
-	test.each(Object.keys(eyes))("%s tells apart what differs", (eye) => {
-		const tooNear = pairs
-			.map(([a, b]) => ({ a, b, far: difference(palette[a], palette[b], eyes[eye] as readonly Rgb[]) }))
-			.filter(({ far }) => far < seenApart)
+	test.each(Object.keys(visionMatrices))("contrasting colours are distinguishable with %s", (vision) => {
+		const tooSimilar = pairs
+			.map(([a, b]) => ({ a, b, far: difference(palette[a], palette[b], visionMatrices[vision] as readonly Rgb[]) }))
+			.filter(({ far }) => far < differenceMin)
 			.map(({ a, b, far }) => `${a} ${b}: ${far.toFixed(1)}`);
-		expect(tooNear).toEqual([]);
+		expect(tooSimilar).toEqual([]);
 	});
 
-	test("states of nodes that share a colour are few, and each has an icon of its own", () => {
+	test("at most two node states share a tone", () => {
 		const byTone = new Map<string, NodeState[]>();
 		for (const state of nodeStates) byTone.set(nodeTones[state], [...(byTone.get(nodeTones[state]) ?? []), state]);
 		for (const states of byTone.values()) expect(states.length).toBeLessThanOrEqual(2);
 	});
 
-	test("words are read on every ground they stand on", () => {
-		for (const ground of ["paper", "surface", "raised"] as const)
+	test("text has sufficient contrast on every background", () => {
+		for (const background of ["paper", "surface", "raised"] as const)
 			for (const ink of ["ink", "soft", "good", "bad", "warning", "quiet", "accent", "message"] as const)
-				expect(contrast(palette[ink], palette[ground]), `${ink} on ${ground}`).toBeGreaterThanOrEqual(4.5);
+				expect(contrast(palette[ink], palette[background]), `${ink} on ${background}`).toBeGreaterThanOrEqual(4.5);
 	});
 });
 
-test("a colour of which there is less stays the same colour", () => {
+test("withOpacity appends an alpha channel to hex colours only", () => {
 	expect([faded("#102030", 0.5), faded("#102030", 0), faded("#102030", 7)]).toEqual(["#10203080", "#10203000", "#102030ff"]);
 	expect(faded("var(--ink)", 0.5)).toBe("var(--ink)");
 });

@@ -1,6 +1,6 @@
 /**
- * The colours of everything that is drawn, in both themes: on the window's canvases and in the files that
- * leave it. The style sheet has the same ones under the same names; a test compares them. Pure.
+ * Drawing colours of both themes, for the window's canvases and for exports. The style sheet defines the same colours under the same
+ * names; a test compares them. Pure.
  */
 
 export const colourNames = [
@@ -69,13 +69,13 @@ export const palettes: { readonly [theme in DrawingTheme]: DrawingPalette } = {
 	},
 };
 
-/** For a page whose style sheet has the colours under these names: it changes with its reader's theme. */
+/** CSS variable references, for pages that define these colours and follow the reader's theme. */
 export const pagePalette = Object.fromEntries(colourNames.map((name) => [name, `var(--${name})`])) as DrawingPalette;
 
-/** With less of it. @param colour `#rrggbb`; @param ratio 0..1 */
-export function faded(colour: string, ratio: number): string {
+/** Appends an alpha channel to a `#rrggbb` colour; other formats are returned unchanged. @param opacity 0..1 */
+export function faded(colour: string, opacity: number): string {
 	if (!/^#[0-9a-f]{6}$/i.test(colour)) return colour;
-	return `${colour}${Math.round(Math.min(1, Math.max(0, ratio)) * 255)
+	return `${colour}${Math.round(Math.min(1, Math.max(0, opacity)) * 255)
 		.toString(16)
 		.padStart(2, "0")}`;
 }

@@ -1,11 +1,11 @@
 /**
- * What the space-time diagram is drawn on: the window's canvas, or the text of an SVG. The diagram says once what
- * stands where, and both show it. Types, and marks that are made of others. Pure.
+ * The drawing interface of the timeline, implemented for the window's canvas and for SVG so that one renderer serves both. Also has
+ * composite shapes. Pure.
  */
 
 export interface Look {
 	readonly fill?: string;
-	/** 0..1, as all opacities. */
+	/** 0..1, like all opacities. */
 	readonly fillOpacity?: number;
 	readonly stroke?: string;
 	readonly strokeOpacity?: number;
@@ -18,11 +18,11 @@ export interface Area {
 	readonly y: number;
 	readonly width: number;
 	readonly height: number;
-	/** Of its corners. */
+	/** Corner radius. */
 	readonly roundPx?: number;
 }
 
-/** x and y of one point after the other. */
+/** A polyline as flat coordinates: x0, y0, x1, y1, ... */
 export type Stroke = readonly number[];
 
 export interface TextLook {
@@ -36,64 +36,71 @@ export interface TextLook {
 }
 
 export interface Surface {
-	rect(area: Area, look: Look): void;
-	/** Many rectangles of one look, as one mark: x, y, width and height of one after the other. */
-	bars(areas: Stroke, look: Look): void;
-	circle(x: number, y: number, radiusPx: number, look: Look): void;
-	lines(strokes: readonly Stroke[], look: Look, isClosed?: boolean): void;
-	text(text: string, look: TextLook): void;
-	widthOf(text: string, look: Pick<TextLook, "sizePx" | "weight" | "isMono">): number;
+	rect(area: Area, style: Look): void;
+	/** Draws many rectangles in one call. `areas` is flat: x, y, width and height of each. */
+	bars(areas: Stroke, style: Look): void;
+	circle(x: number, y: number, radiusPx: number, style: Look): void;
+	lines(strokes: readonly Stroke[], style: Look, isClosed?: boolean): void;
+	text(text: string, style: TextLook): void;
+	widthOf(text: string, style: Pick<TextLook, "sizePx" | "weight" | "isMono">): number;
 	clipped(area: Area, draw: () => void): void;
-	/** What is drawn within bears these words where a surface can say them. */
-	named(words: string, draw: () => void): void;
+	/** Attaches a title (tooltip) to everything that `draw` draws, if the surface supports it. */
+	named(title: string, draw: () => void): void;
 }
 
-export function triangle(surface: Surface, x: number, y: number, look: Look, direction: 1 | -1): void {
-	surface.lines([[x, y - 7 * direction, x + 7, y + 6 * direction, x - 7, y + 6 * direction]], look, true);
+export function triangle(surface: Surface, x: number, y: number, style: Look, direction: 1 | -1): void {
+	surface.lines([[x, y - 7 * direction, x + 7, y + 6 * direction, x - 7, y + 6 * direction]], style, true);
 }
 
-export function diamond(surface: Surface, x: number, y: number, reachPx: number, look: Look): void {
-	surface.lines([[x, y - reachPx, x + reachPx, y, x, y + reachPx, x - reachPx, y]], look, true);
+export function diamond(surface: Surface, x: number, y: number, radiusPx: number, style: Look): void {
+	surface.lines([[x, y - radiusPx, x + radiusPx, y, x, y + radiusPx, x - radiusPx, y]], style, true);
 }
 
-export function crossStrokes(x: number, y: number, reachPx: number): readonly Stroke[] {
+export function crossStrokes(x: number, y: number, radiusPx: number): readonly Stroke[] {
 	return [
-		[x - reachPx, y - reachPx, x + reachPx, y + reachPx],
-		[x - reachPx, y + reachPx, x + reachPx, y - reachPx],
+		[x - radiusPx, y - radiusPx, x + radiusPx, y + radiusPx],
+		[x - radiusPx, y + radiusPx, x + radiusPx, y - radiusPx],
 	];
 }
 
-const headPx = 8.5;
-const headSide = 0.45;
+const arrowheadPx = 8.5;
+const arrowheadSpread = 0.45;
 
-/** Two strokes back from the tip, each a little off the line; none on a line too short for them. */
+/** The polyline of an arrowhead, or undefined if the line is too short for one. */
 export function headStroke(fromX: number, fromY: number, toX: number, toY: number): Stroke | undefined {
 	const length = Math.sqrt((toX - fromX) * (toX - fromX) + (toY - fromY) * (toY - fromY));
 	if (length < 6) return undefined;
-	const [alongX, alongY] = [((toX - fromX) / length) * headPx, ((toY - fromY) / length) * headPx];
-	return [toX - alongX - alongY * headSide, toY - alongY + alongX * headSide, toX, toY, toX - alongX + alongY * headSide, toY - alongY - alongX * headSide];
+	const [alongX, alongY] = [((toX - fromX) / length) * arrowheadPx, ((toY - fromY) / length) * arrowheadPx];
+	return [
+		toX - alongX - alongY * arrowheadSpread,
+		toY - alongY + alongX * arrowheadSpread,
+		toX,
+		toY,
+		toX - alongX + alongY * arrowheadSpread,
+		toY - alongY - alongX * arrowheadSpread,
+	];
 }
 
-/** Words on a plate, so that lines behind them do not cross them out. */
-export function plate(surface: Surface, text: string, look: TextLook, ground: string, opacity = 1): void {
-	const width = surface.widthOf(text, look);
-	const left = look.x - (look.anchor === "middle" ? width / 2 : look.anchor === "end" ? width : 0);
-	surface.rect({ x: left - 2, y: look.y - look.sizePx * 0.88, width: width + 4, height: look.sizePx * 1.14 }, { fill: ground, fillOpacity: opacity });
-	surface.text(text, look);
+/** Draws text on a background rectangle, so that it stays legible over lines. */
+export function plate(surface: Surface, text: string, style: TextLook, background: string, opacity = 1): void {
+	const width = surface.widthOf(text, style);
+	const left = style.x - (style.anchor === "middle" ? width / 2 : style.anchor === "end" ? width : 0);
+	surface.rect({ x: left - 2, y: style.y - style.sizePx * 0.88, width: width + 4, height: style.sizePx * 1.14 }, { fill: background, fillOpacity: opacity });
+	surface.text(text, style);
 }
 
-/** As much of the words as fits. */
-export function fitText(surface: Surface, text: string, look: Pick<TextLook, "sizePx" | "weight" | "isMono">, widthPx: number): string {
-	const width = surface.widthOf(text, look);
+/** Truncates the text with an ellipsis to fit `widthPx`. */
+export function fitText(surface: Surface, text: string, style: Pick<TextLook, "sizePx" | "weight" | "isMono">, widthPx: number): string {
+	const width = surface.widthOf(text, style);
 	if (width <= widthPx) return text;
-	const letters = [...text];
-	const count = Math.max(1, Math.floor((letters.length * widthPx) / width) - 1);
-	return `${letters.slice(0, count).join("").trimEnd()}…`;
+	const characters = [...text];
+	const count = Math.max(1, Math.floor((characters.length * widthPx) / width) - 1);
+	return `${characters.slice(0, count).join("").trimEnd()}…`;
 }
 
 const hatchPx = 8;
 
-/** Slanting lines over an area, cut off at its edges; they stand still while the area moves. */
+/** Diagonal hatching clipped to the area. The lines are aligned to the surface, so they stay fixed while the area moves. */
 export function hatchStrokes({ x, y, width, height }: Area): readonly Stroke[] {
 	const strokes: Stroke[] = [];
 	const right = x + width;

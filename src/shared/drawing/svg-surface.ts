@@ -1,4 +1,4 @@
-/** The diagram's marks as elements of an SVG. Pure. */
+/** A `Surface` that renders to SVG elements. Pure. */
 import type { Area, Look, Stroke, Surface, TextLook } from "./surface.ts";
 import { type Attributes, element, escapeXml, lettering, number, textWidth } from "./svg.ts";
 
@@ -15,45 +15,45 @@ function attributes({ fill, fillOpacity, stroke, strokeOpacity, widthPx, dash }:
 
 export class SvgSurface implements Surface {
 	#parts: string[] = [];
-	#clips = 0;
+	#clipCount = 0;
 	readonly #id: string;
 
-	/** @param id a prefix for ids, where several pictures are in one page */
+	/** @param id prefix that keeps ids unique when a page has several drawings */
 	constructor(id: string) {
 		this.#id = id;
 	}
 
-	/** What was drawn since it was last taken. */
+	/** Returns the markup drawn so far and clears it. */
 	take(): string {
 		const text = this.#parts.join("");
 		this.#parts = [];
 		return text;
 	}
 
-	rect({ x, y, width, height, roundPx }: Area, look: Look): void {
-		if (width > 0 && height > 0) this.#parts.push(element("rect", { x, y, width, height, rx: roundPx, ...attributes(look) }));
+	rect({ x, y, width, height, roundPx }: Area, style: Look): void {
+		if (width > 0 && height > 0) this.#parts.push(element("rect", { x, y, width, height, rx: roundPx, ...attributes(style) }));
 	}
 
-	bars(areas: Stroke, look: Look): void {
+	bars(areas: Stroke, style: Look): void {
 		let d = "";
 		for (let i = 0; i + 3 < areas.length; i += 4) {
 			const width = areas[i + 2] as number;
 			d += `M${number(areas[i] as number)} ${number(areas[i + 1] as number)}h${number(width)}v${number(areas[i + 3] as number)}h${number(-width)}Z`;
 		}
-		if (d !== "") this.#parts.push(element("path", { d, ...attributes(look) }));
+		if (d !== "") this.#parts.push(element("path", { d, ...attributes(style) }));
 	}
 
-	circle(x: number, y: number, radiusPx: number, look: Look): void {
-		this.#parts.push(element("circle", { cx: x, cy: y, r: radiusPx, ...attributes(look) }));
+	circle(x: number, y: number, radiusPx: number, style: Look): void {
+		this.#parts.push(element("circle", { cx: x, cy: y, r: radiusPx, ...attributes(style) }));
 	}
 
-	lines(strokes: readonly Stroke[], look: Look, isClosed = false): void {
+	lines(strokes: readonly Stroke[], style: Look, isClosed = false): void {
 		let d = "";
 		for (const stroke of strokes) {
 			for (let i = 0; i + 1 < stroke.length; i += 2) d += `${i === 0 ? "M" : "L"}${number(stroke[i] as number)} ${number(stroke[i + 1] as number)}`;
 			if (isClosed) d += "Z";
 		}
-		if (d !== "") this.#parts.push(element("path", { d, ...attributes(look) }));
+		if (d !== "") this.#parts.push(element("path", { d, ...attributes(style) }));
 	}
 
 	text(text: string, { x, y, sizePx, fill, weight, anchor, isMono }: TextLook): void {
@@ -75,24 +75,24 @@ export class SvgSurface implements Surface {
 	}
 
 	clipped({ x, y, width, height }: Area, draw: () => void): void {
-		const id = `${this.#id}-clip-${++this.#clips}`;
-		const before = this.#parts;
+		const id = `${this.#id}-clip-${++this.#clipCount}`;
+		const outerParts = this.#parts;
 		this.#parts = [];
 		draw();
-		const within = this.take();
-		this.#parts = before;
+		const inner = this.take();
+		this.#parts = outerParts;
 		this.#parts.push(
 			element("defs", {}, element("clipPath", { id }, element("rect", { x, y, width, height }))),
-			element("g", { "clip-path": `url(#${id})` }, within),
+			element("g", { "clip-path": `url(#${id})` }, inner),
 		);
 	}
 
-	named(words: string, draw: () => void): void {
-		const before = this.#parts;
+	named(title: string, draw: () => void): void {
+		const outerParts = this.#parts;
 		this.#parts = [];
 		draw();
-		const within = this.take();
-		this.#parts = before;
-		if (within !== "") this.#parts.push(element("g", {}, element("title", {}, escapeXml(words)), within));
+		const inner = this.take();
+		this.#parts = outerParts;
+		if (inner !== "") this.#parts.push(element("g", {}, element("title", {}, escapeXml(title)), inner));
 	}
 }

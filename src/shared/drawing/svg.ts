@@ -1,18 +1,17 @@
 /**
- * SVG as text: elements with escaped attributes and words, numbers to a hundredth. Whatever a run or a
- * file calls its nodes, what comes out is one well-formed document without scripts, styles and links.
- * Pure.
+ * Builds SVG markup, with escaped attributes and text, and numbers rounded to two decimals. For any node names, the result is a
+ * well-formed document without scripts, styles or links. Pure.
  */
 
 export type Attributes = { readonly [name: string]: string | number | undefined };
 
-/** What XML does not allow at all, even escaped; a lone half of a pair among it. */
-const unwritable = /[^\t\n\r\P{Cc}]|[\p{Cs}\ufffe\uffff]/gu;
+/** Characters that XML forbids even when escaped, including lone surrogates. */
+const forbiddenCharacters = /[^\t\n\r\P{Cc}]|[\p{Cs}\ufffe\uffff]/gu;
 const escapes: { readonly [character: string]: string } = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "'": "&#39;" };
 
-/** Without characters that no document of XML can have. */
+/** Replaces characters that XML forbids. */
 export function writableText(text: string): string {
-	return text.replace(unwritable, "□");
+	return text.replace(forbiddenCharacters, "□");
 }
 
 export function escapeXml(text: string): string {
@@ -23,7 +22,7 @@ export function number(value: number): string {
 	return String(Math.round(value * 100) / 100 + 0);
 }
 
-/** @param children escaped already: elements and `escapeXml` */
+/** @param children markup that is already escaped */
 export function element(name: string, attributes: Attributes, ...children: readonly string[]): string {
 	let text = `<${name}`;
 	for (const [key, value] of Object.entries(attributes)) {
@@ -32,7 +31,7 @@ export function element(name: string, attributes: Attributes, ...children: reado
 	return children.length === 0 ? `${text}/>` : `${text}>${children.join("")}</${name}>`;
 }
 
-const sans = "system-ui, 'Segoe UI', 'Noto Sans', 'DejaVu Sans', sans-serif";
+const sansFontFamily = "system-ui, 'Segoe UI', 'Noto Sans', 'DejaVu Sans', sans-serif";
 export const mono = "ui-monospace, 'Cascadia Mono', 'DejaVu Sans Mono', Menlo, monospace";
 
 export interface Lettering {
@@ -50,19 +49,19 @@ export function lettering(text: string, { x, y, size, fill, weight, anchor, isMo
 	return element("text", { x, y, "font-size": size, fill, "font-weight": weight, "text-anchor": anchor, "font-family": family }, escapeXml(text));
 }
 
-/** About as wide as the text will be: nobody can measure letters without a page. */
+/** An estimate, because font metrics are not available without a DOM. */
 export function textWidth(text: string, size: number): number {
 	return [...text].length * size * 0.58;
 }
 
-/** No longer than fits. */
+/** Truncates the text with an ellipsis to fit `widthPx`. */
 export function clipText(text: string, size: number, widthPx: number): string {
-	const letters = [...text];
-	const most = Math.max(1, Math.floor(widthPx / (size * 0.58)));
-	return letters.length <= most ? text : `${letters.slice(0, most - 1).join("")}…`;
+	const characters = [...text];
+	const lengthMax = Math.max(1, Math.floor(widthPx / (size * 0.58)));
+	return characters.length <= lengthMax ? text : `${characters.slice(0, lengthMax - 1).join("")}…`;
 }
 
-/** A line through points, as a path. */
+/** Path data of a polyline. */
 export function pathOf(points: readonly { readonly x: number; readonly y: number }[], isClosed = false): string {
 	return `M${points.map(({ x, y }) => `${number(x)} ${number(y)}`).join("L")}${isClosed ? "Z" : ""}`;
 }
@@ -70,15 +69,15 @@ export function pathOf(points: readonly { readonly x: number; readonly y: number
 export interface Picture {
 	readonly widthPx: number;
 	readonly heightPx: number;
-	/** For people who do not see it, and for programs. */
+	/** Accessible name. */
 	readonly title: string;
 	readonly description: string;
 	readonly background: string;
-	/** A prefix for ids, where several are in one page. */
+	/** Prefix that keeps ids unique when a page has several drawings. */
 	readonly id?: string;
 }
 
-/** The whole document; with `isInline`, an element for a page. */
+/** Wraps content in a standalone SVG document or, with `isInline`, in an element for an HTML page. */
 export function picture({ widthPx, heightPx, title, description, background, id = "picture" }: Picture, content: string, isInline = false): string {
 	const [titleId, descriptionId] = [`${id}-title`, `${id}-text`];
 	const svg = element(
@@ -90,7 +89,7 @@ export function picture({ widthPx, heightPx, title, description, background, id 
 			height: heightPx,
 			role: "img",
 			"aria-labelledby": `${titleId} ${descriptionId}`,
-			"font-family": sans,
+			"font-family": sansFontFamily,
 		},
 		element("title", { id: titleId }, escapeXml(title)),
 		element("desc", { id: descriptionId }, escapeXml(description)),
@@ -100,17 +99,17 @@ export function picture({ widthPx, heightPx, title, description, background, id 
 	return isInline ? svg : `<?xml version="1.0" encoding="UTF-8"?>\n${svg}\n`;
 }
 
-/** The document with something for programs behind its description. */
-export function withMetadata(svg: string, about: string): string {
-	const end = "</desc>"; // of ours: words are escaped
+/** Inserts a `<metadata>` element after the description. */
+export function withMetadata(svg: string, metadata: string): string {
+	const end = "</desc>"; // the first match is ours, because text is escaped
 	const at = svg.indexOf(end) + end.length;
-	return svg.slice(0, at) + element("metadata", {}, escapeXml(about)) + svg.slice(at);
+	return svg.slice(0, at) + element("metadata", {}, escapeXml(metadata)) + svg.slice(at);
 }
 
-/** Title and facts over a picture. */
+/** The title and subtitle above a drawing. */
 export interface Heading {
 	readonly title: string;
-	/** Lab, seed, instant and so on, in a line. */
+	/** Parts of the subtitle: lab, seed, time and so on. */
 	readonly facts: readonly string[];
 }
 

@@ -1,18 +1,18 @@
 /**
- * Time on the screen: from microseconds to hours in one scale. Which instant is at which pixel, how
- * zoom and pan change that, and where the ticks go. Knows no page and no drawing. Pure.
+ * Time axis arithmetic from microseconds to days: conversion between time and pixels, zooming, panning and ticks. Independent of DOM
+ * and rendering. Pure.
  */
 
-/** A stretch of true (or any other) time laid over a width of pixels. */
+/** A time range mapped onto a width in pixels. */
 export interface TimeScale {
 	readonly fromUs: number;
 	readonly toUs: number;
 	readonly widthPx: number;
 }
 
-/** Nothing is shown closer than ten pixels a microsecond on a wide screen. */
+/** Maximum zoom: about ten pixels per microsecond on a wide screen. */
 const spanUsMin = 100;
-/** A day and a bit: longer than any lab. */
+/** A little over a day, which is longer than any lab. */
 const spanUsMax = 100_000_000_000;
 
 export function xOf({ fromUs, toUs, widthPx }: TimeScale, atUs: number): number {
@@ -27,7 +27,7 @@ function usPerPx({ fromUs, toUs, widthPx }: TimeScale): number {
 	return (toUs - fromUs) / Math.max(1, widthPx);
 }
 
-/** Bounds of what may be shown; a little beyond either end is allowed, so that both ends can be seen well. */
+/** The scrollable range. A small overscroll is allowed, so that both ends are clearly visible. */
 export interface TimeBounds {
 	readonly startUs: number;
 	readonly endUs: number;
@@ -35,10 +35,10 @@ export interface TimeBounds {
 
 const overscrollRatio = 0.05;
 
-/** Keeps the span within its limits and the view over the run. */
+/** Clamps the zoom level to its limits and the visible range to the bounds. */
 export function clampScale(scale: TimeScale, { startUs, endUs }: TimeBounds): TimeScale {
-	const wholeUs = Math.max(spanUsMin, endUs - startUs);
-	const spanUs = Math.min(Math.max(scale.toUs - scale.fromUs, spanUsMin), Math.min(spanUsMax, wholeUs * (1 + 2 * overscrollRatio)));
+	const boundsSpanUs = Math.max(spanUsMin, endUs - startUs);
+	const spanUs = Math.min(Math.max(scale.toUs - scale.fromUs, spanUsMin), Math.min(spanUsMax, boundsSpanUs * (1 + 2 * overscrollRatio)));
 	const slackUs = spanUs * overscrollRatio;
 	const centreUs = (scale.fromUs + scale.toUs) / 2;
 	const latestUs = Math.max(startUs - slackUs, endUs + slackUs - spanUs);
@@ -46,7 +46,7 @@ export function clampScale(scale: TimeScale, { startUs, endUs }: TimeBounds): Ti
 	return { fromUs, toUs: fromUs + spanUs, widthPx: scale.widthPx };
 }
 
-/** The instant under the anchor stays where it is. @param factor above 1 comes closer */
+/** Zooms around `anchorPx`, whose time stays fixed. @param factor above 1 zooms in */
 export function zoomAt(scale: TimeScale, { factor, anchorPx }: { readonly factor: number; readonly anchorPx: number }, bounds: TimeBounds): TimeScale {
 	const anchorUs = usAt(scale, anchorPx);
 	const spanUs = Math.min(Math.max((scale.toUs - scale.fromUs) / factor, spanUsMin), spanUsMax);
@@ -59,7 +59,7 @@ export function panBy(scale: TimeScale, deltaPx: number, bounds: TimeBounds): Ti
 	return clampScale({ ...scale, fromUs: scale.fromUs + deltaUs, toUs: scale.toUs + deltaUs }, bounds);
 }
 
-/** Moves only as far as is needed for the instant to be seen, with a margin around it. */
+/** Pans `atUs` into view, unless it is already visible with a margin. */
 export function reveal(scale: TimeScale, atUs: number, bounds: TimeBounds): TimeScale {
 	const spanUs = scale.toUs - scale.fromUs;
 	const marginUs = spanUs * 0.08;
@@ -73,7 +73,7 @@ const minute = 60 * second;
 const hour = 60 * minute;
 const day = 24 * hour;
 
-/** Steps that people count in: decimal below a second, sixties above it. */
+/** Round tick steps: decimal below a second, clock units above. */
 const stepsUs: readonly number[] = [
 	...[1, 10, 100, 1_000, 10_000, 100_000].flatMap((decade) => [decade, 2 * decade, 5 * decade]),
 	...[1, 2, 5, 10, 15, 30].map((count) => count * second),
@@ -88,10 +88,10 @@ export interface Tick {
 	readonly label: string;
 }
 
-/** The smallest step whose ticks are at least so far apart. */
+/** The smallest step whose ticks are at least `gapPxMin` apart. */
 function tickStepUs(scale: TimeScale, gapPxMin: number): number {
-	const wantedUs = usPerPx(scale) * gapPxMin;
-	return stepsUs.find((step) => step >= wantedUs) ?? (stepsUs.at(-1) as number);
+	const stepUsMin = usPerPx(scale) * gapPxMin;
+	return stepsUs.find((step) => step >= stepUsMin) ?? (stepsUs.at(-1) as number);
 }
 
 export function ticksOf(scale: TimeScale, gapPxMin = 90): readonly Tick[] {
@@ -106,7 +106,7 @@ export function ticksOf(scale: TimeScale, gapPxMin = 90): readonly Tick[] {
 	return ticks;
 }
 
-/** As many digits as the step needs to tell neighbours apart, and no more. */
+/** Uses just enough digits to distinguish ticks that are `stepUs` apart. */
 export function tickLabel(atUs: number, stepUs: number): string {
 	const sign = atUs < 0 ? "-" : "";
 	const us = Math.abs(atUs);
@@ -120,11 +120,11 @@ export function tickLabel(atUs: number, stepUs: number): string {
 	}
 	if (us === 0) return "0";
 	if (us < 1_000 && stepUs < 1_000) return `${sign}${us} µs`;
-	if (us < second && stepUs < second) return `${sign}${trimmed(us / 1_000, stepUs < 1_000 ? 3 : 0)} ms`;
+	if (us < second && stepUs < second) return `${sign}${toFixedTrimmed(us / 1_000, stepUs < 1_000 ? 3 : 0)} ms`;
 	return `${sign}${(us / second).toFixed(digitsFor(stepUs))} s`;
 }
 
-function trimmed(value: number, digits: number): string {
+function toFixedTrimmed(value: number, digits: number): string {
 	return value.toFixed(digits).replace(/\.?0+$/, (zeros) => (digits === 0 ? zeros : ""));
 }
 
@@ -133,44 +133,47 @@ function digitsFor(stepUs: number): number {
 	return 6;
 }
 
-/** Before this many days hours alone are easier to read. */
+/** Below this number of days, the clock shows hours only. */
 const clockDaysMin = 2;
 
-/** The clock of the transport bar: `01:23.456` with its last digits `789`; `1:00:00.000`, `104 d 00:12:08.000`. */
+/**
+ * Text of the transport bar's clock. `main` is `01:23.456`, `1:00:00.000` or `104 d 00:12:08.000`; `fine` has the three microsecond
+ * digits.
+ */
 export function clockText(atUs: number): { readonly main: string; readonly fine: string } {
 	const us = Math.max(0, Math.round(atUs));
-	const whole = Math.floor(us / second);
-	const rest = String(us - whole * second).padStart(6, "0");
-	const days = whole < clockDaysMin * 86_400 ? 0 : Math.floor(whole / 86_400);
-	const hours = Math.floor(whole / 3_600) - days * 24;
-	const minutes = String(Math.floor((whole % 3_600) / 60)).padStart(2, "0");
-	const seconds = String(whole % 60).padStart(2, "0");
-	const before = days > 0 ? `${days} d ${String(hours).padStart(2, "0")}:` : hours > 0 ? `${hours}:` : "";
-	return { main: `${before}${minutes}:${seconds}.${rest.slice(0, 3)}`, fine: rest.slice(3) };
+	const totalSeconds = Math.floor(us / second);
+	const rest = String(us - totalSeconds * second).padStart(6, "0");
+	const days = totalSeconds < clockDaysMin * 86_400 ? 0 : Math.floor(totalSeconds / 86_400);
+	const hours = Math.floor(totalSeconds / 3_600) - days * 24;
+	const minutes = String(Math.floor((totalSeconds % 3_600) / 60)).padStart(2, "0");
+	const seconds = String(totalSeconds % 60).padStart(2, "0");
+	const prefix = days > 0 ? `${days} d ${String(hours).padStart(2, "0")}:` : hours > 0 ? `${hours}:` : "";
+	return { main: `${prefix}${minutes}:${seconds}.${rest.slice(0, 3)}`, fine: rest.slice(3) };
 }
 
-/** A duration for people: `3.2 ms`, `840 µs`, `1.25 s`, `2 min 5 s`, `3 h`, `365 d`. */
+/** A rounded duration for display: `3.2 ms`, `840 µs`, `1.25 s`, `2 min 5 s`, `3 h`, `365 d`. */
 export function shortDuration(us: number): string {
 	const sign = us < 0 ? "-" : "";
-	const size = Math.abs(us);
-	if (size < 1_000) return `${sign}${Math.round(size)} µs`;
-	if (size < second) return `${sign}${significant(size / 1_000)} ms`;
-	if (size < minute) return `${sign}${significant(size / second)} s`;
-	const [large, small] = largeUnits.find(([unit]) => size >= unit.us) ?? largeUnits[largeUnits.length - 1] ?? [];
-	if (large === undefined || small === undefined) return `${sign}${Math.round(size / second)} s`;
-	const whole = Math.floor(size / large.us);
-	const rest = Math.round((size % large.us) / small.us);
+	const magnitude = Math.abs(us);
+	if (magnitude < 1_000) return `${sign}${Math.round(magnitude)} µs`;
+	if (magnitude < second) return `${sign}${significant(magnitude / 1_000)} ms`;
+	if (magnitude < minute) return `${sign}${significant(magnitude / second)} s`;
+	const [large, small] = largeUnits.find(([unit]) => magnitude >= unit.us) ?? largeUnits[largeUnits.length - 1] ?? [];
+	if (large === undefined || small === undefined) return `${sign}${Math.round(magnitude / second)} s`;
+	const whole = Math.floor(magnitude / large.us);
+	const rest = Math.round((magnitude % large.us) / small.us);
 	return rest === 0 ? `${sign}${whole} ${large.name}` : `${sign}${whole} ${large.name} ${rest} ${small.name}`;
 }
 
-const unitOf = { s: { us: second, name: "s" }, min: { us: minute, name: "min" }, h: { us: hour, name: "h" }, d: { us: day, name: "d" } } as const;
-/** From a minute on a duration is told in two units. */
+const units = { s: { us: second, name: "s" }, min: { us: minute, name: "min" }, h: { us: hour, name: "h" }, d: { us: day, name: "d" } } as const;
+/** Durations of a minute or more use two units. */
 const largeUnits = [
-	[unitOf.d, unitOf.h],
-	[unitOf.h, unitOf.min],
-	[unitOf.min, unitOf.s],
+	[units.d, units.h],
+	[units.h, units.min],
+	[units.min, units.s],
 ] as const;
 
 function significant(value: number): string {
-	return value >= 100 ? value.toFixed(0) : value >= 10 ? trimmed(value, 1) : trimmed(value, 2);
+	return value >= 100 ? value.toFixed(0) : value >= 10 ? toFixedTrimmed(value, 1) : toFixedTrimmed(value, 2);
 }

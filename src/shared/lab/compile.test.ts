@@ -1,4 +1,4 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: lab files name parameters so
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: lab files use this syntax for parameters
 import { describe, expect, test } from "vitest";
 import { compile, head, pair, refusal, withParameters } from "../../../test/support/lab-text.ts";
 import { QuorateError } from "../errors.ts";
@@ -33,13 +33,13 @@ describe("a plan", () => {
 		expect(compile(pair).names).toEqual(["Zulu", "crowd.arrival", "http.request", "visit"]);
 	});
 
-	test("is the same for the same text and wishes", () => {
-		const wishes = { story: ["2s crash web-*", "1s pause crowd"], untilUs: 5_000_000 };
-		expect(compile(pair, wishes)).toEqual(compile(pair, wishes));
-		expect(JSON.stringify(compile(pair, wishes))).toBe(JSON.stringify(compile(pair, wishes)));
+	test("is deterministic for the same text and options", () => {
+		const options = { story: ["2s crash web-*", "1s pause crowd"], untilUs: 5_000_000 };
+		expect(compile(pair, options)).toEqual(compile(pair, options));
+		expect(JSON.stringify(compile(pair, options))).toBe(JSON.stringify(compile(pair, options)));
 	});
 
-	test("a link reads every property of its physics, each way", () => {
+	test("has every link property, per direction", () => {
 		const text = `${pair}    jitter: { lognormal: { median: 2ms, sigma: 0.5 } }
     loss: 100%
     duplicate: 0.01
@@ -72,8 +72,8 @@ describe("a plan", () => {
 		["exponential 250us", { kind: "exponential", meanUs: 250 }],
 		["{ normal: { mean: 1ms, deviation: 2ms } }", { kind: "normal", meanUs: 1_000, deviationUs: 2_000 }],
 		["{ empirical: [0us, 1ms, 1ms, 9ms] }", { kind: "empirical", quantilesUs: [0, 1_000, 1_000, 9_000] }],
-	])("jitter %s", (written, jitter) => {
-		expect(compile(`${pair}    jitter: ${written}\n`).links[0]?.forward.jitter).toEqual(jitter);
+	])("jitter %s", (yaml, jitter) => {
+		expect(compile(`${pair}    jitter: ${yaml}\n`).links[0]?.forward.jitter).toEqual(jitter);
 	});
 
 	test.each([
@@ -83,11 +83,11 @@ describe("a plan", () => {
 		["{ jump: { by: -2s, at: 5s } }", { kind: "step", offsetUs: 0, stepUs: -2_000_000, atUs: 5_000_000 }],
 		["{ walk: { step: 5ppm, limit: 90ppm, every: 1s } }", { kind: "randomWalk", offsetUs: 0, stepPpm: 5, limitPpm: 90, periodUs: 1_000_000 }],
 		["{ offset: 1us, strobe: { amplitude: 20ms, every: 1s } }", { kind: "strobe", offsetUs: 1, amplitudeUs: 20_000, periodUs: 1_000_000 }],
-	])("clock %s", (written, clock) => {
-		expect(compile(pair.replace("role: client", `clock: ${written}`)).nodes[0]?.clock).toEqual(clock);
+	])("clock %s", (yaml, clock) => {
+		expect(compile(pair.replace("role: client", `clock: ${yaml}`)).nodes[0]?.clock).toEqual(clock);
 	});
 
-	test("a region is a switch; its nodes have links to it, of its latency or their own", () => {
+	test("has a switch per region, linked to its nodes with the region's or the node's latency", () => {
 		const plan = compile(`${head}regions:
   - { name: east, latency: 2ms, loss: 1% }
   - { name: west }
@@ -116,7 +116,7 @@ links:
 		]);
 	});
 
-	test("a mesh joins every pair once", () => {
+	test("links every pair of a mesh once", () => {
 		const plan = compile(`${head}nodes:\n  - { name: "n-{n}", count: 4 }\nlinks:\n  - { between: [n-*, n-*], latency: 1ms }\n`);
 		expect(plan.links.map(({ a, b }) => [a, b])).toEqual([
 			[0, 1],
@@ -128,7 +128,7 @@ links:
 		]);
 	});
 
-	test("the story is canonical, in order of time, wishes after the lab's own", () => {
+	test("has a canonical scenario sorted by time, with extra commands after the lab's own", () => {
 		const plan = compile(`${pair}story:\n  - 6s restart  web-3\n  - 2s crash web-3, web-1\n`, { story: ["6s heal all"] });
 		expect(plan.story).toEqual([
 			{ atUs: 2_000_000, line: "crash web-1 web-3" },
@@ -139,7 +139,7 @@ links:
 });
 
 describe("parameters and variants", () => {
-	test("a value stands where its name stands: whole, or within a text", () => {
+	test("parameters are substituted as whole values and inside strings", () => {
 		const plan = compile(withParameters);
 		expect(plan.parameters).toEqual({ servers: 2, latency: "10ms", loss: 0, shape: "round", loud: false });
 		expect(plan.nodes).toHaveLength(3);
@@ -148,13 +148,13 @@ describe("parameters and variants", () => {
 		expect(plan.checks[0]).toEqual({ id: "quick", expression: "p99 of visit <= 10ms", shows: "Quick." });
 	});
 
-	test("a user's texts are read by the parameter's type, over the variant's values", () => {
+	test("user values are parsed by parameter type and override the variant", () => {
 		const plan = compile(withParameters, { variant: "many", parameters: { servers: "5", latency: "0.5s", loud: "true", loss: "0.25" } });
 		expect(plan.variant).toBe("many");
 		expect(plan.parameters).toEqual({ servers: 5, latency: "500ms", loss: 0.25, shape: "square", loud: true });
 	});
 
-	test("a variant lays options, links and lines over the lab", () => {
+	test("a variant overrides service options, links and the scenario", () => {
 		const plan = compile(withParameters, { variant: "broken" });
 		expect(plan.nodes[1]?.services[0]?.config).toEqual({ port: 80, self: "web-1" });
 		expect(plan.nodes[2]?.services[0]?.config).toEqual({ self: "web-2", extra: { deep: 1 } });
@@ -166,7 +166,7 @@ describe("parameters and variants", () => {
 		expect(compile(withParameters, { variant: "silent" }).story).toEqual([]);
 	});
 
-	test("wishes that do not fit are the user's mistake, not the file's", () => {
+	test("invalid options are reported as user errors, not lab errors", () => {
 		expect(refusal(withParameters, { parameters: { servers: "6" } })).toMatchObject({
 			code: "usage",
 			message: 'expected a whole number from 1 to 5 for servers (Servers); found "6"',
@@ -188,7 +188,7 @@ describe("parameters and variants", () => {
 		expect(refusal(pair, { parameters: { __proto__: "1", constructor: "1" } }).message).toContain("unknown parameter: constructor");
 	});
 
-	test("a description needs no services", () => {
+	test("describeLab needs no service catalogue", () => {
 		const description = describeLab(withParameters.replaceAll("service: web-server", "service: whatever"));
 		expect(description).toMatchObject({ id: "small", title: "Small", shows: "A little.", durationUs: 10_000_000 });
 		expect(description.parameters[0]).toEqual({ name: "servers", title: "Servers", type: "integer", min: 1, max: 5, default: 2 });

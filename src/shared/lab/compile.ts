@@ -1,7 +1,6 @@
 /**
- * A lab file becomes a plan. Everything that is wrong with the file is told at once, each with its
- * line and column and what was expected there. The same text and the same wishes give the same plan,
- * value for value. Knows services only by what the caller says of them. Pure.
+ * Compiles a lab file into a plan. All problems in the file are reported together, each with its line, column and the expected
+ * input. The result is deterministic for the same text and overrides. The caller supplies the service catalogue. Pure.
  */
 
 import { parseCheck } from "../check/check-grammar.ts";
@@ -23,14 +22,14 @@ import { type LabSource, readSource } from "./source.ts";
 import { buildTopology, type Topology } from "./topology.ts";
 import { unusedParameters } from "./variant-values.ts";
 
-/** What a user may wish for, beyond what the file says. */
+/** User overrides of the lab file. */
 export interface LabOverrides {
-	/** Id of a variant; empty or left out: the lab as it is. */
+	/** Variant id; empty or absent for the base lab. */
 	readonly variant?: string | undefined;
-	/** Texts by name of parameter, as typed. */
+	/** Unparsed values by parameter name. */
 	readonly parameters?: { readonly [name: string]: string } | undefined;
 	readonly untilUs?: number | undefined;
-	/** Lines such as `6s crash web-3`, added to the story. One text may hold several. */
+	/** Commands such as `6s crash web-3`, added to the scenario. A string may hold several lines. */
 	readonly story?: readonly string[] | undefined;
 	readonly exploreRaces?: boolean | undefined;
 }
@@ -46,44 +45,44 @@ export interface LabInput {
 export interface CompiledLab {
 	readonly plan: Plan;
 	readonly description: LabDescription;
-	/** What will not happen although the lab or the user says so, in sentences; to be told before the run. */
+	/** Warnings to show before the run, about commands or settings that will have no effect. */
 	readonly remarks: readonly string[];
 }
 
 /**
- * @throws QuorateError `lab-invalid` (the file), `usage` (a wished variant or parameter) or
- * `command-invalid` (a wished line of the story)
+ * @throws QuorateError `lab-invalid` (the file), `usage` (an overriding variant or parameter) or `command-invalid` (an added
+ * command)
  */
 export function compileLab({ text, fileName, services, overrides = {} }: LabInput): CompiledLab {
 	const source = readSource(text, fileName);
 	source.problems.throwIfAny();
 	const head = readHead(source);
-	const values = valuesOf(source, head, overrides);
-	const sections = readSections(source, putIn(source, values));
+	const values = resolveParameters(source, head, overrides);
+	const sections = readSections(source, substituteAll(source, values));
 	if (head.unread.length > 0) source.problems.throwIfAny();
 	const variant = sections.variants.entries.find(({ value }) => value.id === overrides.variant);
 	const topology = buildTopology(source, { ...sections, overlays: entriesWithin(variant?.value.links, [...(variant?.path ?? []), "links"]) });
 	const overlays = entriesWithin(variant?.value.services, [...(variant?.path ?? []), "services"]);
-	const binder = new ServiceBinder(source, services, overlays, (path) => isUsual(valueAt(source.data, path), overrides));
+	const binder = new ServiceBinder(source, services, overlays, (path) => usesDefaultParameters(valueAt(source.data, path), overrides));
 	const nodes = binder.bind(topology, overrides.untilUs ?? sections.head.duration);
 	const draft = draftPlan({ sections, topology, nodes, names: binder.namesOf(nodes), values, overrides });
-	const story = topology.complete ? readStory(source, storyOf(sections, variant), draft) : [];
+	const story = topology.complete ? parseScenario(source, storyOf(sections, variant), draft) : [];
 	const checks = topology.complete ? readChecks(source, sections, draft) : [];
 	source.problems.throwIfAny();
-	const wished = (overrides.story ?? []).flatMap(listedLines).map((line) => readWish(line, draft));
-	const plan = { ...draft, ...partsOf([...story, ...wished]), checks };
+	const added = (overrides.story ?? []).flatMap(listedLines).map((line) => parseAddedLine(line, draft));
+	const plan = { ...draft, ...splitScenario([...story, ...added]), checks };
 	return { plan, description: describe(source, sections, head), remarks: [...lateCommands(plan), ...binder.remarks] };
 }
 
-/** True for \`\${visitors}\` when nobody has set visitors. */
-function isUsual(written: unknown, { parameters = {} }: LabOverrides): boolean {
-	const names = typeof written === "string" ? [...written.matchAll(referencePattern)].map(([, name]) => name as string) : [];
+/** Whether a raw value refers to parameters, such as `${visitors}`, none of which the user has set. */
+function usesDefaultParameters(raw: unknown, { parameters = {} }: LabOverrides): boolean {
+	const names = typeof raw === "string" ? [...raw.matchAll(referencePattern)].map(([, name]) => name as string) : [];
 	return names.length > 0 && !names.some((name) => Object.hasOwn(parameters, name));
 }
 
 const lateShownMax = 5;
 
-/** Commands that no run of this length comes to. */
+/** Warnings about commands that are scheduled after the end of the run. */
 export function lateCommands({ story, hiddenFaults = [], untilUs }: Pick<Plan, "story" | "hiddenFaults" | "untilUs">): readonly string[] {
 	const late = [
 		...story.filter(({ atUs }) => atUs >= untilUs).map(({ atUs, line }) => `"${formatDurationUs(atUs)} ${line}" has no effect`),
@@ -94,14 +93,14 @@ export function lateCommands({ story, hiddenFaults = [], untilUs }: Pick<Plan, "
 }
 
 /**
- * Reads what a lab offers, with every parameter at its default.
- * @throws QuorateError `lab-invalid` when a section has not the right shape; a lab that is described may still not compile
+ * Describes a lab with every parameter at its default.
+ * @throws QuorateError `lab-invalid` if a section is malformed; a lab that can be described may still fail to compile
  */
 export function describeLab(text: string, fileName = "lab.yaml"): LabDescription {
 	const source = readSource(text, fileName);
 	source.problems.throwIfAny();
 	const head = readHead(source);
-	const sections = readSections(source, putIn(source, valuesOf(source, head, {})));
+	const sections = readSections(source, substituteAll(source, resolveParameters(source, head, {})));
 	source.problems.throwIfAny();
 	return describe(source, sections, head);
 }
@@ -109,41 +108,41 @@ export function describeLab(text: string, fileName = "lab.yaml"): LabDescription
 function describe(source: LabSource, sections: LabSections, { parameters, variants }: LabHead): LabDescription {
 	const names = parameters.entries.map(({ value }) => value.name);
 	return describeSections(sections, parameters.entries, ({ value: { id } }) => {
-		const written = variants.find((variant) => variant.id === id);
-		const values = variantValues(source, parameters.entries, (written?.parameters ?? {}) as ParameterValues, []);
-		return { values: Object.fromEntries(values), unused: unusedParameters(source.data, written?.written, names) };
+		const raw = variants.find((variant) => variant.id === id);
+		const values = variantValues(source, parameters.entries, (raw?.parameters ?? {}) as ParameterValues, []);
+		return { values: Object.fromEntries(values), unused: unusedParameters(source.data, raw?.written, names) };
 	});
 }
 
-/** Defaults, then the variant's, then the user's. Every variant's values are checked, wished for or not. */
-function valuesOf(source: LabSource, { parameters, unread, variants }: LabHead, overrides: LabOverrides): ReadonlyMap<string, ParameterValue> {
+/** Resolves parameter values: defaults, then the variant's, then the user's. Validates the values of every variant, selected or not. */
+function resolveParameters(source: LabSource, { parameters, unread, variants }: LabHead, overrides: LabOverrides): ReadonlyMap<string, ParameterValue> {
 	let values = variantValues(source, parameters.entries, {}, []);
-	const wished = overrides.variant ?? "";
-	let isFound = wished === "";
+	const selectedId = overrides.variant ?? "";
+	let isFound = selectedId === "";
 	for (const variant of variants) {
 		const given = Object.fromEntries(Object.entries(variant.parameters as ParameterValues).filter(([name]) => !unread.includes(name)));
-		const laid = variantValues(source, parameters.entries, given, [...variant.path, "parameters"]);
-		if (variant.id !== wished) continue;
-		values = laid;
+		const resolved = variantValues(source, parameters.entries, given, [...variant.path, "parameters"]);
+		if (variant.id !== selectedId) continue;
+		values = resolved;
 		isFound = true;
 	}
-	// A wish that does not fit is the user's mistake only if the file itself is right.
+	// Report invalid overrides only if the file itself is valid.
 	if (source.problems.count > 0) return new Map([...unread.map((name) => [name, `\${${name}}`] as const), ...values]);
 	if (!isFound)
 		throw unknownVariant(
-			wished,
+			selectedId,
 			variants.flatMap(({ id }) => (typeof id === "string" ? [id] : [])),
 		);
 	overrideValues(parameters.entries, values, overrides.parameters ?? {});
 	return values;
 }
 
-function unknownVariant(wanted: string, known: readonly string[]): QuorateError {
-	return new QuorateError("usage", `unknown variant: ${wanted}${known.length === 0 ? "; this lab has no variants" : hint(wanted, known)}`);
+function unknownVariant(requested: string, known: readonly string[]): QuorateError {
+	return new QuorateError("usage", `unknown variant: ${requested}${known.length === 0 ? "; this lab has no variants" : hint(requested, known)}`);
 }
 
-/** The whole file with every `${name}` replaced, but for the parameters themselves. */
-function putIn(source: LabSource, values: ReadonlyMap<string, ParameterValue>): PlainValue {
+/** The file's data with every `${name}` substituted, except in the `parameters` section. */
+function substituteAll(source: LabSource, values: ReadonlyMap<string, ParameterValue>): PlainValue {
 	const { data } = source;
 	if (!isData(data)) return data;
 	const entries = Object.entries(data as { readonly [key: string]: PlainValue });
@@ -159,7 +158,7 @@ interface DraftInput {
 	readonly overrides: LabOverrides;
 }
 
-/** The plan but for its story and checks, which are read against it. */
+/** The plan without its scenario and checks, which are parsed against it. */
 function draftPlan({ sections: { head }, topology, nodes, names, values, overrides }: DraftInput): Plan {
 	return {
 		labId: head.id,
@@ -180,10 +179,10 @@ function draftPlan({ sections: { head }, topology, nodes, names, values, overrid
 	};
 }
 
-/** Runs `read`; a refusal becomes a problem at its place in the file. */
-function reading<Result>(source: LabSource, { value: text, path }: Entry<string>, read: () => Result): Result | undefined {
+/** Runs `parse`, and reports a GrammarError as a problem at its position in the file. */
+function parseOrReport<Result>(source: LabSource, { value: text, path }: Entry<string>, parse: () => Result): Result | undefined {
 	try {
-		return read();
+		return parse();
 	} catch (error) {
 		if (!(error instanceof GrammarError)) throw error;
 		source.reportWithin(path, text, error.position, error.complaint);
@@ -191,34 +190,34 @@ function reading<Result>(source: LabSource, { value: text, path }: Entry<string>
 	}
 }
 
-type StoryLine = ScheduledCommand | HiddenFault;
+type ScenarioLine = ScheduledCommand | HiddenFault;
 
-const readLine = (line: string, plan: Plan): StoryLine => (isHiddenFault(line) ? parseHiddenFault(line, plan) : parseScheduled(line, plan));
+const parseScenarioLine = (line: string, plan: Plan): ScenarioLine => (isHiddenFault(line) ? parseHiddenFault(line, plan) : parseScheduled(line, plan));
 
-/** Of several wished lines the message must say which. */
-function readWish(line: string, plan: Plan): StoryLine {
+/** Parses a user-supplied scenario line, quoting it in errors because there may be several. */
+function parseAddedLine(line: string, plan: Plan): ScenarioLine {
 	try {
-		return readLine(line, plan);
+		return parseScenarioLine(line, plan);
 	} catch (error) {
 		if (!(error instanceof GrammarError)) throw error;
 		throw new GrammarError(error.code, `in "${line}": ${error.complaint}`, error.position, error.usage);
 	}
 }
 
-function readStory(source: LabSource, story: readonly Entry<string>[], plan: Plan): readonly StoryLine[] {
-	return story.flatMap((entry) => reading(source, entry, () => readLine(entry.value, plan)) ?? []);
+function parseScenario(source: LabSource, story: readonly Entry<string>[], plan: Plan): readonly ScenarioLine[] {
+	return story.flatMap((entry) => parseOrReport(source, entry, () => parseScenarioLine(entry.value, plan)) ?? []);
 }
 
 function readChecks(source: LabSource, { checks }: LabSections, plan: Plan): readonly CheckPlan[] {
 	for (const { value, path } of checks.entries) {
 		const entry = { value: value.expression, path: [...path, "expression"] };
-		reading(source, entry, () => parseCheck(value.expression, plan));
+		parseOrReport(source, entry, () => parseCheck(value.expression, plan));
 	}
 	return checks.entries.map(({ value: { id, expression, shows } }) => ({ id, expression, shows }));
 }
 
-/** Commands by instant; those of one instant keep the order of the file. */
-function partsOf(lines: readonly StoryLine[]): Pick<Plan, "story" | "hiddenFaults"> {
+/** Separates hidden faults from commands, and sorts the commands stably by time. */
+function splitScenario(lines: readonly ScenarioLine[]): Pick<Plan, "story" | "hiddenFaults"> {
 	const story = lines.flatMap((line) => ("atUs" in line ? [line] : []));
 	const hiddenFaults = lines.flatMap((line) => ("atUs" in line ? [] : [line]));
 	return { story: story.sort((a, b) => a.atUs - b.atUs), ...(hiddenFaults.length === 0 ? {} : { hiddenFaults }) };

@@ -1,6 +1,4 @@
-/**
- * What a lab offers, for menus and `labs --json`: no services needed, nothing compiled. Pure.
- */
+/** The description of a lab for menus and `labs --json`. Needs neither services nor compilation. Pure. */
 import type { ParameterFile, VariantFile } from "./schema.ts";
 import type { LabSections } from "./sections.ts";
 import type { Entry } from "./shape.ts";
@@ -15,7 +13,7 @@ export interface LabDescription {
 	readonly shows: string;
 	readonly durationUs: number;
 	readonly topic: LabTopic | null;
-	/** Within its topic. */
+	/** Sort position within the topic. */
 	readonly place: number | null;
 	readonly parameters: readonly ParameterDescription[];
 	readonly checks: readonly { readonly id: string; readonly expression: string; readonly shows: string }[];
@@ -25,11 +23,11 @@ export interface LabDescription {
 export interface VariantDescription extends VariantValues {
 	readonly id: string;
 	readonly title: string;
-	/** Empty: no check fails because of it. */
+	/** Id of the check that this variant makes fail; may be empty. */
 	readonly breaks: string;
 }
 
-/** @param valuesOf what the parameters are in a variant */
+/** @param valuesOf resolves the parameter values of a variant */
 export function describeSections(
 	{ head, checks, variants }: LabSections,
 	parameters: readonly Entry<ParameterFile>[],

@@ -1,4 +1,4 @@
-/** docs/lab-format.md has examples; these are the ones people copy, so they must work. */
+/** Users copy the examples in docs/lab-format.md, so they must work. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { frontPlan } from "../../../test/support/plans.ts";
@@ -18,7 +18,7 @@ function fences(language: string): readonly string[] {
 const linesOf = (language: string): readonly string[] => fences(language).flatMap((text) => text.trim().split("\n"));
 const plan = frontPlan({ names: ["http.request", "queue.length", "visit"] });
 
-test("the whole lab of the page compiles", () => {
+test("the complete example lab compiles", () => {
 	const services = ["crowd", "balancer", "web-server"].map((name) => ({ name, names: ["visit"], configure: (config: unknown) => config }));
 	const [text] = fences("yaml");
 	expect(compileLab({ text: text as string, fileName: "page", services }).plan.nodes).toHaveLength(5);
@@ -32,7 +32,7 @@ test.each(linesOf("check"))("check %s", (line) => {
 	expect(() => parseCheck(line, plan)).not.toThrow();
 });
 
-test("every command, every property of a link and every key of the format is on the page", () => {
+test("every command, link property and format key is documented", () => {
 	const verbs = new Set(linesOf("command").map((line) => line.split(" ")[0]));
 	expect(commandVerbs.filter((verb) => !verbs.has(verb))).toEqual([]);
 	expect(linkProperties.filter((property) => !page.includes(`\`${property}\``) && !page.includes(property))).toEqual([]);

@@ -1,7 +1,4 @@
-/**
- * From the words of a lab file to the numbers of a plan: links, clocks, disks. Each turns a value
- * that has the right shape into its complete plan, defaults filled in. Pure.
- */
+/** Converts the validated link, clock and disk settings of a lab file to their plan models, filling in defaults. Pure. */
 import type { ClockModel, DiskPlan, JitterModel, LinkModel } from "../plan.ts";
 import { parseDurationUs } from "../units.ts";
 import type { ClockFile, DiskFile, PhysicsFile } from "./schema.ts";
@@ -26,7 +23,7 @@ function jitterOf(file: JitterFile): JitterModel {
 
 const queueBytesDefault = 262_144;
 
-/** What is wrong with properties that are each right by themselves, or undefined. */
+/** Finds a conflict between link properties that are individually valid. */
 export function physicsConflict(file: PhysicsFile): { readonly key: keyof PhysicsFile; readonly message: string } | undefined {
 	if (file.fifo === true && file.reorder !== undefined) return { key: "fifo", message: "a link cannot have both fifo and reorder" };
 	if (file.jitter !== undefined && typeof file.jitter === "object" && "empirical" in file.jitter) {
@@ -37,7 +34,7 @@ export function physicsConflict(file: PhysicsFile): { readonly key: keyof Physic
 	return undefined;
 }
 
-/** One direction; `undefined` when no latency is given. */
+/** The model of one link direction; undefined if no latency is given. */
 export function physicsOf(file: PhysicsFile): LinkModel | undefined {
 	if (file.latency === undefined) return undefined;
 	return {
@@ -54,25 +51,25 @@ export function physicsOf(file: PhysicsFile): LinkModel | undefined {
 	};
 }
 
-/** Lays the properties that are given over a direction that is there. */
-export function overlayPhysics(physics: LinkModel, file: PhysicsFile): LinkModel {
+/** Overrides an existing link model with the properties in `file`. */
+export function overlayPhysics(base: LinkModel, file: PhysicsFile): LinkModel {
 	return {
-		floorUs: file.latency ?? physics.floorUs,
-		jitter: file.jitter === undefined ? physics.jitter : jitterOf(file.jitter),
-		lossRatio: file.loss ?? physics.lossRatio,
-		duplicateRatio: file.duplicate ?? physics.duplicateRatio,
-		corruptRatio: file.corrupt ?? physics.corruptRatio,
-		reorderRatio: file.reorder?.ratio ?? physics.reorderRatio,
-		reorderUs: file.reorder?.by ?? physics.reorderUs,
-		fifo: file.fifo ?? (file.reorder === undefined ? physics.fifo : false),
-		bitsPerSecond: file.bandwidth ?? physics.bitsPerSecond,
-		queueBytes: file.queue ?? physics.queueBytes,
+		floorUs: file.latency ?? base.floorUs,
+		jitter: file.jitter === undefined ? base.jitter : jitterOf(file.jitter),
+		lossRatio: file.loss ?? base.lossRatio,
+		duplicateRatio: file.duplicate ?? base.duplicateRatio,
+		corruptRatio: file.corrupt ?? base.corruptRatio,
+		reorderRatio: file.reorder?.ratio ?? base.reorderRatio,
+		reorderUs: file.reorder?.by ?? base.reorderUs,
+		fifo: file.fifo ?? (file.reorder === undefined ? base.fifo : false),
+		bitsPerSecond: file.bandwidth ?? base.bitsPerSecond,
+		queueBytes: file.queue ?? base.queueBytes,
 	};
 }
 
 const clockKinds = ["drift", "swing", "jump", "walk", "strobe"] as const;
 
-/** The model, or the sentence that says why the file's words are none. */
+/** Returns the clock model, or an error message. */
 export function clockOf(file: ClockFile | undefined): ClockModel | string {
 	const offsetUs = file?.offset ?? 0;
 	if (file === undefined) return { kind: "perfect", offsetUs };

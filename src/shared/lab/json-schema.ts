@@ -1,31 +1,31 @@
 /**
- * The lab format as JSON Schema, for editors: made from the shapes that the compiler itself uses.
- * Published as resources/lab.schema.json by scripts/write-lab-schema.ts. Pure.
+ * The lab format as JSON Schema for editors, generated from the compiler's zod schemas. Published as resources/lab.schema.json by
+ * scripts/write-lab-schema.ts. Pure.
  */
 import { z } from "zod";
 import { labSchema } from "./schema.ts";
 
-/** Where a parameter's name stands, its value will have the right type; an editor cannot know. */
+/** Matches a parameter reference, whose type an editor cannot check. */
 const reference = { type: "string", pattern: "\\$\\{[A-Za-z][A-Za-z0-9_-]*\\}" };
 
 type JsonSchema = { [key: string]: unknown };
 
-function isReferable(schema: JsonSchema): boolean {
+function acceptsReference(schema: JsonSchema): boolean {
 	if (schema.const !== undefined) return false;
 	return schema.type === "number" || schema.type === "integer" || schema.type === "boolean" || (schema.type === "string" && schema.pattern !== undefined);
 }
 
-/** Lets a reference stand for a number, a boolean or a text of a pattern; what belongs to the schema as a whole stays outside. */
-function withReference(schema: JsonSchema): void {
-	if (!isReferable(schema)) return;
-	const { description, ...own } = schema;
+/** Also allows a parameter reference for a number, boolean or patterned string. The description stays on the outer schema. */
+function allowReference(schema: JsonSchema): void {
+	if (!acceptsReference(schema)) return;
+	const { description, ...inner } = schema;
 	for (const key of Object.keys(schema)) delete schema[key];
 	if (description !== undefined) schema.description = description;
-	schema.anyOf = [own, reference];
+	schema.anyOf = [inner, reference];
 }
 
-/** @returns plain JSON, the same every time */
+/** @returns deterministic plain JSON */
 export function labJsonSchema(): JsonSchema {
-	const schema = z.toJSONSchema(labSchema, { io: "input", target: "draft-7", override: ({ jsonSchema }) => withReference(jsonSchema as JsonSchema) });
+	const schema = z.toJSONSchema(labSchema, { io: "input", target: "draft-7", override: ({ jsonSchema }) => allowReference(jsonSchema as JsonSchema) });
 	return { ...schema, title: "Quorate lab" };
 }

@@ -1,7 +1,6 @@
 /**
- * What the settings of a service are checked against: the nodes of the lab, their roles, what other services
- * are set to, and how long a run is. The compiler gives it to `configure` while it reads a lab; a running node
- * has no use for it. Pure.
+ * The context against which a service validates its settings: the lab's nodes, their roles and services, and the run's duration. The
+ * compiler passes it to `configure`; running nodes do not get it. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 import { QuorateError } from "../errors.ts";
@@ -19,15 +18,15 @@ export interface LabContext {
 	/** All nodes of the lab. */
 	readonly nodes: readonly NamedNode[];
 	readonly untilUs: number;
-	/** Tells the user, before the run, that a setting will not do all that it says. */
+	/** Warns the user before the run that a setting will not take full effect. */
 	remark(key: string, text: string): void;
 }
 
-/** What a service refuses of its configuration, and where in it that stands. */
+/** An invalid value in a service's configuration, with its location. */
 export class SettingError extends QuorateError {
-	/** Steps from the configuration to the value; empty for the configuration itself. */
+	/** Path within the configuration; empty for the configuration itself. */
 	readonly path: Path;
-	/** True when a key is wrong, and not its value. */
+	/** True if the key is wrong rather than its value. */
 	readonly isKey: boolean;
 
 	constructor(message: string, path: Path, isKey = false) {
@@ -37,8 +36,8 @@ export class SettingError extends QuorateError {
 	}
 }
 
-/** What the nodes of the lab set this service to; undefined when none runs it. */
+/** The configurations of a service on all nodes; undefined if no node runs it. */
 export function settingsOf(service: string, lab: LabContext): readonly PlainValue[] | undefined {
-	const found = lab.nodes.flatMap(({ services }) => services.filter((use) => use.service === service).map(({ config }) => config));
-	return found.length === 0 ? undefined : found;
+	const configs = lab.nodes.flatMap(({ services }) => services.filter((use) => use.service === service).map(({ config }) => config));
+	return configs.length === 0 ? undefined : configs;
 }

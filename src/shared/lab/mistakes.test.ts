@@ -1,12 +1,12 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: lab files name parameters so
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: lab files use this syntax for parameters
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { compile, head, pair, problems, refusal, withParameters } from "../../../test/support/lab-text.ts";
 import { QuorateError } from "../errors.ts";
 
-describe("what is wrong is told with its line and column", () => {
-	test("everything at once, in the order of the file", () => {
-		const found = problems(`id: Small
+describe("problems are reported with line and column", () => {
+	test("all at once, in file order", () => {
+		const messages = problems(`id: Small
 title: Small
 shows: A little.
 duration: 10
@@ -25,7 +25,7 @@ variants:
   - { id: v, title: V, breaks: b }
 extra: 1
 `);
-		expect(found).toEqual([
+		expect(messages).toEqual([
 			'lab.yaml:1:5: expected an id of lower-case letters, digits and hyphens, such as front-door; found "Small"',
 			"lab.yaml:4:11: expected a duration with its unit, such as 5ms or 2s; found 10",
 			'lab.yaml:8:21: expected a drift above -1000000ppm, at which a clock stops, and at most 1000000ppm; found "-1000000ppm"',
@@ -94,16 +94,16 @@ extra: 1
 		["a map where a list belongs", `${head}nodes: { a: 1 }\n`, "5:8: expected a list; found a map"],
 		["no map at all", "hello\n", "1:1: expected a map that begins with id, title and shows"],
 		["an empty file", "", "1:1: the file is empty"],
-	])("%s", (_what, text, expected) => {
+	])("%s", (_label, text, expected) => {
 		expect(problems(text).join("\n")).toContain(expected);
 	});
 
-	test("a parameter that cannot be read is told once, and not wherever it is used", () => {
-		const found = problems(withParameters.replace("title: Servers, type: integer", "title: Servers, type: Integer"));
-		expect(found).toEqual([expect.stringContaining('expected a parameter of type integer, number, choice, duration or boolean; found "Integer"')]);
+	test("an invalid parameter is reported once, not at every use", () => {
+		const messages = problems(withParameters.replace("title: Servers, type: integer", "title: Servers, type: Integer"));
+		expect(messages).toEqual([expect.stringContaining('expected a parameter of type integer, number, choice, duration or boolean; found "Integer"')]);
 	});
 
-	test("a variant's overlays that fit nobody are told when it is chosen", () => {
+	test("a variant's overrides that match nothing are reported when it is selected", () => {
 		const wrongService = withParameters.replace("nodes: web-2, service: web-server", "nodes: web-9, service: web-server");
 		expect(refusal(wrongService, { variant: "broken" }).message).toContain("no node that matches web-9 has the service web-server");
 		const wrongLink = withParameters.replace("between: [web-2, crowd]", "between: [web-2, web-1]");
@@ -112,13 +112,13 @@ extra: 1
 		expect(refusal(wrongOptions, { variant: "broken" }).message).toMatch(/32:61: invalid options for the service web-server/);
 	});
 
-	test("at most fifty problems are listed, and the rest counted", () => {
-		const found = problems(`${head}nodes:\n${"  - { nam: x }\n".repeat(60)}`);
-		expect(found).toHaveLength(51);
-		expect(found.at(-1)).toBe("and 70 more");
+	test("at most fifty problems are listed, and the rest are counted", () => {
+		const messages = problems(`${head}nodes:\n${"  - { nam: x }\n".repeat(60)}`);
+		expect(messages).toHaveLength(51);
+		expect(messages.at(-1)).toBe("and 70 more");
 	});
 
-	test("a message about one node is not repeated for each of its group", () => {
+	test("a problem of a node group is reported once", () => {
 		expect(problems(pair.replace("service: web-server", "service: web-sever"))).toHaveLength(1);
 	});
 });
@@ -145,12 +145,12 @@ describe("a hostile file", () => {
 		["broken YAML", "a: [1, 2\nb: }", "the YAML cannot be read"],
 		["too many brackets", "[]".repeat(500_000), "more than 200000 tokens"],
 		["too many words", `a: [${"1,".repeat(50_100)}]`, "more than 50000 values"],
-	])("%s is refused", (_what, text, expected) => {
+	])("%s is rejected", (_label, text, expected) => {
 		expect(problems(text).join("\n")).toContain(expected);
 		expect((Object.prototype as { polluted?: boolean }).polluted).toBeUndefined();
 	});
 
-	test("whatever is done to a good file, the answer is a plan or a list of problems", () => {
+	test("any mutation of a valid file yields a plan or a list of problems", () => {
 		const edits = fc.array(
 			fc.record({
 				at: fc.nat(withParameters.length - 1),

@@ -1,7 +1,6 @@
 /**
- * Parameters of a lab: their values (the file's, then the variant's, then the user's) and putting
- * them where the file names them. `${servers}` alone is the value itself; within a text it is
- * replaced by its text. There is no expression language. Pure.
+ * Resolves lab parameters (default, then variant, then user) and substitutes them. A lone `${servers}` becomes the typed value;
+ * inside a string it is interpolated. There is no expression language. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 import { QuorateError } from "../errors.ts";
@@ -18,17 +17,17 @@ export type ParameterValue = number | string | boolean;
 export type ParameterValues = { readonly [name: string]: ParameterValue };
 
 /**
- * Checks a value against its parameter.
- * @returns the value in its canonical form, or the sentence that refuses it
+ * Validates a value against its parameter.
+ * @returns the canonical value, or an error message
  */
-function acceptValue(parameter: ParameterFile, given: PlainValue | undefined): { readonly value: ParameterValue } | string {
-	const value = typeof given === "string" && given.endsWith("%") ? fromPercent(parameter, given) : given;
+function validateValue(parameter: ParameterFile, input: PlainValue | undefined): { readonly value: ParameterValue } | string {
+	const value = typeof input === "string" && input.endsWith("%") ? fromPercent(parameter, input) : input;
 	switch (parameter.type) {
 		case "integer":
 		case "number": {
 			const kind = parameter.type === "integer" ? "a whole number" : "a number";
-			const fits = typeof value === "number" && (parameter.type === "number" || Number.isSafeInteger(value));
-			if (!fits || value < parameter.min || value > parameter.max) return `expected ${kind} from ${parameter.min} to ${parameter.max}`;
+			const hasRightType = typeof value === "number" && (parameter.type === "number" || Number.isSafeInteger(value));
+			if (!hasRightType || value < parameter.min || value > parameter.max) return `expected ${kind} from ${parameter.min} to ${parameter.max}`;
 			return { value };
 		}
 		case "duration": {
@@ -45,12 +44,12 @@ function acceptValue(parameter: ParameterFile, given: PlainValue | undefined): {
 	}
 }
 
-/** `10%` for a part of something; where larger numbers are meant, a percentage has no meaning. */
+/** Converts `10%` to 0.1, but only for parameters whose maximum is at most 1. */
 function fromPercent(parameter: ParameterFile, text: string): number | string {
 	return parameter.type === "number" && parameter.max <= 1 ? (tryParseRatio(text) ?? text) : text;
 }
 
-/** What the text of `--set servers=7` means for this parameter; the text itself when it means nothing. */
+/** Converts the text of `--set servers=7` to the parameter's type; returns it unchanged if that fails. */
 function fromText(parameter: ParameterFile, text: string): PlainValue {
 	if (parameter.type === "boolean") return text.toLowerCase() === "true" ? true : text.toLowerCase() === "false" ? false : text;
 	if (parameter.type !== "integer" && parameter.type !== "number") return text;
@@ -58,62 +57,67 @@ function fromText(parameter: ParameterFile, text: string): PlainValue {
 	return isNumber ? Number(text) : text;
 }
 
-/** Reports what is wrong with the parameters themselves. */
+/** Reports duplicate parameters and invalid defaults. */
 export function checkParameters(source: LabSource, parameters: readonly Entry<ParameterFile>[]): void {
 	const seen = new Set<string>();
 	for (const { value: parameter, path } of parameters) {
 		if (seen.has(parameter.name)) source.report([...path, "name"], `duplicate parameter: ${parameter.name}`);
 		seen.add(parameter.name);
-		const accepted = acceptValue(parameter, parameter.default);
-		if (typeof accepted === "string") source.report([...path, "default"], `${accepted}; found ${show(parameter.default)}`);
+		const validated = validateValue(parameter, parameter.default);
+		if (typeof validated === "string") source.report([...path, "default"], `${validated}; found ${show(parameter.default)}`);
 	}
 }
 
-/** Lays a variant's values over the defaults; reports names and values that do not fit. */
-export function variantValues(source: LabSource, parameters: readonly Entry<ParameterFile>[], given: ParameterValues, path: Path): Map<string, ParameterValue> {
+/** Applies a variant's values to the defaults, and reports unknown names and invalid values. */
+export function variantValues(
+	source: LabSource,
+	parameters: readonly Entry<ParameterFile>[],
+	overrides: ParameterValues,
+	path: Path,
+): Map<string, ParameterValue> {
 	const values = new Map<string, ParameterValue>();
 	for (const { value: parameter } of parameters) {
-		const accepted = acceptValue(parameter, parameter.default);
-		values.set(parameter.name, typeof accepted === "string" ? parameter.default : accepted.value);
+		const validated = validateValue(parameter, parameter.default);
+		values.set(parameter.name, typeof validated === "string" ? parameter.default : validated.value);
 	}
-	for (const [name, value] of Object.entries(given)) {
+	for (const [name, value] of Object.entries(overrides)) {
 		const parameter = parameters.find((entry) => entry.value.name === name)?.value;
 		if (parameter === undefined) {
 			source.reportKey(path, name, `unknown parameter: ${name}${hint(name, [...values.keys()])}`);
 			continue;
 		}
-		const accepted = acceptValue(parameter, value);
-		if (typeof accepted === "string") source.report([...path, name], `${accepted} for ${name}; found ${show(value)}`);
-		else values.set(name, accepted.value);
+		const validated = validateValue(parameter, value);
+		if (typeof validated === "string") source.report([...path, name], `${validated} for ${name}; found ${show(value)}`);
+		else values.set(name, validated.value);
 	}
 	return values;
 }
 
 /**
- * Lays the user's texts over the values.
- * @throws QuorateError `usage` for an unknown name or a value that does not fit
+ * Applies the user's values to `values` in place.
+ * @throws QuorateError `usage` for an unknown name or an invalid value
  */
 export function overrideValues(
 	parameters: readonly Entry<ParameterFile>[],
 	values: Map<string, ParameterValue>,
-	given: { readonly [name: string]: string },
+	overrides: { readonly [name: string]: string },
 ): void {
-	for (const [name, typed] of Object.entries(given)) {
-		const text = plainLine(typed).trim();
+	for (const [name, input] of Object.entries(overrides)) {
+		const text = plainLine(input).trim();
 		const parameter = parameters.find((entry) => entry.value.name === name)?.value;
 		if (parameter === undefined) throw new QuorateError("usage", `unknown parameter: ${name}${hint(name, [...values.keys()])}`);
-		const accepted = acceptValue(parameter, fromText(parameter, text));
-		if (typeof accepted === "string") {
+		const validated = validateValue(parameter, fromText(parameter, text));
+		if (typeof validated === "string") {
 			const advice = isAmbiguousNumber(text) ? `; type ${text.replaceAll(".", "")} or ${Number.parseInt(text, 10)}` : digitsHint(text) || slipHint(text);
-			throw new QuorateError("usage", `${accepted} for ${name} (${parameter.title}); found ${show(text)}${advice}`);
+			throw new QuorateError("usage", `${validated} for ${name} (${parameter.title}); found ${show(text)}${advice}`);
 		}
-		values.set(name, accepted.value);
+		values.set(name, validated.value);
 	}
 }
 
 export const referencePattern = /\$\{([^{}]*)\}/g;
 
-/** Replaces every `${name}` in a value, reporting names that no parameter has. */
+/** Replaces every `${name}` in a value, and reports unknown names. */
 export function substitute(source: LabSource, value: PlainValue, path: Path, values: ReadonlyMap<string, ParameterValue>): PlainValue {
 	if (typeof value === "string") return substituteText(source, value, path, values);
 	if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
@@ -126,8 +130,8 @@ function isList(value: PlainValue): value is readonly PlainValue[] {
 }
 
 function substituteText(source: LabSource, text: string, path: Path, values: ReadonlyMap<string, ParameterValue>): PlainValue {
-	const whole = /^\$\{([^{}]*)\}$/.exec(text)?.[1];
-	if (whole !== undefined && values.has(whole)) return values.get(whole) as ParameterValue;
+	const soleName = /^\$\{([^{}]*)\}$/.exec(text)?.[1];
+	if (soleName !== undefined && values.has(soleName)) return values.get(soleName) as ParameterValue;
 	return text.replace(referencePattern, (reference, name: string) => {
 		const value = values.get(name);
 		if (value !== undefined) return String(value);

@@ -1,51 +1,48 @@
-/**
- * What is wrong with a lab file: collected while it is read, so that a teacher sees every mistake at
- * once and not one a try. Pure.
- */
+/** Collects the problems of a lab file while it is read, so that all are reported at once. Pure. */
 import { QuorateError } from "../errors.ts";
 
 const shownMax = 50;
 
-/** Steps from the top of the file to a value: keys and list positions. */
+/** Path from the root of the file to a value: keys and list indices. */
 export type Path = readonly (string | number)[];
 
 export interface Problem {
-	/** Characters before it in the file. */
+	/** Zero-based character offset in the file. */
 	readonly offset: number;
 	readonly message: string;
 }
 
-/** Counts lines from 1, and columns from 1 in characters. */
+/** One-based line and column; columns count characters. */
 export interface Place {
 	readonly line: number;
 	readonly column: number;
 }
 
 export class Problems {
-	readonly #found = new Map<string, Problem>();
+	readonly #problems = new Map<string, Problem>();
 	readonly #fileName: string;
-	readonly #placeOf: (offset: number) => Place;
+	readonly #locate: (offset: number) => Place;
 
-	constructor(fileName: string, placeOf: (offset: number) => Place) {
+	constructor(fileName: string, locate: (offset: number) => Place) {
 		this.#fileName = fileName;
-		this.#placeOf = placeOf;
+		this.#locate = locate;
 	}
 
 	get count(): number {
-		return this.#found.size;
+		return this.#problems.size;
 	}
 
-	/** The same problem at the same place is told once. */
+	/** Ignores duplicates with the same offset and message. */
 	add(offset: number, message: string): void {
-		this.#found.set(`${offset} ${message}`, { offset, message });
+		this.#problems.set(`${offset} ${message}`, { offset, message });
 	}
 
-	/** @throws QuorateError `lab-invalid` listing what was found, if anything was */
+	/** @throws QuorateError `lab-invalid` listing the problems, if there are any */
 	throwIfAny(): void {
-		if (this.#found.size === 0) return;
-		const sorted = [...this.#found.values()].sort((a, b) => a.offset - b.offset);
+		if (this.#problems.size === 0) return;
+		const sorted = [...this.#problems.values()].sort((a, b) => a.offset - b.offset);
 		const lines = sorted.slice(0, shownMax).map(({ offset, message }) => {
-			const { line, column } = this.#placeOf(offset);
+			const { line, column } = this.#locate(offset);
 			return `${this.#fileName}:${line}:${column}: ${message}`;
 		});
 		if (sorted.length > shownMax) lines.push(`and ${sorted.length - shownMax} more`);

@@ -1,7 +1,6 @@
 /**
- * The shape of a lab file, section by section. The published JSON Schema is generated from these, so
- * an editor and the compiler say the same; docs/lab-format.md explains them. What a shape cannot say
- * (names that exist, places that can be reached) is in compile.ts. Pure.
+ * The zod schemas of a lab file, by section. The published JSON Schema is generated from them, so editors and the compiler agree;
+ * docs/lab-format.md documents them. Semantic checks (known names, reachable nodes) are in compile.ts. Pure.
  */
 import { z } from "zod";
 import { drivesMax, nodesMax } from "../plan.ts";
@@ -26,7 +25,7 @@ import {
 	wholeNumber,
 } from "./values.ts";
 
-/** How long each section may be. */
+/** Maximum number of entries per section. */
 export const entriesMax = { parameters: 50, regions: 100, switches: 1_000, nodes: nodesMax, links: 5_000, checks: 100, variants: 50 } as const;
 export const storyLinesMax = 1_000;
 
@@ -36,8 +35,8 @@ const atMost = (count: number): { readonly error: string } => ({ error: `expecte
 const jitterDuration = duration();
 const jitterExpected = "expected a jitter such as uniform 2ms, exponential 2ms, or a map such as { lognormal: { median: 2ms, sigma: 0.5 } }";
 
-/** `Uniform 2 MS` is `uniform 2ms`. */
-function tidyJitter(text: string): string {
+/** Normalises `Uniform 2 MS` to `uniform 2ms`. */
+function normaliseJitter(text: string): string {
 	const [, kind = "", amount = ""] = /^\s*([a-z]+)\s*(.*?)\s*$/i.exec(text) ?? [];
 	return `${kind.toLowerCase()} ${tidyQuantity(amount)}`.trim();
 }
@@ -47,7 +46,7 @@ const jitterSchema = z
 		[
 			z
 				.string()
-				.overwrite(tidyJitter)
+				.overwrite(normaliseJitter)
 				.regex(/^(none|(constant|uniform|exponential) \d+(\.\d+)?(us|µs|ms|s))$/, { error: jitterExpected }),
 			fields({ constant: jitterDuration }),
 			fields({ uniform: jitterDuration }),
@@ -60,7 +59,7 @@ const jitterSchema = z
 	)
 	.meta({ id: "jitter", description: "Random delay of each message, in addition to the latency." });
 
-const physicsShape = {
+const linkSettingsShape = {
 	latency: duration({ minUs: 1 }).optional().describe("Minimum travel time of a message; at least 1us."),
 	jitter: jitterSchema.optional(),
 	loss: ratio.optional().describe("Share of messages that are lost."),
@@ -75,10 +74,10 @@ const physicsShape = {
 	queue: bytes.optional().describe("Data that can wait for the link; more is lost. Default: 256KiB."),
 };
 
-const physicsSchema = fields(physicsShape).meta({ id: "physics" });
-export type PhysicsFile = z.output<typeof physicsSchema>;
+const linkSettingsSchema = fields(linkSettingsShape).meta({ id: "physics" });
+export type PhysicsFile = z.output<typeof linkSettingsSchema>;
 
-export const regionSchema = fields({ name, ...physicsShape }).describe(
+export const regionSchema = fields({ name, ...linkSettingsShape }).describe(
 	"A region, and its switch of the same name. With a latency, every node of the region has a link to the switch.",
 );
 export const switchSchema = fields({ name, region: name.optional() });
@@ -149,9 +148,9 @@ const linkEnd = z.union([target, z.array(target).min(1)], { error: "expected a n
 const between = z.tuple([linkEnd, linkEnd], { error: "expected the two ends, such as [balancer, web-*]" });
 const linkShape = {
 	between: between.describe("The two ends. With a pattern, a @region or a list, every pair gets a link."),
-	...physicsShape,
-	forward: physicsSchema.optional().describe("Other values from the first end to the second."),
-	backward: physicsSchema.optional().describe("Other values from the second end to the first."),
+	...linkSettingsShape,
+	forward: linkSettingsSchema.optional().describe("Other values from the first end to the second."),
+	backward: linkSettingsSchema.optional().describe("Other values from the second end to the first."),
 };
 
 export const linkSchema = fields(linkShape).meta({ id: "link" });
@@ -171,7 +170,7 @@ export const checkSchema = fields({
 const parameterShape = { name, title };
 const flag = z.boolean({ error: "expected true or false" });
 const numberExpected = { error: "expected a number" };
-/** A part of something may be written as a percentage: `10%` is 0.1. */
+/** A number or a percentage: `10%` is 0.1. */
 const anyNumber = z
 	.union(
 		[
@@ -183,9 +182,9 @@ const anyNumber = z
 		],
 		numberExpected,
 	)
-	.transform((written) => (typeof written === "number" ? written : Number.parseFloat(written) / 100));
-const wholeAny = z.int({ error: "expected a whole number" });
-/** Durations of parameters stay texts: they are put into the file where they are named. */
+	.transform((input) => (typeof input === "number" ? input : Number.parseFloat(input) / 100));
+const anyInteger = z.int({ error: "expected a whole number" });
+/** Duration parameters stay strings, because they are substituted into the file. */
 const durationText = z
 	.string({ error: "expected a duration with its unit, such as 5ms or 2s" })
 	.overwrite(tidyQuantity)
@@ -194,7 +193,7 @@ const durationText = z
 export const parameterSchema = z.discriminatedUnion(
 	"type",
 	[
-		fields({ ...parameterShape, type: z.literal("integer"), min: wholeAny, max: wholeAny, default: wholeAny }),
+		fields({ ...parameterShape, type: z.literal("integer"), min: anyInteger, max: anyInteger, default: anyInteger }),
 		fields({ ...parameterShape, type: z.literal("number"), min: anyNumber, max: anyNumber, default: anyNumber }),
 		fields({ ...parameterShape, type: z.literal("duration"), min: durationText, max: durationText, default: durationText }),
 		fields({
@@ -246,7 +245,7 @@ const headShape = {
 	exploreRaces: flag.optional().describe("The seed decides the order of events that happen at the same time."),
 };
 
-/** What stands above the sections. */
+/** The top-level keys other than the sections. */
 export const headSchema = fields(headShape);
 export type HeadFile = z.output<typeof headSchema>;
 
@@ -264,5 +263,5 @@ const sectionShape = {
 export const headKeys: readonly string[] = Object.keys(headShape);
 export const sectionKeys: readonly string[] = Object.keys(sectionShape);
 
-/** The whole file: the published JSON Schema is made from this. */
+/** The whole file; source of the published JSON Schema. */
 export const labSchema = fields({ ...headShape, ...sectionShape }).describe("A Quorate lab");

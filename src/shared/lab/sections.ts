@@ -1,6 +1,6 @@
 /**
- * The sections of a lab file, read entry by entry so that one mistake hides no other; and what must
- * hold between them before any node exists. Pure.
+ * Reads the sections of a lab file entry by entry, so that one error does not hide others, and checks the ids that sections share.
+ * Pure.
  */
 import type { z } from "zod";
 import type { PlainValue } from "../codec.ts";
@@ -31,16 +31,16 @@ import type { LabSource } from "./source.ts";
 type Data = { readonly [key: string]: PlainValue | undefined };
 type EntriesOf<Schema extends z.ZodType> = Entries<z.output<Schema>>;
 
-/** What must be known before parameters are put in. */
+/** The parts of the file that are needed before parameter substitution. */
 export interface LabHead {
 	readonly parameters: Entries<ParameterFile>;
-	/** Names of parameters that are in the file and could not be read. */
+	/** Names of the parameters whose declarations are invalid. */
 	readonly unread: readonly string[];
-	/** Ids and parameters as written; their shapes are checked later. */
+	/** Unvalidated variants; their schema is checked after substitution. */
 	readonly variants: readonly { readonly id: PlainValue | undefined; readonly parameters: Data; readonly path: Path; readonly written: PlainValue }[];
 }
 
-/** What the file holds once parameters are put in. */
+/** The validated sections after parameter substitution. */
 export interface LabSections {
 	readonly head: HeadFile;
 	readonly regions: EntriesOf<typeof regionSchema>;
@@ -56,21 +56,21 @@ export function isData(value: PlainValue | undefined): value is Data & PlainValu
 	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
 }
 
-/** Values under the keys that their writer meant: `Nodes:` is a mistake, but what stands below it is read. */
-function byKnownKeys(data: PlainValue | undefined): Data {
+/** Corrects the case of top-level keys: `Nodes:` is reported elsewhere, but its contents are still validated. */
+function withCanonicalKeys(data: PlainValue | undefined): Data {
 	if (!isData(data)) return {};
 	const known = [...headKeys, ...sectionKeys];
 	return Object.fromEntries(
 		Object.entries(data).map(([key, value]) => {
-			const meant = Object.hasOwn(data, key.toLowerCase()) ? undefined : known.find((candidate) => candidate.toLowerCase() === key.toLowerCase());
-			return [meant ?? key, value];
+			const canonical = Object.hasOwn(data, key.toLowerCase()) ? undefined : known.find((candidate) => candidate.toLowerCase() === key.toLowerCase());
+			return [canonical ?? key, value];
 		}),
 	);
 }
 
-/** Reads parameters and finds variants; reports what is wrong with the parameters. */
+/** Reads the parameters and raw variants, and reports invalid parameters. */
 export function readHead(source: LabSource): LabHead {
-	const data = byKnownKeys(source.data);
+	const data = withCanonicalKeys(source.data);
 	const parameters = readEntries(source, parameterSchema, data.parameters, ["parameters"], entriesMax.parameters);
 	checkParameters(source, parameters.entries);
 	const list = Array.isArray(data.variants) ? (data.variants as readonly PlainValue[]) : [];
@@ -78,36 +78,36 @@ export function readHead(source: LabSource): LabHead {
 		const fields: Data = isData(item) ? item : {};
 		return { id: fields.id, parameters: isData(fields.parameters) ? fields.parameters : {}, path: ["variants", index], written: item };
 	});
-	const read = new Set(parameters.entries.map(({ path }) => path.at(-1)));
-	const written = Array.isArray(data.parameters) ? (data.parameters as readonly PlainValue[]) : [];
-	const unread = written.flatMap((item, index) => (!read.has(index) && isData(item) && typeof item.name === "string" ? [item.name] : []));
+	const validIndices = new Set(parameters.entries.map(({ path }) => path.at(-1)));
+	const raw = Array.isArray(data.parameters) ? (data.parameters as readonly PlainValue[]) : [];
+	const unread = raw.flatMap((item, index) => (!validIndices.has(index) && isData(item) && typeof item.name === "string" ? [item.name] : []));
 	return { parameters, unread, variants };
 }
 
-/** Stands in for a head that could not be read, so that the rest can be looked at. */
-const noHead: HeadFile = { id: "lab", title: "", shows: "", duration: 1 };
+/** Placeholder for an invalid head, so that validation can continue. */
+const placeholderHead: HeadFile = { id: "lab", title: "", shows: "", duration: 1 };
 
-function readTop(source: LabSource, written: Data, data: Data): HeadFile {
-	for (const key of Object.keys(written)) {
+function readTopLevelKeys(source: LabSource, raw: Data, data: Data): HeadFile {
+	for (const key of Object.keys(raw)) {
 		if (headKeys.includes(key) || sectionKeys.includes(key)) continue;
 		source.reportKey([], key, `unknown key "${key}"${unknownKey(key, [...headKeys, ...sectionKeys])}`);
 	}
 	const head = Object.fromEntries(headKeys.filter((key) => Object.hasOwn(data, key)).map((key) => [key, data[key]]));
-	return readShape(source, headSchema, head, []) ?? noHead;
+	return readShape(source, headSchema, head, []) ?? placeholderHead;
 }
 
-/** Reads everything but the parameters; reports what is wrong with shapes, and with checks and variants among themselves. */
+/** Reads all sections except the parameters; reports schema errors and invalid check and variant ids. */
 export function readSections(source: LabSource, data: PlainValue): LabSections {
 	if (!isData(data)) {
 		source.report([], "expected a map that begins with id, title and shows");
 		data = {};
 	}
-	const written: Data = isData(data) ? data : {};
-	const fields = byKnownKeys(data);
+	const raw: Data = isData(data) ? data : {};
+	const fields = withCanonicalKeys(data);
 	const read = <Schema extends z.ZodType>(schema: Schema, name: keyof typeof entriesMax): EntriesOf<Schema> =>
 		readEntries(source, schema, fields[name], [name], entriesMax[name]);
 	const sections: LabSections = {
-		head: readTop(source, written, fields),
+		head: readTopLevelKeys(source, raw, fields),
 		regions: read(regionSchema, "regions"),
 		switches: read(switchSchema, "switches"),
 		nodes: read(nodeSchema, "nodes"),
@@ -118,11 +118,11 @@ export function readSections(source: LabSource, data: PlainValue): LabSections {
 	};
 	if (fields.nodes === undefined || (Array.isArray(fields.nodes) && fields.nodes.length === 0))
 		source.report(["nodes"], '"nodes" is missing; expected at least one node');
-	checkIds(source, sections);
+	validateIds(source, sections);
 	return sections;
 }
 
-function checkIds(source: LabSource, { checks, variants }: LabSections): void {
+function validateIds(source: LabSource, { checks, variants }: LabSections): void {
 	const checkIds = new Set<string>();
 	for (const { value, path } of checks.entries) {
 		if (checkIds.has(value.id)) source.report([...path, "id"], `duplicate check id: ${value.id}`);
@@ -138,12 +138,12 @@ function checkIds(source: LabSource, { checks, variants }: LabSections): void {
 	}
 }
 
-/** A list within an entry, as entries with places of their own. */
+/** Wraps the items of a nested list as entries with their own paths. */
 export function entriesWithin<Value>(list: readonly Value[] | undefined, path: Path): readonly Entry<Value>[] {
 	return (list ?? []).map((value, index) => ({ value, path: [...path, index] }));
 }
 
-/** The story of the lab, or the variant's own, or the lab's with the variant's additions. */
+/** The effective scenario: the lab's or the variant's replacement, plus the variant's additions. */
 export function storyOf(sections: LabSections, variant: Entry<VariantFile> | undefined): readonly Entry<string>[] {
 	if (variant === undefined) return sections.story;
 	const { story, addStory } = variant.value;

@@ -1,6 +1,6 @@
 /**
- * The programs of every node: names that are registered, options that the service accepts, a
- * variant's options laid over. Knows services by what the caller says of them. Pure.
+ * Binds services to nodes: applies a variant's option overrides, and validates service names and options against the catalogue that
+ * the caller supplies. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 import { hint } from "../nearest.ts";
@@ -13,11 +13,11 @@ import type { Entry } from "./shape.ts";
 import type { LabSource } from "./source.ts";
 import { type DraftNode, numbered, type Topology } from "./topology.ts";
 
-/** What the compiler must know of a service; a service definition is one of these. */
+/** The part of a service definition that the compiler needs. */
 export interface ServiceInfo {
 	readonly name: string;
 	readonly names: readonly string[];
-	/** Throws an Error whose message says what was expected; a SettingError says where as well. */
+	/** Throws an Error that says what was expected; a SettingError also gives the location. */
 	configure(config: PlainValue, lab?: LabContext): unknown;
 }
 
@@ -28,47 +28,47 @@ function isFields(value: PlainValue | undefined): value is Fields {
 	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
 }
 
-/** Lays options over others: maps within maps, lists as a whole; null takes an option away. */
-function laidOver(base: Fields, over: Fields): Fields {
+/** Deep-merges options. Lists are replaced as a whole; null removes an option. */
+function mergeOptions(base: Fields, override: Fields): Fields {
 	const result: { [key: string]: PlainValue } = { ...base };
-	for (const [key, value] of Object.entries(over)) {
-		const known = result[key];
+	for (const [key, value] of Object.entries(override)) {
+		const existing = result[key];
 		if (value === null) delete result[key];
-		else if (isFields(value) && isFields(known)) result[key] = laidOver(known, value);
+		else if (isFields(value) && isFields(existing)) result[key] = mergeOptions(existing, value);
 		else result[key] = value;
 	}
 	return result;
 }
 
-/** A service on a node, and where the file says so. */
-interface Use {
+/** A service on a node, with its locations in the file. */
+interface ServiceUse {
 	readonly node: string;
 	readonly plan: ServicePlan & { readonly config: Fields };
 	readonly namePath: Path;
-	/** The options that were laid over each other: a later one hides what an earlier one says of the same key. */
+	/** The sources of the merged options; later layers override earlier ones. */
 	readonly layers: readonly { readonly config: Fields; readonly path: Path }[];
 }
 
-function layerOf(layers: Use["layers"], key: string | number | undefined): Use["layers"][number] | undefined {
+function layerOf(layers: ServiceUse["layers"], key: string | number | undefined): ServiceUse["layers"][number] | undefined {
 	return key === undefined ? undefined : layers.findLast(({ config }) => Object.hasOwn(config, key));
 }
 
 export class ServiceBinder {
-	/** What the user should know before a run, in sentences. */
+	/** Warnings to show the user before the run. */
 	readonly remarks = new Set<string>();
 	readonly #source: LabSource;
 	readonly #services: ReadonlyMap<string, ServiceInfo>;
 	readonly #overlays: readonly Entry<Overlay>[];
 	readonly #usedOverlays = new Set<Entry<Overlay>>();
-	readonly #uses: Use[] = [];
-	readonly #isUsual: (path: Path) => boolean;
+	readonly #uses: ServiceUse[] = [];
+	readonly #usesDefault: (path: Path) => boolean;
 
-	/** @param isUsual whether a value of the file is the default of a parameter */
-	constructor(source: LabSource, services: Iterable<ServiceInfo>, overlays: readonly Entry<Overlay>[], isUsual: (path: Path) => boolean) {
+	/** @param usesDefault whether the value at a path comes from a parameter's default */
+	constructor(source: LabSource, services: Iterable<ServiceInfo>, overlays: readonly Entry<Overlay>[], usesDefault: (path: Path) => boolean) {
 		this.#source = source;
 		this.#services = new Map([...services].map((service) => [service.name, service]));
 		this.#overlays = overlays;
-		this.#isUsual = isUsual;
+		this.#usesDefault = usesDefault;
 	}
 
 	/** @returns the nodes with their services */
@@ -79,9 +79,9 @@ export class ServiceBinder {
 			const { nodes: target, service } = overlay.value;
 			this.#source.report(overlay.path, `no node that matches ${target} has the service ${service}`);
 		}
-		// Where nodes were left out, a name that nobody has may be the fault of another problem.
+		// If invalid entries were skipped, omit the context: an unknown node name could be a follow-on error.
 		for (const use of this.#uses) {
-			const remark = (key: string, text: string): void => this.#remark(use, key, text);
+			const remark = (key: string, text: string): void => this.#warn(use, key, text);
 			this.#check(use, complete ? { self: use.node, nodes: bound, untilUs, remark } : undefined);
 		}
 		return bound;
@@ -92,21 +92,21 @@ export class ServiceBinder {
 		const services: ServicePlan[] = [];
 		for (const [index, use] of (entry.value.services ?? []).entries()) {
 			const path = [...entry.path, "services", index];
-			if (services.some((known) => known.service === use.service)) this.#source.report([...path, "service"], `the node has the service ${use.service} twice`);
+			if (services.some((other) => other.service === use.service)) this.#source.report([...path, "service"], `the node has the service ${use.service} twice`);
 			const layers = [{ config: numbered((use.config ?? {}) as Fields, number) as Fields, path: use.config === undefined ? path : [...path, "config"] }];
 			for (const overlay of this.#overlays) {
-				if (overlay.value.service !== use.service || !fits(overlay.value.nodes, plan, regions)) continue;
+				if (overlay.value.service !== use.service || !matchesTarget(overlay.value.nodes, plan, regions)) continue;
 				this.#usedOverlays.add(overlay);
 				layers.push({ config: numbered(overlay.value.config as Fields, number) as Fields, path: [...overlay.path, "config"] });
 			}
-			const config = layers.slice(1).reduce((base, over) => laidOver(base, over.config), (layers[0] as (typeof layers)[0]).config);
+			const config = layers.slice(1).reduce((base, override) => mergeOptions(base, override.config), (layers[0] as (typeof layers)[0]).config);
 			services.push({ service: use.service, config });
 			this.#uses.push({ node: plan.name, plan: { service: use.service, config }, namePath: [...path, "service"], layers });
 		}
 		return { ...plan, services };
 	}
 
-	#check({ plan: { service: name, config }, namePath, layers }: Use, lab: LabContext | undefined): void {
+	#check({ plan: { service: name, config }, namePath, layers }: ServiceUse, lab: LabContext | undefined): void {
 		const service = this.#services.get(name);
 		if (service === undefined) {
 			this.#source.report(namePath, `unknown service: "${name}"${hint(name, [...this.#services.keys()])}`);
@@ -115,23 +115,23 @@ export class ServiceBinder {
 		try {
 			service.configure(config, lab);
 		} catch (error) {
-			const said = (error as Error).message || "no reason given";
-			const message = `invalid options for the service ${name}: ${said.startsWith(`${name}: `) ? said.slice(name.length + 2) : said}`;
-			const [within, isKey] = error instanceof SettingError ? [error.path, error.isKey] : [[], false];
-			const layer = layerOf(layers, within[0]) ?? layers.at(-1);
-			const path = [...(layer?.path ?? namePath), ...within];
+			const reason = (error as Error).message || "no reason given";
+			const message = `invalid options for the service ${name}: ${reason.startsWith(`${name}: `) ? reason.slice(name.length + 2) : reason}`;
+			const [innerPath, isKey] = error instanceof SettingError ? [error.path, error.isKey] : [[], false];
+			const layer = layerOf(layers, innerPath[0]) ?? layers.at(-1);
+			const path = [...(layer?.path ?? namePath), ...innerPath];
 			if (isKey) this.#source.reportKey(path.slice(0, -1), String(path.at(-1)), message);
 			else this.#source.report(path, message);
 		}
 	}
 
-	/** A value that is the default of a parameter was chosen by the lab's author; a user is told of the others. */
-	#remark({ node, layers }: Use, key: string, text: string): void {
+	/** Records a warning, unless the value is a parameter default, which the lab's author chose deliberately. */
+	#warn({ node, layers }: ServiceUse, key: string, text: string): void {
 		const layer = layerOf(layers, key);
-		if (layer !== undefined && !this.#isUsual([...layer.path, key])) this.remarks.add(`${node}: ${text}`);
+		if (layer !== undefined && !this.#usesDefault([...layer.path, key])) this.remarks.add(`${node}: ${text}`);
 	}
 
-	/** Every name that the services of these nodes may use, sorted by code unit. */
+	/** All names that the services of these nodes may use, sorted by code unit. */
 	namesOf(nodes: readonly NodePlan[]): readonly string[] {
 		const used = new Set(nodes.flatMap((node) => node.services.map(({ service }) => service)));
 		const names = new Set([...used].flatMap((service) => [...(this.#services.get(service)?.names ?? [])]));
@@ -139,6 +139,6 @@ export class ServiceBinder {
 	}
 }
 
-function fits(target: string, node: NodePlan, regions: readonly string[]): boolean {
+function matchesTarget(target: string, node: NodePlan, regions: readonly string[]): boolean {
 	return target.startsWith("@") ? regions[node.region] === target.slice(1) : globMatches(target, node.name);
 }

@@ -1,7 +1,4 @@
-/**
- * Checks plain data against a shape and words what is wrong: what was expected, what was found,
- * where. Pure.
- */
+/** Validates plain data against a zod schema and reports each issue with its location and the expected and actual value. Pure. */
 import type { z } from "zod";
 import { numberHint } from "../typed-text.ts";
 import type { Path } from "./problems.ts";
@@ -9,7 +6,7 @@ import type { LabSource } from "./source.ts";
 
 const shownCharsMax = 40;
 
-/** A value as a reader of the file would recognise it. */
+/** Short description of a value for an error message. */
 export function show(value: unknown): string {
 	if (value === undefined) return "nothing";
 	if (value === null) return "nothing";
@@ -19,7 +16,7 @@ export function show(value: unknown): string {
 	return text.length > shownCharsMax ? `${text.slice(0, shownCharsMax)}...` : text;
 }
 
-/** What stands at this place of the data, or nothing. */
+/** The value at `path`, or undefined. */
 export function valueAt(data: unknown, path: Path): unknown {
 	let value = data;
 	for (const step of path) {
@@ -29,8 +26,8 @@ export function valueAt(data: unknown, path: Path): unknown {
 	return value;
 }
 
-/** For what no schema has its own words for; the word after "expected". */
-const typeWords: { readonly [type: string]: string } = {
+/** User-facing type names, for schemas without their own message. */
+const typeNames: { readonly [type: string]: string } = {
 	string: "a text",
 	number: "a number",
 	int: "a whole number",
@@ -41,11 +38,11 @@ const typeWords: { readonly [type: string]: string } = {
 	tuple: "a list",
 };
 
-/** zod's own words are for programmers; these are for the person who wrote the file. */
-function plainWords(issue: z.core.$ZodRawIssue): string {
+/** Replaces zod's default messages with ones for lab authors. */
+function defaultErrorMessage(issue: z.core.$ZodRawIssue): string {
 	switch (issue.code) {
 		case "invalid_type":
-			return `expected ${typeWords[issue.expected] ?? issue.expected}`;
+			return `expected ${typeNames[issue.expected] ?? issue.expected}`;
 		case "invalid_value":
 			return `expected ${issue.values.map(String).join(", ")}`;
 		case "too_small":
@@ -57,34 +54,34 @@ function plainWords(issue: z.core.$ZodRawIssue): string {
 	}
 }
 
-/** True when the key is there in other letters, which is a problem of its own. */
-function isMiswritten(parent: unknown, key: string | number | undefined): boolean {
+/** True if the key exists in a different case, which is reported separately. */
+function hasKeyInOtherCase(parent: unknown, key: string | number | undefined): boolean {
 	if (typeof parent !== "object" || parent === null || typeof key !== "string") return false;
-	return Object.keys(parent).some((known) => known.toLowerCase() === key.toLowerCase());
+	return Object.keys(parent).some((existing) => existing.toLowerCase() === key.toLowerCase());
 }
 
 /**
- * Reads `data`, which stands at `path` in the file.
- * @returns the value, or undefined after reporting every problem
+ * Validates `data`, which is located at `path` in the file.
+ * @returns the parsed value, or undefined after reporting every problem
  */
 export function readShape<Schema extends z.ZodType>(source: LabSource, schema: Schema, data: unknown, path: Path): z.output<Schema> | undefined {
-	const result = schema.safeParse(data, { error: plainWords });
+	const result = schema.safeParse(data, { error: defaultErrorMessage });
 	if (result.success) return result.data;
 	for (const issue of result.error.issues) {
-		const within = issue.path.map((step) => (typeof step === "symbol" ? String(step) : step));
-		const full = [...path, ...within];
-		const value = valueAt(data, within);
-		if (issue.code === "unrecognized_keys") for (const key of issue.keys.slice(0, 1)) source.reportKey(full, key, issue.message);
+		const innerPath = issue.path.map((step) => (typeof step === "symbol" ? String(step) : step));
+		const fullPath = [...path, ...innerPath];
+		const value = valueAt(data, innerPath);
+		if (issue.code === "unrecognized_keys") for (const key of issue.keys.slice(0, 1)) source.reportKey(fullPath, key, issue.message);
 		else if (source.problems.count > 0 && typeof value === "string" && /\$\{.*\}/.test(value))
-			continue; // what is wrong with the parameter is told
-		else if (value === undefined && isMiswritten(valueAt(data, within.slice(0, -1)), within.at(-1))) continue;
-		else if (value === undefined && within.length > 0) source.report(full, `"${within.at(-1)}" is missing; ${issue.message}`);
-		else source.report(full, `${issue.message}; found ${show(value)}${/number/.test(issue.message) ? numberHint(value) : ""}`);
+			continue; // the parameter's own problem is already reported
+		else if (value === undefined && hasKeyInOtherCase(valueAt(data, innerPath.slice(0, -1)), innerPath.at(-1))) continue;
+		else if (value === undefined && innerPath.length > 0) source.report(fullPath, `"${innerPath.at(-1)}" is missing; ${issue.message}`);
+		else source.report(fullPath, `${issue.message}; found ${show(value)}${/number/.test(issue.message) ? numberHint(value) : ""}`);
 	}
 	return undefined;
 }
 
-/** One entry of a list and where it stands. */
+/** A list entry and its path in the file. */
 export interface Entry<Value> {
 	readonly value: Value;
 	readonly path: Path;
@@ -92,11 +89,11 @@ export interface Entry<Value> {
 
 export interface Entries<Value> {
 	readonly entries: readonly Entry<Value>[];
-	/** False when some entries were left out because their shape was wrong. */
+	/** False if invalid entries were skipped. */
 	readonly complete: boolean;
 }
 
-/** Reads a list entry by entry, so that one bad entry does not hide what is wrong with the others. */
+/** Validates a list entry by entry, so that one invalid entry does not hide problems in the others. */
 export function readEntries<Schema extends z.ZodType>(
 	source: LabSource,
 	schema: Schema,

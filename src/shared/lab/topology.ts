@@ -1,6 +1,6 @@
 /**
- * From sections of a lab file to the graph of a plan: groups become nodes, regions become switches,
- * ends with globs become pairs. Reports names that nobody has and nodes that cannot be reached. Pure.
+ * Builds a plan's network graph from the sections of a lab file: expands node groups, creates a switch per region and expands link
+ * ends to pairs. Reports unknown names and unreachable nodes. Pure.
  */
 
 import type { z } from "zod";
@@ -25,15 +25,15 @@ export interface TopologyInput {
 	readonly switches: Entries<SwitchFile>;
 	readonly nodes: Entries<NodeFile>;
 	readonly links: Entries<LinkFile>;
-	/** A variant's properties, laid over links that are there. */
+	/** A variant's overrides of existing links. */
 	readonly overlays: readonly Entry<LinkFile>[];
 }
 
-/** A node and the entry that made it; services are filled in by services.ts. */
+/** A node and its source entry; services.ts fills in its services. */
 export interface DraftNode {
 	readonly plan: NodePlan;
 	readonly entry: Entry<NodeFile>;
-	/** 1, 2, 3, ... within its group. */
+	/** One-based number within its group. */
 	readonly number: number;
 }
 
@@ -42,11 +42,11 @@ export interface Topology {
 	readonly nodes: readonly DraftNode[];
 	readonly switches: readonly SwitchPlan[];
 	readonly links: readonly LinkPlan[];
-	/** False when entries were left out, so that a name nobody has may be the fault of another problem. */
+	/** False if invalid entries were skipped, so that an unknown name may be a follow-on error. */
 	readonly complete: boolean;
 }
 
-/** Replaces `{n}` in the texts of a value. */
+/** Replaces `{n}` in all strings of a value. */
 export function numbered(value: PlainValue, number: number): PlainValue {
 	if (typeof value === "string") return value.replaceAll("{n}", String(number));
 	if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
@@ -58,11 +58,11 @@ function positionOf(file: NodeFile, number: number): readonly [number, number] |
 	if (file.positions === undefined) return file.position;
 	const { from, to } = file.positions;
 	const count = file.count ?? 1;
-	const part = count === 1 ? 0.5 : (number - 1) / (count - 1);
-	return [from[0] + (to[0] - from[0]) * part, from[1] + (to[1] - from[1]) * part];
+	const fraction = count === 1 ? 0.5 : (number - 1) / (count - 1);
+	return [from[0] + (to[0] - from[0]) * fraction, from[1] + (to[1] - from[1]) * fraction];
 }
 
-class Builder {
+class TopologyBuilder {
 	readonly #source: LabSource;
 	readonly #input: TopologyInput;
 	readonly #complete: boolean;
@@ -88,8 +88,8 @@ class Builder {
 		this.#addSwitches();
 		this.#addAccessLinks();
 		for (const entry of this.#input.links.entries) this.#addLinks(entry);
-		for (const entry of this.#input.overlays) this.#overlay(entry);
-		if (this.#complete && this.#input.links.complete) this.#checkReach();
+		for (const entry of this.#input.overlays) this.#applyOverlay(entry);
+		if (this.#complete && this.#input.links.complete) this.#checkConnectivity();
 		return { regions: this.#regions, nodes: this.#nodes, switches: this.#switches, links: this.#links, complete: this.#complete };
 	}
 
@@ -100,8 +100,8 @@ class Builder {
 		}
 	}
 
-	/** Gives a name to the next vertex. @returns false when it is taken */
-	#claim(name: string, path: Path): boolean {
+	/** Assigns a name to the next vertex. @returns false if the name is taken */
+	#claimName(name: string, path: Path): boolean {
 		if (this.#vertexOf.has(name)) {
 			this.#source.report([...path, "name"], `duplicate name: ${name}`);
 			return false;
@@ -140,7 +140,7 @@ class Builder {
 			}
 			this.#drives += disk.drives;
 			const name = file.name.replace("{n}", String(number));
-			if (!this.#claim(name, path)) continue;
+			if (!this.#claimName(name, path)) continue;
 			const position = positionOf(file, number);
 			const plan: NodePlan = {
 				name,
@@ -160,13 +160,13 @@ class Builder {
 	#addSwitches(): void {
 		for (const { value, path } of this.#input.regions.entries) {
 			const region = this.#regions.indexOf(value.name);
-			if (!this.#switches.some((known) => known.name === value.name && known.region === region) && this.#claim(value.name, path)) {
+			if (!this.#switches.some((other) => other.name === value.name && other.region === region) && this.#claimName(value.name, path)) {
 				this.#switches.push({ name: value.name, region });
 			}
 		}
 		for (const { value, path } of this.#input.switches.entries) {
 			const region = this.#regionIndex(value.region, path);
-			if (this.#claim(value.name, path)) this.#switches.push({ name: value.name, region });
+			if (this.#claimName(value.name, path)) this.#switches.push({ name: value.name, region });
 		}
 	}
 
@@ -179,13 +179,13 @@ class Builder {
 				continue;
 			}
 			const region = this.#input.regions.entries.find(({ value }) => value.name === this.#regions[plan.region]) as Entry<RegionFile>;
-			const physics = this.#physics({ ...region.value, ...(latency === undefined ? {} : { latency }) }, region.path);
+			const model = this.#linkModel({ ...region.value, ...(latency === undefined ? {} : { latency }) }, region.path);
 			const vertex = this.#vertexOf.get(region.value.name);
-			if (physics !== undefined && vertex !== undefined) this.#join(node, vertex, physics, physics, region.path);
+			if (model !== undefined && vertex !== undefined) this.#addLink(node, vertex, model, model, region.path);
 		}
 	}
 
-	#physics(file: PhysicsFile, path: Path): LinkModel | undefined {
+	#linkModel(file: PhysicsFile, path: Path): LinkModel | undefined {
 		const conflict = physicsConflict(file);
 		if (conflict !== undefined) this.#source.report([...path, conflict.key], conflict.message);
 		return physicsOf(file);
@@ -195,7 +195,7 @@ class Builder {
 		return Math.min(a, b) * (nodesMax + 2_048) + Math.max(a, b);
 	}
 
-	#join(a: number, b: number, forward: LinkModel, backward: LinkModel, path: Path): void {
+	#addLink(a: number, b: number, forward: LinkModel, backward: LinkModel, path: Path): void {
 		const key = this.#pairKey(a, b);
 		const names = `${this.#vertexNames[a]} and ${this.#vertexNames[b]}`;
 		const isFull = this.#links.length >= linksMax;
@@ -206,21 +206,21 @@ class Builder {
 		this.#links.push({ name: `${this.#vertexNames[a]}--${this.#vertexNames[b]}`, a, b, forward, backward });
 	}
 
-	/** The vertices that an end of a link names; reports an end that names nobody. */
-	#end(end: LinkFile["between"][0], path: Path): readonly number[] {
-		const found = new Set<number>();
+	/** Resolves one end of a link to vertices, and reports targets that match nothing. */
+	#resolveEnd(end: LinkFile["between"][0], path: Path): readonly number[] {
+		const matched = new Set<number>();
 		const list = typeof end === "string" ? [{ target: end, at: path }] : end.map((target, index) => ({ target, at: [...path, index] }));
 		for (const { target, at } of list) {
-			const vertices = this.#matching(target);
-			for (const vertex of vertices) found.add(vertex);
+			const vertices = this.#verticesMatching(target);
+			for (const vertex of vertices) matched.add(vertex);
 			if (vertices.length > 0 || !this.#complete) continue;
 			const candidates = target.startsWith("@") ? this.#regions.map((name) => `@${name}`) : this.#vertexNames;
 			this.#source.report(at, `unknown name "${target}"${hint(target, candidates)}`);
 		}
-		return [...found];
+		return [...matched];
 	}
 
-	#matching(target: string): readonly number[] {
+	#verticesMatching(target: string): readonly number[] {
 		if (target.startsWith("@")) {
 			const region = this.#regions.indexOf(target.slice(1));
 			return region < 0 ? [] : this.#nodes.flatMap(({ plan }, index) => (plan.region === region ? [index] : []));
@@ -230,9 +230,9 @@ class Builder {
 		return vertex === undefined ? [] : [vertex];
 	}
 
-	/** Every pair of the two ends, each once, nobody with itself. */
-	#pairs({ value: file, path }: Entry<LinkFile>): readonly (readonly [number, number])[] {
-		const ends = [this.#end(file.between[0], [...path, "between", 0]), this.#end(file.between[1], [...path, "between", 1])] as const;
+	/** The distinct pairs of the two ends, without self-links. */
+	#expandPairs({ value: file, path }: Entry<LinkFile>): readonly (readonly [number, number])[] {
+		const ends = [this.#resolveEnd(file.between[0], [...path, "between", 0]), this.#resolveEnd(file.between[1], [...path, "between", 1])] as const;
 		const seen = new Set<number>();
 		const pairs: (readonly [number, number])[] = [];
 		for (const a of ends[0]) {
@@ -250,39 +250,39 @@ class Builder {
 
 	#addLinks(entry: Entry<LinkFile>): void {
 		const { value: file, path } = entry;
-		const { between: _between, forward, backward, ...both } = file;
-		const ahead = this.#physics({ ...both, ...forward }, path);
-		const back = this.#physics({ ...both, ...backward }, path);
-		const pairs = this.#pairs(entry);
-		if (ahead === undefined || back === undefined) {
+		const { between: _between, forward, backward, ...common } = file;
+		const forwardSettings = this.#linkModel({ ...common, ...forward }, path);
+		const backwardSettings = this.#linkModel({ ...common, ...backward }, path);
+		const pairs = this.#expandPairs(entry);
+		if (forwardSettings === undefined || backwardSettings === undefined) {
 			this.#source.report(path, '"latency" is missing; expected a duration of at least 1us, such as 5ms');
 			return;
 		}
-		for (const [a, b] of pairs) this.#join(a, b, ahead, back, path);
+		for (const [a, b] of pairs) this.#addLink(a, b, forwardSettings, backwardSettings, path);
 	}
 
-	#overlay(entry: Entry<LinkFile>): void {
-		const { between: _between, forward, backward, ...both } = entry.value;
-		const [ahead, back] = [
-			{ ...both, ...forward },
-			{ ...both, ...backward },
+	#applyOverlay(entry: Entry<LinkFile>): void {
+		const { between: _between, forward, backward, ...common } = entry.value;
+		const [forwardSettings, backwardSettings] = [
+			{ ...common, ...forward },
+			{ ...common, ...backward },
 		];
-		this.#physics(ahead, entry.path);
-		this.#physics(back, entry.path);
-		for (const [a, b] of this.#pairs(entry)) {
+		this.#linkModel(forwardSettings, entry.path);
+		this.#linkModel(backwardSettings, entry.path);
+		for (const [a, b] of this.#expandPairs(entry)) {
 			const index = this.#linkOf.get(this.#pairKey(a, b));
 			const link = index === undefined ? undefined : this.#links[index];
 			if (index === undefined || link === undefined) {
 				this.#source.report([...entry.path, "between"], `there is no link between ${this.#vertexNames[a]} and ${this.#vertexNames[b]}`);
 				continue;
 			}
-			const [toB, toA] = link.a === a ? [ahead, back] : [back, ahead];
+			const [toB, toA] = link.a === a ? [forwardSettings, backwardSettings] : [backwardSettings, forwardSettings];
 			this.#links[index] = { ...link, forward: overlayPhysics(link.forward, toB), backward: overlayPhysics(link.backward, toA) };
 		}
 	}
 
-	/** Every node must have a path to every other, whatever the links lose. */
-	#checkReach(): void {
+	/** Reports nodes that are not connected to the rest; loss ratios are ignored. */
+	#checkConnectivity(): void {
 		if (this.#nodes.length < 2) return;
 		const neighbours: number[][] = this.#vertexNames.map(() => []);
 		for (const { a, b } of this.#links) {
@@ -293,8 +293,8 @@ class Builder {
 		for (const vertex of reached) for (const next of neighbours[vertex] as number[]) reached.add(next);
 		const first = this.#vertexNames[0];
 		for (const [node, { plan, entry }] of this.#nodes.entries()) {
-			const alone = neighbours[node]?.length === 0;
-			if (alone) this.#source.report([...entry.path, "name"], `${plan.name} has no links, so no node can reach it`);
+			const isIsolated = neighbours[node]?.length === 0;
+			if (isIsolated) this.#source.report([...entry.path, "name"], `${plan.name} has no links, so no node can reach it`);
 			else if (!reached.has(node) && neighbours[0]?.length !== 0)
 				this.#source.report([...entry.path, "name"], `${plan.name} cannot be reached from ${first}: there is no path of links between them`);
 		}
@@ -302,5 +302,5 @@ class Builder {
 }
 
 export function buildTopology(source: LabSource, input: TopologyInput): Topology {
-	return new Builder(source, input).build();
+	return new TopologyBuilder(source, input).build();
 }

@@ -1,7 +1,6 @@
 /**
- * The kinds of values a lab file holds, each a zod schema that reads the text a person writes and
- * gives the number the plan holds. Messages say what was expected; the caller adds what was found.
- * Pure.
+ * Zod schemas for the value types of a lab file; each parses the written text into the number that the plan stores. Messages state
+ * what was expected; the caller appends what was found. Pure.
  */
 import { z } from "zod";
 import { unknownKey } from "../nearest.ts";
@@ -10,7 +9,7 @@ import { driftPpmMax, driftPpmMin, tryParseBitsPerSecond, tryParseBytes, tryPars
 import { tidyQuantity } from "../typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
 
-/** A map with these keys and no others; an unknown key is told with the one that is near. */
+/** A strict object schema that suggests the closest key for an unknown one. */
 export function fields<Shape extends z.core.$ZodLooseShape>(shape: Shape) {
 	return z.strictObject(shape, {
 		error: (issue) => {
@@ -24,13 +23,13 @@ export function fields<Shape extends z.core.$ZodLooseShape>(shape: Shape) {
 }
 
 interface Quantity {
-	/** Follows "expected". */
+	/** Completes the message "expected ...". */
 	readonly expected: string;
 	readonly pattern: RegExp;
 	readonly read: (text: string) => number | undefined;
 	readonly min: number;
 	readonly max: number;
-	/** The range as a person would write it. */
+	/** Describes the range in the error message. */
 	readonly shown: string;
 }
 
@@ -49,7 +48,7 @@ function quantity({ expected, pattern, read, min, max, shown }: Quantity) {
 
 const dayUs = 86_400_000_000;
 
-/** Days as days: nobody reads 31536000s. */
+/** Formats whole days as `365d` rather than `31536000s`. */
 function durationText(us: number): string {
 	return us !== 0 && us % dayUs === 0 ? `${us / dayUs}d` : formatDurationUs(us);
 }
@@ -80,8 +79,8 @@ export const ratio = z
 		],
 		ratioExpected,
 	)
-	.transform((written, context) => {
-		const value = tryParseRatio(String(written));
+	.transform((input, context) => {
+		const value = tryParseRatio(String(input));
 		if (value !== undefined) return value;
 		context.addIssue({ code: "custom", message: "expected a ratio from 0 to 1 (0% to 100%)" });
 		return z.NEVER;
@@ -98,7 +97,7 @@ export const driftPpm = quantity({
 	shown: "a drift above -1000000ppm, at which a clock stops, and at most 1000000ppm",
 });
 
-/** How far a drift swings or wanders: not negative, and short of standing still. */
+/** Amplitude of a varying drift: non-negative, and too small to stop the clock. */
 export const swingPpm = quantity({
 	expected: "parts per million, such as 50ppm",
 	pattern: ppmPattern,
@@ -156,17 +155,17 @@ export const title = z
 	.min(1, { error: "expected a text that is not empty" })
 	.max(200, { error: "expected at most 200 characters" });
 
-/** Of a lab, a check, a variant: goes into file names, addresses and command lines. */
+/** Id of a lab, check or variant; safe in file names, URLs and command lines. */
 export const id = z
 	.string({ error: "expected an id such as front-door" })
 	.regex(/^[a-z][a-z0-9-]{0,62}$/, { error: "expected an id of lower-case letters, digits and hyphens, such as front-door" });
 
 const nameExpected = "expected a name of letters, digits, hyphens and underscores that starts with a letter, at most 63 characters";
 
-/** Of a switch or a region. */
+/** Name of a switch or region. */
 export const name = z.string({ error: nameExpected }).regex(namePattern, { error: nameExpected });
 
-/** Of a node or a family of nodes: `{n}` stands for its number. */
+/** Name of a node or node group; `{n}` is the number within the group. */
 export const nodeName = z
 	.string({ error: nameExpected })
 	.regex(/^[A-Za-z][A-Za-z0-9_-]{0,62}(\{n\}[A-Za-z0-9_-]{0,20})?$/, { error: `${nameExpected}; {n} stands for the number in a group` });

@@ -1,40 +1,39 @@
 /**
- * Which part of a cluster an event could have been influenced by, and which part it could influence: by
- * nodes, by links and by messages, so that a drawing can light it. Whatever is not in it was concurrent.
- * Pure; whoever walks the log tells the builder what lies on which side.
+ * The causal cone of an event: the nodes, links and messages in its causal past or future, for highlighting. Everything else is
+ * concurrent. Pure; the caller walks the log and feeds a `ConeBuilder`.
  * @source Lamport: Time, Clocks, and the Ordering of Events in a Distributed System (CACM 1978)
  */
 import type { Plan } from "../plan.ts";
 import { indexOf } from "../plan-index.ts";
 
-/** `both`: something of it lies before the event, and something after it. */
+/** `both`: the node or link is involved in both the past and the future. */
 export const coneSides = ["past", "future", "both"] as const;
 export type ConeSide = (typeof coneSides)[number];
-/** A message lies on one side: it led to the event, or it was sent because of it. */
+/** A message is either a cause or an effect of the event, never both. */
 export const coneMessageSides = ["past", "future"] as const;
 export type ConeMessageSide = (typeof coneMessageSides)[number];
 
-/** As it travels. */
+/** The serialisable form of a `CausalCone`. */
 export interface ReportedCausality {
 	readonly nodes: readonly { readonly node: number; readonly side: ConeSide }[];
 	readonly links: readonly { readonly link: number; readonly side: ConeSide }[];
 	readonly messages: readonly { readonly from: number; readonly sequence: number; readonly side: ConeMessageSide }[];
-	/** Nodes on either side in the order in which the cone reaches them, nearest first; without the event's own. */
+	/** The nodes of each side, nearest first, excluding the event's own node. */
 	readonly nearest: { readonly [side in ConeMessageSide]: readonly number[] };
 }
 
 export interface CausalCone {
-	/** By index; a node that is not named was concurrent throughout. */
+	/** By node index; absent nodes are entirely concurrent. */
 	readonly nodes: ReadonlyMap<number, ConeSide>;
-	/** Crossed by a message that arrived and lies in the cone. */
+	/** The links crossed by delivered messages of the cone. */
 	readonly links: ReadonlyMap<number, ConeSide>;
 	/** By `messageKey`. */
 	readonly messages: ReadonlyMap<string, ConeMessageSide>;
-	/** Nodes on either side, nearest first; without the event's own. */
+	/** The nodes of each side, nearest first, excluding the event's own node. */
 	readonly nearest: { readonly [side in ConeMessageSide]: readonly number[] };
 }
 
-/** Names a message for good: sequence numbers begin anew with no boot. */
+/** Unique within a run, because sequence numbers are not reset on restart. */
 export function messageKey(from: number, sequence: number): string {
 	return `${from}:${sequence}`;
 }
@@ -48,16 +47,16 @@ export function causalCone({ nodes, links, messages, nearest }: ReportedCausalit
 	};
 }
 
-/** The side of a message under way; undefined: it was concurrent. */
+/** Undefined if the message is concurrent. */
 export function coneSideOfMessage(cone: CausalCone, { from, sequence }: { readonly from: number; readonly sequence: number }): ConeMessageSide | undefined {
 	return cone.messages.get(messageKey(from, sequence));
 }
 
-interface Crossing {
+interface MessageRoute {
 	readonly from: number;
-	/** -1: not known, or it did not come so far. */
+	/** -1 if unknown or not reached. */
 	readonly to: number;
-	/** Switches and regions that passed it on, in the order of its way. */
+	/** The switches and regions that forwarded it, in route order. */
 	readonly via: readonly number[];
 }
 
@@ -67,7 +66,7 @@ export class ConeBuilder {
 	readonly #links = new Map<number, ConeSide>();
 	readonly #messages = new Map<string, ReportedCausality["messages"][number]>();
 	readonly #nearest = { past: new Set<number>(), future: new Set<number>() };
-	#own = -1;
+	#ownNode = -1;
 	readonly #messagesMax: number;
 
 	constructor(plan: Plan, { messagesMax }: { readonly messagesMax: number }) {
@@ -75,35 +74,35 @@ export class ConeBuilder {
 		this.#messagesMax = messagesMax;
 	}
 
-	/** Every node and every link is on this side already, so that a longer walk would tell nothing new of them. */
+	/** Whether all nodes and links are already on this side, so that walking further would add none. */
 	isWhole(side: ConeMessageSide): boolean {
 		const { nodes, links } = this.#plan;
-		return isFull(this.#nodes, nodes.length, side) && isFull(this.#links, links.length, side);
+		return coversAll(this.#nodes, nodes.length, side) && coversAll(this.#links, links.length, side);
 	}
 
-	/** @param side `both`: it is the event's own */
+	/** @param side `both` marks the event's own node */
 	node(node: number, side: ConeSide): void {
 		if (node < 0 || node >= this.#plan.nodes.length) return;
-		if (side === "both") this.#own = node;
-		else if (node !== this.#own) this.#nearest[side].add(node);
-		join(this.#nodes, node, side);
+		if (side === "both") this.#ownNode = node;
+		else if (node !== this.#ownNode) this.#nearest[side].add(node);
+		mergeSide(this.#nodes, node, side);
 	}
 
 	link(link: number, side: ConeSide): void {
-		if (link >= 0 && link < this.#plan.links.length) join(this.#links, link, side);
+		if (link >= 0 && link < this.#plan.links.length) mergeSide(this.#links, link, side);
 	}
 
 	message({ from, sequence, side }: ReportedCausality["messages"][number]): void {
 		if (this.#messages.size < this.#messagesMax) this.#messages.set(messageKey(from, sequence), { from, sequence, side });
 	}
 
-	/** It arrived: what it crossed lies in the cone. */
-	crossed({ from, to, via }: Crossing, side: ConeMessageSide): void {
+	/** Adds the links that a delivered message crossed. */
+	crossed({ from, to, via }: MessageRoute, side: ConeMessageSide): void {
 		const { linkBetween } = indexOf(this.#plan);
-		const way = to < 0 ? [from, ...via] : [from, ...via, to];
-		for (let i = 1; i < way.length; i++) {
-			const link = linkBetween(way[i - 1] as number, way[i] as number);
-			if (link !== undefined) join(this.#links, link, side);
+		const route = to < 0 ? [from, ...via] : [from, ...via, to];
+		for (let i = 1; i < route.length; i++) {
+			const link = linkBetween(route[i - 1] as number, route[i] as number);
+			if (link !== undefined) mergeSide(this.#links, link, side);
 		}
 	}
 
@@ -117,13 +116,13 @@ export class ConeBuilder {
 	}
 }
 
-function join(sides: Map<number, ConeSide>, key: number, side: ConeSide): void {
-	const known = sides.get(key);
-	sides.set(key, known === undefined || known === side ? side : "both");
+function mergeSide(sides: Map<number, ConeSide>, key: number, side: ConeSide): void {
+	const existing = sides.get(key);
+	sides.set(key, existing === undefined || existing === side ? side : "both");
 }
 
-function isFull(sides: ReadonlyMap<number, ConeSide>, count: number, side: ConeMessageSide): boolean {
+function coversAll(sides: ReadonlyMap<number, ConeSide>, count: number, side: ConeMessageSide): boolean {
 	if (sides.size < count) return false;
-	for (const known of sides.values()) if (known !== side && known !== "both") return false;
+	for (const existing of sides.values()) if (existing !== side && existing !== "both") return false;
 	return true;
 }

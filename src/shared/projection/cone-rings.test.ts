@@ -2,14 +2,14 @@ import { expect, test } from "vitest";
 import type { CausalCone, ConeSide } from "./causal-cone.ts";
 import { coneRings } from "./cone-rings.ts";
 
-/** Node 0 in the middle of six others, a link to each. */
+/** A star with node 0 as the hub of six others. */
 const star = { nodes: Array(7).fill({}), links: [1, 2, 3, 4, 5, 6].map((b) => ({ a: 0, b })) } as unknown as Parameters<typeof coneRings>[1];
 
 function cone(nodes: readonly (readonly [number, ConeSide])[], nearest: CausalCone["nearest"], link: ConeSide = "both"): CausalCone {
 	return { nodes: new Map(nodes), links: new Map(star.links.map((_, index) => [index, link])), messages: new Map(), nearest };
 }
 
-test("where the cone says something, all of it is lit", () => {
+test("a small cone is highlighted completely", () => {
 	const rings = coneRings(
 		cone(
 			[
@@ -28,7 +28,7 @@ test("where the cone says something, all of it is lit", () => {
 	expect(rings.ofLink(0)).toBe("past");
 });
 
-test("where all of a busy cluster lies on both sides, only what is nearest is lit on each, and the links between", () => {
+test("a cone that covers the cluster is narrowed to the nearest nodes and their links", () => {
 	const all = [1, 0, 2, 3, 4, 5, 6].map((node) => [node, "both"] as const);
 	const rings = coneRings(cone(all, { past: [0, 4, 2, 3, 5, 6], future: [0, 6, 2, 3, 4, 5] }), star);
 	expect(rings.isNarrowed).toBe(true);
@@ -37,14 +37,14 @@ test("where all of a busy cluster lies on both sides, only what is nearest is li
 	expect([0, 1, 2, 3, 4, 5].map(rings.ofLink)).toEqual(["both", null, null, "past", null, "future"]);
 });
 
-test("each side is narrowed for itself, and what the cone does not reach stays dim", () => {
+test("past and future are narrowed separately, and concurrent nodes stay dim", () => {
 	const past = [0, 2, 3, 4].map((node) => [node, "past"] as const);
 	const rings = coneRings(cone([[1, "both"], ...past, [5, "future"]], { past: [0, 2, 3, 4], future: [5] }), star);
 	expect(rings.isNarrowed).toBe(true);
 	expect([0, 1, 2, 3, 4, 5, 6].map(rings.ofNode)).toEqual(["past", "both", "past", null, null, "future", "dim"]);
 });
 
-test("what no node had a part in puts nothing into the shade", () => {
+test("an empty cone dims nothing", () => {
 	const none: CausalCone = { nodes: new Map(), links: new Map(), messages: new Map(), nearest: { past: [], future: [] } };
 	const rings = coneRings(none, star);
 	expect([rings.ofNode(0), rings.ofLink(0), rings.isNarrowed]).toEqual([null, null, false]);

@@ -1,39 +1,38 @@
 /**
- * Which nodes and links a drawing lights for the selected event. In a cluster that talks a lot, nearly all of it led
- * to any event and nearly all of it came of it: marks on everything say nothing. There only those that the cone reaches
- * first are lit, the others are left as they are. Pure.
+ * Selects the nodes and links to highlight for the selected event. In a busy cluster nearly everything is in an event's causal past
+ * and future, which would make highlighting useless; then only the nearest nodes are highlighted. Pure.
  */
 import type { Plan } from "../plan.ts";
 import type { CausalCone, ConeMessageSide, ConeSide } from "./causal-cone.ts";
 
-/** `dim`: concurrent throughout; null: in the cone, but so is everything, or nothing is. */
+/** `dim`: entirely concurrent. Null: drawn normally, because it is in a narrowed-out part of the cone or the cone is empty. */
 export type RingSide = ConeSide | "dim" | null;
 
 export interface ConeRings {
-	/** More of the cluster lies on a side than not: only what is nearest on it is lit. */
+	/** One side covers most of the cluster, so only its nearest nodes are highlighted. */
 	readonly isNarrowed: boolean;
 	ofNode(node: number): RingSide;
 	ofLink(link: number): RingSide;
 }
 
-/** So few nodes can be seen as they are. */
+/** A side with fewer nodes is never narrowed. */
 const busyNodesMin = 4;
 const nearestMin = 2;
-/** In larger clusters one in so many is near. */
+/** A narrowed side keeps one in this many nodes. */
 const nearestShare = 8;
 
 export function coneRings(cone: CausalCone, { nodes, links }: Pick<Plan, "nodes" | "links">): ConeRings {
 	const count = Math.max(nearestMin, Math.floor(nodes.length / nearestShare));
-	const near = (side: ConeMessageSide): ReadonlySet<number> | null => {
-		const members = [...cone.nodes.values()].filter((one) => one === side || one === "both").length;
+	const narrowedNodes = (side: ConeMessageSide): ReadonlySet<number> | null => {
+		const members = [...cone.nodes.values()].filter((nodeSide) => nodeSide === side || nodeSide === "both").length;
 		return members < busyNodesMin || members * 2 <= nodes.length ? null : new Set(cone.nearest[side].slice(0, count));
 	};
-	const nearest = { past: near("past"), future: near("future") };
-	const own = [...cone.nodes.keys()].find((node) => !cone.nearest.past.includes(node) && !cone.nearest.future.includes(node)) ?? -1;
-	const isNear = (side: ConeMessageSide, node: number): boolean => node === own || (nearest[side]?.has(node) ?? true);
-	/** What it lies on, of that what is lit. */
+	const nearest = { past: narrowedNodes("past"), future: narrowedNodes("future") };
+	const ownNode = [...cone.nodes.keys()].find((node) => !cone.nearest.past.includes(node) && !cone.nearest.future.includes(node)) ?? -1;
+	const isNear = (side: ConeMessageSide, node: number): boolean => node === ownNode || (nearest[side]?.has(node) ?? true);
+	/** The highlight of a node or link, given its side of the cone and its vertices. */
 	const ring = (side: ConeSide | undefined, ends: readonly number[]): RingSide => {
-		// What no node had a part in, such as a partition, puts none of them into the shade.
+		// An event without a node, such as a partition, dims nothing.
 		if (side === undefined) return cone.nodes.size === 0 ? null : "dim";
 		const isPast = side !== "future" && ends.every((node) => isNear("past", node));
 		const isFuture = side !== "past" && ends.every((node) => isNear("future", node));

@@ -10,54 +10,54 @@ import { decodeOrNull, oneLine, preview } from "./preview.ts";
 const plan = frontPlan();
 const node = (name: string): number => plan.nodes.findIndex((candidate) => candidate.name === name);
 
-interface Written {
+interface EventSpec {
 	readonly atUs?: number;
 	readonly node?: number;
 	readonly fields?: { readonly [field: string]: number | string };
 	readonly body?: PlainValue;
 }
 
-function event(kind: EventKind, { atUs = 0, node: at = -1, fields = {}, body = null }: Written = {}): DecodedEvent {
+function event(kind: EventKind, { atUs = 0, node: nodeIndex = -1, fields = {}, body = null }: EventSpec = {}): DecodedEvent {
 	const log = new LogBuilder();
-	log.add(kind, { atUs, node: at }, fields as object, body);
+	log.add(kind, { atUs, node: nodeIndex }, fields as object, body);
 	const decoded = decodeRecord(log.buffer.words, 0);
 	if (typeof decoded === "string") throw new Error(decoded);
 	return decoded;
 }
 
-const say = (kind: EventKind, written?: Written): string => eventText(event(kind, written), plan);
+const textOf = (kind: EventKind, spec?: EventSpec): string => eventText(event(kind, spec), plan);
 
 describe("the text of an event", () => {
-	test("names nodes, messages and links as people do", () => {
+	test("uses the names of nodes, messages and links", () => {
 		const [client, balancer, web3] = [node("client-1"), node("balancer"), node("web-3")];
 		const request = plan.names.indexOf("http.request");
-		expect(say("nodeCrashed", { node: web3 })).toBe("web-3 crashed");
-		expect(say("nodeCrashed", { node: web3, fields: { reason: "exception" }, body: "Error: no such luck" })).toBe(
+		expect(textOf("nodeCrashed", { node: web3 })).toBe("web-3 crashed");
+		expect(textOf("nodeCrashed", { node: web3, fields: { reason: "exception" }, body: "Error: no such luck" })).toBe(
 			"web-3 crashed because of a program error: Error: no such luck",
 		);
-		expect(say("nodeRestarting", { node: web3, fields: { readyUs: 12_100_000 } })).toBe("web-3 is starting and will be up at 12.100000s");
-		expect(say("messageSent", { node: client, fields: { sequence: 7, to: balancer, name: request }, body: { path: "/" } })).toBe(
+		expect(textOf("nodeRestarting", { node: web3, fields: { readyUs: 12_100_000 } })).toBe("web-3 is starting and will be up at 12.100000s");
+		expect(textOf("messageSent", { node: client, fields: { sequence: 7, to: balancer, name: request }, body: { path: "/" } })).toBe(
 			'client-1#7 sent to balancer: http.request, { path: "/" }',
 		);
-		expect(say("messageSent", { node: balancer, fields: { sequence: 9, to: client, name: request, inReplyTo: 7 }, body: 200 })).toBe(
+		expect(textOf("messageSent", { node: balancer, fields: { sequence: 9, to: client, name: request, inReplyTo: 7 }, body: 200 })).toBe(
 			"balancer#9 sent to client-1: http.request, reply to #7, 200",
 		);
-		expect(say("messageDelivered", { node: balancer, atUs: 1_500, fields: { from: client, sequence: 7, copy: 1, name: request, sentUs: 500 } })).toBe(
+		expect(textOf("messageDelivered", { node: balancer, atUs: 1_500, fields: { from: client, sequence: 7, copy: 1, name: request, sentUs: 500 } })).toBe(
 			"client-1#7 (copy 1) delivered to balancer after 1 ms: http.request",
 		);
-		expect(say("messageDropped", { node: client, fields: { sequence: 7, to: balancer, name: request, reason: "nodeDown" } })).toBe(
+		expect(textOf("messageDropped", { node: client, fields: { sequence: 7, to: balancer, name: request, reason: "nodeDown" } })).toBe(
 			"client-1#7 to balancer lost: receiver down (http.request)",
 		);
-		expect(say("linkCut", { fields: { link: 0 } })).toBe("link between client-1 and balancer cut");
-		expect(say("linkCut", { fields: { link: 0, direction: "backward" } })).toBe("link from balancer to client-1 cut");
-		expect(say("networkPartitioned", { body: [[0, 1], [2]] })).toBe("network partitioned: {client-1 balancer} {web-1}");
-		expect(say("computeFinished", { node: web3, atUs: 9_000, fields: { askedUs: 1_000, startedUs: 5_000 } })).toBe(
+		expect(textOf("linkCut", { fields: { link: 0 } })).toBe("link between client-1 and balancer cut");
+		expect(textOf("linkCut", { fields: { link: 0, direction: "backward" } })).toBe("link from balancer to client-1 cut");
+		expect(textOf("networkPartitioned", { body: [[0, 1], [2]] })).toBe("network partitioned: {client-1 balancer} {web-1}");
+		expect(textOf("computeFinished", { node: web3, atUs: 9_000, fields: { askedUs: 1_000, startedUs: 5_000 } })).toBe(
 			"web-3 computed for 4 ms after a wait of 4 ms",
 		);
-		expect(say("commandApplied", { fields: { origin: "user" }, body: "crash web-3" })).toBe("user: crash web-3");
+		expect(textOf("commandApplied", { fields: { origin: "user" }, body: "crash web-3" })).toBe("user: crash web-3");
 	});
 
-	test("exists for every kind, in one line of bounded length, whatever the record holds", () => {
+	test("is one line of bounded length for every kind and any record", () => {
 		const bodies: readonly PlainValue[] = [
 			null,
 			Array.from({ length: 500 }, () => Array.from({ length: 500 }, () => 1)),
@@ -69,30 +69,30 @@ describe("the text of an event", () => {
 		];
 		for (const kind of eventKinds) {
 			const types = Object.entries<FieldType>(eventSchema[kind].fields);
-			for (const far of [0, 2_000_000_000, -2_000_000_000]) {
-				const fields = Object.fromEntries(types.map(([name, type]) => [name, typeof type === "string" ? far : 0]));
+			for (const extreme of [0, 2_000_000_000, -2_000_000_000]) {
+				const fields = Object.fromEntries(types.map(([name, type]) => [name, typeof type === "string" ? extreme : 0]));
 				for (const body of bodies) {
-					const text = say(kind, { node: far, fields, body });
+					const text = textOf(kind, { node: extreme, fields, body });
 					expect({ kind, lines: text.split(/[\n\r]/).length, fits: text.length >= 5 && text.length <= 500 }).toEqual({ kind, lines: 1, fits: true });
 				}
 			}
 		}
 	});
 
-	test("survives a body that is no encoding", () => {
-		const sound = event("logLine", { node: 0, body: "fine" });
-		expect(eventText({ ...sound, body: new Uint8Array([0x92, 1]) }, plan)).toMatch(/^client-1 logged/);
+	test("tolerates an undecodable body", () => {
+		const valid = event("logLine", { node: 0, body: "fine" });
+		expect(eventText({ ...valid, body: new Uint8Array([0x92, 1]) }, plan)).toMatch(/^client-1 logged/);
 	});
 });
 
-describe("instants", () => {
-	test("have one width, so that a timeline lines up", () => {
+describe("times", () => {
+	test("always have six decimals, so that columns line up", () => {
 		expect([0, 1, 6_000_000, 12_345_678].map(formatInstant)).toEqual(["0.000000s", "0.000001s", "6.000000s", "12.345678s"]);
 	});
 });
 
 describe("previews", () => {
-	test("are one line, cut with an ellipsis", () => {
+	test("are one line, truncated with an ellipsis", () => {
 		expect(oneLine("a\tb\nc", 10)).toBe("a b c");
 		expect(oneLine("abcdef", 4)).toBe("abc…");
 		expect(preview({ a: [1, true, null], b: "x" })).toBe('{ a: [1, true, null], b: "x" }');
@@ -100,9 +100,9 @@ describe("previews", () => {
 		expect(preview("y".repeat(1_000))).toHaveLength(120);
 	});
 
-	test("of nothing and of nonsense are null", () => {
+	test("decodeOrNull returns null for empty or invalid input", () => {
 		expect(decodeOrNull(new Uint8Array(0))).toBeNull();
-		expect(decodeOrNull(new Uint8Array([0x92, 1]))).toBeNull(); // a list of two with one in it
+		expect(decodeOrNull(new Uint8Array([0x92, 1]))).toBeNull(); // a two-element array with one element missing
 		expect(decodeOrNull(encode({ a: 1 }))).toEqual({ a: 1 });
 	});
 });

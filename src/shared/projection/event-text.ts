@@ -1,7 +1,6 @@
 /**
- * A short text for every event, the same in the window, on the command line and in reports. Names come from the
- * plan. A damaged file can have any index: one without a name is shown as a number. Programs must not parse these
- * texts. Pure.
+ * A one-line description of every event, shared by the window, the CLI and reports. Names come from the plan; an unknown index, as
+ * in a damaged file, is shown as a number. The texts are not meant to be parsed. Pure.
  */
 import { type MessageShapes, nameBody } from "../body-shape.ts";
 import type { PlainValue } from "../codec.ts";
@@ -13,16 +12,16 @@ import { formatFactorMilli } from "../quantities.ts";
 import { formatCount, formatDurationText } from "../units.ts";
 import { decodeOrNull, oneLine, preview } from "./preview.ts";
 
-/** Limit for groups, and for nodes in a group, in one text. */
+/** Maximum number of partition groups, and of nodes per group, in one text. */
 const shownMax = 64;
 
-/** A time with all six digits, so that a column of them lines up: `6.000000s`. */
+/** Formats a time with six decimals, so that columns line up: `6.000000s`. */
 export function formatInstant(us: number): string {
 	const seconds = Math.floor(us / 1_000_000);
 	return `${seconds}.${String(us - seconds * 1_000_000).padStart(6, "0")}s`;
 }
 
-/** The fields of an event as texts, with names from the plan. */
+/** Formats the fields of an event, with names from the plan. */
 class EventFieldTexts {
 	readonly #event: DecodedEvent;
 	readonly #plan: Plan;
@@ -63,7 +62,7 @@ class EventFieldTexts {
 		return originTexts[this.text("origin")] ?? "?";
 	}
 
-	/** The time between a field and the event. */
+	/** The time elapsed from a timestamp field to the event. */
 	since(field: string): string {
 		return formatDurationText(this.#event.atUs - this.number(field));
 	}
@@ -84,7 +83,7 @@ class EventFieldTexts {
 		}
 	}
 
-	/** A message as commands name it, `client-1#42`, and which copy of it. */
+	/** A message id as in commands (`client-1#42`), with the copy number of a duplicate. */
 	message(sender: string): string {
 		const copy = this.number("copy");
 		return `${sender}#${this.number("sequence")}${copy > 0 ? ` (copy ${copy})` : ""}`;
@@ -102,8 +101,8 @@ class EventFieldTexts {
 	groups(): string {
 		const value = decodeOrNull(this.#event.body);
 		const groups: readonly unknown[] = Array.isArray(value) ? value.slice(0, shownMax) : [];
-		const texts = groups.map((group) => (Array.isArray(group) ? group.slice(0, shownMax).map((node) => this.#nodeName(Number(node))) : ["?"]).join(" "));
-		return oneLine(texts.map((text) => `{${text}}`).join(" "), 200);
+		const groupTexts = groups.map((group) => (Array.isArray(group) ? group.slice(0, shownMax).map((node) => this.#nodeName(Number(node))) : ["?"]).join(" "));
+		return oneLine(groupTexts.map((text) => `{${text}}`).join(" "), 200);
 	}
 
 	linkChange(): string {
@@ -136,7 +135,7 @@ const dropTexts: { readonly [reason in DropReason]: string } = {
 	command: "dropped by a command",
 };
 
-/** Why a message was lost. @param reason of `dropReasons`; an unknown one is returned as it is */
+/** Describes why a message was lost. @param reason one of `dropReasons`; any other is returned unchanged */
 export function dropText(reason: string): string {
 	return Object.hasOwn(dropTexts, reason) ? dropTexts[reason as DropReason] : reason;
 }
@@ -149,8 +148,8 @@ function clause(condition: boolean, text: string): string {
 	return condition ? text : "";
 }
 
-/** A text for each kind; the compiler checks that none is missing. */
-const texts: { readonly [kind in EventKind]: (fields: EventFieldTexts) => string } = {
+/** One formatter per event kind. */
+const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => string } = {
 	commandApplied: (fields) => `${fields.origin}: ${fields.line()}`,
 	commandRefused: (fields) => `command without effect: ${fields.line()} (${fields.origin})`,
 	nodeBooted: (fields) => `${fields.self} started, incarnation ${fields.number("incarnation")}`,
@@ -211,14 +210,14 @@ const texts: { readonly [kind in EventKind]: (fields: EventFieldTexts) => string
 };
 
 /**
- * @param bodies names for the parts of messages; parts without a name are shown by their position
- * @returns one line without its time, at most some hundreds of characters
+ * @param bodies shapes that name the parts of message bodies; unnamed parts are shown by position
+ * @returns one line without the time, at most a few hundred characters
  */
 export function eventText(event: DecodedEvent, plan: Plan, bodies: MessageShapes = {}): string {
-	return texts[event.kind](new EventFieldTexts(event, plan, bodies));
+	return formatters[event.kind](new EventFieldTexts(event, plan, bodies));
 }
 
-/** The content of an event. Parts of a message have the names that its service gives them. */
+/** Decodes the body of an event. Message bodies are labelled with their service's field names. */
 export function carriedBy({ kind, fields, body }: DecodedEvent, { names }: Pick<Plan, "names">, bodies: MessageShapes): PlainValue {
 	const value = decodeOrNull(body);
 	const name = kind === "messageSent" ? names[Number(fields.name)] : undefined;

@@ -1,7 +1,6 @@
 /**
- * The latest of what programs stated, as views of services show it: one entry a node, fact and thing. A fact
- * whose value has a `key` (a text) is about the thing of that name, and `gone: true` takes that thing off the
- * board; any other fact has one entry a node. Bounded: what was stated longest ago makes room. Pure.
+ * The fact table that service views show: the latest published value per node, fact name and key. The key is the string `key` field
+ * of the value, if any; `gone: true` removes that entry. Bounded: the least recently published entries are evicted. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../event-record.ts";
@@ -12,42 +11,42 @@ export interface FactEntry {
 	readonly node: number;
 	/** Index into the plan's names. */
 	readonly name: number;
-	/** Empty: the fact is about the node as a whole. */
+	/** Empty for a fact about the whole node. */
 	readonly key: string;
-	/** Of the event that stated it. */
+	/** Index of the event that published it. */
 	readonly index: number;
-	/** True time. */
+	/** Simulation time. */
 	readonly atUs: number;
 	readonly value: PlainValue;
 }
 
 export const latestFactsMax = 20_000;
-/** Of all values as they were encoded. */
+/** Total encoded size of all values. */
 export const latestFactsBytesMax = 16_777_216;
-/** Of the values in one answer. */
+/** Limits of one query result. */
 export const toldEntriesMax = 4_000;
-const toldBytesMax = 8_388_608;
+const queryBytesMax = 8_388_608;
 const keyCharsMax = 256;
 const factId = kindId("factStated");
 const nameOffset = offsetOf("factStated", "name");
 
-interface Kept {
+interface StoredFact {
 	readonly entry: FactEntry;
-	/** Of its value, encoded. */
+	/** Encoded size of the value. */
 	readonly bytes: number;
 }
 
-/** What is told of a board at once: the newest entries that fit, oldest first. */
+/** A query result: the newest entries that fit the limits, oldest first. */
 export interface LatestFactsPart {
 	readonly entries: readonly FactEntry[];
-	/** Entries of the same names that did not fit. */
+	/** Number of matching entries that did not fit. */
 	readonly omitted: number;
 }
 
 export class LatestFacts {
 	readonly kindIds: ReadonlySet<number> = new Set([factId]);
-	/** In the order in which they were last stated. */
-	readonly #kept = new Map<string, Kept>();
+	/** Ordered from least to most recently published. */
+	readonly #stored = new Map<string, StoredFact>();
 	#bytes = 0;
 
 	onEvent(words: Int32Array, start: number, index: number): void {
@@ -55,49 +54,48 @@ export class LatestFacts {
 		const name = words[start + nameOffset] as number;
 		const body = bodyOf(words, start);
 		const value = decodeOrNull(body) ?? null;
-		const { key, isGone } = thingOf(value);
-		const place = `${node} ${name} ${key}`;
-		this.#remove(place);
+		const { key, isGone } = readKeyAndTombstone(value);
+		const id = `${node} ${name} ${key}`;
+		this.#remove(id);
 		if (isGone) return;
-		this.#kept.set(place, { entry: { node, name, key, index, atUs: readUs(words, start + recordAtWord), value }, bytes: body.length });
+		this.#stored.set(id, { entry: { node, name, key, index, atUs: readUs(words, start + recordAtWord), value }, bytes: body.length });
 		this.#bytes += body.length;
-		while (this.#kept.size > latestFactsMax || this.#bytes > latestFactsBytesMax) this.#remove(this.#kept.keys().next().value as string);
+		while (this.#stored.size > latestFactsMax || this.#bytes > latestFactsBytesMax) this.#remove(this.#stored.keys().next().value as string);
 	}
 
-	/** Entries of these names, oldest statement first, of the newest `entriesMax`. */
+	/** The newest `entriesMax` entries with these names, oldest first. */
 	entries(names: ReadonlySet<number>, entriesMax: number): readonly FactEntry[] {
 		return this.part(names, { entriesMax }).entries;
 	}
 
-	part(names: ReadonlySet<number>, { entriesMax = toldEntriesMax, bytesMax = toldBytesMax } = {}): LatestFactsPart {
-		const found = [...this.#kept.values()].filter(({ entry }) => names.has(entry.name));
-		let first = found.length;
+	part(names: ReadonlySet<number>, { entriesMax = toldEntriesMax, bytesMax = queryBytesMax } = {}): LatestFactsPart {
+		const matching = [...this.#stored.values()].filter(({ entry }) => names.has(entry.name));
+		let first = matching.length;
 		let bytes = 0;
-		while (first > 0 && found.length - first < entriesMax) {
-			bytes += (found[first - 1] as Kept).bytes;
+		while (first > 0 && matching.length - first < entriesMax) {
+			bytes += (matching[first - 1] as StoredFact).bytes;
 			if (bytes > bytesMax) break;
 			first--;
 		}
-		return { entries: found.slice(first).map(({ entry }) => entry), omitted: first };
+		return { entries: matching.slice(first).map(({ entry }) => entry), omitted: first };
 	}
 
-	/** Another board that stands where this one does. */
 	clone(): LatestFacts {
-		const twin = new LatestFacts();
-		for (const [place, kept] of this.#kept) twin.#kept.set(place, kept);
-		twin.#bytes = this.#bytes;
-		return twin;
+		const copy = new LatestFacts();
+		for (const [id, stored] of this.#stored) copy.#stored.set(id, stored);
+		copy.#bytes = this.#bytes;
+		return copy;
 	}
 
-	#remove(place: string): void {
-		const kept = this.#kept.get(place);
-		if (kept === undefined) return;
-		this.#kept.delete(place);
-		this.#bytes -= kept.bytes;
+	#remove(id: string): void {
+		const stored = this.#stored.get(id);
+		if (stored === undefined) return;
+		this.#stored.delete(id);
+		this.#bytes -= stored.bytes;
 	}
 }
 
-function thingOf(value: PlainValue): { readonly key: string; readonly isGone: boolean } {
+function readKeyAndTombstone(value: PlainValue): { readonly key: string; readonly isGone: boolean } {
 	if (typeof value !== "object" || value === null || Array.isArray(value) || value instanceof Uint8Array) return { key: "", isGone: false };
 	const { key, gone } = value as { readonly key?: PlainValue; readonly gone?: PlainValue };
 	return { key: typeof key === "string" ? key.slice(0, keyCharsMax) : "", isGone: gone === true };

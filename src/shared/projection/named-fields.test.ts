@@ -10,7 +10,7 @@ const plan = {
 	names: ["shell.save"],
 } as unknown as Plan;
 
-test("numbers become the plan's names, a number that names nobody stays visible, and none is null", () => {
+test("indices resolve to plan names, unknown ones to #index, and -1 to null", () => {
 	const event = {
 		kind: "messageSent",
 		node: 0,

@@ -1,13 +1,10 @@
-/**
- * Short texts of plain data for people: one line, bounded in length whatever the value holds.
- * Not a format: nobody reads it back. Pure.
- */
+/** One-line, length-bounded previews of plain data, for display only. Pure. */
 import { decode, type PlainValue } from "../codec.ts";
 
 const depthMax = 4;
 const shownEntriesMax = 12;
 
-/** One line: control characters become spaces, and what is too long ends in an ellipsis. */
+/** Replaces control characters with spaces and truncates with an ellipsis. */
 export function oneLine(text: string, charsMax: number): string {
 	const flat = text.slice(0, charsMax + 1).replace(/\p{Cc}/gu, " ");
 	return flat.length <= charsMax ? flat : `${flat.slice(0, charsMax - 1)}…`;
@@ -40,12 +37,12 @@ export function preview(value: PlainValue, charsMax = 120): string {
 	return oneLine(textOf(value, 0, charsMax), charsMax);
 }
 
-/** Decodes bytes that may come from anywhere; null for none and for what is no encoding. */
+/** Decodes untrusted bytes; null if they are empty or invalid. */
 export function decodeOrNull(bytes: Uint8Array): PlainValue {
 	if (bytes.length === 0) return null;
 	try {
 		return decode(bytes);
 	} catch {
-		return null; // a damaged body still has an event around it, and that is shown
+		return null; // the event is still shown, without its damaged body
 	}
 }

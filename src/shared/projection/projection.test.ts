@@ -13,7 +13,7 @@ import type { ProjectionSnapshot } from "./snapshot.ts";
 const plan = frontPlan();
 const web3 = plan.nodes.findIndex(({ name }) => name === "web-3");
 
-function view(build: (log: LogBuilder) => void, untilUs = 0): ProjectionSnapshot {
+function snapshotOf(build: (log: LogBuilder) => void, untilUs = 0): ProjectionSnapshot {
 	const log = new LogBuilder();
 	build(log);
 	const projection = new Projection(plan);
@@ -23,9 +23,9 @@ function view(build: (log: LogBuilder) => void, untilUs = 0): ProjectionSnapshot
 }
 
 describe("nodes in the projection", () => {
-	const statusAfter = (build: (log: LogBuilder) => void) => view(build).nodes[web3]?.status;
+	const statusAfter = (build: (log: LogBuilder) => void) => snapshotOf(build).nodes[web3]?.status;
 
-	test("live through every status", () => {
+	test("take each status", () => {
 		expect(statusAfter(() => {})).toBe("booting");
 		expect(statusAfter((log) => log.add("nodeBooted", { atUs: 0, node: web3 }, { incarnation: 1 }))).toBe("up");
 		expect(statusAfter((log) => log.add("nodePaused", { atUs: 1, node: web3 }))).toBe("paused");
@@ -34,8 +34,8 @@ describe("nodes in the projection", () => {
 		expect(statusAfter((log) => log.add("nodeRestarting", { atUs: 1, node: web3 }, { readyUs: 2 }))).toBe("booting");
 	});
 
-	test("keep their incarnation, slowness, crashes and last trouble", () => {
-		const { nodes } = view((log) => {
+	test("track incarnation, slowdown, crashes and the last error", () => {
+		const { nodes } = snapshotOf((log) => {
 			log.add("nodeBooted", { atUs: 0, node: web3 }, { incarnation: 2 });
 			log.add("nodeSlowed", { atUs: 1, node: web3 }, { factorMilli: 4_000 });
 			log.add("logLine", { atUs: 2, node: web3 }, { level: "error" }, "lost my way");
@@ -45,37 +45,39 @@ describe("nodes in the projection", () => {
 		expect(nodes[web3]).toMatchObject({ incarnation: 2, factorMilli: 4_000, crashes: 1, lastError: "exception: Error: no such luck", lastErrorUs: 4 });
 	});
 
-	test("are as busy as their work in the last whole second, split where a second ends", () => {
+	test("report utilisation of the last whole second, splitting work at second boundaries", () => {
 		const busy = (log: LogBuilder): void => {
 			log.add("computeFinished", { atUs: 400_000, node: web3 }, { askedUs: 0, startedUs: 100_000 });
 			log.add("computeFinished", { atUs: 1_100_000, node: web3 }, { askedUs: 700_000, startedUs: 900_000 });
 		};
-		// Not known yet in its own second; 300 ms and 100 ms in the first; 100 ms in the second.
-		expect(view((log) => log.add("computeFinished", { atUs: 400_000, node: web3 }, { askedUs: 0, startedUs: 100_000 })).nodes[web3]?.utilisationRatio).toBe(0);
-		expect(view(busy).nodes[web3]?.utilisationRatio).toBeCloseTo(0.4, 12);
-		expect(view(busy, 2_000_000).nodes[web3]?.utilisationRatio).toBeCloseTo(0.1, 12);
-		expect(view(busy, 3_000_000).nodes[web3]?.utilisationRatio).toBe(0);
-		// Two pieces of work, which waited 100 ms and 200 ms.
-		expect(view(busy).nodes[web3]?.cpuWaitUs).toBe(100_000);
-		expect(view(busy, 2_000_000).nodes[web3]?.cpuWaitUs).toBe(200_000);
+		// Nothing is reported during the first second. Then 300 + 100 ms fall in the first second and 100 ms in the second.
+		expect(
+			snapshotOf((log) => log.add("computeFinished", { atUs: 400_000, node: web3 }, { askedUs: 0, startedUs: 100_000 })).nodes[web3]?.utilisationRatio,
+		).toBe(0);
+		expect(snapshotOf(busy).nodes[web3]?.utilisationRatio).toBeCloseTo(0.4, 12);
+		expect(snapshotOf(busy, 2_000_000).nodes[web3]?.utilisationRatio).toBeCloseTo(0.1, 12);
+		expect(snapshotOf(busy, 3_000_000).nodes[web3]?.utilisationRatio).toBe(0);
+		// Two jobs, which waited 100 ms and 200 ms.
+		expect(snapshotOf(busy).nodes[web3]?.cpuWaitUs).toBe(100_000);
+		expect(snapshotOf(busy, 2_000_000).nodes[web3]?.cpuWaitUs).toBe(200_000);
 	});
 
-	test("count messages in all, and in the last whole second", () => {
+	test("count messages in total and in the last whole second", () => {
 		const traffic = (log: LogBuilder): void => {
 			for (const atUs of [100, 200, 1_000_100]) {
 				log.add("messageSent", { atUs, node: web3 }, {}, null);
 				log.add("messageDelivered", { atUs, node: web3 });
 			}
 		};
-		expect(view(traffic).nodes[web3]).toMatchObject({ messagesIn: 3, messagesOut: 3, messagesInPerSecond: 2, messagesOutPerSecond: 2 });
-		expect(view(traffic, 2_500_000).nodes[web3]).toMatchObject({ messagesIn: 3, messagesInPerSecond: 1 });
+		expect(snapshotOf(traffic).nodes[web3]).toMatchObject({ messagesIn: 3, messagesOut: 3, messagesInPerSecond: 2, messagesOutPerSecond: 2 });
+		expect(snapshotOf(traffic, 2_500_000).nodes[web3]).toMatchObject({ messagesIn: 3, messagesInPerSecond: 1 });
 	});
 });
 
 describe("links in the projection", () => {
-	test("are cut, clogged and healed, each way", () => {
+	test("are cut, clogged and healed per direction", () => {
 		const states = (build: (log: LogBuilder) => void) => {
-			const { forward, backward } = view(build).links[1] ?? {};
+			const { forward, backward } = snapshotOf(build).links[1] ?? {};
 			return [forward, backward];
 		};
 		expect(states(() => {})).toEqual(["up", "up"]);
@@ -95,18 +97,18 @@ describe("links in the projection", () => {
 		).toEqual(["up", "up"]);
 	});
 
-	test("tell what was changed and how much they lost; a partition stands until it is healed", () => {
+	test("track changes and drops; a partition lasts until it is healed", () => {
 		const build = (log: LogBuilder): void => {
 			log.add("linkChanged", { atUs: 1 }, { link: 1 }, { property: "lossRatio", value: 0.1 });
 			log.add("linkChanged", { atUs: 1 }, { link: 1 }, { property: "nonsense", value: 1 });
 			log.add("messageDropped", { atUs: 2, node: 0 }, { link: 1, reason: "loss" });
 			log.add("networkPartitioned", { atUs: 3 }, {}, [[0], [1, 2]]);
 		};
-		const torn = view(build);
-		expect(torn.links[1]).toMatchObject({ changes: ["lossRatio 0.1"], dropped: 1 });
-		expect(torn.partition).toEqual([[0], [1, 2]]);
-		expect(torn.messages.dropped).toEqual({ loss: 1 });
-		const healed = view((log) => {
+		const partitioned = snapshotOf(build);
+		expect(partitioned.links[1]).toMatchObject({ changes: ["lossRatio 0.1"], dropped: 1 });
+		expect(partitioned.partition).toEqual([[0], [1, 2]]);
+		expect(partitioned.messages.dropped).toEqual({ loss: 1 });
+		const healed = snapshotOf((log) => {
 			build(log);
 			log.add("networkHealed", { atUs: 4 });
 		});
@@ -115,8 +117,8 @@ describe("links in the projection", () => {
 });
 
 describe("faults in the projection", () => {
-	test("are told in order with their event, first boots left out", () => {
-		const { faults, commandsApplied, commandsRefused } = view((log) => {
+	test("are listed in order with their event index, without first boots", () => {
+		const { faults, commandsApplied, commandsRefused } = snapshotOf((log) => {
 			log.add("nodeBooted", { atUs: 0, node: web3 }, { incarnation: 1 });
 			log.add("commandApplied", { atUs: 5 }, {}, "crash web-3");
 			log.add("nodeCrashed", { atUs: 5, node: web3 }, { incarnation: 1 }, "");
@@ -131,8 +133,8 @@ describe("faults in the projection", () => {
 		expect([commandsApplied, commandsRefused]).toEqual([1, 1]);
 	});
 
-	test("are kept in bounded number, the newest of them", () => {
-		const { faults } = view((log) => {
+	test("are bounded, keeping the newest", () => {
+		const { faults } = snapshotOf((log) => {
 			for (let atUs = 0; atUs < 5_000; atUs++) log.add("nodePaused", { atUs, node: web3 });
 		});
 		expect(faults.length).toBeGreaterThanOrEqual(200);
@@ -184,7 +186,7 @@ describe("the projection of a real run", () => {
 		return { list, live, stored };
 	}
 
-	test("counts what the log holds", () => {
+	test("has counts that match the log", () => {
 		const { list, live } = run();
 		const { events, messages, nodes } = live.snapshot();
 		expect(events).toBe(list.events.length);
@@ -198,7 +200,7 @@ describe("the projection of a real run", () => {
 		expect(nodes[1]?.utilisationRatio).toBeCloseTo((work.length * 4_000) / 1_000_000, 2);
 	});
 
-	test("is the same live and replayed, and plain data", () => {
+	test("is the same live and replayed, and is plain data", () => {
 		const { live, stored } = run();
 		const replayed = new Projection(tiny);
 		for (let start = 0; start < stored.length; start += stored.words[start + recordLengthWord] as number) replayed.apply(stored.words, start);
@@ -208,9 +210,9 @@ describe("the projection of a real run", () => {
 	});
 });
 
-describe("a log that comes from anywhere", () => {
-	test("with nodes, links and reasons that do not exist harms nothing", () => {
-		const snapshot = view((log) => {
+describe("an untrusted log", () => {
+	test("with unknown nodes and links leaves the views unchanged", () => {
+		const snapshot = snapshotOf((log) => {
 			for (const node of [-1, 99, 2_000_000_000]) {
 				log.add("nodeBooted", { atUs: 0, node }, { incarnation: 2 });
 				log.add("nodeCrashed", { atUs: 0, node }, {}, "x");
@@ -223,7 +225,7 @@ describe("a log that comes from anywhere", () => {
 				log.add("logLine", { atUs: 5, node }, { level: "error" }, "x");
 			}
 		});
-		const untouched = view(() => {});
+		const untouched = snapshotOf(() => {});
 		expect(snapshot.nodes).toEqual(untouched.nodes);
 		expect(snapshot.links).toEqual(untouched.links);
 	});

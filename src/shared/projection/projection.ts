@@ -1,7 +1,6 @@
 /**
- * The fold that views draw from: live, replayed and imported runs go through the same `apply`. Reads
- * the record's words in place; its memory depends on the plan and not on the length of the run.
- * Knows no kernel and no view. Pure.
+ * Folds the event log into the state that views draw; live, replayed and imported runs all use `apply`. Reads records in place, and
+ * its memory depends on the plan, not on the length of the run. Independent of kernel and views. Pure.
  */
 import { linkProperties } from "../command.ts";
 import { decodeRecord, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../event-record.ts";
@@ -19,7 +18,7 @@ const errorCharsMax = 160;
 const ids = Object.fromEntries(Object.entries(eventSchema).map(([kind, { id }]) => [kind, id])) as { readonly [K in EventKind]: number };
 const controlIdMax = Math.max(...Object.values(eventSchema).map((schema) => (schema.class === "control" ? schema.id : 0)));
 
-const at = {
+const offsets = {
 	crashIncarnation: offsetOf("nodeCrashed", "incarnation"),
 	bootIncarnation: offsetOf("nodeBooted", "incarnation"),
 	factorMilli: offsetOf("nodeSlowed", "factorMilli"),
@@ -29,7 +28,7 @@ const at = {
 	dropLink: offsetOf("messageDropped", "link"),
 	logLevel: offsetOf("logLine", "level"),
 };
-/** The same in every kind that has both. */
+/** These offsets are the same in all link events. */
 const linkWord = offsetOf("linkCut", "link");
 const directionWord = offsetOf("linkCut", "direction");
 
@@ -45,13 +44,13 @@ interface NodeError {
 	readonly text: string;
 }
 
-/** Forgets a change of one direction or of both; a change of both that ends one way goes on the other. */
-function restoreWay(changes: Map<string, string>, property: string, direction: string): void {
-	const both = changes.get(property);
+/** Removes the change of a property in one or both directions. A change of both directions remains on the one that is not restored. */
+function restoreProperty(changes: Map<string, string>, property: string, direction: string): void {
+	const bothValue = changes.get(property);
 	changes.delete(property);
-	for (const way of ["forward", "backward"]) {
-		if (direction === "both" || direction === way) changes.delete(`${property} ${way}`);
-		else if (both !== undefined) changes.set(`${property} ${way}`, both);
+	for (const oneDirection of ["forward", "backward"]) {
+		if (direction === "both" || direction === oneDirection) changes.delete(`${property} ${oneDirection}`);
+		else if (bothValue !== undefined) changes.set(`${property} ${oneDirection}`, bothValue);
 	}
 }
 
@@ -70,19 +69,19 @@ export class Projection {
 	readonly #incarnation: Int32Array;
 	readonly #factorMilli: Int32Array;
 	readonly #crashes: Float64Array;
-	readonly #in: Float64Array;
-	readonly #out: Float64Array;
+	readonly #messagesIn: Float64Array;
+	readonly #messagesOut: Float64Array;
 	#errors: (NodeError | undefined)[];
 	#busyUs: TumblingSeconds;
-	/** Waiting for the CPU, and pieces of work that did. */
+	/** Total CPU wait, and the number of finished jobs. */
 	#waitUs: TumblingSeconds;
-	#works: TumblingSeconds;
+	#jobs: TumblingSeconds;
 	#inRate: TumblingSeconds;
 	#outRate: TumblingSeconds;
-	/** Start of the next second, for all of them. */
+	/** When the next one-second window starts. */
 	#rollUs = usPerSecond;
 
-	/** Two a link: forward, backward. */
+	/** Two entries per link: forward, backward. */
 	readonly #linkStatus: Uint8Array;
 	readonly #linkDropped: Float64Array;
 	#linkChanges = new Map<number, Map<string, string>>();
@@ -92,53 +91,52 @@ export class Projection {
 	constructor(plan: Plan) {
 		const count = plan.nodes.length;
 		this.#plan = plan;
-		// Every node starts with the run: before its first boot it is no casualty.
+		// Nodes start as booting, so that none appears down before its first boot.
 		this.#status = new Uint8Array(count).fill(booting);
 		this.#incarnation = new Int32Array(count);
 		this.#factorMilli = new Int32Array(count).fill(1_000);
 		this.#crashes = new Float64Array(count);
-		this.#in = new Float64Array(count);
-		this.#out = new Float64Array(count);
+		this.#messagesIn = new Float64Array(count);
+		this.#messagesOut = new Float64Array(count);
 		this.#errors = plan.nodes.map(() => undefined);
 		this.#busyUs = new TumblingSeconds(count);
 		this.#waitUs = new TumblingSeconds(count);
-		this.#works = new TumblingSeconds(count);
+		this.#jobs = new TumblingSeconds(count);
 		this.#inRate = new TumblingSeconds(count);
 		this.#outRate = new TumblingSeconds(count);
 		this.#linkStatus = new Uint8Array(plan.links.length * 2);
 		this.#linkDropped = new Float64Array(plan.links.length);
 	}
 
-	/** Another projection that stands where this one does. */
 	clone(): Projection {
-		const twin = new Projection(this.#plan);
-		twin.#virtualUs = this.#virtualUs;
-		twin.#events = this.#events;
-		twin.#sent = this.#sent;
-		twin.#delivered = this.#delivered;
-		twin.#duplicated = this.#duplicated;
-		twin.#commandsApplied = this.#commandsApplied;
-		twin.#commandsRefused = this.#commandsRefused;
-		twin.#dropped.set(this.#dropped);
-		twin.#status.set(this.#status);
-		twin.#incarnation.set(this.#incarnation);
-		twin.#factorMilli.set(this.#factorMilli);
-		twin.#crashes.set(this.#crashes);
-		twin.#in.set(this.#in);
-		twin.#out.set(this.#out);
-		twin.#errors = [...this.#errors];
-		twin.#busyUs = this.#busyUs.clone();
-		twin.#waitUs = this.#waitUs.clone();
-		twin.#works = this.#works.clone();
-		twin.#inRate = this.#inRate.clone();
-		twin.#outRate = this.#outRate.clone();
-		twin.#rollUs = this.#rollUs;
-		twin.#linkStatus.set(this.#linkStatus);
-		twin.#linkDropped.set(this.#linkDropped);
-		twin.#linkChanges = new Map([...this.#linkChanges].map(([link, changes]) => [link, new Map(changes)]));
-		twin.#partition = this.#partition;
-		twin.#faults = [...this.#faults];
-		return twin;
+		const copy = new Projection(this.#plan);
+		copy.#virtualUs = this.#virtualUs;
+		copy.#events = this.#events;
+		copy.#sent = this.#sent;
+		copy.#delivered = this.#delivered;
+		copy.#duplicated = this.#duplicated;
+		copy.#commandsApplied = this.#commandsApplied;
+		copy.#commandsRefused = this.#commandsRefused;
+		copy.#dropped.set(this.#dropped);
+		copy.#status.set(this.#status);
+		copy.#incarnation.set(this.#incarnation);
+		copy.#factorMilli.set(this.#factorMilli);
+		copy.#crashes.set(this.#crashes);
+		copy.#messagesIn.set(this.#messagesIn);
+		copy.#messagesOut.set(this.#messagesOut);
+		copy.#errors = [...this.#errors];
+		copy.#busyUs = this.#busyUs.clone();
+		copy.#waitUs = this.#waitUs.clone();
+		copy.#jobs = this.#jobs.clone();
+		copy.#inRate = this.#inRate.clone();
+		copy.#outRate = this.#outRate.clone();
+		copy.#rollUs = this.#rollUs;
+		copy.#linkStatus.set(this.#linkStatus);
+		copy.#linkDropped.set(this.#linkDropped);
+		copy.#linkChanges = new Map([...this.#linkChanges].map(([link, changes]) => [link, new Map(changes)]));
+		copy.#partition = this.#partition;
+		copy.#faults = [...this.#faults];
+		return copy;
 	}
 
 	get virtualUs(): number {
@@ -149,15 +147,15 @@ export class Projection {
 		return this.#events;
 	}
 
-	/** Time passes though nothing happens. */
+	/** Advances time without an event. */
 	advanceTo(virtualUs: number): void {
 		if (virtualUs > this.#virtualUs) this.#virtualUs = virtualUs;
 		if (virtualUs >= this.#rollUs) this.#roll(virtualUs);
 	}
 
 	/**
-	 * Folds in the record at `start`; records come in log order.
-	 * @param index its place in the log, where not every event is given
+	 * Applies the record at `start`; records must come in log order.
+	 * @param index the event's index in the log; needed if events are skipped
 	 */
 	apply(words: Int32Array, start: number, index = this.#events): void {
 		const atUs = readUs(words, start + recordAtWord);
@@ -169,31 +167,31 @@ export class Projection {
 		switch (kind) {
 			case ids.messageSent:
 				this.#sent++;
-				this.#out[node] = (this.#out[node] as number) + 1;
+				this.#messagesOut[node] = (this.#messagesOut[node] as number) + 1;
 				this.#outRate.add(node, 1);
 				return;
 			case ids.messageDelivered:
 				this.#delivered++;
-				this.#in[node] = (this.#in[node] as number) + 1;
+				this.#messagesIn[node] = (this.#messagesIn[node] as number) + 1;
 				this.#inRate.add(node, 1);
 				return;
 			case ids.computeFinished:
-				this.#compute(words, start, node, atUs);
+				this.#applyCompute(words, start, node, atUs);
 				return;
 			case ids.messageDropped:
-				this.#drop(words, start);
+				this.#applyDrop(words, start);
 				return;
 			case ids.messageDuplicated:
 				this.#duplicated++;
 				return;
 			case ids.logLine:
-				if (words[start + at.logLevel] === errorLevel) this.#error(words, start, node, atUs);
+				if (words[start + offsets.logLevel] === errorLevel) this.#recordError(words, start, node, atUs);
 				return;
 			case ids.diskFailed:
-				this.#error(words, start, node, atUs);
+				this.#recordError(words, start, node, atUs);
 				return;
 			default:
-				if (kind <= controlIdMax) this.#control(kind, words, start, index);
+				if (kind <= controlIdMax) this.#applyControl(kind, words, start, index);
 		}
 	}
 
@@ -226,10 +224,10 @@ export class Projection {
 			status: nodeStatuses[this.#status[node] as number] as NodeView["status"],
 			incarnation: this.#incarnation[node] as number,
 			factorMilli: this.#factorMilli[node] as number,
-			cpuWaitUs: Math.round(this.#waitUs.last(node) / Math.max(1, this.#works.last(node))),
+			cpuWaitUs: Math.round(this.#waitUs.last(node) / Math.max(1, this.#jobs.last(node))),
 			utilisationRatio: Math.min(1, this.#busyUs.last(node) / (usPerSecond * cores)),
-			messagesIn: this.#in[node] as number,
-			messagesOut: this.#out[node] as number,
+			messagesIn: this.#messagesIn[node] as number,
+			messagesOut: this.#messagesOut[node] as number,
 			messagesInPerSecond: this.#inRate.last(node),
 			messagesOutPerSecond: this.#outRate.last(node),
 			crashes: this.#crashes[node] as number,
@@ -245,53 +243,53 @@ export class Projection {
 			forward: linkStatuses[this.#linkStatus[link * 2] as number] as LinkView["forward"],
 			backward: linkStatuses[this.#linkStatus[link * 2 + 1] as number] as LinkView["backward"],
 			dropped: this.#linkDropped[link] as number,
-			changes: changes === undefined ? [] : [...changes].map(([what, value]) => `${what} ${value}`),
+			changes: changes === undefined ? [] : [...changes].map(([property, value]) => `${property} ${value}`),
 		};
 	}
 
 	#roll(atUs: number): void {
 		this.#busyUs.roll(atUs);
 		this.#waitUs.roll(atUs);
-		this.#works.roll(atUs);
+		this.#jobs.roll(atUs);
 		this.#inRate.roll(atUs);
 		this.#outRate.roll(atUs);
 		this.#rollUs = this.#busyUs.endUs;
 	}
 
-	#compute(words: Int32Array, start: number, node: number, atUs: number): void {
-		const startedUs = readUs(words, start + at.startedUs);
+	#applyCompute(words: Int32Array, start: number, node: number, atUs: number): void {
+		const startedUs = readUs(words, start + offsets.startedUs);
 		this.#busyUs.addSpan(node, startedUs, atUs);
-		this.#waitUs.add(node, startedUs - readUs(words, start + at.askedUs));
-		this.#works.add(node, 1);
+		this.#waitUs.add(node, startedUs - readUs(words, start + offsets.askedUs));
+		this.#jobs.add(node, 1);
 	}
 
-	#drop(words: Int32Array, start: number): void {
-		const reason = words[start + at.dropReason] as number;
-		const link = words[start + at.dropLink] as number;
+	#applyDrop(words: Int32Array, start: number): void {
+		const reason = words[start + offsets.dropReason] as number;
+		const link = words[start + offsets.dropLink] as number;
 		this.#dropped[reason] = (this.#dropped[reason] as number) + 1;
 		if (link >= 0) this.#linkDropped[link] = (this.#linkDropped[link] as number) + 1;
 	}
 
-	/** Control events are few: they may cost more. */
-	#control(kind: number, words: Int32Array, start: number, index: number): void {
+	/** Control events are rare, so this path need not be fast. */
+	#applyControl(kind: number, words: Int32Array, start: number, index: number): void {
 		const atUs = readUs(words, start + recordAtWord);
 		const node = words[start + recordNodeWord] as number;
 		switch (kind) {
 			case ids.commandApplied:
 				this.#commandsApplied++;
-				return; // its effects follow
+				return; // its effects follow as separate events
 			case ids.commandRefused:
 				this.#commandsRefused++;
 				break;
 			case ids.nodeBooted:
 				this.#status[node] = up;
-				this.#incarnation[node] = words[start + at.bootIncarnation] as number;
+				this.#incarnation[node] = words[start + offsets.bootIncarnation] as number;
 				if (this.#incarnation[node] === 1) return;
 				break;
 			case ids.nodeCrashed:
 				this.#status[node] = down;
 				this.#crashes[node] = (this.#crashes[node] as number) + 1;
-				this.#error(words, start, node, atUs);
+				this.#recordError(words, start, node, atUs);
 				break;
 			case ids.nodeRestarting:
 				this.#status[node] = booting;
@@ -303,15 +301,15 @@ export class Projection {
 				this.#status[node] = up;
 				break;
 			case ids.nodeSlowed:
-				this.#factorMilli[node] = words[start + at.factorMilli] as number;
+				this.#factorMilli[node] = words[start + offsets.factorMilli] as number;
 				break;
 			default:
-				this.#network(kind, words, start);
+				this.#applyNetwork(kind, words, start);
 		}
-		this.#fault(words, start, index);
+		this.#recordFault(words, start, index);
 	}
 
-	#network(kind: number, words: Int32Array, start: number): void {
+	#applyNetwork(kind: number, words: Int32Array, start: number): void {
 		switch (kind) {
 			case ids.linkCut:
 				this.#setLink(words, start, linkStatuses.indexOf("cut"));
@@ -354,13 +352,13 @@ export class Projection {
 		this.#linkChanges.set(link, changes);
 		const direction = String(event.fields.direction);
 		if (change?.restored === true) {
-			restoreWay(changes, property, direction);
+			restoreProperty(changes, property, direction);
 			return;
 		}
 		changes.set(direction === "both" ? property : `${property} ${direction}`, oneLine(String(change?.value), 40));
 	}
 
-	#error(words: Int32Array, start: number, node: number, atUs: number): void {
+	#recordError(words: Int32Array, start: number, node: number, atUs: number): void {
 		const event = decodeRecord(words, start);
 		if (typeof event === "string" || node < 0 || node >= this.#errors.length) return;
 		const body = decodeOrNull(event.body);
@@ -370,7 +368,7 @@ export class Projection {
 		this.#errors[node] = { atUs, text: oneLine(text, errorCharsMax) };
 	}
 
-	#fault(words: Int32Array, start: number, index: number): void {
+	#recordFault(words: Int32Array, start: number, index: number): void {
 		const event = decodeRecord(words, start);
 		if (typeof event === "string") return;
 		if (this.#faults.length >= faultsMax * 2) this.#faults = this.#faults.slice(-faultsMax);

@@ -1,4 +1,3 @@
-/** Who leads and who is suspected, from what programs stated. */
 import { expect, test } from "vitest";
 import { tinyPlan } from "../../../test/support/tiny-plan.ts";
 import { serviceStanding } from "../../os/standing.ts";
@@ -8,9 +7,9 @@ import type { NodeView } from "./snapshot.ts";
 const idle = { services: [] };
 const names = ["raft.server", "election.won", "membership.state", "names.server"];
 const plan = { ...tinyPlan({ nodes: { a: idle, b: idle, c: idle }, links: [] }, new Map()), names };
-const up = (...down: number[]): NodeView[] => [0, 1, 2].map((node) => ({ status: down.includes(node) ? "down" : "up" }) as NodeView);
+const nodesWithDown = (...down: number[]): NodeView[] => [0, 1, 2].map((node) => ({ status: down.includes(node) ? "down" : "up" }) as NodeView);
 let index = 0;
-const says = (node: number, name: string, value: FactEntry["value"], key = ""): FactEntry => ({
+const fact = (node: number, name: string, value: FactEntry["value"], key = ""): FactEntry => ({
 	node,
 	name: names.indexOf(name),
 	key,
@@ -19,33 +18,33 @@ const says = (node: number, name: string, value: FactEntry["value"], key = ""): 
 	value,
 });
 
-test("only what tells how nodes stand is asked for", () => {
+test("only leader and membership facts are requested", () => {
 	expect(serviceStanding.namesIn(plan)).toEqual([0, 1, 2]);
 	expect(serviceStanding.hasLeaders(plan)).toBe(true);
 	expect(serviceStanding.hasLeaders({ ...plan, names: ["membership.state", "names.server"] })).toBe(false);
 });
 
-test("who says it leads, leads until it says otherwise or is down; two may believe so at once", () => {
-	const entries = [says(0, "raft.server", { role: "leader" }), says(1, "raft.server", { role: "leader" }), says(2, "raft.server", { role: "follower" })];
-	expect([...serviceStanding.of(plan, entries, up()).leaders]).toEqual([0, 1]);
-	expect([...serviceStanding.of(plan, entries, up(0)).leaders]).toEqual([1]);
-	expect([...serviceStanding.of(plan, [...entries.slice(1), says(0, "raft.server", { role: "follower" })], up()).leaders]).toEqual([1]);
+test("a node leads until it publishes another role or goes down; two may lead at once", () => {
+	const entries = [fact(0, "raft.server", { role: "leader" }), fact(1, "raft.server", { role: "leader" }), fact(2, "raft.server", { role: "follower" })];
+	expect([...serviceStanding.of(plan, entries, nodesWithDown()).leaders]).toEqual([0, 1]);
+	expect([...serviceStanding.of(plan, entries, nodesWithDown(0)).leaders]).toEqual([1]);
+	expect([...serviceStanding.of(plan, [...entries.slice(1), fact(0, "raft.server", { role: "follower" })], nodesWithDown()).leaders]).toEqual([1]);
 });
 
-test("of those who won an election the latest counts", () => {
-	const entries = [says(2, "election.won", { term: 1 }), says(0, "election.won", { term: 2 })];
-	expect([...serviceStanding.of(plan, entries, up()).leaders]).toEqual([0]);
-	expect([...serviceStanding.of(plan, entries, up(0)).leaders]).toEqual([]);
+test("the latest election winner is the leader", () => {
+	const entries = [fact(2, "election.won", { term: 1 }), fact(0, "election.won", { term: 2 })];
+	expect([...serviceStanding.of(plan, entries, nodesWithDown()).leaders]).toEqual([0]);
+	expect([...serviceStanding.of(plan, entries, nodesWithDown(0)).leaders]).toEqual([]);
 });
 
-test("a node is suspected by as many as say so and are there to say it", () => {
+test("suspicions are counted from running nodes only", () => {
 	const entries = [
-		says(0, "membership.state", { key: "c", state: "suspected" }, "c"),
-		says(1, "membership.state", { key: "c", state: "dead" }, "c"),
-		says(1, "membership.state", { key: "a", state: "alive" }, "a"),
-		says(2, "membership.state", { key: "c", state: "dead" }, "c"),
-		says(2, "membership.state", "nonsense", "a"),
+		fact(0, "membership.state", { key: "c", state: "suspected" }, "c"),
+		fact(1, "membership.state", { key: "c", state: "dead" }, "c"),
+		fact(1, "membership.state", { key: "a", state: "alive" }, "a"),
+		fact(2, "membership.state", { key: "c", state: "dead" }, "c"),
+		fact(2, "membership.state", "nonsense", "a"),
 	];
-	expect([...serviceStanding.of(plan, entries, up()).suspectedBy]).toEqual([[2, 2]]);
-	expect([...serviceStanding.of(plan, entries, up(1)).suspectedBy]).toEqual([[2, 1]]);
+	expect([...serviceStanding.of(plan, entries, nodesWithDown()).suspectedBy]).toEqual([[2, 2]]);
+	expect([...serviceStanding.of(plan, entries, nodesWithDown(1)).suspectedBy]).toEqual([[2, 1]]);
 });

@@ -1,31 +1,31 @@
 /**
- * How nodes stand with each other, as programs stated it: who says that it leads, and who is held
- * suspect or dead by how many. Pure; the statements come from the board.
+ * Derives node roles from the fact table: which nodes claim to be leader, and how many nodes suspect each node or consider it dead.
+ * Pure.
  */
 import type { FactName } from "../fact.ts";
 import type { Plan } from "../plan.ts";
 import type { FactEntry } from "./latest-facts.ts";
 import type { ProjectionSnapshot } from "./snapshot.ts";
 
-/** The facts that say it. Services declare them in `src/os/standing.ts`. */
+/** The facts that carry role information. Services declare them in `src/os/standing.ts`. */
 export interface StandingFacts {
-	/** The node leads from now on: the latest one counts. */
+	/** Published by the winner of an election; the latest one counts. */
 	readonly elected: readonly FactName[];
-	/** What the node is; one whose role is `leader` leads until it says otherwise. */
+	/** A node's own role; it leads while the role is `leader`. */
 	readonly roles: readonly FactName<{ readonly role: string }>[];
-	/** What the node thinks of another one, whose name is the key. */
+	/** A node's view of the peer whose name is the key. */
 	readonly opinions: readonly FactName<{ readonly key: string; readonly state: "alive" | "suspected" | "dead" }>[];
 }
 
 export interface ReportedStatus {
 	readonly leaders: ReadonlySet<number>;
-	/** How many hold a node suspect or dead. */
+	/** For each node, the number of nodes that suspect it or consider it dead. */
 	readonly suspectedBy: ReadonlyMap<number, number>;
 }
 
 export const noStanding: ReportedStatus = { leaders: new Set(), suspectedBy: new Map() };
 
-type IsThere = (node: number) => boolean;
+type IsRunning = (node: number) => boolean;
 
 export class Standing {
 	readonly #elected: ReadonlySet<string>;
@@ -38,33 +38,33 @@ export class Standing {
 		this.#opinions = new Set(opinions);
 	}
 
-	/** Indexes of the names to ask the board for. */
+	/** Indices of the fact names to query. */
 	namesIn(plan: Plan): readonly number[] {
-		return indexesOf(plan, (name) => this.#saysWhoLeads(name) || this.#opinions.has(name));
+		return indexesOf(plan, (name) => this.#isLeadershipFact(name) || this.#opinions.has(name));
 	}
 
-	/** Whether nodes of this lab can say that they lead. */
+	/** Whether any service of this lab publishes leadership. */
 	hasLeaders(plan: Plan): boolean {
-		return indexesOf(plan, (name) => this.#saysWhoLeads(name)).length > 0;
+		return indexesOf(plan, (name) => this.#isLeadershipFact(name)).length > 0;
 	}
 
 	of(plan: Plan, entries: readonly FactEntry[], nodes: ProjectionSnapshot["nodes"]): ReportedStatus {
-		const isThere: IsThere = (node) => nodes[node]?.status === "up" || nodes[node]?.status === "paused";
-		const among = (names: ReadonlySet<string>): readonly FactEntry[] => entries.filter(({ name }) => names.has(plan.names[name] ?? ""));
+		const isRunning: IsRunning = (node) => nodes[node]?.status === "up" || nodes[node]?.status === "paused";
+		const entriesNamed = (names: ReadonlySet<string>): readonly FactEntry[] => entries.filter(({ name }) => names.has(plan.names[name] ?? ""));
 		return {
-			leaders: leadersOf({ roles: among(this.#roles), elected: among(this.#elected) }, isThere),
-			suspectedBy: suspicionsOf(plan, among(this.#opinions), isThere),
+			leaders: leadersOf({ roles: entriesNamed(this.#roles), elected: entriesNamed(this.#elected) }, isRunning),
+			suspectedBy: suspicionsOf(plan, entriesNamed(this.#opinions), isRunning),
 		};
 	}
 
-	/** How a node's statement bears on who leads: it leads from now on, it says that it does not, or neither. */
+	/** What a fact says about its node's leadership; null if nothing. */
 	leadershipIn(name: string, value: FactEntry["value"]): "elected" | "leads" | "follows" | null {
 		if (this.#elected.has(name)) return "elected";
 		if (!this.#roles.has(name)) return null;
 		return fieldOf(value, "role") === "leader" ? "leads" : "follows";
 	}
 
-	#saysWhoLeads(name: string): boolean {
+	#isLeadershipFact(name: string): boolean {
 		return this.#elected.has(name) || this.#roles.has(name);
 	}
 }
@@ -75,25 +75,25 @@ function indexesOf({ names }: Plan, isWanted: (name: string) => boolean): readon
 
 function leadersOf(
 	{ roles, elected }: { readonly roles: readonly FactEntry[]; readonly elected: readonly FactEntry[] },
-	isThere: IsThere,
+	isRunning: IsRunning,
 ): ReadonlySet<number> {
-	if (roles.length > 0) return new Set(roles.filter(({ value, node }) => fieldOf(value, "role") === "leader" && isThere(node)).map(({ node }) => node));
+	if (roles.length > 0) return new Set(roles.filter(({ value, node }) => fieldOf(value, "role") === "leader" && isRunning(node)).map(({ node }) => node));
 	const latest = elected.toSorted((a, b) => b.index - a.index)[0];
-	return new Set(latest !== undefined && isThere(latest.node) ? [latest.node] : []);
+	return new Set(latest !== undefined && isRunning(latest.node) ? [latest.node] : []);
 }
 
-/** A node that is down has no opinion any more. */
-function suspicionsOf(plan: Plan, opinions: readonly FactEntry[], isThere: IsThere): ReadonlyMap<number, number> {
+/** Ignores the opinions of nodes that are not running. */
+function suspicionsOf(plan: Plan, opinions: readonly FactEntry[], isRunning: IsRunning): ReadonlyMap<number, number> {
 	const indexes = new Map(plan.nodes.map(({ name }, index) => [name, index]));
-	const found = new Map<number, number>();
+	const counts = new Map<number, number>();
 	for (const entry of opinions) {
-		if (!isThere(entry.node)) continue;
+		if (!isRunning(entry.node)) continue;
 		const state = fieldOf(entry.value, "state");
 		const peer = indexes.get(entry.key);
 		if (peer === undefined || peer === entry.node || (state !== "suspected" && state !== "dead")) continue;
-		found.set(peer, (found.get(peer) ?? 0) + 1);
+		counts.set(peer, (counts.get(peer) ?? 0) + 1);
 	}
-	return found;
+	return counts;
 }
 
 function fieldOf(value: FactEntry["value"], name: string): unknown {

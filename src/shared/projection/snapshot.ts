@@ -1,6 +1,6 @@
 /**
- * What a view sees of a run at one instant: plain data, ready to be posted to a window. Every number
- * is a fold over the log; nothing here is known to the kernel alone. Pure.
+ * The state of a run at one time, as plain data that can be posted to a window. Every value is derived from the log, never from
+ * kernel state. Pure.
  */
 import type { DropReason, EventKind } from "../event-schema.ts";
 
@@ -20,18 +20,17 @@ export interface NodeView {
 	readonly factorMilli: number;
 	/** Busy core-time over available core-time in the last whole second, 0..1. */
 	readonly utilisationRatio: number;
-	/** Mean wait for a core of the work that was finished in the last whole second. */
+	/** Mean wait for a core, over the work that finished in the last whole second. */
 	readonly cpuWaitUs: number;
 	readonly messagesIn: number;
 	readonly messagesOut: number;
 	/** In the last whole second. */
 	readonly messagesInPerSecond: number;
 	readonly messagesOutPerSecond: number;
-	/** How often it went down. */
 	readonly crashes: number;
-	/** What went wrong here last; empty when nothing has. */
+	/** Empty if there has been no error. */
 	readonly lastError: string;
-	/** True time of it; -1 when there is none. */
+	/** Simulation time of `lastError`, or -1. */
 	readonly lastErrorUs: number;
 }
 
@@ -40,13 +39,13 @@ export interface LinkView {
 	readonly forward: LinkStatusView;
 	readonly backward: LinkStatusView;
 	readonly dropped: number;
-	/** Changed by a command while it ran: `lossRatio 0.1`. */
+	/** Properties changed by commands, such as `lossRatio 0.1`. */
 	readonly changes: readonly string[];
 }
 
-/** A fault, a repair or another act on the cluster. */
+/** A fault, a repair or another control event. */
 export interface FaultView {
-	/** Its event in the log. */
+	/** Event index in the log. */
 	readonly index: number;
 	readonly atUs: number;
 	readonly kind: EventKind;
@@ -61,15 +60,15 @@ export interface MessageCounts {
 }
 
 export interface ProjectionSnapshot {
-	/** True time up to which the view was carried. */
+	/** Simulation time of the snapshot. */
 	readonly virtualUs: number;
 	readonly events: number;
 	readonly messages: MessageCounts;
 	readonly nodes: readonly NodeView[];
 	readonly links: readonly LinkView[];
-	/** Node indices, an array a group; null while the network is whole. */
+	/** The groups of node indices; null if there is no partition. */
 	readonly partition: readonly (readonly number[])[] | null;
-	/** The newest last; bounded. */
+	/** The most recent faults, oldest first. */
 	readonly faults: readonly FaultView[];
 	readonly commandsApplied: number;
 	readonly commandsRefused: number;

@@ -1,13 +1,12 @@
 /**
- * How busy each node was in the last whole second of true time. Seconds tumble: they start at 0, 1s,
- * 2s and so on, so that live and replayed views show the same numbers. Pure; memory is two numbers a
- * node.
+ * Per-node sums over tumbling one-second windows of simulation time. Windows start at whole seconds, so that live and replayed views
+ * show the same numbers. Pure; stores two numbers per node.
  */
 import { usPerSecond } from "../units.ts";
 
 export class TumblingSeconds {
 	readonly #count: number;
-	/** Of the second that is running, and of the one before. */
+	/** Sums of the current and the previous window. */
 	#current: Float64Array;
 	#last: Float64Array;
 	#startUs = 0;
@@ -19,41 +18,41 @@ export class TumblingSeconds {
 	}
 
 	clone(): TumblingSeconds {
-		const twin = new TumblingSeconds(this.#count);
-		twin.#current.set(this.#current);
-		twin.#last.set(this.#last);
-		twin.#startUs = this.#startUs;
-		return twin;
+		const copy = new TumblingSeconds(this.#count);
+		copy.#current.set(this.#current);
+		copy.#last.set(this.#last);
+		copy.#startUs = this.#startUs;
+		return copy;
 	}
 
-	/** First instant of the running second. */
+	/** Start of the current window. */
 	get startUs(): number {
 		return this.#startUs;
 	}
 
-	/** Instant from which `roll` has something to do. */
+	/** End of the current window, exclusive. */
 	get endUs(): number {
 		return this.#startUs + usPerSecond;
 	}
 
-	/** Moves on to the second that holds `atUs`. */
+	/** Advances to the window that contains `atUs`. */
 	roll(atUs: number): void {
 		const startUs = Math.floor(atUs / usPerSecond) * usPerSecond;
 		if (startUs <= this.#startUs) return;
-		const next = startUs === this.#startUs + usPerSecond;
+		const isAdjacent = startUs === this.#startUs + usPerSecond;
 		const spare = this.#last;
 		spare.fill(0);
-		this.#last = next ? this.#current : new Float64Array(this.#count);
+		this.#last = isAdjacent ? this.#current : new Float64Array(this.#count);
 		this.#current = spare;
 		this.#startUs = startUs;
 	}
 
-	/** Counts something that happened in the running second. */
+	/** Adds to the current window. */
 	add(index: number, amount: number): void {
 		(this.#current as { [index: number]: number })[index] = (this.#current[index] as number) + amount;
 	}
 
-	/** Spreads a span that ends in the running second over it and the one before. */
+	/** Adds the duration of a span that ends in the current window, split between it and the previous one. */
 	addSpan(index: number, fromUs: number, toUs: number): void {
 		if (fromUs >= this.#startUs) {
 			this.add(index, toUs - fromUs);
@@ -63,7 +62,7 @@ export class TumblingSeconds {
 		this.#last[index] = (this.#last[index] as number) + this.#startUs - Math.max(fromUs, this.#startUs - usPerSecond);
 	}
 
-	/** The sum over the last whole second. */
+	/** The sum of the last complete window. */
 	last(index: number): number {
 		return this.#last[index] as number;
 	}

@@ -1,28 +1,28 @@
-/** Bands of faults in words: short for a lane, with the names of whom it concerns for everywhere else. Pure. */
+/** Labels of fault bands: a short one for lanes, and longer ones that name the affected nodes. Pure. */
 import type { Plan } from "../../plan.ts";
 import { indexOf } from "../../plan-index.ts";
 import type { Band, BandKind } from "../bands.ts";
 import { drawingWords as words } from "../labels.ts";
 import { shortDuration } from "../time-scale.ts";
 
-/** Names of a part that are written before it is only counted. */
+/** Larger partition groups are shown as a count. */
 const namesMax = 4;
 
-/** `down`, `slow 20×`, `loses 5 %`. */
+/** `down`, `slow 20×`, `loss 5%`. */
 export function bandState({ kind, detail }: Pick<Band, "kind" | "detail">): string {
 	if (kind === "changed" && detail !== "") return detail;
 	const state: { readonly [kind in BandKind]: string } = words.bands;
 	return detail === "" ? state[kind] : `${state[kind]} ${detail}`;
 }
 
-function partName(nodes: readonly number[], plan: Plan): string {
+function groupName(nodes: readonly number[], plan: Plan): string {
 	const names = nodes.slice(0, namesMax).map((node) => plan.nodes[node]?.name ?? `#${node}`);
 	return nodes.length > namesMax ? words.partOf(nodes.length) : names.join(" ");
 }
 
-/** Whom it concerns: a node, two ends of a link, the parts of a network. */
+/** The affected node, link or partition groups. */
 function bandSubject({ kind, node, link, direction, groups }: Band, plan: Plan): string {
-	if (kind === "partition") return groups.map((nodes) => partName(nodes, plan)).join(" | ");
+	if (kind === "partition") return groups.map((nodes) => groupName(nodes, plan)).join(" | ");
 	if (node >= 0) return plan.nodes[node]?.name ?? `#${node}`;
 	const ends = plan.links[link];
 	if (ends === undefined) return `#${link}`;
@@ -31,7 +31,7 @@ function bandSubject({ kind, node, link, direction, groups }: Band, plan: Plan):
 	return direction === "both" ? `${a} – ${b}` : direction === "forward" ? `${a} → ${b}` : `${b} → ${a}`;
 }
 
-/** `cut server-1 – server-2`; of a node, whose name stands before its lane, the state alone says it too. */
+/** State and subject, such as `cut server-1 – server-2`. */
 export function bandTitle(band: Band, plan: Plan): string {
 	const subject = bandSubject(band, plan);
 	return band.kind === "partition" || (band.link >= 0 && band.kind !== "changed") ? `${bandState(band)} ${subject}` : `${subject} ${bandState(band)}`;
@@ -41,7 +41,7 @@ function bandLength({ fromUs, toUs }: Pick<Band, "fromUs" | "toUs">, headUs: num
 	return shortDuration(Math.max(0, (toUs ?? headUs) - fromUs));
 }
 
-/** A sentence: what, whom, from when, how long. */
+/** The title with start time and duration. */
 export function bandSentence(band: Band, plan: Plan, headUs: number): string {
 	const from = shortDuration(band.fromUs);
 	return band.toUs === null

@@ -1,4 +1,4 @@
-/** Places by causal order instead of by time: the ranks of Lamport stamps, evenly apart. Pure. */
+/** A logical time axis: Lamport timestamps spaced evenly by rank. Pure. */
 
 export interface Stamped {
 	readonly lamport: number;
@@ -7,7 +7,7 @@ export interface Stamped {
 
 export interface CausalOrder {
 	readonly stamps: readonly number[];
-	/** 0..1 for a stamp that is in it; between its neighbours for one that is not. */
+	/** Position on the axis, 0..1. An unknown timestamp gets the position of the next larger one. */
 	ratioOf(lamport: number): number;
 }
 

@@ -12,27 +12,27 @@ const linksWithout = (hidden: readonly number[], messages: readonly PassedMessag
 	indirectLinks(messages, (node) => !hidden.includes(node)).map(({ first, last }) => `${first.from}@${first.sentIndex} ${last.to}@${last.endIndex}`);
 
 describe("with a lane hidden", () => {
-	const throughTwo = [message(0, 1, 0, 3), message(1, 2, 5, 8)];
+	const relayed = [message(0, 1, 0, 3), message(1, 2, 5, 8)];
 
-	test("what it passed on is one link from where it is seen to where it is seen", () => {
-		expect(linksWithout([1], throughTwo)).toEqual(["0@0 2@8"]);
-		expect(linksWithout([], throughTwo)).toEqual([]);
+	test("a path through it becomes one link between visible lanes", () => {
+		expect(linksWithout([1], relayed)).toEqual(["0@0 2@8"]);
+		expect(linksWithout([], relayed)).toEqual([]);
 	});
 
-	test("what it had sent before it heard of something passes nothing on", () => {
+	test("a message sent before the incoming one arrived creates no link", () => {
 		expect(linksWithout([1], [message(0, 1, 0, 6), message(1, 2, 5, 8)])).toEqual([]);
 	});
 
-	test("a way through several hidden lanes is one link", () => {
+	test("a path through several hidden lanes is one link", () => {
 		expect(linksWithout([1, 2], [message(0, 1, 0, 1), message(1, 2, 2, 3), message(2, 3, 4, 5)])).toEqual(["0@0 3@5"]);
 	});
 
-	test("only the latest of a node counts, and the same is told to a lane once", () => {
+	test("only the latest message per origin is linked, once per receiver", () => {
 		const chatty = [message(0, 1, 0, 1), message(0, 1, 2, 3), message(1, 2, 4, 5), message(1, 2, 6, 7)];
 		expect(linksWithout([1], chatty)).toEqual(["0@2 2@5"]);
 	});
 
-	test("an answer to oneself, and what was lost, are no links", () => {
+	test("round trips, lost messages and in-flight messages create no link", () => {
 		expect(linksWithout([1], [message(0, 1, 0, 1), message(1, 0, 2, 3)])).toEqual([]);
 		expect(linksWithout([1], [message(0, 1, 0, -1), message(1, 2, 2, 3)])).toEqual([]);
 		const lost = { ...message(0, 1, 0, 1), fate: "lost" };

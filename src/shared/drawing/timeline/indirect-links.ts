@@ -1,9 +1,9 @@
 /**
- * What lanes that are hidden passed on: from a sending that is shown to a delivery that is shown, through
- * messages of nodes that are not. Drawn dashed, so that hiding a lane hides no causality. Pure.
+ * Finds causal paths that lead from a visible lane through hidden lanes to another visible lane. They are drawn dashed, so that
+ * hiding a lane does not hide causality. Pure.
  */
 
-/** A message on the diagram; only one that was delivered passes anything on. */
+/** Only delivered messages form paths. */
 export interface PassedMessage {
 	readonly fate: "delivered" | string;
 	readonly from: number;
@@ -13,17 +13,20 @@ export interface PassedMessage {
 }
 
 export interface IndirectLink<Message> {
-	/** The message that set out where it is seen. */
+	/** The message that leaves a visible lane. */
 	readonly first: Message;
-	/** The one that arrived where it is seen. */
+	/** The message that arrives at a visible lane. */
 	readonly last: Message;
 }
 
-/** Of what a hidden node knows, the latest from each node that is shown; and no more than so many. */
+/** Maximum number of visible origins tracked per hidden node. */
 const originsMax = 16;
 const linksMax = 2_000;
 
-/** @param isShown whether the node has a lane; @returns in the order of their arrivals */
+/**
+ * @param isShown whether the node's lane is visible
+ * @returns the links in order of arrival
+ */
 export function indirectLinks<Message extends PassedMessage>(
 	messages: readonly Message[],
 	isShown: (node: number) => boolean,
@@ -34,40 +37,40 @@ export function indirectLinks<Message extends PassedMessage>(
 		steps.push({ index: message.sentIndex, message, isEnd: false }, { index: message.endIndex, message, isEnd: true });
 	}
 	steps.sort((a, b) => a.index - b.index);
-	/** What each hidden node has heard since it last passed it on: by the shown node it came from. */
-	const known = new Map<number, Map<number, Message>>();
-	/** What a message between hidden nodes, or to a shown one, carries. */
-	const carried = new Map<Message, ReadonlyMap<number, Message>>();
+	/** For each hidden node, the latest message in its causal past from each visible node. */
+	const originsByNode = new Map<number, Map<number, Message>>();
+	/** The sender's origins at the time of sending, for each message from a hidden node. */
+	const originsByMessage = new Map<Message, ReadonlyMap<number, Message>>();
 	const links: IndirectLink<Message>[] = [];
 	for (const { message, isEnd } of steps) {
 		const { from, to } = message;
 		if (!isEnd) {
-			if (!isShown(from)) carried.set(message, new Map(known.get(from)));
+			if (!isShown(from)) originsByMessage.set(message, new Map(originsByNode.get(from)));
 			continue;
 		}
-		const origins = isShown(from) ? new Map([[from, message]]) : (carried.get(message) ?? new Map<number, Message>());
-		carried.delete(message);
+		const origins = isShown(from) ? new Map([[from, message]]) : (originsByMessage.get(message) ?? new Map<number, Message>());
+		originsByMessage.delete(message);
 		if (isShown(to)) {
 			for (const first of origins.values()) if (first.from !== to && links.length < linksMax) links.push({ first, last: message });
 			continue;
 		}
-		const heard = known.get(to) ?? new Map<number, Message>();
+		const receiverOrigins = originsByNode.get(to) ?? new Map<number, Message>();
 		for (const [origin, first] of origins) {
-			const before = heard.get(origin);
-			if (before === undefined ? heard.size < originsMax : before.sentIndex < first.sentIndex) heard.set(origin, first);
+			const previous = receiverOrigins.get(origin);
+			if (previous === undefined ? receiverOrigins.size < originsMax : previous.sentIndex < first.sentIndex) receiverOrigins.set(origin, first);
 		}
-		known.set(to, heard);
+		originsByNode.set(to, receiverOrigins);
 	}
-	return newest(links);
+	return deduplicate(links);
 }
 
-/** Of several that tell the same to one lane by one message, and of those told again by the next, one is enough. */
-function newest<Message extends PassedMessage>(links: readonly IndirectLink<Message>[]): readonly IndirectLink<Message>[] {
-	const told = new Set<string>();
+/** Keeps only the first link from each originating message to each lane. */
+function deduplicate<Message extends PassedMessage>(links: readonly IndirectLink<Message>[]): readonly IndirectLink<Message>[] {
+	const seen = new Set<string>();
 	return links.filter(({ first, last }) => {
 		const key = `${first.sentIndex} ${last.to}`;
-		if (told.has(key)) return false;
-		told.add(key);
+		if (seen.has(key)) return false;
+		seen.add(key);
 		return true;
 	});
 }

@@ -1,20 +1,17 @@
-/**
- * Lanes of the space-time diagram: one a node, in an order the user may change, some hidden. Which
- * lane is where, which one is under the pointer. Pure.
- */
+/** Order, visibility, layout and hit testing of the timeline's lanes, one per node. Pure. */
 
 export interface LaneOrder {
-	/** Every node once. */
+	/** A permutation of all nodes. */
 	readonly order: readonly number[];
 	readonly hidden: ReadonlySet<number>;
 }
 
 export interface LaneLayout {
-	/** Shown nodes, top to bottom. */
+	/** Visible nodes, top to bottom. */
 	readonly nodes: readonly number[];
 	readonly laneHeightPx: number;
 	readonly heightPx: number;
-	/** Middle of a node's lane, or undefined when it is hidden. */
+	/** Centre of a node's lane, or undefined if it is hidden. */
 	yOf(node: number): number | undefined;
 	nodeAt(yPx: number): number | undefined;
 }
@@ -22,11 +19,11 @@ export interface LaneLayout {
 export const laneHeightPxMin = 18;
 export const laneHeightPxMax = 104;
 
-/** Lanes share the height there is; when it is too little for all, the diagram becomes higher and scrolls. */
+/** Divides the height among the visible lanes. If they do not fit at the minimum height, the diagram grows and scrolls. */
 export function layOutLanes({ order, hidden }: LaneOrder, { heightPx, topPx }: { readonly heightPx: number; readonly topPx: number }): LaneLayout {
 	const nodes = order.filter((node) => !hidden.has(node));
-	const wanted = (heightPx - topPx) / Math.max(1, nodes.length);
-	const laneHeightPx = Math.min(Math.max(wanted, laneHeightPxMin), laneHeightPxMax);
+	const equalSharePx = (heightPx - topPx) / Math.max(1, nodes.length);
+	const laneHeightPx = Math.min(Math.max(equalSharePx, laneHeightPxMin), laneHeightPxMax);
 	const rows = new Map(nodes.map((node, row) => [node, row]));
 	return {
 		nodes,
@@ -44,7 +41,7 @@ export function initialOrder(count: number): LaneOrder {
 	return { order: Array.from({ length: count }, (_, node) => node), hidden: new Set() };
 }
 
-/** Moves a node up (-1) or down (+1) past the next lane that is shown. */
+/** Moves a node up (-1) or down (+1) past the next visible lane. */
 export function moveLane({ order, hidden }: LaneOrder, node: number, direction: 1 | -1): LaneOrder {
 	const moved = [...order];
 	const from = moved.indexOf(node);
@@ -56,9 +53,9 @@ export function moveLane({ order, hidden }: LaneOrder, node: number, direction: 
 	return { order: moved, hidden };
 }
 
-/** Puts a node where another one is; that one and those between make room. */
-export function placeLane({ order, hidden }: LaneOrder, node: number, at: number): LaneOrder {
-	const [from, to] = [order.indexOf(node), order.indexOf(at)];
+/** Moves `node` to the position of `target`, shifting the lanes in between. */
+export function placeLane({ order, hidden }: LaneOrder, node: number, target: number): LaneOrder {
+	const [from, to] = [order.indexOf(node), order.indexOf(target)];
 	if (from < 0 || to < 0 || from === to) return { order, hidden };
 	const moved = [...order];
 	moved.splice(from, 1);
@@ -67,8 +64,8 @@ export function placeLane({ order, hidden }: LaneOrder, node: number, at: number
 }
 
 /**
- * Lanes that lie out of sight, wholly or for the most part.
- * @param viewPx from the upper edge of the first lane that can be seen to the lower edge of the last
+ * Counts the lanes whose centre is scrolled out of view.
+ * @param viewPx height of the visible lane area
  */
 export function lanesBeyond(
 	{ nodes, laneHeightPx }: Pick<LaneLayout, "nodes" | "laneHeightPx">,
@@ -83,6 +80,6 @@ export function lanesBeyond(
 export function toggleLane({ order, hidden }: LaneOrder, node: number): LaneOrder {
 	const changed = new Set(hidden);
 	if (!changed.delete(node)) changed.add(node);
-	// A diagram without lanes could not be brought back by hand.
+	// Keep one lane visible; otherwise the user could not restore any.
 	return changed.size >= order.length ? { order, hidden } : { order, hidden: changed };
 }

@@ -1,7 +1,4 @@
-/**
- * Each node's own clock between the instants at which it was read: straight lines. What they show over a run, and
- * when a stretch of their time was. Pure.
- */
+/** Converts between simulation time and the nodes' local clocks, by linear interpolation of sampled readings. Pure. */
 import type { TimeBounds } from "../time-scale.ts";
 
 export interface ClockReadings {
@@ -9,7 +6,7 @@ export interface ClockReadings {
 	readonly stepUs: number;
 	readonly points: number;
 	readonly nodes: readonly number[];
-	/** Node after node. */
+	/** One row of `points` readings per node. */
 	readonly wallUs: Float64Array;
 }
 
@@ -22,51 +19,50 @@ export class LocalClocks {
 		this.#rows = new Map(readings.nodes.map((node, row) => [node, row]));
 	}
 
-	/** What the node's clock shows; true time for a node that was not read. */
+	/** The node's clock reading at `atUs`; `atUs` itself for a node without readings. */
 	localUs(node: number, atUs: number): number {
 		const { fromUs, stepUs, points, wallUs } = this.#readings;
 		const row = this.#rows.get(node);
 		if (row === undefined || points < 2 || stepUs <= 0) return atUs;
-		const place = (atUs - fromUs) / stepUs;
-		const left = Math.min(points - 2, Math.max(0, Math.floor(place)));
+		const position = (atUs - fromUs) / stepUs;
+		const left = Math.min(points - 2, Math.max(0, Math.floor(position)));
 		const first = wallUs[row * points + left] ?? atUs;
 		const second = wallUs[row * points + left + 1] ?? atUs;
-		return first + (second - first) * (place - left);
+		return first + (second - first) * (position - left);
 	}
 
-	/** What the middle one of the clocks shows: where an instant is, when it has to be at one place. */
+	/** The median reading of all clocks, for when a time needs a single position on the axis. */
 	middleUs(atUs: number): number {
-		const shown = this.#readings.nodes.map((node) => this.localUs(node, atUs)).sort((a, b) => a - b);
-		return shown[Math.floor(shown.length / 2)] ?? atUs;
+		const readings = this.#readings.nodes.map((node) => this.localUs(node, atUs)).sort((a, b) => a - b);
+		return readings[Math.floor(readings.length / 2)] ?? atUs;
 	}
 
-	/** What the clocks that are farthest behind and ahead show at an instant. */
+	/** The range from the earliest to the latest reading at `atUs`, including `atUs` itself. */
 	spreadUs(atUs: number): { readonly fromUs: number; readonly toUs: number } {
-		const shown = this.#readings.nodes.map((node) => this.localUs(node, atUs));
-		return { fromUs: shown.reduce((least, us) => Math.min(least, us), atUs), toUs: shown.reduce((most, us) => Math.max(most, us), atUs) };
+		const readings = this.#readings.nodes.map((node) => this.localUs(node, atUs));
+		return { fromUs: readings.reduce((min, us) => Math.min(min, us), atUs), toUs: readings.reduce((max, us) => Math.max(max, us), atUs) };
 	}
 
-	/** The instant at which the middle clock shows about this; clocks that are stepped show some twice, and some never. */
-	instantUs(shownUs: number): number {
-		return shownUs - (this.middleUs(shownUs) - shownUs);
+	/** Approximate inverse of `medianUs`. There is no exact one, because stepped clocks repeat or skip readings. */
+	instantUs(readingUs: number): number {
+		return readingUs - (this.middleUs(readingUs) - readingUs);
 	}
 
-	/** What clocks show of a run: one that is behind shows instants before its beginning, one ahead instants after its end. */
+	/** Widens the bounds of a run to include all clock readings. */
 	boundsOf({ startUs, endUs }: TimeBounds): TimeBounds {
 		const { nodes, points, wallUs } = this.#readings;
-		let [leastUs, aheadUs] = [startUs, 0];
+		let [earliestUs, aheadUs] = [startUs, 0];
 		for (let i = 0; i < nodes.length * points; i++) {
 			const us = wallUs[i] as number;
-			leastUs = Math.min(leastUs, us);
-			aheadUs = Math.max(aheadUs, us - this.#readAtUs(i % points));
+			earliestUs = Math.min(earliestUs, us);
+			aheadUs = Math.max(aheadUs, us - this.#sampleTimeUs(i % points));
 		}
-		return { startUs: leastUs, endUs: endUs + aheadUs };
+		return { startUs: earliestUs, endUs: endUs + aheadUs };
 	}
 
 	/**
-	 * The stretch of true time in which some clock showed an instant between two. Past the last reading clocks are
-	 * taken to go on as they are.
-	 * @returns the same stretch where no clock did
+	 * The simulation time range in which any clock read between `fromUs` and `toUs`. Clocks are extrapolated past their last reading.
+	 * @returns the given range if no clock did
 	 */
 	trueStretch(fromUs: number, toUs: number): { readonly fromUs: number; readonly toUs: number } {
 		const { nodes, points, wallUs, stepUs } = this.#readings;
@@ -76,24 +72,24 @@ export class LocalClocks {
 				const [a, b] = [wallUs[row * points + point] as number, wallUs[row * points + point + 1] as number];
 				const ratios = ratiosWithin(a, b, fromUs, toUs, point + 2 === points);
 				if (ratios === undefined) continue;
-				const beganUs = this.#readAtUs(point);
-				first = Math.min(first, beganUs + ratios[0] * stepUs);
-				last = Math.max(last, beganUs + ratios[1] * stepUs);
+				const sampleUs = this.#sampleTimeUs(point);
+				first = Math.min(first, sampleUs + ratios[0] * stepUs);
+				last = Math.max(last, sampleUs + ratios[1] * stepUs);
 			}
 		}
 		return first <= last ? { fromUs: first, toUs: last } : { fromUs, toUs };
 	}
 
-	#readAtUs(point: number): number {
+	#sampleTimeUs(point: number): number {
 		return this.#readings.fromUs + point * this.#readings.stepUs;
 	}
 }
 
-/** Where between two readings (0..1, or beyond the second) a clock is within bounds. */
+/** The interpolation ratios between readings `a` and `b` for which the value is in `[from, to]`. With `isOpen`, they may exceed 1. */
 function ratiosWithin(a: number, b: number, from: number, to: number, isOpen: boolean): readonly [number, number] | undefined {
 	if (a === b) return a >= from && a <= to ? [0, 1] : undefined;
-	const [one, other] = [(from - a) / (b - a), (to - a) / (b - a)];
-	const begins = Math.max(0, Math.min(one, other));
-	const ends = Math.min(isOpen ? Number.POSITIVE_INFINITY : 1, Math.max(one, other));
+	const [fromRatio, toRatio] = [(from - a) / (b - a), (to - a) / (b - a)];
+	const begins = Math.max(0, Math.min(fromRatio, toRatio));
+	const ends = Math.min(isOpen ? Number.POSITIVE_INFINITY : 1, Math.max(fromRatio, toRatio));
 	return begins <= ends ? [begins, ends] : undefined;
 }

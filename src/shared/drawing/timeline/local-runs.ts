@@ -1,7 +1,7 @@
-/** Runs of purely local events that would be drawn over each other. Pure. */
+/** Groups consecutive local events whose marks would overlap. Pure. */
 
 export interface LocalRun {
-	/** Position in the list it was made of. */
+	/** Inclusive index range in the input. */
 	readonly from: number;
 	readonly to: number;
 	readonly xPx: number;
@@ -9,9 +9,9 @@ export interface LocalRun {
 }
 
 /**
- * Local events of one node that would be drawn over each other become one circle with their number.
+ * Groups the x positions of one node's local events; each run is drawn as one circle with a count.
  * @param xs ascending
- * @param gapPx nearer than this is one run
+ * @param gapPx neighbours closer than this belong to the same run
  */
 export function collapseRuns(xs: readonly number[], gapPx: number): readonly LocalRun[] {
 	const runs: LocalRun[] = [];

@@ -6,9 +6,8 @@ test.each(["nodeCrashed", "nodePaused", "nodeSlowed", "diskLost", "driveFailed",
 	(kind) => expect(runMarkOf(kind)).toBe("fault"),
 );
 
-test.each(["nodeRestarting", "nodeResumed", "linkHealed", "networkHealed"])("%s is marked as what mends one", (kind) => expect(runMarkOf(kind)).toBe("repair"));
+test.each(["nodeRestarting", "nodeResumed", "linkHealed", "networkHealed"])("%s is marked as a repair", (kind) => expect(runMarkOf(kind)).toBe("repair"));
 
-test.each(["commandApplied", "commandRefused", "asked", "nodeBooted", "messageDropped", "timerFired", "nonsense", "toString"])(
-	"%s has no mark: it does nothing to the cluster, or is told by another",
-	(kind) => expect(runMarkOf(kind)).toBeNull(),
+test.each(["commandApplied", "commandRefused", "asked", "nodeBooted", "messageDropped", "timerFired", "nonsense", "toString"])("%s is not marked", (kind) =>
+	expect(runMarkOf(kind)).toBeNull(),
 );

@@ -1,15 +1,15 @@
-/** What of a run is marked on its whole length: faults, and what mends them. Pure. */
+/** Selects the events to mark on the overview of a run: faults and repairs. Pure. */
 import { eventKinds, eventSchema } from "../../event-schema.ts";
 
 export type RunMark = "fault" | "repair";
 
-/** What begins by itself or changes nothing by itself is no mark: a command is marked by what it does. */
+/** Control events without an effect of their own; a command is marked through the event that it causes. */
 const unmarked = /^(command|asked$|answered$|nodeBooted$)/;
 const repairs = /Restarting|Healed|Resumed/;
 
-/** Of what is told of a run; null: it is no mark. */
+/** Returns null for event kinds that are not marked. */
 export function runMarkOf(kind: string): RunMark | null {
-	const known = eventKinds.find((one) => one === kind);
-	if (known === undefined || eventSchema[known].class !== "control" || unmarked.test(kind)) return null;
+	const eventKind = eventKinds.find((candidate) => candidate === kind);
+	if (eventKind === undefined || eventSchema[eventKind].class !== "control" || unmarked.test(kind)) return null;
 	return repairs.test(kind) ? "repair" : "fault";
 }

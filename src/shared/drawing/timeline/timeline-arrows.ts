@@ -1,7 +1,4 @@
-/**
- * Messages of the space-time diagram: arrows that go forward in time, told apart by what became of them, and what
- * lanes that are hidden passed on. Pure.
- */
+/** Draws the timeline's messages as arrows styled by outcome, and indirect links through hidden lanes. Pure. */
 import { twinPx } from "../duplicate-icon.ts";
 import { isCopy } from "../flights.ts";
 import { crossStrokes, headStroke, type Look, plate, type Stroke, type Surface } from "../surface.ts";
@@ -11,16 +8,16 @@ import type { PictureArrow } from "./timeline-picture.ts";
 import type { TimelineLayout } from "./timeline-places.ts";
 import { namesPx, type TimelineScene } from "./timeline-scene.ts";
 
-const headsMax = 900;
+const arrowheadsMax = 900;
 const namesMax = 80;
-const nameRoomPx = 24;
+const namedArrowWidthPxMin = 24;
 const nameHeightPx = 17;
-/** Of the mark of an arrival. */
-const markPx = 5;
-/** How far a message is drawn of which it is only known that it set out. */
+/** Radius of the delivery mark. */
+const markRadiusPx = 5;
+/** Length of the arrow of a message that is still in flight. */
 const stubPx = 36;
 const lostRatio = 0.6;
-const beyondPx = 12;
+const overdrawPx = 12;
 
 interface Ends {
 	readonly fromX: number;
@@ -29,73 +26,74 @@ interface Ends {
 	readonly toY: number;
 }
 
-/** What has become of a message that is under way may not be in the file yet; without events, lines would look like something. */
-function isTold({ events }: TimelineScene, { fate }: PictureArrow): boolean {
+/** The outcome of an in-flight message may just not be in the file yet, so its stub would mislead while no events are loaded. */
+function shouldDraw({ events }: TimelineScene, { fate }: PictureArrow): boolean {
 	return fate !== "underWay" || events.length > 0;
 }
 
-export function drawArrows(surface: Surface, scene: TimelineScene, places: TimelineLayout): void {
+export function drawArrows(surface: Surface, scene: TimelineScene, layout: TimelineLayout): void {
 	const { arrows } = scene;
-	const hasHeads = arrows.length <= headsMax;
-	const nameable: Drawing[] = [];
-	const lit: Drawing[] = [];
+	const hasHeads = arrows.length <= arrowheadsMax;
+	const toLabel: ArrowDrawing[] = [];
+	const highlighted: ArrowDrawing[] = [];
 	for (const arrow of arrows) {
-		const ends = isTold(scene, arrow) ? endsOf(scene, places, arrow) : undefined;
-		if (ends === undefined || !isSeen(scene, ends)) continue;
+		const ends = shouldDraw(scene, arrow) ? endsOf(scene, layout, arrow) : undefined;
+		if (ends === undefined || !isVisible(scene, ends)) continue;
 		const drawing = { arrow, ends, lit: litOfArrow(scene, arrow), hasHeads };
-		// What is lit lies over what is not.
-		if (drawing.lit === "past" || drawing.lit === "future") lit.push(drawing);
+		// Highlighted arrows are drawn last, on top.
+		if (drawing.lit === "past" || drawing.lit === "future") highlighted.push(drawing);
 		else drawArrow(surface, scene, drawing);
-		if (arrows.length <= namesMax && drawing.lit !== "dim" && arrow.fate !== "underWay") nameable.push(drawing);
+		if (arrows.length <= namesMax && drawing.lit !== "dim" && arrow.fate !== "underWay") toLabel.push(drawing);
 	}
-	for (const drawing of lit) drawArrow(surface, scene, { ...drawing, hasHeads: true });
-	drawNames(surface, scene, nameable);
+	for (const drawing of highlighted) drawArrow(surface, scene, { ...drawing, hasHeads: true });
+	drawNames(surface, scene, toLabel);
 }
 
-/** Some part of it may be in sight. */
-function isSeen({ widthPx }: TimelineScene, { fromX, toX }: Ends): boolean {
-	return Math.max(fromX, toX) >= namesPx - beyondPx && Math.min(fromX, toX) <= widthPx + beyondPx;
+/** Whether any part of the arrow may be visible. */
+function isVisible({ widthPx }: TimelineScene, { fromX, toX }: Ends): boolean {
+	return Math.max(fromX, toX) >= namesPx - overdrawPx && Math.min(fromX, toX) <= widthPx + overdrawPx;
 }
 
-function endsOf({ lanes, headUs, events }: TimelineScene, places: TimelineLayout, arrow: PictureArrow): Ends | undefined {
+function endsOf({ lanes, headUs, events }: TimelineScene, layout: TimelineLayout, arrow: PictureArrow): Ends | undefined {
 	const { from, to, fate, sentIndex, sentUs, endIndex, endUs } = arrow;
 	const [fromY, toY] = [lanes.yOf(from), lanes.yOf(to)];
-	if (fromY === undefined || toY === undefined || !places.hasPlace({ index: sentIndex })) return undefined;
-	const fromX = places.isByOrder ? places.xOfEvent({ index: sentIndex, node: from, atUs: sentUs }) : places.xAt(from, sentUs);
+	if (fromY === undefined || toY === undefined || !layout.hasPlace({ index: sentIndex })) return undefined;
+	const fromX = layout.isByOrder ? layout.xOfEvent({ index: sentIndex, node: from, atUs: sentUs }) : layout.xAt(from, sentUs);
 	if (fate === "delivered") {
-		if (!places.hasPlace({ index: endIndex })) return undefined;
-		const toX = places.xOfEvent({ index: endIndex, node: to, atUs: endUs });
-		return { fromX, fromY, ...beforeTip({ fromX, fromY, toX, toY }) };
+		if (!layout.hasPlace({ index: endIndex })) return undefined;
+		const toX = layout.xOfEvent({ index: endIndex, node: to, atUs: endUs });
+		return { fromX, fromY, ...shortenTip({ fromX, fromY, toX, toY }) };
 	}
 	if (fate === "lost") {
-		// A loss is the network's event and has no stamp of its own: it is drawn behind its sending, as far as it may have come.
-		const toX = places.isByOrder ? places.xOfRank((places.rankOf(sentIndex) ?? 0) + 1) : places.xAt(from, Math.max(sentUs, endUs));
+		// A loss is a network event without a logical timestamp, so it is drawn just after the send.
+		const toX = layout.isByOrder ? layout.xOfRank((layout.rankOf(sentIndex) ?? 0) + 1) : layout.xAt(from, Math.max(sentUs, endUs));
 		return { fromX, fromY, toX, toY: fromY + (toY - fromY) * lostRatio };
 	}
-	// Of one under way nobody knows how far it is: it has set out. The file of a run that goes on is a little behind it.
-	const nowX = places.isByOrder ? Number.POSITIVE_INFINITY : places.xAt(from, Math.max(sentUs, Math.min(headUs, events.at(-1)?.atUs ?? headUs)));
-	const awayPx = Math.min(Math.abs(toY - fromY) / 2, stubPx);
-	return { fromX, fromY, toX: Math.max(fromX, Math.min(fromX + stubPx, nowX)), toY: fromY + (toY < fromY ? -awayPx : awayPx) };
+	// The progress of an in-flight message is unknown, so draw a stub. It ends at the last loaded event, because the file lags behind
+	// a live run.
+	const nowX = layout.isByOrder ? Number.POSITIVE_INFINITY : layout.xAt(from, Math.max(sentUs, Math.min(headUs, events.at(-1)?.atUs ?? headUs)));
+	const risePx = Math.min(Math.abs(toY - fromY) / 2, stubPx);
+	return { fromX, fromY, toX: Math.max(fromX, Math.min(fromX + stubPx, nowX)), toY: fromY + (toY < fromY ? -risePx : risePx) };
 }
 
-/** The tip lies at the edge of the mark of the arrival, not under it. */
-function beforeTip({ fromX, fromY, toX, toY }: Ends): Pick<Ends, "toX" | "toY"> {
+/** Shortens the arrow so that its tip touches the edge of the delivery mark. */
+function shortenTip({ fromX, fromY, toX, toY }: Ends): Pick<Ends, "toX" | "toY"> {
 	const [alongX, alongY] = [toX - fromX, toY - fromY];
 	const length = Math.sqrt(alongX * alongX + alongY * alongY);
-	const ratio = length < 4 * markPx ? 1 : 1 - markPx / length;
+	const ratio = length < 4 * markRadiusPx ? 1 : 1 - markRadiusPx / length;
 	return { toX: fromX + alongX * ratio, toY: fromY + alongY * ratio };
 }
 
-interface Drawing {
+interface ArrowDrawing {
 	readonly arrow: PictureArrow;
 	readonly ends: Ends;
 	readonly lit: Highlight;
 	readonly hasHeads: boolean;
 }
 
-function lookOf({ palette }: TimelineScene, { arrow: { fate }, lit, hasHeads }: Drawing): Look {
+function arrowStyle({ palette }: TimelineScene, { arrow: { fate }, lit, hasHeads }: ArrowDrawing): Look {
 	const isLost = fate === "lost";
-	const plain = isLost ? palette.bad : palette.message;
+	const baseColour = isLost ? palette.bad : palette.message;
 	const dash = isLost ? [5, 4] : fate === "underWay" ? [2, 3] : undefined;
 	switch (lit) {
 		case "past":
@@ -104,7 +102,7 @@ function lookOf({ palette }: TimelineScene, { arrow: { fate }, lit, hasHeads }: 
 			return { stroke: palette.future, widthPx: 3, ...(dash === undefined ? {} : { dash }) };
 		default:
 			return {
-				stroke: plain,
+				stroke: baseColour,
 				strokeOpacity: lit === "dim" ? 0.14 : hasHeads ? 0.78 : 0.4,
 				widthPx: 1.5,
 				...(dash === undefined ? {} : { dash }),
@@ -112,64 +110,64 @@ function lookOf({ palette }: TimelineScene, { arrow: { fate }, lit, hasHeads }: 
 	}
 }
 
-function drawArrow(surface: Surface, scene: TimelineScene, drawing: Drawing): void {
+function drawArrow(surface: Surface, scene: TimelineScene, drawing: ArrowDrawing): void {
 	const { fromX, fromY, toX, toY } = drawing.ends;
-	const look = lookOf(scene, drawing);
+	const style = arrowStyle(scene, drawing);
 	const { fate } = drawing.arrow;
-	const { dash, ...solid } = look;
+	const { dash, ...solid } = style;
 	const head = fate === "delivered" && drawing.hasHeads ? headStroke(fromX, fromY, toX, toY) : undefined;
-	const lines = isCopy(drawing.arrow) ? twins(drawing.ends) : [[fromX, fromY, toX, toY]];
-	// A dashed line has a head that is whole.
-	if (head === undefined || dash !== undefined) surface.lines(lines, look);
-	else surface.lines([...lines, head], look);
+	const lines = isCopy(drawing.arrow) ? doubleLine(drawing.ends) : [[fromX, fromY, toX, toY]];
+	// The arrowhead is solid even if the line is dashed.
+	if (head === undefined || dash !== undefined) surface.lines(lines, style);
+	else surface.lines([...lines, head], style);
 	if (head !== undefined && dash !== undefined) surface.lines([head], solid);
 	if (fate === "lost") surface.lines(crossStrokes(toX, toY, drawing.lit === "dim" ? 2.5 : 5), { ...solid, widthPx: drawing.lit === "dim" ? 1.4 : 2.3 });
 }
 
-/** The way of a copy is drawn twice, side by side up to its tip. */
-function twins({ fromX, fromY, toX, toY }: Ends): readonly Stroke[] {
+/** Two parallel lines, which mark a duplicate. */
+function doubleLine({ fromX, fromY, toX, toY }: Ends): readonly Stroke[] {
 	const [alongX, alongY] = [toX - fromX, toY - fromY];
 	const length = Math.max(1, Math.sqrt(alongX * alongX + alongY * alongY));
 	const [asideX, asideY] = [(-alongY / length) * twinPx, (alongX / length) * twinPx];
 	return [1, -1].map((side) => [fromX + side * asideX, fromY + side * asideY, toX + side * asideX, toY + side * asideY]);
 }
 
-/** About the middle of an arrow, and not on a lane, where events are. */
+/** Where to put the name: near the middle of the arrow, but not on a lane. */
 function nameRatio({ fromY, toY }: Ends, laneHeightPx: number): number {
 	const lanes = Math.round(Math.abs(toY - fromY) / laneHeightPx);
 	return lanes > 0 && lanes % 2 === 0 ? 0.5 + 0.5 / lanes : 0.5;
 }
 
-/** A name in the middle of its arrow, where none is yet. */
-function drawNames(surface: Surface, { plan, palette, widthPx, lanes: { laneHeightPx } }: TimelineScene, drawings: readonly Drawing[]): void {
-	// Between lanes that are near each other no name has room.
+/** Labels arrows with their message names, skipping labels that would overlap. */
+function drawNames(surface: Surface, { plan, palette, widthPx, lanes: { laneHeightPx } }: TimelineScene, drawings: readonly ArrowDrawing[]): void {
+	// There is no room for names between narrow lanes.
 	if (laneHeightPx < 2 * nameHeightPx) return;
-	const taken: { readonly x: number; readonly y: number; readonly half: number }[] = [];
+	const placedLabels: { readonly x: number; readonly y: number; readonly half: number }[] = [];
 	for (const { arrow, ends } of drawings) {
 		const ratio = nameRatio(ends, laneHeightPx);
 		const [x, y] = [ends.fromX + (ends.toX - ends.fromX) * ratio, ends.fromY + (ends.toY - ends.fromY) * ratio];
-		const look = { x, y: y + 3, sizePx: 11, weight: 550, anchor: "middle" as const, fill: palette.soft };
+		const style = { x, y: y + 3, sizePx: 11, weight: 550, anchor: "middle" as const, fill: palette.soft };
 		const text = plan.names[arrow.name] ?? "";
-		const half = surface.widthOf(text, look) / 2 + 4;
-		if (Math.abs(ends.toX - ends.fromX) < nameRoomPx || x - half < namesPx || x + half > widthPx) continue;
-		if (taken.some((other) => Math.abs(other.x - x) < other.half + half && Math.abs(other.y - y) < nameHeightPx)) continue;
-		taken.push({ x, y, half });
-		plate(surface, text, look, palette.surface, 0.88);
+		const halfWidth = surface.widthOf(text, style) / 2 + 4;
+		if (Math.abs(ends.toX - ends.fromX) < namedArrowWidthPxMin || x - halfWidth < namesPx || x + halfWidth > widthPx) continue;
+		if (placedLabels.some((other) => Math.abs(other.x - x) < other.half + halfWidth && Math.abs(other.y - y) < nameHeightPx)) continue;
+		placedLabels.push({ x, y, half: halfWidth });
+		plate(surface, text, style, palette.surface, 0.88);
 	}
 }
 
-/** What hidden lanes passed on. */
-export function drawIndirect(surface: Surface, { arrows, lanes, plan, palette }: TimelineScene, places: TimelineLayout): void {
+/** Draws causal paths through hidden lanes as dashed arrows. */
+export function drawIndirect(surface: Surface, { arrows, lanes, plan, palette }: TimelineScene, layout: TimelineLayout): void {
 	if (lanes.nodes.length === plan.nodes.length) return;
-	const look: Look = { stroke: palette.quiet, strokeOpacity: 0.85, widthPx: 1.4 };
+	const style: Look = { stroke: palette.quiet, strokeOpacity: 0.85, widthPx: 1.4 };
 	for (const { first, last } of indirectLinks(arrows, (node) => lanes.yOf(node) !== undefined)) {
 		const [fromY, toY] = [lanes.yOf(first.from), lanes.yOf(last.to)];
-		const isPlaced = places.hasPlace({ index: first.sentIndex }) && places.hasPlace({ index: last.endIndex });
+		const isPlaced = layout.hasPlace({ index: first.sentIndex }) && layout.hasPlace({ index: last.endIndex });
 		if (fromY === undefined || toY === undefined || !isPlaced) continue;
-		const fromX = places.xOfEvent({ node: first.from, atUs: first.sentUs, index: first.sentIndex });
-		const toX = places.xOfEvent({ node: last.to, atUs: last.endUs, index: last.endIndex });
-		surface.lines([[fromX, fromY, toX, toY]], { ...look, dash: [7, 5] });
+		const fromX = layout.xOfEvent({ node: first.from, atUs: first.sentUs, index: first.sentIndex });
+		const toX = layout.xOfEvent({ node: last.to, atUs: last.endUs, index: last.endIndex });
+		surface.lines([[fromX, fromY, toX, toY]], { ...style, dash: [7, 5] });
 		const head = headStroke(fromX, fromY, toX, toY);
-		if (head !== undefined) surface.lines([head], look);
+		if (head !== undefined) surface.lines([head], style);
 	}
 }

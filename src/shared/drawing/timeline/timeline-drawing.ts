@@ -1,7 +1,4 @@
-/**
- * The whole space-time diagram, drawn once for every surface: the window's canvas and the SVG of exports show the
- * same marks. Pure.
- */
+/** Draws the whole timeline (space-time diagram) on any `Surface`, so that the window and SVG exports look the same. Pure. */
 import type { Surface } from "../surface.ts";
 import { drawArrows, drawIndirect } from "./timeline-arrows.ts";
 import { drawFlags, drawLaneBands, drawStrip } from "./timeline-bands.ts";
@@ -11,28 +8,28 @@ import { drawDensity, drawEvents } from "./timeline-marks.ts";
 import type { TimelineLayout } from "./timeline-places.ts";
 import { namesPx, type Spot, type TimelineScene } from "./timeline-scene.ts";
 
-/** @returns where events were drawn, for the pointer */
-export function drawTimeline(surface: Surface, scene: TimelineScene, places: TimelineLayout): readonly Spot[] {
+/** @returns the positions of the event marks, for hit testing */
+export function drawTimeline(surface: Surface, scene: TimelineScene, layout: TimelineLayout): readonly Spot[] {
 	const { topPx, bottomPx, widthPx, timeBase } = scene;
-	let spots: readonly Spot[] = [];
+	let marks: readonly Spot[] = [];
 	drawLanes(surface, scene);
 	surface.clipped({ x: namesPx, y: topPx, width: widthPx - namesPx, height: bottomPx - topPx }, () => {
-		// Without events nothing says where in an order a fault was.
-		if (scene.density === null || !places.isByOrder) drawLaneBands(surface, scene, places);
+		// In logical time, bands can only be positioned relative to events.
+		if (scene.density === null || !layout.isByOrder) drawLaneBands(surface, scene, layout);
 		if (scene.density === null) {
-			drawIndirect(surface, scene, places);
-			drawArrows(surface, scene, places);
-			spots = drawEvents(surface, scene, places);
-		} else if (!places.isByOrder) drawDensity(surface, scene, places);
-		if (timeBase === "true") drawFlags(surface, scene, places);
-		if (timeBase === "true") drawDivergence(surface, scene, places);
-		drawCut(surface, scene, places);
-		drawPins(surface, scene, places);
-		drawStrip(surface, scene, places);
+			drawIndirect(surface, scene, layout);
+			drawArrows(surface, scene, layout);
+			marks = drawEvents(surface, scene, layout);
+		} else if (!layout.isByOrder) drawDensity(surface, scene, layout);
+		if (timeBase === "true") drawFlags(surface, scene, layout);
+		if (timeBase === "true") drawDivergence(surface, scene, layout);
+		drawCut(surface, scene, layout);
+		drawPins(surface, scene, layout);
+		drawStrip(surface, scene, layout);
 	});
-	const label = cutLabel(surface, scene, places);
-	drawAxis(surface, scene, places, label === null ? [] : [label]);
+	const label = cutLabel(surface, scene, layout);
+	drawAxis(surface, scene, layout, label === null ? [] : [label]);
 	drawNames(surface, scene);
 	if (label !== null) drawCutLabel(surface, scene, label);
-	return spots;
+	return marks;
 }

@@ -7,7 +7,7 @@ import { TimelineLayout } from "./timeline-places.ts";
 import { namesPx, type TimelineScene } from "./timeline-scene.ts";
 
 const widthPx = namesPx + 1_000;
-const letterPx = 7;
+const charWidthPx = 7;
 
 function sceneOf(atUs: number, width = widthPx): TimelineScene {
 	return {
@@ -37,15 +37,15 @@ function sceneOf(atUs: number, width = widthPx): TimelineScene {
 	};
 }
 
-/** From where to where words are written, and whether a line is drawn. */
-function drawnOf(scene: TimelineScene): { readonly from: number; readonly to: number; readonly lines: number } {
+/** Horizontal extent of the divergence label, and the number of lines drawn. */
+function measureDivergence(scene: TimelineScene): { readonly from: number; readonly to: number; readonly lines: number } {
 	let [from, to, lines] = [Number.NaN, Number.NaN, 0];
 	const surface: Partial<Surface> = {
 		rect: () => {},
 		lines: () => void lines++,
-		widthOf: (text) => [...text].length * letterPx,
+		widthOf: (text) => [...text].length * charWidthPx,
 		text: (text: string, { x, anchor = "start" }: TextLook) => {
-			const width = [...text].length * letterPx;
+			const width = [...text].length * charWidthPx;
 			from = x - (anchor === "end" ? width : anchor === "middle" ? width / 2 : 0);
 			to = from + width;
 		},
@@ -54,8 +54,8 @@ function drawnOf(scene: TimelineScene): { readonly from: number; readonly to: nu
 	return { from, to, lines };
 }
 
-test.each([0, 1, 300, 800, 830, 860, 900, 999, 1_000])("where two runs part at %i of a thousand, what it is called stands inside", (atUs) => {
-	const { from, to, lines } = drawnOf(sceneOf(atUs));
+test.each([0, 1, 300, 800, 830, 860, 900, 999, 1_000])("the label of a divergence at %i of 1,000 stays inside the diagram", (atUs) => {
+	const { from, to, lines } = measureDivergence(sceneOf(atUs));
 	expect(lines).toBe(1);
 	expect(from).toBeGreaterThanOrEqual(namesPx);
 	expect(to).toBeLessThanOrEqual(widthPx);
@@ -64,10 +64,10 @@ test.each([0, 1, 300, 800, 830, 860, 900, 999, 1_000])("where two runs part at %
 	expect(to < x || from > x).toBe(true);
 });
 
-test("it begins inside even where it has room on neither side", () => {
-	expect(drawnOf(sceneOf(500, namesPx + 100)).from).toBeGreaterThanOrEqual(namesPx);
+test("the label starts inside the diagram even if it fits on neither side", () => {
+	expect(measureDivergence(sceneOf(500, namesPx + 100)).from).toBeGreaterThanOrEqual(namesPx);
 });
 
-test("what lies out of sight is not called anything", () => {
-	for (const atUs of [-1, 1_001]) expect(drawnOf(sceneOf(atUs))).toMatchObject({ lines: 0, from: Number.NaN });
+test("a divergence that is out of view is not drawn", () => {
+	for (const atUs of [-1, 1_001]) expect(measureDivergence(sceneOf(atUs))).toMatchObject({ lines: 0, from: Number.NaN });
 });

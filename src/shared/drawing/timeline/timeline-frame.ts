@@ -1,7 +1,4 @@
-/**
- * What lies behind and around the events of a space-time diagram: lanes and their names, the axis of the time that
- * is chosen, where another run parts from this one, and notes. Pure.
- */
+/** Draws the frame of the timeline: lanes, lane names, the time axis, the divergence from a compared run, and note pins. Pure. */
 
 import { drawingWords as words } from "../labels.ts";
 import { diamond, fitText, plate, type Surface } from "../surface.ts";
@@ -12,8 +9,8 @@ import { axisPx, isInSight, namesPx, type TimelineScene } from "./timeline-scene
 
 const tickGapPx = 96;
 const stampGapPx = 70;
-/** Between the line where two runs part and what it is called. */
-const differsGapPx = 8;
+/** Gap between the divergence line and its label. */
+const divergenceGapPx = 8;
 
 export function drawLanes(surface: Surface, scene: TimelineScene): void {
 	const { lanes, palette, widthPx, selectedNode } = scene;
@@ -27,11 +24,11 @@ export function drawLanes(surface: Surface, scene: TimelineScene): void {
 	});
 }
 
-/** @param takenXs places where something else is written */
+/** @param takenXs x ranges occupied by other labels */
 export function drawAxis(
 	surface: Surface,
 	scene: TimelineScene,
-	places: TimelineLayout,
+	layout: TimelineLayout,
 	takenXs: readonly { readonly from: number; readonly to: number }[],
 ): void {
 	const { palette, widthPx, topPx, scale, timeBase } = scene;
@@ -40,16 +37,17 @@ export function drawAxis(
 	surface.lines([[0, edge, widthPx, edge]], { stroke: palette.line, widthPx: 1 });
 	surface.text(words.axes[timeBase], { x: namesPx - 12, y: topPx + 15.5, sizePx: 11, weight: 600, anchor: "end", fill: palette.soft });
 	const label = (text: string, x: number): void => {
-		const look = { x, y: topPx + 15.5, sizePx: 11.5, weight: 500, anchor: "middle" as const, isMono: true, fill: palette.soft };
-		const half = surface.widthOf(text, look) / 2;
-		const isFree = x - half >= namesPx - 4 && x + half <= widthPx - 2 && !takenXs.some(({ from, to }) => x + half + 4 > from && x - half - 4 < to);
-		if (isFree) surface.text(text, look);
+		const style = { x, y: topPx + 15.5, sizePx: 11.5, weight: 500, anchor: "middle" as const, isMono: true, fill: palette.soft };
+		const halfWidth = surface.widthOf(text, style) / 2;
+		const isFree =
+			x - halfWidth >= namesPx - 4 && x + halfWidth <= widthPx - 2 && !takenXs.some(({ from, to }) => x + halfWidth + 4 > from && x - halfWidth - 4 < to);
+		if (isFree) surface.text(text, style);
 	};
-	if (places.stamps !== null) {
-		const step = Math.max(1, Math.ceil(places.stamps.length / Math.max(1, scale.widthPx / stampGapPx)));
-		for (let i = 0; i < places.stamps.length; i += step) {
-			const stamp = places.stamps[i] as number;
-			label(rankText(scene, stamp), places.xOfRank(stamp));
+	if (layout.stamps !== null) {
+		const step = Math.max(1, Math.ceil(layout.stamps.length / Math.max(1, scale.widthPx / stampGapPx)));
+		for (let i = 0; i < layout.stamps.length; i += step) {
+			const stamp = layout.stamps[i] as number;
+			label(rankText(scene, stamp), layout.xOfRank(stamp));
 		}
 		return;
 	}
@@ -76,35 +74,35 @@ export function drawNames(surface: Surface, scene: TimelineScene): void {
 		for (const node of lanes.nodes) {
 			const y = lanes.yOf(node) ?? 0;
 			if (!isInSight(scene, y)) continue;
-			const look = { x: namesPx - 12, y: y + sizePx * 0.35, sizePx, weight: node === selectedNode ? 750 : 600, anchor: "end" as const, fill: palette.ink };
-			surface.text(fitText(surface, plan.nodes[node]?.name ?? `#${node}`, look, namesPx - 18), look);
+			const style = { x: namesPx - 12, y: y + sizePx * 0.35, sizePx, weight: node === selectedNode ? 750 : 600, anchor: "end" as const, fill: palette.ink };
+			surface.text(fitText(surface, plan.nodes[node]?.name ?? `#${node}`, style, namesPx - 18), style);
 		}
 	});
 	if (strip.rowCount === 0) return;
 	surface.text(words.network, { x: namesPx - 12, y: topPx + axisPx + 13, sizePx: 11.5, weight: 600, anchor: "end", fill: palette.soft });
 }
 
-/** The first event that is not so in the run beside this one. */
-export function drawDivergence(surface: Surface, scene: TimelineScene, places: TimelineLayout): void {
+/** Marks the first event that differs from the compared run. */
+export function drawDivergence(surface: Surface, scene: TimelineScene, layout: TimelineLayout): void {
 	const { divergence, palette, topPx, bottomPx, widthPx } = scene;
-	if (divergence?.atUs === undefined || places.isByOrder) return;
-	const x = places.xAt(-1, divergence.atUs);
+	if (divergence?.atUs === undefined || layout.isByOrder) return;
+	const x = layout.xAt(-1, divergence.atUs);
 	if (x < namesPx || x > widthPx) return;
 	surface.lines([[x, topPx + axisPx, x, bottomPx]], { stroke: palette.bad, widthPx: 2, dash: [9, 4, 2, 4] });
 	const text = `◆ ${words.differs}`;
-	const look = { x: x + differsGapPx, y: bottomPx - 8, sizePx: 11.5, weight: 650, fill: palette.bad };
-	const widthOfText = surface.widthOf(text, look) + differsGapPx;
-	// Where there is no room behind the line it stands before it, and never beyond an edge.
-	const isRoomy = look.x + widthOfText <= widthPx;
-	plate(surface, text, isRoomy ? look : { ...look, x: Math.max(x - differsGapPx, namesPx + widthOfText), anchor: "end" }, palette.surface);
+	const style = { x: x + divergenceGapPx, y: bottomPx - 8, sizePx: 11.5, weight: 650, fill: palette.bad };
+	const labelWidth = surface.widthOf(text, style) + divergenceGapPx;
+	// Flip the label to the left of the line if it does not fit on the right, and keep it inside the diagram.
+	const fitsRight = style.x + labelWidth <= widthPx;
+	plate(surface, text, fitsRight ? style : { ...style, x: Math.max(x - divergenceGapPx, namesPx + labelWidth), anchor: "end" }, palette.surface);
 }
 
-/** Events with a person's note. */
-export function drawPins(surface: Surface, scene: TimelineScene, places: TimelineLayout): void {
+/** Draws a pin for each event with a note. */
+export function drawPins(surface: Surface, scene: TimelineScene, layout: TimelineLayout): void {
 	const { pins, palette, lanes, topPx } = scene;
-	if (places.isByOrder) return;
+	if (layout.isByOrder) return;
 	for (const { atUs, node, label } of pins) {
-		const x = places.xAt(node, atUs);
+		const x = layout.xAt(node, atUs);
 		const y = (lanes.yOf(node) ?? topPx + axisPx + 12) - 13;
 		surface.lines([[x, y + 12, x - 5, y + 5, x + 5, y + 5]], { fill: palette.accent }, true);
 		surface.circle(x, y, 8, { fill: palette.accent });
@@ -112,7 +110,7 @@ export function drawPins(surface: Surface, scene: TimelineScene, places: Timelin
 	}
 }
 
-/** The sign of what is not so in another run, for legends. */
+/** Draws the legend symbol for events that differ from the compared run. */
 export function differsSign(surface: Surface, x: number, y: number, fill: string): void {
 	diamond(surface, x, y, 5.5, { fill });
 }

@@ -1,6 +1,6 @@
 /**
- * What stands out on the diagram: the selected event, what led to it and what came of it, and what a search finds.
- * The past is dashed and the future whole, as on the topology: told apart by form as well as colour. Pure.
+ * Highlighting on the timeline: the selected event, its causal past and future, and search matches. As on the topology, the past is
+ * dashed and the future solid, so that they differ by more than colour. Pure.
  */
 import type { DrawingPalette } from "../palette.ts";
 import type { Look, Surface } from "../surface.ts";
@@ -10,22 +10,22 @@ export type Highlight = "past" | "future" | "self" | "dim" | "plain";
 
 export const pastDash: readonly number[] = [7, 4];
 const pastRingDash: readonly number[] = [3, 2.6];
-/** What stands back behind what is lit. */
-const faintRatio = 0.2;
+/** Opacity of marks that are not highlighted. */
+const dimOpacity = 0.2;
 const ringPx = 7.5;
 const selfRingPx = 10.5;
 
-type LitScene = Pick<TimelineScene, "cone" | "selected" | "matched">;
+type HighlightScene = Pick<TimelineScene, "cone" | "selected" | "matched">;
 
-export function litOf({ cone, selected, matched }: LitScene, index: number): Highlight {
+export function litOf({ cone, selected, matched }: HighlightScene, index: number): Highlight {
 	if (index === selected) return "self";
 	if (cone !== null) return cone.past.has(index) ? "past" : cone.future.has(index) ? "future" : "dim";
 	return matched !== null && !matched.has(index) ? "dim" : "plain";
 }
 
-/** A message lies in the past when its arrival does, and in the future when its sending does. */
+/** A message is in the causal past if its delivery is, and in the future if its send is. */
 export function litOfArrow(
-	{ cone, selected, matched }: LitScene,
+	{ cone, selected, matched }: HighlightScene,
 	{ sentIndex, endIndex }: { readonly sentIndex: number; readonly endIndex: number },
 ): Highlight {
 	if (cone === null) return matched !== null && !matched.has(sentIndex) && !matched.has(endIndex) ? "dim" : "plain";
@@ -34,14 +34,14 @@ export function litOfArrow(
 	return (cone.future.has(sentIndex) || sentIndex === self) && (endIndex < 0 || cone.future.has(endIndex)) ? "future" : "dim";
 }
 
-/** Of several events in one mark. */
-export function litOfAll(scene: LitScene, indices: readonly number[]): Highlight {
+/** The strongest highlight among the events of a grouped mark. */
+export function litOfAll(scene: HighlightScene, indices: readonly number[]): Highlight {
 	const all = indices.map((index) => litOf(scene, index));
-	return (["self", "past", "future", "plain"] as const).find((lit) => all.includes(lit)) ?? all[0] ?? "plain";
+	return (["self", "past", "future", "plain"] as const).find((highlight) => all.includes(highlight)) ?? all[0] ?? "plain";
 }
 
-export function toneOf(lit: Highlight, plain: string, palette: DrawingPalette): { readonly colour: string; readonly opacity: number } {
-	switch (lit) {
+export function toneOf(highlight: Highlight, baseColour: string, palette: DrawingPalette): { readonly colour: string; readonly opacity: number } {
+	switch (highlight) {
 		case "past":
 			return { colour: palette.past, opacity: 1 };
 		case "future":
@@ -49,19 +49,19 @@ export function toneOf(lit: Highlight, plain: string, palette: DrawingPalette): 
 		case "self":
 			return { colour: palette.select, opacity: 1 };
 		case "dim":
-			return { colour: plain, opacity: faintRatio };
+			return { colour: baseColour, opacity: dimOpacity };
 		case "plain":
-			return { colour: plain, opacity: 1 };
+			return { colour: baseColour, opacity: 1 };
 	}
 }
 
-/** Around a mark: dashed for what led here, whole for what came of it, wide for the event itself. */
-export function ring(surface: Surface, x: number, y: number, lit: Highlight, palette: DrawingPalette, radiusPx = 0): void {
-	const around: { readonly [lit in Highlight]?: Look } = {
+/** Draws the ring around a highlighted mark: dashed for the past, solid for the future, thick for the selection. */
+export function ring(surface: Surface, x: number, y: number, highlight: Highlight, palette: DrawingPalette, radiusPx = 0): void {
+	const ringStyles: { readonly [kind in Highlight]?: Look } = {
 		past: { stroke: palette.past, widthPx: 1.8, dash: pastRingDash },
 		future: { stroke: palette.future, widthPx: 1.8 },
 		self: { stroke: palette.select, widthPx: 3 },
 	};
-	const look = around[lit];
-	if (look !== undefined) surface.circle(x, y, Math.max(radiusPx + 3, lit === "self" ? selfRingPx : ringPx), look);
+	const style = ringStyles[highlight];
+	if (style !== undefined) surface.circle(x, y, Math.max(radiusPx + 3, highlight === "self" ? selfRingPx : ringPx), style);
 }

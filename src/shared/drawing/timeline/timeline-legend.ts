@@ -1,4 +1,4 @@
-/** What the signs of a space-time diagram mean, in a line below it: for pictures that leave the window. Pure. */
+/** Draws the one-line legend below an exported timeline. Pure. */
 import { twinPx } from "../duplicate-icon.ts";
 import { isCopy } from "../flights.ts";
 import { drawingWords as words } from "../labels.ts";
@@ -8,28 +8,28 @@ import type { TimelineLayout } from "./timeline-places.ts";
 import type { TimelineScene } from "./timeline-scene.ts";
 
 export const legendPx = 40;
-const signPx = 32;
+const symbolWidthPx = 32;
 const gapPx = 22;
-const lettersPx = 12;
+const fontSizePx = 12;
 
-type Sign = readonly [text: string, draw: (x: number, y: number) => void];
+type LegendEntry = readonly [text: string, draw: (x: number, y: number) => void];
 
-export function drawTimelineLegend(surface: Surface, scene: TimelineScene, places: TimelineLayout): void {
+export function drawTimelineLegend(surface: Surface, scene: TimelineScene, layout: TimelineLayout): void {
 	const { palette, widthPx, bottomPx } = scene;
 	const y = bottomPx + 26;
 	surface.lines([[20, y - 18, widthPx - 20, y - 18]], { stroke: palette.line, widthPx: 1 });
 	let x = 24;
-	for (const [text, draw] of signsOf(surface, scene, places)) {
+	for (const [text, draw] of legendEntries(surface, scene, layout)) {
 		draw(x, y);
-		surface.text(text, { x: x + signPx, y: y + 4, sizePx: lettersPx, fill: palette.soft });
-		x += signPx + surface.widthOf(text, { sizePx: lettersPx }) + gapPx;
+		surface.text(text, { x: x + symbolWidthPx, y: y + 4, sizePx: fontSizePx, fill: palette.soft });
+		x += symbolWidthPx + surface.widthOf(text, { sizePx: fontSizePx }) + gapPx;
 	}
 }
 
-function signsOf(surface: Surface, scene: TimelineScene, places: TimelineLayout): readonly Sign[] {
+function legendEntries(surface: Surface, scene: TimelineScene, layout: TimelineLayout): readonly LegendEntry[] {
 	const { palette, density } = scene;
 	return [
-		...(density !== null ? shadeSigns(surface, scene, places) : eventSigns(surface, scene)),
+		...(density !== null ? densityEntries(surface, scene, layout) : eventEntries(surface, scene)),
 		[words.fault, (x, y) => triangle(surface, x + 12, y, { fill: palette.bad }, 1)],
 		[words.repair, (x, y) => triangle(surface, x + 12, y, { fill: palette.good }, -1)],
 		...(scene.shownUs === null
@@ -38,18 +38,18 @@ function signsOf(surface: Surface, scene: TimelineScene, places: TimelineLayout)
 	];
 }
 
-function shadeSigns(surface: Surface, { palette }: TimelineScene, places: TimelineLayout): readonly Sign[] {
-	return places.isByOrder ? [] : [[words.density, (x, y) => surface.bars([x, y - 3, 8, 6, x + 9, y - 6, 8, 12], { fill: palette.message })]];
+function densityEntries(surface: Surface, { palette }: TimelineScene, layout: TimelineLayout): readonly LegendEntry[] {
+	return layout.isByOrder ? [] : [[words.density, (x, y) => surface.bars([x, y - 3, 8, 6, x + 9, y - 6, 8, 12], { fill: palette.message })]];
 }
 
-function eventSigns(surface: Surface, { palette, lanes, plan, arrows, divergence }: TimelineScene): readonly Sign[] {
-	const line = (x: number, y: number, look: Look): void => surface.lines([[x, y, x + 24, y]], { widthPx: 1.8, ...look });
+function eventEntries(surface: Surface, { palette, lanes, plan, arrows, divergence }: TimelineScene): readonly LegendEntry[] {
+	const line = (x: number, y: number, style: Look): void => surface.lines([[x, y, x + 24, y]], { widthPx: 1.8, ...style });
 	const head = (x: number, y: number, stroke: string): void => surface.lines([[x + 17, y - 4, x + 24, y, x + 17, y + 4]], { stroke, widthPx: 1.8 });
-	const arrow = (x: number, y: number, look: Look & { readonly stroke: string }): void => {
-		line(x, y, look);
-		head(x, y, look.stroke);
+	const arrow = (x: number, y: number, style: Look & { readonly stroke: string }): void => {
+		line(x, y, style);
+		head(x, y, style.stroke);
 	};
-	const signs: Sign[] = [
+	const entries: LegendEntry[] = [
 		[words.delivered, (x, y) => arrow(x, y, { stroke: palette.message })],
 		[
 			words.lost,
@@ -61,13 +61,13 @@ function eventSigns(surface: Surface, { palette, lanes, plan, arrows, divergence
 		[words.underWay, (x, y) => line(x, y, { stroke: palette.message, dash: [2, 3] })],
 		[words.local, (x, y) => surface.circle(x + 12, y, 7, { fill: palette.surface, stroke: palette.soft, widthPx: 1.4 })],
 	];
-	if (arrows.some(isCopy)) signs.push([words.copy, (x, y) => copySign(surface, x, y, palette.message)]);
-	if (lanes.nodes.length < plan.nodes.length) signs.push([words.indirect, (x, y) => arrow(x, y, { stroke: palette.quiet, dash: [7, 5] })]);
-	if (divergence !== null) signs.push([words.differs, (x, y) => differsSign(surface, x + 12, y, palette.message)]);
-	return signs;
+	if (arrows.some(isCopy)) entries.push([words.copy, (x, y) => drawDuplicateSymbol(surface, x, y, palette.message)]);
+	if (lanes.nodes.length < plan.nodes.length) entries.push([words.indirect, (x, y) => arrow(x, y, { stroke: palette.quiet, dash: [7, 5] })]);
+	if (divergence !== null) entries.push([words.differs, (x, y) => differsSign(surface, x + 12, y, palette.message)]);
+	return entries;
 }
 
-function copySign(surface: Surface, x: number, y: number, stroke: string): void {
+function drawDuplicateSymbol(surface: Surface, x: number, y: number, stroke: string): void {
 	for (const side of [twinPx, -twinPx]) surface.lines([[x, y + side, x + 22, y + side]], { stroke, widthPx: 1.5 });
 	surface.lines([[x + 17, y - 5, x + 24, y, x + 17, y + 5]], { stroke, widthPx: 1.8 });
 }

@@ -7,7 +7,7 @@ import type { PictureEvent } from "./timeline-picture.ts";
 import { TimelineLayout } from "./timeline-places.ts";
 import type { TimelineScene } from "./timeline-scene.ts";
 
-test("one event is seen beside thousands, and more are higher", () => {
+test("density bars grow with the count, and a single event stays visible", () => {
 	expect(shadeRatio(0, 1_000)).toBe(0);
 	expect(shadeRatio(1, 100_000)).toBeGreaterThan(0.15);
 	expect(shadeRatio(10, 1_000)).toBeLessThan(shadeRatio(100, 1_000));
@@ -44,23 +44,23 @@ function sceneOf(timeBase: TimelineScene["timeBase"], events: readonly PictureEv
 	};
 }
 
-const spotsOf = (scene: TimelineScene) => drawEvents(new SvgSurface("t"), scene, new TimelineLayout(scene));
+const marksOf = (scene: TimelineScene) => drawEvents(new SvgSurface("t"), scene, new TimelineLayout(scene));
 
-test("by order no circle of local events lies on both sides of the cut", () => {
-	// So near to each other that all are one.
-	expect(spotsOf(sceneOf("true", locals, 60)).map(({ count }) => count)).toEqual([6]);
+test("in logical time, a group of local events is split at the cut", () => {
+	// The events are close enough to form one group.
+	expect(marksOf(sceneOf("true", locals, 60)).map(({ count }) => count)).toEqual([6]);
 	const scene = sceneOf("causal", locals, 60);
 	const [cut] = new TimelineLayout(scene).cutOf([0], 25);
-	const spots = spotsOf(scene);
-	expect(spots.map(({ count }) => count)).toEqual([3, 3]);
-	expect(spots[0]?.x).toBeLessThan(cut?.x ?? 0);
-	expect(spots[1]?.x).toBeGreaterThan(cut?.x ?? Number.POSITIVE_INFINITY);
+	const marks = marksOf(scene);
+	expect(marks.map(({ count }) => count)).toEqual([3, 3]);
+	expect(marks[0]?.x).toBeLessThan(cut?.x ?? 0);
+	expect(marks[1]?.x).toBeGreaterThan(cut?.x ?? Number.POSITIVE_INFINITY);
 });
 
-test("local events that would hide a message's mark stand above it, others on the lane", () => {
+test("local events are raised above the lane only if they would hide a message mark", () => {
 	const message: PictureEvent = { index: 6, atUs: 11, node: 0, kind: "messageDelivered", lamport: 7 };
-	const [delivered, ...runs] = spotsOf(sceneOf("true", [...locals, message], 2_000));
+	const [delivered, ...runs] = marksOf(sceneOf("true", [...locals, message], 2_000));
 	expect(runs.map(({ y }) => y === delivered?.y)).toEqual([true, true, true, true, true, true]);
-	const near = spotsOf(sceneOf("true", [locals[1] as PictureEvent, message], 200));
-	expect(near[1]?.y).toBeLessThan(near[0]?.y ?? 0);
+	const crowded = marksOf(sceneOf("true", [locals[1] as PictureEvent, message], 200));
+	expect(crowded[1]?.y).toBeLessThan(crowded[0]?.y ?? 0);
 });

@@ -1,6 +1,6 @@
 /**
- * Events of a space-time diagram: a mark each, runs of local ones as one circle with their number, with vectors
- * beside them where places are by vectors; with too many of them, how many there were where. Pure.
+ * Draws the timeline's events: one mark each, groups of local events as a circle with a count, and vector clocks in vector time.
+ * With too many events, draws a density histogram instead. Pure.
  */
 import { eventSchema } from "../../event-schema.ts";
 import { faded } from "../palette.ts";
@@ -14,24 +14,24 @@ import { axisPx, isInSight, type Spot, type TimelineScene } from "./timeline-sce
 import { clockText, weightOf } from "./vector-order.ts";
 
 const runGapPx = 9;
-/** Half of a message's mark. */
-const markPx = 4;
-/** Local events stand so far above the marks that they would hide, in lanes that have the height. */
+/** Radius of a message mark. */
+const markRadiusPx = 4;
+/** Offset of local events above the marks that they would hide, if the lane is tall enough. */
 const localRaisePx = 13;
 const raiseLanePxMin = 40;
-/** Clocks are written beside events while they are no more than these. */
+/** With more marks than this, only the selected event shows its vector clock. */
 const clocksMax = 160;
 const clockNodesMax = 8;
 const clockGapPx = 8;
-/** Nearer than this, faults that no events are drawn for are one. */
+/** In the density view, faults closer than this share one marker. */
 const faultGapPx = 6;
 
 const repairs = /Booted|Restarting|Healed|Resumed/;
 
-/** Each event, or how many of them are in one place. */
-export function drawEvents(surface: Surface, scene: TimelineScene, places: TimelineLayout): readonly Spot[] {
-	const spots: Spot[] = [];
-	for (const [node, events] of byLane(scene, places)) {
+/** Draws the event marks and returns their positions. */
+export function drawEvents(surface: Surface, scene: TimelineScene, layout: TimelineLayout): readonly Spot[] {
+	const marks: Spot[] = [];
+	for (const [node, events] of groupByLane(scene, layout)) {
 		const y = scene.lanes.yOf(node);
 		if (y === undefined || !isInSight(scene, y)) continue;
 		const locals: PictureEvent[] = [];
@@ -41,26 +41,26 @@ export function drawEvents(surface: Surface, scene: TimelineScene, places: Timel
 				locals.push(event);
 				continue;
 			}
-			const x = places.xOfEvent(event);
+			const x = layout.xOfEvent(event);
 			takenXs.push(x);
-			drawEvent(surface, scene, event, { x, y }, spots);
+			drawEvent(surface, scene, event, { x, y }, marks);
 		}
-		for (const part of partsAt(scene, places, locals)) drawLocals(surface, scene, places, { events: part, y, takenXs }, spots);
+		for (const group of splitAtCut(scene, layout, locals)) drawLocalEvents(surface, scene, layout, { events: group, y, takenXs }, marks);
 	}
-	if (places.vectors.size > 0) drawVectors(surface, scene, places, spots);
-	return spots;
+	if (layout.vectors.size > 0) drawVectors(surface, scene, layout, marks);
+	return marks;
 }
 
-/** By order no circle stands for events on both sides of the cut of the instant. */
-function partsAt({ shownUs }: TimelineScene, places: TimelineLayout, events: readonly PictureEvent[]): readonly (readonly PictureEvent[])[] {
-	if (shownUs === null || !places.isByOrder) return [events];
+/** In logical time, splits events at the selected time, so that no group spans the cut. */
+function splitAtCut({ shownUs }: TimelineScene, layout: TimelineLayout, events: readonly PictureEvent[]): readonly (readonly PictureEvent[])[] {
+	if (shownUs === null || !layout.isByOrder) return [events];
 	return [events.filter(({ atUs }) => atUs <= shownUs), events.filter(({ atUs }) => atUs > shownUs)];
 }
 
-function byLane({ events }: TimelineScene, places: TimelineLayout): ReadonlyMap<number, readonly PictureEvent[]> {
+function groupByLane({ events }: TimelineScene, layout: TimelineLayout): ReadonlyMap<number, readonly PictureEvent[]> {
 	const lanes = new Map<number, PictureEvent[]>();
 	for (const event of events) {
-		if (!places.hasPlace(event)) continue;
+		if (!layout.hasPlace(event)) continue;
 		const lane = lanes.get(event.node);
 		if (lane === undefined) lanes.set(event.node, [event]);
 		else lane.push(event);
@@ -68,53 +68,53 @@ function byLane({ events }: TimelineScene, places: TimelineLayout): ReadonlyMap<
 	return lanes;
 }
 
-interface At {
+interface Position {
 	readonly x: number;
 	readonly y: number;
 }
 
-function drawEvent(surface: Surface, scene: TimelineScene, { kind, index }: PictureEvent, { x, y }: At, spots: Spot[]): void {
+function drawEvent(surface: Surface, scene: TimelineScene, { kind, index }: PictureEvent, { x, y }: Position, marks: Spot[]): void {
 	const { palette, divergence } = scene;
-	const lit = litOf(scene, index);
-	spots.push({ x, y, index, count: 1 });
+	const highlight = litOf(scene, index);
+	marks.push({ x, y, index, count: 1 });
 	if (eventSchema[kind].class === "control") {
-		// Upwards for what breaks, downwards for what mends: told apart by form as well.
+		// Faults point up and repairs down, so that they differ by more than colour.
 		const isRepair = repairs.test(kind);
-		const { colour, opacity } = toneOf(lit, isRepair ? palette.good : palette.bad, palette);
+		const { colour, opacity } = toneOf(highlight, isRepair ? palette.good : palette.bad, palette);
 		triangle(surface, x, y, { fill: colour, fillOpacity: opacity }, isRepair ? -1 : 1);
 	} else if (kind !== "messageDropped") {
-		const { colour, opacity } = toneOf(lit, palette.message, palette);
+		const { colour, opacity } = toneOf(highlight, palette.message, palette);
 		const isArrival = kind === "messageDelivered";
-		const look = isArrival ? { fill: palette.surface, stroke: colour, strokeOpacity: opacity, widthPx: 2 } : { fill: colour, fillOpacity: opacity };
-		const radiusPx = lit === "self" ? 5 : 4;
-		// From where another run parts from this one, events have another shape.
-		if (divergence !== null && index >= divergence.index) diamond(surface, x, y, radiusPx * 1.45, look);
-		else surface.circle(x, y, radiusPx, look);
+		const style = isArrival ? { fill: palette.surface, stroke: colour, strokeOpacity: opacity, widthPx: 2 } : { fill: colour, fillOpacity: opacity };
+		const radiusPx = highlight === "self" ? 5 : 4;
+		// Events from the divergence onwards are diamonds.
+		if (divergence !== null && index >= divergence.index) diamond(surface, x, y, radiusPx * 1.45, style);
+		else surface.circle(x, y, radiusPx, style);
 	}
-	ring(surface, x, y, lit, palette);
+	ring(surface, x, y, highlight, palette);
 }
 
-interface LocalsOfLane {
+interface LaneLocalEvents {
 	readonly events: readonly PictureEvent[];
 	readonly y: number;
-	/** Where other marks of the lane are. */
+	/** Positions of the lane's other marks, ascending. */
 	readonly takenXs: readonly number[];
 }
 
-function drawLocals(surface: Surface, scene: TimelineScene, places: TimelineLayout, { events, y: laneY, takenXs }: LocalsOfLane, spots: Spot[]): void {
+function drawLocalEvents(surface: Surface, scene: TimelineScene, layout: TimelineLayout, { events, y: laneY, takenXs }: LaneLocalEvents, marks: Spot[]): void {
 	const { palette } = scene;
 	const raisePx = scene.lanes.laneHeightPx >= raiseLanePxMin ? localRaisePx : 0;
-	let taken = 0;
-	const xs = events.map((event) => places.xOfEvent(event));
+	let takenIndex = 0;
+	const xs = events.map((event) => layout.xOfEvent(event));
 	for (const { from, to, xPx, count } of collapseRuns(xs, runGapPx)) {
 		const first = events[from] as PictureEvent;
 		const indices = count === 1 ? [first.index] : events.slice(from, to + 1).map(({ index }) => index);
-		const lit = litOfAll(scene, indices);
-		const { colour, opacity } = toneOf(lit, palette.soft, palette);
+		const highlight = litOfAll(scene, indices);
+		const { colour, opacity } = toneOf(highlight, palette.soft, palette);
 		const radiusPx = count === 1 ? 3 : count < 10 ? 6.5 : count < 100 ? 8 : 10;
-		// What a node did when a message came would hide the message's own mark: it stands above it.
-		while (taken < takenXs.length && (takenXs[taken] as number) < xPx - radiusPx - markPx) taken++;
-		const y = (takenXs[taken] ?? Number.POSITIVE_INFINITY) < xPx + radiusPx + markPx ? laneY - raisePx : laneY;
+		// Raise local events that would hide a message mark.
+		while (takenIndex < takenXs.length && (takenXs[takenIndex] as number) < xPx - radiusPx - markRadiusPx) takenIndex++;
+		const y = (takenXs[takenIndex] ?? Number.POSITIVE_INFINITY) < xPx + radiusPx + markRadiusPx ? laneY - raisePx : laneY;
 		surface.circle(xPx, y, radiusPx, {
 			fill: count === 1 ? colour : palette.surface,
 			...(count === 1 ? { fillOpacity: opacity } : {}),
@@ -122,7 +122,7 @@ function drawLocals(surface: Surface, scene: TimelineScene, places: TimelineLayo
 			strokeOpacity: opacity,
 			widthPx: 1.5,
 		});
-		// The one of them that is selected is what a click on it means.
+		// If the group contains the selected event, a click refers to that event.
 		const index = indices.find((candidate) => candidate === scene.selected) ?? first.index;
 		if (count > 1)
 			surface.text(count > 99 ? "99+" : String(count), {
@@ -133,39 +133,39 @@ function drawLocals(surface: Surface, scene: TimelineScene, places: TimelineLayo
 				anchor: "middle",
 				fill: opacity < 1 ? faded(colour, opacity * 2) : colour,
 			});
-		ring(surface, xPx, y, lit, palette, radiusPx);
-		spots.push({ x: xPx, y, index, count });
+		ring(surface, xPx, y, highlight, palette, radiusPx);
+		marks.push({ x: xPx, y, index, count });
 	}
 }
 
-/** Beside the selected event its clock; beside the others where there is room. */
-function drawVectors(surface: Surface, { lanes, palette, selected }: TimelineScene, { vectors }: TimelineLayout, spots: readonly Spot[]): void {
-	const isCrowded = spots.length > clocksMax;
-	const isShort = lanes.nodes.length > clockNodesMax;
+/** Labels the selected event with its vector clock, and other events where there is room. */
+function drawVectors(surface: Surface, { lanes, palette, selected }: TimelineScene, { vectors }: TimelineLayout, marks: readonly Spot[]): void {
+	const isCrowded = marks.length > clocksMax;
+	const isAbbreviated = lanes.nodes.length > clockNodesMax;
 	const freeFrom = new Map<number, number>();
-	for (const { x, y, index } of [...spots].sort((a, b) => a.x - b.x)) {
+	for (const { x, y, index } of [...marks].sort((a, b) => a.x - b.x)) {
 		const clock = vectors.get(index);
 		const isSelected = index === selected;
 		if (clock === undefined || (!isSelected && (isCrowded || x < (freeFrom.get(y) ?? 0)))) continue;
-		const text = isShort ? `Σ${weightOf(clock)}` : clockText(clock, lanes.nodes);
-		const look = { x: x + 2, y: y + 18, sizePx: 10.5, weight: isSelected ? 700 : 550, isMono: true, fill: isSelected ? palette.ink : palette.soft };
-		freeFrom.set(y, x + surface.widthOf(text, look) + clockGapPx);
-		plate(surface, text, look, palette.surface, 0.85);
+		const text = isAbbreviated ? `Σ${weightOf(clock)}` : clockText(clock, lanes.nodes);
+		const style = { x: x + 2, y: y + 18, sizePx: 10.5, weight: isSelected ? 700 : 550, isMono: true, fill: isSelected ? palette.ink : palette.soft };
+		freeFrom.set(y, x + surface.widthOf(text, style) + clockGapPx);
+		plate(surface, text, style, palette.surface, 0.85);
 	}
 }
 
-/** 0..1: a single event is always seen, and a hundred times as many are not a hundred times as high. */
+/** Bar height, 0..1. The square-root scale and its minimum keep a single event visible. */
 export function shadeRatio(count: number, countMax: number): number {
 	return count <= 0 ? 0 : 0.18 + 0.82 * Math.sqrt(count / Math.max(count, countMax, 1));
 }
 
-export function drawDensity(surface: Surface, scene: TimelineScene, places: TimelineLayout): void {
+export function drawDensity(surface: Surface, scene: TimelineScene, layout: TimelineLayout): void {
 	const { density, lanes, palette, topPx, strip } = scene;
 	if (density === null) return;
 	const { nodes, counts, lost, buckets, bucketUs, fromUs } = density;
 	const heightPx = lanes.laneHeightPx * 0.7;
-	let most = 1;
-	for (let i = 0; i < counts.length; i++) most = Math.max(most, counts[i] as number);
+	let countMax = 1;
+	for (let i = 0; i < counts.length; i++) countMax = Math.max(countMax, counts[i] as number);
 	nodes.forEach((node, lane) => {
 		const y = lanes.yOf(node);
 		if (y === undefined || !isInSight(scene, y)) return;
@@ -173,9 +173,9 @@ export function drawDensity(surface: Surface, scene: TimelineScene, places: Time
 		for (let bucket = 0; bucket < buckets; bucket++) {
 			const count = counts[lane * buckets + bucket] as number;
 			if (!(count > 0)) continue;
-			const from = places.xAt(node, fromUs + bucket * bucketUs);
-			const width = Math.max(0.8, places.xAt(node, fromUs + (bucket + 1) * bucketUs) - from - 0.4);
-			const size = heightPx * shadeRatio(count, most);
+			const from = layout.xAt(node, fromUs + bucket * bucketUs);
+			const width = Math.max(0.8, layout.xAt(node, fromUs + (bucket + 1) * bucketUs) - from - 0.4);
+			const size = heightPx * shadeRatio(count, countMax);
 			bars.push(from, y - size / 2, width, size);
 		}
 		surface.bars(bars, { fill: palette.message, fillOpacity: 0.7 });
@@ -183,24 +183,24 @@ export function drawDensity(surface: Surface, scene: TimelineScene, places: Time
 	const crosses = [];
 	const y = topPx + axisPx + stripHeightPx(strip) + 5;
 	for (let bucket = 0; bucket < buckets; bucket++) {
-		if ((lost[bucket] as number) > 0) crosses.push(...crossStrokes(places.xAt(-1, fromUs + (bucket + 0.5) * bucketUs), y, 3));
+		if ((lost[bucket] as number) > 0) crosses.push(...crossStrokes(layout.xAt(-1, fromUs + (bucket + 0.5) * bucketUs), y, 3));
 	}
 	surface.lines(crosses, { stroke: palette.bad, widthPx: 1.6 });
-	drawFaults(surface, scene, places);
+	drawFaults(surface, scene, layout);
 }
 
-/** Faults at nodes, where no events are drawn: what was done is seen however far away one is. */
-function drawFaults(surface: Surface, scene: TimelineScene, places: TimelineLayout): void {
+/** Draws node faults and repairs in the density view, so that they are visible at any zoom level. */
+function drawFaults(surface: Surface, scene: TimelineScene, layout: TimelineLayout): void {
 	const { faults, lanes, palette } = scene;
-	const last = new Map<number, number>();
+	const lastXByRow = new Map<number, number>();
 	for (const { kind, node, atUs } of faults) {
 		const y = node < 0 || kind.startsWith("command") ? undefined : lanes.yOf(node);
 		if (y === undefined || !isInSight(scene, y)) continue;
-		const x = places.xAt(node, atUs);
+		const x = layout.xAt(node, atUs);
 		const isRepair = repairs.test(kind);
 		const row = node * 2 + (isRepair ? 1 : 0);
-		if (x - (last.get(row) ?? Number.NEGATIVE_INFINITY) < faultGapPx) continue;
-		last.set(row, x);
+		if (x - (lastXByRow.get(row) ?? Number.NEGATIVE_INFINITY) < faultGapPx) continue;
+		lastXByRow.set(row, x);
 		triangle(surface, x, y, { fill: isRepair ? palette.good : palette.bad, stroke: palette.surface, widthPx: 1 }, isRepair ? -1 : 1);
 	}
 }

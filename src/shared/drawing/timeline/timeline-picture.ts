@@ -1,6 +1,4 @@
-/**
- * What a space-time diagram is made of: events, messages, faults, and how many there were where. Types alone.
- */
+/** The input types of the timeline: events, messages, faults and event density. */
 import type { EventKind } from "../../event-schema.ts";
 import type { Plan } from "../../plan.ts";
 import type { Band } from "../bands.ts";
@@ -8,7 +6,7 @@ import type { DrawingPalette } from "../palette.ts";
 import type { Heading } from "../svg.ts";
 import type { LocalClocks } from "./local-clocks.ts";
 
-/** Which time the horizontal axis shows. */
+/** The horizontal axis: simulation time (`true`), node clocks, Lamport time (`causal`) or vector clocks. */
 export type PictureTimeBase = "true" | "local" | "causal" | "vector";
 
 export interface PictureEvent {
@@ -23,76 +21,76 @@ export interface PictureArrow {
 	readonly from: number;
 	readonly to: number;
 	readonly name: number;
-	/** Above 0: a copy that a link has made. */
+	/** Positive for a duplicate made by a link. */
 	readonly copy?: number;
 	readonly sentIndex: number;
 	readonly sentUs: number;
-	/** -1: not known. */
+	/** -1 if unknown. */
 	readonly endIndex: number;
 	readonly endUs: number;
 	readonly fate: "delivered" | "lost" | "underWay" | string;
 }
 
-/** A fault or a repair, at its instant. */
+/** A fault or a repair. */
 export interface PictureFault {
 	readonly atUs: number;
 	readonly kind: string;
-	/** -1: it is no node's. */
+	/** -1 unless it concerns a node. */
 	readonly node: number;
 	readonly text?: string;
 }
 
-/** How many events were where: `counts` lane after lane. */
+/** Event counts per time bucket; `counts` has one row per node. */
 export interface PictureDensity {
 	readonly fromUs: number;
 	readonly bucketUs: number;
 	readonly buckets: number;
 	readonly nodes: readonly number[];
 	readonly counts: ArrayLike<number>;
-	/** A bucket: messages lost, over all lanes. */
+	/** Lost messages per bucket, over all lanes. */
 	readonly lost: ArrayLike<number>;
 }
 
-/** What led to the selected event and what came of it: events by index. */
+/** The causal past and future of the selected event, as event indices. */
 export interface PictureCausality {
 	readonly index: number;
 	readonly past: ReadonlySet<number>;
 	readonly future: ReadonlySet<number>;
 }
 
-/** An event with a person's note, by number of the note. */
+/** Marks an event that has a note; `label` is the note's number. */
 export interface PicturePin {
 	readonly atUs: number;
 	readonly node: number;
 	readonly label: string;
 }
 
-/** The diagram as a picture by itself. */
+/** Everything needed to render a standalone timeline. */
 export interface TimelinePicture {
 	readonly plan: Plan;
 	/** The lanes, top to bottom. */
 	readonly nodes: readonly number[];
 	readonly fromUs: number;
 	readonly toUs: number;
-	/** As far as the log goes. */
+	/** The end of the log. */
 	readonly headUs: number;
 	readonly timeBase: PictureTimeBase;
-	/** Needed for `local`. */
+	/** Required for the `local` time base. */
 	readonly clocks: LocalClocks | null;
 	readonly events: readonly PictureEvent[];
 	readonly arrows: readonly PictureArrow[];
-	/** The first event that is not so in another run: it and those after it bear another shape. */
+	/** Index of the first event that differs from the compared run. Events from there on have a different shape. */
 	readonly divergesAt?: number | null;
-	/** Drawn in the place of events and arrows. */
+	/** If set, drawn instead of events and arrows. */
 	readonly density: PictureDensity | null;
-	/** Of the whole run, in its order. */
+	/** The faults of the whole run, in log order. */
 	readonly faults: readonly PictureFault[];
-	/** Stretches of faults that reach into it. */
+	/** The bands that overlap the time range. */
 	readonly bands: readonly Band[];
 	readonly pins?: readonly PicturePin[];
-	/** The instant that is looked at, or null. */
+	/** The selected time, or null. */
 	readonly shownUs: number | null;
-	/** The event that is selected, and what is lit because of it. */
+	/** Index of the selected event. */
 	readonly selected?: number | null;
 	readonly cone?: PictureCausality | null;
 	readonly heading: Heading;

@@ -1,7 +1,6 @@
 /**
- * Where things go on the diagram from left to right: by true time, by each node's own clock, by Lamport's stamps
- * or by vector clocks; which stretch of a lane a fault takes in each of them, and where an instant cuts the lanes.
- * Pure.
+ * Horizontal layout of the timeline for each time base (simulation time, local clocks, Lamport time, vector clocks): the positions
+ * of events, the spans of bands, and the cut at the selected time. Pure.
  */
 import type { Band } from "../bands.ts";
 import { xOf } from "../time-scale.ts";
@@ -11,9 +10,9 @@ import { isByOrder, namesPx, type TimelineScene } from "./timeline-scene.ts";
 import { vectorClocks, weightOf } from "./vector-order.ts";
 
 const orderMarginPx = 26;
-/** Between an event and the cut that comes after it. */
+/** Gap between an event and the following cut. */
 const cutGapPx = 9;
-/** From one fault to the next after the last event of a lane. */
+/** Spacing of control events after the last timestamped event of a lane. */
 const faultStepPx = 26;
 
 export interface Span {
@@ -21,15 +20,15 @@ export interface Span {
 	readonly to: number;
 }
 
-/** Where the instant that is looked at crosses a lane. */
+/** Where the selected time crosses a lane. */
 export interface LaneCut {
 	readonly node: number;
 	readonly x: number;
-	/** Rank of the last event of the lane that is not after it; undefined where there is none in sight, or places are by a clock. */
+	/** Rank of the lane's last event at or before the cut. Undefined if none is visible or the time base is not logical. */
 	readonly lastRank: number | undefined;
 }
 
-interface LanePlace {
+interface LanePosition {
 	readonly index: number;
 	readonly atUs: number;
 	readonly x: number;
@@ -39,69 +38,69 @@ interface LanePlace {
 export type PlacesGiven = Pick<TimelineScene, "plan" | "scale" | "timeBase" | "clocks" | "events" | "arrows">;
 
 export class TimelineLayout {
-	/** Ranks that stand on the axis; null where places are by a clock. */
+	/** The distinct ranks on the axis; null unless the time base is logical. */
 	readonly stamps: readonly number[] | null;
-	/** By index of the event; empty unless places are by vectors. */
+	/** Vector clocks by event index; empty for other time bases. */
 	readonly vectors: ReadonlyMap<number, Uint32Array>;
-	readonly #given: PlacesGiven;
+	readonly #input: PlacesGiven;
 	readonly #ranks = new Map<number, number>();
 	readonly #ratioOf: (rank: number) => number;
-	/** Of each lane, what has a place on it; only where places are by order. */
-	readonly #lanes = new Map<number, readonly LanePlace[]>();
-	readonly #byIndex = new Map<number, number>();
+	/** The positioned events of each lane; only in logical time. */
+	readonly #lanes = new Map<number, readonly LanePosition[]>();
+	readonly #xByEventIndex = new Map<number, number>();
 
-	constructor(given: PlacesGiven) {
-		this.#given = given;
-		const { timeBase, events, arrows, scale, plan } = given;
-		const isOrdered = isByOrder(timeBase);
-		const inSight = isOrdered ? events.filter(({ atUs, node }) => node >= 0 && atUs >= scale.fromUs && atUs <= scale.toUs) : [];
-		const stamped = inSight.filter(({ lamport }) => lamport > 0);
+	constructor(input: PlacesGiven) {
+		this.#input = input;
+		const { timeBase, events, arrows, scale, plan } = input;
+		const isLogical = isByOrder(timeBase);
+		const visible = isLogical ? events.filter(({ atUs, node }) => node >= 0 && atUs >= scale.fromUs && atUs <= scale.toUs) : [];
+		const stamped = visible.filter(({ lamport }) => lamport > 0);
 		this.vectors = timeBase === "vector" ? vectorClocks(stamped, arrows, plan.nodes.length) : new Map();
 		for (const { index, lamport } of stamped) {
 			const clock = this.vectors.get(index);
 			this.#ranks.set(index, timeBase === "causal" ? lamport : clock === undefined ? 0 : weightOf(clock));
 		}
 		const order = causalOrder([...this.#ranks].map(([index, lamport]) => ({ index, lamport })));
-		this.stamps = isOrdered ? order.stamps : null;
+		this.stamps = isLogical ? order.stamps : null;
 		this.#ratioOf = order.ratioOf;
-		this.#placeLanes(inSight);
+		this.#layOutLanes(visible);
 	}
 
-	/** What is done to a node bears no stamp: it lies on its lane, between the events before and after it. */
-	#placeLanes(events: readonly PictureEvent[]): void {
+	/** Control events have no logical timestamp, so they are spread between their neighbours on the lane. */
+	#layOutLanes(events: readonly PictureEvent[]): void {
 		const lanes = new Map<number, PictureEvent[]>();
 		for (const event of events) {
-			// A loss is the network's.
+			// A loss belongs to the network, not to a lane.
 			if (event.kind === "messageDropped") continue;
 			const lane = lanes.get(event.node);
 			if (lane === undefined) lanes.set(event.node, [event]);
 			else lane.push(event);
 		}
 		for (const [node, lane] of lanes) {
-			const places: LanePlace[] = [];
-			let waiting: PictureEvent[] = [];
-			const place = (next: number | undefined): void => {
-				const from = places.at(-1)?.x ?? namesPx;
-				const stepPx = next === undefined ? faultStepPx : (next - from) / (waiting.length + 1);
-				waiting.forEach(({ index, atUs }, i) => {
-					const x = Math.min(from + stepPx * (i + 1), namesPx + this.#given.scale.widthPx - 4);
-					places.push({ index, atUs, x, isStamped: false });
+			const positions: LanePosition[] = [];
+			let unstamped: PictureEvent[] = [];
+			const flushUnstamped = (next: number | undefined): void => {
+				const from = positions.at(-1)?.x ?? namesPx;
+				const stepPx = next === undefined ? faultStepPx : (next - from) / (unstamped.length + 1);
+				unstamped.forEach(({ index, atUs }, i) => {
+					const x = Math.min(from + stepPx * (i + 1), namesPx + this.#input.scale.widthPx - 4);
+					positions.push({ index, atUs, x, isStamped: false });
 				});
-				waiting = [];
+				unstamped = [];
 			};
 			for (const event of lane) {
 				const rank = this.#ranks.get(event.index);
 				if (rank === undefined) {
-					waiting.push(event);
+					unstamped.push(event);
 					continue;
 				}
 				const x = this.xOfRank(rank);
-				place(x);
-				places.push({ index: event.index, atUs: event.atUs, x, isStamped: true });
+				flushUnstamped(x);
+				positions.push({ index: event.index, atUs: event.atUs, x, isStamped: true });
 			}
-			place(undefined);
-			this.#lanes.set(node, places);
-			for (const { index, x } of places) this.#byIndex.set(index, x);
+			flushUnstamped(undefined);
+			this.#lanes.set(node, positions);
+			for (const { index, x } of positions) this.#xByEventIndex.set(index, x);
 		}
 	}
 
@@ -109,59 +108,56 @@ export class TimelineLayout {
 		return this.stamps !== null;
 	}
 
-	/** Of an event that has a place in the order; undefined where places are by a clock, too. */
+	/** An event's Lamport timestamp or vector sum. Undefined if it has none or the time base is not logical. */
 	rankOf(index: number): number | undefined {
 		return this.#ranks.get(index);
 	}
 
-	/** The place of a rank of the order. */
 	xOfRank(rank: number): number {
-		return namesPx + orderMarginPx + this.#ratioOf(rank) * (this.#given.scale.widthPx - 2 * orderMarginPx);
+		return namesPx + orderMarginPx + this.#ratioOf(rank) * (this.#input.scale.widthPx - 2 * orderMarginPx);
 	}
 
-	/** The place of an instant of true time at a node; -1: at none. Not where places are by order. */
+	/** The x of a simulation time on a node's lane (-1: no lane). Not meaningful in logical time. */
 	xAt(node: number, atUs: number): number {
-		const { clocks, timeBase, scale } = this.#given;
+		const { clocks, timeBase, scale } = this.#input;
 		const us = timeBase === "local" && clocks !== null && node >= 0 ? clocks.localUs(node, atUs) : atUs;
 		return namesPx + xOf(scale, us);
 	}
 
-	/** An event that is in sight at all. */
+	/** In logical time, only events in the visible range have a position. */
 	hasPlace({ index }: Pick<PictureEvent, "index">): boolean {
-		return this.stamps === null || this.#byIndex.has(index);
+		return this.stamps === null || this.#xByEventIndex.has(index);
 	}
 
 	xOfEvent({ node, atUs, index }: Pick<PictureEvent, "node" | "atUs" | "index">): number {
-		return this.stamps === null ? this.xAt(node, atUs) : (this.#byIndex.get(index) ?? namesPx);
+		return this.stamps === null ? this.xAt(node, atUs) : (this.#xByEventIndex.get(index) ?? namesPx);
 	}
 
 	/**
-	 * The stretch of a lane that a fault takes. By order it lies from the event that began it to the one that ended
-	 * it, or between the events of the lane that were before and after: an instant is a cut through the order, and
-	 * nothing but events says where.
+	 * The horizontal span of a band on a lane. In logical time only events have positions, so the span runs from the band's start
+	 * event to its end event, or else between the neighbouring events of the lane.
 	 */
 	spanOn(node: number, { fromUs, toUs, index }: Pick<Band, "fromUs" | "toUs" | "index">, headUs: number): Span | undefined {
 		const endUs = Math.min(toUs ?? Number.POSITIVE_INFINITY, headUs);
 		if (this.stamps === null) return { from: this.xAt(node, fromUs), to: this.xAt(node, endUs) };
-		const { scale } = this.#given;
+		const { scale } = this.#input;
 		if (fromUs > scale.toUs || endUs < scale.fromUs) return undefined;
 		const lane = this.#lanes.get(node) ?? [];
-		const from = this.#byIndex.get(index) ?? beginsAt(lane, countBefore(lane, fromUs));
-		const ending = toUs === null ? undefined : lane.find((place) => !place.isStamped && place.atUs === toUs);
-		const to = ending?.x ?? endsAt(lane, countBefore(lane, endUs), endUs < Math.min(scale.toUs, headUs) ? undefined : namesPx + scale.widthPx);
+		const from = this.#xByEventIndex.get(index) ?? spanStartX(lane, countBefore(lane, fromUs));
+		const ending = toUs === null ? undefined : lane.find((position) => !position.isStamped && position.atUs === toUs);
+		const to = ending?.x ?? spanEndX(lane, countBefore(lane, endUs), endUs < Math.min(scale.toUs, headUs) ? undefined : namesPx + scale.widthPx);
 		return to > from ? { from, to } : undefined;
 	}
 
 	/**
-	 * Where an instant crosses each lane: by a clock at its reading, by order after the last event of the lane that
-	 * is not after the instant. No message goes back over it, for none arrives before it was sent: a consistent cut.
-	 * As straight as the order allows: it is jagged only where order and time say different things.
-	 * @returns nothing where it is not in sight
+	 * Where a simulation time crosses each lane: at the clock's reading or, in logical time, after the lane's last event at or before
+	 * it. The cut is consistent, because no message arrives before it is sent, and is as straight as the order allows.
+	 * @returns an empty list if the time is outside the visible range
 	 * @source Chandy and Lamport, Distributed Snapshots (1985); Mattern, Virtual Time and Global States (1989)
 	 */
 	cutOf(nodes: readonly number[], atUs: number): readonly LaneCut[] {
 		if (this.stamps === null) return nodes.map((node) => ({ node, x: this.xAt(node, atUs), lastRank: undefined }));
-		const { scale } = this.#given;
+		const { scale } = this.#input;
 		if (atUs < scale.fromUs || atUs > scale.toUs || this.stamps.length === 0) return [];
 		const lanes = nodes.map((node) => {
 			const lane = this.#lanes.get(node) ?? [];
@@ -169,33 +165,33 @@ export class TimelineLayout {
 			const last = lane.slice(0, count).findLast(({ isStamped }) => isStamped);
 			return { node, before: lane[count - 1], after: lane[count], lastRank: last === undefined ? undefined : this.rankOf(last.index) };
 		});
-		const wanted = lanes.reduce((most, { before }) => Math.max(most, (before?.x ?? namesPx) + cutGapPx), namesPx + cutGapPx);
+		const preferredX = lanes.reduce((max, { before }) => Math.max(max, (before?.x ?? namesPx) + cutGapPx), namesPx + cutGapPx);
 		return lanes.map(({ node, before, after, lastRank }) => {
-			const [least, most] = [(before?.x ?? namesPx) + cutGapPx, (after?.x ?? Number.POSITIVE_INFINITY) - cutGapPx];
-			return { node, x: least <= most ? Math.min(Math.max(wanted, least), most) : (least + most) / 2, lastRank };
+			const [minX, maxX] = [(before?.x ?? namesPx) + cutGapPx, (after?.x ?? Number.POSITIVE_INFINITY) - cutGapPx];
+			return { node, x: minX <= maxX ? Math.min(Math.max(preferredX, minX), maxX) : (minX + maxX) / 2, lastRank };
 		});
 	}
 }
 
-/** Between the events of a lane, so many of which were before it. */
-function beginsAt(lane: readonly LanePlace[], count: number): number {
+/** The x at which a span starts, given the number of lane events before it. */
+function spanStartX(lane: readonly LanePosition[], count: number): number {
 	const [before, after] = [lane[count - 1]?.x, lane[count]?.x];
 	if (before === undefined) return namesPx;
 	return after === undefined ? before + cutGapPx : (before + after) / 2;
 }
 
-/** @param edgePx it lasts as long as is in sight */
-function endsAt(lane: readonly LanePlace[], count: number, edgePx: number | undefined): number {
+/** Like `spanStartX`, for the end. @param edgePx the right edge, if the span extends beyond the visible range */
+function spanEndX(lane: readonly LanePosition[], count: number, edgePx: number | undefined): number {
 	const [before, after] = [lane[count - 1]?.x ?? namesPx, lane[count]?.x];
 	return after === undefined ? (edgePx ?? before + 2 * cutGapPx) : (before + after) / 2;
 }
 
-/** How many of a lane's events are before an instant. */
-function countBefore(lane: readonly LanePlace[], atUs: number): number {
+/** Number of lane events before `atUs`. */
+function countBefore(lane: readonly LanePosition[], atUs: number): number {
 	let [low, high] = [0, lane.length];
 	while (low < high) {
 		const middle = (low + high) >>> 1;
-		if ((lane[middle] as LanePlace).atUs < atUs) low = middle + 1;
+		if ((lane[middle] as LanePosition).atUs < atUs) low = middle + 1;
 		else high = middle;
 	}
 	return low;

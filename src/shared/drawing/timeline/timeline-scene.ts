@@ -1,7 +1,4 @@
-/**
- * A space-time diagram as it is drawn, whatever it is drawn on, and the measures that its parts share. Types and a
- * few numbers.
- */
+/** The surface-independent description of a timeline to draw, and the dimensions that its parts share. */
 import type { Plan } from "../../plan.ts";
 import type { Band } from "../bands.ts";
 import type { DrawingPalette } from "../palette.ts";
@@ -11,7 +8,7 @@ import type { LaneLayout } from "./lanes.ts";
 import type { LocalClocks } from "./local-clocks.ts";
 import type { PictureArrow, PictureCausality, PictureDensity, PictureEvent, PictureFault, PicturePin, PictureTimeBase } from "./timeline-picture.ts";
 
-/** Places by order have no measure of time. */
+/** In logical time, positions show causal order instead of time. */
 export function isByOrder(timeBase: PictureTimeBase): boolean {
 	return timeBase === "causal" || timeBase === "vector";
 }
@@ -21,42 +18,43 @@ export interface TimelineScene {
 	readonly palette: DrawingPalette;
 	readonly scale: TimeScale;
 	readonly timeBase: PictureTimeBase;
-	/** Needed for `local`. */
+	/** Required for the `local` time base. */
 	readonly clocks: LocalClocks | null;
-	/** Lanes where they are drawn: scrolled already. */
+	/** With the scroll offset already applied. */
 	readonly lanes: LaneLayout;
-	/** In the order of the log, as all that comes of a log here. */
+	/** In log order, like the other lists. */
 	readonly events: readonly PictureEvent[];
 	readonly arrows: readonly PictureArrow[];
-	/** Drawn in the place of events and arrows. */
+	/** If set, drawn instead of events and arrows. */
 	readonly density: PictureDensity | null;
 	readonly bands: readonly Band[];
-	/** Above the lanes: faults that are no single node's. */
+	/** Layout of the network faults above the lanes. */
 	readonly strip: BandStrip;
 	readonly faults: readonly PictureFault[];
 	readonly pins: readonly PicturePin[];
-	/** As far as the log goes. */
+	/** The end of the log. */
 	readonly headUs: number;
-	/** The instant that is looked at, or null. */
+	/** The selected time, or null. */
 	readonly shownUs: number | null;
 	readonly selected: number | null;
 	readonly selectedNode: number | null;
 	readonly cone: PictureCausality | null;
-	/** Events that a search finds; null: nothing is searched. */
+	/** Indices of the events that match the search; null without a search. */
 	readonly matched: ReadonlySet<number> | null;
-	/** The first event that is not so in another run: it and those after it bear another shape. */
+	/** The first event that differs from the compared run. Events from there on have a different shape. */
 	readonly divergence: { readonly index: number; readonly atUs?: number } | null;
 	/** Upper edge of the axis. */
 	readonly topPx: number;
 	readonly widthPx: number;
-	/** Lower edge of the lanes that are drawn. */
+	/** Lower edge of the lane area. */
 	readonly bottomPx: number;
 }
 
+/** Width of the lane name column. */
 export const namesPx = 112;
 export const axisPx = 24;
 
-/** Where an event was drawn, for the pointer. */
+/** Position of a drawn mark, for hit testing. `count` is the number of events that it represents. */
 export interface Spot {
 	readonly x: number;
 	readonly y: number;
@@ -64,7 +62,7 @@ export interface Spot {
 	readonly count: number;
 }
 
-/** A lane that is drawn at all, scrolled or not. */
+/** Whether the lane at `y` is at least partly in view. */
 export function isInSight({ bottomPx, topPx, lanes }: Pick<TimelineScene, "bottomPx" | "topPx" | "lanes">, y: number): boolean {
 	return y > topPx - lanes.laneHeightPx && y < bottomPx + lanes.laneHeightPx;
 }

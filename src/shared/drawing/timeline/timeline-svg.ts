@@ -1,6 +1,6 @@
 /**
- * The space-time diagram as SVG, with its title, what it shows in words, and a legend. The diagram itself is the
- * window's own (`timeline/timeline-drawing.ts`). Pure.
+ * Renders the timeline as SVG with a title, an accessible description and a legend. The diagram itself is drawn by the same code as
+ * in the window (`timeline/timeline-drawing.ts`). Pure.
  */
 
 import { drawingWords as words } from "../labels.ts";
@@ -18,24 +18,23 @@ import { axisPx, isByOrder, namesPx, type TimelineScene } from "./timeline-scene
 const laneHeightPx = 52;
 const lanesHeightPxMin = 240;
 const widthPxMin = 640;
-/** Room at the right edge. */
-const rightPx = 24;
-/** More faults of the network at once are drawn as how many. */
+const rightMarginPx = 24;
+/** Further concurrent network faults are shown as a count. */
 const stripRowsMax = 8;
 
 function stripFor({ timeBase, bands }: TimelinePicture): BandStrip {
 	return isByOrder(timeBase) ? stripByOrder(bands) : stripOf(bands, stripRowsMax);
 }
 
-function sceneOf(given: TimelinePicture): TimelineScene {
-	const { nodes, fromUs, toUs, divergesAt = null, pins = [], selected = null, cone = null } = given;
-	const widthPx = Math.max(widthPxMin, given.widthPx ?? 1_280);
-	const strip = stripFor(given);
+function sceneOf(input: TimelinePicture): TimelineScene {
+	const { nodes, fromUs, toUs, divergesAt = null, pins = [], selected = null, cone = null } = input;
+	const widthPx = Math.max(widthPxMin, input.widthPx ?? 1_280);
+	const strip = stripFor(input);
 	const topPx = headingPx + axisPx + stripHeightPx(strip);
 	const lanes = layOutLanes({ order: nodes, hidden: new Set() }, { heightPx: topPx + Math.max(lanesHeightPxMin, nodes.length * laneHeightPx), topPx });
 	return {
-		...given,
-		scale: { fromUs, toUs: Math.max(toUs, fromUs + 1), widthPx: widthPx - namesPx - rightPx },
+		...input,
+		scale: { fromUs, toUs: Math.max(toUs, fromUs + 1), widthPx: widthPx - namesPx - rightMarginPx },
 		lanes,
 		strip,
 		pins,
@@ -50,24 +49,31 @@ function sceneOf(given: TimelinePicture): TimelineScene {
 	};
 }
 
-function description({ heading, events, arrows, density, plan, nodes }: TimelinePicture, cut: string): string {
+function describeTimeline({ heading, events, arrows, density, plan, nodes }: TimelinePicture, cut: string): string {
 	const lost = arrows.filter(({ fate }) => fate === "lost").length;
-	const what = density === null ? `${events.length} events, ${arrows.length} messages, ${lost} ${words.lost}` : words.density;
-	const told = `${heading.facts.join(", ")}. ${nodes.map((node) => plan.nodes[node]?.name ?? `#${node}`).join(", ")}. ${what}.`;
-	return cut === "" ? told : `${told} ${cut}`;
+	const contents = density === null ? `${events.length} events, ${arrows.length} messages, ${lost} ${words.lost}` : words.density;
+	const summary = `${heading.facts.join(", ")}. ${nodes.map((node) => plan.nodes[node]?.name ?? `#${node}`).join(", ")}. ${contents}.`;
+	return cut === "" ? summary : `${summary} ${cut}`;
 }
 
-/** @returns a document, or with `isInline` an element for a page */
-export function timelineSvg(given: TimelinePicture): string {
-	const { palette, heading, isInline, id = "timeline" } = given;
-	const scene = sceneOf(given);
-	const places = new TimelineLayout(scene);
+/** @returns a standalone document, or with `isInline` an element for an HTML page */
+export function timelineSvg(input: TimelinePicture): string {
+	const { palette, heading, isInline, id = "timeline" } = input;
+	const scene = sceneOf(input);
+	const layout = new TimelineLayout(scene);
 	const surface = new SvgSurface(id);
-	drawTimeline(surface, scene, places);
-	drawTimelineLegend(surface, scene, places);
+	drawTimeline(surface, scene, layout);
+	drawTimelineLegend(surface, scene, layout);
 	const heightPx = scene.bottomPx + 2 + legendPx;
 	return picture(
-		{ widthPx: scene.widthPx, heightPx, title: heading.title, description: description(given, cutSentence(scene, places)), background: palette.surface, id },
+		{
+			widthPx: scene.widthPx,
+			heightPx,
+			title: heading.title,
+			description: describeTimeline(input, cutSentence(scene, layout)),
+			background: palette.surface,
+			id,
+		},
 		`${headingOf(heading, palette, scene.widthPx)}\n${surface.take()}`,
 		isInline,
 	);

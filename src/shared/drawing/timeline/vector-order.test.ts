@@ -1,4 +1,3 @@
-/** Vector clocks of what is in sight. */
 import { expect, test } from "vitest";
 import { clockText, vectorClocks, weightOf } from "./vector-order.ts";
 
@@ -14,16 +13,16 @@ const clocks = vectorClocks(
 	],
 	3,
 );
-const at = (index: number): number[] => [...(clocks.get(index) ?? [])];
+const clockOf = (index: number): number[] => [...(clocks.get(index) ?? [])];
 
-test("each node counts its own events, and takes over what a message brings", () => {
-	expect(at(0)).toEqual([1, 0, 0]);
-	expect(at(2)).toEqual([1, 2, 0]);
-	expect(at(3)).toEqual([2, 0, 0]);
-	expect(at(6)).toEqual([1, 3, 2]);
+test("a node increments its own entry and merges the clock of a received message", () => {
+	expect(clockOf(0)).toEqual([1, 0, 0]);
+	expect(clockOf(2)).toEqual([1, 2, 0]);
+	expect(clockOf(3)).toEqual([2, 0, 0]);
+	expect(clockOf(6)).toEqual([1, 3, 2]);
 });
 
-test("weights grow along every causal path, and concurrent events have clocks that are neither less", () => {
+test("the sum grows along every causal path, and concurrent events have incomparable clocks", () => {
 	for (const [before, after] of [
 		[0, 2],
 		[2, 4],
@@ -31,11 +30,11 @@ test("weights grow along every causal path, and concurrent events have clocks th
 		[0, 3],
 	] as const)
 		expect(weightOf(clocks.get(before) as Uint32Array)).toBeLessThan(weightOf(clocks.get(after) as Uint32Array));
-	expect(at(3).some((count, i) => count > (at(6)[i] as number))).toBe(true);
-	expect(at(6).some((count, i) => count > (at(3)[i] as number))).toBe(true);
+	expect(clockOf(3).some((count, i) => count > (clockOf(6)[i] as number))).toBe(true);
+	expect(clockOf(6).some((count, i) => count > (clockOf(3)[i] as number))).toBe(true);
 });
 
-test("events of no node have no clock, and a clock is written for the lanes that are shown", () => {
+test("events without a node have no clock, and the text lists only visible lanes", () => {
 	expect(vectorClocks([event(0, -1)], [], 2).size).toBe(0);
 	expect(clockText(clocks.get(6) as Uint32Array, [2, 0])).toBe("(2 1)");
 });

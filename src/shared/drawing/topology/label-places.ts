@@ -1,7 +1,4 @@
-/**
- * Where words stand beside what they are about, so that they lie on no node, on no other words and on as
- * few lines as can be: below a node unless another side is freer. Pure.
- */
+/** Greedy label placement for nodes and links. Avoids nodes and other labels, and crosses as few lines as possible. Pure. */
 import { type Box, boxAround, lengthWithin, overlapOf, type Size } from "../boxes.ts";
 import { between, distance, type Point } from "../message-path.ts";
 
@@ -9,7 +6,6 @@ export const labelSides = ["below", "right", "left", "above"] as const;
 export type LabelSide = (typeof labelSides)[number];
 
 export interface NodeSpot extends Point {
-	/** Half of its size. */
 	readonly radius: number;
 }
 
@@ -21,21 +17,21 @@ export interface Line {
 export interface PlacedLabel {
 	readonly side: LabelSide;
 	readonly box: Box;
-	/** The area of nodes and words it lies on. */
+	/** Area of overlap with nodes and other labels. */
 	readonly clash: number;
-	/** How much of lines runs through it. */
+	/** Total length of the lines that cross the label. */
 	readonly crossed: number;
 }
 
-/** What a side is worth before anything is in the way: a drawing reads best when most words stand alike. */
-const reluctance: { readonly [side in LabelSide]: number } = { below: 0, right: 8, left: 60, above: 90 };
+/** Base cost of each side; a drawing reads best when most labels are on the same side. */
+const sideCost: { readonly [side in LabelSide]: number } = { below: 0, right: 8, left: 60, above: 90 };
 const gapPx = 5;
 const gapRatio = 0.2;
-/** A box of words crossed by a line is still read. */
+/** Low, because a label that a line crosses is still legible. */
 const lineWeight = 1.5;
-const clashWeight = 4;
+const overlapWeight = 4;
 const hiddenWeight = 3;
-/** To stand like the others, words bear lines through them that are so much longer than they are wide. */
+/** Extra crossing length, relative to its width, that a label accepts in order to align with its kind. */
 const alignedCrossedRatio = 2.5;
 
 export function labelBox({ x, y, radius }: NodeSpot, side: LabelSide, { width, height }: Size): Box {
@@ -54,103 +50,106 @@ export function labelBox({ x, y, radius }: NodeSpot, side: LabelSide, { width, h
 
 export interface LabelTask {
 	readonly spots: readonly NodeSpot[];
-	/** What there is to say at each; undefined: nothing. */
+	/** Label size for each vertex; undefined if it has no label. */
 	readonly sizes: readonly (Size | undefined)[];
 	readonly lines: readonly Line[];
-	/** Where the words of each may stand. */
+	/** The allowed sides for each vertex. */
 	readonly sidesOf?: (index: number) => readonly LabelSide[];
-	/** Spots of one kind have their words on one side where they can. */
+	/** Vertices of the same kind have their labels on the same side where possible. */
 	readonly kinds?: readonly string[];
-	/** What is to be seen: words rather stand within it. */
+	/** Labels prefer to stay inside this box. */
 	readonly sight?: Box | undefined;
-	/** What lies over the drawing, such as buttons: words rather stand beside it. */
+	/** Overlays, such as buttons, that labels avoid. */
 	readonly covered?: readonly Box[] | undefined;
 }
 
-/** @returns a place for each spot, in their order; undefined where there is nothing to say */
-export function placeLabels(task: LabelTask): LabelPlacer {
-	const placer = new LabelPlacer(task);
-	for (let index = 0; index < task.spots.length; index++) placer.place(index, task.sizes[index]);
+/** Places all labels. The result's `placed` has one entry per vertex. */
+export function placeLabels(input: LabelTask): LabelPlacer {
+	const placer = new LabelPlacer(input);
+	for (let index = 0; index < input.spots.length; index++) placer.place(index, input.sizes[index]);
 	placer.align();
 	return placer;
 }
 
 export class LabelPlacer {
 	readonly placed: (PlacedLabel | undefined)[] = [];
-	readonly #task: LabelTask;
+	readonly #input: LabelTask;
 	readonly #bodies: readonly Box[];
 
-	constructor(task: LabelTask) {
-		this.#task = task;
-		this.#bodies = task.spots.map(({ x, y, radius }) => boxAround({ x, y }, { width: radius * 2.04, height: radius * 2.04 }));
+	constructor(input: LabelTask) {
+		this.#input = input;
+		this.#bodies = input.spots.map(({ x, y, radius }) => boxAround({ x, y }, { width: radius * 2.04, height: radius * 2.04 }));
 	}
 
-	/** @param size of the words; undefined: there are none */
-	place(index: number, size: Size | undefined, sides: readonly LabelSide[] = this.#task.sidesOf?.(index) ?? labelSides): void {
+	/** Puts a label on its cheapest side. @param size undefined removes the label */
+	place(index: number, size: Size | undefined, sides: readonly LabelSide[] = this.#input.sidesOf?.(index) ?? labelSides): void {
 		let best: PlacedLabel | undefined;
 		let bestCost = Number.POSITIVE_INFINITY;
 		for (const side of size === undefined ? [] : sides) {
 			const label = this.#labelAt(index, side, size as Size);
-			const cost = reluctance[side] + label.clash * clashWeight + label.crossed * lineWeight + this.#hiddenOf(label.box) * hiddenWeight;
+			const cost = sideCost[side] + label.clash * overlapWeight + label.crossed * lineWeight + this.#hiddenArea(label.box) * hiddenWeight;
 			if (cost < bestCost) [best, bestCost] = [label, cost];
 		}
 		this.placed[index] = best;
 	}
 
-	/** Where most of a kind have their words on one side, the others follow if nothing is lost by it. */
+	/** Moves each label to the most common side of its kind, unless that is worse. */
 	align(): void {
-		const { kinds = [], sizes } = this.#task;
-		const usual = new Map<string, Map<LabelSide, number>>();
+		const { kinds = [], sizes } = this.#input;
+		const sideCounts = new Map<string, Map<LabelSide, number>>();
 		kinds.forEach((kind, index) => {
 			const side = this.placed[index]?.side;
 			if (side === undefined) return;
-			const sides = usual.get(kind) ?? new Map<LabelSide, number>();
-			usual.set(kind, sides.set(side, (sides.get(side) ?? 0) + 1));
+			const sides = sideCounts.get(kind) ?? new Map<LabelSide, number>();
+			sideCounts.set(kind, sides.set(side, (sides.get(side) ?? 0) + 1));
 		});
 		kinds.forEach((kind, index) => {
-			const [now, size] = [this.placed[index], sizes[index]];
-			const [most] = [...(usual.get(kind) ?? [])].sort(([, a], [, b]) => b - a)[0] ?? [];
-			if (now === undefined || size === undefined || most === undefined || most === now.side) return;
-			const other = this.#labelAt(index, most, size);
-			if (other.clash <= now.clash && this.#hiddenOf(other.box) <= this.#hiddenOf(now.box) && other.crossed <= now.crossed + size.width * alignedCrossedRatio)
+			const [current, size] = [this.placed[index], sizes[index]];
+			const [commonSide] = [...(sideCounts.get(kind) ?? [])].sort(([, a], [, b]) => b - a)[0] ?? [];
+			if (current === undefined || size === undefined || commonSide === undefined || commonSide === current.side) return;
+			const other = this.#labelAt(index, commonSide, size);
+			if (
+				other.clash <= current.clash &&
+				this.#hiddenArea(other.box) <= this.#hiddenArea(current.box) &&
+				other.crossed <= current.crossed + size.width * alignedCrossedRatio
+			)
 				this.placed[index] = other;
 		});
 	}
 
-	/** What it would lie on if it were so large, at the side where it is. */
+	/** The overlap that a label would have at its current side with another size. */
 	clashOf(index: number, size: Size): number {
 		const side = this.placed[index]?.side;
 		return side === undefined ? 0 : this.#labelAt(index, side, size).clash;
 	}
 
-	/** The area of it that is not to be seen. */
-	#hiddenOf(box: Box): number {
-		const { sight, covered = [] } = this.#task;
+	/** The area of `box` that is outside the viewport or under overlays. */
+	#hiddenArea(box: Box): number {
+		const { sight, covered = [] } = this.#input;
 		const outside = sight === undefined ? 0 : (box.right - box.left) * (box.bottom - box.top) - overlapOf(sight, box);
 		return covered.reduce((sum, cover) => sum + overlapOf(cover, box), outside);
 	}
 
 	#labelAt(index: number, side: LabelSide, size: Size): PlacedLabel {
-		const box = labelBox(this.#task.spots[index] as NodeSpot, side, size);
+		const box = labelBox(this.#input.spots[index] as NodeSpot, side, size);
 		let clash = 0;
 		for (const body of this.#bodies) clash += overlapOf(body, box);
 		this.placed.forEach((other, i) => {
 			if (other !== undefined && i !== index) clash += overlapOf(other.box, box);
 		});
 		let crossed = 0;
-		for (const { from, to } of this.#task.lines) crossed += lengthWithin(from, to, box);
+		for (const { from, to } of this.#input.lines) crossed += lengthWithin(from, to, box);
 		return { side, box, clash, crossed };
 	}
 }
 
-/** Along a line, from its middle outwards. */
-const ratios = [0.5, 0.42, 0.58, 0.34, 0.66, 0.27, 0.73, 0.2, 0.8];
+/** Candidate positions along a line, from the middle outwards. */
+const candidateRatios = [0.5, 0.42, 0.58, 0.34, 0.66, 0.27, 0.73, 0.2, 0.8];
 
 /**
- * Words about lines: upon the middle of each, so that nobody asks which line they are about, or the nearest
- * place on it that nothing else has and no other line crosses.
- * @param taken what they must not lie on
- * @returns the middle of each; undefined where there is no room
+ * Places each link label on its own line, as near the middle as possible, where it overlaps nothing and no other line crosses it.
+ * @param taken boxes to avoid
+ * @returns the centre of each label; undefined if there is no room
  */
 export function placeOnLines(
 	lines: readonly (Line | undefined)[],
@@ -161,11 +160,11 @@ export function placeOnLines(
 	return lines.map((line, index) => {
 		const size = sizes[index];
 		if (line === undefined || size === undefined || !isLongEnough(line, size)) return undefined;
-		for (const ratio of ratios) {
+		for (const ratio of candidateRatios) {
 			const at = between(line.from, line.to, ratio);
 			const box = boxAround(at, size);
 			if (boxes.some((other) => overlapOf(other, box) > 0)) continue;
-			// Another line through it would read as the one it is about.
+			// A second line through the label would make it ambiguous.
 			if (lines.some((other, i) => i !== index && other !== undefined && lengthWithin(other.from, other.to, box) > 0)) continue;
 			boxes.push(box);
 			return at;
@@ -174,10 +173,10 @@ export function placeOnLines(
 	});
 }
 
-/** Some of the line is to be seen at both ends of the words. */
-const seenPx = 24;
+/** Minimum length of the line that must remain visible around its label. */
+const visibleLinePxMin = 24;
 
 function isLongEnough({ from, to }: Line, size: Size): boolean {
 	const middle = between(from, to, 0.5);
-	return distance(from, to) - lengthWithin(from, to, boxAround(middle, size)) >= seenPx;
+	return distance(from, to) - lengthWithin(from, to, boxAround(middle, size)) >= visibleLinePxMin;
 }

@@ -7,16 +7,16 @@ const linksOf = (count: number, floorUs = 1_000, lossRatio = 0): Plan["links"] =
 	Array.from({ length: count }, () => ({ forward: { floorUs, lossRatio } })) as unknown as Plan["links"];
 const viewOf = (...changes: string[]): LinkView => ({ changes }) as unknown as LinkView;
 
-test("a link says what it takes and what it loses", () => {
+test("a link label shows latency and loss", () => {
 	expect(linkTexts({ links: linksOf(1, 20_000) })).toEqual(["20 ms"]);
 	expect(linkTexts({ links: linksOf(1, 20_000, 0.05) })).toEqual(["20 ms · loss 5%"]);
 });
 
-test("what a command has changed is said as it is now", () => {
+test("labels show the values that commands have set", () => {
 	expect(linkTexts({ links: linksOf(1) }, [viewOf("floorUs 30000", "lossRatio forward 0.5")])).toEqual(["30 ms · loss 50%"]);
 });
 
-test("what most links take is said once, and not on each; what differs is", () => {
+test("the most common latency is omitted from the labels", () => {
 	const links = [...linksOf(20), ...linksOf(1, 50_000)];
 	expect(commonDelay({ links })).toBe("1 ms");
 	expect(linkTexts({ links }).filter((text) => text !== "")).toEqual(["50 ms"]);
@@ -24,7 +24,7 @@ test("what most links take is said once, and not on each; what differs is", () =
 	expect(linkTexts({ links }, views)[3]).toBe("2 ms");
 });
 
-test("so many links that they would hide the drawing are not written on, unless a command changed one", () => {
+test("with many links, only changed ones are labelled", () => {
 	const links = linksOf(200, 1_000);
 	const views = links.map((_, i) => (i === 7 ? viewOf("lossRatio 0.1") : viewOf()));
 	expect(linkTexts({ links }, views).flatMap((text, i) => (text === "" ? [] : [`${i} ${text}`]))).toEqual(["7 1 ms · loss 10%"]);

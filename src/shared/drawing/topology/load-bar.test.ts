@@ -2,16 +2,16 @@ import { expect, test } from "vitest";
 import { barRadiusPx, loadBar } from "./load-bar.ts";
 
 const radii = [barRadiusPx, 14, 20, 30, 60];
-const place = { x: 100, y: 50 };
+const centre = { x: 100, y: 50 };
 
-test("a bar is wide and high enough to be read at every size at which it is drawn, and its line stands out of it", () => {
+test("the bar is legible at every node size, and its limit line protrudes", () => {
 	for (const radius of radii) {
-		const { frame, line } = loadBar(place, radius, 0.5);
+		const { frame, line } = loadBar(centre, radius, 0.5);
 		expect(frame.right - frame.left).toBeGreaterThanOrEqual(19);
-		expect(frame.bottom).toBeLessThan(place.y + radius);
+		expect(frame.bottom).toBeLessThan(centre.y + radius);
 		expect(frame.bottom - frame.top).toBeGreaterThanOrEqual(8);
-		// In the middle of its node, and within it where that is widest; of a large one it is not a mark among others.
-		expect((frame.left + frame.right) / 2).toBeCloseTo(place.x);
+		// Centred, narrower than the node, and still prominent in a large one.
+		expect((frame.left + frame.right) / 2).toBeCloseTo(centre.x);
 		expect(frame.right - frame.left).toBeLessThan(2 * radius);
 		expect(frame.right - frame.left).toBeGreaterThan(1.4 * radius);
 		expect((line.x - frame.left) / (frame.right - frame.left)).toBeCloseTo(0.8);
@@ -20,18 +20,18 @@ test("a bar is wide and high enough to be read at every size at which it is draw
 	}
 });
 
-test("it fills by the load up to the line, and only what is over the line breaks out of it", () => {
+test("the bar fills up to the limit line, and only the overload protrudes", () => {
 	for (const radius of radii) {
-		const half = loadBar(place, radius, 0.4);
+		const half = loadBar(centre, radius, 0.4);
 		expect(half.filled.right).toBeCloseTo((half.frame.left + half.line.x) / 2);
 		expect(half.over).toBeUndefined();
-		expect(loadBar(place, radius, 0.8).over).toBeUndefined();
+		expect(loadBar(centre, radius, 0.8).over).toBeUndefined();
 		for (const none of [0, -1]) {
-			const { frame, filled } = loadBar(place, radius, none);
+			const { frame, filled } = loadBar(centre, radius, none);
 			expect(filled.right).toBe(frame.left);
 		}
 		for (const ratio of [0.801, 0.9, 1, 1.7]) {
-			const { frame, filled, over, line } = loadBar(place, radius, ratio);
+			const { frame, filled, over, line } = loadBar(centre, radius, ratio);
 			expect(filled.right).toBe(line.x);
 			expect(over?.left).toBe(line.x);
 			expect(over && over.right - over.left).toBeGreaterThanOrEqual(3.5);
@@ -39,5 +39,5 @@ test("it fills by the load up to the line, and only what is over the line breaks
 			expect(over && over.top < frame.top && over.bottom > frame.bottom).toBe(true);
 		}
 	}
-	expect(loadBar(place, 30, 1).over?.right).toBe(loadBar(place, 30, 1).frame.right);
+	expect(loadBar(centre, 30, 1).over?.right).toBe(loadBar(centre, 30, 1).frame.right);
 });

@@ -1,36 +1,36 @@
 /**
- * Names that share a beginning and differ by a number: where they have no room, the number alone tells
- * their nodes apart, and the beginning is written once over all of them. Pure.
+ * Detects numbered name series such as `web-1` to `web-50`. Where names do not fit, the nodes show only their numbers under one
+ * heading. Pure.
  */
 import { type Box, boxOf, overlapOf, type Size } from "../boxes.ts";
 import type { NodeSpot } from "./label-places.ts";
 
 export interface NameSeries {
-	/** As it is written over all. */
+	/** Such as `web-1 … 50`. */
 	readonly heading: string;
 	/** Indices into the names. */
 	readonly members: readonly number[];
-	/** A member each. */
+	/** Parallel to `members`. */
 	readonly numbers: readonly string[];
 }
 
-/** Fewer are not worth a heading. */
+/** Smaller series get no heading. */
 const membersMin = 3;
 
 export function nameSeries(names: readonly string[]): readonly NameSeries[] {
-	const found = new Map<string, { readonly members: number[]; readonly numbers: string[] }>();
+	const seriesByPrefix = new Map<string, { readonly members: number[]; readonly numbers: string[] }>();
 	names.forEach((name, index) => {
-		const [, beginning = "", digits = ""] = /^(.*\D)(\d{1,9})$/.exec(name) ?? [];
-		if (beginning === "") return;
-		const series = found.get(beginning) ?? { members: [], numbers: [] };
+		const [, prefix = "", digits = ""] = /^(.*\D)(\d{1,9})$/.exec(name) ?? [];
+		if (prefix === "") return;
+		const series = seriesByPrefix.get(prefix) ?? { members: [], numbers: [] };
 		series.members.push(index);
 		series.numbers.push(digits);
-		found.set(beginning, series);
+		seriesByPrefix.set(prefix, series);
 	});
-	return [...found].flatMap(([beginning, { members, numbers }]): NameSeries[] => {
+	return [...seriesByPrefix].flatMap(([prefix, { members, numbers }]): NameSeries[] => {
 		if (members.length < membersMin) return [];
 		const sorted = [...numbers].sort((a, b) => Number(a) - Number(b));
-		return [{ heading: `${beginning}${sorted[0]} … ${sorted.at(-1)}`, members, numbers }];
+		return [{ heading: `${prefix}${sorted[0]} … ${sorted.at(-1)}`, members, numbers }];
 	});
 }
 
@@ -40,37 +40,37 @@ export interface HeadingPlace {
 	readonly box: Box;
 }
 
-/** To lie under what covers the drawing is so much worse than to lie on something in it. */
-const coveredWeight = 20;
+/** Cost of lying under an overlay, relative to overlapping something in the drawing. */
+const overlayWeight = 20;
 
 /**
- * Over the middle of what it is about, or where it lies on less; within what is to be seen.
- * @param covered what lies over the drawing
+ * Centres a heading above its nodes, or picks the candidate with the least overlap, inside the viewport.
+ * @param overlays boxes that cover the drawing, such as buttons
  */
 export function placeHeading(
-	spots: readonly NodeSpot[],
+	circles: readonly NodeSpot[],
 	{ width, height }: Size,
 	taken: readonly Box[],
-	sight?: Box,
-	covered: readonly Box[] = [],
+	viewport?: Box,
+	overlays: readonly Box[] = [],
 ): Box | undefined {
-	const whole = boxOf(spots.map(({ x, y, radius }) => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius })));
-	if (whole === undefined) return undefined;
+	const bounds = boxOf(circles.map(({ x, y, radius }) => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius })));
+	if (bounds === undefined) return undefined;
 	const gap = 6;
-	const middle = (whole.left + whole.right - width) / 2;
-	const lefts = [middle, (middle + whole.left) / 2, (middle + whole.right - width) / 2, whole.right - width, whole.left];
-	const tops = [whole.top - gap - height, whole.bottom + gap, whole.bottom + gap + height];
+	const middle = (bounds.left + bounds.right - width) / 2;
+	const lefts = [middle, (middle + bounds.left) / 2, (middle + bounds.right - width) / 2, bounds.right - width, bounds.left];
+	const tops = [bounds.top - gap - height, bounds.bottom + gap, bounds.bottom + gap + height];
 	let best: Box | undefined;
-	let bestClash = Number.POSITIVE_INFINITY;
-	for (const wantedTop of tops)
-		for (const wantedLeft of lefts) {
-			const left = sight === undefined ? wantedLeft : Math.max(sight.left, Math.min(sight.right - width, wantedLeft));
-			const top = sight === undefined ? wantedTop : Math.max(sight.top, Math.min(sight.bottom - height, wantedTop));
+	let bestCost = Number.POSITIVE_INFINITY;
+	for (const candidateTop of tops)
+		for (const candidateLeft of lefts) {
+			const left = viewport === undefined ? candidateLeft : Math.max(viewport.left, Math.min(viewport.right - width, candidateLeft));
+			const top = viewport === undefined ? candidateTop : Math.max(viewport.top, Math.min(viewport.bottom - height, candidateTop));
 			const box = { left, top, right: left + width, bottom: top + height };
-			let clash = 0;
-			for (const other of taken) clash += overlapOf(other, box);
-			for (const other of covered) clash += overlapOf(other, box) * coveredWeight;
-			if (clash < bestClash) [best, bestClash] = [box, clash];
+			let cost = 0;
+			for (const other of taken) cost += overlapOf(other, box);
+			for (const other of overlays) cost += overlapOf(other, box) * overlayWeight;
+			if (cost < bestCost) [best, bestCost] = [box, cost];
 		}
 	return best;
 }

@@ -1,14 +1,13 @@
 /**
- * What is written beside a node, and in which type: its name, its state in a word with what is remarkable,
- * its own clock. Less of it where there is no room. Pure; the window's canvas and the files of drawings
- * write the same.
+ * The text and font sizes of a node's label: name, state with remarks, and local clock. Details are dropped when space is short.
+ * Shared by the window and exports. Pure.
  */
 
 import { drawingWords as words } from "../labels.ts";
 import { type NodeState, nodeTones, type Tone } from "../node-state.ts";
 import { shortDuration } from "../time-scale.ts";
 
-/** How many lines there is room for at most. */
+/** The number of label lines that there is room for. */
 export type LabelLevel = 0 | 1 | 2 | 3;
 
 export interface WordRun {
@@ -17,6 +16,7 @@ export interface WordRun {
 }
 
 export interface WordLine {
+	/** Selects the font size in `LabelTypography`. */
 	readonly face: "name" | "word" | "digits";
 	readonly runs: readonly WordRun[];
 }
@@ -24,46 +24,45 @@ export interface WordLine {
 export interface NodeSaying {
 	readonly name: string;
 	readonly state: NodeState;
-	/** Messages that wait for its processor, about. */
+	/** Estimated number of messages waiting for the CPU. */
 	readonly queue: number;
-	/** How many others hold it suspect or dead. */
+	/** Number of nodes that suspect it or consider it dead. */
 	readonly suspectedBy: number;
-	/** Empty: not known. */
+	/** Empty if unknown. */
 	readonly clockText: string;
-	/** How far its clock is off. */
 	readonly skewUs: number;
 }
 
-/** A clock that is off by less is not worth a word. */
-const skewShownUs = 500;
+/** Smaller skews are not shown. */
+const shownSkewUsMin = 500;
 
 export function skewText(skewUs: number): string {
-	return Math.abs(skewUs) < skewShownUs ? "" : `${skewUs > 0 ? "+" : "−"}${shortDuration(Math.abs(skewUs))}`;
+	return Math.abs(skewUs) < shownSkewUsMin ? "" : `${skewUs > 0 ? "+" : "−"}${shortDuration(Math.abs(skewUs))}`;
 }
 
 /**
- * With room for one line alone, a state that is not plainly up colours the name, which its icon explains;
- * with room to spare it is told in a word.
+ * The lines of a node's label. With room for only one line, an abnormal state colours the name; otherwise it is spelled out.
+ * @param hasSpare whether a level 1 label has room for a second line
  */
 export function nodeLines({ name, state, queue, suspectedBy, clockText, skewUs }: NodeSaying, level: LabelLevel, hasSpare = true): readonly WordLine[] {
 	if (level <= 1 && !hasSpare) return [{ face: "name", runs: [{ text: name, tone: state === "up" ? "ink" : nodeTones[state] }] }];
 	const remarks: WordRun[] = [];
 	if (suspectedBy > 0) remarks.push({ text: words.suspectedBy(suspectedBy), tone: "warning" });
 	if (level >= 2 && queue > 0) remarks.push({ text: words.queue(queue), tone: "warning" });
-	const isSaid = state !== "suspected" && (level >= 2 || state !== "up");
-	const said: readonly WordRun[] = isSaid ? [{ text: words.nodeStates[state], tone: nodeTones[state] }, ...remarks] : remarks;
+	const showsState = state !== "suspected" && (level >= 2 || state !== "up");
+	const statusRuns: readonly WordRun[] = showsState ? [{ text: words.nodeStates[state], tone: nodeTones[state] }, ...remarks] : remarks;
 	const skew = skewText(skewUs);
-	const digits: WordRun[] = [];
-	if (level >= 3 && clockText !== "" && state !== "down") digits.push({ text: clockText, tone: "soft" });
-	// With one line to spare, a clock that is off is worth it where there is nothing else to tell.
-	if ((level >= 2 || said.length === 0) && skew !== "" && state !== "down") digits.push({ text: skew, tone: "warning" });
-	// Two short lines rather than one that is wider than its place, where the clock leaves the third.
-	const isLong = level >= 3 && digits.length === 0 && isSaid && remarks.length > 0;
-	const spoken = isLong ? [said.slice(0, 1), remarks] : said.length === 0 ? [] : [said];
+	const clockRuns: WordRun[] = [];
+	if (level >= 3 && clockText !== "" && state !== "down") clockRuns.push({ text: clockText, tone: "soft" });
+	// A single spare line shows the skew only if there is no status to show.
+	if ((level >= 2 || statusRuns.length === 0) && skew !== "" && state !== "down") clockRuns.push({ text: skew, tone: "warning" });
+	// If the clock does not need the third line, split a long status line in two.
+	const splitsStatus = level >= 3 && clockRuns.length === 0 && showsState && remarks.length > 0;
+	const statusLines = splitsStatus ? [statusRuns.slice(0, 1), remarks] : statusRuns.length === 0 ? [] : [statusRuns];
 	return [
 		{ face: "name", runs: [{ text: name, tone: "ink" }] },
-		...spoken.map((runs) => ({ face: "word", runs }) as const),
-		...(digits.length === 0 ? [] : [{ face: "digits", runs: digits } as const]),
+		...statusLines.map((runs) => ({ face: "word", runs }) as const),
+		...(clockRuns.length === 0 ? [] : [{ face: "digits", runs: clockRuns } as const]),
 	];
 }
 
@@ -74,11 +73,11 @@ export interface LabelType {
 	readonly lineHeight: number;
 }
 
-/** Sizes of letters beside a node of this radius. @param scale of the text around the drawing */
+/** Font sizes for the label of a node with this radius. @param scale the text scale of the surrounding page */
 export function labelTypeOf(radius: number, scale = 1): LabelType {
 	const name = Math.min(16 * scale, Math.max(11.5 * scale, radius * 0.5));
 	return { name, word: Math.max(11.5 * scale, name * 0.84), digits: Math.max(11 * scale, name * 0.76), lineHeight: name * 1.16 };
 }
 
-/** Between the parts of a line, as a part of the size of its letters. */
+/** Gap between the runs of a line, relative to the font size. */
 export const runGapRatio = 0.5;

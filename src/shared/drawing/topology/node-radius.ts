@@ -1,2 +1,2 @@
-/** Half a node, in the measure of the field that nodes are placed on. */
+/** Radius of a node in layout units. */
 export const nodeRadius = 30;

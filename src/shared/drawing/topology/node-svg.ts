@@ -1,4 +1,4 @@
-/** One node of the cluster's picture as SVG: its outline by role, its state by colour and icon, its load and its queue. Pure. */
+/** Renders one node as SVG: shape by role, colour and icon by state, load bar and queue badge. Pure. */
 import type { NodeView } from "../../projection/snapshot.ts";
 import type { Box } from "../boxes.ts";
 import type { Point } from "../message-path.ts";
@@ -11,13 +11,13 @@ import { nodeRadius } from "./node-radius.ts";
 import type { InsideNumber } from "./topology-layout.ts";
 import { outlineOf, queueSign } from "./topology-signs.ts";
 
-export function nodeFace(at: Point, shape: NodeShape, state: NodeState, shown: NodeView, inside: InsideNumber | undefined, palette: DrawingPalette): string {
+export function nodeFace(at: Point, shape: NodeShape, state: NodeState, view: NodeView, inside: InsideNumber | undefined, palette: DrawingPalette): string {
 	const colour = palette[nodeTones[state]];
-	const isGone = state === "down" || state === "booting";
+	const isOffline = state === "down" || state === "booting";
 	const outline = outlineOf(shape, at, nodeRadius);
-	const scale = (nodeRadius * (isGone ? 1.15 : 0.95)) / 24;
-	const iconY = isGone ? at.y : at.y - nodeRadius * 0.22;
-	const queue = queueOf(shown);
+	const scale = (nodeRadius * (isOffline ? 1.15 : 0.95)) / 24;
+	const iconY = isOffline ? at.y : at.y - nodeRadius * 0.22;
+	const queue = queueOf(view);
 	return element(
 		"g",
 		{},
@@ -25,10 +25,10 @@ export function nodeFace(at: Point, shape: NodeShape, state: NodeState, shown: N
 		element("path", {
 			d: outline,
 			fill: colour,
-			"fill-opacity": state === "up" ? 0.1 : isGone ? 0.05 : 0.2,
+			"fill-opacity": state === "up" ? 0.1 : isOffline ? 0.05 : 0.2,
 			stroke: colour,
 			"stroke-width": 2.7,
-			"stroke-dasharray": isGone ? "8 6" : undefined,
+			"stroke-dasharray": isOffline ? "8 6" : undefined,
 		}),
 		inside !== undefined && state === "up"
 			? lettering(inside.text, { x: at.x, y: iconY + inside.sizePx * 0.36, size: inside.sizePx, weight: 700, anchor: "middle", fill: palette.ink })
@@ -41,16 +41,16 @@ export function nodeFace(at: Point, shape: NodeShape, state: NodeState, shown: N
 					"stroke-linecap": "round",
 					"stroke-linejoin": "round",
 				}),
-		isGone ? "" : barOf(at, shown.utilisationRatio, palette),
+		isOffline ? "" : loadBarSvg(at, view.utilisationRatio, palette),
 		queue > 0 ? queueSign(queue, at.x + nodeRadius + 8, at.y - nodeRadius, palette) : "",
 	);
 }
 
-function barOf(at: Point, utilisationRatio: number, palette: DrawingPalette): string {
+function loadBarSvg(at: Point, utilisationRatio: number, palette: DrawingPalette): string {
 	const { frame, filled, over, line } = loadBar(at, nodeRadius, utilisationRatio);
-	const box = ({ left, top, right, bottom }: Box, look: Parameters<typeof element>[1]): string =>
-		element("rect", { x: left, y: top, width: right - left, height: bottom - top, ...look });
-	const stroke = downwards(line.x, line.top, line.bottom);
+	const box = ({ left, top, right, bottom }: Box, attributes: Parameters<typeof element>[1]): string =>
+		element("rect", { x: left, y: top, width: right - left, height: bottom - top, ...attributes });
+	const stroke = verticalLinePath(line.x, line.top, line.bottom);
 	return (
 		box(frame, { fill: palette.surface }) +
 		box(filled, { fill: palette[loadTone(utilisationRatio)] }) +
@@ -61,5 +61,4 @@ function barOf(at: Point, utilisationRatio: number, palette: DrawingPalette): st
 	);
 }
 
-/** A stroke straight down. */
-const downwards = (x: number, top: number, bottom: number): string => `M${number(x)} ${number(top)}V${number(bottom)}`;
+const verticalLinePath = (x: number, top: number, bottom: number): string => `M${number(x)} ${number(top)}V${number(bottom)}`;

@@ -2,25 +2,25 @@ import { expect, test } from "vitest";
 import type { NodeSpot } from "./label-places.ts";
 import { partShapes } from "./partition-shapes.ts";
 
-const spot = (x: number, y: number): NodeSpot => ({ x, y, radius: 20 });
-const row = [spot(0, 0), spot(100, 0), spot(200, 0), spot(300, 0)];
+const circle = (x: number, y: number): NodeSpot => ({ x, y, radius: 20 });
+const row = [circle(0, 0), circle(100, 0), circle(200, 0), circle(300, 0)];
 
-test("a part is one line around its nodes and their words", () => {
-	const words = { side: "below" as const, box: { left: -30, right: 30, top: 30, bottom: 90 }, clash: 0, crossed: 0 };
+test("a group has one outline around its nodes and their labels", () => {
+	const label = { side: "below" as const, box: { left: -30, right: 30, top: 30, bottom: 90 }, clash: 0, crossed: 0 };
 	const shapes = partShapes(
 		[
 			[0, 1],
 			[2, 3],
 		],
 		row,
-		[words],
+		[label],
 	);
 	expect(shapes.map(({ part }) => part)).toEqual([0, 1]);
 	expect(Math.max(...(shapes[0]?.corners ?? []).map(({ y }) => y))).toBeGreaterThan(90);
 	expect(Math.max(...(shapes[0]?.corners ?? []).map(({ x }) => x))).toBeLessThan(200);
 });
 
-test("a part whose line would hold a node of another has a line around each of its nodes", () => {
+test("if a group's outline would enclose a foreign node, each of its nodes gets its own", () => {
 	const shapes = partShapes(
 		[
 			[0, 2],
@@ -36,11 +36,11 @@ test("a part whose line would hold a node of another has a line around each of i
 	}
 });
 
-test("a part without nodes that are drawn has no line", () => {
+test("a group without drawn nodes has no outline", () => {
 	expect(partShapes([[7], []], row, [])).toEqual([]);
 });
 
-test("a part's letter stands at the corner with most room, away from the nodes of others", () => {
+test("a group's letter is at the corner farthest from other groups", () => {
 	const [left, right] = partShapes(
 		[
 			[0, 1],

@@ -1,4 +1,4 @@
-/** The frames around the nodes of a region, their words included. Pure. */
+/** Computes the frame of each region around its nodes and their labels. Pure. */
 import type { Plan } from "../../plan.ts";
 import { type Box, boxOf } from "../boxes.ts";
 import type { NodeSpot, PlacedLabel } from "./label-places.ts";
@@ -7,32 +7,35 @@ export interface RegionBox extends Box {
 	readonly name: string;
 }
 
-/** Around a node, as a part of its radius. */
-const roomRatio = { side: 0.75, top: 1.05, bottom: 0.6 };
-const wordsRoomPx = 7;
-/** For the region's own name. */
-const nameRoomPx = 22;
+/** Padding around a node, relative to the node radius. */
+const paddingRatio = { side: 0.75, top: 1.05, bottom: 0.6 };
+const labelPaddingPx = 7;
+/** Space for the region's name. */
+const titleHeightPx = 22;
 
-/** @param labels of the spots, in the same order */
+/** @param labels parallel to `circles` */
 export function regionBoxes(
 	{ regions, nodes, switches }: Plan,
-	spots: readonly NodeSpot[],
+	circles: readonly NodeSpot[],
 	labels: readonly (PlacedLabel | undefined)[],
 ): readonly RegionBox[] {
 	const regionOf = (vertex: number): number => (vertex < nodes.length ? nodes[vertex] : switches[vertex - nodes.length])?.region ?? -1;
 	return regions.flatMap((name, region) => {
-		const boxes = spots.flatMap(({ x, y, radius }, vertex): Box[] => {
+		const boxes = circles.flatMap(({ x, y, radius }, vertex): Box[] => {
 			if (regionOf(vertex) !== region) return [];
-			const full = spots[0]?.radius ?? radius;
+			const fullRadius = circles[0]?.radius ?? radius;
 			const node = {
-				left: x - radius - full * roomRatio.side,
-				right: x + radius + full * roomRatio.side,
-				top: y - radius - Math.max(nameRoomPx, full * roomRatio.top),
-				bottom: y + radius + full * roomRatio.bottom,
+				left: x - radius - fullRadius * paddingRatio.side,
+				right: x + radius + fullRadius * paddingRatio.side,
+				top: y - radius - Math.max(titleHeightPx, fullRadius * paddingRatio.top),
+				bottom: y + radius + fullRadius * paddingRatio.bottom,
 			};
 			const label = labels[vertex]?.box;
 			if (label === undefined) return [node];
-			return [node, { left: label.left - wordsRoomPx, right: label.right + wordsRoomPx, top: label.top - wordsRoomPx, bottom: label.bottom + wordsRoomPx }];
+			return [
+				node,
+				{ left: label.left - labelPaddingPx, right: label.right + labelPaddingPx, top: label.top - labelPaddingPx, bottom: label.bottom + labelPaddingPx },
+			];
 		});
 		const box = boxOf(boxes);
 		return box === undefined ? [] : [{ ...box, name }];

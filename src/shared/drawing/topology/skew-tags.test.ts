@@ -5,30 +5,30 @@ import { skewTagCorners, skewTags, untoldSkew } from "./skew-tags.ts";
 import { layOutTopology } from "./topology-layout.ts";
 
 const measure = (text: string, sizePx: number): number => text.length * sizePx * 0.6;
-const saying = { name: "web-1", state: "up", queue: 0, suspectedBy: 0, clockText: "00:01.000", skewUs: 12_000 } as const;
+const labelData = { name: "web-1", state: "up", queue: 0, suspectedBy: 0, clockText: "00:01.000", skewUs: 12_000 } as const;
 
-function block(count: number, stepPx: number, radius: number) {
+function layOutGrid(count: number, stepPx: number, radius: number) {
 	const names = Array.from({ length: count }, (_, i) => `node-${i + 1}`);
 	const nodes = names.map((name) => ({ name, role: "member", region: -1 }));
 	const plan = { nodes, switches: [], links: [], regions: [] } as unknown as Plan;
-	const places = names.map((_, i) => ({ x: (i % 20) * stepPx, y: Math.floor(i / 20) * stepPx }));
-	return layOutTopology(plan, places, radius, names, measure);
+	const positions = names.map((_, i) => ({ x: (i % 20) * stepPx, y: Math.floor(i / 20) * stepPx }));
+	return layOutTopology(plan, positions, radius, names, measure);
 }
 
-test("a clock that is off is told in words where they have room, and by a tag where not; never by both", () => {
-	expect([0, 1, 2, 3].map((level) => untoldSkew(saying, level as 0, true))).toEqual(["+12 ms", "", "", ""]);
-	expect(untoldSkew(saying, 1, false)).toBe("+12 ms");
-	expect(untoldSkew({ ...saying, state: "slow" }, 1, true)).toBe("+12 ms");
-	expect(untoldSkew({ ...saying, skewUs: -80_000 }, 0, false)).toBe("−80 ms");
-	expect(untoldSkew({ ...saying, skewUs: 400 }, 0, false)).toBe("");
-	expect(untoldSkew({ ...saying, state: "down" }, 0, false)).toBe("");
+test("skew is shown in the label if there is room, otherwise as a tag, never both", () => {
+	expect([0, 1, 2, 3].map((level) => untoldSkew(labelData, level as 0, true))).toEqual(["+12 ms", "", "", ""]);
+	expect(untoldSkew(labelData, 1, false)).toBe("+12 ms");
+	expect(untoldSkew({ ...labelData, state: "slow" }, 1, true)).toBe("+12 ms");
+	expect(untoldSkew({ ...labelData, skewUs: -80_000 }, 0, false)).toBe("−80 ms");
+	expect(untoldSkew({ ...labelData, skewUs: 400 }, 0, false)).toBe("");
+	expect(untoldSkew({ ...labelData, state: "down" }, 0, false)).toBe("");
 });
 
 test.each([
 	[200, 24, 8],
 	[50, 60, 14],
-])("every clock of %i that is off shows its sign, and no tag covers a node's middle or another tag", (count, stepPx, radius) => {
-	const layout = block(count, stepPx, radius);
+])("among %i nodes, every skewed clock has a tag, and no tag covers a node's centre or another tag", (count, stepPx, radius) => {
+	const layout = layOutGrid(count, stepPx, radius);
 	const texts = Array.from({ length: count }, (_, i) => (i % 3 === 0 ? "+12 ms" : i % 3 === 1 ? "−340 ms" : ""));
 	const tags = skewTags(layout, texts, new Set([3]), measure);
 	expect(tags.map(({ node }) => node)).toEqual(texts.flatMap((text, node) => (text === "" ? [] : [node])));
@@ -40,16 +40,16 @@ test.each([
 	}
 });
 
-test("where hardly any of very many has room for how much, all show their signs alone", () => {
-	const layout = block(200, 24, 8);
+test("if most of many tags lack room for the amount, all show only the sign", () => {
+	const layout = layOutGrid(200, 24, 8);
 	const all = layout.spots.map(() => "+12 ms");
 	expect(skewTags(layout, all, new Set(), measure).every(({ text }) => text === "+")).toBe(true);
 	const few = all.map((text, node) => (node % 20 === 0 ? text : ""));
 	expect(skewTags(layout, few, new Set(), measure).some(({ text }) => text === "+12 ms")).toBe(true);
 });
 
-test("with room a tag says how much, and its end points where the clock is", () => {
-	const layout = block(3, 200, 8);
+test("with enough room a tag shows the amount and points in the direction of the skew", () => {
+	const layout = layOutGrid(3, 200, 8);
 	const [ahead, behind] = skewTags({ ...layout, levels: [0, 0, 0], labels: [] }, ["+12 ms", "−340 ms", ""], new Set(), measure);
 	expect([ahead?.text, behind?.text]).toEqual(["+12 ms", "−340 ms"]);
 	for (const tag of [ahead, behind]) {

@@ -1,6 +1,6 @@
 /**
- * Switches stand as near to the middle of what they join as they can without standing on anything, and so that none of
- * their links runs over a node that it does not lead to: it would seem to. Pure.
+ * Places each switch as near to the centre of its nodes as possible, without overlapping a vertex and without its links passing over
+ * unrelated nodes, which would look like connections. Pure.
  */
 import type { Plan } from "../../plan.ts";
 import type { Box } from "../boxes.ts";
@@ -8,63 +8,63 @@ import type { Point } from "../message-path.ts";
 import { nodeRadius } from "./node-radius.ts";
 import { frameOf } from "./region-places.ts";
 
-/** Room that a switch leaves between itself and whatever else stands there. */
+/** Minimum distance from a switch to other vertices. */
 const switchGap = nodeRadius * 1.75;
-/** How far a link keeps from the middle of a node that it does not lead to. */
-const passGap = nodeRadius * 1.4;
-/** Nearer to its middle it would lie on a node's face. */
-const faceGap = nodeRadius * 1.05;
+/** Preferred distance from a link to the centre of an unrelated node. */
+const linkClearance = nodeRadius * 1.4;
+/** A link closer than this to a node's centre overlaps the node. */
+const linkOverlapDistance = nodeRadius * 1.05;
 const switchStep = nodeRadius * 0.75;
-/** Places to each side of the middle that are tried. */
+/** Grid steps to try on each side of the centre. */
 const switchStepsMax = 10;
-/** With more places in sight of each other, looking for the best one would take too long. */
-const lookedAtMax = 120;
-/** A switch looks where the other ones went; more rounds than this change nothing any more. */
+/** With more vertices, checking links for crossings would take too long. */
+const searchedVerticesMax = 120;
+/** Switches affect each other, so placement is repeated; more rounds change nothing. */
 const switchRounds = 3;
-/** One node less on whose face a link lies is worth so long a way from the middle. */
-const passCost = nodeRadius * 20;
+/** Cost of one crossed node, as an equivalent distance from the centre. */
+const crossingCost = nodeRadius * 20;
 
-/** A step out of its region's frame costs as much as so many within. */
+/** Cost factor for distance outside the region's frame. */
 const outsideCost = 4;
 
-type Places = Map<number, { x: number; y: number }>;
-type Joined = Pick<Plan, "nodes" | "switches" | "links">;
+type Positions = Map<number, { x: number; y: number }>;
+type Graph = Pick<Plan, "nodes" | "switches" | "links">;
 
-/** What one switch is placed by. */
-interface Wish {
+/** The constraints for placing one switch. */
+interface SwitchConstraints {
 	readonly hub: number;
 	readonly middle: Point;
-	/** Vertices that it has links to. */
+	/** The vertices that it is linked to. */
 	readonly ends: readonly number[];
 	readonly frame: Box | undefined;
 	readonly otherFrames: readonly Box[];
 }
 
-/** @param middles of switches that stand in a place of their own; the others' are the middles of their regions */
-export function placeSwitches(places: Places, plan: Joined, middles: ReadonlyMap<number, Point>): void {
-	const wishes = wishesOf(places, plan, middles);
-	for (const { hub, middle } of wishes) places.set(hub, { ...middle });
-	const isCrowd = places.size > lookedAtMax;
-	for (let round = 0; round < (isCrowd ? 1 : switchRounds); round++)
-		for (const wish of wishes) {
-			places.delete(wish.hub);
-			places.set(wish.hub, { ...clearPlace(places, wish, isCrowd) });
+/** @param centres preferred positions of some switches; the others prefer the centre of their region */
+export function placeSwitches(positions: Positions, plan: Graph, centres: ReadonlyMap<number, Point>): void {
+	const allConstraints = constraintsOf(positions, plan, centres);
+	for (const { hub, middle } of allConstraints) positions.set(hub, { ...middle });
+	const isCrowded = positions.size > searchedVerticesMax;
+	for (let round = 0; round < (isCrowded ? 1 : switchRounds); round++)
+		for (const constraints of allConstraints) {
+			positions.delete(constraints.hub);
+			positions.set(constraints.hub, { ...findClearPosition(positions, constraints, isCrowded) });
 		}
-	if (isCrowd) return;
-	for (const wish of wishes) {
-		const place = places.get(wish.hub) ?? wish.middle;
-		places.delete(wish.hub);
-		places.set(wish.hub, { ...facingPlace(places, wish, place) });
+	if (isCrowded) return;
+	for (const constraints of allConstraints) {
+		const point = positions.get(constraints.hub) ?? constraints.middle;
+		positions.delete(constraints.hub);
+		positions.set(constraints.hub, { ...reduceOverlaps(positions, constraints, point) });
 	}
 }
 
-function wishesOf(places: Places, { nodes, switches, links }: Joined, middles: ReadonlyMap<number, Point>): readonly Wish[] {
+function constraintsOf(positions: Positions, { nodes, switches, links }: Graph, centres: ReadonlyMap<number, Point>): readonly SwitchConstraints[] {
 	const regions = [...new Set(nodes.map(({ region }) => region))].filter((region) => region >= 0);
-	const frames = new Map(regions.map((region) => [region, frameOf(places, { nodes }, (node) => nodes[node]?.region === region)]));
-	return switches.flatMap(({ region }, index): readonly Wish[] => {
+	const frames = new Map(regions.map((region) => [region, frameOf(positions, { nodes }, (node) => nodes[node]?.region === region)]));
+	return switches.flatMap(({ region }, index): readonly SwitchConstraints[] => {
 		const hub = nodes.length + index;
 		const frame = frames.get(region);
-		const middle = middles.get(hub) ?? (frame && { x: (frame.left + frame.right) / 2, y: (frame.top + frame.bottom) / 2 });
+		const middle = centres.get(hub) ?? (frame && { x: (frame.left + frame.right) / 2, y: (frame.top + frame.bottom) / 2 });
 		if (middle === undefined) return [];
 		const ends = links.flatMap(({ a, b }) => (a === hub ? [b] : b === hub ? [a] : []));
 		const otherFrames = regions.flatMap((other) => (other === region ? [] : (frames.get(other) ?? [])));
@@ -72,42 +72,45 @@ function wishesOf(places: Places, { nodes, switches, links }: Joined, middles: R
 	});
 }
 
-/** Where links keep well clear of nodes. */
-function clearPlace(places: Places, request: Wish, isCrowd: boolean): Point {
-	const others = [...places.values()];
-	const ends = request.ends.flatMap((end) => places.get(end) ?? []);
-	return cheapestPlace(request, others, (place) => (isCrowd ? 0 : passCost * passes(place, ends, others, passGap)));
+/** The best position at which links keep `linkClearance` from other nodes. */
+function findClearPosition(positions: Positions, constraints: SwitchConstraints, isCrowded: boolean): Point {
+	const others = [...positions.values()];
+	const ends = constraints.ends.flatMap((end) => positions.get(end) ?? []);
+	return cheapestPosition(constraints, others, (point) => (isCrowded ? 0 : crossingCost * countCrossings(point, ends, others, linkClearance)));
 }
 
-/** Where that cannot be: links may pass near nodes, but lie on as few faces as can be. @param place where it stands; good enough where it is on none */
-function facingPlace(places: Places, request: Wish, place: Point): Point {
-	const others = [...places.values()];
-	const ends = request.ends.flatMap((end) => places.get(end) ?? []);
-	const facesFrom = (from: Point): number => passes(from, ends, others, faceGap);
-	if (facesFrom(place) === 0) return place;
-	const near = cheapestPlace(request, others, (from) => passCost * facesFrom(from));
-	return facesFrom(near) < facesFrom(place) ? near : place;
+/**
+ * Fallback if there is no such position: lets links pass close to nodes, but minimises actual overlaps. Keeps `current` unless
+ * another position is better.
+ */
+function reduceOverlaps(positions: Positions, constraints: SwitchConstraints, current: Point): Point {
+	const others = [...positions.values()];
+	const ends = constraints.ends.flatMap((end) => positions.get(end) ?? []);
+	const overlapsFrom = (from: Point): number => countCrossings(from, ends, others, linkOverlapDistance);
+	if (overlapsFrom(current) === 0) return current;
+	const alternative = cheapestPosition(constraints, others, (from) => crossingCost * overlapsFrom(from));
+	return overlapsFrom(alternative) < overlapsFrom(current) ? alternative : current;
 }
 
-function cheapestPlace({ middle, frame, otherFrames }: Wish, others: readonly Point[], costOf: (place: Point) => number): Point {
-	let [best, least]: [Point, number] = [middle, Number.POSITIVE_INFINITY];
-	for (const place of around(middle)) {
-		const way = lengthOf({ x: place.x - middle.x, y: place.y - middle.y });
-		if (way >= least) break;
-		if (!isFree(place, others) || otherFrames.some((other) => outside(place, other) === 0)) continue;
-		const cost = way + (frame === undefined ? 0 : outside(place, frame) * outsideCost) + costOf(place);
-		if (cost < least) [best, least] = [place, cost];
+function cheapestPosition({ middle, frame, otherFrames }: SwitchConstraints, others: readonly Point[], costOf: (point: Point) => number): Point {
+	let [best, bestCost]: [Point, number] = [middle, Number.POSITIVE_INFINITY];
+	for (const point of candidatesAround(middle)) {
+		const distance = lengthOf({ x: point.x - middle.x, y: point.y - middle.y });
+		if (distance >= bestCost) break;
+		if (!isFree(point, others) || otherFrames.some((other) => distanceToBox(point, other) === 0)) continue;
+		const cost = distance + (frame === undefined ? 0 : distanceToBox(point, frame) * outsideCost) + costOf(point);
+		if (cost < bestCost) [best, bestCost] = [point, cost];
 	}
 	return best;
 }
 
-/** How far out of a box; 0 within. */
-function outside({ x, y }: Point, { left, right, top, bottom }: Box): number {
+/** Distance from a point to a box; 0 inside. */
+function distanceToBox({ x, y }: Point, { left, right, top, bottom }: Box): number {
 	return lengthOf({ x: Math.max(0, left - x, x - right), y: Math.max(0, top - y, y - bottom) });
 }
 
-/** The nearest first. */
-function around(middle: Point): readonly Point[] {
+/** Grid points around the centre, nearest first. */
+function candidatesAround(middle: Point): readonly Point[] {
 	const steps = Array.from({ length: 2 * switchStepsMax + 1 }, (_, i) => (i - switchStepsMax) * switchStep);
 	return steps
 		.flatMap((x) => steps.map((y) => ({ x, y })))
@@ -120,17 +123,16 @@ const lengthOf = ({ x, y }: Point): number => Math.sqrt(x * x + y * y);
 const isFree = ({ x, y }: Point, taken: readonly Point[]): boolean =>
 	taken.every((other) => Math.max(Math.abs(other.x - x), Math.abs(other.y - y)) >= switchGap);
 
-/** How many stand in the way from a place to some of them. @param gap that a link has to keep from their middles */
-function passes(from: Point, ends: readonly Point[], others: readonly Point[], gap: number): number {
+/** Counts how often a link from `from` to one of `ends` passes within `gap` of another vertex. */
+function countCrossings(from: Point, ends: readonly Point[], others: readonly Point[], gap: number): number {
 	let count = 0;
-	for (const to of ends) for (const other of others) if (other !== to && wayFrom(other, from, to) < gap) count++;
+	for (const to of ends) for (const other of others) if (other !== to && distanceToSegment(other, from, to) < gap) count++;
 	return count;
 }
 
-/** How far a place lies from a line between two others. */
-function wayFrom(place: Point, from: Point, to: Point): number {
+function distanceToSegment(point: Point, from: Point, to: Point): number {
 	const [x, y] = [to.x - from.x, to.y - from.y];
-	const square = x * x + y * y;
-	const share = square === 0 ? 0 : Math.min(1, Math.max(0, ((place.x - from.x) * x + (place.y - from.y) * y) / square));
-	return lengthOf({ x: place.x - from.x - share * x, y: place.y - from.y - share * y });
+	const lengthSquared = x * x + y * y;
+	const share = lengthSquared === 0 ? 0 : Math.min(1, Math.max(0, ((point.x - from.x) * x + (point.y - from.y) * y) / lengthSquared));
+	return lengthOf({ x: point.x - from.x - share * x, y: point.y - from.y - share * y });
 }

@@ -1,4 +1,4 @@
-/** The signs of a drawing of the cluster as SVG: outlines of nodes, messages, what is wrong with a link. Pure. */
+/** SVG shapes of the topology: node outlines, message icons and link state icons. Pure. */
 import { sheetBehind, sheetEdge } from "../duplicate-icon.ts";
 import type { MessageForm, MessageLook } from "../flights.ts";
 import type { Point } from "../message-path.ts";
@@ -6,8 +6,8 @@ import type { NodeShape } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
 import { element, number, pathOf } from "../svg.ts";
 
-/** A twelfth of a turn, and on. */
-const twelfths: readonly Point[] = [
+/** Points on the unit circle in steps of 30°. */
+const dodecagon: readonly Point[] = [
 	[1, 0],
 	[0.866, 0.5],
 	[0.5, 0.866],
@@ -21,8 +21,8 @@ const twelfths: readonly Point[] = [
 	[0.5, -0.866],
 	[0.866, -0.5],
 ].map(([x = 0, y = 0]) => ({ x, y }));
-const sixths: readonly Point[] = twelfths.filter((_, i) => i % 2 === 1);
-const eighths: readonly Point[] = [
+const unitHexagon: readonly Point[] = dodecagon.filter((_, i) => i % 2 === 1);
+const unitOctagon: readonly Point[] = [
 	[0.924, 0.383],
 	[0.383, 0.924],
 	[-0.383, 0.924],
@@ -52,9 +52,9 @@ export function outlineOf(shape: NodeShape, { x, y }: Point, r: number): string 
 				true,
 			);
 		case "hexagon":
-			return pathOf(cornersOf(sixths, { x, y }, r * 1.1), true);
+			return pathOf(cornersOf(unitHexagon, { x, y }, r * 1.1), true);
 		case "octagon":
-			return pathOf(cornersOf(eighths, { x, y }, r * 1.1), true);
+			return pathOf(cornersOf(unitOctagon, { x, y }, r * 1.1), true);
 		case "cylinder":
 			return `M${number(x - r)} ${number(y - r * 0.75)}a${r} ${number(r * 0.3)} 0 0 1 ${2 * r} 0v${number(r * 1.5)}a${r} ${number(r * 0.3)} 0 0 1 ${-2 * r} 0Z`;
 		case "square":
@@ -63,7 +63,7 @@ export function outlineOf(shape: NodeShape, { x, y }: Point, r: number): string 
 }
 
 export function octagon(at: Point, radius: number): string {
-	return pathOf(cornersOf(eighths, at, radius), true);
+	return pathOf(cornersOf(unitOctagon, at, radius), true);
 }
 
 export function crossSign({ x, y }: Point, size: number, width: number, stroke: string): string {
@@ -75,7 +75,7 @@ export function barsSign({ x, y }: Point, fill: string): string {
 	return element("rect", { x: x - 6, y: y - 6, width: 4.4, height: 12, fill }) + element("rect", { x: x + 1.6, y: y - 6, width: 4.4, height: 12, fill });
 }
 
-/** How many wait, in a pill. @param right its right end */
+/** A pill-shaped badge with the queue length. @param right x of its right end */
 export function queueSign(count: number, right: number, y: number, palette: DrawingPalette): string {
 	const text = count > 999 ? "999+" : String(count);
 	const width = Math.max(17, text.length * 7.4 + 9);
@@ -86,20 +86,20 @@ export function queueSign(count: number, right: number, y: number, palette: Draw
 }
 
 /** Half the width of an envelope. */
-const signRadius = 8;
+const iconRadius = 8;
 
-/** What becomes of a message is told by form as well as by colour, and that it is a copy. */
+/** The icon of a message. Its shape shows the state, and a sheet behind it marks a duplicate. */
 export function messageSign({ form, isCopy }: MessageLook, at: Point, palette: DrawingPalette): string {
-	return (isCopy ? sheetSign(at, palette) : "") + formSign(form, at, palette);
+	return (isCopy ? duplicateSheet(at, palette) : "") + formIcon(form, at, palette);
 }
 
-function sheetSign({ x, y }: Point, palette: DrawingPalette): string {
-	const corners = sheetBehind.map((corner) => ({ x: x + corner.x * signRadius, y: y + corner.y * signRadius }));
-	const width = Math.max(sheetEdge.px, signRadius * sheetEdge.ratio);
+function duplicateSheet({ x, y }: Point, palette: DrawingPalette): string {
+	const corners = sheetBehind.map((corner) => ({ x: x + corner.x * iconRadius, y: y + corner.y * iconRadius }));
+	const width = Math.max(sheetEdge.px, iconRadius * sheetEdge.ratio);
 	return element("path", { d: pathOf(corners, false), fill: palette.paper, stroke: palette.warning, "stroke-width": width, "stroke-linejoin": "round" });
 }
 
-function formSign(form: MessageForm, at: Point, palette: DrawingPalette): string {
+function formIcon(form: MessageForm, at: Point, palette: DrawingPalette): string {
 	const { x, y } = at;
 	switch (form) {
 		case "lost":

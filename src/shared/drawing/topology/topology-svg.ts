@@ -1,6 +1,6 @@
 /**
- * The cluster at an instant, as SVG: regions, links, nodes with state and load, partitions, messages
- * on their way. The same arithmetic and the same signs as the window's canvas. Pure.
+ * Renders the cluster at one point in time as SVG: regions, links, nodes with state and load, partitions and in-flight messages.
+ * Uses the same geometry and icons as the window's canvas. Pure.
  */
 import type { Plan } from "../../plan.ts";
 import { indexOf } from "../../plan-index.ts";
@@ -28,12 +28,12 @@ export type PictureMessage = MessagePosition;
 
 export interface TopologyPicture {
 	readonly plan: Plan;
-	/** In the graph's own measure, in which a node is 60 wide. */
+	/** Vertex positions in layout units, in which a node is 60 wide. */
 	readonly places: ReadonlyMap<number, Point>;
 	readonly view: ProjectionSnapshot;
 	readonly flights: readonly PictureMessage[];
 	readonly standing: ReportedStatus;
-	/** How far each node's clock is off, or empty. */
+	/** Clock skew of each node; empty if unknown. */
 	readonly skewsUs: readonly number[];
 	readonly heading: Heading;
 	readonly palette: DrawingPalette;
@@ -41,28 +41,28 @@ export interface TopologyPicture {
 	readonly id?: string;
 }
 
-const roomPx = { side: 56, top: 46, bottom: 30 };
+const marginPx = { side: 56, top: 46, bottom: 30 };
 const legendPx = 44;
 const flightsDrawnMax = 400;
-const linkWordsPx = 12;
-/** With more links than this each is drawn finer. */
-const fineLinksMin = 24;
+const linkLabelPx = 12;
+/** From this many links on, lines are thinner. */
+const thinLinksMin = 24;
 const linkDashes: { readonly [state in LinkState]: string | undefined } = { up: undefined, changed: "12 4 3 4", oneWay: "9 6", clogged: "2 5", cut: "9 6" };
 
 class TopologyDrawing {
-	readonly #picture: TopologyPicture;
+	readonly #input: TopologyPicture;
 	readonly #layout: TopologyLayout;
 	readonly #width: number;
 	readonly #height: number;
 
-	constructor(given: TopologyPicture) {
-		const { plan } = given;
-		this.#picture = given;
-		const places = Array.from({ length: plan.nodes.length + plan.switches.length }, (_, vertex) => given.places.get(vertex) ?? { x: 0, y: 0 });
+	constructor(input: TopologyPicture) {
+		const { plan } = input;
+		this.#input = input;
+		const positions = Array.from({ length: plan.nodes.length + plan.switches.length }, (_, vertex) => input.places.get(vertex) ?? { x: 0, y: 0 });
 		const names = indexOf(plan).vertexNames;
-		const notable = notableNodes(given.view.nodes.map((shown, node) => this.#remarksOf(node, shown)));
+		const notable = notableNodes(input.view.nodes.map((nodeView, node) => this.#signalsOf(node, nodeView)));
 		const layOut = (at: readonly Point[]): TopologyLayout => bringForward(layOutTopology(plan, at, nodeRadius, names, textWidth), names, notable, textWidth);
-		const { spots, labels, regions, headings } = layOut(places);
+		const { spots, labels, regions, headings } = layOut(positions);
 		const boxes = [
 			...regions,
 			...headings.map(({ box }) => box),
@@ -73,14 +73,14 @@ class TopologyDrawing {
 			boxes.length === 0 ? 0 : pick(...boxes.map(of));
 		const [left, right] = [edge((box) => box.left, Math.min), edge((box) => box.right, Math.max)];
 		const [top, bottom] = [edge((box) => box.top, Math.min), edge((box) => box.bottom, Math.max)];
-		this.#width = Math.max(760, right - left + roomPx.side * 2);
-		this.#height = Math.max(360, headingPx + roomPx.top + (bottom - top) + roomPx.bottom) + legendPx;
-		const shift = { x: this.#width / 2 - (left + right) / 2, y: headingPx + roomPx.top - top };
-		this.#layout = layOut(places.map(({ x, y }) => ({ x: x + shift.x, y: y + shift.y })));
+		this.#width = Math.max(760, right - left + marginPx.side * 2);
+		this.#height = Math.max(360, headingPx + marginPx.top + (bottom - top) + marginPx.bottom) + legendPx;
+		const shift = { x: this.#width / 2 - (left + right) / 2, y: headingPx + marginPx.top - top };
+		this.#layout = layOut(positions.map(({ x, y }) => ({ x: x + shift.x, y: y + shift.y })));
 	}
 
 	draw(): string {
-		const { palette, heading, isInline, id } = this.#picture;
+		const { palette, heading, isInline, id } = this.#input;
 		const content = [
 			headingOf(heading, palette, this.#width),
 			this.#regions(),
@@ -98,9 +98,9 @@ class TopologyDrawing {
 		);
 	}
 
-	/** The picture in words. */
+	/** Accessible description of the drawing. */
 	#description(): string {
-		const { plan, view, heading } = this.#picture;
+		const { plan, view, heading } = this.#input;
 		const nodes = view.nodes.map((node, index) => `${node.name} ${words.nodeStates[this.#stateOf(index, node)]}`);
 		const links = view.links.flatMap((link, index) => {
 			const state = linkStateOf(link);
@@ -110,19 +110,19 @@ class TopologyDrawing {
 	}
 
 	#stateOf(node: number, view: NodeView): NodeState {
-		const { leaders, suspectedBy } = this.#picture.standing;
+		const { leaders, suspectedBy } = this.#input.standing;
 		return nodeStateOf(view, { isLeader: leaders.has(node), isSuspected: suspectedBy.has(node) });
 	}
 
-	#remarksOf(node: number, shown: NodeView): NodeRemarks {
-		const { standing, skewsUs } = this.#picture;
-		const { utilisationRatio } = shown;
-		const [state, isSuspected, skewUs] = [this.#stateOf(node, shown), standing.suspectedBy.has(node), skewsUs[node] ?? 0];
+	#signalsOf(node: number, nodeView: NodeView): NodeRemarks {
+		const { standing, skewsUs } = this.#input;
+		const { utilisationRatio } = nodeView;
+		const [state, isSuspected, skewUs] = [this.#stateOf(node, nodeView), standing.suspectedBy.has(node), skewsUs[node] ?? 0];
 		return { state, isSuspected, utilisationRatio, skewUs, isNamed: false, isPicked: false };
 	}
 
 	#regions(): string {
-		const { palette } = this.#picture;
+		const { palette } = this.#input;
 		return this.#layout.regions
 			.map(
 				({ left, top, right, bottom, name }) =>
@@ -141,9 +141,9 @@ class TopologyDrawing {
 	}
 
 	#partition(): string {
-		const { view, palette } = this.#picture;
+		const { view, palette } = this.#input;
 		return partShapes(view.partition ?? [], this.#layout.spots, this.#layout.labels)
-			.map(({ corners: hull, part: index, letter: top }) => {
+			.map(({ corners: hull, part: index, letter: letterAt }) => {
 				return (
 					element("path", {
 						d: pathOf(hull, true),
@@ -154,113 +154,113 @@ class TopologyDrawing {
 						"stroke-linejoin": "round",
 						"stroke-dasharray": partDashes(index).join(" "),
 					}) +
-					element("circle", { cx: top.x, cy: top.y, r: 11, fill: palette.bad }) +
-					lettering(partLetter(index), { x: top.x, y: top.y + 4.5, size: 13, weight: 700, anchor: "middle", fill: palette.raised })
+					element("circle", { cx: letterAt.x, cy: letterAt.y, r: 11, fill: palette.bad }) +
+					lettering(partLetter(index), { x: letterAt.x, y: letterAt.y + 4.5, size: 13, weight: 700, anchor: "middle", fill: palette.raised })
 				);
 			})
 			.join("");
 	}
 
 	#links(): string {
-		const { plan, view, palette } = this.#picture;
+		const { plan, view, palette } = this.#input;
 		const { lines } = this.#layout;
 		const stateOf = (link: number): LinkState => {
-			const shown = view.links[link];
-			return shown === undefined ? "up" : linkStateOf(shown);
+			const nodeView = view.links[link];
+			return nodeView === undefined ? "up" : linkStateOf(nodeView);
 		};
 		const texts = linkTexts(plan, view.links);
-		const signs = lines.map((line, link) => line && linkSignAt(line, stateOf(link), view.links[link]?.forward === "cut"));
-		const signed = signs.filter((at) => at !== undefined);
-		const spoken = placeLinkWords(this.#layout, texts, signed, linkWordsPx, textWidth).map((at, link) => {
+		const icons = lines.map((line, link) => line && linkSignAt(line, stateOf(link), view.links[link]?.forward === "cut"));
+		const iconPositions = icons.filter((at) => at !== undefined);
+		const labelElements = placeLinkWords(this.#layout, texts, iconPositions, linkLabelPx, textWidth).map((at, link) => {
 			if (at === undefined) return "";
 			const text = texts[link] ?? "";
-			const width = textWidth(text, linkWordsPx) + 8;
+			const width = textWidth(text, linkLabelPx) + 8;
 			const fill = stateOf(link) === "up" ? palette.soft : palette[linkTones[stateOf(link)]];
-			const ground = element("rect", { x: at.x - width / 2, y: at.y - 9, width, height: 18, rx: 4, fill: palette.paper, "fill-opacity": 0.92 });
-			return ground + lettering(text, { x: at.x, y: at.y + 4, size: linkWordsPx, weight: 600, anchor: "middle", fill });
+			const background = element("rect", { x: at.x - width / 2, y: at.y - 9, width, height: 18, rx: 4, fill: palette.paper, "fill-opacity": 0.92 });
+			return background + lettering(text, { x: at.x, y: at.y + 4, size: linkLabelPx, weight: 600, anchor: "middle", fill });
 		});
 		const drawn = lines.map((line, link) => (line === undefined ? "" : this.#line(line, stateOf(link))));
-		return [...drawn, ...spoken, ...signs.map((at, link) => (at === undefined ? "" : this.#linkSign(at, stateOf(link))))].join("");
+		return [...drawn, ...labelElements, ...icons.map((at, link) => (at === undefined ? "" : this.#linkIcon(at, stateOf(link))))].join("");
 	}
 
 	#line({ from, to }: Line, state: LinkState): string {
-		const { palette, plan } = this.#picture;
-		const isFine = plan.links.length >= fineLinksMin;
+		const { palette, plan } = this.#input;
+		const isThin = plan.links.length >= thinLinksMin;
 		return element("line", {
 			x1: from.x,
 			y1: from.y,
 			x2: to.x,
 			y2: to.y,
 			stroke: state === "up" ? palette.faint : palette[linkTones[state]],
-			"stroke-width": state === "up" ? (isFine ? 1.2 : 2) : 3.2,
-			"stroke-opacity": state === "up" && isFine ? 0.6 : undefined,
+			"stroke-width": state === "up" ? (isThin ? 1.2 : 2) : 3.2,
+			"stroke-opacity": state === "up" && isThin ? 0.6 : undefined,
 			"stroke-dasharray": linkDashes[state],
 		});
 	}
 
-	#linkSign(at: Point, state: LinkState): string {
-		const { palette } = this.#picture;
-		const ground = element("circle", { cx: at.x, cy: at.y, r: 10.5, fill: palette.paper });
-		return ground + (state === "clogged" ? barsSign(at, palette.warning) : crossSign(at, 6, 3.2, palette.bad));
+	#linkIcon(at: Point, state: LinkState): string {
+		const { palette } = this.#input;
+		const background = element("circle", { cx: at.x, cy: at.y, r: 10.5, fill: palette.paper });
+		return background + (state === "clogged" ? barsSign(at, palette.warning) : crossSign(at, 6, 3.2, palette.bad));
 	}
 
 	#switches(): string {
-		const { plan, palette } = this.#picture;
+		const { plan, palette } = this.#input;
 		const { spots, labels } = this.#layout;
 		const names = indexOf(plan).vertexNames;
 		return plan.switches
 			.map((node, index) => {
 				const vertex = plan.nodes.length + index;
-				const [spot, label] = [spots[vertex], labels[vertex]];
-				if (spot === undefined) return "";
-				const sign = element("path", { d: octagon(spot, spot.radius), fill: palette.surface, stroke: palette.soft, "stroke-width": 2.2 });
-				if (label === undefined || label.clash > 0) return sign;
+				const [circle, label] = [spots[vertex], labels[vertex]];
+				if (circle === undefined) return "";
+				const icon = element("path", { d: octagon(circle, circle.radius), fill: palette.surface, stroke: palette.soft, "stroke-width": 2.2 });
+				if (label === undefined || label.clash > 0) return icon;
 				const x = (label.box.left + label.box.right) / 2;
-				return sign + lettering(names[vertex] ?? node.name, { x, y: label.box.top + 12.5, size: 11.5, weight: 600, anchor: "middle", fill: palette.soft });
+				return icon + lettering(names[vertex] ?? node.name, { x, y: label.box.top + 12.5, size: 11.5, weight: 600, anchor: "middle", fill: palette.soft });
 			})
 			.join("");
 	}
 
 	#nodes(): string {
-		const { plan, view, palette } = this.#picture;
+		const { plan, view, palette } = this.#input;
 		const { spots, labels } = this.#layout;
-		const shownOf = (node: number): { readonly at: Point; readonly shown: NodeView; readonly state: NodeState } | undefined => {
-			const [at, shown] = [spots[node], view.nodes[node]];
-			return at === undefined || shown === undefined ? undefined : { at, shown, state: this.#stateOf(node, shown) };
+		const nodeInfo = (node: number): { readonly at: Point; readonly shown: NodeView; readonly state: NodeState } | undefined => {
+			const [at, nodeView] = [spots[node], view.nodes[node]];
+			return at === undefined || nodeView === undefined ? undefined : { at, shown: nodeView, state: this.#stateOf(node, nodeView) };
 		};
 		const { levels, insides, headings } = this.#layout;
-		const faces = plan.nodes.map(({ role }, node) => {
-			const found = shownOf(node);
+		const nodeElements = plan.nodes.map(({ role }, node) => {
+			const info = nodeInfo(node);
 			const inside = levels[node] === 0 ? insides[node] : undefined;
-			return found === undefined ? "" : nodeFace(found.at, shapeOf(role), found.state, found.shown, inside, palette);
+			return info === undefined ? "" : nodeFace(info.at, shapeOf(role), info.state, info.shown, inside, palette);
 		});
-		const spoken = plan.nodes.map((_, node) => {
-			const [found, label] = [shownOf(node), labels[node]];
-			return found === undefined || label === undefined ? "" : this.#nodeWords(node, found.state, found.shown, label);
+		const labelElements = plan.nodes.map((_, node) => {
+			const [info, label] = [nodeInfo(node), labels[node]];
+			return info === undefined || label === undefined ? "" : this.#nodeLabel(node, info.state, info.shown, label);
 		});
-		const headed = headings.map(({ text, sizePx, box }) =>
+		const headingElements = headings.map(({ text, sizePx, box }) =>
 			lettering(text, {
 				x: (box.left + box.right) / 2,
 				y: (box.top + box.bottom) / 2 + sizePx * 0.36,
 				size: sizePx,
 				weight: 700,
 				anchor: "middle",
-				fill: this.#picture.palette.soft,
+				fill: this.#input.palette.soft,
 			}),
 		);
-		return [...faces, ...headed, this.#tags(), ...spoken].join("\n");
+		return [...nodeElements, ...headingElements, this.#skewTagElements(), ...labelElements].join("\n");
 	}
 
-	#tags(): string {
-		const { plan, view, palette } = this.#picture;
+	#skewTagElements(): string {
+		const { plan, view, palette } = this.#input;
 		const { levels, hasSpare } = this.#layout;
 		const texts = plan.nodes.map((_, node) => {
-			const shown = view.nodes[node];
-			if (shown === undefined) return "";
+			const nodeView = view.nodes[node];
+			if (nodeView === undefined) return "";
 			const level = levels[node] ?? 0;
-			return untoldSkew(this.#sayingOf(node, this.#stateOf(node, shown), shown), level, level > 1 || hasSpare[node] === true);
+			return untoldSkew(this.#labelDataOf(node, this.#stateOf(node, nodeView), nodeView), level, level > 1 || hasSpare[node] === true);
 		});
-		const queues = new Set(view.nodes.flatMap((shown, node) => (queueOf(shown) > 0 ? [node] : [])));
+		const queues = new Set(view.nodes.flatMap((nodeView, node) => (queueOf(nodeView) > 0 ? [node] : [])));
 		return skewTags(this.#layout, texts, queues, textWidth)
 			.map((tag) => {
 				const { left, right, top, bottom } = tag.box;
@@ -273,30 +273,30 @@ class TopologyDrawing {
 			.join("");
 	}
 
-	#sayingOf(node: number, state: NodeState, shown: NodeView): NodeSaying {
-		const { skewsUs, standing, view } = this.#picture;
+	#labelDataOf(node: number, state: NodeState, nodeView: NodeView): NodeSaying {
+		const { skewsUs, standing, view } = this.#input;
 		const skewUs = skewsUs[node] ?? 0;
 		return {
-			name: this.#layout.texts[node] ?? shown.name,
+			name: this.#layout.texts[node] ?? nodeView.name,
 			state,
-			queue: queueOf(shown),
+			queue: queueOf(nodeView),
 			suspectedBy: standing.suspectedBy.get(node) ?? 0,
 			clockText: skewsUs.length === 0 ? "" : clockText(view.virtualUs + skewUs).main,
 			skewUs,
 		};
 	}
 
-	#nodeWords(node: number, state: NodeState, shown: NodeView, { side, box, clash, crossed }: PlacedLabel): string {
-		const { plan, palette } = this.#picture;
+	#nodeLabel(node: number, state: NodeState, nodeView: NodeView, { side, box, clash, crossed }: PlacedLabel): string {
+		const { plan, palette } = this.#input;
 		const { type, levels, hasSpare } = this.#layout;
 		const level = levels[node] ?? 0;
 		if (level === 0) return "";
-		const lines = nodeLines(this.#sayingOf(node, state, shown), level, level > 1 || hasSpare[node] === true);
+		const lines = nodeLines(this.#labelDataOf(node, state, nodeView), level, level > 1 || hasSpare[node] === true);
 		const isInRegion = (plan.nodes[node]?.region ?? -1) >= 0;
 		const height = lines.length * type.lineHeight;
 		const top = side === "below" ? box.top : side === "above" ? box.bottom - height : (box.top + box.bottom - height) / 2;
 		const [x, anchor] = side === "right" ? [box.left, "start"] : side === "left" ? [box.right, "end"] : [(box.left + box.right) / 2, "middle"];
-		const ground =
+		const background =
 			crossed > 0 || clash > 0
 				? element("rect", {
 						x: box.left,
@@ -319,38 +319,38 @@ class TopologyDrawing {
 			const parts = runs.map(({ text, tone }, i) => element("tspan", { fill: palette[tone], dx: i === 0 ? undefined : size * runGapRatio }, escapeXml(text)));
 			return element("text", common, ...parts);
 		});
-		return ground + texts.join("");
+		return background + texts.join("");
 	}
 
 	#messages(): string {
-		const { plan, flights, view, palette } = this.#picture;
-		const places = new InFlightPositions(plan);
+		const { plan, flights, view, palette } = this.#input;
+		const positions = new InFlightPositions(plan);
 		return flights
 			.slice(0, flightsDrawnMax)
 			.map((flight) => {
-				const at = places.at(flight, this.#layout.spots, nodeRadius, view.virtualUs);
-				return at === undefined ? "" : messageSign(places.lookOf(flight), at, palette);
+				const at = positions.at(flight, this.#layout.spots, nodeRadius, view.virtualUs);
+				return at === undefined ? "" : messageSign(positions.lookOf(flight), at, palette);
 			})
 			.join("");
 	}
 
 	#legend(): string {
-		const { palette } = this.#picture;
+		const { palette } = this.#input;
 		const y = this.#height - 20;
 		let x = 28;
-		const entry = (sign: string, text: string, width: number): string => {
-			const drawn = sign + lettering(text, { x: x + width, y: y + 4, size: 12, fill: palette.soft });
+		const entry = (icon: string, text: string, width: number): string => {
+			const drawn = icon + lettering(text, { x: x + width, y: y + 4, size: 12, fill: palette.soft });
 			x += width + textWidth(text, 12) + 26;
 			return drawn;
 		};
-		const sign = (form: MessageForm, isDoubled = false): string => messageSign({ form, isCopy: isDoubled }, { x: x + 2, y }, palette);
+		const iconFor = (form: MessageForm, isDuplicate = false): string => messageSign({ form, isCopy: isDuplicate }, { x: x + 2, y }, palette);
 		return (
 			element("path", { d: `M20 ${number(y - 20)}H${number(this.#width - 20)}`, stroke: palette.line }) +
-			entry(sign("message"), words.request, 17) +
-			entry(sign("reply"), words.reply, 15) +
-			entry(sign("lost"), words.lost, 14) +
-			entry(sign("held"), words.held, 15) +
-			(this.#picture.flights.slice(0, flightsDrawnMax).some(isCopy) ? entry(sign("message", true), words.copy, 20) : "") +
+			entry(iconFor("message"), words.request, 17) +
+			entry(iconFor("reply"), words.reply, 15) +
+			entry(iconFor("lost"), words.lost, 14) +
+			entry(iconFor("held"), words.held, 15) +
+			(this.#input.flights.slice(0, flightsDrawnMax).some(isCopy) ? entry(iconFor("message", true), words.copy, 20) : "") +
 			entry(
 				element("rect", { x: x - 4, y: y - 4, width: 26, height: 8, fill: palette.surface, stroke: palette.soft }) +
 					element("rect", { x: x - 4, y: y - 4, width: 14, height: 8, fill: palette.good }) +
@@ -363,6 +363,6 @@ class TopologyDrawing {
 }
 
 /** @returns a document, or with `isInline` an element for a page */
-export function topologySvg(given: TopologyPicture): string {
-	return new TopologyDrawing(given).draw();
+export function topologySvg(input: TopologyPicture): string {
+	return new TopologyDrawing(input).draw();
 }
