@@ -122,10 +122,17 @@ const ratioRule: PropertyRule = {
 	max: 1,
 	shown: "0 to 1",
 };
-const duration = { read: tryParseDurationUs, write: formatDurationUs, max: delayUsMax };
+const durationRule = (min: number, rangeText: string): PropertyRule => ({
+	read: tryParseDurationUs,
+	write: formatDurationUs,
+	expected: "a duration such as 5ms",
+	min,
+	max: delayUsMax,
+	shown: rangeText,
+});
 const propertyRules: { readonly [property in LinkProperty]: PropertyRule } = {
-	floorUs: { ...duration, expected: "a duration such as 5ms", min: 1, shown: "at least 1us and at most a day" },
-	jitterUs: { ...duration, expected: "a duration such as 5ms", min: 0, shown: "0us to a day" },
+	floorUs: durationRule(1, "at least 1us and at most a day"),
+	jitterUs: durationRule(0, "0us to a day"),
 	lossRatio: ratioRule,
 	duplicateRatio: ratioRule,
 	corruptRatio: ratioRule,

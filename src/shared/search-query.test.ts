@@ -57,7 +57,8 @@ describe("search queries", () => {
 	])("%s is rejected with an explanation", (line, at, pattern) => {
 		const error = parseSearch(line, plan);
 		expect(isMistake(error)).toBe(true);
-		expect(error).toMatchObject({ at, said: expect.stringMatching(pattern) });
+		expect(error).toMatchObject({ at });
+		expect(isMistake(error) ? error.said : "").toMatch(pattern);
 	});
 
 	test("completes the last term", () => {

@@ -5,11 +5,11 @@ import { errorFromView, errorViewOf } from "./errors.ts";
 const secret = "/home/teacher/Quorate/key.yaml";
 
 test.each([
-	["an error of the machine", Object.assign(new Error(`EACCES: permission denied, open '${secret}'`), { code: "EACCES", path: secret })],
-	["a mistake in the program", new TypeError(`${secret} is not a function`)],
-	["a text", secret],
-	["an object that says it is one of ours", { code: "usage", message: secret, kept: secret, advice: secret }],
-	["nothing at all", undefined],
+	["a system error", Object.assign(new Error(`EACCES: permission denied, open '${secret}'`), { code: "EACCES", path: secret })],
+	["a TypeError", new TypeError(`${secret} is not a function`)],
+	["a string", secret],
+	["an object shaped like a QuorateError", { code: "usage", message: secret, kept: secret, advice: secret }],
+	["undefined", undefined],
 	["null", null],
 ])("an unexpected error (%s) is serialised without its details", (_, thrown) => {
 	const view = errorViewOf(thrown);

@@ -18,7 +18,7 @@ function linear(colour: string): Rgb {
  * @source Machado, Oliveira, Fernandes: A Physiologically-based Model for Simulation of Color Vision Deficiency (2009), severity 1.0
  */
 const visionMatrices: { readonly [vision: string]: readonly Rgb[] } = {
-	"an eye that sees all colours": [
+	"normal vision": [
 		[1, 0, 0],
 		[0, 1, 0],
 		[0, 0, 1],

@@ -74,7 +74,7 @@ export function readHead(source: LabSource): LabHead {
 	const parameters = readEntries(source, parameterSchema, data.parameters, ["parameters"], entriesMax.parameters);
 	checkParameters(source, parameters.entries);
 	const list = Array.isArray(data.variants) ? (data.variants as readonly PlainValue[]) : [];
-	const variants = list.slice(0, entriesMax.variants).map((item, index) => {
+	const variants = list.slice(0, entriesMax.variants).map((item, index): LabHead["variants"][number] => {
 		const fields: Data = isData(item) ? item : {};
 		return { id: fields.id, parameters: isData(fields.parameters) ? fields.parameters : {}, path: ["variants", index], written: item };
 	});

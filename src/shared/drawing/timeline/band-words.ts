@@ -2,7 +2,7 @@
 import type { Plan } from "../../plan.ts";
 import { indexOf } from "../../plan-index.ts";
 import type { Band, BandKind } from "../bands.ts";
-import { drawingWords as words } from "../labels.ts";
+import { drawingWords } from "../labels.ts";
 import { shortDuration } from "../time-scale.ts";
 
 /** Larger partition groups are shown as a count. */
@@ -11,13 +11,13 @@ const namesMax = 4;
 /** `down`, `slow 20×`, `loss 5%`. */
 export function bandState({ kind, detail }: Pick<Band, "kind" | "detail">): string {
 	if (kind === "changed" && detail !== "") return detail;
-	const state: { readonly [kind in BandKind]: string } = words.bands;
+	const state: { readonly [kind in BandKind]: string } = drawingWords.bands;
 	return detail === "" ? state[kind] : `${state[kind]} ${detail}`;
 }
 
 function groupName(nodes: readonly number[], plan: Plan): string {
 	const names = nodes.slice(0, namesMax).map((node) => plan.nodes[node]?.name ?? `#${node}`);
-	return nodes.length > namesMax ? words.partOf(nodes.length) : names.join(" ");
+	return nodes.length > namesMax ? drawingWords.partOf(nodes.length) : names.join(" ");
 }
 
 /** The affected node, link or partition groups. */
@@ -45,6 +45,6 @@ function bandLength({ fromUs, toUs }: Pick<Band, "fromUs" | "toUs">, headUs: num
 export function bandSentence(band: Band, plan: Plan, headUs: number): string {
 	const from = shortDuration(band.fromUs);
 	return band.toUs === null
-		? words.bandLasts(bandTitle(band, plan), from, bandLength(band, headUs))
-		: words.bandLasted(bandTitle(band, plan), from, bandLength(band, headUs));
+		? drawingWords.bandLasts(bandTitle(band, plan), from, bandLength(band, headUs))
+		: drawingWords.bandLasted(bandTitle(band, plan), from, bandLength(band, headUs));
 }

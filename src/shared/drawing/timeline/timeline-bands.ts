@@ -4,7 +4,7 @@
  */
 
 import { type Band, isOfNode, isPassing, isStopped } from "../bands.ts";
-import { drawingWords as words } from "../labels.ts";
+import { drawingWords } from "../labels.ts";
 import { type Area, hatchStrokes, plate, type Surface } from "../surface.ts";
 import { heapsOf, stripHeightPx, stripRowPx } from "./band-strip.ts";
 import { bandState, bandTitle } from "./band-words.ts";
@@ -53,8 +53,8 @@ export function drawStrip(surface: Surface, scene: TimelineScene, layout: Timeli
 	if (layout.isByOrder) {
 		const style = { x: namesPx + 6, y: top + 13, sizePx: tagSizePx, weight: 600, fill: palette.soft };
 		const count = strip.heaped.length;
-		const hasRoom = surface.widthOf(words.noPlaceByOrder(count), style) < widthPx - namesPx - 12;
-		surface.text(hasRoom ? words.noPlaceByOrder(count) : words.noPlaceShort(count), style);
+		const hasRoom = surface.widthOf(drawingWords.noPlaceByOrder(count), style) < widthPx - namesPx - 12;
+		surface.text(hasRoom ? drawingWords.noPlaceByOrder(count) : drawingWords.noPlaceShort(count), style);
 		return;
 	}
 	const draw = (span: Span | undefined, row: number, [text, short]: readonly [string, string], colour: string, isHatched: boolean): void => {
@@ -68,7 +68,13 @@ export function drawStrip(surface: Surface, scene: TimelineScene, layout: Timeli
 	for (const [band, row] of strip.rows)
 		draw(layout.spanOn(-1, band, headUs), row, [bandTitle(band, plan), bandState(band)], colourOf(scene, band), isStopped(band));
 	for (const group of heapsOf(strip.heaped))
-		draw(layout.spanOn(-1, { ...group, index: -1 }, headUs), strip.rowCount - 1, [words.moreBands(group.count), String(group.count)], palette.soft, false);
+		draw(
+			layout.spanOn(-1, { ...group, index: -1 }, headUs),
+			strip.rowCount - 1,
+			[drawingWords.moreBands(group.count), String(group.count)],
+			palette.soft,
+			false,
+		);
 }
 
 /** Draws a vertical flag for each momentary fault. */

@@ -3,7 +3,7 @@
  * consistent cut in logical time. Pure.
  */
 
-import { drawingWords as words } from "../labels.ts";
+import { drawingWords } from "../labels.ts";
 import { palettes } from "../palette.ts";
 import type { Surface } from "../surface.ts";
 import { clockText, shortDuration } from "../time-scale.ts";
@@ -33,7 +33,7 @@ export function cutLabel(surface: Surface, scene: TimelineScene, layout: Timelin
 	const x = timeBase === "true" ? layout.xAt(-1, shownUs) : cutsOf(scene, layout)[0]?.x;
 	if (x === undefined || x < namesPx || x > widthPx) return null;
 	const { main } = clockText(shownUs);
-	const text = timeBase === "true" ? main : words.trueInstant(main);
+	const text = timeBase === "true" ? main : drawingWords.trueInstant(main);
 	const width = surface.widthOf(text, { sizePx: 11.5, weight: 700, isMono: true }) + 12;
 	const from = Math.min(Math.max(x - width / 2, namesPx - 8), widthPx - width - 2);
 	return { text, x, from, to: from + width };
@@ -77,10 +77,10 @@ export function cutSentence(scene: TimelineScene, layout: TimelineLayout): strin
 	if (cuts.length === 0) return "";
 	const parts = cuts.slice(0, describedLanesMax).map(({ node, lastRank }) => {
 		const name = plan.nodes[node]?.name ?? `#${node}`;
-		if (timeBase === "local") return words.cutReading(name, shortDuration(clocks?.localUs(node, shownUs) ?? shownUs));
-		return lastRank === undefined ? words.cutBefore(name) : words.cutAfter(name, rankText(scene, lastRank));
+		if (timeBase === "local") return drawingWords.cutReading(name, shortDuration(clocks?.localUs(node, shownUs) ?? shownUs));
+		return lastRank === undefined ? drawingWords.cutBefore(name) : drawingWords.cutAfter(name, rankText(scene, lastRank));
 	});
-	if (cuts.length > describedLanesMax) parts.push(words.cutMore(cuts.length - describedLanesMax));
+	if (cuts.length > describedLanesMax) parts.push(drawingWords.cutMore(cuts.length - describedLanesMax));
 	const { main } = clockText(shownUs);
-	return timeBase === "local" ? words.cutByClocks(main, parts.join(", ")) : words.cutByOrder(main, parts.join(", "));
+	return timeBase === "local" ? drawingWords.cutByClocks(main, parts.join(", ")) : drawingWords.cutByOrder(main, parts.join(", "));
 }

@@ -1,6 +1,6 @@
 /** Draws the frame of the timeline: lanes, lane names, the time axis, the divergence from a compared run, and note pins. Pure. */
 
-import { drawingWords as words } from "../labels.ts";
+import { drawingWords } from "../labels.ts";
 import { diamond, fitText, plate, type Surface } from "../surface.ts";
 import { ticksOf } from "../time-scale.ts";
 import { stripHeightPx } from "./band-strip.ts";
@@ -35,7 +35,7 @@ export function drawAxis(
 	surface.rect({ x: 0, y: topPx, width: widthPx, height: axisPx }, { fill: palette.surface });
 	const edge = topPx + axisPx - 0.5;
 	surface.lines([[0, edge, widthPx, edge]], { stroke: palette.line, widthPx: 1 });
-	surface.text(words.axes[timeBase], { x: namesPx - 12, y: topPx + 15.5, sizePx: 11, weight: 600, anchor: "end", fill: palette.soft });
+	surface.text(drawingWords.axes[timeBase], { x: namesPx - 12, y: topPx + 15.5, sizePx: 11, weight: 600, anchor: "end", fill: palette.soft });
 	const label = (text: string, x: number): void => {
 		const style = { x, y: topPx + 15.5, sizePx: 11.5, weight: 500, anchor: "middle" as const, isMono: true, fill: palette.soft };
 		const halfWidth = surface.widthOf(text, style) / 2;
@@ -79,7 +79,7 @@ export function drawNames(surface: Surface, scene: TimelineScene): void {
 		}
 	});
 	if (strip.rowCount === 0) return;
-	surface.text(words.network, { x: namesPx - 12, y: topPx + axisPx + 13, sizePx: 11.5, weight: 600, anchor: "end", fill: palette.soft });
+	surface.text(drawingWords.network, { x: namesPx - 12, y: topPx + axisPx + 13, sizePx: 11.5, weight: 600, anchor: "end", fill: palette.soft });
 }
 
 /** Marks the first event that differs from the compared run. */
@@ -89,7 +89,7 @@ export function drawDivergence(surface: Surface, scene: TimelineScene, layout: T
 	const x = layout.xAt(-1, divergence.atUs);
 	if (x < namesPx || x > widthPx) return;
 	surface.lines([[x, topPx + axisPx, x, bottomPx]], { stroke: palette.bad, widthPx: 2, dash: [9, 4, 2, 4] });
-	const text = `◆ ${words.differs}`;
+	const text = `◆ ${drawingWords.differs}`;
 	const style = { x: x + divergenceGapPx, y: bottomPx - 8, sizePx: 11.5, weight: 650, fill: palette.bad };
 	const labelWidth = surface.widthOf(text, style) + divergenceGapPx;
 	// Flip the label to the left of the line if it does not fit on the right, and keep it inside the diagram.

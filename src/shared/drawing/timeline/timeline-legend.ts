@@ -1,7 +1,7 @@
 /** Draws the one-line legend below an exported timeline. Pure. */
 import { twinPx } from "../duplicate-icon.ts";
 import { isCopy } from "../flights.ts";
-import { drawingWords as words } from "../labels.ts";
+import { drawingWords } from "../labels.ts";
 import { crossStrokes, type Look, type Surface, triangle } from "../surface.ts";
 import { differsSign } from "./timeline-frame.ts";
 import type { TimelineLayout } from "./timeline-places.ts";
@@ -30,16 +30,16 @@ function legendEntries(surface: Surface, scene: TimelineScene, layout: TimelineL
 	const { palette, density } = scene;
 	return [
 		...(density !== null ? densityEntries(surface, scene, layout) : eventEntries(surface, scene)),
-		[words.fault, (x, y) => triangle(surface, x + 12, y, { fill: palette.bad }, 1)],
-		[words.repair, (x, y) => triangle(surface, x + 12, y, { fill: palette.good }, -1)],
+		[drawingWords.fault, (x, y) => triangle(surface, x + 12, y, { fill: palette.bad }, 1)],
+		[drawingWords.repair, (x, y) => triangle(surface, x + 12, y, { fill: palette.good }, -1)],
 		...(scene.shownUs === null
 			? []
-			: [[words.cut, (x: number, y: number) => surface.lines([[x + 12, y - 9, x + 12, y + 9]], { stroke: palette.select, widthPx: 2.5 })] as const]),
+			: [[drawingWords.cut, (x: number, y: number) => surface.lines([[x + 12, y - 9, x + 12, y + 9]], { stroke: palette.select, widthPx: 2.5 })] as const]),
 	];
 }
 
 function densityEntries(surface: Surface, { palette }: TimelineScene, layout: TimelineLayout): readonly LegendEntry[] {
-	return layout.isByOrder ? [] : [[words.density, (x, y) => surface.bars([x, y - 3, 8, 6, x + 9, y - 6, 8, 12], { fill: palette.message })]];
+	return layout.isByOrder ? [] : [[drawingWords.density, (x, y) => surface.bars([x, y - 3, 8, 6, x + 9, y - 6, 8, 12], { fill: palette.message })]];
 }
 
 function eventEntries(surface: Surface, { palette, lanes, plan, arrows, divergence }: TimelineScene): readonly LegendEntry[] {
@@ -50,20 +50,20 @@ function eventEntries(surface: Surface, { palette, lanes, plan, arrows, divergen
 		head(x, y, style.stroke);
 	};
 	const entries: LegendEntry[] = [
-		[words.delivered, (x, y) => arrow(x, y, { stroke: palette.message })],
+		[drawingWords.delivered, (x, y) => arrow(x, y, { stroke: palette.message })],
 		[
-			words.lost,
+			drawingWords.lost,
 			(x, y) => {
 				line(x, y, { stroke: palette.bad, dash: [5, 4] });
 				surface.lines(crossStrokes(x + 24, y, 4), { stroke: palette.bad, widthPx: 2 });
 			},
 		],
-		[words.underWay, (x, y) => line(x, y, { stroke: palette.message, dash: [2, 3] })],
-		[words.local, (x, y) => surface.circle(x + 12, y, 7, { fill: palette.surface, stroke: palette.soft, widthPx: 1.4 })],
+		[drawingWords.underWay, (x, y) => line(x, y, { stroke: palette.message, dash: [2, 3] })],
+		[drawingWords.local, (x, y) => surface.circle(x + 12, y, 7, { fill: palette.surface, stroke: palette.soft, widthPx: 1.4 })],
 	];
-	if (arrows.some(isCopy)) entries.push([words.copy, (x, y) => drawDuplicateSymbol(surface, x, y, palette.message)]);
-	if (lanes.nodes.length < plan.nodes.length) entries.push([words.indirect, (x, y) => arrow(x, y, { stroke: palette.quiet, dash: [7, 5] })]);
-	if (divergence !== null) entries.push([words.differs, (x, y) => differsSign(surface, x + 12, y, palette.message)]);
+	if (arrows.some(isCopy)) entries.push([drawingWords.copy, (x, y) => drawDuplicateSymbol(surface, x, y, palette.message)]);
+	if (lanes.nodes.length < plan.nodes.length) entries.push([drawingWords.indirect, (x, y) => arrow(x, y, { stroke: palette.quiet, dash: [7, 5] })]);
+	if (divergence !== null) entries.push([drawingWords.differs, (x, y) => differsSign(surface, x + 12, y, palette.message)]);
 	return entries;
 }
 

@@ -3,7 +3,7 @@
  * in the window (`timeline/timeline-drawing.ts`). Pure.
  */
 
-import { drawingWords as words } from "../labels.ts";
+import { drawingWords } from "../labels.ts";
 import { headingOf, headingPx, picture } from "../svg.ts";
 import { SvgSurface } from "../svg-surface.ts";
 import { type BandStrip, stripByOrder, stripHeightPx, stripOf } from "./band-strip.ts";
@@ -51,7 +51,7 @@ function sceneOf(input: TimelinePicture): TimelineScene {
 
 function describeTimeline({ heading, events, arrows, density, plan, nodes }: TimelinePicture, cut: string): string {
 	const lost = arrows.filter(({ fate }) => fate === "lost").length;
-	const contents = density === null ? `${events.length} events, ${arrows.length} messages, ${lost} ${words.lost}` : words.density;
+	const contents = density === null ? `${events.length} events, ${arrows.length} messages, ${lost} ${drawingWords.lost}` : drawingWords.density;
 	const summary = `${heading.facts.join(", ")}. ${nodes.map((node) => plan.nodes[node]?.name ?? `#${node}`).join(", ")}. ${contents}.`;
 	return cut === "" ? summary : `${summary} ${cut}`;
 }

@@ -110,7 +110,7 @@ describe("initial positions", () => {
 
 		test.each([
 			["a node", 200, 0],
-			["a node in the midst of the others", 60, 30],
+			["a node in the middle of the list", 60, 30],
 			["a switch", 100, 100],
 		])("form a block without overlaps if the hub is %s", (_, count, hub) => {
 			const positions = wantedPlaces(star(count, hub, hub === count ? 1 : 0));

@@ -47,11 +47,13 @@ function rankOf({ state, isSuspected, utilisationRatio, skewUs, isNamed, isPicke
 export function notableNodes(nodes: readonly NodeRemarks[]): readonly Notable[] {
 	const isSkewNotable = nodes.filter(({ skewUs }) => skewText(skewUs) !== "").length <= notableSkewsMax;
 	const ranked = nodes
-		.map((signals, node) => ({ node, isNamed: signals.isNamed, rank: rankOf(signals, isSkewNotable) }))
+		.map((signals, node) => ({ node, isFocused: signals.isNamed, rank: rankOf(signals, isSkewNotable) }))
 		.filter(({ rank }) => rank < Number.POSITIVE_INFINITY)
 		.sort((a, b) => a.rank - b.rank || a.node - b.node);
-	const countUpTo = (rank: number): number => ranked.filter((other) => !other.isNamed && other.rank <= rank).length;
-	return ranked.filter(({ isNamed, rank }) => isNamed || countUpTo(rank) <= notableMax).map(({ node, isNamed }) => ({ node, isNamed }));
+	const countUpTo = (rank: number): number => ranked.filter((other) => !other.isFocused && other.rank <= rank).length;
+	return ranked
+		.filter(({ isFocused, rank }) => isFocused || countUpTo(rank) <= notableMax)
+		.map(({ node, isFocused }): Notable => ({ node, isNamed: isFocused }));
 }
 
 /** Candidate label boxes: the four sides, then the four corners. */
@@ -116,6 +118,6 @@ export function bringForward(
 		if (level > 0 && box !== undefined && !prioritised.has(node) && priorityBoxes.some((other) => overlapOf(other, box) > 0)) levels[node] = 0;
 	});
 	const hasSpare = layout.hasSpare.map((hasRoom, node) => hasRoom && labels[node] === layout.labels[node] && levels[node] === layout.levels[node]);
-	const updated = { ...layout, labels, levels, texts, hasSpare };
+	const updated: TopologyLayout = { ...layout, labels, levels, texts, hasSpare };
 	return { ...updated, headings: headingsOf(updated, names, measure, viewport) };
 }

@@ -3,7 +3,7 @@
  * Shared by the window and exports. Pure.
  */
 
-import { drawingWords as words } from "../labels.ts";
+import { drawingWords } from "../labels.ts";
 import { type NodeState, nodeTones, type Tone } from "../node-state.ts";
 import { shortDuration } from "../time-scale.ts";
 
@@ -47,10 +47,10 @@ export function skewText(skewUs: number): string {
 export function nodeLines({ name, state, queue, suspectedBy, clockText, skewUs }: NodeSaying, level: LabelLevel, hasSpare = true): readonly WordLine[] {
 	if (level <= 1 && !hasSpare) return [{ face: "name", runs: [{ text: name, tone: state === "up" ? "ink" : nodeTones[state] }] }];
 	const remarks: WordRun[] = [];
-	if (suspectedBy > 0) remarks.push({ text: words.suspectedBy(suspectedBy), tone: "warning" });
-	if (level >= 2 && queue > 0) remarks.push({ text: words.queue(queue), tone: "warning" });
+	if (suspectedBy > 0) remarks.push({ text: drawingWords.suspectedBy(suspectedBy), tone: "warning" });
+	if (level >= 2 && queue > 0) remarks.push({ text: drawingWords.queue(queue), tone: "warning" });
 	const showsState = state !== "suspected" && (level >= 2 || state !== "up");
-	const statusRuns: readonly WordRun[] = showsState ? [{ text: words.nodeStates[state], tone: nodeTones[state] }, ...remarks] : remarks;
+	const statusRuns: readonly WordRun[] = showsState ? [{ text: drawingWords.nodeStates[state], tone: nodeTones[state] }, ...remarks] : remarks;
 	const skew = skewText(skewUs);
 	const clockRuns: WordRun[] = [];
 	if (level >= 3 && clockText !== "" && state !== "down") clockRuns.push({ text: clockText, tone: "soft" });

@@ -6,7 +6,7 @@ const circle = (x: number, y: number): NodeSpot => ({ x, y, radius: 20 });
 const row = [circle(0, 0), circle(100, 0), circle(200, 0), circle(300, 0)];
 
 test("a group has one outline around its nodes and their labels", () => {
-	const label = { side: "below" as const, box: { left: -30, right: 30, top: 30, bottom: 90 }, clash: 0, crossed: 0 };
+	const label = { box: { left: -30, right: 30, top: 30, bottom: 90 } };
 	const shapes = partShapes(
 		[
 			[0, 1],

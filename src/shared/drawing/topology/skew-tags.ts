@@ -47,7 +47,7 @@ export function untoldSkew(data: SkewSaying, level: TopologyLayout["levels"][num
  * @param overlays boxes that cover the drawing
  */
 export function skewTags(
-	{ spots, labels, levels, headings }: Pick<TopologyLayout, "spots" | "labels" | "levels" | "headings">,
+	{ spots, labels, levels, headings }: TopologyLayout,
 	texts: readonly string[],
 	queues: ReadonlySet<number>,
 	measure: Measure,

@@ -10,7 +10,7 @@ type Positions = Map<number, { x: number; y: number }>;
 type Graph = Parameters<typeof placeSwitches>[1];
 
 /** One switch per region, with links from each node to its switch and between all switches. */
-function regionsOf(...regions: readonly (readonly Point[])[]): { readonly plan: Graph; readonly places: Positions } {
+function regionsOf(...regions: readonly (readonly Point[])[]): { readonly plan: Graph; readonly positions: Positions } {
 	const nodes = regions.flatMap((points, region) => points.map((_, i) => ({ name: `n${region}-${i}`, region })));
 	const hub = (region: number): number => nodes.length + region;
 	const links = [
@@ -19,7 +19,7 @@ function regionsOf(...regions: readonly (readonly Point[])[]): { readonly plan: 
 	];
 	return {
 		plan: { nodes, links, switches: regions.map((_, region) => ({ name: `s${region}`, region })) } as unknown as Pick<Plan, "nodes" | "switches" | "links">,
-		places: new Map(regions.flat().map((point, node) => [node, { ...point }])),
+		positions: new Map(regions.flat().map((point, node) => [node, { ...point }])),
 	};
 }
 
@@ -40,7 +40,7 @@ describe("a switch", () => {
 	const corners = (left: number, right: number): readonly Point[] => [left, right].flatMap((x) => [0, 400].map((y) => ({ x, y })));
 
 	test("is placed so that its links pass over no other node", () => {
-		const { plan, places: positions } = regionsOf(corners(0, 200), corners(1_200, 1_400));
+		const { plan, positions } = regionsOf(corners(0, 200), corners(1_200, 1_400));
 		// An unlinked node on the line between the centres of the two regions.
 		const passed = { name: "passed", region: -1 } as unknown as Plan["nodes"][number];
 		const nodes = [...plan.nodes, passed];
@@ -53,7 +53,7 @@ describe("a switch", () => {
 	});
 
 	test("is placed at the centre of its region if that is free", () => {
-		const { plan, places: positions } = regionsOf(corners(0, 400));
+		const { plan, positions } = regionsOf(corners(0, 400));
 		placeSwitches(positions, plan, new Map());
 		const { x, y } = positions.get(4) as Point;
 		expect(Math.hypot(x - 200, y - 200)).toBeLessThan(nodeRadius);
@@ -61,14 +61,14 @@ describe("a switch", () => {
 
 	test.each([3, 11])("overlaps no node in a square block of side %i", (side) => {
 		const block = Array.from({ length: side * side }, (_, i) => ({ x: (i % side) * 120, y: Math.floor(i / side) * 110 }));
-		const { plan, places: positions } = regionsOf(block);
+		const { plan, positions } = regionsOf(block);
 		placeSwitches(positions, plan, new Map());
 		const at = positions.get(block.length) as Point;
 		for (const { x, y } of block) expect(Math.max(Math.abs(x - at.x), Math.abs(y - at.y))).toBeGreaterThan(nodeRadius * 1.5);
 	});
 
 	test("is not placed inside another region", () => {
-		const { plan, places: positions } = regionsOf(corners(0, 1_000), corners(450, 550));
+		const { plan, positions } = regionsOf(corners(0, 1_000), corners(450, 550));
 		placeSwitches(positions, plan, new Map());
 		const frame = frameOf(positions, plan, (node) => plan.nodes[node]?.region === 1);
 		const { x, y } = positions.get(8) as Point;
@@ -81,7 +81,7 @@ describe("regions", () => {
 	const framesOf = (positions: Positions, plan: Graph) => [0, 1, 2].map((region) => frameOf(positions, plan, (node) => plan.nodes[node]?.region === region));
 
 	test("with overlapping frames move apart and keep their relative directions", () => {
-		const { plan, places: positions } = regionsOf(square(0, 0), square(150, 40), square(20, 180));
+		const { plan, positions } = regionsOf(square(0, 0), square(150, 40), square(20, 180));
 		const before = framesOf(positions, plan);
 		expect(before.some((a, i) => before.some((b, j) => j < i && a !== undefined && b !== undefined && overlapOf(a, b) > 0))).toBe(true);
 		separateRegions(positions, plan);
@@ -99,7 +99,7 @@ describe("regions", () => {
 	});
 
 	test("keep their internal arrangement", () => {
-		const { plan, places: positions } = regionsOf(square(0, 0), square(150, 40));
+		const { plan, positions } = regionsOf(square(0, 0), square(150, 40));
 		separateRegions(positions, plan);
 		const [origin, ...others] = [4, 5, 6, 7].map((node) => positions.get(node) as Point);
 		expect(others.map(({ x, y }) => [Math.round(x - (origin?.x ?? 0)), Math.round(y - (origin?.y ?? 0))])).toEqual([
@@ -110,7 +110,7 @@ describe("regions", () => {
 	});
 
 	test("that do not overlap are not moved", () => {
-		const { plan, places: positions } = regionsOf(square(0, 0), square(900, 0));
+		const { plan, positions } = regionsOf(square(0, 0), square(900, 0));
 		const before = [...positions.values()].map((point) => ({ ...point }));
 		separateRegions(positions, plan);
 		expect([...positions.values()]).toEqual(before);

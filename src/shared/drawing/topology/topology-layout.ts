@@ -257,7 +257,7 @@ export function layOutTopology(
 		const withoutHeadings: TopologyLayout = { spots, type, levels, texts, insides, headings: [], hasSpare, labels, regions: computeRegions(), lines };
 		return { ...withoutHeadings, headings: headingsOf(withoutHeadings, names, measure, viewport) };
 	}
-	throw new Error("the last level is taken whatever it looks like");
+	throw new Error("unreachable: the last label level is always accepted");
 }
 
 export function isWithin({ x, y, radius }: NodeSpot, viewport: Box | undefined): boolean {

@@ -7,7 +7,7 @@ import { indexOf } from "../../plan-index.ts";
 import type { ReportedStatus } from "../../projection/reported-status.ts";
 import type { NodeView, ProjectionSnapshot } from "../../projection/snapshot.ts";
 import { InFlightPositions, isCopy, type MessageForm, type MessagePosition } from "../flights.ts";
-import { drawingWords as words } from "../labels.ts";
+import { drawingWords } from "../labels.ts";
 import type { Point } from "../message-path.ts";
 import { type LinkState, linkStateOf, linkTones, type NodeState, nodeStateOf, queueOf, shapeOf } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
@@ -101,10 +101,10 @@ class TopologyDrawing {
 	/** Accessible description of the drawing. */
 	#description(): string {
 		const { plan, view, heading } = this.#input;
-		const nodes = view.nodes.map((node, index) => `${node.name} ${words.nodeStates[this.#stateOf(index, node)]}`);
+		const nodes = view.nodes.map((node, index) => `${node.name} ${drawingWords.nodeStates[this.#stateOf(index, node)]}`);
 		const links = view.links.flatMap((link, index) => {
 			const state = linkStateOf(link);
-			return state === "up" ? [] : [words.linkChange(plan.links[index]?.name ?? `#${index}`, words.linkStates[state])];
+			return state === "up" ? [] : [drawingWords.linkChange(plan.links[index]?.name ?? `#${index}`, drawingWords.linkStates[state])];
 		});
 		return [heading.facts.join(", "), nodes.join(", "), links.join(", ")].filter((part) => part !== "").join(". ");
 	}
@@ -346,16 +346,16 @@ class TopologyDrawing {
 		const iconFor = (form: MessageForm, isDuplicate = false): string => messageSign({ form, isCopy: isDuplicate }, { x: x + 2, y }, palette);
 		return (
 			element("path", { d: `M20 ${number(y - 20)}H${number(this.#width - 20)}`, stroke: palette.line }) +
-			entry(iconFor("message"), words.request, 17) +
-			entry(iconFor("reply"), words.reply, 15) +
-			entry(iconFor("lost"), words.lost, 14) +
-			entry(iconFor("held"), words.held, 15) +
-			(this.#input.flights.slice(0, flightsDrawnMax).some(isCopy) ? entry(iconFor("message", true), words.copy, 20) : "") +
+			entry(iconFor("message"), drawingWords.request, 17) +
+			entry(iconFor("reply"), drawingWords.reply, 15) +
+			entry(iconFor("lost"), drawingWords.lost, 14) +
+			entry(iconFor("held"), drawingWords.held, 15) +
+			(this.#input.flights.slice(0, flightsDrawnMax).some(isCopy) ? entry(iconFor("message", true), drawingWords.copy, 20) : "") +
 			entry(
 				element("rect", { x: x - 4, y: y - 4, width: 26, height: 8, fill: palette.surface, stroke: palette.soft }) +
 					element("rect", { x: x - 4, y: y - 4, width: 14, height: 8, fill: palette.good }) +
 					element("path", { d: `M${number(x + 17)} ${number(y - 7)}v14`, stroke: palette.ink, "stroke-width": 1.8 }),
-				words.loadLimit,
+				drawingWords.loadLimit,
 				32,
 			)
 		);
