@@ -12,7 +12,7 @@ export interface TimeScale {
 
 /** Maximum zoom: about ten pixels per microsecond on a wide screen. */
 const spanUsMin = 100;
-/** A little over a day, which is longer than any lab. */
+/** Widest visible range: about 28 hours. */
 const spanUsMax = 100_000_000_000;
 
 export function xOf({ fromUs, toUs, widthPx }: TimeScale, atUs: number): number {
