@@ -9,18 +9,18 @@ const folder = new Folder();
 afterAll(() => folder.remove());
 const run = (line: string) => quorate(["assignment", ...line.split(" ")], { cwd: folder.path });
 const read = (name: string): string => readFileSync(folder.file(name), "utf8");
-const make = "new one.md two.md --title Quiz --seeds 1 --points two/who=3 --out term/week";
-const work = "work term/week/quiz.assignment.json --name Ada --answers a.yaml --out mine";
+const newCommand = "new one.md two.md --title Quiz --seeds 1 --points two/who=3 --out term/week";
+const workCommand = "work term/week/quiz.assignment.json --name Ada --answers a.yaml --out mine";
 
-function handInOf(name: string) {
+function readHandIn(name: string) {
 	const { session, handIn } = openHandIn(folder.file(`mine/${name}`));
 	session?.close();
 	return handIn;
 }
 
-test("two lesson files of one folder make an assignment, in a folder that does not exist yet", async () => {
+test("two lesson files in one folder make an assignment, and the output folder is created", async () => {
 	for (const name of ["one.md", "two.md"]) writeFileSync(folder.file(name), pingLesson);
-	expect(await run(make)).toMatchObject({ code: 0 });
+	expect(await run(newCommand)).toMatchObject({ code: 0 });
 	expect(JSON.parse(read("term/week/quiz.key.json"))).toMatchObject({ parts: [{ cases: [{ id: "one" }] }, { cases: [{ id: "two" }] }] });
 	expect(await run("new one.md --out two.md")).toMatchObject({ code: 2, err: expect.stringContaining("is not a folder") });
 });
@@ -28,11 +28,11 @@ test("two lesson files of one folder make an assignment, in a folder that does n
 test("handing in again replaces the file, and keeps the earlier one", async () => {
 	for (const number of [1, 2]) {
 		writeFileSync(folder.file("a.yaml"), `one:\n  why: Reason #${number}: latency\n`);
-		expect(await run(work)).toMatchObject({ code: 0 });
+		expect(await run(workCommand)).toMatchObject({ code: 0 });
 	}
 	const names = readdirSync(folder.file("mine")).sort();
 	expect(names).toEqual(["Quiz - Ada.quorate", "Quiz - Ada.quorate.backup-1"]);
-	const [latest, earlier] = names.map(handInOf);
+	const [latest, earlier] = names.map(readHandIn);
 	expect(JSON.stringify(latest)).toContain("Reason #2: latency");
 	expect(JSON.stringify(earlier)).toContain("Reason #1: latency");
 	expect(latest?.work).toBe(earlier?.work);
@@ -42,8 +42,8 @@ test("--force keeps every earlier key, and a hand-in for an earlier assignment i
 	const keys: string[] = [];
 	while (keys.length < 2) {
 		keys.push(read("term/week/quiz.key.json"));
-		expect(await run(`${make} --force`)).toMatchObject({ code: 0 });
+		expect(await run(`${newCommand} --force`)).toMatchObject({ code: 0 });
 	}
 	expect([1, 2].map((number) => read(`term/week/quiz.key.backup-${number}.json`))).toEqual(keys);
-	expect(await run(work)).toMatchObject({ code: 2, err: expect.stringContaining("is not your hand-in") });
+	expect(await run(workCommand)).toMatchObject({ code: 2, err: expect.stringContaining("is not your hand-in") });
 });

@@ -16,17 +16,17 @@ const oddNames = ['=HYPERLINK("http://example.org")', 'Grace "Amazing" Hopper', 
 const names = [...oddNames, ...Array.from({ length: 25 }, (_, index) => `Student ${index + 1}`)];
 const idOf = (name: string): string => String(1_000 + names.indexOf(name));
 
-/** As Moodle names the folder of a student. */
+/** Moodle's folder name for a student's submission. */
 const folderOf = (name: string): string => `${name.replaceAll(/["/:?*<>|\\]/g, "")}_${idOf(name)}_assignsubmission_file`;
 
 let key: AssignmentKey;
 const keyFile = folder.file("one-link.key.json");
 const handIns = folder.file("hand-ins");
 const out = folder.file("marks.csv");
-const mark = (...words: readonly string[]) => quorate(["mark", handIns, "--key", keyFile, "--out", out, ...words]);
+const mark = (...args: readonly string[]) => quorate(["mark", handIns, "--key", keyFile, "--out", out, ...args]);
 
-/** What is wrong with the last seven, and what is said of it. */
-const wrong: readonly { readonly name: string; readonly says: RegExp; make(path: string): Promise<void> | void }[] = [
+/** Defects of the last seven hand-ins, and the remark expected for each. */
+const defects: readonly { readonly name: string; readonly says: RegExp; make(path: string): Promise<void> | void }[] = [
 	{ name: "Student 19", says: /Events in the file were changed/, make: (path) => forge(path, { records: (words) => words.set([1], 4) }) },
 	{
 		name: "Student 20",
@@ -48,15 +48,15 @@ beforeAll(async () => {
 	const lesson = folder.file("one-link/lesson.md");
 	mkdirSync(dirname(lesson));
 	writeFileSync(lesson, pingLesson);
-	const made = await quorate(["assignment", "new", lesson, "--title", "One link", "--seeds", "6", "--out", folder.path]);
-	expect(made).toMatchObject({ code: 0, err: "" });
+	const created = await quorate(["assignment", "new", lesson, "--title", "One link", "--seeds", "6", "--out", folder.path]);
+	expect(created).toMatchObject({ code: 0, err: "" });
 	key = readKey(readFileSync(keyFile, "utf8"), "key");
 	const other = await makeTestAssignment({ title: "Two links", seeds: 1 });
 	for (const name of names) {
-		const bad = wrong.find((one) => one.name === name);
+		const defect = defects.find((candidate) => candidate.name === name);
 		const student = { name, number: "" };
 		const { assignment } = key;
-		const otherCase = names.find((one) => casesOf(assignment, { name: one, number: "" })[0]?.seed !== casesOf(assignment, student)[0]?.seed) ?? "";
+		const otherCase = names.find((candidate) => casesOf(assignment, { name: candidate, number: "" })[0]?.seed !== casesOf(assignment, student)[0]?.seed) ?? "";
 		const path = handInOf({
 			folder: handIns,
 			key: name === "Student 24" ? other : key,
@@ -65,16 +65,16 @@ beforeAll(async () => {
 			fileName: join(folderOf(name), "One link.quorate"),
 			...(name === "Student 23" ? { casesOfStudent: { name: otherCase, number: "" } } : {}),
 		});
-		await bad?.make(path);
+		await defect?.make(path);
 	}
 });
 
-test("a student works through the assignment without the window, and sees no answers", async () => {
+test("a student works on the assignment from the command line and sees no solutions", async () => {
 	const assignment = folder.file("one-link.assignment.json");
-	const read = await quorate(["assignment", "work", assignment, "--name", "Ada"]);
-	expect(read).toMatchObject({ code: 0, err: "" });
-	expect(read.out).toContain("Who answers?\n\n1. client-1\n2. server-1");
-	expect(read.out).not.toContain("takes time");
+	const preview = await quorate(["assignment", "work", assignment, "--name", "Ada"]);
+	expect(preview).toMatchObject({ code: 0, err: "" });
+	expect(preview.out).toContain("Who answers?\n\n1. client-1\n2. server-1");
+	expect(preview.out).not.toContain("takes time");
 	const answers = folder.file("answers.yaml");
 	writeFileSync(answers, "one-link:\n  who: 2\n  cut: cut client-1 server-1\n  whi: 1\n");
 	expect(await quorate(["assignment", "work", assignment, "--name", "Ada", "--answers", answers])).toMatchObject({
@@ -83,30 +83,30 @@ test("a student works through the assignment without the window, and sees no ans
 	});
 });
 
-describe("thirty hand-ins, of which seven are wrong,", () => {
-	test("are all marked, and each that is wrong has its own reason", async () => {
-		const { code, out: said } = await mark();
+describe("thirty hand-ins, seven of them defective,", () => {
+	test("are all marked, with a specific remark for each defect", async () => {
+		const { code, out: stdout } = await mark();
 		expect(code).toBe(0);
-		expect(said).toContain("30 students (27 marked, 3 unreadable)");
-		expect(said.split("\n").filter((line) => line.startsWith("LOOK")).length).toBe(7);
+		expect(stdout).toContain("30 students (27 marked, 3 unreadable)");
+		expect(stdout.split("\n").filter((line) => line.startsWith("LOOK")).length).toBe(7);
 		const [header = [], ...rows] = parseCsv(readFileSync(out, "utf8").replace("\ufeff", ""));
-		const at = (column: string): number => header.indexOf(column);
+		const columnIndex = (column: string): number => header.indexOf(column);
 		expect(rows.length).toBe(30);
-		const rowOf = (name: string) => rows.find((row) => row[at("file")]?.replace(/^'/, "").startsWith(folderOf(name)) === true) ?? [];
-		for (const { name, says } of wrong) expect(rowOf(name)[at("remarks")], name).toMatch(says);
-		for (const name of names.slice(0, 23)) expect([rowOf(name)[at("points")], rowOf(name)[at("remarks")]], name).toEqual(["4", ""]);
-		// What cannot be marked has no points, which is not 0.
-		for (const name of ["Student 22", "Student 24", "Student 25"]) expect(rowOf(name)[at("points")], name).toBe("");
-		// No spreadsheet takes a name for a formula.
-		expect(rowOf(oddNames[0] ?? "")[at("name")]).toBe(`'${oddNames[0]}`);
+		const rowOf = (name: string) => rows.find((row) => row[columnIndex("file")]?.replace(/^'/, "").startsWith(folderOf(name)) === true) ?? [];
+		for (const { name, says } of defects) expect(rowOf(name)[columnIndex("remarks")], name).toMatch(says);
+		for (const name of names.slice(0, 23)) expect([rowOf(name)[columnIndex("points")], rowOf(name)[columnIndex("remarks")]], name).toEqual(["4", ""]);
+		// An unmarkable hand-in gets an empty cell, not 0.
+		for (const name of ["Student 22", "Student 24", "Student 25"]) expect(rowOf(name)[columnIndex("points")], name).toBe("");
+		// Names are escaped against formula injection.
+		expect(rowOf(oddNames[0] ?? "")[columnIndex("name")]).toBe(`'${oddNames[0]}`);
 	});
 
-	test("get the teacher's points for their texts, and a page of feedback each", async () => {
+	test("get the teacher's points for free-text answers, and a feedback page each", async () => {
 		const texts = folder.file("marks/texts.csv");
 		const [header = [], ...rows] = parseCsv(readFileSync(texts, "utf8").replace("\ufeff", ""));
 		expect(rows[0]?.slice(header.indexOf("answer"), header.indexOf("answer") + 2)).toEqual([goodAnswers.why, "Because the answer takes time."]);
 		const [points, comment] = [header.indexOf("points"), header.indexOf("comment")];
-		// A spreadsheet of another country writes semicolons and decimal commas.
+		// Spreadsheets in some locales write semicolons and decimal commas.
 		const filled = [header, ...rows.map((row) => row.with(points, "1,5").with(comment, "Good; <b>short</b>"))];
 		writeFileSync(texts, filled.map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(";")).join("\r\n"));
 		expect((await mark()).code).toBe(0);
@@ -118,7 +118,7 @@ describe("thirty hand-ins, of which seven are wrong,", () => {
 		expect(page).not.toContain("Student 2");
 	});
 
-	test("go into Moodle's worksheet, but not under Moodle's ids into Canvas", async () => {
+	test("fill Moodle's worksheet, but are not exported to Canvas with Moodle ids", async () => {
 		const worksheet = folder.file("worksheet.csv");
 		const quote = (cell: string): string => `"${cell.replaceAll('"', '""')}"`;
 		const columns = ["Identifier", "Full name", "Grade", "Maximum grade", "Last modified (grade)", "Feedback comments"];
@@ -129,30 +129,29 @@ describe("thirty hand-ins, of which seven are wrong,", () => {
 		expect([...moodle.values()].map(({ name }) => name)).toEqual(names.map((name) => name.replace(/^[=+]/, "'$&")));
 		for (const name of names.slice(0, 23)) expect(moodle.get(idOf(name))?.points, name).toBe(5.5);
 		expect(moodle.get(idOf("Student 25"))).toEqual({ name: "Student 25", points: null, comment: "" });
-		// Moodle's ids mean nothing to Canvas.
 		expect((await mark("--for", "canvas")).err).toContain("Student 1 is left out");
 		expect(readCanvasGradebook(readFileSync(out, "utf8"), "One link").size).toBe(0);
 	});
 
-	test("can be marked in parts, which give the same marks", async () => {
+	test("get the same marks when marked in parts and merged", async () => {
 		expect((await mark()).code).toBe(0);
-		const whole = readFileSync(out, "utf8");
-		const parted = folder.file("parted.csv");
-		const words = ["--key", keyFile, "--out", parted];
-		for (const part of [1, 2, 3]) expect((await quorate(["mark", handIns, ...words, "--part", `${part}/3`])).out).toContain("10 hand-ins marked");
+		const unsplit = readFileSync(out, "utf8");
+		const merged = folder.file("parted.csv");
+		const args = ["--key", keyFile, "--out", merged];
+		for (const part of [1, 2, 3]) expect((await quorate(["mark", handIns, ...args, "--part", `${part}/3`])).out).toContain("10 hand-ins marked");
 		mkdirSync(folder.file("parted"), { recursive: true });
 		writeFileSync(folder.file("parted/texts.csv"), readFileSync(folder.file("marks/texts.csv")));
-		expect((await quorate(["mark", "--merge", ...words])).code).toBe(0);
-		expect(readFileSync(parted, "utf8")).toBe(whole);
+		expect((await quorate(["mark", "--merge", ...args])).code).toBe(0);
+		expect(readFileSync(merged, "utf8")).toBe(unsplit);
 	});
 });
 
 test("Gradescope gets the results of one hand-in", async () => {
 	const results = folder.file("results.json");
-	const one = join(handIns, folderOf("Student 1"));
-	expect((await quorate(["mark", one, "--key", keyFile, "--for", "gradescope", "--out", results])).code).toBe(0);
-	const read = gradescopeSchema.parse(JSON.parse(readFileSync(results, "utf8")));
-	// With the teacher's points from above, although --out differs.
-	expect(read).toMatchObject({ score: 5.5, tests: [{}, { name: "Who answers?", score: 2, max_score: 2 }, {}, { output: goodAnswers.why }, { score: 2 }] });
+	const studentFolder = join(handIns, folderOf("Student 1"));
+	expect((await quorate(["mark", studentFolder, "--key", keyFile, "--for", "gradescope", "--out", results])).code).toBe(0);
+	const report = gradescopeSchema.parse(JSON.parse(readFileSync(results, "utf8")));
+	// Includes the teacher's points from above, although --out differs.
+	expect(report).toMatchObject({ score: 5.5, tests: [{}, { name: "Who answers?", score: 2, max_score: 2 }, {}, { output: goodAnswers.why }, { score: 2 }] });
 	expect(basename(results)).toBe("results.json");
 });

@@ -5,7 +5,7 @@ import { Folder, lastObject, quorate, type RunObject } from "../support/command-
 const folder = new Folder();
 afterAll(() => folder.remove());
 
-const soundLab = `format: 1
+const validLab = `format: 1
 id: mine
 title: Mine
 shows: Two nodes.
@@ -22,21 +22,21 @@ links:
     latency: 1ms
 `;
 
-function lab(name: string, text: string): string {
+function writeLab(name: string, text: string): string {
 	const path = folder.file(name);
 	writeFileSync(path, text);
 	return path;
 }
 
-/** Exit 2, nothing on standard output, a sentence on standard error, and never a stack. */
-async function refused(words: readonly string[], said: RegExp): Promise<void> {
-	const { code, out, err } = await quorate(words);
+/** Expects exit code 2, empty stdout, and a message without a stack trace on stderr. */
+async function expectRejected(args: readonly string[], message: RegExp): Promise<void> {
+	const { code, out, err } = await quorate(args);
 	expect({ code, out }).toEqual({ code: 2, out: "" });
-	expect(err).toMatch(said);
+	expect(err).toMatch(message);
 	expect(err).not.toMatch(/\n\s+at .*:\d+:\d+/);
 }
 
-describe("words that make no sense are refused with exit code 2", () => {
+describe("invalid arguments exit with code 2", () => {
 	test.each<readonly [readonly string[], RegExp]>([
 		[["run", "front-dor"], /Lab not found: "front-dor"; did you mean front-door\?/],
 		[["run"], /No lab given/],
@@ -68,30 +68,36 @@ describe("words that make no sense are refused with exit code 2", () => {
 		[["info", "nowhere.quorate"], /File not found: .*nowhere\.quorate/],
 		[["info", "x".repeat(258)], /^quorate: x{200}\.\.\. cannot be used: the name or the path is too long/],
 		[["run", "ping", "--save", "no/such/folder/x.quorate"], /Folder not found/],
-	])("%j", (words, said) => refused(words, said));
+	])("%j", (args, message) => expectRejected(args, message));
 });
 
-describe("labs that make no sense are refused with their line", () => {
+describe("an invalid lab is rejected with its line number", () => {
 	test.each<readonly [string, string, RegExp]>([
 		["bad YAML", "format: 1\n  nodes: [", /bad.*\.yaml:\d+:\d+: /],
-		["an unknown service", soundLab.replace("service: echo", "service: ecko"), /\.yaml:12:.*ecko.*did you mean echo/],
-		["a link without delay", soundLab.replace("latency: 1ms", "latency: 0ms"), /\.yaml:15:\d+: expected .*at least 1us/],
-		["a node nobody can reach", soundLab.replace("links:", "  - name: c\nlinks:"), /\.yaml:13:\d+: .*c/],
-		["a clock that goes backwards", soundLab.replace("  - name: b\n", "  - name: b\n    clock: { drift: -1000000ppm }\n"), /\.yaml:12:\d+: .*-1000000ppm/],
-		["a loss beyond 100 %", soundLab.replace("latency: 1ms", "latency: 1ms\n    loss: 1.5"), /\.yaml:16:\d+: .*ratio/],
-		["an option the service does not know", soundLab.replace("period:", "periode:"), /\.yaml:10:\d+: .*periode/],
-	])("%s", (name, text, said) => refused(["run", lab(`bad-${name.replaceAll(/\W+/g, "-")}.yaml`, text)], said));
+		["an unknown service", validLab.replace("service: echo", "service: ecko"), /\.yaml:12:.*ecko.*did you mean echo/],
+		["a link with zero latency", validLab.replace("latency: 1ms", "latency: 0ms"), /\.yaml:15:\d+: expected .*at least 1us/],
+		["an unreachable node", validLab.replace("links:", "  - name: c\nlinks:"), /\.yaml:13:\d+: .*c/],
+		["a clock that goes backwards", validLab.replace("  - name: b\n", "  - name: b\n    clock: { drift: -1000000ppm }\n"), /\.yaml:12:\d+: .*-1000000ppm/],
+		["a loss beyond 100 %", validLab.replace("latency: 1ms", "latency: 1ms\n    loss: 1.5"), /\.yaml:16:\d+: .*ratio/],
+		["an unknown service option", validLab.replace("period:", "periode:"), /\.yaml:10:\d+: .*periode/],
+	])("%s", (name, text, message) => expectRejected(["run", writeLab(`bad-${name.replaceAll(/\W+/g, "-")}.yaml`, text)], message));
 });
 
-describe("labs that are hard but sound run", () => {
-	test("a lab of one's own, by its path", async () => {
-		const { code, out, err } = await quorate(["run", lab("sound.yaml", soundLab), "--executor", "inline", "--json"]);
+describe("valid edge cases run", () => {
+	test("a custom lab given by path", async () => {
+		const { code, out, err } = await quorate(["run", writeLab("sound.yaml", validLab), "--executor", "inline", "--json"]);
 		expect({ code, err }).toEqual({ code: 0, err: "" });
 		expect(out).toContain('"lab":"mine"');
 	});
 
-	test("a link that loses everything", async () => {
-		const finished = await quorate(["run", lab("lost.yaml", soundLab.replace("latency: 1ms", "latency: 1ms\n    loss: 1")), "--executor", "inline", "--json"]);
+	test("a link with 100% loss", async () => {
+		const finished = await quorate([
+			"run",
+			writeLab("lost.yaml", validLab.replace("latency: 1ms", "latency: 1ms\n    loss: 1")),
+			"--executor",
+			"inline",
+			"--json",
+		]);
 		const { messages } = lastObject<RunObject>(finished);
 		expect(finished.code).toBe(0);
 		expect(messages.delivered).toBe(0);
@@ -99,14 +105,14 @@ describe("labs that are hard but sound run", () => {
 		expect(messages.sent).toBe(10);
 	});
 
-	test("a link with the least delay there is", async () => {
-		const { code } = await quorate(["run", lab("near.yaml", soundLab.replace("latency: 1ms", "latency: 1us")), "--executor", "inline", "--json"]);
+	test("a link with the minimum latency", async () => {
+		const { code } = await quorate(["run", writeLab("near.yaml", validLab.replace("latency: 1ms", "latency: 1us")), "--executor", "inline", "--json"]);
 		expect(code).toBe(0);
 	});
 });
 
 describe("help", () => {
-	test("without words, and with --help, the commands are listed", async () => {
+	test("lists the commands, without arguments and with --help", async () => {
 		const [bare, help] = await Promise.all([quorate([]), quorate(["--help"])]);
 		for (const { code, out } of [bare, help]) {
 			expect(code).toBe(0);
@@ -115,7 +121,7 @@ describe("help", () => {
 		}
 	});
 
-	test("a command's own words", async () => {
+	test("lists the options of a command", async () => {
 		const { code, out } = await quorate(["run", "--help"]);
 		expect(code).toBe(0);
 		for (const option of ["--variant", "--seed", "--until", "--executor", "--speed", "--set", "--at", "--detail", "--save", "--json"])

@@ -1,6 +1,6 @@
 /**
- * Executes the `quorate` examples of the README and the docs. Each page runs from top to bottom in a folder of its own, which
- * starts with the files that its reader is assumed to have. An example that needs another file needs it in `beforeAll`.
+ * Executes the `quorate` examples of the README and the docs. Each page runs top to bottom in its own folder, seeded with the files
+ * that its reader is assumed to have. Add further input files in `beforeAll`.
  */
 import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -10,45 +10,45 @@ import { recordPing } from "../support/ping-session.ts";
 
 const root = join(import.meta.dirname, "../..");
 const folder = new Folder();
-const given = folder.file("given");
+const seedFolder = folder.file("given");
 afterAll(() => folder.remove());
 
 const read = (page: string): string => readFileSync(join(root, page), "utf8").replaceAll("\r\n", "\n");
 const firstBlock = (page: string, language: string): string => read(page).split(`\`\`\`${language}\n`)[1]?.split("\n```")[0] ?? "";
 
-/** Lines of code blocks, and inline code with arguments. Synopses with placeholders such as FILE are no examples. */
+/** Commands in code blocks, and inline code with arguments. Skips synopses with placeholders such as FILE. */
 function examplesIn(page: string): readonly string[] {
 	const text = read(page).replaceAll(/\\\n\s*/g, "");
-	const found = [...text.matchAll(/(^[ \t]*|`)(?:\$ |npx |parallel |npm run (?:-s )?)?quorate (?:-- )?([^`\n]+)/gm)].flatMap(([, start, line = ""]) => {
+	const examples = [...text.matchAll(/(^[ \t]*|`)(?:\$ |npx |parallel |npm run (?:-s )?)?quorate (?:-- )?([^`\n]+)/gm)].flatMap(([, start, line = ""]) => {
 		const isName = start === "`" && /^(assignment \w+|[a-z]+|--)$/.test(line);
 		return isName || /\b[A-Z]+\b|\.\.\./.test(line.replaceAll(/"[^"]*"|#.*/g, "")) ? [] : [line.replace(/\s+#.*/, "")];
 	});
-	// One part stands for the many that GNU parallel would start.
-	return [...new Set(found)].map((line) => line.replace(/ :::.*/, "").replace(/\{\}\/\d+/, "1/1"));
+	// Run a GNU parallel example as a single part.
+	return [...new Set(examples)].map((line) => line.replace(/ :::.*/, "").replace(/\{\}\/\d+/, "1/1"));
 }
 
 async function execute(line: string, cwd: string): Promise<void> {
-	const words = (line.match(/(?:"[^"]*"|\S)+/g) ?? []).map((word) => word.replaceAll('"', ""));
-	const isServer = words[0] === "serve";
-	const running = new Running(isServer ? [...words, "--no-open"] : words, { cwd, env: { QUORATE_LIBRARY: join(cwd, "library") } });
-	if (isServer) await running.said(/http:\/\//).finally(() => running.child.kill());
-	const { code, out, err } = await running.finished;
+	const args = (line.match(/(?:"[^"]*"|\S)+/g) ?? []).map((word) => word.replaceAll('"', ""));
+	const isServer = args[0] === "serve";
+	const cli = new Running(isServer ? [...args, "--no-open"] : args, { cwd, env: { QUORATE_LIBRARY: join(cwd, "library") } });
+	if (isServer) await cli.said(/http:\/\//).finally(() => cli.child.kill());
+	const { code, out, err } = await cli.finished;
 	// A variant exists to make a check fail.
-	if (!isServer) expect(code, `quorate ${line}\n${out.slice(-1_500)}${err}`).toBe(words.includes("--variant") ? 1 : 0);
+	if (!isServer) expect(code, `quorate ${line}\n${out.slice(-1_500)}${err}`).toBe(args.includes("--variant") ? 1 : 0);
 }
 
-function givenFile(name: string): string {
-	mkdirSync(dirname(join(given, name)), { recursive: true });
-	return join(given, name);
+function seedFile(name: string): string {
+	mkdirSync(dirname(join(seedFolder, name)), { recursive: true });
+	return join(seedFolder, name);
 }
 
 beforeAll(async () => {
-	writeFileSync(givenFile("my-lesson/lesson.md"), firstBlock("docs/assignments.md", "markdown"));
-	writeFileSync(givenFile("ada.yaml"), firstBlock("docs/assignments.md", "yaml"));
-	writeFileSync(givenFile("my-lab/lab.yaml"), firstBlock("docs/lab-format.md", "yaml"));
-	for (const name of ["homework.quorate", "class-3b/ada.quorate"]) recordPing(givenFile(name));
-	await execute('assignment new my-lesson/lesson.md --title "Week 3" --seeds 1', given);
-	await execute("assignment work week-3.assignment.json --name Ada --answers ada.yaml --out hand-ins", given);
+	writeFileSync(seedFile("my-lesson/lesson.md"), firstBlock("docs/assignments.md", "markdown"));
+	writeFileSync(seedFile("ada.yaml"), firstBlock("docs/assignments.md", "yaml"));
+	writeFileSync(seedFile("my-lab/lab.yaml"), firstBlock("docs/lab-format.md", "yaml"));
+	for (const name of ["homework.quorate", "class-3b/ada.quorate"]) recordPing(seedFile(name));
+	await execute('assignment new my-lesson/lesson.md --title "Week 3" --seeds 1', seedFolder);
+	await execute("assignment work week-3.assignment.json --name Ada --answers ada.yaml --out hand-ins", seedFolder);
 });
 
 const pages = globSync(["README.md", "docs/**/*.md"], { cwd: root }).filter((page) => examplesIn(page).length > 0);
@@ -59,6 +59,6 @@ test("the scan finds examples in fenced blocks, indented blocks and sentences", 
 
 test.each(pages)("the examples of %s run", async (page) => {
 	const cwd = folder.file(page);
-	cpSync(given, cwd, { recursive: true });
+	cpSync(seedFolder, cwd, { recursive: true });
 	for (const line of examplesIn(page)) await execute(line, cwd);
 });

@@ -4,19 +4,19 @@ import { Folder, lastObject, quorate, Running, type RunObject } from "../support
 
 const folder = new Folder();
 afterAll(() => folder.remove());
-const saved = folder.file("run.quorate");
+const sessionPath = folder.file("run.quorate");
 let events = 0;
 beforeAll(async () => {
-	const finished = await quorate(["run", "front-door", "--executor", "inline", "--until", "3s", "--save", saved, "--json"]);
+	const finished = await quorate(["run", "front-door", "--executor", "inline", "--until", "3s", "--save", sessionPath, "--json"]);
 	events = lastObject<RunObject>(finished).events;
 });
 
 describe("quorate export", () => {
-	test("writes one object an event and one that says of what, into a pipe or into a file", async () => {
-		const piped = await quorate(["export", saved, "--format", "jsonl"]);
+	test("writes a header and one object per event, to stdout or to a file", async () => {
+		const piped = await quorate(["export", sessionPath, "--format", "jsonl"]);
 		const out = folder.file("run.jsonl");
-		const filed = await quorate(["export", saved, "--format", "jsonl", "--out", out]);
-		expect([piped.code, filed.code]).toEqual([0, 0]);
+		const toFile = await quorate(["export", sessionPath, "--format", "jsonl", "--out", out]);
+		expect([piped.code, toFile.code]).toEqual([0, 0]);
 		expect(readFileSync(out, "utf8")).toBe(piped.out);
 		const lines = piped.out
 			.trimEnd()
@@ -27,32 +27,32 @@ describe("quorate export", () => {
 	});
 
 	test.each(["csv", "shiviz", "trace", "otlp", "pcapng", "svg-topology", "svg-timeline", "html"])("writes %s", async (format) => {
-		const { code, out } = await quorate(["export", saved, "--format", format, "--to", "1s"]);
+		const { code, out } = await quorate(["export", sessionPath, "--format", format, "--to", "1s"]);
 		expect(code).toBe(0);
 		expect(out.length).toBeGreaterThan(1_000);
 	});
 
-	test("never overwrites a file unless told so, and leaves nothing half-written", async () => {
+	test("overwrites only with --force, and leaves no partial file", async () => {
 		const out = folder.file("kept.csv");
-		const words = ["export", saved, "--format", "csv", "--to", "10ms", "--out", out];
-		expect((await quorate(words)).code).toBe(0);
-		const refused = await quorate(words);
-		expect(refused.code).toBe(2);
-		expect(refused.err).toMatch(/kept\.csv already exists/);
-		expect((await quorate([...words, "--force"])).code).toBe(0);
-		expect((await quorate([...words.slice(0, -1), folder.file("no/such/x.csv")])).code).toBe(2);
+		const args = ["export", sessionPath, "--format", "csv", "--to", "10ms", "--out", out];
+		expect((await quorate(args)).code).toBe(0);
+		const rejected = await quorate(args);
+		expect(rejected.code).toBe(2);
+		expect(rejected.err).toMatch(/kept\.csv already exists/);
+		expect((await quorate([...args, "--force"])).code).toBe(0);
+		expect((await quorate([...args.slice(0, -1), folder.file("no/such/x.csv")])).code).toBe(2);
 		expect(existsSync(`${out}.partial`)).toBe(false);
 	});
 
-	test("ends quietly when its reader leaves", async () => {
-		const running = new Running(["export", saved, "--format", "jsonl"]);
-		running.child.stdout?.once("data", () => running.child.stdout?.destroy());
-		const { code, err } = await running.finished;
+	test("exits quietly when the pipe is closed", async () => {
+		const cli = new Running(["export", sessionPath, "--format", "jsonl"]);
+		cli.child.stdout?.once("data", () => cli.child.stdout?.destroy());
+		const { code, err } = await cli.finished;
 		expect({ code, err }).toEqual({ code: 0, err: "" });
 	});
 
-	test("refuses a format nobody knows, and a missing one", async () => {
-		const [unknown, missing] = await Promise.all([quorate(["export", saved, "--format", "xml"]), quorate(["export", saved])]);
+	test("rejects an unknown or missing format", async () => {
+		const [unknown, missing] = await Promise.all([quorate(["export", sessionPath, "--format", "xml"]), quorate(["export", sessionPath])]);
 		expect([unknown.code, missing.code]).toEqual([2, 2]);
 		expect(unknown.err).toMatch(/--format must be one of jsonl, csv, .*html; found "xml"/);
 		expect(missing.err).toMatch(/--format/);

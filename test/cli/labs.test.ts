@@ -25,14 +25,14 @@ describe("quorate labs", () => {
 			expect(title, id).not.toBe("");
 			expect(shows, id).not.toBe("");
 			expect(labTopics, id).toContain(topic);
-			const known = checks.map((check) => check.id);
-			for (const variant of variants.filter(({ breaks }) => breaks !== "")) expect(known, `${id}, variant ${variant.id}`).toContain(variant.breaks);
+			const checkIds = checks.map((check) => check.id);
+			for (const variant of variants.filter(({ breaks }) => breaks !== "")) expect(checkIds, `${id}, variant ${variant.id}`).toContain(variant.breaks);
 		}
 		const frontDoor = labs.find(({ id }) => id === "front-door");
 		expect(frontDoor?.parameters.map(({ name }) => name)).toEqual(expect.arrayContaining(["servers", "visitors"]));
 	});
 
-	test("tells people the same", async () => {
+	test("prints the list as text", async () => {
 		const { code, out } = await quorate(["labs"]);
 		expect(code).toBe(0);
 		expect(out).toMatch(/^front-door {2}Load balancing \(20s\)$/m);

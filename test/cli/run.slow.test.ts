@@ -2,13 +2,13 @@ import { writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { Folder, lastObject, quorate, type RunObject } from "../support/command-line.ts";
 
-async function run(...words: string[]): Promise<RunObject & { readonly code: number | null }> {
-	const finished = await quorate(["run", ...words, "--json"]);
+async function run(...args: string[]): Promise<RunObject & { readonly code: number | null }> {
+	const finished = await quorate(["run", ...args, "--json"]);
 	return { ...lastObject<RunObject>(finished), code: finished.code };
 }
 
 describe("quorate run", () => {
-	test("tells what a run came to in one object, with every field of the contract", async () => {
+	test("--json prints the result as one object with every documented field", async () => {
 		const finished = await quorate(["run", "ping", "--json"]);
 		const object = lastObject<RunObject>(finished);
 		expect(finished.code).toBe(0);
@@ -29,12 +29,12 @@ describe("quorate run", () => {
 		expect(object.wallMs).toBeGreaterThan(0);
 	});
 
-	test("uses one thread at full speed, and a thread for each node where a person watches or programs may hang", async () => {
+	test("runs inline at full speed, and with a thread per node when paced or when programs may hang", async () => {
 		const runs = await Promise.all([run("ping"), run("ping", "--speed", "100x"), run("misbehaving"), run("misbehaving", "--executor", "inline")]);
 		expect(runs.map(({ executor }) => executor)).toEqual(["inline", "threads", "threads", "inline"]);
 	});
 
-	test("gives the same digest with threads and without, at any speed, detail and ring size", async () => {
+	test("gives the same digest for every executor, speed, detail level and ring size", async () => {
 		const base = ["ping", "--until", "2s"];
 		const digests = await Promise.all([
 			run(...base, "--executor", "threads"),
@@ -47,19 +47,19 @@ describe("quorate run", () => {
 		expect(new Set(digests).size).toBe(1);
 	});
 
-	test("gives another run for another seed, and the same for the same", async () => {
+	test("gives the same digest for the same seed, and a different one otherwise", async () => {
 		const [seven, again, eight] = await Promise.all(["7", "7", "8"].map((seed) => run("ping", "--executor", "inline", "--seed", seed)));
 		expect(seven?.digest).toBe(again?.digest);
 		expect(seven?.digest).not.toBe(eight?.digest);
 	});
 
-	test("draws a seed when asked to, and tells which", async () => {
-		const drawn = await run("ping", "--executor", "inline", "--seed", "random");
-		const again = await run("ping", "--executor", "inline", "--seed", String(drawn.seed));
-		expect(again.digest).toBe(drawn.digest);
+	test("--seed random picks a seed and reports it", async () => {
+		const randomRun = await run("ping", "--executor", "inline", "--seed", "random");
+		const again = await run("ping", "--executor", "inline", "--seed", String(randomRun.seed));
+		expect(again.digest).toBe(randomRun.digest);
 	});
 
-	test("exits with 1 when a check fails, and proves it", async () => {
+	test("exits with 1 and gives evidence when a check fails", async () => {
 		const { code, checks } = await run("ping", "--variant", "cut", "--executor", "inline");
 		expect(code).toBe(1);
 		const failed = checks.filter(({ ok }) => !ok);
@@ -67,7 +67,7 @@ describe("quorate run", () => {
 		expect(failed[0]?.evidence.length).toBeGreaterThan(0);
 	});
 
-	test("exits with 4 when a check could not be decided, and says why", async () => {
+	test("exits with 4 and gives the reason when a check is undecided", async () => {
 		const { code, checks } = await run("front-door", "--until", "8s", "--executor", "inline");
 		expect(code).toBe(4);
 		const undecided = checks.filter(({ result }) => result !== "passed");
@@ -77,7 +77,7 @@ describe("quorate run", () => {
 		]);
 	});
 
-	test("exits with 5 when a program fails by itself, unless the lab expects it", async () => {
+	test("exits with 5 on a program error, unless the lab expects it", async () => {
 		const folder = new Folder();
 		try {
 			const lab = (checks: string): string => `id: bug
@@ -102,14 +102,14 @@ checks:${checks}
 		}
 	});
 
-	test("carries out commands given with --at, and sets parameters", async () => {
+	test("applies --at commands and --set parameters", async () => {
 		const { nodes, messages } = await run("ping", "--executor", "inline", "--set", "period=100ms", "--at", "3s crash server-1", "--until", "4s");
 		expect(nodes.map(({ status }) => status)).toEqual(["up", "down"]);
 		expect(messages.sent).toBeGreaterThan(60);
 		expect(messages.dropped.nodeDown).toBe(10);
 	});
 
-	test("writes plain lines into a pipe: the events worth a line, then the report, no escape sequence", async () => {
+	test("prints notable events and the report to a pipe, without escape sequences", async () => {
 		const { out, code } = await quorate(["run", "ping", "--executor", "inline", "--at", "3s crash server-1", "--at", "5s restart server-1"]);
 		expect(code).toBe(1);
 		expect(out).not.toContain("\x1b");
@@ -124,16 +124,16 @@ checks:${checks}
 		expect(out).toMatch(/again {5}npm run -s quorate -- run ping --seed 1 --at '3s crash server-1' --at '5s restart server-1'/);
 	});
 
-	test("colours when told to, and never when NO_COLOR says no", async () => {
-		const words = ["run", "ping", "--executor", "inline", "--until", "1s"];
-		const [coloured, plain] = await Promise.all([quorate(words, { env: { FORCE_COLOR: "1" } }), quorate(words, { env: { FORCE_COLOR: "1", NO_COLOR: "1" } })]);
+	test("uses colour with FORCE_COLOR, unless NO_COLOR is set", async () => {
+		const args = ["run", "ping", "--executor", "inline", "--until", "1s"];
+		const [coloured, plain] = await Promise.all([quorate(args, { env: { FORCE_COLOR: "1" } }), quorate(args, { env: { FORCE_COLOR: "1", NO_COLOR: "1" } })]);
 		expect(coloured.out).toContain("\x1b[1m");
 		expect(plain.out).not.toContain("\x1b");
 	});
 });
 
-describe("a node that misbehaves", () => {
-	test.each(["inline", "threads", "groups"])("and loops for ever is stopped at that handler, alone (%s)", async (executor) => {
+describe("a misbehaving node", () => {
+	test.each(["inline", "threads", "groups"])("is halted in an infinite loop without affecting other nodes (%s)", async (executor) => {
 		const { code, nodes, checks } = await run("misbehaving", "--variant", "loops", "--executor", executor, "--watchdog", "700ms");
 		expect(code).toBe(1);
 		expect(nodes.map(({ name, incarnation, lastError }) => [name, incarnation, lastError])).toEqual([
@@ -148,7 +148,7 @@ describe("a node that misbehaves", () => {
 		]);
 	});
 
-	test.each(["inline", "threads"])("and takes all the memory is stopped alone (%s)", async (executor) => {
+	test.each(["inline", "threads"])("is halted when out of memory without affecting other nodes (%s)", async (executor) => {
 		const { nodes } = await run("misbehaving", "--variant", "allocates", "--executor", executor, "--watchdog", "60s", "--heap-mb", "48");
 		expect(nodes.map(({ name, incarnation, lastError }) => [name, incarnation, lastError])).toEqual([
 			["watcher", 1, ""],
@@ -157,20 +157,20 @@ describe("a node that misbehaves", () => {
 		]);
 	});
 
-	test("and throws crashes, and says what was thrown", async () => {
+	test("crashes on an exception and reports it", async () => {
 		const { nodes } = await run("misbehaving", "--variant", "throws", "--executor", "inline");
 		expect(nodes[2]).toMatchObject({ name: "bad", incarnation: 2, lastError: "exception: Error: this program has a bug" });
 	});
 
-	test("and sends more than a message may hold has it dropped for that reason", async () => {
+	test("has an oversized message dropped as too large", async () => {
 		const { messages, code } = await run("misbehaving", "--set", "habit=oversize", "--executor", "inline");
 		expect(code).toBe(0);
 		expect(messages.dropped).toEqual({ tooLarge: 1 });
 	});
 
-	test("gives the same run under both executors", async () => {
-		const words = ["misbehaving", "--variant", "loops", "--watchdog", "700ms"];
-		const [inline, threads] = await Promise.all([run(...words, "--executor", "inline"), run(...words, "--executor", "threads")]);
+	test("gives the same digest under both executors", async () => {
+		const args = ["misbehaving", "--variant", "loops", "--watchdog", "700ms"];
+		const [inline, threads] = await Promise.all([run(...args, "--executor", "inline"), run(...args, "--executor", "threads")]);
 		expect(inline.digest).toBe(threads.digest);
 	});
 });

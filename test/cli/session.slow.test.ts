@@ -10,7 +10,7 @@ import { DirectRecorder } from "../support/direct-recorder.ts";
 const folder = new Folder();
 afterAll(() => folder.remove());
 
-const saved = folder.file("ping.quorate");
+const sessionPath = folder.file("ping.quorate");
 let digest = "";
 beforeAll(async () => {
 	const finished = await quorate([
@@ -23,41 +23,41 @@ beforeAll(async () => {
 		"--at",
 		"5s restart server-1",
 		"--save",
-		saved,
+		sessionPath,
 		"--json",
 	]);
 	digest = lastObject<RunObject>(finished).digest;
 });
 
 describe("a saved run", () => {
-	test("is one file when the run is over", () => {
+	test("is a single file after the run ends", () => {
 		expect(readdirSync(folder.path)).toContain("ping.quorate");
 		expect(readdirSync(folder.path).filter((name) => name.startsWith("ping.quorate-"))).toEqual([]);
 	});
 
-	test("is verified by running it again, with either executor", async () => {
-		const verdicts = await Promise.all(["inline", "threads"].map((executor) => quorate(["verify", saved, "--executor", executor])));
-		for (const { code, out } of verdicts) {
+	test("verifies with either executor", async () => {
+		const results = await Promise.all(["inline", "threads"].map((executor) => quorate(["verify", sessionPath, "--executor", executor])));
+		for (const { code, out } of results) {
 			expect(code).toBe(0);
 			expect(out).toContain(`events match; digest ${digest}`);
 		}
 	});
 
-	test("tells what is in it", async () => {
-		const { code, out } = await quorate(["info", saved]);
+	test("is described by info", async () => {
+		const { code, out } = await quorate(["info", sessionPath]);
 		expect(code).toBe(0);
 		expect(out).toMatch(/lab {7}ping \(version 1\): Ping/);
 		expect(out).toMatch(/finished/);
 		expect(out).toMatch(/failed +every-ping-answered/);
 		expect(out).toMatch(/3\.000000s {2}crash server-1 \(lab\)/);
-		const object = lastObject<{ branches: { digest: string; commands: unknown[] }[] }>(await quorate(["info", saved, "--json"]));
+		const object = lastObject<{ branches: { digest: string; commands: unknown[] }[] }>(await quorate(["info", sessionPath, "--json"]));
 		expect(object.branches).toHaveLength(1);
 		expect(object.branches[0]?.digest).toBe(digest);
 		expect(object.branches[0]?.commands).toHaveLength(2);
 	});
 
-	test("is replayed as a timeline, in order, one line an event", async () => {
-		const { code, out, err } = await quorate(["replay", saved]);
+	test("replays in time order, one line per event", async () => {
+		const { code, out, err } = await quorate(["replay", sessionPath]);
 		const lines = out.trimEnd().split("\n");
 		const { events } = lastObject<RunObject>(
 			await quorate(["run", "ping", "--executor", "inline", "--at", "3s crash server-1", "--at", "5s restart server-1", "--json"]),
@@ -65,13 +65,13 @@ describe("a saved run", () => {
 		expect(code).toBe(0);
 		expect(lines).toHaveLength(events);
 		expect(err.trim()).toBe(`${events} of ${events} events`);
-		const instants = lines.map((line) => Number.parseFloat(line));
-		expect(instants).toEqual([...instants].sort((a, b) => a - b));
+		const times = lines.map((line) => Number.parseFloat(line));
+		expect(times).toEqual([...times].sort((a, b) => a - b));
 		expect(lines[0]).toMatch(/^ +0\.000000s {2}client-1 {2}nodeBooted {10}client-1 started, incarnation 1$/);
 	});
 
-	test("shows only what was asked for", async () => {
-		const lines = async (...words: string[]) => (await quorate(["replay", saved, ...words])).out.trimEnd().split("\n");
+	test("replays only the events that match the filters", async () => {
+		const lines = async (...args: string[]) => (await quorate(["replay", sessionPath, ...args])).out.trimEnd().split("\n");
 		const around = await lines("--from", "3s", "--to", "5s", "--kind", "control", "--node", "server-1");
 		expect(around.map((line) => line.trim().split(/ {2,}/).slice(2).join(" | "))).toEqual([
 			"nodeCrashed | server-1 crashed",
@@ -79,7 +79,7 @@ describe("a saved run", () => {
 		]);
 		const drops = await lines("--kind", "messageDropped", "--node", "server-*");
 		expect(drops.every((line) => /messageDropped .*client-1#\d+ to server-1 lost: receiver down/.test(line))).toBe(true);
-		expect(drops).toHaveLength(3); // the pings of 3s, 4s and 5s, which comes before the node has booted
+		expect(drops).toHaveLength(3); // the pings at 3s, 4s and 5s; the last arrives before the node has booted
 	});
 
 	test.each([
@@ -88,36 +88,36 @@ describe("a saved run", () => {
 		[["--from", "soon"], /"soon" is not a duration/],
 		[["--from", "5s", "--to", "3s"], /--to 3s is earlier than --from 5s/],
 		[["--branch", "3"], /Branch not found: "3"/],
-	])("refuses %j with a sentence", async (words, said) => {
-		const { code, err } = await quorate(["replay", saved, ...words]);
+	])("rejects %j with a message", async (args, message) => {
+		const { code, err } = await quorate(["replay", sessionPath, ...args]);
 		expect(code).toBe(2);
-		expect(err).toMatch(said);
+		expect(err).toMatch(message);
 	});
 
-	test("can be read by a program that leaves early", async () => {
-		const running = new Running(["replay", saved]);
-		running.child.stdout?.once("data", () => running.child.stdout?.destroy());
-		const { code, err } = await running.finished;
+	test("replays into a pipe that closes early", async () => {
+		const cli = new Running(["replay", sessionPath]);
+		cli.child.stdout?.once("data", () => cli.child.stdout?.destroy());
+		const { code, err } = await cli.finished;
 		expect(code).toBe(0);
 		expect(err).not.toMatch(/EPIPE|Error/);
 	});
 });
 
-describe("a file that exists", () => {
-	test("is never overwritten unless told so", async () => {
+describe("an existing file", () => {
+	test("is overwritten only with --force", async () => {
 		const path = folder.file("kept.quorate");
-		copyFileSync(saved, path);
+		copyFileSync(sessionPath, path);
 		const before = readFileSync(path);
-		const refused = await quorate(["run", "ping", "--executor", "inline", "--save", path]);
-		expect(refused.code).toBe(2);
-		expect(refused.err).toMatch(/kept\.quorate already exists\n {2}The file was not changed\.\n {2}Use another name, or --force to replace it\./);
+		const rejected = await quorate(["run", "ping", "--executor", "inline", "--save", path]);
+		expect(rejected.code).toBe(2);
+		expect(rejected.err).toMatch(/kept\.quorate already exists\n {2}The file was not changed\.\n {2}Use another name, or --force to replace it\./);
 		expect(readFileSync(path).equals(before)).toBe(true);
 		const forced = await quorate(["run", "ping", "--executor", "inline", "--seed", "9", "--save", path, "--force", "--json"]);
 		expect(forced.code).toBe(0);
 		expect((await quorate(["info", path])).out).toMatch(/seed {6}9/);
 	});
 
-	test("and is no session is not replaced even when told so", async () => {
+	test("that is not a session is not replaced, even with --force", async () => {
 		const path = folder.file("essay.txt");
 		writeFileSync(path, "two weeks of work");
 		const { code, err } = await quorate(["run", "ping", "--executor", "inline", "--save", path, "--force"]);
@@ -126,31 +126,31 @@ describe("a file that exists", () => {
 		expect(readFileSync(path, "utf8")).toBe("two weeks of work");
 	});
 
-	test("and is being written is left alone, even when told to replace it", async () => {
+	test("that is being written is not replaced, even with --force", async () => {
 		const path = folder.file("busy.quorate");
-		const running = new Running(["run", "ping", "--executor", "inline", "--speed", "0.1x", "--save", path, "--at", "1ms pause server-1"]);
-		await running.said(/server-1 paused/);
+		const cli = new Running(["run", "ping", "--executor", "inline", "--speed", "0.1x", "--save", path, "--at", "1ms pause server-1"]);
+		await cli.said(/server-1 paused/);
 		const second = await quorate(["run", "ping", "--executor", "inline", "--save", path, "--force"]);
 		const forked = await quorate(["run", "--fork", path, "--from", "0s", "--until", "1s", "--executor", "inline"]);
-		const read = await quorate(["info", path]);
-		running.child.kill("SIGINT");
-		await running.finished;
+		const info = await quorate(["info", path]);
+		cli.child.kill("SIGINT");
+		await cli.finished;
 		expect(second.code).toBe(2);
 		expect(second.err).toMatch(/is being written by another program/);
 		expect(forked.code).toBe(2);
 		expect(forked.err).toMatch(/is being written by another program/);
-		expect(read.code).toBe(0);
+		expect(info.code).toBe(0);
 		expect((await quorate(["verify", path])).code).toBe(0);
 	});
 });
 
-describe("a run that is broken off", () => {
-	test("by Ctrl-C ends cleanly: report, exit code 130, and a whole file", async () => {
+describe("an interrupted run", () => {
+	test("ends cleanly on Ctrl-C, with a report, exit code 130 and an intact file", async () => {
 		const path = folder.file("interrupted.quorate");
-		const running = new Running(["run", "ping", "--executor", "inline", "--speed", "1x", "--save", path, "--at", "10ms pause server-1"]);
-		await running.said(/server-1 paused/);
-		running.child.kill("SIGINT");
-		const { code, out } = await running.finished;
+		const cli = new Running(["run", "ping", "--executor", "inline", "--speed", "1x", "--save", path, "--at", "10ms pause server-1"]);
+		await cli.said(/server-1 paused/);
+		cli.child.kill("SIGINT");
+		const { code, out } = await cli.finished;
 		expect(code).toBe(130);
 		expect(out).toMatch(/stopped early/);
 		expect(existsSync(`${path}-wal`)).toBe(false);
@@ -159,16 +159,16 @@ describe("a run that is broken off", () => {
 		expect(verified.code).toBe(0);
 	});
 
-	test("by kill -9 leaves a file that opens, replays and verifies up to its last commit", async () => {
+	test("leaves a file after kill -9 that opens, replays and verifies up to its last commit", async () => {
 		const path = folder.file("killed.quorate");
-		const running = new Running(["run", "front-door", "--executor", "inline", "--speed", "2x", "--save", path]);
-		await running.said(/web-3 is down/);
-		running.child.kill("SIGKILL");
-		const { signal } = await running.finished;
+		const cli = new Running(["run", "front-door", "--executor", "inline", "--speed", "2x", "--save", path]);
+		await cli.said(/web-3 is down/);
+		cli.child.kill("SIGKILL");
+		const { signal } = await cli.finished;
 		expect(signal).toBe("SIGKILL");
-		const alone = folder.file("alone.quorate");
-		copyFileSync(path, alone);
-		expect(await quorate(["info", alone])).toMatchObject({ code: 0, err: "" });
+		const copyWithoutWal = folder.file("alone.quorate");
+		copyFileSync(path, copyWithoutWal);
+		expect(await quorate(["info", copyWithoutWal])).toMatchObject({ code: 0, err: "" });
 		const { branches } = lastObject<{ branches: { events: number; finished: boolean; untilUs: number }[] }>(await quorate(["info", path, "--json"]));
 		expect(branches[0]?.finished).toBe(false);
 		expect(branches[0]?.untilUs).toBeGreaterThan(4_000_000);
@@ -180,11 +180,11 @@ describe("a run that is broken off", () => {
 		expect(verified.code).toBe(0);
 	});
 
-	test("by a full disk says so, and keeps what was committed", async () => {
+	test("reports a full disk and keeps the committed events", async () => {
 		const path = folder.file("full.quorate");
-		// The shell's limit on the size of a file stands for the end of the disk. At this speed it is reached after several writes.
-		const running = new Running(["run", "front-door", "--executor", "inline", "--speed", "5x", "--save", path], { fileKbMax: 600 });
-		const { code, err, out } = await running.finished;
+		// A shell file size limit simulates a full disk. At this speed it is reached after several writes.
+		const cli = new Running(["run", "front-door", "--executor", "inline", "--speed", "5x", "--save", path], { fileKbMax: 600 });
+		const { code, err, out } = await cli.finished;
 		expect(code).toBe(2);
 		expect(err).toMatch(/^quorate: .*(Disk full|could not write).*\n {2}The run is saved up to the last successful write/);
 		expect(out).toMatch(/saved {5}.*full\.quorate \(incomplete/);
@@ -193,15 +193,15 @@ describe("a run that is broken off", () => {
 		expect(verified.out).toMatch(/the run is not finished/);
 	});
 
-	test("by the watchdog's verdict has nothing lost and nothing doubled", async () => {
+	test("loses and duplicates no events when the watchdog restarts it", async () => {
 		const path = folder.file("hung.quorate");
 		const finished = await quorate(["run", "misbehaving", "--variant", "loops", "--executor", "inline", "--watchdog", "700ms", "--save", path, "--json"]);
-		const { digest: ran, events } = lastObject<RunObject>(finished);
+		const { digest: runDigest, events } = lastObject<RunObject>(finished);
 		const { branches } = lastObject<{ branches: { events: number; digest: string; finished: boolean; commands: { line: string; origin: string }[] }[] }>(
 			await quorate(["info", path, "--json"]),
 		);
 		expect(branches).toHaveLength(1);
-		expect(branches[0]).toMatchObject({ events, digest: ran, finished: true });
+		expect(branches[0]).toMatchObject({ events, digest: runDigest, finished: true });
 		expect(branches[0]?.commands.map(({ line, origin }) => [line, origin])).toEqual([
 			["halt bad incarnation 1 step 2 hung", "watchdog"],
 			["restart bad", "lab"],
@@ -210,10 +210,10 @@ describe("a run that is broken off", () => {
 	});
 });
 
-describe("a fork", () => {
-	test("goes its own way from an instant on, in a branch of the same file, and keeps the old future", async () => {
+describe("--fork", () => {
+	test("adds a branch to the same file and leaves the main branch unchanged", async () => {
 		const path = folder.file("forked.quorate");
-		copyFileSync(saved, path);
+		copyFileSync(sessionPath, path);
 		const forked = await quorate(["run", "--fork", path, "--from", "4s", "--at", "6s pause server-1", "--executor", "inline", "--json"]);
 		expect(forked.code).toBe(1);
 		expect(lastObject<RunObject>(forked).digest).not.toBe(digest);
@@ -230,10 +230,10 @@ describe("a fork", () => {
 			["restart server-1", "lab"],
 			["pause server-1", "user"],
 		]);
-		// As the window calls them, and so does what is handed in.
-		const told = (await quorate(["info", path])).out;
-		expect(told).toMatch(/^ {2}branch 0 {2}main branch: /m);
-		expect(told).toMatch(/^ {2}branch 1 {2}from main branch, at 4s, event /m);
+		// Branches have the same names as in the window, in `info` and in exports.
+		const info = (await quorate(["info", path])).out;
+		expect(info).toMatch(/^ {2}branch 0 {2}main branch: /m);
+		expect(info).toMatch(/^ {2}branch 1 {2}from main branch, at 4s, event /m);
 		const page = folder.file("branch.html");
 		await quorate(["export", path, "--branch", "1", "--format", "html", "--out", page]);
 		expect(readFileSync(page, "utf8")).toMatch(/<dt>Branch<\/dt><dd>branch 1, from main branch, at 4[.0]*s<\/dd>/);
@@ -242,9 +242,9 @@ describe("a fork", () => {
 		expect(verified.code).toBe(0);
 	});
 
-	test("without new commands repeats the old future, also in a file of its own", async () => {
+	test("without new commands reproduces the main branch, also in a separate file", async () => {
 		const path = folder.file("copy.quorate");
-		const forked = await quorate(["run", "--fork", saved, "--from", "4s", "--save", path, "--executor", "inline", "--json"]);
+		const forked = await quorate(["run", "--fork", sessionPath, "--from", "4s", "--save", path, "--executor", "inline", "--json"]);
 		expect(lastObject<RunObject>(forked).digest).toBe(digest);
 		expect((await quorate(["verify", path])).out).toContain(digest);
 	});
@@ -255,16 +255,16 @@ describe("a fork", () => {
 		[["--from", "4s", "--seed", "3"], /--seed cannot be used with --fork/],
 		[["--from", "4s", "--until", "2s"], /is not possible: the run ends at 2s/],
 		[[], /--from/],
-	])("refuses %j with a sentence", async (words, said) => {
-		const { code, err } = await quorate(["run", "--fork", saved, ...words]);
+	])("rejects %j with a message", async (args, message) => {
+		const { code, err } = await quorate(["run", "--fork", sessionPath, ...args]);
 		expect(code).toBe(2);
-		expect(err).toMatch(said);
+		expect(err).toMatch(message);
 	});
 });
 
 describe("verify", () => {
-	/** A file whose seals are sound and whose events are those of another run. */
-	function forgery(name: string, detail: "full" | "summary"): string {
+	/** Writes a file with valid seals whose events come from another seed. */
+	function forgeSession(name: string, detail: "full" | "summary"): string {
 		const { plan, lab } = prepareLab({ lab: "ping" }, registry);
 		const path = folder.file(name);
 		const session = newSession({ plan, seed: 2, labText: lab.text, detail, executor: "inline", createdMs: 0 });
@@ -277,8 +277,8 @@ describe("verify", () => {
 		return path;
 	}
 
-	test("names the first event that differs, and what happens instead, and exits with 3", async () => {
-		const { code, out } = await quorate(["verify", forgery("forged.quorate", "full"), "--json"]);
+	test("reports the first differing event in both versions, and exits with 3", async () => {
+		const { code, out } = await quorate(["verify", forgeSession("forged.quorate", "full"), "--json"]);
 		expect(code).toBe(3);
 		const { same, branches } = JSON.parse(out) as {
 			same: boolean;
@@ -286,39 +286,39 @@ describe("verify", () => {
 		};
 		expect(same).toBe(false);
 		const difference = branches[0]?.difference;
-		// Both seeds boot the two nodes and send the first ping; its delay is the first draw.
-		const [one, two] = ["1", "2"].map(async (seed) => {
+		// Both seeds boot the two nodes and send the first ping; its latency is the first random value.
+		const [firstReplay, secondReplay] = ["1", "2"].map(async (seed) => {
 			const path = folder.file(`seed-${seed}.quorate`);
 			await quorate(["run", "ping", "--executor", "inline", "--seed", seed, "--save", path]);
 			return (await quorate(["replay", path])).out.split("\n");
 		}) as [Promise<string[]>, Promise<string[]>];
-		const [first, second] = [await one, await two];
+		const [first, second] = [await firstReplay, await secondReplay];
 		const index = first.findIndex((line, at) => line !== second[at]);
 		expect(difference).toMatchObject({ index, exact: true });
 		expect(first[index]).toContain(difference?.recorded.split("  ")[1]);
 		expect(second[index]).toContain(difference?.repeated.split("  ")[1]);
 	});
 
-	test("names the range when the file does not hold every event", async () => {
-		const { code, out } = await quorate(["verify", forgery("forged-summary.quorate", "summary")]);
+	test("reports a range when the file does not store every event", async () => {
+		const { code, out } = await quorate(["verify", forgeSession("forged-summary.quorate", "summary")]);
 		expect(code).toBe(3);
 		expect(out).toMatch(/between events \d[\d,]* and \d[\d,]* \(.*detail summary\)/);
 	});
 
-	/** Another lab's name in the header. */
-	function altered(bytes: Buffer): Buffer {
+	/** Changes the lab id in the header. */
+	function changeLabId(bytes: Buffer): Buffer {
 		const copy = Buffer.from(bytes);
 		copy.write("pong", copy.indexOf('"labId":"ping"') + '"labId":"'.length);
 		return copy;
 	}
 
 	test.each([
-		["cut short", (bytes: Buffer) => bytes.subarray(0, Math.floor(bytes.length / 2))],
-		["altered in one word", altered],
-		["no session at all", () => Buffer.from("hello")],
-	])("refuses a file that is %s, for every command that reads", async (name, spoil) => {
+		["truncated", (bytes: Buffer) => bytes.subarray(0, Math.floor(bytes.length / 2))],
+		["tampered with", changeLabId],
+		["not a session", () => Buffer.from("hello")],
+	])("verify, replay and info reject a file that is %s", async (name, corrupt) => {
 		const path = folder.file(`${name.replaceAll(" ", "-")}.quorate`);
-		writeFileSync(path, spoil(readFileSync(saved)));
+		writeFileSync(path, corrupt(readFileSync(sessionPath)));
 		const before = readFileSync(path);
 		for (const command of ["verify", "replay", "info"]) {
 			const { code, err } = await quorate([command, path]);

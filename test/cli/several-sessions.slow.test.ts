@@ -1,4 +1,4 @@
-/** `verify`, `info` and `export` of several files and folders; and what `verify` says when not everything can be run again. */
+/** `verify`, `info` and `export` with several files and folders, and `verify` of sessions that cannot be fully re-run. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -11,25 +11,25 @@ import { recordPing } from "../support/ping-session.ts";
 
 const folder = new Folder();
 afterAll(() => folder.remove());
-const hands = folder.file("hands");
-const at = (name: string): string => join(hands, name);
+const handIns = folder.file("hands");
+const handInPath = (name: string): string => join(handIns, name);
 const linesOf = (out: string): string[] => out.trimEnd().split("\n");
 
 beforeAll(() => {
-	for (const name of ["ada", "bob"]) mkdirSync(at(name), { recursive: true });
-	recordPing(at("ada/run.quorate"));
-	const writer = SessionWriter.open(at("ada/run.quorate"));
+	for (const name of ["ada", "bob"]) mkdirSync(handInPath(name), { recursive: true });
+	recordPing(handInPath("ada/run.quorate"));
+	const writer = SessionWriter.open(handInPath("ada/run.quorate"));
 	writer.annotations.setField(personField, "Ada Lovelace");
 	writer.close();
-	recordPing(at("bob/run.quorate"), { seedOfEvents: 2 });
-	writeFileSync(at("broken.quorate"), "hello");
-	writeFileSync(at("letter.txt"), "no session");
-	withOtherEcho("different", () => recordPing(at("echo-changed.quorate")));
+	recordPing(handInPath("bob/run.quorate"), { seedOfEvents: 2 });
+	writeFileSync(handInPath("broken.quorate"), "hello");
+	writeFileSync(handInPath("letter.txt"), "no session");
+	withOtherEcho("different", () => recordPing(handInPath("echo-changed.quorate")));
 });
 
 describe("several sessions", () => {
-	test("are verified with a line for each, and the exit code of the worst", async () => {
-		const { code, out } = await quorate(["verify", hands]);
+	test("are verified with one line each, and the worst result sets the exit code", async () => {
+		const { code, out } = await quorate(["verify", handIns]);
 		expect(code).toBe(3);
 		expect(linesOf(out)).toEqual([
 			expect.stringMatching(/ada.run\.quorate: PASS: [\d,]+ events match in 1 branch$/),
@@ -39,14 +39,14 @@ describe("several sessions", () => {
 		]);
 	});
 
-	test("are verified for programs with an object for each", async () => {
-		const { out } = await quorate(["verify", hands, "--json"]);
+	test("are verified with one JSON object each", async () => {
+		const { out } = await quorate(["verify", handIns, "--json"]);
 		const results = linesOf(out).map((line) => JSON.parse(line) as { readonly result?: string; readonly error?: { readonly code: string } });
 		expect(results.map(({ result, error }) => result ?? error?.code)).toEqual(["same", "differs", "session-unsupported", "partly"]);
 	});
 
-	test("are described in a line each", async () => {
-		const { code, out } = await quorate(["info", at("ada/run.quorate"), at("broken.quorate"), at("bob")]);
+	test("are described with one line each", async () => {
+		const { code, out } = await quorate(["info", handInPath("ada/run.quorate"), handInPath("broken.quorate"), handInPath("bob")]);
 		expect(code).toBe(2);
 		expect(linesOf(out)).toEqual([
 			expect.stringMatching(/ada.run\.quorate: ping, seed 1, by Ada Lovelace, \d+ events up to 2s, \d of 2 checks passed$/),
@@ -55,11 +55,20 @@ describe("several sessions", () => {
 		]);
 	});
 
-	test("are exported into a folder, each with a name of its own", async () => {
+	test("are exported into a folder under unique names", async () => {
 		const out = folder.file("tables");
-		const refused = await quorate(["export", hands, "--format", "csv"]);
-		expect([refused.code, refused.out]).toEqual([2, expect.stringContaining("Several sessions")]);
-		const { code } = await quorate(["export", at("ada/run.quorate"), at("bob/run.quorate"), at("broken.quorate"), "--format", "csv", "--out", out]);
+		const rejected = await quorate(["export", handIns, "--format", "csv"]);
+		expect([rejected.code, rejected.out]).toEqual([2, expect.stringContaining("Several sessions")]);
+		const { code } = await quorate([
+			"export",
+			handInPath("ada/run.quorate"),
+			handInPath("bob/run.quorate"),
+			handInPath("broken.quorate"),
+			"--format",
+			"csv",
+			"--out",
+			out,
+		]);
 		expect(code).toBe(2);
 		const [first, second] = ["run.csv", "run-2.csv"].map((name) => readFileSync(join(out, name), "utf8"));
 		expect(first?.length).toBeGreaterThan(1_000);
@@ -67,10 +76,10 @@ describe("several sessions", () => {
 		expect(existsSync(join(out, "broken.csv"))).toBe(false);
 	});
 
-	test("in one file are taken one after the other", async () => {
+	test("in one file are verified in order", async () => {
 		const path = folder.file("hand-in.quorate");
 		recordPing(path);
-		const other = openSession(at("bob/run.quorate"));
+		const other = openSession(handInPath("bob/run.quorate"));
 		SessionWriter.copyRun(path, other);
 		other.close();
 		const { code, out } = await quorate(["verify", path]);
@@ -79,9 +88,9 @@ describe("several sessions", () => {
 	});
 });
 
-describe("a session that cannot be run again as a whole", () => {
+describe("a session that cannot be fully re-run", () => {
 	const changed = { serviceVersions: { ping: 1, echo: 99 } };
-	const unsure = {
+	const unverifiable = {
 		"another-kernel": [
 			{ header: { engineVersion: 99 } },
 			"nothing",
@@ -92,30 +101,30 @@ describe("a session that cannot be run again as a whole", () => {
 		service: [{ header: changed }, "partly", /PARTLY VERIFIED: \d+ events match\. .*: server-1;/],
 	} as const;
 
-	test("is not called the same, neither for people nor for programs", async () => {
+	test("is not reported as matching, in text or JSON", async () => {
 		mkdirSync(folder.file("unsure"));
-		for (const [name, [session]] of Object.entries(unsure)) withOtherEcho("different", () => recordPing(folder.file(`unsure/${name}.quorate`), session));
-		const told = await quorate(["verify", folder.file("unsure")]);
-		expect(told.code).toBe(6);
-		expect(linesOf(told.out)).toEqual(Object.values(unsure).map(([, , said]) => expect.stringMatching(said)));
-		const objects = await quorate(["verify", folder.file("unsure"), "--json"]);
-		const results = linesOf(objects.out).map((line) => JSON.parse(line) as object);
-		expect(results).toMatchObject(Object.values(unsure).map(([, result]) => ({ same: false, result })));
+		for (const [name, [session]] of Object.entries(unverifiable)) withOtherEcho("different", () => recordPing(folder.file(`unsure/${name}.quorate`), session));
+		const textOutput = await quorate(["verify", folder.file("unsure")]);
+		expect(textOutput.code).toBe(6);
+		expect(linesOf(textOutput.out)).toEqual(Object.values(unverifiable).map(([, , message]) => expect.stringMatching(message)));
+		const jsonOutput = await quorate(["verify", folder.file("unsure"), "--json"]);
+		const results = linesOf(jsonOutput.out).map((line) => JSON.parse(line) as object);
+		expect(results).toMatchObject(Object.values(unverifiable).map(([, result]) => ({ same: false, result })));
 	});
 
-	test("has an exit code of its own when it is the only one", async () => {
+	test("has its own exit code when verified alone", async () => {
 		const { code, out } = await quorate(["verify", folder.file("unsure/empty.quorate")]);
 		expect([code, out]).toEqual([6, "NOT VERIFIED: the file has no events\n"]);
 	});
 
-	test("is found out when the events of what did not change were made up", async () => {
+	test("fails if the events of unchanged services were forged", async () => {
 		const path = folder.file("half-forged.quorate");
 		recordPing(path, { seedOfEvents: 2, header: { serviceVersions: { ping: 1, echo: 99 } } });
 		expect((await quorate(["verify", path])).code).toBe(3);
 	});
 
-	test("cannot be continued, and says why", async () => {
-		const { code, err } = await quorate(["run", "--fork", at("echo-changed.quorate"), "--from", "1s", "--save", folder.file("fork.quorate")]);
+	test("cannot be branched, and the error names the changed service", async () => {
+		const { code, err } = await quorate(["run", "--fork", handInPath("echo-changed.quorate"), "--from", "1s", "--save", folder.file("fork.quorate")]);
 		expect(code).toBe(2);
 		expect(err).toContain("this has changed since it was saved: the service echo");
 		expect(err).toContain("run --again");

@@ -1,4 +1,4 @@
-/** An assignment in the window: a teacher makes it, a student works on it and hands in, and the teacher marks the file. */
+/** The assignment workflow in the window: a teacher creates it, a student hands it in, and the teacher marks it. */
 import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -25,34 +25,31 @@ afterAll(async () => {
 	rmSync(folder, { recursive: true, force: true });
 });
 
-const running = targets.filter(([, { whyNot }]) => whyNot === null);
+const availableTargets = targets.filter(([, { whyNot }]) => whyNot === null);
 
-test.each(running)("on %s, a student hands in one file, and the teacher marks it", async (name, { open }) => {
-	const own = join(folder, name.replaceAll(" ", "-"));
-	const [lesson, assignmentFile, keyFile, handedIn] = ["one-link.md", "a.assignment.json", "a.key.json", "ada.quorate"].map((file) => join(own, file)) as [
-		string,
-		string,
-		string,
-		string,
-	];
-	mkdirSync(own);
+test.each(availableTargets)("on %s, a student hands in one file, and the teacher marks it", async (name, { open }) => {
+	const testFolder = join(folder, name.replaceAll(" ", "-"));
+	const [lesson, assignmentFile, keyFile, handedIn] = ["one-link.md", "a.assignment.json", "a.key.json", "ada.quorate"].map((file) =>
+		join(testFolder, file),
+	) as [string, string, string, string];
+	mkdirSync(testFolder);
 	writeFileSync(lesson, pingLesson);
-	const { page, close, saved, chosen } = await open(browser, { folder: own, colours: "light" });
-	const hand = new WindowDriver(page);
-	const go = page.locator(".lesson-foot .go");
+	const { page, close, saved, chosen } = await open(browser, { folder: testFolder, colours: "light" });
+	const driver = new WindowDriver(page);
+	const nextButton = page.locator(".lesson-foot .go");
 
 	// The teacher
-	await hand.button(/For teachers/).click();
-	await hand.button("Make an assignment").click();
+	await driver.button(/For teachers/).click();
+	await driver.button("Make an assignment").click();
 	await page.getByLabel("Title").fill("One link");
 	await page.locator("[role=dialog] input[type=file]").setInputFiles(lesson);
 	await page.getByLabel("Different runs").fill("3");
 	await page.getByText("Points for single questions").click();
 	await page.getByLabel("Question 4: Why does client-1 wait?").fill("5");
 	await page.getByText("5 questions, 13 points in total").waitFor();
-	await hand.button("Make the assignment").click();
-	copyFileSync(await saved(() => hand.button("Save the assignment…").click()), assignmentFile);
-	copyFileSync(await saved(() => hand.button("Save the key…").click()), keyFile);
+	await driver.button("Make the assignment").click();
+	copyFileSync(await saved(() => driver.button("Save the assignment…").click()), assignmentFile);
+	copyFileSync(await saved(() => driver.button("Save the key…").click()), keyFile);
 	const key = readKey(readFileSync(keyFile, "utf8"), "key");
 	expect(key.points).toEqual({ "one-link/why": 5 });
 	await page.keyboard.press("Escape");
@@ -61,22 +58,22 @@ test.each(running)("on %s, a student hands in one file, and the teacher marks it
 	// The student
 	await chosen(assignmentFile, () => page.getByRole("button", { name: /Open a file/ }).click());
 	await page.getByLabel("Your name").fill("Ada Lovelace");
-	await hand.button("Begin").click();
+	await driver.button("Begin").click();
 	await page.getByRole("button", { name: /^One link/ }).click();
-	await go.click();
+	await nextButton.click();
 	await page.getByLabel("How many messages").fill("0");
-	await go.click();
+	await nextButton.click();
 	await page.getByText("Your answer is kept.").first().waitFor();
 	await page.getByLabel("server-1", { exact: true }).check();
-	await go.click();
-	await go.click();
+	await nextButton.click();
+	await nextButton.click();
 	await page.getByLabel("Why does client-1 wait?").fill("The answer takes time.");
-	await go.click();
+	await nextButton.click();
 	expect(await page.getByText("Because the answer takes time").count()).toBe(0);
 	await page.locator(".home").click();
 	await page.getByText("Name: Ada Lovelace").waitFor();
 	expect(await page.locator(".hand-in-answers").innerText()).toContain("The answer takes time.");
-	copyFileSync(await saved(() => hand.button(/Save the file to hand in/).click()), handedIn);
+	copyFileSync(await saved(() => driver.button(/Save the file to hand in/).click()), handedIn);
 	const marked = markHandIn({ path: handedIn, file: "ada", hash: "", platformId: null, name: "" }, key, new LessonSimulator(plansOfLabs()));
 	expect(marked.flags).toEqual([]);
 	expect(marked.questions.map(({ question, state }) => `${question} ${state}`)).toEqual([
@@ -89,46 +86,46 @@ test.each(running)("on %s, a student hands in one file, and the teacher marks it
 
 	// The teacher
 	await page.locator(".home").click();
-	await hand.button(/For teachers/).click();
-	await hand.button("Mark hand-ins").click();
+	await driver.button(/For teachers/).click();
+	await driver.button("Mark hand-ins").click();
 	await page.getByLabel("Open the key…").last().setInputFiles(keyFile);
-	const archive = join(own, "class.zip");
+	const archive = join(testFolder, "class.zip");
 	writeFileSync(archive, zipSync({ "Ada Lovelace_12_assignsubmission_file/One link.quorate": readFileSync(handedIn) }));
 	await page.getByLabel("Open files…").last().setInputFiles(archive);
 	await page.locator(".marking-table").waitFor();
 	expect(await page.locator(".marking-table tbody tr").innerText()).toContain("same run");
 	expect(await page.locator(".marking-answer").innerText()).toBe("The answer takes time.");
-	// Twice: there is one copy of it then.
-	const sessions = () => readdirSync(join(own, "library")).filter((file) => file.endsWith(".quorate")).length;
-	const before = sessions();
+	// Opening the run twice must add only one copy to the library.
+	const sessionCount = () => readdirSync(join(testFolder, "library")).filter((file) => file.endsWith(".quorate")).length;
+	const before = sessionCount();
 	for (let times = 0; times < 2; times++) {
-		await hand.button("Open the run").click();
+		await driver.button("Open the run").click();
 		await page.locator(".lab-head").getByText("Ping").waitFor();
 		await page.locator(".lab-head .home").click();
-		// By the keyboard alone: it is where the points are.
+		// Focus returns to the points field, so marking needs only the keyboard.
 		await page.locator(".marking-points input:focus").waitFor();
 	}
-	expect(sessions()).toBe(before + 1);
+	expect(sessionCount()).toBe(before + 1);
 	await page.keyboard.press("ArrowUp");
 	await page.getByText("Your marks are saved.").waitFor();
 	const { points } = totalOf(marked);
 	expect(await page.locator(".marking-sum").innerText()).toContain(String((points ?? 0) + 5));
 
-	// Moodle has a table that is filled in.
-	const worksheet = join(own, "worksheet.csv");
+	// Moodle's grading worksheet is filled in.
+	const worksheet = join(testFolder, "worksheet.csv");
 	writeFileSync(worksheet, "Identifier,Full name,Grade,Maximum grade,Feedback comments\r\nParticipant 12,Ada Lovelace,,100.00,\r\n");
-	await hand.button("Save the marks…").click();
+	await driver.button("Save the marks…").click();
 	await page.getByRole("menuitem", { name: "Moodle: grading worksheet…" }).click();
 	const filled = await saved(() => page.getByLabel("Open the downloaded file…").last().setInputFiles(worksheet));
 	expect(readFileSync(filled, "utf8")).toContain(`Participant 12,Ada Lovelace,${(points ?? 0) + 5},100.00,`);
 	await page.getByText("a maximum of 100 points").waitFor();
 
-	// The next day
+	// The marks are still there when the teacher returns.
 	await page.keyboard.press("Escape");
 	await page.locator(".home").click();
-	await hand.button("Mark hand-ins").click();
-	await hand.button("One link").click();
+	await driver.button("Mark hand-ins").click();
+	await driver.button("One link").click();
 	await page.getByText("All answers are marked.").waitFor();
-	expect(hand.troubles).toEqual([]);
+	expect(driver.troubles).toEqual([]);
 	await close();
 });

@@ -1,4 +1,4 @@
-/** A teacher asks a class on the projector: count the hands, discuss, vote again, run. */
+/** Class view for a projector: the teacher counts votes, the class discusses and votes again, then the lab runs. */
 import { expect, test } from "vitest";
 import { holdWindow } from "./window-fixture.ts";
 
@@ -6,7 +6,7 @@ const { hand } = holdWindow();
 
 test("a class votes twice, and sees what happened beside both votes", async () => {
 	const { page } = hand;
-	const go = page.locator(".lesson-foot .go");
+	const nextButton = page.locator(".lesson-foot .go");
 	await hand.openLesson("Who has my file?");
 	await hand.button("More").click();
 	await page.getByRole("menuitem", { name: "Class view" }).click();
@@ -16,20 +16,20 @@ test("a class votes twice, and sees what happened beside both votes", async () =
 
 	// The drawing and the result stay hidden until the class has decided.
 	expect(await page.locator(".stage-view").count()).toBe(0);
-	const [error, opens] = ["“I get an error.”", "“The file opens after a few seconds.”"];
-	await page.getByLabel(`Hands for ${error}, First vote`).fill("12");
-	await page.getByLabel(`Hands for ${opens}, First vote`).fill("4");
-	await hand.button(`One more hand for ${opens}`).click();
+	const [errorOption, opensOption] = ["“I get an error.”", "“The file opens after a few seconds.”"];
+	await page.getByLabel(`Hands for ${errorOption}, First vote`).fill("12");
+	await page.getByLabel(`Hands for ${opensOption}, First vote`).fill("4");
+	await hand.button(`One more hand for ${opensOption}`).click();
 	await page.getByText("17 answers").waitFor();
 	expect(await hand.axe()).toEqual([]);
 	await hand.button("Discuss").click();
 	await page.getByText("Talk to your neighbour for two minutes.", { exact: false }).waitFor();
-	await page.getByLabel(`Hands for ${opens}, After the discussion`).fill("15");
-	expect(await page.getByLabel(`Hands for ${error}, First vote`).innerText()).toBe("12");
+	await page.getByLabel(`Hands for ${opensOption}, After the discussion`).fill("15");
+	expect(await page.getByLabel(`Hands for ${errorOption}, First vote`).innerText()).toBe("12");
 
 	await page.getByRole("radio", { name: /^The file opens/ }).check();
-	await expect.poll(() => go.innerText()).toContain("Crash texas-1");
-	await go.click();
+	await expect.poll(() => nextButton.innerText()).toContain("Crash texas-1");
+	await nextButton.click();
 	await page.locator(".stage-view").waitFor();
 	await page.locator(".shows-text").waitFor();
 	await page.getByText("You expected").waitFor();

@@ -1,4 +1,4 @@
-/** The printed address is a link in somebody's page, and is clicked there: in a mail, a notebook, a terminal in the browser. */
+/** The URL that `serve` prints must work as a link on another site, such as webmail, a notebook or a web terminal. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -12,7 +12,7 @@ import { openBrowser } from "../support/browser.ts";
 let browser: Browser;
 let folder: string;
 let lab: WebLab;
-let mail: Server;
+let otherSite: Server;
 let page: Page;
 
 beforeAll(async () => {
@@ -22,25 +22,25 @@ beforeAll(async () => {
 	writeFileSync(join(folder, "page", "main.js"), "new WebSocket('/lab').onopen = () => { document.title = 'Connected'; };");
 	lab = await openWebLab({ libraryFolder: join(folder, "library"), pageFolder: join(folder, "page") });
 	const address = lab.host.url;
-	mail = createServer((_, response) => response.writeHead(200, { "Content-Type": "text/html" }).end(`<!doctype html><a href="${address}">Our lab</a>`));
-	await new Promise<void>((resolve) => mail.listen(0, "127.0.0.1", resolve));
+	otherSite = createServer((_, response) => response.writeHead(200, { "Content-Type": "text/html" }).end(`<!doctype html><a href="${address}">Our lab</a>`));
+	await new Promise<void>((resolve) => otherSite.listen(0, "127.0.0.1", resolve));
 	browser = await openBrowser();
 	page = await browser.newPage();
 });
 
 afterAll(async () => {
 	await browser.close();
-	mail.close();
+	otherSite.close();
 	await lab.close();
 	rmSync(folder, { recursive: true, force: true });
 });
 
-test("a click in a page of another site opens the window, and so does a second one", async () => {
+test("a cross-site link opens the window, also when clicked twice", async () => {
 	for (let click = 0; click < 2; click++) {
-		// To a browser `localhost` is another site than 127.0.0.1.
-		await page.goto(`http://localhost:${(mail.address() as AddressInfo).port}/`);
-		const [answer] = await Promise.all([page.waitForNavigation({ waitUntil: "load" }), page.getByRole("link").click()]);
-		expect([answer?.status(), page.url()]).toEqual([200, new URL("/", lab.host.url).href]);
+		// Browsers treat `localhost` and 127.0.0.1 as different sites.
+		await page.goto(`http://localhost:${(otherSite.address() as AddressInfo).port}/`);
+		const [response] = await Promise.all([page.waitForNavigation({ waitUntil: "load" }), page.getByRole("link").click()]);
+		expect([response?.status(), page.url()]).toEqual([200, new URL("/", lab.host.url).href]);
 		await page.waitForFunction("document.title === 'Connected'");
 	}
 });

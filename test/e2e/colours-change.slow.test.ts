@@ -1,4 +1,4 @@
-/** Colours that change under a window that is open, by the system or by hand, reach everything that is drawn on a canvas. */
+/** A theme change, by the OS or the user, repaints every canvas of an open window. */
 import { beforeAll, expect, test } from "vitest";
 import { palettes } from "../../src/shared/drawing/palette.ts";
 import { eventually } from "./window-driver.ts";
@@ -11,7 +11,7 @@ beforeAll(async () => {
 	await hand.page.locator(".timeline-canvas").waitFor();
 });
 
-/** What there is most of on a canvas, apart from nothing: `#rrggbb`, in the order of how much. */
+/** The most frequent opaque colours of a canvas as `#rrggbb`, most frequent first. */
 function coloursOf(canvas: string): Promise<readonly string[]> {
 	return hand.page.evaluate(`(() => {
 		const canvas = document.querySelector(${JSON.stringify(canvas)});
@@ -28,28 +28,31 @@ function coloursOf(canvas: string): Promise<readonly string[]> {
 
 const canvases = [".topology-canvas", ".timeline-canvas", ".scrubber canvas"] as const;
 
-/** Once no canvas has a colour that only the other theme has. */
-async function allIn(theme: "light" | "dark"): Promise<void> {
+/** Waits until no canvas has a colour that is exclusive to the other theme. */
+async function waitForTheme(theme: "light" | "dark"): Promise<void> {
 	const other = palettes[theme === "light" ? "dark" : "light"];
-	const own = new Set(Object.values(palettes[theme]));
-	// Letters on the yellow of the instant are dark in both.
-	const foreign = new Set(Object.values(other).filter((colour) => !own.has(colour) && colour !== palettes.light.ink));
+	const themeColours = new Set(Object.values(palettes[theme]));
+	// The text on the yellow time cursor is dark in both themes.
+	const foreign = new Set(Object.values(other).filter((colour) => !themeColours.has(colour) && colour !== palettes.light.ink));
 	await expect
 		.poll(async () => {
-			const seen = await Promise.all(canvases.map(coloursOf));
-			return seen.map((colours) => ({ own: colours.some((colour) => own.has(colour)), foreign: colours.filter((colour) => foreign.has(colour)) }));
+			const canvasColours = await Promise.all(canvases.map(coloursOf));
+			return canvasColours.map((colours) => ({
+				own: colours.some((colour) => themeColours.has(colour)),
+				foreign: colours.filter((colour) => foreign.has(colour)),
+			}));
 		}, eventually)
 		.toEqual(canvases.map(() => ({ own: true, foreign: [] })));
 }
 
-test("the system's wish, and the user's, reach the topology, the timeline and the scrubber while nothing else changes", async () => {
-	await allIn("light");
+test("system and manual theme changes repaint the topology, timeline and scrubber of a paused run", async () => {
+	await waitForTheme("light");
 	await hand.page.emulateMedia({ colorScheme: "dark" });
-	await allIn("dark");
+	await waitForTheme("dark");
 	await hand.page.emulateMedia({ colorScheme: "light" });
-	await allIn("light");
+	await waitForTheme("light");
 	await hand.keyboard.press("t");
-	await allIn("dark");
+	await waitForTheme("dark");
 	await hand.keyboard.press("t");
-	await allIn("light");
+	await waitForTheme("light");
 });

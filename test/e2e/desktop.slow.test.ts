@@ -1,4 +1,4 @@
-/** The built desktop application under the double of Electron: what it allows, what it opens, how it ends. */
+/** The built desktop application under the Electron stand-in: renderer security, opening files, and shutdown. */
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -17,7 +17,7 @@ import { WindowDriver } from "./window-driver.ts";
 
 const frameChannel = "quorate:frame";
 const pageUrl = "app://quorate/";
-/** As in src/main/window/endings.ts, which only Electron can load. */
+/** Copied from src/main/window/endings.ts, which only Electron can load. */
 const endSwitch = "--end-quorate";
 const hello = writeFrame({ kind: "hello", contractVersion });
 
@@ -37,24 +37,24 @@ afterAll(async () => {
 	rmSync(folder, { recursive: true, force: true });
 });
 
-let count = 0;
-async function start(words: readonly string[] = [], more: Pick<DesktopOptions, "root" | "openedFirst"> = {}): Promise<Page> {
-	const own = join(folder, String(++count));
-	mkdirSync(own);
+let launchCount = 0;
+async function start(words: readonly string[] = [], options: Pick<DesktopOptions, "root" | "openedFirst"> = {}): Promise<Page> {
+	const testFolder = join(folder, String(++launchCount));
+	mkdirSync(testFolder);
 	desktop = await DesktopDouble.open({
 		browser,
-		folder: join(own, "electron"),
-		libraryFolder: join(own, "library"),
+		folder: join(testFolder, "electron"),
+		libraryFolder: join(testFolder, "library"),
 		words,
-		...more,
+		...options,
 	});
 	return new WindowDriver(await desktop.frontPage(0)).page;
 }
 
-/** The lab screen of a session, shown in this page. */
-const showsSession = (page: Page): Promise<void> => page.locator(".lab").waitFor();
+/** Waits for the lab screen. */
+const waitForSession = (page: Page): Promise<void> => page.locator(".lab").waitFor();
 
-describe("what the page may do", () => {
+describe("the renderer", () => {
 	let page: Page;
 	beforeAll(async () => {
 		page = await start();
@@ -62,32 +62,32 @@ describe("what the page may do", () => {
 	});
 	afterAll(() => desktop.close());
 
-	test("it is isolated and sandboxed, and is shown one door of three words", async () => {
+	test("is isolated and sandboxed, and sees only the three members of the preload bridge", async () => {
 		expect(desktop.preferences()).toMatchObject({ contextIsolation: true, sandbox: true, nodeIntegration: false, webviewTag: false });
 		expect((await desktop.state()).isSandboxed).toBe(true);
-		const found = await page.evaluate(() => {
-			const all = globalThis as unknown as { readonly [name: string]: object | undefined };
+		const exposed = await page.evaluate(() => {
+			const globals = globalThis as unknown as { readonly [name: string]: object | undefined };
 			return {
-				door: Object.keys(all.quorate ?? {}).sort(),
-				others: ["require", "process", "module", "Buffer", "electron", "ipcRenderer"].filter((name) => all[name] !== undefined),
+				bridgeKeys: Object.keys(globals.quorate ?? {}).sort(),
+				others: ["require", "process", "module", "Buffer", "electron", "ipcRenderer"].filter((name) => globals[name] !== undefined),
 			};
 		});
-		expect(found).toEqual({ door: ["host", "onFrame", "send"], others: [] });
+		expect(exposed).toEqual({ bridgeKeys: ["host", "onFrame", "send"], others: [] });
 	});
 
-	test("its door passes frames of bytes of a bearable size, and nothing else", async () => {
+	test("can send only byte frames within the size limit", async () => {
 		const before = await desktop.sentSoFar();
 		await page.evaluate((bytes) => {
-			interface Door {
+			interface BridgeGlobals {
 				readonly quorate: { send(frame: unknown): void };
 			}
-			const { quorate: door } = globalThis as unknown as Door;
-			for (const frame of ["hello", 5, null, {}, [1, 2, 3], new Uint8Array(bytes)]) door.send(frame);
+			const { quorate: bridge } = globalThis as unknown as BridgeGlobals;
+			for (const frame of ["hello", 5, null, {}, [1, 2, 3], new Uint8Array(bytes)]) bridge.send(frame);
 		}, windowFrameBytesMax + 1);
 		expect(await desktop.sentSoFar()).toBe(before);
 	});
 
-	test("it has a scheme of its own, which knows the page's files and no other", async () => {
+	test("is served by a custom scheme that exposes only the page's files", async () => {
 		expect((await desktop.state()).schemes).toMatchObject([{ scheme: "app", privileges: { standard: true, secure: true } }]);
 		expect((await desktop.request(pageUrl)).status).toBe(200);
 		for (const url of [
@@ -106,29 +106,26 @@ describe("what the page may do", () => {
 		expect((await desktop.request(pageUrl, "POST")).status).toBe(404);
 	});
 
-	test.each(["/../main/electron.js", "/%2e%2e/main/electron.js", "/..%2fmain/electron.js", "//other/", "/package.json"])(
-		"asked for by the page itself, %s is not there",
-		async (path) => {
-			const status = await page.evaluate(async (address) => {
-				const { fetch } = globalThis as unknown as { fetch(url: string): Promise<{ readonly status: number }> };
-				return fetch(address).then(
-					(response) => response.status,
-					() => 0,
-				);
-			}, path);
-			expect([0, 404]).toContain(status);
-		},
-	);
+	test.each(["/../main/electron.js", "/%2e%2e/main/electron.js", "/..%2fmain/electron.js", "//other/", "/package.json"])("cannot fetch %s", async (path) => {
+		const status = await page.evaluate(async (address) => {
+			const { fetch } = globalThis as unknown as { fetch(url: string): Promise<{ readonly status: number }> };
+			return fetch(address).then(
+				(response) => response.status,
+				() => 0,
+			);
+		}, path);
+		expect([0, 404]).toContain(status);
+	});
 
-	test("its policy lets no foreign script, picture or connection in", async () => {
-		const refused = await page.evaluate(async () => {
-			interface Loads {
+	test("has a CSP that blocks foreign scripts, images, connections and eval", async () => {
+		const blocked = await page.evaluate(async () => {
+			interface LoadableElement {
 				onload: () => void;
 				onerror: () => void;
 				src: string;
 			}
 			interface Browser {
-				readonly document: { createElement(name: string): Loads; readonly head: { append(element: Loads): void } };
+				readonly document: { createElement(name: string): LoadableElement; readonly head: { append(element: LoadableElement): void } };
 				fetch(url: string): Promise<unknown>;
 				eval(text: string): unknown;
 			}
@@ -141,9 +138,9 @@ describe("what the page may do", () => {
 					element.src = src;
 					document.head.append(element);
 				});
-			const throws = (act: () => unknown): boolean => {
+			const throws = (action: () => unknown): boolean => {
 				try {
-					act();
+					action();
 					return false;
 				} catch {
 					return true;
@@ -159,11 +156,11 @@ describe("what the page may do", () => {
 				text: throws(() => run("1 + 1")),
 			};
 		});
-		expect(refused).toEqual({ script: true, image: true, connection: true, text: true });
+		expect(blocked).toEqual({ script: true, image: true, connection: true, text: true });
 		expect(desktop.strayRequests).toEqual([]);
 	});
 
-	test("it cannot go elsewhere, by itself or by a link", async () => {
+	test("cannot navigate away", async () => {
 		await page.evaluate(() => {
 			const { location } = globalThis as unknown as { readonly location: { href: string } };
 			location.href = "https://evil.example/";
@@ -174,7 +171,7 @@ describe("what the page may do", () => {
 		expect(page.url()).not.toContain("evil");
 	});
 
-	test("it can load itself again, as its button does when the connection is lost", async () => {
+	test("can reload itself, as it must after losing the connection", async () => {
 		const isLoaded = page.waitForEvent("load");
 		await page.evaluate(() => {
 			const { location } = globalThis as unknown as { readonly location: { reload(): void } };
@@ -185,7 +182,7 @@ describe("what the page may do", () => {
 		expect(await desktop.isPrevented("will-navigate", `${pageUrl}assets/`)).toBe(true);
 	});
 
-	test("it opens no window", async () => {
+	test("cannot open windows", async () => {
 		const [popup] = await Promise.all([
 			page.context().waitForEvent("page"),
 			page.evaluate(() => {
@@ -197,7 +194,7 @@ describe("what the page may do", () => {
 		expect(desktop.pages).toHaveLength(1);
 	});
 
-	test("it has no permission but to put words on the clipboard", async () => {
+	test("has no permission except writing to the clipboard", async () => {
 		for (const name of ["media", "geolocation", "notifications", "clipboard-read", "usb", "serial", "fullscreen", "openExternal"])
 			expect(await desktop.permission(name), name).toEqual({ requested: false, checked: false, device: false });
 		expect(await desktop.permission("clipboard-sanitized-write")).toEqual({ requested: true, checked: true, device: false });
@@ -205,17 +202,17 @@ describe("what the page may do", () => {
 	});
 
 	test.each([
-		["a frame within the page", { url: pageUrl, isMain: false }],
-		["a frame that has gone", null],
+		["a subframe", { url: pageUrl, isMain: false }],
+		["a destroyed frame", null],
 		["a page of another origin", { url: "https://evil.example/app://quorate/", isMain: true }],
 		["a page of another host of the scheme", { url: "app://quorate.evil/", isMain: true }],
-	])("a message from %s is not listened to", async (_, frame) => {
+	])("is not confused with %s, whose messages are ignored", async (_, frame) => {
 		const before = await desktop.sentSoFar();
 		desktop.forge(frameChannel, [hello], frame);
 		expect(await desktop.sentSoFar()).toBe(before);
 	});
 
-	test("the same message from the page itself is answered, and what is no frame is not", async () => {
+	test("gets a reply to a valid frame, and none to other messages", async () => {
 		const before = await desktop.sentSoFar();
 		for (const content of ["hello", 5, null, { kind: "hello" }, [hello]]) desktop.forge(frameChannel, [content], { url: pageUrl, isMain: true });
 		expect(await desktop.sentSoFar()).toBe(before);
@@ -224,36 +221,36 @@ describe("what the page may do", () => {
 	});
 });
 
-describe("what it opens", () => {
+describe("opening files", () => {
 	afterEach(() => desktop.close());
 
-	test("a file it is started with", async () => {
+	test("opens a file given on the command line", async () => {
 		const page = await start(["--some-switch", homework]);
-		await showsSession(page);
+		await waitForSession(page);
 		expect((await desktop.state()).recent).toEqual([homework]);
 	});
 
-	test("a file it is started with again while it runs, by a path relative to where", async () => {
+	test("opens a file passed to a second instance, relative to its working directory", async () => {
 		const page = await start();
 		await page.locator(".card").first().waitFor();
 		expect(await desktop.startAgain(["homework.quorate"], folder)).toBe(0);
-		await showsSession(page);
+		await waitForSession(page);
 		expect(desktop.pages).toHaveLength(1);
 	});
 
-	test("a file by its address, as desktops of Linux pass it", async () => {
-		const named = join(folder, "Ada's 1st run.quorate");
-		cpSync(homework, named);
-		await showsSession(await start([pathToFileURL(named).href]));
-		expect((await desktop.state()).recent).toEqual([named]);
+	test("opens a file URL, as Linux desktops pass it", async () => {
+		const oddPath = join(folder, "Ada's 1st run.quorate");
+		cpSync(homework, oddPath);
+		await waitForSession(await start([pathToFileURL(oddPath).href]));
+		expect((await desktop.state()).recent).toEqual([oddPath]);
 	});
 
-	test("a file that the system hands to it before it is ready", async () => {
-		await showsSession(await start([], { openedFirst: homework }));
+	test("opens a file that the OS sends before the app is ready", async () => {
+		await waitForSession(await start([], { openedFirst: homework }));
 		expect(desktop.pages).toHaveLength(1);
 	});
 
-	test("nothing, when it is started again while it runs; its window comes up from where it was put away", async () => {
+	test("a second instance without a file restores the minimised window", async () => {
 		const page = await start();
 		await page.locator(".card").first().waitFor();
 		desktop.minimize();
@@ -262,30 +259,30 @@ describe("what it opens", () => {
 		expect(desktop.pages).toHaveLength(1);
 	});
 
-	test("a file that the system hands to it, in the window in front alone", async () => {
+	test("opens a file from the OS only in the front window", async () => {
 		await start();
 		await desktop.clickMenu("File", "New Window");
 		const pages = [await desktop.page(0), await desktop.frontPage(1)] as const;
 		for (const page of pages) await page.locator(".card").first().waitFor();
 		desktop.openFile(homework);
-		await showsSession(pages[1]);
+		await waitForSession(pages[1]);
 		expect(await pages[0].locator(".lab").count()).toBe(0);
 	});
 
-	test("a file that was opened before, from the menu, until the list is cleared", async () => {
+	test("Open Recent reopens a file until the list is cleared", async () => {
 		const page = await start([homework]);
-		await showsSession(page);
+		await waitForSession(page);
 		await page.getByRole("button", { name: "All labs and sessions" }).click();
 		await page.locator(".card").first().waitFor();
 		await desktop.clickMenu("File", "Open Recent", "homework.quorate");
-		await showsSession(page);
+		await waitForSession(page);
 		await desktop.clickMenu("File", "Open Recent", "Clear List");
 		const { menu, recent } = await desktop.state();
 		expect(menu.filter((line) => line.includes("homework"))).toEqual([]);
 		expect(recent).toEqual([]);
 	});
 
-	test("what is no session is refused in words, and not offered again", async () => {
+	test("a file that is not a session shows an error and is not added to the recent files", async () => {
 		const essay = join(folder, "essay.quorate");
 		writeFileSync(essay, "My holidays");
 		const page = await start([essay]);
@@ -293,9 +290,9 @@ describe("what it opens", () => {
 		expect((await desktop.state()).menu.filter((line) => line.includes("essay"))).toEqual([]);
 	});
 
-	test("menu items do what they say in the window in front", async () => {
+	test("menu items act on the front window", async () => {
 		const page = await start([homework]);
-		await showsSession(page);
+		await waitForSession(page);
 		await desktop.clickMenu("File", "Export…");
 		await page.getByRole("dialog", { name: "Export" }).waitFor();
 		await page.keyboard.press("Escape");
@@ -304,73 +301,73 @@ describe("what it opens", () => {
 	});
 });
 
-test("the files that are packed are enough to run a lab, record it and open it again", async () => {
+test("the packaged files suffice to open a session and run a lab", async () => {
 	const root = join(folder, "packed");
 	const files = packedFiles(readPacking(), process.platform === "darwin" ? "mac" : process.platform === "win32" ? "win" : "linux", process.arch);
 	for (const path of files) cpSync(join(rootDirectory, path), join(root, path));
 	const page = await start([homework], { root });
-	await showsSession(page);
+	await waitForSession(page);
 	await page.getByRole("button", { name: "All labs and sessions" }).click();
-	const hand = new WindowDriver(page);
-	await hand.start("front-door", "Start");
-	await hand.rowTakes("web-1", /^[1-9]/);
-	expect(hand.troubles).toEqual([]);
+	const driver = new WindowDriver(page);
+	await driver.start("front-door", "Start");
+	await driver.rowTakes("web-1", /^[1-9]/);
+	expect(driver.troubles).toEqual([]);
 	expect(await desktop.quit()).toBe(0);
 	expect(desktop.errors).toBe("");
 });
 
-describe("how it ends", () => {
+describe("shutdown", () => {
 	let page: Page;
-	let hand: WindowDriver;
+	let driver: WindowDriver;
 	beforeEach(async () => {
 		page = await start();
-		hand = new WindowDriver(page);
-		await hand.start("front-door", "Start");
-		await hand.rowTakes("web-1", /^[1-9]/);
+		driver = new WindowDriver(page);
+		await driver.start("front-door", "Start");
+		await driver.rowTakes("web-1", /^[1-9]/);
 	});
 	afterEach(() => desktop.close());
 
-	/** A sound session that nobody holds any more. */
+	/** Expects an intact session file with no journal or lock files. */
 	const expectClosed = async (): Promise<void> => {
-		const library = join(folder, String(count), "library");
+		const library = join(folder, String(launchCount), "library");
 		const files = readdirSync(library);
 		expect(files.filter((name) => /\.quorate-/.test(name))).toEqual([]);
 		const { code, out } = await quorate(["info", join(library, files.find((name) => name.endsWith(".quorate")) ?? ""), "--json"]);
 		expect([code, JSON.parse(out).damage ?? []]).toEqual([0, []]);
 	};
 
-	test("closing the last window closes what is being recorded, and leaves", async () => {
+	test("closing the last window closes recordings and exits", async () => {
 		await desktop.closeWindow();
 		expect(await desktop.ended).toBe(0);
 		await expectClosed();
 	});
 
-	test.each(["SIGINT", "SIGTERM"] as const)("%s closes what is being recorded, and leaves", async (signal) => {
+	test.each(["SIGINT", "SIGTERM"] as const)("%s closes recordings and exits", async (signal) => {
 		desktop.kill(signal);
 		expect(await desktop.ended).toBe(0);
 		await expectClosed();
 	});
 
-	test("asked over and over, it leaves once, when what is being recorded is closed", async () => {
+	test("repeated quit requests exit once, after recordings are closed", async () => {
 		for (let i = 0; i < 3; i++) desktop.kill("SIGINT");
 		desktop.kill("SIGTERM");
 		expect(await desktop.ended).toBe(0);
 		await expectClosed();
 	});
 
-	test("a second start that asks for the end, as the launcher does on Windows, closes what is being recorded, and leaves", async () => {
+	test("a quit request from a second instance, as sent by the Windows launcher, closes recordings and exits", async () => {
 		expect(await desktop.startAgain([endSwitch], folder)).toBe(0);
 		expect(await desktop.ended).toBe(0);
 		await expectClosed();
 	});
 
-	test("a system that shuts down is asked to wait until what is being recorded is closed", async () => {
+	test("an OS shutdown is delayed until recordings are closed", async () => {
 		expect(await desktop.shutDown()).toBe(true);
 		expect(await desktop.ended).toBe(0);
 		await expectClosed();
 	});
 
-	test("an error that nobody caught closes what is being recorded, and is told with the log that has its stack", async () => {
+	test("an uncaught error closes recordings and names the log with its stack", async () => {
 		desktop.kill("SIGUSR2");
 		expect(await desktop.ended).toBe(70);
 		const log = /Please report this error\. Details: (.+)/.exec(desktop.errors)?.[1] ?? "";
@@ -378,12 +375,12 @@ describe("how it ends", () => {
 		await expectClosed();
 	});
 
-	test("a page that died is loaded again, and shows its run going on; one that dies for ever is left", async () => {
+	test("a crashed renderer reloads and shows the live run, up to a retry limit", async () => {
 		const isLoaded = page.waitForEvent("load");
 		desktop.crash();
 		await isLoaded;
 		await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
-		await hand.rowTakes("web-1", /^[1-9]/);
+		await driver.rowTakes("web-1", /^[1-9]/);
 		for (let i = 0; i < 10; i++) desktop.crash();
 		await desktop.state();
 		expect(desktop.reloads).toBe(5);

@@ -12,7 +12,7 @@ import { EngineDriver } from "./engine-driver.ts";
 const { lesson } = readLesson("who-has-my-file");
 const enabledGo = ".lesson-foot .go:not([aria-disabled=true])";
 
-/** The visible text, up to the first value of the run. */
+/** The rendered text of Markdown, up to its first placeholder. */
 const plainText = (markdown: string): string => markdown.replace(/\{.*/s, "").replaceAll(/[*`]/g, "").trim();
 
 /** By keyboard, because the page ignores the second click of a double click. */
@@ -22,7 +22,7 @@ async function pressGo(driver: EngineDriver): Promise<void> {
 	await driver.session.type("\n");
 }
 
-/** Types a command of a solution into the shell, or chooses it on the drawing. */
+/** Types a solution's command into the shell, or clicks it in the drawing. */
 async function perform(driver: EngineDriver, command: string): Promise<void> {
 	const line = /ask \S+ "(.+)"$/.exec(command)?.[1];
 	if (line === undefined) {
@@ -89,7 +89,7 @@ for (const { name, skipReason, open } of browserEngines) {
 			await driver.waitFor(".lesson-summary");
 		});
 
-		test("a lab runs, takes a command, shows the past, branches and verifies", async () => {
+		test("a lab runs, accepts a command, steps back, branches and verifies", async () => {
 			if ((await driver.count(".lesson-screen")) > 0) await driver.click(".home");
 			await driver.click(".to-labs");
 			await driver.click(".card", describeLab(labText("ping")).title);

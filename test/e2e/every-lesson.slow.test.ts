@@ -1,4 +1,4 @@
-/** A student goes through every lesson in a browser by mouse, with help where something has to be done. Nothing is cut off on the way. */
+/** Completes every lesson by mouse, using the built-in help for tasks, and checks for clipped content and axe violations. */
 import { afterEach, beforeAll, expect, test } from "vitest";
 import { lessonIds, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { cutOff } from "../support/cut-off.ts";
@@ -7,35 +7,35 @@ import { holdWindow } from "./window-fixture.ts";
 
 const { hand } = holdWindow();
 const student = new Student(hand, "mouse");
-/** Drawings and questions that axe has looked at: it takes long, and finds the same in the next lesson. */
-const checked = new Set<string>();
-/** Their optional parts take long, and draw nothing new. test/lessons covers their tasks. */
+/** Layouts already checked by axe, which is slow and would find the same in the next lesson. */
+const checkedLayouts = new Set<string>();
+/** Their optional parts are slow and draw nothing new. test/lessons covers their tasks. */
 const expensiveLessons: readonly string[] = ["fifty-servers", "files-on-cheap-drives"];
 
 beforeAll(() => hand.page.clock.install());
-// Also from a lesson that failed: the next one begins at the list.
+// Also after a failure, so that the next lesson starts from the list.
 afterEach(async () => {
 	if ((await hand.page.locator(".lesson-screen").count()) > 0) await hand.page.locator(".home").click();
 });
 
 test.each(lessonIds())("%s", async (id) => {
 	const { lesson } = readLesson(id);
-	const found: string[] = [];
+	const problems: string[] = [];
 	const look = async (state: string): Promise<void> => {
-		for (const line of await cutOff(hand.page)) found.push(`${state}: ${line}`);
-		const kinds = await hand.page
+		for (const line of await cutOff(hand.page)) problems.push(`${state}: ${line}`);
+		const layout = await hand.page
 			.locator(".stage-view, .lesson-words > *")
 			.evaluateAll((elements) => elements.map((element) => String((element as unknown as { readonly className: string }).className)).join());
-		if (checked.has(kinds)) return;
-		checked.add(kinds);
-		for (const { rule, html } of await hand.axe()) found.push(`${state}: ${rule} ${html.join(" ")}`);
+		if (checkedLayouts.has(layout)) return;
+		checkedLayouts.add(layout);
+		for (const { rule, html } of await hand.axe()) problems.push(`${state}: ${rule} ${html.join(" ")}`);
 	};
 	await student.learn(lesson, { look });
 	if (!expensiveLessons.includes(id)) {
 		await hand.button("Try the extra part").click();
 		await student.continueToSummary(lesson, { look });
 	}
-	expect(found).toEqual([]);
+	expect(problems).toEqual([]);
 	await hand.page.locator(".home").click();
 	await hand.page
 		.locator(".stop", { has: hand.page.getByText(lesson.title, { exact: true }) })

@@ -1,4 +1,4 @@
-/** Pages that mean no good, in the very browser that has the lab open: what they get of the web host is nothing. */
+/** Malicious pages in the same browser as the lab window get no access to the web host. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -11,20 +11,20 @@ import { openBrowser } from "../support/browser.ts";
 import { Running } from "../support/command-line.ts";
 import { WindowDriver } from "./window-driver.ts";
 
-/** Names that the evil one has bound to this machine. */
-const boundNames = ["evil.example", "rebound.example"] as const;
+/** Attacker-controlled host names that resolve to loopback (DNS rebinding). */
+const reboundHosts = ["evil.example", "rebound.example"] as const;
 
 let browser: Browser;
 let context: BrowserContext;
 let folder: string;
 let lab: Running;
 let base: URL;
-let hand: WindowDriver;
-let evil: Server;
-let evilPort: number;
+let driver: WindowDriver;
+let attackerServer: Server;
+let attackerPort: number;
 
 beforeAll(async () => {
-	browser = await openBrowser(boundNames.map((name) => `MAP ${name} 127.0.0.1`));
+	browser = await openBrowser(reboundHosts.map((name) => `MAP ${name} 127.0.0.1`));
 	folder = mkdtempSync(join(tmpdir(), "quorate-hostile-"));
 	lab = new Running(["serve", "--no-open", "--library", folder], { cwd: folder });
 	let out = "";
@@ -36,35 +36,35 @@ beforeAll(async () => {
 	context = await browser.newContext();
 	const page = await context.newPage();
 	await page.goto(base.href);
-	hand = new WindowDriver(page);
-	await hand.start("front-door", "Start paused");
-	evil = createServer((_, response) => response.writeHead(200, { "Content-Type": "text/html" }).end("<!doctype html><title>Free games</title>"));
-	await new Promise<void>((resolve) => evil.listen(0, "127.0.0.1", resolve));
-	evilPort = (evil.address() as AddressInfo).port;
+	driver = new WindowDriver(page);
+	await driver.start("front-door", "Start paused");
+	attackerServer = createServer((_, response) => response.writeHead(200, { "Content-Type": "text/html" }).end("<!doctype html><title>Free games</title>"));
+	await new Promise<void>((resolve) => attackerServer.listen(0, "127.0.0.1", resolve));
+	attackerPort = (attackerServer.address() as AddressInfo).port;
 });
 
 afterAll(async () => {
 	await context.close();
 	await browser.close();
-	evil.close();
+	attackerServer.close();
 	lab.child.kill("SIGTERM");
 	await lab.finished;
 	rmSync(folder, { recursive: true, force: true });
 });
 
-/** The window that was open before still works, and its page has not erred. */
+/** Expects the original window to still work, without page errors. */
 async function expectUnharmed(): Promise<void> {
-	const before = await hand.page.locator(".clock").textContent();
-	await hand.keyboard.press("m");
-	await hand.page
+	const before = await driver.page.locator(".clock").textContent();
+	await driver.keyboard.press("m");
+	await driver.page
 		.locator(".clock")
 		.filter({ hasNotText: before ?? "" })
 		.waitFor();
-	expect(hand.troubles).toEqual([]);
+	expect(driver.troubles).toEqual([]);
 }
 
-/** What a socket of this page comes to: how it closed, or what it was told. */
-function socketFrom(
+/** Opens a WebSocket from the page and reports the outcome. */
+function trySocket(
 	page: Page,
 	url: string,
 	send?: { readonly bytes: number } | { readonly text: string } | { readonly values: readonly number[] },
@@ -94,19 +94,19 @@ function socketFrom(
 	);
 }
 
-/** What a page can learn of an address by asking for it. */
-function fetchedBy(page: Page, url: string, mode: "cors" | "no-cors"): Promise<string> {
+/** Fetches a URL from the page and returns whatever the page can read of the response. */
+function tryFetch(page: Page, url: string, mode: "cors" | "no-cors"): Promise<string> {
 	return page.evaluate(
 		async ({ address, how }) => {
-			interface Answer {
+			interface FetchResponse {
 				readonly type: string;
 				readonly status: number;
 				text(): Promise<string>;
 			}
-			const { fetch } = globalThis as unknown as { fetch(url: string, options: object): Promise<Answer> };
+			const { fetch } = globalThis as unknown as { fetch(url: string, options: object): Promise<FetchResponse> };
 			try {
-				const answer = await fetch(address, { mode: how, credentials: "include" });
-				return `${answer.type} ${answer.status} ${await answer.text()}`;
+				const response = await fetch(address, { mode: how, credentials: "include" });
+				return `${response.type} ${response.status} ${await response.text()}`;
 			} catch {
 				return "nothing";
 			}
@@ -116,8 +116,8 @@ function fetchedBy(page: Page, url: string, mode: "cors" | "no-cors"): Promise<s
 }
 
 describe.each([
-	["of another name", () => `http://evil.example:${evilPort}/`],
-	["of this same machine, where cookies of other ports are sent along", () => `http://127.0.0.1:${evilPort}/`],
+	["on another host", () => `http://evil.example:${attackerPort}/`],
+	["on another loopback port, which shares cookies", () => `http://127.0.0.1:${attackerPort}/`],
 ])("a page %s", (_, address) => {
 	let page: Page;
 	beforeAll(async () => {
@@ -126,20 +126,20 @@ describe.each([
 	});
 	afterAll(() => page.close());
 
-	test("reads nothing of the lab, whatever it asks for", async () => {
+	test("cannot read any response of the web host", async () => {
 		for (const path of ["/", "/index.html", "/files/aaaaaaaaaaaaaaaaaaaaaaaa", "/?token=guess"]) {
-			expect(await fetchedBy(page, new URL(path, base).href, "cors"), path).toBe("nothing");
-			expect(await fetchedBy(page, new URL(path, base).href, "no-cors"), path).toMatch(/^(nothing|opaque 0 )$/);
+			expect(await tryFetch(page, new URL(path, base).href, "cors"), path).toBe("nothing");
+			expect(await tryFetch(page, new URL(path, base).href, "no-cors"), path).toMatch(/^(nothing|opaque 0 )$/);
 		}
 	});
 
-	test("gets no socket", async () => {
-		expect(await socketFrom(page, `ws://${base.host}/lab`)).toBe("refused");
-		expect(await socketFrom(page, `ws://localhost:${base.port}/lab`)).toBe("refused");
+	test("cannot open a WebSocket", async () => {
+		expect(await trySocket(page, `ws://${base.host}/lab`)).toBe("refused");
+		expect(await trySocket(page, `ws://localhost:${base.port}/lab`)).toBe("refused");
 	});
 
-	test("cannot show the lab within itself", async () => {
-		const shown = await page.evaluate(async (url) => {
+	test("cannot embed the lab in an iframe", async () => {
+		const isEmbedded = await page.evaluate(async (url) => {
 			interface Frame {
 				src: string;
 				onload: () => void;
@@ -156,42 +156,42 @@ describe.each([
 			});
 			return frame.contentDocument !== null;
 		}, new URL("/", base).href);
-		expect(shown).toBe(false);
+		expect(isEmbedded).toBe(false);
 		for (const frame of page.frames().slice(1)) expect(await frame.locator("#root").count()).toBe(0);
 	});
 
-	test("cannot hold on to a window of the lab that it opened", async () => {
+	test("loses its reference to a lab window that it opened", async () => {
 		const [opened] = await Promise.all([
 			context.waitForEvent("page"),
 			page.evaluate((url) => {
-				const all = globalThis as unknown as { open(url: string): { readonly closed: boolean } | null; held?: unknown };
-				all.held = all.open(url);
+				const globals = globalThis as unknown as { open(url: string): { readonly closed: boolean } | null; held?: unknown };
+				globals.held = globals.open(url);
 			}, new URL("/", base).href),
 		]);
 		await page.waitForFunction(() => (globalThis as unknown as { readonly held: { readonly closed: boolean } | null }).held?.closed !== false);
 		await opened.close();
 	});
 
-	test("has harmed nobody", expectUnharmed);
+	test("leaves the lab window working", expectUnharmed);
 });
 
-test("a foreign name that was bound to this machine leads nowhere, with the lab's own port", async () => {
+test("DNS rebinding to the lab's port is rejected", async () => {
 	const page = await context.newPage();
-	const answer = await page.goto(`http://rebound.example:${base.port}/`);
-	expect(answer?.status()).toBe(421);
+	const response = await page.goto(`http://rebound.example:${base.port}/`);
+	expect(response?.status()).toBe(421);
 	expect(await page.locator("#root").count()).toBe(0);
-	expect(await fetchedBy(page, `http://rebound.example:${base.port}/index.html`, "cors")).toMatch(/^basic 421 /);
-	expect(await socketFrom(page, `ws://rebound.example:${base.port}/lab`)).toBe("refused");
+	expect(await tryFetch(page, `http://rebound.example:${base.port}/index.html`, "cors")).toMatch(/^basic 421 /);
+	expect(await trySocket(page, `ws://rebound.example:${base.port}/lab`)).toBe("refused");
 	await page.close();
 	await expectUnharmed();
 });
 
-test("a browser that was not invited gets nothing, nor does it with the address that was used", async () => {
+test("another browser is rejected, even with the already used token URL", async () => {
 	const stranger = await browser.newContext();
 	const page = await stranger.newPage();
 	expect((await page.goto(new URL("/", base).href))?.status()).toBe(403);
 	expect((await page.goto(base.href))?.status()).toBe(403);
-	expect(await socketFrom(page, `ws://${base.host}/lab`)).toBe("refused");
+	expect(await trySocket(page, `ws://${base.host}/lab`)).toBe("refused");
 	await stranger.close();
 	await expectUnharmed();
 });
@@ -208,10 +208,10 @@ describe("frames from the lab's own origin", () => {
 	test.each([
 		["a frame that is too large", { bytes: windowFrameBytesMax + 1 }, /^closed 10(06|09)$/],
 		["text", { text: "hello" }, /^closed 1003$/],
-		["bytes that are no frame", { values: [0xc1, 0xff, 0x00] }, /^answered$/],
+		["a malformed frame", { values: [0xc1, 0xff, 0x00] }, /^answered$/],
 		["an empty frame", { bytes: 0 }, /^answered$/],
-	])("%s ends that socket or is refused by it, and nobody else notices", async (_, content, result) => {
-		expect(await socketFrom(page, `ws://${base.host}/lab`, content)).toMatch(result);
+	])("%s closes that socket or is rejected, without affecting other windows", async (_, content, result) => {
+		expect(await trySocket(page, `ws://${base.host}/lab`, content)).toMatch(result);
 		await expectUnharmed();
 	});
 });

@@ -1,42 +1,44 @@
-/** The window starts whatever the browser says of its language, a window that cannot start says why, and later errors are logged. */
+/** Window start-up with unusual browser languages, start-up failures, and logging of later errors. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { holdWindow } from "./window-fixture.ts";
 
-const window = holdWindow();
+const fixture = holdWindow();
 
-/** The page of a new window in which a script of the test's runs before ours. */
-async function pageAfter(script: string): Promise<Page> {
-	const context = await window.browser.newContext({ storageState: await window.lab.page.context().storageState() });
+/** Opens a page in a new context, with `script` running before the application. */
+async function pageWithInitScript(script: string): Promise<Page> {
+	const context = await fixture.browser.newContext({ storageState: await fixture.lab.page.context().storageState() });
 	await context.addInitScript(script);
 	return context.newPage();
 }
 
-test("the browser of the tests names a language that Intl refuses, as on a system without one", async () => {
-	expect(await window.lab.page.evaluate("Object.getPrototypeOf(navigator).__lookupGetter__('language').call(navigator)")).toBe("en-US@posix");
+test("the test browser reports a language that Intl rejects, like a system without a locale", async () => {
+	expect(await fixture.lab.page.evaluate("Object.getPrototypeOf(navigator).__lookupGetter__('language').call(navigator)")).toBe("en-US@posix");
 });
 
 test.each(["", "de-DE"])("the window starts in a browser whose language is %j", async (language) => {
-	const page = await pageAfter(`Object.defineProperty(Navigator.prototype, "language", { configurable: true, get: () => ${JSON.stringify(language)} })`);
-	await page.goto(window.lab.page.url());
+	const page = await pageWithInitScript(
+		`Object.defineProperty(Navigator.prototype, "language", { configurable: true, get: () => ${JSON.stringify(language)} })`,
+	);
+	await page.goto(fixture.lab.page.url());
 	await page.locator(".card").first().waitFor();
 	await page.context().close();
 });
 
-test("a window that cannot start ends its test at once, with the page's error", async () => {
-	const page = await pageAfter("document.getElementById = () => { throw new Error('broken by the test'); }");
-	const shown = page.goto(window.lab.page.url()).then(() => page.locator(".card").first().waitFor({ timeout: 0 }));
-	await expect(shown).rejects.toThrow(/The window cannot start: Error: broken by the test\n +at /);
+test("a start-up failure fails the test immediately with the page's error", async () => {
+	const page = await pageWithInitScript("document.getElementById = () => { throw new Error('broken by the test'); }");
+	const loaded = page.goto(fixture.lab.page.url()).then(() => page.locator(".card").first().waitFor({ timeout: 0 }));
+	await expect(loaded).rejects.toThrow(/The window cannot start: Error: broken by the test\n +at /);
 	await page.context().close();
 });
 
-test("an unexpected error of the window is written to the log, and the window names the file", async () => {
-	const page = await pageAfter("");
-	await page.goto(window.lab.page.url());
+test("an unexpected window error is logged, and the notice names the log file", async () => {
+	const page = await pageWithInitScript("");
+	await page.goto(fixture.lab.page.url());
 	await page.locator(".card").first().waitFor();
-	const log = join(window.library, "quorate-errors.log");
+	const log = join(fixture.library, "quorate-errors.log");
 	await page.evaluate("void setTimeout(() => { throw new TypeError('thrown by the test'); })");
 	await page.locator(".notice", { hasText: "Internal error in the window" }).getByText(log).waitFor();
 	expect(readFileSync(log, "utf8")).toMatch(/in the window: TypeError: thrown by the test\n.*at /);

@@ -1,11 +1,11 @@
-/** A student goes through three lessons in a browser by keyboard alone, causes the faults without help, and looks at a run with all tools. */
+/** Completes three lessons by keyboard only, injecting the faults without help, then opens each run with all tools. */
 import { describe, expect, test } from "vitest";
 import { readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { Student } from "./student.ts";
 import { eventually } from "./window-driver.ts";
 import { holdWindow } from "./window-fixture.ts";
 
-describe("by keyboard alone", () => {
+describe("by keyboard only", () => {
 	const { hand } = holdWindow();
 	const student = new Student(hand, "keyboard");
 	const crash =

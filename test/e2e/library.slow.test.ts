@@ -1,4 +1,4 @@
-/** The library's trash and the answer setting in the window. */
+/** The library's trash and the `QUORATE_ANSWERS` setting in the window. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test, vi } from "vitest";
@@ -6,26 +6,26 @@ import { startRoute } from "../../src/renderer/state/route.ts";
 import { record } from "../support/command-line.ts";
 import { holdWindow } from "./window-fixture.ts";
 
-const window = holdWindow({
+const fixture = holdWindow({
 	async prepare({ library }) {
 		vi.stubEnv("QUORATE_ANSWERS", "off");
 		await record(join(library, "old.quorate"), ["ping"]);
 	},
 });
-const { hand } = window;
+const { hand } = fixture;
 
 afterAll(() => void vi.unstubAllEnvs());
 
 test("with answers off, neither a button nor an old history entry leads to the teacher's page", async () => {
 	await hand.page.locator(".to-labs").waitFor();
 	await hand.page.evaluate(`history.replaceState(${JSON.stringify({ ...startRoute, page: "teacher" })}, "")`);
-	await window.lab.reload();
+	await fixture.lab.reload();
 	await hand.page.locator(".stop").first().waitFor();
 	expect(await hand.button(/For teachers/).count()).toBe(0);
 });
 
 test("the trash is emptied only after confirmation", async () => {
-	const trashed = (): string[] => readdirSync(join(window.library, ".trash"));
+	const trashed = (): string[] => readdirSync(join(fixture.library, ".trash"));
 	await hand.toLabs();
 	await hand.page.getByText(/^Size: [1-9]/).waitFor();
 	await hand.page.locator(".session-open").press("Delete");

@@ -1,4 +1,4 @@
-/** Every item of the desktop's menu that is ours does what it says, in the window in front; none is there for show. */
+/** Every application item of the desktop menu performs its action in the front window. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,7 +16,7 @@ const essay = join(folder, "essay.quorate");
 let browser: Browser;
 let desktop: DesktopDouble;
 let page: Page;
-let hand: WindowDriver;
+let driver: WindowDriver;
 
 beforeAll(async () => {
 	writeFileSync(essay, "My holidays");
@@ -24,8 +24,8 @@ beforeAll(async () => {
 	browser = await openBrowser();
 	mkdirSync(join(folder, "library"));
 	desktop = await DesktopDouble.open({ browser, folder: join(folder, "electron"), libraryFolder: join(folder, "library") });
-	hand = new WindowDriver(await desktop.frontPage(0));
-	page = hand.page;
+	driver = new WindowDriver(await desktop.frontPage(0));
+	page = driver.page;
 	await page.locator(".card").first().waitFor();
 });
 afterAll(async () => {
@@ -35,19 +35,19 @@ afterAll(async () => {
 });
 
 const dialog = (name: string) => page.getByRole("dialog", { name, exact: true });
-const closes = async (name: string): Promise<void> => {
+const closeDialog = async (name: string): Promise<void> => {
 	await page.keyboard.press("Escape");
 	await dialog(name).waitFor({ state: "detached" });
 };
 
-/** What is done to see that an action of the menu was done, each after the one before. */
+/** Menu path and expected effect of each action. The tests run in this order and share one window. */
 const items: { readonly [action in (typeof menuActions)[number]]: { readonly labels: readonly [string, string]; does(): Promise<unknown> } } = {
 	about: { labels: ["Help", "About Quorate"], does: () => page.locator(".notice", { hasText: /^Quorate \d+\.\d+\.\d+, engine \d+/ }).waitFor() },
 	shortcuts: {
 		labels: ["Help", "Keyboard Shortcuts"],
 		async does() {
 			await dialog("Keyboard shortcuts").waitFor();
-			await closes("Keyboard shortcuts");
+			await closeDialog("Keyboard shortcuts");
 		},
 	},
 	open: { labels: ["File", "Open…"], does: () => page.getByRole("heading", { level: 1, name: "Ping" }).waitFor() },
@@ -55,14 +55,14 @@ const items: { readonly [action in (typeof menuActions)[number]]: { readonly lab
 		labels: ["File", "Export…"],
 		async does() {
 			await dialog("Export").waitFor();
-			await closes("Export");
+			await closeDialog("Export");
 		},
 	},
 	palette: {
 		labels: ["View", "Command Palette…"],
 		async does() {
 			await dialog("Command").waitFor();
-			await closes("Command");
+			await closeDialog("Command");
 		},
 	},
 	toggleTheme: { labels: ["View", "Light or Dark"], does: () => page.locator('html[data-theme="dark"]').waitFor() },
@@ -75,10 +75,10 @@ test.each(Object.entries(items))("%s", async (action, { labels, does }) => {
 	if (action === "open") desktop.answer("open", homework);
 	await desktop.clickMenu(...labels);
 	await does();
-	expect(hand.troubles).toEqual([]);
+	expect(driver.troubles).toEqual([]);
 });
 
-test("what is chosen there and is no session is refused in words, and who thinks better of it sees nothing", async () => {
+test("Open shows nothing when cancelled, and an error for a file that is not a session", async () => {
 	await desktop.clickMenu("File", "Open…");
 	await expect.poll(() => desktop.dialogs.length).toBe(2);
 	desktop.answer("open", essay);
@@ -88,9 +88,9 @@ test("what is chosen there and is no session is refused in words, and who thinks
 	expect(await page.locator(".card").count()).toBeGreaterThan(0);
 });
 
-test("the menu has an item for each of them, and no other of ours", async () => {
+test("the menu has exactly one item per action", async () => {
 	expect(Object.keys(items).sort()).toEqual([...menuActions].sort());
 	const { menu } = await desktop.state();
-	const ours = menu.filter((line) => /…|Verify|Undo in|Light|Keyboard|About/.test(line));
-	expect(ours).toHaveLength(menuActions.length);
+	const appItems = menu.filter((line) => /…|Verify|Undo in|Light|Keyboard|About/.test(line));
+	expect(appItems).toHaveLength(menuActions.length);
 });

@@ -6,8 +6,8 @@ import { makeTestAssignment } from "../support/assignment.ts";
 import { eventually } from "./window-driver.ts";
 import { holdWindow } from "./window-fixture.ts";
 
-const window = holdWindow({ anew: "folder" });
-const { hand } = window;
+const fixture = holdWindow({ anew: "folder" });
+const { hand } = fixture;
 
 async function expectShown(selector: string): Promise<void> {
 	await expect.poll(() => hand.page.locator(selector).count(), eventually).toBe(1);
@@ -18,7 +18,7 @@ async function press(button: "goBack" | "goForward" | "reload", selector: string
 	await expectShown(selector);
 }
 
-test("they move between the start page, the labs and a run", async () => {
+test("Back, Forward and Reload work across the start page, the labs and a run", async () => {
 	await hand.start("ping", "Start paused");
 	await press("reload", ".lab");
 	await press("goBack", ".labs-page");
@@ -28,20 +28,20 @@ test("they move between the start page, the labs and a run", async () => {
 	await press("goForward", ".lab");
 });
 
-test("they move between the teacher's pages and keep the opened key", async () => {
-	const path = join(window.folder, "key.json");
+test("Back, Forward and Reload work across the teacher's pages and keep the opened key", async () => {
+	const path = join(fixture.folder, "key.json");
 	writeFileSync(path, JSON.stringify(await makeTestAssignment({ seeds: 1 })));
 	await hand.button(/For teachers/).click();
 	await hand.button(/^Mark/).click();
 	await hand.page.locator(".marking input[type=file]").setInputFiles(path);
-	const opened = ".marking input[webkitdirectory]";
-	await expectShown(opened);
-	await press("reload", opened);
+	const keyOpenedSelector = ".marking input[webkitdirectory]";
+	await expectShown(keyOpenedSelector);
+	await press("reload", keyOpenedSelector);
 	await press("goBack", ".teacher-page");
-	await press("goForward", opened);
+	await press("goForward", keyOpenedSelector);
 });
 
-test("Back leads from Explore to its lesson, also after a reload", async () => {
+test("Back returns from Explore to its lesson, also after a reload", async () => {
 	await hand.openLesson("Who has my file?");
 	await expectShown(".lesson");
 	await press("reload", ".lesson");
@@ -64,9 +64,9 @@ test("Back leads from Explore to its lesson, also after a reload", async () => {
 });
 
 test("an assignment and its lesson survive a reload", async () => {
-	const path = join(window.folder, "assignment.json");
+	const path = join(fixture.folder, "assignment.json");
 	writeFileSync(path, JSON.stringify((await makeTestAssignment({ seeds: 1 })).assignment));
-	await window.lab.chosen(path, () => hand.button(/Open a file/).click());
+	await fixture.lab.chosen(path, () => hand.button(/Open a file/).click());
 	await hand.page.getByLabel("Your name").fill("Student A");
 	await hand.button("Begin").click();
 	await expectShown(".hand-in");

@@ -1,10 +1,9 @@
 /**
- * Listens to what a page tells its user from before an act on, so that no note comes and goes unseen while the
- * computer is busy; and says at once what went wrong instead, in the page's own words.
+ * Waits for the result of an action while watching the page's notices. Watching starts before the action, so a short-lived notice is
+ * not missed on a busy computer, and an error notice fails the wait immediately.
  */
 import type { Page } from "playwright-core";
 
-/** Nothing that is said later belongs to the act any more. */
 const waitMsMax = 90_000;
 
 interface Element {
@@ -14,71 +13,71 @@ interface Element {
 
 interface Browser {
 	readonly document: { readonly body: unknown; querySelectorAll(selector: string): Iterable<Element> };
-	readonly MutationObserver: new (look: () => void) => { observe(on: unknown, what: object): void; disconnect(): void };
+	readonly MutationObserver: new (callback: () => void) => { observe(target: unknown, options: object): void; disconnect(): void };
 }
 
-/** @returns what the page says, as soon as it says that it is done or that something is wrong */
-async function listen(
+/** Watches for the first new error notice, or a notice that starts with `successPrefix`. */
+async function watchNotices(
 	page: Page,
-	said: string | null,
-): Promise<{ heard(): Promise<{ readonly isBad: boolean; readonly text: string }>; end(): Promise<void> }> {
-	const ear = await page.evaluateHandle((wanted) => {
+	successPrefix: string | null,
+): Promise<{ heard(): Promise<{ readonly isError: boolean; readonly text: string }>; end(): Promise<void> }> {
+	const handle = await page.evaluateHandle((prefix) => {
 		const { document, MutationObserver } = globalThis as unknown as Browser;
-		const all = () => [...document.querySelectorAll(".notices .notice, .jobs .notice, .said-here .notice")];
-		const isBad = (element: Element) => element.matches(".fault, .notices .warning, .said-here .warning");
-		// What was wrong before is no news.
-		const old = new Set(all().filter(isBad));
-		const { promise, resolve } = Promise.withResolvers<{ isBad: boolean; text: string }>();
-		const look = () => {
-			for (const element of all()) {
+		const notices = () => [...document.querySelectorAll(".notices .notice, .jobs .notice, .said-here .notice")];
+		const isError = (element: Element) => element.matches(".fault, .notices .warning, .said-here .warning");
+		// Ignore errors that were already visible.
+		const earlierErrors = new Set(notices().filter(isError));
+		const { promise, resolve } = Promise.withResolvers<{ isError: boolean; text: string }>();
+		const scan = () => {
+			for (const element of notices()) {
 				const text = element.textContent ?? "";
-				if (wanted !== null && text.startsWith(wanted)) resolve({ isBad: false, text });
-				else if (isBad(element) && !old.has(element)) resolve({ isBad: true, text });
+				if (prefix !== null && text.startsWith(prefix)) resolve({ isError: false, text });
+				else if (isError(element) && !earlierErrors.has(element)) resolve({ isError: true, text });
 			}
 		};
-		const observer = new MutationObserver(look);
+		const observer = new MutationObserver(scan);
 		observer.observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true, attributeFilter: ["class"] });
 		return { promise, end: () => observer.disconnect() };
-	}, said);
+	}, successPrefix);
 	return {
-		heard: () => ear.evaluate(({ promise }) => promise),
+		heard: () => handle.evaluate(({ promise }) => promise),
 		async end() {
-			await ear.evaluate(({ end }) => end());
-			await ear.dispose();
+			await handle.evaluate(({ end }) => end());
+			await handle.dispose();
 		},
 	};
 }
 
-/** What the page shows of itself: for whoever has waited in vain. */
-async function pageWords(page: Page): Promise<string> {
-	const words = await page.locator(".notice, .opening, [aria-busy=true], dialog, [role=dialog]").allInnerTexts();
-	return words.length === 0 ? "nothing" : words.map((text) => text.slice(0, 500)).join("\n");
+/** Text of the notices and dialogs, for a timeout message. */
+async function visibleNotices(page: Page): Promise<string> {
+	const texts = await page.locator(".notice, .opening, [aria-busy=true], dialog, [role=dialog]").allInnerTexts();
+	return texts.length === 0 ? "nothing" : texts.map((text) => text.slice(0, 500)).join("\n");
 }
 
-interface Wish<Given> {
+interface ActionOptions<Result> {
 	act(): Promise<void>;
-	/** What comes of it, or the beginning of the note that says so. */
-	readonly given: Promise<Given> | string;
+	/** The expected result, or the start of the success notice. */
+	readonly given: Promise<Result> | string;
 }
 
-/** Does something, and waits for what is to come of it. @throws what the page says is wrong, at once; what it shows, when nothing comes */
-export async function givenBy<Given>(page: Page, { act, given }: Wish<Given>): Promise<Given> {
-	const isNote = typeof given === "string";
-	if (!isNote) given.catch(() => {}); // told below
-	const ear = await listen(page, isNote ? given : null);
+/** Performs the action and waits for its result. @throws on an error notice, with its text; on timeout, with the visible notices */
+export async function givenBy<Result>(page: Page, { act, given }: ActionOptions<Result>): Promise<Result> {
+	const expectsNotice = typeof given === "string";
+	if (!expectsNotice) given.catch(() => {}); // the race below reports the rejection
+	const watcher = await watchNotices(page, expectsNotice ? given : null);
 	let timer: NodeJS.Timeout | undefined;
 	try {
 		await act();
-		const heard = ear.heard().then(({ isBad, text }) => {
-			if (isBad) throw new Error(`instead of doing it, the page says: ${text}`);
-			return undefined as Given;
+		const noticeResult = watcher.heard().then(({ isError, text }) => {
+			if (isError) throw new Error(`the page shows an error: ${text}`);
+			return undefined as Result;
 		});
-		const late = new Promise<never>((_, reject) => {
-			timer = setTimeout(() => void pageWords(page).then((words) => reject(new Error(`nothing came of it; the page shows:\n${words}`)), reject), waitMsMax);
+		const timeout = new Promise<never>((_, reject) => {
+			timer = setTimeout(() => void visibleNotices(page).then((text) => reject(new Error(`timed out; the page shows:\n${text}`)), reject), waitMsMax);
 		});
-		return await Promise.race(isNote ? [heard, late] : [given, heard, late]);
+		return await Promise.race(expectsNotice ? [noticeResult, timeout] : [given, noticeResult, timeout]);
 	} finally {
 		clearTimeout(timer);
-		await ear.end();
+		await watcher.end();
 	}
 }

@@ -1,4 +1,4 @@
-/** Files from elsewhere in the window: a session of another version, and lessons from another editor. */
+/** Opening a session saved by another version, and lessons in a legacy encoding. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -8,14 +8,14 @@ import { withOtherEcho } from "../support/other-version.ts";
 import { recordPing } from "../support/ping-session.ts";
 import { holdWindow } from "./window-fixture.ts";
 
-const window = holdWindow({
+const fixture = holdWindow({
 	async prepare({ library }) {
 		withOtherEcho("different", () => recordPing(join(library, "old.quorate"), { stopUs: 1_500_000 }));
 	},
 });
-const { hand } = window;
+const { hand } = fixture;
 
-test("two Windows-1252 lessons with one file name both go into an assignment, with their letters", async () => {
+test("two Windows-1252 lessons with the same file name are both added to an assignment and decoded correctly", async () => {
 	await hand.button(/For teachers/).click();
 	await hand.button(/Make an assignment/).click();
 	const dialog = hand.page.getByRole("dialog");
@@ -39,5 +39,5 @@ test("continuing an outdated session offers to run it again, in a new session", 
 		.click();
 	await hand.button("Run again with this version").click();
 	await hand.page.getByText("This is a new session with the same lab").waitFor();
-	expect(readdirSync(window.library)).toEqual(expect.arrayContaining(["old.quorate", "old again.quorate"]));
+	expect(readdirSync(fixture.library)).toEqual(expect.arrayContaining(["old.quorate", "old again.quorate"]));
 });

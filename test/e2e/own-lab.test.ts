@@ -1,4 +1,4 @@
-/** A teacher's own lab file: opened with the program, changed in an editor, with a mistake, and corrected. */
+/** A custom lab file is opened, edited, broken and corrected while the window is open. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -26,35 +26,35 @@ afterAll(async () => {
 	rmSync(folder, { recursive: true, force: true });
 });
 
-test("it is set up at once, its changes are offered, and a mistake is shown with its line", async () => {
+test("a custom lab opens in the setup dialog, reloads when edited, and shows errors with their line", async () => {
 	let out = "";
-	host.child.stdout?.on("data", (part: string) => {
-		out += part;
+	host.child.stdout?.on("data", (chunk: string) => {
+		out += chunk;
 	});
 	await host.said(/token=\S+\n/);
 	const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
 	const page = await context.newPage();
 	await page.goto(out.trim());
-	const hand = new WindowDriver(page);
+	const driver = new WindowDriver(page);
 
 	const dialog = page.getByRole("dialog");
 	await dialog.getByText("My pings").first().waitFor();
-	await hand.button("Start paused").click();
+	await driver.button("Start paused").click();
 	await page.locator(".lab").waitFor();
 	await page.getByText("My pings").first().waitFor();
-	await hand.home();
+	await driver.home();
 
 	writeFileSync(file, text.replace("title: My pings", "title: More pings"));
 	await page.getByText("“my-pings.yaml” has changed.").waitFor();
 	writeFileSync(file, text.replace(/^duration: .*$/m, "duration: soon"));
 	const problem = page.locator(".own-lab pre");
 	await problem.filter({ hasText: "duration" }).waitFor();
-	const line = text.split("\n").findIndex((one) => one.startsWith("duration:")) + 1;
+	const line = text.split("\n").findIndex((candidate) => candidate.startsWith("duration:")) + 1;
 	expect(await problem.innerText()).toContain(`line ${line}, column 11`);
 
 	writeFileSync(file, text.replace("title: My pings", "title: Corrected pings"));
 	await page.getByText("“my-pings.yaml” has changed.").waitFor();
 	await page.locator(".own-lab").getByRole("button", { name: "New run…" }).click();
 	await dialog.getByText("Corrected pings").first().waitFor();
-	expect(hand.troubles).toEqual([]);
+	expect(driver.troubles).toEqual([]);
 });

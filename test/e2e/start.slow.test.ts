@@ -1,4 +1,4 @@
-/** `npm start`, from the first line to the last process: with programs that stand in for Electron and for a browser. */
+/** `npm start` from launch to shutdown, with shell scripts as stand-ins for Electron and the browser. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, watch, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -13,7 +13,7 @@ import { clientAt } from "../support/web-host-process.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-start-"));
 const groups: number[] = [];
-const goneMsMax = 20_000;
+const exitMsMax = 20_000;
 let folder: string;
 let count = 0;
 
@@ -21,50 +21,50 @@ beforeEach(() => {
 	folder = join(root, String(++count));
 	mkdirSync(join(folder, "bin"), { recursive: true });
 	mkdirSync(join(folder, "electron"));
-	// Programs of the system without the browsers of this machine.
+	// Basic tools for PATH, without this computer's browsers.
 	mkdirSync(join(folder, "tools"));
 	for (const name of ["sh", "sleep", "mv"]) symlinkSync(join("/bin", name), join(folder, "tools", name));
 });
 afterEach(() => {
-	for (const group of groups.splice(0)) endGroup(group, "SIGKILL");
+	for (const group of groups.splice(0)) killGroup(group, "SIGKILL");
 });
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-function endGroup(group: number, signal: NodeJS.Signals): void {
+function killGroup(group: number, signal: NodeJS.Signals): void {
 	try {
 		process.kill(-group, signal);
 	} catch {
-		// nobody is left in it
+		// the group has already exited
 	}
 }
 
-/** A program that says how it was called and who it is, and first starts another one, as browsers do. */
-function put(path: string, then: string, first = "sleep 1000 &"): void {
-	const full = join(folder, path);
+/** Writes a script that records its arguments and pids. By default it first spawns a child, as browsers do. */
+function writeStub(path: string, body: string, prelude = "sleep 1000 &"): void {
+	const fullPath = join(folder, path);
 	writeFileSync(
-		full,
+		fullPath,
 		`#!/bin/sh
-${first}
-echo "$! $$" > "${full}.pids"
-printf '%s\\n' "$@" > "${full}.words.next"
-mv "${full}.words.next" "${full}.words"
-${then}
+${prelude}
+echo "$! $$" > "${fullPath}.pids"
+printf '%s\\n' "$@" > "${fullPath}.words.next"
+mv "${fullPath}.words.next" "${fullPath}.words"
+${body}
 `,
 	);
-	chmodSync(full, 0o755);
+	chmodSync(fullPath, 0o755);
 }
 
-/** What the program was called with, as soon as it was. */
-async function wordsOf(path: string): Promise<readonly string[]> {
+/** Waits for the stub to run and returns its arguments. */
+async function argsOf(path: string): Promise<readonly string[]> {
 	const file = `${join(folder, path)}.words`;
 	await new Promise<void>((resolve) => {
-		const watcher = watch(dirname(file), look);
-		function look(): void {
+		const watcher = watch(dirname(file), check);
+		function check(): void {
 			if (!existsSync(file)) return;
 			watcher.close();
 			resolve();
 		}
-		look();
+		check();
 	});
 	return readFileSync(file, "utf8").trimEnd().split("\n");
 }
@@ -72,14 +72,14 @@ async function wordsOf(path: string): Promise<readonly string[]> {
 function isAlive(pid: number): boolean {
 	try {
 		process.kill(pid, 0);
-		// One that has ended and was not fetched yet is none.
+		// A zombie counts as exited.
 		return !/^State:\s+Z/m.test(readFileSync(`/proc/${pid}/status`, "utf8"));
 	} catch {
-		return false; // there is no such process
+		return false; // no such process
 	}
 }
 
-function left(path: string): readonly number[] {
+function livePids(path: string): readonly number[] {
 	return readFileSync(`${join(folder, path)}.pids`, "utf8")
 		.trim()
 		.split(" ")
@@ -87,31 +87,31 @@ function left(path: string): readonly number[] {
 		.filter(isAlive);
 }
 
-/** Who was killed a moment ago may still be on the way. */
-async function nobodyIsLeft(path: string): Promise<void> {
-	await expect.poll(() => left(path), { timeout: goneMsMax }).toEqual([]);
+/** Polls, because a killed process takes a moment to exit. */
+async function expectAllExited(path: string): Promise<void> {
+	await expect.poll(() => livePids(path), { timeout: exitMsMax }).toEqual([]);
 }
 
-interface Started {
+interface StartedProcess {
 	readonly child: ChildProcess;
 	readonly group: number;
 	out(): string;
 	errors(): string;
-	/** Resolves once the standard error has this. */
+	/** Resolves once stderr matches. */
 	complains(pattern: RegExp): Promise<void>;
 	readonly ended: Promise<number | null>;
 }
 
-/** Starts it as a terminal does: with a group of its own. */
-function start(command: readonly string[], env: NodeJS.ProcessEnv = {}): Started {
-	const { WAYLAND_DISPLAY: _, NODE_OPTIONS: __, ...around } = process.env;
-	const [program = "", ...words] = command;
-	const child = spawn(program, words, {
+/** Spawns the command in its own process group, as a terminal does. */
+function start(command: readonly string[], env: NodeJS.ProcessEnv = {}): StartedProcess {
+	const { WAYLAND_DISPLAY: _, NODE_OPTIONS: __, ...inheritedEnv } = process.env;
+	const [program = "", ...args] = command;
+	const child = spawn(program, args, {
 		cwd: rootDirectory,
 		detached: true,
 		stdio: ["ignore", "pipe", "pipe"],
 		env: {
-			...around,
+			...inheritedEnv,
 			DISPLAY: ":nowhere",
 			ELECTRON_SKIP_BINARY_DOWNLOAD: "1",
 			ELECTRON_OVERRIDE_DIST_PATH: join(folder, "electron"),
@@ -121,13 +121,13 @@ function start(command: readonly string[], env: NodeJS.ProcessEnv = {}): Started
 		},
 	});
 	let [out, errors] = ["", ""];
-	const wakes = new Set<() => void>();
+	const stderrListeners = new Set<() => void>();
 	child.stdout.setEncoding("utf8").on("data", (text: string) => {
 		out += text;
 	});
 	child.stderr.setEncoding("utf8").on("data", (text: string) => {
 		errors += text;
-		for (const wake of wakes) wake();
+		for (const listener of stderrListeners) listener();
 	});
 	const group = child.pid ?? 0;
 	groups.push(group);
@@ -138,141 +138,141 @@ function start(command: readonly string[], env: NodeJS.ProcessEnv = {}): Started
 		errors: () => errors,
 		complains: (pattern) =>
 			new Promise((resolve) => {
-				const look = (): void => (pattern.test(errors) ? resolve() : undefined);
-				wakes.add(look);
-				look();
+				const check = (): void => (pattern.test(errors) ? resolve() : undefined);
+				stderrListeners.add(check);
+				check();
 			}),
 		ended: new Promise((resolve) => child.once("close", resolve)),
 	};
 }
 
 const script = [process.execPath, join(rootDirectory, "scripts/start.mjs")];
-describe("where Electron's program is", () => {
-	test("it is started with the application and the files, and Ctrl-C leaves nothing of it", async () => {
-		// A shell that is just becoming another program would not hear the signal.
+describe("with Electron installed", () => {
+	test("Electron gets the application and the file arguments, and Ctrl-C ends all its processes", async () => {
+		// The shell would miss a signal that arrives during exec.
 		const endsOnSignal = "trap 'kill $!; exit' INT\nsleep 1000 &";
-		put("electron/electron", "wait", `[ -z "$ELECTRON_RUN_AS_NODE" ] || exit 1\n${endsOnSignal}`);
+		writeStub("electron/electron", "wait", `[ -z "$ELECTRON_RUN_AS_NODE" ] || exit 1\n${endsOnSignal}`);
 		const { group, ended, errors } = start([...script, "--a-switch", "monday.quorate"], { INIT_CWD: folder, ELECTRON_RUN_AS_NODE: "1" });
-		expect(await wordsOf("electron/electron")).toEqual([expect.stringMatching(/[\\/]$/), "--a-switch", join(folder, "monday.quorate")]);
-		endGroup(group, "SIGINT");
+		expect(await argsOf("electron/electron")).toEqual([expect.stringMatching(/[\\/]$/), "--a-switch", join(folder, "monday.quorate")]);
+		killGroup(group, "SIGINT");
 		await ended;
-		await nobodyIsLeft("electron/electron");
+		await expectAllExited("electron/electron");
 		expect(errors()).toBe("");
 	});
 
-	test("where it does not run, one line says so, and a browser's window of its own is opened", async () => {
-		put("electron/electron", "exit 1", "");
-		put("bin/chromium", "wait");
+	test("a failing Electron is reported in one line, and a browser app window opens instead", async () => {
+		writeStub("electron/electron", "exit 1", "");
+		writeStub("bin/chromium", "wait");
 		const { group, ended, errors, out } = start(script);
-		const words = await wordsOf("bin/chromium");
+		const args = await argsOf("bin/chromium");
 		expect(errors()).toBe("quorate: Electron does not run here, so the window opens in a browser\n");
-		expect(words).toContain(`--app=${out().trim()}`);
-		endGroup(group, "SIGINT");
+		expect(args).toContain(`--app=${out().trim()}`);
+		killGroup(group, "SIGINT");
 		expect(await ended).toBe(0);
-		await nobodyIsLeft("bin/chromium");
+		await expectAllExited("bin/chromium");
 	});
 });
 
-describe("where it is not", () => {
+describe("without Electron", () => {
 	test.each([
-		["Ctrl-C, which the terminal tells all of them", (started: Started) => endGroup(started.group, "SIGINT")],
-		["an end that it alone is told", (started: Started) => started.child.kill("SIGTERM")],
-		["a terminal that is closed", (started: Started) => endGroup(started.group, "SIGHUP")],
-	])("a browser's window is opened, and %s leaves nothing running", async (_, end) => {
-		put("bin/chromium", "wait");
+		["Ctrl-C to the process group", (started: StartedProcess) => killGroup(started.group, "SIGINT")],
+		["SIGTERM to the launcher only", (started: StartedProcess) => started.child.kill("SIGTERM")],
+		["closing the terminal", (started: StartedProcess) => killGroup(started.group, "SIGHUP")],
+	])("a browser window opens, and %s ends all processes", async (_, end) => {
+		writeStub("bin/chromium", "wait");
 		const started = start(script);
-		await wordsOf("bin/chromium");
+		await argsOf("bin/chromium");
 		expect(started.errors()).toBe("quorate: Electron's program cannot be had here, so the window opens in a browser\n");
 		end(started);
 		expect(await started.ended).toBe(0);
-		await nobodyIsLeft("bin/chromium");
+		await expectAllExited("bin/chromium");
 		await expect(fetch(started.out().trim())).rejects.toThrow();
 	});
 
-	test("a session it is started with is shown there; what is none is refused in words", async () => {
-		put("bin/chromium", "wait");
+	test("a session argument is opened, and a file that is not a session shows an error", async () => {
+		writeStub("bin/chromium", "wait");
 		await quorate(["run", "ping", "--save", join(folder, "homework.quorate"), "--speed", "max"]);
 		writeFileSync(join(folder, "essay.quorate"), "My holidays");
 		const { group, ended, out } = start([...script, "homework.quorate", "essay.quorate"], { INIT_CWD: folder });
-		await wordsOf("bin/chromium");
+		await argsOf("bin/chromium");
 		const client = await clientAt(out().trim());
 		const [{ session }, notice] = await Promise.all([nextPush(client, "openSession"), nextPush(client, "notice")]);
 		expect([session, notice.text]).toEqual(["homework", `${join(folder, "essay.quorate")} could not be opened.`]);
-		endGroup(group, "SIGINT");
+		killGroup(group, "SIGINT");
 		expect(await ended).toBe(0);
 	});
 
-	test("a browser that does not want to end is ended", async () => {
-		put("bin/chromium", "wait", "trap '' TERM INT HUP; sleep 1000 &");
+	test("a browser that ignores signals is killed", async () => {
+		writeStub("bin/chromium", "wait", "trap '' TERM INT HUP; sleep 1000 &");
 		const { child, ended } = start(script);
-		await wordsOf("bin/chromium");
+		await argsOf("bin/chromium");
 		child.kill("SIGINT");
 		expect(await ended).toBe(0);
-		await nobodyIsLeft("bin/chromium");
+		await expectAllExited("bin/chromium");
 	});
 
-	test("the user closes the window, and all of it ends", async () => {
-		put("bin/chromium", "exit 0", "");
+	test("closing the window stops the server", async () => {
+		writeStub("bin/chromium", "exit 0", "");
 		const { ended, out } = start(script);
 		expect(await ended).toBe(0);
 		await expect(fetch(out().trim())).rejects.toThrow();
 	});
 
 	test.each([
-		["there is no such browser", false],
-		["that browser does not start", true],
-	])("where %s, the address goes to the desktop's own", async (_, hasBroken) => {
-		if (hasBroken) put("bin/chromium", "exit 1", "");
-		put("bin/xdg-open", "exit 0", "");
+		["Chromium is missing", false],
+		["Chromium fails to start", true],
+	])("when %s, the URL is opened in the default browser", async (_, hasBrokenBrowser) => {
+		if (hasBrokenBrowser) writeStub("bin/chromium", "exit 1", "");
+		writeStub("bin/xdg-open", "exit 0", "");
 		const { group, ended, out } = start(script);
-		expect(await wordsOf("bin/xdg-open")).toEqual([out().trim()]);
+		expect(await argsOf("bin/xdg-open")).toEqual([out().trim()]);
 		expect((await fetch(out().trim(), { redirect: "manual" })).status).toBe(303);
-		endGroup(group, "SIGINT");
+		killGroup(group, "SIGINT");
 		expect(await ended).toBe(0);
 	});
 
-	test("a program that could not be fetched is asked for again at the next start", async () => {
-		let asked = 0;
+	test("a failed Electron download is retried at the next start", async () => {
+		let requestCount = 0;
 		const mirror = createServer((_, response) => {
-			asked++;
+			requestCount++;
 			response.writeHead(404).end();
 		});
 		await new Promise<void>((resolve) => mirror.listen(0, "127.0.0.1", resolve));
 		const { port } = mirror.address() as AddressInfo;
-		const around = { ELECTRON_SKIP_BINARY_DOWNLOAD: "", ELECTRON_MIRROR: `http://127.0.0.1:${port}/`, TMPDIR: folder, XDG_CACHE_HOME: folder };
-		const said: string[] = [];
+		const env = { ELECTRON_SKIP_BINARY_DOWNLOAD: "", ELECTRON_MIRROR: `http://127.0.0.1:${port}/`, TMPDIR: folder, XDG_CACHE_HOME: folder };
+		const stderrLines: string[] = [];
 		for (let i = 0; i < 2; i++) {
-			const { group, ended, errors, complains } = start(script, around);
+			const { group, ended, errors, complains } = start(script, env);
 			await complains(/Open the address above/);
-			said.push(...errors().split("\n").slice(0, 3));
-			endGroup(group, "SIGINT");
+			stderrLines.push(...errors().split("\n").slice(0, 3));
+			killGroup(group, "SIGINT");
 			await ended;
-			expect(asked).toBeGreaterThan(0);
-			asked = 0;
+			expect(requestCount).toBeGreaterThan(0);
+			requestCount = 0;
 		}
-		const once = [
+		const expectedLines = [
 			"quorate: fetching Electron's program; ELECTRON_SKIP_BINARY_DOWNLOAD=1 does without it",
 			expect.stringContaining("404"),
 			"quorate: Electron's program cannot be had here, so the window opens in a browser",
 		];
-		expect(said).toEqual([...once, ...once]);
+		expect(stderrLines).toEqual([...expectedLines, ...expectedLines]);
 		mirror.close();
 	});
 
-	test("where there is nothing at all, the address is on the screen", async () => {
+	test("without any browser, the URL is printed", async () => {
 		const { group, ended, out, complains } = start(script);
 		await complains(/No browser found\. Open the address above in a browser\.\n/);
 		expect(out()).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/\?token=\S+\n$/);
-		endGroup(group, "SIGINT");
+		killGroup(group, "SIGINT");
 		expect(await ended).toBe(0);
 	});
 });
 
-test("through npm as well, Ctrl-C leaves nothing", async () => {
-	put("bin/chromium", "wait");
+test("Ctrl-C ends all processes when started through npm", async () => {
+	writeStub("bin/chromium", "wait");
 	const { group, ended } = start(["npm", "start", "--silent"], { PATH: `${join(folder, "bin")}:${process.env.PATH}` });
-	await wordsOf("bin/chromium");
-	endGroup(group, "SIGINT");
+	await argsOf("bin/chromium");
+	killGroup(group, "SIGINT");
 	await ended;
-	await nobodyIsLeft("bin/chromium");
+	await expectAllExited("bin/chromium");
 });

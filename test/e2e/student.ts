@@ -1,52 +1,55 @@
-/** Goes through lessons in the window as a student does, by mouse or by keyboard alone. The right answers come from the file of the lesson. */
+/**
+ * Simulates a student who completes lessons in the window, by mouse or by keyboard only. Reads the correct answers from the lesson
+ * file.
+ */
 import type { Locator } from "playwright-core";
 import { expect } from "vitest";
 import type { Lesson, LessonBlock } from "../../src/shared/lesson/lesson.ts";
 import type { WindowDriver } from "./window-driver.ts";
 
-/** Steps and states of a lesson; whoever needs more goes in a circle. */
-const actsMax = 90;
+/** Needing more actions than this for one lesson means that the student is in a loop. */
+const actionsMax = 90;
 const tabsMax = 60;
-/** What was there a moment ago and is not has gone. */
-const reachMsMax = 2_000;
-/** A hint comes after this time, and the next one after it again. */
+/** An element that is missing for this long has been removed. */
+const elementWaitMs = 2_000;
+/** Interval between hints, with a margin. */
 const hintMs = 31_000;
 const hintsMax = 6;
-/** A year of ten thousand drives takes the longest. */
+/** Enough for the slowest run, a year of ten thousand drives. */
 const runMsMax = 240_000;
 
 const oneLine = (text: string): string => text.replaceAll(/\s+/g, " ").trim();
 
-/** As the page shows it, up to the first value of the run. */
+/** The rendered text of Markdown, up to its first placeholder. */
 function shownText(markdown: string): string {
 	const [before = ""] = markdown.split(/(?<!\\)\{/);
 	return oneLine(before.replaceAll(/\[([^\]]*)\]\([^)]*\)/g, "$1").replaceAll(/[*`\\]/g, ""));
 }
 
-interface Learning {
-	/** Called once in each state of the page. */
+interface LearnOptions {
+	/** Called once for each distinct page state. */
 	look?(state: string): Promise<void>;
-	/** What the student does without help, by the text of the button that waits for it. */
+	/** Tasks to perform without help, keyed by the label of the primary button. */
 	readonly does?: { readonly [button: string]: () => Promise<void> };
 }
 
 export class Student {
-	readonly #hand: WindowDriver;
-	readonly #by: "mouse" | "keyboard";
+	readonly #driver: WindowDriver;
+	readonly #inputDevice: "mouse" | "keyboard";
 
-	constructor(hand: WindowDriver, by: "mouse" | "keyboard") {
-		this.#hand = hand;
-		this.#by = by;
+	constructor(driver: WindowDriver, inputDevice: "mouse" | "keyboard") {
+		this.#driver = driver;
+		this.#inputDevice = inputDevice;
 	}
 
-	/** The filled button of the step. */
-	get #go(): Locator {
-		return this.#hand.page.locator(".lesson-foot .go");
+	/** The step's primary button. */
+	get #primaryButton(): Locator {
+		return this.#driver.page.locator(".lesson-foot .go");
 	}
 
-	/** Its label, or an ellipsis while it is busy. */
+	/** The primary button's label, or an ellipsis while it is busy. */
 	async #label(): Promise<string> {
-		const [label = ""] = await this.#go.evaluateAll((buttons) =>
+		const [label = ""] = await this.#primaryButton.evaluateAll((buttons) =>
 			(buttons as unknown as readonly { readonly ariaBusy: string; readonly innerText: string }[]).map(({ ariaBusy, innerText }) =>
 				ariaBusy === "true" ? "…" : innerText,
 			),
@@ -54,78 +57,78 @@ export class Student {
 		return label.trim();
 	}
 
-	/** As a person without a mouse comes to it: by Tab, forwards or back. */
-	async #reach(target: Locator): Promise<void> {
-		const look = (): Promise<"here" | "before" | "after"> =>
+	/** Moves the focus to the target with Tab or Shift+Tab. */
+	async #tabTo(target: Locator): Promise<void> {
+		const findTarget = (): Promise<"here" | "before" | "after"> =>
 			target.evaluate(
 				(element) => {
-					interface Place {
+					interface DomNode {
 						compareDocumentPosition(other: unknown): number;
 					}
-					const { activeElement } = (globalThis as unknown as { readonly document: { readonly activeElement: Place } }).document;
+					const { activeElement } = (globalThis as unknown as { readonly document: { readonly activeElement: DomNode } }).document;
 					const position = activeElement.compareDocumentPosition(element);
 					return position === 0 ? "here" : (position & 2) > 0 ? "before" : "after";
 				},
 				undefined,
-				{ timeout: reachMsMax },
+				{ timeout: elementWaitMs },
 			);
 		for (let tabs = 0; tabs < tabsMax; tabs++) {
-			const at = await look();
-			if (at === "here") return;
-			await this.#hand.keyboard.press(at === "before" ? "Shift+Tab" : "Tab");
+			const direction = await findTarget();
+			if (direction === "here") return;
+			await this.#driver.keyboard.press(direction === "before" ? "Shift+Tab" : "Tab");
 		}
 		throw new Error(`${tabsMax} tabs do not reach ${String(target)}`);
 	}
 
 	async press(target: Locator): Promise<void> {
-		if (this.#by === "mouse") return target.click();
-		await this.#reach(target);
-		await this.#hand.keyboard.press("Enter");
+		if (this.#inputDevice === "mouse") return target.click();
+		await this.#tabTo(target);
+		await this.#driver.keyboard.press("Enter");
 	}
 
 	async #choose(option: Locator): Promise<void> {
-		if (this.#by === "mouse") return option.check();
+		if (this.#inputDevice === "mouse") return option.check();
 		if ((await option.getAttribute("type")) === "checkbox") {
-			await this.#reach(option);
-			return this.#hand.keyboard.press("Space");
+			await this.#tabTo(option);
+			return this.#driver.keyboard.press("Space");
 		}
 		const name = await option.getAttribute("name");
-		// Tab reaches a group of options at its first one, and arrows go on from there.
-		await this.#reach(this.#hand.page.locator(`input[name="${name}"]`).first());
-		await this.#hand.keyboard.press("Space");
-		while (!(await option.isChecked())) await this.#hand.keyboard.press("ArrowDown");
+		// Tab enters a radio group at its first option; arrow keys move within it.
+		await this.#tabTo(this.#driver.page.locator(`input[name="${name}"]`).first());
+		await this.#driver.keyboard.press("Space");
+		while (!(await option.isChecked())) await this.#driver.keyboard.press("ArrowDown");
 	}
 
 	async #write(text: string): Promise<void> {
-		const field = this.#hand.page.locator(".lesson-words input.input, .lesson-words textarea").last();
-		if (this.#by === "mouse") return field.fill(text);
-		await this.#reach(field);
-		await this.#hand.keyboard.type(text);
+		const field = this.#driver.page.locator(".lesson-words input.input, .lesson-words textarea").last();
+		if (this.#inputDevice === "mouse") return field.fill(text);
+		await this.#tabTo(field);
+		await this.#driver.keyboard.type(text);
 	}
 
-	/** Chooses what is right among the options that are open. */
+	/** Selects the correct options of the open question. */
 	async #answer(blocks: readonly LessonBlock[]): Promise<void> {
-		const options = this.#hand.page.locator(".lesson-words label.choice:has(input:enabled)");
+		const options = this.#driver.page.locator(".lesson-words label.choice:has(input:enabled)");
 		const texts = (await options.allInnerTexts()).map(oneLine);
-		const asked = oneLine(await this.#hand.page.locator(".choices:has(input:enabled) legend").innerText());
-		const right = blocks
-			.filter((block) => "text" in block && asked.startsWith(shownText(block.text)))
+		const questionText = oneLine(await this.#driver.page.locator(".choices:has(input:enabled) legend").innerText());
+		const correctTexts = blocks
+			.filter((block) => "text" in block && questionText.startsWith(shownText(block.text)))
 			.flatMap((block) =>
 				block.kind === "predict" || block.kind === "choice" ? block.options.filter(({ isRight }) => isRight).map(({ text }) => shownText(text)) : [],
 			);
-		const chosen = texts.flatMap((text, index) => (right.some((answer) => text.startsWith(answer)) ? [index] : []));
+		const chosen = texts.flatMap((text, index) => (correctTexts.some((answer) => text.startsWith(answer)) ? [index] : []));
 		expect(chosen, `a right answer among ${texts.join(" | ")}`).not.toEqual([]);
 		for (const index of chosen) await this.#choose(options.nth(index).locator("input"));
 	}
 
-	/** Does not watch it: skips to the result as soon as that is offered. */
-	async #runHasEnded(): Promise<void> {
-		const skip = this.#hand.button("Skip to the result");
+	/** Waits for the run to end, clicking "Skip to the result" as soon as it appears. */
+	async #waitForRunEnd(): Promise<void> {
+		const skip = this.#driver.button("Skip to the result");
 		let isSkipped = false;
 		const button = async (): Promise<string> => {
 			if (!isSkipped && (await skip.count()) > 0) {
 				isSkipped = true;
-				await (this.#by === "mouse" ? skip.click({ timeout: reachMsMax }) : skip.press("Enter", { timeout: reachMsMax })).catch(() => {}); // the run has come to its end meanwhile
+				await (this.#inputDevice === "mouse" ? skip.click({ timeout: elementWaitMs }) : skip.press("Enter", { timeout: elementWaitMs })).catch(() => {}); // the run has ended in the meantime
 			}
 			return this.#label();
 		};
@@ -133,61 +136,63 @@ export class Student {
 	}
 
 	#heading(): Promise<string> {
-		return this.#hand.page.locator(".lesson-words h2").first().innerText();
+		return this.#driver.page.locator(".lesson-words h2").first().innerText();
 	}
 
-	/** Waits for all hints, and takes the help. */
+	/** Fast-forwards through all hints and clicks "Show me". */
 	async #askForHelp(): Promise<void> {
-		const help = this.#hand.button("Show me");
-		for (let hints = 0; hints < hintsMax && (await help.count()) === 0; hints++) await this.#hand.page.clock.fastForward(hintMs);
+		const help = this.#driver.button("Show me");
+		for (let hints = 0; hints < hintsMax && (await help.count()) === 0; hints++) await this.#driver.page.clock.fastForward(hintMs);
 		await this.press(help);
-		await this.#runHasEnded();
+		await this.#waitForRunEnd();
 	}
 
-	async #act(button: string, blocks: readonly LessonBlock[]): Promise<void> {
+	async #performAction(button: string, blocks: readonly LessonBlock[]): Promise<void> {
 		switch (button) {
 			case "Choose an answer":
 			case "Choose one or more answers":
 				return this.#answer(blocks);
 			case "Enter a number": {
-				const asked = oneLine(await this.#hand.page.locator(".question:has(input.number:not([readonly])) label").last().innerText());
-				const block = blocks.find((one) => (one.kind === "number" || one.kind === "try") && asked.startsWith(shownText(one.text)));
+				const questionText = oneLine(await this.#driver.page.locator(".question:has(input.number:not([readonly])) label").last().innerText());
+				const block = blocks.find(
+					(candidate) => (candidate.kind === "number" || candidate.kind === "try") && questionText.startsWith(shownText(candidate.text)),
+				);
 				if (block?.kind === "try") return this.#askForHelp();
 				return this.#write(block?.kind === "number" && Number.isFinite(Number(block.answer)) ? block.answer : "1");
 			}
 			case "Change your answer":
-				return this.press(this.#hand.button("Show the answer"));
+				return this.press(this.#driver.button("Show the answer"));
 			case "Write an answer":
 				return this.#write("Both can fail.");
 			case "Select it on the drawing":
 			case "Do the task first":
 				return this.#askForHelp();
 			default:
-				return this.press(this.#go);
+				return this.press(this.#primaryButton);
 		}
 	}
 
-	/** From the list of lessons to the end of the required part. */
-	async learn(lesson: Lesson, options: Learning = {}): Promise<void> {
-		await this.#hand.openLesson(lesson.title);
+	/** Opens the lesson and completes its required part. */
+	async learn(lesson: Lesson, options: LearnOptions = {}): Promise<void> {
+		await this.#driver.openLesson(lesson.title);
 		await this.continueToSummary(lesson, options);
 	}
 
-	async continueToSummary({ steps, earlier }: Lesson, { look, does = {} }: Learning = {}): Promise<void> {
+	async continueToSummary({ steps, earlier }: Lesson, { look, does = {} }: LearnOptions = {}): Promise<void> {
 		const blocks = [...(earlier === null ? [] : [earlier.question]), ...steps.flatMap((step) => step.blocks)];
-		await this.#go.waitFor();
-		const summary = this.#hand.page.locator(".lesson-summary");
+		await this.#primaryButton.waitFor();
+		const summary = this.#driver.page.locator(".lesson-summary");
 		const seen = new Set<string>();
-		for (let acts = 0; acts < actsMax && (await summary.count()) === 0; acts++) {
+		for (let actionCount = 0; actionCount < actionsMax && (await summary.count()) === 0; actionCount++) {
 			const button = await this.#label();
 			if (button === "" || button === "…") {
-				await this.#runHasEnded();
+				await this.#waitForRunEnd();
 				continue;
 			}
 			const state = `${await this.#heading()}: ${button}`;
 			if (!seen.has(state)) await look?.(state);
 			seen.add(state);
-			await (does[button]?.() ?? this.#act(button, blocks));
+			await (does[button]?.() ?? this.#performAction(button, blocks));
 		}
 		await summary.waitFor();
 		await look?.("Summary");

@@ -1,7 +1,6 @@
 /**
- * Where the window is tried: in a browser on the web host, in the built desktop application under the
- * double of Electron, and in Electron itself where that is installed. One table; a spec runs for each
- * row, and a row that cannot run says why and counts as not run.
+ * The hosts that end-to-end tests run on: the web host in a browser, the built desktop application under the Electron stand-in, and
+ * real Electron if installed. A spec runs once per target; an unavailable target is skipped with a reason.
  */
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -13,32 +12,31 @@ import { DesktopDouble } from "../support/electron-double/desktop.ts";
 import { givenBy } from "./notices.ts";
 
 export interface OpenOptions {
-	/** A folder of the test's own; what was opened with it before is found again. In its `tmp` lies what the web host makes on the way. */
+	/** The test's scratch folder; reopening with the same folder keeps the library. The web host's temporary files go to its `tmp`. */
 	readonly folder: string;
 	readonly colours: "light" | "dark";
-	/** Where all nodes of a run share a thread, a test takes half of the time. */
+	/** Runs all nodes on one thread, which halves the test time. */
 	readonly isOneThread?: boolean;
 }
 
-/** A window on a lab, whatever shows it. */
+/** An open window, on any host. */
 export interface LabWindow {
 	readonly page: Page;
-	/** The user loads the page again. */
 	reload(): Promise<void>;
-	/** One more window of the same lab. */
+	/** Opens a second window of the same application. */
 	another(): Promise<Page>;
-	/** Does what hands a file to the user. @returns where the user has it then */
-	saved(act: () => Promise<void>): Promise<string>;
-	/** Does what asks the user for a file, and gives this one. */
-	chosen(path: string, act: () => Promise<void>): Promise<void>;
-	/** Whatever a page asked for that is not the lab's. */
+	/** Runs an action that downloads or saves a file. @returns the file's path */
+	saved(action: () => Promise<void>): Promise<string>;
+	/** Runs an action that opens a file chooser, and selects `path`. */
+	chosen(path: string, action: () => Promise<void>): Promise<void>;
+	/** URLs of requests to other hosts. */
 	readonly strayRequests: readonly string[];
 	close(): Promise<void>;
 }
 
 export interface Target {
 	readonly name: string;
-	/** Null where it can run. */
+	/** Null if the target can run. */
 	readonly whyNot: string | null;
 	open(browser: Browser, options: OpenOptions): Promise<LabWindow>;
 }
@@ -71,14 +69,14 @@ export async function openWeb(browser: Browser, { folder, colours, isOneThread =
 			await other.goto(new URL("/", url).href);
 			return other;
 		},
-		async saved(act) {
-			const download = await givenBy(page, { act, given: page.waitForEvent("download") });
+		async saved(action) {
+			const download = await givenBy(page, { act: action, given: page.waitForEvent("download") });
 			const path = join(folder, `${++downloads} ${basename(download.suggestedFilename())}`);
 			await download.saveAs(path);
 			return path;
 		},
-		async chosen(path, act) {
-			const [chooser] = await Promise.all([page.waitForEvent("filechooser"), act()]);
+		async chosen(path, action) {
+			const [chooser] = await Promise.all([page.waitForEvent("filechooser"), action()]);
 			await chooser.setFiles(path);
 		},
 		async close() {
@@ -89,7 +87,7 @@ export async function openWeb(browser: Browser, { folder, colours, isOneThread =
 	};
 }
 
-async function openDouble(browser: Browser, { folder, colours }: OpenOptions): Promise<LabWindow> {
+async function openStandIn(browser: Browser, { folder, colours }: OpenOptions): Promise<LabWindow> {
 	const desktop = await DesktopDouble.open({ browser, folder: join(folder, "electron"), libraryFolder: join(folder, "library"), colours });
 	const page = await desktop.page();
 	let saves = 0;
@@ -103,39 +101,39 @@ async function openDouble(browser: Browser, { folder, colours }: OpenOptions): P
 			await desktop.clickMenu("File", "New Window");
 			return desktop.page(1);
 		},
-		async saved(act) {
+		async saved(action) {
 			const path = join(folder, `saved ${++saves}`);
 			desktop.answer("save", path);
-			await givenBy(page, { act, given: `Saved as ${basename(path)}` });
+			await givenBy(page, { act: action, given: `Saved as ${basename(path)}` });
 			return path;
 		},
-		async chosen(path, act) {
+		async chosen(path, action) {
 			desktop.answer("open", path);
-			await act();
+			await action();
 		},
 		close: () => desktop.close(),
 	};
 }
 
-/** Inside the folder that Electron's program is unpacked into, by its own convention. */
-const programNames: { readonly [platform: string]: string } = { darwin: "Electron.app/Contents/MacOS/Electron", win32: "electron.exe" };
+/** Path of the executable inside Electron's dist folder. */
+const executableNames: { readonly [platform: string]: string } = { darwin: "Electron.app/Contents/MacOS/Electron", win32: "electron.exe" };
 
-/** Electron's own program: where its own variable says that it lies, else as its package has fetched it. */
-function electronProgram(): string | null {
-	const elsewhere = process.env.ELECTRON_OVERRIDE_DIST_PATH ?? "";
-	if (elsewhere !== "") {
-		const program = join(elsewhere, programNames[process.platform] ?? "electron");
-		return existsSync(program) ? program : null;
+/** Path of the Electron executable: under `ELECTRON_OVERRIDE_DIST_PATH` if set, else the one that the npm package downloaded. */
+function electronExecutable(): string | null {
+	const overrideFolder = process.env.ELECTRON_OVERRIDE_DIST_PATH ?? "";
+	if (overrideFolder !== "") {
+		const executable = join(overrideFolder, executableNames[process.platform] ?? "electron");
+		return existsSync(executable) ? executable : null;
 	}
 	const folder = electronFolder();
 	if (folder === null) return null;
 	const pathFile = join(folder, "path.txt");
 	if (!existsSync(pathFile)) return null;
-	const program = join(folder, "dist", readFileSync(pathFile, "utf8"));
-	return existsSync(program) ? program : null;
+	const executable = join(folder, "dist", readFileSync(pathFile, "utf8"));
+	return existsSync(executable) ? executable : null;
 }
 
-/** Of its package, or null where only what runs was installed. */
+/** Folder of the electron package, or null in a production-only install. */
 function electronFolder(): string | null {
 	try {
 		return dirname(createRequire(import.meta.url).resolve("electron/package.json"));
@@ -144,8 +142,8 @@ function electronFolder(): string | null {
 	}
 }
 
-function whyNoElectron(): string | null {
-	if (electronProgram() === null)
+function electronSkipReason(): string | null {
+	if (electronExecutable() === null)
 		return process.env.ELECTRON_OVERRIDE_DIST_PATH
 			? "ELECTRON_OVERRIDE_DIST_PATH names a folder without Electron's program"
 			: "Electron's program is not installed";
@@ -155,11 +153,11 @@ function whyNoElectron(): string | null {
 }
 
 async function openElectron(_: Browser, { folder, colours }: OpenOptions): Promise<LabWindow> {
-	const { ELECTRON_RUN_AS_NODE: __, NODE_OPTIONS: ___, ...around } = process.env as { [name: string]: string };
+	const { ELECTRON_RUN_AS_NODE: __, NODE_OPTIONS: ___, ...inheritedEnv } = process.env as { [name: string]: string };
 	const app: ElectronApplication = await _electron.launch({
-		executablePath: electronProgram() ?? "",
+		executablePath: electronExecutable() ?? "",
 		args: [rootDirectory, `--user-data-dir=${join(folder, "electron")}`],
-		env: { ...around, QUORATE_LIBRARY: join(folder, "library") },
+		env: { ...inheritedEnv, QUORATE_LIBRARY: join(folder, "library") },
 		colorScheme: colours,
 	});
 	const page = await app.firstWindow();
@@ -184,19 +182,19 @@ async function openElectron(_: Browser, { folder, colours }: OpenOptions): Promi
 			]);
 			return other;
 		},
-		async saved(act) {
+		async saved(action) {
 			const path = join(folder, `saved ${++saves}`);
 			await app.evaluate(({ dialog }, filePath) => {
 				dialog.showSaveDialog = (async () => ({ canceled: false, filePath })) as typeof dialog.showSaveDialog;
 			}, path);
-			await givenBy(page, { act, given: `Saved as ${basename(path)}` });
+			await givenBy(page, { act: action, given: `Saved as ${basename(path)}` });
 			return path;
 		},
-		async chosen(path, act) {
+		async chosen(path, action) {
 			await app.evaluate(({ dialog }, filePath) => {
 				dialog.showOpenDialog = (async () => ({ canceled: false, filePaths: [filePath] })) as typeof dialog.showOpenDialog;
 			}, path);
-			await act();
+			await action();
 		},
 		close: () => app.close(),
 	};
@@ -204,14 +202,14 @@ async function openElectron(_: Browser, { folder, colours }: OpenOptions): Promi
 
 export const webHost: Target = { name: "the web host in Chromium", whyNot: null, open: openWeb };
 
-const table: readonly Target[] = [
+const allTargets: readonly Target[] = [
 	webHost,
-	{ name: "the built desktop application under the double of Electron", whyNot: null, open: openDouble },
-	{ name: "Electron itself", whyNot: whyNoElectron(), open: openElectron },
+	{ name: "the built desktop application under the Electron stand-in", whyNot: null, open: openStandIn },
+	{ name: "Electron itself", whyNot: electronSkipReason(), open: openElectron },
 ];
 
-/** Every target after a title, which says when it is not run and why. */
-export const targets: readonly (readonly [title: string, target: Target])[] = table.map((target) => [
+/** Rows for `describe.each`. The title of a skipped target includes the reason. */
+export const targets: readonly (readonly [title: string, target: Target])[] = allTargets.map((target) => [
 	target.whyNot === null ? target.name : `${target.name} [NOT RUN: ${target.whyNot}]`,
 	target,
 ]);

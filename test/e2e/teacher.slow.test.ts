@@ -1,4 +1,4 @@
-/** What a teacher gets from lessons: each has one page, on A4 and on Letter, and the window shows, prints and saves it. */
+/** Each lesson's teacher page fits on one A4 or Letter sheet, and the window shows, prints and saves it. */
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
@@ -6,31 +6,31 @@ import { exportLessons } from "../../src/main/lesson-export/export-lessons.ts";
 import { lessonIds, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { holdWindow } from "./window-fixture.ts";
 
-const window = holdWindow();
+const fixture = holdWindow();
 
-async function sheetsOf(page: Page, format: "A4" | "Letter"): Promise<number> {
+async function countSheets(page: Page, format: "A4" | "Letter"): Promise<number> {
 	const pdf = await page.pdf({ format });
 	return pdf.toString("latin1").match(/\/Type\s*\/Page\b(?!s)/g)?.length ?? 0;
 }
 
 test.each(lessonIds())("the page of %s fits on one sheet", async (id) => {
 	const parsed = readLesson(id);
-	const page = await window.browser.newPage();
+	const page = await fixture.browser.newPage();
 	await page.setContent(new TextDecoder().decode(exportLessons([parsed], "page")));
-	expect([await sheetsOf(page, "A4"), await sheetsOf(page, "Letter")]).toEqual([1, 1]);
+	expect([await countSheets(page, "A4"), await countSheets(page, "Letter")]).toEqual([1, 1]);
 	await page.close();
 });
 
-test("the window shows the page of a lesson, prints nothing else, and saves the questions", async () => {
-	const { page } = window.hand;
+test("the window shows a lesson's teacher page, prints it without controls, and saves the questions", async () => {
+	const { page } = fixture.hand;
 	await page.getByRole("button", { name: "For teachers" }).click();
 	await page.getByRole("button", { name: "Split-brain" }).click();
 	await page.getByText("The usual wrong idea").waitFor();
-	expect(await sheetsOf(page, "A4")).toBe(1);
+	expect(await countSheets(page, "A4")).toBe(1);
 	await page.emulateMedia({ media: "print" });
 	expect(await page.getByRole("button").count()).toBe(0);
 	await page.emulateMedia({ media: "screen" });
-	const path = await window.lab.saved(() => page.getByRole("button", { name: "Questions for Moodle…" }).click());
+	const path = await fixture.lab.saved(() => page.getByRole("button", { name: "Questions for Moodle…" }).click());
 	expect(path).toMatch(/split-brain\.moodle\.xml$/);
 	expect(readFileSync(path, "utf8")).toContain('<question type="multichoice">');
 });

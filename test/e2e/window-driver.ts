@@ -1,6 +1,6 @@
 /**
- * What a person does in the window and sees there, whichever target shows it: by mouse, by keys, and by
- * what the page says. Waits for states of the page, never for time.
+ * Page object for the window, on any target. Uses only mouse, keyboard and visible text, and waits for page states, never for a
+ * fixed time.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -8,12 +8,12 @@ import type { Locator, Page } from "playwright-core";
 
 const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-/** A state that has not come by then will not come, however busy the computer is. */
+/** Long enough for a busy computer. */
 const waitMsMax = 90_000;
 
-const wordsLettersMax = 3_000;
+const pageTextLengthMax = 3_000;
 
-/** For states that are asked for again and again: `expect.poll(what, eventually)`. */
+/** Options for `expect.poll(getter, eventually)`. */
 export const eventually = { timeout: waitMsMax };
 
 export interface AxeFinding {
@@ -21,7 +21,7 @@ export interface AxeFinding {
 	readonly html: readonly string[];
 }
 
-/** A page with more stops than this is none for the keyboard. */
+/** A page with more tab stops is unusable by keyboard. */
 const tabsMax = 200;
 
 function isAnyInFocus(elements: readonly unknown[]): boolean {
@@ -33,15 +33,15 @@ interface Point {
 	readonly y: number;
 }
 
-/** How the clock begins to show an instant of the first minute. @param instant in whole seconds or milliseconds */
-function clockAt(instant: string): string {
-	const [, number, unit] = /^(\d+)(ms|s)$/.exec(instant) ?? [];
+/** Prefix of the clock's text at a time in the first minute. @param time in whole seconds or milliseconds */
+function clockAt(time: string): string {
+	const [, number, unit] = /^(\d+)(ms|s)$/.exec(time) ?? [];
 	const ms = unit === "s" ? Number(number) * 1_000 : Number(number);
-	if (!(ms < 60_000)) throw new Error(`${instant} is no instant of the first minute`);
+	if (!(ms < 60_000)) throw new Error(`${time} is not a time in the first minute`);
 	return `00:${(ms / 1_000).toFixed(3).padStart(6, "0")}`;
 }
 
-/** The title of a lab, so that tests can name it by its id. */
+/** Lets tests refer to a lab by its id. */
 function titleOf(lab: string): string {
 	const path = new URL(`../../resources/labs/${lab}/lab.yaml`, import.meta.url);
 	return existsSync(path) ? (/^title: (.+)$/m.exec(readFileSync(path, "utf8"))?.[1] ?? lab) : lab;
@@ -49,57 +49,56 @@ function titleOf(lab: string): string {
 
 export class WindowDriver {
 	#page: Page | undefined;
-	#troubles: string[] = [];
+	#pageErrors: string[] = [];
 
-	/** @param page left out when it is still to be opened, and taken then */
+	/** @param page omit it to `attach` a page later */
 	constructor(page?: Page) {
 		if (page !== undefined) this.take(page);
 	}
 
-	/** Goes on with another page; of the one before no more is heard. */
+	/** Switches to another page and discards the errors of the previous one. */
 	take(page: Page): void {
-		const troubles: string[] = [];
+		const pageErrors: string[] = [];
 		this.#page = page;
-		this.#troubles = troubles;
+		this.#pageErrors = pageErrors;
 		page.setDefaultTimeout(waitMsMax);
-		page.on("pageerror", (error) => troubles.push(String(error)));
+		page.on("pageerror", (error) => pageErrors.push(String(error)));
 		page.on("console", (message) => {
-			// What Chromium says of a feature it does not know is no trouble of ours.
-			if (message.type() === "error" && !message.text().includes("Permissions-Policy")) troubles.push(message.text());
+			// Ignore Chromium's warnings about unknown policy features.
+			if (message.type() === "error" && !message.text().includes("Permissions-Policy")) pageErrors.push(message.text());
 		});
 	}
 
 	get page(): Page {
-		if (this.#page === undefined) throw new Error("there is no page yet, or none at all");
+		if (this.#page === undefined) throw new Error("no page is attached");
 		return this.#page;
 	}
 
-	/** Errors of the page, refusals of its policy included. */
+	/** Uncaught errors and console errors, including CSP violations. */
 	get troubles(): readonly string[] {
-		return this.#troubles;
+		return this.#pageErrors;
 	}
 
 	get keyboard(): Page["keyboard"] {
 		return this.page.keyboard;
 	}
 
-	/** The button of this name, and of no longer one. */
+	/** Matches the exact name. */
 	button(name: string | RegExp): Locator {
 		return this.page.getByRole("button", { name, exact: true });
 	}
 
-	/** The instant that is shown. */
 	get clock(): Locator {
 		return this.page.locator(".clock");
 	}
 
-	/** From a run to all labs and sessions. */
+	/** Leaves a run for the list of labs and sessions. */
 	async home(): Promise<void> {
 		await this.page.locator(".home").click();
 		await this.toLabs();
 	}
 
-	/** To all labs and sessions, from wherever the window is. */
+	/** Navigates to the list of labs and sessions from any screen. */
 	async toLabs(): Promise<void> {
 		await this.page.locator(".to-labs, .labs-page, .lab").first().waitFor();
 		if ((await this.page.locator(".lab").count()) > 0) await this.page.locator(".home").click();
@@ -107,12 +106,12 @@ export class WindowDriver {
 		if ((await this.page.locator(".labs-page").count()) === 0) await this.page.locator(".to-labs").click();
 	}
 
-	/** From the start page into a lesson, without a name unless somebody works already. */
+	/** Opens a lesson from the start page, anonymously unless a learner is already selected. */
 	async openLesson(title: string): Promise<void> {
 		await this.page.locator(".stop", { has: this.page.getByText(title, { exact: true }) }).click();
-		const nameless = this.button("Work without a name");
+		const anonymousButton = this.button("Work without a name");
 		await this.page.locator("[role=dialog], .lesson").first().waitFor();
-		if ((await nameless.count()) > 0) await nameless.click();
+		if ((await anonymousButton.count()) > 0) await anonymousButton.click();
 	}
 
 	/** Selects a lab on the start page. @param lab its id, or its title */
@@ -125,44 +124,44 @@ export class WindowDriver {
 	}
 
 	/** Starts a lab with its default settings. @param lab its id, or its title */
-	async start(lab: string, how: "Start" | "Start paused"): Promise<void> {
+	async start(lab: string, buttonName: "Start" | "Start paused"): Promise<void> {
 		await this.choose(lab);
-		await this.button(how).click();
+		await this.button(buttonName).click();
 		await this.page.locator(".lab").waitFor();
 	}
 
-	/** Opens a session of the library. @param name the latest when left out */
+	/** Opens a session from the library. @param name default: the latest */
 	async openSession(name?: string): Promise<void> {
 		await this.toLabs();
-		const all = this.page.locator(".session-open");
-		await (name === undefined ? all.first() : all.filter({ has: this.page.getByText(name, { exact: true }) })).click();
+		const sessions = this.page.locator(".session-open");
+		await (name === undefined ? sessions.first() : sessions.filter({ has: this.page.getByText(name, { exact: true }) })).click();
 		await this.page.locator(".lab").waitFor();
 	}
 
-	/** What the timeline is ordered by: `Lamport time`. */
+	/** Selects the timeline's time base, e.g. `Lamport time`. */
 	async orderBy(time: string): Promise<void> {
 		await this.page.locator(".time-base").first().selectOption({ label: time });
 	}
 
-	/** Lets a run that stands still go on up to an instant. @param instant as it is typed: `2s`, `300ms` */
-	async goOnTo(instant: string): Promise<void> {
+	/** Runs a paused run until a time. @param time as typed: `2s`, `300ms` */
+	async goOnTo(time: string): Promise<void> {
 		await this.button("Run until…").click();
 		await this.page.getByRole("menuitem", { name: "a time" }).click();
 		const dialog = this.page.getByRole("dialog");
-		await dialog.getByLabel("Run until").fill(instant);
+		await dialog.getByLabel("Run until").fill(time);
 		await this.keyboard.press("Enter");
 		await dialog.waitFor({ state: "detached" });
-		await this.clock.filter({ hasText: clockAt(instant) }).waitFor();
+		await this.clock.filter({ hasText: clockAt(time) }).waitFor();
 		await this.button("Play").waitFor();
 	}
 
-	/** Ends the run that is shown, by its key. */
+	/** Ends the run with its keyboard shortcut. */
 	async endRun(): Promise<void> {
 		await this.keyboard.press("Q");
 		await this.page.getByText("Ended early", { exact: true }).waitFor();
 	}
 
-	/** On the first screen, the latest session that is being recorded. */
+	/** The latest live session in the session list. */
 	liveSession(): Locator {
 		return this.page
 			.locator(".session")
@@ -175,46 +174,46 @@ export class WindowDriver {
 		return this.page.locator("tr", { has: this.button(name) });
 	}
 
-	/** The row, once its state is this. */
+	/** Waits until the row shows this state. */
 	rowIn(name: string, state: string): Promise<void> {
 		return this.row(name).getByText(state, { exact: true }).waitFor();
 	}
 
-	/** The row, once so many messages a second come in: by a pattern of the number. */
+	/** Waits until the row's incoming message rate matches the pattern. */
 	async rowTakes(name: string, perSecond: RegExp): Promise<void> {
 		await this.row(name).locator("td.number").filter({ hasText: perSecond }).waitFor();
 	}
 
-	/** Where a node is drawn, in the page's own measure: once what was done to the page before has been laid out and drawn. */
+	/** Page coordinates of a node, after pending layout and drawing. */
 	async placeOf(node: string): Promise<Point> {
 		const names = await this.nodeNames();
 		const index = names.indexOf(node);
-		// A graph is fitted to its stage with the frame in which that has got its size.
+		// The graph is fitted to its container in the frame after a resize.
 		await this.framesDrawn(2);
 		if (index < 0) throw new Error(`no node is called ${node}: ${names.join(" ")}`);
 		return this.page.locator(".topology-graph").evaluate((element, id) => {
-			// Cytoscape leaves its graph on the element that holds it.
-			interface Held {
+			// Cytoscape stores its instance on the container element.
+			interface GraphContainer {
 				readonly _cyreg: { readonly cy: { getElementById(id: string): { renderedPosition(): Point } } };
 				getBoundingClientRect(): Point;
 			}
-			const held = element as unknown as Held;
-			const box = held.getBoundingClientRect();
-			const { x, y } = held._cyreg.cy.getElementById(id).renderedPosition();
+			const container = element as unknown as GraphContainer;
+			const box = container.getBoundingClientRect();
+			const { x, y } = container._cyreg.cy.getElementById(id).renderedPosition();
 			return { x: box.x + x, y: box.y + y };
 		}, `n${index}`);
 	}
 
-	/** What is to be read on the page, whatever state it is in. */
+	/** The page's visible text, for failure messages. Never throws. */
 	async words(): Promise<string> {
 		const text = await this.page
 			.locator("body")
 			.innerText({ timeout: 5_000 })
 			.catch(() => "cannot be read");
-		return text.replaceAll(/\s*\n\s*/g, " · ").slice(0, wordsLettersMax);
+		return text.replaceAll(/\s*\n\s*/g, " · ").slice(0, pageTextLengthMax);
 	}
 
-	/** Whatever was about to be done to the page with its next frames has been done. */
+	/** Waits for animation frames, so that pending drawing has finished. */
 	async framesDrawn(count: number): Promise<void> {
 		await this.page.evaluate(async (count) => {
 			const { requestAnimationFrame } = globalThis as unknown as { requestAnimationFrame(drawn: () => void): void };
@@ -222,26 +221,26 @@ export class WindowDriver {
 		}, count);
 	}
 
-	/** Nodes in the order of the table. */
+	/** In table order. */
 	async nodeNames(): Promise<readonly string[]> {
 		const rows = this.page.locator("table", { has: this.page.getByText("Nodes", { exact: true }) }).locator(".row-name");
 		await rows.first().waitFor();
 		return rows.allTextContents();
 	}
 
-	/** Chooses from the menu of a node, by mouse alone. */
+	/** Clicks an item of a node's context menu. */
 	async chooseAt(node: string, item: string): Promise<void> {
 		const { x, y } = await this.placeOf(node);
 		await this.page.mouse.click(x, y, { button: "right" });
 		await this.page.getByRole("menu", { name: node, exact: true }).getByRole("menuitem", { name: item }).click();
 	}
 
-	/** Draws a line around these nodes with the lasso. */
+	/** Selects the nodes with the lasso tool. */
 	async lasso(...nodes: readonly string[]): Promise<void> {
-		const places = await Promise.all(nodes.map((node) => this.placeOf(node)));
-		const room = 34;
-		const [left, right] = [Math.min(...places.map(({ x }) => x)) - room, Math.max(...places.map(({ x }) => x)) + room];
-		const [top, bottom] = [Math.min(...places.map(({ y }) => y)) - room, Math.max(...places.map(({ y }) => y)) + room];
+		const positions = await Promise.all(nodes.map((node) => this.placeOf(node)));
+		const margin = 34;
+		const [left, right] = [Math.min(...positions.map(({ x }) => x)) - margin, Math.max(...positions.map(({ x }) => x)) + margin];
+		const [top, bottom] = [Math.min(...positions.map(({ y }) => y)) - margin, Math.max(...positions.map(({ y }) => y)) + margin];
 		await this.page.getByRole("button", { name: "Lasso" }).click();
 		const { mouse } = this.page;
 		await mouse.move(left, top);
@@ -253,17 +252,17 @@ export class WindowDriver {
 		await mouse.up();
 	}
 
-	/** Walks to a button with the Tab key alone, from wherever the focus is. */
+	/** Presses Tab until the button has the focus. */
 	async tabTo(name: string): Promise<void> {
 		const target = this.button(name);
 		for (let steps = 0; steps < tabsMax; steps++) {
 			if ((await target.evaluateAll(isAnyInFocus)) === true) return;
 			await this.keyboard.press("Tab");
 		}
-		throw new Error(`${tabsMax} times Tab never came to ${name}`);
+		throw new Error(`${tabsMax} Tab presses did not reach ${name}`);
 	}
 
-	/** What moves by itself on the page, or would when it changes: names of classes. */
+	/** Class names of the elements that have a CSS animation or transition. */
 	moving(): Promise<readonly string[]> {
 		return this.page.evaluate(() => {
 			interface Element {
@@ -283,7 +282,7 @@ export class WindowDriver {
 		});
 	}
 
-	/** Gives a command by keyboard alone. */
+	/** Enters a command using only the keyboard. */
 	async command(line: string): Promise<void> {
 		await this.keyboard.press("/");
 		const field = this.page.getByRole("combobox", { name: "Command" });
@@ -293,8 +292,8 @@ export class WindowDriver {
 		await field.waitFor({ state: "detached" });
 	}
 
-	/** Lets a file fall on the page. */
-	async drop(file: { readonly name: string; readonly bytes: Uint8Array }, on: string): Promise<void> {
+	/** Drops a file on the element that matches the selector. */
+	async drop(file: { readonly name: string; readonly bytes: Uint8Array }, selector: string): Promise<void> {
 		const transfer = await this.page.evaluateHandle(
 			({ name, base64 }) => {
 				interface Transfer {
@@ -306,18 +305,18 @@ export class WindowDriver {
 					atob(text: string): string;
 				}
 				const { DataTransfer, File, atob } = globalThis as unknown as Browser;
-				const made = new DataTransfer();
-				made.items.add(new File([Uint8Array.from(atob(base64), (character) => character.charCodeAt(0))], name));
-				return made;
+				const dataTransfer = new DataTransfer();
+				dataTransfer.items.add(new File([Uint8Array.from(atob(base64), (character) => character.charCodeAt(0))], name));
+				return dataTransfer;
 			},
 			{ name: file.name, base64: Buffer.from(file.bytes).toString("base64") },
 		);
-		await this.page.dispatchEvent(on, "drop", { dataTransfer: transfer });
+		await this.page.dispatchEvent(selector, "drop", { dataTransfer: transfer });
 	}
 
-	/** What axe finds serious or worse. @param only these rules; all when left out */
+	/** Serious and critical axe violations. @param only rule ids; default: all */
 	async axe(only?: readonly string[]): Promise<readonly AxeFinding[]> {
-		// The page's own policy lets no script in; the browser's tools do.
+		// The page's CSP blocks script tags, but not evaluation through DevTools.
 		if (await this.page.evaluate(() => !("axe" in globalThis))) await this.page.evaluate(axeSource);
 		return this.page.evaluate(async (rules) => {
 			interface Result {

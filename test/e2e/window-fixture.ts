@@ -1,7 +1,4 @@
-/**
- * A window for tests, opened before them and closed after them: one for all of a group, or one for each. When
- * its page erred meanwhile, whoever holds it fails.
- */
+/** Test fixture that opens a window, shared by a suite or fresh for each test. Any page error fails the suite or test. */
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,94 +10,94 @@ import { type LabWindow, type OpenOptions, type Target, webHost } from "./target
 import { WindowDriver } from "./window-driver.ts";
 
 export interface WindowFolder {
-	/** For whatever a test wants to keep; in it is the library, and on the web host `tmp`. */
+	/** Scratch folder. Contains the library and, on the web host, `tmp`. */
 	readonly folder: string;
-	/** The folder of the sessions. */
+	/** Folder of the session files. */
 	readonly library: string;
 }
 
 export interface HoldOptions {
-	/** What shows the window. When left out: a browser on the web host. */
+	/** Default: a browser on the web host. */
 	readonly target?: Target;
-	/** Of the web host. `inline` (default) takes half of the time; `automatic` is what users get. */
+	/** Web host only. `inline` (default) is twice as fast; `automatic` is what users get. */
 	readonly executor?: "inline" | "automatic";
 	readonly colours?: OpenOptions["colours"];
-	/** Each test has its own folder, and so a window. When left out, all have one window: to open one takes more than most tests. */
+	/** "folder" gives each test its own folder and window. By default they share one: opening it takes longer than most tests. */
 	readonly anew?: "folder";
-	/** Whether `paintingOf` may be asked what is on its canvases. */
+	/** Records canvas drawing calls, for `paintingOf`. */
 	readonly isListenedTo?: boolean;
-	/** Puts into each folder what is to be found there when a window is opened on it. */
+	/** Fills each folder before its window opens. */
 	prepare?(at: WindowFolder): Promise<void> | void;
 }
 
-/** What is held is there while tests run, and in hooks that are told of later. */
+/** Available in tests and in hooks registered after `setUpWindow`. */
 export interface HeldWindow extends WindowFolder {
 	readonly browser: Browser;
 	readonly lab: LabWindow;
-	/** One hand for all tests, on the page of whichever window is open. */
+	/** Shared by all tests; attached to the page of the current window. */
 	readonly hand: WindowDriver;
 }
 
-/** To be called where tests are told of. Opens nothing on a target that cannot run. */
+/** Registers the hooks; call it at module level or in `describe`. Opens nothing if the target is skipped. */
 export function holdWindow({ target = webHost, executor = "inline", colours = "light", anew, isListenedTo = false, prepare }: HoldOptions = {}): HeldWindow {
-	const hand = new WindowDriver();
+	const driver = new WindowDriver();
 	let browser: Browser | undefined;
 	let folder: string | undefined;
 	let lab: LabWindow | undefined;
-	const there = <Part>(part: Part | undefined): Part => {
-		if (part === undefined) throw new Error("there is no window yet, or none at all");
+	const required = <Part>(part: Part | undefined): Part => {
+		if (part === undefined) throw new Error("no window is open");
 		return part;
 	};
-	const held: HeldWindow = {
-		hand,
+	const fixture: HeldWindow = {
+		hand: driver,
 		get browser() {
-			return there(browser);
+			return required(browser);
 		},
 		get folder() {
-			return there(folder);
+			return required(folder);
 		},
 		get library() {
-			return join(there(folder), "library");
+			return join(required(folder), "library");
 		},
 		get lab() {
-			return there(lab);
+			return required(lab);
 		},
 	};
-	if (target.whyNot !== null) return held;
+	if (target.whyNot !== null) return fixture;
 
 	const [before, after] = anew === "folder" ? [beforeEach, afterEach] : [beforeAll, afterAll];
-	// Hooks that come after are called in the opposite order: what is opened last is closed first, and all is closed when one fails.
-	let troubles: readonly string[] = [];
-	after(() => expect(troubles).toEqual([]));
+	// After-hooks run in reverse order, so resources close in reverse order, even if one hook fails.
+	let pageErrors: readonly string[] = [];
+	after(() => expect(pageErrors).toEqual([]));
 	beforeAll(async () => {
 		browser = await openBrowser();
 	});
 	afterAll(() => browser?.close());
 	before(async () => {
 		folder = mkdtempSync(join(tmpdir(), "quorate-window-"));
-		mkdirSync(held.library);
-		await prepare?.(held);
+		mkdirSync(fixture.library);
+		await prepare?.(fixture);
 	});
 	after(() => {
 		if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
 	});
 	before(async () => {
-		lab = await target.open(held.browser, { folder: held.folder, colours, isOneThread: executor === "inline" });
+		lab = await target.open(fixture.browser, { folder: fixture.folder, colours, isOneThread: executor === "inline" });
 		if (isListenedTo) {
 			await listenToPaintings(lab.page);
 			await lab.reload();
 		}
-		hand.take(lab.page);
+		driver.take(lab.page);
 	});
 	after(async () => {
-		troubles = [...hand.troubles];
+		pageErrors = [...driver.troubles];
 		await lab?.close();
 		lab = undefined;
 	});
-	// First of all, while there is something to be read: what was on the page is told with what failed.
+	// Runs before the window closes: appends the page's text to a failed test's error.
 	afterEach(async ({ task }) => {
 		const [error] = task.result?.errors ?? [];
-		if (error !== undefined && lab !== undefined) error.message += `\nThe page: ${await hand.words()}`;
+		if (error !== undefined && lab !== undefined) error.message += `\nThe page: ${await driver.words()}`;
 	});
-	return held;
+	return fixture;
 }

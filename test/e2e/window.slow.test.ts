@@ -1,4 +1,4 @@
-/** What the window does besides the lesson: by keys alone, loaded again in mid-run, twice at once, with files let fall on it. */
+/** General window behaviour: keyboard-only use, guides, reloading during a run, two windows, and dropped files. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, test } from "vitest";
@@ -8,11 +8,11 @@ import { targets } from "./targets.ts";
 import { WindowDriver } from "./window-driver.ts";
 import { holdWindow } from "./window-fixture.ts";
 
-/** One target is enough: the others show the same page, and their own tests open it. */
+/** One target is enough: all show the same page. */
 describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 	const { whyNot } = target;
-	const window = holdWindow({ target });
-	const { hand } = window;
+	const fixture = holdWindow({ target });
+	const { hand } = fixture;
 
 	beforeEach(async () => {
 		if (whyNot !== null) return;
@@ -20,7 +20,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await hand.page.locator(".card").first().waitFor();
 	});
 
-	test.skipIf(whyNot)("a run is set up, stepped, broken, rewound and forked without a mouse", async () => {
+	test.skipIf(whyNot)("a run is stepped, given faults, rewound and branched by keyboard", async () => {
 		await hand.start("front-door", "Start paused");
 		await hand.keyboard.press("m");
 		await hand.rowIn("web-3", "up");
@@ -40,7 +40,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await hand.page.getByText("branch 1", { exact: true }).waitFor();
 	});
 
-	test.skipIf(whyNot)("nodes that are picked in the list are parted from the rest, and the table says the same", async () => {
+	test.skipIf(whyNot)("nodes selected in the list are partitioned from the rest", async () => {
 		await hand.start("front-door", "Start paused");
 		await hand.keyboard.press("m");
 		await hand.page.getByRole("checkbox", { name: "Select web-1 for partition" }).press(" ");
@@ -49,7 +49,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await hand.page.getByText("partition {web-1 web-2} {crowd balancer web-3 web-4 web-5}").first().waitFor();
 	});
 
-	test.skipIf(whyNot)("a command that cannot be is explained where it was typed, and nothing is done", async () => {
+	test.skipIf(whyNot)("an invalid command shows an inline error and has no effect", async () => {
 		await hand.start("front-door", "Start paused");
 		await hand.keyboard.press("/");
 		await hand.page.getByRole("combobox", { name: "Command" }).waitFor();
@@ -77,13 +77,13 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await hand.toLabs();
 	});
 
-	test.skipIf(whyNot)("what the guide of a teacher's lab names is shown, and the runs it tells of are set up from it", async () => {
-		const own = join(window.folder, "own-lab");
-		mkdirSync(own);
-		writeFileSync(join(own, "lab.yaml"), readLab("front-door").text);
-		writeFileSync(join(own, "guide.md"), '# My servers\n\nLook at `web-3`.\n\n- `--at "9s crash web-4"`: one more\n');
-		const path = join(window.folder, "guided.quorate");
-		await quorate(["run", own, "--save", path, "--speed", "max", "--until", "1s"]);
+	test.skipIf(whyNot)("a custom lab's guide links to nodes and to run setups", async () => {
+		const labFolder = join(fixture.folder, "own-lab");
+		mkdirSync(labFolder);
+		writeFileSync(join(labFolder, "lab.yaml"), readLab("front-door").text);
+		writeFileSync(join(labFolder, "guide.md"), '# My servers\n\nLook at `web-3`.\n\n- `--at "9s crash web-4"`: one more\n');
+		const path = join(fixture.folder, "guided.quorate");
+		await quorate(["run", labFolder, "--save", path, "--speed", "max", "--until", "1s"]);
 		await hand.drop({ name: "guided.quorate", bytes: readFileSync(path) }, "main");
 		await hand.page.locator(".lab").waitFor();
 		await hand.keyboard.press("g");
@@ -99,17 +99,17 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await hand.keyboard.press("Escape");
 	});
 
-	test.skipIf(whyNot)("the keys are listed by ?", async () => {
+	test.skipIf(whyNot)("? lists the keyboard shortcuts", async () => {
 		await hand.keyboard.press("?");
 		await hand.page.getByRole("dialog", { name: "Keyboard shortcuts" }).waitFor();
 		expect(await hand.page.locator(".keys kbd").count()).toBeGreaterThan(20);
 		await hand.keyboard.press("Escape");
 	});
 
-	test.skipIf(whyNot)("a page that is loaded again in mid-run comes back to its run, which went on", async () => {
+	test.skipIf(whyNot)("a page reloaded during a run returns to the still running run", async () => {
 		await hand.start("front-door", "Start");
 		await hand.rowTakes("web-1", /^[1-9]/);
-		await window.lab.reload();
+		await fixture.lab.reload();
 		await hand.page.locator(".lab").waitFor();
 		await hand.button("Pause").waitFor();
 		await hand.rowTakes("web-1", /^[1-9]/);
@@ -117,11 +117,11 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await hand.button("Play").waitFor();
 	});
 
-	test.skipIf(whyNot)("two windows show one run: what is done in one is seen in the other", async () => {
+	test.skipIf(whyNot)("two windows on one run see each other's commands", async () => {
 		await hand.start("front-door", "Start paused");
 		await hand.keyboard.press("m");
 		await hand.rowIn("web-2", "up");
-		const other = new WindowDriver(await window.lab.another());
+		const other = new WindowDriver(await fixture.lab.another());
 		await other.liveSession().locator(".session-open").click();
 		await other.rowIn("web-2", "up");
 		await other.command("crash web-2");
@@ -136,8 +136,8 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await other.page.close();
 	});
 
-	test.skipIf(whyNot)("a session that is let fall on the window is taken in and shown; what is none is refused in words", async () => {
-		const path = join(window.folder, "homework.quorate");
+	test.skipIf(whyNot)("a dropped session is imported and opened; any other file shows an error", async () => {
+		const path = join(fixture.folder, "homework.quorate");
 		await quorate(["run", "ping", "--save", path, "--speed", "max"]);
 		await hand.drop({ name: "essay.quorate", bytes: new TextEncoder().encode("My holidays") }, "main");
 		await hand.page.locator(".notice.fault").waitFor();
@@ -148,8 +148,8 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await hand.page.locator(".session-name", { hasText: "homework" }).waitFor();
 	});
 
-	test.skipIf(whyNot)("the page never erred and never asked for anything that is not the lab's", () => {
+	test.skipIf(whyNot)("the page had no errors and made no external requests", () => {
 		expect(hand.troubles).toEqual([]);
-		expect(window.lab.strayRequests).toEqual([]);
+		expect(fixture.lab.strayRequests).toEqual([]);
 	});
 });

@@ -1,4 +1,4 @@
-/** Commands that are typed through npm: where their files are, and what is left when only npm is ended. */
+/** Commands run through npm: relative paths, and no orphaned processes when npm is terminated. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,32 +11,32 @@ import { runOutside, userEnvironment } from "./outside.ts";
 const folder = mkdtempSync(join(tmpdir(), "quorate-npm-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** npm as it is in a folder of the checkout; the tests' own folder stands for that. */
+/** npm sets INIT_CWD to the folder in which the user ran it. */
 const env = { ...userEnvironment(), INIT_CWD: folder };
 
-test("a relative path is taken from the folder in which the command was typed", () => {
+test("a relative path is resolved against the folder in which npm was run", () => {
 	const lab = join(rootDirectory, "resources/labs/ping");
 	runOutside(lab, "npm", ["run", "-s", "quorate", "--", "run", "lab.yaml", "--save", join(folder, "typed there.quorate")]);
 	expect(existsSync(join(folder, "typed there.quorate"))).toBe(true);
 });
 
-// The shell of Debian passes nothing on, so that two signals are two requests also under npm. Here the test stands for that shell.
-test("the second Ctrl-C leaves a run at once", async () => {
-	const running = new Running(["run", "ping", "--speed", "1x", "--at", "10ms pause server-1"], { env: { npm_lifecycle_event: "quorate" } });
-	await running.said(/server-1 paused/);
-	for (const signal of ["SIGINT", "SIGTERM"] as const) running.child.kill(signal);
-	const { code, out } = await running.finished;
+// Debian's shell does not forward signals, so two signals are two requests under npm too. The test plays the role of that shell.
+test("a second Ctrl-C exits immediately", async () => {
+	const cli = new Running(["run", "ping", "--speed", "1x", "--at", "10ms pause server-1"], { env: { npm_lifecycle_event: "quorate" } });
+	await cli.said(/server-1 paused/);
+	for (const signal of ["SIGINT", "SIGTERM"] as const) cli.child.kill(signal);
+	const { code, out } = await cli.finished;
 	expect(code).toBe(130);
 	expect(out).not.toMatch(/broken off/);
 });
 
-/** @returns the programs that have this test's folder in their environment: npm and all that it started */
-function startedHere(): readonly string[] {
+/** Pids of npm and its descendants, found by this test's folder in their environment. */
+function spawnedPids(): readonly string[] {
 	return readdirSync("/proc").filter((pid) => {
 		try {
 			return readFileSync(`/proc/${pid}/environ`, "utf8").includes(`QUORATE_LIBRARY=${folder}`);
 		} catch {
-			return false; // no process, or it has ended
+			return false; // not a process, or already exited
 		}
 	});
 }
@@ -47,16 +47,16 @@ const scripts = {
 	"npm test": { words: ["test", "--", "src/core/network"], says: "RUN" },
 } as const;
 
-/** The terminal sends Ctrl-C to all programs that it runs; a script or the system ends npm alone. */
-const requests = {
+/** A terminal sends Ctrl-C to the whole process group; a script or the OS signals only npm. */
+const terminations = {
 	"Ctrl-C": ({ pid = 0 }) => process.kill(-pid, "SIGINT"),
 	"SIGTERM for npm alone": (npm) => npm.kill("SIGTERM"),
 	"SIGHUP for npm alone": (npm) => npm.kill("SIGHUP"),
 	"SIGKILL for npm alone": (npm) => npm.kill("SIGKILL"),
 } satisfies { readonly [name: string]: (npm: ChildProcess) => boolean };
 
-// The shell of Debian keeps a SIGINT that npm alone gets: then neither npm nor the program ends.
-test.runIf(process.platform === "linux").each<[keyof typeof scripts, keyof typeof requests]>([
+// No case for SIGINT to npm only: Debian's shell swallows it, and neither npm nor the program exits.
+test.runIf(process.platform === "linux").each<[keyof typeof scripts, keyof typeof terminations]>([
 	["npm start", "Ctrl-C"],
 	["npm start", "SIGKILL for npm alone"],
 	["npm run quorate -- serve", "Ctrl-C"],
@@ -64,7 +64,7 @@ test.runIf(process.platform === "linux").each<[keyof typeof scripts, keyof typeo
 	["npm run quorate -- serve", "SIGHUP for npm alone"],
 	["npm test", "Ctrl-C"],
 	["npm test", "SIGTERM for npm alone"],
-])("%s leaves no process behind after %s", async (script, request) => {
+])("%s leaves no process behind after %s", async (script, termination) => {
 	const { words, says } = scripts[script];
 	const npm = spawn("npm", words, {
 		cwd: rootDirectory,
@@ -74,7 +74,7 @@ test.runIf(process.platform === "linux").each<[keyof typeof scripts, keyof typeo
 		stdio: ["ignore", "pipe", "ignore"],
 	});
 	await new Promise<void>((resolve) => npm.stdout.setEncoding("utf8").on("data", (text: string) => (text.includes(says) ? resolve() : undefined)));
-	expect(startedHere().length).toBeGreaterThan(1);
-	requests[request](npm);
-	await expect.poll(startedHere, { timeout: 60_000 }).toEqual([]);
+	expect(spawnedPids().length).toBeGreaterThan(1);
+	terminations[termination](npm);
+	await expect.poll(spawnedPids, { timeout: 60_000 }).toEqual([]);
 });

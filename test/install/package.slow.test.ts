@@ -1,4 +1,4 @@
-/** The package, installed in an empty folder from its archive and from a repository: it gives the command `quorate`. */
+/** The npm package provides the `quorate` command when installed from its tarball or from a git repository. */
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -17,12 +17,12 @@ function emptyFolder(name: string): string {
 	return folder;
 }
 
-/** npm has all packages in its store since this checkout was installed. */
-const install = (folder: string, what: string, env?: NodeJS.ProcessEnv) =>
-	runOutside(folder, "npm", ["install", "--prefer-offline", "--no-audit", "--no-fund", what], env);
-const quorate = (folder: string, ...words: readonly string[]) => runOutside(folder, "npx", ["--no", "quorate", ...words]);
+/** Installing this checkout has put all dependencies in npm's cache. */
+const install = (folder: string, spec: string, env?: NodeJS.ProcessEnv) =>
+	runOutside(folder, "npm", ["install", "--prefer-offline", "--no-audit", "--no-fund", spec], env);
+const quorate = (folder: string, ...args: readonly string[]) => runOutside(folder, "npx", ["--no", "quorate", ...args]);
 
-interface Packed {
+interface PackResult {
 	readonly filename: string;
 	readonly files: readonly { readonly path: string }[];
 }
@@ -30,15 +30,15 @@ interface Packed {
 let archive = "";
 let paths: readonly string[] = [];
 beforeAll(() => {
-	const words = ["pack", "--json", "--ignore-scripts", "--pack-destination", root];
-	const answer = JSON.parse(runOutside(rootDirectory, "npm", words)) as readonly Packed[] | { readonly [name: string]: Packed };
-	const [packed] = Object.values(answer);
+	const args = ["pack", "--json", "--ignore-scripts", "--pack-destination", root];
+	const output = JSON.parse(runOutside(rootDirectory, "npm", args)) as readonly PackResult[] | { readonly [name: string]: PackResult };
+	const [packed] = Object.values(output);
 	if (packed === undefined) throw new Error("npm packed nothing");
 	archive = join(root, packed.filename);
 	paths = packed.files.map(({ path }) => path);
 });
 
-test("the archive has what is needed to run and nothing else", () => {
+test("the tarball contains only runtime files", () => {
 	expect(
 		paths.filter(
 			(path) => !/^(out\/(main|renderer)|resources\/(labs|lessons)|scripts)\/|^(package\.json|README\.md|LICENSE|resources\/lab\.schema\.json)$/.test(path),
@@ -47,25 +47,22 @@ test("the archive has what is needed to run and nothing else", () => {
 	expect(paths.filter((path) => /\.(ts|tsx|map|test\.\w+)$/.test(path))).toEqual([]);
 });
 
-test("installed from the archive, it runs, saves, verifies, exports and serves", async () => {
+test("installed from the tarball, the package runs, saves, verifies, exports and serves", async () => {
 	const folder = emptyFolder("from archive");
 	install(folder, archive);
 	expect(quorate(folder, "run", "front-door", "--save", "monday.quorate")).toMatch(/again +npx quorate run front-door --seed 1/);
 	expect(quorate(folder, "verify", "monday.quorate")).toMatch(/\b123,\d{3} events|same|PASS/);
 	expect(quorate(folder, "export", "monday.quorate", "--format", "html")).toMatch(/^<!DOCTYPE html>/);
-	const served = await serveOutside(folder, "npx", ["--no", "quorate", "serve", "--no-open", "--library", "library"]);
-	expect((await fetch(served.address, { redirect: "manual" })).status).toBeLessThan(400);
-	await served.end();
-	await expect(fetch(served.address)).rejects.toThrow();
+	const server = await serveOutside(folder, "npx", ["--no", "quorate", "serve", "--no-open", "--library", "library"]);
+	expect((await fetch(server.address, { redirect: "manual" })).status).toBeLessThan(400);
+	await server.end();
+	await expect(fetch(server.address)).rejects.toThrow();
 });
 
 const buildTools = new Set(["electron-vite", "vite", "@vitejs/plugin-react", ...builtInPackages]);
 
-/**
- * A repository of the sources as they are now. It asks for no packages that only test and check, and for no Node, so that
- * it is installed soon enough for a test.
- */
-function repository(): string {
+/** Creates a git repository of the current sources. Omits test and lint dependencies and Node, to keep the install fast. */
+function createRepository(): string {
 	const folder = emptyFolder("repository");
 	for (const name of [
 		"src",
@@ -87,19 +84,19 @@ function repository(): string {
 	manifest.devDependencies = Object.fromEntries(Object.entries(manifest.devDependencies).filter(([name]) => buildTools.has(name)));
 	manifest.optionalDependencies = {};
 	writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
-	const git = (...words: readonly string[]) => runOutside(folder, "git", ["-c", "user.name=Test", "-c", "user.email=test@quorate.invalid", ...words]);
+	const git = (...args: readonly string[]) => runOutside(folder, "git", ["-c", "user.name=Test", "-c", "user.email=test@quorate.invalid", ...args]);
 	git("init", "--quiet");
 	git("add", "--all");
 	git("commit", "--quiet", "--message", "all");
 	return folder;
 }
 
-test("installed from a repository, it is built on the way, to the same files as in the archive, and runs", () => {
+test("installed from git, the package builds to the same files as the tarball, and runs", () => {
 	const folder = emptyFolder("from repository");
-	const around = userEnvironment();
-	const env = { ...around, PATH: `${dirname(process.execPath)}:${around.PATH}` };
-	install(folder, `git+${pathToFileURL(repository())}`, env);
-	const isOther = (path: string): boolean => !readFileSync(join(folder, "node_modules/quorate", path)).equals(readFileSync(join(rootDirectory, path)));
-	expect(paths.filter((path) => !["package.json", "README.md"].includes(path)).filter(isOther)).toEqual([]);
+	const userEnv = userEnvironment();
+	const env = { ...userEnv, PATH: `${dirname(process.execPath)}:${userEnv.PATH}` };
+	install(folder, `git+${pathToFileURL(createRepository())}`, env);
+	const isDifferent = (path: string): boolean => !readFileSync(join(folder, "node_modules/quorate", path)).equals(readFileSync(join(rootDirectory, path)));
+	expect(paths.filter((path) => !["package.json", "README.md"].includes(path)).filter(isDifferent)).toEqual([]);
 	expect(runOutside(folder, "npx", ["--no", "quorate", "run", "front-door"], env)).toMatch(/digest/);
 });

@@ -1,4 +1,4 @@
-/** The folder that runs from a USB stick: the one for Linux from start to end, the others by what is in them. */
+/** The portable (USB stick) distribution: the contents for every system, and an end-to-end run on Linux. */
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,7 +16,7 @@ describe.each(Object.keys(portableSystems))("the folder for %s", (system) => {
 	const textOf = (path: string): string => Buffer.from(files.find((file) => file.path === path)?.bytes ?? []).toString("utf8");
 	const isWindows = system.startsWith("win32");
 
-	test("has Node, the database for this system alone, the program, the page and the labs", () => {
+	test("contains Node, only this system's SQLite binary, the program, the page and the labs", () => {
 		const paths = files.map(({ path }) => path);
 		expect(paths.filter((path) => path.endsWith(".node"))).toEqual([`program/node_modules/better-sqlite3/prebuilds/${system}.node`]);
 		expect(paths).toEqual(
@@ -29,13 +29,13 @@ describe.each(Object.keys(portableSystems))("the folder for %s", (system) => {
 		);
 	});
 
-	test("starts with a double click on a file that says what it is, and explains what the system may ask", () => {
-		const starter = { linux: "Quorate.desktop", darwin: "Quorate.command", win32: "Quorate.cmd" }[system.split("-")[0] ?? ""] ?? "none";
-		expect(files.find(({ path }) => path === starter)?.isProgram).toBe(true);
-		expect(textOf("README.txt")).toContain(starter);
+	test("has an executable launcher, named in the README, and plain ASCII text files", () => {
+		const launcher = { linux: "Quorate.desktop", darwin: "Quorate.command", win32: "Quorate.cmd" }[system.split("-")[0] ?? ""] ?? "none";
+		expect(files.find(({ path }) => path === launcher)?.isProgram).toBe(true);
+		expect(textOf("README.txt")).toContain(launcher);
 		for (const { path } of files.filter((file) => !file.path.startsWith("program/"))) {
 			expect(textOf(path), path).not.toMatch(/@[A-Z_]+@/);
-			// Windows reads a command file in the code page of the country.
+			// Windows reads .cmd files in the local code page.
 			expect(textOf(path), path).toMatch(/^[\x20-\x7e\r\n\t]+$/);
 			expect(textOf(path).match(/\r\n/g)?.length ?? 0, path).toBe(isWindows ? textOf(path).match(/\n/g)?.length : 0);
 		}
@@ -49,28 +49,28 @@ describe.runIf(isLinux)("the folder for Linux, unpacked", () => {
 	const home = join(root, "home");
 	const tools = join(root, "tools");
 	const env = { HOME: home, PATH: tools };
-	let place = "";
+	let installFolder = "";
 
-	test("runs a lab and shows the window in an empty home, without Node or npm on the path", async () => {
+	test("runs a lab and serves the window with an empty home and no Node or npm on the path", async () => {
 		for (const path of [folder, home, tools]) mkdirSync(path);
 		for (const name of ["sh", "dirname", "uname", "mkdir", "cp", "chmod", "mv", "rm"]) symlinkSync(join("/bin", name), join(tools, name));
 		const zip = runOutside(rootDirectory, process.execPath, ["scripts/portable/make.ts", "linux-x64"]).trim();
 		runOutside(folder, "unzip", ["-q", zip]);
-		place = join(folder, readdirSync(folder)[0] ?? "");
-		expect(runOutside(home, join(place, "Quorate.sh"), ["run", "front-door"], env)).toMatch(/again +sh Quorate\.sh run front-door/);
+		installFolder = join(folder, readdirSync(folder)[0] ?? "");
+		expect(runOutside(home, join(installFolder, "Quorate.sh"), ["run", "front-door"], env)).toMatch(/again +sh Quorate\.sh run front-door/);
 
-		const served = await serveOutside(home, join(place, "Quorate.sh"), [], env);
+		const server = await serveOutside(home, join(installFolder, "Quorate.sh"), [], env);
 		const browser = await openBrowser();
 		const page = await browser.newPage();
-		await page.goto(served.address);
+		await page.goto(server.address);
 		await page.locator(".card").first().waitFor();
 		await browser.close();
-		expect(await served.end()).toBe(0);
+		expect(await server.end()).toBe(0);
 	});
 
-	test("runs from a stick on which no program may start", () => {
-		chmodSync(join(place, "program/node"), 0o644);
-		expect(runOutside(home, "/bin/sh", [join(place, "Quorate.sh"), "labs"], env)).toContain("front-door");
+	test("runs from a stick without execute permission", () => {
+		chmodSync(join(installFolder, "program/node"), 0o644);
+		expect(runOutside(home, "/bin/sh", [join(installFolder, "Quorate.sh"), "labs"], env)).toContain("front-door");
 		expect(readdirSync(join(home, ".cache/quorate"))).toHaveLength(1);
 	});
 });

@@ -1,7 +1,6 @@
 /**
- * The first test of the house: a thread a node gives, to the byte, the run that no thread gives.
- * Random labs, faults, seeds and ring sizes; large messages, crashes and restarts included.
- * `QUORATE_CASES=2000` makes it a long search.
+ * The threaded executors produce the same log as the inline one, byte for byte. Uses random labs, faults, seeds and ring sizes,
+ * including large messages, crashes and restarts. Set `QUORATE_CASES=2000` for a long search.
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -30,7 +29,7 @@ function run({ plan, seed }: RandomLab, executor: Executor, sliceUs = plan.until
 const ringBytes = fc.constantFrom(256, 1_024, 16_384, 262_144);
 
 test(
-	"threads and inline give one digest, for any ring size and any way of driving",
+	"threads and inline give the same digest for any ring size and slice length",
 	async () => {
 		await fc.assert(
 			fc.asyncProperty(randomLab(4), ringBytes, ringBytes, fc.integer({ min: 5_000, max: 250_000 }), async (lab, inboxBytes, outboxBytes, sliceUs) => {
@@ -46,7 +45,7 @@ test(
 );
 
 test(
-	"nodes in groups give the same digest, for any number of groups, ring size and way of driving",
+	"groups and inline give the same digest for any group count, ring size and slice length",
 	async () => {
 		await fc.assert(
 			fc.asyncProperty(

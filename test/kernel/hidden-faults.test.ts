@@ -1,4 +1,4 @@
-/** Hidden faults: the seed draws the node and the time, the plan tells neither, and the run can be recorded and repeated. */
+/** Hidden faults: the seed picks the node and the time, the plan reveals neither, and the run can be recorded and replayed. */
 import { afterAll, expect, test } from "vitest";
 import { ValueFold } from "../../src/core/checks/value-fold.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
@@ -19,38 +19,40 @@ const line = "6s to 10s crash one of web-* db-*";
 const plan = labPlan("shopping-cart", { variant: "no-faults", story: [line] });
 const kernelOf = (seed: number): Kernel => new Kernel({ plan, seed, executor: new InlineExecutor(registry) });
 
-test("the plan says what is possible, and nothing of what will happen", () => {
+test("the plan lists the candidates but not the outcome", () => {
 	expect(plan.story).toEqual([]);
 	expect(plan.hiddenFaults).toEqual([{ fromUs: 6_000_000, toUs: 10_000_000, line: "crash web-1 web-2 web-3 db-1 db-2 db-3" }]);
 	expect(labPlan("shopping-cart")).not.toHaveProperty("hiddenFaults");
 });
 
-test("a lesson can ask for the node, if there is a hidden fault", () => {
+test("a lesson can refer to hiddenFault only if the run has one", () => {
 	expect(parseSelection("hiddenFault", plan)).toEqual({ kind: "hiddenFault", nodes: [2, 3, 4, 5, 6, 7] });
 	expect(() => parseSelection("hiddenFault", labPlan("shopping-cart"))).toThrow("this run has no hidden fault");
 	expect(() => readValueExpression("hiddenFault", labPlan("shopping-cart"))).toThrow("hiddenFault is for lessons whose run has a hidden fault");
 });
 
 test("seeds choose every node, and times in the whole range", () => {
-	const drawn = Array.from({ length: 200 }, (_, seed) => kernelOf(seed).story[0] ?? { atUs: 0, line: "" });
-	expect([...new Set(drawn.map((command) => command.line))].sort()).toEqual(["db-1", "db-2", "db-3", "web-1", "web-2", "web-3"].map((node) => `crash ${node}`));
-	const times = drawn.map(({ atUs }) => atUs);
+	const faults = Array.from({ length: 200 }, (_, seed) => kernelOf(seed).story[0] ?? { atUs: 0, line: "" });
+	expect([...new Set(faults.map((command) => command.line))].sort()).toEqual(
+		["db-1", "db-2", "db-3", "web-1", "web-2", "web-3"].map((node) => `crash ${node}`),
+	);
+	const times = faults.map(({ atUs }) => atUs);
 	expect(times.every((atUs) => atUs >= 6_000_000 && atUs <= 10_000_000 && atUs % 1_000 === 0)).toBe(true);
 	expect(Math.min(...times)).toBeLessThan(6_200_000);
 	expect(Math.max(...times)).toBeGreaterThan(9_800_000);
 });
 
-test("a check tells the node and the time, once it has happened", () => {
+test("an expression gives the node and the time only after the fault", () => {
 	const kernel = kernelOf(3);
 	const [{ atUs, line: command } = { atUs: 0, line: "" }] = kernel.story;
 	const node = command.replace("crash ", "");
 	const other = node === "web-1" ? "web-2" : "web-1";
-	const read = (expression: string): (() => number | null) => {
+	const observe = (expression: string): (() => number | null) => {
 		const fold = new ValueFold(readValueExpression(expression, plan), plan, registry);
 		kernel.log.observe(fold);
 		return () => fold.read(kernel.nowUs).number;
 	};
-	const [time, isNode, isOther] = [read("hiddenFault"), read(`hiddenFault of ${node} >= 0s`), read(`hiddenFault of ${other} >= 0s`)];
+	const [time, isNode, isOther] = [observe("hiddenFault"), observe(`hiddenFault of ${node} >= 0s`), observe(`hiddenFault of ${other} >= 0s`)];
 	kernel.advance({ untilUs: atUs });
 	expect([time(), isNode(), isOther()]).toEqual([null, 0, 0]);
 	kernel.advance({ untilUs: atUs + 1 });
@@ -58,9 +60,9 @@ test("a check tells the node and the time, once it has happened", () => {
 	kernel.close();
 });
 
-test("a recorded run is verified and can be typed again, also when the fault had no effect", async () => {
+test("a recorded run verifies and has a re-run command, even when the fault had no effect", async () => {
 	const file = folder.file("hidden.quorate");
-	// Whichever server it hits, the server has crashed before.
+	// All web servers are already down when the second hidden fault hits one.
 	const lines = ["--at", line, "--at", "1s crash web-*", "--at", "2s to 3s crash one of web-*"];
 	const run = await quorate(["run", "shopping-cart", "--variant", "no-faults", "--until", "12s", "--seed", "5", ...lines, "--save", file]);
 	expect(run.err).toBe("");
@@ -69,7 +71,7 @@ test("a recorded run is verified and can be typed again, also when the fault had
 	expect(session.laterFields).toEqual([]);
 	expect(session.plan.hiddenFaults).toHaveLength(2);
 	expect(rerunCommand(session, 0)).toContain("--at '6s to 10s crash one of web-1 web-2 web-3 db-1 db-2 db-3'");
-	// The list of sessions shows only what the lab says openly.
+	// The session thumbnail does not reveal hidden faults.
 	expect(thumbnailOf(session, 0).marks).toEqual([{ atUs: 1_000_000, verb: "crash" }]);
 	session.close();
 	expect(commands.map(({ origin }) => origin)).toEqual(["lab", "lab", "lab"]);

@@ -1,8 +1,7 @@
 /**
- * The queues of visitors, balancer and web servers, on the real kernel, against what theory says of them. The
- * formulas are given the load that a run really had (its share of busy time): the work of thirty thousand
- * visitors differs by up to a percent from what was asked for, and near saturation a percent of load is many
- * percent of waiting. What is compared is the shape of the queue, and the load is held to its percent apart.
+ * Compares simulated queues of visitors, balancer and web servers with queueing theory. The formulas get the measured load (busy
+ * time ratio): with 30,000 visitors it differs from the target by up to 1%, and near saturation that changes the wait by many
+ * percent. The load is checked separately.
  */
 import { describe, expect, test } from "vitest";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
@@ -18,16 +17,16 @@ const linkUs = 500;
 
 const spanId = kindId("spanFinished");
 
-interface Piece {
+interface Interval {
 	readonly startedUs: number;
 	readonly finishedUs: number;
 }
 
-/** Visits (spans) and pieces of work, and nothing else: a run has a million events. */
-class Pieces implements EventObserver {
+/** Collects only visit spans and compute intervals, because a run has a million events. */
+class IntervalCollector implements EventObserver {
 	readonly kindIds: ReadonlySet<number> = new Set([spanId, kindId("computeFinished")]);
-	readonly visits: Piece[] = [];
-	readonly work: Piece[] = [];
+	readonly visits: Interval[] = [];
+	readonly work: Interval[] = [];
 
 	onEvent(words: Int32Array, start: number): void {
 		const isVisit = words[start + recordKindWord] === spanId;
@@ -36,31 +35,31 @@ class Pieces implements EventObserver {
 	}
 }
 
-interface Observed {
-	/** Share of all cores' time that was busy, once the queues had filled. */
+interface Measurement {
+	/** Utilisation of all cores after warm-up. */
 	readonly load: number;
-	/** Mean time from door to answer, without the roads. */
+	/** Mean response time, excluding link latency. */
 	readonly sojournUs: number;
 	readonly workUs: number;
 }
 
-function observe(plan: Plan, { seed, hops, cores }: { readonly seed: number; readonly hops: number; readonly cores: number }): Observed {
+function measure(plan: Plan, { seed, hops, cores }: { readonly seed: number; readonly hops: number; readonly cores: number }): Measurement {
 	const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry) });
-	const pieces = new Pieces();
-	kernel.log.observe(pieces);
+	const collector = new IntervalCollector();
+	kernel.log.observe(collector);
 	kernel.advance({ untilUs: plan.untilUs });
-	const visits = pieces.visits.sort((a, b) => a.startedUs - b.startedUs);
-	// The first part fills the queues and does not count.
+	const visits = collector.visits.sort((a, b) => a.startedUs - b.startedUs);
+	// Discard the warm-up.
 	const counted = visits.slice(Math.floor(visits.length / 5));
-	const fromUs = (counted[0] as Piece).startedUs;
-	const toUs = (counted.at(-1) as Piece).startedUs;
-	const busyUs = pieces.work.reduce((sum, piece) => sum + Math.max(0, Math.min(toUs, piece.finishedUs) - Math.max(fromUs, piece.startedUs)), 0);
-	const mean = (list: readonly Piece[]): number => list.reduce((sum, { startedUs, finishedUs }) => sum + finishedUs - startedUs, 0) / list.length;
-	return { load: busyUs / (cores * (toUs - fromUs)), sojournUs: mean(counted) - 2 * hops * linkUs, workUs: mean(pieces.work) };
+	const fromUs = (counted[0] as Interval).startedUs;
+	const toUs = (counted.at(-1) as Interval).startedUs;
+	const busyUs = collector.work.reduce((sum, interval) => sum + Math.max(0, Math.min(toUs, interval.finishedUs) - Math.max(fromUs, interval.startedUs)), 0);
+	const mean = (list: readonly Interval[]): number => list.reduce((sum, { startedUs, finishedUs }) => sum + finishedUs - startedUs, 0) / list.length;
+	return { load: busyUs / (cores * (toUs - fromUs)), sojournUs: mean(counted) - 2 * hops * linkUs, workUs: mean(collector.work) };
 }
 
-/** Visitors of a balancer with a hundred servers, each of whom brings a second of work, exponential. */
-function behindBalancer({
+/** Measures a balancer with 100 servers and exponential service times with a mean of 1 s. */
+function measureBalancer({
 	load,
 	visitors,
 	balancer,
@@ -68,26 +67,25 @@ function behindBalancer({
 	readonly load: number;
 	readonly visitors: number;
 	readonly balancer: { readonly [key: string]: string };
-}): Observed {
+}): Measurement {
 	const servers = 100;
 	const names = Array.from({ length: servers }, (_, index) => `web-${index + 1}`);
 	const web: TinyNode = { services: [{ service: "web-server", config: { meanWork: "1s", queueLimit: 100_000 } }] };
-	// Nobody is refused, nobody asked how it is, nobody told to hurry: only the choice is left.
-	const plain = { servers: "web-*", maxUtilisation: "off", healthPeriod: "1h", tryTimeout: "1h", slowStart: "0us" };
+	// Disable load shedding, health checks, timeouts and slow start, leaving only the algorithm.
+	const baseConfig = { servers: "web-*", maxUtilisation: "off", healthPeriod: "1h", tryTimeout: "1h", slowStart: "0us" };
 	const crowd = { target: "balancer", visitors, ratePerSecond: load * servers, timeout: "1h", start: "1s" };
 	const nodes: { readonly [name: string]: TinyNode } = {
 		crowd: { services: [{ service: "crowd", config: crowd }] },
-		balancer: { services: [{ service: "balancer", config: { ...plain, ...balancer } }] },
+		balancer: { services: [{ service: "balancer", config: { ...baseConfig, ...balancer } }] },
 		...Object.fromEntries(names.map((name) => [name, web])),
 	};
 	const links = [{ a: "crowd", b: "balancer" }, ...names.map((b) => ({ a: "balancer", b }))];
 	const untilUs = Math.ceil((visitors / (load * servers) + 60) * second);
-	return observe(tinyPlan({ nodes, links, physics: { floorUs: linkUs }, untilUs }, registry), { seed: 1, hops: 2, cores: servers });
+	return measure(tinyPlan({ nodes, links, physics: { floorUs: linkUs }, untilUs }, registry), { seed: 1, hops: 2, cores: servers });
 }
 
 /**
- * Mean time in a system of very many servers where each visitor takes the shorter of two queues drawn at
- * random, in means of service.
+ * Mean sojourn time, in mean service times, with infinitely many servers when each visitor joins the shorter of two random queues.
  * @source Mitzenmacher, IEEE TPDS 12:10 (2001), the supermarket model: sum over i of load^(2^i - 2)
  */
 function supermarket(load: number): number {
@@ -97,7 +95,7 @@ function supermarket(load: number): number {
 }
 
 /**
- * Mean wait for one of c servers, in means of service.
+ * Mean wait in an M/M/c queue, in mean service times.
  * @source Erlang (1917), the formula of delay: B by its recursion, C = B / (1 - load (1 - B)), W = C / (c (1 - load))
  */
 function erlangWait(cores: number, load: number): number {
@@ -107,20 +105,20 @@ function erlangWait(cores: number, load: number): number {
 }
 
 describe("a hundred servers", () => {
-	// At 95 % a hundred servers wait some two percent longer than infinitely many (table 1 of the paper).
+	// At 95% load, 100 servers wait about 2% longer than infinitely many (table 1 of the paper).
 	test.each([
 		[0.5, 0.02],
 		[0.7, 0.02],
 		[0.9, 0.03],
 		[0.95, 0.04],
-	])("with two choices at load %d keep visitors as long as the supermarket model says, within %d", (load, tolerance) => {
-		const { sojournUs, load: real } = behindBalancer({ load, visitors: 30_000, balancer: { algorithm: "power-of-two" } });
-		expect(Math.abs(real - load)).toBeLessThan(0.015);
-		expect(Math.abs(sojournUs / second / supermarket(real) - 1)).toBeLessThan(tolerance);
+	])("with two choices at load %d match the supermarket model within %d", (load, tolerance) => {
+		const { sojournUs, load: measuredLoad } = measureBalancer({ load, visitors: 30_000, balancer: { algorithm: "power-of-two" } });
+		expect(Math.abs(measuredLoad - load)).toBeLessThan(0.015);
+		expect(Math.abs(sojournUs / second / supermarket(measuredLoad) - 1)).toBeLessThan(tolerance);
 	});
 
-	test("with one choice at load 0.7 keep visitors more than twice as long", () => {
-		const { sojournUs, load } = behindBalancer({
+	test("with one choice at load 0.7 have more than twice the sojourn time", () => {
+		const { sojournUs, load } = measureBalancer({
 			load: 0.7,
 			visitors: 15_000,
 			balancer: { algorithm: "consistent-hash", hashBy: "visitor", loadFactor: "off" },
@@ -135,21 +133,21 @@ describe("one server", () => {
 		[2, 0.03],
 		[5, 0.03],
 		[10, 0.05],
-	])("of %i cores at 80 % makes visitors wait as Erlang says, within %d", (cores, tolerance) => {
+	])("with %i cores at load 0.8 matches Erlang's C formula within %d", (cores, tolerance) => {
 		const visitors = 60_000;
 		const nodes = {
 			crowd: { services: [{ service: "crowd", config: { target: "web", visitors, ratePerSecond: 8 * cores, timeout: "1h" } }] },
 			web: { cores, services: [{ service: "web-server", config: { meanWork: "100ms", queueLimit: 100_000 } }] },
 		};
 		const untilUs = Math.ceil((visitors / (8 * cores) + 60) * second);
-		const { sojournUs, workUs, load } = observe(tinyPlan({ nodes, physics: { floorUs: linkUs }, untilUs }, registry), { seed: 1, hops: 1, cores });
+		const { sojournUs, workUs, load } = measure(tinyPlan({ nodes, physics: { floorUs: linkUs }, untilUs }, registry), { seed: 1, hops: 1, cores });
 		expect(Math.abs(load - 0.8)).toBeLessThan(0.015);
 		expect(Math.abs((sojournUs - workUs) / workUs / erlangWait(cores, load) - 1)).toBeLessThan(tolerance);
 	});
 });
 
-test("the formulas are those of the books", () => {
-	// M/M/1 at 80 % waits 4 services; a second server of the same load, 16/9.
+test("the formulas give the published values", () => {
+	// At load 0.8, M/M/1 waits 4 service times and M/M/2 waits 16/9.
 	expect(erlangWait(1, 0.8)).toBeCloseTo(4, 9);
 	expect(erlangWait(2, 0.8)).toBeCloseTo(16 / 9, 9);
 	// Mitzenmacher's table 1, prediction for two choices.

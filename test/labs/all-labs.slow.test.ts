@@ -1,6 +1,6 @@
 /**
- * What all-labs.test.ts leaves out: variants of long labs, more seeds, and every lab with threads.
- * `QUORATE_SEEDS=50` makes it a long search, with variants at full size and with threads too.
+ * Complements all-labs.test.ts with variants of long labs, more seeds, and every lab with threads. Set `QUORATE_SEEDS=50` for a long
+ * search, which also runs variants at full size and with threads.
  */
 import { describe, test } from "vitest";
 import { labPlan, runPlan } from "../support/lab-run.ts";

@@ -1,6 +1,6 @@
 /**
- * Changes to try in the labs: every command line in docs/os can be typed, and these lines show what they are meant to show.
- * Variants are in all-labs.test.ts.
+ * The experiments suggested in docs/os: every command line compiles, and selected ones give the expected check results.
+ * all-labs.test.ts covers variants.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -12,8 +12,8 @@ import { labIds, labPlan, labText, runPlan } from "../support/lab-run.ts";
 
 const docs = new URL("../../docs/os/", import.meta.url);
 
-/** The lab is the last one that a heading or a sentence above the table names. */
-function linesIn(page: string): readonly (readonly [lab: string, flags: string])[] {
+/** Flags in the page's "Try" tables, each with the lab last named above its table. */
+function experimentsIn(page: string): readonly (readonly [lab: string, flags: string])[] {
 	const [, section = ""] = readFileSync(new URL(page, docs), "utf8").split("\n## Try ");
 	let lab = "";
 	const lines: (readonly [string, string])[] = [];
@@ -25,76 +25,76 @@ function linesIn(page: string): readonly (readonly [lab: string, flags: string])
 	return lines;
 }
 
-/** @throws QuorateError if a lab refuses the flags */
+/** @throws QuorateError if the lab rejects the flags */
 function overridesOf(lab: string, flags: string): LabOverrides {
-	const wishes = readRunFlags(flags);
-	expect(wishes, `${flags} can be set up in the window`).not.toBeNull();
-	const overrides: LabOverrides = wishes ?? {};
+	const parsed = readRunFlags(flags);
+	expect(parsed, `${flags} can be set up in the window`).not.toBeNull();
+	const overrides: LabOverrides = parsed ?? {};
 	compileLab({ text: labText(lab), fileName: lab, services: registry.values(), overrides });
 	return overrides;
 }
 
 test("every lab has a lesson", () => {
-	const inLessons = listLessons("en").lessons.map(({ lab }) => lab);
-	expect(labIds.filter((lab) => !inLessons.includes(lab))).toEqual([]);
+	const labsWithLessons = listLessons("en").lessons.map(({ lab }) => lab);
+	expect(labIds.filter((lab) => !labsWithLessons.includes(lab))).toEqual([]);
 });
 
-test("every command line in docs/os can be typed", () => {
-	const lines = readdirSync(docs).flatMap(linesIn);
+test("every command line in docs/os compiles", () => {
+	const lines = readdirSync(docs).flatMap(experimentsIn);
 	expect(lines.length).toBeGreaterThan(100);
 	for (const [lab, flags] of lines) expect(() => overridesOf(lab, flags), `${lab}: ${flags}`).not.toThrow();
 });
 
-interface Shown {
+interface ExpectedChecks {
 	/** Checks that pass. */
-	readonly holds?: readonly string[];
+	readonly passes?: readonly string[];
 	/** Checks that fail. */
 	readonly fails?: readonly string[];
 }
 
-test.each<readonly [lab: string, flags: string, shown: Shown]>([
-	["bank-snapshot", "--set branches=10", { holds: ["messages", "total-constant"] }],
-	["bank-snapshot", "--variant overtaking", { holds: ["all-finish"] }],
-	["budget-pdf", "--variant two-die", { holds: ["same-history"] }],
-	["causal-broadcast", "--variant fifo", { holds: ["everyone-is-told"] }],
-	["causal-broadcast", "--variant lossy", { holds: ["causal-order"] }],
-	["clock-sync", "--set algorithm=ntp --set limit=25ms", { holds: ["together", "bound-kept"] }],
-	["clock-sync", "--set algorithm=berkeley", { holds: ["together"] }],
-	["deadlock", "--set lockOrder=ascending --set detector=off", { holds: ["none-left"] }],
-	["deadlock", "--set patience=1s", { holds: ["none-left"] }],
-	["elections", "--set members=10", { holds: ["messages", "one-leader-a-round"] }],
-	["elections", "--set algorithm=ring", { holds: ["messages", "one-leader-a-round"] }],
-	["failure-detectors", "--set detector=fixed --set timeout=5s", { holds: ["none-buried-alive"] }],
+test.each<readonly [lab: string, flags: string, shown: ExpectedChecks]>([
+	["bank-snapshot", "--set branches=10", { passes: ["messages", "total-constant"] }],
+	["bank-snapshot", "--variant overtaking", { passes: ["all-finish"] }],
+	["budget-pdf", "--variant two-die", { passes: ["same-history"] }],
+	["causal-broadcast", "--variant fifo", { passes: ["everyone-is-told"] }],
+	["causal-broadcast", "--variant lossy", { passes: ["causal-order"] }],
+	["clock-sync", "--set algorithm=ntp --set limit=25ms", { passes: ["together", "bound-kept"] }],
+	["clock-sync", "--set algorithm=berkeley", { passes: ["together"] }],
+	["deadlock", "--set lockOrder=ascending --set detector=off", { passes: ["none-left"] }],
+	["deadlock", "--set patience=1s", { passes: ["none-left"] }],
+	["elections", "--set members=10", { passes: ["messages", "one-leader-a-round"] }],
+	["elections", "--set algorithm=ring", { passes: ["messages", "one-leader-a-round"] }],
+	["failure-detectors", "--set detector=fixed --set timeout=5s", { passes: ["none-buried-alive"] }],
 	["failure-detectors", "--set suspicionFactor=0.5", { fails: ["none-buried-alive"] }],
-	["failure-detectors", "--set suspicionFactor=5", { holds: ["none-buried-alive", "agreement"] }],
-	["gossip", "--set mode=push", { holds: ["everyone-learns", "soon"] }],
-	["gossip", "--set mode=pull", { holds: ["everyone-learns", "soon"] }],
-	["gossip", "--set loss=0.5", { holds: ["everyone-learns"] }],
-	["misbehaving", "--set habit=oversize", { holds: ["nobody-is-stopped", "nobody-else-notices"] }],
-	["misbehaving", "--variant throws", { holds: ["nobody-else-notices"] }],
+	["failure-detectors", "--set suspicionFactor=5", { passes: ["none-buried-alive", "agreement"] }],
+	["gossip", "--set mode=push", { passes: ["everyone-learns", "soon"] }],
+	["gossip", "--set mode=pull", { passes: ["everyone-learns", "soon"] }],
+	["gossip", "--set loss=0.5", { passes: ["everyone-learns"] }],
+	["misbehaving", "--set habit=oversize", { passes: ["nobody-is-stopped", "nobody-else-notices"] }],
+	["misbehaving", "--variant throws", { passes: ["nobody-else-notices"] }],
 	["movie-night", "--variant thin-line --set buffer=30s", { fails: ["never-stops"] }],
-	["movie-night", "--variant thin-line --set buffer=15s --set renditions=3", { holds: ["never-stops", "whole-film", "true-film"] }],
-	["mutual-exclusion", "--set algorithm=central", { holds: ["messages", "one-at-a-time"] }],
-	["mutual-exclusion", "--set algorithm=maekawa", { holds: ["messages", "one-at-a-time", "everyone-enters"] }],
-	["mutual-exclusion", "--set algorithm=token-ring", { holds: ["one-at-a-time", "everyone-enters"] }],
+	["movie-night", "--variant thin-line --set buffer=15s --set renditions=3", { passes: ["never-stops", "whole-film", "true-film"] }],
+	["mutual-exclusion", "--set algorithm=central", { passes: ["messages", "one-at-a-time"] }],
+	["mutual-exclusion", "--set algorithm=maekawa", { passes: ["messages", "one-at-a-time", "everyone-enters"] }],
+	["mutual-exclusion", "--set algorithm=token-ring", { passes: ["one-at-a-time", "everyone-enters"] }],
 	["mutual-exclusion", '--set algorithm=central --at "500ms crash node-1"', { fails: ["everyone-enters"] }],
-	["mutual-exclusion", "--variant silent-member", { holds: ["one-at-a-time"] }],
-	["one-box-or-many", "--set latency=20ms", { holds: ["memory-is-quick"], fails: ["finishes"] }],
+	["mutual-exclusion", "--variant silent-member", { passes: ["one-at-a-time"] }],
+	["one-box-or-many", "--set latency=20ms", { passes: ["memory-is-quick"], fails: ["finishes"] }],
 	["ping", "--set latency=2s", { fails: ["every-ping-answered"] }],
 	["ping", '--at "3s crash server-1"', { fails: ["every-ping-answered"] }],
-	["ping", '--at "2s set link client-1 -> server-1 floorUs 100ms"', { holds: ["every-ping-answered"], fails: ["round-trip"] }],
-	["server-on-fire", "--set checkpointSteps=0 --until 40s", { holds: ["once", "right"] }],
-	["split-brain", "--set guard=stonith --set tokens=ignored", { holds: ["no-order-lost", "one-writer"] }],
-	["split-brain", "--set guard=lease --set tokens=ignored", { holds: ["no-order-lost", "one-writer"] }],
+	["ping", '--at "2s set link client-1 -> server-1 floorUs 100ms"', { passes: ["every-ping-answered"], fails: ["round-trip"] }],
+	["server-on-fire", "--set checkpointSteps=0 --until 40s", { passes: ["once", "right"] }],
+	["split-brain", "--set guard=stonith --set tokens=ignored", { passes: ["no-order-lost", "one-writer"] }],
+	["split-brain", "--set guard=lease --set tokens=ignored", { passes: ["no-order-lost", "one-writer"] }],
 	["three-copies", "--set layout=rs-6-3", { fails: ["opens"] }],
-	["tickets", '--at "4500ms wipe server"', { holds: ["no-ticket-twice", "goes-on"] }],
-	["tickets", '--at "2s cut client-1 server" --at "3s heal client-1 server"', { holds: ["no-ticket-twice"] }],
-	["two-phase-commit", "--variant coordinator-gone --set protocol=three-phase", { holds: ["not-blocked", "atomic"] }],
+	["tickets", '--at "4500ms wipe server"', { passes: ["no-ticket-twice", "goes-on"] }],
+	["tickets", '--at "2s cut client-1 server" --at "3s heal client-1 server"', { passes: ["no-ticket-twice"] }],
+	["two-phase-commit", "--variant coordinator-gone --set protocol=three-phase", { passes: ["not-blocked", "atomic"] }],
 	["which-came-first", "--set stamp=wall --set offset=0s", { fails: ["no-update-lost"] }],
-	["which-came-first", "--set stamp=lamport", { holds: ["lamport", "no-update-lost", "effects-after-causes"] }],
-])("%s with %s", (lab, flags, { holds = [], fails = [] }) => {
+	["which-came-first", "--set stamp=lamport", { passes: ["lamport", "no-update-lost", "effects-after-causes"] }],
+])("%s with %s", (lab, flags, { passes = [], fails = [] }) => {
 	const plan = labPlan(lab, overridesOf(lab, flags));
-	expect(plan.checks.map(({ id }) => id)).toEqual(expect.arrayContaining([...holds, ...fails]));
+	expect(plan.checks.map(({ id }) => id)).toEqual(expect.arrayContaining([...passes, ...fails]));
 	const { failures, failed } = runPlan(plan, 1);
-	expect({ holds: holds.filter((id) => !failures.includes(id)), fails: fails.filter((id) => failed.includes(id)) }).toEqual({ holds, fails });
+	expect({ passes: passes.filter((id) => !failures.includes(id)), fails: fails.filter((id) => failed.includes(id)) }).toEqual({ passes, fails });
 });

@@ -1,6 +1,6 @@
 /**
- * The labs of sessions and of streaming: what a variant breaks is due to what it takes away and not to its story,
- * what is no mistake breaks nothing, and a film's way is the way that the lab tells of.
+ * The shopping-cart and movie-night labs: a variant fails because of the mechanism it removes and not because of the scenario, valid
+ * settings pass, and video traffic takes the documented path.
  */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
@@ -19,63 +19,63 @@ import { EventList } from "../support/event-list.ts";
 
 const seeds = [1, 2, 3];
 
-function textOf(lab: string): string {
+function readLabText(lab: string): string {
 	return readFileSync(new URL(`../../resources/labs/${lab}/lab.yaml`, import.meta.url), "utf8");
 }
 
-function run(lab: string, seed: number, overrides: LabOverrides = {}, { text = textOf(lab), listed = false } = {}) {
+function run(lab: string, seed: number, overrides: LabOverrides = {}, { text = readLabText(lab), collectsEvents = false } = {}) {
 	const { plan } = compileLab({ text, fileName: `${lab}/lab.yaml`, services: registry.values(), overrides });
 	const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry) });
-	const board = new CheckSet(plan, registry);
+	const checks = new CheckSet(plan, registry);
 	const list = new EventList(plan);
-	kernel.log.observe(board);
-	if (listed) kernel.log.observe(list);
+	kernel.log.observe(checks);
+	if (collectsEvents) kernel.log.observe(list);
 	kernel.advance({ untilUs: plan.untilUs });
-	return { plan, list, failures: board.verdicts(plan.untilUs).flatMap(({ id, ok }) => (ok ? [] : [id])) };
+	return { plan, list, failures: checks.verdicts(plan.untilUs).flatMap(({ id, ok }) => (ok ? [] : [id])) };
 }
 
 describe("shopping-cart", () => {
 	test.each([
-		["the database, and any server", { sticky: "off" }],
-		["the database, and two tabs", { tabs: "2" }],
-		["the database, and four tabs and any server", { tabs: "4", sticky: "off" }],
+		["no sticky sessions", { sticky: "off" }],
+		["two tabs", { tabs: "2" }],
+		["four tabs and no sticky sessions", { tabs: "4", sticky: "off" }],
 		["another victim", { victim: "web-3" }],
 		["many shoppers", { shoppers: "60" }],
-	])("every check holds with %s", (_, parameters) => {
+	])("every check passes with %s", (_, parameters) => {
 		for (const seed of [1, 2]) expect(run("shopping-cart", seed, { parameters }).failures).toEqual([]);
 	});
 
-	const calm = (text: string): string => withStory(text, ["1s heal all"]);
+	const withoutFaults = (text: string): string => withScenario(text, ["1s heal all"]);
 
-	test("memory loses nothing while nobody dies and everybody keeps their server", () => {
-		const text = calm(textOf("shopping-cart"));
+	test("in-memory carts lose nothing with sticky sessions and no crashes", () => {
+		const text = withoutFaults(readLabText("shopping-cart"));
 		for (const seed of seeds) expect(run("shopping-cart", seed, { parameters: { carts: "memory" } }, { text }).failures).toEqual([]);
 	});
 
-	test("the last writer loses nobody's things with one tab, and two tabs lose nothing with compare-and-set", () => {
-		const text = calm(textOf("shopping-cart"));
+	test("no item is lost with last-writer-wins and one tab, or with compare-and-set and two tabs", () => {
+		const text = withoutFaults(readLabText("shopping-cart"));
 		for (const seed of seeds) {
 			expect(run("shopping-cart", seed, { parameters: { write: "last-writer-wins" } }, { text }).failures).toEqual([]);
 			expect(run("shopping-cart", seed, { parameters: { tabs: "2" } }, { text }).failures).toEqual([]);
 		}
 	});
 
-	/** What each shopper was told last, by cart. */
+	/** The last response for each cart. */
 	function lastAnswers(parameters: LabOverrides["parameters"]): ReadonlyMap<string, FactValue<typeof cartAnswered>> {
-		const { list } = run("shopping-cart", 3, { parameters: parameters ?? {} }, { listed: true });
+		const { list } = run("shopping-cart", 3, { parameters: parameters ?? {} }, { collectsEvents: true });
 		const facts = list.of("factStated", "shoppers").map(({ body }) => body as FactValue<typeof cartAnswered>);
 		return new Map(facts.map((fact) => [fact.key, fact]));
 	}
 
-	test("of one crash and one seed, the shoppers of the dead server lose their things in memory, and none in the database", () => {
+	test("the same crash loses the crashed server's in-memory carts, but none in the database", () => {
 		const memory = lastAnswers({ carts: "memory" });
 		const database = lastAnswers({ carts: "database" });
 		expect([...memory.keys()].sort()).toEqual([...database.keys()].sort());
-		const losers = [...memory.values()].filter(({ lost }) => lost.length > 0);
-		expect(losers.length).toBeGreaterThan(1);
-		expect(losers.length).toBeLessThan(memory.size);
-		for (const { key, items, lost } of losers) {
-			// The same things were wanted, in the same order: what memory has kept and lost is what the database shows.
+		const cartsWithLoss = [...memory.values()].filter(({ lost }) => lost.length > 0);
+		expect(cartsWithLoss.length).toBeGreaterThan(1);
+		expect(cartsWithLoss.length).toBeLessThan(memory.size);
+		for (const { key, items, lost } of cartsWithLoss) {
+			// Both runs add the same items, so kept plus lost items in memory equal the database's.
 			expect([...items, ...lost].sort()).toEqual([...(database.get(key)?.items ?? [])].sort());
 			expect(database.get(key)?.lost).toEqual([]);
 		}
@@ -86,19 +86,19 @@ describe("movie-night", () => {
 	test.each([
 		["lfu", { cache: "lfu" }],
 		["ttl", { cache: "ttl" }],
-		["hardly any room", { capacityBytes: "8000" }],
-		["no time to live at all", { ttl: "0s" }],
-		["nobody else watching", { viewers: "0" }],
+		["a tiny cache", { capacityBytes: "8000" }],
+		["a TTL of zero", { ttl: "0s" }],
+		["no other viewers", { viewers: "0" }],
 		["a short film", { filmSeconds: "10" }],
-		["a rich picture that the line carries", { kilobitsPerSecond: "200", viewers: "0" }],
-		["a line to Ohio that carries half of what all of them would like", { toOhio: "256kbit/s" }],
-	])("the film never stops with %s", (_, parameters) => {
+		["a high bit rate within the bandwidth", { kilobitsPerSecond: "200", viewers: "0" }],
+		["a link to Ohio with half of the needed bandwidth", { toOhio: "256kbit/s" }],
+	])("playback never stalls with %s", (_, parameters) => {
 		expect(run("movie-night", 2, { parameters }).failures.filter((id) => id !== "origin-calm")).toEqual([]);
 	});
 
-	test("with a thin line to Ohio the film gets poorer when Chicago dies, and richer again when it is back; with one bit rate it stops", () => {
+	test("over a slow link to Ohio, the bit rate drops while Chicago is down and recovers; a single bit rate stalls", () => {
 		for (const seed of seeds) {
-			const { failures, list } = run("movie-night", seed, { parameters: { toOhio: "256kbit/s" } }, { listed: true });
+			const { failures, list } = run("movie-night", seed, { parameters: { toOhio: "256kbit/s" } }, { collectsEvents: true });
 			expect(failures).not.toContain("never-stops");
 			const played = list.of("factStated", "laptop").filter(({ fields }) => fields.name === segmentPlayed);
 			const bytesBetween = (from: number, to: number): number[] =>
@@ -111,24 +111,24 @@ describe("movie-night", () => {
 		}
 	});
 
-	test("an answer with two addresses makes up for a long time to live", () => {
-		const text = twoAddresses(textOf("movie-night"));
+	test("name answers with two addresses compensate for a long TTL", () => {
+		const text = withTwoAddresses(readLabText("movie-night"));
 		for (const seed of seeds) expect(run("movie-night", seed, { variant: "long-ttl" }, { text }).failures).toEqual([]);
 	});
 
-	test("each cut is as long as light takes from place to place", () => {
+	test("link latency equals the propagation delay between the locations", () => {
 		const { plan } = run("movie-night", 1, { untilUs: 1 });
-		const place = (index: number): Place | undefined => placeOf(plan.switches[index - plan.nodes.length]?.name ?? "");
+		const locationOf = (index: number): Place | undefined => placeOf(plan.switches[index - plan.nodes.length]?.name ?? "");
 		const checked = plan.links.flatMap(({ a, b, forward }) => {
-			const [from, to] = [place(a), place(b)];
+			const [from, to] = [locationOf(a), locationOf(b)];
 			return from === undefined || to === undefined ? [] : [[forward.floorUs, propagationUs(distanceKm(from, to))]];
 		});
 		expect(checked).toHaveLength(3);
 		for (const [floorUs, lightUs] of checked) expect(floorUs).toBe(lightUs);
 	});
 
-	test("from play to picture is one trace, hop by hop: name, door, edge, origin, and back", () => {
-		const { list } = run("movie-night", 1, { untilUs: 6_000_000 }, { listed: true });
+	test("one trace covers starting playback: name lookup, balancer, edge, origin and back", () => {
+		const { list } = run("movie-night", 1, { untilUs: 6_000_000 }, { collectsEvents: true });
 		const [press] = list.of("spanStarted", "laptop").filter(({ fields }) => fields.name === "player.play");
 		const ofTrace = ({ fields }: { readonly fields: { readonly [field: string]: number | string } }): boolean =>
 			fields.traceNode === press?.fields.traceNode && fields.traceSequence === press?.fields.traceSequence;
@@ -144,35 +144,39 @@ describe("movie-night", () => {
 			"texas-origin origin.read",
 		]);
 		const messages = list.of("messageSent").filter(ofTrace);
-		const way = messages.map(({ node, fields }) => `${node.replace(/-\d$/, "")} > ${String(fields.to).replace(/-\d$/, "")}`);
+		const hops = messages.map(({ node, fields }) => `${node.replace(/-\d$/, "")} > ${String(fields.to).replace(/-\d$/, "")}`);
 		const film = ["laptop > chicago-door", "chicago-door > chicago-edge", "chicago-edge > texas-origin", "texas-origin > chicago-edge"];
 		const back = ["chicago-edge > chicago-door", "chicago-door > laptop"];
-		const [toNames, fromNames, ...rest] = way;
+		const [toNames, fromNames, ...rest] = hops;
 		expect([toNames, fromNames]).toEqual([expect.stringMatching(/^laptop > names/), expect.stringMatching(/^names.* > laptop$/)]);
 		expect(rest).toEqual([...film, ...back, ...film, ...back]);
 	});
 
-	test("while Chicago is down Ohio serves, and when Chicago is back, Chicago", () => {
-		const { list } = run("movie-night", 1, {}, { listed: true });
-		const pieces = list.of("factStated", "laptop").filter(({ fields }) => fields.name === segmentLoaded);
-		const servers = pieces.map(({ body }) => (body as { from: string }).from);
+	test("traffic fails over to Ohio and returns when Chicago recovers", () => {
+		const { list } = run("movie-night", 1, {}, { collectsEvents: true });
+		const segments = list.of("factStated", "laptop").filter(({ fields }) => fields.name === segmentLoaded);
+		const servers = segments.map(({ body }) => (body as { from: string }).from);
 		const changes = servers.filter((server, index) => server !== servers[index - 1]);
 		expect(changes).toEqual(["chicago-door", "ohio-door", "chicago-door"]);
-		const tookOver = pieces.find(({ body }) => (body as { from: string }).from === "ohio-door");
-		// Its health checks, the time to live and one timeout; and then the first piece.
-		expect((tookOver?.atUs ?? 0) - 25_000_000).toBeLessThan(5_000_000);
+		const firstFromOhio = segments.find(({ body }) => (body as { from: string }).from === "ohio-door");
+		// Failover takes the health checks, the TTL, one timeout and the first segment.
+		expect((firstFromOhio?.atUs ?? 0) - 25_000_000).toBeLessThan(5_000_000);
 	});
 });
 
-/** Purpose word of the draws that make a story; none of the kernel's. */
-const storyPurpose = 98;
+/** Philox purpose word for generating scenarios; distinct from the kernel's. */
+const scenarioPurpose = 98;
 
-/** Crashes and pauses of these nodes, from the seed; all are over at `healUs`. */
-function faultsOf(nodes: readonly string[], seed: number, { fromUs, healUs, faults }: { fromUs: number; healUs: number; faults: number }): readonly string[] {
+/** Seeded random crashes and pauses of the nodes; all end by `healUs`. */
+function randomFaults(
+	nodes: readonly string[],
+	seed: number,
+	{ fromUs, healUs, faults }: { fromUs: number; healUs: number; faults: number },
+): readonly string[] {
 	const philox = new Philox(seed);
 	let draws = 0;
 	const below = (count: number): number => {
-		philox.draw(storyPurpose, ++draws, 0, 0);
+		philox.draw(scenarioPurpose, ++draws, 0, 0);
 		return belowOf(philox.w0, count);
 	};
 	const story: { readonly atUs: number; readonly line: string }[] = [];
@@ -188,14 +192,14 @@ function faultsOf(nodes: readonly string[], seed: number, { fromUs, healUs, faul
 }
 
 const faultSeeds = Number(process.env.QUORATE_SEEDS ?? 12);
-const fromSeed = (seeds: number): readonly number[] => Array.from({ length: seeds }, (_, index) => index + 1);
+const seedRange = (seeds: number): readonly number[] => Array.from({ length: seeds }, (_, index) => index + 1);
 
-describe("whatever crashes and pauses, from seeds", () => {
-	test("no cart in the database loses a thing, and all get as far as paying", () => {
+describe("under random crashes and pauses", () => {
+	test("database carts lose no item, and every shopper reaches checkout", () => {
 		const nodes = ["web-1", "web-2", "web-3", "db-1", "db-2", "db-3", "door"];
-		for (const seed of fromSeed(faultSeeds)) {
-			const story = faultsOf(nodes, seed, { fromUs: 1_000_000, healUs: 12_000_000, faults: 8 });
-			const text = withStory(textOf("shopping-cart"), story).replace("tries: 8", "tries: 100");
+		for (const seed of seedRange(faultSeeds)) {
+			const story = randomFaults(nodes, seed, { fromUs: 1_000_000, healUs: 12_000_000, faults: 8 });
+			const text = withScenario(readLabText("shopping-cart"), story).replace("tries: 8", "tries: 100");
 			const parameters = { tabs: String(1 + (seed % 2)), sticky: seed % 3 === 0 ? "off" : "cookie" };
 			const { failures } = run("shopping-cart", seed, { parameters, untilUs: 40_000_000 }, { text });
 			expect(
@@ -206,19 +210,19 @@ describe("whatever crashes and pauses, from seeds", () => {
 	});
 });
 
-/** Longer searches by `QUORATE_SEEDS`. */
+/** Set `QUORATE_SEEDS` for a longer search. */
 const filmSeeds = Number(process.env.QUORATE_SEEDS ?? 24);
 
-describe("whatever happens to a film's servers and lines, from seeds", () => {
-	test("the film that is shown is the film, and once all is well it goes on to its end", () => {
+describe("under random server and link faults", () => {
+	test("the film is uncorrupted and plays to the end once the faults are over", () => {
 		const { chicago, ohio } = regions;
 		const everything = {
 			machines: [...chicago.machines, ...ohio.machines, "names-texas", "texas-origin"],
 			lines: [...chicago.lines, ...ohio.lines, "chicago texas", "ohio texas"],
 		};
-		for (const seed of fromSeed(filmSeeds)) {
+		for (const seed of seedRange(filmSeeds)) {
 			const { story } = new EdgeFaults(seed).strike(everything, { fromUs: 4_500_000, untilUs: 25_000_000, faults: 16, longestUs: 3_000_000 });
-			const text = withStory(textOf("movie-night"), ['3s ask laptop "play movie"', ...story]);
+			const text = withScenario(readLabText("movie-night"), ['3s ask laptop "play movie"', ...story]);
 			const parameters = {
 				...{ filmSeconds: "30", viewers: "2", renditions: String(1 + (seed % 4)) },
 				...{ buffer: seed % 2 === 0 ? "6s" : "1s", cache: seed % 3 === 0 ? "lfu" : "lru" },
@@ -231,13 +235,13 @@ describe("whatever happens to a film's servers and lines, from seeds", () => {
 		}
 	});
 
-	test("the film never stops while one region lives, and the origin", () => {
-		for (const seed of fromSeed(filmSeeds)) {
+	test("playback never stalls while the origin and one region are up", () => {
+		for (const seed of seedRange(filmSeeds)) {
 			const faults = new EdgeFaults(seed);
-			// Name servers see nothing of a cut between the laptop and a region: against that it takes answers with two addresses.
+			// Name servers cannot see a cut between the laptop and a region; surviving it takes answers with two addresses.
 			const halfway = seed % 2 === 0;
 			const order = faults.below(2) === 0 ? (["chicago", "ohio", "chicago"] as const) : (["ohio", "chicago", "ohio"] as const);
-			// Each region's turn lasts nine seconds; then all is well for eight, in which names are learnt and the buffer fills.
+			// Each region has 9 s of faults, then 8 s without, in which names update and the buffer refills.
 			for (const [turn, region] of order.entries())
 				faults.strike(regions[region], {
 					fromUs: 8_000_000 + turn * 17_000_000,
@@ -246,8 +250,8 @@ describe("whatever happens to a film's servers and lines, from seeds", () => {
 					longestUs: 9_000_000,
 					halfway,
 				});
-			const lab = halfway ? twoAddresses(textOf("movie-night")) : textOf("movie-night");
-			const text = withStory(lab, ['3s ask laptop "play movie"', ...faults.story]);
+			const lab = halfway ? withTwoAddresses(readLabText("movie-night")) : readLabText("movie-night");
+			const text = withScenario(lab, ['3s ask laptop "play movie"', ...faults.story]);
 			const { failures } = run("movie-night", seed, { parameters: { viewers: "2" }, untilUs: 75_000_000 }, { text });
 			expect(
 				failures.filter((id) => id === "never-stops" || id === "true-film" || id === "whole-film"),
@@ -257,10 +261,10 @@ describe("whatever happens to a film's servers and lines, from seeds", () => {
 	});
 });
 
-function twoAddresses(text: string): string {
+function withTwoAddresses(text: string): string {
 	return text.replaceAll("service: name-service\n        config: {", "service: name-service\n        config: { answers: 2,");
 }
 
-function withStory(text: string, story: readonly string[]): string {
+function withScenario(text: string, story: readonly string[]): string {
 	return text.replace(/story:\n( {2}- .*\n)+/, `story:\n${story.map((line) => `  - '${line}'\n`).join("")}`);
 }

@@ -1,11 +1,11 @@
-/** Lab files as editors, word processors, web pages and tired authors leave them: read alike, or refused with what to type. */
+/** Lab files with typos or with characters from word processors and web pages are either normalised or rejected with a suggested fix. */
 import { describe, expect, test } from "vitest";
 import { registry } from "../../src/os/registry.ts";
 import { QuorateError } from "../../src/shared/errors.ts";
 import { compileLab, type LabOverrides } from "../../src/shared/lab/compile.ts";
 import { labIds, labPlan, labText, runPlan } from "../support/lab-run.ts";
 
-const clean = `format: 1
+const cleanLab = `format: 1
 id: shop
 title: A shop behind a balancer
 shows: Two web servers behind a balancer.
@@ -37,7 +37,7 @@ checks:
 
 const digest = (text: string): string => runPlan(labPlan("shop", {}, text), 1).fingerprint;
 
-function refusal(text: string): string {
+function compileError(text: string): string {
 	try {
 		labPlan("shop", {}, text);
 	} catch (error) {
@@ -50,26 +50,26 @@ function refusal(text: string): string {
 test.each<[what: string, from: string | RegExp, to: string]>([
 	["lines that end in CR LF", /\n/g, "\r\n"],
 	["lines that end in CR", /\n/g, "\r"],
-	["lines that end as in a messenger", /\n/g, "\u2028"],
+	["Unicode line separators", /\n/g, "\u2028"],
 	["a byte-order mark", /^/, "\ufeff"],
 	["no-break spaces", / /g, "\u00a0"],
-	["spaces of a typesetter", / /g, "\u2009"],
-	["hyphens that do not break", /-/g, "\u2011"],
-	["characters without width", /(balancer|crowd|web)/g, "$1\u200b"],
+	["thin spaces", / /g, "\u2009"],
+	["non-breaking hyphens", /-/g, "\u2011"],
+	["zero-width characters", /(balancer|crowd|web)/g, "$1\u200b"],
 	["soft hyphens", /balancer/g, "balan\u00adcer"],
 	["units after a space", /(\d)(ms|s|Mbit\/s)/g, "$1 $2"],
 	["units in capitals", /(\d)(ms|s)\b/g, (_: string, digit: string, unit: string) => digit + unit.toUpperCase()],
 	["percentages", /0\.(\d)/g, "$10 %"],
 	["curly quotes in a command", /"status now"/, "“status now”"],
-	["an arrow and a comparison of a word processor", /->|<=/g, (sign: string) => (sign === "->" ? "→" : "≤")],
+	["Unicode arrow and comparison signs", /->|<=/g, (sign: string) => (sign === "->" ? "→" : "≤")],
 	["tabs after colons", /: /g, ":\t"],
 ] as [string, RegExp, string][])("a lab with %s gives the same events", (_what, from, to) => {
-	const text = clean.replace(from, to);
-	expect(text).not.toBe(clean);
-	expect(digest(text)).toBe(digest(clean));
+	const text = cleanLab.replace(from, to);
+	expect(text).not.toBe(cleanLab);
+	expect(digest(text)).toBe(digest(cleanLab));
 });
 
-test.each(labIds)("%s has the same plan when Notepad has saved it", (lab) => {
+test.each(labIds)("%s has the same plan with CRLF line endings", (lab) => {
 	expect(labPlan(lab, {}, labText(lab).replaceAll("\n", "\r\n"))).toEqual(labPlan(lab));
 });
 
@@ -121,53 +121,53 @@ test.each([
 		"target: b\u0430lancer",
 		'12:46: invalid options for the service crowd: target must be the name of another node; got "b\u0430lancer"; did you mean balancer? ("\u0430" is a Cyrillic letter; type a instead)',
 	],
-	["a colon of a Chinese keyboard", "id: shop", "id：shop", '2:3: "：" is a full-width character; type : instead'],
+	["a full-width colon", "id: shop", "id：shop", '2:3: "：" is a full-width character; type : instead'],
 	["no space after a colon", "id: shop", "id:shop", "(type a space after the colon)"],
 	["a colon in a text", "title: A", "title: Shop: a", "(put quotes around a text that has a colon and a space in it)"],
-	["marks of the page that it came from", "format: 1", "```yaml\nformat: 1", "1:1: the YAML cannot be read"],
-])("a lab with %s is refused with its place and what to type", (_what, from, to, said) => {
-	expect(clean).toContain(from);
-	expect(refusal(clean.replace(from, to))).toContain(said);
+	["a Markdown code fence", "format: 1", "```yaml\nformat: 1", "1:1: the YAML cannot be read"],
+])("a lab with %s is rejected with its position and a fix", (_what, from, to, message) => {
+	expect(cleanLab).toContain(from);
+	expect(compileError(cleanLab.replace(from, to))).toContain(message);
 });
 
-test("quotation marks and dashes of prose are no mistakes", () => {
-	const text = clean.replace("title: A shop behind a balancer", "title: “Ann’s shop” – with a balancer…");
+test("typographic quotes and dashes are allowed in prose", () => {
+	const text = cleanLab.replace("title: A shop behind a balancer", "title: “Ann’s shop” – with a balancer…");
 	expect(labPlan("shop", {}, text).title).toBe("“Ann’s shop” – with a balancer…");
-	expect(refusal(text.replace("latency: 5ms", "latency: soon"))).toBe('22:44: expected a duration with its unit, such as 5ms or 2s; found "soon"');
+	expect(compileError(text.replace("latency: 5ms", "latency: soon"))).toBe('22:44: expected a duration with its unit, such as 5ms or 2s; found "soon"');
 });
 
 test.each([
 	["loss", "20%", 0.2],
 	["loss", "20 %", 0.2],
 	["loss", "0.2", 0.2],
-])("--set %s=%s is a ratio as in a lab", (name, text, value) => {
-	expect(labPlan("shop", { parameters: { [name]: text } }, clean).parameters[name]).toBe(value);
+])("--set %s=%s is parsed as a ratio", (name, text, value) => {
+	expect(labPlan("shop", { parameters: { [name]: text } }, cleanLab).parameters[name]).toBe(value);
 });
 
-test("commands are read as a list of them is pasted: from a lab, or from a document", () => {
-	const storyOf = (...story: string[]) => labPlan("shop", { story }, clean).story;
-	const usual = storyOf("1200ms crash web-1", "1400ms restart web-1");
-	expect(storyOf("  - 1200ms crash web-1", "•\u00a01400 ms restart web-1")).toEqual(usual);
-	expect(storyOf("# two faults\r\n1200ms crash web-1\r\n\r\n1400ms restart web-1\r\n")).toEqual(usual);
+test("a command list can be pasted from a lab file or a document", () => {
+	const scenarioOf = (...story: string[]) => labPlan("shop", { story }, cleanLab).story;
+	const expected = scenarioOf("1200ms crash web-1", "1400ms restart web-1");
+	expect(scenarioOf("  - 1200ms crash web-1", "•\u00a01400 ms restart web-1")).toEqual(expected);
+	expect(scenarioOf("# two faults\r\n1200ms crash web-1\r\n\r\n1400ms restart web-1\r\n")).toEqual(expected);
 });
 
-test("a name that a variant sets is checked where the variant says it", () => {
+test("an invalid name in a variant is reported at its position in the variant", () => {
 	const variant = `variants:
   - id: astray
     title: Nobody is asked
     breaks: calm
     services: [{ nodes: crowd, service: crowd, config: { target: balancr } }]
 `;
-	expect(() => labPlan("shop", { variant: "astray" }, clean + variant)).toThrow(
+	expect(() => labPlan("shop", { variant: "astray" }, cleanLab + variant)).toThrow(
 		/:33:66: .*target must be the name of another node; got "balancr"; did you mean balancer\?/,
 	);
 });
 
-describe("what cannot happen before the end is told before the run", () => {
+describe("compiling warns about", () => {
 	const remarksOf = (overrides: LabOverrides, text = labText("front-door")): readonly string[] =>
 		compileLab({ text, fileName: "lab.yaml", services: registry.values(), overrides }).remarks;
 
-	test("visitors who cannot all come", () => {
+	test("visitors that cannot all arrive before the end", () => {
 		expect(remarksOf({ parameters: { visitors: "1000000" } })).toEqual([
 			"crowd: only about 10,000 of 1,000,000 visitors arrive before the run ends (20s); for all of them, set a higher rate or run until 2000s",
 		]);
@@ -175,12 +175,12 @@ describe("what cannot happen before the end is told before the run", () => {
 		expect(remarksOf({ parameters: { visitors: "1000000" }, untilUs: 2_000_000_000 })).toEqual([]);
 	});
 
-	test("commands at and after the end, whoever wrote them", () => {
+	test("commands at or after the end, from the lab or the user", () => {
 		expect(remarksOf({ story: ["20s crash web-1", "19s crash web-2"] })).toEqual(['"20s crash web-1" has no effect: the run ends at 20s']);
 		expect(remarksOf({ untilUs: 8_000_000 })).toEqual(['"12s restart web-3" has no effect: the run ends at 8s']);
 	});
 
-	test("nothing of a lab as it comes", () => {
+	test("nothing in the built-in labs", () => {
 		expect(labIds.flatMap((lab) => remarksOf({}, labText(lab)))).toEqual([]);
 	});
 });
