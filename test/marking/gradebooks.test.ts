@@ -104,3 +104,9 @@ test("a worksheet may have spaces after separators and an empty last column", as
 	await fill(course, 'ID, Name, Note, Maximum, Datum, Kommentar, \nTeilnehmer/in1, Student 1, , "10,00", -, gut, ');
 	expect(course.columns(["Note", "Kommentar"])[0]).toContain("4|gut<br>4 of 10");
 });
+
+test("an export names unreadable and flagged students, and a grade whose file was excluded", async () => {
+	const course = new Course({ [moodle("Student 1", 1)]: first, [moodle("Student 2", 2)]: "", [moodle("Student 3", 3, "copy")]: first });
+	expect(await fill(course)).toMatch(/no file could be marked: Student 2\..*before you upload: Student 1; Student 3\./s);
+	expect(await fill(course, course.read("marks.csv"), { assign: ["copy=nobody"] })).toContain("Student 3 keeps “4” from the file, but has no marked hand-in");
+});

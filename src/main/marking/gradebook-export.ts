@@ -1,6 +1,6 @@
 /** Turns the results of a class into the text of a table or gradebook. */
 import { QuorateError } from "../../shared/errors.ts";
-import { type ClassResults, deriveClass } from "../../shared/marking/class-results.ts";
+import { type ClassResults, deriveClass, labelOf, type StudentResult } from "../../shared/marking/class-results.ts";
 import { fillGradebook } from "../../shared/marking/gradebook-fill.ts";
 import { type Gradebook, type GradeTable, gradescopeResults, marksTable, moodleGradebook, newPlatformTable } from "../../shared/marking/gradebooks.ts";
 import { readPlatformTable, readRoster, type Table } from "../../shared/marking/platform-tables.ts";
@@ -38,14 +38,21 @@ function gradescopeText({ students }: ClassResults): string {
 	return `${JSON.stringify(gradescopeResults(result), null, "\t")}\n`;
 }
 
-function recordExport({ store }: ClassMarking, { exported, warnings }: GradeTable): Pick<GradebookExport, "filled" | "warnings"> {
+function listStudents(text: string, students: readonly StudentResult[]): readonly string[] {
+	return students.length === 0 ? [] : [`${text}: ${students.map(labelOf).join("; ")}.`];
+}
+
+function recordExport({ store }: ClassMarking, { students }: ClassResults, { exported, warnings }: GradeTable): Pick<GradebookExport, "filled" | "warnings"> {
 	store.write((tables) => {
 		const earlier = tables.entries("exported");
 		for (const { student, points } of exported) tables.put("exported", student.id, [...new Set([...(earlier.get(student.id) ?? []), points ?? 0])]);
 	});
 	const unfinished = exported.filter(({ isOverridden, attempts: [best] }) => !isOverridden && (best?.total.toMark ?? 0) > 0).length;
 	const pending = unfinished === 0 ? [] : [`Not final: ${unfinished} of ${exported.length} totals lack answers that you have not marked yet.`];
-	return { filled: exported.length, warnings: [...warnings, ...pending] };
+	const unreadable = students.filter(({ status }) => status === "unreadable");
+	const flagged = exported.filter(({ notes, isOverridden }) => notes.length > 0 && !isOverridden);
+	const doubts = [...listStudents("Left out, because no file could be marked", unreadable), ...listStudents("Read the flags before you upload", flagged)];
+	return { filled: exported.length, warnings: [...warnings, ...doubts, ...pending] };
 }
 
 /** @throws QuorateError `usage` */
@@ -60,11 +67,11 @@ export function exportGradebook(marking: ClassMarking, { gradebook, fill, column
 		const filled = fillGradebook(results, sheet, { title, column, mayReplace });
 		if (results.students.some(({ status }) => status === "marked")) marking.setRoster(roster);
 		const guard = (cell: string, index: number): string => (sheet.nameColumns.includes(index) && !cell.startsWith("'") ? guardCell(cell) : guardImported(cell));
-		return { text: tableText({ ...fill, table: filled.table }, guard), results, ...recordExport(marking, filled) };
+		return { text: tableText({ ...fill, table: filled.table }, guard), results, ...recordExport(marking, results, filled) };
 	}
 	const results = marking.results();
 	if (gradebook === "table") return { text: spreadsheetText(marksTable(results)), results, filled: results.students.length, warnings: [] };
 	if (gradebook === "gradescope") return { text: gradescopeText(results), results, filled: 1, warnings: [] };
 	const created = gradebook === "moodle-gradebook" ? moodleGradebook(results, title) : newPlatformTable(results, gradebook, title);
-	return { text: tableText({ table: created.table, separator: "," }), results, ...recordExport(marking, created) };
+	return { text: tableText({ table: created.table, separator: "," }), results, ...recordExport(marking, results, created) };
 }

@@ -52,6 +52,16 @@ function withSummary(comment: string, summary: string): string {
 	return comment.trim() === "" ? summary : `${comment}<br>${summary}`;
 }
 
+/** A grade without points in Quorate can be left from an earlier export, before its file was excluded or reassigned. */
+function orphanedGrades({ students }: ClassResults, { rows }: PlatformTable, column: number): readonly string[] {
+	const ungraded = new Map(students.filter(({ points }) => points === null).map((result) => [result.student.id, result]));
+	return rows.flatMap(({ cells, entry }) => {
+		const [result, typed] = [ungraded.get(entry?.student.id ?? ""), (cells[column] ?? "").trim()];
+		const isGraded = (parsePoints(typed) ?? 0) > 0;
+		return result === undefined || !isGraded ? [] : `${labelOf(result)} keeps “${typed}” from the file, but has no marked hand-in.`;
+	});
+}
+
 /** @param results derived with this table's roster @throws QuorateError `usage` if the column is not certain */
 export function fillGradebook(results: ClassResults, sheet: PlatformTable, options: FillOptions): GradeTable {
 	const column = gradeColumnOf(sheet, options);
@@ -75,6 +85,7 @@ export function fillGradebook(results: ClassResults, sheet: PlatformTable, optio
 		const { commentColumn } = sheet;
 		return commentColumn === null ? filled : withCell(filled, commentColumn, withSummary(row[commentColumn] ?? "", summaryOf(result, results.pointsMax)));
 	});
+	warnings.push(...orphanedGrades(results, sheet, column));
 	const listed = new Set(sheet.rows.map(({ entry }) => entry?.student.id));
 	for (const [id, result] of graded) if (!listed.has(id)) warnings.push(`${labelOf(result)} is left out: no row in the file is certainly this student's.`);
 	if (sheet.platform === "moodle" && sheet.commentColumn === null) warnings.push("No feedback column was recognised, so only the grades are filled in.");
