@@ -1,3 +1,4 @@
+import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readCanvasGradebook, readMoodleWorksheet } from "../support/gradebook-readers.ts";
 import { Course, handIn, moodle, worksheetHeader } from "./course.ts";
@@ -109,4 +110,10 @@ test("an export names unreadable and flagged students, and a grade whose file wa
 	const course = new Course({ [moodle("Student 1", 1)]: first, [moodle("Student 2", 2)]: "", [moodle("Student 3", 3, "copy")]: first });
 	expect(await fill(course)).toMatch(/no file could be marked: Student 2\..*before you upload: Student 1; Student 3\./s);
 	expect(await fill(course, course.read("marks.csv"), { assign: ["copy=nobody"] })).toContain("Student 3 keeps “4” from the file, but has no marked hand-in");
+});
+
+test("feedback for a group assignment uses no participant id, which Moodle would read as a group's", async () => {
+	const course = new Course({ [moodle("Team B", 3)]: pair });
+	await fill(course, worksheet, { set: ["Student 3=1"] });
+	expect(readdirSync(course.file("marks/feedback")).sort()).toEqual(["Student 3.html", "Team B_3_assignsubmission_file"]);
 });

@@ -71,9 +71,10 @@ function safeName(name: string): string {
 
 /**
  * Moodle assigns uploaded feedback by the id in the folder name; Canvas by the start of the file name.
+ * @param hasGroupFolders Moodle then reads every id as a group's, so a participant id would reach an unrelated group
  * @source Moodle, mod/assign/feedback/file/importziplib.php
  */
-function pageStem(result: StudentResult): string {
+function pageStem(result: StudentResult, hasGroupFolders: boolean): string {
 	const {
 		student,
 		attempts: [best],
@@ -84,6 +85,7 @@ function pageStem(result: StudentResult): string {
 	const moodleFolder = (name: string, id: string): string => `${safeName(folderName(name))}_${id}_assignsubmission_file`;
 	if (sender?.platform === "moodle" && (best?.isGroupFolder === true || student.account?.platform !== "moodle"))
 		return `${moodleFolder(sender.name, sender.id)}/${isAlone ? "feedback" : safeName(`feedback ${labelOf(result)}`)}`;
+	if (hasGroupFolders) return safeName(folderName(labelOf(result)));
 	if (student.account?.platform === "moodle") return `${moodleFolder(student.name, student.account.id)}/feedback`;
 	const isOwnFile = isSender && (isAlone || (sender?.id ?? "") === student.account?.id);
 	const parts = isOwnFile ? (best?.files[0] ?? "").replace(/\.quorate$/i, "").split("/") : [labelOf(result)];
@@ -94,10 +96,11 @@ function pageStem(result: StudentResult): string {
 }
 
 /** Yields one page at a time. Paths have `/` between their parts, and are unique also where case is ignored. */
-export function* feedbackFiles({ students, pointsMax }: ClassResults, title: string): Generator<{ readonly path: string; readonly page: string }> {
+export function* feedbackFiles({ students, files, pointsMax }: ClassResults, title: string): Generator<{ readonly path: string; readonly page: string }> {
 	const taken = new Set<string>();
+	const hasGroupFolders = files.some(({ attempt }) => attempt.isGroupFolder);
 	for (const result of students.filter(({ status }) => status !== "no submission")) {
-		const stem = pageStem(result);
+		const stem = pageStem(result, hasGroupFolders);
 		const path = `${stem}${taken.has(stem.toLowerCase()) ? ` (${result.student.id})` : ""}.html`;
 		taken.add(stem.toLowerCase());
 		yield { path, page: feedbackPage(result, title, pointsMax) };
