@@ -20,7 +20,7 @@ test("generated classes get independently computed marks in every output", async
 			const ids = shape.kind === "pair" || shape.kind === "group" ? [2 * index + 1, 2 * index + 2] : [2 * index + 1];
 			const members = ids.map((id) => ({ id, name: shape.kind === "namesake" ? "Same Name" : `Student ${id}` }));
 			const scores = shape.files.flatMap(({ content }) => (content === "strong" ? 4 : content === "weak" ? 2 : []));
-			return { ...shape, index, members, scores, why: `Text ${index}` };
+			return { ...shape, index, members, scores, why: `Text of team ${index}` };
 		});
 		fc.pre(teams.some(({ scores }) => scores.length > 0));
 		// A group has the id of a participant of the next team.
@@ -91,10 +91,10 @@ test("generated classes get independently computed marks in every output", async
 const hasLibreOffice = spawnSync("soffice", ["--version"]).status === 0;
 
 test.runIf(hasLibreOffice)("texts.csv survives LibreOffice with a German locale", async () => {
-	const comments = ["=1+1", '- schön;\n- "gut"', "007", "1/2"];
+	const comments = ["=1+1", '- schön;\n- "gut"', "007", "1/2", "12 Mai", "(5)", "falsch"];
 	const course = new Course(Object.fromEntries(comments.map((_, index) => [index, handIn(`Student ${index}`)])));
 	await course.mark();
-	course.editTexts(({ file }) => ({ points: "1,5", comment: comments[Number(file)] ?? "", Notiz: "prüfen" }));
+	course.editTexts(({ file }) => ({ points: "1,5", comment: comments[Number(file)] ?? "", Notiz: "prüfen", Raum: "007" }));
 	await course.mark();
 	const pages = course.pages();
 	// Filter options: separator, quote, character set (76: UTF-8, 1: Windows-1252), first line, formats, language (1031: German).
@@ -106,6 +106,7 @@ test.runIf(hasLibreOffice)("texts.csv survives LibreOffice with a German locale"
 	expect(saved).toMatch(/;1,5;.*prüfen/);
 	course.write("marks/texts.csv", Buffer.from(saved.replace(";1,5;", ";0,5;"), "latin1"));
 	expect(await course.mark()).not.toContain("quorate:");
-	expect(course.columns(["points"])).toEqual(["4.5", "5.5", "5.5", "5.5"]);
+	expect(course.columns(["points"])).toEqual(comments.map((_, index) => (index === 0 ? "4.5" : "5.5")));
+	expect(course.read("marks/texts.csv").match(/;prüfen;'007\r\n/g)).toHaveLength(comments.length);
 	expect(course.pages().slice(1)).toEqual(pages.slice(1));
 });

@@ -4,7 +4,7 @@ import { unzipSync, zipSync } from "fflate/browser";
 import { describe, expect, test } from "vitest";
 import { correctKeyFile, readKeyFile } from "../../src/main/marking/key-file.ts";
 import { MarkingFolder } from "../../src/main/marking/marking-folder.ts";
-import { guardCell, guardText, unguard } from "../../src/main/marking/tables.ts";
+import { guardCell, guardOwnCell, guardText, unguard } from "../../src/main/marking/tables.ts";
 import { deriveClass } from "../../src/shared/marking/class-results.ts";
 import { emptyMark, type MarkValue } from "../../src/shared/marking/records.ts";
 import { Course, handIn, key, moodle, pool } from "./course.ts";
@@ -77,10 +77,16 @@ describe("texts.csv", () => {
 		expect(readdirSync(course.file("marks/backups")).map((name) => course.read(`marks/backups/${name}`))).toEqual(["my notes"]);
 	});
 
+	test("marks as text what a spreadsheet would convert", () => {
+		const converted = ["12 Mai", "(5)", "50 €", "falsch", "007", "3.10"];
+		for (const guard of [guardText, guardOwnCell]) expect(converted.map(guard)).toEqual(converted.map((cell) => `'${cell}`));
+		expect([guardText("2 of 3 causes"), guardOwnCell("1,5")]).toEqual(["2 of 3 causes", "1,5"]);
+	});
+
 	test("has reversible formula guards", () => {
 		const cells = fc.string({ unit: fc.constantFrom(..."'\"=-+;\n 1a") });
 		fc.assert(
-			fc.property(cells, (cell) => [guardCell, guardText].every((guard) => unguard(guard(cell)) === cell)),
+			fc.property(cells, (cell) => [guardCell, guardOwnCell, guardText].every((guard) => unguard(guard(cell)) === cell)),
 			{ numRuns: 2_000 },
 		);
 	});

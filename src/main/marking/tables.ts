@@ -46,10 +46,18 @@ const isInert = (cell: string): boolean => /^(-|-?\d+([.,]\d+)?)$/.test(cell);
 
 export const guardCell = (cell: string): string => (isInert(cell) ? cell : harmless(cell, (text) => !formulaStart.test(text)));
 
-/** Also keeps a spreadsheet from turning `007`, `1/2` or `true` into a number, a date or a translation. */
-export const guardText = (cell: string): string => harmless(cell, (text) => !formulaStart.test(text) && !/^(\d[\d\s.,:/%e-]*|true|false)$/i.test(text));
+const booleanWord = /^\s*(true|false|wahr|falsch|vrai|faux|verdadero|verdadeiro|vero|falso|waar|onwaar|sant|falskt|prawda|fałsz)\s*$/i;
 
-/** The inverse of both guards. Any other apostrophe is the teacher's own. */
+/** Digits with at most one word can be a number, an amount, a date or a time in some locale: `(5)`, `50 €`, `12 Mai`, `3 pm`. */
+const looksLikeValue = (text: string): boolean => booleanWord.test(text) || (/\d/.test(text) && (text.match(/\p{L}+/gu)?.length ?? 0) <= 1);
+
+/** Also keeps a spreadsheet from converting the text to a value, which it would save in another spelling. */
+export const guardText = (cell: string): string => harmless(cell, (text) => !formulaStart.test(text) && !looksLikeValue(text));
+
+/** For the teacher's own columns: plain numbers stay numbers, so that they can be sorted and summed. */
+export const guardOwnCell = (cell: string): string => (/^(-|-?(0|[1-9]\d{0,14})([.,]\d?[1-9])?)$/.test(cell) ? cell : guardText(cell));
+
+/** The inverse of these guards. Any other apostrophe is the teacher's own. */
 export function unguard(cell: string): string {
 	const inner = cell.replaceAll(/([;\t\r\n]"*)'(?='*[=+\-@＝＋－＠])/gu, "$1");
 	return inner.startsWith("'") && guardText(inner.slice(1)).startsWith("'") ? inner.slice(1) : inner;

@@ -10,7 +10,7 @@ import { extraCell } from "../../shared/marking/mark-merge.ts";
 import { compareText } from "../../shared/marking/names.ts";
 import { headingKey, isBlank, type Row } from "../../shared/marking/platform-tables.ts";
 import { emptyMark, type MarkTarget, type MarkValue, parsePoints } from "../../shared/marking/records.ts";
-import { byteOrderMark, guardCell, guardText, readTable, tableText, unguard } from "./tables.ts";
+import { byteOrderMark, guardCell, guardOwnCell, guardText, readTable, tableText, unguard } from "./tables.ts";
 
 const columns = ["name", "question", "answer", "model answer", "a good answer", "of", "points", "comment", "lesson", "id", "file", "text", "mark"] as const;
 type Column = (typeof columns)[number];
@@ -121,10 +121,11 @@ export function textsCsv({ students, contenders }: ClassResults, { rows: kept, e
 		.sort((a, b) => compareText(a.mark.name, b.mark.name));
 	const rows = [...answers.map(({ attempt, mark }) => rowOf(attempt, mark, decimalSign)), ...kept];
 	const extra = [...new Set([...extraColumns, ...rows.flatMap(({ value }) => value.extra.map(({ column }) => column))])];
-	const table = [
-		[...columns, ...extra],
-		...rows.map(({ cells, value }) => [...columns.map((column) => cells[column]), ...extra.map((column) => extraCell(value, column))]),
-	];
-	const guard = (cell: string, index: number): string => (columns[index] === "answer" || columns[index] === "comment" ? guardText(cell) : guardCell(cell));
-	return `${byteOrderMark}${tableText({ table, separator }, guard)}`;
+	const table = rows.map(({ cells, value }) => [...columns.map((column) => cells[column]), ...extra.map((column) => extraCell(value, column))]);
+	const guard = (cell: string, index: number): string => {
+		if (index >= columns.length) return guardOwnCell(cell);
+		return columns[index] === "answer" || columns[index] === "comment" ? guardText(cell) : guardCell(cell);
+	};
+	// Headings are guarded as plain cells: "column 14" is no value.
+	return `${byteOrderMark}${tableText({ table: [[...columns, ...extra]], separator })}${tableText({ table, separator }, guard)}`;
 }
