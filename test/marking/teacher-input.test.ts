@@ -77,6 +77,15 @@ describe("texts.csv", () => {
 		expect(readdirSync(course.file("marks/backups")).map((name) => course.read(`marks/backups/${name}`))).toEqual(["my notes"]);
 	});
 
+	test("of another assignment with the same --out is backed up, not imported", async () => {
+		const course = await marked();
+		course.editTexts(() => ({ points: "2", comment: "Last week" }));
+		const other = course.write("other.json", JSON.stringify({ ...key, assignment: { ...key.assignment, id: "0".repeat(16) } }));
+		expect(await course.mark({ key: other })).toMatch(/files of another assignment.*texts\.csv was replaced/s);
+		expect(course.rows(texts)).toEqual([]);
+		expect(readdirSync(course.file("marks/backups")).map((name) => course.read(`marks/backups/${name}`))).toEqual([expect.stringContaining("Last week")]);
+	});
+
 	test("marks as text what a spreadsheet would convert", () => {
 		const converted = ["12 Mai", "(5)", "50 €", "falsch", "007", "3.10"];
 		for (const guard of [guardText, guardOwnCell]) expect(converted.map(guard)).toEqual(converted.map((cell) => `'${cell}`));

@@ -11,10 +11,11 @@ import { uploaderOf } from "../../shared/marking/platform-names.ts";
 import { type MarkingRecords, type ReceivedFile, type Roster, receivedFile, type TotalChange } from "../../shared/marking/records.ts";
 import { inParallel, type WorkPool } from "../threads/work-pool/work-pool.ts";
 import { hashOf, readCached, replaceFile } from "./durable-file.ts";
+import { isOfOtherAssignment } from "./manifest.ts";
 import { ResultCache } from "./result-cache.ts";
 import { scanHandIns } from "./scan.ts";
 import { TeacherStore } from "./teacher-store.ts";
-import { readTexts, type TextsSheet } from "./texts-file.ts";
+import { emptySheet, readTexts, type TextsSheet } from "./texts-file.ts";
 import { importTexts, targetFinder } from "./texts-import.ts";
 
 export interface Part {
@@ -149,7 +150,7 @@ export class ClassMarking {
 		let results: ClassResults | undefined;
 		const importFrom = (scope: string, folder: string): ReturnType<ClassMarking["importSheets"]> => {
 			const path = join(folder, "texts.csv");
-			const sheet = readTexts(path);
+			const sheet = isOfOtherAssignment(folder, this.store.path) ? emptySheet : readTexts(path);
 			if (sheet.rows.length === 0) return { sheet, rows: [], warnings: [] };
 			results ??= this.results();
 			const findTarget = targetFinder(results, new ResultCache(folder, this.key).format1Results());

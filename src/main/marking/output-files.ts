@@ -1,20 +1,16 @@
 /** Writes the files of `quorate mark`. A file that differs from what Quorate last wrote is copied to `backups` first. */
 import { accessSync, constants, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, parse, relative, resolve } from "node:path";
-import { z } from "../../shared/contract/schema.ts";
 import type { ClassResults } from "../../shared/marking/class-results.ts";
 import { reconciliationTable } from "../../shared/marking/gradebooks.ts";
 import type { MarkTarget } from "../../shared/marking/records.ts";
 import type { ClassMarking } from "./class-marking.ts";
-import { hashOf, readCached, replaceFile } from "./durable-file.ts";
+import { hashOf, replaceFile } from "./durable-file.ts";
 import { feedbackFiles } from "./feedback-page.ts";
 import { type GradebookExport, spreadsheetText } from "./gradebook-export.ts";
+import { isOfOtherAssignment, readManifest, writeManifest } from "./manifest.ts";
 import { type TextRow, textsCsv } from "./texts-file.ts";
 import type { ImportedRow } from "./texts-import.ts";
-
-/** Paths are relative to the details folder. */
-const manifestSchema = z.strictObject({ database: z.string(), hashes: z.record(z.string(), z.string()) });
-const manifestPath = (folder: string): string => join(folder, "outputs.json");
 
 function isWritable(folder: string): boolean {
 	try {
@@ -32,7 +28,7 @@ export function locateDatabase(
 ): { readonly database: string; readonly warnings: readonly string[] } {
 	const name = `marking-${assignment}.db`;
 	const besideKey = resolve(dirname(keyPath), name);
-	const recorded = readCached(manifestPath(folder), manifestSchema)?.database;
+	const recorded = readManifest(folder)?.database;
 	const last = recorded?.endsWith(name) === true ? resolve(folder, recorded) : null;
 	if (last !== null && existsSync(last)) return { database: last, warnings: [] };
 	if (existsSync(besideKey)) return { database: besideKey, warnings: [] };
@@ -62,9 +58,10 @@ interface Outputs extends Pick<GradebookExport, "text" | "results"> {
 /** @returns warnings */
 export function writeOutputs({ folder, key, store, scope }: ClassMarking, { out, text, results, imported }: Outputs): readonly string[] {
 	store.write((tables) => tables.put("sheet", scope, true));
-	const manifest = readCached(manifestPath(folder), manifestSchema);
+	const manifest = readManifest(folder);
+	const isReused = isOfOtherAssignment(folder, store.path);
 	const hashes = new Map<string, string>();
-	const warnings: string[] = [];
+	const warnings = isReused ? [`${folder} had the files of another assignment. Its marks are kept beside its key; mark it with another --out.`] : [];
 	const textsPath = join(folder, "texts.csv");
 	const nameOf = (path: string): string => relative(folder, path).replaceAll("\\", "/").normalize("NFC");
 	const backUp = (path: string, old: Buffer): void => {
@@ -73,7 +70,7 @@ export function writeOutputs({ folder, key, store, scope }: ClassMarking, { out,
 		const { name, ext } = parse(path);
 		const backup = join(folder, "backups", `${name}-${hash.slice(0, 8)}${ext}`);
 		replaceFile(backup, old);
-		if (path === out || (recorded !== undefined && path !== textsPath))
+		if (path === out || (recorded !== undefined && (isReused || path !== textsPath)))
 			warnings.push(`${path} was replaced, and changes in it do not count. The old file is now ${backup}.`);
 	};
 	const write = (path: string, content: string, flush: boolean): void => {
@@ -102,6 +99,6 @@ export function writeOutputs({ folder, key, store, scope }: ClassMarking, { out,
 		backUp(path, old);
 		rmSync(path, { force: true });
 	}
-	replaceFile(manifestPath(folder), JSON.stringify({ database: nameOf(store.path), hashes: { ...manifest?.hashes, ...Object.fromEntries(hashes) } }));
+	writeManifest(folder, { database: nameOf(store.path), hashes: { ...manifest?.hashes, ...Object.fromEntries(hashes) } });
 	return warnings;
 }

@@ -30,7 +30,7 @@ export interface TextsSheet {
 	readonly decimalSign: string;
 }
 
-const emptySheet: TextsSheet = { rows: [], extraColumns: [], separator: ",", decimalSign: "." };
+export const emptySheet: TextsSheet = { rows: [], extraColumns: [], separator: ",", decimalSign: "." };
 
 function referenceOf({ mark, text }: TextRow["cells"]): TextRow["reference"] {
 	const [, attempt, question, revision = ""] = /^([a-z]{1,10}-\w{1,60}\.\w{16}):([\w/-]{1,127}):(\w{16})?$/.exec(mark.trim()) ?? [];
