@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { readdirSync, readFileSync, renameSync, rmSync, utimesSync } from "node:fs";
 import fc from "fast-check";
 import { unzipSync, zipSync } from "fflate/browser";
 import { describe, expect, test } from "vitest";
@@ -84,6 +84,13 @@ describe("texts.csv", () => {
 		expect(await course.mark({ key: other })).toMatch(/files of another assignment.*texts\.csv was replaced/s);
 		expect(course.rows(texts)).toEqual([]);
 		expect(readdirSync(course.file("marks/backups")).map((name) => course.read(`marks/backups/${name}`))).toEqual([expect.stringContaining("Last week")]);
+	});
+
+	test("saved in a spreadsheet's own format is reported", async () => {
+		const course = await marked();
+		utimesSync(course.file(texts), 1, 1);
+		course.write("marks/texts.xlsx", "PK");
+		expect(await course.mark()).toContain("texts.xlsx is not read");
 	});
 
 	test("marks as text what a spreadsheet would convert", () => {

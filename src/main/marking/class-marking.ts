@@ -15,7 +15,7 @@ import { isOfOtherAssignment } from "./manifest.ts";
 import { ResultCache } from "./result-cache.ts";
 import { scanHandIns } from "./scan.ts";
 import { TeacherStore } from "./teacher-store.ts";
-import { emptySheet, readTexts, type TextsSheet } from "./texts-file.ts";
+import { emptySheet, nativeCopyWarnings, readTexts, type TextsSheet } from "./texts-file.ts";
 import { importTexts, targetFinder } from "./texts-import.ts";
 
 export interface Part {
@@ -167,7 +167,7 @@ export class ClassMarking {
 			}
 		});
 		const own = importFrom(this.scope, this.folder);
-		return { ...own, warnings: [...warnings, ...own.warnings] };
+		return { ...own, warnings: [...warnings, ...own.warnings, ...nativeCopyWarnings(join(this.folder, "texts.csv"))] };
 	}
 
 	/** Remembers each total with its key. @returns the totals that changed when the current key was first used */

@@ -2,7 +2,7 @@
  * The format of texts.csv, in which the teacher marks with a spreadsheet. The column `mark` names the attempt, the question and the
  * revision that the row showed, so a row can be moved or copied to another computer, and a stale row is not taken for an edit.
  */
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
 import { type Attempt, type Mark, targetOf } from "../../shared/marking/attempts.ts";
 import type { ClassResults } from "../../shared/marking/class-results.ts";
@@ -86,6 +86,13 @@ export function readTexts(path: string): TextsSheet {
 	});
 	const uses = (sign: string): boolean => rows.some(({ cells }) => cells.points.includes(sign));
 	return { rows, extraColumns: [...extraColumns.keys()], separator, decimalSign: uses(",") || (separator === ";" && !uses(".")) ? "," : "." };
+}
+
+/** Spreadsheets suggest their own format when saving, which leaves the CSV file without the teacher's input. */
+export function nativeCopyWarnings(path: string): readonly string[] {
+	const copies = ["xlsx", "xls", "ods", "numbers"].map((extension) => path.replace(/csv$/, extension)).filter((copy) => existsSync(copy));
+	const newer = copies.filter((copy) => statSync(copy).mtimeMs > (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0));
+	return newer.map((copy) => `${copy} is not read. If it has your points, save it as ${path} in CSV format.`);
 }
 
 function rowOf(attempt: Attempt, mark: Mark, decimalSign: string): Pick<TextRow, "cells" | "value"> {
