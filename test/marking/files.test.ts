@@ -69,3 +69,8 @@ test("hand-ins in the output folder are marked, and Quorate's own files are not 
 	const course = new Course({ "a.quorate": first });
 	for (let run = 0; run < 2; run++) expect(await course.mark({ input: ".", out: "in.csv" })).toContain("1 file (1 marked)");
 });
+
+test.each(["key.json", "in/a.quorate"])("--out does not replace the input %s", async (out) => {
+	const course = new Course({ "a.quorate": first });
+	await expect(course.mark({ input: "in/a.quorate", out })).rejects.toThrow("would replace");
+});

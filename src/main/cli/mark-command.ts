@@ -1,5 +1,5 @@
 /** `quorate mark`: runs every hand-in of a folder again and writes the marks. */
-import { join, parse } from "node:path";
+import { join, parse, resolve } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ClassResults, fileStatuses, labelOf, statusCounts, studentStatuses } from "../../shared/marking/class-results.ts";
 import { gradebookNames } from "../../shared/marking/gradebooks.ts";
@@ -74,6 +74,8 @@ export async function markCommand(
 	const part = partOf(flags.part);
 	if (flags.merge !== true && path === undefined) throw new QuorateError("usage", "Expected a folder with hand-ins");
 	if (part !== null && flags.assign.length + flags.set.length > 0) throw new QuorateError("usage", "Use --assign and --set with --merge, not with --part");
+	if ([flags.key, path].some((input) => input !== undefined && resolve(input) === resolve(flags.out)))
+		throw new QuorateError("usage", `--out ${flags.out} would replace the key or the hand-ins`, { advice: "Name a new table, such as marks.csv." });
 	const warn = (warnings: readonly string[]): void => {
 		for (const warning of warnings) terminal.note(`quorate: ${printable(warning)}`);
 	};
