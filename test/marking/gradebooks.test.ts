@@ -45,7 +45,7 @@ test("a namesake gets points only when the teacher assigns the file", async () =
 	const namesakes = worksheet.replace("Student 3", "Student 1");
 	expect(await fill(course, namesakes)).toContain("2 students have this name");
 	expect(course.columns(["Grade"])).toEqual(["", "", ""]);
-	await fill(course, namesakes, { assign: ["a.quorate=moodle-3"], set: ["Student 2=7,5"] });
+	await fill(course, namesakes, { assign: ["in/a.quorate=moodle-3"], set: ["Student 2=7,5"] });
 	await fill(course, namesakes, { out: "other.csv" });
 	expect(course.columns(["Grade"], "other.csv")).toEqual(["", "7.5", "4"]);
 });

@@ -31,10 +31,10 @@ function parseAssign(results: ClassResults, typed: string): Decision {
 	const [, path, who] = /^(.+)=([^=]*)$/s.exec(typed) ?? [];
 	if (path === undefined || who === undefined) throw new QuorateError("usage", `Expected FILE=STUDENT for --assign; found "${typed}"`);
 	const wanted = path.normalize("NFC").replaceAll("\\", "/");
-	const exact = results.files.filter(({ file }) => file === wanted);
-	const [attempt, ...others] = new Set(
-		(exact.length > 0 ? exact : results.files.filter(({ file }) => file.endsWith(`/${wanted}`))).map((one) => one.attempt.id),
-	);
+	// A shell completes the path with the hand-in folder in front.
+	const tests = [(file: string) => file === wanted, (file: string) => file.endsWith(`/${wanted}`), (file: string) => wanted.endsWith(`/${file}`)];
+	const matches = tests.map((fits) => results.files.filter(({ file }) => fits(file))).find((files) => files.length > 0) ?? [];
+	const [attempt, ...others] = new Set(matches.map((one) => one.attempt.id));
 	if (attempt === undefined || others.length > 0)
 		throw new QuorateError("usage", `"${path}" fits ${attempt === undefined ? "no file" : "several files"}`, { advice: "Use its name in reconciliation.csv." });
 	const students = who === "" ? null : who === "nobody" ? [] : who.split("+").map((name) => findStudent(results, name).student);
