@@ -117,3 +117,8 @@ test("feedback for a group assignment uses no participant id, which Moodle would
 	await fill(course, worksheet, { set: ["Student 3=1"] });
 	expect(readdirSync(course.file("marks/feedback")).sort()).toEqual(["Student 3.html", "Team B_3_assignsubmission_file"]);
 });
+
+test("a copied file is flagged also without a platform's folder names", async () => {
+	const course = new Course({ "one/a.quorate": first, "two/a.quorate": first, "upload 2/one/a.quorate": first });
+	expect(await course.mark()).toContain("): two/a.quorate: identical to one/a.quorate.");
+});

@@ -82,6 +82,14 @@ function copyNotes({ group }: AttributedUpload, sameWork: readonly AttributedUpl
 	return names.size === 0 ? [] : [`This is the same work as that of ${[...names].join(", ")}.`];
 }
 
+/** Without a platform's file names, a copy that another student handed in differs only in its path. */
+function duplicateNotes({ uploader, files: [first, ...others] }: AttributedUpload): readonly string[] {
+	// The window stores a repeated upload in a folder of its own, so only the end of a path is compared.
+	const tailOf = (file: string): string => file.split("/").slice(-2).join("/");
+	const copies = uploader === null ? others.filter((file) => tailOf(file) !== tailOf(first)) : [];
+	return copies.length === 0 ? [] : [`${copies.slice(0, 3).join(", ")}: identical to ${first}. Check that no other student handed it in.`];
+}
+
 export function attemptsOf(uploads: readonly AttributedUpload[], given: readonly TeacherMark[]): readonly Attempt[] {
 	const index = new MarkIndex(given, uploads);
 	const byWork = Map.groupBy(uploads, ({ id, result }) => result?.work || id);
@@ -95,6 +103,7 @@ export function attemptsOf(uploads: readonly AttributedUpload[], given: readonly
 			...flags.map(({ reason }) => reason),
 			...upload.notes,
 			...copyNotes(upload, byWork.get(result?.work ?? "") ?? []),
+			...duplicateNotes(upload),
 			...marks.flatMap(excessNotes),
 		];
 		const members = [upload, ...copies].flatMap(({ group }) => group).toSorted((a, b) => Number(b.role === "partner") - Number(a.role === "partner"));
