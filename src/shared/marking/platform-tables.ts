@@ -4,7 +4,7 @@
  * @source Moodle, mod/assign/gradingtable.php; Canvas, lib/gradebook_exporter.rb
  */
 import { QuorateError } from "../errors.ts";
-import { nameKey } from "./names.ts";
+import { nameKey, namesAgree } from "./names.ts";
 import { type Account, accountKey, markingLimits, type Platform, parsePoints, type Roster, type RosterEntry } from "./records.ts";
 import { shortDigest } from "./uploads.ts";
 
@@ -93,6 +93,7 @@ function readCanvas(table: Table): PlatformTable | null {
 	const [header = [], ...rows] = table.slice(start);
 	const [id, section, number] = [columnOf(header, /^id$/), columnOf(header, /^section$/), columnOf(header, /^sis user id$/)];
 	const nameColumns = [/^student$/, /^lastname$/, /^firstname$/].map((pattern) => columnOf(header, pattern)).filter((column) => column >= 0);
+	if (nameColumns.length === 0) return null;
 	const read = (cells: Row): RosterEntry | null => {
 		if (!/^\d{1,20}$/.test(cellAt(cells, id))) return null;
 		const name = nameColumns
@@ -117,14 +118,25 @@ export function readPlatformTable(table: Table, platform: Platform): PlatformTab
 	});
 }
 
+const listHeadings = {
+	name: /^(name|full name|student( name)?|last ?name|surname|family name|nachname)$/,
+	givenName: /^(first ?name|given name|vorname)$/,
+	number: /^(((student|id|matriculation) )?(number|no\.?)|student id|matrikelnummer)$/,
+	group: /^(group|gruppe)$/,
+};
+
+/** Moodle's first column is its identifier. Without this test, `s123,Ada,1,2025` would pass for a translated worksheet. */
+const isPlainList = ([[first = ""] = []]: Table): boolean => Object.values(listHeadings).some((pattern) => pattern.test(headingKey(first)));
+
 function readPlainList(table: Table): Roster {
-	const namePattern = /^(name|full name|student)$/;
-	const start = table.findIndex((row) => columnOf(row, namePattern) >= 0);
+	const start = table.findIndex((row) => columnOf(row, listHeadings.name) >= 0);
 	const [header = [], ...rows] = start < 0 ? [] : table.slice(start);
-	const columns = [namePattern, /^((student|id) )?number$/, /^group$/].map((pattern) => columnOf(header, pattern));
+	const columns = Object.values(listHeadings).map((pattern) => columnOf(header, pattern));
 	const occurrences = new Map<string, number>();
 	return rows.flatMap((row) => {
-		const [name = "", number = "", group = ""] = columns.map((column) => cellAt(row, column));
+		const [listed = "", given = "", number = "", group = ""] = columns.map((column) => cellAt(row, column));
+		const isComplete = namesAgree(given, listed) && nameKey(given) !== nameKey(listed);
+		const name = (isComplete ? listed : `${given} ${listed}`).trim().slice(0, markingLimits.nameChars);
 		if (name === "") return [];
 		const key = `${nameKey(name)}\n${number}`;
 		occurrences.set(key, (occurrences.get(key) ?? 0) + 1);
@@ -135,7 +147,8 @@ function readPlainList(table: Table): Roster {
 
 /** @throws QuorateError `usage` */
 export function readRoster(table: Table): Roster {
-	const entries = (readCanvas(table) ?? readMoodle(table))?.rows.flatMap(({ entry }) => entry ?? []) ?? readPlainList(table);
+	const isWorksheet = !isPlainList(table) || columnOf(table[0] ?? [], /^identifier$/) >= 0;
+	const entries = (readCanvas(table) ?? (isWorksheet ? readMoodle(table) : null))?.rows.flatMap(({ entry }) => entry ?? []) ?? readPlainList(table);
 	if (entries.length > markingLimits.students)
 		throw new QuorateError("usage", `The class list has ${entries.length} students; the limit is ${markingLimits.students}`);
 	if (entries.length > 0) return [...new Map(entries.map((entry) => [entry.student.id, entry])).values()];
