@@ -46,6 +46,7 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 		expect(frame !== null && x >= frame.x && x + width <= frame.x + frame.width, cell).toBe(true);
 	}
 	expect(await page.getByLabel("Few right answers").count()).toBe(2);
+	await page.getByText(/^Few right answers for questions \d+, 6\./).waitFor();
 	// Question columns scroll sideways, so only accessibility is checked here.
 	expect(await hand.axe()).toEqual([]);
 
@@ -53,6 +54,7 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 	await hand.button("Check the files…").click();
 	await pick("Open a class list…", "list.csv", Buffer.from(gradebook, "latin1"));
 	await page.getByText("Typo: Not on the class list.").waitFor();
+	expect(await page.locator(".marking-name:has(svg)").allTextContents()).toEqual(["Typo "]);
 	await page.getByRole("button", { name: "Select students…" }).first().click();
 	await page.getByRole("checkbox", { name: "Typo" }).uncheck();
 	await page.getByRole("checkbox", { name: "Élève 3" }).check();

@@ -79,6 +79,7 @@ export const markingStrings = {
 		noSubmission: "no submission",
 		rightShare: "Right answers",
 		checkKey: "Few right answers. Check the key.",
+		checkQuestions: (numbers: readonly number[]) => `Few right answers for question${numbers.length === 1 ? "" : "s"} ${numbers.join(", ")}. Check the key.`,
 		overridden: "set by you",
 		ownTotal: "Override total",
 		ownPoints: "Your points",

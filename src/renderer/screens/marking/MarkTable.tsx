@@ -20,11 +20,14 @@ const average = (numbers: readonly number[]): string =>
 
 /** Fewer right answers than this suggest a mistake in the key. */
 const suspiciousRatio = 0.25;
+const isSuspicious = (rightRatio: number | null): boolean => rightRatio !== null && rightRatio < suspiciousRatio;
 
 export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 	const app = useApp();
 	const { title, results, open, changes } = state;
 	const { students, questions, files } = results;
+	// Their columns can be scrolled out of view.
+	const suspicious = questions.flatMap(({ rightRatio }, index) => (isSuspicious(rightRatio) ? index + 1 : []));
 	return (
 		<section className="marking-all" aria-labelledby="marking-title">
 			<div className="marking-head">
@@ -34,7 +37,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 						{says.counts(students.length, results.toMark)} {says.reconciliation.files(statusCounts(files, fileStatuses))}{" "}
 						{changes.length > 0 && says.correction.changed(changes.length)}
 					</p>
-					{results.warnings.map((warning) => (
+					{[...results.warnings, ...(suspicious.length === 0 ? [] : [says.checkQuestions(suspicious)])].map((warning) => (
 						<p key={warning} className="marking-flag">
 							{warning}
 						</p>
@@ -93,7 +96,7 @@ function Summary({ results: { students, questions } }: { readonly results: Class
 				<td />
 				{questions.map(({ name, rightRatio }) => (
 					<td key={name}>
-						{rightRatio !== null && rightRatio < suspiciousRatio && <TriangleAlert className="tone-warning" role="img" aria-label={says.checkKey} />}{" "}
+						{isSuspicious(rightRatio) && <TriangleAlert className="tone-warning" role="img" aria-label={says.checkKey} />}{" "}
 						{rightRatio === null ? "–" : `${Math.round(rightRatio * 100)}%`}
 					</td>
 				))}
@@ -139,6 +142,12 @@ function Status({ result: { status, notes, attempts } }: Pick<RowProps, "result"
 	);
 }
 
+/** Repeats the status in the sticky column, because the status column scrolls away with the questions. */
+function NameFlag({ result: { status, notes } }: Pick<RowProps, "result">): ReactElement | null {
+	if (status === "no submission" || (status === "marked" && notes.length === 0)) return null;
+	return <TriangleAlert className={status === "unreadable" ? "tone-bad" : "tone-warning"} aria-hidden="true" />;
+}
+
 function StudentRow({ result, columns, pointsMax, openQuestion, marking }: RowProps): ReactElement {
 	const {
 		student,
@@ -158,6 +167,7 @@ function StudentRow({ result, columns, pointsMax, openQuestion, marking }: RowPr
 		<tr ref={row} aria-current={openQuestion === null ? undefined : "true"}>
 			<th scope="row">
 				<button type="button" className="marking-name" onClick={() => select(0)}>
+					<NameFlag result={result} />
 					{student.name} {distinction !== "" && <small>{distinction}</small>}
 				</button>
 			</th>
