@@ -24,7 +24,10 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 	const totals = () => page.locator(".marking-sum").allInnerTexts();
 	await hand.button(/For teachers/).click();
 	await hand.button("Mark hand-ins").click();
+	await pick("Open the key…", "key.json", JSON.stringify(key.assignment));
+	await page.getByText("expected the key").waitFor();
 	await pick("Open the key…", "key.json", JSON.stringify(key));
+	await page.getByText("expected the key").waitFor({ state: "detached" });
 	for (const [name, number] of [
 		["Same Name", "41"],
 		["Same Name", "42"],

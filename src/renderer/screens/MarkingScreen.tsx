@@ -30,6 +30,8 @@ export function MarkingScreen(): ReactElement {
 		};
 	}, [marking]);
 	const openKey = async ([file]: readonly File[]): Promise<void> => {
+		// The refusal of an earlier file must not stay above the class of this one.
+		for (const { id, tone } of app.state.notices) if (tone === "fault") app.messages.dismiss(id);
 		if (file !== undefined) await app.attempt(readFileText(file, assignmentLimits.fileBytes).then((key) => marking.openKey(key)));
 	};
 	const add = (files: readonly File[]): void => void app.attempt(marking.add(files));
