@@ -48,8 +48,8 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 		const { x = -1, width = 0 } = (await page.locator(cell).first().boundingBox()) ?? {};
 		expect(frame !== null && x >= frame.x && x + width <= frame.x + frame.width, cell).toBe(true);
 	}
-	expect(await page.getByLabel("Few right answers").count()).toBe(2);
-	await page.getByText(/^Few right answers for questions \d+, 6\./).waitFor();
+	expect(await page.getByLabel("Few right answers").count()).toBe(1);
+	await page.getByText("Few right answers for question 6.").waitFor();
 	// Question columns scroll sideways, so only accessibility is checked here.
 	expect(await hand.axe()).toEqual([]);
 

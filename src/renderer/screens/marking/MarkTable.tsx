@@ -2,7 +2,7 @@
 import { Check, CircleDot, Minus, TriangleAlert, X } from "lucide-react";
 import { memo, type ReactElement, useEffect, useRef } from "react";
 import type { QuestionMark } from "../../../shared/assignment/points.ts";
-import { type ClassResults, fileStatuses, labelOf, type StudentResult, statusCounts } from "../../../shared/marking/class-results.ts";
+import { type ClassResults, fileStatuses, labelOf, type QuestionSummary, type StudentResult, statusCounts } from "../../../shared/marking/class-results.ts";
 import { useApp } from "../../parts/context.ts";
 import type { Marking, MarkingState } from "../../state/marking.ts";
 import { strings } from "../../strings.ts";
@@ -20,14 +20,17 @@ const average = (numbers: readonly number[]): string =>
 
 /** Fewer right answers than this suggest a mistake in the key. */
 const suspiciousRatio = 0.25;
-const isSuspicious = (rightRatio: number | null): boolean => rightRatio !== null && rightRatio < suspiciousRatio;
+
+/** Texts are marked by the teacher, not by the key. */
+const isSuspicious = ({ kind, rightRatio }: Pick<QuestionSummary, "kind" | "rightRatio">): boolean =>
+	kind !== "write" && rightRatio !== null && rightRatio < suspiciousRatio;
 
 export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 	const app = useApp();
 	const { title, results, open, changes } = state;
 	const { students, questions, files } = results;
 	// Their columns can be scrolled out of view.
-	const suspicious = questions.flatMap(({ rightRatio }, index) => (isSuspicious(rightRatio) ? index + 1 : []));
+	const suspicious = questions.flatMap((question, index) => (isSuspicious(question) ? index + 1 : []));
 	return (
 		<section className="marking-all" aria-labelledby="marking-title">
 			<div className="marking-head">
@@ -94,9 +97,9 @@ function Summary({ results: { students, questions } }: { readonly results: Class
 			<tr>
 				<th scope="row">{says.rightShare}</th>
 				<td />
-				{questions.map(({ name, rightRatio }) => (
+				{questions.map(({ name, kind, rightRatio }) => (
 					<td key={name}>
-						{isSuspicious(rightRatio) && <TriangleAlert className="tone-warning" role="img" aria-label={says.checkKey} />}{" "}
+						{isSuspicious({ kind, rightRatio }) && <TriangleAlert className="tone-warning" role="img" aria-label={says.checkKey} />}{" "}
 						{rightRatio === null ? "–" : `${Math.round(rightRatio * 100)}%`}
 					</td>
 				))}
