@@ -29,6 +29,13 @@ export function MarkingScreen(): ReactElement {
 			save();
 		};
 	}, [marking]);
+	const isIdle = state !== null && state.progress === null;
+	useEffect(() => {
+		// Another tab or process may have changed the marks or the key.
+		const refresh = (): void => void app.attempt(marking.refresh());
+		if (isIdle) window.addEventListener("focus", refresh);
+		return () => window.removeEventListener("focus", refresh);
+	}, [app, marking, isIdle]);
 	const openKey = async ([file]: readonly File[]): Promise<void> => {
 		// The refusal of an earlier file must not stay above the class of this one.
 		for (const { id, tone } of app.state.notices) if (tone === "fault") app.messages.dismiss(id);
