@@ -112,7 +112,13 @@ function actionsFor({ key, block, before, clock }: BlockProgress, { written, nam
 			.split(/[;\n]/)
 			.map((line) => line.trim())
 			.filter((line) => line !== "");
-		for (const line of lines) parseCommand(delayOf(line).command, planOf(before.setup));
+		const plan = planOf(before.setup);
+		try {
+			for (const line of lines) parseCommand(delayOf(line).command, plan);
+		} catch (error) {
+			if (!(error instanceof QuorateError)) throw error;
+			throw new QuorateError(error.code, `${name}: ${error.message}`, { advice: error.advice, cause: error });
+		}
 		return scriptMoves(key, lines, clock);
 	}
 	const read = "unit" in block ? readTypedNumber(written, block.unit) : null;
