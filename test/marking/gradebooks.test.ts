@@ -122,3 +122,11 @@ test("a copied file is flagged also without a platform's folder names", async ()
 	const course = new Course({ "one/a.quorate": first, "two/a.quorate": first, "upload 2/one/a.quorate": first });
 	expect(await course.mark()).toContain("): two/a.quorate: identical to one/a.quorate.");
 });
+
+test("Moodle's gradebook warns of numbers that only the students typed", async () => {
+	const course = new Course({ a: handIn("=5+5", {}, "41") });
+	const exportWith = (list: string) => course.mark({ for: "moodle-gradebook", roster: course.write("list.csv", list) });
+	expect(await course.mark({ for: "moodle-gradebook" })).toContain("as the students typed them");
+	expect(await exportWith("name\n=5+5")).toContain("not on the class list: =5+5.");
+	expect(await exportWith("name,number\n=5+5,41")).not.toContain("student numbers");
+});

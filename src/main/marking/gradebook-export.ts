@@ -69,9 +69,10 @@ export function exportGradebook(marking: ClassMarking, { gradebook, fill, column
 		const guard = (cell: string, index: number): string => (sheet.nameColumns.includes(index) && !cell.startsWith("'") ? guardCell(cell) : guardImported(cell));
 		return { text: tableText({ ...fill, table: filled.table }, guard), results, ...recordExport(marking, results, filled) };
 	}
-	const results = marking.results();
+	const records = marking.records();
+	const results = deriveClass(records);
 	if (gradebook === "table") return { text: spreadsheetText(marksTable(results)), results, filled: results.students.length, warnings: [] };
 	if (gradebook === "gradescope") return { text: gradescopeText(results), results, filled: 1, warnings: [] };
-	const created = gradebook === "moodle-gradebook" ? moodleGradebook(results, title) : newPlatformTable(results, gradebook, title);
+	const created = gradebook === "moodle-gradebook" ? moodleGradebook(results, title, records.roster) : newPlatformTable(results, gradebook, title);
 	return { text: tableText({ table: created.table, separator: "," }), results, ...recordExport(marking, results, created) };
 }

@@ -7,7 +7,7 @@
 import { formatCount } from "../units.ts";
 import { type ClassResults, labelOf, type StudentResult } from "./class-results.ts";
 import type { Table } from "./platform-tables.ts";
-import type { Platform } from "./records.ts";
+import type { Platform, Roster } from "./records.ts";
 
 export const gradebookNames = ["table", "moodle", "moodle-gradebook", "canvas", "gradescope"] as const;
 export type Gradebook = (typeof gradebookNames)[number];
@@ -86,8 +86,17 @@ export function newPlatformTable(results: ClassResults, platform: Platform, titl
 	return { table: [...head, ...rows], exported, warnings };
 }
 
+/** Names the students whose number comes only from their own hand-in, where a typo can make it another student's. */
+function typedNumberWarnings(numbered: readonly StudentResult[], roster: Roster | null): readonly string[] {
+	const listed = new Map(roster?.map(({ student, labels }) => [student.id, [student.number, ...labels]]));
+	const typed = numbered.filter(({ student }) => listed.get(student.id)?.includes(student.number) !== true);
+	if (typed.length === 0) return [];
+	if (roster === null) return ["The student numbers are as the students typed them. Check them, or give a class list."];
+	return [`Check the student numbers that are not on the class list: ${typed.map(labelOf).join("; ")}.`];
+}
+
 /** Moodle's gradebook import matches by number alone, so an uncertain number is left for the teacher to enter. */
-export function moodleGradebook(results: ClassResults, title: string): GradeTable {
+export function moodleGradebook(results: ClassResults, title: string, roster: Roster | null): GradeTable {
 	const byNumber = Map.groupBy(results.students, ({ student }) => student.number);
 	const numberOf = ({ student: { number }, status }: StudentResult): string => (status === "marked" && byNumber.get(number)?.length === 1 ? number : "");
 	const exported = results.students.filter(({ points }) => points !== null);
@@ -95,6 +104,8 @@ export function moodleGradebook(results: ClassResults, title: string): GradeTabl
 	const warnings = exported
 		.filter((result) => numberOf(result) === "")
 		.map((result) => `${labelOf(result)} has no certain student number. Enter it before you import the file.`);
+	const numbered = exported.filter((result) => numberOf(result) !== "");
+	warnings.push(...typedNumberWarnings(numbered, roster));
 	return { table: [["ID number", "Full name", title, `${title} (feedback)`], ...rows], exported, warnings };
 }
 
