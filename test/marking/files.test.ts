@@ -74,3 +74,11 @@ test.each(["key.json", "in/a.quorate"])("--out does not replace the input %s", a
 	const course = new Course({ "a.quorate": first });
 	await expect(course.mark({ input: "in/a.quorate", out })).rejects.toThrow("would replace");
 });
+
+test("a student's archive is refused by its declared size, before it is unpacked", async () => {
+	const archive = Buffer.from(zipSync({ a: first, b: first }));
+	for (const find of ["indexOf", "lastIndexOf"] as const) archive.writeUInt32LE(2 ** 30, archive[find]("PK\u0001\u0002") + 24);
+	const course = new Course({ [moodle("Student 1", 1)]: first, [moodle("Student 2", 2, "big.zip")]: archive });
+	expect(await course.mark()).toMatch(/Student 2.*unpacks to 2147483648 bytes, and the limit is 1073741824/);
+	expect(course.columns(["points"])).toEqual(["4", ""]);
+});

@@ -130,3 +130,28 @@ test("Moodle's gradebook warns of numbers that only the students typed", async (
 	expect(await exportWith("name\n=5+5")).toContain("not on the class list: =5+5.");
 	expect(await exportWith("name,number\n=5+5,41")).not.toContain("student numbers");
 });
+
+// Layouts of Canvas's lib/gradebook_exporter.rb and lib/content_zipper.rb: a group's file has the id of one member.
+test("Canvas's export with split names, a posting row and decimal commas is filled for a group", async () => {
+	const course = new Course({ "teamb_LATE_2_99_a.quorate": pair });
+	const lines = (first: string, second: string) => [
+		"LastName;FirstName;ID;SIS User ID;SIS Login ID;Section;Notes;One link (5);Current Score",
+		";;;;;;;Manual Posting;",
+		"    Points Possible;;;;;;;10,00;(read only)",
+		`1;Student;1;41;s1;A;late;${first};`,
+		`2;Student;2;42;s2;A;;${second};`,
+		"3;Student;3;43;s3;A;;N/A;",
+	];
+	await fill(course, `\ufeff${lines("", "").join("\n")}`, { for: "canvas", set: ["41:one-link/why=0.5"] });
+	expect(course.read("marks.csv").replaceAll('"', "").trimEnd().split("\r\n")).toEqual(lines("4,5", "4,5"));
+});
+
+// Layouts of Moodle's mod/assign/gradingtable.php and classes/downloader.php: the default group's folder has no id.
+test("a translated worksheet with groups, marking workflow and online text is filled", async () => {
+	const course = new Course({ "Standardgruppe_assignsubmission_file/a.quorate": first, [moodle("Team B", 1)]: handIn("Student 2") });
+	const row = (id: number, group: string) =>
+		`Teilnehmer/in${id},Student ${id},4${id},Abgegeben,${group},,,"10,00",Unbewertet,Ja,"Montag, 2. Juni 2025, 09:05",Text,-,`;
+	const header = "ID,Name,ID-Nummer,Status,Gruppe,Bewerter/in,Bewertung,Bestwertung,Workflow,Änderbar,Abgabe,Texteingabe,Geändert,Kommentar";
+	expect(await fill(course, [header, row(1, "Standardgruppe"), row(2, "Team B")].join("\n"))).not.toContain("LOOK");
+	expect(course.columns(["Bewertung", "Texteingabe", "Kommentar"])).toEqual(Array(2).fill(expect.stringMatching(/^4\|Text\|4 of 10/)));
+});

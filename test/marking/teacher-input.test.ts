@@ -1,4 +1,5 @@
-import { readdirSync, readFileSync, renameSync, rmSync, utimesSync } from "node:fs";
+import { readdirSync, readFileSync, renameSync, rmSync, truncateSync, utimesSync } from "node:fs";
+import { join } from "node:path";
 import fc from "fast-check";
 import { unzipSync, zipSync } from "fflate/browser";
 import { describe, expect, test } from "vitest";
@@ -198,4 +199,17 @@ describe("marking folders made by release 892db54", () => {
 			records: { marks: [{ value: { comment: "Late" } }, { value: { comment: "- good;\n- short" } }] },
 		});
 	});
+});
+
+test("marks and decisions survive a power cut that leaves every output file empty or torn", async () => {
+	const course = await marked();
+	course.editTexts(() => ({ points: "1.5", comment: "Good" }));
+	await course.mark({ set: ["Student 1:one-link/who=1"] });
+	const outputs = () => [course.read("marks.csv"), course.read(texts), ...course.pages()];
+	const before = outputs();
+	const files = readdirSync(course.file("marks"), { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+	for (const { parentPath, name } of files) truncateSync(join(parentPath, name), name.includes(".json") ? 100 : 0);
+	await course.mark();
+	expect(outputs()).toEqual(before);
+	expect(course.columns(["points"])).toEqual(["4.5"]);
 });
