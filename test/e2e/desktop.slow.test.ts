@@ -206,7 +206,7 @@ describe("the renderer", () => {
 		["a destroyed frame", null],
 		["a page of another origin", { url: "https://evil.example/app://quorate/", isMain: true }],
 		["a page of another host of the scheme", { url: "app://quorate.evil/", isMain: true }],
-	])("is not confused with %s, whose messages are ignored", async (_, frame) => {
+	])("cannot be impersonated by %s", async (_, frame) => {
 		const before = await desktop.sentSoFar();
 		desktop.forge(frameChannel, [hello], frame);
 		expect(await desktop.sentSoFar()).toBe(before);

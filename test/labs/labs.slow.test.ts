@@ -1,28 +1,28 @@
-/** What single labs promise beyond their checks, which test/labs/all-labs.test.ts holds them to. */
+/** Properties of individual labs beyond their own checks, which all-labs.test.ts covers. */
 import { describe, expect, test } from "vitest";
 import { CheckSet } from "../../src/core/checks/check-set.ts";
 import { RecordBuffer, recordLengthWord } from "../../src/shared/event-record.ts";
 import { EventList } from "../support/event-list.ts";
 import { failuresOf, labPlan, labText, runPlan, smaller } from "../support/lab-run.ts";
 
-test("front-door: a rush is turned away rather than let in: users notice, servers do not", () => {
+test("front-door: overload is shed, which affects users but not servers", () => {
 	expect(failuresOf("front-door", 1, { parameters: { ratePerSecond: "1000" } })).toEqual(["users-unaffected"]);
 });
 
-test("a stored log gives the verdicts that the live one gave", () => {
+test("checks give the same results on a stored log as on the live run", () => {
 	const plan = labPlan("front-door", { variant: "no-admission", untilUs: 8_000_000 });
 	const live = new CheckSet(plan);
 	const stored = new RecordBuffer();
 	const store = { onEvent: (words: Int32Array, start: number) => void stored.append(words, start, words[start + recordLengthWord] as number) };
 	runPlan(plan, 1, { observers: [live, store] });
-	const again = new CheckSet(plan);
+	const replayed = new CheckSet(plan);
 	for (let start = 0, index = 0; start < stored.length; start += stored.words[start + recordLengthWord] as number, index++)
-		again.onEvent(stored.words, start, index);
-	expect(again.verdicts(plan.untilUs)).toEqual(live.verdicts(plan.untilUs));
+		replayed.onEvent(stored.words, start, index);
+	expect(replayed.verdicts(plan.untilUs)).toEqual(live.verdicts(plan.untilUs));
 	expect(live.verdicts(plan.untilUs).some(({ ok }) => !ok)).toBe(true);
 });
 
-/** What a variant breaks is due to the rule it takes away and not to its story. */
+/** A variant must fail because of the rule it removes, not because of its scenario. */
 test.each([
 	["stale-reads", "reads: unchecked", "reads: index", "no-write-lost"],
 	["lease-and-drift", "reads: lease", "reads: index", "no-write-lost"],
@@ -30,15 +30,15 @@ test.each([
 	["older-term", 'commitOldTerms: "yes"', 'commitOldTerms: "no"', "same-history"],
 	["no-quorum", "quorum: 1", "quorum: 3", "same-history"],
 	["no-pre-vote", 'preVote: "off" } }\n  #', 'preVote: "on" } }\n  #', "calm"],
-])("leader-election: the story of %s breaks nothing with the rule in place", (variant, without, within, check) => {
+])("leader-election: the scenario of %s passes with the rule restored", (variant, brokenSetting, restoredSetting, check) => {
 	const text = labText("leader-election");
-	expect(text).toContain(without);
-	const plan = labPlan("leader-election", { variant }, text.replace(without, within));
+	expect(text).toContain(brokenSetting);
+	const plan = labPlan("leader-election", { variant }, text.replace(brokenSetting, restoredSetting));
 	expect(runPlan(plan, 1).failures).not.toContain(check);
 });
 
 describe("budget-pdf", () => {
-	test.each(["texas-1", "ireland-1", "tokyo-1"])("the user gets the same file back when %s dies", (victim) => {
+	test.each(["texas-1", "ireland-1", "tokyo-1"])("the user gets the same file back when %s crashes", (victim) => {
 		const plan = labPlan("budget-pdf", { parameters: { victim } });
 		const list = new EventList(plan);
 		expect(runPlan(plan, 4, { observers: [list] }).failures).toEqual([]);
@@ -49,7 +49,7 @@ describe("budget-pdf", () => {
 	});
 });
 
-/** The drive year with another code and other sets: as safe, or the lab would praise the wrong thing. */
+/** Other erasure codes and placements must be as safe, or the lab would credit the wrong mechanism. */
 test.each([{ copies: "6+3" }, { placement: "copysets" }, { copies: "6+3", placement: "copysets" }])(
 	"ten-thousand-drives loses nothing with %o",
 	(parameters) => {

@@ -1,4 +1,4 @@
-/** Every lesson is walked through from the first step to the last: what it says is true in its runs. */
+/** Runs every lesson from its first step to its last and checks its claims against the simulation. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { lessonIds, listLessons, plansOfLabs, readLesson } from "../../src/main/run/lesson-catalog.ts";
@@ -8,7 +8,7 @@ import { parseLesson } from "../../src/shared/lesson/parse-lesson.ts";
 
 const wordsMax = 340;
 
-test("all lessons can be read, and each has its own position on the path", () => {
+test("all lessons parse and have unique, ascending numbers", () => {
 	const { lessons, invalid } = listLessons("en");
 	expect(invalid).toEqual([]);
 	const numbers = lessons.map(({ number }) => number ?? 0);
@@ -16,33 +16,33 @@ test("all lessons can be read, and each has its own position on the path", () =>
 	expect(lessons.map(({ id }) => id)).toEqual(expect.arrayContaining(["load-balancer", "split-brain", "quorum"]));
 });
 
-test("every lesson but the first begins with a question from one before it", () => {
+test("every lesson but the first starts with a review question from an earlier lesson", () => {
 	const { lessons } = listLessons("en");
-	const later = lessons.filter(({ id }, index) => {
+	const withoutReview = lessons.filter(({ id }, index) => {
 		const from = readLesson(id).lesson.earlier?.lesson;
 		return index > 0 && !lessons.slice(0, index).some((earlier) => earlier.id === from);
 	});
-	expect(later.map(({ id }) => id)).toEqual([]);
+	expect(withoutReview.map(({ id }) => id)).toEqual([]);
 });
 
 describe.each(lessonIds())("%s", (id) => {
 	const parsed = readLesson(id);
 	const { steps } = parsed.lesson;
 
-	test("is short before its optional part, and has one", () => {
+	test("has a short required part and ends with an optional step", () => {
 		expect(parsed.requiredWords).toBeLessThanOrEqual(wordsMax);
 		expect(steps.at(-1)?.isOptional).toBe(true);
 	});
 
-	test("says of every prediction and choice what makes the right answer right", () => {
+	test("has a claim for every prediction and choice question", () => {
 		const questions = steps.flatMap(({ blocks }) => blocks.filter(({ kind }) => kind === "predict" || kind === "choice"));
 		expect(parsed.claims.length).toBeGreaterThanOrEqual(questions.length);
 	});
 
-	test("says what its runs show", () => expect(walkLesson(parsed, { seed: 42, planOf: plansOfLabs() })).toEqual([]));
+	test("has only claims that hold in its runs", () => expect(walkLesson(parsed, { seed: 42, planOf: plansOfLabs() })).toEqual([]));
 });
 
-describe("a claim that is wrong", () => {
+describe("a false claim", () => {
 	const text = readFileSync(new URL("../../resources/lessons/load-balancer/lesson.md", import.meta.url), "utf8");
 	const findings = (from: string, to: string): readonly string[] => {
 		expect(text).toContain(from);
@@ -63,17 +63,17 @@ describe("a claim that is wrong", () => {
 			":::wait",
 			'"crashes >= 1" is true before',
 		],
-	])("is found at its line: %s", (_, from, to, start, message) => {
-		const found = findings(from, to);
-		expect(found.length).toBe(1);
-		expect(found[0]).toContain(`${lineOf(start)}: ${message}`);
+	])("is reported with its line: %s", (_, from, to, start, message) => {
+		const problems = findings(from, to);
+		expect(problems.length).toBe(1);
+		expect(problems[0]).toContain(`${lineOf(start)}: ${message}`);
 	});
 });
 
 describe("docs/lesson-format.md", () => {
 	const page = readFileSync(new URL("../../docs/lesson-format.md", import.meta.url), "utf8");
 
-	test("has an example that is right", () => {
+	test("has a valid example", () => {
 		const [, text = ""] = /^```markdown\n(.*?)^```$/ms.exec(page) ?? [];
 		const planOf = plansOfLabs();
 		const parsed = parseLesson({ text, fileName: "example", id: "example", language: "en", planOf });
@@ -81,7 +81,7 @@ describe("docs/lesson-format.md", () => {
 		expect(walkLesson(parsed, { seed: 42, planOf })).toEqual([]);
 	});
 
-	test("names every directive, and every value of one", () => {
+	test("documents every directive and attribute", () => {
 		const missing = Object.entries({ ...leaves, ...containers }).flatMap(([name, schema]) => {
 			const keys = Object.keys(schema.shape).filter((key) => key !== "id" && !new RegExp(`\\b${key}\\b`).test(page));
 			return page.includes(`:${name}`) ? keys : [name, ...keys];
@@ -91,7 +91,7 @@ describe("docs/lesson-format.md", () => {
 	});
 });
 
-test("a run that waits for an event of a node stops there", () => {
+test("a run directive with an event condition stops at that node's event", () => {
 	const text = `---
 title: A crash
 summary: A server crashes.

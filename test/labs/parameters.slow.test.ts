@@ -1,4 +1,4 @@
-/** Labs pass their checks with other correct values of their parameters. */
+/** Labs pass their checks with other valid parameter values. */
 import { expect, test } from "vitest";
 import { CheckSet } from "../../src/core/checks/check-set.ts";
 import { registry } from "../../src/os/registry.ts";
@@ -15,7 +15,7 @@ test.each([
 	["mutual-exclusion", { algorithm: "maekawa" }],
 	["two-phase-commit", { protocol: "three-phase" }],
 	["two-phase-commit", { protocol: "paxos" }],
-	// Every guard that is no mistake saves the data even if the database checks nothing.
+	// Every correct guard is safe even without fencing tokens.
 	["split-brain", { guard: "quorum", tokens: "ignored" }],
 	["split-brain", { guard: "lease", tokens: "ignored" }],
 	["split-brain", { guard: "stonith", tokens: "ignored" }],
@@ -25,7 +25,7 @@ test.each([
 	["which-came-first", { stamp: "lamport" }],
 	["leader-election", { electionTimeout: "50ms", heartbeat: "20ms" }],
 	["leader-election", { electionTimeout: "400ms", heartbeat: "20ms" }],
-])("%s keeps every check with %o", (lab, parameters) => {
+])("%s passes every check with %o", (lab, parameters) => {
 	const seeds = lab === "front-door" || lab === "leader-election" ? [4] : [1, 2, 3, 4, 5];
 	for (const seed of seeds) expect(failuresOf(lab, seed, { parameters }), `seed ${seed}`).toEqual([]);
 });
@@ -33,11 +33,11 @@ test.each([
 test.each([
 	["deadlock", { lockOrder: "ascending", detector: "off" }, "messages", "no deadlock was found"],
 	["clock-sync", { algorithm: "berkeley" }, "bound-kept", "no clock was set within a known bound"],
-])("%s with %o fails no check, and has one that nothing decides", (lab, parameters, id, reason) => {
+])("%s with %o fails no check and leaves one undecided", (lab, parameters, id, reason) => {
 	for (const seed of [1, 2, 3]) {
 		const plan = labPlan(lab, { parameters });
-		const board = new CheckSet(plan, registry);
-		expect(runPlan(plan, seed, { observers: [board] }).failed).toEqual([]);
-		expect(board.verdicts(plan.untilUs).flatMap((check) => (check.ok ? [] : [[check.id, check.reason]]))).toEqual([[id, reason]]);
+		const checks = new CheckSet(plan, registry);
+		expect(runPlan(plan, seed, { observers: [checks] }).failed).toEqual([]);
+		expect(checks.verdicts(plan.untilUs).flatMap((check) => (check.ok ? [] : [[check.id, check.reason]]))).toEqual([[id, reason]]);
 	}
 });

@@ -1,4 +1,4 @@
-/** Acting on the drawing itself, and two futures side by side. */
+/** Direct interaction with the topology and the timeline, and comparing two branches. */
 import { beforeEach, expect, test } from "vitest";
 import { holdWindow } from "../e2e/window-fixture.ts";
 
@@ -10,11 +10,11 @@ beforeEach(async () => {
 	await hand.page.locator(".tool[aria-pressed=true]", { hasText: "Topology" }).waitFor();
 });
 
-test("a line drawn with Shift held picks what is within, a click with Shift one more", async () => {
-	const [four, five, three] = [await hand.placeOf("web-4"), await hand.placeOf("web-5"), await hand.placeOf("web-3")];
+test("Shift-drag selects the enclosed nodes, and Shift-click adds one", async () => {
+	const [web4, web5, web3] = [await hand.placeOf("web-4"), await hand.placeOf("web-5"), await hand.placeOf("web-3")];
 	const { mouse } = hand.page;
-	const [left, right] = [Math.min(four.x, five.x) - 34, Math.max(four.x, five.x) + 34];
-	const [top, bottom] = [Math.min(four.y, five.y) - 24, Math.max(four.y, five.y) + 34];
+	const [left, right] = [Math.min(web4.x, web5.x) - 34, Math.max(web4.x, web5.x) + 34];
+	const [top, bottom] = [Math.min(web4.y, web5.y) - 24, Math.max(web4.y, web5.y) + 34];
 	await hand.keyboard.down("Shift");
 	await mouse.move(left, top);
 	await mouse.down();
@@ -23,29 +23,29 @@ test("a line drawn with Shift held picks what is within, a click with Shift one 
 	await mouse.move(left, bottom, { steps: 4 });
 	await mouse.up();
 	await hand.button("Partition 2 nodes from the rest").waitFor();
-	await mouse.click(three.x, three.y);
+	await mouse.click(web3.x, web3.y);
 	await hand.keyboard.up("Shift");
 	await hand.button("Partition 3 nodes from the rest").click();
 	await hand.page.getByText("partition {web-3 web-4 web-5} {crowd balancer web-1 web-2}").first().waitFor();
 });
 
-test("a cut is a bar on the timeline: told in words, and the link is found by a click on it", async () => {
+test("a cut is a timeline bar with a text alternative, and clicking it selects the link", async () => {
 	await hand.command("cut balancer web-2");
 	await hand.keyboard.press("3");
-	const told = hand.page.getByRole("list", { name: "Lasting faults" });
+	const faultList = hand.page.getByRole("list", { name: "Lasting faults" });
 	await hand.keyboard.press(" ");
-	await told.getByText(/^cut balancer – web-2 since .*, for ([3-9]\d\d.* ms|[\d.]+ s) so far$/).waitFor();
+	await faultList.getByText(/^cut balancer – web-2 since .*, for ([3-9]\d\d.* ms|[\d.]+ s) so far$/).waitFor();
 	await hand.keyboard.press(" ");
 	await hand.button("Play").waitFor();
 	const canvas = hand.page.locator(".timeline-canvas");
 	const box = await canvas.boundingBox();
-	if (box === null) throw new Error("there is no timeline to be seen");
-	// The present is at four fifths, and the strip just below the axis.
+	if (box === null) throw new Error("the timeline is not visible");
+	// The current time is at four fifths of the width; the fault strip is just below the axis.
 	await hand.page.mouse.click(box.x + 104 + (box.width - 104) * 0.7, box.y + 33);
 	await hand.page.locator('tr[aria-selected="true"]').getByText("balancer – web-2").waitFor();
 });
 
-test("a message under way is found by the keyboard, inspected, and dropped from its menu", async () => {
+test("an in-flight message is selected by keyboard, inspected, and dropped from its menu", async () => {
 	await hand.goOnTo("30ms");
 	await hand.page.getByText(/^Messages in transit: [1-9]/).waitFor();
 	await hand.page.getByRole("application").focus();
@@ -66,7 +66,7 @@ test("a message under way is found by the keyboard, inspected, and dropped from 
 		.waitFor();
 });
 
-test("two futures are seen at one instant, and the first event that differs is marked in both", async () => {
+test("two branches are shown side by side, with the first differing event marked", async () => {
 	await hand.command("crash web-3");
 	await hand.keyboard.press("m");
 	await hand.rowIn("web-3", "down");
@@ -86,7 +86,7 @@ test("two futures are seen at one instant, and the first event that differs is m
 	await other.waitFor({ state: "detached" });
 });
 
-test("a right click on a row asks for its menu; on another, while that is open, for the other's, which has the keyboard then", async () => {
+test("right-clicking a second row replaces the open context menu and moves the focus", async () => {
 	await hand.rowIn("web-1", "up");
 	const menu = (name: string) => hand.page.getByRole("menu", { name, exact: true });
 	await hand.row("web-1").click({ button: "right" });

@@ -1,61 +1,61 @@
-/** Whatever can be done to a node or a link is chosen from its menu on the drawing, and is then so: in the list, in the inspector, in the log. */
+/** Context menu actions on nodes and links, and their effect in the list, the inspector and the log. */
 import { expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
 import { holdWindow } from "../e2e/window-fixture.ts";
 
 const { hand } = holdWindow();
 
-/** Its key, if it has one, stands behind it. */
+/** Matches a menu item with or without its trailing shortcut. */
 const item = (name: string) => hand.page.getByRole("menuitem", { name: new RegExp(`^${name.replaceAll(/[.…]/g, ".")} ?([a-zA-Z/]|Enter)?$`) });
 
-/** By a right click, and what lies within a menu of its own by keys. */
-async function choose(at: { readonly x: number; readonly y: number }, first: string, within?: string): Promise<void> {
-	await hand.page.mouse.click(at.x, at.y, { button: "right" });
-	if (within === undefined) await item(first).click();
+/** Clicks a context menu item, or reaches a submenu item by keyboard. */
+async function clickMenuItem(position: { readonly x: number; readonly y: number }, itemName: string, subitemName?: string): Promise<void> {
+	await hand.page.mouse.click(position.x, position.y, { button: "right" });
+	if (subitemName === undefined) await item(itemName).click();
 	else {
-		await item(first).press("ArrowRight");
-		await item(within).press("Enter");
+		await item(itemName).press("ArrowRight");
+		await item(subitemName).press("Enter");
 	}
 	await hand.page.getByRole("menu").first().waitFor({ state: "detached" });
 }
 
-/** What a panel says of one thing, by its name. */
-const fact = (name: string) => hand.page.locator(".panel[data-state=active] dl div", { hasText: name }).locator("dd").first();
+/** The value of a labelled field in the active panel. */
+const fieldValue = (name: string) => hand.page.locator(".panel[data-state=active] dl div", { hasText: name }).locator("dd").first();
 
-test("a node is paused, slowed, crashed, brought back, and its clock is moved and made to drift", async () => {
+test("a node is paused, slowed, crashed and restarted, and its clock gets skew and drift", async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.keyboard.press("m");
 	await hand.keyboard.press("2");
 	await hand.rowIn("web-1", "up");
-	const [at, other] = [await hand.placeOf("web-1"), await hand.placeOf("web-2")];
-	const become = async (state: string | RegExp, first: string, within?: string): Promise<void> => {
-		await choose(at, first, within);
+	const [position, other] = [await hand.placeOf("web-1"), await hand.placeOf("web-2")];
+	const expectStateAfter = async (state: string | RegExp, itemName: string, subitemName?: string): Promise<void> => {
+		await clickMenuItem(position, itemName, subitemName);
 		await hand.row("web-1").getByText(state).first().waitFor();
 	};
-	await become("paused", "Pause");
-	await become("up", "Resume");
-	await become("slow", "Slow down", "Slow down 10×");
-	await become("up", "Normal speed");
-	await become("down", "Crash");
-	await become(/^(up|starting)$/, "Restart");
+	await expectStateAfter("paused", "Pause");
+	await expectStateAfter("up", "Resume");
+	await expectStateAfter("slow", "Slow down", "Slow down 10×");
+	await expectStateAfter("up", "Normal speed");
+	await expectStateAfter("down", "Crash");
+	await expectStateAfter(/^(up|starting)$/, "Restart");
 	await hand.goOnTo("1s");
 	await hand.rowIn("web-1", "up");
-	await choose(at, "Clock and drift", "Set clock 2 s ahead");
-	await choose(other, "Clock and drift", "Drift 200 ppm fast");
-	await choose(at, "Inspect");
-	await expect.poll(() => fact("Node clock").textContent(), eventually).toMatch(/^00:03\.0.* \(skew 2 s\)$/);
-	await expect.poll(() => fact("Starts").textContent(), eventually).toBe("2");
+	await clickMenuItem(position, "Clock and drift", "Set clock 2 s ahead");
+	await clickMenuItem(other, "Clock and drift", "Drift 200 ppm fast");
+	await clickMenuItem(position, "Inspect");
+	await expect.poll(() => fieldValue("Node clock").textContent(), eventually).toMatch(/^00:03\.0.* \(skew 2 s\)$/);
+	await expect.poll(() => fieldValue("Starts").textContent(), eventually).toBe("2");
 	await hand.goOnTo("3s");
-	await choose(other, "Inspect");
-	// Two seconds at 200 in a million.
-	await expect.poll(() => fact("Node clock").textContent(), eventually).toMatch(/\(skew (400|399(\.\d+)?) µs\)$/);
+	await clickMenuItem(other, "Inspect");
+	// Two seconds at 200 ppm.
+	await expect.poll(() => fieldValue("Node clock").textContent(), eventually).toMatch(/\(skew (400|399(\.\d+)?) µs\)$/);
 });
 
-test("a node's events are listed from its menu, and no others", async () => {
+test("Show events lists only that node's events", async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.goOnTo("300ms");
 	await hand.keyboard.press("2");
-	await choose(await hand.placeOf("web-4"), "Show events");
+	await clickMenuItem(await hand.placeOf("web-4"), "Show events");
 	await hand.page.getByRole("tab", { name: "Events", selected: true }).waitFor();
 	expect(await hand.page.locator("#event-search").inputValue()).toBe("node=web-4 ");
 	await hand.page.locator(".event-row").first().waitFor();
@@ -63,40 +63,40 @@ test("a node's events are listed from its menu, and no others", async () => {
 	await hand.page.locator(".events-bar", { hasText: /^[1-9]\d* of [\d,]+ events match$/ }).waitFor();
 });
 
-test("a link is clogged, cut one way, made lossy and slow, and healed", async () => {
+test("a link is held, cut one way, made lossy and slow, and healed", async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.keyboard.press("2");
 	const name = "balancer – web-1";
 	await hand.rowIn(name, "up");
 	const [a, b] = [await hand.placeOf("balancer"), await hand.placeOf("web-1")];
 	const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
-	const become = async (state: string, first: string, within?: string): Promise<void> => {
-		await choose(middle, first, within);
+	const expectStateAfter = async (state: string, itemName: string, subitemName?: string): Promise<void> => {
+		await clickMenuItem(middle, itemName, subitemName);
 		await hand.page.getByRole("tab", { name: "Nodes", exact: true }).click();
 		await hand.rowIn(name, state);
 	};
-	await become("holds messages", "Hold messages");
-	await become("up", "Heal link");
-	await become("cut", "Cut link");
-	await become("up", "Heal link");
-	await become("cut one way", "One way", "Cut balancer → web-1 only");
-	await choose(middle, "Inspect");
-	expect(await fact("balancer → web-1").textContent()).toBe("cut");
-	expect(await fact("web-1 → balancer").textContent()).toBe("up");
-	await become("up", "One way", "Heal balancer → web-1 only");
-	await become("changed", "Loss", "Lose 50%");
-	await choose(middle, "Latency", "At least 100 ms");
+	await expectStateAfter("holds messages", "Hold messages");
+	await expectStateAfter("up", "Heal link");
+	await expectStateAfter("cut", "Cut link");
+	await expectStateAfter("up", "Heal link");
+	await expectStateAfter("cut one way", "One way", "Cut balancer → web-1 only");
+	await clickMenuItem(middle, "Inspect");
+	expect(await fieldValue("balancer → web-1").textContent()).toBe("cut");
+	expect(await fieldValue("web-1 → balancer").textContent()).toBe("up");
+	await expectStateAfter("up", "One way", "Heal balancer → web-1 only");
+	await expectStateAfter("changed", "Loss", "Lose 50%");
+	await clickMenuItem(middle, "Latency", "At least 100 ms");
 	await hand.row(name).getByText("100 ms", { exact: true }).waitFor();
-	await choose(middle, "Inspect");
+	await clickMenuItem(middle, "Inspect");
 	const changed = hand.page.locator(".block", { hasText: "Changed during the run" });
 	await changed.getByText(/lossRatio/).waitFor();
 	await changed.getByText(/floorUs/).waitFor();
-	expect(await fact("Lost so far").textContent()).toBe("0");
+	expect(await fieldValue("Lost so far").textContent()).toBe("0");
 	await hand.goOnTo("1s");
-	await expect.poll(async () => Number(await fact("Lost so far").textContent()), eventually).toBeGreaterThan(5);
+	await expect.poll(async () => Number(await fieldValue("Lost so far").textContent()), eventually).toBeGreaterThan(5);
 });
 
-test("of a node that crashes the inspector keeps what is on its disk, and what was in its RAM is gone; wiped, both are", async () => {
+test("the inspector shows that a crash clears memory but not the disk, and a wipe clears both", async () => {
 	await hand.start("leader-election", "Start paused");
 	await hand.goOnTo("1s");
 	await hand.keyboard.press("2");
@@ -121,29 +121,29 @@ test("of a node that crashes the inspector keeps what is on its disk, and what w
 	await disk.locator("summary").first().waitFor({ state: "detached" });
 });
 
-test("a run goes on until a node goes down, a message is lost, or a check fails, and no further", async () => {
+test("Run until stops at a crash, a lost message or a failed check", async () => {
 	await hand.choose("front-door");
 	await hand.page.getByLabel("Variant").selectOption("no-retries");
 	await hand.page.getByLabel("Visitors per second (mean)").fill("200");
 	await hand.button("Start paused").click();
 	await hand.page.locator(".lab").waitFor();
-	const goOnUntil = async (what: string): Promise<void> => {
+	const runUntil = async (condition: string): Promise<void> => {
 		await hand.button("Run until…").click();
-		await item(what).click();
+		await item(condition).click();
 	};
-	await goOnUntil("a node crashes");
+	await runUntil("a node crashes");
 	await hand.rowIn("web-3", "down");
 	await hand.page.getByText("At 6 s, a node crashes.").waitFor();
 	await hand.page.locator(".clock", { hasText: /^00:06\.000000$/ }).waitFor();
 	await hand.page.getByText("Paused", { exact: true }).waitFor();
 	const clockUs = async (): Promise<number> => Number(((await hand.clock.textContent()) ?? "").replaceAll(/\D/g, ""));
-	await goOnUntil("a message is lost");
+	await runUntil("a message is lost");
 	await expect.poll(clockUs, eventually).toBeGreaterThan(6_000_000);
 	await hand.page.getByText("Paused", { exact: true }).waitFor();
 	const lostUs = await clockUs();
 	await hand.page.getByText(/^At 6\.[\d]+ s, a message is lost\.$/).waitFor();
 	expect(lostUs).toBeLessThan(6_200_000);
-	await goOnUntil("a check fails");
+	await runUntil("a check fails");
 	await hand.page.getByRole("tab", { name: "Checks" }).click();
 	await hand.page.locator(".check", { hasText: "users-unaffected" }).getByText("failed", { exact: true }).waitFor();
 	await hand.page.getByText("Paused", { exact: true }).waitFor();

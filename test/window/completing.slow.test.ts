@@ -1,11 +1,11 @@
-/** The palette's line is completed, chosen from and given without the hands leaving the keyboard. */
+/** Keyboard completion in the command palette. */
 import { expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
 import { holdWindow } from "../e2e/window-fixture.ts";
 
 const { hand } = holdWindow();
 
-test("a command is completed by Tab, chosen by arrows, and given by Enter", async () => {
+test("Tab completes a command, arrows select a suggestion, and Enter submits it", async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.keyboard.press("m");
 	await hand.rowIn("web-1", "up");

@@ -1,57 +1,57 @@
-/** The inspector says what is so in words that can be read at a glance: no number is torn from its unit, and no word apart. */
+/** The inspector's fields: no line break inside a word or between a number and its unit, and the inbox of a paused node. */
 import { expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
 import { holdWindow } from "../e2e/window-fixture.ts";
 
 const { hand } = holdWindow();
 
-/** Words, and numbers with their units, that stand on more than one line. */
-function torn(): Promise<readonly string[]> {
+/** Words and number-unit pairs that wrap, and fields that overflow their list. */
+function wrappedWords(): Promise<readonly string[]> {
 	return hand.page.locator(".panel[data-state=active] dl").evaluateAll((lists) => {
 		interface Box {
 			readonly top: number;
 			readonly left: number;
 			readonly right: number;
 		}
-		interface Part {
+		interface DomNode {
 			readonly textContent: string;
 			readonly className: string;
-			readonly childNodes: Iterable<Part>;
+			readonly childNodes: Iterable<DomNode>;
 			readonly nodeType: number;
 			getBoundingClientRect(): Box;
-			querySelectorAll(selector: string): Iterable<Part>;
+			querySelectorAll(selector: string): Iterable<DomNode>;
 		}
-		interface Stretch {
-			setStart(node: Part, offset: number): void;
-			setEnd(node: Part, offset: number): void;
+		interface DomRange {
+			setStart(node: DomNode, offset: number): void;
+			setEnd(node: DomNode, offset: number): void;
 			getClientRects(): Iterable<Box>;
 		}
-		const { document } = globalThis as unknown as { readonly document: { createRange(): Stretch } };
-		const linesOf = (node: Part, from: number, to: number): number => {
+		const { document } = globalThis as unknown as { readonly document: { createRange(): DomRange } };
+		const linesOf = (node: DomNode, from: number, to: number): number => {
 			const range = document.createRange();
 			range.setStart(node, from);
 			range.setEnd(node, to);
 			return new Set([...range.getClientRects()].map(({ top }) => Math.round(top))).size;
 		};
-		const textsIn = (part: Part): readonly Part[] => (part.nodeType === 3 ? [part] : [...part.childNodes].flatMap(textsIn));
-		return (lists as unknown as readonly Part[]).flatMap((list) =>
-			[...list.querySelectorAll("dt, dd")].flatMap((place) => {
-				const texts = textsIn(place);
+		const textsIn = (node: DomNode): readonly DomNode[] => (node.nodeType === 3 ? [node] : [...node.childNodes].flatMap(textsIn));
+		return (lists as unknown as readonly DomNode[]).flatMap((list) =>
+			[...list.querySelectorAll("dt, dd")].flatMap((field) => {
+				const texts = textsIn(field);
 				const words = texts.flatMap((text) =>
 					[...text.textContent.matchAll(/\d[\d.,]* ?(?:µs|ms|s|%)(?=[\s,)]|$)|\S+/g)].flatMap(({ 0: word, index }) =>
 						linesOf(text, index, index + word.length) > 1 ? [word] : [],
 					),
 				);
-				const [inner, outer] = [place.getBoundingClientRect(), list.getBoundingClientRect()];
-				return inner.left < outer.left - 1 || inner.right > outer.right + 1 ? [...words, `out of its list: ${place.textContent}`] : words;
+				const [inner, outer] = [field.getBoundingClientRect(), list.getBoundingClientRect()];
+				return inner.left < outer.left - 1 || inner.right > outer.right + 1 ? [...words, `out of its list: ${field.textContent}`] : words;
 			}),
 		);
 	});
 }
 
-const fact = (name: string) => hand.page.locator(".panel[data-state=active] dl div", { hasText: name }).locator("dd").first();
+const fieldValue = (name: string) => hand.page.locator(".panel[data-state=active] dl div", { hasText: name }).locator("dd").first();
 
-test("of a message, a link and a node every word and every number with its unit stands on one line", async () => {
+test("the inspector of a message, a link and a node wraps no word or number-unit pair", async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.command("clock web-2 +2500ms");
 	await hand.command("set link balancer web-2 floorUs 20ms");
@@ -61,22 +61,22 @@ test("of a message, a link and a node every word and every number with its unit 
 		await hand.page.getByRole("tab", { name: "Nodes", exact: true }).click();
 		await hand.row(name).getByRole("button", { name, exact: true }).press("Enter");
 		await hand.page.locator(".inspect-head h2", { hasText: "web-2" }).waitFor();
-		await fact(name === "web-2" ? "Node clock" : "Lost so far").waitFor();
-		expect(await torn()).toEqual([]);
+		await fieldValue(name === "web-2" ? "Node clock" : "Lost so far").waitFor();
+		expect(await wrappedWords()).toEqual([]);
 	}
-	expect(await fact("Node clock").textContent()).toBe("00:02.800 (skew 2.5 s)");
+	expect(await fieldValue("Node clock").textContent()).toBe("00:02.800 (skew 2.5 s)");
 	await hand.page.getByRole("tab", { name: "Nodes", exact: true }).click();
 	await hand.page.getByText(/^Messages in transit: /).click();
 	const row = hand.page.locator(".messages-under-way tbody tr", { hasText: "crowd → balancer" }).first();
 	await row.locator(".row-name").press("Enter");
-	await fact("On this link since").waitFor();
-	// Twenty milliseconds this link takes at least.
-	await expect.poll(() => fact("On this link since").textContent(), eventually).toMatch(/^0\.(2[789]\d{4}|300000)s, [\d.]+ (ms|µs) ago$/);
-	expect(await fact("Arrives").textContent()).toMatch(/^0\.3[012]\d{4}s, in [\d.]+ (ms|µs)$/);
-	expect(await torn()).toEqual([]);
+	await fieldValue("On this link since").waitFor();
+	// This link's minimum latency is 20 ms.
+	await expect.poll(() => fieldValue("On this link since").textContent(), eventually).toMatch(/^0\.(2[789]\d{4}|300000)s, [\d.]+ (ms|µs) ago$/);
+	expect(await fieldValue("Arrives").textContent()).toMatch(/^0\.3[012]\d{4}s, in [\d.]+ (ms|µs)$/);
+	expect(await wrappedWords()).toEqual([]);
 });
 
-test("what has reached a paused node and waits for it is listed in its inspector, and is gone when it has been taken", async () => {
+test("the inspector lists a paused node's inbox, which empties on resume", async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.goOnTo("300ms");
 	await hand.command("pause web-1");
@@ -86,7 +86,7 @@ test("what has reached a paused node and waits for it is listed in its inspector
 	await hand.row("web-1").getByRole("button", { name: "web-1", exact: true }).press("Enter");
 	const inbox = hand.page.locator(".block", { has: hand.page.getByRole("heading", { name: "Inbox", exact: true }) });
 	const rows = inbox.locator("li");
-	// About a hundred visitors a second are sent to it, until it is taken for dead.
+	// The node gets about 100 visitors per second until the balancer considers it dead.
 	await expect.poll(() => rows.count(), eventually).toBeGreaterThan(5);
 	const listed = await rows.allTextContents();
 	expect(await inbox.locator("header .number").textContent()).toBe(`${listed.length}`);

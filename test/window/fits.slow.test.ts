@@ -1,4 +1,4 @@
-/** Every screen fits the windows of a class: laptops, an old projector, a new one, and a page that is zoomed in. */
+/** Every screen fits common classroom viewports: a laptop, two projectors, and 150% zoom. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -6,8 +6,8 @@ import { holdWindow } from "../e2e/window-fixture.ts";
 import { handInOf, makeTestAssignment } from "../support/assignment.ts";
 import { cutOff } from "../support/cut-off.ts";
 
-const held = holdWindow();
-const { hand } = held;
+const fixture = holdWindow();
+const { hand } = fixture;
 
 const sizes = {
 	"an old projector": { width: 1024, height: 768 },
@@ -19,63 +19,63 @@ const sizes = {
 /** The only rules of axe whose result depends on the theme. */
 const colourRules = ["color-contrast", "link-in-text-block"];
 
-/** Looks at what is shown in every size, and for what axe finds in light and dark. */
-async function fits(screen: string): Promise<void> {
-	const found: string[] = [];
+/** Checks the current screen for clipping at every size, and for axe violations in both themes. */
+async function expectFits(screen: string): Promise<void> {
+	const problems: string[] = [];
 	for (const [name, size] of Object.entries(sizes)) {
 		await hand.page.setViewportSize(size);
 		await hand.framesDrawn(2);
-		for (const line of await cutOff(hand.page)) found.push(`${screen}, ${name}: ${line}`);
+		for (const line of await cutOff(hand.page)) problems.push(`${screen}, ${name}: ${line}`);
 	}
 	await hand.page.setViewportSize(sizes["a laptop"]);
 	for (const colorScheme of ["light", "dark"] as const) {
 		await hand.page.emulateMedia({ colorScheme });
 		for (const { rule, html } of await hand.axe(colorScheme === "dark" ? colourRules : undefined))
-			found.push(`${screen}, ${colorScheme}: ${rule} ${html.join(" ")}`);
+			problems.push(`${screen}, ${colorScheme}: ${rule} ${html.join(" ")}`);
 	}
 	await hand.page.emulateMedia({ colorScheme: "light" });
-	expect.soft(found).toEqual([]);
+	expect.soft(problems).toEqual([]);
 }
 
-test("the start page, its dialogs, all labs, and the page for teachers", async () => {
+test("the start page, its dialogs, the lab list and the teacher's page fit", async () => {
 	await hand.page.locator(".stop").first().waitFor();
-	await fits("start page");
+	await expectFits("start page");
 	await hand.button("Who is working?").click();
-	await fits("who is working");
+	await expectFits("who is working");
 	await hand.page.getByLabel("Name 1").fill("Ada");
 	await hand.page.getByLabel("Name 2").fill("Bartholomew");
 	await hand.button("Begin").click();
-	await fits("start page with names");
+	await expectFits("start page with names");
 	await hand.button(/^Working: /).click();
 	await hand.page.getByRole("menuitem", { name: "Finish on this computer…" }).click();
-	await fits("finish");
+	await expectFits("finish");
 	await hand.keyboard.press("Escape");
 	await hand.toLabs();
-	await fits("labs and sessions");
+	await expectFits("labs and sessions");
 	await hand.choose("Load balancing");
 	await hand.button("Start paused").waitFor();
-	await fits("new run");
+	await expectFits("new run");
 	await hand.keyboard.press("Escape");
 	await hand.page.locator(".home").click();
 	await hand.button(/^For teachers/).click();
-	await fits("for teachers");
+	await expectFits("for teachers");
 	await hand.button(/Quorum$/).click();
 	await hand.button("Print…").waitFor();
-	await fits("answers of a lesson");
+	await expectFits("answers of a lesson");
 	await hand.page.locator(".home").click();
 });
 
-test("a run with each of its tools", async () => {
+test("every panel, view and dialog of a run fits", async () => {
 	await hand.start("Load balancing", "Start paused");
 	await hand.goOnTo("100ms");
 	await hand.button("web-3").click();
 	for (const panel of ["n", "e", "i", "c", "o", "g"]) {
 		await hand.keyboard.press(panel);
-		await fits(`panel ${panel}`);
+		await expectFits(`panel ${panel}`);
 	}
 	for (const view of ["2", "3", "5", "6", "7", "1"]) {
 		await hand.keyboard.press(view);
-		await fits(`view ${view}`);
+		await expectFits(`view ${view}`);
 	}
 	for (const [dialog, key] of [
 		["shortcuts", "?"],
@@ -84,51 +84,51 @@ test("a run with each of its tools", async () => {
 	] as const) {
 		await hand.keyboard.press(key);
 		await hand.page.getByRole("dialog").waitFor();
-		await fits(dialog);
+		await expectFits(dialog);
 		await hand.keyboard.press("Escape");
 		await hand.page.getByRole("dialog").waitFor({ state: "detached" });
 	}
 });
 
-test("each step of a lesson that can be seen without an answer", async () => {
+test("the first step of a lesson fits", async () => {
 	await hand.home();
 	await hand.page.locator(".home").click();
 	await hand.openLesson("Split-brain");
 	await hand.page.locator(".lesson").waitFor();
-	await fits("lesson");
+	await expectFits("lesson");
 });
 
-test("an assignment: how it is made, handed in and marked", async () => {
+test("the screens for making, handing in and marking an assignment fit", async () => {
 	const key = await makeTestAssignment();
-	const file = (name: string): string => join(held.folder, name);
+	const file = (name: string): string => join(fixture.folder, name);
 	writeFileSync(file("a.key.json"), JSON.stringify(key));
 	writeFileSync(file("a.assignment.json"), JSON.stringify(key.assignment));
 	const students = [
 		{ name: "Ada Lovelace", number: "" },
 		{ name: "Bartholomew Featherstonehaugh-Cholmondeley", number: "123456" },
 	];
-	const handIns = students.map((student) => handInOf({ folder: held.folder, key, student }));
+	const handIns = students.map((student) => handInOf({ folder: fixture.folder, key, student }));
 	const { page } = hand;
 
 	await page.locator(".home, .stop").first().waitFor();
 	for (const back = page.locator(".home"); (await back.count()) > 0; ) await back.click();
 	await page.locator(".shelf input[type=file]").setInputFiles(file("a.assignment.json"));
 	await page.getByLabel("Your name").waitFor();
-	await fits("who works on it");
+	await expectFits("who works on it");
 	await page.getByLabel("Your name").fill("Ada Lovelace");
 	await hand.button("Begin").click();
 	await page.getByText("Name: Ada Lovelace").waitFor();
-	await fits("hand in");
+	await expectFits("hand in");
 
 	await page.locator(".home").click();
 	await hand.button(/^For teachers/).click();
 	await hand.button("Make an assignment").click();
-	await fits("make an assignment");
+	await expectFits("make an assignment");
 	await hand.keyboard.press("Escape");
 	await hand.button("Mark hand-ins").click();
-	await fits("open the key");
+	await expectFits("open the key");
 	await page.getByLabel("Open the key…").last().setInputFiles(file("a.key.json"));
 	await page.getByLabel("Open files…").last().setInputFiles(handIns);
 	await page.locator(".marking-answer").waitFor();
-	await fits("marking");
+	await expectFits("marking");
 });

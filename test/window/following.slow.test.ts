@@ -1,4 +1,4 @@
-/** The event list goes where the run is looked at: scrubbed, stepped, and with an event selected elsewhere. */
+/** The event list scrolls with the viewed time and the selection. */
 import { join } from "node:path";
 import { test } from "vitest";
 import { holdWindow } from "../e2e/window-fixture.ts";
@@ -6,8 +6,8 @@ import { record } from "../support/command-line.ts";
 
 const { hand } = holdWindow({ prepare: ({ library }) => record(join(library, "door.quorate"), ["front-door", "--until", "6s"]) });
 
-/** In the page: the last event up to the shown instant is in sight, and what comes next is later. */
-function isInstantInSight(): boolean {
+/** Runs in the page: whether the last event up to the viewed time is scrolled into view. */
+function isCurrentEventVisible(): boolean {
 	interface Element {
 		readonly className: string;
 		getBoundingClientRect(): { readonly top: number; readonly bottom: number };
@@ -25,17 +25,17 @@ function isInstantInSight(): boolean {
 	return past.length < rows.length || document.querySelector(".clock") !== null;
 }
 
-test("the event list follows the instant that is scrubbed to and stepped to, and has the event that is selected in it", async () => {
+test("the event list follows scrubbing and stepping, and shows the selected event", async () => {
 	hand.page.setDefaultTimeout(20_000);
 	await hand.openSession("door");
 	await hand.keyboard.press("End");
 	await hand.page.getByRole("tab", { name: "Events" }).click();
-	await hand.page.waitForFunction(isInstantInSight);
+	await hand.page.waitForFunction(isCurrentEventVisible);
 	const slider = hand.page.getByRole("slider", { name: "Time in the run" });
 	for (const us of ["1500000", "5200000", "800000"]) {
 		await slider.fill(us);
 		await hand.page.locator(".event-row.later").first().waitFor({ state: "attached" });
-		await hand.page.waitForFunction(isInstantInSight);
+		await hand.page.waitForFunction(isCurrentEventVisible);
 	}
 	await hand.page.getByRole("tab", { name: "Events" }).focus();
 	await hand.keyboard.press(".");

@@ -1,4 +1,4 @@
-/** A recording is gone on with: what is done while it is looked at begins another future in its file, and it stays as it was. */
+/** Branching from a saved session. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
@@ -7,12 +7,12 @@ import { record } from "../support/command-line.ts";
 
 const { hand } = holdWindow({
 	async prepare({ library }) {
-		const words = ["front-door", "--seed", "1", "--set", "ratePerSecond=100", "--until", "3s", "--at", "1s crash web-2"];
-		await record(join(library, "first.quorate"), words);
+		const args = ["front-door", "--seed", "1", "--set", "ratePerSecond=100", "--until", "3s", "--at", "1s crash web-2"];
+		await record(join(library, "first.quorate"), args);
 	},
 });
 
-test("a command to a recording that is looked at begins another future there, and the recorded one stays as it was", async () => {
+test("a command in a saved session starts a new branch and leaves the main branch unchanged", async () => {
 	await hand.openSession("first");
 	await hand.rowIn("web-1", "up");
 	await hand.page.getByRole("slider", { name: "Time in the run" }).fill("500000");
@@ -30,7 +30,7 @@ test("a command to a recording that is looked at begins another future there, an
 	await hand.keyboard.press("End");
 	await hand.rowIn("web-2", "down");
 	await hand.rowIn("web-4", "up");
-	// And once more, by the key alone.
+	// Branch again, without a command.
 	await hand.page.getByRole("slider", { name: "Time in the run" }).fill("700000");
 	await hand.rowIn("web-2", "up");
 	await hand.button(/^New branch here/).click();

@@ -1,7 +1,4 @@
-/**
- * What is looked at closely: a node from step to step, a message from its sending to what came of it, a check and the
- * event that broke it, which every view is then lit by.
- */
+/** The inspector for nodes, messages and failed checks, and the highlighting of a selected event's causes and effects. */
 import { join } from "node:path";
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
@@ -23,45 +20,46 @@ async function openAtEnd(session: string): Promise<void> {
 	await hand.button("Step back").waitFor();
 }
 
-test("a node that is looked into stays so from step to step, and what a step changed in it is marked", async () => {
+test("the inspected node stays selected across steps, and changed state is marked", async () => {
 	await openAtEnd("votes");
 	await hand.row("server-2").getByRole("button", { name: "server-2", exact: true }).dblclick();
 	const ram = hand.page.locator(".block.ram");
 	await ram.locator(".tree-row").first().waitFor();
 	expect(await hand.page.locator(".tree-mark").count()).toBe(0);
-	// Each step is an event of anybody; sooner or later one is of this node.
+	// Each step is an event of any node; eventually one is this node's.
 	for (let steps = 0; steps < 60 && (await hand.page.locator(".tree-mark").count()) === 0; steps++) {
 		const before = await hand.clock.innerText();
 		await hand.button("Step back").click();
-		await hand.page.waitForFunction(clockIsNot, before);
+		await hand.page.waitForFunction(clockDiffersFrom, before);
 		await hand.page.locator(".inspect-head", { hasText: "server-2" }).waitFor();
 	}
 	await hand.page.locator(".tree-mark", { hasText: "changed" }).first().waitFor();
 	expect(await hand.axe()).toEqual([]);
 });
 
-/** In the page. */
-function clockIsNot(before: string): boolean {
+/** Runs in the page. */
+function clockDiffersFrom(before: string): boolean {
 	const { document } = globalThis as unknown as { readonly document: { querySelector(selector: string): { readonly innerText: string } | null } };
 	return document.querySelector(".clock")?.innerText !== before;
 }
 
-test("a message's card says what came in, what the node did then, and what went out", async () => {
+test("a message's card shows its receipt, its processing and the messages sent in response", async () => {
 	await openAtEnd("carts");
 	await hand.page.getByRole("tab", { name: "Events" }).click();
 	await hand.page.locator("#event-search").fill("kind=messageDelivered node=web-1");
 	await hand.page.locator(".event-row", { hasNotText: "delivered" }).first().waitFor({ state: "detached" });
-	// A question, not its answer, and one in the middle: the list may still load rows at its ends. By click and key: it may move between two clicks.
-	const checks = hand.page.locator(".event-row", { hasText: /delivered to web-1 .*http\.health/ });
-	await checks.first().waitFor();
-	await checks.nth(Math.floor((await checks.count()) / 2)).click();
+	// Pick a request from the middle, because rows at the ends may still be loading. Use a click and a key, because the list may move
+	// during a double click.
+	const healthChecks = hand.page.locator(".event-row", { hasText: /delivered to web-1 .*http\.health/ });
+	await healthChecks.first().waitFor();
+	await healthChecks.nth(Math.floor((await healthChecks.count()) / 2)).click();
 	await hand.keyboard.press("i");
 	const blocks = hand.page.locator(".block > header h3");
 	for (const title of ["Received", "Sent", "Processed", "Sent"]) await blocks.filter({ hasText: title }).first().waitFor();
 	expect(await hand.axe()).toEqual([]);
 });
 
-test("a broken check leads to the event that broke it, and by that the service's view and the charts are lit", async () => {
+test("a failed check links to its event, which is highlighted in the service view and the charts", async () => {
 	await openAtEnd("carts");
 	await hand.page.getByRole("tab", { name: "Checks" }).click();
 	await hand.button("Every confirmed item is in the cart, whichever server answers.").click();
@@ -78,37 +76,37 @@ test("a broken check leads to the event that broke it, and by that the service's
 	expect(await hand.axe()).toEqual([]);
 });
 
-test("while a run goes on, what comes of the selected event is lit as it happens", async () => {
+test("new effects of the selected event are highlighted as the run continues", async () => {
 	await hand.home();
 	await hand.start("mutual-exclusion", "Start paused");
 	await hand.button("Services").click();
 	await hand.goOnTo("300ms");
 	const view = hand.page.locator(".service-view[data-state=active]");
-	// A view is drawn a little later than the clock; until then it may still replace what is about to be pressed.
-	const isDrawn = view.locator("[aria-busy=false]");
-	await isDrawn.waitFor();
+	// The view renders after the clock, and may replace the element about to be clicked.
+	const renderedView = view.locator("[aria-busy=false]");
+	await renderedView.waitFor();
 	await (await newestOf(view.locator("[data-events]"))).click();
 	await view.locator(".view-cone", { hasText: "selected event" }).waitFor();
 	const newest = Math.max(...(await eventsIn(view)));
 	await hand.goOnTo("500ms");
-	await isDrawn.waitFor();
+	await renderedView.waitFor();
 	await expect.poll(async () => Math.max(...(await eventsIn(view, ".cone-future"))), eventually).toBeGreaterThan(newest);
 });
 
-/** Of all that is stated, what was stated last. */
-async function newestOf(stated: Locator): Promise<Locator> {
-	const events = await stated.evaluateAll((elements) =>
+/** The fact link with the latest event. */
+async function newestOf(factLinks: Locator): Promise<Locator> {
+	const events = await factLinks.evaluateAll((elements) =>
 		(elements as unknown as readonly { getAttribute(name: string): string | null }[]).map((element) =>
 			Math.max(...(element.getAttribute("data-events") ?? "").split(" ").map(Number)),
 		),
 	);
-	return stated.nth(events.indexOf(Math.max(...events)));
+	return factLinks.nth(events.indexOf(Math.max(...events)));
 }
 
-/** Events that stated what a view shows: all of it, or what is lit as is said. */
-async function eventsIn(view: Locator, lit = ""): Promise<readonly number[]> {
+/** Event indexes of the view's fact links, optionally only those that match a highlight selector. */
+async function eventsIn(view: Locator, highlightSelector = ""): Promise<readonly number[]> {
 	const texts = await view
-		.locator(`${lit}[data-events]`)
+		.locator(`${highlightSelector}[data-events]`)
 		.evaluateAll((elements) =>
 			(elements as unknown as readonly { getAttribute(name: string): string | null }[]).map((element) => element.getAttribute("data-events") ?? ""),
 		);

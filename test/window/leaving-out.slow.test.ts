@@ -1,10 +1,10 @@
-/** What is left out because there is too much of it is told where it would be: in the library, on the scrubber, on the timeline. */
+/** The library, the scrubber and the timeline show how many items they omit when there are too many. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { holdWindow } from "../e2e/window-fixture.ts";
 import { record } from "../support/command-line.ts";
 
-/** A fault a millisecond. More of them than are drawn, and with what came of each, than have a mark. */
+/** One fault per millisecond: more than the timeline draws and, with their effects, more than the scrubber marks. */
 const faults = Array.from({ length: 520 }, (_, i) => ["--at", `${i + 1}ms slow web-1 ${2 + (i % 2)}x`]).flat();
 const { hand } = holdWindow({
 	async prepare({ library }) {
@@ -12,7 +12,7 @@ const { hand } = holdWindow({
 	},
 });
 
-test("faults, commands and marks that are left out are counted, and those that come closer have them all", async () => {
+test("omitted faults, commands and marks are counted, and zooming in shows all faults", async () => {
 	const session = hand.page.locator(".session", { hasText: "much" });
 	await session
 		.locator(".thumb title")

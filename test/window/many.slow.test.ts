@@ -1,4 +1,4 @@
-/** Two hundred nodes: each is known by its number, what matters by its name; one comes closer and goes back; the list finds any of them. */
+/** The topology and the node list with 200 nodes: labels, zooming and filtering. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
@@ -46,15 +46,15 @@ interface Point {
 	readonly y: number;
 }
 
-/** Where each node is drawn, and how large the drawing is. */
-function places(): Promise<{ readonly nodes: readonly Point[]; readonly width: number; readonly height: number }> {
+/** Rendered node positions and the size of the container. */
+function renderedLayout(): Promise<{ readonly nodes: readonly Point[]; readonly width: number; readonly height: number }> {
 	return hand.page.locator(".topology-graph").evaluate((element) => {
-		interface Held {
+		interface GraphContainer {
 			readonly _cyreg: { readonly cy: { getElementById(id: string): { renderedPosition(): Point; nonempty(): boolean } } };
 			readonly clientWidth: number;
 			readonly clientHeight: number;
 		}
-		const { _cyreg, clientWidth: width, clientHeight: height } = element as unknown as Held;
+		const { _cyreg, clientWidth: width, clientHeight: height } = element as unknown as GraphContainer;
 		const nodes: Point[] = [];
 		for (let node = 0; _cyreg.cy.getElementById(`n${node}`).nonempty(); node++) {
 			const { x, y } = _cyreg.cy.getElementById(`n${node}`).renderedPosition();
@@ -64,26 +64,26 @@ function places(): Promise<{ readonly nodes: readonly Point[]; readonly width: n
 	});
 }
 
-async function inSight(): Promise<number> {
-	const { nodes, width, height } = await places();
+async function visibleNodeCount(): Promise<number> {
+	const { nodes, width, height } = await renderedLayout();
 	return nodes.filter(({ x, y }) => x >= 0 && y >= 0 && x <= width && y <= height).length;
 }
 
-test("all of them are in sight, and the one that is down has its name", async () => {
-	await expect.poll(inSight, eventually).toBe(servers + 1);
-	const words = async () => (await paintingOf(hand.page, ".topology-canvas")).words;
-	await expect.poll(async () => (await words()).map(({ text }) => text), eventually).toEqual(expect.arrayContaining(["web-150"]));
+test("all nodes are visible, and the crashed one is labelled", async () => {
+	await expect.poll(visibleNodeCount, eventually).toBe(servers + 1);
+	const paintedTexts = async () => (await paintingOf(hand.page, ".topology-canvas")).words;
+	await expect.poll(async () => (await paintedTexts()).map(({ text }) => text), eventually).toEqual(expect.arrayContaining(["web-150"]));
 });
 
-test("one comes closer and goes back to all of them", async () => {
+test("Fit shows all nodes again after zooming in", async () => {
 	const button = (name: string) => hand.page.locator(".topology").getByRole("button", { name, exact: true });
 	for (let presses = 0; presses < 6; presses++) await button("Zoom in").click();
-	await expect.poll(inSight, eventually).toBeLessThan(servers / 2);
+	await expect.poll(visibleNodeCount, eventually).toBeLessThan(servers / 2);
 	await button("Fit").click();
-	await expect.poll(inSight, eventually).toBe(servers + 1);
+	await expect.poll(visibleNodeCount, eventually).toBe(servers + 1);
 });
 
-test("the list tells how many there are, makes only those in sight, and finds one by its name", async () => {
+test("the node list reports its row count, renders only visible rows, and filters by name", async () => {
 	const table = hand.page.getByRole("table", { name: "Nodes" });
 	expect(await table.getAttribute("aria-rowcount")).toBe(String(servers + 2));
 	expect(await table.locator("tbody tr .row-name").count()).toBeLessThan(80);
@@ -92,7 +92,7 @@ test("the list tells how many there are, makes only those in sight, and finds on
 	expect(await table.locator("tbody tr .row-name").count()).toBe(1);
 	await hand.page.getByRole("searchbox", { name: "Filter nodes and links" }).fill("");
 	await hand.button("web-1").focus();
-	// Down the list by keys alone, further than was made at first.
+	// Arrow down past the rows that were rendered initially.
 	for (let presses = 0; presses < 100; presses++) await hand.keyboard.press("ArrowDown");
 	await hand.page
 		.locator('tr[aria-selected="true"] .row-name')

@@ -1,10 +1,10 @@
-/** The form for a new run shows what will run, and the run has it. */
+/** The new-run dialog shows the effective parameters, and the run uses them. */
 import { expect, test } from "vitest";
 import { holdWindow } from "../e2e/window-fixture.ts";
 
 const { hand } = holdWindow();
 
-test("values of the variant and of the user are shown, marked and run, and stay for another seed", async () => {
+test("values set by the variant or the user are marked, used, and kept for another seed", async () => {
 	await hand.choose("front-door");
 	const dialog = hand.page.getByRole("dialog");
 	const rate = dialog.getByLabel("Visitors per second (mean)");

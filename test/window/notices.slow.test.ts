@@ -1,19 +1,19 @@
-/** What the window tells: where it covers nothing, reached and put away by keys; and to whom the Space key belongs. */
+/** Notices: their placement, lifetime and keyboard access. Also covers which control gets the Space key. */
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
 import { holdWindow } from "../e2e/window-fixture.ts";
 
 const { hand } = holdWindow();
 
-const milk = { name: "milk.txt", bytes: new TextEncoder().encode("milk") };
+const invalidFile = { name: "milk.txt", bytes: new TextEncoder().encode("milk") };
 
 async function boxOf(element: Locator): Promise<{ readonly left: number; readonly right: number; readonly top: number; readonly bottom: number }> {
 	const box = await element.boundingBox();
-	if (box === null) throw new Error("it is not to be seen");
+	if (box === null) throw new Error("the element is not visible");
 	return { left: box.x, right: box.x + box.width, top: box.y, bottom: box.y + box.height };
 }
 
-/** What of these lies under the element: all measured at one moment, for what comes later may move them all. */
+/** The selectors that the element overlaps. Measures all in one evaluation, because a later update may move them. */
 async function coveredBy(element: Locator, others: readonly string[]): Promise<readonly string[]> {
 	return element.evaluate((over, selectors) => {
 		interface Box {
@@ -33,17 +33,17 @@ async function coveredBy(element: Locator, others: readonly string[]): Promise<r
 	}, others);
 }
 
-const needed = [".topology .legend", ".stage-body", ".rail", ".transport", ".side", ".lab-head"];
+const protectedSelectors = [".topology .legend", ".stage-body", ".rail", ".transport", ".side", ".lab-head"];
 
-test("a note and a warning cover nothing of a run's screen, and go by the keyboard alone", async () => {
+test("a note and a warning cover nothing on the run screen, and are dismissed by keyboard", async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.command("crash web-3");
 	const note = hand.page.locator(".notice", { hasText: "crash web-3" });
-	expect(await coveredBy(note, needed)).toEqual([]);
-	await hand.drop(milk, ".stage");
+	expect(await coveredBy(note, protectedSelectors)).toEqual([]);
+	await hand.drop(invalidFile, ".stage");
 	const warning = hand.page.locator(".notice.warning", { hasText: "“milk.txt” is not a Quorate session file." });
 	await warning.waitFor();
-	expect(await coveredBy(warning, needed)).toEqual([]);
+	expect(await coveredBy(warning, protectedSelectors)).toEqual([]);
 	expect(await warning.locator("xpath=ancestor::*[@role='status']").count()).toBe(1);
 	expect(await hand.axe()).toEqual([]);
 	await hand.page.locator(".stage").focus();
@@ -53,12 +53,12 @@ test("a note and a warning cover nothing of a run's screen, and go by the keyboa
 	await hand.tabTo("Dismiss");
 	await hand.keyboard.press("Escape");
 	await warning.waitFor({ state: "detached" });
-	// Nothing has the keyboard that would take the Space key.
+	// No focused control captures the Space key.
 	await hand.keyboard.press("Space");
 	await hand.button("Pause").waitFor();
 });
 
-test("what came of a dialog's own act is read in it", async () => {
+test("an error from a dialog's action is shown inside the dialog", async () => {
 	await hand.choose("front-door");
 	const dialog = hand.page.getByRole("dialog", { name: "Load balancing" });
 	await dialog.getByLabel("Web servers", { exact: true }).fill("0");
@@ -71,7 +71,7 @@ test("what came of a dialog's own act is read in it", async () => {
 	await fault.getByRole("button", { name: "Dismiss" }).press("Enter");
 	await fault.waitFor({ state: "detached" });
 	await dialog.waitFor();
-	// Put right without a word said to it, it is over all the same.
+	// Correcting the input clears the error without dismissing it.
 	await hand.button("Start").click();
 	await fault.waitFor();
 	await dialog.getByLabel("Web servers", { exact: true }).fill("5");
@@ -80,31 +80,31 @@ test("what came of a dialog's own act is read in it", async () => {
 	expect(await hand.page.locator(".notice").count()).toBe(0);
 });
 
-test("on the first screen a warning makes room for itself, and a note stands in the head", async () => {
+test("a warning covers nothing on the start page", async () => {
 	await hand.toLabs();
 	await hand.page.locator(".card").first().waitFor();
-	await hand.drop(milk, "main");
+	await hand.drop(invalidFile, "main");
 	const warning = hand.page.locator(".notice.warning");
 	await warning.waitFor();
 	expect(await coveredBy(warning, [".top-bar", ".section-head", ".topic-head", ".input", ".card", ".drop"])).toEqual([]);
 });
 
-test("a warning leaves the stage as it is, and what was zoomed there by hand where it was", async () => {
+test("a warning changes neither the stage's size nor its zoom", async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.button("Zoom in").first().click();
 	await hand.button("Zoom in").first().click();
-	const look = async (): Promise<unknown> => [await boxOf(hand.page.locator(".stage-body")), await hand.placeOf("web-1"), await hand.placeOf("crowd")];
-	const before = await look();
-	await hand.drop(milk, ".stage");
+	const measureStage = async (): Promise<unknown> => [await boxOf(hand.page.locator(".stage-body")), await hand.placeOf("web-1"), await hand.placeOf("crowd")];
+	const before = await measureStage();
+	await hand.drop(invalidFile, ".stage");
 	const warning = hand.page.locator(".notice.warning");
 	await warning.waitFor();
-	expect(await look()).toEqual(before);
+	expect(await measureStage()).toEqual(before);
 	await warning.getByRole("button", { name: "Dismiss" }).click();
 	await warning.waitFor({ state: "detached" });
-	expect(await look()).toEqual(before);
+	expect(await measureStage()).toEqual(before);
 });
 
-test("a note that a newer one took the place of is at hand, and put away by itself", async () => {
+test("a note replaced by a newer one stays available and is dismissed separately", async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.command("crash web-3");
 	await hand.page.locator(".note-line .notice", { hasText: "crash web-3" }).waitFor();
@@ -116,7 +116,7 @@ test("a note that a newer one took the place of is at hand, and put away by itse
 	const earlier = hand.page.locator(".told-rows .notice");
 	await earlier.waitFor();
 	expect(await earlier.allInnerTexts()).toEqual(["crash web-3"]);
-	expect(await coveredBy(earlier, needed)).toEqual([]);
+	expect(await coveredBy(earlier, protectedSelectors)).toEqual([]);
 	expect(await hand.axe()).toEqual([]);
 	expect(await more.getAttribute("aria-expanded")).toBe("true");
 	expect(await hand.page.locator(".note-line .notice").innerText()).toBe("crash web-4");
@@ -125,7 +125,7 @@ test("a note that a newer one took the place of is at hand, and put away by itse
 	await more.waitFor({ state: "detached" });
 });
 
-test("that a run has ended is no longer said once it goes on, or another screen is shown", async () => {
+test("the run-ended notice disappears on continuing or on leaving the screen", async () => {
 	await hand.start("front-door", "Start paused");
 	const ended = hand.page.locator(".notice", { hasText: "Run ended." });
 	await hand.button("End run").click();
@@ -139,7 +139,7 @@ test("that a run has ended is no longer said once it goes on, or another screen 
 	await hand.page.locator(".notice").first().waitFor({ state: "detached" });
 });
 
-test("after a click on a view the Space key plays; one that was reached by keys is pressed by it", async () => {
+test("Space plays after clicking a button, but activates a button focused by keyboard", async () => {
 	await hand.start("front-door", "Start paused");
 	for (const name of ["Topology", "Zoom in", "Timeline", "Next event"]) {
 		await hand.button(name).first().click();

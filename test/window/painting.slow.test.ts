@@ -1,4 +1,4 @@
-/** What is painted: the canvases of the topology, the timeline and the scrubber show what the tables say, by form and words. */
+/** The topology, timeline and scrubber canvases show the same state as the tables, by shape and text. */
 import { beforeEach, expect, test } from "vitest";
 import { nodeIcons } from "../../src/shared/drawing/node-icons.ts";
 import { palettes } from "../../src/shared/drawing/palette.ts";
@@ -15,22 +15,22 @@ beforeEach(async () => {
 	await hand.page.locator(".topology-graph").waitFor();
 });
 
-const standing = (): Promise<Painting> => paintingOf(hand.page, ".topology-canvas", 0);
-const moving = (): Promise<Painting> => paintingOf(hand.page, ".topology-canvas", 1);
+const staticLayer = (): Promise<Painting> => paintingOf(hand.page, ".topology-canvas", 0);
+const animatedLayer = (): Promise<Painting> => paintingOf(hand.page, ".topology-canvas", 1);
 const scrubber = (): Promise<Painting> => paintingOf(hand.page, ".scrubber canvas");
 const timeline = (): Promise<Painting> => paintingOf(hand.page, ".timeline-canvas");
 const count = <Value>(values: readonly Value[], wanted: Value): number => values.filter((value) => value === wanted).length;
 const textsOf = ({ words }: Painting): readonly string[] => words.map(({ text }) => text);
 
-/** What is written in the column under a node's name, down to the next name. */
-async function saidOf(node: string): Promise<readonly string[]> {
-	const { words } = await standing();
+/** The texts drawn at and below a node's name. */
+async function labelsOf(node: string): Promise<readonly string[]> {
+	const { words } = await staticLayer();
 	const name = words.find(({ text }) => text === node);
 	if (name === undefined) return [];
 	return words.filter(({ x, y }) => Math.abs(y - name.y) < 60 && y >= name.y && Math.abs(x - name.x) < 90).map(({ text }) => text);
 }
 
-test("beside each node stand its name, its state, its own clock and how far that is off; in it the icon of its state", async () => {
+test("each node is drawn with its name, state, clock, skew and state icon", async () => {
 	for (const line of ["crash web-1", "pause web-2", "slow web-3 4x", "clock web-4 +2s"]) await hand.command(line);
 	await hand.rowIn("web-3", "slow");
 	for (const [node, state] of [
@@ -40,52 +40,52 @@ test("beside each node stand its name, its state, its own clock and how far that
 		["web-3", "slow"],
 		["web-5", "up"],
 	] as const)
-		await expect.poll(() => saidOf(node), eventually).toContain(state);
-	const four = await saidOf("web-4");
-	expect(four).toEqual(expect.arrayContaining(["up", "+2 s", expect.stringMatching(/^00:02\.0/)]));
-	// Who is down has no time.
-	expect((await saidOf("web-1")).filter((text) => /^00:/.test(text))).toEqual([]);
-	const { icons } = await standing();
+		await expect.poll(() => labelsOf(node), eventually).toContain(state);
+	const web4Labels = await labelsOf("web-4");
+	expect(web4Labels).toEqual(expect.arrayContaining(["up", "+2 s", expect.stringMatching(/^00:02\.0/)]));
+	// A crashed node shows no clock.
+	expect((await labelsOf("web-1")).filter((text) => /^00:/.test(text))).toEqual([]);
+	const { icons } = await staticLayer();
 	expect([nodeIcons.down, nodeIcons.paused, nodeIcons.slow, nodeIcons.up].map((icon) => count(icons, icon))).toEqual([1, 1, 1, 4]);
 });
 
-test("how much waits for a busy node is written at it, and its bar is red above the line", async () => {
+test("a busy node shows its queue length, and its load bar turns red above the threshold", async () => {
 	await hand.command("slow web-2 20x");
 	await hand.keyboard.press("/");
 	await hand.keyboard.press("Escape");
-	const bar = async (): Promise<number> => count((await standing()).fills, colours.bad);
-	expect(await bar()).toBe(0);
+	const redBarCount = async (): Promise<number> => count((await staticLayer()).fills, colours.bad);
+	expect(await redBarCount()).toBe(0);
 	await hand.goOnTo("2s");
-	await expect.poll(() => saidOf("web-2"), eventually).toEqual(expect.arrayContaining(["slow", expect.stringMatching(/^queue [1-9]/)]));
-	await expect.poll(bar, eventually).toBeGreaterThan(0);
+	await expect.poll(() => labelsOf("web-2"), eventually).toEqual(expect.arrayContaining(["slow", expect.stringMatching(/^queue [1-9]/)]));
+	await expect.poll(redBarCount, eventually).toBeGreaterThan(0);
 });
 
-test("a link says what it takes and loses, and is broken, dotted or whole by its state", async () => {
+test("a link shows its latency and loss, and its dash pattern shows its state", async () => {
 	const dashes = [
 		["cut balancer web-1", "balancer – web-1", "cut", `${colours.bad} 9,6`],
 		["clog balancer web-2", "balancer – web-2", "holds messages", `${colours.warning} 2,5`],
 		["set link balancer web-4 lossRatio 10%", "balancer – web-4", "changed", `${colours.warning} 12,4,3,4`],
 	] as const;
-	const before = (await standing()).lines;
+	const before = (await staticLayer()).lines;
 	for (const [, , , line] of dashes) expect(before).not.toContain(line);
 	for (const [command, row, state, line] of dashes) {
 		await hand.command(command);
 		await hand.rowIn(row, state);
-		await expect.poll(async () => count((await standing()).lines, line), eventually).toBe(1);
+		await expect.poll(async () => count((await staticLayer()).lines, line), eventually).toBe(1);
 	}
 	await hand.command("cut balancer -> web-3");
 	await hand.rowIn("balancer – web-3", "cut one way");
-	await expect.poll(async () => count((await standing()).lines, `${colours.bad} 9,6`), eventually).toBe(2);
+	await expect.poll(async () => count((await staticLayer()).lines, `${colours.bad} 9,6`), eventually).toBe(2);
 	await hand.command("set link balancer web-5 floorUs 30ms");
-	const written = async (): Promise<readonly string[]> => [...textsOf(await standing()), ...textsOf(await moving())];
-	await expect.poll(written, eventually).toEqual(expect.arrayContaining(["1 ms · loss 10%", "30 ms"]));
+	const drawnTexts = async (): Promise<readonly string[]> => [...textsOf(await staticLayer()), ...textsOf(await animatedLayer())];
+	await expect.poll(drawnTexts, eventually).toEqual(expect.arrayContaining(["1 ms · loss 10%", "30 ms"]));
 	await hand.command("heal all");
-	await expect.poll(async () => count((await standing()).lines, `${colours.bad} 9,6`), eventually).toBe(0);
+	await expect.poll(async () => count((await staticLayer()).lines, `${colours.bad} 9,6`), eventually).toBe(0);
 });
 
-test("a partition is a boundary around each part, with its letter, as long as it lasts", async () => {
+test("each side of a partition has a lettered boundary until it is healed", async () => {
 	const parts = async () => {
-		const { words, lines } = await standing();
+		const { words, lines } = await staticLayer();
 		const letters = words.filter(({ text }) => /^[A-D]$/.test(text)).map(({ text }) => text);
 		return { letters, first: lines.includes(`${colours.bad} 14,7`), second: lines.includes(`${colours.bad} 3,6`) };
 	};
@@ -96,53 +96,53 @@ test("a partition is a boundary around each part, with its letter, as long as it
 	await expect.poll(parts, eventually).toEqual({ letters: [], first: false, second: false });
 });
 
-test("a message under way is an envelope; dropped from its row in the list it is a cross; delayed it comes later", async () => {
+test("an in-flight message is an envelope, becomes a cross when dropped, and arrives later when delayed", async () => {
 	await hand.goOnTo("30ms");
-	const crosses = async (): Promise<number> => (await moving()).stamps.filter((stamp) => stamp.includes(colours.bad)).length;
-	const envelopes = async (): Promise<number> => (await moving()).stamps.filter((stamp) => stamp.includes(colours.message)).length;
+	const crosses = async (): Promise<number> => (await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.bad)).length;
+	const envelopes = async (): Promise<number> => (await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.message)).length;
 	expect(await crosses()).toBe(0);
 	const envelopesBefore = await envelopes();
 	expect(envelopesBefore).toBeGreaterThan(0);
 	await hand.page.getByText(/^Messages in transit: /).click();
 	const rows = hand.page.locator(".messages-under-way tbody tr");
-	const underWay = rows.filter({ hasText: "→ in transit" });
-	const dropped = (await underWay.last().locator(".row-name").textContent()) ?? "";
-	await underWay.last().locator(".row-name").press("Shift+F10");
+	const inFlight = rows.filter({ hasText: "→ in transit" });
+	const dropped = (await inFlight.last().locator(".row-name").textContent()) ?? "";
+	await inFlight.last().locator(".row-name").press("Shift+F10");
 	await hand.page.getByRole("menuitem", { name: "Drop message" }).press("Enter");
 	await hand.page.locator(".messages-under-way tr", { hasText: dropped }).getByText("✕ lost").waitFor();
 	await expect.poll(crosses, eventually).toBe(1);
 
-	const row = underWay.first();
+	const row = inFlight.first();
 	const name = (await row.locator(".row-name").textContent()) ?? "";
 	await row.locator(".row-name").press("Enter");
 	await hand.page.locator(".inspect-head", { hasText: name }).waitFor();
-	const thereMs = async (): Promise<number> => {
+	const arrivalMs = async (): Promise<number> => {
 		const text = (await hand.page.locator(".view-facts div", { hasText: "Arrives" }).locator("dd").textContent()) ?? "";
 		return Number(/^([\d.]+)s/.exec(text)?.[1]) * 1_000;
 	};
-	const before = await thereMs();
+	const before = await arrivalMs();
 	await hand.page
 		.locator(".inspect-actions")
 		.getByTitle(/^All actions for/)
 		.click();
 	await hand.page.getByRole("menuitem", { name: "Delay by 200 ms" }).click();
-	await expect.poll(async () => Math.round((await thereMs()) - before), eventually).toBe(200);
+	await expect.poll(async () => Math.round((await arrivalMs()) - before), eventually).toBe(200);
 });
 
-test("a copy that a link has made lies on a second sheet, and says what it is in the legend, the list and the inspector", async () => {
+test("a duplicate has its own symbol and is labelled in the legend, the list and the inspector", async () => {
 	const legend = hand.page.locator(".legend", { hasText: "duplicate" });
-	const sheets = async (): Promise<number> => (await moving()).stamps.filter((stamp) => stamp.includes(colours.warning)).length;
+	const duplicateCount = async (): Promise<number> => (await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.warning)).length;
 	await hand.goOnTo("30ms");
-	await expect.poll(async () => (await moving()).stamps.length, eventually).toBeGreaterThan(0);
-	expect([await sheets(), await legend.count()]).toEqual([0, 0]);
+	await expect.poll(async () => (await animatedLayer()).stamps.length, eventually).toBeGreaterThan(0);
+	expect([await duplicateCount(), await legend.count()]).toEqual([0, 0]);
 	await hand.command("set link crowd balancer duplicateRatio 100%");
 	await hand.goOnTo("34ms");
 	await legend.waitFor();
 	await hand.page.getByText(/^Messages in transit: /).click();
 	const copies = hand.page.locator(".messages-under-way tbody tr", { hasText: /#\d+ \(copy \d+\)/ });
 	await copies.first().waitFor();
-	await expect.poll(sheets, eventually).toBe(await copies.count());
-	expect((await moving()).stamps.length).toBeGreaterThan(await sheets());
+	await expect.poll(duplicateCount, eventually).toBe(await copies.count());
+	expect((await animatedLayer()).stamps.length).toBeGreaterThan(await duplicateCount());
 	await copies.first().locator(".row-name").press("Enter");
 	await hand.page
 		.locator(".inspect-head", { hasText: /\(copy \d+\)/ })
@@ -152,7 +152,7 @@ test("a copy that a link has made lies on a second sheet, and says what it is in
 	await hand.page.locator(".timeline-legend", { hasText: "duplicate" }).waitFor();
 });
 
-test("on the scrubber a fault is a mark, and its repair another", async () => {
+test("the scrubber has different marks for faults and repairs", async () => {
 	const marks = async () => {
 		const { fills, lines } = await scrubber();
 		return { faults: count(fills, colours.bad), repairs: count(lines, colours.good) };
@@ -166,7 +166,7 @@ test("on the scrubber a fault is a mark, and its repair another", async () => {
 	await expect.poll(async () => (await marks()).faults, eventually).toBe(2);
 });
 
-/** Names of nodes on the timeline, from the top. */
+/** The timeline's lane names, top to bottom. */
 async function lanes(): Promise<readonly string[]> {
 	const names = await hand.nodeNames();
 	const { words } = await timeline();
@@ -176,31 +176,31 @@ async function lanes(): Promise<readonly string[]> {
 		.map(({ text }) => text);
 }
 
-test("the timeline goes from time to time in place: true, own clocks, Lamport's, vectors", async () => {
+test("the timeline's axis switches between simulation time, node clocks, Lamport time and vector clocks", async () => {
 	await hand.command("clock web-1 +1s");
 	await hand.goOnTo("300ms");
 	await hand.keyboard.press("3");
 	await expect.poll(lanes, eventually).toEqual(["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"]);
 	const order = () => hand.page.locator(".time-base option:checked").innerText();
-	const shown = async () => {
+	const axisKinds = async () => {
 		const axis = (await timeline()).words.filter(({ x, y }) => y < 24 && x > 104).map(({ text }) => text);
 		const has = (pattern: RegExp): boolean => axis.filter((text) => pattern.test(text)).length > 1;
 		return { stamps: has(/^L\d+$/), weights: has(/^Σ\d+$/), ticks: has(/^\d/) };
 	};
-	await expect.poll(shown, eventually).toEqual({ stamps: false, weights: false, ticks: true });
+	await expect.poll(axisKinds, eventually).toEqual({ stamps: false, weights: false, ticks: true });
 	await hand.keyboard.press("b");
 	await expect.poll(order, eventually).toBe("node clocks");
-	await expect.poll(shown, eventually).toEqual({ stamps: false, weights: false, ticks: true });
+	await expect.poll(axisKinds, eventually).toEqual({ stamps: false, weights: false, ticks: true });
 	await hand.keyboard.press("b");
 	await expect.poll(order, eventually).toBe("Lamport time");
-	await expect.poll(shown, eventually).toEqual({ stamps: true, weights: false, ticks: false });
+	await expect.poll(axisKinds, eventually).toEqual({ stamps: true, weights: false, ticks: false });
 	await hand.orderBy("vector clocks");
-	await expect.poll(shown, eventually).toEqual({ stamps: false, weights: true, ticks: false });
+	await expect.poll(axisKinds, eventually).toEqual({ stamps: false, weights: true, ticks: false });
 	await hand.orderBy("simulation time");
-	await expect.poll(shown, eventually).toEqual({ stamps: false, weights: false, ticks: true });
+	await expect.poll(axisKinds, eventually).toEqual({ stamps: false, weights: false, ticks: true });
 });
 
-test("lanes change places and are zoomed by keys, and what is selected lights its past and its future in every view", async () => {
+test("lanes are reordered and zoomed by keyboard, and every view highlights the selected event's causes and effects", async () => {
 	await hand.goOnTo("300ms");
 	await hand.keyboard.press("1");
 	await hand.button("Lanes").press("Enter");
@@ -208,19 +208,20 @@ test("lanes change places and are zoomed by keys, and what is selected lights it
 	await hand.keyboard.press("Escape");
 	await expect.poll(lanes, eventually).toEqual(["crowd", "web-1", "balancer", "web-2", "web-3", "web-4", "web-5"]);
 
-	const inSight = async (): Promise<number> => Number(((await hand.page.locator(".timeline-bar [role=status]").textContent()) ?? "").replaceAll(/[^\d]/g, ""));
+	const visibleEventCount = async (): Promise<number> =>
+		Number(((await hand.page.locator(".timeline-bar [role=status]").textContent()) ?? "").replaceAll(/[^\d]/g, ""));
 	const canvas = hand.page.locator(".timeline-canvas");
-	const all = hand.page.locator(".timeline-bar").getByRole("button", { name: "Show all", exact: true });
-	await all.click();
-	// Five hundred visitors a second, each of them a dozen events.
-	await expect.poll(inSight, eventually).toBeGreaterThan(1_200);
-	const whole = await inSight();
+	const showAll = hand.page.locator(".timeline-bar").getByRole("button", { name: "Show all", exact: true });
+	await showAll.click();
+	// 500 visitors per second, with about a dozen events each.
+	await expect.poll(visibleEventCount, eventually).toBeGreaterThan(1_200);
+	const totalCount = await visibleEventCount();
 	await canvas.focus();
 	for (let presses = 0; presses < 3; presses++) await hand.keyboard.press("+");
-	await expect.poll(inSight, eventually).toBeLessThan(whole / 2);
+	await expect.poll(visibleEventCount, eventually).toBeLessThan(totalCount / 2);
 
-	const lit = async () => {
-		const [stage, time] = [(await standing()).lines, (await timeline()).lines];
+	const highlights = async () => {
+		const [stage, time] = [(await staticLayer()).lines, (await timeline()).lines];
 		const has = (lines: readonly string[], colour: string, isDashed: boolean): boolean =>
 			lines.some((line) => line.startsWith(colour) && line.includes(" ") === isDashed);
 		return {
@@ -228,37 +229,37 @@ test("lanes change places and are zoomed by keys, and what is selected lights it
 			timeline: [has(time, colours.past, true), has(time, colours.future, false)],
 		};
 	};
-	expect(await lit()).toEqual({ topology: [false, false], timeline: [false, false] });
+	expect(await highlights()).toEqual({ topology: [false, false], timeline: [false, false] });
 	await hand.page.getByRole("tab", { name: "Events" }).click();
 	await hand.page.locator("#event-search").fill("kind=messageDelivered node=balancer");
 	await hand.page.locator(".event-row", { hasNotText: "balancer" }).first().waitFor({ state: "detached" });
 	await hand.page.locator(".event-row").nth(4).click();
 	await hand.page.locator('.event-row[aria-selected="true"]').waitFor();
-	await expect.poll(lit, eventually).toEqual({ topology: [true, true], timeline: [true, true] });
+	await expect.poll(highlights, eventually).toEqual({ topology: [true, true], timeline: [true, true] });
 	await hand.page.locator("#event-search").fill("");
 	for (const side of ["past", "future"]) await hand.page.locator(`.event-row.${side}`).first().waitFor();
 	await hand.page.getByRole("tab", { name: "Nodes", exact: true }).click();
 	await hand.page.locator("tr .cone-sign").first().waitFor();
-	for (const said of [/a cause of the selected event|a cause and an effect/, /an effect of the selected event|a cause and an effect/])
-		await hand.page.locator("tr").filter({ hasText: said }).first().waitFor();
+	for (const label of [/a cause of the selected event|a cause and an effect/, /an effect of the selected event|a cause and an effect/])
+		await hand.page.locator("tr").filter({ hasText: label }).first().waitFor();
 	await hand.keyboard.press("Escape");
-	await expect.poll(lit, eventually).toEqual({ topology: [false, false], timeline: [false, false] });
+	await expect.poll(highlights, eventually).toEqual({ topology: [false, false], timeline: [false, false] });
 });
 
-test("who leads bears a crown and says so, and who is taken for dead by others says that", async () => {
+test("the leader has a crown and a label, and a suspected node is labelled", async () => {
 	await hand.home();
 	await hand.start("leader-election", "Start paused");
 	await hand.keyboard.press("2");
-	expect(textsOf(await standing())).not.toContain("leader");
+	expect(textsOf(await staticLayer())).not.toContain("leader");
 	await hand.goOnTo("1s");
-	await expect.poll(async () => count(textsOf(await standing()), "leader"), eventually).toBe(1);
-	expect(count((await standing()).icons, nodeIcons.leader)).toBe(1);
+	await expect.poll(async () => count(textsOf(await staticLayer()), "leader"), eventually).toBe(1);
+	expect(count((await staticLayer()).icons, nodeIcons.leader)).toBe(1);
 
 	await hand.home();
 	await hand.start("failure-detectors", "Start paused");
 	await hand.keyboard.press("2");
 	await hand.command("pause node-3");
 	await hand.goOnTo("4s");
-	await expect.poll(() => saidOf("node-3"), eventually).toContainEqual(expect.stringMatching(/^suspected/));
-	expect((await saidOf("node-5")).join(" ")).not.toContain("suspected");
+	await expect.poll(() => labelsOf("node-3"), eventually).toContainEqual(expect.stringMatching(/^suspected/));
+	expect((await labelsOf("node-5")).join(" ")).not.toContain("suspected");
 });

@@ -1,4 +1,4 @@
-/** The requests of a stretch of time, the latest, the slowest or the failed first, and where the time of one went. */
+/** The requests view: recent requests ordered by latest, slowest or failed, and the waterfall of one request. */
 import { expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
 import { holdWindow } from "../e2e/window-fixture.ts";
@@ -6,44 +6,44 @@ import { holdWindow } from "../e2e/window-fixture.ts";
 const { hand } = holdWindow();
 
 const rows = () => hand.page.locator(".request");
-/** What the rows say that their requests took, in milliseconds; those that have not finished took for ever. */
-const tookMs = async (): Promise<readonly number[]> =>
+/** The rows' durations; Infinity for unfinished requests. */
+const durationsMs = async (): Promise<readonly number[]> =>
 	(await rows().locator(".number").allTextContents()).map((text) =>
 		text === "not finished" ? Number.POSITIVE_INFINITY : Number(/^([\d.]+) ms$/.exec(text)?.[1]),
 	);
 
-const count = () => hand.page.locator(".request-head p");
+const summary = () => hand.page.locator(".request-head p");
 
-test("the latest come first, and one of them is taken apart", async () => {
+test("the latest requests are listed, and selecting one shows its waterfall", async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.goOnTo("2s");
 	await hand.button("Requests").click();
-	await count()
+	await summary()
 		.filter({ hasText: /^[\d,]{3,} requests started in the 2 s before this time\. The list shows 200\.$/ })
 		.waitFor();
 	const finished = rows().filter({ hasText: " ms" }).first();
-	const took = (await finished.locator(".number").textContent()) ?? "nothing";
+	const durationText = (await finished.locator(".number").textContent()) ?? "nothing";
 	await finished.click();
 	const waterfall = hand.page.locator(".waterfall");
-	await waterfall.locator(".span-time", { hasText: took }).first().waitFor();
-	for (const who of ["crowd \u2192 balancer", /^balancer \u2192 web-\d$/, /^web-\d$/, /^web-\d \u2192 balancer$/, "balancer \u2192 crowd"])
-		await waterfall.locator(".span strong", { hasText: who }).first().waitFor();
+	await waterfall.locator(".span-time", { hasText: durationText }).first().waitFor();
+	for (const spanLabel of ["crowd \u2192 balancer", /^balancer \u2192 web-\d$/, /^web-\d$/, /^web-\d \u2192 balancer$/, "balancer \u2192 crowd"])
+		await waterfall.locator(".span strong", { hasText: spanLabel }).first().waitFor();
 	await waterfall.locator(".span-bar").first().click();
 	await hand.page.locator(".inspect-event").waitFor();
 	expect(await hand.axe()).toEqual([]);
 });
 
-test("the slowest come first, or those that failed come alone", async () => {
+test("requests are sorted by duration or filtered to failures", async () => {
 	await hand.command("crash web-*");
 	await hand.goOnTo("2500ms");
 	await hand.button("Slowest").click();
 	const isSorted = async (): Promise<boolean> => {
-		const took = await tookMs();
-		return took.length === 200 && took.every((ms, i) => i === 0 || ms <= (took[i - 1] ?? 0));
+		const durations = await durationsMs();
+		return durations.length === 200 && durations.every((ms, i) => i === 0 || ms <= (durations[i - 1] ?? 0));
 	};
 	await expect.poll(isSorted, eventually).toBe(true);
 	await hand.button("Failed").click();
-	await count()
+	await summary()
 		.filter({ hasText: /^\d+ failed requests? started in the 2 s before this time/ })
 		.waitFor();
 	const failed = hand.page.locator(".request svg[aria-label=error]");

@@ -1,13 +1,13 @@
-/** Runs that are ended, gone on with and listed; files that fall on the window; what the lab refuses, said where it was wanted. */
+/** Ending, continuing and listing runs; dropped files; rejected commands; undo; and actions on groups of nodes. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { holdWindow } from "../e2e/window-fixture.ts";
 
-const window = holdWindow({ anew: "folder" });
-const { hand } = window;
+const fixture = holdWindow({ anew: "folder" });
+const { hand } = fixture;
 
-test("a run is ended from its screen by a key, and goes on where it ended", async () => {
+test("a run is ended by a shortcut and continues from where it ended", async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.command("crash web-3");
 	await hand.rowIn("web-3", "down");
@@ -20,7 +20,7 @@ test("a run is ended from its screen by a key, and goes on where it ended", asyn
 	await hand.rowIn("web-3", "down");
 });
 
-test("the first screen lists what is running, shows it again, and ends it; its session stays", async () => {
+test("the start page lists a live run, reopens it and ends it, keeping its session", async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.home();
 	const running = hand.page.getByRole("region", { name: "Running" });
@@ -34,21 +34,21 @@ test("the first screen lists what is running, shows it again, and ends it; its s
 	await hand.page.locator(".session", { hasText: "front-door" }).getByText("not finished").waitFor();
 });
 
-test("a file that falls on a run's screen is opened, and one that is no session is told from it", async () => {
+test("a session dropped on the run screen opens, and other files show an error", async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.endRun();
-	const name = readdirSync(window.library).find((file) => file.endsWith(".quorate")) ?? "";
+	const name = readdirSync(fixture.library).find((file) => file.endsWith(".quorate")) ?? "";
 	await hand.home();
 	await hand.start("one-box-or-many", "Start paused");
 	await hand.drop({ name: "shopping list.txt", bytes: new TextEncoder().encode("milk") }, ".stage");
 	await hand.page.getByText("“shopping list.txt” is not a Quorate session file.").waitFor();
 	await hand.drop({ name: "torn.quorate", bytes: new TextEncoder().encode("milk") }, ".stage");
 	await hand.page.locator(".notice.fault").waitFor();
-	await hand.drop({ name: "given.quorate", bytes: readFileSync(join(window.library, name)) }, ".stage");
+	await hand.drop({ name: "given.quorate", bytes: readFileSync(join(fixture.library, name)) }, ".stage");
 	await hand.page.getByRole("heading", { name: "Load balancing", level: 1 }).waitFor();
 });
 
-test("what the lab refuses is said where it was wanted: at the menu's place, and in the palette", async () => {
+test("a rejected command is reported where it was issued: at the menu or in the palette", async () => {
 	const failDrive = async (): Promise<void> => {
 		await hand.row("web-1").getByRole("button", { name: "Actions for web-1" }).click();
 		await hand.page.getByRole("menuitem", { name: "Disk" }).press("ArrowRight");
@@ -66,13 +66,13 @@ test("what the lab refuses is said where it was wanted: at the menu's place, and
 	await failDrive();
 	await hand.page.getByText("fail drive web-1 0", { exact: true }).waitFor();
 	await failDrive();
-	const said = hand.page.locator(".said-here .notice");
-	await said.getByText(/^“fail drive web-1 0” had no effect: /).waitFor();
-	const [box, row] = [await said.boundingBox(), await hand.row("web-1").boundingBox()];
+	const notice = hand.page.locator(".said-here .notice");
+	await notice.getByText(/^“fail drive web-1 0” had no effect: /).waitFor();
+	const [box, row] = [await notice.boundingBox(), await hand.row("web-1").boundingBox()];
 	expect(Math.abs((box?.y ?? 0) - ((row?.y ?? 0) + (row?.height ?? 0)))).toBeLessThan(60);
 });
 
-test("to undo takes back the last act and no other that was done at the same instant", async () => {
+test("undo reverts only the last command, even among commands at the same time", async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.keyboard.press("m");
 	await hand.command("crash web-3");
@@ -87,7 +87,7 @@ test("to undo takes back the last act and no other that was done at the same ins
 	await hand.rowIn("web-3", "up");
 });
 
-test("a region and the whole cluster are acted on from the list", async () => {
+test("the list offers actions for a region and for all nodes", async () => {
 	await hand.start("movie-night", "Start paused");
 	await hand.keyboard.press("m");
 	await hand.keyboard.press("n");

@@ -1,50 +1,49 @@
-/** Who asks their computer for stillness sees nothing turn, also while the lab works. */
+/** Busy indicators respect `prefers-reduced-motion`. */
 import { expect, onTestFinished, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
 import { holdWindow } from "../e2e/window-fixture.ts";
 
-const held = holdWindow();
-const { hand } = held;
+const fixture = holdWindow();
+const { hand } = fixture;
 
-test("what turns while a fork is made stands still for those who wish for that, and turns for others", async () => {
-	// What the lab answers is held back, so that the work goes on for as long as it is looked at.
+test("the spinner shown while branching animates only without reduced motion", async () => {
+	// Hold back the server's responses, so that the spinner stays visible.
 	let isHeld = false;
-	const late: (() => void)[] = [];
+	const heldFrames: (() => void)[] = [];
 	await hand.page.routeWebSocket(/./, (page) => {
 		const lab = page.connectToServer();
 		page.onMessage((frame) => lab.send(frame));
 		lab.onMessage((frame) => {
-			if (isHeld) late.push(() => page.send(frame));
+			if (isHeld) heldFrames.push(() => page.send(frame));
 			else page.send(frame);
 		});
 	});
-	const letGo = (): void => {
+	const release = (): void => {
 		isHeld = false;
-		for (const give of late.splice(0)) give();
+		for (const deliver of heldFrames.splice(0)) deliver();
 	};
-	// A window that hears nothing cannot be closed.
-	onTestFinished(letGo);
-	await held.lab.reload();
+	// The window cannot close while responses are held back.
+	onTestFinished(release);
+	await fixture.lab.reload();
 	await hand.start("front-door", "Start paused");
 	await hand.goOnTo("100ms");
 	isHeld = true;
 	await hand.keyboard.press("f");
-	const sign = hand.page.locator(".chip .turning");
-	await sign.waitFor();
-	/** Names of what moves it. */
-	const turns = () =>
-		sign.evaluate((element) => {
-			interface Turning {
+	const spinner = hand.page.locator(".chip .turning");
+	await spinner.waitFor();
+	const animationNames = () =>
+		spinner.evaluate((element) => {
+			interface AnimatedElement {
 				getAnimations(): readonly { readonly animationName?: string }[];
 			}
-			return (element as unknown as Turning).getAnimations().map(({ animationName }) => animationName);
+			return (element as unknown as AnimatedElement).getAnimations().map(({ animationName }) => animationName);
 		});
-	expect(await turns()).toEqual([]);
+	expect(await animationNames()).toEqual([]);
 	await hand.page.emulateMedia({ reducedMotion: "no-preference" });
-	await expect.poll(turns, eventually).toEqual(["turning"]);
+	await expect.poll(animationNames, eventually).toEqual(["turning"]);
 	await hand.page.emulateMedia({ reducedMotion: "reduce" });
-	await expect.poll(turns, eventually).toEqual([]);
-	letGo();
+	await expect.poll(animationNames, eventually).toEqual([]);
+	release();
 	await hand.page.getByText("branch 1", { exact: true }).waitFor();
-	await sign.waitFor({ state: "detached" });
+	await spinner.waitFor({ state: "detached" });
 });

@@ -1,28 +1,28 @@
-/** The space-time diagram in the window: lanes by hand and by keyboard, and the instant in every kind of time, in words. */
+/** The timeline: arranging lanes by mouse and keyboard, and the text alternative of the viewed time in each time base. */
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
 import { holdWindow } from "../e2e/window-fixture.ts";
 
 const { hand } = holdWindow();
 
-const names = (): Locator => hand.page.locator(".lane-list li label");
+const laneLabels = (): Locator => hand.page.locator(".lane-list li label");
 
-async function openList(): Promise<readonly string[]> {
+async function openLaneList(): Promise<readonly string[]> {
 	await hand.button("Lanes").click();
-	await names().first().waitFor();
-	return (await names().allTextContents()).map((name) => name.trim());
+	await laneLabels().first().waitFor();
+	return (await laneLabels().allTextContents()).map((name) => name.trim());
 }
 
-test("lanes are moved and hidden by the keyboard in a list that stays open, and by dragging their names", async () => {
+test("lanes are moved and hidden by keyboard in a list that stays open, and moved by dragging", async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.keyboard.press("3");
-	expect((await openList()).slice(0, 3)).toEqual(["crowd", "balancer", "web-1"]);
+	expect((await openLaneList()).slice(0, 3)).toEqual(["crowd", "balancer", "web-1"]);
 	await hand.button("Move crowd down").focus();
 	await hand.keyboard.press("Enter");
-	await names().first().getByText("balancer").waitFor();
-	// The focus went with the lane: the same key moves it on.
+	await laneLabels().first().getByText("balancer").waitFor();
+	// The focus follows the lane, so the same key moves it again.
 	await hand.keyboard.press("Enter");
-	await names().first().waitFor();
+	await laneLabels().first().waitFor();
 	await hand.page.waitForFunction(`document.querySelectorAll(".lane-list li label")[2]?.textContent.trim() === "crowd"`);
 	await hand.page.getByRole("checkbox", { name: "web-2", exact: true }).focus();
 	await hand.keyboard.press(" ");
@@ -31,7 +31,7 @@ test("lanes are moved and hidden by the keyboard in a list that stays open, and 
 	await hand.button("Lanes").waitFor();
 	await hand.keyboard.press("Escape");
 	const box = await hand.page.locator(".timeline-canvas").boundingBox();
-	if (box === null) throw new Error("there is no timeline to be seen");
+	if (box === null) throw new Error("the timeline is not visible");
 	const laneAt = (row: number): number => box.y + 24 + ((box.height - 24) / 7) * (row + 0.5);
 	const { mouse } = hand.page;
 	await mouse.move(box.x + 50, laneAt(0));
@@ -40,7 +40,7 @@ test("lanes are moved and hidden by the keyboard in a list that stays open, and 
 	await mouse.move(box.x + 50, laneAt(3), { steps: 6 });
 	await mouse.up();
 	await hand.page.getByText("balancer is lane 4 of 7").waitFor();
-	expect((await openList()).slice(0, 4)).toEqual(["web-1", "crowd", "web-2", "balancer"]);
+	expect((await openLaneList()).slice(0, 4)).toEqual(["web-1", "crowd", "web-2", "balancer"]);
 });
 
 test("lanes below the fold are counted, and reached by keys, wheel and a button", async () => {
@@ -62,7 +62,7 @@ test("lanes below the fold are counted, and reached by keys, wheel and a button"
 	expect(await below.count()).toBe(0);
 });
 
-test("the instant is told for every lane by own clocks, and as a cut by order", async () => {
+test("the viewed time is described per node clock, or as a consistent cut in causal order", async () => {
 	await hand.start("which-came-first", "Start paused");
 	await hand.keyboard.press("3");
 	for (let step = 0; step < 40; step++) await hand.keyboard.press(".");

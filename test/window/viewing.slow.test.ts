@@ -1,4 +1,4 @@
-/** What somebody has put before their eyes of the drawing stays there until they ask for something else. */
+/** The topology keeps the user's pan and zoom until the user resets them. */
 import { beforeEach, expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
 import { holdWindow } from "../e2e/window-fixture.ts";
@@ -7,29 +7,29 @@ const { hand } = holdWindow();
 const large = { width: 1_280, height: 720 };
 const small = { width: 1_000, height: 560 };
 
-interface Seen {
+interface Viewport {
 	readonly size: string;
 	readonly zoom: number;
-	/** Of the drawing, what is in the middle of the stage. */
+	/** Model coordinates of the stage's centre. */
 	readonly middle: { readonly x: number; readonly y: number };
-	/** Whether every node is on the stage. */
+	/** Whether every node is visible. */
 	readonly isWhole: boolean;
 }
 
-/** What is before one's eyes, rounded: whole thousandths of the zoom, whole pixels. */
-function seen(): Promise<Seen> {
+/** The current viewport, rounded to thousandths of the zoom and whole pixels. */
+function viewport(): Promise<Viewport> {
 	return hand.page.locator(".topology-graph").evaluate((element) => {
-		interface Place {
+		interface Point {
 			readonly x: number;
 			readonly y: number;
 		}
-		// Cytoscape leaves its graph on the element that holds it.
-		interface Held {
+		// Cytoscape stores its instance on the container element.
+		interface GraphContainer {
 			readonly clientWidth: number;
 			readonly clientHeight: number;
-			readonly _cyreg: { readonly cy: { zoom(): number; pan(): Place; nodes(): { toArray(): readonly { renderedPosition(): Place }[] } } };
+			readonly _cyreg: { readonly cy: { zoom(): number; pan(): Point; nodes(): { toArray(): readonly { renderedPosition(): Point }[] } } };
 		}
-		const { clientWidth: width, clientHeight: height, _cyreg } = element as unknown as Held;
+		const { clientWidth: width, clientHeight: height, _cyreg } = element as unknown as GraphContainer;
 		const { cy } = _cyreg;
 		const [zoom, pan] = [cy.zoom(), cy.pan()];
 		const isWhole = cy
@@ -44,76 +44,76 @@ function seen(): Promise<Seen> {
 	});
 }
 
-/** What is seen once the stage has got another size than it had. */
-async function seenAfter(act: () => Promise<void>): Promise<() => Promise<Seen | null>> {
-	const { size } = await seen();
-	await act();
+/** Runs an action that resizes the stage. Returns a getter for the viewport, which gives null until the size has changed. */
+async function viewportAfterResize(action: () => Promise<void>): Promise<() => Promise<Viewport | null>> {
+	const { size } = await viewport();
+	await action();
 	return async () => {
-		const now = await seen();
-		return now.size === size ? null : now;
+		const current = await viewport();
+		return current.size === size ? null : current;
 	};
 }
 
-/** Comes closer to where the drawing is least in the middle, and moves it. */
-async function look(): Promise<Seen> {
-	const fitted = await seen();
+/** Zooms in and pans off centre. */
+async function zoomAndPan(): Promise<Viewport> {
+	const fitted = await viewport();
 	for (let times = 0; times < 2; times++) await hand.button("Zoom in").click();
 	const { x, y } = (await hand.page.locator(".topology-graph").boundingBox()) ?? { x: 0, y: 0 };
 	await hand.page.mouse.move(x + 30, y + 90);
 	await hand.page.mouse.down();
 	await hand.page.mouse.move(x + 140, y + 150, { steps: 6 });
 	await hand.page.mouse.up();
-	await expect.poll(async () => (await seen()).middle, eventually).not.toEqual(fitted.middle);
-	const looked = await seen();
-	expect(looked.zoom).toBeGreaterThan(fitted.zoom * 1.5);
-	expect(looked.isWhole).toBe(false);
-	return looked;
+	await expect.poll(async () => (await viewport()).middle, eventually).not.toEqual(fitted.middle);
+	const zoomed = await viewport();
+	expect(zoomed.zoom).toBeGreaterThan(fitted.zoom * 1.5);
+	expect(zoomed.isWhole).toBe(false);
+	return zoomed;
 }
 
 beforeEach(async () => {
 	await hand.start("front-door", "Start paused");
 	await hand.button("Topology").click();
-	// The other stages are there no more, and so this one has its size.
+	// The stage has its final size once the timeline is gone.
 	await hand.page.locator(".timeline-canvas").waitFor({ state: "detached" });
 });
 
-test("a zoom and a pan outlast another size of the window, with the same in the middle", async () => {
-	const { zoom, middle } = await look();
-	const smaller = await seenAfter(() => hand.page.setViewportSize(small));
+test("zoom and centre survive resizing the window", async () => {
+	const { zoom, middle } = await zoomAndPan();
+	const smaller = await viewportAfterResize(() => hand.page.setViewportSize(small));
 	await expect.poll(smaller, eventually).toMatchObject({ zoom, middle });
-	const larger = await seenAfter(() => hand.page.setViewportSize(large));
+	const larger = await viewportAfterResize(() => hand.page.setViewportSize(large));
 	await expect.poll(larger, eventually).toMatchObject({ zoom, middle });
 });
 
-test("they outlast a look at something else, and at the timeline beside it", async () => {
-	const { zoom, middle } = await look();
+test("zoom and centre survive switching views and opening the split view", async () => {
+	const { zoom, middle } = await zoomAndPan();
 	await hand.keyboard.press("3");
 	await hand.page.locator(".topology-graph").waitFor({ state: "detached" });
 	await hand.keyboard.press("2");
-	await expect.poll(seen, eventually).toMatchObject({ zoom, middle });
-	const beside = await seenAfter(() => hand.keyboard.press("1"));
-	await expect.poll(beside, eventually).toMatchObject({ zoom, middle });
+	await expect.poll(viewport, eventually).toMatchObject({ zoom, middle });
+	const split = await viewportAfterResize(() => hand.keyboard.press("1"));
+	await expect.poll(split, eventually).toMatchObject({ zoom, middle });
 });
 
-test("they outlast a fork", async () => {
+test("zoom and centre survive branching", async () => {
 	await hand.goOnTo("300ms");
-	const { zoom, middle } = await look();
+	const { zoom, middle } = await zoomAndPan();
 	await hand.command("crash web-1");
 	await hand.rowIn("web-1", "down");
 	await hand.keyboard.press("u");
 	await hand.rowIn("web-1", "up");
-	await expect.poll(seen, eventually).toMatchObject({ zoom, middle });
+	await expect.poll(viewport, eventually).toMatchObject({ zoom, middle });
 });
 
-test("what nobody has moved is shown whole on a stage of any size, and so is what somebody asks for again", async () => {
-	const first = await seen();
+test("an untouched topology fits any stage size, and Fit restores that behaviour", async () => {
+	const first = await viewport();
 	expect(first.isWhole).toBe(true);
-	const smaller = await seenAfter(() => hand.page.setViewportSize(small));
+	const smaller = await viewportAfterResize(() => hand.page.setViewportSize(small));
 	await expect.poll(async () => (await smaller())?.zoom ?? first.zoom, eventually).toBeLessThan(first.zoom);
-	await expect.poll(async () => (await seen()).isWhole, eventually).toBe(true);
-	await look();
+	await expect.poll(async () => (await viewport()).isWhole, eventually).toBe(true);
+	await zoomAndPan();
 	await hand.button("Fit").click();
-	await expect.poll(async () => (await seen()).isWhole, eventually).toBe(true);
-	const larger = await seenAfter(() => hand.page.setViewportSize(large));
+	await expect.poll(async () => (await viewport()).isWhole, eventually).toBe(true);
+	const larger = await viewportAfterResize(() => hand.page.setViewportSize(large));
 	await expect.poll(larger, eventually).toMatchObject({ zoom: first.zoom, middle: first.middle, isWhole: true });
 });
