@@ -1,6 +1,6 @@
 /**
- * Every export can be called off at every step of its way: then nothing more is read, what was open is
- * closed, and no file is there that was not there before. Steps are counted, nobody waits.
+ * An export can be cancelled at any yield point (`sink.rest`): it stops reading, closes its iterators and leaves no new file. The
+ * tests count yield points instead of waiting.
  */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -23,8 +23,8 @@ beforeAll(() => {
 	run.noteList = [{ id: 1, branch: 0, eventIndex: 5, wallMs: 0, text: "a note" }];
 });
 
-/** A log that knows how much of it was read, and how many readings are open. */
-class WatchedLog extends MemorySource {
+/** Counts the events read and the open iterators. */
+class CountingLog extends MemorySource {
 	read = 0;
 	open = 0;
 
@@ -53,98 +53,98 @@ class WatchedLog extends MemorySource {
 	}
 }
 
-class CalledOff extends Error {}
+class CancelledError extends Error {}
 
-interface Tried {
-	/** How often it rested before it was over, or called off. */
+interface ExportAttempt {
+	/** Yield points reached before the export finished or was cancelled. */
 	readonly rests: number;
 	readonly isCalledOff: boolean;
 	readonly readAtCall: number;
-	readonly log: WatchedLog;
+	readonly log: CountingLog;
 }
 
-/** @param atRest the rest at which it is called off, from 1 on */
-async function tried(format: (typeof exportFormats)[number], path: string, atRest: number): Promise<Tried> {
-	const log = new WatchedLog();
-	let rests = 0;
-	let readAtCall = -1;
+/** @param cancelAt the yield point at which to cancel, counted from 1 */
+async function attemptExport(format: (typeof exportFormats)[number], path: string, cancelAt: number): Promise<ExportAttempt> {
+	const log = new CountingLog();
+	let yieldCount = 0;
+	let readAtCancel = -1;
 	const rest = (): void => {
-		if (++rests !== atRest) return;
-		readAtCall = log.read;
-		throw new CalledOff();
+		if (++yieldCount !== cancelAt) return;
+		readAtCancel = log.read;
+		throw new CancelledError();
 	};
-	const isCalledOff = await writeFileAtomically(path, (sink) => exportSession(log, format, sink), { rest }).then(
+	const isCancelled = await writeFileAtomically(path, (sink) => exportSession(log, format, sink), { rest }).then(
 		() => false,
 		(error: unknown) => {
-			if (error instanceof CalledOff) return true;
+			if (error instanceof CancelledError) return true;
 			throw error;
 		},
 	);
-	return { rests, isCalledOff, readAtCall, log };
+	return { rests: yieldCount, isCalledOff: isCancelled, readAtCall: readAtCancel, log };
 }
 
-/** All where there are few, else the first, the last and some between. */
-function someOf(count: number): readonly number[] {
+/** Samples 1 to `count`: all steps if there are few, otherwise the first, the last and some in between. */
+function sampleSteps(count: number): readonly number[] {
 	const all = Array.from({ length: count }, (_, i) => i + 1);
 	return count <= 12 ? all : all.filter((step) => step <= 3 || step > count - 3 || step % Math.ceil(count / 6) === 0);
 }
 
-describe("an export that is called off", () => {
-	test.each(exportFormats)("at any of its steps leaves no file, no half of one, and nothing open, as %s", async (format) => {
+describe("a cancelled export", () => {
+	test.each(exportFormats)("leaves no file, partial file or open iterator at any yield point: %s", async (format) => {
 		const path = join(folder, `${format}.out`);
-		const { rests } = await tried(format, path, Number.POSITIVE_INFINITY);
+		const { rests: yieldCount } = await attemptExport(format, path, Number.POSITIVE_INFINITY);
 		expect(readdirSync(folder)).toEqual([`${format}.out`]);
 		rmSync(path);
-		expect(rests).toBeGreaterThan(3);
-		for (const step of someOf(rests)) {
-			const { isCalledOff, readAtCall, log } = await tried(format, path, step);
-			expect([step, isCalledOff, log.read - readAtCall, log.open, readdirSync(folder)]).toEqual([step, true, 0, 0, []]);
+		expect(yieldCount).toBeGreaterThan(3);
+		for (const step of sampleSteps(yieldCount)) {
+			const { isCalledOff: isCancelled, readAtCall: readAtCancel, log } = await attemptExport(format, path, step);
+			expect([step, isCancelled, log.read - readAtCancel, log.open, readdirSync(folder)]).toEqual([step, true, 0, 0, []]);
 		}
 	});
 
-	test.each(exportFormats)("leaves the file that was there before as it was, as %s", async (format) => {
+	test.each(exportFormats)("leaves an existing file unchanged: %s", async (format) => {
 		const path = join(folder, `${format}.out`);
 		writeFileSync(path, "older");
-		await tried(format, path, 2);
+		await attemptExport(format, path, 2);
 		expect([readdirSync(folder), readFileSync(path, "utf8")]).toEqual([[`${format}.out`], "older"]);
 		rmSync(path);
 	});
 });
 
-describe("how far an export is", () => {
-	test.each(exportFormats)("is told of %s from the beginning on, never back, never beyond its end, and at no step twice as far as was read", async (format) => {
-		const log = new WatchedLog();
+describe("export progress", () => {
+	test.each(exportFormats)("of %s starts at 0, never decreases, stays below the total and tracks the events read", async (format) => {
+		const log = new CountingLog();
 		const eventCount = log.head().eventCount;
-		const told: (readonly [done: number, read: number])[] = [];
+		const reports: (readonly [done: number, read: number])[] = [];
 		let totalEvents = 0;
-		const tell = (done: number, total: number): void => {
-			told.push([done, log.read]);
+		const onProgress = (done: number, total: number): void => {
+			reports.push([done, log.read]);
 			totalEvents = total;
 		};
-		const source = countingSource({ session: log as unknown as Session, branch: 0, eventCount, format, tell });
+		const source = countingSource({ session: log as unknown as Session, branch: 0, eventCount, format, tell: onProgress });
 		await exportSession(source, format, { write: () => {} });
-		const done = told.map(([one]) => one);
+		const done = reports.map(([reported]) => reported);
 		expect(done[0]).toBe(0);
 		expect(done).toEqual(done.toSorted((a, b) => a - b));
 		expect(done.at(-1)).toBeLessThan(totalEvents);
-		// What was told is what was read, but for readings that end early, which the next one makes up for.
-		for (const [one, read] of told) expect(Math.abs(one - read)).toBeLessThanOrEqual(eventCount * 2);
+		// Progress equals the events read, except that a pass that ends early is counted in full when the next one starts.
+		for (const [reported, read] of reports) expect(Math.abs(reported - read)).toBeLessThanOrEqual(eventCount * 2);
 		expect(log.read).toBeLessThanOrEqual(totalEvents);
 		expect(totalEvents - log.read).toBeLessThanOrEqual(eventCount);
 	});
 });
 
-describe("a part of a run for ShiViz", () => {
-	test("is read from where it begins, and is what reading from the beginning gives", async () => {
+describe("a ShiViz export of a time range", () => {
+	test("reads only that range and equals the result of a full scan", async () => {
 		const lastUs = run.log.lastUs;
 		for (const fromUs of [1, Math.floor(lastUs / 3), Math.floor(lastUs / 2), lastUs - 500]) {
 			const filter = { fromUs, toUs: lastUs - 100, nodes: new Set([0, 1]) };
-			const log = new WatchedLog();
+			const log = new CountingLog();
 			const part = await textOf(log, "shiviz", { filter });
-			const whole = Object.assign(new WatchedLog(), { events: () => run.events() });
+			const whole = Object.assign(new CountingLog(), { events: () => run.events() });
 			expect(part).toBe(await textOf(whole, "shiviz", { filter }));
-			const inReach = [...run.events({ fromUs, toUs: filter.toUs })].length;
-			expect(log.read).toBe(inReach);
+			const eventsInRange = [...run.events({ fromUs, toUs: filter.toUs })].length;
+			expect(log.read).toBe(eventsInRange);
 		}
 	});
 });

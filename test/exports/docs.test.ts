@@ -10,7 +10,7 @@ import { labIds } from "../support/lab-run.ts";
 const page = readFileSync(join(rootDirectory, "docs/exports.md"), "utf8");
 const guide = readFileSync(join(rootDirectory, "docs/user-guide.md"), "utf8");
 
-test("the page of exports has every format, in its table and in a section", () => {
+test("docs/exports.md lists every format in its table and in a section", () => {
 	for (const format of exportFormats) {
 		expect(page).toContain(`| \`${format}\` |`);
 		expect(page).toContain(`| \`.${exportFormatFacts[format].ending}\` |`);
@@ -19,16 +19,16 @@ test("the page of exports has every format, in its table and in a section", () =
 	expect(page).toContain(`udp.port==${messagePort},json`);
 });
 
-test("the page of exports has every flag of the command, and no other", async () => {
+test("docs/exports.md documents exactly the flags of quorate export", async () => {
 	const { out } = await quorate(["export", "--help"]);
 	const flags = new Set([...out.matchAll(/^ +(?:-\w, )?(--[a-z]+)/gm)].map(([, flag]) => flag));
-	const named = new Set([...page.matchAll(/--[a-z]+/g)].map(([flag]) => flag));
-	expect([...named].filter((flag) => !flags.has(flag))).toEqual([]);
-	expect([...flags].filter((flag) => flag !== undefined && !named.has(flag) && !["--help", "--out", "--force", "--salvage"].includes(flag))).toEqual([]);
+	const documented = new Set([...page.matchAll(/--[a-z]+/g)].map(([flag]) => flag));
+	expect([...documented].filter((flag) => !flags.has(flag))).toEqual([]);
+	expect([...flags].filter((flag) => flag !== undefined && !documented.has(flag) && !["--help", "--out", "--force", "--salvage"].includes(flag))).toEqual([]);
 });
 
-test("the user guide names only labs that are there, and knows most of them", () => {
-	const named = [...guide.matchAll(/^\| `([a-z-]+)` \| /gm)].map(([, lab]) => lab ?? "");
-	expect(named.filter((lab) => !labIds.includes(lab))).toEqual([]);
-	expect(named.length).toBeGreaterThan(20);
+test("the user guide lists most labs, and only existing ones", () => {
+	const documented = [...guide.matchAll(/^\| `([a-z-]+)` \| /gm)].map(([, lab]) => lab ?? "");
+	expect(documented.filter((lab) => !labIds.includes(lab))).toEqual([]);
+	expect(documented.length).toBeGreaterThan(20);
 });

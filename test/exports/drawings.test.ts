@@ -1,4 +1,4 @@
-/** Drawings are read back by an XML parser of somebody else's, and drawn by a real browser. */
+/** SVG exports, checked with a third-party XML parser and rendered in a real browser. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DOMParser, type Element } from "@xmldom/xmldom";
@@ -25,25 +25,25 @@ beforeAll(async () => {
 	lines = await withSession(path, (session) => linesOf(session));
 });
 
-/** @throws when it is not well-formed, whatever the parser would forgive */
-function parsed(svg: string): Element {
-	const troubles: string[] = [];
-	// The sign for what was no character is one that a text may have.
-	const onError = (level: string, message: string): void => void (/replacement character/.test(message) || troubles.push(`${level}: ${message}`));
+/** @throws on any parser warning or error, even a recoverable one */
+function parseSvg(svg: string): Element {
+	const errors: string[] = [];
+	// U+FFFD is valid in text, although the parser warns about it.
+	const onError = (level: string, message: string): void => void (/replacement character/.test(message) || errors.push(`${level}: ${message}`));
 	const document = new DOMParser({ onError }).parseFromString(svg, "image/svg+xml");
-	expect(troubles).toEqual([]);
+	expect(errors).toEqual([]);
 	const root = document.documentElement;
 	if (root === null) throw new Error("no document");
 	return root;
 }
 
-const all = (root: Element, name: string): readonly Element[] => [...root.getElementsByTagName(name)];
-const words = (root: Element): readonly string[] => all(root, "text").map(({ textContent }) => textContent ?? "");
+const elementsByTag = (root: Element, name: string): readonly Element[] => [...root.getElementsByTagName(name)];
+const textsOf = (root: Element): readonly string[] => elementsByTag(root, "text").map(({ textContent }) => textContent ?? "");
 
-/** Signs of messages by their forms: envelopes, rings and crosses. */
-function signsOf(root: Element): { readonly requests: number; readonly replies: number; readonly losses: number } {
+/** Counts message markers by shape: envelopes (requests), rings (replies) and crosses (losses). */
+function countMarkers(root: Element): { readonly requests: number; readonly replies: number; readonly losses: number } {
 	const count = (name: string, attributes: object): number =>
-		all(root, name).filter((element) => Object.entries(attributes).every(([key, value]) => element.getAttribute(key) === value)).length;
+		elementsByTag(root, name).filter((element) => Object.entries(attributes).every(([key, value]) => element.getAttribute(key) === value)).length;
 	const { message, reply, bad } = palettes.light;
 	return {
 		requests: count("rect", { width: "16", rx: "2.4", fill: message }),
@@ -52,9 +52,9 @@ function signsOf(root: Element): { readonly requests: number; readonly replies: 
 	};
 }
 
-/** A drawing is looked at in other people's browsers: nothing in it runs, loads or points anywhere. */
+/** Exported SVG is opened in any browser, so it must have no scripts, external resources or links. */
 function expectHarmless(root: Element): void {
-	for (const element of all(root, "*")) {
+	for (const element of elementsByTag(root, "*")) {
 		expect(["svg", "title", "desc", "metadata", "rect", "path", "circle", "line", "text", "tspan", "g", "defs", "clipPath"]).toContain(element.tagName);
 		for (const { name, value } of [...element.attributes]) {
 			expect(name).not.toMatch(/^on|href$|^style$/i);
@@ -65,48 +65,49 @@ function expectHarmless(root: Element): void {
 	expect(root.getAttribute("viewBox")).toMatch(/^0 0 [\d.]+ [\d.]+$/);
 }
 
-describe("the drawing of the cluster", () => {
-	test.each(["light", "dark"] as const)("shows every node with its state, in %s", async (theme) => {
-		const root = parsed(await withSession(path, (session) => textOf(session, "svg-topology", { drawing: { theme, atUs: 550_000 } })));
+describe("the topology SVG", () => {
+	test.each(["light", "dark"] as const)("shows every node with its state in the %s theme", async (theme) => {
+		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-topology", { drawing: { theme, atUs: 550_000 } })));
 		expectHarmless(root);
-		expect(words(root)).toEqual(expect.arrayContaining(["Load balancing", "front-door  ·  seed 1  ·  at 0.550000s", "web-1", "web-5", "down", "A", "B"]));
-		expect(all(root, "title")[0]?.textContent).toBe("Load balancing");
-		expect(all(root, "desc")[0]?.textContent).toMatch(/web-2 up, web-3 down/);
-		expect(all(root, "rect")[0]?.getAttribute("fill")).toBe(palettes[theme].paper);
+		expect(textsOf(root)).toEqual(expect.arrayContaining(["Load balancing", "front-door  ·  seed 1  ·  at 0.550000s", "web-1", "web-5", "down", "A", "B"]));
+		expect(elementsByTag(root, "title")[0]?.textContent).toBe("Load balancing");
+		expect(elementsByTag(root, "desc")[0]?.textContent).toMatch(/web-2 up, web-3 down/);
+		expect(elementsByTag(root, "rect")[0]?.getAttribute("fill")).toBe(palettes[theme].paper);
 	});
 
-	test("tells links that are cut, clogged or changed from those that are not", async () => {
+	test("distinguishes cut and clogged links from healthy ones", async () => {
 		const at = (atUs: number): Promise<string> => withSession(path, (session) => textOf(session, "svg-topology", { drawing: { atUs } }));
-		expect(all(parsed(await at(300_000)), "desc")[0]?.textContent).not.toMatch(/cut|holds/);
-		expect(all(parsed(await at(660_000)), "desc")[0]?.textContent).toMatch(/: cut one way/);
-		expect(all(parsed(await at(900_000)), "desc")[0]?.textContent).toMatch(/: holds messages/);
+		expect(elementsByTag(parseSvg(await at(300_000)), "desc")[0]?.textContent).not.toMatch(/cut|holds/);
+		expect(elementsByTag(parseSvg(await at(660_000)), "desc")[0]?.textContent).toMatch(/: cut one way/);
+		expect(elementsByTag(parseSvg(await at(900_000)), "desc")[0]?.textContent).toMatch(/: holds messages/);
 	});
 
-	test("shows each message on its way once, by a sign of what becomes of it", async () => {
+	test("shows each in-flight message once, with a marker for its outcome", async () => {
 		const source = new MemorySource();
 		const message = { to: 1, name: 3, expects: 0, inReplyTo: 0, traceNode: -1, traceSequence: 0, spanNode: -1, spanSequence: 0 };
 		const arrival = { from: 0, copy: 0, name: 3, inReplyTo: 0, sentUs: 100 };
 		for (let sequence = 1; sequence <= 9; sequence++)
 			logEvent(source.log, "messageSent", { atUs: 100, node: 0 }, { ...message, sequence, inReplyTo: sequence === 4 || sequence === 5 ? 1 : 0 }, null);
-		// Arrived before the instant: 1. Then 2 to 5 arrive, 6 to 8 are lost, and of 9 nothing is heard.
+		// Message 1 arrives before the drawn time. Later, 2 to 5 arrive and 6 to 8 are lost; the outcome of 9 is unknown.
 		for (let sequence = 1; sequence <= 5; sequence++)
 			logEvent(source.log, "messageDelivered", { atUs: sequence === 1 ? 200 : 2_000, node: 1 }, { ...arrival, sequence });
 		for (let sequence = 6; sequence <= 8; sequence++)
 			logEvent(source.log, "messageDropped", { atUs: 2_100, node: 0 }, { sequence, copy: 0, to: 1, name: 3, link: 0, reason: 0 });
 		logEvent(source.log, "messageSent", { atUs: 2_200, node: 0 }, { ...message, sequence: 10 }, null);
-		const root = parsed(await textOf(source, "svg-topology", { drawing: { atUs: 600, theme: "light" } }));
+		const root = parseSvg(await textOf(source, "svg-topology", { drawing: { atUs: 600, theme: "light" } }));
 		// The legend has one of each.
-		expect(signsOf(root)).toEqual({ requests: 1 + 3, replies: 1 + 2, losses: 1 + 3 });
-		const later = parsed(await textOf(source, "svg-topology", { drawing: { atUs: 2_050, theme: "light" } }));
-		expect(signsOf(later)).toEqual({ requests: 1 + 1, replies: 1, losses: 1 + 3 });
+		expect(countMarkers(root)).toEqual({ requests: 1 + 3, replies: 1 + 2, losses: 1 + 3 });
+		const later = parseSvg(await textOf(source, "svg-topology", { drawing: { atUs: 2_050, theme: "light" } }));
+		expect(countMarkers(later)).toEqual({ requests: 1 + 1, replies: 1, losses: 1 + 3 });
 	});
 
-	test("shows a copy that a link has made as one, from when it was made to when it is there, and says what its sign means", async () => {
+	test("marks a duplicate from its creation to its delivery, and adds it to the legend", async () => {
 		const source = new MemorySource();
 		const message = { to: 1, name: 3, expects: 0, inReplyTo: 0, traceNode: -1, traceSequence: 0, spanNode: -1, spanSequence: 0 };
 		const arrival = { from: 0, name: 3, inReplyTo: 0, sentUs: 100 };
 		for (const sequence of [1, 2, 3]) logEvent(source.log, "messageSent", { atUs: 100, node: 0 }, { ...message, sequence }, null);
-		// Of 1 a copy is made before the instant, of 2 after it, of 3 none; of 1 the message is there first, of 2 the copy.
+		// Message 1 is duplicated early and its original arrives first; 2 is duplicated later and its duplicate arrives first; 3 has no
+		// duplicate.
 		logEvent(source.log, "messageDuplicated", { atUs: 200, node: 0 }, { sequence: 1, copy: 1, link: 0 });
 		logEvent(source.log, "messageDuplicated", { atUs: 1_000, node: 0 }, { sequence: 2, copy: 1, link: 0 });
 		for (const [atUs, sequence, copy] of [
@@ -118,11 +119,11 @@ describe("the drawing of the cluster", () => {
 		] as const)
 			logEvent(source.log, "messageDelivered", { atUs, node: 1 }, { ...arrival, sequence, copy });
 		const at = async (atUs: number): Promise<object> => {
-			const root = parsed(await textOf(source, "svg-topology", { drawing: { atUs, theme: "light" } }));
-			const sheets = all(root, "path").filter((path) => path.getAttribute("stroke") === palettes.light.warning).length;
-			return { messages: signsOf(root).requests, sheets, isTold: words(root).includes("duplicate") };
+			const root = parseSvg(await textOf(source, "svg-topology", { drawing: { atUs, theme: "light" } }));
+			const duplicateMarkers = elementsByTag(root, "path").filter((path) => path.getAttribute("stroke") === palettes.light.warning).length;
+			return { messages: countMarkers(root).requests, sheets: duplicateMarkers, isTold: textsOf(root).includes("duplicate") };
 		};
-		// The legend has one envelope, and another one on a sheet where there is a copy.
+		// The legend has one envelope, plus one with a duplicate marker while a duplicate is shown.
 		expect(await at(150)).toEqual({ messages: 1 + 3, sheets: 0, isTold: false });
 		expect(await at(600)).toEqual({ messages: 2 + 4, sheets: 1 + 1, isTold: true });
 		expect(await at(1_500)).toEqual({ messages: 2 + 5, sheets: 1 + 2, isTold: true });
@@ -130,12 +131,12 @@ describe("the drawing of the cluster", () => {
 		expect(await at(2_350)).toEqual({ messages: 1 + 1, sheets: 0, isTold: false });
 	});
 
-	test("puts nodes where a window has put them", async () => {
-		const places = new Map(Array.from({ length: 7 }, (_, vertex) => [vertex, { x: vertex * 200, y: 0 }]));
-		const root = parsed(await withSession(path, (session) => textOf(session, "svg-topology", { drawing: { places } })));
+	test("uses the node positions passed by the window", async () => {
+		const positions = new Map(Array.from({ length: 7 }, (_, vertex) => [vertex, { x: vertex * 200, y: 0 }]));
+		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-topology", { drawing: { places: positions } })));
 		const xs = ["crowd", "balancer", "web-1", "web-2"].map((name) =>
 			Number(
-				all(root, "text")
+				elementsByTag(root, "text")
 					.find(({ textContent }) => textContent === name)
 					?.getAttribute("x"),
 			),
@@ -143,95 +144,97 @@ describe("the drawing of the cluster", () => {
 		expect(xs.map((x) => x - (xs[0] as number))).toEqual([0, 200, 400, 600]);
 	});
 
-	test("of a cluster that nobody has arranged is the same each time", async () => {
+	test("has a deterministic layout when no positions are given", async () => {
 		const plan = syntheticPlan(9);
 		const draw = (): Promise<string> => textOf(new MemorySource(plan), "svg-topology");
 		const first = await draw();
 		expect(first).toBe(await draw());
-		const places = all(parsed(first), "text")
+		const positions = elementsByTag(parseSvg(first), "text")
 			.filter(({ textContent }) => /^web-/.test(textContent ?? ""))
 			.map((text) => `${text.getAttribute("x")} ${text.getAttribute("y")}`);
-		expect(new Set(places).size).toBe(9);
+		expect(new Set(positions).size).toBe(9);
 	});
 });
 
-describe("a lab that no window has arranged", () => {
-	test.each(labIds)("%s has a place of its own for everything, and the lab's own places are kept", async (lab) => {
+describe("automatic layout", () => {
+	test.each(labIds)("of %s gives each vertex its own position and keeps the order of the lab's positions", async (lab) => {
 		const plan = labPlan(lab);
-		const places = [...(await layOutNodes(plan)).values()];
-		expect(places.length).toBe(plan.nodes.length + plan.switches.length);
-		const nearest = Math.min(...places.flatMap((a, i) => places.slice(i + 1).map((b) => Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y)))));
+		const positions = [...(await layOutNodes(plan)).values()];
+		expect(positions.length).toBe(plan.nodes.length + plan.switches.length);
+		const nearest = Math.min(...positions.flatMap((a, i) => positions.slice(i + 1).map((b) => Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y)))));
 		expect(nearest).toBeGreaterThan(20);
-		const wanted = plan.nodes.flatMap(({ position }, node) => (position === undefined ? [] : [{ position, place: places[node] as Point }]));
-		// A line that is folded, or bent because its links would all lie upon it, is no line any more.
-		const isLine = (of: ({ position }: (typeof wanted)[number]) => number): boolean => new Set(wanted.map(of)).size === 1;
+		const pinned = plan.nodes.flatMap(({ position }, node) => (position === undefined ? [] : [{ position, place: positions[node] as Point }]));
+		// A row of nodes may be folded, or bent so that its links do not overlap. That changes the order.
+		const isLine = (coordinate: ({ position }: (typeof pinned)[number]) => number): boolean => new Set(pinned.map(coordinate)).size === 1;
 		const wasLine = isLine(({ position }) => position[0]) || isLine(({ position }) => position[1]);
-		if (wasLine && new Set(wanted.map(({ place }) => place.x)).size > 1 && new Set(wanted.map(({ place }) => place.y)).size > 1) return;
-		// Drawn larger where they would lie on each other, and never in another order.
-		for (const a of wanted) for (const b of wanted) if (a.position[0] < b.position[0]) expect(a.place.x).toBeLessThan(b.place.x);
+		if (wasLine && new Set(pinned.map(({ place }) => place.x)).size > 1 && new Set(pinned.map(({ place }) => place.y)).size > 1) return;
+		// Positions may be scaled to avoid overlaps, but are never reordered.
+		for (const a of pinned) for (const b of pinned) if (a.position[0] < b.position[0]) expect(a.place.x).toBeLessThan(b.place.x);
 	});
 });
 
-describe("the space-time diagram", () => {
+describe("the timeline SVG", () => {
 	const filter = { fromUs: 390_000, toUs: 520_000 };
 
-	test("has a lane a node, and each message and loss in sight once", async () => {
-		const root = parsed(await withSession(path, (session) => textOf(session, "svg-timeline", { filter })));
+	test("has one lane per node and shows each visible message and loss once", async () => {
+		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-timeline", { filter })));
 		expectHarmless(root);
-		expect(words(root)).toEqual(expect.arrayContaining(["crowd", "balancer", "web-1", "web-5", "down", "partition", "simulation time"]));
-		const inSight = lines.filter(({ atUs }) => atUs >= filter.fromUs && atUs <= filter.toUs);
-		const sent = new Set(inSight.flatMap(({ kind, node, fields }) => (kind === "messageSent" ? [`${node}#${fields.sequence}`] : [])));
-		const arrived = inSight.filter(({ kind, fields }) => kind === "messageDelivered" && !sent.has(`${fields.from}#${fields.sequence}`));
-		expect(all(root, "desc")[0]?.textContent).toContain(` ${sent.size + arrived.length + lostBefore(inSight, sent)} messages, `);
+		expect(textsOf(root)).toEqual(expect.arrayContaining(["crowd", "balancer", "web-1", "web-5", "down", "partition", "simulation time"]));
+		const visible = lines.filter(({ atUs }) => atUs >= filter.fromUs && atUs <= filter.toUs);
+		const sent = new Set(visible.flatMap(({ kind, node, fields }) => (kind === "messageSent" ? [`${node}#${fields.sequence}`] : [])));
+		const arrived = visible.filter(({ kind, fields }) => kind === "messageDelivered" && !sent.has(`${fields.from}#${fields.sequence}`));
+		expect(elementsByTag(root, "desc")[0]?.textContent).toContain(` ${sent.size + arrived.length + countLossesSentEarlier(visible, sent)} messages, `);
 	});
 
-	test("tells of each message in sight whether it was lost", async () => {
-		const root = parsed(await withSession(path, (session) => textOf(session, "svg-timeline", { filter })));
-		const inSight = (atUs: number): boolean => atUs >= filter.fromUs && atUs <= filter.toUs;
-		const sentInSight = new Set(
-			lines.flatMap(({ kind, atUs, node, fields }) => (kind === "messageSent" && inSight(atUs) ? [`${node}#${fields.sequence}`] : [])),
+	test("counts the lost messages in the visible range", async () => {
+		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-timeline", { filter })));
+		const isVisible = (atUs: number): boolean => atUs >= filter.fromUs && atUs <= filter.toUs;
+		const sentInRange = new Set(
+			lines.flatMap(({ kind, atUs, node, fields }) => (kind === "messageSent" && isVisible(atUs) ? [`${node}#${fields.sequence}`] : [])),
 		);
-		const lost = lines.filter(({ kind, atUs, node, fields }) => kind === "messageDropped" && (inSight(atUs) || sentInSight.has(`${node}#${fields.sequence}`)));
-		expect(all(root, "desc")[0]?.textContent).toContain(` messages, ${lost.length} lost.`);
+		const lost = lines.filter(
+			({ kind, atUs, node, fields }) => kind === "messageDropped" && (isVisible(atUs) || sentInRange.has(`${node}#${fields.sequence}`)),
+		);
+		expect(elementsByTag(root, "desc")[0]?.textContent).toContain(` messages, ${lost.length} lost.`);
 		expect(lost.length).toBeGreaterThan(3);
 	});
 
-	test("shows what lasts as bars: of the network above the lanes, of a node on its own, by order nowhere", async () => {
-		const look = { fromUs: 390_000, toUs: 1_000_000 };
+	test("draws fault durations as bars, and omits network faults in causal order", async () => {
+		const range = { fromUs: 390_000, toUs: 1_000_000 };
 		const at = (timeBase: "true" | "causal"): Promise<string> =>
-			withSession(path, (session) => textOf(session, "svg-timeline", { filter: look, drawing: { timeBase } }));
-		const root = parsed(await at("true"));
+			withSession(path, (session) => textOf(session, "svg-timeline", { filter: range, drawing: { timeBase } }));
+		const root = parseSvg(await at("true"));
 		expectHarmless(root);
-		const bars = all(root, "title").map(({ textContent }) => textContent);
+		const bars = elementsByTag(root, "title").map(({ textContent }) => textContent);
 		expect(bars).toEqual(expect.arrayContaining(["partition crowd balancer web-1 web-2 | web-4 web-5", "cut balancer → web-1", "held balancer – web-5"]));
 		const widthOf = (title: string): number =>
 			Number(
-				all(root, "g")
+				elementsByTag(root, "g")
 					.find((group) => [...group.childNodes].some((child) => child.nodeName === "title" && child.textContent === title))
 					?.getElementsByTagName("rect")[0]
 					?.getAttribute("width"),
 			);
-		// A cut of 50 ms, a partition of 100, and a clog that nobody took away.
+		// The cut lasts 50 ms, the partition 100 ms, and the clog is never healed.
 		expect(widthOf("partition crowd balancer web-1 web-2 | web-4 web-5") / widthOf("cut balancer → web-1")).toBeCloseTo(2, 1);
 		expect(widthOf("held balancer – web-5") / widthOf("cut balancer → web-1")).toBeCloseTo(3, 1);
-		expect(words(root)).toEqual(expect.arrayContaining(["down", "network"]));
-		expect(all(parsed(await at("causal")), "title").map(({ textContent }) => textContent)).not.toContain("cut balancer → web-1");
+		expect(textsOf(root)).toEqual(expect.arrayContaining(["down", "network"]));
+		expect(elementsByTag(parseSvg(await at("causal")), "title").map(({ textContent }) => textContent)).not.toContain("cut balancer → web-1");
 	});
 
-	test("never lets an arrow point back in time", async () => {
+	test("has no arrow that points back in time", async () => {
 		for (const timeBase of ["true", "causal", "vector"] as const) {
-			const root = parsed(await withSession(path, (session) => textOf(session, "svg-timeline", { filter, drawing: { timeBase } })));
-			const arrows = all(root, "path").map((element) => /^M([\d.-]+) [\d.-]+L([\d.-]+) /.exec(element.getAttribute("d") ?? ""));
+			const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-timeline", { filter, drawing: { timeBase } })));
+			const arrows = elementsByTag(root, "path").map((element) => /^M([\d.-]+) [\d.-]+L([\d.-]+) /.exec(element.getAttribute("d") ?? ""));
 			const ends = arrows.flatMap((match) => (match === null ? [] : [[Number(match[1]), Number(match[2])] as const]));
 			expect(ends.length).toBeGreaterThan(30);
 			for (const [from, to] of ends) expect(to).toBeGreaterThanOrEqual(from);
 		}
 	});
 
-	test("marks the instant that is asked for: a line by time, by order a cut through the lanes, in words as well", async () => {
+	test("marks the selected time with a line, or with a labelled consistent cut in logical time", async () => {
 		const at = (atUs: number, timeBase: "true" | "causal" | "vector"): Promise<string> =>
 			withSession(path, (session) => textOf(session, "svg-timeline", { filter, drawing: { atUs, timeBase } }));
-		const line = all(parsed(await at(450_000, "true")), "path").filter(
+		const line = elementsByTag(parseSvg(await at(450_000, "true")), "path").filter(
 			(element) => element.getAttribute("stroke") === palettes.light.select && /^M[\d.]+ [\d.]+L/.test(element.getAttribute("d") ?? ""),
 		);
 		// One on the diagram, and one in its legend.
@@ -240,28 +243,28 @@ describe("the space-time diagram", () => {
 			["causal", "L"],
 			["vector", "Σ"],
 		] as const) {
-			const root = parsed(await at(450_000, timeBase));
+			const root = parseSvg(await at(450_000, timeBase));
 			expectHarmless(root);
-			const said = new RegExp(`Consistent cut at 00:00\\.450: .*balancer after ${rank}\\d+`);
-			expect(all(root, "title").filter(({ textContent }) => said.test(textContent ?? "")).length).toBe(1);
-			expect(all(root, "desc")[0]?.textContent).toMatch(said);
+			const cutLabel = new RegExp(`Consistent cut at 00:00\\.450: .*balancer after ${rank}\\d+`);
+			expect(elementsByTag(root, "title").filter(({ textContent }) => cutLabel.test(textContent ?? "")).length).toBe(1);
+			expect(elementsByTag(root, "desc")[0]?.textContent).toMatch(cutLabel);
 		}
-		// Of an instant that is not in sight, nothing.
+		// A time outside the visible range is not marked.
 		expect(await at(100_000, "causal")).not.toContain("Consistent cut at");
 		expect(await at(100_000, "true")).not.toContain(palettes.light.select);
 	});
 
-	test("shows what lasts at a node by order, too: from the event that began it", async () => {
-		const root = parsed(await withSession(path, (session) => textOf(session, "svg-timeline", { filter, drawing: { timeBase: "causal" } })));
-		expect(words(root)).toEqual(expect.arrayContaining(["down", "network"]));
-		expect(words(root).some((word) => /fault/.test(word) && /not shown in this order/.test(word))).toBe(true);
+	test("shows node faults in causal order too", async () => {
+		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-timeline", { filter, drawing: { timeBase: "causal" } })));
+		expect(textsOf(root)).toEqual(expect.arrayContaining(["down", "network"]));
+		expect(textsOf(root).some((word) => /fault/.test(word) && /not shown in this order/.test(word))).toBe(true);
 	});
 
-	test("by vectors writes each event's clock, which grows along every lane", async () => {
-		const few = { fromUs: 390_000, toUs: 402_000, nodes: new Set([1, 2, 4, 5]) };
-		const root = parsed(await withSession(path, (session) => textOf(session, "svg-timeline", { filter: few, drawing: { timeBase: "vector" } })));
-		expect(words(root)).toEqual(expect.arrayContaining(["Σ  sum of vector clock", "through hidden lanes", "Σ1"]));
-		const clocks = all(root, "text").flatMap((text) => {
+	test("labels events with vector clocks that increase along each lane", async () => {
+		const narrowFilter = { fromUs: 390_000, toUs: 402_000, nodes: new Set([1, 2, 4, 5]) };
+		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-timeline", { filter: narrowFilter, drawing: { timeBase: "vector" } })));
+		expect(textsOf(root)).toEqual(expect.arrayContaining(["Σ  sum of vector clock", "through hidden lanes", "Σ1"]));
+		const clocks = elementsByTag(root, "text").flatMap((text) => {
 			const match = /^\(([\d ]+)\)$/.exec(text.textContent ?? "");
 			return match === null
 				? []
@@ -272,47 +275,49 @@ describe("the space-time diagram", () => {
 			for (const b of clocks) if (a.y === b.y && a.x < b.x) expect(a.clock.every((count, i) => count <= (b.clock[i] as number))).toBe(true);
 	});
 
-	test("turns into shades when there is more than can be told apart", async () => {
+	test("switches to density shading when there are too many events", async () => {
 		const source = new MemorySource();
 		playSyntheticRun(source.log, { eventCount: 9_000 });
-		const root = parsed(await textOf(source, "svg-timeline"));
+		const root = parseSvg(await textOf(source, "svg-timeline"));
 		expectHarmless(root);
-		expect(words(root)).toContain("number of events");
+		expect(textsOf(root)).toContain("number of events");
 		expect((await textOf(source, "svg-timeline")).length).toBeLessThan(300_000);
-		// Losses are no shades: each of the 400 columns in which something was lost has a cross.
+		// Losses are not shaded: each of the 400 columns that contains a loss gets a cross.
 		const columnUs = (source.log.lastUs + 1) / 400;
 		const lost = (await linesOf(source)).filter(({ kind }) => kind === "messageDropped");
 		const columns = new Set(lost.map(({ atUs }) => Math.floor(atUs / columnUs)));
-		expect(crossesOf(root)).toBe(columns.size);
+		expect(countCrosses(root)).toBe(columns.size);
 		expect(columns.size).toBeGreaterThan(50);
-		const calm = { kinds: new Set(eventKinds.filter((kind) => kind !== "messageDropped")) };
-		expect(crossesOf(parsed(await textOf(source, "svg-timeline", { filter: calm })))).toBe(0);
+		const withoutLosses = { kinds: new Set(eventKinds.filter((kind) => kind !== "messageDropped")) };
+		expect(countCrosses(parseSvg(await textOf(source, "svg-timeline", { filter: withoutLosses })))).toBe(0);
 	});
 
-	test("says on its face what is left out besides time", async () => {
+	test("states the node and kind filters in its subtitle", async () => {
 		const narrow = { ...filter, nodes: new Set([1, 2]), kinds: new Set(["messageSent"] as const) };
-		const root = parsed(await withSession(path, (session) => textOf(session, "svg-timeline", { filter: narrow })));
-		expect(words(root).find((word) => word.startsWith("front-door"))).toMatch(/s {2}· {2}nodes balancer, web-1 {2}· {2}event kinds messageSent$/);
+		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-timeline", { filter: narrow })));
+		expect(textsOf(root).find((word) => word.startsWith("front-door"))).toMatch(/s {2}· {2}nodes balancer, web-1 {2}· {2}event kinds messageSent$/);
 	});
 
-	test("shows only the nodes and events that are asked for", async () => {
-		const root = parsed(await withSession(path, (session) => textOf(session, "svg-timeline", { filter: { ...filter, nodes: new Set([1, 2]) } })));
-		expect(words(root).filter((word) => /^(crowd|balancer|web-\d)$/.test(word))).toEqual(["balancer", "web-1"]);
+	test("shows only the requested nodes", async () => {
+		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-timeline", { filter: { ...filter, nodes: new Set([1, 2]) } })));
+		expect(textsOf(root).filter((word) => /^(crowd|balancer|web-\d)$/.test(word))).toEqual(["balancer", "web-1"]);
 	});
 });
 
-/** Crosses of the shaded diagram: two strokes each, in one path. */
-function crossesOf(root: Element): number {
-	const paths = all(root, "path").filter((element) => element.getAttribute("stroke") === palettes.light.bad && element.getAttribute("stroke-width") === "1.6");
+/** Counts the crosses of the shaded timeline. They share one path, with two strokes each. */
+function countCrosses(root: Element): number {
+	const paths = elementsByTag(root, "path").filter(
+		(element) => element.getAttribute("stroke") === palettes.light.bad && element.getAttribute("stroke-width") === "1.6",
+	);
 	return paths.reduce((sum, element) => sum + (element.getAttribute("d")?.match(/M/g)?.length ?? 0) / 2, 0);
 }
 
-function lostBefore(inSight: readonly Line[], sent: ReadonlySet<string>): number {
-	return inSight.filter(({ kind, node, fields }) => kind === "messageDropped" && !sent.has(`${node}#${fields.sequence}`)).length;
+function countLossesSentEarlier(visible: readonly Line[], sent: ReadonlySet<string>): number {
+	return visible.filter(({ kind, node, fields }) => kind === "messageDropped" && !sent.has(`${node}#${fields.sequence}`)).length;
 }
 
-/** Runs in the browser: how many colours the drawing has there. */
-const coloursSeen = `async (text) => {
+/** Runs in the browser: renders an SVG and counts its distinct colours. */
+const countColoursScript = `async (text) => {
 	const image = new Image();
 	image.src = URL.createObjectURL(new Blob([text], { type: "image/svg+xml" }));
 	await image.decode();
@@ -322,8 +327,8 @@ const coloursSeen = `async (text) => {
 	return new Set(new Uint32Array(context.getImageData(0, 0, canvas.width, canvas.height).data.buffer)).size;
 }`;
 
-describe("any drawing", () => {
-	test("is well-formed whatever a lab calls its title, nodes, regions and messages", async () => {
+describe("every SVG export", () => {
+	test("is well-formed with hostile titles and names", async () => {
 		const plan = syntheticPlan();
 		const hostile = ['<script>alert("1")</script>', "a & b ]]> 'c'", "\u0000\u0007\ud800\uffff😀\u0085"];
 		const source = new MemorySource({
@@ -335,27 +340,27 @@ describe("any drawing", () => {
 		});
 		playSyntheticRun(source.log, { eventCount: 300 });
 		for (const format of ["svg-topology", "svg-timeline"] as const) {
-			const root = parsed(await textOf(source, format));
+			const root = parseSvg(await textOf(source, format));
 			expectHarmless(root);
-			expect(all(root, "title")[0]?.textContent).toContain('<script>alert("1")</script>');
+			expect(elementsByTag(root, "title")[0]?.textContent).toContain('<script>alert("1")</script>');
 		}
 	});
 
-	test("has the window's own colours", () => {
+	test("uses the colours of the window's design tokens", () => {
 		const tokens = readFileSync(join(rootDirectory, "src/renderer/style/tokens.css"), "utf8");
 		for (const [name, light] of Object.entries(palettes.light)) {
 			expect(tokens).toContain(`--${name}: light-dark(${light}, ${palettes.dark[name as keyof typeof palettes.dark]});`);
 		}
 	});
 
-	test("is drawn by a browser without a complaint, and is not blank", async () => {
+	test("renders in a browser and is not blank", async () => {
 		const browser = await openBrowser();
 		try {
 			const page = await browser.newPage({ viewport: { width: 900, height: 600 } });
 			const colours = new Map<string, number>();
 			for (const format of ["svg-topology", "svg-timeline"] as const) {
 				const svg = await withSession(path, (session) => textOf(session, format, { filter: { fromUs: 390_000, toUs: 520_000 } }));
-				colours.set(format, await page.evaluate<number>(`(${coloursSeen})(${JSON.stringify(svg)})`));
+				colours.set(format, await page.evaluate<number>(`(${countColoursScript})(${JSON.stringify(svg)})`));
 			}
 			for (const [format, count] of colours) expect(count, format).toBeGreaterThan(50);
 		} finally {

@@ -1,4 +1,4 @@
-/** What becomes of the file of an export: whole, or not there. */
+/** An export's output file is either complete or absent. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -21,25 +21,25 @@ beforeAll(async () => {
 	path = await recordTrouble(folder);
 });
 
-describe("bytes on their way to a disk", () => {
-	test("are all written when a call takes only some of them", () => {
-		const taken: number[] = [];
+describe("writing a buffer", () => {
+	test("continues after a short write", () => {
+		const written: number[] = [];
 		const bytes = Uint8Array.from({ length: 10 }, (_, i) => i);
 		writeWhole(bytes, (whole, offset) => {
-			const some = [...whole.subarray(offset, offset + 3)];
-			taken.push(...some);
-			return some.length;
+			const chunk = [...whole.subarray(offset, offset + 3)];
+			written.push(...chunk);
+			return chunk.length;
 		});
-		expect(taken).toEqual([...bytes]);
+		expect(written).toEqual([...bytes]);
 	});
 
-	test("that nobody takes any more are a full disk, not an endless loop", () => {
+	test("reports a full disk instead of looping when a write makes no progress", () => {
 		expect(() => writeWhole(new Uint8Array(10), (_, offset) => (offset < 4 ? 4 : 0))).toThrow(QuorateError);
 	});
 });
 
-describe("a file that is being made", () => {
-	test("has its name when it is whole, and not before", async () => {
+describe("an atomic file write", () => {
+	test("creates the target only when it is complete", async () => {
 		const out = folder.file("whole.txt");
 		await writeFileAtomically(out, async ({ write }) => {
 			await write(Buffer.from("one "));
@@ -49,7 +49,7 @@ describe("a file that is being made", () => {
 		expect(readFileSync(out, "utf8")).toBe("one two");
 	});
 
-	test("leaves nothing when something goes wrong half-way, and an older one stays", async () => {
+	test("removes the partial file and keeps the old one after an error", async () => {
 		const out = folder.file("older.txt");
 		writeFileSync(out, "older");
 		const broken = writeFileAtomically(out, async ({ write }) => {
@@ -63,7 +63,7 @@ describe("a file that is being made", () => {
 });
 
 describe("quorate export", () => {
-	test.each(["jsonl", "pcapng", "svg-topology", "html"])("says that the disk is full, and leaves nothing of %s", async (format) => {
+	test.each(["jsonl", "pcapng", "svg-topology", "html"])("reports a full disk and leaves no %s file", async (format) => {
 		const out = folder.file(`full.${format}`);
 		const { code, err } = await quorate(["export", path, "--format", format, "--out", out], { fileKbMax: 4 });
 		expect(code).toBe(2);
@@ -72,7 +72,7 @@ describe("quorate export", () => {
 		expect(readdirSync(folder.path).filter((name) => name.startsWith("full."))).toEqual([]);
 	});
 
-	test("that is called off leaves nothing behind", async () => {
+	test("leaves no file after SIGINT", async () => {
 		const large = folder.file("large.quorate");
 		await quorate(["run", "front-door", "--executor", "inline", "--until", "12s", "--save", large]);
 		const out = folder.file("called-off.jsonl");
@@ -84,9 +84,9 @@ describe("quorate export", () => {
 		expect(readdirSync(folder.path).filter((name) => name.startsWith("called-off"))).toEqual([]);
 	});
 
-	test("writes what a search finds, and says where a search cannot be read", async () => {
-		const found = await quorate(["export", path, "--format", "jsonl", "--search", "node=web-3 kind=message text~/http/"]);
-		const lines = found.out
+	test("exports the matches of a search and rejects an invalid search", async () => {
+		const matches = await quorate(["export", path, "--format", "jsonl", "--search", "node=web-3 kind=message text~/http/"]);
+		const lines = matches.out
 			.trimEnd()
 			.split("\n")
 			.slice(1)
@@ -96,41 +96,41 @@ describe("quorate export", () => {
 			expect(kind).toMatch(/^message/);
 			expect([node, fields.to, fields.from]).toContain("web-3");
 		}
-		const refused = await quorate(["export", path, "--format", "jsonl", "--search", "node=nobody"]);
-		expect(refused.code).toBe(2);
-		expect(refused.err).toMatch(/node not found: nobody/);
+		const rejected = await quorate(["export", path, "--format", "jsonl", "--search", "node=nobody"]);
+		expect(rejected.code).toBe(2);
+		expect(rejected.err).toMatch(/node not found: nobody/);
 	});
 
-	test("writes every byte, also where they are no text", async () => {
+	test("writes binary formats unchanged", async () => {
 		const out = folder.file("same.pcapng");
 		await quorate(["export", path, "--format", "pcapng", "--out", out]);
 		expect(readFileSync(out).equals(await withSession(path, (session) => bytesOf(session, "pcapng")))).toBe(true);
 	});
 });
 
-describe("an export of the lab", () => {
-	test("that is called off while it writes leaves nothing behind", async () => {
+describe("an export job of the lab service", () => {
+	test("leaves no file when cancelled while writing", async () => {
 		const large = folder.file("for-the-lab.quorate");
 		await quorate(["run", "front-door", "--executor", "inline", "--until", "8s", "--save", large]);
 		const files = new FileTransfers(() => folder.path);
-		const made = (): readonly string[] => readdirSync(dirname(files.newPath()));
-		let isOnItsWay = (): void => {};
-		const onItsWay = new Promise<void>((resolve) => {
-			isOnItsWay = resolve;
+		const listFiles = (): readonly string[] => readdirSync(dirname(files.newPath()));
+		let markStarted = (): void => {};
+		const started = new Promise<void>((resolve) => {
+			markStarted = resolve;
 		});
-		const jobs = new Jobs({ files, tell: ({ done }) => done > 0 && isOnItsWay(), errorView: errorViewOf });
+		const jobs = new Jobs({ files, tell: ({ done }) => done > 0 && markStarted(), errorView: errorViewOf });
 		const place = { path: large, branch: 0, salvage: false, committedEvents: Number.MAX_SAFE_INTEGER };
 		const request = { format: "trace", fromUs: null, toUs: null, kinds: null, nodes: null, search: null, drawing: null } as const;
 		const { job } = jobs.export({ asked: { place, request }, name: "x", mediaType: "text/plain" });
-		await onItsWay;
-		expect(made()).toEqual([expect.stringMatching(/\.partial$/)]);
+		await started;
+		expect(listFiles()).toEqual([expect.stringMatching(/\.partial$/)]);
 		expect((await jobs.cancel(job)).state).toBe("cancelled");
-		expect(made()).toEqual([]);
+		expect(listFiles()).toEqual([]);
 		await jobs.closeAll();
 		await files.close();
 	});
 
-	test("refuses a search that cannot be read, and says why", async () => {
+	test("rejects an invalid search with the reason", async () => {
 		const files = new FileTransfers(() => folder.path);
 		let fail = (_: string): void => {};
 		const failed = new Promise<string>((resolve) => {
@@ -146,75 +146,75 @@ describe("an export of the lab", () => {
 	});
 });
 
-describe("how far an export is", () => {
+describe("export progress", () => {
 	const long = folder.file("long.quorate");
 	beforeAll(async () => {
 		await quorate(["run", "front-door", "--executor", "inline", "--until", "4s", "--save", long]);
 	});
 
-	test.each(exportFormats)("is told of %s without ever going back", (format) =>
+	test.each(exportFormats)("of %s never decreases", (format) =>
 		withSession(long, async (session) => {
-			const told: number[] = [];
+			const reports: number[] = [];
 			let totals = new Set<number>();
-			const tell = (done: number, total: number): void => {
-				told.push(done);
+			const onProgress = (done: number, total: number): void => {
+				reports.push(done);
 				totals = totals.add(total);
 			};
 			const { eventCount } = session.head();
-			await exportSession(countingSource({ session, branch: 0, eventCount, format, tell }), format, { write: () => {} });
-			expect(told.length).toBeGreaterThan(4);
-			expect(told).toEqual([...told].sort((a, b) => a - b));
+			await exportSession(countingSource({ session, branch: 0, eventCount, format, tell: onProgress }), format, { write: () => {} });
+			expect(reports.length).toBeGreaterThan(4);
+			expect(reports).toEqual([...reports].sort((a, b) => a - b));
 			expect(totals.size).toBe(1);
-			expect(Math.max(...told)).toBeLessThan(Math.max(...totals));
+			expect(Math.max(...reports)).toBeLessThan(Math.max(...totals));
 		}),
 	);
 
-	test("stays where it was when a reading ends early and the next begins", () =>
+	test("does not jump when a pass ends early and the next one starts", () =>
 		withSession(long, async (session) => {
-			const told: number[] = [];
+			const reports: number[] = [];
 			const { eventCount } = session.head();
-			const source = countingSource({ session, branch: 0, eventCount, format: "html", tell: (done) => void told.push(done) });
+			const source = countingSource({ session, branch: 0, eventCount, format: "html", tell: (done) => void reports.push(done) });
 			for (const { index } of source.events()) if (index > 9_000) break;
-			const early = told.at(-1);
-			for (const _ of source.events()) if (told.length > 5) break;
+			const early = reports.at(-1);
+			for (const _ of source.events()) if (reports.length > 5) break;
 			expect(early).toBe(8_192);
-			expect(told).toEqual([0, 4_096, 8_192, 8_192, 8_192, 8_192]);
+			expect(reports).toEqual([0, 4_096, 8_192, 8_192, 8_192, 8_192]);
 		}));
 });
 
-describe("an export that finds nothing", () => {
-	const nothing = { filter: { kinds: new Set<never>() } };
-	const silent = new MemorySource();
-	beforeAll(() => playSyntheticRun(silent.log, { eventCount: 9_000 }));
+describe("an export whose filter matches nothing", () => {
+	const matchNothing = { filter: { kinds: new Set<never>() } };
+	const source = new MemorySource();
+	beforeAll(() => playSyntheticRun(source.log, { eventCount: 9_000 }));
 
-	test.each(exportFormats)("rests all the same on its way, as %s", async (format) => {
-		let rests = 0;
-		await exportSession(silent, format, { write: () => {}, rest: () => void rests++ }, nothing);
-		expect(rests).toBeGreaterThanOrEqual(8);
+	test.each(exportFormats)("still yields regularly: %s", async (format) => {
+		let yieldCount = 0;
+		await exportSession(source, format, { write: () => {}, rest: () => void yieldCount++ }, matchNothing);
+		expect(yieldCount).toBeGreaterThanOrEqual(8);
 	});
 
-	test.each(exportFormats)("can be called off at its first rest, as %s", async (format) => {
-		let rests = 0;
+	test.each(exportFormats)("can be cancelled at its first yield point: %s", async (format) => {
+		let yieldCount = 0;
 		const rest = (): void => {
-			rests++;
+			yieldCount++;
 			throw new Error("called off");
 		};
-		await expect(exportSession(silent, format, { write: () => {}, rest }, nothing)).rejects.toThrow("called off");
-		expect(rests).toBe(1);
+		await expect(exportSession(source, format, { write: () => {}, rest }, matchNothing)).rejects.toThrow("called off");
+		expect(yieldCount).toBe(1);
 	});
 });
 
 describe("every format", () => {
-	test.each(exportFormats)("of %s is the same each time", async (format) => {
+	test.each(exportFormats)("is deterministic: %s", async (format) => {
 		const [first, second] = await withSession(path, async (session) => [await bytesOf(session, format), await bytesOf(session, format)]);
 		expect(first?.equals(second as Buffer)).toBe(true);
 	});
 
-	test.each(exportFormats)("of %s can be had of a part, also of one in which nothing happens", async (format) => {
+	test.each(exportFormats)("supports a filter that matches no events: %s", async (format) => {
 		await withSession(path, async (session) => {
 			const whole = await bytesOf(session, format);
-			const nothing = await bytesOf(session, format, { filter: { fromUs: 1, toUs: 1, kinds: new Set(["diskWiped"]) } });
-			expect(nothing.length).toBeLessThan(whole.length);
+			const empty = await bytesOf(session, format, { filter: { fromUs: 1, toUs: 1, kinds: new Set(["diskWiped"]) } });
+			expect(empty.length).toBeLessThan(whole.length);
 			expect(await linesOf(session, { filter: { fromUs: 1, toUs: 1, kinds: new Set(["diskWiped"]) } })).toEqual([]);
 		});
 	});

@@ -1,4 +1,4 @@
-/** Every file says of which run it is and how much of it, where readers of its format find it. */
+/** Every export embeds metadata about its run and filter, in the place that is conventional for its format. */
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { DOMParser } from "@xmldom/xmldom";
@@ -29,17 +29,17 @@ interface Otlp {
 	readonly resourceSpans: readonly { readonly resource: { readonly attributes: readonly Attribute[] } }[];
 }
 
-/** What a format's file says of itself, found as its readers find it: a record, or a line. */
+/** Extracts the metadata from a file of each format, as a record or as one line of text. */
 const readers: { readonly [F in ExportFormat]: (file: Buffer) => Partial<ExportMetadata> | string } = {
-	jsonl: (file) => recordIn(file.toString("utf8").split("\n")[0] ?? ""),
+	jsonl: (file) => parseMetadata(file.toString("utf8").split("\n")[0] ?? ""),
 	csv: (file) => {
 		const rows: readonly { readonly about: string }[] = parse(file, { columns: true, record_delimiter: "\r\n" });
 		expect(rows.slice(1).filter(({ about }) => about !== "")).toEqual([]);
-		return recordIn(rows[0]?.about ?? "");
+		return parseMetadata(rows[0]?.about ?? "");
 	},
 	"csv-excel": (file) => {
 		const rows: readonly { readonly about: string }[] = parse(file, { columns: true, bom: true, delimiter: "\t", record_delimiter: "\r\n" });
-		return recordIn(rows[0]?.about ?? "");
+		return parseMetadata(rows[0]?.about ?? "");
 	},
 	shiviz: (file) => shivizLabel(file.toString("utf8")),
 	trace: (file) => (JSON.parse(file.toString("utf8")) as { readonly otherData: ExportMetadata }).otherData,
@@ -48,42 +48,42 @@ const readers: { readonly [F in ExportFormat]: (file: Buffer) => Partial<ExportM
 		const all = resourceSpans.map(({ resource: { attributes } }) =>
 			Object.fromEntries(attributes.map(({ key, value }) => [key.replace("quorate.", ""), value.stringValue ?? Number(value.intValue)])),
 		);
-		for (const one of all) expect(one.holds).toBe(all[0]?.holds);
+		for (const resource of all) expect(resource.holds).toBe(all[0]?.holds);
 		return { lab: String(all[0]?.["service.namespace"]), ...all[0] };
 	},
 	pcapng: (file) => {
 		const { about } = walkPcapng(file);
-		const record = recordIn(about[1] ?? "");
+		const record = parseMetadata(about[1] ?? "");
 		expect(about[0]?.split("\n")[1]).toContain(`, seed ${record.seed}, `);
 		return record;
 	},
-	"svg-topology": (file) => ofSvg(file),
-	"svg-timeline": (file) => ofSvg(file),
-	html: (file) => htmlRecordIn(/<meta name="quorate" content="([^"]*)">/.exec(file.toString("utf8"))?.[1] ?? ""),
+	"svg-topology": (file) => parseSvgMetadata(file),
+	"svg-timeline": (file) => parseSvgMetadata(file),
+	html: (file) => parseHtmlMetadata(/<meta name="quorate" content="([^"]*)">/.exec(file.toString("utf8"))?.[1] ?? ""),
 };
 
-function recordIn(text: string): ExportMetadata {
+function parseMetadata(text: string): ExportMetadata {
 	return (JSON.parse(text) as { readonly quorate: ExportMetadata }).quorate;
 }
 
-function htmlRecordIn(attribute: string): ExportMetadata {
-	return recordIn(attribute.replaceAll("&quot;", '"').replaceAll("&#39;", "'").replaceAll("&lt;", "<").replaceAll("&gt;", ">").replaceAll("&amp;", "&"));
+function parseHtmlMetadata(attribute: string): ExportMetadata {
+	return parseMetadata(attribute.replaceAll("&quot;", '"').replaceAll("&#39;", "'").replaceAll("&lt;", "<").replaceAll("&gt;", ">").replaceAll("&amp;", "&"));
 }
 
-function ofSvg(file: Buffer): ExportMetadata {
+function parseSvgMetadata(file: Buffer): ExportMetadata {
 	const root = new DOMParser().parseFromString(file.toString("utf8"), "image/svg+xml").documentElement;
-	return recordIn(root?.getElementsByTagName("metadata")[0]?.textContent ?? "");
+	return parseMetadata(root?.getElementsByTagName("metadata")[0]?.textContent ?? "");
 }
 
-const read = async (source: ExportSource, format: ExportFormat, filter: ExportFilter = {}): Promise<Partial<ExportMetadata> | string> =>
+const readMetadata = async (source: ExportSource, format: ExportFormat, filter: ExportFilter = {}): Promise<Partial<ExportMetadata> | string> =>
 	readers[format](await bytesOf(source, format, { filter }));
 
-const formatsOfEvents = exportFormats.filter((format) => format !== "shiviz" && format !== "svg-topology");
+const eventFormats = exportFormats.filter((format) => format !== "shiviz" && format !== "svg-topology");
 
-describe("a file of everything", () => {
-	test.each(formatsOfEvents)("says so as %s, with lab, seed, session, time and version", async (format) => {
-		const said = await withSession(path, (session) => read(session, format));
-		expect(said).toMatchObject({
+describe("an unfiltered export", () => {
+	test.each(eventFormats)("as %s records lab, seed, session, time range and version", async (format) => {
+		const metadata = await withSession(path, (session) => readMetadata(session, format));
+		expect(metadata).toMatchObject({
 			lab: "front-door",
 			seed: 1,
 			session: "Ada's trouble",
@@ -93,22 +93,22 @@ describe("a file of everything", () => {
 			holds: "everything",
 			formatVersion: 1,
 		});
-		if (format !== "otlp") expect(said).toMatchObject({ program: "Quorate", format, whole: true, title: "Load balancing", sessionFinished: true });
+		if (format !== "otlp") expect(metadata).toMatchObject({ program: "Quorate", format, whole: true, title: "Load balancing", sessionFinished: true });
 	});
 
-	test("says so over ShiViz's diagram", async () => {
-		const said = await withSession(path, (session) => read(session, "shiviz"));
-		expect(said).toBe("front-door, seed 1, session Ada's trouble, 1.000000s long; content: everything");
+	test("is described in the ShiViz label", async () => {
+		const metadata = await withSession(path, (session) => readMetadata(session, "shiviz"));
+		expect(metadata).toBe("front-door, seed 1, session Ada's trouble, 1.000000s long; content: everything");
 	});
 
-	test("says the digest and the number of events that the session has", () =>
+	test("records the session's digest and event count", () =>
 		withSession(path, async (session) => {
 			const { eventCount, digest } = session.head();
-			expect(await read(session, "jsonl")).toMatchObject({ sessionEvents: eventCount, digest: Buffer.from(digest).toString("hex") });
+			expect(await readMetadata(session, "jsonl")).toMatchObject({ sessionEvents: eventCount, digest: Buffer.from(digest).toString("hex") });
 		}));
 });
 
-describe("a file of a part", () => {
+describe("a filtered export", () => {
 	const filterOf = ({ plan }: ExportSource): ExportFilter => ({
 		fromUs: 300_000,
 		toUs: 5_000_000,
@@ -119,71 +119,71 @@ describe("a file of a part", () => {
 	});
 	const holds = "from 0.300000s to 1.000000s; nodes balancer, web-3; event kinds messageSent, messageDelivered, spanFinished; events that match “node=web-3”";
 
-	test.each(formatsOfEvents)("says which, as %s", async (format) => {
-		const said = await withSession(path, (session) => read(session, format, filterOf(session)));
-		expect(said).toMatchObject({ holds, fromUs: 300_000, toUs: 1_000_000 });
+	test.each(eventFormats)("as %s records the filter", async (format) => {
+		const metadata = await withSession(path, (session) => readMetadata(session, format, filterOf(session)));
+		expect(metadata).toMatchObject({ holds, fromUs: 300_000, toUs: 1_000_000 });
 		const lists = { whole: false, nodes: ["balancer", "web-3"], kinds: ["messageSent", "messageDelivered", "spanFinished"], search: "node=web-3" };
-		if (format !== "otlp") expect(said).toMatchObject(lists);
+		if (format !== "otlp") expect(metadata).toMatchObject(lists);
 	});
 
-	test("says which over ShiViz's diagram", async () => {
-		const said = await withSession(path, (session) => read(session, "shiviz", filterOf(session)));
-		expect(said).toBe(`front-door, seed 1, session Ada's trouble, 1.000000s long; content: ${holds}`);
+	test("has the filter in the ShiViz label", async () => {
+		const metadata = await withSession(path, (session) => readMetadata(session, "shiviz", filterOf(session)));
+		expect(metadata).toBe(`front-door, seed 1, session Ada's trouble, 1.000000s long; content: ${holds}`);
 	});
 
-	test("is the cluster at one instant, as a picture of it", async () => {
-		const said = await withSession(path, (session) => read(session, "svg-topology", { fromUs: 300_000, toUs: 450_000 }));
-		expect(said).toMatchObject({ holds: "the cluster at 0.450000s", fromUs: 450_000, toUs: 450_000, whole: false });
+	test("of the topology records a single point in time", async () => {
+		const metadata = await withSession(path, (session) => readMetadata(session, "svg-topology", { fromUs: 300_000, toUs: 450_000 }));
+		expect(metadata).toMatchObject({ holds: "the cluster at 0.450000s", fromUs: 450_000, toUs: 450_000, whole: false });
 	});
 
-	test("says what is not stored, what is damaged, and what is not finished", async () => {
+	test("records reduced detail, damage and an unfinished run", async () => {
 		const source = new MemorySource();
 		playSyntheticRun(source.log, { eventCount: 50 });
 		Object.assign(source.header, { detail: "messages" });
 		Object.assign(source, { damage: { reasons: ["block 3"], readableEvents: new Map() } });
 		const head = { ...source.head(), finished: false };
-		const open = Object.assign(source, { head: () => head });
-		expect(await read(open, "jsonl")).toMatchObject({
+		const unfinished = Object.assign(source, { head: () => head });
+		expect(await readMetadata(unfinished, "jsonl")).toMatchObject({
 			whole: false,
 			sessionFinished: false,
 			holds: "events saved at detail messages; undamaged part of a damaged file",
 		});
-		expect(await read(open, "shiviz")).toMatch(/long, not finished; content: events saved/);
+		expect(await readMetadata(unfinished, "shiviz")).toMatch(/long, not finished; content: events saved/);
 	});
 
-	test("without events is a file that ShiViz refuses in its own words, not one in which it falls over", async () => {
+	test("without events gives a ShiViz file that ShiViz rejects instead of crashing on", async () => {
 		const text = await textOf(new MemorySource(), "shiviz");
 		expect(text.split("\n").slice(1)).toEqual(["", ""]);
 	});
 });
 
-describe("what a file says of itself", () => {
+describe("export metadata", () => {
 	const hostile = `a"b\n=== c ===\u2028\u0000\ud800\u202e😀</desc>--> ${"x".repeat(10_000)}`;
 
-	test.each(formatsOfEvents.filter((format) => format !== "otlp"))("is found whatever lab and session are called, as %s", async (format) => {
+	test.each(eventFormats.filter((format) => format !== "otlp"))("survives hostile lab and session names: %s", async (format) => {
 		const source = new MemorySource({ ...syntheticPlan(), title: hostile, labId: "l\ud800" });
 		playSyntheticRun(source.log, { eventCount: 200 });
-		const said = (await read(Object.assign(source, { path: `/tmp/${hostile.replace("/", "")}.quorate` }), format)) as ExportMetadata;
-		expect(said.holds).toBe("everything");
-		// A packet's reader is shown short texts.
-		if (format !== "pcapng") expect([said.title, said.lab]).toEqual([hostile.toWellFormed(), "l\ufffd"]);
-		else expect(said.title.startsWith('a"b === c ===')).toBe(true);
+		const metadata = (await readMetadata(Object.assign(source, { path: `/tmp/${hostile.replace("/", "")}.quorate` }), format)) as ExportMetadata;
+		expect(metadata.holds).toBe("everything");
+		// pcapng truncates long texts.
+		if (format !== "pcapng") expect([metadata.title, metadata.lab]).toEqual([hostile.toWellFormed(), "l\ufffd"]);
+		else expect(metadata.title.startsWith('a"b === c ===')).toBe(true);
 	});
 
-	test("is one line for people, and letters of every encoding for programs, no longer than there is room for", async () => {
+	test("has a single-line form and an ASCII form with a size limit", async () => {
 		const source = new MemorySource({ ...syntheticPlan(), title: hostile });
-		const held = (await read(source, "jsonl")) as ExportMetadata;
-		expect(metadataLine({ ...held, session: hostile, search: hostile })).not.toMatch(/[\p{Cc}\u2028\u2029]/u);
-		expect(metadataAscii(held)).toMatch(/^[\x20-\x7e]+$/);
-		const short = metadataAscii({ ...held, nodes: [hostile], kinds: [hostile], search: hostile, session: hostile, lab: hostile, holds: hostile }, 3_900);
+		const metadata = (await readMetadata(source, "jsonl")) as ExportMetadata;
+		expect(metadataLine({ ...metadata, session: hostile, search: hostile })).not.toMatch(/[\p{Cc}\u2028\u2029]/u);
+		expect(metadataAscii(metadata)).toMatch(/^[\x20-\x7e]+$/);
+		const short = metadataAscii({ ...metadata, nodes: [hostile], kinds: [hostile], search: hostile, session: hostile, lab: hostile, holds: hostile }, 3_900);
 		expect(short.length).toBeLessThanOrEqual(3_900);
-		expect(recordIn(short)).toMatchObject({ program: "Quorate", seed: 7, whole: true });
+		expect(parseMetadata(short)).toMatchObject({ program: "Quorate", seed: 7, whole: true });
 	});
 });
 
 const isInstalled = spawnSync("capinfos", ["--version"]).status === 0;
 
-test.skipIf(!isInstalled)("packets tell Wireshark's own program what they are of (where it is installed)", async () => {
+test.skipIf(!isInstalled)("capinfos shows the metadata of a pcapng file (if installed)", async () => {
 	const capture = folder.file("held.pcapng");
 	writeFileSync(capture, await withSession(path, (session) => bytesOf(session, "pcapng", { filter: { fromUs: 400_000 } })));
 	const { stdout } = spawnSync("capinfos", ["-A", capture], { encoding: "utf8" });

@@ -1,4 +1,4 @@
-/** In which order an export's file is made: what has its name is on the disk already, also when the power fails then. */
+/** The order of system calls in an atomic write: a file with its final name must survive a power failure. */
 import { closeSync, fsyncSync, openSync, renameSync, writeSync } from "node:fs";
 import { afterAll, beforeEach, expect, test, vi } from "vitest";
 import { writeFileAtomically } from "../../src/main/export/atomic-file.ts";
@@ -20,7 +20,7 @@ const folder = new Folder();
 afterAll(() => folder.remove());
 beforeEach(() => void vi.clearAllMocks());
 
-test("a file is synced after its last byte, closed, and only then gets its name", async () => {
+test("a file is synced and closed before it is renamed", async () => {
 	const out = folder.file("ordered.txt");
 	await writeFileAtomically(out, async ({ write }) => {
 		await write(Buffer.from("one "));
@@ -28,8 +28,8 @@ test("a file is synced after its last byte, closed, and only then gets its name"
 	});
 	const file = vi.mocked(openSync).mock.results[0]?.value as number;
 	const calls = Object.entries({ closeSync, fsyncSync, openSync, renameSync, writeSync }).flatMap(([name, spy]) => {
-		const { invocationCallOrder, calls: given } = vi.mocked(spy).mock;
-		return invocationCallOrder.map((order, i) => ({ order, name, first: (given[i] as readonly unknown[])[0] }));
+		const { invocationCallOrder, calls: argumentLists } = vi.mocked(spy).mock;
+		return invocationCallOrder.map((order, i) => ({ order, name, first: (argumentLists[i] as readonly unknown[])[0] }));
 	});
 	expect(calls.sort((a, b) => a.order - b.order).map(({ name, first }) => [name, first])).toEqual([
 		["openSync", `${out}.partial`],

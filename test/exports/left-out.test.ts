@@ -1,4 +1,4 @@
-/** Formats that put events together hold together whatever is left out of the log, and whatever the log lies about. */
+/** Formats that correlate events stay valid under any filter and with an inconsistent log. */
 import { DOMParser } from "@xmldom/xmldom";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -18,13 +18,16 @@ const filters: fc.Arbitrary<ExportFilter> = fc
 		toUs: fromUs + lengthUs,
 	}));
 
-/** Events of every kind with numbers that may name nobody, in any order. */
-const lies = fc.array(fc.record({ kind: fc.constantFrom(...eventKinds), node: fc.integer({ min: -1, max: 9 }), number: fc.integer({ min: -1, max: 12 }) }), {
-	minLength: 1,
-	maxLength: 30,
-});
+/** Events of every kind in any order, with ids that may refer to nothing. */
+const inconsistentEvents = fc.array(
+	fc.record({ kind: fc.constantFrom(...eventKinds), node: fc.integer({ min: -1, max: 9 }), number: fc.integer({ min: -1, max: 12 }) }),
+	{
+		minLength: 1,
+		maxLength: 30,
+	},
+);
 
-function lyingSource(events: readonly { readonly kind: EventKind; readonly node: number; readonly number: number }[]): MemorySource {
+function inconsistentSource(events: readonly { readonly kind: EventKind; readonly node: number; readonly number: number }[]): MemorySource {
 	const source = new MemorySource();
 	events.forEach(({ kind, node, number }, i) => {
 		const { fields, body } = eventSchema[kind];
@@ -48,15 +51,15 @@ async function checkAll(source: MemorySource, filter: ExportFilter): Promise<voi
 	}
 	for (const timeBase of ["true", "causal"] as const) {
 		const svg = await textOf(source, "svg-timeline", { filter, drawing: { timeBase } });
-		const troubles: string[] = [];
-		new DOMParser({ onError: (level, message) => void troubles.push(`${level}: ${message}`) }).parseFromString(svg, "image/svg+xml");
-		expect(troubles).toEqual([]);
+		const errors: string[] = [];
+		new DOMParser({ onError: (level, message) => void errors.push(`${level}: ${message}`) }).parseFromString(svg, "image/svg+xml");
+		expect(errors).toEqual([]);
 		expect(svg).not.toMatch(/NaN|Infinity|undefined/);
 	}
 }
 
-describe("packets, spans and diagrams", () => {
-	test("hold together whatever is left out", async () => {
+describe("pcapng, otlp and timeline exports", () => {
+	test("are valid under any filter", async () => {
 		const source = new MemorySource();
 		playSyntheticRun(source.log, { eventCount: 700 });
 		await fc.assert(
@@ -65,9 +68,9 @@ describe("packets, spans and diagrams", () => {
 		);
 	});
 
-	test("hold together whatever the log says", async () => {
+	test("are valid for an inconsistent log", async () => {
 		await fc.assert(
-			fc.asyncProperty(lies, (events) => checkAll(lyingSource(events), {})),
+			fc.asyncProperty(inconsistentEvents, (events) => checkAll(inconsistentSource(events), {})),
 			{ seed: 32, numRuns: 150 },
 		);
 	});

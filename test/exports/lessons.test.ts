@@ -1,4 +1,4 @@
-/** Lessons for teachers: the page, and questions as other programs read them. Every character and every number arrives. */
+/** Lesson exports for teachers: the HTML page, Moodle XML and QTI. Special characters and run values must be preserved. */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -76,7 +76,7 @@ Why?
 :::
 `;
 
-function read(changed = text): ParsedLesson {
+function parse(changed = text): ParsedLesson {
 	return parseLesson({ text: changed, fileName: "lesson.md", id: "odd-names", language: "en", planOf: plansOfLabs() });
 }
 
@@ -85,39 +85,39 @@ const strict = new DOMParser({
 		throw new Error(`${level}: ${message}`);
 	},
 });
-const xml = (written: string): Document => strict.parseFromString(written, "text/xml");
-const all = (within: Document | Element, name: string): readonly Element[] => [...within.getElementsByTagName(name)];
-const oneLine = (shown: string | null | undefined): string => (shown ?? "").replaceAll(/\s+/g, " ");
-const textOf = (within: Document | Element, name: string): string => oneLine(all(within, name)[0]?.textContent);
-/** What a reader sees of HTML that is in a text. */
-const seen = (html: string): string => oneLine(xml(`<p>${html}</p>`).documentElement?.textContent);
-const written = (format: LessonFormat): string => strFromU8(exportLessons([read()], format));
+const xml = (source: string): Document => strict.parseFromString(source, "text/xml");
+const elementsByTag = (within: Document | Element, name: string): readonly Element[] => [...within.getElementsByTagName(name)];
+const oneLine = (value: string | null | undefined): string => (value ?? "").replaceAll(/\s+/g, " ");
+const textOf = (within: Document | Element, name: string): string => oneLine(elementsByTag(within, name)[0]?.textContent);
+/** The visible text of an HTML fragment. */
+const visibleText = (html: string): string => oneLine(xml(`<p>${html}</p>`).documentElement?.textContent);
+const exportAs = (format: LessonFormat): string => strFromU8(exportLessons([parse()], format));
 
-const asked = 'In three seconds, 6 messages arrived.Is "a < b & c > d" = ~true? He said: {perhaps}.';
+const questionText = 'In three seconds, 6 messages arrived.Is "a < b & c > d" = ~true? He said: {perhaps}.';
 const answers = ["«No», says Zoë = ~0%", "Yes: x <= 1 6"];
 
-describe("questions for Moodle", () => {
-	const questions = all(xml(written("moodle")), "question");
+describe("Moodle questions", () => {
+	const questions = elementsByTag(xml(exportAs("moodle")), "question");
 	const [category, one, several, count, order, why] = questions as [Element, Element, Element, Element, Element, Element];
 
-	test("are of the kinds that it knows", () => {
+	test("use Moodle's question types", () => {
 		expect(questions.map((question) => question.getAttribute("type"))).toEqual(["category", "multichoice", "multichoice", "numerical", "matching", "essay"]);
 		expect(textOf(category, "category")).toBe("$course$/top/Quorate/Élodie's <tests> & {more}");
 	});
 
-	test("have every character of the lesson, and the values of its run", () => {
-		expect(seen(textOf(one, "questiontext"))).toBe(asked);
-		expect(all(one, "answer").map((answer) => seen(textOf(answer, "text")))).toEqual(answers);
-		expect(seen(textOf(one, "feedback"))).toBe("Not <b>so</b> & not that.");
+	test("preserve special characters and contain the run's values", () => {
+		expect(visibleText(textOf(one, "questiontext"))).toBe(questionText);
+		expect(elementsByTag(one, "answer").map((answer) => visibleText(textOf(answer, "text")))).toEqual(answers);
+		expect(visibleText(textOf(one, "feedback"))).toBe("Not <b>so</b> & not that.");
 		expect(textOf(why, "responsetemplate")).toBe("I think <that>");
-		expect(seen(textOf(why, "graderinfo"))).toBe('Because a < b.says "because"');
+		expect(visibleText(textOf(why, "graderinfo"))).toBe('Because a < b.says "because"');
 	});
 
-	test("know what is right", () => {
-		expect(all(one, "answer").map((answer) => answer.getAttribute("fraction"))).toEqual(["0", "100"]);
-		expect(all(several, "answer").map((answer) => answer.getAttribute("fraction"))).toEqual(["50", "50", "-100"]);
+	test("mark the correct answers", () => {
+		expect(elementsByTag(one, "answer").map((answer) => answer.getAttribute("fraction"))).toEqual(["0", "100"]);
+		expect(elementsByTag(several, "answer").map((answer) => answer.getAttribute("fraction"))).toEqual(["50", "50", "-100"]);
 		expect([textOf(several, "single"), textOf(count, "answer"), textOf(count, "tolerance")]).toEqual(["false", "60.5", "0.5"]);
-		expect(all(order, "subquestion").map((item) => [seen(textOf(item, "text")), textOf(item, "answer")])).toEqual([
+		expect(elementsByTag(order, "subquestion").map((item) => [visibleText(textOf(item, "text")), textOf(item, "answer")])).toEqual([
 			["First = 1", "1"],
 			["Second ~ 2", "2"],
 			["Third & last", "3"],
@@ -125,11 +125,11 @@ describe("questions for Moodle", () => {
 	});
 });
 
-/** A program in PHP that prints as JSON what Moodle's own importer (`qformat_xml`) reads from a file. */
+/** Path of a PHP script that parses a file with Moodle's importer (`qformat_xml`) and prints the result as JSON. */
 const importer = process.env.MOODLE_IMPORTER;
-test.skipIf(importer === undefined)("Moodle's importer reads the questions (where MOODLE_IMPORTER names a program with it, and php is installed)", () => {
+test.skipIf(importer === undefined)("Moodle's importer reads the questions (needs php and MOODLE_IMPORTER)", () => {
 	const path = join(folder.path, "questions.xml");
-	writeFileSync(path, written("moodle"));
+	writeFileSync(path, exportAs("moodle"));
 	const { stdout, stderr } = spawnSync("php", [importer ?? "", path], { encoding: "utf8" });
 	expect(stderr).toBe("");
 	const [category, one, several, count, order, why] = JSON.parse(stdout) as readonly { readonly [field: string]: unknown }[];
@@ -137,71 +137,72 @@ test.skipIf(importer === undefined)("Moodle's importer reads the questions (wher
 	expect(one).toMatchObject({
 		qtype: "multichoice",
 		fraction: [0, 1],
-		answer: answers.map((answer) => ({ text: expect.toSatisfy((html) => seen(html) === answer) })),
+		answer: answers.map((answer) => ({ text: expect.toSatisfy((html) => visibleText(html) === answer) })),
 	});
-	expect(seen(String(one?.questiontext))).toBe(asked);
+	expect(visibleText(String(one?.questiontext))).toBe(questionText);
 	expect(several).toMatchObject({ fraction: [0.5, 0.5, -1] });
 	expect(count).toMatchObject({ qtype: "numerical", answer: ["6"], tolerance: ["0.5"], unit: ["messages"] });
 	expect(order).toMatchObject({ qtype: "match", subanswers: ["1", "2", "3"] });
 	expect(why).toMatchObject({
 		qtype: "essay",
 		responsetemplate: { text: "I think <that>" },
-		graderinfo: { text: expect.toSatisfy((html) => seen(html) === 'Because a < b.says "because"') },
+		graderinfo: { text: expect.toSatisfy((html) => visibleText(html) === 'Because a < b.says "because"') },
 	});
 });
 
-describe("questions as a package of QTI", () => {
-	const files = Object.fromEntries(Object.entries(unzipSync(exportLessons([read()], "qti"))).map(([name, bytes]) => [name, strFromU8(bytes)]));
+describe("QTI questions", () => {
+	const files = Object.fromEntries(Object.entries(unzipSync(exportLessons([parse()], "qti"))).map(([name, bytes]) => [name, strFromU8(bytes)]));
 	const item = (id: string): Document => xml(files[`items/odd-names-${id}.xml`] ?? "");
 
-	test("are all in the manifest and in the test", () => {
-		const hrefs = (name: string, element: string): readonly string[] => all(xml(files[name] ?? ""), element).map((found) => found.getAttribute("href") ?? "");
+	test("are all listed in the manifest and in the test", () => {
+		const hrefs = (name: string, element: string): readonly string[] =>
+			elementsByTag(xml(files[name] ?? ""), element).map((match) => match.getAttribute("href") ?? "");
 		const items = ["one", "several", "count", "order", "why"].map((id) => `items/odd-names-${id}.xml`);
 		expect(Object.keys(files)).toEqual(["imsmanifest.xml", "test.xml", ...items]);
 		expect(hrefs("imsmanifest.xml", "file")).toEqual(["test.xml", ...items]);
 		expect(hrefs("test.xml", "assessmentItemRef")).toEqual(items);
 	});
 
-	test("have every character of the lesson, and the values of its run", () => {
-		expect(textOf(item("one"), "div")).toBe(asked);
-		expect(all(item("one"), "simpleChoice").map((choice) => choice.textContent)).toEqual(answers);
+	test("preserve special characters and contain the run's values", () => {
+		expect(textOf(item("one"), "div")).toBe(questionText);
+		expect(elementsByTag(item("one"), "simpleChoice").map((choice) => choice.textContent)).toEqual(answers);
 		expect(textOf(item("one"), "modalFeedback")).toBe("Not <b>so</b> & not that.");
 		expect(textOf(item("why"), "rubricBlock")).toBe('Because a < b.says "because"');
 	});
 
-	test("know what is right", () => {
-		const right = (id: string): readonly (string | null)[] =>
-			all(item(id), "correctResponse").flatMap((found) => all(found, "value").map((value) => value.textContent));
-		expect(["one", "several", "count", "order", "why"].map(right)).toEqual([
+	test("mark the correct answers", () => {
+		const correctResponses = (id: string): readonly (string | null)[] =>
+			elementsByTag(item(id), "correctResponse").flatMap((match) => elementsByTag(match, "value").map((value) => value.textContent));
+		expect(["one", "several", "count", "order", "why"].map(correctResponses)).toEqual([
 			["answer_2"],
 			["answer_1", "answer_2"],
 			["6"],
 			["answer_1", "answer_2", "answer_3"],
 			[],
 		]);
-		expect(all(item("count"), "equal")[0]?.getAttribute("tolerance")).toBe("0.5 0.5");
-		const choices = all(item("order"), "simpleChoice").map((choice) => choice.getAttribute("identifier"));
+		expect(elementsByTag(item("count"), "equal")[0]?.getAttribute("tolerance")).toBe("0.5 0.5");
+		const choices = elementsByTag(item("order"), "simpleChoice").map((choice) => choice.getAttribute("identifier"));
 		expect(choices).not.toEqual([...choices].sort());
 	});
 
-	/** With the folders `qtiv2p1` and `w3`, and the file `imscp_v1p1.xsd`. */
+	/** A folder that contains `qtiv2p1`, `w3` and `imscp_v1p1.xsd`. */
 	const schemas = process.env.QTI_SCHEMAS;
-	test.skipIf(schemas === undefined)("fit the schemas of 1EdTech (where QTI_SCHEMAS names their folder, and xmllint is installed)", () => {
-		const complaints = Object.entries(files).map(([name, content]) => {
+	test.skipIf(schemas === undefined)("validate against the 1EdTech schemas (needs xmllint and QTI_SCHEMAS)", () => {
+		const results = Object.entries(files).map(([name, content]) => {
 			const path = join(folder.path, name);
 			mkdirSync(dirname(path), { recursive: true });
 			writeFileSync(path, content);
 			const schema = join(schemas ?? "", name === "imsmanifest.xml" ? "imscp_v1p1.xsd" : "qtiv2p1/imsqti_v2p1.xsd");
 			return spawnSync("xmllint", ["--nonet", "--noout", "--schema", schema, path], { encoding: "utf8" });
 		});
-		expect(complaints.map(({ status, stderr }) => (status === 0 ? "" : stderr)).filter((complaint) => complaint !== "")).toEqual([]);
+		expect(results.map(({ status, stderr }) => (status === 0 ? "" : stderr)).filter((error) => error !== "")).toEqual([]);
 	});
 });
 
-describe("the page for teachers", () => {
-	const page = written("page");
+describe("the teacher's page", () => {
+	const page = exportAs("page");
 
-	test("has the ideas, the answers, what to discuss, and the values of the run", () => {
+	test("has the ideas, answers, discussion prompts and run values", () => {
 		for (const part of [
 			"Each <code>ping</code> has an answer.",
 			"Messages need no time &amp; no link.",
@@ -221,7 +222,7 @@ describe("the page for teachers", () => {
 	});
 });
 
-test("the teacher learns which node a hidden fault hit; no other program asks for it", () => {
+test("the teacher's page reveals a hidden fault, and question exports omit questions about it", () => {
 	const search = text
 		.replace("lab: ping", "lab: shopping-cart\nvariant: no-faults")
 		.replace("{until=3s}", '{commands="1s to 2s crash one of web-*" until=3s}')
@@ -229,23 +230,23 @@ test("the teacher learns which node a hidden fault hit; no other program asks fo
 			":::choice{#one}",
 			':::select{#node condition="hiddenFault"}\nWhich node crashed?\n:::\n\n:::number{#time answer=hiddenFault tolerance=1}\nWhen?\n:::\n\n:::choice{#one}',
 		);
-	const [page, questions] = (["page", "moodle"] as const).map((format) => strFromU8(exportLessons([read(search)], format)));
+	const [page, questions] = (["page", "moodle"] as const).map((format) => strFromU8(exportLessons([parse(search)], format)));
 	expect(page).toMatch(/Which node crashed\?<\/p><p class="right"><b>✓<\/b><code>web-\d<\/code>/);
 	expect(page).toMatch(/When\?<\/p><p class="right"><b>✓<\/b>1\.\d+ s/);
 	expect(questions).not.toContain("When?");
 });
 
-test("nothing is exported of a lesson that says something else than its run", () => {
-	const wrong = read(text.replace("answer=delivered", 'answer="p50 of ping after 9s"').replace("> All {delivered}.", "> {p50 of ping after 9s}"));
+test("a lesson that disagrees with its run is not exported", () => {
+	const wrong = parse(text.replace("answer=delivered", 'answer="p50 of ping after 9s"').replace("> All {delivered}.", "> {p50 of ping after 9s}"));
 	expect(() => exportLessons([wrong], "moodle")).toThrow(/says something else than its run:\n {2}line \d+: /);
 });
 
 test.each([
-	["a question that there is not", "    one: Who", "    two: Who", /lesson\.md:\d+:\d+: no question is called two/],
-	["a value of the run", "Who is sure?", "Who {delivered}?", /lesson\.md:\d+:\d+: values of the run cannot stand here/],
-	["no idea", "  idea: Each `ping` has an answer.\n", "", /expected a sentence with the idea of the lesson/],
-])("the notes for teachers are checked: %s", (_, from, to, message) => {
+	["an unknown question", "    one: Who", "    two: Who", /lesson\.md:\d+:\d+: no question is called two/],
+	["a run value", "Who is sure?", "Who {delivered}?", /lesson\.md:\d+:\d+: values of the run cannot stand here/],
+	["a missing idea", "  idea: Each `ping` has an answer.\n", "", /expected a sentence with the idea of the lesson/],
+])("teacher notes are validated: %s", (_, from, to, message) => {
 	const changed = text.replace(from, to);
 	expect(changed).not.toBe(text);
-	expect(() => read(changed)).toThrow(message);
+	expect(() => parse(changed)).toThrow(message);
 });

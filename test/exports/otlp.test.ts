@@ -1,4 +1,4 @@
-/** Spans are read back by the message types that OpenTelemetry itself generates from its protocol. */
+/** OTLP exports, checked with OpenTelemetry's generated protobuf types. */
 import otlp from "@opentelemetry/otlp-transformer/build/src/generated/root.js";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { eventKinds } from "../../src/shared/event-schema.ts";
@@ -32,7 +32,7 @@ interface Traces {
 	}[];
 }
 
-/** As the type in question is used here; the package gives it as `any`. */
+/** The part of the protobuf type that is used here; the package types it as `any`. */
 interface MessageType {
 	fromObject(value: object): object;
 	encode(message: object): { finish(): Uint8Array };
@@ -49,7 +49,7 @@ afterAll(() => folder.remove());
 let traces: Traces = { resourceSpans: [] };
 let lines: readonly Line[] = [];
 const spansOf = ({ resourceSpans }: Traces): readonly Span[] => resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans));
-const textAt = (attributes: readonly Attribute[], key: string): string | undefined => {
+const attributeText = (attributes: readonly Attribute[], key: string): string | undefined => {
 	const value = attributes.find((attribute) => attribute.key === key)?.value;
 	return value?.stringValue ?? value?.intValue;
 };
@@ -62,79 +62,78 @@ beforeAll(async () => {
 	});
 });
 
-type Change = (text: string) => string;
-const hexToBase64: Change = (hex) => Buffer.from(hex, "hex").toString("base64");
-const base64ToHex: Change = (base64) => Buffer.from(base64, "base64").toString("hex");
+type IdConverter = (text: string) => string;
+const hexToBase64: IdConverter = (hex) => Buffer.from(hex, "hex").toString("base64");
+const base64ToHex: IdConverter = (base64) => Buffer.from(base64, "base64").toString("hex");
 const idProperties = new Set(["traceId", "spanId", "parentSpanId"]);
 
-/** The protocol's JSON writes ids in hexadecimal, where protobuf's own JSON has base64 as for all bytes. */
-function withIds(value: unknown, change: Change): unknown {
-	if (Array.isArray(value)) return value.map((item) => withIds(item, change));
+/** Converts all ids. OTLP JSON encodes them in hex, while protobuf JSON uses base64 for all bytes. */
+function withIds(value: unknown, convert: IdConverter): unknown {
+	if (Array.isArray(value)) return value.map((item) => withIds(item, convert));
 	if (typeof value !== "object" || value === null) return value;
 	return Object.fromEntries(
-		Object.entries(value).map(([key, item]) => [key, idProperties.has(key) && typeof item === "string" ? change(item) : withIds(item, change)]),
+		Object.entries(value).map(([key, item]) => [key, idProperties.has(key) && typeof item === "string" ? convert(item) : withIds(item, convert)]),
 	);
 }
 
-/** The document as OpenTelemetry's own types understand it: what they do not know, and what they would write otherwise, differs. */
-function throughTheirTypes(document: object): unknown {
+/** Encodes and decodes with OpenTelemetry's types, which drops unknown fields and normalises values. */
+function protobufRoundTrip(document: object): unknown {
 	const message = requestType.fromObject(withIds(document, hexToBase64) as object);
 	expect(requestType.verify(message)).toBeNull();
 	const decoded = requestType.decode(requestType.encode(message).finish());
 	return withIds(requestType.toObject(decoded, { longs: String, bytes: String, json: true }), base64ToHex);
 }
 
-/** On the wire a list without items is not there. */
+/** Protobuf does not encode empty lists. */
 const withoutEmptyLists = (document: object): unknown =>
 	JSON.parse(JSON.stringify(document, (_, value: unknown) => (Array.isArray(value) && value.length === 0 ? undefined : value)));
 
-/** An attribute whose value is a text. */
-const said = (key: string, stringValue: string): object => ({ key, value: { stringValue } });
-const counted = (key: string, intValue: string): object => ({ key, value: { intValue } });
+const stringAttribute = (key: string, stringValue: string): object => ({ key, value: { stringValue } });
+const intAttribute = (key: string, intValue: string): object => ({ key, value: { intValue } });
 
 const resourceOf = (node: string): object => ({
 	attributes: [
-		said("service.name", node),
-		said("service.namespace", "synthetic"),
-		counted("quorate.seed", "7"),
-		counted("quorate.branch", "0"),
-		said("quorate.holds", "everything"),
-		counted("quorate.fromUs", "0"),
-		counted("quorate.toUs", "2000"),
-		counted("quorate.formatVersion", "1"),
-		said("quorate.role", "web"),
-		said("quorate.region", "home"),
+		stringAttribute("service.name", node),
+		stringAttribute("service.namespace", "synthetic"),
+		intAttribute("quorate.seed", "7"),
+		intAttribute("quorate.branch", "0"),
+		stringAttribute("quorate.holds", "everything"),
+		intAttribute("quorate.fromUs", "0"),
+		intAttribute("quorate.toUs", "2000"),
+		intAttribute("quorate.formatVersion", "1"),
+		stringAttribute("quorate.role", "web"),
+		stringAttribute("quorate.region", "home"),
 	],
 });
 const scope = { name: "quorate", version: "1" };
 
-interface SentFrom {
+interface MessageInfo {
 	readonly from: string;
 	readonly to: string;
 	readonly sequence: string;
 	readonly fate: string;
 }
 
-const messageAttributes = ({ from, to, sequence, fate }: SentFrom): readonly object[] => [
-	said("quorate.message.from", from),
-	said("quorate.message.to", to),
-	counted("quorate.message.sequence", sequence),
-	counted("quorate.message.copy", "0"),
-	said("quorate.message.fate", fate),
+const messageAttributes = ({ from, to, sequence, fate }: MessageInfo): readonly object[] => [
+	stringAttribute("quorate.message.from", from),
+	stringAttribute("quorate.message.to", to),
+	intAttribute("quorate.message.sequence", sequence),
+	intAttribute("quorate.message.copy", "0"),
+	stringAttribute("quorate.message.fate", fate),
 ];
 
-/** A request that another node answers within a span of its own, a loss, and what the end of the log finds unfinished. */
+/** A request that is answered in a child span, a lost message, and a span and a message that are open at the end of the log. */
 function smallRun(): MemorySource {
 	const source = new MemorySource();
 	const { log } = source;
-	const ofRequest = { traceNode: 0, traceSequence: 1 };
-	const ofNone = { traceNode: -1, traceSequence: 0, spanNode: -1, spanSequence: 0 };
-	logEvent(log, "spanStarted", { atUs: 0, node: 0 }, { spanSequence: 1, name: 3, ...ofRequest, parentNode: -1, parentSequence: 0 });
-	const request = { sequence: 1, to: 1, name: 1, expects: 1, inReplyTo: 0, ...ofRequest, spanNode: 0, spanSequence: 1 };
+	const traceContext = { traceNode: 0, traceSequence: 1 };
+	const noTraceContext = { traceNode: -1, traceSequence: 0, spanNode: -1, spanSequence: 0 };
+	logEvent(log, "spanStarted", { atUs: 0, node: 0 }, { spanSequence: 1, name: 3, ...traceContext, parentNode: -1, parentSequence: 0 });
+	const request = { sequence: 1, to: 1, name: 1, expects: 1, inReplyTo: 0, ...traceContext, spanNode: 0, spanSequence: 1 };
 	logEvent(log, "messageSent", { atUs: 100, node: 0 }, request, null);
 	logEvent(log, "messageDelivered", { atUs: 600, node: 1 }, { from: 0, sequence: 1, copy: 0, name: 1, inReplyTo: 0, sentUs: 100 });
-	logEvent(log, "spanStarted", { atUs: 600, node: 1 }, { spanSequence: 1, name: 2, ...ofRequest, parentNode: 0, parentSequence: 1 });
-	const answer = { sequence: 1, to: 0, name: 0, expects: 0, inReplyTo: 1, ...ofRequest, spanNode: 1, spanSequence: 1 };
+	logEvent(log, "spanStarted", { atUs: 600, node: 1 }, { spanSequence: 1, name: 2, ...traceContext, parentNode: 0, parentSequence: 1 });
+	const answer = { sequence: 1, to: 0, name: 0, expects: 0, inReplyTo: 1, ...traceContext, spanNode: 1, spanSequence: 1 };
 	logEvent(log, "messageSent", { atUs: 700, node: 1 }, answer, null);
 	logEvent(
 		log,
@@ -156,17 +155,17 @@ function smallRun(): MemorySource {
 	);
 	logEvent(log, "messageDelivered", { atUs: 1_200, node: 0 }, { from: 1, sequence: 1, copy: 0, name: 0, inReplyTo: 1, sentUs: 700 });
 	logEvent(log, "spanFinished", { atUs: 1_300, node: 0 }, { spanSequence: 1, name: 3, status: 0, startedUs: 0 });
-	logEvent(log, "messageSent", { atUs: 1_400, node: 2 }, { sequence: 1, to: 0, name: 1, expects: 0, inReplyTo: 0, ...ofNone }, null);
+	logEvent(log, "messageSent", { atUs: 1_400, node: 2 }, { sequence: 1, to: 0, name: 1, expects: 0, inReplyTo: 0, ...noTraceContext }, null);
 	logEvent(log, "messageDropped", { atUs: 1_500, node: 2 }, { sequence: 1, copy: 0, to: 0, name: 1, link: 2, reason: 3 });
 	logEvent(log, "spanStarted", { atUs: 1_600, node: 2 }, { spanSequence: 1, name: 3, traceNode: 2, traceSequence: 1, parentNode: -1, parentSequence: 0 });
-	logEvent(log, "messageSent", { atUs: 1_700, node: 2 }, { sequence: 2, to: 1, name: 1, expects: 0, inReplyTo: 0, ...ofNone }, null);
+	logEvent(log, "messageSent", { atUs: 1_700, node: 2 }, { sequence: 2, to: 1, name: 1, expects: 0, inReplyTo: 0, ...noTraceContext }, null);
 	logEvent(log, "networkHealed", { atUs: 2_000, node: -1 }, {});
 	return source;
 }
 
 const requestTrace = "00000000000000010000000000000001";
-const askingSpan = "0000000100000001";
-const answeringSpan = "0000000200000001";
+const clientSpan = "0000000100000001";
+const serverSpan = "0000000200000001";
 const requestMessage = "8000000100000001";
 
 const smallDocument = {
@@ -180,7 +179,7 @@ const smallDocument = {
 						{
 							traceId: requestTrace,
 							spanId: requestMessage,
-							parentSpanId: askingSpan,
+							parentSpanId: clientSpan,
 							name: "message ping.request",
 							kind: 4,
 							startTimeUnixNano: "100000",
@@ -190,7 +189,7 @@ const smallDocument = {
 						},
 						{
 							traceId: requestTrace,
-							spanId: askingSpan,
+							spanId: clientSpan,
 							name: "ping.work",
 							kind: 1,
 							startTimeUnixNano: "0",
@@ -210,16 +209,16 @@ const smallDocument = {
 					spans: [
 						{
 							traceId: requestTrace,
-							spanId: answeringSpan,
-							parentSpanId: askingSpan,
+							spanId: serverSpan,
+							parentSpanId: clientSpan,
 							name: "ping.timer",
 							kind: 2,
 							startTimeUnixNano: "600000",
 							endTimeUnixNano: "800000",
 							attributes: [
-								said("text", "a text"),
-								counted("whole", "-12"),
-								counted("large", "9007199254740991"),
+								stringAttribute("text", "a text"),
+								intAttribute("whole", "-12"),
+								intAttribute("large", "9007199254740991"),
 								{ key: "fraction", value: { doubleValue: 0.5 } },
 								{ key: "beyond", value: { doubleValue: "-Infinity" } },
 								{ key: "yes", value: { boolValue: true } },
@@ -232,13 +231,13 @@ const smallDocument = {
 						{
 							traceId: requestTrace,
 							spanId: "8000000200000001",
-							parentSpanId: answeringSpan,
+							parentSpanId: serverSpan,
 							name: "message ping.reply",
 							kind: 4,
 							startTimeUnixNano: "700000",
 							endTimeUnixNano: "1200000",
 							attributes: messageAttributes({ from: "web-2", to: "web-1", sequence: "1", fate: "delivered" }),
-							links: [{ traceId: requestTrace, spanId: requestMessage, attributes: [said("quorate.link", "in reply to")] }],
+							links: [{ traceId: requestTrace, spanId: requestMessage, attributes: [stringAttribute("quorate.link", "in reply to")] }],
 							status: { code: 1 },
 						},
 					],
@@ -289,29 +288,29 @@ const smallDocument = {
 };
 
 describe("OpenTelemetry spans", () => {
-	test("pass through OpenTelemetry's own message types, and are word for word the same afterwards", () => {
-		expect(throughTheirTypes(traces)).toStrictEqual(traces);
+	test("are unchanged by a protobuf round trip", () => {
+		expect(protobufRoundTrip(traces)).toStrictEqual(traces);
 		expect(spansOf(traces).length).toBeGreaterThan(300);
 	});
 
-	test("pass through them with values of every sort", async () => {
+	test("survive the round trip with attributes of every type", async () => {
 		const document = JSON.parse(await textOf(smallRun(), "otlp")) as object;
-		expect(throughTheirTypes(document)).toStrictEqual(withoutEmptyLists(document));
+		expect(protobufRoundTrip(document)).toStrictEqual(withoutEmptyLists(document));
 	});
 
-	test("would not pass with a property that the types do not know, or a number as they do not write it", () => {
-		const span = { traceId: requestTrace, spanId: askingSpan, startTimeUnixNano: "5" };
+	test("fail the round trip with an unknown field or a non-canonical number", () => {
+		const span = { traceId: requestTrace, spanId: clientSpan, startTimeUnixNano: "5" };
 		const document = (changed: object): object => ({ resourceSpans: [{ scopeSpans: [{ spans: [{ ...span, ...changed }] }] }] });
-		expect(throughTheirTypes(document({}))).toStrictEqual(document({}));
-		expect(throughTheirTypes(document({ colour: "red" }))).not.toStrictEqual(document({ colour: "red" }));
-		expect(throughTheirTypes(document({ startTimeUnixNano: 5 }))).not.toStrictEqual(document({ startTimeUnixNano: 5 }));
+		expect(protobufRoundTrip(document({}))).toStrictEqual(document({}));
+		expect(protobufRoundTrip(document({ colour: "red" }))).not.toStrictEqual(document({ colour: "red" }));
+		expect(protobufRoundTrip(document({ startTimeUnixNano: 5 }))).not.toStrictEqual(document({ startTimeUnixNano: 5 }));
 	});
 
-	test("are word for word what a small run makes of them", async () => {
+	test("of a small run match the expected document", async () => {
 		expect(JSON.parse(await textOf(smallRun(), "otlp"))).toStrictEqual(smallDocument);
 	});
 
-	test("have the names, times, statuses and attributes that the log has", () => {
+	test("have the names, times, statuses and attributes of the log", () => {
 		const finished = lines.filter(({ kind }) => kind === "spanFinished");
 		const spans = new Map(spansOf(traces).map((span) => [span.spanId, span]));
 		const nodes = ["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"];
@@ -324,14 +323,14 @@ describe("OpenTelemetry spans", () => {
 				endTimeUnixNano: String(atUs * 1_000),
 				status: { code: fields.status === "error" ? 2 : 1 },
 			});
-			const given = Object.entries((body ?? {}) as object).filter(([, value]) => value !== null);
-			expect(span?.attributes.map(({ key }) => key)).toEqual(given.map(([key]) => key));
-			for (const [key, value] of given) if (typeof value === "string") expect(textAt(span?.attributes ?? [], key)).toBe(value);
+			const entries = Object.entries((body ?? {}) as object).filter(([, value]) => value !== null);
+			expect(span?.attributes.map(({ key }) => key)).toEqual(entries.map(([key]) => key));
+			for (const [key, value] of entries) if (typeof value === "string") expect(attributeText(span?.attributes ?? [], key)).toBe(value);
 		}
 		expect(finished.length).toBeGreaterThan(100);
 	});
 
-	test("have ids of the right length that are never zero, and no two spans share one", () => {
+	test("have non-zero ids of the right length, and unique span ids", () => {
 		const spans = spansOf(traces);
 		for (const { traceId, spanId, parentSpanId } of spans) {
 			expect(traceId).toMatch(/^(?!0+$)[0-9a-f]{32}$/);
@@ -341,31 +340,32 @@ describe("OpenTelemetry spans", () => {
 		expect(new Set(spans.map(({ spanId }) => spanId)).size).toBe(spans.length);
 	});
 
-	test("write 64-bit numbers as texts, and end no earlier than they began", () => {
+	test("write 64-bit numbers as strings and never end before they start", () => {
 		for (const { startTimeUnixNano, endTimeUnixNano } of spansOf(traces)) {
 			expect([startTimeUnixNano, endTimeUnixNano].every((time) => /^\d+$/.test(time))).toBe(true);
 			expect(BigInt(endTimeUnixNano)).toBeGreaterThanOrEqual(BigInt(startTimeUnixNano));
 		}
 	});
 
-	test("belong to a resource a node, by its name", () => {
-		const names = new Set(traces.resourceSpans.map(({ resource }) => textAt(resource.attributes, "service.name")));
+	test("are grouped into one resource per node", () => {
+		const names = new Set(traces.resourceSpans.map(({ resource }) => attributeText(resource.attributes, "service.name")));
 		expect(names).toEqual(new Set(["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"]));
 	});
 
-	test("are all the spans and messages of the log: finished, failed, lost, and open at the end", () => {
+	test("cover all spans and messages of the log: finished, failed, lost and unfinished", () => {
 		const spans = spansOf(traces);
 		const count = (kind: string): number => lines.filter((line) => line.kind === kind).length;
 		const messages = spans.filter(({ name }) => name.startsWith("message "));
 		expect(spans.length - messages.length).toBe(count("spanStarted"));
-		const fates = messages.map(({ attributes }) => textAt(attributes, "quorate.message.fate"));
+		const fates = messages.map(({ attributes }) => attributeText(attributes, "quorate.message.fate"));
 		expect(fates.filter((fate) => fate === "delivered").length).toBe(count("messageDelivered"));
 		expect(fates.filter((fate) => fate === "lost").length).toBe(count("messageDropped"));
 		expect(fates.length).toBe(count("messageSent") + count("messageDuplicated"));
-		for (const { attributes, status } of messages) if (textAt(attributes, "quorate.message.fate") === "lost") expect(status.message).toMatch(/^lost: \w+$/);
+		for (const { attributes, status } of messages)
+			if (attributeText(attributes, "quorate.message.fate") === "lost") expect(status.message).toMatch(/^lost: \w+$/);
 	});
 
-	test("hang together: parents are spans of the same trace, and answers link to what they answer", () => {
+	test("have their parent in the same trace, and replies link to their requests", () => {
 		const spans = spansOf(traces);
 		const byId = new Map(spans.map((span) => [span.spanId, span]));
 		const children = spans.filter(({ parentSpanId }) => parentSpanId !== undefined);
@@ -376,7 +376,7 @@ describe("OpenTelemetry spans", () => {
 		expect(linked.length).toBeGreaterThan(50);
 	});
 
-	test("of a node that crashed end with it", async () => {
+	test("end when their node crashes", async () => {
 		const source = new MemorySource();
 		logEvent(source.log, "spanStarted", { atUs: 10, node: 0 }, { spanSequence: 1, name: 3, traceNode: 0, traceSequence: 1, parentNode: -1, parentSequence: 0 });
 		logEvent(source.log, "nodeCrashed", { atUs: 25, node: 0 }, { incarnation: 1, reason: 0 }, "");
@@ -385,14 +385,14 @@ describe("OpenTelemetry spans", () => {
 		expect(span).toMatchObject({ startTimeUnixNano: "10000", endTimeUnixNano: "25000", status: { code: 2, message: "node crashed" } });
 	});
 
-	test("are a valid, empty document where there are none", async () => {
+	test("form a valid empty document if there are none", async () => {
 		const source = new MemorySource();
 		logEvent(source.log, "networkHealed", { atUs: 0, node: -1 }, {});
 		expect(JSON.parse(await textOf(source, "otlp"))).toEqual({ resourceSpans: [] });
 		expect(eventKinds).toContain("networkHealed");
 	});
 
-	test("tell a message's copies apart, and of which branch and variant they are", async () => {
+	test("distinguish duplicates and record the branch and variant", async () => {
 		const source = new MemorySource({ ...syntheticPlan(), variant: "twice" });
 		const { log } = source;
 		const sent = { sequence: 1, to: 1, name: 1, expects: 0, inReplyTo: 0, traceNode: -1, traceSequence: 0, spanNode: -1, spanSequence: 0 };
@@ -407,6 +407,8 @@ describe("OpenTelemetry spans", () => {
 			["0", "600000"],
 			["1", "900000"],
 		]);
-		expect(resourceSpans[0]?.resource.attributes).toEqual(expect.arrayContaining([counted("quorate.branch", "3"), said("quorate.variant", "twice")]));
+		expect(resourceSpans[0]?.resource.attributes).toEqual(
+			expect.arrayContaining([intAttribute("quorate.branch", "3"), stringAttribute("quorate.variant", "twice")]),
+		);
 	});
 });

@@ -1,4 +1,4 @@
-/** Packets are read by Wireshark's own reader where it is installed, and walked block by block everywhere. */
+/** pcapng exports, checked block by block with our own parser, and with tshark if it is installed. */
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -24,8 +24,8 @@ beforeAll(async () => {
 
 const count = (kind: string): number => lines.filter((line) => line.kind === kind).length;
 
-describe("packets, block by block", () => {
-	test("are sealed, named and in the order of time, one for each thing that befell a message", async () => {
+describe("pcapng packets", () => {
+	test("are well-formed, in time order, and one per message event", async () => {
 		const path = await recordTrouble(folder, "again.quorate");
 		const { interfaces, names, packets } = walkPcapng(await withSession(path, (session) => bytesOf(session, "pcapng")));
 		expect(interfaces).toEqual(["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5", "network"]);
@@ -38,7 +38,7 @@ describe("packets, block by block", () => {
 		});
 	});
 
-	test("say what they are of, and who took them", async () => {
+	test("come with run metadata, the application name and interface descriptions", async () => {
 		const { about, madeBy, ends } = walkPcapng(readFileSync(capture));
 		expect(about[0]).toBe(
 			"Load balancing\nfront-door, seed 1, session trouble, 1.000000s long; content: everything\nTimes are simulation times. The run starts at 1970-01-01 00:00.",
@@ -51,13 +51,13 @@ describe("packets, block by block", () => {
 		expect(ends.at(-1)).toEqual({ name: "network", description: "lost and held messages", address: "" });
 	});
 
-	test("say from whom to whom, which message it is, and what it carries", async () => {
+	test("carry the sender, receiver, message id and body", async () => {
 		const { interfaces, packets } = walkPcapng(readFileSync(capture));
-		const of = lines.filter(({ kind }) => /^message(Sent|Delivered|Dropped|Duplicated|Held)$/.test(kind));
-		const sent = new Map(of.flatMap((line) => (line.kind === "messageSent" ? [[`${line.node}#${line.fields.sequence}`, line]] : [])));
+		const messageEvents = lines.filter(({ kind }) => /^message(Sent|Delivered|Dropped|Duplicated|Held)$/.test(kind));
+		const sent = new Map(messageEvents.flatMap((line) => (line.kind === "messageSent" ? [[`${line.node}#${line.fields.sequence}`, line]] : [])));
 		const address = (name: unknown): string => `10.0.0.${interfaces.indexOf(String(name)) + 1}`;
 		packets.forEach(({ atUs, bytes, comment, ...packet }, i) => {
-			const { kind, node, fields, ...line } = of[i] as Line;
+			const { kind, node, fields, ...line } = messageEvents[i] as Line;
 			const from = kind === "messageDelivered" ? fields.from : node;
 			const message = sent.get(`${from}#${fields.sequence}`) as Line;
 			const { to, name, inReplyTo } = message.fields;
@@ -73,15 +73,15 @@ describe("packets, block by block", () => {
 				...(inReplyTo === 0 ? {} : { inReplyTo }),
 				body: message.body,
 			});
-			const way = `${name} ${from} -> ${to}`;
-			if (kind === "messageSent") expect(comment).toBe(way);
-			if (kind === "messageDelivered") expect(comment).toBe(`${way}, delivered after ${line.atUs - message.atUs} us`);
-			if (kind === "messageDropped") expect(comment).toBe(`${way}, lost: ${fields.reason}`);
-			if (kind === "messageHeld") expect(comment.startsWith(`${way}, `) && / held /.test(comment), comment).toBe(true);
+			const route = `${name} ${from} -> ${to}`;
+			if (kind === "messageSent") expect(comment).toBe(route);
+			if (kind === "messageDelivered") expect(comment).toBe(`${route}, delivered after ${line.atUs - message.atUs} us`);
+			if (kind === "messageDropped") expect(comment).toBe(`${route}, lost: ${fields.reason}`);
+			if (kind === "messageHeld") expect(comment.startsWith(`${route}, `) && / held /.test(comment), comment).toBe(true);
 		});
 	});
 
-	test("of a part know what was sent before it, and show nothing of that", async () => {
+	test("of a time range include the bodies of earlier messages, but not their send events", async () => {
 		const source = new MemorySource();
 		logEvent(source.log, "messageSent", { atUs: 10, node: 0 }, messageSent, "sent before");
 		logEvent(source.log, "messageDelivered", { atUs: 30, node: 1 }, { from: 0, sequence: 1, copy: 0, name: 1, inReplyTo: 0, sentUs: 10 });
@@ -92,13 +92,13 @@ describe("packets, block by block", () => {
 		]);
 	});
 
-	test("number messages in sixteen bits, as their headers have room for", async () => {
+	test("truncate the sequence number to the 16 bits of the IP id", async () => {
 		const source = new MemorySource();
 		logEvent(source.log, "messageSent", { atUs: 10, node: 0 }, { ...messageSent, sequence: 0x1_2345 }, null);
 		expect(walkPcapng(await bytesOf(source, "pcapng")).packets[0]?.bytes.readUInt16BE(4)).toBe(0x2345);
 	});
 
-	test("keep an instant of many years, and messages larger than a datagram", async () => {
+	test("support timestamps of centuries and messages larger than a datagram", async () => {
 		const source = new MemorySource();
 		const atUs = 285 * 365 * 86_400 * 1_000_000;
 		logEvent(source.log, "messageSent", { atUs, node: 0 }, messageSent, "x".repeat(100_000));
@@ -110,7 +110,7 @@ describe("packets, block by block", () => {
 		});
 	});
 
-	test("hold together whatever nodes are called, and when an arrival's sending is not in the log", async () => {
+	test("stay valid with hostile node names and with missing send events", async () => {
 		const plan = syntheticPlan();
 		const source = new MemorySource({ ...plan, nodes: plan.nodes.map((node, i) => ({ ...node, name: ["a\0b", "ü".repeat(3_000), "😀"][i] as string })) });
 		logEvent(source.log, "messageDelivered", { atUs: 1, node: 1 }, { from: 0, sequence: 7, copy: 0, name: 1, inReplyTo: 0, sentUs: 0 });
@@ -121,16 +121,16 @@ describe("packets, block by block", () => {
 	});
 });
 
-function tshark(...words: readonly string[]): readonly string[] {
-	const { stdout, stderr, status } = spawnSync("tshark", ["-r", capture, "-N", "n", ...words], { encoding: "utf8", maxBuffer: 1 << 28 });
+function tshark(...args: readonly string[]): readonly string[] {
+	const { stdout, stderr, status } = spawnSync("tshark", ["-r", capture, "-N", "n", ...args], { encoding: "utf8", maxBuffer: 1 << 28 });
 	if (status !== 0) throw new Error(stderr);
 	return stdout.trimEnd().split("\n");
 }
 
 const isInstalled = spawnSync("tshark", ["--version"]).status === 0;
 
-describe("packets, read by Wireshark", () => {
-	test.skipIf(!isInstalled)("(where tshark is installed) are all there, with names, interfaces and virtual times", () => {
+describe("pcapng packets in tshark (if installed)", () => {
+	test.skipIf(!isInstalled)("are all present, with names, interfaces and simulation times", () => {
 		const rows = tshark(
 			"-T",
 			"fields",
@@ -158,7 +158,7 @@ describe("packets, read by Wireshark", () => {
 		});
 	});
 
-	test.skipIf(!isInstalled)("(where tshark is installed) are well-formed, and their bodies can be read as JSON", () => {
+	test.skipIf(!isInstalled)("are well-formed, and their bodies decode as JSON", () => {
 		expect(tshark("-Y", "_ws.malformed || ip.checksum.status == 0", "-o", "ip.check_checksum:TRUE")).toEqual([""]);
 		const kinds = tshark("-d", "udp.port==47001,json", "-T", "fields", "-e", "json.value.string", "-Y", 'frame.comment contains "lost"');
 		expect(kinds.length).toBe(count("messageDropped"));

@@ -1,4 +1,4 @@
-/** What an export tells of an instant names events by their places in the run, whatever part of it was stored. */
+/** Snapshots refer to events by their index in the run, even if the session stores only some of them. */
 import { afterAll, expect, test } from "vitest";
 import { instantOf } from "../../src/main/export/instants.ts";
 import { kindId } from "../../src/shared/event-record.ts";
@@ -8,15 +8,15 @@ import { withSession } from "../support/exported.ts";
 const folder = new Folder();
 afterAll(() => folder.remove());
 
-test("of a session that kept only a part of the events, faults are told by their own places in the log", async () => {
+test("faults keep their original event index in a session with summary detail", async () => {
 	const path = folder.file("short.quorate");
-	const story = ["--at", "1s crash web-3", "--at", "2s restart web-3"];
-	await quorate(["run", "front-door", "--executor", "inline", "--until", "3s", "--detail", "summary", ...story, "--save", path]);
+	const scenario = ["--at", "1s crash web-3", "--at", "2s restart web-3"];
+	await quorate(["run", "front-door", "--executor", "inline", "--until", "3s", "--detail", "summary", ...scenario, "--save", path]);
 	await withSession(path, async (session) => {
 		const crash = [...session.events({})].find(({ words, start }) => words[start] === kindId("nodeCrashed"));
-		const gathered = instantOf(session, { atUs: 3_000_000 });
-		let step = gathered.next();
-		while (step.done !== true) step = gathered.next();
+		const generator = instantOf(session, { atUs: 3_000_000 });
+		let step = generator.next();
+		while (step.done !== true) step = generator.next();
 		expect(crash?.index).toBeGreaterThan(1_000);
 		expect(step.value.view.faults.find(({ kind }) => kind === "nodeCrashed")?.index).toBe(crash?.index);
 	});

@@ -1,4 +1,4 @@
-/** Texts that pictures get are read, and their pixels left alone, by decoders of other people. */
+/** PNG text chunks, checked with third-party decoders. */
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { decode, encode } from "fast-png";
@@ -16,16 +16,16 @@ const texts = [
 	{ keyword: "Comment", text: "Ünïcode \u0000 😀 \u202e" },
 ];
 
-test("texts stand in the file, behind its header, and the picture is what it was", () => {
-	// A view into a larger buffer, as a browser may hand one over.
-	const within = new Uint8Array(png.length + 10);
-	within.set(png, 7);
-	const { text, width, height, data: pixels } = decode(withTexts(within.subarray(7, 7 + png.length), texts), { checkCrc: true });
+test("text chunks are readable and the pixels are unchanged", () => {
+	// A view into a larger buffer, as a browser may provide.
+	const padded = new Uint8Array(png.length + 10);
+	padded.set(png, 7);
+	const { text, width, height, data: pixels } = decode(withTexts(padded.subarray(7, 7 + png.length), texts), { checkCrc: true });
 	expect(text).toMatchObject({ Title: "Load balancing", quorate: '{"quorate":{"seed":1}}' });
 	expect([width, height, [...pixels]]).toEqual([5, 3, [...data]]);
 });
 
-test("a text of other letters is in UTF-8", () => {
+test("non-ASCII text is stored as UTF-8 in an iTXt chunk", () => {
 	const bytes = Buffer.from(withTexts(png, texts));
 	const at = bytes.indexOf("iTXt");
 	const content = bytes.subarray(at + 4, at + 4 + bytes.readUInt32BE(at - 4));
@@ -34,7 +34,7 @@ test("a text of other letters is in UTF-8", () => {
 
 const isInstalled = spawnSync("pngcheck", ["-h"]).error === undefined;
 
-test.skipIf(!isInstalled)("a strict reader finds nothing to complain of (where pngcheck is installed)", () => {
+test.skipIf(!isInstalled)("pngcheck finds no errors (if installed)", () => {
 	const file = folder.file("texts.png");
 	writeFileSync(file, withTexts(png, texts));
 	const { stdout, status } = spawnSync("pngcheck", ["-t", "-v", file], { encoding: "utf8" });

@@ -19,8 +19,8 @@ beforeAll(async () => {
 	lines = await withSession(path, (session) => linesOf(session));
 });
 
-describe("the run that is exported", () => {
-	test("holds faults of every sort, so that what follows means something", () => {
+describe("the exported run", () => {
+	test("contains every kind of fault that the other tests rely on", () => {
 		const kinds = new Set(lines.map(({ kind }) => kind));
 		for (const kind of [
 			"nodeCrashed",
@@ -38,7 +38,7 @@ describe("the run that is exported", () => {
 });
 
 describe("jsonl", () => {
-	test("is one object a line with the fields that its kind has, in the order of the log", () => {
+	test("has one object per line with the fields of its kind, in log order", () => {
 		lines.forEach((line, i) => {
 			const kind = eventKinds.find((known) => known === line.kind);
 			expect(kind, line.kind).toBeDefined();
@@ -52,7 +52,7 @@ describe("jsonl", () => {
 });
 
 describe("csv", () => {
-	test("is read by another program as the same table", async () => {
+	test("gives the same table in a third-party parser", async () => {
 		const rows: readonly { readonly [column: string]: string }[] = parse(await text("csv"), {
 			columns: true,
 			record_delimiter: "\r\n",
@@ -69,20 +69,20 @@ describe("csv", () => {
 });
 
 describe("shiviz", () => {
-	test("is parsed by its own first line, and its clocks keep the rule", async () => {
+	test("parses with the regular expression in its first line, and has valid vector clocks", async () => {
 		const events = checkShivizLog(await text("shiviz"));
 		expect(events.map(({ kind }) => kind)).toEqual(lines.map(({ kind }) => kind));
 	});
 
-	test("is read by ShiViz's own expression, too, as when it is pasted", async () => {
+	test("also parses with ShiViz's default expression, as when pasted", async () => {
 		const log = await text("shiviz");
 		const [opened, pasted] = [checkShivizLog(log), checkShivizLog(asPasted(log))];
-		expect(pasted.map(({ host, clock, text: said }) => [host, clock, said])).toEqual(
-			opened.map(({ host, clock, kind, text: said }, i) => [host, clock, `${secondsOf(lines[i]?.atUs ?? 0)}s ${kind} ${said}`]),
+		expect(pasted.map(({ host, clock, text: description }) => [host, clock, description])).toEqual(
+			opened.map(({ host, clock, kind, text: description }, i) => [host, clock, `${secondsOf(lines[i]?.atUs ?? 0)}s ${kind} ${description}`]),
 		);
 	});
 
-	test("has every message happen before its arrival, and no arrow backwards", async () => {
+	test("orders each send before its delivery, and never the reverse", async () => {
 		const events = checkShivizLog(await text("shiviz"));
 		const sent = new Map(lines.flatMap(({ kind, node, fields }, i) => (kind === "messageSent" ? [[`${node}#${fields.sequence}`, i]] : [])));
 		let arrivals = 0;
@@ -99,7 +99,7 @@ describe("shiviz", () => {
 });
 
 describe("trace", () => {
-	test("keeps the rules of its format, and every node is a process by its name", async () => {
+	test("is valid and has a named process for every node", async () => {
 		const events = checkTrace(await text("trace"));
 		const processes = events.filter(({ ph, name }) => ph === "M" && name === "process_name").map(({ args }) => args.name);
 		expect(new Set(processes)).toEqual(new Set(["network", "crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"]));

@@ -1,4 +1,4 @@
-/** What a trace says of a run: a small one written out in full, and a recorded one compared with its log. */
+/** The trace export: a small run compared with the full expected output, and a recorded run compared with its log. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Folder } from "../support/command-line.ts";
 import { type Line, linesOf, recordTrouble, textOf, withSession } from "../support/exported.ts";
@@ -19,7 +19,7 @@ beforeAll(async () => {
 	});
 });
 
-/** A message and its arrival, a loss, work of two cores at once, a measurement, and a span that the log's end breaks off. */
+/** A delivered message, a lost one, parallel work on two cores, a measurement, and a span that is open at the end of the log. */
 function smallRun(): MemorySource {
 	const source = new MemorySource();
 	const { log } = source;
@@ -36,63 +36,63 @@ function smallRun(): MemorySource {
 	return source;
 }
 
-const about = { ph: "M", cat: "__metadata", ts: 0 };
+const metadataEvent = { ph: "M", cat: "__metadata", ts: 0 };
 const text = expect.any(String);
 
-const namesOfProcess = (pid: number, name: string): readonly object[] => [
-	{ ...about, name: "process_name", pid, args: { name } },
-	{ ...about, name: "process_sort_index", pid, args: { sort_index: pid } },
+const processMetadata = (pid: number, name: string): readonly object[] => [
+	{ ...metadataEvent, name: "process_name", pid, args: { name } },
+	{ ...metadataEvent, name: "process_sort_index", pid, args: { sort_index: pid } },
 ];
-const namesOfThread = (pid: number, tid: number, name: string): readonly object[] => [
-	{ ...about, name: "thread_name", pid, tid, args: { name } },
-	{ ...about, name: "thread_sort_index", pid, tid, args: { sort_index: tid } },
+const threadMetadata = (pid: number, tid: number, name: string): readonly object[] => [
+	{ ...metadataEvent, name: "thread_name", pid, tid, args: { name } },
+	{ ...metadataEvent, name: "thread_sort_index", pid, tid, args: { sort_index: tid } },
 ];
 
-const begins = (id: string): object => ({ bind_id: id, flow_out: true });
-const ends = (id: string): object => ({ bind_id: id, flow_in: true });
-const messageOf = { name: "ping.request", tid: 1, dur: 1, ph: "X" };
-const work = { ph: "X", name: "compute", cat: "compute", pid: 3 };
+const flowStart = (id: string): object => ({ bind_id: id, flow_out: true });
+const flowEnd = (id: string): object => ({ bind_id: id, flow_in: true });
+const messageSlice = { name: "ping.request", tid: 1, dur: 1, ph: "X" };
+const computeSlice = { ph: "X", name: "compute", cat: "compute", pid: 3 };
 
 describe("a small run", () => {
-	test("is word for word what its events make of it", async () => {
+	test("gives exactly the expected trace events", async () => {
 		const document = JSON.parse(await textOf(smallRun(), "trace")) as { readonly traceEvents: readonly object[] };
 		const { traceEvents, ...rest } = document;
-		// No other member: Perfetto of some years gives up the rest of a file where it meets one that it does not know.
+		// No other top-level keys: some Perfetto versions stop parsing at an unknown one.
 		expect(rest).toStrictEqual({ displayTimeUnit: "ms", otherData: expect.objectContaining({ lab: "synthetic", seed: 7, holds: "everything" }) });
 		const sent = { expects: "nothing", inReplyTo: 0, name: "ping.request", traceNode: null, traceSequence: 0, spanNode: null, spanSequence: 0, text };
 		expect(traceEvents).toStrictEqual([
-			...namesOfProcess(2, "web-1"),
-			...namesOfThread(2, 1, "events"),
-			{ ...messageOf, cat: "messageSent", pid: 2, ts: 100, ...begins("0x0001000000000001"), args: { ...sent, sequence: 1, to: "web-2" } },
-			...namesOfProcess(3, "web-2"),
-			...namesOfThread(3, 1, "events"),
+			...processMetadata(2, "web-1"),
+			...threadMetadata(2, 1, "events"),
+			{ ...messageSlice, cat: "messageSent", pid: 2, ts: 100, ...flowStart("0x0001000000000001"), args: { ...sent, sequence: 1, to: "web-2" } },
+			...processMetadata(3, "web-2"),
+			...threadMetadata(3, 1, "events"),
 			{
-				...messageOf,
+				...messageSlice,
 				cat: "messageDelivered",
 				pid: 3,
 				ts: 600,
-				...ends("0x0001000000000001"),
+				...flowEnd("0x0001000000000001"),
 				args: { from: "web-1", sequence: 1, copy: 0, name: "ping.request", inReplyTo: 0, sentUs: 100, text },
 			},
-			...namesOfThread(3, 100, "cpu 1"),
-			{ ...work, tid: 100, ts: 600, dur: 100, args: { waitedUs: 10 } },
-			...namesOfThread(3, 101, "cpu 2"),
-			{ ...work, tid: 101, ts: 650, dur: 100, args: { waitedUs: 0 } },
-			{ ...work, tid: 100, ts: 700, dur: 100, args: { waitedUs: 0 } },
+			...threadMetadata(3, 100, "cpu 1"),
+			{ ...computeSlice, tid: 100, ts: 600, dur: 100, args: { waitedUs: 10 } },
+			...threadMetadata(3, 101, "cpu 2"),
+			{ ...computeSlice, tid: 101, ts: 650, dur: 100, args: { waitedUs: 0 } },
+			{ ...computeSlice, tid: 100, ts: 700, dur: 100, args: { waitedUs: 0 } },
 			{ ph: "C", name: "ping.timer", cat: "measured", pid: 3, tid: 1, ts: 810, args: { "ping.timer": -3 } },
-			{ ...messageOf, cat: "messageSent", pid: 3, ts: 900, ...begins("0x0002000000000001"), args: { ...sent, sequence: 1, to: "web-1" } },
-			...namesOfProcess(1, "network"),
-			...namesOfThread(1, 1, "events"),
+			{ ...messageSlice, cat: "messageSent", pid: 3, ts: 900, ...flowStart("0x0002000000000001"), args: { ...sent, sequence: 1, to: "web-1" } },
+			...processMetadata(1, "network"),
+			...threadMetadata(1, 1, "events"),
 			{
-				...messageOf,
+				...messageSlice,
 				name: "lost: partition",
 				cat: "messageDropped",
 				pid: 1,
 				ts: 950,
-				...ends("0x0002000000000001"),
+				...flowEnd("0x0002000000000001"),
 				args: { sequence: 1, copy: 0, to: "web-1", name: "ping.request", link: "web-2~switch-1", reason: "partition", text },
 			},
-			...namesOfThread(3, 10_000, "spans 1"),
+			...threadMetadata(3, 10_000, "spans 1"),
 			{ ph: "X", name: "ping.work", cat: "span", pid: 3, tid: 10_000, ts: 650, dur: 300, args: { unfinished: true } },
 		]);
 	});
@@ -102,7 +102,7 @@ describe("a recorded run", () => {
 	const nodes = ["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"];
 	const pidOf = (node: string | null): number => nodes.indexOf(node ?? "") + 2;
 
-	test("has its CPU work on as few lanes as cores were busy at once, none on top of another", () => {
+	test("has its CPU slices on the fewest lanes possible, without overlaps", () => {
 		const slices = trace.filter(({ ph, tid }) => ph === "X" && tid >= 100 && tid < 10_000);
 		const computed = lines
 			.filter(({ kind }) => kind === "computeFinished")

@@ -1,4 +1,4 @@
-/** Exports from the window: pictures of the stage, what is shown alone, and an export that is called off. */
+/** Exports from the window: PNG images, the visible range only, and cancellation. */
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { constants, mkdtempSync, openSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -14,19 +14,19 @@ import { WindowDriver } from "../e2e/window-driver.ts";
 import { openBrowser } from "../support/browser.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-window-exports-"));
-/** Where the lab makes its files. */
+/** The lab service's temporary folder. */
 const temporary = join(folder, "tmp");
 let browser: Browser;
 let lab: LabWindow;
-let hand: WindowDriver;
+let driver: WindowDriver;
 
 beforeAll(async () => {
 	browser = await openBrowser();
 	lab = await openWeb(browser, { folder, colours: "light", isOneThread: true });
-	hand = new WindowDriver(lab.page);
-	await hand.start("front-door", "Start paused");
-	await hand.page.getByRole("button", { name: "Go to end" }).click();
-	await hand.page.getByText("Ended", { exact: true }).first().waitFor();
+	driver = new WindowDriver(lab.page);
+	await driver.start("front-door", "Start paused");
+	await driver.page.getByRole("button", { name: "Go to end" }).click();
+	await driver.page.getByText("Ended", { exact: true }).first().waitFor();
 });
 afterAll(async () => {
 	await lab.close();
@@ -35,35 +35,35 @@ afterAll(async () => {
 });
 
 async function openDialog(format: string): Promise<void> {
-	await hand.page.getByRole("button", { name: "Export…" }).click();
-	await hand.page.locator(`input[name=format][value=${format}]`).check();
+	await driver.page.getByRole("button", { name: "Export…" }).click();
+	await driver.page.locator(`input[name=format][value=${format}]`).check();
 }
 
-const start = (): Promise<void> => hand.page.getByRole("button", { name: "Export", exact: true }).click();
+const start = (): Promise<void> => driver.page.getByRole("button", { name: "Export", exact: true }).click();
 
-test("all choices are in view on a projector of 1280 by 720", async () => {
+test("the export dialog fits a 1280 by 720 screen without scrolling", async () => {
 	await openDialog("html");
-	const hidden = await hand.page.locator(".export-dialog").evaluate((dialog: { readonly scrollHeight: number; readonly clientHeight: number }) => {
+	const overflowPx = await driver.page.locator(".export-dialog").evaluate((dialog: { readonly scrollHeight: number; readonly clientHeight: number }) => {
 		return dialog.scrollHeight - dialog.clientHeight;
 	});
-	expect([hand.page.viewportSize(), hidden]).toEqual([{ width: 1_280, height: 720 }, 0]);
-	await hand.keyboard.press("Escape");
+	expect([driver.page.viewportSize(), overflowPx]).toEqual([{ width: 1_280, height: 720 }, 0]);
+	await driver.keyboard.press("Escape");
 });
 
-test.each(["png-topology", "png-timeline"])("%s is a picture of a good size, and says what it is of", async (format) => {
+test.each(["png-topology", "png-timeline"])("%s is a large enough image with metadata", async (format) => {
 	await openDialog(format);
 	const bytes = readFileSync(await lab.saved(start));
 	expect(bytes.subarray(1, 4).toString("latin1")).toBe("PNG");
 	expect(bytes.readUInt32BE(16)).toBeGreaterThan(1_200);
 	expect(bytes.length).toBeGreaterThan(20_000);
-	const { width, height, corners, colours } = lookAt(bytes);
+	const { width, height, corners, colours } = analyseImage(bytes);
 	expect([width, height]).toEqual([bytes.readUInt32BE(16), bytes.readUInt32BE(20)]);
 	const { light } = palettes;
-	const ground = format === "png-topology" ? light.paper : light.surface;
-	expect(corners).toEqual([ground, ground]);
-	// Names of nodes, and messages or events, are in it in their own colours.
+	const background = format === "png-topology" ? light.paper : light.surface;
+	expect(corners).toEqual([background, background]);
+	// Node names, links and events appear in their theme colours.
 	for (const colour of [light.ink, light.line, light.good]) expect(colours[colour] ?? 0, colour).toBeGreaterThan(50);
-	expect(colours[ground] ?? 0).toBeGreaterThan(width * height * 0.2);
+	expect(colours[background] ?? 0).toBeGreaterThan(width * height * 0.2);
 	const { text } = decode(bytes, { checkCrc: true });
 	expect(text.Title).toBe("Load balancing");
 	const { quorate } = JSON.parse(text.quorate ?? "") as { readonly quorate: { readonly [name: string]: unknown } };
@@ -72,12 +72,12 @@ test.each(["png-topology", "png-timeline"])("%s is a picture of a good size, and
 	expect(quorate.holds).toMatch(format === "png-topology" ? /^the cluster at \d+\.\d{6}s$/ : /^from \d+\.\d{6}s to \d+\.\d{6}s$/);
 });
 
-test("what is shown goes out alone when that is asked for", async () => {
+test("an export can be limited to the visible range", async () => {
 	await openDialog("jsonl");
-	await hand.page.locator("input[name=scope][value=shown]").check();
-	const said = (await hand.page.locator(".export-dialog small").textContent()) ?? "";
-	expect(said).toMatch(/^[\d.]+ (s|ms|µs|min).* to .*, all nodes$/);
-	const job = hand.page.locator(".jobs .notice");
+	await driver.page.locator("input[name=scope][value=shown]").check();
+	const scopeLabel = (await driver.page.locator(".export-dialog small").textContent()) ?? "";
+	expect(scopeLabel).toMatch(/^[\d.]+ (s|ms|µs|min).* to .*, all nodes$/);
+	const job = driver.page.locator(".jobs .notice");
 	const path = await lab.saved(start);
 	const lines = readFileSync(path, "utf8")
 		.trimEnd()
@@ -90,47 +90,47 @@ test("what is shown goes out alone when that is asked for", async () => {
 	await job.getByRole("button", { name: "Dismiss" }).click();
 });
 
-test.runIf(process.platform !== "win32")("what is called off leaves nothing behind", async () => {
-	const before = filesMade();
-	// The file that will grow is a pipe that nobody empties: the export is in the middle of it until it is called off.
-	const grows = join(temporary, dirname(before[0] ?? ""), `${before.length + 1}.partial`);
-	execFileSync("mkfifo", [grows]);
-	const pipe = new Socket({ fd: openSync(grows, constants.O_RDWR | constants.O_NONBLOCK), writable: false });
-	const begun = once(pipe, "readable");
+test.runIf(process.platform !== "win32")("a cancelled export leaves no file", async () => {
+	const before = temporaryFiles();
+	// The partial file is a FIFO that is never drained, so the export blocks until it is cancelled.
+	const partialPath = join(temporary, dirname(before[0] ?? ""), `${before.length + 1}.partial`);
+	execFileSync("mkfifo", [partialPath]);
+	const pipe = new Socket({ fd: openSync(partialPath, constants.O_RDWR | constants.O_NONBLOCK), writable: false });
+	const started = once(pipe, "readable");
 	await openDialog("trace");
 	await start();
-	await begun;
-	await hand.page.locator(".jobs").getByRole("button", { name: "Cancel" }).click();
-	// The lab takes one thing after the other: what was asked after that is answered after it was taken.
-	await hand.keyboard.press("Home");
-	await hand.rowTakes("web-1", /^0$/);
+	await started;
+	await driver.page.locator(".jobs").getByRole("button", { name: "Cancel" }).click();
+	// The service handles calls in order, so a response to a later call proves that it received the cancellation.
+	await driver.keyboard.press("Home");
+	await driver.rowTakes("web-1", /^0$/);
 	pipe.destroy();
-	await hand.page.locator(".jobs").getByText("Cancelled").waitFor();
-	expect(filesMade()).toEqual(before);
-	expect(hand.troubles).toEqual([]);
+	await driver.page.locator(".jobs").getByText("Cancelled").waitFor();
+	expect(temporaryFiles()).toEqual(before);
+	expect(driver.troubles).toEqual([]);
 });
 
-test("a file that cannot be given is told of at once, in the page's words", async () => {
+test("a failed download is reported at once in the page", async () => {
 	const library = join(folder, "library");
 	for (const name of readdirSync(library).filter((file) => file.endsWith(".quorate"))) rmSync(join(library, name));
-	await hand.page.getByRole("button", { name: "Export…" }).click();
-	const saving = lab.saved(() => hand.page.getByRole("button", { name: "Session file: the whole run" }).click());
+	await driver.page.getByRole("button", { name: "Export…" }).click();
+	const saving = lab.saved(() => driver.page.getByRole("button", { name: "Session file: the whole run" }).click());
 	await expect(saving).rejects.toThrow(/the page says: Session not found: "front-door .*"/);
 });
 
-interface Seen {
+interface ImageStats {
 	readonly width: number;
 	readonly height: number;
-	/** First and last pixel of the first line. */
+	/** Colours of the first and last pixel of the top row. */
 	readonly corners: readonly string[];
-	/** How many pixels have a colour. */
+	/** Pixel count by colour. */
 	readonly colours: { readonly [colour: string]: number };
 }
 
-/** By a decoder of somebody else's, which is no browser either. */
-function lookAt(bytes: Buffer): Seen {
+/** Decodes with a third-party library, independently of the browser. */
+function analyseImage(bytes: Buffer): ImageStats {
 	const { width, height, channels, data } = decode(bytes);
-	const nameAt = (pixel: number): string => `#${[0, 1, 2].map((part) => (data[pixel * channels + part] ?? 0).toString(16).padStart(2, "0")).join("")}`;
+	const hexAt = (pixel: number): string => `#${[0, 1, 2].map((part) => (data[pixel * channels + part] ?? 0).toString(16).padStart(2, "0")).join("")}`;
 	const counts = new Map<number, number>();
 	const example = new Map<number, number>();
 	for (let pixel = 0; pixel < width * height; pixel++) {
@@ -139,12 +139,12 @@ function lookAt(bytes: Buffer): Seen {
 		counts.set(colour, (counts.get(colour) ?? 0) + 1);
 		if (!example.has(colour)) example.set(colour, pixel);
 	}
-	const colours = Object.fromEntries([...counts].map(([colour, count]) => [nameAt(example.get(colour) ?? 0), count]));
-	return { width, height, corners: [nameAt(0), nameAt(width - 1)], colours };
+	const colours = Object.fromEntries([...counts].map(([colour, count]) => [hexAt(example.get(colour) ?? 0), count]));
+	return { width, height, corners: [hexAt(0), hexAt(width - 1)], colours };
 }
 
-/** Files that the lab keeps for saving, whole and half. */
-function filesMade(): readonly string[] {
+/** The service's temporary export files, complete and partial. */
+function temporaryFiles(): readonly string[] {
 	return readdirSync(temporary)
 		.filter((name) => name.startsWith("quorate-files-"))
 		.flatMap((name) => readdirSync(join(temporary, name)).map((file) => `${name}/${file}`))

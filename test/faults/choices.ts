@@ -1,20 +1,20 @@
-/** The random choices of a search. The same seed gives the same choices. */
+/** Seeded random choices for the fault search. */
 import { belowOf, Philox } from "../../src/core/random.ts";
 
-/** Separates these numbers from those that the kernel draws from the same seed. */
+/** Separates this stream from the kernel's streams of the same seed. */
 const searchPurpose = 99;
 
 export class Choices {
 	readonly #philox: Philox;
 	#draws = 0;
-	/** Another number gives other choices from now on. */
+	/** Changing this changes all later choices. */
 	variation = 0;
 
 	constructor(seed: number) {
 		this.#philox = new Philox(seed);
 	}
 
-	/** A whole number from 0 to below `count`. */
+	/** An integer in [0, count). */
 	below(count: number): number {
 		this.#philox.draw(searchPurpose, ++this.#draws, this.variation, 0);
 		return belowOf(this.#philox.w0, count);
@@ -29,7 +29,7 @@ export class Choices {
 		return this.below(count) === 0;
 	}
 
-	/** Two groups with at least one item each. The order stays. */
+	/** Splits into two non-empty groups, preserving order. */
 	split<T>(items: readonly T[]): readonly [readonly T[], readonly T[]] {
 		const first = this.below(items.length);
 		const second = (first + 1 + this.below(items.length - 1)) % items.length;

@@ -1,40 +1,40 @@
-/** What the search for faults must know of a service: a small cluster that runs it, the faults it may have, and what must be true in the end. */
+/** Describes a service to the fault search: a small cluster that runs it, the allowed faults, and the expected end state. */
 import type { Inspection, ServiceRegistry } from "../../src/core/node-api.ts";
 import type { Plan } from "../../src/shared/plan.ts";
 import type { FactList } from "./fact-list.ts";
 
-/** Of commands that cause a fault. `powerCut` crashes all nodes, `isolate` cuts one off, `clog` holds messages, `clock` sets a clock. */
+/** `powerCut` crashes all nodes, `isolate` partitions one node off, `clog` holds messages, `clock` steps a clock. */
 export const faultKinds = ["crash", "powerCut", "pause", "partition", "isolate", "cut", "oneWay", "clog", "loss", "clock", "drift", "slow", "wipe"] as const;
 export type FaultKind = (typeof faultKinds)[number];
 
-/** Commands that an administrator gives about one node, each with the time since the first of them. */
+/** Administrative commands for one node, each with its delay after the first. */
 export type AdminCommands = (node: string) => readonly (readonly [afterUs: number, line: string])[];
 
 export interface ClusterUnderTest {
 	readonly plan: Plan;
 	readonly registry: ServiceRegistry;
-	/** Nodes that have faults, and so have the links between them. */
+	/** Targets of faults, including the links between them. */
 	readonly nodes: readonly string[];
-	/** Other nodes, and switches, whose links to these nodes have faults. */
+	/** Other nodes and switches whose links to `nodes` are also targets. */
 	readonly neighbours?: readonly string[];
-	/** Links without faults. */
+	/** Links that are exempt from faults. */
 	readonly safeLinks?: readonly (readonly [a: string, b: string])[];
 	readonly kinds: readonly FaultKind[];
-	/** How many nodes may lose what is on their disks; 0 when left out. */
+	/** How many nodes may have their disk wiped. Default: 0. */
 	readonly wipesMax?: number;
-	/** Which nodes may; all when left out. */
+	/** Nodes whose disk may be wiped. Default: all. */
 	readonly wipeable?: readonly string[];
 	readonly adminCommands?: readonly AdminCommands[];
-	/** The time of the first fault. */
+	/** Earliest time of a fault. */
 	readonly fromUs: number;
 	/** The time at which all faults end. */
 	readonly healUs: number;
 	readonly faultDurationUsMax?: number;
-	/** Invariants of the services that this cluster need not keep. */
+	/** Invariants that this cluster is allowed to violate. */
 	readonly notPromised?: readonly string[];
-	/** Whether a program is meant to fail with this message. */
+	/** Whether this program failure is intended. */
 	isExpected?(failure: string): boolean;
-	/** What else is wrong at the end of a run, in sentences. */
+	/** Additional checks at the end of a run. Returns one message per problem. */
 	problemsIn?(run: EndedRun): readonly string[];
 }
 
@@ -47,11 +47,11 @@ export interface EndedRun {
 export interface ServiceUnderTest {
 	/** Its name on the command line. */
 	readonly name: string;
-	/** Faults under which it promises nothing, and the document that says so. */
+	/** Faults outside the service's fault model, and the document that states this. */
 	readonly excluded: string;
 	/**
-	 * How many runs a seed may have: after a node has lost data on which others may rely, the same run is tried again with other
-	 * faults. 1 where this happens in most runs, so that more seeds are tried instead.
+	 * Maximum runs per seed. If a node loses data that others may rely on, the seed is retried with different faults after that point.
+	 * Use 1 where this happens in most runs, to try more seeds instead.
 	 */
 	readonly runsMax?: number;
 	cluster(seed: number): ClusterUnderTest;

@@ -1,50 +1,49 @@
 /**
- * Draws the faults of a run while it goes on. Some come at any time. Some come directly after a write, a sync or a message.
- * And some follow a sequence that has broken many protocols: a node promises something to one group of nodes, forgets it in a
- * crash, and then speaks to the others.
+ * Generates random faults during a run. Some occur at arbitrary times, some directly after a write, sync or message. Others follow a
+ * pattern that has broken many protocols: a node makes a promise to one group, forgets it in a crash, and then talks to the other
+ * group.
  */
 import type { Choices } from "./choices.ts";
 import type { ClusterUnderTest, FaultKind } from "./cluster.ts";
 import { type Trigger, type TriggerKind, triggerKinds } from "./triggers.ts";
 
-/** A command and its time. */
 export type TimedCommand = readonly [atUs: number, line: string];
 
-/** Until when the run goes on: to this time, or to the first trigger that is wanted. */
+/** Advances the run until `untilUs` or the first matching trigger. */
 export interface Wait {
 	readonly untilUs: number;
 	readonly isWanted?: (trigger: Trigger) => boolean;
 }
 
-/** Lets the run go on by each `yield`, which returns the trigger that was found, if any. */
+/** Each `yield` advances the run and returns the matching trigger, if any. */
 export type FaultSequence = Generator<Wait, void, Trigger | null>;
 
-/** What drawing faults needs of the run that goes on. */
+/** The running simulation, as seen by the fault generator. */
 export interface RunningCluster {
 	readonly cluster: ClusterUnderTest;
 	readonly choices: Choices;
-	/** The time at which a command takes effect that is given now. */
+	/** The time at which a command issued now takes effect. */
 	nowUs(): number;
-	/** The commands of one fault, from its beginning to its end. */
+	/** Schedules the commands of one fault, from start to recovery. */
 	give(...commands: readonly TimedCommand[]): void;
-	/** Whether this node may lose what is on its disk. If so, it counts as one of those that did. */
+	/** Reserves a disk wipe for this node. Returns false if the node is not wipeable or the budget is spent. */
 	takeWipe(node: string): boolean;
 }
 
 const afterTriggers: readonly FaultKind[] = ["crash", "crash", "crash", "powerCut", "pause", "isolate", "wipe", "cut"];
 const faultDurationUsMaxDefault = 400_000;
 
-/** Faults one after the other until the time of healing; some last longer than the pause between them. */
+/** Generates faults until `healUs`. They may overlap. */
 export function* drawFaults(run: RunningCluster): FaultSequence {
 	const { cluster, choices } = run;
 	const { fromUs, healUs, nodes, kinds } = cluster;
 	const pauseUsMean = (healUs - fromUs) / (3 + choices.below(10));
-	// In half of the runs there are only promises that are forgotten, and no other faults that would hide their effect.
+	// Half of the runs use only the forgotten-promise pattern, because other faults could mask its effect.
 	const variety = choices.pick([10, 8, 0, 0]);
 	yield { untilUs: fromUs + choices.below(pauseUsMean) };
 	while (run.nowUs() < healUs - 2_000) {
 		const choice = variety === 0 ? 9 : choices.below(variety);
-		if (choice < 4) giveFault(run, choices.pick(kinds), choices.pick(nodes));
+		if (choice < 4) injectFault(run, choices.pick(kinds), choices.pick(nodes));
 		else if (choice < 8) yield* faultAfterTrigger(run);
 		else yield* forgottenPromise(run);
 		if (choices.oneIn(4)) yield* adminCommands(run, choices.pick(nodes));
@@ -52,14 +51,14 @@ export function* drawFaults(run: RunningCluster): FaultSequence {
 	}
 }
 
-function* adminCommands({ cluster, choices, give, nowUs }: RunningCluster, node: string): FaultSequence {
-	const { adminCommands: known = [] } = cluster;
-	if (known.length === 0) return;
+function* adminCommands({ cluster, choices, give: schedule, nowUs }: RunningCluster, node: string): FaultSequence {
+	const { adminCommands: candidates = [] } = cluster;
+	if (candidates.length === 0) return;
 	const startUs = nowUs();
 	let endUs = startUs;
-	for (const [afterUs, line] of choices.pick(known)(node)) {
+	for (const [afterUs, line] of choices.pick(candidates)(node)) {
 		endUs = startUs + afterUs;
-		give([endUs, line]);
+		schedule([endUs, line]);
 	}
 	yield { untilUs: endUs + 1_000 + choices.below(50_000) };
 }
@@ -68,7 +67,7 @@ function durationUsMax({ faultDurationUsMax = faultDurationUsMaxDefault }: Clust
 	return faultDurationUsMax;
 }
 
-/** Half of them are short. */
+/** Half of the durations are short. */
 function drawDurationUs({ cluster, choices }: RunningCluster): number {
 	const longUs = durationUsMax(cluster);
 	return 1_000 + choices.below(choices.oneIn(2) ? longUs : longUs / 10);
@@ -81,10 +80,10 @@ function* faultAfterTrigger(run: RunningCluster): FaultSequence {
 	const wanted: TriggerKind = choices.pick(triggerKinds);
 	const nodes = choices.oneIn(2) ? cluster.nodes : [choices.pick(cluster.nodes)];
 	const trigger = yield { untilUs: run.nowUs() + drawDurationUs(run), isWanted: ({ kind, node }) => kind === wanted && nodes.includes(nameOf(cluster, node)) };
-	if (trigger !== null) giveFault(run, choices.pick(kinds), nameOf(cluster, trigger.node), nameOf(cluster, trigger.receiver));
+	if (trigger !== null) injectFault(run, choices.pick(kinds), nameOf(cluster, trigger.node), nameOf(cluster, trigger.receiver));
 }
 
-/** By the numbers that links use. */
+/** Names by vertex index, as used in links. */
 function nodesAndSwitches({ plan }: ClusterUnderTest): readonly string[] {
 	return [...plan.nodes, ...plan.switches].map(({ name }) => name);
 }
@@ -93,7 +92,7 @@ function nameOf(cluster: ClusterUnderTest, node: number): string {
 	return nodesAndSwitches(cluster)[node] ?? "";
 }
 
-/** Whether there is a link between the two that may have faults. */
+/** Whether `a` and `b` share a link that is not exempt from faults. */
 function isLinked(cluster: ClusterUnderTest, a: string, b: string): boolean {
 	const names = nodesAndSwitches(cluster);
 	const isBetween = ([from, to]: readonly [string | undefined, string | undefined]): boolean => (from === a && to === b) || (from === b && to === a);
@@ -106,11 +105,11 @@ function linkedTo(cluster: ClusterUnderTest, name: string): readonly string[] {
 }
 
 /**
- * A node can reach one group of its neighbours and not the others, and the two groups cannot reach each other. It tells the
- * first group something, crashes, and then reaches the others, who do not know of it. Messages that links held arrive then.
+ * Splits a node's neighbours into two groups that cannot reach each other. The node sends a message to the first group, crashes, and
+ * then reaches only the second group, which does not know of that message. Held messages are released at that point.
  */
 function* forgottenPromise(run: RunningCluster): FaultSequence {
-	const { cluster, choices, give, nowUs } = run;
+	const { cluster, choices, give: schedule, nowUs } = run;
 	const { kinds, nodes, wipeable = nodes } = cluster;
 	const node = choices.pick(choices.oneIn(2) ? nodes : wipeable);
 	const neighbours = linkedTo(cluster, node);
@@ -123,67 +122,67 @@ function* forgottenPromise(run: RunningCluster): FaultSequence {
 
 	if (choices.oneIn(2)) yield* adminCommands(run, node);
 	const [first, others] = choices.split(neighbours);
-	for (const other of others) give([nowUs(), mayHold && choices.oneIn(2) ? `clog ${other} ${choices.pick(["", "-> "])}${node}` : `cut ${other} ${node}`]);
-	// The last messages between the two groups arrive before these are separated.
+	for (const other of others) schedule([nowUs(), mayHold && choices.oneIn(2) ? `clog ${other} ${choices.pick(["", "-> "])}${node}` : `cut ${other} ${node}`]);
+	// Lets the last messages between the groups arrive before they are separated.
 	if (choices.oneIn(2)) {
 		yield waitForMessage(others, [node]);
 		yield { untilUs: nowUs() + 1_000 + choices.below(10_000) };
 	}
 	const paused = kinds.includes("pause") && choices.oneIn(3) ? others : [];
-	for (const other of paused) give([nowUs(), `pause ${other}`]);
+	for (const other of paused) schedule([nowUs(), `pause ${other}`]);
 	const between = first.flatMap((a) => others.filter((b) => isLinked(cluster, a, b)).map((b) => `${a} ${b}`));
-	for (const link of between) give([nowUs(), `cut ${link}`]);
-	if (mayHold && choices.oneIn(2)) yield* messagesAtOnce(run, { from: first, to: node, next: () => waitForMessage(first, [node]) });
+	for (const link of between) schedule([nowUs(), `cut ${link}`]);
+	if (mayHold && choices.oneIn(2)) yield* deliverInBurst(run, { from: first, to: node, next: () => waitForMessage(first, [node]) });
 	else if (choices.oneIn(2)) yield { untilUs: nowUs() + drawDurationUs(run) };
 
-	// Best before the disk has synced. Few services send anything then.
+	// Prefer a crash before the disk has synced, although few services send at that point.
 	const early = choices.oneIn(2) ? yield waitForMessage([node], first, "sentBeforeSync", durationUsMax(cluster) / 10) : null;
 	const promise = early ?? (yield waitForMessage([node], first, choices.pick<TriggerKind>(["sentAfterSync", "sent"])));
 	if (promise !== null) {
 		const crashUs = nowUs();
 		const isWiped = kinds.includes("wipe") && choices.oneIn(2) && run.takeWipe(node);
-		give([crashUs, `crash ${node}`], ...(isWiped ? [[crashUs, `wipe ${node}`] as const] : []));
+		schedule([crashUs, `crash ${node}`], ...(isWiped ? [[crashUs, `wipe ${node}`] as const] : []));
 		yield { untilUs: crashUs + 1 };
 		const restartUs = crashUs + 1_000 + choices.below(20_000);
-		give([restartUs, `restart ${node}`]);
+		schedule([restartUs, `restart ${node}`]);
 		yield { untilUs: restartUs + 1 };
 		if (isWiped || choices.oneIn(2)) {
-			// Until then the first group may tell it a part of what it forgot.
+			// Before the cut, the first group may restore a part of the node's lost state.
 			const bootDelayUs = cluster.plan.nodes.find(({ name }) => name === node)?.bootDelayUs ?? 0;
 			let answer: Trigger | null = promise;
 			for (let answers = choices.below(20); answers > 0 && answer !== null; answers--) {
 				answer = yield waitForMessage([node], first, "sent", bootDelayUs + durationUsMax(cluster) / 10);
 			}
-			for (const other of first) give([nowUs(), `cut ${node} ${other}`]);
+			for (const other of first) schedule([nowUs(), `cut ${node} ${other}`]);
 		}
-		for (const other of others) give([nowUs() + choices.below(50_000), `heal ${node} ${other}`]);
-		// The others need time to act without the first group.
+		for (const other of others) schedule([nowUs() + choices.below(50_000), `heal ${node} ${other}`]);
+		// The second group needs time to make progress without the first.
 		yield { untilUs: nowUs() + durationUsMax(cluster) / 4 + choices.below(durationUsMax(cluster)) };
 	}
 
 	const soon = (): number => nowUs() + choices.below(100_000);
-	for (const other of paused) give([soon(), `resume ${other}`]);
-	for (const other of neighbours) give([soon(), `heal ${node} ${other}`]);
-	for (const link of between) give([soon(), `heal ${link}`]);
+	for (const other of paused) schedule([soon(), `resume ${other}`]);
+	for (const other of neighbours) schedule([soon(), `heal ${node} ${other}`]);
+	for (const link of between) schedule([soon(), `heal ${link}`]);
 }
 
 interface HeldMessages {
 	readonly from: readonly string[];
 	readonly to: string;
-	/** Until one of them is sent. */
+	/** Waits until the next message is sent. */
 	next(): Wait;
 }
 
-/** Links hold some messages to a node and deliver them together, so that it answers the last while it still writes the first. */
-function* messagesAtOnce({ choices, give, nowUs }: RunningCluster, { from, to, next }: HeldMessages): FaultSequence {
-	for (const sender of from) give([nowUs(), `clog ${sender} -> ${to}`]);
+/** Holds several messages to a node and releases them together, so that it answers the last while still writing the first. */
+function* deliverInBurst({ choices, give: schedule, nowUs }: RunningCluster, { from, to, next }: HeldMessages): FaultSequence {
+	for (const sender of from) schedule([nowUs(), `clog ${sender} -> ${to}`]);
 	for (let held = choices.below(5); held > 0; held--) yield next();
 	const deliverUs = nowUs() + choices.below(5_000);
-	for (const sender of from) give([deliverUs, `heal ${sender} ${to}`]);
+	for (const sender of from) schedule([deliverUs, `heal ${sender} ${to}`]);
 }
 
-/** A fault that begins now. @param peer the other end, for faults of links; drawn if there is no link to it */
-function giveFault(run: RunningCluster, kind: FaultKind, node: string, peer = ""): void {
+/** Starts a fault now. @param peer the other end for link faults; chosen at random if there is no link to it */
+function injectFault(run: RunningCluster, kind: FaultKind, node: string, peer = ""): void {
 	const atUs = run.nowUs();
 	run.give(...commandsOf(run, { kind, node, peer, atUs, endUs: atUs + drawDurationUs(run) }));
 }

@@ -1,4 +1,4 @@
-/** Keeps what the programs of a run publish, what users asked and were answered, and how nodes crashed by themselves. */
+/** Collects the published facts, the `ask` requests with their answers, and the program failures of a run. */
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { decode } from "../../src/shared/codec.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../src/shared/event-record.ts";
@@ -14,11 +14,11 @@ export interface StatedFact<Name extends string = string> {
 
 export interface Question {
 	readonly line: string;
-	/** Null: there was none. */
+	/** Null if unanswered. */
 	answer: string | null;
 }
 
-interface KeptFact {
+interface EncodedFact {
 	readonly node: number;
 	readonly atUs: number;
 	readonly body: Uint8Array;
@@ -35,11 +35,11 @@ const crashReason = offsetOf("nodeCrashed", "reason");
 
 export class FactList implements EventObserver {
 	readonly kindIds: ReadonlySet<number> = new Set([factId, crashedId, askedId, answeredId]);
-	/** Programs that failed, in sentences. */
+	/** One message per program failure. */
 	readonly failures: string[] = [];
 	readonly #plan: Plan;
-	readonly #facts = new Map<number, KeptFact[]>();
-	/** By their number. */
+	readonly #facts = new Map<number, EncodedFact[]>();
+	/** By ask sequence number. */
 	readonly #questions = new Map<number, Question & { readonly node: number }>();
 
 	constructor(plan: Plan) {
@@ -62,23 +62,23 @@ export class FactList implements EventObserver {
 				return;
 			}
 			default:
-				this.#keep(node, words, start);
+				this.#addFact(node, words, start);
 		}
 	}
 
-	#keep(node: number, words: Int32Array, start: number): void {
+	#addFact(node: number, words: Int32Array, start: number): void {
 		const name = words[start + factName] as number;
 		const facts = this.#facts.get(name) ?? [];
 		if (facts.length === 0) this.#facts.set(name, facts);
 		facts.push({ node, atUs: readUs(words, start + recordAtWord), body: bodyOf(words, start).slice() });
 	}
 
-	/** What was asked at a node, in order. */
+	/** Requests to a node, in order. */
 	questionsAt(name: string): readonly Question[] {
 		return [...this.#questions.values()].filter(({ node }) => this.#plan.nodes[node]?.name === name);
 	}
 
-	/** In the order of the log. */
+	/** Facts with this name, in log order. */
 	of<Name extends string>(name: Name): readonly StatedFact<Name>[] {
 		const facts = this.#facts.get(this.#plan.names.indexOf(name)) ?? [];
 		return facts.map(({ node, atUs, body }) => ({ node: this.#plan.nodes[node]?.name ?? "", atUs, value: decode(body) as FactValue<Name> }));

@@ -1,16 +1,16 @@
-/** Counts the faults that really happened in runs. A command without an effect, such as a pause of a node that is down, does not count. */
+/** Counts the faults that took effect. Commands without effect, such as pausing a crashed node, are not counted. */
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { kindId, offsetOf } from "../../src/shared/event-record.ts";
 import { crashReasons, diskFailures, dropReasons, type EventKind } from "../../src/shared/event-schema.ts";
 
-const faultsSeen = [
+const faultNames = [
 	...["crash", "pause", "slow processor", "clock set", "clock drift"],
 	...["partition", "cut link", "link cut one way", "held messages", "message lost", "message lost on a cut link", "duplicate"],
 	...["unsynced write lost", "torn write", "read error", "wiped disk"],
 ] as const;
 
-/** The name of the fault that an event is, or null. */
-type Naming = (words: Int32Array, start: number) => string | null;
+/** Returns the name of the fault that an event represents, or null. */
+type Classifier = (words: Int32Array, start: number) => string | null;
 
 function field(kind: EventKind, name: string): (words: Int32Array, start: number) => number {
 	const offset = offsetOf(kind as never, name as never);
@@ -32,7 +32,7 @@ const lossNames: { readonly [reason: number]: string } = {
 	[dropReasons.indexOf("partition")]: "message lost on a cut link",
 };
 
-const namings: { readonly [kind in EventKind]?: Naming } = {
+const classifiers: { readonly [kind in EventKind]?: Classifier } = {
 	nodeCrashed: (words, start) => (crashReason(words, start) === crashReasons.indexOf("command") ? "crash" : null),
 	nodePaused: () => "pause",
 	nodeSlowed: (words, start) => (factor(words, start) > 1_000 ? "slow processor" : null),
@@ -48,19 +48,19 @@ const namings: { readonly [kind in EventKind]?: Naming } = {
 	diskWiped: () => "wiped disk",
 };
 
-const namingOf = new Map((Object.keys(namings) as EventKind[]).map((kind) => [kindId(kind), namings[kind] as Naming]));
+const classifierByKindId = new Map((Object.keys(classifiers) as EventKind[]).map((kind) => [kindId(kind), classifiers[kind] as Classifier]));
 
 export class FaultTally implements EventObserver {
-	readonly kindIds: ReadonlySet<number> = new Set(namingOf.keys());
+	readonly kindIds: ReadonlySet<number> = new Set(classifierByKindId.keys());
 	readonly #counts = new Map<string, number>();
 
 	onEvent(words: Int32Array, start: number): void {
-		const fault = namingOf.get(words[start] as number)?.(words, start) ?? null;
+		const fault = classifierByKindId.get(words[start] as number)?.(words, start) ?? null;
 		if (fault !== null) this.#counts.set(fault, (this.#counts.get(fault) ?? 0) + 1);
 	}
 
-	/** Faults that happened less often. */
-	rarerThan(least: number): readonly string[] {
-		return faultsSeen.filter((fault) => (this.#counts.get(fault) ?? 0) < least);
+	/** Names of the faults that occurred fewer than `minCount` times. */
+	rarerThan(minCount: number): readonly string[] {
+		return faultNames.filter((fault) => (this.#counts.get(fault) ?? 0) < minCount);
 	}
 }

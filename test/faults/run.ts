@@ -1,4 +1,4 @@
-/** One run of a service under faults. The faults are drawn while the run goes on; from the list of them it can be repeated. */
+/** One run of a service under faults. Faults are generated during the run and recorded, so that it can be replayed. */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { type InvariantVerdict, InvariantWatch, invariantsOf } from "../../src/core/invariants.ts";
 import { Kernel, type RecordedCommand } from "../../src/core/kernel.ts";
@@ -11,37 +11,37 @@ import { drawFaults, type RunningCluster, type TimedCommand, type Wait } from ".
 import { FactList } from "./fact-list.ts";
 import { type Trigger, TriggerWatch } from "./triggers.ts";
 
-/** The commands of one fault with its end, or those of an administrator. */
+/** The commands of one fault including its recovery, or one administrative command. */
 export type Fault = readonly TimedCommand[];
 
 export interface FaultRun {
-	/** What went wrong, in sentences. A violated invariant comes first in its sentence, by name. */
+	/** One message per problem. Invariant violations start with the invariant's name. */
 	readonly problems: readonly string[];
 	readonly faults: readonly Fault[];
-	/** Whether a node lost data from its disk on which others may rely. If so, other faults after that are worth a try. */
+	/** Whether a node lost disk data that others may rely on. If so, other faults after that point are worth trying. */
 	readonly hasForgotten: boolean;
 }
 
-/** Commands after which all nodes run, all links deliver every message, and all clocks and processors have their usual speed. */
-function healing(kernel: Kernel, faults: readonly Fault[]): readonly string[] {
+/** Commands that restart and resume all nodes, heal all links, and reset clock drift and processor speed. */
+function healCommands(kernel: Kernel, faults: readonly Fault[]): readonly string[] {
 	const { nodes, switches, links } = kernel.plan;
-	const ends = [...nodes, ...switches].map(({ name }) => name);
-	const given = faults.flat().map(([, line]) => line);
+	const vertexNames = [...nodes, ...switches].map(({ name }) => name);
+	const issued = faults.flat().map(([, line]) => line);
 	const lines = ["heal all"];
 	for (const [node, { name }] of nodes.entries()) {
 		const status = kernel.nodes[node]?.status;
 		if (status === "down") lines.push(`restart ${name}`);
 		if (status === "paused") lines.push(`resume ${name}`);
-		if (given.some((line) => line.startsWith(`slow ${name}`))) lines.push(`slow ${name} 1x`);
-		if (given.some((line) => line.startsWith(`drift ${name}`))) lines.push(`drift ${name} 0ppm`);
+		if (issued.some((line) => line.startsWith(`slow ${name}`))) lines.push(`slow ${name} 1x`);
+		if (issued.some((line) => line.startsWith(`drift ${name}`))) lines.push(`drift ${name} 0ppm`);
 	}
 	for (const { a, b, forward, backward } of links) {
-		if (forward.lossRatio > 0 || backward.lossRatio > 0) lines.push(`set link ${ends[a]} ${ends[b]} lossRatio 0`);
+		if (forward.lossRatio > 0 || backward.lossRatio > 0) lines.push(`set link ${vertexNames[a]} ${vertexNames[b]} lossRatio 0`);
 	}
 	return lines;
 }
 
-/** Gives the kernel the faults that are drawn. */
+/** Passes the generated faults to the kernel. */
 class FaultInjector implements RunningCluster {
 	readonly cluster: ClusterUnderTest;
 	readonly choices: Choices;
@@ -66,7 +66,7 @@ class FaultInjector implements RunningCluster {
 	readonly nowUs = (): number => this.#kernel.commandUs;
 
 	readonly give = (...commands: readonly TimedCommand[]): void => {
-		// Healing ends what would last longer.
+		// Later recovery commands are unnecessary, because everything is healed at `healUs`.
 		const fault = commands.filter(([atUs]) => atUs < this.cluster.healUs);
 		if (fault.length > 0) this.faults.push(fault.map(([atUs, line]) => [this.#kernel.command(line, atUs).atUs, line]));
 	};
@@ -95,9 +95,9 @@ class FaultInjector implements RunningCluster {
 export interface RunOptions {
 	readonly cluster: ClusterUnderTest;
 	readonly seed: number;
-	/** Faults to repeat. When left out, they are drawn from the seed. */
+	/** Faults to replay. Default: generated from the seed. */
 	readonly faults?: readonly Fault[];
-	/** Another number gives other faults after a node has lost data on which others may rely. */
+	/** Varies the faults that follow a loss of data that others may rely on. */
 	readonly variation?: number;
 	readonly observers?: readonly EventObserver[];
 	/** Called at the end with the result of each invariant. */
@@ -116,9 +116,9 @@ export function runUnderFaults(options: RunOptions): FaultRun {
 	if (options.faults === undefined) injector.run();
 	const faults = options.faults ?? injector.faults;
 	kernel.advance({ untilUs: healUs });
-	for (const line of healing(kernel, faults)) kernel.command(line);
+	for (const line of healCommands(kernel, faults)) kernel.command(line);
 	kernel.advance({ untilUs: plan.untilUs });
-	const inspect = (node: string, service: string): Inspection => (kernel.inspect(indexIn(plan, node))?.[service] ?? {}) as Inspection;
+	const inspect = (node: string, service: string): Inspection => (kernel.inspect(nodeIndex(plan, node))?.[service] ?? {}) as Inspection;
 	const verdicts = invariants.verdicts();
 	options.onVerdicts?.(verdicts);
 	const problems = [
@@ -130,6 +130,6 @@ export function runUnderFaults(options: RunOptions): FaultRun {
 	return { problems, faults, hasForgotten: injector.hasForgotten };
 }
 
-function indexIn(plan: Plan, node: string): number {
+function nodeIndex(plan: Plan, node: string): number {
 	return plan.nodes.findIndex(({ name }) => name === node);
 }

@@ -1,4 +1,4 @@
-/** Searches for faults under which a service breaks a promise, and then for the fewest of them that are enough. */
+/** Searches for faults that make a service violate an invariant, and shrinks them to a minimal set. */
 import type { ServiceUnderTest } from "./cluster.ts";
 import { type Fault, type RunOptions, runUnderFaults } from "./run.ts";
 
@@ -10,22 +10,22 @@ export interface Failure {
 
 const runsMaxDefault = 8;
 
-/** Tries the faults of one seed. @returns null if nothing went wrong */
-export function search(service: ServiceUnderTest, seed: number, watch: Pick<RunOptions, "observers" | "onVerdicts"> = {}): Failure | null {
+/** Runs the faults of one seed. @returns null if no problem was found */
+export function search(service: ServiceUnderTest, seed: number, hooks: Pick<RunOptions, "observers" | "onVerdicts"> = {}): Failure | null {
 	for (let variation = 0; variation < (service.runsMax ?? runsMaxDefault); variation++) {
-		const { problems, faults, hasForgotten } = runUnderFaults({ cluster: service.cluster(seed), seed, variation, ...watch });
+		const { problems, faults, hasForgotten } = runUnderFaults({ cluster: service.cluster(seed), seed, variation, ...hooks });
 		if (problems.length > 0) return { seed, problems, faults };
 		if (!hasForgotten) return null;
 	}
 	return null;
 }
 
-/** The name of the violated invariant, or else the sentence up to its colon. */
+/** The message up to its first colon; for a violation, the invariant's name. */
 export function kindOf(problem: string): string {
 	return problem.split(":")[0] ?? problem;
 }
 
-/** Leaves out faults, then single commands, as long as the first problem remains. */
+/** Removes whole faults, then single commands, as long as the first problem still occurs. */
 export function shrink(service: ServiceUnderTest, failure: Failure, runsMax = 400): Failure {
 	const kind = kindOf(failure.problems[0] ?? "");
 	let smallest = failure;
@@ -38,24 +38,24 @@ export function shrink(service: ServiceUnderTest, failure: Failure, runsMax = 40
 		smallest = { seed, problems, faults };
 		return true;
 	};
-	leaveOut(smallest.faults, stillFails);
+	removeChunks(smallest.faults, stillFails);
 	const commands = smallest.faults.flat().map((command) => [command]);
-	leaveOut(commands, stillFails);
+	removeChunks(commands, stillFails);
 	return smallest;
 }
 
-/** Leaves out smaller and smaller parts of the list, from its end. */
-function leaveOut(faults: readonly Fault[], stillFails: (rest: readonly Fault[]) => boolean): void {
-	let left = faults;
-	for (let size = Math.ceil(left.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-		for (let end = left.length; end > 0; end -= size) {
-			const rest = left.filter((_, index) => index < end - size || index >= end);
-			if (rest.length < left.length && stillFails(rest)) left = rest;
+/** Delta debugging: removes ever smaller chunks, starting from the end of the list. */
+function removeChunks(faults: readonly Fault[], stillFails: (rest: readonly Fault[]) => boolean): void {
+	let remaining = faults;
+	for (let size = Math.ceil(remaining.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
+		for (let end = remaining.length; end > 0; end -= size) {
+			const rest = remaining.filter((_, index) => index < end - size || index >= end);
+			if (rest.length < remaining.length && stillFails(rest)) remaining = rest;
 		}
 	}
 }
 
-/** The command line that repeats a failure. */
+/** The command line that reproduces a failure. */
 export function repeatLine(service: string, { seed, faults }: Failure): string {
 	const commands = faults.flat().map(([atUs, line]) => ` --at '${atUs}us ${line}'`);
 	return `npm run -s faults -- ${service} --seed ${seed}${commands.join("")}`;

@@ -1,4 +1,4 @@
-/** All services that the search for faults tests, and why it does not test the others. */
+/** The services that the fault search covers, and why it skips the others. */
 import type { ServiceUnderTest } from "./cluster.ts";
 import { commitService } from "./services/commit.ts";
 import { filesService } from "./services/files.ts";
@@ -44,16 +44,16 @@ export const servicesUnderTest: readonly ServiceUnderTest[] = [
 	timeService,
 ];
 
-const noPromise = "promises nothing that faults could break";
+const noGuarantees = "has no guarantees that faults could violate";
 
-/** Services that are in none of these clusters, by their names in labs. */
+/** Reasons for skipping, by service name. */
 export const servicesNotTested: { readonly [service: string]: string } = {
-	chatter: noPromise,
+	chatter: noGuarantees,
 	crowd: "measures how a website does under faults",
 	drives: "measures how much data a year of failed drives costs; src/os/drives compares it with the theory",
 	"drives-coordinator": "see drives",
-	echo: noPromise,
+	echo: noGuarantees,
 	misbehaving: "fails on purpose",
-	ping: noPromise,
-	"web-server": noPromise,
+	ping: noGuarantees,
+	"web-server": noGuarantees,
 };

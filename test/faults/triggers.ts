@@ -1,6 +1,6 @@
 /**
- * Watches a run for events after which a fault does most harm: writes and syncs of a disk, and the messages that a node
- * sends before and after them. It stops the run there, so that the fault comes directly after the event.
+ * Watches a run for the events after which a fault does most harm: disk writes, syncs, and the messages sent around them. The caller
+ * stops the run there, to inject a fault directly after the event.
  */
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { kindId, offsetOf, recordNodeWord } from "../../src/shared/event-record.ts";
@@ -18,7 +18,7 @@ export type TriggerKind = (typeof triggerKinds)[number];
 export interface Trigger {
 	readonly kind: TriggerKind;
 	readonly node: number;
-	/** Of a message; otherwise -1. */
+	/** -1 unless the trigger is a message. */
 	readonly receiver: number;
 }
 
@@ -44,17 +44,17 @@ interface Disk {
 export class TriggerWatch implements EventObserver {
 	readonly kindIds: ReadonlySet<number> = new Set([sentId, writtenId, syncedId, crashedId, lostId, wipedId]);
 	readonly #disks = new Map<number, Disk>();
-	#isWanted: ((trigger: Trigger) => boolean) | null = null;
+	#matches: ((trigger: Trigger) => boolean) | null = null;
 	#found: Trigger | null = null;
-	/** Whether the node that crashed last had sent messages while writes were not synced. */
+	/** Whether the most recently crashed node had sent messages while it had unsynced writes. */
 	#hadSentBeforeSync = false;
-	/** Called when the event has happened that `waitFor` asked for. */
+	/** Called when an event matches the predicate given to `waitFor`. */
 	onFound: () => void = () => {};
-	/** Called when a node has lost data from its disk after it sent messages that may depend on them. */
+	/** Called when a node loses disk data that its sent messages may depend on. */
 	onForgotten: () => void = () => {};
 
-	waitFor(isWanted: ((trigger: Trigger) => boolean) | null): void {
-		this.#isWanted = isWanted;
+	waitFor(matches: ((trigger: Trigger) => boolean) | null): void {
+		this.#matches = matches;
 		this.#found = null;
 	}
 
@@ -97,12 +97,12 @@ export class TriggerWatch implements EventObserver {
 				this.onForgotten();
 				return;
 			case sentId:
-				this.#sent(disk, node, words[start + sentTo] as number);
+				this.#onSent(disk, node, words[start + sentTo] as number);
 				return;
 		}
 	}
 
-	#sent(disk: Disk, node: number, receiver: number): void {
+	#onSent(disk: Disk, node: number, receiver: number): void {
 		if (receiver === node) return;
 		if (disk.unsynced.size > 0) {
 			disk.hasSentBeforeSync = true;
@@ -113,9 +113,9 @@ export class TriggerWatch implements EventObserver {
 	}
 
 	#check(kind: TriggerKind, node: number, receiver = -1): void {
-		if (this.#found !== null || this.#isWanted === null) return;
+		if (this.#found !== null || this.#matches === null) return;
 		const trigger = { kind, node, receiver };
-		if (!this.#isWanted(trigger)) return;
+		if (!this.#matches(trigger)) return;
 		this.#found = trigger;
 		this.onFound();
 	}

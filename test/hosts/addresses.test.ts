@@ -1,4 +1,4 @@
-/** Who can reach the web host: this computer alone, unless another address was asked for. */
+/** The web host listens on 127.0.0.1 only, unless `--address` names another address. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -28,7 +28,7 @@ async function serve(...flags: readonly string[]): Promise<URL> {
 	return new URL(out.trim());
 }
 
-/** Whether a port of an address can still be had: not where somebody listens there, or on every address. */
+/** Whether the port can be bound: false if a server listens on this address or on all addresses. */
 function isFree(host: string, port: number): Promise<boolean> {
 	return new Promise((resolve) => {
 		const server = createServer();
@@ -37,22 +37,22 @@ function isFree(host: string, port: number): Promise<boolean> {
 	});
 }
 
-// Other systems have one address of this kind alone.
-test.runIf(process.platform === "linux")("nobody listens on another address of this computer", async () => {
+// Other platforms have only one loopback address.
+test.runIf(process.platform === "linux")("the host listens only on 127.0.0.1 by default", async () => {
 	const { port, hostname } = await serve();
 	expect(hostname).toBe("127.0.0.1");
 	expect(await isFree(hostname, Number(port))).toBe(false);
 	expect(await isFree("127.0.0.2", Number(port))).toBe(true);
 });
 
-test.runIf(process.platform === "linux")("an address that was asked for by its flag is the one that is served, by that name alone", async () => {
+test.runIf(process.platform === "linux")("with --address, the host listens only on that address", async () => {
 	const url = await serve("--address", "127.0.0.2");
 	expect(url.hostname).toBe("127.0.0.2");
 	expect((await fetch(url, { redirect: "manual" })).status).toBe(303);
 	expect(await isFree("127.0.0.1", Number(url.port))).toBe(true);
 });
 
-test("all addresses at once are refused at the start, in words that name what to type", async () => {
+test("the wildcard address is rejected with a hint at a usable one", async () => {
 	host = undefined;
 	const { code, out, err } = await quorate(["serve", "--no-open", "--library", join(folder, "library"), "--address", "0.0.0.0"], { cwd: folder });
 	expect([code, out]).toEqual([2, ""]);

@@ -20,11 +20,11 @@ afterEach(async () => {
 test("the lab service refuses exports, keys and marking, and still serves lessons", async () => {
 	const client = lab.window();
 	expect((await client.welcome).areAnswersOff).toBe(true);
-	const refusal = { code: "not-here", message: expect.stringContaining("turned off") };
-	for (const format of lessonFormats) await expect(client.call("lessons.export", { lesson, language: "en", format })).rejects.toMatchObject(refusal);
+	const rejection = { code: "not-here", message: expect.stringContaining("turned off") };
+	for (const format of lessonFormats) await expect(client.call("lessons.export", { lesson, language: "en", format })).rejects.toMatchObject(rejection);
 	const lessons = [{ lesson, text: null, questions: [] }];
-	await expect(client.call("assignments.make", { title: "Key", lessons, seeds: 1, points: {} })).rejects.toMatchObject(refusal);
-	await expect(client.call("marking.list", {})).rejects.toMatchObject(refusal);
+	await expect(client.call("assignments.make", { title: "Key", lessons, seeds: 1, points: {} })).rejects.toMatchObject(rejection);
+	await expect(client.call("marking.list", {})).rejects.toMatchObject(rejection);
 	expect((await client.call("lessons.read", { lesson, language: "en" })).lesson.id).toBe(lesson);
 });
 

@@ -1,4 +1,4 @@
-/** Work that is called off ends then and there: it says so, finds nothing, and leaves nothing behind. */
+/** A cancelled job stops at once, reports its state, and leaves no result or file. */
 import { existsSync, readdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -19,63 +19,63 @@ beforeEach(async () => {
 });
 afterEach(() => lab.close());
 
-/** Everything that is told of a job from now on. */
-function toldOf({ job }: { readonly job: string }): { readonly states: string[] } {
+/** Collects the states that are pushed for a job from now on. */
+function recordStates({ job }: { readonly job: string }): { readonly states: string[] } {
 	const states: string[] = [];
 	client.on("job", (push) => void (push.job.job === job ? states.push(push.job.state) : undefined));
 	return { states };
 }
 
-const wholeExport = { format: "jsonl", fromUs: null, toUs: null, kinds: null, nodes: null, search: null, drawing: null } as const;
+const fullExport = { format: "jsonl", fromUs: null, toUs: null, kinds: null, nodes: null, search: null, drawing: null } as const;
 
-test("a verification ends without a verdict, and the next one has one", async () => {
+test("a cancelled verification has no result, and the next one succeeds", async () => {
 	const { job } = await client.call("jobs.verify", { session: "long", branch: null });
-	const { states } = toldOf(job);
+	const { states } = recordStates(job);
 	expect(job.state).toBe("running");
 	const { job: ended } = await client.call("jobs.cancel", { job: job.job });
 	expect(ended).toMatchObject({ state: "cancelled", verdict: null, error: null });
 	const again = nextPush(client, "job", (push) => push.job.job !== job.job && push.job.state !== "running");
 	await client.call("jobs.verify", { session: "long", branch: null });
 	expect((await again).job).toMatchObject({ state: "done", verdict: { same: true } });
-	// It may have told how far it is before; nothing came of it meanwhile.
+	// Progress updates may precede the cancellation, but no result may.
 	expect(states.filter((state) => state !== "running")).toEqual(["cancelled"]);
 	expect(states.at(-1)).toBe("cancelled");
 });
 
-test("a verification tells how far it is, and never less than before", async () => {
-	const parts: number[] = [];
+test("verification progress never decreases", async () => {
+	const ratios: number[] = [];
 	const done = nextPush(client, "job", ({ job }) => {
-		parts.push(job.total === 0 ? 0 : job.done / job.total);
+		ratios.push(job.total === 0 ? 0 : job.done / job.total);
 		return job.state !== "running";
 	});
 	await client.call("jobs.verify", { session: "long", branch: null });
 	const { job } = await done;
-	expect(parts.length).toBeGreaterThan(3);
-	expect(parts).toEqual([...parts].sort((a, b) => a - b));
+	expect(ratios.length).toBeGreaterThan(3);
+	expect(ratios).toEqual([...ratios].sort((a, b) => a - b));
 	expect([job.done, job.total > 1_000]).toEqual([job.total, true]);
 });
 
-test("an export leaves neither the file nor what it was while it grew", async () => {
-	// A whole one first: it says where files grow.
-	const whole = nextPush(client, "job", ({ job }) => job.state === "done");
-	await client.call("jobs.export", { run, ...wholeExport });
-	const { path } = lab.service.files.get((await whole).job.file?.ticket ?? "");
-	const growing = dirname(path);
-	const before = readdirSync(growing);
+test("a cancelled export leaves neither the file nor a partial file", async () => {
+	// A complete export first, to find the output folder.
+	const completed = nextPush(client, "job", ({ job }) => job.state === "done");
+	await client.call("jobs.export", { run, ...fullExport });
+	const { path } = lab.service.files.get((await completed).job.file?.ticket ?? "");
+	const outputFolder = dirname(path);
+	const before = readdirSync(outputFolder);
 	expect(existsSync(path)).toBe(true);
 
-	const begun = nextPush(client, "job", ({ job }) => job.state === "running" && job.done > 0);
-	const { job } = await client.call("jobs.export", { run, ...wholeExport });
-	await begun;
-	expect(readdirSync(growing).length).toBeGreaterThan(before.length);
+	const started = nextPush(client, "job", ({ job }) => job.state === "running" && job.done > 0);
+	const { job } = await client.call("jobs.export", { run, ...fullExport });
+	await started;
+	expect(readdirSync(outputFolder).length).toBeGreaterThan(before.length);
 	const { job: ended } = await client.call("jobs.cancel", { job: job.job });
 	expect(ended).toMatchObject({ state: "cancelled", file: null });
-	expect(readdirSync(growing)).toEqual(before);
+	expect(readdirSync(outputFolder)).toEqual(before);
 });
 
-test("what is done already stays done, and what there is not cannot be called off", async () => {
+test("cancelling a finished job changes nothing, and cancelling an unknown job fails", async () => {
 	const done = nextPush(client, "job", ({ job }) => job.state === "done");
-	const { job } = await client.call("jobs.export", { run, ...wholeExport });
+	const { job } = await client.call("jobs.export", { run, ...fullExport });
 	await done;
 	const { job: after } = await client.call("jobs.cancel", { job: job.job });
 	expect(after).toMatchObject({ state: "done" });

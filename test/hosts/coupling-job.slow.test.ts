@@ -1,4 +1,4 @@
-/** One box or many as a job of the window: it tells how far it is, what it found, and ends when it is called off. */
+/** The "One box or many" benchmark as a job: progress, result and cancellation. */
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { nextPush, type TestLab, testLab } from "../support/lab-window.ts";
 
@@ -8,26 +8,26 @@ beforeEach(() => {
 });
 afterEach(() => lab.close());
 
-test("the machine is measured while the window goes on, and every window is told what was found", async () => {
+test("the benchmark runs in the background, and every window receives its result", async () => {
 	const [client, other] = [lab.window(), lab.window()];
 	await Promise.all([client.welcome, other.welcome]);
 	const halfWay = nextPush(other, "job", ({ job }) => job.kind === "coupling" && job.state === "running" && job.done > 0);
-	const over = nextPush(other, "job", ({ job }) => job.kind === "coupling" && job.state !== "running");
+	const finished = nextPush(other, "job", ({ job }) => job.kind === "coupling" && job.state !== "running");
 	const { job: started } = await client.call("jobs.coupling", {});
 	expect(started).toMatchObject({ kind: "coupling", state: "running", coupling: null });
 
 	const { job: joined } = await other.call("jobs.coupling", {});
 	expect(joined.job).toBe(started.job);
 
-	// It blocks its thread, not this one.
-	const { job: going } = await halfWay;
-	expect(going.done).toBeLessThan(going.total);
+	// The job blocks its own thread, not the service's.
+	const { job: running } = await halfWay;
+	expect(running.done).toBeLessThan(running.total);
 	expect((await client.call("labs.list", {})).labs.length).toBeGreaterThan(20);
 
-	const { job } = await over;
+	const { job } = await finished;
 	expect(job).toMatchObject({ job: started.job, state: "done", error: null, verdict: null, file: null });
 	const { coupling } = job;
-	if (coupling === null) throw new Error("nothing was found");
+	if (coupling === null) throw new Error("the job has no result");
 	expect(coupling.threads).toBeGreaterThanOrEqual(2);
 	expect(coupling.counter.atomic.counted).toBe(coupling.counter.times);
 	expect(coupling.counter.plain.counted).toBeLessThanOrEqual(coupling.counter.times);
@@ -39,7 +39,7 @@ test("the machine is measured while the window goes on, and every window is told
 	]);
 });
 
-test("a measurement that is called off says so, and another can begin", async () => {
+test("a cancelled benchmark reports its state, and another can start", async () => {
 	const client = lab.window();
 	await client.welcome;
 	const { job: started } = await client.call("jobs.coupling", {});

@@ -1,4 +1,4 @@
-/** However a host is made to end, short of being killed, it closes what it records first. */
+/** A host closes its recordings on every kind of exit except SIGKILL. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -31,16 +31,16 @@ async function expectClosed(): Promise<void> {
 	expect((await quorate(["info", join(folder, "lesson.quorate"), "--json"])).code).toBe(0);
 }
 
-test("asked over and over, it ends when its recordings are closed", async () => {
+test("repeated signals exit once, after recordings are closed", async () => {
 	const { child, ended } = await startRecording();
 	for (const signal of ["SIGINT", "SIGINT", "SIGTERM", "SIGINT", "SIGHUP"] as const) child.kill(signal);
 	expect(await ended).toBe(0);
 	await expectClosed();
 });
 
-test("a fault that nobody caught ends the host when its recordings are closed, is no success, and is in the log with its stack", async () => {
-	const fault = join(rootDirectory, "test/support/fail-when-told.mjs");
-	const { child, ended } = await startRecording(`export NODE_OPTIONS="--import=${fault}"`);
+test("an uncaught error is logged with its stack and exits with a failure code, after recordings are closed", async () => {
+	const preloadScript = join(rootDirectory, "test/support/fail-when-told.mjs");
+	const { child, ended } = await startRecording(`export NODE_OPTIONS="--import=${preloadScript}"`);
 	child.kill("SIGUSR2");
 	expect(await ended).toBe(70);
 	expect(readFileSync(join(folder, "quorate-errors.log"), "utf8")).toMatch(/Error: a fault that nobody caught\n {4}at .*fail-when-told/);

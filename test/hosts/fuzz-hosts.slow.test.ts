@@ -1,6 +1,6 @@
 /**
- * Ten thousand frames that nobody should send, through each host's own transport: a real socket, and the messages
- * of Electron. Each is answered once, by the contract; what others do is not disturbed, and nothing is left behind.
+ * Fuzzes both host transports, the WebSocket and Electron IPC, with hostile frames. Each frame must get exactly one valid response,
+ * other runs must be unaffected, and nothing may leak.
  */
 
 import { EventEmitter } from "node:events";
@@ -27,9 +27,9 @@ vi.mock("electron", async () => {
 	return { ipcMain: electron.ipcMain };
 });
 
-const frames = 4_000;
-const perWindow = 500;
-const atOnce = 25;
+const frameCount = 4_000;
+const framesPerWindow = 500;
+const framesInFlight = 25;
 const seed = 20_26;
 
 let folder = "";
@@ -38,16 +38,16 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** A window whose words are the test's own, by whatever transport. */
+/** A client that sends raw bytes over either transport. */
 interface RawWindow {
 	send(bytes: Uint8Array): void;
 	close(): Promise<void>;
 }
-type OpenRaw = (take: (frame: LabFrame) => void) => Promise<RawWindow>;
+type OpenRaw = (onFrame: (frame: LabFrame) => void) => Promise<RawWindow>;
 
-/** Begun before all, and looked at after: one run to act on, and one that nobody may touch. */
-async function begin(client: LabClient): Promise<string> {
-	await client.call("runs.start", startOf("ping", { startPaused: true, session: "victim" })); // r1, which the frames know
+/** Starts one run for the fuzzer to act on, and one that must stay untouched. @returns the id of the second */
+async function startRuns(client: LabClient): Promise<string> {
+	await client.call("runs.start", startOf("ping", { startPaused: true, session: "victim" })); // r1, the id that the frames use
 	const { run } = await client.call("runs.start", startOf("ping", { startPaused: true, session: "precious" }));
 	await client.call("runs.command", { run: run.run, line: "pause server-1", atUs: null });
 	await client.call("notes.add", { session: "precious", branch: 0, eventIndex: 0, text: "mine" });
@@ -66,40 +66,40 @@ async function expectUnharmed(client: LabClient, service: LabService, run: strin
 
 const codes: ReadonlySet<string> = new Set(errorCodes);
 
-/** @returns what was wrong with an answer, or "" */
-function wrongWith(answer: LabFrame, asked: ReadonlyMap<number, string>): string {
-	if (answer.kind === "refusal") {
-		const { code, message, advice, kept } = answer.error;
+/** @returns a description of the defect, or "" if the response is valid */
+function defectOf(response: LabFrame, callNamesById: ReadonlyMap<number, string>): string {
+	if (response.kind === "refusal") {
+		const { code, message, advice, kept } = response.error;
 		if (!codes.has(code)) return `an unknown code ${code}`;
-		if (code === "internal") return `a fault of the lab's own: ${asked.get(answer.id)}`;
-		return /node_modules|\.ts:\d|\bat \w+ \(/.test(`${message} ${advice} ${kept}`) ? `it tells of its insides: ${message}` : "";
+		if (code === "internal") return `an internal error: ${callNamesById.get(response.id)}`;
+		return /node_modules|\.ts:\d|\bat \w+ \(/.test(`${message} ${advice} ${kept}`) ? `leaks internal details: ${message}` : "";
 	}
-	if (answer.kind !== "reply") return "";
-	const name = asked.get(answer.id);
-	if (name === undefined) return ""; // of a frame whose number was spoiled
-	const read = calls[name as CallName].reply.safeParse(answer.reply);
-	return read.success ? "" : `the reply to ${name} is none of the contract: ${read.error.issues[0]?.message}`;
+	if (response.kind !== "reply") return "";
+	const name = callNamesById.get(response.id);
+	if (name === undefined) return ""; // the frame's id was corrupted
+	const parsed = calls[name as CallName].reply.safeParse(response.reply);
+	return parsed.success ? "" : `the reply to ${name} violates the contract: ${parsed.error.issues[0]?.message}`;
 }
 
-/** Sends all of it, window after window: each has its own allowance of frames a second. */
+/** Sends the frames in batches, each over a new connection, because the rate limit is per connection. */
 async function sendAll(all: readonly HostileFrame[], openRaw: OpenRaw): Promise<{ readonly replies: number; readonly refusals: number }> {
 	let [replies, refusals] = [0, 0];
-	for (let from = 0; from < all.length; from += perWindow) {
-		const batch = all.slice(from, from + perWindow);
-		const asked = new Map(batch.flatMap(({ call }) => (call === null ? [] : [[call.id, call.name] as const])));
-		let [answers, wake] = [0, (): void => {}];
-		const wrong: string[] = [];
+	for (let from = 0; from < all.length; from += framesPerWindow) {
+		const batch = all.slice(from, from + framesPerWindow);
+		const callNamesById = new Map(batch.flatMap(({ call }) => (call === null ? [] : [[call.id, call.name] as const])));
+		let [responseCount, wake] = [0, (): void => {}];
+		const defects: string[] = [];
 		const window = await openRaw((frame) => {
 			if (frame.kind === "push") return;
-			answers++;
+			responseCount++;
 			if (frame.kind === "reply") replies++;
 			if (frame.kind === "refusal") refusals++;
-			const found = wrongWith(frame, asked);
-			if (found !== "") wrong.push(found);
+			const defect = defectOf(frame, callNamesById);
+			if (defect !== "") defects.push(defect);
 			wake();
 		});
 		const until = async (count: number): Promise<void> => {
-			while (answers < count)
+			while (responseCount < count)
 				await new Promise<void>((resolve) => {
 					wake = resolve;
 				});
@@ -107,57 +107,57 @@ async function sendAll(all: readonly HostileFrame[], openRaw: OpenRaw): Promise<
 		window.send(writeFrame({ kind: "hello", contractVersion }));
 		for (const [i, { bytes }] of batch.entries()) {
 			window.send(bytes);
-			if ((i + 1) % atOnce === 0) await until(i + 2);
+			if ((i + 1) % framesInFlight === 0) await until(i + 2);
 		}
 		await until(batch.length + 1);
-		expect([answers, wrong]).toEqual([batch.length + 1, []]);
+		expect([responseCount, defects]).toEqual([batch.length + 1, []]);
 		await window.close();
 	}
 	return { replies, refusals };
 }
 
-/** So that what is drawn is neither noise alone nor sense alone. */
-function expectBoth({ replies, refusals }: { readonly replies: number; readonly refusals: number }): void {
-	expect(replies).toBeGreaterThan(frames / 20);
-	expect(refusals).toBeGreaterThan(frames / 4);
+/** Checks that the generator produces both valid and invalid frames. */
+function expectRepliesAndRejections({ replies, refusals }: { readonly replies: number; readonly refusals: number }): void {
+	expect(replies).toBeGreaterThan(frameCount / 20);
+	expect(refusals).toBeGreaterThan(frameCount / 4);
 }
 
-test("through the web host's socket", async () => {
+test("the web host survives hostile frames on its socket", async () => {
 	mkdirSync(join(folder, "page"));
 	writeFileSync(join(folder, "page", "index.html"), "<!doctype html>");
 	const lab = await openWebLab({ libraryFolder: join(folder, "library"), pageFolder: join(folder, "page") });
 	try {
-		const honest = await clientAt(lab.host.url);
-		const run = await begin(honest);
+		const client = await clientAt(lab.host.url);
+		const run = await startRuns(client);
 		const { origin } = new URL(lab.host.url);
 		const { headers } = await fetch(lab.host.url, { redirect: "manual" });
 		const cookie = String(headers.get("set-cookie")).split(";")[0] ?? "";
-		const sent = await sendAll(hostileFrames({ seed, count: frames }), async (take) => {
+		const sent = await sendAll(hostileFrames({ seed, count: frameCount }), async (onFrame) => {
 			const socket = new WebSocket(`${origin.replace("http", "ws")}/lab`, { headers: { cookie, origin } });
-			socket.on("message", (data: Buffer) => take(readLabFrame(data)));
+			socket.on("message", (data: Buffer) => onFrame(readLabFrame(data)));
 			await new Promise((resolve, reject) => socket.once("open", resolve).once("error", reject));
 			return {
 				send: (bytes) => socket.send(bytes),
 				close: () => new Promise((resolve) => socket.once("close", () => resolve()).terminate()),
 			};
 		});
-		expectBoth(sent);
-		await expectUnharmed(honest, lab.service, run);
+		expectRepliesAndRejections(sent);
+		await expectUnharmed(client, lab.service, run);
 	} finally {
 		await lab.close();
 	}
 });
 
-/** What the transport needs of a window's page. */
+/** The part of Electron's `WebContents` that the transport uses. */
 class FakeContents extends EventEmitter {
 	readonly mainFrame = { url: "app://quorate/" };
 	readonly id: number;
-	readonly #take: (frame: LabFrame) => void;
+	readonly #onFrame: (frame: LabFrame) => void;
 
-	constructor(id: number, take: (frame: LabFrame) => void) {
+	constructor(id: number, onFrame: (frame: LabFrame) => void) {
 		super();
 		this.id = id;
-		this.#take = take;
+		this.#onFrame = onFrame;
 	}
 
 	isDestroyed(): boolean {
@@ -168,12 +168,12 @@ class FakeContents extends EventEmitter {
 		const bytes = structuredClone(frame);
 		setImmediate(() => {
 			this.say("quorate:taken", bytes.length);
-			this.#take(readLabFrame(bytes));
+			this.#onFrame(readLabFrame(bytes));
 		});
 	}
 
 	reload(): void {
-		throw new Error("no window is to be thrown out here");
+		throw new Error("unexpected reload");
 	}
 
 	say(channel: string, content: unknown): void {
@@ -181,19 +181,19 @@ class FakeContents extends EventEmitter {
 	}
 }
 
-test("through the messages of Electron", async () => {
+test("the Electron host survives hostile IPC messages", async () => {
 	const lab = testLab(join(folder, "library"), { name: "electron", askForFile: async () => null, saveFile: async () => ({ kind: "cancelled" }) });
 	try {
-		const honest = lab.window();
-		await honest.welcome;
-		const run = await begin(honest);
+		const client = lab.window();
+		await client.welcome;
+		const run = await startRuns(client);
 		const { ElectronWindows } = await import("../../src/main/window/electron-windows.ts");
 		const windows = new ElectronWindows(lab.service, (url) => url === "app://quorate/");
 		let count = 0;
-		const sent = await sendAll(hostileFrames({ seed: seed + 1, count: frames }), async (take) => {
-			const contents = new FakeContents(++count, take);
+		const sent = await sendAll(hostileFrames({ seed: seed + 1, count: frameCount }), async (onFrame) => {
+			const contents = new FakeContents(++count, onFrame);
 			windows.add(contents as never);
-			// What is no frame at all is not answered, and harms nobody.
+			// Messages that are not frames are ignored.
 			for (const content of ["hello", 5, null, { kind: "call" }, [1], new ArrayBuffer(8), Number.NaN]) {
 				contents.say("quorate:frame", content);
 				contents.say("quorate:taken", content);
@@ -203,43 +203,43 @@ test("through the messages of Electron", async () => {
 				close: async () => void contents.emit("destroyed"),
 			};
 		});
-		expectBoth(sent);
-		await expectUnharmed(honest, lab.service, run);
+		expectRepliesAndRejections(sent);
+		await expectUnharmed(client, lab.service, run);
 	} finally {
 		await lab.close();
 	}
 });
 
-test("a page that is loaded again in Electron begins anew: it watches nothing yet, and what the last one had not taken is forgotten", async () => {
+test("reloading a page in Electron resets its connection and subscriptions", async () => {
 	const lab = testLab(join(folder, "library"));
 	try {
-		const honest = lab.window();
-		await honest.welcome;
-		const { run } = await honest.call("runs.start", startOf("ping", { startPaused: true }));
+		const client = lab.window();
+		await client.welcome;
+		const { run } = await client.call("runs.start", startOf("ping", { startPaused: true }));
 		const { ElectronWindows } = await import("../../src/main/window/electron-windows.ts");
 		const windows = new ElectronWindows(lab.service, () => true);
-		const heard: LabFrame[] = [];
-		let told = (): void => {};
+		const received: LabFrame[] = [];
+		let wakeUp = (): void => {};
 		const contents = new FakeContents(1, (frame) => {
-			heard.push(frame);
-			told();
+			received.push(frame);
+			wakeUp();
 		});
 		const next = (): Promise<void> =>
 			new Promise((resolve) => {
-				told = resolve;
+				wakeUp = resolve;
 			});
 		windows.add(contents as never);
 		contents.say("quorate:frame", writeFrame({ kind: "hello", contractVersion }));
 		contents.say("quorate:frame", writeFrame({ kind: "call", id: 1, call: "runs.watch", request: { run: run.run } }));
-		while (!heard.some(({ kind }) => kind === "reply")) await next();
+		while (!received.some(({ kind }) => kind === "reply")) await next();
 		contents.emit("did-start-navigation", { isMainFrame: true, isSameDocument: false });
-		heard.length = 0;
+		received.length = 0;
 		contents.say("quorate:frame", writeFrame({ kind: "call", id: 2, call: "runs.list", request: {} }));
-		while (heard.length === 0) await next();
-		expect(heard).toMatchObject([{ kind: "refusal", id: 2, error: { code: "request-invalid" } }]);
-		await honest.call("runs.stepEvent", { run: run.run });
-		await honest.call("runs.stepEvent", { run: run.run });
-		expect(heard).toHaveLength(1);
+		while (received.length === 0) await next();
+		expect(received).toMatchObject([{ kind: "refusal", id: 2, error: { code: "request-invalid" } }]);
+		await client.call("runs.stepEvent", { run: run.run });
+		await client.call("runs.stepEvent", { run: run.run });
+		expect(received).toHaveLength(1);
 	} finally {
 		await lab.close();
 	}

@@ -21,7 +21,7 @@ beforeAll(() => {
 
 afterAll(() => lab.close());
 
-/** A window whose every word is the test's own. */
+/** A client that sends raw frames to the service. */
 class RawWindow {
 	readonly heard: LabFrame[] = [];
 	readonly connection: ReturnType<LabService["connect"]>;
@@ -38,7 +38,7 @@ class RawWindow {
 		});
 	}
 
-	/** All that was said in answer to something. */
+	/** Received frames other than pushes. */
 	get answers(): readonly (LabFrame & { readonly kind: "reply" | "refusal" | "welcome" })[] {
 		return this.heard.filter((frame) => frame.kind !== "push");
 	}
@@ -52,7 +52,7 @@ class RawWindow {
 	}
 }
 
-const plain: fc.Arbitrary<PlainValue> = fc.letrec<{ value: PlainValue }>((tie) => ({
+const plainValue: fc.Arbitrary<PlainValue> = fc.letrec<{ value: PlainValue }>((tie) => ({
 	value: fc.oneof(
 		{ maxDepth: 3 },
 		fc.constant(null),
@@ -68,8 +68,8 @@ const plain: fc.Arbitrary<PlainValue> = fc.letrec<{ value: PlainValue }>((tie) =
 	),
 })).value;
 
-/** Values that almost fit. */
-const nearly: fc.Arbitrary<PlainValue> = fc.oneof(
+/** Plausible but mostly invalid field values. */
+const plausibleValue: fc.Arbitrary<PlainValue> = fc.oneof(
 	fc.constantFrom<PlainValue>(
 		"r1",
 		"r999999",
@@ -87,21 +87,25 @@ const nearly: fc.Arbitrary<PlainValue> = fc.oneof(
 		"\0",
 		"con",
 	),
-	// r2 is the one that nobody is to touch.
+	// Excludes r2, the run that must stay untouched.
 	fc.integer({ min: 3, max: 5_000 }).map((number) => `r${number}`),
 	fc.constantFrom<PlainValue>(0, 1, -1, 0.5, Number.NaN, Number.MAX_SAFE_INTEGER, Number.POSITIVE_INFINITY, null, true),
-	plain,
+	plainValue,
 );
 
-const harmless = callNames.filter((name) => !["runs.start", "runs.continue", "runs.fork"].includes(name));
+const nonStartingCalls = callNames.filter((name) => !["runs.start", "runs.continue", "runs.fork"].includes(name));
 
-/** A call with the keys it should have, and values it should not. */
+/** A call with an arbitrary request, or with the right keys and arbitrary values. */
 const call: fc.Arbitrary<PlainValue> = fc.oneof(
 	fc.record({
 		kind: fc.constant("call"),
 		id: fc.integer({ min: 1, max: 1_000_000 }),
-		call: fc.oneof(fc.constantFrom(...harmless), fc.constantFrom("__proto__", "toString", "constructor", "runs.start.x", ""), fc.string({ maxLength: 80 })),
-		request: plain,
+		call: fc.oneof(
+			fc.constantFrom(...nonStartingCalls),
+			fc.constantFrom("__proto__", "toString", "constructor", "runs.start.x", ""),
+			fc.string({ maxLength: 80 }),
+		),
+		request: plainValue,
 	}),
 	fc.constantFrom(...callNames).chain((name: CallName) => {
 		const keys = Object.keys(calls[name].request.shape);
@@ -109,25 +113,25 @@ const call: fc.Arbitrary<PlainValue> = fc.oneof(
 			kind: fc.constant("call"),
 			id: fc.integer({ min: 1, max: 1_000_000 }),
 			call: fc.constant(name),
-			request: fc.record(Object.fromEntries(keys.map((key) => [key, nearly])), { requiredKeys: [] }) as fc.Arbitrary<PlainValue>,
+			request: fc.record(Object.fromEntries(keys.map((key) => [key, plausibleValue])), { requiredKeys: [] }) as fc.Arbitrary<PlainValue>,
 		});
 	}),
 );
 
 const frame: fc.Arbitrary<Uint8Array> = fc.oneof(
 	{ arbitrary: call.map(encode), weight: 8 },
-	{ arbitrary: plain.map(encode), weight: 2 },
+	{ arbitrary: plainValue.map(encode), weight: 2 },
 	{ arbitrary: fc.uint8Array({ maxLength: 64 }), weight: 2 },
-	{ arbitrary: fc.tuple(call.map(encode), fc.nat(), fc.integer({ min: 0, max: 255 })).map(([bytes, at, byte]) => flipped(bytes, at, byte)), weight: 2 },
+	{ arbitrary: fc.tuple(call.map(encode), fc.nat(), fc.integer({ min: 0, max: 255 })).map(([bytes, at, byte]) => withByte(bytes, at, byte)), weight: 2 },
 );
 
-function flipped(bytes: Uint8Array, at: number, byte: number): Uint8Array {
+function withByte(bytes: Uint8Array, at: number, byte: number): Uint8Array {
 	const copy = bytes.slice();
 	copy[at % Math.max(1, copy.length)] = byte;
 	return copy;
 }
 
-/** Of the call in a frame; 1 if there is none. */
+/** The call id in a frame, or 1 if it has none. */
 function idOf(bytes: Uint8Array): number {
 	try {
 		const { id } = decode(bytes) as { readonly id?: unknown };
@@ -137,55 +141,57 @@ function idOf(bytes: Uint8Array): number {
 	}
 }
 
-const frames = 10_000;
-const perWindow = 500;
-const atOnce = 50;
+const frameCount = 10_000;
+const framesPerWindow = 500;
+const framesInFlight = 50;
 
-describe("ten thousand frames that nobody should send", () => {
-	test("each is answered once, with an answer of the contract; the run beside them loses nothing, and nothing of them is kept", {
+describe("hostile frames", () => {
+	test("each get exactly one response, do not affect another run and leak nothing", {
 		timeout: 300_000,
 	}, async () => {
-		const honest = lab.window();
-		await honest.welcome;
-		await honest.call("runs.start", startOf("ping", { startPaused: true, session: "victim" })); // r1, which the frames know
-		const { run } = await honest.call("runs.start", startOf("ping", { startPaused: true, session: "precious" }));
+		const client = lab.window();
+		await client.welcome;
+		await client.call("runs.start", startOf("ping", { startPaused: true, session: "victim" })); // r1, the id that the frames use
+		const { run } = await client.call("runs.start", startOf("ping", { startPaused: true, session: "precious" }));
 
-		const all = fc.sample(frame, { seed: 20_26, numRuns: frames });
+		const all = fc.sample(frame, { seed: 20_26, numRuns: frameCount });
 		const before = lab.service.held.ofWindows;
-		const gone: WeakRef<object>[] = [];
-		for (let from = 0; from < all.length; from += perWindow) {
-			// Every window has its own allowance of frames a second; a new one begins with all of it.
+		const weakRefs: WeakRef<object>[] = [];
+		for (let from = 0; from < all.length; from += framesPerWindow) {
+			// The rate limit is per connection, so each batch uses a new one.
 			const window = new RawWindow(lab.service);
 			window.connection.receive(writeFrame({ kind: "hello", contractVersion }));
-			for (let at = from; at < from + perWindow; at++) {
+			for (let at = from; at < from + framesPerWindow; at++) {
 				const sent = (all[at] as Uint8Array).slice();
-				gone.push(new WeakRef(sent.buffer));
+				weakRefs.push(new WeakRef(sent.buffer));
 				window.connection.receive(sent);
-				// Called off, whether it is under way or was none: it is answered all the same, and no other twice.
+				// A cancel frame must not change the number of responses, whether or not its call is in flight.
 				if (at % 3 === 0) window.connection.receive(writeFrame({ kind: "cancel", id: idOf(all[at] as Uint8Array) }));
-				if ((at + 1) % atOnce === 0) await window.until(() => window.answers.length > at - from + 1);
+				if ((at + 1) % framesInFlight === 0) await window.until(() => window.answers.length > at - from + 1);
 			}
-			expect([window.answers.length, window.connection.callsUnderWay]).toEqual([perWindow + 1, 0]);
+			expect([window.answers.length, window.connection.callsUnderWay]).toEqual([framesPerWindow + 1, 0]);
 			lab.service.disconnect(window.connection);
-			gone.push(new WeakRef(window), new WeakRef(window.connection));
+			weakRefs.push(new WeakRef(window), new WeakRef(window.connection));
 		}
-		// What was asked in vain is over when threads have said so, and jobs when they have done what they were told.
+		// Wait until reader threads and jobs have finished the leftover work.
 		while (lab.service.held.ofWindows.questions + lab.service.held.ofWindows.jobsUnderWay > 0) await turn();
 		const { ofWindows, kept } = lab.service.held;
 		expect({ ...ofWindows, live: 0 }).toEqual({ ...before, live: 0 });
 		expect(ofWindows.live).toBeLessThanOrEqual(before.live);
 		expect(
-			Object.entries({ runs: runsMax, remembered: kept.runs, jobs: jobsKeptMax, files: filesMax }).filter(([what, most]) => kept[what as "runs"] > most),
+			Object.entries({ runs: runsMax, remembered: kept.runs, jobs: jobsKeptMax, files: filesMax }).filter(
+				([resource, limit]) => kept[resource as "runs"] > limit,
+			),
 		).toEqual([]);
-		expect(await heldOf(gone)).toBe(0);
+		expect(await heldOf(weakRefs)).toBe(0);
 		expect(openUnder(lab.folder).filter((path) => /\.incoming|\(deleted\)/.test(path))).toEqual([]);
-		expect((await honest.call("runs.describe", { run: run.run })).run).toMatchObject({ session: "precious", mode: "paused", error: null });
-		expect((await honest.call("sessions.list", {})).sessions.map(({ session }) => session)).toContain("precious");
-		// Nothing that was begun for windows that have gone is left.
+		expect((await client.call("runs.describe", { run: run.run })).run).toMatchObject({ session: "precious", mode: "paused", error: null });
+		expect((await client.call("sessions.list", {})).sessions.map(({ session }) => session)).toContain("precious");
+		// No uploads of disconnected windows remain.
 		expect(readdirSync(lab.service.library.incomingFolder())).toEqual([]);
 	});
 
-	test("every refusal has a code of the table, says nothing of the machine, and comes with the number of its call", { timeout: 300_000 }, async () => {
+	test("are rejected with a known error code and their call id, without internal details", { timeout: 300_000 }, async () => {
 		const codes: ReadonlySet<string> = new Set(errorCodes);
 		await fc.assert(
 			fc.asyncProperty(fc.array(call, { minLength: 1, maxLength: 20 }), async (batch) => {
@@ -206,7 +212,7 @@ describe("ten thousand frames that nobody should send", () => {
 		);
 	});
 
-	test("before the greeting, and after one of another version, nothing is done", () => {
+	test("are rejected before the handshake, and after a handshake with another version", () => {
 		const window = new RawWindow(lab.service);
 		window.connection.receive(writeFrame({ kind: "call", id: 1, call: "runs.list", request: {} }));
 		window.connection.receive(writeFrame({ kind: "hello", contractVersion: contractVersion + 1 }));
@@ -218,12 +224,12 @@ describe("ten thousand frames that nobody should send", () => {
 		]);
 	});
 
-	test("a window that asks without a pause is asked to wait, and is not let in by it", () => {
+	test("are rejected as too-busy above the rate limit", () => {
 		const window = new RawWindow(lab.service);
 		window.connection.receive(writeFrame({ kind: "hello", contractVersion }));
 		for (let id = 1; id <= 3_000; id++) window.connection.receive(writeFrame({ kind: "call", id, call: "runs.list", request: {} }));
-		const refused = window.answers.filter((answer) => answer.kind === "refusal");
-		expect(refused.length).toBeGreaterThan(1_000);
-		expect(new Set(refused.map((answer) => (answer.kind === "refusal" ? answer.error.code : "")))).toEqual(new Set(["too-busy"]));
+		const rejected = window.answers.filter((answer) => answer.kind === "refusal");
+		expect(rejected.length).toBeGreaterThan(1_000);
+		expect(new Set(rejected.map((answer) => (answer.kind === "refusal" ? answer.error.code : "")))).toEqual(new Set(["too-busy"]));
 	});
 });

@@ -1,4 +1,4 @@
-/** A lab that is killed while it records, and what the next start finds. */
+/** Recovery of sessions after the host is killed during a recording. */
 import { createHash } from "node:crypto";
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -18,33 +18,33 @@ afterEach(() => {
 	rmSync(folder, { recursive: true, force: true });
 });
 
-/** A whole number below `below`, drawn from a seed: the same for ever. */
-function drawn(seed: number, below: number): number {
+/** A deterministic pseudo-random integer in [0, below). */
+function randomBelow(seed: number, below: number): number {
 	return createHash("sha256").update(`killed ${seed} ${below}`).digest().readUInt32BE(0) % below;
 }
 
 const seeds = Array.from({ length: Math.min(Number(process.env.QUORATE_SEEDS ?? 3), 200) }, (_, i) => i + 1);
 
-test.each(seeds)("killed at any instant (seed %i), it has lost nothing that was said to be kept, and what is left is true", async (seed) => {
+test.each(seeds)("a host killed at a random time (seed %i) loses no committed event, and the session verifies", async (seed) => {
 	const first = await startHost({ library: folder });
-	const speed = drawn(seed, 2) === 0 ? 1 : "max";
-	const enough = 1 + drawn(seed, speed === 1 ? 3_000 : 60_000);
+	const speed = randomBelow(seed, 2) === 0 ? 1 : "max";
+	const eventsBeforeKill = 1 + randomBelow(seed, speed === 1 ? 3_000 : 60_000);
 	const { run } = await first.client.call("runs.start", startOf("front-door", { speed, session: "lesson", untilUs: 600_000_000 }));
 	await first.client.call("runs.watch", { run: run.run });
-	const { run: promised } = await nextPush(first.client, "status", (status) => status.run.committedEvents >= enough);
+	const { run: lastStatus } = await nextPush(first.client, "status", (status) => status.run.committedEvents >= eventsBeforeKill);
 	first.child.kill("SIGKILL");
 	await first.ended;
 
 	const { client } = await startHost({ library: folder });
 	const { sessions } = await client.call("sessions.list", {});
 	expect(sessions).toMatchObject([{ session: "lesson", isLive: false, problem: null, content: { finished: false } }]);
-	expect(sessions[0]?.content?.events).toBeGreaterThanOrEqual(promised.committedEvents);
+	expect(sessions[0]?.content?.events).toBeGreaterThanOrEqual(lastStatus.committedEvents);
 	const verified = nextPush(client, "job", ({ job }) => job.state !== "running");
 	await client.call("jobs.verify", { session: "lesson", branch: null });
 	expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
 });
 
-test("killed at its first event, there is a session already, and it is offered", async () => {
+test("a host killed after the first event leaves a session that opens", async () => {
 	const first = await startHost({ library: folder });
 	const { run } = await first.client.call("runs.start", startOf("front-door", { speed: 1, session: "lesson" }));
 	await first.client.call("runs.watch", { run: run.run });
@@ -57,39 +57,39 @@ test("killed at its first event, there is a session already, and it is offered",
 	expect((await client.call("log.view", { run: opened.run, atUs: 0 })).view.nodes.length).toBeGreaterThan(5);
 });
 
-test("what it left gets another name with all that it had promised, as one file", async () => {
+test("a session of a killed host is renamed as one file with all committed events", async () => {
 	const first = await startHost({ library: folder });
 	const { run } = await first.client.call("runs.start", startOf("front-door", { speed: 1, session: "lesson" }));
 	await first.client.call("runs.watch", { run: run.run });
-	const { run: promised } = await nextPush(first.client, "status", (status) => status.run.committedEvents > 2_000);
+	const { run: lastStatus } = await nextPush(first.client, "status", (status) => status.run.committedEvents > 2_000);
 	first.child.kill("SIGKILL");
 	await first.ended;
 	const files = (): readonly string[] => readdirSync(folder).filter((name) => name.includes("quorate"));
 	expect(files()).toContain("lesson.quorate-lock");
 
 	const { client } = await startHost({ library: folder });
-	// Even while a window looks at it.
+	// Renaming works even while a window has the session open.
 	const { run: opened } = await client.call("runs.open", { session: "lesson", branch: 0, salvage: false });
 	await client.call("log.view", { run: opened.run, atUs: 0 });
 	await client.call("sessions.rename", { session: "lesson", to: "homework" });
 	expect(files()).toEqual(["homework.quorate"]);
 	const { sessions } = await client.call("sessions.list", {});
 	expect(sessions).toMatchObject([{ session: "homework", problem: null }]);
-	expect(sessions[0]?.content?.events).toBeGreaterThanOrEqual(promised.committedEvents);
+	expect(sessions[0]?.content?.events).toBeGreaterThanOrEqual(lastStatus.committedEvents);
 });
 
-test("a lab that is killed while it records is offered again, whole as far as was promised, and goes on", async () => {
+test("a session of a killed host is listed, continued to its end and verified", async () => {
 	const first = await startHost({ library: folder });
 	const { run } = await first.client.call("runs.start", startOf("front-door", { speed: 1, session: "lesson" }));
 	await first.client.call("runs.watch", { run: run.run });
-	const { run: promised } = await nextPush(first.client, "status", (status) => status.run.committedEvents > 2_000);
+	const { run: lastStatus } = await nextPush(first.client, "status", (status) => status.run.committedEvents > 2_000);
 	first.child.kill("SIGKILL");
 	expect(await first.ended).toBeNull();
 
-	const { client, child, ended: left } = await startHost({ library: folder });
+	const { client, child, ended: exited } = await startHost({ library: folder });
 	const { sessions }: CallReply<"sessions.list"> = await client.call("sessions.list", {});
 	expect(sessions).toMatchObject([{ session: "lesson", isLive: false, problem: null, content: { finished: false } }]);
-	expect(sessions[0]?.content?.events).toBeGreaterThanOrEqual(promised.committedEvents);
+	expect(sessions[0]?.content?.events).toBeGreaterThanOrEqual(lastStatus.committedEvents);
 	const { run: continued } = await client.call("runs.continue", { session: "lesson", branch: 0, speed: "max", startPaused: false });
 	const { run: ended } = await nextPush(client, "run", (push) => push.run.run === continued.run && push.run.mode !== "running");
 	expect(ended).toMatchObject({ mode: "ended", finished: true, error: null, session: "lesson", branch: 0 });
@@ -97,5 +97,5 @@ test("a lab that is killed while it records is offered again, whole as far as wa
 	const { job } = await nextPush(client, "job", (push) => push.job.state !== "running");
 	expect(job.verdict).toMatchObject({ same: true });
 	child.kill("SIGINT");
-	expect(await left).toBe(0);
+	expect(await exited).toBe(0);
 });

@@ -14,8 +14,8 @@ beforeEach(async () => {
 
 afterEach(() => lab.close());
 
-describe("a run behind the contract", () => {
-	test("starts, ends, and every event of it can be read", async () => {
+describe("a run in the lab service", () => {
+	test("starts and ends, and all its events can be read", async () => {
 		const run = await wholeRun(client, "ping");
 		expect(run).toMatchObject({ labId: "ping", seed: 7, finished: true, kind: "recorded", committedEvents: run.events });
 		const events = await eventsOf(client, run.run);
@@ -23,21 +23,21 @@ describe("a run behind the contract", () => {
 		expect(events.map(({ index }) => index)).toEqual(events.map((_, i) => i));
 	});
 
-	test("who is told that a run has ended can have its file at once, and is not told before that is so", async () => {
+	test("is reported as ended only when its file is available", async () => {
 		const { run, session } = (await client.call("runs.start", startOf("front-door", { startPaused: true, untilUs: 2_000_000 }))).run;
 		await client.call("runs.watch", { run });
-		const told: RunView[] = [];
-		for (const push of ["status", "run"] as const) client.on(push, (content) => void (content.run.run === run && told.push(content.run)));
+		const pushes: RunView[] = [];
+		for (const push of ["status", "run"] as const) client.on(push, (content) => void (content.run.run === run && pushes.push(content.run)));
 		const ended = nextPush(client, "run", (push) => push.run.run === run && push.run.mode === "ended");
 		await client.call("runs.stop", { run });
 		await ended;
-		expect(told.filter(({ mode }) => mode === "ended").map(({ kind }) => kind)).toEqual(["recorded"]);
-		expect(told.length).toBeGreaterThan(1); // the last state it was in as well
-		const { run: further } = await client.call("runs.continue", { session, branch: 0, speed: 1, startPaused: true });
-		expect(further).toMatchObject({ kind: "live", mode: "paused" });
+		expect(pushes.filter(({ mode }) => mode === "ended").map(({ kind }) => kind)).toEqual(["recorded"]);
+		expect(pushes.length).toBeGreaterThan(1); // includes the last status before the end
+		const { run: continued } = await client.call("runs.continue", { session, branch: 0, speed: 1, startPaused: true });
+		expect(continued).toMatchObject({ kind: "live", mode: "paused" });
 	});
 
-	test("a paused run takes steps and commands, tells its state to those who watch, and is stopped", async () => {
+	test("can be stepped, commanded, watched and stopped while paused", async () => {
 		const { run } = await client.call("runs.start", startOf("front-door", { startPaused: true, speed: 1 }));
 		expect(run.kind).toBe("live");
 		await client.call("runs.watch", { run: run.run });
@@ -47,10 +47,10 @@ describe("a run behind the contract", () => {
 		const delivered = nextPush(client, "paused", ({ reason }) => reason === "predicate");
 		await client.call("runs.stepMessage", { run: run.run });
 		expect((await delivered).virtualUs).toBeGreaterThan(0);
-		const taken = await client.call("runs.command", { run: run.run, line: "crash web-3", atUs: null });
-		expect(taken.line).toBe("crash web-3");
+		const accepted = await client.call("runs.command", { run: run.run, line: "crash web-3", atUs: null });
+		expect(accepted.line).toBe("crash web-3");
 		const down = nextPush(client, "status", ({ now }) => now.view.nodes.some(({ name, status }) => name === "web-3" && status === "down"));
-		await client.call("runs.runUntil", { run: run.run, untilUs: taken.atUs + 1_000, waitFor: null });
+		await client.call("runs.runUntil", { run: run.run, untilUs: accepted.atUs + 1_000, waitFor: null });
 		const { now } = await down;
 		expect(now.clocks).toHaveLength(now.view.nodes.length);
 		const inspected = await client.call("nodes.inspect", { run: run.run, node: 0, atUs: null });
@@ -60,21 +60,21 @@ describe("a run behind the contract", () => {
 		await expect(client.call("runs.play", { run: run.run })).rejects.toMatchObject({ code: "run-not-live" });
 	});
 
-	test("a command to a paused run shows at once: in the state, in the lines and in the log, without a step", async () => {
+	test("shows a command in its state, lines and log at once while paused", async () => {
 		const { run } = await client.call("runs.start", startOf("front-door", { startPaused: true }));
 		await client.call("runs.watch", { run: run.run });
 		const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
 		await client.call("runs.runUntil", { run: run.run, untilUs: 1_000_000, waitFor: null });
 		await paused;
-		const flying = await nextPush(client, "status", ({ run: { committedEvents, events }, now }) => committedEvents === events && now.flights.length > 0);
+		const inFlight = await nextPush(client, "status", ({ run: { committedEvents, events }, now }) => committedEvents === events && now.flights.length > 0);
 		const { plan } = await client.call("runs.describe", { run: run.run });
-		const { from, sequence } = flying.now.flights[0] ?? { from: -1, sequence: -1 };
+		const { from, sequence } = inFlight.now.flights[0] ?? { from: -1, sequence: -1 };
 		const message = `${plan.nodes[from]?.name}#${sequence}`;
 		const shown = nextPush(client, "status", ({ run: { committedEvents, events }, now }) => now.view.commandsRefused === 1 && committedEvents === events);
 		const refused = nextPush(client, "lines", ({ lines }) => lines.some(({ text }) => text.startsWith("command without effect")));
 		for (const line of ["crash web-3", `drop ${message}`, `delay ${message} 5ms`]) {
-			const { refusal, ...taken } = await client.call("runs.command", { run: run.run, line, atUs: null });
-			expect(taken).toEqual({ atUs: 1_000_000, line });
+			const { refusal, ...accepted } = await client.call("runs.command", { run: run.run, line, atUs: null });
+			expect(accepted).toEqual({ atUs: 1_000_000, line });
 			expect(refusal === "").toBe(!line.startsWith("delay"));
 		}
 		expect((await refused).lines.map(({ text }) => text).join("\n")).toContain(`message ${sequence} of ${plan.nodes[from]?.name} is not on its way`);
@@ -91,7 +91,7 @@ describe("a run behind the contract", () => {
 		expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
 	});
 
-	test("a wrong command is refused with the grammar's words, and the run goes on", async () => {
+	test("rejects an invalid command and stays alive", async () => {
 		const { run } = await client.call("runs.start", startOf("ping", { startPaused: true, speed: 1 }));
 		await expect(client.call("runs.command", { run: run.run, line: "crush client-1", atUs: null })).rejects.toMatchObject({ code: "command-invalid" });
 		await expect(
@@ -102,7 +102,7 @@ describe("a run behind the contract", () => {
 		expect((await client.call("runs.list", {})).runs).toMatchObject([{ run: run.run, mode: "paused" }]);
 	});
 
-	test("a fork keeps the old future, and comparison names the first event of the new one", async () => {
+	test("is unchanged by a fork, and comparison finds the first differing event", async () => {
 		const old = await wholeRun(client, "front-door", { untilUs: 3_000_000 });
 		const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
 		const { run } = await client.call("runs.fork", {
@@ -115,7 +115,7 @@ describe("a run behind the contract", () => {
 			startPaused: false,
 		});
 		expect(run).toMatchObject({ parent: old.run, branch: 1, session: old.session, forkUs: 1_000_000 });
-		// Who is told of a fork asks about its past at once, and its file has it.
+		// A fork's history can be queried as soon as the call returns.
 		expect((await client.call("log.view", { run: run.run, atUs: 1_000_000 })).view.virtualUs).toBe(1_000_000);
 		const fork = (await ended).run;
 		expect(fork).toMatchObject({ run: run.run, finished: true });
@@ -125,7 +125,7 @@ describe("a run behind the contract", () => {
 		expect(await eventsOf(client, old.run)).toHaveLength(old.events);
 	});
 
-	test("a live run that is forked ends its recording; with a file of its own the fork leaves it alone", async () => {
+	test("stops recording when forked within its file, but not when forked to a separate file", async () => {
 		const { run: old } = await client.call("runs.start", startOf("ping", { startPaused: true, speed: 1 }));
 		await client.call("runs.watch", { run: old.run });
 		const arrived = nextPush(client, "paused", ({ reason }) => reason === "until");
@@ -148,7 +148,7 @@ describe("a run behind the contract", () => {
 		expect((await client.call("runs.describe", { run: old.run })).run).toMatchObject({ mode: "ended", finished: false, kind: "recorded" });
 	});
 
-	test("a node can be looked into at an instant that has passed", async () => {
+	test("lets a node be inspected at a past time", async () => {
 		const run = await wholeRun(client, "front-door", { untilUs: 3_000_000 });
 		const early = await client.call("nodes.inspect", { run: run.run, node: 1, atUs: 500_000 });
 		const late = await client.call("nodes.inspect", { run: run.run, node: 1, atUs: 2_500_000 });
@@ -161,7 +161,7 @@ describe("a run behind the contract", () => {
 });
 
 describe("the library", () => {
-	test("lists, renames, duplicates, annotates and throws away, and opens what it lists", async () => {
+	test("lists, renames, duplicates, annotates, trashes and opens sessions", async () => {
 		const { session } = await wholeRun(client, "ping", { session: "my run", untilUs: 1_000_000 });
 		expect(session).toBe("my run");
 		await client.call("sessions.writeLayout", { session, text: "{}" });
@@ -179,7 +179,7 @@ describe("the library", () => {
 		expect([branches.length, damage]).toEqual([1, []]);
 	});
 
-	test("keeps its hands off a session that is being recorded, and says what to do first", async () => {
+	test("refuses to trash or continue a session that is being recorded", async () => {
 		const { run } = await client.call("runs.start", startOf("ping", { startPaused: true }));
 		const trashed = client.call("sessions.trash", { session: run.session });
 		await expect(trashed).rejects.toMatchObject({ code: "session-locked", kept: "Its run continues.", advice: expect.stringMatching(/^End the run first/) });
@@ -187,7 +187,7 @@ describe("the library", () => {
 			await expect(call).rejects.toMatchObject({ code: "session-locked" });
 	});
 
-	test("takes in what is uploaded, part by part, and nothing that is no session", async () => {
+	test("accepts a session uploaded in parts and rejects other files", async () => {
 		const { session } = await wholeRun(client, "ping", { untilUs: 500_000 });
 		const { ticket } = await client.call("files.session", { session });
 		const { readFileSync } = await import("node:fs");
@@ -204,7 +204,7 @@ describe("the library", () => {
 });
 
 describe("jobs", () => {
-	test("verify finds a session as it was, with progress; export hands over a file; both can be called off", async () => {
+	test("verify a session, export a file, and can be cancelled", async () => {
 		const { run, session } = await wholeRun(client, "ping", { untilUs: 2_000_000 });
 		const verified = nextPush(client, "job", ({ job }) => job.kind === "verify" && job.state !== "running");
 		await client.call("jobs.verify", { session, branch: null });
@@ -222,13 +222,13 @@ describe("jobs", () => {
 	});
 });
 
-describe("two windows on one lab", () => {
-	test("see the same run; each is told what it watches, and one may go while the other stays", async () => {
+describe("two windows on one service", () => {
+	test("see the same run, and one can close without affecting it", async () => {
 		const other = lab.window();
 		await other.welcome;
-		const heard = nextPush(other, "run");
+		const announced = nextPush(other, "run");
 		const { run } = await client.call("runs.start", startOf("ping", { startPaused: true, speed: 1 }));
-		expect((await heard).run.run).toBe(run.run);
+		expect((await announced).run.run).toBe(run.run);
 		await other.call("runs.watch", { run: run.run });
 		const paused = nextPush(other, "paused");
 		await client.call("runs.stepEvent", { run: run.run });
@@ -237,45 +237,45 @@ describe("two windows on one lab", () => {
 		expect((await client.call("runs.list", {})).runs).toHaveLength(1);
 	});
 
-	test("one that shows a run twice is told of it until it shows it no more", async () => {
+	test("receive pushes until each watch has been matched by an unwatch", async () => {
 		const other = lab.window();
 		await other.welcome;
 		const { run } = await client.call("runs.start", startOf("ping", { startPaused: true, speed: 1 }));
-		const about = { run: run.run };
-		await client.call("runs.watch", about);
-		for (const call of ["runs.watch", "runs.watch", "runs.unwatch"] as const) await other.call(call, about);
-		const heard: string[] = [];
-		other.on("paused", ({ reason }) => heard.push(reason));
+		const runRef = { run: run.run };
+		await client.call("runs.watch", runRef);
+		for (const call of ["runs.watch", "runs.watch", "runs.unwatch"] as const) await other.call(call, runRef);
+		const reasons: string[] = [];
+		other.on("paused", ({ reason }) => reasons.push(reason));
 		const step = async (): Promise<void> => {
 			const stepped = nextPush(client, "paused");
-			await client.call("runs.stepEvent", about);
+			await client.call("runs.stepEvent", runRef);
 			await stepped;
-			// What was pushed before this is answered has come by then.
+			// A round trip ensures that earlier pushes have arrived.
 			await other.call("runs.list", {});
 		};
 		await step();
-		expect(heard).toEqual(["step"]);
-		await other.call("runs.unwatch", about);
+		expect(reasons).toEqual(["step"]);
+		await other.call("runs.unwatch", runRef);
 		await step();
-		expect(heard).toEqual(["step"]);
+		expect(reasons).toEqual(["step"]);
 	});
 
-	test("what one does to a run the other sees; a run that one ends is over for both", async () => {
+	test("see each other's commands and the end of the run", async () => {
 		const other = lab.window();
 		await other.welcome;
 		const { run } = await client.call("runs.start", startOf("front-door", { startPaused: true, speed: 1 }));
 		for (const window of [client, other]) await window.call("runs.watch", { run: run.run });
 		const seen = [client, other].map((window) => nextPush(window, "status", ({ now }) => now.view.commandsApplied === 2));
-		const told = nextPush(other, "lines", ({ lines }) => lines.some(({ text }) => text.includes("web-2 crashed")));
-		// At once, from both: the run takes them one after the other.
-		const taken = await Promise.all([
+		const crashLine = nextPush(other, "lines", ({ lines }) => lines.some(({ text }) => text.includes("web-2 crashed")));
+		// Concurrent commands are applied in order.
+		const accepted = await Promise.all([
 			client.call("runs.command", { run: run.run, line: "crash web-2", atUs: null }),
 			other.call("runs.command", { run: run.run, line: "crash web-3", atUs: null }),
 		]);
-		expect(taken.map(({ line }) => line)).toEqual(["crash web-2", "crash web-3"]);
+		expect(accepted.map(({ line }) => line)).toEqual(["crash web-2", "crash web-3"]);
 		const [mine, theirs] = await Promise.all(seen);
 		expect(theirs?.now.view).toEqual(mine?.now.view);
-		await told;
+		await crashLine;
 		const ended = nextPush(other, "run", ({ run: { mode } }) => mode === "ended");
 		await client.call("runs.stop", { run: run.run });
 		expect((await ended).run.run).toBe(run.run);

@@ -1,4 +1,4 @@
-/** What a lesson asks of the lab service: values and charts of a run. */
+/** Lab service calls that lessons use: values and charts of a run. */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
@@ -16,7 +16,7 @@ beforeEach(async () => {
 afterEach(() => lab.close());
 
 describe("values of a run", () => {
-	test("make a chart: each period counts by itself", async () => {
+	test("are evaluated separately for each interval of a chart", async () => {
 		const story = ["1500ms crash web-3", "3s crash web-4"];
 		const { run, seed } = await wholeRun(client, "front-door", { untilUs: 4_000_000, story });
 		const expressions = ["crashes of web-*", "throughput of visit", "maxUtilisation of web-1", "crashes after 2s"];

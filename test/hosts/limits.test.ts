@@ -1,4 +1,4 @@
-/** What a window may ask of the lab, and how much of it: what does not fit never comes as far as the lab. */
+/** Validation, rate limits and backpressure of a window's connection. Invalid requests never reach the handler. */
 import { describe, expect, test } from "vitest";
 import { Connection } from "../../src/main/lab-service/connection.ts";
 import { encode, type PlainValue } from "../../src/shared/codec.ts";
@@ -12,18 +12,18 @@ interface Handled {
 	readonly request: unknown;
 }
 
-/** A window on a lab that only notes what comes as far as it, and a clock that is set by hand. */
-function listening({
+/** A connection with a handler that records its calls, and a manual clock. */
+function setUpConnection({
 	answer = async () => ({}),
 	backlogBytes = () => 0,
 }: {
 	readonly answer?: () => Promise<unknown>;
 	readonly backlogBytes?: () => number;
 } = {}) {
-	const [heard, handled, closed]: [LabFrame[], Handled[], string[]] = [[], [], []];
+	const [received, handled, closed]: [LabFrame[], Handled[], string[]] = [[], [], []];
 	const clock = { nowMs: 0 };
 	const connection = new Connection({
-		port: { send: (bytes) => void heard.push(readLabFrame(bytes)), backlogBytes, close: (reason) => void closed.push(reason) },
+		port: { send: (bytes) => void received.push(readLabFrame(bytes)), backlogBytes, close: (reason) => void closed.push(reason) },
 		welcome: () => ({ appVersion: "0.0.0", engineVersion: 1, host: "web", platform: "test", hasOpenDialog: false, windows: 1 }),
 		handle: (call, request) => {
 			handled.push({ call, request });
@@ -34,39 +34,39 @@ function listening({
 		nowMs: () => clock.nowMs,
 	});
 	let id = 0;
-	const say = (call: string, request: unknown): void => connection.receive(encode({ kind: "call", id: ++id, call, request } as PlainValue));
-	const codes = (): readonly string[] => heard.flatMap((frame) => (frame.kind === "refusal" ? [frame.error.code] : []));
+	const send = (call: string, request: unknown): void => connection.receive(encode({ kind: "call", id: ++id, call, request } as PlainValue));
+	const codes = (): readonly string[] => received.flatMap((frame) => (frame.kind === "refusal" ? [frame.error.code] : []));
 	connection.receive(writeFrame({ kind: "hello", contractVersion }));
-	return { connection, heard, handled, closed, clock, say, codes };
+	return { connection, heard: received, handled, closed, clock, say: send, codes };
 }
 
-const answered = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const nextTick = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 describe("a request", () => {
 	test.each<[string, string, unknown]>([
-		["of another kind", "runs.list", 5],
-		["with a field too many", "runs.list", { all: true }],
-		["without a field", "runs.stop", {}],
-		["with a field of another kind", "runs.stop", { run: 7 }],
-		["with a name that leads out of the library", "sessions.trash", { session: "../../etc/passwd" }],
-		["with a number that is none", "log.view", { run: "r1", atUs: Number.NaN }],
-		["with more than there may be", "log.events", { run: "r1", limit: 1_000_000_000 }],
-		["of a call that there is not", "runs.destroy", {}],
-		["of a word that every object knows", "constructor", {}],
-	])("%s is refused as that, and nobody sees it", (_, call, request) => {
-		const { say, codes, handled } = listening();
-		say(call, request);
+		["of the wrong type", "runs.list", 5],
+		["with an extra field", "runs.list", { all: true }],
+		["with a missing field", "runs.stop", {}],
+		["with a field of the wrong type", "runs.stop", { run: 7 }],
+		["with path traversal in a name", "sessions.trash", { session: "../../etc/passwd" }],
+		["with NaN", "log.view", { run: "r1", atUs: Number.NaN }],
+		["with a limit that is too large", "log.events", { run: "r1", limit: 1_000_000_000 }],
+		["for an unknown call", "runs.destroy", {}],
+		["for a call named after a prototype property", "constructor", {}],
+	])("%s is rejected before it reaches the handler", (_, call, request) => {
+		const { say: send, codes, handled } = setUpConnection();
+		send(call, request);
 		expect([codes(), handled]).toEqual([["request-invalid"], []]);
 	});
 
-	test("that fits comes as far as the lab, as it was sent", () => {
-		const { say, codes, handled } = listening();
-		say("runs.stop", { run: "r1" });
+	test("that is valid reaches the handler unchanged", () => {
+		const { say: send, codes, handled } = setUpConnection();
+		send("runs.stop", { run: "r1" });
 		expect([codes(), handled]).toEqual([[], [{ call: "runs.stop", request: { run: "r1" } }]]);
 	});
 
-	test("in a frame that is too large is not looked into", () => {
-		const { connection, codes, handled } = listening();
+	test("in an oversized frame is rejected", () => {
+		const { connection, codes, handled } = setUpConnection();
 		connection.receive(
 			encode({ kind: "call", id: 1, call: "files.keep", request: { name: "a", mediaType: "image/png", bytes: new Uint8Array(windowFrameBytesMax) } }),
 		);
@@ -74,67 +74,67 @@ describe("a request", () => {
 	});
 });
 
-describe("a window that asks for much", () => {
-	test("one call after the other may ask a thousand times at once, and five hundred times a second after that", async () => {
-		const { say, codes, handled, clock } = listening();
-		const ask = async (count: number): Promise<void> => {
+describe("a window that sends many calls", () => {
+	test("is limited to a burst of 1,000, then 500 per second", async () => {
+		const { say: send, codes, handled, clock } = setUpConnection();
+		const sendCalls = async (count: number): Promise<void> => {
 			for (let i = 0; i < count; i++) {
-				say("runs.list", {});
-				await answered();
+				send("runs.list", {});
+				await nextTick();
 			}
 		};
-		await ask(1_100);
+		await sendCalls(1_100);
 		expect([handled.length, codes().length, new Set(codes())]).toEqual([1_000, 100, new Set(["too-busy"])]);
 		clock.nowMs += 1_000;
-		await ask(600);
+		await sendCalls(600);
 		expect(handled.length).toBe(1_500);
 		clock.nowMs += 3_600_000;
-		await ask(1_200);
+		await sendCalls(1_200);
 		expect(handled.length).toBe(2_500);
 	});
 
-	test("has so many calls under way, and may ask again when one is answered", async () => {
-		const waiting: (() => void)[] = [];
-		const { say, codes, handled } = listening({ answer: () => new Promise((resolve) => waiting.push(() => resolve({}))) });
-		for (let i = 0; i < 70; i++) say("runs.list", {});
+	test("is limited to 64 calls in flight", async () => {
+		const pending: (() => void)[] = [];
+		const { say: send, codes, handled } = setUpConnection({ answer: () => new Promise((resolve) => pending.push(() => resolve({}))) });
+		for (let i = 0; i < 70; i++) send("runs.list", {});
 		expect([handled.length, codes()]).toEqual([64, Array.from({ length: 6 }, () => "too-busy")]);
-		waiting.shift()?.();
-		await answered();
-		say("runs.list", {});
+		pending.shift()?.();
+		await nextTick();
+		send("runs.list", {});
 		expect(handled.length).toBe(65);
 	});
 
-	test("and means none of it is let go in the end", () => {
-		const hostile = listening();
+	test("is disconnected after too many invalid frames", () => {
+		const hostile = setUpConnection();
 		for (let i = 0; i <= 100_000; i++) hostile.connection.receive(new Uint8Array([0xc1]));
 		expect(hostile.closed).toHaveLength(1);
 	});
 });
 
-describe("a window that takes nothing", () => {
-	test("is spared states that come too late, then let go; what it must know it is told", () => {
+describe("a window that does not read", () => {
+	test("first loses only status pushes, and is then disconnected", () => {
 		let backlog = 0;
-		const { connection, heard, closed } = listening({ backlogBytes: () => backlog });
-		const told = (): number => heard.filter(({ kind }) => kind === "push").length;
+		const { connection, heard: received, closed } = setUpConnection({ backlogBytes: () => backlog });
+		const pushCount = (): number => received.filter(({ kind }) => kind === "push").length;
 		const push = (): void => {
 			connection.push("status", {} as never);
 			connection.push("runClosed", { run: "r1" });
 		};
 		push();
-		expect(told()).toBe(2);
+		expect(pushCount()).toBe(2);
 		backlog = 2_000_000;
 		push();
-		expect([told(), closed]).toEqual([3, []]);
+		expect([pushCount(), closed]).toEqual([3, []]);
 		backlog = 300_000_000;
 		push();
-		expect([told(), closed.length]).toEqual([3, 1]);
+		expect([pushCount(), closed.length]).toEqual([3, 1]);
 	});
 
-	test("hears nothing before it has greeted, and nothing after it has gone", () => {
-		const { connection, heard } = listening();
+	test("receives nothing after its connection has ended", () => {
+		const { connection, heard: received } = setUpConnection();
 		connection.end();
 		connection.push("runClosed", { run: "r1" });
 		connection.receive(encode({ kind: "call", id: 9, call: "runs.list", request: {} }));
-		expect(heard.map(({ kind }) => kind)).toEqual(["welcome"]);
+		expect(received.map(({ kind }) => kind)).toEqual(["welcome"]);
 	});
 });

@@ -1,4 +1,4 @@
-/** What windows ask about logs, of a lab service on this thread. */
+/** Log queries against an in-process lab service. */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { readEventPage } from "../../src/shared/contract/event-page.ts";
@@ -18,8 +18,8 @@ beforeEach(async () => {
 
 afterEach(() => lab.close());
 
-describe("questions about a log", () => {
-	test("tell of faults that last, however far before the range they began", async () => {
+describe("log queries", () => {
+	test("report ongoing faults that began before the range", async () => {
 		const story = [
 			"500ms cut balancer web-1",
 			"600ms set link balancer web-2 loss 20%",
@@ -29,16 +29,16 @@ describe("questions about a log", () => {
 			"3s pause web-5",
 		];
 		const { run } = await wholeRun(client, "front-door", { untilUs: 4_000_000, story });
-		const within = async (fromUs: number, toUs: number): Promise<readonly string[]> => {
+		const bandsIn = async (fromUs: number, toUs: number): Promise<readonly string[]> => {
 			const { bands } = await client.call("log.density", { run, fromUs, toUs, buckets: 1, nodes: null });
 			return bands.map(({ kind, fromUs: begins, toUs: ends }) => `${kind} ${begins}..${ends ?? ""}`);
 		};
-		const lasting = ["changed 600000..", "down 1000000..", "slow 1000000.."];
-		expect(await within(2_000_000, 2_500_000)).toEqual(lasting);
-		expect(await within(0, 4_000_000)).toEqual(["cut 500000..1500000", ...lasting, "paused 3000000.."]);
+		const ongoing = ["changed 600000..", "down 1000000..", "slow 1000000.."];
+		expect(await bandsIn(2_000_000, 2_500_000)).toEqual(ongoing);
+		expect(await bandsIn(0, 4_000_000)).toEqual(["cut 500000..1500000", ...ongoing, "paused 3000000.."]);
 	});
 
-	test("answer the same, whichever way they are put", async () => {
+	test("are consistent with the event list", async () => {
 		const { run, events: count } = await wholeRun(client, "front-door", { untilUs: 4_000_000, story: ["2s crash web-3"] });
 		const events = await eventsOf(client, run);
 		const sends = events.filter(({ kind }) => kind === "messageSent");
@@ -86,7 +86,7 @@ describe("questions about a log", () => {
 		expect(new Float64Array(clocks.wallUs.slice().buffer)).toHaveLength(5);
 	});
 
-	test("what programs stated is the same, asked of the present and of the log", async () => {
+	test("return the same facts as the live run", async () => {
 		const { run } = await client.call("runs.start", startOf("deadlock", { startPaused: true, untilUs: 4_000_000 }));
 		await client.call("runs.watch", { run: run.run });
 		const { plan } = await client.call("runs.describe", { run: run.run });
@@ -105,16 +105,16 @@ describe("questions about a log", () => {
 		const last = await client.call("log.board", { run: run.run, atUs: null, names });
 		expect(last.atUs).toBeGreaterThan(2_000_000);
 		expect(last.entries).not.toEqual(now.entries);
-		const then = await client.call("log.board", { run: run.run, atUs: 1_999_999, names });
-		expect(then.entries).toEqual(now.entries);
-		const stated = (await eventsOf(client, run.run)).filter(({ kind, atUs }) => kind === "factStated" && atUs < 2_000_000);
+		const past = await client.call("log.board", { run: run.run, atUs: 1_999_999, names });
+		expect(past.entries).toEqual(now.entries);
+		const published = (await eventsOf(client, run.run)).filter(({ kind, atUs }) => kind === "factStated" && atUs < 2_000_000);
 		for (const { index, atUs, value } of now.entries) {
-			const event = stated.find((candidate) => candidate.index === index);
+			const event = published.find((candidate) => candidate.index === index);
 			expect([event?.atUs, decodeOrNull(event?.body ?? new Uint8Array())]).toEqual([atUs, value]);
 		}
 	});
 
-	test("what the nodes take the time to be is the same, asked of the present and of the log", async () => {
+	test("return the same node clocks as the live run", async () => {
 		const story = ["1s clock s1 +2s", "1500ms drift s1 500ppm"];
 		const { run } = await client.call("runs.start", startOf("clock-sync", { startPaused: true, untilUs: 5_000_000 }));
 		const { plan } = await client.call("runs.describe", { run: run.run });
@@ -137,7 +137,7 @@ describe("questions about a log", () => {
 		expect((await client.call("log.view", { run: run.run, atUs: 1_200_000 })).clocks[0]).toEqual({ wallUs: past.wallUs, skewUs: past.skewUs });
 	});
 
-	test("messages under way are the same, asked of the present and of the log", async () => {
+	test("return the same in-flight messages as the live run", async () => {
 		const { run } = await client.call("runs.start", startOf("front-door", { startPaused: true, untilUs: 2_000_000 }));
 		await client.call("runs.watch", { run: run.run });
 		const seen = nextPush(client, "status", ({ run: { virtualUs }, now }) => virtualUs > 500_000 && now.flights.length > 2);
@@ -152,25 +152,25 @@ describe("questions about a log", () => {
 		expect(now.flights.map(keyOf).sort()).toEqual(flights.map(keyOf).sort());
 	});
 
-	test("whoever is the first to look at a long log is told how far it is read, and nobody else is", async () => {
+	test("report progress on the first scan of a long log, to the caller only", async () => {
 		const { run, events } = await wholeRun(client, "front-door", { untilUs: 8_000_000 });
-		expect(events).toBeGreaterThan(33_000); // more than a slice
+		expect(events).toBeGreaterThan(33_000); // more than one scan slice
 		const other = lab.window();
 		await other.welcome;
-		const [told, heardElsewhere]: [Push<"reading">[], unknown[]] = [[], []];
-		client.on("reading", (reading) => void told.push(reading));
-		other.on("reading", (reading) => void heardElsewhere.push(reading));
-		const look = { run, fromUs: 0, toUs: 8_000_000, buckets: 100, nodes: null };
-		// What is asked behind it need not wait for it, and both are answered.
-		const [density, view] = await Promise.all([client.call("log.density", look), client.call("log.view", { run, atUs: 1_000_000 })]);
+		const [progress, otherProgress]: [Push<"reading">[], unknown[]] = [[], []];
+		client.on("reading", (reading) => void progress.push(reading));
+		other.on("reading", (reading) => void otherProgress.push(reading));
+		const densityQuery = { run, fromUs: 0, toUs: 8_000_000, buckets: 100, nodes: null };
+		// A second query runs concurrently with the scan.
+		const [density, view] = await Promise.all([client.call("log.density", densityQuery), client.call("log.view", { run, atUs: 1_000_000 })]);
 		expect([density.buckets, view.view.virtualUs]).toEqual([100, 1_000_000]);
-		expect(told.at(-1)).toEqual({ run, done: events, total: events });
-		const before = told.length;
-		await client.call("log.density", look);
-		expect([told.length, heardElsewhere]).toEqual([before, []]);
+		expect(progress.at(-1)).toEqual({ run, done: events, total: events });
+		const before = progress.length;
+		await client.call("log.density", densityQuery);
+		expect([progress.length, otherProgress]).toEqual([before, []]);
 	});
 
-	test("that make no sense are refused", async () => {
+	test("with invalid arguments are rejected", async () => {
 		const { run } = await wholeRun(client, "ping", { untilUs: 1_000_000 });
 		await expect(client.call("log.density", { run, fromUs: 5, toUs: 4, buckets: 1, nodes: null })).rejects.toMatchObject({ code: "usage" });
 		await expect(client.call("log.view", { run: "r99", atUs: 0 })).rejects.toMatchObject({ code: "run-not-found" });

@@ -1,4 +1,4 @@
-/** A note may be pinned while the run goes on: it is in the file at once, and stays. */
+/** Notes on a live run are written to the session file at once. */
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
@@ -17,14 +17,14 @@ afterEach(() => lab.close());
 
 const texts = async (session: string): Promise<readonly string[]> => (await client.call("notes.list", { session })).notes.map(({ text }) => text);
 
-test("a note on a live run is in its file while it goes on, after it has ended, and after a fork", async () => {
+test("a note on a live run is stored at once, and survives a fork and the end of the run", async () => {
 	const { run } = await client.call("runs.start", startOf("ping", { session: "noted", startPaused: true }));
 	await client.call("runs.watch", { run: run.run });
-	/** Goes on to the next delivery, and waits until all of it is in the file. */
+	/** Steps to the next delivery and waits until its events are committed. */
 	const step = async (before: number): Promise<number> => {
-		const told = nextPush(client, "status", ({ run: { events, committedEvents } }) => events === committedEvents && events > before);
+		const committed = nextPush(client, "status", ({ run: { events, committedEvents } }) => events === committedEvents && events > before);
 		await client.call("runs.stepMessage", { run: run.run });
-		return (await told).run.events;
+		return (await committed).run.events;
 	};
 	const events = await step(0);
 	const { note } = await client.call("notes.add", { session: "noted", branch: 0, eventIndex: 2, text: "the first ping" });
@@ -49,7 +49,7 @@ test("a note on a live run is in its file while it goes on, after it has ended, 
 	session.close();
 });
 
-test("notes are changed and deleted while the run goes on, and after it has ended", async () => {
+test("notes can be changed and deleted during and after a run", async () => {
 	const { run } = await client.call("runs.start", startOf("ping", { session: "noted", startPaused: true }));
 	const add = async (text: string) => (await client.call("notes.add", { session: "noted", branch: 0, eventIndex: -1, text })).note;
 	const [first, second, third] = [await add("the frist ping"), await add("wrong"), await add("right")];

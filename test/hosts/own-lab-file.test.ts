@@ -1,4 +1,4 @@
-/** A lab file of the user's own is opened, edited while it is open, and run. */
+/** A custom lab file is opened, edited while it is open, and run. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -6,9 +6,9 @@ import { readLab } from "../../src/main/run/lab-catalog.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { nextPush, startOf, type TestLab, testLab } from "../support/lab-window.ts";
 
-const good = readLab("ping").text.replace(/^title: .*$/m, "title: My own pings");
-const bad = good.replace(/^duration: .*$/m, "duration: long");
-const badLine = bad.split("\n").findIndex((line) => line.startsWith("duration:")) + 1;
+const validText = readLab("ping").text.replace(/^title: .*$/m, "title: My own pings");
+const invalidText = validText.replace(/^duration: .*$/m, "duration: long");
+const errorLine = invalidText.split("\n").findIndex((line) => line.startsWith("duration:")) + 1;
 
 let lab: TestLab;
 let client: LabClient;
@@ -26,33 +26,33 @@ afterAll(() => lab.close());
 const run = async (own: string): Promise<string> =>
 	(await client.call("runs.start", startOf("ping", { like: own, untilUs: 100_000, session: null }))).run.title;
 
-test("its changes are told at once, mistakes with line and column, and the last good version stays usable", async () => {
-	writeFileSync(path, good);
+test("edits are pushed at once, errors have line and column, and the last valid version stays usable", async () => {
+	writeFileSync(path, validText);
 	const { own, lab: opened, problem } = await lab.service.openLab(path);
 	expect([opened, problem]).toEqual([{ id: "ping", title: "My own pings" }, ""]);
 
-	const spoilt = nextPush(client, "ownLab", () => true);
-	writeFileSync(path, bad);
-	const { lab: told, isOpened } = await spoilt;
+	const broken = nextPush(client, "ownLab", () => true);
+	writeFileSync(path, invalidText);
+	const { lab: pushed, isOpened } = await broken;
 	expect(isOpened).toBe(false);
-	expect(told.problem).toMatch(new RegExp(`^line ${badLine}, column \\d+: `));
-	expect(told).toMatchObject({ own, lab: { title: "My own pings" } });
+	expect(pushed.problem).toMatch(new RegExp(`^line ${errorLine}, column \\d+: `));
+	expect(pushed).toMatchObject({ own, lab: { title: "My own pings" } });
 	expect(await run(own)).toBe("My own pings");
 
-	const mended = nextPush(client, "ownLab", () => true);
-	writeFileSync(path, good.replace("My own pings", "Better pings"));
-	expect((await mended).lab).toMatchObject({ own, lab: { title: "Better pings" }, problem: "" });
+	const fixed = nextPush(client, "ownLab", () => true);
+	writeFileSync(path, validText.replace("My own pings", "Better pings"));
+	expect((await fixed).lab).toMatchObject({ own, lab: { title: "Better pings" }, problem: "" });
 	expect(await run(own)).toBe("Better pings");
 	expect((await client.call("labs.describe", { lab: "ping", like: own })).lab.title).toBe("Better pings");
 });
 
-test("one that has mistakes from the start is open, and cannot be run yet", async () => {
+test("a lab file that is invalid from the start opens, but cannot run until it is fixed", async () => {
 	const { lab: opened } = await client.call("ownLabs.open", { own: null, name: "theirs.yaml", bytes: new TextEncoder().encode("title: [") });
 	expect(opened).toMatchObject({ file: "theirs.yaml", lab: null });
 	expect(opened.problem).toMatch(/^line 1, column \d+: /);
 	await expect(run(opened.own)).rejects.toMatchObject({ code: "lab-not-found" });
 
-	const bytes = new TextEncoder().encode(good);
-	const { lab: mended } = await client.call("ownLabs.open", { own: opened.own, name: "theirs.yaml", bytes });
-	expect(mended).toMatchObject({ own: opened.own, lab: { id: "ping" }, problem: "" });
+	const bytes = new TextEncoder().encode(validText);
+	const { lab: fixed } = await client.call("ownLabs.open", { own: opened.own, name: "theirs.yaml", bytes });
+	expect(fixed).toMatchObject({ own: opened.own, lab: { id: "ping" }, problem: "" });
 });

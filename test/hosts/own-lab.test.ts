@@ -1,4 +1,4 @@
-/** A session of a teacher's own lab, which has the name of one that comes with the program, stays with its own lab. */
+/** A session of a custom lab keeps using that lab, even if a built-in lab has the same id. */
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
@@ -11,7 +11,7 @@ import { DirectRecorder } from "../support/direct-recorder.ts";
 import { labPlan } from "../support/lab-run.ts";
 import { startOf, type TestLab, testLab } from "../support/lab-window.ts";
 
-const own = readLab("ping")
+const customLabText = readLab("ping")
 	.text.replace(/^title: .*$/m, "title: My own pings")
 	.replace(/^duration: .*$/m, "duration: 2s");
 
@@ -32,17 +32,17 @@ function save(name: string, text: string, guide?: string): void {
 
 beforeAll(async () => {
 	lab = testLab();
-	save("own", own, "# What I ask of you\n");
+	save("own", customLabText, "# What I ask of you\n");
 	client = lab.window();
 	await client.welcome;
 });
 
 afterAll(() => lab.close());
 
-const opened = async (session: string): Promise<string> => (await client.call("runs.open", { session, branch: 0, salvage: false })).run.run;
+const openRun = async (session: string): Promise<string> => (await client.call("runs.open", { session, branch: 0, salvage: false })).run.run;
 
-test("it is run again as it was, and keeps its guide", async () => {
-	const like = await opened("own");
+test("a session of a custom lab runs again with that lab and its guide", async () => {
+	const like = await openRun("own");
 	const described = await client.call("labs.describe", { lab: "ping", like });
 	expect(described).toMatchObject({ lab: { title: "My own pings" }, guide: "# What I ask of you\n", guideFrom: "lab" });
 
@@ -52,7 +52,7 @@ test("it is run again as it was, and keeps its guide", async () => {
 	expect((await client.call("runs.start", startOf("ping", { seed: 4, untilUs: 500_000 }))).run.title).not.toBe("My own pings");
 });
 
-test("another run of it is set up as it was", async () => {
+test("runs.setup returns the options that a run was started with", async () => {
 	const parameters = { visitors: "5000", ratePerSecond: "100" };
 	const story = ["300ms crash web-1"];
 	const first = await client.call("runs.start", startOf("front-door", { variant: "no-admission", parameters, story, untilUs: 400_000 }));
@@ -61,9 +61,9 @@ test("another run of it is set up as it was", async () => {
 	expect(await client.call("runs.setup", { run: plain.run.run })).toEqual({ variant: "", parameters: {}, story: [], untilUs: null });
 });
 
-test("what cannot happen in a run is told before it starts", async () => {
-	const wishes = { lab: "front-door", variant: null, parameters: { visitors: "1000000" }, untilUs: null, story: ["25s crash web-1"] };
-	const { remarks } = await client.call("labs.remarks", wishes);
+test("labs.remarks warns about settings that cannot take effect", async () => {
+	const request = { lab: "front-door", variant: null, parameters: { visitors: "1000000" }, untilUs: null, story: ["25s crash web-1"] };
+	const { remarks } = await client.call("labs.remarks", request);
 	expect(remarks).toEqual(['"25s crash web-1" has no effect: the run ends at 20s', expect.stringContaining("about 10,000 of 1,000,000 visitors arrive")]);
-	expect(await client.call("labs.remarks", { ...wishes, parameters: {}, story: [] })).toEqual({ remarks: [] });
+	expect(await client.call("labs.remarks", { ...request, parameters: {}, story: [] })).toEqual({ remarks: [] });
 });

@@ -1,7 +1,4 @@
-/**
- * A library on a disk that may not be written, and on one that is pulled out in mid-run: for real, in mounts of its
- * own that only the host sees.
- */
+/** A library on a read-only disk, and on a disk that is removed during a run. Uses real mounts in a private mount namespace. */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,9 +8,10 @@ import type { LabClient } from "../../src/shared/contract/client.ts";
 import { nextPush, startOf } from "../support/lab-window.ts";
 import { killHosts, startHost } from "../support/web-host-process.ts";
 
-const ownMounts = ["unshare", "--user", "--map-root-user", "--mount"];
-const areMountsAllowed =
-	process.platform === "linux" && spawnSync("unshare", [...ownMounts.slice(1), "sh", "-ec", "mount -t tmpfs tmpfs /mnt"], { encoding: "utf8" }).status === 0;
+const unshareCommand = ["unshare", "--user", "--map-root-user", "--mount"];
+const canMount =
+	process.platform === "linux" &&
+	spawnSync("unshare", [...unshareCommand.slice(1), "sh", "-ec", "mount -t tmpfs tmpfs /mnt"], { encoding: "utf8" }).status === 0;
 
 let library = "";
 beforeEach(() => {
@@ -38,8 +36,8 @@ async function liveRun(client: LabClient, session: string): Promise<string> {
 	return run.run;
 }
 
-describe.skipIf(!areMountsAllowed)("a library that may not be written", () => {
-	test("is shown, looked into, verified and handed out, with what a killed run left; what would write is refused in words", async () => {
+describe.skipIf(!canMount)("a read-only library", () => {
+	test("can be listed, read, verified and copied, including a killed run; writes fail with a clear error", async () => {
 		const first = await startHost({ library });
 		await wholeRun(first.client, "whole");
 		await liveRun(first.client, "killed");
@@ -49,7 +47,7 @@ describe.skipIf(!areMountsAllowed)("a library that may not be written", () => {
 
 		const { client } = await startHost({
 			library,
-			within: ownMounts,
+			within: unshareCommand,
 			first: 'mount --bind "$QUORATE_LIBRARY" "$QUORATE_LIBRARY"; mount -o remount,bind,ro "$QUORATE_LIBRARY"',
 		});
 		const { sessions } = await client.call("sessions.list", {});
@@ -64,32 +62,32 @@ describe.skipIf(!areMountsAllowed)("a library that may not be written", () => {
 		expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
 		for (const session of ["whole", "killed"]) expect((await client.call("files.session", { session })).bytes).toBeGreaterThan(10_000);
 
-		const cannot = { code: "session-not-found", message: expect.stringContaining("cannot be used: the disk is read-only") };
-		await expect(client.call("runs.start", startOf("ping"))).rejects.toMatchObject(cannot);
-		await expect(client.call("notes.add", { session: "whole", branch: 0, eventIndex: 0, text: "mine" })).rejects.toMatchObject(cannot);
-		await expect(client.call("runs.continue", { session: "killed", branch: 0, speed: 1, startPaused: false })).rejects.toMatchObject(cannot);
-		const mayNot = {
+		const readOnlyError = { code: "session-not-found", message: expect.stringContaining("cannot be used: the disk is read-only") };
+		await expect(client.call("runs.start", startOf("ping"))).rejects.toMatchObject(readOnlyError);
+		await expect(client.call("notes.add", { session: "whole", branch: 0, eventIndex: 0, text: "mine" })).rejects.toMatchObject(readOnlyError);
+		await expect(client.call("runs.continue", { session: "killed", branch: 0, speed: 1, startPaused: false })).rejects.toMatchObject(readOnlyError);
+		const permissionError = {
 			code: "not-here",
 			message: expect.stringMatching(/could not be .+ \(E\w+\)$/),
 			kept: expect.stringContaining("It was not"),
 			advice: expect.stringContaining("permissions"),
 		};
-		await expect(client.call("sessions.rename", { session: "whole", to: "other" })).rejects.toMatchObject(mayNot);
-		await expect(client.call("sessions.duplicate", { session: "whole" })).rejects.toMatchObject(mayNot);
-		await expect(client.call("sessions.trash", { session: "whole" })).rejects.toMatchObject(mayNot);
+		await expect(client.call("sessions.rename", { session: "whole", to: "other" })).rejects.toMatchObject(permissionError);
+		await expect(client.call("sessions.duplicate", { session: "whole" })).rejects.toMatchObject(permissionError);
+		await expect(client.call("sessions.trash", { session: "whole" })).rejects.toMatchObject(permissionError);
 		expect(readdirSync(library).sort()).toEqual(before);
 	});
 });
 
-describe.skipIf(!areMountsAllowed)("a disk that is pulled out while a run is recorded on it", () => {
-	test("is told of at once, and the lab goes on: what is started next is recorded", async () => {
-		const { client, child } = await startHost({ library, within: ownMounts, first: 'mount -t tmpfs tmpfs "$QUORATE_LIBRARY"' });
+describe.skipIf(!canMount)("a disk that is removed during a recording", () => {
+	test("is reported at once, and the next run is recorded", async () => {
+		const { client, child } = await startHost({ library, within: unshareCommand, first: 'mount -t tmpfs tmpfs "$QUORATE_LIBRARY"' });
 		await liveRun(client, "stick");
-		const told = nextPush(client, "notice", ({ tone }) => tone === "fault");
+		const notice = nextPush(client, "notice", ({ tone }) => tone === "fault");
 		expect(readFileSync(`/proc/${child.pid}/mounts`, "utf8")).toContain(library);
 		const { status, stderr } = spawnSync("nsenter", ["-t", String(child.pid), "--user", "--mount", "umount", "--lazy", library], { encoding: "utf8" });
 		expect([status, stderr]).toEqual([0, ""]);
-		expect((await told).error).toMatchObject({ code: "session-not-found", kept: expect.stringMatching(/./), advice: expect.stringMatching(/./) });
+		expect((await notice).error).toMatchObject({ code: "session-not-found", kept: expect.stringMatching(/./), advice: expect.stringMatching(/./) });
 		await wholeRun(client, "afterwards");
 		expect(readdirSync(library)).toContain("afterwards.quorate");
 		expect(child.exitCode).toBeNull();

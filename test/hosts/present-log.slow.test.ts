@@ -1,4 +1,4 @@
-/** What is asked about the log of a run that goes on is answered with everything that had happened when it was asked. */
+/** A query on a live run sees every event that had happened when the query was sent. */
 import { readFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
@@ -18,14 +18,14 @@ beforeEach(async () => {
 afterEach(() => lab.close());
 
 type Filter = Omit<CallRequest<"log.events">, "run">;
-const last: Filter = { fromIndex: null, toIndex: null, fromUs: null, toUs: null, kinds: null, nodes: null, text: null, limit: 1, backwards: true };
+const lastEvent: Filter = { fromIndex: null, toIndex: null, fromUs: null, toUs: null, kinds: null, nodes: null, text: null, limit: 1, backwards: true };
 
-test("after every step its event is the last of the log, with no wait between them", async () => {
+test("a query directly after a step sees that step's event", async () => {
 	const { run } = (await client.call("runs.start", startOf("front-door", { startPaused: true }))).run;
 	for (let step = 1; step <= 40; step++) {
 		await client.call("runs.stepEvent", { run });
 		const [page, view, { past }] = await Promise.all([
-			client.call("log.events", { ...last, run }),
+			client.call("log.events", { ...lastEvent, run }),
 			client.call("log.view", { run, atUs: 1_000_000 }),
 			client.call("log.causality", { run, index: step - 1, limit: 10 }),
 		]);
@@ -34,27 +34,27 @@ test("after every step its event is the last of the log, with no wait between th
 	}
 });
 
-test("a command that was obeyed is in the log before anybody can ask", async () => {
+test("a query directly after a command sees its effect", async () => {
 	const { run } = (await client.call("runs.start", startOf("front-door", { startPaused: true }))).run;
 	for (let i = 1; i <= 5; i++) {
 		await client.call("runs.command", { run, line: `crash web-${i}`, atUs: null });
-		const page = await client.call("log.events", { ...last, run, kinds: ["nodeCrashed"], limit: 10 });
+		const page = await client.call("log.events", { ...lastEvent, run, kinds: ["nodeCrashed"], limit: 10 });
 		expect(readEventPage(page).length).toBe(i);
 	}
 });
 
-test("a run that plays on at full speed answers with what it had come to, to each who asks", async () => {
+test("concurrent queries at full speed see at least the events of the last status", async () => {
 	const { run } = await client.call("runs.start", startOf("front-door", { untilUs: 600_000_000 }));
 	await client.call("runs.watch", { run: run.run });
 	for (let round = 0; round < 5; round++) {
 		const { now } = await nextPush(client, "status");
-		const pages = await Promise.all(Array.from({ length: 6 }, () => client.call("log.events", { ...last, run: run.run })));
+		const pages = await Promise.all(Array.from({ length: 6 }, () => client.call("log.events", { ...lastEvent, run: run.run })));
 		for (const page of pages) expect(page.eventCount).toBeGreaterThanOrEqual(now.view.events);
 	}
 	await client.call("runs.stop", { run: run.run });
 });
 
-test("a copy and an export hold what had happened, too", async () => {
+test("copies and exports include the latest events", async () => {
 	const { run, session } = (await client.call("runs.start", startOf("front-door", { startPaused: true }))).run;
 	for (let step = 0; step < 10; step++) await client.call("runs.stepEvent", { run });
 	const { ticket } = await client.call("files.session", { session });

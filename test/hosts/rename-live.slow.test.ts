@@ -1,4 +1,4 @@
-/** A session gets another name while it is recorded: its run goes on, and everything that knows it knows it by that name. */
+/** Renaming a session while it is being recorded. */
 import { readdirSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
@@ -18,30 +18,30 @@ beforeEach(async () => {
 });
 afterEach(() => lab.close());
 
-const until = async (untilUs: number): Promise<void> => {
+const runUntil = async (untilUs: number): Promise<void> => {
 	const paused = nextPush(client, "paused", (push) => push.run === run && push.reason === "until");
 	await client.call("runs.runUntil", { run, untilUs, waitFor: null });
 	await paused;
 };
-/** Files of sessions in the library's folder. */
+/** Session files in the library folder. */
 const files = (): readonly string[] => readdirSync(lab.folder).filter((name) => !name.startsWith("."));
 
-test("while it is looked at, and what is asked meanwhile is answered", async () => {
-	await until(1_000_000);
+test("a live session can be renamed while queries are in flight", async () => {
+	await runUntil(1_000_000);
 	await client.call("sessions.writeLayout", { session: "before", text: "{}" });
-	const told = nextPush(client, "run", (push) => push.run.session === "after");
-	const asked = Array.from({ length: 20 }, (_, i) => client.call("log.view", { run, atUs: i * 50_000 }));
+	const renamePush = nextPush(client, "run", (push) => push.run.session === "after");
+	const queries = Array.from({ length: 20 }, (_, i) => client.call("log.view", { run, atUs: i * 50_000 }));
 	const renamed = client.call("sessions.rename", { session: "before", to: "after" });
-	asked.push(...Array.from({ length: 20 }, (_, i) => client.call("log.view", { run, atUs: i * 50_000 })));
+	queries.push(...Array.from({ length: 20 }, (_, i) => client.call("log.view", { run, atUs: i * 50_000 })));
 	await renamed;
-	expect((await Promise.all(asked)).map(({ view }) => view.virtualUs)).toEqual(Array.from({ length: 40 }, (_, i) => (i % 20) * 50_000));
-	expect((await told).run).toMatchObject({ run, kind: "live", mode: "paused" });
+	expect((await Promise.all(queries)).map(({ view }) => view.virtualUs)).toEqual(Array.from({ length: 40 }, (_, i) => (i % 20) * 50_000));
+	expect((await renamePush).run).toMatchObject({ run, kind: "live", mode: "paused" });
 	expect(files().filter((name) => !name.startsWith("after"))).toEqual([]);
 	expect(await client.call("sessions.readLayout", { session: "after" })).toEqual({ text: "{}" });
 
 	await client.call("runs.command", { run, line: "crash web-3", atUs: null });
 	await client.call("notes.add", { session: "after", branch: 0, eventIndex: 1, text: "here" });
-	await until(2_000_000);
+	await runUntil(2_000_000);
 	expect((await client.call("log.view", { run, atUs: 1_500_000 })).view.nodes.find(({ name }) => name === "web-3")?.status).toBe("down");
 	const { run: ended } = await client.call("runs.stop", { run });
 	expect(ended).toMatchObject({ session: "after", error: null });
@@ -54,7 +54,7 @@ test("while it is looked at, and what is asked meanwhile is answered", async () 
 	expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
 });
 
-test("while it plays, twice, and nobody is told that its file had gone", async () => {
+test("a running session can be renamed twice without a missing-file notice", async () => {
 	const notices: unknown[] = [];
 	client.on("notice", (notice) => void notices.push(notice));
 	await client.call("runs.setSpeed", { run, speed: 0.5 });
@@ -64,31 +64,31 @@ test("while it plays, twice, and nobody is told that its file had gone", async (
 		["between", "before"],
 	] as const) {
 		await client.call("sessions.rename", { session, to });
-		const { run: told } = await nextPush(client, "status");
-		await nextPush(client, "status", (status) => status.run.committedEvents > told.events);
-		expect(told).toMatchObject({ session: to, mode: "running" });
+		const { run: current } = await nextPush(client, "status");
+		await nextPush(client, "status", (status) => status.run.committedEvents > current.events);
+		expect(current).toMatchObject({ session: to, mode: "running" });
 	}
 	const { run: ended } = await client.call("runs.stop", { run });
 	expect([ended.session, ended.error, notices]).toEqual(["before", null, []]);
 	expect(files().filter((name) => !name.startsWith("before"))).toEqual([]);
 });
 
-test("and not one that is taken: it keeps the one it has, and goes on", async () => {
-	await until(500_000);
+test("renaming to an existing name fails, and the run continues", async () => {
+	await runUntil(500_000);
 	const { session: copy } = await client.call("sessions.duplicate", { session: "before" });
 	await expect(client.call("sessions.rename", { session: "before", to: copy })).rejects.toMatchObject({ code: "session-exists" });
-	await until(1_000_000);
+	await runUntil(1_000_000);
 	expect((await client.call("log.view", { run, atUs: 900_000 })).view.virtualUs).toBe(900_000);
 	const { sessions } = await client.call("sessions.list", {});
 	expect(Object.fromEntries(sessions.map(({ session, isLive }) => [session, isLive]))).toEqual({ before: true, [copy]: false });
 });
 
-test("a session that is being recorded is verified as far as it has come, and goes on", async () => {
-	await until(700_000);
+test("a live session is verified up to its current time, and continues", async () => {
+	await runUntil(700_000);
 	await client.call("runs.command", { run, line: "crash web-3", atUs: null });
 	const verified = nextPush(client, "job", ({ job }) => job.state !== "running");
 	await client.call("jobs.verify", { session: "before", branch: null });
 	expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
-	await until(1_000_000);
+	await runUntil(1_000_000);
 	expect((await client.call("runs.describe", { run })).run).toMatchObject({ kind: "live", virtualUs: 1_000_000 });
 });

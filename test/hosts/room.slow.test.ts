@@ -1,4 +1,4 @@
-/** How many runs there may be at once, which one makes room for another, and what a refused command is told. */
+/** Limits on the number of runs, eviction of idle runs, and responses to rejected commands. */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { liveMax, runsMax } from "../../src/main/lab-service/run-limit.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
@@ -16,8 +16,8 @@ beforeEach(async () => {
 
 afterEach(() => lab.close());
 
-/** Starts a run that stands still, and looks at it for a moment. */
-async function standing(session: string): Promise<string> {
+/** Starts a paused run and watches it briefly. */
+async function startIdleRun(session: string): Promise<string> {
 	const { run } = await client.call("runs.start", startOf("ping", { session, startPaused: true }));
 	await client.call("runs.watch", { run: run.run });
 	await client.call("runs.command", { run: run.run, line: "pause server-1", atUs: null });
@@ -30,17 +30,17 @@ async function modes(): Promise<ReadonlyMap<string, string>> {
 	return new Map(runs.map(({ session, mode }) => [session, mode]));
 }
 
-describe("when as many runs are live as may be", () => {
-	test("the one that stood still unwatched for longest ends by itself, and all of it is in its file", async () => {
-		const names: string[] = [];
-		for (let i = 0; i < liveMax; i++) names.push(await standing(`run ${i}`));
-		// The oldest is looked at, the next was looked at just now: the third makes room.
-		await client.call("runs.watch", { run: names[0] as string });
-		await client.call("runs.watch", { run: names[1] as string });
-		await client.call("runs.unwatch", { run: names[1] as string });
-		const told = nextPush(client, "notice");
+describe("at the limit of live runs", () => {
+	test("the paused run that was unwatched for longest is ended and saved", async () => {
+		const runIds: string[] = [];
+		for (let i = 0; i < liveMax; i++) runIds.push(await startIdleRun(`run ${i}`));
+		// Run 0 is watched and run 1 was watched recently, so run 2 is evicted.
+		await client.call("runs.watch", { run: runIds[0] as string });
+		await client.call("runs.watch", { run: runIds[1] as string });
+		await client.call("runs.unwatch", { run: runIds[1] as string });
+		const notice = nextPush(client, "notice");
 		await client.call("runs.start", startOf("ping", { session: "one more", startPaused: true }));
-		expect((await told).text).toMatch(/^The run of "run 2" was ended to make room.*It is saved\./);
+		expect((await notice).text).toMatch(/^The run of "run 2" was ended to make room.*It is saved\./);
 		const now = await modes();
 		expect([now.get("run 0"), now.get("run 1"), now.get("run 2"), now.get("run 3"), now.get("one more")]).toEqual([
 			"paused",
@@ -50,7 +50,7 @@ describe("when as many runs are live as may be", () => {
 			"paused",
 		]);
 		const everything = { fromIndex: null, toIndex: null, fromUs: null, toUs: null, nodes: null, text: null, limit: 100, backwards: false };
-		const page = await client.call("log.events", { run: names[2] as string, ...everything, kinds: ["nodePaused"] });
+		const page = await client.call("log.events", { run: runIds[2] as string, ...everything, kinds: ["nodePaused"] });
 		expect(readEventPage(page)).toHaveLength(1);
 		const { sessions } = await client.call("sessions.list", {});
 		expect(sessions.find(({ session }) => session === "run 2")).toMatchObject({ isLive: false, content: { finished: false }, problem: null });
@@ -58,7 +58,7 @@ describe("when as many runs are live as may be", () => {
 		expect(again.run.kind).toBe("live");
 	});
 
-	test("those that somebody looks at, and those that go on, are left alone: then one more is refused", async () => {
+	test("a new run is rejected if all others are watched or running", async () => {
 		for (let i = 0; i < liveMax; i++) {
 			const { run } = await client.call("runs.start", startOf("ping", { session: `run ${i}`, startPaused: i % 2 === 0, speed: 0.01 }));
 			if (i % 2 === 0) await client.call("runs.watch", { run: run.run });
@@ -71,21 +71,21 @@ describe("when as many runs are live as may be", () => {
 		expect([...(await modes()).values()].filter((mode) => mode === "ended")).toEqual([]);
 	});
 
-	test("a fork of one of them needs no more room than it gives back", async () => {
-		const names: string[] = [];
-		for (let i = 0; i < liveMax; i++) names.push(await standing(`run ${i}`));
-		for (const run of names) await client.call("runs.watch", { run });
-		const fork = { run: names[3] as string, atUs: 0, commands: [], untilUs: null, separate: false, speed: 1, startPaused: true };
+	test("a fork reuses the slot of its parent", async () => {
+		const runIds: string[] = [];
+		for (let i = 0; i < liveMax; i++) runIds.push(await startIdleRun(`run ${i}`));
+		for (const run of runIds) await client.call("runs.watch", { run });
+		const fork = { run: runIds[3] as string, atUs: 0, commands: [], untilUs: null, separate: false, speed: 1, startPaused: true };
 		expect((await client.call("runs.fork", fork)).run.branch).toBe(1);
 	});
 });
 
-test("recordings that nobody looks at any more are forgotten before one more is refused", async () => {
+test("unwatched recorded runs are evicted at the limit of open runs", async () => {
 	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
 	await client.call("runs.start", startOf("ping", { session: "first", untilUs: 10_000 }));
 	await ended;
-	const { run: kept } = await client.call("runs.open", { session: "first", branch: 0, salvage: false });
-	await client.call("runs.watch", { run: kept.run });
+	const { run: watched } = await client.call("runs.open", { session: "first", branch: 0, salvage: false });
+	await client.call("runs.watch", { run: watched.run });
 	for (let i = 0; i < runsMax + 5; i++) {
 		await client.call("sessions.duplicate", { session: "first" });
 	}
@@ -93,22 +93,22 @@ test("recordings that nobody looks at any more are forgotten before one more is 
 	for (const { session } of sessions) await client.call("runs.open", { session, branch: 0, salvage: false });
 	const { runs } = await client.call("runs.list", {});
 	expect(runs).toHaveLength(runsMax);
-	expect(runs.map(({ run }) => run)).toContain(kept.run);
+	expect(runs.map(({ run }) => run)).toContain(watched.run);
 });
 
-describe("a command that makes no sense when its instant has come", () => {
-	test("is answered with the reason, whether the run stands still or goes on", async () => {
+describe("a command that cannot be applied", () => {
+	test("returns the reason, whether the run is paused or running", async () => {
 		const { run } = await client.call("runs.start", startOf("front-door", { startPaused: true, speed: 1 }));
-		const give = (line: string): Promise<{ readonly refusal: string }> => client.call("runs.command", { run: run.run, line, atUs: null });
-		expect((await give("crash web-3")).refusal).toBe("");
-		expect((await give("crash web-3")).refusal).toBe("web-3 is already down");
+		const sendCommand = (line: string): Promise<{ readonly refusal: string }> => client.call("runs.command", { run: run.run, line, atUs: null });
+		expect((await sendCommand("crash web-3")).refusal).toBe("");
+		expect((await sendCommand("crash web-3")).refusal).toBe("web-3 is already down");
 		await client.call("runs.play", { run: run.run });
-		expect((await give("crash web-3")).refusal).toBe("web-3 is already down");
-		expect((await give("crash web-*")).refusal).toBe("");
-		expect((await give("drop crowd#999999")).refusal).toMatch(/not on its way/);
+		expect((await sendCommand("crash web-3")).refusal).toBe("web-3 is already down");
+		expect((await sendCommand("crash web-*")).refusal).toBe("");
+		expect((await sendCommand("drop crowd#999999")).refusal).toMatch(/not on its way/);
 	});
 
-	test("is answered at once when it is for later", async () => {
+	test("is accepted at once if it is scheduled for later", async () => {
 		const { run } = await client.call("runs.start", startOf("front-door", { startPaused: true }));
 		expect(await client.call("runs.command", { run: run.run, line: "resume web-3", atUs: 5_000_000 })).toEqual({
 			atUs: 5_000_000,
@@ -117,7 +117,7 @@ describe("a command that makes no sense when its instant has come", () => {
 		});
 	});
 
-	test("is told by the fork that begins with it", async () => {
+	test("is reported by a fork that starts with it", async () => {
 		const { run } = await client.call("runs.start", startOf("front-door", { startPaused: true }));
 		await client.call("runs.command", { run: run.run, line: "crash web-3", atUs: null });
 		await client.call("runs.stepMessage", { run: run.run });

@@ -1,4 +1,4 @@
-/** A run goes on until somebody leads, and no further. */
+/** Running until a leader is elected. */
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { serviceStanding } from "../../src/os/standing.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
@@ -15,7 +15,7 @@ beforeEach(async () => {
 
 afterEach(() => lab.close());
 
-test.each(["elections", "leader-election"])("in %s: the node that comes to lead, and after its crash the next one", async (name) => {
+test.each(["elections", "leader-election"])("in %s, the run pauses at the first leader, and at the next one after a crash", async (name) => {
 	const { run } = await client.call("runs.start", startOf(name, { startPaused: true }));
 	const { plan } = await client.call("runs.describe", { run: run.run });
 	await client.call("runs.watch", { run: run.run });

@@ -19,20 +19,20 @@ afterEach(() => {
 	rmSync(folder, { recursive: true, force: true });
 });
 
-interface Started {
+interface StartedProcess {
 	readonly child: ChildProcess;
-	/** Its first line, or "" when it ended without one. */
+	/** The first line of stdout, or "" if the process exited without one. */
 	readonly firstLine: string;
 	errors(): string;
 	readonly ended: Promise<number | null>;
 }
 
-/** A script of ours where nothing can be shown. */
-async function start(words: readonly string[]): Promise<Started> {
+/** Starts a project script without a display. */
+async function start(args: readonly string[]): Promise<StartedProcess> {
 	const { DISPLAY: _, WAYLAND_DISPLAY: __, ...env } = process.env;
 	const child = spawn(
 		process.execPath,
-		words.map((word, at) => (at === 0 ? join(rootDirectory, word) : word)),
+		args.map((arg, at) => (at === 0 ? join(rootDirectory, arg) : arg)),
 		{
 			env: { ...env, QUORATE_LIBRARY: join(folder, "library") },
 			stdio: ["ignore", "pipe", "pipe"],
@@ -44,12 +44,12 @@ async function start(words: readonly string[]): Promise<Started> {
 		errors += text;
 	});
 	const ended = new Promise<number | null>((resolve) => child.once("close", resolve));
-	const spoken = new Promise<string>((resolve) => child.stdout.setEncoding("utf8").once("data", (text: string) => resolve(text.split("\n")[0] ?? "")));
-	return { child, firstLine: await Promise.race([spoken, ended.then(() => "")]), errors: () => errors, ended };
+	const firstOutput = new Promise<string>((resolve) => child.stdout.setEncoding("utf8").once("data", (text: string) => resolve(text.split("\n")[0] ?? "")));
+	return { child, firstLine: await Promise.race([firstOutput, ended.then(() => "")]), errors: () => errors, ended };
 }
 
 describe("quorate serve", () => {
-	test("says its address as its first line, serves there, and leaves nothing after Ctrl-C", async () => {
+	test("prints its URL first, serves it, and exits on Ctrl-C", async () => {
 		const { child, firstLine, ended } = await start(["out/main/cli.js", "serve", "--no-open", "--port", "0"]);
 		expect(firstLine).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/\?token=[\w-]{43}$/);
 		expect((await fetch(firstLine, { redirect: "manual" })).status).toBe(303);
@@ -58,7 +58,7 @@ describe("quorate serve", () => {
 		await expect(fetch(firstLine)).rejects.toThrow();
 	});
 
-	test("a port that is in use is refused in words", async () => {
+	test("reports a port that is in use", async () => {
 		const server = createServer();
 		await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
 		const { port } = server.address() as { readonly port: number };
@@ -70,7 +70,7 @@ describe("quorate serve", () => {
 });
 
 describe("quorate serve with files", () => {
-	test("shows them in the window that comes up, whatever they are called", async () => {
+	test("opens them in the first window, whatever their extension", async () => {
 		const path = join(folder, "handed in.quorate");
 		await quorate(["run", "ping", "--until", "1s", "--save", path]);
 		renameSync(path, join(folder, "handed in"));
@@ -85,21 +85,21 @@ describe("quorate serve with files", () => {
 		expect(await ended).toBe(0);
 	});
 
-	test("refuses what is missing and what is no session in words, and starts nothing", async () => {
+	test("reports a missing or invalid file and does not start", async () => {
 		writeFileSync(join(folder, "essay.quorate"), "My holidays");
-		for (const [name, words] of [
+		for (const [name, message] of [
 			["nowhere.quorate", /File not found: .*nowhere\.quorate/],
 			["essay.quorate", /essay\.quorate is not a Quorate session file/],
 		] as const) {
 			const { firstLine, ended, errors } = await start(["out/main/cli.js", "serve", "--no-open", join(folder, name)]);
 			expect([await ended, firstLine]).toEqual([2, ""]);
-			expect(errors()).toMatch(words);
+			expect(errors()).toMatch(message);
 		}
 	});
 });
 
 describe("opening the window", () => {
-	test("where there is no display, says so in one line and gives the address", async () => {
+	test("without a display prints a notice and the URL", async () => {
 		const { child, firstLine, errors, ended } = await start(["scripts/start.mjs"]);
 		expect(firstLine).toMatch(/^http:\/\/127\.0\.0\.1:/);
 		child.kill("SIGINT");
@@ -107,21 +107,22 @@ describe("opening the window", () => {
 		expect(errors()).toBe("No display found. Open the address above in a browser.\nQuorate is closing. All runs are saved.\n");
 	});
 
-	test("finds a browser by the names and places of each system", () => {
-		const on = (platform: NodeJS.Platform, env: NodeJS.ProcessEnv, there: string) => findChromium({ platform, env, isProgram: (path) => path === there });
-		expect(on("linux", { PATH: "/usr/local/bin:/usr/bin" }, "/usr/bin/chromium")).toBe("/usr/bin/chromium");
-		expect(on("linux", { PATH: "" }, "/usr/bin/chromium")).toBeNull();
-		expect(on("darwin", {}, "/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge")).toContain("Edge");
-		expect(on("win32", { PROGRAMFILES: "C:\\P" }, "C:\\P\\Google\\Chrome\\Application\\chrome.exe")).toContain("chrome.exe");
+	test("finds a browser in each platform's usual locations", () => {
+		const findOn = (platform: NodeJS.Platform, env: NodeJS.ProcessEnv, installedPath: string) =>
+			findChromium({ platform, env, isProgram: (path) => path === installedPath });
+		expect(findOn("linux", { PATH: "/usr/local/bin:/usr/bin" }, "/usr/bin/chromium")).toBe("/usr/bin/chromium");
+		expect(findOn("linux", { PATH: "" }, "/usr/bin/chromium")).toBeNull();
+		expect(findOn("darwin", {}, "/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge")).toContain("Edge");
+		expect(findOn("win32", { PROGRAMFILES: "C:\\P" }, "C:\\P\\Google\\Chrome\\Application\\chrome.exe")).toContain("chrome.exe");
 		expect(hasDisplay({ platform: "linux", env: {} })).toBe(false);
 		expect(hasDisplay({ platform: "linux", env: { WAYLAND_DISPLAY: "wayland-0" } })).toBe(true);
 	});
 
-	test("never hands an address to a shell", () => {
+	test("never passes the URL to a shell", () => {
 		for (const platform of ["linux", "darwin", "win32"] as const) {
-			const [program, words] = desktopOpener(platform, "http://127.0.0.1:1/?token=a&b");
+			const [program, args] = desktopOpener(platform, "http://127.0.0.1:1/?token=a&b");
 			expect(program).not.toMatch(/sh$|cmd|start/);
-			expect(words.at(-1)).toBe("http://127.0.0.1:1/?token=a&b");
+			expect(args.at(-1)).toBe("http://127.0.0.1:1/?token=a&b");
 		}
 	});
 });

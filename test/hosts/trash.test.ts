@@ -1,4 +1,4 @@
-/** What is thrown away can be taken out of the trash again, whole: the library's own, or the one of the system. */
+/** Trashed sessions stay intact, in the library's trash and in the system's. */
 import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
@@ -10,15 +10,15 @@ import { killHosts, startHost } from "../support/web-host-process.ts";
 
 let folder = "";
 let library = "";
-/** The system's own trash: a folder. */
-let outside = "";
+/** A folder that stands in for the system's trash. */
+let systemTrash = "";
 let lab: TestLab | undefined;
 
 beforeEach(() => {
 	folder = mkdtempSync(join(tmpdir(), "quorate-trash-"));
 	library = join(folder, "library");
-	outside = join(folder, "outside");
-	for (const made of [library, outside]) mkdirSync(made);
+	systemTrash = join(folder, "outside");
+	for (const path of [library, systemTrash]) mkdirSync(path);
 });
 afterEach(async () => {
 	await lab?.close();
@@ -26,21 +26,21 @@ afterEach(async () => {
 	rmSync(folder, { recursive: true, force: true });
 });
 
-const moveOutside = async (path: string): Promise<void> => renameSync(path, join(outside, basename(path)));
+const moveToSystemTrash = async (path: string): Promise<void> => renameSync(path, join(systemTrash, basename(path)));
 
 async function open(kind: "own" | "outside"): Promise<LabClient> {
-	lab = testLab(library, kind === "own" ? {} : { trashFile: moveOutside });
+	lab = testLab(library, kind === "own" ? {} : { trashFile: moveToSystemTrash });
 	const client = lab.window();
 	await client.welcome;
 	return client;
 }
 
-const trashOf = (kind: "own" | "outside"): string => (kind === "own" ? join(library, ".trash") : outside);
-/** Of that session, in the library and in what it keeps beside the files. */
-const left = (): readonly string[] =>
+const trashOf = (kind: "own" | "outside"): string => (kind === "own" ? join(library, ".trash") : systemTrash);
+/** Files of the session "lesson" in the library, including sidecar files but not the trash. */
+const remainingFiles = (): readonly string[] =>
 	readdirSync(library, { recursive: true, encoding: "utf8" }).filter((name) => name.includes("lesson") && !name.startsWith(".trash"));
 
-/** A sound session, read to its last event. */
+/** Counts the events of a session and checks that it is undamaged. */
 function eventsIn(path: string): number {
 	const session = openSession(path, { depth: "full" });
 	expect(session.damage).toBeNull();
@@ -49,7 +49,7 @@ function eventsIn(path: string): number {
 	return count;
 }
 
-test.each(["own", "outside"] as const)("a session in the trash (%s) is whole, and nothing of it stays where it was", async (kind) => {
+test.each(["own", "outside"] as const)("a session in the trash (%s) is intact, and leaves no files behind", async (kind) => {
 	const client = await open(kind);
 	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
 	await client.call("runs.start", startOf("ping", { session: "lesson", untilUs: 1_000_000 }));
@@ -57,24 +57,24 @@ test.each(["own", "outside"] as const)("a session in the trash (%s) is whole, an
 	await client.call("sessions.writeLayout", { session: "lesson", text: "{}" });
 	await client.call("sessions.trash", { session: "lesson" });
 	expect((await client.call("sessions.list", {})).sessions).toEqual([]);
-	expect(left()).toEqual([]);
+	expect(remainingFiles()).toEqual([]);
 	const [file, ...more] = readdirSync(trashOf(kind));
 	expect([file, more]).toEqual([expect.stringMatching(/^lesson.*\.quorate$/), []]);
 	expect(eventsIn(join(trashOf(kind), file ?? ""))).toBe(run.events);
 });
 
-test("what a killed program left is in the system's trash with all that it had promised, as one file", async () => {
+test("a session of a killed host is trashed as one file with all committed events", async () => {
 	const first = await startHost({ library });
 	const { run } = await first.client.call("runs.start", startOf("front-door", { speed: 1, session: "lesson" }));
 	await first.client.call("runs.watch", { run: run.run });
-	const { run: promised } = await nextPush(first.client, "status", (status) => status.run.committedEvents > 2_000);
+	const { run: lastStatus } = await nextPush(first.client, "status", (status) => status.run.committedEvents > 2_000);
 	first.child.kill("SIGKILL");
 	await first.ended;
-	expect(left()).toContain("lesson.quorate-lock");
+	expect(remainingFiles()).toContain("lesson.quorate-lock");
 
 	const client = await open("outside");
 	await client.call("sessions.trash", { session: "lesson" });
-	expect(left()).toEqual([]);
-	expect(readdirSync(outside)).toEqual(["lesson.quorate"]);
-	expect(eventsIn(join(outside, "lesson.quorate"))).toBeGreaterThanOrEqual(promised.committedEvents);
+	expect(remainingFiles()).toEqual([]);
+	expect(readdirSync(systemTrash)).toEqual(["lesson.quorate"]);
+	expect(eventsIn(join(systemTrash, "lesson.quorate"))).toBeGreaterThanOrEqual(lastStatus.committedEvents);
 });

@@ -24,8 +24,8 @@ async function wholeRun(session: string): Promise<string> {
 
 const viewOf = (run: string) => client.call("log.view", { run, atUs: 500_000 });
 
-describe("files that change under the lab", () => {
-	test("a session that is removed is refused by name, and the others go on", async () => {
+describe("external changes to session files", () => {
+	test("queries on a removed session fail, and other sessions are unaffected", async () => {
 		const [gone, kept] = [await wholeRun("gone"), await wholeRun("kept")];
 		rmSync(lab.service.library.pathOf("gone"));
 		await expect(viewOf(gone)).rejects.toMatchObject({ code: "session-not-found" });
@@ -33,7 +33,7 @@ describe("files that change under the lab", () => {
 		expect((await client.call("sessions.list", {})).sessions.map(({ session }) => session)).toEqual(["kept"]);
 	});
 
-	test("a session that is replaced by something else is refused, listed with its problem, and left alone", async () => {
+	test("a session replaced by an invalid file is rejected, listed with its problem and left untouched", async () => {
 		const run = await wholeRun("swapped");
 		const path = lab.service.library.pathOf("swapped");
 		renameSync(path, `${path}.away`);
@@ -43,15 +43,15 @@ describe("files that change under the lab", () => {
 		expect(existsSync(path)).toBe(true);
 	});
 
-	test.runIf(process.platform !== "win32")("a file that is taken away from a run that writes it is told of, and the run can be kept in another", async () => {
+	test.runIf(process.platform !== "win32")("moving the file of a live run is reported, and the run can be forked to a new file", async () => {
 		const { run } = await client.call("runs.start", startOf("front-door", { speed: 1, session: "taken", untilUs: 600_000_000 }));
 		await client.call("runs.watch", { run: run.run });
-		const told = nextPush(client, "notice", (notice) => notice.run === run.run);
+		const pushed = nextPush(client, "notice", (notice) => notice.run === run.run);
 		await nextPush(client, "status", (status) => status.run.committedEvents > 100);
 		const path = lab.service.library.pathOf("taken");
-		// The file is known by now: it was looked at with the first states.
+		// The service has recorded the file's identity by the first status pushes.
 		renameSync(path, `${path}.away`);
-		expect(await told).toMatchObject({ tone: "fault", error: { code: "session-not-found" } });
+		expect(await pushed).toMatchObject({ tone: "fault", error: { code: "session-not-found" } });
 		const { run: fork } = await client.call("runs.fork", {
 			run: run.run,
 			atUs: 100_000,
@@ -77,13 +77,13 @@ describe("files that change under the lab", () => {
 			},
 		],
 		[
-			"replaced by something that is none",
+			"replaced by an invalid file",
 			(path) => {
 				renameSync(path, `${path}.away`);
 				writeFileSync(path, "not a session at all");
 			},
 		],
-	])("a file that is %s under a run that writes it is told of once, the run goes on, and what lies there is left alone", async (_, act) => {
+	])("a live run whose file is %s reports it once, continues, and leaves the path untouched", async (_, changeFile) => {
 		await wholeRun("other");
 		const { run } = await client.call("runs.start", startOf("front-door", { speed: 1, session: "taken", untilUs: 600_000_000 }));
 		await client.call("runs.watch", { run: run.run });
@@ -91,26 +91,26 @@ describe("files that change under the lab", () => {
 		client.on("notice", ({ error }) => void notices.push(error?.code));
 		await nextPush(client, "status", (status) => status.run.committedEvents > 100);
 		const path = lab.service.library.pathOf("taken");
-		const told = nextPush(client, "notice", (notice) => notice.run === run.run);
-		act(path);
-		const left = existsSync(path) ? readFileSync(path) : null;
-		await told;
+		const pushed = nextPush(client, "notice", (notice) => notice.run === run.run);
+		changeFile(path);
+		const bytesAtPath = existsSync(path) ? readFileSync(path) : null;
+		await pushed;
 		const { run: before } = await nextPush(client, "status");
 		await nextPush(client, "status", (status) => status.run.events > before.events && status.run.mode === "running");
 		await client.call("runs.stop", { run: run.run });
 		expect(notices).toEqual(["session-not-found"]);
-		await expect(viewOf(run.run)).rejects.toMatchObject({ code: left?.length === 20 ? "session-unsupported" : "session-not-found" });
-		expect(existsSync(path) ? readFileSync(path) : null).toEqual(left);
+		await expect(viewOf(run.run)).rejects.toMatchObject({ code: bytesAtPath?.length === 20 ? "session-unsupported" : "session-not-found" });
+		expect(existsSync(path) ? readFileSync(path) : null).toEqual(bytesAtPath);
 	});
 
-	test("another session in the place of one is not taken for it, by a run that was open, nor by one that goes on", async () => {
+	test("a different session at the same path is not mistaken for the original", async () => {
 		const library = lab.service.library;
 		const [first, second] = [await wholeRun("first"), await wholeRun("second")];
 		await viewOf(first);
 		const { run: live } = await client.call("runs.start", startOf("ping", { startPaused: true, session: "live" }));
 		for (const name of ["first", "live"]) rmSync(library.pathOf(name));
 		for (const name of ["first", "live", "c1", "c2", "c3", "c4", "c5", "c6"]) copyFileSync(library.pathOf("second"), library.pathOf(name));
-		// The reader still holds the file that was there; with others to hold it lets go, and finds the other one.
+		// The reader caches the old file. Opening six others evicts it, so that the reader opens the new one.
 		for (let i = 1; i <= 6; i++) await viewOf((await client.call("runs.open", { session: `c${i}`, branch: 0, salvage: false })).run.run);
 		for (const run of [first, live.run]) await expect(viewOf(run)).rejects.toMatchObject({ code: "session-not-found" });
 		expect((await viewOf(second)).view.events).toBeGreaterThan(0);
@@ -119,16 +119,16 @@ describe("files that change under the lab", () => {
 		expect((await viewOf(opened.run)).view.events).toBeGreaterThan(0);
 	});
 
-	test("a session that is renamed is looked at under its new name by the runs that were open", async () => {
+	test("open runs follow a renamed session", async () => {
 		const run = await wholeRun("before");
-		const told = nextPush(client, "run", (push) => push.run.session === "after");
+		const pushed = nextPush(client, "run", (push) => push.run.session === "after");
 		await client.call("sessions.rename", { session: "before", to: "after" });
-		expect((await told).run.run).toBe(run);
+		expect((await pushed).run.run).toBe(run);
 		expect((await viewOf(run)).view.events).toBeGreaterThan(0);
 		expect((await client.call("runs.open", { session: "after", branch: 0, salvage: false })).run.run).toBe(run);
 	});
 
-	test("what was handed out is the session as it was then, in a file of its own, whatever becomes of the other", async () => {
+	test("a downloaded session is a snapshot that is independent of the original", async () => {
 		await wholeRun("lent");
 		const { ticket, bytes } = await client.call("files.session", { session: "lent" });
 		const { path } = lab.service.files.get(ticket);
@@ -140,7 +140,7 @@ describe("files that change under the lab", () => {
 		session.close();
 	});
 
-	test("a library that cannot be made is told of, and nothing is started", async () => {
+	test("a library that cannot be created is reported, and no run starts", async () => {
 		const file = join(lab.folder, "a-file");
 		writeFileSync(file, "");
 		const other = testLab(join(file, "library"));
@@ -152,8 +152,8 @@ describe("files that change under the lab", () => {
 	});
 });
 
-describe("windows that come and go", () => {
-	test("a page that is loaded again in mid-run finds it where it is, and hears of it again", async () => {
+describe("disconnecting windows", () => {
+	test("a reloaded page can watch a running run again", async () => {
 		const { run } = await client.call("runs.start", startOf("front-door", { speed: 1, untilUs: 60_000_000 }));
 		await client.call("runs.watch", { run: run.run });
 		const before = await nextPush(client, "status");
@@ -165,7 +165,7 @@ describe("windows that come and go", () => {
 		expect(after.run).toMatchObject({ run: run.run, mode: "running" });
 	});
 
-	test("an upload dies with its window, and nobody else can go on with it", async () => {
+	test("an upload is private to its window and must match its declared size", async () => {
 		const { upload } = await client.call("uploads.begin", { name: "a.quorate", bytes: 10 });
 		const other = lab.window();
 		await other.welcome;
@@ -175,7 +175,7 @@ describe("windows that come and go", () => {
 	});
 });
 
-test("a mistake of the program itself is written to the log with its stack, and the window is told where", async () => {
+test("an internal error is logged with its stack, and the window is given the log's path", async () => {
 	const broken = testLab(undefined, { saveFile: () => Promise.reject(new TypeError("the dialog is undefined")) });
 	const window = broken.window();
 	const { ticket } = await window.call("files.keep", { name: "a.txt", mediaType: "text/plain", bytes: new Uint8Array(1) });

@@ -14,16 +14,19 @@ let folder: string;
 let lab: WebLab;
 let base: URL;
 let cookie: string;
-let entered = 0;
+let loginCount = 0;
 
-interface Answer {
+interface HttpResponse {
 	readonly status: number;
 	readonly headers: IncomingHttpHeaders;
 	readonly body: string;
 }
 
-/** A request whose path goes out as it is written, dots and all. */
-function ask(path: string, { method = "GET", headers = {} }: { readonly method?: string; readonly headers?: Record<string, string> } = {}): Promise<Answer> {
+/** Sends the path verbatim, without normalising dot segments. */
+function request(
+	path: string,
+	{ method = "GET", headers = {} }: { readonly method?: string; readonly headers?: Record<string, string> } = {},
+): Promise<HttpResponse> {
 	return new Promise((resolve, reject) => {
 		const sent = httpRequest({ host: base.hostname, port: base.port, path, method, headers: { ...headers } }, (response) => {
 			let body = "";
@@ -37,10 +40,10 @@ function ask(path: string, { method = "GET", headers = {} }: { readonly method?:
 	});
 }
 
-const known = (headers: Record<string, string> = {}): { readonly headers: Record<string, string> } => ({ headers: { cookie, ...headers } });
+const withCookie = (headers: Record<string, string> = {}): { readonly headers: Record<string, string> } => ({ headers: { cookie, ...headers } });
 
-/** Whether the socket opens, or the status it is refused with. */
-function knock(headers: Record<string, string>, path = "/lab"): Promise<WebSocket | number> {
+/** Opens a WebSocket. Resolves to the HTTP status if the upgrade is rejected. */
+function tryUpgrade(headers: Record<string, string>, path = "/lab"): Promise<WebSocket | number> {
 	return new Promise((resolve, reject) => {
 		const socket = new WebSocket(`ws://${base.host}${path}`, { headers });
 		socket.on("open", () => resolve(socket));
@@ -53,7 +56,7 @@ function knock(headers: Record<string, string>, path = "/lab"): Promise<WebSocke
 }
 
 async function openSocket(): Promise<WebSocket> {
-	const socket = await knock({ cookie, origin: `http://${base.host}` });
+	const socket = await tryUpgrade({ cookie, origin: `http://${base.host}` });
 	if (typeof socket === "number") throw new Error(`refused with ${socket}`);
 	return socket;
 }
@@ -72,9 +75,9 @@ beforeAll(async () => {
 	writeFileSync(join(folder, "page", "index.html"), "<!doctype html><title>Quorate</title>");
 	writeFileSync(join(folder, "page", "assets", "main.js"), "0;");
 	writeFileSync(join(folder, "secret.txt"), "secret");
-	lab = await openWebLab({ libraryFolder: join(folder, "library"), pageFolder: join(folder, "page"), onEntered: () => entered++ });
+	lab = await openWebLab({ libraryFolder: join(folder, "library"), pageFolder: join(folder, "page"), onEntered: () => loginCount++ });
 	base = new URL(lab.host.url);
-	const { status, headers } = await ask(`${base.pathname}${base.search}`);
+	const { status, headers } = await request(`${base.pathname}${base.search}`);
 	expect(status).toBe(303);
 	cookie = String(headers["set-cookie"]?.[0]).split(";")[0] ?? "";
 });
@@ -84,79 +87,82 @@ afterAll(async () => {
 	rmSync(folder, { recursive: true, force: true });
 });
 
-describe("the address that was printed", () => {
-	test("listens on the loop back alone", () => {
+describe("the printed URL", () => {
+	test("is on the loopback interface", () => {
 		expect(base.hostname).toBe("127.0.0.1");
 	});
 
-	test("works once: the same token again is nothing to a stranger", async () => {
-		expect((await ask(`/${base.search}`)).status).toBe(403);
-		expect((await ask(`/${base.search}`, known())).status).toBe(303);
+	test("has a single-use token", async () => {
+		expect((await request(`/${base.search}`)).status).toBe(403);
+		expect((await request(`/${base.search}`, withCookie())).status).toBe(303);
 	});
 
-	test("gives a cookie that no script can read and no other site can use but by a link", async () => {
-		const { headers } = await ask(`/${new URL(lab.host.url).search}`);
+	test("sets an HttpOnly, SameSite=Lax cookie", async () => {
+		const { headers } = await request(`/${new URL(lab.host.url).search}`);
 		expect(headers["set-cookie"]?.[0]).toMatch(/; HttpOnly; SameSite=Lax; Path=\/$/);
 		expect(headers.location).toBe("/");
 	});
 
-	test("is followed by another one, of which the host tells", async () => {
-		const before = entered;
+	test("gets a new token after use, and the host reports the login", async () => {
+		const before = loginCount;
 		const { search } = new URL(lab.host.url);
-		await ask(`/${search}`);
-		expect(entered).toBe(before + 1);
+		await request(`/${search}`);
+		expect(loginCount).toBe(before + 1);
 		expect(new URL(lab.host.url).search).not.toBe(search);
-		await ask(`/${search}`, known());
-		expect(entered).toBe(before + 1);
+		await request(`/${search}`, withCookie());
+		expect(loginCount).toBe(before + 1);
 	});
 
 	test.each([
-		["an empty one", ""],
-		["a short one", "x"],
-		["a zero", "%00"],
-		["a long one", "a".repeat(4_000)],
-	])("a guessed token is refused: %s", async (_, token) => {
-		const { status, headers } = await ask(`/?token=${token}`);
+		["empty", ""],
+		["short", "x"],
+		["NUL", "%00"],
+		["long", "a".repeat(4_000)],
+	])("a guessed token is rejected: %s", async (_, token) => {
+		const { status, headers } = await request(`/?token=${token}`);
 		expect(status).toBe(403);
 		expect(headers["set-cookie"]).toBeUndefined();
 	});
 });
 
-describe("a page that was not invited", () => {
+describe("an unauthorised page", () => {
 	test.each(["/", "/index.html", "/assets/main.js", "/lab", "/files/aaaaaaaaaaaaaaaaaaaaaaaa"])("gets nothing at %s without the cookie", async (path) => {
-		const { status, body } = await ask(path);
+		const { status, body } = await request(path);
 		expect(status).toBe(403);
 		expect(body).not.toContain("<title>");
 	});
 
-	test.each(["evil.example", "evil.example:80", "127.0.0.1", "127.0.0.1:1", "[::1]:80", "."])("a name bound to this machine is not ours: %j", async (host) => {
-		expect((await ask("/", known({ host }))).status).toBe(421);
-		expect(await knock({ cookie, origin: `http://${base.host}`, host })).toBe(421);
-	});
+	test.each(["evil.example", "evil.example:80", "127.0.0.1", "127.0.0.1:1", "[::1]:80", "."])(
+		"cannot use a foreign Host header (DNS rebinding): %j",
+		async (host) => {
+			expect((await request("/", withCookie({ host }))).status).toBe(421);
+			expect(await tryUpgrade({ cookie, origin: `http://${base.host}`, host })).toBe(421);
+		},
+	);
 
 	test.each(["http://evil.example", "null", "https://127.0.0.1", "http://127.0.0.1:1", "file://"])(
-		"another origin has no socket and no files: %s",
+		"cannot open the socket or fetch files from another origin: %s",
 		async (origin) => {
-			expect(await knock({ cookie, origin })).toBe(403);
-			expect((await ask("/", known({ origin }))).status).toBe(403);
+			expect(await tryUpgrade({ cookie, origin })).toBe(403);
+			expect((await request("/", withCookie({ origin }))).status).toBe(403);
 		},
 	);
 
 	test("a socket needs an origin, the cookie and the right path", async () => {
-		expect(await knock({ cookie })).toBe(403);
-		expect(await knock({ origin: `http://${base.host}` })).toBe(403);
-		expect(await knock({ cookie: `${cookie.slice(0, -1)}!`, origin: `http://${base.host}` })).toBe(403);
-		expect(await knock({ cookie, origin: `http://${base.host}` }, "/other")).toBe(404);
+		expect(await tryUpgrade({ cookie })).toBe(403);
+		expect(await tryUpgrade({ origin: `http://${base.host}` })).toBe(403);
+		expect(await tryUpgrade({ cookie: `${cookie.slice(0, -1)}!`, origin: `http://${base.host}` })).toBe(403);
+		expect(await tryUpgrade({ cookie, origin: `http://${base.host}` }, "/other")).toBe(404);
 	});
 
-	test.each(["POST", "PUT", "DELETE", "OPTIONS", "PATCH"])("%s is no method of ours", async (method) => {
-		expect((await ask("/", { method, ...known() })).status).toBe(405);
+	test.each(["POST", "PUT", "DELETE", "OPTIONS", "PATCH"])("%s is not allowed", async (method) => {
+		expect((await request("/", { method, ...withCookie() })).status).toBe(405);
 	});
 });
 
 describe("files", () => {
-	test("the page comes with a policy that lets nothing else in", async () => {
-		const { status, headers, body } = await ask("/", known());
+	test("the page has a strict content security policy", async () => {
+		const { status, headers, body } = await request("/", withCookie());
 		expect([status, body]).toEqual([200, "<!doctype html><title>Quorate</title>"]);
 		expect(headers["content-security-policy"]).toContain("default-src 'none'; script-src 'self'; style-src 'self'");
 		expect(headers["content-security-policy"]).not.toMatch(/unsafe|\*/);
@@ -176,22 +182,22 @@ describe("files", () => {
 		"/constructor",
 		"/__proto__",
 		"http://127.0.0.1/secret.txt",
-	])("no path leads out of the page: %s", async (path) => {
-		const { status, body } = await ask(path, known());
+	])("path traversal is rejected: %s", async (path) => {
+		const { status, body } = await request(path, withCookie());
 		expect([400, 404]).toContain(status);
 		expect(body).not.toContain("secret\n");
 	});
 
-	test("what was made can be fetched by its ticket, whole, as a download", async () => {
+	test("a generated file is downloaded by its ticket", async () => {
 		const { ticket } = lab.service.files.keepBytes(new TextEncoder().encode("hello"), { name: '../ü".html', mediaType: "text/html" });
-		const { status, headers, body } = await ask(`/files/${ticket}`, known());
+		const { status, headers, body } = await request(`/files/${ticket}`, withCookie());
 		expect([status, body]).toEqual([200, "hello"]);
 		expect(headers["content-type"]).toBe("application/octet-stream");
 		expect(headers["content-disposition"]).toBe("attachment; filename*=UTF-8''-%C3%BC-.html");
-		expect((await ask(`/files/${ticket.slice(1)}a`, known())).status).toBe(404);
+		expect((await request(`/files/${ticket.slice(1)}a`, withCookie())).status).toBe(404);
 	});
 
-	test("a request that is no HTTP is answered and the host lives on", async () => {
+	test("a malformed request gets status 400, and the host keeps serving", async () => {
 		const answer = await new Promise<string>((resolve) => {
 			const socket = connect(Number(base.port), base.hostname, () => socket.write("\0\x01\x02 / HTTP/9\r\n\r\n"));
 			let text = "";
@@ -201,12 +207,12 @@ describe("files", () => {
 			socket.on("close", () => resolve(text));
 		});
 		expect(answer).toMatch(/^HTTP\/1\.1 400/);
-		expect((await ask("/", known())).status).toBe(200);
+		expect((await request("/", withCookie())).status).toBe(200);
 	});
 });
 
 describe("the socket", () => {
-	test("is the contract: a greeting is answered, and calls after it", async () => {
+	test("answers the handshake and then calls", async () => {
 		const socket = await openSocket();
 		const welcome = nextFrame(socket);
 		socket.send(writeFrame({ kind: "hello", contractVersion }));
@@ -217,18 +223,18 @@ describe("the socket", () => {
 		socket.terminate();
 	});
 
-	test("a frame over the limit ends that window and no other", async () => {
+	test("closes only the connection that sent an oversized frame", async () => {
 		const [good, bad] = [await openSocket(), await openSocket()];
 		const ended = closed(bad);
 		bad.send(new Uint8Array(windowFrameBytesMax + 1));
 		expect(await ended).toBe(1009);
-		const refusal = nextFrame(good);
+		const rejection = nextFrame(good);
 		good.send(new Uint8Array([0xc1]));
-		expect(await refusal).toMatchObject({ kind: "refusal", id: 0, error: { code: "request-invalid" } });
+		expect(await rejection).toMatchObject({ kind: "refusal", id: 0, error: { code: "request-invalid" } });
 		good.terminate();
 	});
 
-	test("text is no frame", async () => {
+	test("closes on a text frame", async () => {
 		const socket = await openSocket();
 		const ended = closed(socket);
 		socket.send("hello");

@@ -1,4 +1,4 @@
-/** Who really served a request: asked of the log of a lab whose user names no machine. */
+/** `log.xray` lists the nodes that served a request, in a lab where the user addresses no particular node. */
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { CallReply } from "../../src/shared/contract/calls.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
@@ -15,27 +15,27 @@ beforeEach(async () => {
 
 afterEach(() => lab.close());
 
-test("a saved file was received, sent and written by a majority of machines, and by no others", async () => {
+test("the x-ray of a save lists the laptop first, and a majority of nodes that wrote to disk", async () => {
 	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended" || run.mode === "failed");
 	await client.call("runs.start", startOf("budget-pdf", { untilUs: 5_000_000 }));
 	const { run } = await ended;
 	const { plan } = await client.call("runs.describe", { run: run.run });
 	const { traces } = await client.call("log.traces", { run: run.run, fromUs: 3_000_000, toUs: 5_000_000, order: "latest", limit: 100 });
 	const save = traces.find(({ name }) => plan.names[name] === "shell.save");
-	const ask = (fromUs: number, toUs: number): Promise<CallReply<"log.xray">> =>
+	const xray = (fromUs: number, toUs: number): Promise<CallReply<"log.xray">> =>
 		client.call("log.xray", { run: run.run, traceNode: save?.traceNode ?? -1, traceSequence: save?.traceSequence ?? -1, fromUs, toUs });
-	const { machines, hops, truncated } = await ask(3_000_000, 5_000_000);
-	const named = new Map(machines.map((machine) => [plan.nodes[machine.node]?.name ?? "", machine]));
+	const { machines, hops, truncated } = await xray(3_000_000, 5_000_000);
+	const byName = new Map(machines.map((machine) => [plan.nodes[machine.node]?.name ?? "", machine]));
 	expect(truncated).toBe(false);
-	expect([...named.keys()][0]).toBe("laptop");
-	expect(named.get("laptop")?.diskWrites).toBe(0);
-	const wrote = ["texas-1", "ireland-1", "tokyo-1"].filter((name) => (named.get(name)?.diskWrites ?? 0) > 0 && (named.get(name)?.diskSyncs ?? 0) > 0);
-	expect(wrote.length).toBeGreaterThanOrEqual(2);
+	expect([...byName.keys()][0]).toBe("laptop");
+	expect(byName.get("laptop")?.diskWrites).toBe(0);
+	const writers = ["texas-1", "ireland-1", "tokyo-1"].filter((name) => (byName.get(name)?.diskWrites ?? 0) > 0 && (byName.get(name)?.diskSyncs ?? 0) > 0);
+	expect(writers.length).toBeGreaterThanOrEqual(2);
 	expect(machines.reduce((sum, { sent }) => sum + sent, 0)).toBe(hops.reduce((sum, { messages }) => sum + messages, 0));
 	expect(machines.reduce((sum, { received }) => sum + received, 0)).toBeGreaterThan(0);
-	// At the instant it began there was nobody but the laptop.
-	expect((await ask(3_000_000, 3_000_000)).machines.map(({ node }) => plan.nodes[node]?.name)).toEqual(["laptop"]);
-	// Of a request that never was, nobody served anything.
+	// At the start of the request only the laptop is involved.
+	expect((await xray(3_000_000, 3_000_000)).machines.map(({ node }) => plan.nodes[node]?.name)).toEqual(["laptop"]);
+	// An unknown trace involves no nodes.
 	expect(await client.call("log.xray", { run: run.run, traceNode: 0, traceSequence: 999_999, fromUs: 0, toUs: 5_000_000 })).toEqual({
 		machines: [],
 		hops: [],

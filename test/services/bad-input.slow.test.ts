@@ -1,25 +1,22 @@
-/**
- * Invalid requests of users at two laptops of a system with files and jobs. Each time the user gets an understandable
- * sentence, and all existing data is unchanged.
- */
+/** Invalid shell commands from two users of a cluster with files and jobs. Each gets a clear error, and existing data is unchanged. */
 import { describe, expect, test } from "vitest";
 import type { Story } from "../support/files-run.ts";
 import { type Typed, typeAtLaptops } from "../support/two-laptops.ts";
 
 const second = 1_000_000;
-const type = (lines: Story, typed: Typed = {}): readonly string[] => typeAtLaptops(lines, typed).told;
+const runLines = (lines: Story, typed: Typed = {}): readonly string[] => typeAtLaptops(lines, typed).told;
 
-/** One line after the other, with enough time for each answer. */
+/** Schedules the lines far enough apart for each to be answered. */
 const inTurn = (lines: readonly string[]): Story => lines.map((line, index) => [2 * second + index * 300_000, line] as const);
 
-describe("a user gets a clear error, and no data is lost, who", () => {
+describe("a user gets a clear error and loses no data when the user", () => {
 	test("asks for an unknown file", () => {
-		expect(type(inTurn(["open holiday.jpg", "rm holiday.jpg", "whereis holiday.jpg"]))).toEqual(Array(3).fill("file not found: holiday.jpg"));
+		expect(runLines(inTurn(["open holiday.jpg", "rm holiday.jpg", "whereis holiday.jpg"]))).toEqual(Array(3).fill("file not found: holiday.jpg"));
 	});
 
 	test("uses a name with wrong slashes, or one that is 10 MB long", () => {
 		const slash = "a name must not start or end with a slash, or contain two in a row";
-		expect(type(inTurn(["save /a", "save a/", "save a//b", "save ../a", "save a/b/c 1KB", "open a/b/c", `save ${"n".repeat(300)}`]))).toEqual([
+		expect(runLines(inTurn(["save /a", "save a/", "save a//b", "save ../a", "save a/b/c 1KB", "open a/b/c", `save ${"n".repeat(300)}`]))).toEqual([
 			slash,
 			slash,
 			slash,
@@ -28,18 +25,18 @@ describe("a user gets a clear error, and no data is lost, who", () => {
 			expect.stringMatching(/^a\/b\/c: 1.0 KB, exactly as it was saved/),
 			"the name has 300 characters; the maximum is 255",
 		]);
-		expect(type(inTurn([`save ${"n".repeat(100_000)}`]))).toEqual(["the line is too long: the maximum is 4,096 characters"]);
+		expect(runLines(inTurn([`save ${"n".repeat(100_000)}`]))).toEqual(["the line is too long: the maximum is 4,096 characters"]);
 	});
 
 	test("saves a file of 10 MB, which is too large", () => {
-		expect(type(inTurn(["save film.mp4 10MB", "save film.mp4 100MB"]))).toEqual([
+		expect(runLines(inTurn(["save film.mp4 10MB", "save film.mp4 100MB"]))).toEqual([
 			"the file has 10.0 MB; the maximum for one file is 400.0 KB; nothing was changed",
 			"film.mp4 is too large: the maximum for one file is 16.0 MB",
 		]);
 	});
 
 	test("saves more than fits on the drives", () => {
-		const [full, gone, small] = type(inTurn(["save film.mp4 60KB", "open film.mp4", "save note.txt 1KB"]), { capacityBytes: 40_000 });
+		const [full, gone, small] = runLines(inTurn(["save film.mp4 60KB", "open film.mp4", "save note.txt 1KB"]), { capacityBytes: 40_000 });
 		expect(full).toMatch(/^the drives have no space for block \d+ of film.mp4; nothing was changed$/);
 		expect(gone).toBe("file not found: film.mp4");
 		expect(small).toMatch(/^note.txt is saved/);
@@ -47,8 +44,8 @@ describe("a user gets a clear error, and no data is lost, who", () => {
 
 	test("saves more than a quota allows", () => {
 		const lines = inTurn(["save school/a 8KB", "save school/b 8KB", "open school/b", "rm school/a", "save school/b 8KB"]);
-		const told = type(lines, { story: [[1.8 * second, 'ask k1 "quota school 10KB"']] });
-		expect(told).toEqual([
+		const answers = runLines(lines, { story: [[1.8 * second, 'ask k1 "quota school 10KB"']] });
+		expect(answers).toEqual([
 			expect.stringMatching(/^school\/a is saved/),
 			"quota exceeded: the folder school can use 10.0 KB and already uses 8.0 KB; nothing was changed",
 			"file not found: school/b",
@@ -58,10 +55,13 @@ describe("a user gets a clear error, and no data is lost, who", () => {
 	});
 
 	test("starts a job that never ends", () => {
-		const told = type([[2 * second, "run forever"], ...inTurn(["ben: ps", "ben: run primes 1000"]).map(([atUs, line]) => [atUs + second, line] as const)], {
-			untilUs: 80 * second,
-		});
-		expect(told).toEqual([
+		const answers = runLines(
+			[[2 * second, "run forever"], ...inTurn(["ben: ps", "ben: run primes 1000"]).map(([atUs, line]) => [atUs + second, line] as const)],
+			{
+				untilUs: 80 * second,
+			},
+		);
+		expect(answers).toEqual([
 			"job 1: stopped after 1000 steps, which is the maximum",
 			expect.stringMatching(/^ {2}1 {2}forever 0 {2}running, \d %$/),
 			"there are 168 primes up to 1000",
@@ -69,33 +69,33 @@ describe("a user gets a clear error, and no data is lost, who", () => {
 	});
 
 	test("writes a file that another user is writing", () => {
-		const told = type([
+		const answers = runLines([
 			[2 * second, "ben: save warm.txt 1KB"],
 			[3 * second, "save report.txt 200KB"],
 			[3_030_000, "ben: save report.txt 1KB"],
 			[6 * second, "ben: open report.txt"],
 			[7 * second, "ben: save report.txt 1KB"],
 		]);
-		expect(told[2]).toBe("report.txt is being written by anna; nothing was changed");
-		const checksum = /^report.txt is saved \(200.0 KB, 3 of 3 copies, checksum (\w+)\)$/.exec(told[1] ?? "")?.[1];
-		expect(told[3]).toBe(`report.txt: 200.0 KB, exactly as it was saved (checksum ${checksum})`);
-		expect(told[4]).toMatch(/^report.txt is saved \(1.0 KB/);
+		expect(answers[2]).toBe("report.txt is being written by anna; nothing was changed");
+		const checksum = /^report.txt is saved \(200.0 KB, 3 of 3 copies, checksum (\w+)\)$/.exec(answers[1] ?? "")?.[1];
+		expect(answers[3]).toBe(`report.txt: 200.0 KB, exactly as it was saved (checksum ${checksum})`);
+		expect(answers[4]).toMatch(/^report.txt is saved \(1.0 KB/);
 	});
 
 	test("deletes a file that another user is reading", () => {
-		const told = type([
+		const answers = runLines([
 			[2 * second, "save report.txt 300KB"],
 			[5 * second, "ben: save warm.txt 1KB"],
 			[6 * second, "ben: open report.txt"],
 			[6_012_000, "rm report.txt"],
 			[7 * second, "ben: open report.txt"],
 		]);
-		expect(told[2]).toMatch(/^report.txt: 300.0 KB, exactly as it was saved/);
-		expect(told.slice(3)).toEqual(["report.txt is deleted", "file not found: report.txt"]);
+		expect(answers[2]).toMatch(/^report.txt: 300.0 KB, exactly as it was saved/);
+		expect(answers.slice(3)).toEqual(["report.txt is deleted", "file not found: report.txt"]);
 	});
 
 	test("types invalid commands", () => {
-		const nonsense: readonly (readonly [string, string])[] = [
+		const invalidLines: readonly (readonly [string, string])[] = [
 			["flurb the gnarl", 'unknown command "flurb"; there is save, open, ls, rm, whereis, put, get, run and 6 more'],
 			["opne precious.txt", 'unknown command "opne"; did you mean open?'],
 			["", "type help to list the commands"],
@@ -117,6 +117,6 @@ describe("a user gets a clear error, and no data is lost, who", () => {
 			["help save me", "too many arguments for help; put a name with spaces in quotes"],
 			["\u0000\u0007", 'unknown command "\u0000\u0007"; there is save, open, ls, rm, whereis, put, get, run and 6 more'],
 		];
-		expect(type(inTurn(nonsense.map(([line]) => line)))).toEqual(nonsense.map(([, answer]) => answer));
+		expect(runLines(inTurn(invalidLines.map(([line]) => line)))).toEqual(invalidLines.map(([, answer]) => answer));
 	});
 });

@@ -1,6 +1,6 @@
 /**
- * Services under random faults. Here each service has a few seeds; `npm run faults -- SERVICE --seeds 2000` tries many. That the
- * search finds errors is shown with services that lack one of their rules.
+ * Runs each service under random faults with a few seeds; `npm run faults -- SERVICE --seeds 2000` runs many. Services with a safety
+ * rule removed show that the search can find bugs.
  */
 import { afterEach, describe, expect, test, vi } from "vitest";
 import type { InvariantVerdict } from "../../src/core/invariants.ts";
@@ -17,8 +17,8 @@ import { quorumUnderFaults } from "../faults/services/quorum-store.ts";
 import { changingServers } from "../faults/services/raft.ts";
 import { servicesNotTested, servicesUnderTest } from "../faults/services.ts";
 
-/** The same object with other values in these places. */
-function replacing<T extends object>(real: T, values: Partial<T>): T {
+/** A proxy of `real` with some properties overridden. */
+function withOverrides<T extends object>(real: T, values: Partial<T>): T {
 	return new Proxy(real, {
 		get(target, key) {
 			if (key in values) return values[key as keyof T];
@@ -28,9 +28,9 @@ function replacing<T extends object>(real: T, values: Partial<T>): T {
 	});
 }
 
-const seedsUsual = 8;
-/** More where most depends on the time of a fault, fewer where a run is slow. */
-const seedsOf: { readonly [service: string]: number } = { commit: 25, pair: 25, raft: 16, files: 4, films: 4, carts: 4, jobs: 4 };
+const defaultSeedCount = 8;
+/** More seeds where fault timing matters most, fewer where runs are slow. */
+const seedCounts: { readonly [service: string]: number } = { commit: 25, pair: 25, raft: 16, files: 4, films: 4, carts: 4, jobs: 4 };
 
 const tally = new FaultTally();
 const tested = new Set<string>();
@@ -40,9 +40,9 @@ function onVerdicts(verdicts: readonly InvariantVerdict[]): void {
 	for (const { name, undecided } of verdicts) if (undecided === "") decided.add(name);
 }
 
-test.each(servicesUnderTest)("$name keeps its promises under faults", (service) => {
+test.each(servicesUnderTest)("$name keeps its invariants under faults", (service) => {
 	const failures: string[] = [];
-	for (let seed = 1; seed <= (seedsOf[service.name] ?? seedsUsual); seed++) {
+	for (let seed = 1; seed <= (seedCounts[service.name] ?? defaultSeedCount); seed++) {
 		for (const { services } of service.cluster(seed).plan.nodes) for (const running of services) tested.add(running.service);
 		const failure = search(service, seed, { observers: [tally], onVerdicts });
 		if (failure !== null) failures.push(`${failure.problems.join(", ")}\n${repeatLine(service.name, shrink(service, failure))}`);
@@ -50,7 +50,7 @@ test.each(servicesUnderTest)("$name keeps its promises under faults", (service) 
 	expect(failures).toEqual([]);
 });
 
-test("each service is in one of these clusters, or there is a reason why not", () => {
+test("each service is either tested or listed with a reason", () => {
 	const wrong = [...registry.keys()].filter((service) => tested.has(service) === service in servicesNotTested);
 	expect(wrong, "Add a cluster to test/faults/services.ts, or the reason why there is none").toEqual([]);
 });
@@ -64,7 +64,7 @@ test("faults of every kind happened in these runs", () => {
 	expect(tally.rarerThan(10)).toEqual([]);
 });
 
-describe("the search finds an error in", () => {
+describe("the search finds a violation in", () => {
 	afterEach(() => {
 		vi.restoreAllMocks();
 	});
@@ -78,18 +78,18 @@ describe("the search finds an error in", () => {
 		return false;
 	}
 
-	/** The services send at once what would have to wait for the disk. */
+	/** Lets services send before their writes are synced. */
 	function withoutOutputCommit(cluster: ClusterUnderTest): ClusterUnderTest {
 		const changed: ServiceRegistry = new Map([...cluster.registry].map(([name, definition]) => [name, { ...definition, outputCommit: false }]));
 		return { ...cluster, registry: changed };
 	}
 
-	/** The services take each start for the first one and each disk for the first one, so that they do not notice a wiped disk. */
-	function withoutSignsOfWipes(cluster: ClusterUnderTest): ClusterUnderTest {
-		const asAtFirst = (ctx: NodeContext): NodeContext =>
-			replacing(ctx, { incarnation: 1, drives: ctx.drives.map((drive) => replacing(drive, { generation: 1 })) });
+	/** Pins the incarnation and the disk generation to 1, so that services cannot detect a wiped disk. */
+	function withoutWipeDetection(cluster: ClusterUnderTest): ClusterUnderTest {
+		const asFirstBoot = (ctx: NodeContext): NodeContext =>
+			withOverrides(ctx, { incarnation: 1, drives: ctx.drives.map((drive) => withOverrides(drive, { generation: 1 })) });
 		const changed: ServiceRegistry = new Map(
-			[...cluster.registry].map(([name, definition]) => [name, { ...definition, start: (ctx, config) => definition.start(asAtFirst(ctx), config) }]),
+			[...cluster.registry].map(([name, definition]) => [name, { ...definition, start: (ctx, config) => definition.start(asFirstBoot(ctx), config) }]),
 		);
 		return { ...cluster, registry: changed };
 	}
@@ -97,10 +97,10 @@ describe("the search finds an error in", () => {
 	test.each<[what: string, invariant: string, cluster: (seed: number) => ClusterUnderTest, firstSeed?: number]>([
 		["Paxos Commit that answers before its disk has synced", "commit.atomic", (seed) => withoutOutputCommit(commitUnderFaults(seed, { protocol: "paxos" }))],
 		["voters that answer before their disks have synced", "pair.oneLeader", (seed) => withoutOutputCommit(pairUnderFaults(seed, "quorum")), 41],
-		["voters that do not notice a wiped disk", "pair.oneLeader", (seed) => withoutSignsOfWipes(pairUnderFaults(seed, "quorum"))],
-		["Paxos Commit that does not notice a wiped disk", "commit.atomic", (seed) => withoutSignsOfWipes(commitUnderFaults(seed, { protocol: "paxos" }))],
-		["Raft servers that do not notice a wiped disk", "raft.leaderCompleteness", (seed) => withoutSignsOfWipes(changingServers(seed))],
-		["stores of shopping carts that do not notice a wiped disk", "quorum.readsSeeWrites", (seed) => withoutSignsOfWipes(quorumUnderFaults(seed))],
+		["voters that do not notice a wiped disk", "pair.oneLeader", (seed) => withoutWipeDetection(pairUnderFaults(seed, "quorum"))],
+		["Paxos Commit that does not notice a wiped disk", "commit.atomic", (seed) => withoutWipeDetection(commitUnderFaults(seed, { protocol: "paxos" }))],
+		["Raft servers that do not notice a wiped disk", "raft.leaderCompleteness", (seed) => withoutWipeDetection(changingServers(seed))],
+		["stores of shopping carts that do not notice a wiped disk", "quorum.readsSeeWrites", (seed) => withoutWipeDetection(quorumUnderFaults(seed))],
 		["shopping carts that are not synced", "quorum.nothingLost", (seed) => quorumUnderFaults(seed, { sync: "off" }), 51],
 		["files that are not synced", "files.acknowledgedStands", (seed) => filesUnderFaults(seed, { sync: "off" })],
 	])("%s", (_, invariant, cluster, firstSeed) => {
@@ -116,7 +116,7 @@ describe("the search finds an error in", () => {
 		vi.spyOn(RaftState.prototype, "hasLostDisk", "get").mockImplementation(function (this: RaftState) {
 			return this.disk > 1 && !wasRemoved(this);
 		});
-		// Nor does the leader learn that the disk is another one.
+		// Also hides the new disk generation from the leader.
 		vi.spyOn(RaftState.prototype, "send").mockImplementation(function (this: RaftState, to, message) {
 			this.outbox.push({ to, message });
 		});

@@ -1,4 +1,4 @@
-/** Statements about the file system, checked with its log. */
+/** Checks documented claims about the file system against the event log. */
 import { describe, expect, test } from "vitest";
 import { EventList } from "../support/event-list.ts";
 import { brokenIn, type FilesLab, runFiles, type Story } from "../support/files-run.ts";
@@ -18,7 +18,7 @@ function run(lines: Story, lab: FilesLab = {}) {
 	return { run: done, events, answers: events.of("answered", "user").map(({ body }) => String(body)) };
 }
 
-interface Moving {
+interface BlockMove {
 	readonly atUs: number;
 	readonly machine: string;
 	readonly part: string;
@@ -26,7 +26,7 @@ interface Moving {
 	readonly isOver: boolean;
 }
 
-function movesOf(events: EventList): readonly Moving[] {
+function movesOf(events: EventList): readonly BlockMove[] {
 	return events
 		.of("factStated")
 		.filter(({ fields }) => fields.name === "files.moving")
@@ -36,20 +36,20 @@ function movesOf(events: EventList): readonly Moving[] {
 		});
 }
 
-/** The maximum number of repairs at a time: in total, and for one node. */
-function busiest(events: EventList): { readonly inAll: number; readonly each: number } {
+/** The peak number of concurrent repairs, in total and per node. */
+function peakRepairs(events: EventList): { readonly inAll: number; readonly each: number } {
 	const open = new Map<string, readonly string[]>();
-	let inAll = 0;
-	let each = 0;
+	let total = 0;
+	let perNode = 0;
 	for (const { machine, part, from, isOver } of movesOf(events)) {
 		if (isOver) open.delete(`${machine} ${part}`);
 		else open.set(`${machine} ${part}`, [machine, ...from]);
-		inAll = Math.max(inAll, open.size);
+		total = Math.max(total, open.size);
 		const loads = new Map<string, number>();
 		for (const name of [...open.values()].flat()) loads.set(name, (loads.get(name) ?? 0) + 1);
-		each = Math.max(each, ...loads.values());
+		perNode = Math.max(perNode, ...loads.values());
 	}
-	return { inAll, each };
+	return { inAll: total, each: perNode };
 }
 
 describe("a save", () => {
@@ -90,27 +90,27 @@ describe("a save", () => {
 });
 
 describe("repairs", () => {
-	const dies = { machines: 6, untilUs: 12 * second, story: [[4 * second, "crash m1 m2"]] as Story };
+	const twoNodesCrash = { machines: 6, untilUs: 12 * second, story: [[4 * second, "crash m1 m2"]] as Story };
 
 	test("are limited in number: in total, and for one node", () => {
-		const narrow = run([[2 * second, "save a 120KB"]], { ...dies, steward: { repairsMax: 2, repairsEach: 1 } });
-		expect(busiest(narrow.events)).toEqual({ inAll: 2, each: 1 });
-		const wide = run([[2 * second, "save a 120KB"]], { ...dies, steward: { repairsMax: 8, repairsEach: 4 } });
-		expect(busiest(wide.events).inAll).toBeGreaterThan(2);
-		expect(busiest(wide.events).inAll).toBeLessThanOrEqual(8);
+		const narrow = run([[2 * second, "save a 120KB"]], { ...twoNodesCrash, steward: { repairsMax: 2, repairsEach: 1 } });
+		expect(peakRepairs(narrow.events)).toEqual({ inAll: 2, each: 1 });
+		const wide = run([[2 * second, "save a 120KB"]], { ...twoNodesCrash, steward: { repairsMax: 8, repairsEach: 4 } });
+		expect(peakRepairs(wide.events).inAll).toBeGreaterThan(2);
+		expect(peakRepairs(wide.events).inAll).toBeLessThanOrEqual(8);
 	});
 
 	test("use no more bandwidth than allowed", () => {
-		const lastUs = (steward: FilesLab["steward"]): number => {
-			const { events } = run([[2 * second, "save a 80KB"]], { ...dies, untilUs: 20 * second, steward: { repairsMax: 1, repairsEach: 1, ...steward } });
+		const meanRepairUs = (steward: FilesLab["steward"]): number => {
+			const { events } = run([[2 * second, "save a 80KB"]], { ...twoNodesCrash, untilUs: 20 * second, steward: { repairsMax: 1, repairsEach: 1, ...steward } });
 			const moves = movesOf(events);
-			const made = moves.filter(({ isOver }) => !isOver).length;
-			expect(made).toBeGreaterThan(5);
-			return ((moves.at(-1)?.atUs ?? 0) - (moves[0]?.atUs ?? 0)) / made;
+			const repairCount = moves.filter(({ isOver }) => !isOver).length;
+			expect(repairCount).toBeGreaterThan(5);
+			return ((moves.at(-1)?.atUs ?? 0) - (moves[0]?.atUs ?? 0)) / repairCount;
 		};
 		const blockUs = (4_096 / 8_192) * second;
-		expect(lastUs({ repairBytesPerSecond: 8_192 })).toBeGreaterThanOrEqual(blockUs * 0.9);
-		expect(lastUs({})).toBeLessThan(blockUs * 0.9);
+		expect(meanRepairUs({ repairBytesPerSecond: 8_192 })).toBeGreaterThanOrEqual(blockUs * 0.9);
+		expect(meanRepairUs({})).toBeLessThan(blockUs * 0.9);
 	});
 
 	test("begin with the blocks that have the fewest remaining copies", () => {
@@ -119,7 +119,7 @@ describe("repairs", () => {
 				[2 * second, "save many 40KB --copies 4"],
 				[2.5 * second, "save few 40KB --copies 2"],
 			],
-			{ ...dies, untilUs: 16 * second, steward: { repairsMax: 1, repairsEach: 1 } },
+			{ ...twoNodesCrash, untilUs: 16 * second, steward: { repairsMax: 1, repairsEach: 1 } },
 		);
 		const order = movesOf(events)
 			.filter(({ isOver }) => !isOver)
@@ -134,7 +134,7 @@ describe("repairs", () => {
 	});
 });
 
-test("a node that was emptied can be switched off, and no block ever has too few copies", () => {
+test("a drained node can be switched off, and no block is ever under-replicated", () => {
 	const { answers, events } = run(
 		[
 			[2 * second, "save a 24KB"],
@@ -158,7 +158,7 @@ test("a node that was emptied can be switched off, and no block ever has too few
 	).toEqual([]);
 });
 
-test("copies move by themselves if the used space of nodes differs too much", () => {
+test("copies are rebalanced automatically if disk usage differs too much", () => {
 	const usedBy = (rebalanceAbove: number): readonly number[] => {
 		const { run: done } = run([[2 * second, "save a 200KB"]], {
 			untilUs: 14 * second,
@@ -172,8 +172,8 @@ test("copies move by themselves if the used space of nodes differs too much", ()
 		});
 		return ["m1", "m4"].map((machine) => ((done.view(machine, "files-blocks").drives as readonly { readonly used: number }[])[0]?.used ?? 0) / 300_000);
 	};
-	const [here = 0, there = 1] = usedBy(0.2);
-	expect(Math.abs(here - there)).toBeLessThan(0.25);
+	const [usedM1 = 0, usedM4 = 1] = usedBy(0.2);
+	expect(Math.abs(usedM1 - usedM4)).toBeLessThan(0.25);
 	expect(usedBy(1)[0]).toBeLessThan(0.05);
 });
 
@@ -183,13 +183,12 @@ test("a photo is stored in Texas, Ireland and Tokyo, and can be opened after any
 		for (const secondFire of regions.filter((region) => region !== firstFire)) {
 			const plan = labPlan("three-copies", { parameters: { firstFire, secondFire } });
 			const list = new EventList(plan);
-			// The later faults of the scenario would spare the nodes in Ireland that store names, which may already have
-			// crashed.
+			// Cut the scenario short: its later faults assume that the metadata nodes in Ireland are still up.
 			const { failures } = runPlan({ ...plan, untilUs: 50 * second, story: plan.story.filter(({ atUs }) => atUs < 50 * second) }, 2, { observers: [list] });
-			const told = list.of("answered", "laptop").map(({ body }) => String(body));
-			for (const block of (told[1] ?? "").split("\n").filter((line) => line.includes("(block ")))
+			const answers = list.of("answered", "laptop").map(({ body }) => String(body));
+			for (const block of (answers[1] ?? "").split("\n").filter((line) => line.includes("(block ")))
 				for (const region of regions) expect(block).toContain(`(${region})`);
-			expect([firstFire, secondFire, told[2]]).toEqual([firstFire, secondFire, expect.stringContaining("exactly as it was saved")]);
+			expect([firstFire, secondFire, answers[2]]).toEqual([firstFire, secondFire, expect.stringContaining("exactly as it was saved")]);
 			expect(failures).toEqual([]);
 		}
 	}

@@ -1,7 +1,8 @@
 /**
- * Critical situations of the file system: crashes during a save, a writer that returns too late, a name that is deleted
- * while it is written, a slow node that is considered dead. Each one happens at many different times. The invariants are
- * checked with every fact, and at the end names, blocks, copies and used space must agree.
+ * Races in the file system: crashes during a save, a writer that returns too late, a delete during a write, and a slow node that is
+ * considered dead. Each is tried at many timings. Invariants are checked on every fact, and at the end names, blocks, copies and
+ * used
+ * space must agree.
  */
 import { expect, test } from "vitest";
 import { keys } from "../../src/os/files/records.ts";
@@ -11,17 +12,17 @@ import { under } from "../support/probe.ts";
 import { type Typed, type TypedRun, typeAtLaptops } from "../support/two-laptops.ts";
 
 const second = 1_000_000;
-/** For the checked file: two blocks with three copies each. */
+/** Copies of the file that every run checks: two blocks with three copies each. */
 const preciousCopies = 6;
 
-function type(lines: Story, typed: Typed): TypedRun {
+function runLines(lines: Story, typed: Typed): TypedRun {
 	const run = typeAtLaptops(lines, typed);
 	expect(untidy(run.entries)).toEqual([]);
 	return run;
 }
 
-/** Number of copies in the record. */
-function listedIn({ entries }: TypedRun): number {
+/** Number of copies listed in the metadata. */
+function listedCopies({ entries }: TypedRun): number {
 	const blocks = under<{ readonly shards: readonly { readonly at: readonly unknown[] }[] }>(entries, keys.blocks);
 	return blocks.reduce((sum, [, { shards }]) => sum + shards.reduce((count, { at }) => count + at.length, 0), 0);
 }
@@ -29,9 +30,9 @@ function listedIn({ entries }: TypedRun): number {
 test("if a database server and a node of the pipeline crash at any time during a save, the file is saved or the user gets an error", () => {
 	for (let i = 0; i < 9; i++) {
 		const atUs = 3_000_000 + i * 21_000;
-		const supervisor = `k${1 + (i % 3)}`;
+		const metadataNode = `k${1 + (i % 3)}`;
 		const machine = `m${1 + (i % 4)}`;
-		const run = type(
+		const run = runLines(
 			[
 				[3 * second, "save report.txt 100KB"],
 				[9 * second, "ben: open report.txt"],
@@ -40,9 +41,9 @@ test("if a database server and a node of the pipeline crash at any time during a
 				machines: 4,
 				untilUs: 11 * second,
 				story: [
-					[atUs, `crash ${supervisor}`],
+					[atUs, `crash ${metadataNode}`],
 					[atUs + 5_000, `crash ${machine}`],
-					[atUs + 2 * second, `restart ${supervisor} ${machine}`],
+					[atUs + 2 * second, `restart ${metadataNode} ${machine}`],
 				],
 			},
 		);
@@ -50,13 +51,13 @@ test("if a database server and a node of the pipeline crash at any time during a
 		if (saved.includes("is saved"))
 			expect(opened).toBe(saved.replace(/ is saved \((.*), \d of 3 copies, checksum (.*)\)/, ": $1, exactly as it was saved (checksum $2)"));
 		else expect(saved).toMatch(/nothing was changed|did not answer in time/);
-		expect([i, run.copies]).toEqual([i, listedIn(run)]);
+		expect([i, run.copies]).toEqual([i, listedCopies(run)]);
 	}
 });
 
 test("a writer that returns after its reservation has expired changes nothing", () => {
 	for (let i = 0; i < 5; i++) {
-		const run = type(
+		const run = runLines(
 			[
 				[3 * second, "save report.txt 200KB"],
 				[6 * second, "ben: save report.txt 1KB"],
@@ -81,9 +82,9 @@ test("a writer that returns after its reservation has expired changes nothing", 
 });
 
 test("a name that is deleted at any time while it is written has the new file or none, and the used space is correct", () => {
-	const seen = new Set<string>();
+	const outcomes = new Set<string>();
 	for (let i = 0; i < 10; i++) {
-		const run = type(
+		const run = runLines(
 			[
 				[2 * second, "save report.txt 10KB"],
 				[2.5 * second, "ben: save warm.txt 1KB"],
@@ -96,15 +97,15 @@ test("a name that is deleted at any time while it is written has the new file or
 		const opened = run.told.at(-1) ?? "";
 		expect(run.told.filter((answer) => answer === "report.txt is deleted" || answer === "file not found: report.txt")).not.toEqual([]);
 		expect(opened).toMatch(/^report.txt: 20.0 KB|^file not found: report.txt$/);
-		seen.add(opened.slice(0, 12));
+		outcomes.add(opened.slice(0, 12));
 	}
-	expect(seen.size).toBe(2);
+	expect(outcomes.size).toBe(2);
 });
 
 test("a slow node that is replaced during a save leaves no unknown copy", () => {
 	for (let i = 0; i < 6; i++) {
 		const machine = `m${1 + (i % 4)}`;
-		const run = type(
+		const run = runLines(
 			[
 				[3 * second, "save report.txt 60KB"],
 				[8 * second, "ben: open report.txt"],
@@ -120,14 +121,14 @@ test("a slow node that is replaced during a save leaves no unknown copy", () => 
 		);
 		expect(run.told[0]).toMatch(/^report.txt is saved/);
 		expect(run.told[1]).toMatch(/exactly as it was saved/);
-		expect(run.copies).toBe(listedIn(run));
+		expect(run.copies).toBe(listedCopies(run));
 		expect(run.copies).toBe(preciousCopies + 45);
 	}
 });
 
 test("if another steward takes over at any time during repairs, each block gets exactly its three copies", () => {
 	for (let i = 0; i < 5; i++) {
-		const run = type([[3 * second, "save report.txt 40KB"]], {
+		const run = runLines([[3 * second, "save report.txt 40KB"]], {
 			machines: 5,
 			untilUs: 11 * second,
 			story: [
@@ -138,7 +139,7 @@ test("if another steward takes over at any time during repairs, each block gets 
 				[7 * second, "restart m1 m2"],
 			],
 		});
-		expect(run.copies).toBe(listedIn(run));
+		expect(run.copies).toBe(listedCopies(run));
 		expect(run.copies).toBe(preciousCopies + 30);
 	}
 });

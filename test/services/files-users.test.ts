@@ -1,12 +1,12 @@
-/** The file system from the view of its users: saving, opening, listing, deleting, replacing files, and errors. */
+/** The file system as users see it: saving, opening, listing, deleting and replacing files, and errors. */
 import { describe, expect, test } from "vitest";
 import { EventList } from "../support/event-list.ts";
 import { brokenIn, type FilesLab, runFiles, type Story } from "../support/files-run.ts";
 
 const second = 1_000_000;
 
-/** Lines are typed at the given times. */
-function type(lines: Story, lab: FilesLab = {}) {
+/** Types shell lines at the given times. */
+function runLines(lines: Story, lab: FilesLab = {}) {
 	let list: EventList | undefined;
 	const story = [...lines.map(([atUs, line]) => [atUs, `ask user ${JSON.stringify(line)}`] as const), ...(lab.story ?? [])].sort(([a], [b]) => a - b);
 	const run = runFiles({ untilUs: 8 * second, ...lab, story }, 5, (plan) => {
@@ -19,7 +19,7 @@ function type(lines: Story, lab: FilesLab = {}) {
 
 describe("a user", () => {
 	test("saves, lists, opens and deletes a file, and can see which nodes have it", () => {
-		const { answers, run } = type([
+		const { answers, run } = runLines([
 			[2 * second, "save photos/cat.jpg 24KB"],
 			[3 * second, "ls"],
 			[3.2 * second, "open photos/cat.jpg"],
@@ -44,7 +44,7 @@ describe("a user", () => {
 	});
 
 	test("deletes a file, and soon no drive has any part of it", () => {
-		const { run } = type([
+		const { run } = runLines([
 			[2 * second, "save a 24KB"],
 			[3 * second, "save b 1KB"],
 			[4 * second, "rm a"],
@@ -54,7 +54,7 @@ describe("a user", () => {
 	});
 
 	test("replaces whole files, and can save empty ones", () => {
-		const { answers, run } = type([
+		const { answers, run } = runLines([
 			[2 * second, "save a 9KB"],
 			[3 * second, "save a 0"],
 			[4 * second, "open a"],
@@ -67,7 +67,7 @@ describe("a user", () => {
 	});
 
 	test("gets a clear error for invalid requests", () => {
-		const { answers } = type([
+		const { answers } = runLines([
 			[2 * second, "save a//b"],
 			[2.1 * second, "save ../b"],
 			[2.2 * second, `save ${"n".repeat(300)}`],
@@ -92,7 +92,7 @@ describe("a user", () => {
 	});
 
 	test("opens a coded file without three of nine nodes", () => {
-		const { answers, run } = type(
+		const { answers, run } = runLines(
 			[
 				[2 * second, "save a 40KB --layout rs-6-3"],
 				[5 * second, "open a"],
@@ -113,7 +113,7 @@ describe("a user", () => {
 	});
 
 	test("gets an error if there is no space, and still has the old file", () => {
-		const { answers, run } = type(
+		const { answers, run } = runLines(
 			[
 				[2 * second, "save small 8KB"],
 				[3 * second, "save large 60KB"],
@@ -131,7 +131,7 @@ describe("a user", () => {
 	});
 
 	test("has a quota for each folder", () => {
-		const { answers, events } = type(
+		const { answers, events } = runLines(
 			[
 				[2 * second, "save photos/a 8KB"],
 				[3 * second, "save photos/b 8KB"],
@@ -148,7 +148,7 @@ describe("a user", () => {
 
 	test("can continue after a crash of any single database server", () => {
 		for (const dead of ["k1", "k2", "k3"]) {
-			const { answers, run } = type(
+			const { answers, run } = runLines(
 				[
 					[2 * second, "save a 8KB"],
 					[3.001 * second, "open a"],
@@ -165,7 +165,7 @@ describe("a user", () => {
 
 test("`whereis` answers at any time, with nodes, drives and blocks", () => {
 	const asks = Array.from({ length: 44 }, (_, i) => [2_030_000 + i * 220_000, "whereis a"] as const);
-	const { answers } = type([[2 * second, "save a 200KB"], ...asks, [11.7 * second, "save none 0"], [12 * second, "whereis none"]], {
+	const { answers } = runLines([[2 * second, "save a 200KB"], ...asks, [11.7 * second, "save none 0"], [12 * second, "whereis none"]], {
 		machines: 4,
 		untilUs: 13 * second,
 		story: [
@@ -185,12 +185,12 @@ test("`whereis` answers at any time, with nodes, drives and blocks", () => {
 		/no copy left; 3 of 3 missing\n/,
 		/removed: a copy at m1, drive \d: it was missing after a restart of its node/,
 	];
-	const places = answers.filter((answer) => answer.startsWith("a is stored:") || answer.startsWith("a is being saved"));
-	expect(places).toHaveLength(asks.length);
-	for (const answer of places)
+	const locations = answers.filter((answer) => answer.startsWith("a is stored:") || answer.startsWith("a is being saved"));
+	expect(locations).toHaveLength(asks.length);
+	for (const answer of locations)
 		if (answer.startsWith("a is stored:"))
 			expect(answer).toMatch(/in 50 blocks, 3 copies of each:.*its name: in the shared database.*You do not need to know this/s);
-	expect(kinds.filter((kind) => !places.some((answer) => kind.test(answer)))).toEqual([]);
+	expect(kinds.filter((kind) => !locations.some((answer) => kind.test(answer)))).toEqual([]);
 	expect(answers.at(-1)).toContain("in no block: the file is empty");
 });
 
@@ -208,7 +208,7 @@ function healthOf(events: EventList): ReadonlyMap<string, { readonly state: stri
 
 describe("the steward", () => {
 	test("replaces the copies of a crashed node, and removes surplus ones when it returns", () => {
-		const { answers, events, run } = type(
+		const { answers, events, run } = runLines(
 			[
 				[2 * second, "save a 24KB"],
 				[6 * second, "whereis a"],
@@ -230,7 +230,7 @@ describe("the steward", () => {
 	});
 
 	test("reports which block was lost and why", () => {
-		const { answers, run } = type(
+		const { answers, run } = runLines(
 			[
 				[2 * second, "save a 4KB"],
 				[6 * second, "open a"],
@@ -253,7 +253,7 @@ describe("the steward", () => {
 	});
 
 	test("replaces corrupted copies before they are the last ones", () => {
-		const { answers, events, run } = type(
+		const { answers, events, run } = runLines(
 			[
 				[2 * second, "save a 24KB"],
 				[6 * second, "open a"],
@@ -277,14 +277,14 @@ describe("the steward", () => {
 	});
 
 	test("empties a node, and no block ever has too few copies", () => {
-		const { events, run } = type([[2 * second, "save a 24KB"]], { story: [[3 * second, 'ask k1 "drain m1"']] });
+		const { events, run } = runLines([[2 * second, "save a 24KB"]], { story: [[3 * second, 'ask k1 "drain m1"']] });
 		expect(run.view("m1", "files-blocks").copies).toEqual([]);
 		expect([...healthOf(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
 		expect(brokenIn(run)).toEqual([]);
 	});
 
 	test("moves copies to emptier nodes with `rebalance`", () => {
-		const { run } = type([[2 * second, "save a 200KB"]], {
+		const { run } = runLines([[2 * second, "save a 200KB"]], {
 			untilUs: 12 * second,
 			capacityBytes: 300_000,
 			drives: 1,
@@ -301,7 +301,7 @@ describe("the steward", () => {
 	});
 
 	test("moves copies back to a region that was unavailable", () => {
-		const { answers } = type(
+		const { answers } = runLines(
 			[
 				[3 * second, "save a 8KB"],
 				[3.5 * second, "whereis a"],
@@ -323,14 +323,14 @@ describe("the steward", () => {
 });
 
 test("the replacement of a drive in a running node is detected, and its copies are made again", () => {
-	const { events, run } = type([[2 * second, "save a 24KB"]], { story: [[3 * second, 'ask m1 "scrap 0"']] });
+	const { events, run } = runLines([[2 * second, "save a 24KB"]], { story: [[3 * second, 'ask m1 "scrap 0"']] });
 	expect(String(events.of("answered", "m1")[0]?.body)).toBe("drive 0 was replaced by an empty one");
 	expect([...healthOf(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
 	expect(brokenIn(run)).toEqual([]);
 });
 
 test("a failed drive is distinguished from an empty one and not used, and its copies are made again on working drives", () => {
-	const { answers, events, run } = type(
+	const { answers, events, run } = runLines(
 		[
 			[2 * second, "save a 24KB"],
 			[4 * second, "save b 24KB"],
@@ -347,7 +347,7 @@ test("a failed drive is distinguished from an empty one and not used, and its co
 
 test("a copy whose description cannot be read at first is not removed", () => {
 	const all = ["m1", "m2", "m3"];
-	const { answers, run } = type(
+	const { answers, run } = runLines(
 		[
 			[2 * second, "save a 24KB --copies 1"],
 			[6 * second, "open a"],

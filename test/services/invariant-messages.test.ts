@@ -3,23 +3,23 @@ import { describe, expect, test } from "vitest";
 import type { Fact } from "../../src/core/node-api.ts";
 import { registry } from "../../src/os/registry.ts";
 
-type Stated = readonly [name: string, value: unknown, node?: string, atUs?: number];
+type FactTuple = readonly [name: string, value: unknown, node?: string, atUs?: number];
 
-/** The first violation, or the one at the end. */
-function breachOf(invariantName: string, facts: readonly Stated[]): string | null {
+/** The message of the first violation, including violations found at the end of the run. */
+function violationOf(invariantName: string, facts: readonly FactTuple[]): string | null {
 	const invariants = [...registry.values()].flatMap(({ invariants: own }) => own ?? []);
 	const fold = invariants.find(({ name }) => name === invariantName)?.start();
-	if (fold === undefined) throw new Error(`nobody promises ${invariantName}`);
-	let said: string | null = null;
-	for (const [name, value, node = "a", atUs = 3_920_000] of facts) said ??= fold.onFact({ name, value, node, atUs } as Fact);
-	return said ?? fold.end?.(5_000_000) ?? null;
+	if (fold === undefined) throw new Error(`unknown invariant ${invariantName}`);
+	let message: string | null = null;
+	for (const [name, value, node = "a", atUs = 3_920_000] of facts) message ??= fold.onFact({ name, value, node, atUs } as Fact);
+	return message ?? fold.end?.(5_000_000) ?? null;
 }
 
 describe("messages use the singular for one item", () => {
-	const posted = (number: number): Stated => ["broadcast.posted", { sender: 0, number, members: 3 }];
-	const lost = (total: number): Stated => ["drives.lostStripes", { key: "1", why: "drive 3 failed", count: total, total, stripes: [7, 8].slice(0, total) }];
-	const added = (key: string): Stated => ["quorum.added", { key, to: "cart" }];
-	const begun = (snapshot: number): Stated => ["snapshot.begun", { snapshot, members: 2 }];
+	const posted = (number: number): FactTuple => ["broadcast.posted", { sender: 0, number, members: 3 }];
+	const lost = (total: number): FactTuple => ["drives.lostStripes", { key: "1", why: "drive 3 failed", count: total, total, stripes: [7, 8].slice(0, total) }];
+	const added = (key: string): FactTuple => ["quorum.added", { key, to: "cart" }];
+	const begun = (snapshot: number): FactTuple => ["snapshot.begun", { snapshot, members: 2 }];
 
 	test.each([
 		["broadcast.everyoneIsTold", [posted(1)], "1 message has not reached all members"],
@@ -48,14 +48,14 @@ describe("messages use the singular for one item", () => {
 		["snapshot.allFinish", [begun(1), begun(2)], "snapshots 1, 2 were not finished"],
 		["quorum.nothingLost", [added("milk")], "1 of 1 acknowledged item is lost; the first one is milk of cart"],
 		["quorum.nothingLost", [added("milk"), added("eggs")], "2 of 2 acknowledged items are lost; the first one is milk of cart"],
-	] satisfies readonly (readonly [string, readonly Stated[], string])[])("%s", (name, facts, said) => {
-		expect(breachOf(name, facts)).toBe(said);
+	] satisfies readonly (readonly [string, readonly FactTuple[], string])[])("%s", (name, facts, message) => {
+		expect(violationOf(name, facts)).toBe(message);
 	});
 });
 
 describe("messages use suitable units of time", () => {
 	const set = (timeUs: number): unknown => ({ timeUs, boundUs: 1_500, limitUs: 0, isSettled: true });
-	const effect: Stated = ["jobs.effect", { job: "j", step: 1, count: 1 }];
+	const effect: FactTuple = ["jobs.effect", { job: "j", step: 1, count: 1 }];
 
 	test.each([
 		["time.boundKept", [["time.set", set(4_000_000)]], "the clock of a differs from the server's by 80ms, its bound was 1.5ms"],
@@ -81,7 +81,7 @@ describe("messages use suitable units of time", () => {
 			],
 			"the answers for k do not fit a single copy; the first one without an explanation is the read of k by a at 3.92s, which gave x",
 		],
-	] satisfies readonly (readonly [string, readonly Stated[], string])[])("%s", (name, facts, said) => {
-		expect(breachOf(name, facts)).toBe(said);
+	] satisfies readonly (readonly [string, readonly FactTuple[], string])[])("%s", (name, facts, message) => {
+		expect(violationOf(name, facts)).toBe(message);
 	});
 });

@@ -1,7 +1,4 @@
-/**
- * Old checkpoints after crashes, and checkpoints that are lost with all drives. For jobs with random faults see
- * faults.test.ts.
- */
+/** Cleanup of old checkpoints after crashes, and recovery from lost checkpoints. For jobs under random faults see faults.test.ts. */
 import { describe, expect, test } from "vitest";
 import type { Story } from "../support/files-run.ts";
 import { type JobsFaultRun, machines, runJobsFaults, wrongAnswers } from "../support/jobs-faults.ts";
@@ -9,7 +6,7 @@ import { type JobsFaultRun, machines, runJobsFaults, wrongAnswers } from "../sup
 const problemsOf = ({ problems, told }: JobsFaultRun): readonly string[] => [...problems, ...wrongAnswers(told)];
 
 describe("old checkpoints", () => {
-	const allDie = (atUs: number): Story => [
+	const crashAll = (atUs: number): Story => [
 		[atUs, "crash m1 m2 m3"],
 		[2_200_000, "restart m1 m2 m3"],
 	];
@@ -19,21 +16,21 @@ describe("old checkpoints", () => {
 		const problems = Array.from({ length: 24 }, (_, i) => {
 			const hasFiles = i % 3 > 0;
 			const lines: Story = [[300_000, "run primes 400000"], ...(hasFiles ? ([[5_500_000, "ls"]] as const) : [])];
-			return problemsOf(runJobsFaults({ lines, story: allDie(600_000 + i * 61_000), jobs, hasFiles, untilUs: 6_500_000 }, 1));
+			return problemsOf(runJobsFaults({ lines, story: crashAll(600_000 + i * 61_000), jobs, hasFiles, untilUs: 6_500_000 }, 1));
 		});
 		expect(problems.flat()).toEqual([]);
 	});
 
-	test("of a job that was stopped while its node was down are removed by the regular search only", () => {
+	test("of a job that was stopped while its node was down are removed only by the periodic sweep", () => {
 		const lines: Story = [
 			[300_000, "run primes 400000"],
 			[1_200_000, "kill 1"],
 			[5_500_000, "ls"],
 		];
-		const left = (sweep: string): unknown =>
-			runJobsFaults({ lines, story: allDie(1_000_000), jobs: { ...jobs, sweep }, hasFiles: true, untilUs: 6_500_000 }, 1).told.at(-1)?.answer;
-		expect(left("500ms")).toBe("no files");
-		expect(left("100h")).toMatch(/^jobs\/1\/\d-m\d/);
+		const remainingFiles = (sweep: string): unknown =>
+			runJobsFaults({ lines, story: crashAll(1_000_000), jobs: { ...jobs, sweep }, hasFiles: true, untilUs: 6_500_000 }, 1).told.at(-1)?.answer;
+		expect(remainingFiles("500ms")).toBe("no files");
+		expect(remainingFiles("100h")).toMatch(/^jobs\/1\/\d-m\d/);
 	});
 });
 

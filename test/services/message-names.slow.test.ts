@@ -1,7 +1,4 @@
-/**
- * Every part of every message of all labs has a name. Messages are sent as lists without names, so the definition of the
- * service contains them.
- */
+/** Messages are sent as positional lists, so each service's definition must name every part of every message. */
 import { expect, test } from "vitest";
 import { bodiesOf } from "../../src/main/lab-service/message-shapes.ts";
 import { acceptedShape, encodeAccepted } from "../../src/os/commit/acceptor.ts";
@@ -16,32 +13,32 @@ import { decodeRecord, kindId } from "../../src/shared/event-record.ts";
 import { decodeOrNull } from "../../src/shared/projection/preview.ts";
 import { labIds, labPlan, runPlan, smaller, variantsOf } from "../support/lab-run.ts";
 
-/** Its programs hang or use up all memory. */
-const tame = labIds.filter((id) => id !== "misbehaving");
+/** The programs of `misbehaving` hang or run out of memory. */
+const safeLabs = labIds.filter((id) => id !== "misbehaving");
 const untilUs = 5_000_000;
 
 const isList = (value: PlainValue): value is readonly PlainValue[] => Array.isArray(value);
 
-/** @param isHeld whether it is inside something with a name */
-function isNamed(value: PlainValue, shape: BodyShape | undefined, isHeld: boolean): boolean {
+/** @param hasNamedParent whether an enclosing value has a name */
+function isNamed(value: PlainValue, shape: BodyShape | undefined, hasNamedParent: boolean): boolean {
 	if (value === null || value instanceof Uint8Array) return true;
 	if (typeof shape === "object" && "words" in shape) return typeof value === "number" && value < shape.words.length;
 	if (typeof shape === "object" && "each" in shape) return isList(value) && value.every((item) => isNamed(item, shape.each, true));
 	if (typeof shape === "object" && "parts" in shape) {
-		return isList(value) && value.length === shape.parts.length && value.every((item, place) => isNamed(item, shape.parts[place], true));
+		return isList(value) && value.length === shape.parts.length && value.every((item, index) => isNamed(item, shape.parts[index], true));
 	}
-	const isTold = isHeld || typeof shape === "string";
-	if (typeof value !== "object") return isTold;
-	// A list within a list is a part without a name.
-	if (isList(value)) return isTold && value.every((item) => !isList(item) && isNamed(item, undefined, true));
+	const hasName = hasNamedParent || typeof shape === "string";
+	if (typeof value !== "object") return hasName;
+	// A nested list is an unnamed part.
+	if (isList(value)) return hasName && value.every((item) => !isList(item) && isNamed(item, undefined, true));
 	const within = typeof shape === "object" && "within" in shape ? shape.within : {};
-	// The store does not change the values of its clients, so their content needs no names.
+	// Client values are opaque to the store, so their content needs no names.
 	return Object.entries(value).every(([field, item]) => (field === "value" && "key" in value) || isNamed(item, within[field], true));
 }
 
 test("every part of every message of every lab, and of its variants, has a name", () => {
-	const bare = new Map<string, string>();
-	for (const lab of tame) {
+	const unnamed = new Map<string, string>();
+	for (const lab of safeLabs) {
 		for (const variant of [undefined, ...variantsOf(lab).map(({ id }) => id)]) {
 			const plan = labPlan(lab, { parameters: smaller[lab] ?? {}, ...(variant === undefined ? {} : { variant }) });
 			const shapes = bodiesOf(plan);
@@ -52,12 +49,12 @@ test("every part of every message of every lab, and of its variants, has a name"
 				const isAnswer = event.fields.inReplyTo !== 0;
 				const body = decodeOrNull(event.body);
 				const shape = isAnswer ? shapes[name]?.answer : shapes[name]?.body;
-				if (!isNamed(body, shape, false)) bare.set(`${name}${isAnswer ? ", answered" : ""}`, JSON.stringify(body).slice(0, 100));
+				if (!isNamed(body, shape, false)) unnamed.set(`${name}${isAnswer ? ", answered" : ""}`, JSON.stringify(body).slice(0, 100));
 			};
 			runPlan(plan, 1, { untilUs: Math.min(plan.untilUs, untilUs), observers: [{ kindIds: new Set([kindId("messageSent")]), onEvent }] });
 		}
 	}
-	expect([...bare]).toEqual([]);
+	expect([...unnamed]).toEqual([]);
 });
 
 test("names are in the order in which the code writes the parts", () => {
@@ -83,7 +80,7 @@ test("services describe only existing messages, each one only once, and the wind
 	for (const { bodies = {} } of registry.values()) expect(messageShapes.parse(bodies)).toEqual(bodies);
 });
 
-test("data of another shape is not changed", () => {
+test("data that does not match the shape is returned unchanged", () => {
 	expect(nameBody([1, 2], { parts: ["a", "b", "c"] })).toEqual([1, 2]);
 	expect(nameBody("text", { parts: ["a"] })).toBe("text");
 	expect(nameBody({ rows: 3 }, { within: { rows: { each: "row" } } })).toEqual({ rows: 3 });

@@ -1,6 +1,6 @@
 /**
- * The names of a message's parts in the service's definition have the same order as in the code that writes and reads them.
- * Messages are sent as lists without names, so nothing else would detect exchanged parts.
+ * A service's definition must name a message's parts in the order in which its code writes and reads them. Messages are positional
+ * lists, so nothing else would detect swapped names.
  */
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -12,28 +12,28 @@ import { isTestFile, readTree, rootDirectory } from "../architecture/files.ts";
 
 const nameOf = (shape: BodyShape): string => (typeof shape === "string" ? shape : (shape.name ?? ""));
 
-/** All lists with named parts in a shape. */
-function placesIn(shape: BodyShape | undefined): readonly (readonly string[])[] {
+/** The part names of every tuple in a shape. */
+function tuplesIn(shape: BodyShape | undefined): readonly (readonly string[])[] {
 	if (shape === undefined || typeof shape === "string" || "words" in shape) return [];
-	if ("each" in shape) return placesIn(shape.each);
-	if ("within" in shape) return Object.values(shape.within).flatMap(placesIn);
-	return [shape.parts.map(nameOf), ...shape.parts.flatMap(placesIn)];
+	if ("each" in shape) return tuplesIn(shape.each);
+	if ("within" in shape) return Object.values(shape.within).flatMap(tuplesIn);
+	return [shape.parts.map(nameOf), ...shape.parts.flatMap(tuplesIn)];
 }
 
 const withoutComments = (text: string): string => text.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*$/gm, "");
 
-/** The text between brackets, divided at its commas. */
+/** The items of every square-bracketed list in source text. */
 function listsIn(text: string): readonly (readonly string[])[] {
 	const lists: string[][] = [];
 	const open: { readonly bracket: string; readonly items: string[]; from: number }[] = [];
 	for (let at = 0; at < text.length; at++) {
-		const letter = text[at] as string;
+		const char = text[at] as string;
 		const inner = open.at(-1);
-		if ("[({".includes(letter)) open.push({ bracket: letter, items: [], from: at + 1 });
-		else if (letter === "," && inner !== undefined) {
+		if ("[({".includes(char)) open.push({ bracket: char, items: [], from: at + 1 });
+		else if (char === "," && inner !== undefined) {
 			inner.items.push(text.slice(inner.from, at));
 			inner.from = at + 1;
-		} else if ("])}".includes(letter) && inner !== undefined) {
+		} else if ("])}".includes(char) && inner !== undefined) {
 			open.pop();
 			if (inner.bracket === "[") lists.push([...inner.items, text.slice(inner.from, at)].map((item) => item.trim()));
 		}
@@ -41,12 +41,12 @@ function listsIn(text: string): readonly (readonly string[])[] {
 	return lists;
 }
 
-/** The name of an item: a label (`hops: number`), a bound name (`hops = 0`), or the last name of a value. */
-function wordOf(item: string): string {
+/** The name of an item: a label (`hops: number`), a binding (`hops = 0`), or the last property of an expression. */
+function itemName(item: string): string {
 	return /^(\w+)\??\s*(?::|=(?!=)|$)/.exec(item)?.[1] ?? /^[\w.#]*[.#](\w+)$/.exec(item)?.[1] ?? "";
 }
 
-/** The folder of a service, according to the registry. */
+/** The folder and exports of each module that the registry imports. */
 const modules = await Promise.all(
 	[...readFileSync(join(rootDirectory, "src/os/registry.ts"), "utf8").matchAll(/from "(\.\/[\w./-]+)"/g)].map(async ([, path = ""]) => ({
 		folder: `src/os/${dirname(path).split("/")[1]}/`,
@@ -55,30 +55,30 @@ const modules = await Promise.all(
 );
 const sources = [...readTree(rootDirectory, ["src/os"], [".ts"])].filter(([path]) => !isTestFile(path)).map(([path, text]) => ({ path, text }));
 
-function wordsWrittenBy(service: ServiceDefinition): readonly (readonly string[])[] {
-	const home = modules.find(({ exported }) => exported.includes(service));
-	if (home === undefined) throw new Error("the registry takes this service from nowhere");
-	return sources.filter(({ path }) => path.startsWith(home.folder)).flatMap(({ text }) => listsIn(withoutComments(text)).map((items) => items.map(wordOf)));
+function listsInSourceOf(service: ServiceDefinition): readonly (readonly string[])[] {
+	const module = modules.find(({ exported }) => exported.includes(service));
+	if (module === undefined) throw new Error("no module of the registry exports this service");
+	return sources.filter(({ path }) => path.startsWith(module.folder)).flatMap(({ text }) => listsIn(withoutComments(text)).map((items) => items.map(itemName)));
 }
 
-const isSame = (a: readonly string[], b: readonly string[]): boolean => a.length === b.length && a.every((word, place) => word === b[place]);
+const isSame = (a: readonly string[], b: readonly string[]): boolean => a.length === b.length && a.every((name, index) => name === b[index]);
 
-const told = [...registry].flatMap(([service, definition]) =>
+const tuples = [...registry].flatMap(([service, definition]) =>
 	Object.entries(definition.bodies ?? {}).flatMap(([message, { body, answer }]) =>
-		[...placesIn(body), ...placesIn(answer)].filter((places) => places.length > 1).map((places) => ({ service, definition, message, places })),
+		[...tuplesIn(body), ...tuplesIn(answer)].filter((partNames) => partNames.length > 1).map((partNames) => ({ service, definition, message, partNames })),
 	),
 );
 
-describe("messages without names", () => {
+describe("positional messages", () => {
 	test("are found in all services that describe them", () => {
-		expect(told.length).toBeGreaterThan(25);
-		expect(new Set(told.map(({ service }) => service)).size).toBeGreaterThan(10);
+		expect(tuples.length).toBeGreaterThan(25);
+		expect(new Set(tuples.map(({ service }) => service)).size).toBeGreaterThan(10);
 	});
 
-	test.each(told)("$message: $places are read or written in this order only", ({ definition, places }) => {
-		const lists = wordsWrittenBy(definition);
-		const sorted = [...places].sort();
-		expect(lists.filter((list) => isSame(list, places)).length).toBeGreaterThan(0);
-		expect(lists.filter((list) => isSame([...list].sort(), sorted) && !isSame(list, places))).toEqual([]);
+	test.each(tuples)("$message: $partNames are read or written in this order only", ({ definition, partNames }) => {
+		const lists = listsInSourceOf(definition);
+		const sorted = [...partNames].sort();
+		expect(lists.filter((list) => isSame(list, partNames)).length).toBeGreaterThan(0);
+		expect(lists.filter((list) => isSame([...list].sort(), sorted) && !isSame(list, partNames))).toEqual([]);
 	});
 });

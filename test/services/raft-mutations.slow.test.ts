@@ -1,7 +1,8 @@
 /**
- * Removes Raft's rules one by one and shows that the property behind each one then fails: on random walks of the pure core,
- * checked with the servers' own logs, and in runs of the store with faults, checked with the invariants of labs. The rules
- * are those of src/os/raft/safety.ts, of the disk and of reads.
+ * Mutation tests: removes Raft's rules one by one and shows that the property behind each then fails, on random walks of the pure
+ * core
+ * (checked against the servers' logs) and in store runs under faults (checked by the lab invariants). Covers the rules of
+ * src/os/raft/safety.ts, of the disk and of reads.
  */
 import { afterEach, expect, test, vi } from "vitest";
 import { entriesAppended, type Link } from "../../src/os/raft/fact-names.ts";
@@ -18,7 +19,7 @@ import { type StoreLab, serverNames, storePlan, storeRegistry } from "../support
 
 type Rules = typeof Safety;
 
-/** What replaces a rule. */
+/** Replacements for rules. */
 const mutated = vi.hoisted((): { rules: Partial<Rules> } => ({ rules: {} }));
 
 vi.mock("../../src/os/raft/safety.ts", async (load) => {
@@ -34,18 +35,18 @@ afterEach(() => {
 });
 
 /** Whether a property is the first to fail on one of the random walks. */
-function failsOnWalks(property: string, walks: number, options: Partial<RaftOptions> = {}, own: Mutations & { readonly steps?: number } = {}): boolean {
-	for (let seed = 1; seed <= walks; seed++) if (walk(seed, { ...options, unsafe: true }, own)?.startsWith(`${property}:`)) return true;
+function failsOnWalks(property: string, walks: number, options: Partial<RaftOptions> = {}, walkOptions: Mutations & { readonly steps?: number } = {}): boolean {
+	for (let seed = 1; seed <= walks; seed++) if (walk(seed, { ...options, unsafe: true }, walkOptions)?.startsWith(`${property}:`)) return true;
 	return false;
 }
 
 const timing = { electionTimeout: "60ms", heartbeat: "20ms" };
-/** Two of three are a majority. This is the same rule, but with `quorum` set the servers do not assert it. */
-const insistsOnNothing = { ...timing, quorum: 2 };
+/** The same majority rule, but an explicit `quorum` turns off the servers' own assertions. */
+const withoutAssertions = { ...timing, quorum: 2 };
 const load = { clients: 4, think: "5ms", keys: 2, patience: "600ms" };
 
 /** @returns the invariants that a run of the store with faults violates */
-function brokenBy(seed: number, lab: StoreLab, kinds: readonly FaultKind[]): readonly string[] {
+function violatedInvariants(seed: number, lab: StoreLab, kinds: readonly FaultKind[]): readonly string[] {
 	const plan = storePlan({ untilUs: 2_400_000, lossRatio: 0.02, load, ...lab });
 	const cluster = { plan, registry: storeRegistry, nodes: serverNames(3), kinds, fromUs: 30_000, healUs: 2_000_000 };
 	return runUnderFaults({ cluster, seed }).problems.map(kindOf);
@@ -53,24 +54,24 @@ function brokenBy(seed: number, lab: StoreLab, kinds: readonly FaultKind[]): rea
 
 /** Whether one of the runs violates the invariant. */
 function failsInRuns(invariant: string, runs: number, store: NonNullable<StoreLab["store"]>, kinds: readonly FaultKind[]): boolean {
-	for (let seed = 1; seed <= runs; seed++) if (brokenBy(seed, { store }, kinds).includes(invariant)) return true;
+	for (let seed = 1; seed <= runs; seed++) if (violatedInvariants(seed, { store }, kinds).includes(invariant)) return true;
 	return false;
 }
 
-const cuts: readonly FaultKind[] = ["isolate", "partition", "loss", "oneWay"];
-const anything: readonly FaultKind[] = ["crash", "powerCut", ...cuts];
+const networkFaults: readonly FaultKind[] = ["isolate", "partition", "loss", "oneWay"];
+const allFaults: readonly FaultKind[] = ["crash", "powerCut", ...networkFaults];
 
 test("election safety fails, and is detected, when a server votes more than once in a term (thesis 3.4)", () => {
 	mutated.rules = { isFreeToVoteFor: () => true };
 	expect(failsOnWalks("election safety", 50)).toBe(true);
-	expect(failsInRuns("raft.electionSafety", 60, insistsOnNothing, anything)).toBe(true);
+	expect(failsInRuns("raft.electionSafety", 60, withoutAssertions, allFaults)).toBe(true);
 });
 
 test("election safety fails, and is detected, when half of the votes are enough (thesis 3.4)", () => {
 	mutated.rules = { majorityOf: (count) => Math.floor(count / 2) };
 	expect(failsOnWalks("election safety", 100)).toBe(true);
 	mutated.rules = {};
-	expect(failsInRuns("raft.electionSafety", 60, { ...timing, quorum: 1, preVote: "off" }, cuts)).toBe(true);
+	expect(failsInRuns("raft.electionSafety", 60, { ...timing, quorum: 1, preVote: "off" }, networkFaults)).toBe(true);
 });
 
 test.each([false, true])("election safety fails, and is detected, when a vote is lost in a crash (thesis 3.8): %s", (forgets) => {
@@ -103,7 +104,7 @@ test("leader append-only fails, and is detected, when a leader writes the end of
 		if (taken === null || last === undefined || ++turns % 20 !== 0) return taken;
 		return { after: taken.after - 1, entries: [last, ...taken.entries] };
 	});
-	expect(brokenBy(1, { store: timing }, ["crash"])).toEqual(["raft.leaderAppendOnly"]);
+	expect(violatedInvariants(1, { store: timing }, ["crash"])).toEqual(["raft.leaderAppendOnly"]);
 });
 
 test("log matching fails, and is detected, when a follower does not compare the previous entry (thesis 3.5)", () => {
@@ -128,7 +129,7 @@ test("log matching fails, and is detected, when a follower does not compare the 
 test("leader completeness fails, and is detected, when servers vote for candidates with shorter logs (thesis 3.6.1)", () => {
 	mutated.rules = { isUpToDate: () => true };
 	expect(failsOnWalks("leader completeness", 50)).toBe(true);
-	expect(failsInRuns("raft.leaderCompleteness", 100, insistsOnNothing, anything)).toBe(true);
+	expect(failsInRuns("raft.leaderCompleteness", 100, withoutAssertions, allFaults)).toBe(true);
 });
 
 test("leader completeness fails, and is detected, when an entry of an older term is committed by counting copies (thesis 3.6.2)", () => {
@@ -145,7 +146,7 @@ test("state-machine safety fails, and is detected, when half of the copies are e
 	mutated.rules = { majorityOf: (count) => Math.floor(count / 2) };
 	expect(failsOnWalks("state-machine safety", 50)).toBe(true);
 	mutated.rules = {};
-	expect(failsInRuns("raft.stateMachineSafety", 60, { ...timing, quorum: 1 }, cuts)).toBe(true);
+	expect(failsInRuns("raft.stateMachineSafety", 60, { ...timing, quorum: 1 }, networkFaults)).toBe(true);
 });
 
 test("state-machine safety fails, and is detected, when members change before the leader has committed an entry of its own term (correction of 2015)", () => {
@@ -202,10 +203,10 @@ test("no acknowledged write lost fails, and is detected, when one copy is enough
 
 test("no acknowledged write lost fails, and is detected, when servers vote for candidates with shorter logs (thesis 3.6.1)", () => {
 	mutated.rules = { isUpToDate: () => true };
-	expect(failsInRuns("store.linearizable", 100, insistsOnNothing, anything)).toBe(true);
+	expect(failsInRuns("store.linearizable", 100, withoutAssertions, allFaults)).toBe(true);
 });
 
 test("with all rules the same walks and runs violate no invariant", () => {
 	for (let seed = 1; seed <= 200; seed++) expect(walk(seed, { unsafe: true }), `walk ${seed}`).toBeNull();
-	for (let seed = 1; seed <= 20; seed++) expect(brokenBy(seed, { store: insistsOnNothing }, anything), `run ${seed}`).toEqual([]);
+	for (let seed = 1; seed <= 20; seed++) expect(violatedInvariants(seed, { store: withoutAssertions }, allFaults), `run ${seed}`).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /**
- * Scenarios of Raft as readable scripts (test/scenarios/raft): the actions and their expected results. `UPDATE_GOLDEN=1
- * vitest run test/services/raft-scenarios.test.ts` writes them again; read the difference before you commit it.
+ * Golden tests for the Raft scripts in test/scenarios/raft, which hold actions and expected results.
+ * `UPDATE_GOLDEN=1 vitest run test/services/raft-scenarios.test.ts` regenerates them; review the diff before committing.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -9,10 +9,10 @@ import { playScript } from "../support/raft-scenario.ts";
 const folder = new URL("../scenarios/raft/", import.meta.url);
 const scripts = readdirSync(folder).filter((name) => name.endsWith(".txt"));
 
-test.each(scripts)("%s happens as it is written", (name) => {
+test.each(scripts)("%s matches its expected output", (name) => {
 	const file = new URL(name, folder);
-	const written = readFileSync(file, "utf8");
-	const played = playScript(written);
-	if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, played);
-	else expect(played).toBe(written);
+	const expected = readFileSync(file, "utf8");
+	const actual = playScript(expected);
+	if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, actual);
+	else expect(actual).toBe(expected);
 });

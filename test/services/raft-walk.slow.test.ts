@@ -1,7 +1,6 @@
 /**
- * Raft's pure core on thousands of random walks: checks the properties of thesis figure 3.2 after every step, and that all
- * servers agree after the faults are over. `QUORATE_SEEDS=100000` makes a long search. raft-mutations.test.ts shows that the
- * properties can fail.
+ * Runs Raft's pure core on thousands of random walks. Checks the properties of thesis figure 3.2 after every step, and convergence
+ * after the faults end. `QUORATE_SEEDS=100000` runs a long search. raft-mutations.slow.test.ts shows that the properties can fail.
  */
 import { expect, test } from "vitest";
 import { walk } from "../support/raft-walk.ts";

@@ -1,6 +1,6 @@
 /**
- * The smallest runs in which a service once broke what it promises: something was told before it was on disk, or believed
- * after the disk had lost it. In each, others come to rely on a node just before it crashes.
+ * Regression tests for safety bugs: a node announced state before it was on disk, or trusted a disk that had lost it. In each
+ * scenario, other nodes rely on a node just before it crashes.
  */
 import { expect, test } from "vitest";
 import type { LabOverrides } from "../../src/shared/lab/compile.ts";
@@ -9,12 +9,12 @@ import { failuresOf } from "../support/lab-run.ts";
 interface Scenario {
 	readonly lab: string;
 	readonly overrides: LabOverrides;
-	/** Checks of the lab that must pass; others may suffer from the faults. */
+	/** Checks that must pass. The faults may fail the lab's other checks. */
 	readonly safe: readonly string[];
 }
 
 const paxosCommit = { protocol: "paxos", yesRatio: "1", transactions: "1" };
-/** The witness has just given its vote when it crashes, and is asked for another in the same term. */
+/** The witness crashes just after voting, and is then asked for another vote in the same term. */
 const askedTwice = (atCrash: readonly string[]): readonly string[] => [
 	"4999ms cut server-1 server-2",
 	"4999ms cut server-1 witness",
@@ -28,7 +28,7 @@ const askedTwice = (atCrash: readonly string[]): readonly string[] => [
 
 test.each<[string, Scenario]>([
 	[
-		"Paxos Commit: an acceptor tells what it has accepted when that is on disk",
+		"Paxos Commit: an acceptor reports an accepted value only after it is synced",
 		{
 			lab: "two-phase-commit",
 			overrides: {
@@ -45,7 +45,7 @@ test.each<[string, Scenario]>([
 		},
 	],
 	[
-		"a witness says twice that it votes for a server when the vote is on disk",
+		"a witness repeats its vote only after the vote is synced",
 		{
 			lab: "quorum-of-three",
 			overrides: { untilUs: 9_000_000, story: askedTwice(["7103ms crash witness"]) },
@@ -61,7 +61,7 @@ test.each<[string, Scenario]>([
 		},
 	],
 	[
-		"Raft: a server whose disk was wiped does not vote because of a removal before that",
+		"Raft: a server whose disk was wiped does not regain its vote from a removal before the wipe",
 		{
 			lab: "leader-election",
 			overrides: {

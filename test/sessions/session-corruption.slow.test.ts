@@ -1,6 +1,6 @@
 /**
- * Damage to a session file, a thousand ways: each is refused with a reason, or did not matter, in
- * which case every event is what it was. Never a crash, never a silent lie, never a change to the file.
+ * Random corruption of a session file. Each damaged file must be rejected with a reason or read with identical content. Opening it
+ * must never crash, return wrong data or modify the file.
  */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -17,14 +17,14 @@ const eventCount = 2_500;
 const corruptionSeed = 20_260_101;
 
 let folder = "";
-/** The file of a run that was closed, and those that an earlier version left of one that it did not close. */
+/** A cleanly closed file. `killed` is the file and WAL that an earlier version leaves without closing. */
 let closed: Buffer;
 let killed: { readonly file: Buffer; readonly journal: Buffer };
-let truth: Content;
+let expected: Content;
 
 interface Content {
 	readonly events: readonly string[];
-	/** All else that a reader can be told. */
+	/** All other readable content, as JSON. */
 	readonly rest: string;
 }
 
@@ -47,11 +47,11 @@ beforeAll(() => {
 	recorder.close({ untilUs: log.lastUs + 1, finished: true, verdicts: [{ id: "calm", ok: true, evidence: [3] }] });
 	expect(recorder.failure).toBeNull();
 	closed = readFileSync(path);
-	truth = contentOf(path);
-	expect(truth.events.length).toBe(log.eventCount);
+	expected = contentOf(path);
+	expect(expected.events.length).toBe(log.eventCount);
 	leaveUnclosed(path);
 	killed = { file: readFileSync(path), journal: readFileSync(`${path}-wal`) };
-	for (const left of readdirSync(folder)) rmSync(join(folder, left));
+	for (const name of readdirSync(folder)) rmSync(join(folder, name));
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -69,25 +69,25 @@ function contentOf(path: string, options: OpenOptions = {}): Content {
 	}
 }
 
-function isCutOff(run: number): boolean {
-	return run % 4 === 0;
+function isTruncated(trial: number): boolean {
+	return trial % 4 === 0;
 }
 
-/** One to three flipped bits, or the end cut off. */
-function corrupt(bytes: Buffer, random: Philox, run: number): Buffer {
-	random.draw(1, run, 0, 0);
-	if (isCutOff(run)) return Buffer.from(bytes.subarray(0, random.w0 % bytes.length));
+/** Flips one to three bits, or truncates. */
+function corrupt(bytes: Buffer, random: Philox, trial: number): Buffer {
+	random.draw(1, trial, 0, 0);
+	if (isTruncated(trial)) return Buffer.from(bytes.subarray(0, random.w0 % bytes.length));
 	const flips = 1 + (random.w1 % 3);
 	const changed = Buffer.from(bytes);
 	for (let flip = 0; flip < flips; flip++) {
-		random.draw(2, run, flip, 0);
+		random.draw(2, trial, flip, 0);
 		const at = random.w0 % changed.length;
 		changed[at] = (changed[at] as number) ^ (1 << (random.w1 % 8));
 	}
 	return changed;
 }
 
-/** @returns what was read, or the refusal; anything else fails the test by being thrown */
+/** @returns the content, or the expected kind of error; any other error is rethrown */
 function attempt(path: string, options?: OpenOptions): Content | QuorateError {
 	try {
 		return contentOf(path, options);
@@ -97,60 +97,60 @@ function attempt(path: string, options?: OpenOptions): Content | QuorateError {
 	}
 }
 
-function expectPrefix(found: Content, what: string): void {
-	expect(found.events, what).toEqual(truth.events.slice(0, found.events.length));
+function expectPrefix(result: Content, label: string): void {
+	expect(result.events, label).toEqual(expected.events.slice(0, result.events.length));
 }
 
-describe("a session with altered bytes", () => {
-	it("is refused with a reason or read as it was, a thousand times, and never changed", () => {
+describe("a corrupted session", () => {
+	it("is rejected with a reason or read unchanged, and never modified, in 1,000 trials", () => {
 		const random = new Philox(corruptionSeed);
 		const path = join(folder, "damaged.quorate");
 		const tally = { refused: 0, unharmed: 0 };
-		for (let run = 0; run < 1_000; run++) {
-			const bytes = corrupt(closed, random, run);
+		for (let trial = 0; trial < 1_000; trial++) {
+			const bytes = corrupt(closed, random, trial);
 			writeFileSync(path, bytes);
-			const found = attempt(path);
-			if (found instanceof QuorateError) tally.refused++;
+			const result = attempt(path);
+			if (result instanceof QuorateError) tally.refused++;
 			else {
 				tally.unharmed++;
-				expect(found, `corruption ${run} of seed ${corruptionSeed}`).toEqual(truth);
+				expect(result, `corruption ${trial} of seed ${corruptionSeed}`).toEqual(expected);
 			}
 			expect(readFileSync(path).equals(bytes)).toBe(true);
-			for (const left of readdirSync(folder)) if (left !== "damaged.quorate") rmSync(join(folder, left));
+			for (const name of readdirSync(folder)) if (name !== "damaged.quorate") rmSync(join(folder, name));
 		}
-		// Both must happen, or the test would not be testing: most bytes matter, and some pages are empty.
+		// Both outcomes must occur: most bytes matter, but some pages are empty.
 		expect(tally.refused).toBeGreaterThan(500);
 		expect(tally.unharmed).toBeGreaterThan(10);
 	});
 
-	it("offers, when asked to, only events that are as they were written", () => {
+	it("yields only an intact prefix of its events when salvaged", () => {
 		const random = new Philox(corruptionSeed + 1);
 		const path = join(folder, "damaged.quorate");
-		const offered = { cutOff: 0, altered: 0 };
-		for (let run = 0; run < 200; run++) {
-			writeFileSync(path, corrupt(closed, random, run));
-			const found = attempt(path, { damaged: "prefix" });
-			if (found instanceof QuorateError) continue;
-			expectPrefix(found, `corruption ${run} of seed ${corruptionSeed + 1}`);
-			if (found.events.length > 0 && found.events.length < truth.events.length) offered[isCutOff(run) ? "cutOff" : "altered"]++;
+		const salvaged = { cutOff: 0, altered: 0 };
+		for (let trial = 0; trial < 200; trial++) {
+			writeFileSync(path, corrupt(closed, random, trial));
+			const result = attempt(path, { damaged: "prefix" });
+			if (result instanceof QuorateError) continue;
+			expectPrefix(result, `corruption ${trial} of seed ${corruptionSeed + 1}`);
+			if (result.events.length > 0 && result.events.length < expected.events.length) salvaged[isTruncated(trial) ? "cutOff" : "altered"]++;
 		}
-		expect(offered.cutOff).toBeGreaterThan(5);
-		expect(offered.altered).toBeGreaterThan(20);
+		expect(salvaged.cutOff).toBeGreaterThan(5);
+		expect(salvaged.altered).toBeGreaterThan(20);
 	});
 
-	it("that was killed, file or journal altered, is refused or read up to some commit", () => {
+	it("of a killed run is rejected or read up to a commit, whether the file or the WAL is damaged", () => {
 		const random = new Philox(corruptionSeed + 2);
 		const path = join(folder, "killed.quorate");
 		let shorter = 0;
-		for (let run = 0; run < 200; run++) {
-			const hitsJournal = run % 8 < 4 ? run % 2 === 0 : run % 2 === 1;
-			writeFileSync(path, hitsJournal ? killed.file : corrupt(killed.file, random, run));
-			writeFileSync(`${path}-wal`, hitsJournal ? corrupt(killed.journal, random, run) : killed.journal);
+		for (let trial = 0; trial < 200; trial++) {
+			const hitsJournal = trial % 8 < 4 ? trial % 2 === 0 : trial % 2 === 1;
+			writeFileSync(path, hitsJournal ? killed.file : corrupt(killed.file, random, trial));
+			writeFileSync(`${path}-wal`, hitsJournal ? corrupt(killed.journal, random, trial) : killed.journal);
 			rmSync(`${path}-shm`, { force: true });
-			const found = attempt(path);
-			if (found instanceof QuorateError) continue;
-			expectPrefix(found, `corruption ${run} of seed ${corruptionSeed + 2}`);
-			if (found.events.length < truth.events.length) shorter++;
+			const result = attempt(path);
+			if (result instanceof QuorateError) continue;
+			expectPrefix(result, `corruption ${trial} of seed ${corruptionSeed + 2}`);
+			if (result.events.length < expected.events.length) shorter++;
 		}
 		expect(shorter).toBeGreaterThan(10);
 	});

@@ -1,4 +1,4 @@
-/** A made-up session of format 1, which has a fork in its second block, is read as it was written. */
+/** Reads a synthetic format 1 session that has a fork in its second block. */
 import { createHash } from "node:crypto";
 import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -29,7 +29,7 @@ function hashOfEvents(session: Session, branch: number): string {
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
 
-function factsOf(session: Session): object {
+function summarise(session: Session): object {
 	const { header, labText, plan } = session;
 	return {
 		header: { seed: header.seed, labId: header.labId, detail: header.detail, digestHeader: header.digestHeader },
@@ -56,7 +56,7 @@ function factsOf(session: Session): object {
 	};
 }
 
-/** What test/support/write-format-session.ts put in, looked up once and never to change. */
+/** The content that test/support/write-format-session.ts wrote. Must never change. */
 const format1 = {
 	branches: [
 		{
@@ -96,11 +96,11 @@ const format1 = {
 describe("a session of format 1", () => {
 	it("is read as it was written", () => {
 		const session = openSession(path);
-		expect(factsOf(session)).toEqual(format1);
+		expect(summarise(session)).toEqual(format1);
 		session.close();
 	});
 
-	it("can be written on", () => {
+	it("accepts new notes", () => {
 		const writer = SessionWriter.open(path);
 		writer.annotations.addNote({ branch: 0, eventIndex: 5, wallMs: 1, text: "seen again" });
 		writer.close();

@@ -1,4 +1,4 @@
-/** A run killed in the middle of recording leaves a file that opens, and holds at least all it had promised. */
+/** A run that is killed during recording leaves a file that opens and has at least all events reported as committed. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -17,8 +17,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Starts the recording and kills it once it has promised so many events. @returns its last promise */
-function recordAndKill(path: string, kind: "direct" | "thread", promisedMin: number): Promise<number> {
+/** Starts a recording and kills it once it has committed `committedMin` events. @returns the last committed count that it reported */
+function recordAndKill(path: string, kind: "direct" | "thread", committedMin: number): Promise<number> {
 	return new Promise((resolve, reject) => {
 		const child = spawn(process.execPath, [join(import.meta.dirname, "../support/record-until-killed.ts"), path, kind], {
 			stdio: ["ignore", "pipe", "inherit"],
@@ -26,17 +26,17 @@ function recordAndKill(path: string, kind: "direct" | "thread", promisedMin: num
 		let text = "";
 		child.stdout.on("data", (chunk: Buffer) => {
 			text += chunk.toString();
-			if (lastPromise(text) >= promisedMin) child.kill("SIGKILL");
+			if (lastCommitted(text) >= committedMin) child.kill("SIGKILL");
 		});
 		child.on("error", reject);
 		child.on("close", (code, signal) => {
-			if (signal === "SIGKILL") resolve(lastPromise(text));
+			if (signal === "SIGKILL") resolve(lastCommitted(text));
 			else reject(new Error(`the recording ended by itself with code ${code}`));
 		});
 	});
 }
 
-/** Starts a recording and waits until it has promised something. */
+/** Starts a recording and waits for its first commit. */
 function startRecording(path: string): Promise<ChildProcess> {
 	return new Promise((resolve, reject) => {
 		const child = spawn(process.execPath, [join(import.meta.dirname, "../support/record-until-killed.ts"), path, "direct"], {
@@ -54,8 +54,8 @@ function kill(child: ChildProcess): Promise<void> {
 	});
 }
 
-/** The last whole line: what follows the last line feed may be half a number. */
-function lastPromise(text: string): number {
+/** Parses the last complete line; text after the last newline may be a partial number. */
+function lastCommitted(text: string): number {
 	return Number(
 		text
 			.slice(0, text.lastIndexOf("\n") + 1)
@@ -69,8 +69,8 @@ function textOf(words: Int32Array, start: number): string {
 	return words.subarray(start, start + (words[start + recordLengthWord] as number)).join(" ");
 }
 
-/** The same run without a file: its first events, its chain, its commands. */
-function repeat(eventCount: number) {
+/** Repeats the run in memory, for comparison. */
+function referenceRun(eventCount: number) {
 	const log = syntheticLog(syntheticSession());
 	const events: string[] = [];
 	const commands: RecordedCommand[] = [];
@@ -79,31 +79,31 @@ function repeat(eventCount: number) {
 	return { events: events.slice(0, eventCount), commands };
 }
 
-describe.each(["direct", "thread"] as const)("a run killed with -9 while the %s recorder was at work", (kind) => {
-	it("opens with every event that had been promised, and nothing else", async () => {
+describe.each(["direct", "thread"] as const)("a run killed with SIGKILL under the %s recorder", (kind) => {
+	it("opens with all committed events, which are a prefix of the run", async () => {
 		const path = join(folder, "run.quorate");
-		const promised = await recordAndKill(path, kind, 20_000);
+		const committed = await recordAndKill(path, kind, 20_000);
 		const session = openSession(path);
 		const head = session.head();
-		const truth = repeat(head.eventCount);
-		const found = [...session.events()].map(({ words, start }) => textOf(words, start));
+		const expected = referenceRun(head.eventCount);
+		const stored = [...session.events()].map(({ words, start }) => textOf(words, start));
 		const commands = [...session.commands()];
 		session.close();
-		expect(head.eventCount).toBeGreaterThanOrEqual(promised);
+		expect(head.eventCount).toBeGreaterThanOrEqual(committed);
 		expect(head.finished).toBe(false);
-		expect(found.findIndex((event, i) => event !== truth.events[i])).toBe(-1);
-		expect(found.length).toBe(head.eventCount);
-		expect(commands).toEqual(truth.commands.slice(0, commands.length));
-		expect(truth.commands.length - commands.length).toBeLessThanOrEqual(1);
+		expect(stored.findIndex((event, i) => event !== expected.events[i])).toBe(-1);
+		expect(stored.length).toBe(head.eventCount);
+		expect(commands).toEqual(expected.commands.slice(0, commands.length));
+		expect(expected.commands.length - commands.length).toBeLessThanOrEqual(1);
 	});
 
-	it("can be written on, and is one file again afterwards", async () => {
+	it("can be continued, and is a single file afterwards", async () => {
 		const path = join(folder, "run.quorate");
-		const promised = await recordAndKill(path, kind, 5_000);
+		const committed = await recordAndKill(path, kind, 5_000);
 		const recorder = new DirectRecorder({ kind: "continue", path, branch: 0 });
 		const log = syntheticLog(syntheticSession());
 		log.addSink(recorder);
-		playSyntheticRun(log, { eventCount: promised + 5_000, onCommand: (command) => recorder.onCommand(command) });
+		playSyntheticRun(log, { eventCount: committed + 5_000, onCommand: (command) => recorder.onCommand(command) });
 		log.flush();
 		recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
 		expect(recorder.failure).toBeNull();
@@ -116,7 +116,7 @@ describe.each(["direct", "thread"] as const)("a run killed with -9 while the %s 
 });
 
 describe("a session that another process is writing", () => {
-	it("is refused to a second writer, open to readers, and free again when the first is killed", async () => {
+	it("rejects a second writer, allows readers, and is unlocked when the writer is killed", async () => {
 		const path = join(folder, "run.quorate");
 		const child = await startRecording(path);
 		try {

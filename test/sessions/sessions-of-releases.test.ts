@@ -1,7 +1,7 @@
 /**
- * Sessions that earlier releases saved open completely in every later one: with every event, check, command and note that
- * the release read in them. They are replayed and exported, and verified as far as the parts of the program that they need
- * have not changed. Format 1 was saved by commit 0b31c89, format 2 by commit 9a7e050.
+ * Backward compatibility: sessions saved by earlier releases open with all their events, checks, commands and notes. They can be
+ * replayed and exported, and verified as far as the code that they depend on is unchanged. Format 1 was saved by commit 0b31c89,
+ * format 2 by commit 9a7e050.
  */
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,15 +16,15 @@ import { quorate } from "../support/command-line.ts";
 import { factsOfFile } from "../support/session-facts.ts";
 
 const formats = [
-	// `killed` has its last events in a journal.
+	// The sample `killed` has its last events in a WAL.
 	{ format: 1, besides: "-wal" },
-	// `interrupted` was killed in the middle of a commit, which is undone with a journal.
+	// The sample `interrupted` was killed during a commit, which its journal rolls back.
 	{ format: 2, besides: "-journal" },
 ];
 
 describe.each(formats)("a session of format $format", ({ format, besides }) => {
 	const samples = join(import.meta.dirname, `format-${format}`);
-	/** What the release read in them. */
+	/** The content of each sample, as read by the release that saved it. */
 	const facts = JSON.parse(readFileSync(join(samples, "facts.json"), "utf8")) as { readonly [sample: string]: readonly object[] };
 	const names = Object.keys(facts);
 	const [first = ""] = names;
@@ -41,7 +41,7 @@ describe.each(formats)("a session of format $format", ({ format, besides }) => {
 	});
 	afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-	test.each(names)("opens with all that it held: %s", (name) => {
+	test.each(names)("opens with all its content: %s", (name) => {
 		expect(factsOfFile(pathOf(name))).toEqual(facts[name]);
 	});
 
@@ -61,7 +61,7 @@ describe.each(formats)("a session of format $format", ({ format, besides }) => {
 		}
 	});
 
-	test("is verified as far as the program has not changed", async () => {
+	test("verifies as far as the code is unchanged", async () => {
 		const { out } = await quorate(["verify", folder, "--json"]);
 		const results = out
 			.trimEnd()
@@ -84,7 +84,7 @@ describe.each(formats)("a session of format $format", ({ format, besides }) => {
 		]);
 	});
 
-	test.each(names)("holds what it held when something is added: %s", (name) => {
+	test.each(names)("keeps its content when an annotation is added: %s", (name) => {
 		const writer = SessionWriter.open(pathOf(name));
 		writer.annotations.setField({ subject: "session", of: 0, name: "colour" }, "red");
 		writer.close();

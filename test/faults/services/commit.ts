@@ -1,4 +1,4 @@
-/** Transactions by two-phase, three-phase and Paxos Commit. */
+/** Two-phase commit, three-phase commit and Paxos Commit. */
 import { commitDefinition } from "../../../src/os/commit/commit.ts";
 import type { Config } from "../../support/cluster-run.ts";
 import { plainDisk, registryOf, tinyPlan } from "../../support/tiny-plan.ts";
@@ -7,30 +7,29 @@ import { disturbedLinks, withSlowDisk } from "./parts.ts";
 
 const registry = registryOf(commitDefinition);
 const protocols = ["paxos", "two-phase", "three-phase"] as const;
-/** Three-phase commit takes a node that does not answer in time for one that has crashed. */
-const kindsOf: { readonly [protocol in (typeof protocols)[number]]: readonly FaultKind[] } = {
+/** Three-phase commit treats a late node as crashed, so it tolerates only crashes. */
+const kindsByProtocol: { readonly [protocol in (typeof protocols)[number]]: readonly FaultKind[] } = {
 	"two-phase": faultKinds,
 	"three-phase": ["crash"],
 	paxos: faultKinds,
 };
 
-/** @param own replaces a part of the configuration */
-export function commitUnderFaults(seed: number, own: Config = {}): ClusterUnderTest {
+export function commitUnderFaults(seed: number, overrides: Config = {}): ClusterUnderTest {
 	const protocol = protocols[seed % 5 === 1 ? 1 : seed % 5 === 3 ? 2 : 0] as (typeof protocols)[number];
 	const isWide = seed % 6 === 0;
 	const names = Array.from({ length: isWide ? 6 : 4 }, (_, index) => `n${index + 1}`);
 	const [transactions, period] = seed % 2 === 0 ? [12, "80ms"] : [5, "250ms"];
-	const config = { protocol, faults: isWide ? 2 : 1, transactions, period, timeout: "40ms", yesRatio: 0.95, ...own };
+	const config = { protocol, faults: isWide ? 2 : 1, transactions, period, timeout: "40ms", yesRatio: 0.95, ...overrides };
 	const disk = { ...plainDisk, syncUs: 2_000, tornRatio: (seed % 3) / 2 };
 	const nodes = Object.fromEntries(names.map((name) => [name, { services: [{ service: "commit", config }], disk }]));
-	// In two phases, participants may wait forever for a coordinator that has lost its disk. Still, none may decide differently.
+	// In two-phase commit, participants may block forever if the coordinator loses its disk. They must still agree.
 	const mayWaitForever = protocol === "two-phase" && seed % 2 === 0;
 	const physics = protocol === "three-phase" ? {} : disturbedLinks(seed);
 	return {
 		plan: tinyPlan({ nodes: withSlowDisk(nodes, `n${2 + (seed % 3)}`, 8_000), physics, untilUs: 3_500_000 }, registry),
 		registry,
 		nodes: names,
-		kinds: kindsOf[protocol],
+		kinds: kindsByProtocol[protocol],
 		wipesMax: 1,
 		wipeable: protocol === "two-phase" && !mayWaitForever ? names.slice(1) : names,
 		notPromised: mayWaitForever ? ["commit.allDecide"] : [],

@@ -1,6 +1,7 @@
 /**
- * The file system. Its drives also fail for good, are replaced or full, lose blocks, and have corrupted or unreadable ones. In the
- * end every block has all its copies, every copy belongs to a file, and every file can be opened.
+ * The file system. Its drives also fail permanently, fill up, are replaced, and lose or corrupt blocks. At the end every block must
+ * be
+ * fully replicated, no replica orphaned, and every file readable.
  */
 
 import type { Config } from "../../support/cluster-run.ts";
@@ -10,25 +11,25 @@ import { probed } from "../../support/probe.ts";
 import { type ClusterUnderTest, type EndedRun, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 
 const healUs = 1_500_000;
-/** Time for leases to end, for a new steward, to notice what is missing, to copy it and to delete what is left over. */
+/** Allows for lease expiry, the election of a new steward, re-replication and garbage collection. */
 const untilUs = healUs + 3_200_000;
-const keepers = ["k1", "k2", "k3"];
+const metadataNodes = ["k1", "k2", "k3"];
 
 function machineNames(count: number): readonly string[] {
 	return Array.from({ length: count }, (_, index) => `m${index + 1}`);
 }
 
-/** Copies that are missing, and those that no file needs. */
-function unfinished({ inspect }: EndedRun, machines: readonly string[]): readonly string[] {
-	const stewards = keepers.map((supervisor) => inspect(supervisor, "files-steward")).filter(({ term }) => (term as number) > 0);
-	const acting = stewards.sort((a, b) => (b.term as number) - (a.term as number))[0];
-	if (acting === undefined) return ["no steward works in the end"];
-	const standing = acting.standing as { readonly missing: number; readonly listed: number };
+/** Reports missing and orphaned replicas. */
+function replicaProblems({ inspect }: EndedRun, machines: readonly string[]): readonly string[] {
+	const stewards = metadataNodes.map((node) => inspect(node, "files-steward")).filter(({ term }) => (term as number) > 0);
+	const current = stewards.sort((a, b) => (b.term as number) - (a.term as number))[0];
+	if (current === undefined) return ["no steward works in the end"];
+	const status = current.standing as { readonly missing: number; readonly listed: number };
 	const copies = machines.map((machine) => (inspect(machine, "files-blocks").copies as readonly unknown[] | undefined)?.length ?? 0);
-	const held = copies.reduce((sum, count) => sum + count, 0);
+	const storedCount = copies.reduce((sum, count) => sum + count, 0);
 	return [
-		...(standing.missing > 0 ? [`copies are missing in the end: ${standing.missing}`] : []),
-		...(held === standing.listed ? [] : [`copies are not where they are listed: ${held} are on the machines, ${standing.listed} are listed`]),
+		...(status.missing > 0 ? [`copies are missing in the end: ${status.missing}`] : []),
+		...(storedCount === status.listed ? [] : [`copies are not where they are listed: ${storedCount} are on the machines, ${status.listed} are listed`]),
 	];
 }
 
@@ -36,7 +37,7 @@ function problemsIn(run: EndedRun, machines: readonly string[]): readonly string
 	const [table] = run.facts.questionsAt("probe");
 	const opened = run.facts.questionsAt("user").map(({ line, answer }) => `${line}: ${answer ?? "no answer"}`);
 	return [
-		...unfinished(run, machines),
+		...replicaProblems(run, machines),
 		...untidy(probed(table?.answer ?? "")),
 		...opened.filter((answer) => !/exactly as it was saved|: file not found|blocks are lost/.test(answer)),
 	];
@@ -48,9 +49,9 @@ const damage = (count: number) =>
 		(line) => (node: string) => (machineNames(count).includes(node) ? ([[0, `ask ${node} "${line}"`]] as const) : []),
 	);
 
-/** @param blocks a part of the configuration of the nodes that store blocks */
+/** @param blocks overrides for the configuration of the block servers */
 export function filesUnderFaults(seed: number, blocks: Config = {}): ClusterUnderTest {
-	// A coded block needs nine nodes.
+	// An erasure-coded block needs nine nodes.
 	const isCoded = seed % 8 === 0;
 	const machines = machineNames(isCoded ? 10 : 4);
 	const { plan, registry } = filesPlan({
@@ -65,7 +66,7 @@ export function filesUnderFaults(seed: number, blocks: Config = {}): ClusterUnde
 		blocks,
 		steward: { copies: 2 + (seed % 2), writeLease: "900ms" },
 		story: [
-			...keepers.map((supervisor) => [healUs, `set link probe ${supervisor} lossRatio 0`] as const),
+			...metadataNodes.map((node) => [healUs, `set link probe ${node} lossRatio 0`] as const),
 			[untilUs - 450_000, `ask probe "${tidyPrefixes.join(" ")}"`],
 			...[0, 1, 2].map((file) => [untilUs - 400_000, `ask user "open folder/file-${file}"`] as const),
 		],
@@ -73,7 +74,7 @@ export function filesUnderFaults(seed: number, blocks: Config = {}): ClusterUnde
 	return {
 		plan,
 		registry,
-		nodes: [...machines, ...keepers],
+		nodes: [...machines, ...metadataNodes],
 		neighbours: ["user"],
 		kinds: faultKinds,
 		wipeable: machines,

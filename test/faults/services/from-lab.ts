@@ -1,4 +1,4 @@
-/** The cluster of a lab, without its checks, and with a scenario of its own or none. */
+/** Builds a cluster from a lab, without the lab's checks and scenario. */
 import { registry } from "../../../src/os/registry.ts";
 import type { Plan } from "../../../src/shared/plan.ts";
 import { labPlan } from "../../support/lab-run.ts";
@@ -8,11 +8,11 @@ export interface LabCluster {
 	readonly lab: string;
 	readonly parameters: { readonly [name: string]: string };
 	readonly untilUs: number;
-	/** A scenario in place of the lab's own. */
+	/** Replaces the lab's scenario. Default: none. */
 	readonly story?: Plan["story"];
 }
 
-/** Compiled labs, by name and parameters: a search uses the same ones again and again. */
+/** Cache by lab name and parameters, because a search reuses the same plans. */
 const compiled = new Map<string, Plan>();
 
 function planOf(lab: string, parameters: LabCluster["parameters"]): Plan {

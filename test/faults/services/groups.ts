@@ -1,4 +1,4 @@
-/** Algorithms for groups of equal nodes. */
+/** Algorithms for groups of peers. */
 import { type FaultKind, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 import { fromLab, withRole } from "./from-lab.ts";
 

@@ -1,7 +1,9 @@
 /**
- * Jobs that continue from checkpoints. Three nodes (k1 to k3) keep the database and the names of files; three others run jobs and
- * store checkpoints on two drives each, or in the database. A user starts jobs in a shell. In the end each job has ended and
- * the user has the right answers, no step had its effect twice, and no checkpoint remains.
+ * Jobs that resume from checkpoints. Nodes k1 to k3 hold the database and the file metadata; three others run jobs and store
+ * checkpoints
+ * on two drives each, or in the database. A user starts jobs from a shell. At the end every job must have finished with the right
+ * result,
+ * no step may have taken effect twice, and no checkpoint may remain.
  */
 import { jobsBoundUs, jobsPlan, jobsRegistry, machines, wrongAnswers, wrongIn } from "../../support/jobs-faults.ts";
 import { type ClusterUnderTest, faultKinds, type ServiceUnderTest } from "../cluster.ts";
@@ -9,13 +11,13 @@ import { type ClusterUnderTest, faultKinds, type ServiceUnderTest } from "../clu
 const healUs = 1_900_000;
 const untilUs = healUs + jobsBoundUs + 1_000_000;
 
-function linesOf(seed: number, hasFiles: boolean) {
-	const to = machines[seed % machines.length] as string;
+function shellCommands(seed: number, hasFiles: boolean) {
+	const moveTarget = machines[seed % machines.length] as string;
 	return [
 		[300_000, "run primes 400000"],
 		[450_000, "run collatz 8000"],
 		[900_000, "run primes 300000"],
-		...(seed % 5 === 0 ? ([[600_000, `move 1 ${to}`]] as const) : []),
+		...(seed % 5 === 0 ? ([[600_000, `move 1 ${moveTarget}`]] as const) : []),
 		...(seed % 7 === 0 ? ([[1_100_000, "kill 2"]] as const) : []),
 		...(hasFiles ? ([[untilUs - 1_000_000, "ls"]] as const) : []),
 	] as const;
@@ -24,7 +26,7 @@ function linesOf(seed: number, hasFiles: boolean) {
 function cluster(seed: number): ClusterUnderTest {
 	const hasFiles = seed % 4 !== 0;
 	const plan = jobsPlan({
-		lines: linesOf(seed, hasFiles),
+		lines: shellCommands(seed, hasFiles),
 		story: [],
 		jobs: { checkpointSteps: seed % 4, stragglerFactor: seed % 3 === 0 ? 3 : 6 },
 		hasFiles,
@@ -34,16 +36,18 @@ function cluster(seed: number): ClusterUnderTest {
 		readErrorRatio: (seed % 5) * 0.02,
 		capacityBytes: seed % 6 === 1 ? 20_000 : 1_000_000,
 	});
-	const keepers = ["k1", "k2", "k3"];
+	const metadataNodes = ["k1", "k2", "k3"];
 	return {
 		plan,
 		registry: jobsRegistry,
-		nodes: [...machines, ...keepers],
+		nodes: [...machines, ...metadataNodes],
 		neighbours: ["user"],
 		kinds: faultKinds,
 		wipeable: machines,
 		wipesMax: machines.length,
-		adminCommands: ["rot 2", "scrap 0", "scrap 1"].map((line) => (node: string) => (hasFiles && !keepers.includes(node) ? [[0, `ask ${node} "${line}"`]] : [])),
+		adminCommands: ["rot 2", "scrap 0", "scrap 1"].map(
+			(line) => (node: string) => (hasFiles && !metadataNodes.includes(node) ? [[0, `ask ${node} "${line}"`]] : []),
+		),
 		fromUs: 350_000,
 		healUs,
 		faultDurationUsMax: 900_000,

@@ -1,4 +1,4 @@
-/** Failure detectors: nodes tell by pings or heartbeats which of the others have crashed. */
+/** Failure detectors based on pings or heartbeats. */
 import { opinionChanged } from "../../../src/os/membership/fact-names.ts";
 import { membershipDefinition } from "../../../src/os/membership/membership.ts";
 import { registryOf, tinyPlan } from "../../support/tiny-plan.ts";
@@ -7,14 +7,14 @@ import { disturbedLinks } from "./parts.ts";
 
 const registry = registryOf(membershipDefinition);
 
-/** Nodes that others take for crashed in the end. */
+/** Reports nodes that are not considered alive at the end. */
 function problemsIn({ facts }: EndedRun): readonly string[] {
 	const last = new Map<string, string>();
 	for (const { node, value } of facts.of(opinionChanged)) {
 		const { key, state } = value;
 		last.set(`${node} takes ${key} for`, state);
 	}
-	return [...last].flatMap(([who, state]) => (state === "alive" ? [] : [`not every node is taken for alive in the end: ${who} ${state}`]));
+	return [...last].flatMap(([observation, state]) => (state === "alive" ? [] : [`not every node is taken for alive in the end: ${observation} ${state}`]));
 }
 
 function cluster(seed: number): ClusterUnderTest {

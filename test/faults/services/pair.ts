@@ -1,4 +1,4 @@
-/** Two servers of which one may write, with each kind of protection against two writers: a witness, a lease, or a power switch. */
+/** A primary and a standby, with each protection against split brain: a witness, a lease or STONITH. */
 import { pairCluster, pairRegistry } from "../../support/pair-run.ts";
 import { tinyPlan } from "../../support/tiny-plan.ts";
 import { type ClusterUnderTest, faultKinds, type ServiceUnderTest } from "../cluster.ts";

@@ -1,4 +1,4 @@
-/** Shopping carts on five nodes without a leader. Quorums overlap, or other nodes take the place of those that do not answer. */
+/** Shopping carts on five leaderless nodes, with strict or sloppy quorums. */
 import { itemAdded } from "../../../src/os/quorum-store/fact-names.ts";
 import type { Config } from "../../support/cluster-run.ts";
 import { quorumCluster, quorumRegistry, quorumStores } from "../../support/quorum-run.ts";
@@ -6,19 +6,19 @@ import { tinyPlan } from "../../support/tiny-plan.ts";
 import { type ClusterUnderTest, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 import { disturbedLinks } from "./parts.ts";
 
-/** @param own laid over the configuration of the stores */
-export function quorumUnderFaults(seed: number, own: Config = {}): ClusterUnderTest {
+/** @param overrides for the configuration of the stores */
+export function quorumUnderFaults(seed: number, overrides: Config = {}): ClusterUnderTest {
 	const isSloppy = seed % 3 === 0;
 	const [read, write] = [
 		[2, 2],
 		[1, 3],
 		[3, 1],
 	][seed % 3] as [number, number];
-	// Without writes after the healing, copies become equal only because the nodes compare them.
-	const isQuietInTheEnd = seed % 2 === 0;
+	// Without writes after healing, only anti-entropy can make the replicas converge.
+	const isQuietAtEnd = seed % 2 === 0;
 	const cluster = quorumCluster({
-		store: { ...(isSloppy ? { sloppy: "on" } : { read, write }), ...own },
-		client: { think: "60ms", lasts: isQuietInTheEnd ? "1300ms" : "1800ms", shoppers: 2 },
+		store: { ...(isSloppy ? { sloppy: "on" } : { read, write }), ...overrides },
+		client: { think: "60ms", lasts: isQuietAtEnd ? "1300ms" : "1800ms", shoppers: 2 },
 		physics: disturbedLinks(seed),
 		disk: { tornRatio: (seed % 3) / 2 },
 		untilUs: 3_500_000,
@@ -32,7 +32,7 @@ export function quorumUnderFaults(seed: number, own: Config = {}): ClusterUnderT
 		notPromised: isSloppy ? ["quorum.readsSeeWrites"] : [],
 		fromUs: 100_000,
 		healUs: 1_500_000,
-		problemsIn: ({ facts }) => (isQuietInTheEnd || facts.count(itemAdded, 1_550_000) > 0 ? [] : ["nobody is served in the end"]),
+		problemsIn: ({ facts }) => (isQuietAtEnd || facts.count(itemAdded, 1_550_000) > 0 ? [] : ["nobody is served in the end"]),
 	};
 }
 

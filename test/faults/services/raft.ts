@@ -1,33 +1,33 @@
-/** The database on Raft. In half of the runs servers are removed and added again, and one may lose its disk. */
+/** The Raft store. Half of the runs include membership changes and may wipe one disk. */
 import { answerReceived, requestSent } from "../../../src/os/store/fact-names.ts";
 import { type StoreLab, serverNames, storePlan, storeRegistry } from "../../support/store-run.ts";
 import { type ClusterUnderTest, type EndedRun, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 import type { StatedFact } from "../fact-list.ts";
 
 const healUs = 900_000;
-/** From now on every request is answered at once. */
+/** From this time on, every request must be answered promptly. */
 const settledUs = healUs + 700_000;
 const untilUs = settledUs + 500_000;
 
-/** Removes the server and adds it again. All servers are asked, because only the leader can do it. */
+/** Removes the server and adds it again. The commands go to all servers, because only the leader accepts them. */
 function readmit(name: string, names: readonly string[]): readonly (readonly [number, string])[] {
-	return names.flatMap((asked) => [[0, `ask ${asked} "remove ${name}"`] as const, [60_000, `ask ${asked} "voter ${name}"`] as const]);
+	return names.flatMap((target) => [[0, `ask ${target} "remove ${name}"`] as const, [60_000, `ask ${target} "voter ${name}"`] as const]);
 }
 
-/** In the end every request is answered, one server leads, and all servers have the same data. */
+/** At the end every request must be answered, exactly one server must lead, and all servers must have the same data. */
 function problemsIn({ facts, inspect }: EndedRun, names: readonly string[]): readonly string[] {
 	const idOf = ({ node, value }: StatedFact<typeof answerReceived | typeof requestSent>): string => `${node} ${value.id}`;
 	const answered = new Set(facts.of(answerReceived).map(idOf));
 	const late = facts.of(requestSent).filter(({ atUs }) => atUs > settledUs);
-	const open = late.filter((call) => !answered.has(idOf(call)));
-	const views = names.map((name) => inspect(name, "store"));
-	const leaders = views.filter(({ role }) => role === "leader").length;
-	const ends = new Set(views.map(({ term, commit, lastIndex, version }) => `${term} ${commit} ${lastIndex} ${version}`));
+	const unanswered = late.filter((call) => !answered.has(idOf(call)));
+	const states = names.map((name) => inspect(name, "store"));
+	const leaders = states.filter(({ role }) => role === "leader").length;
+	const endStates = new Set(states.map(({ term, commit, lastIndex, version }) => `${term} ${commit} ${lastIndex} ${version}`));
 	return [
 		...(late.length === 0 ? ["nobody asks in the end"] : []),
-		...(open.length === 0 ? [] : [`requests are not answered in the end: ${open.length} of ${late.length}`]),
+		...(unanswered.length === 0 ? [] : [`requests are not answered in the end: ${unanswered.length} of ${late.length}`]),
 		...(leaders === 1 ? [] : [`not one server leads in the end: ${leaders}`]),
-		...(ends.size === 1 ? [] : [`the servers end differently: ${[...ends].join("; ")}`]),
+		...(endStates.size === 1 ? [] : [`the servers end differently: ${[...endStates].join("; ")}`]),
 	];
 }
 
@@ -37,8 +37,8 @@ function disturbances(seed: number): StoreLab {
 	return { untilUs, lossRatio: (seed % 5) * 0.02, tornRatio: (seed % 3) * 0.3, readErrorRatio: (seed % 4) * 0.05, syncUs: seed % 3 === 0 ? 6_000 : 1_000 };
 }
 
-/** The servers stay the same and keep their disks. In the end all is as before the faults. */
-function sameServers(seed: number): ClusterUnderTest {
+/** Fixed membership and no wiped disks. The cluster must recover fully. */
+function fixedMembership(seed: number): ClusterUnderTest {
 	const names = serverNames(seed % 4 === 1 ? 5 : 3);
 	const store = { electionTimeout: "60ms", heartbeat: "20ms", compactEntries: 5 + (seed % 7) * 10 };
 	const plan = storePlan({ ...disturbances(seed), servers: names.length, store, load });
@@ -46,8 +46,9 @@ function sameServers(seed: number): ClusterUnderTest {
 }
 
 /**
- * One of three servers is removed and added again, and later may lose its disk. It gets back its log one entry at a time and syncs
- * slowly, so that often it has only a part of it when the next fault comes.
+ * One of three servers is removed and added again, and may later lose its disk. It catches up one entry at a time and syncs slowly,
+ * so
+ * the next fault often finds it with a partial log.
  */
 export function changingServers(seed: number): ClusterUnderTest {
 	const names = serverNames(3);
@@ -72,5 +73,5 @@ export function changingServers(seed: number): ClusterUnderTest {
 export const raftService: ServiceUnderTest = {
 	name: "raft",
 	excluded: "wiped disks on more than a minority, and servers that send false data (docs/os/raft.md)",
-	cluster: (seed) => (seed % 2 === 0 ? changingServers(seed) : sameServers(seed)),
+	cluster: (seed) => (seed % 2 === 0 ? changingServers(seed) : fixedMembership(seed)),
 };

@@ -1,4 +1,4 @@
-/** A search engine with four servers, which sends late requests again. */
+/** A search engine with four servers and hedged requests. */
 import { registry } from "../../../src/os/registry.ts";
 import { queryAnswered } from "../../../src/os/search/fact-names.ts";
 import { tinyPlan } from "../../support/tiny-plan.ts";

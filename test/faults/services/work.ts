@@ -1,4 +1,4 @@
-/** Services for users: shopping carts, films, and a sum to which many workers add. */
+/** Application services: shopping carts, film streaming and a parallel sum. */
 import { faultKinds, type ServiceUnderTest } from "../cluster.ts";
 import { fromLab, withRole } from "./from-lab.ts";
 
@@ -23,10 +23,10 @@ export const couplingService: ServiceUnderTest = {
 	},
 };
 
-/** How long a film may stop while one region works. */
+/** Longest allowed stall while one region is healthy. */
 const stallUsMax = 1_000_000;
 
-/** A film is played to its end. If the faults are in one region, the other takes over and the film does not stop. */
+/** A film must play to its end. If only one region has faults, the other must take over without a long stall. */
 export const filmsService: ServiceUnderTest = {
 	name: "films",
 	excluded: "a crash of the player; that a film never stops is promised while one region and the origin work (docs/os/edge.md)",
