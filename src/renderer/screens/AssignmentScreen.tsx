@@ -97,7 +97,7 @@ function Work({ assignment, work }: WorkProps): ReactElement {
 function Content({ assignment, work, content }: WorkProps & { readonly content: HandInContent }): ReactElement {
 	const app = useApp();
 	const [isMaking, setMaking] = useState(false);
-	const { lines, runs, isComplete } = content;
+	const { lines, isComplete } = content;
 	const answered = lines.filter(({ answer }) => answer !== "").length;
 	const { name, number } = work.student;
 	const save = async (): Promise<void> => {
@@ -120,7 +120,7 @@ function Content({ assignment, work, content }: WorkProps & { readonly content: 
 					{says.otherName}
 				</button>
 			)}
-			<p>{says.counts(answered, lines.length, runs)}</p>
+			<p>{says.counts(answered, lines.length)}</p>
 			{!isComplete && <strong role="alert">{says.unsaved}</strong>}
 			<dl className="hand-in-answers">
 				{lines.map(({ name: key, question, answer, isMarkdown, warning }) => (

@@ -1,5 +1,5 @@
 /** What a student would hand in now, derived from the stored logs. */
-import { deriveAnswers, type LoggedLesson, readableAnswer, runsOf, type StudentAnswer } from "../../shared/assignment/answers.ts";
+import { deriveAnswers, type LoggedLesson, readableAnswer, type StudentAnswer } from "../../shared/assignment/answers.ts";
 import type { Assignment } from "../../shared/assignment/assignment.ts";
 import { questionName } from "../../shared/assignment/questions.ts";
 import { casesOf } from "../../shared/assignment/student.ts";
@@ -24,7 +24,6 @@ export interface HandInLine {
 
 export interface HandInContent {
 	readonly lines: readonly HandInLine[];
-	readonly runs: number;
 	readonly doneLessons: ReadonlySet<string>;
 	/** False if some work could not be stored, and is therefore missing here. */
 	readonly isComplete: boolean;
@@ -46,7 +45,6 @@ export async function loadHandIn(
 	const cases = casesOf(assignment, student).map((one) => ({ ...one, store: learners.logStore({ lesson: one.lesson.id, assignment: assignment.id }) }));
 	const isComplete = await flushJournals();
 	const lessons: LoggedLesson[] = [];
-	const answers: StudentAnswer[] = [];
 	const lines: HandInLine[] = [];
 	for (const { lesson, seed, store } of cases) {
 		const logged = { lesson, seed, log: await store.append([]) };
@@ -54,7 +52,6 @@ export async function loadHandIn(
 		lessons.push(logged);
 		for (const answer of await simulation.run(deriveAnswers(logged))) {
 			const { id, kind } = answer.question;
-			answers.push(answer);
 			lines.push({
 				name: questionName(lesson.id, id),
 				...(await simulation.run(readableAnswer(answer))),
@@ -65,7 +62,6 @@ export async function loadHandIn(
 	}
 	return {
 		lines,
-		runs: runsOf(answers).length,
 		doneLessons: new Set(lessons.filter(({ log }) => foldLog(log).isDone).map(({ lesson }) => lesson.id)),
 		isComplete,
 		request: { header: { assignment: assignment.id, title: assignment.title, student, work }, lessons },

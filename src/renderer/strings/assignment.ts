@@ -27,11 +27,11 @@ export const assignmentStrings = {
 		lessons: "Lessons",
 		content: "What you hand in",
 		by: (name: string, number: string) => `Name: ${name}${number === "" ? "" : `, number ${number}`}`,
-		counts: (answers: number, all: number, runs: number) => `${answers} of ${formatCount(all, "answer")}, ${formatCount(runs, "run")} with your notes`,
+		counts: (answers: number, all: number) => `${answers} of ${formatCount(all, "answer")}`,
 		otherName: "Correct the name…",
 		none: "No answer yet",
 		handIn: "Save the file to hand in…",
-		handInHint: "The file also has your predictions and commands. Send it to your teacher, or put it on a USB stick.",
+		handInHint: "The file also has your predictions, commands and notes. Send it to your teacher, or put it on a USB stick.",
 		making: "The file is being made…",
 	},
 	making: {
