@@ -119,7 +119,7 @@ describe("a task", () => {
 	test("to find a limit is solved by the limit alone, and explains other values", async () => {
 		await tab.practise("which-event-came-first", 4);
 		await tab.answer({ text: "99999999999" });
-		expect(tab.openBlock).toMatchObject({ trials: [], verdict: { problem: expect.any(String) } });
+		expect(tab.openBlock).toMatchObject({ trials: [], verdict: { problem: expect.stringMatching(/^Type a duration from \S+ to \S+\.$/) } });
 		for (const text of ["100", "0.6 s", "499"]) await tab.answer({ text });
 		expect(tab.block("error").trials.map(({ value, outcome }) => `${value} ${outcome}`)).toEqual(["100 notLimit", "600 failed", "499 solved"]);
 		expect(tab.lesson.state.run?.point.setup.parameters.offset).toBe("499ms");

@@ -59,10 +59,16 @@ export function* playTask({ condition, turnUs }: BlockOf<"wait" | "task">, start
 	return { point, isReached, clock };
 }
 
+/** Turns the lab's message for an invalid parameter, which is written for the command line, into a request to the student. */
+function correctionFor(message: string): NumberProblem {
+	const [, range] = /^expected (.+ from \S+ to \S+) for /.exec(message) ?? [];
+	return { problem: range === undefined ? message : `Type ${range}.` };
+}
+
 function* runWith(lessonCase: LessonCase, block: BlockOf<"try">, value: number): Simulated<Pick<TaskAttempt, "point" | "isReached"> | NumberProblem> {
 	const start = startOf(lessonCase, { ...block, parameters: parametersWith(block, value) });
 	const { ok, text } = yield { kind: "validate", setup: start.setup, line: null };
-	if (!ok) return { problem: text };
+	if (!ok) return correctionFor(text);
 	const point = yield* runUntil(start, block);
 	return { point, isReached: (yield { kind: "goal", point, condition: block.condition, untilUs: point.atUs }).ok };
 }
