@@ -107,19 +107,25 @@ test("the first list includes the migrated learners", async () => {
 	expect((await openTab()).store.get().all.map(({ people }) => people)).toEqual([["Ada"], ["Zoë", "Bo"]]);
 });
 
-test("a progress file changes the learner and closes the lesson; an invalid file does neither", async () => {
+test("a progress file changes the learner and returns to the open assignment; an invalid file does neither", async () => {
 	const learners = await openTab();
 	const ada = learners.begin(["Ada"]);
 	void learners.logStore(practice).append([answer("in flight")]);
 	const text = readFileSync(lab.service.files.get(await learners.exportFile(ada, "Ada.json")).path, "utf8");
 	await learners.remove(ada.id);
 	learners.begin(["Bo"]);
-	const app = { learners, home: vi.fn(), tell: vi.fn(), attempt: <Reply>(reply: Promise<Reply>) => reply.catch((error) => void failures.push(error)) };
+	const app = {
+		learners,
+		state: { page: "assignment" as const },
+		home: vi.fn(),
+		tell: vi.fn(),
+		attempt: <Reply>(reply: Promise<Reply>) => reply.catch((error) => void failures.push(error)),
+	};
 	for (const content of ["", "{}"]) expect(await continueWithFile(app, new File([content], "notes.json"))).toBe(false);
 	expect(app.tell).toHaveBeenCalledWith("warning", "“notes.json” is empty.", expect.anything());
 	expect(failures.splice(0)).toMatchObject([{ message: "“notes.json” is not a progress file." }]);
 	expect(learners.current?.people).toEqual(["Bo"]);
 	expect(await continueWithFile(app, new File([text], "Ada.json"))).toBe(true);
-	expect(app.home).toHaveBeenCalledOnce();
+	expect(app.home).toHaveBeenCalledExactlyOnceWith("assignment");
 	expect(await learners.logStore(practice).append([])).toEqual([answer("in flight")]);
 });

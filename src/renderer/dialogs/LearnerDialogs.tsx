@@ -1,12 +1,12 @@
 /** Who is working; and the end of their work on this computer. */
 import { Play } from "lucide-react";
-import { type ReactElement, useEffect, useRef, useState } from "react";
+import { type ReactElement, useEffect, useState } from "react";
 import { progressLimits } from "../../shared/contract/progress-calls.ts";
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
 import { useApp } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
 import { ContinueOffer, LearnerList } from "../parts/LearnerList.tsx";
-import { continueWithFile } from "../state/continue-with-file.ts";
+import { ProgressFileButton } from "../parts/ProgressFileButton.tsx";
 import { isSameName, type LearnerChoice, searchLearners, tidyNames } from "../state/learner-names.ts";
 import { saveLearnerFile } from "../state/learner-transfer.ts";
 import { useStore } from "../state/store.ts";
@@ -28,7 +28,6 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 	const { learners } = app;
 	const [offer, setOffer] = useState<readonly LearnerChoice[]>([]);
 	const [names, setNames] = useState(() => Array.from({ length: lessonLimits.people }, (_, i) => (isChange ? (learners.current?.people[i] ?? "") : "")));
-	const picker = useRef<HTMLInputElement>(null);
 	const isNamed = names.some((name) => name.trim() !== "");
 	const then = (): void => {
 		app.openDialog(null);
@@ -87,20 +86,7 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 				<div className="dialog-foot">
 					{!isChange && (
 						<>
-							<button type="button" className="button quiet" onClick={() => picker.current?.click()}>
-								{says.fromFile}
-							</button>
-							<input
-								ref={picker}
-								type="file"
-								accept=".json"
-								hidden
-								onChange={(event) => {
-									const [file] = event.target.files ?? [];
-									if (file !== undefined) void continueWithFile(app, file).then((isTaken) => isTaken && then());
-									event.target.value = "";
-								}}
-							/>
+							<ProgressFileButton className="button quiet" onImported={then} />
 							<button type="button" className="button" onClick={() => begin([])}>
 								{says.beginNameless}
 							</button>

@@ -2,14 +2,15 @@
 import { progressLimits } from "../../shared/contract/progress-calls.ts";
 import { strings } from "../strings.ts";
 import type { Learners } from "./learner.ts";
+import type { Route } from "./route.ts";
 
 const says = strings.learner;
 
-/** What it needs of the window. */
 export interface ProgressHost {
 	readonly learners: Learners;
-	/** Closes the lesson that is open. */
-	home(): void;
+	readonly state: Pick<Route, "page">;
+	/** Closes the open lesson. */
+	home(page: Route["page"]): void;
 	tell(tone: "note" | "warning", text: string, more?: { readonly advice: string }): void;
 	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined>;
 }
@@ -24,7 +25,7 @@ export async function continueWithFile(app: ProgressHost, file: File): Promise<b
 	const learner = await app.attempt(app.learners.importFile(file));
 	if (learner === undefined) return false;
 	// An open lesson is bound to the previous learner.
-	app.home();
+	app.home(app.state.page === "assignment" ? "assignment" : "start");
 	app.tell("note", says.continued(says.names(learner.people)));
 	return true;
 }

@@ -24,6 +24,7 @@ export const assignmentStrings = {
 		nameHint: "With commas between the names of a group.",
 		number: "Student number",
 		numberHint: "If your school gives numbers. It decides your run, so type it correctly.",
+		otherComputer: "Did you begin on another computer? Open the progress file that you saved there.",
 		lessons: "Lessons",
 		content: "What you hand in",
 		by: (name: string, number: string) => `Name: ${name}${number === "" ? "" : `, number ${number}`}`,

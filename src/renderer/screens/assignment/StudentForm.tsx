@@ -5,6 +5,7 @@ import type { Assignment } from "../../../shared/assignment/assignment.ts";
 import { identityOf } from "../../../shared/assignment/student.ts";
 import { useApp } from "../../parts/context.ts";
 import { ContinueOffer } from "../../parts/LearnerList.tsx";
+import { ProgressFileButton } from "../../parts/ProgressFileButton.tsx";
 import { isSameName, knownStudents, type LearnerChoice } from "../../state/learner-names.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
@@ -74,6 +75,8 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 					<Play aria-hidden="true" /> {says.begin}
 				</button>
 			)}
+			<p className="soft">{says.otherComputer}</p>
+			<ProgressFileButton className="button" />
 		</form>
 	);
 }
