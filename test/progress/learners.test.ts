@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { continueWithFile } from "../../src/renderer/state/continue-with-file.ts";
 import { Learners } from "../../src/renderer/state/learner.ts";
-import { knownStudents, searchLearners } from "../../src/renderer/state/learner-names.ts";
+import { hasWork, knownStudents, searchLearners } from "../../src/renderer/state/learner-names.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
 import { answer, copySampleLibrary } from "./fixtures.ts";
 
@@ -76,6 +76,18 @@ test("dropping an assigned work keeps another tab's answers", async () => {
 	expect(stale.assignedWork(assignment)).toBeNull();
 	expect(await log.append([answer("two")])).toEqual([answer("one"), answer("two")]);
 	expect(working.assignedWork(assignment)?.student).toEqual(student);
+});
+
+test("a corrected name keeps the answers of its student number", async () => {
+	const tab = await openTab();
+	await tab.beginAssignedWork(assignment, student);
+	await tab.logStore(assigned).append([answer("kept")]);
+	await tab.dropAssignedWork(assignment);
+	const corrected = { ...student, name: "Zoë Sample" };
+	expect([corrected, { ...student, number: "8" }].map((typed) => hasWork(tab.current, assignment, typed))).toEqual([true, false]);
+	await tab.beginAssignedWork(assignment, corrected);
+	expect(tab.assignedWork(assignment)?.student).toEqual(corrected);
+	expect(await tab.logStore(assigned).append([])).toEqual([answer("kept")]);
 });
 
 test("reset deletes practice only, and an open lesson cannot bring back a removed learner", async () => {

@@ -115,11 +115,9 @@ function Content({ assignment, work, content }: WorkProps & { readonly content: 
 			<p>
 				<strong>{says.by(name, number)}</strong>
 			</p>
-			{answered === 0 && (
-				<button type="button" className="button" onClick={() => app.learners.dropAssignedWork(assignment.id)}>
-					{says.otherName}
-				</button>
-			)}
+			<button type="button" className="button" onClick={() => app.learners.dropAssignedWork(assignment.id)}>
+				{says.otherName}
+			</button>
 			<p>{says.counts(answered, lines.length)}</p>
 			{!isComplete && <strong role="alert">{says.unsaved}</strong>}
 			<dl className="hand-in-answers">

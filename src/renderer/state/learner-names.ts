@@ -39,6 +39,11 @@ export interface LearnerChoice {
 	readonly work?: LearnerView["works"][number];
 }
 
+/** Whether the learner has begun the assignment as this student. With a student number, the name may differ. */
+export function hasWork(learner: LearnerView | null, assignment: string, student: Student): boolean {
+	return learner?.works.some((work) => work.assignment === assignment && identityOf(work.student) === identityOf(student)) === true;
+}
+
 /** Work on this assignment under the student's name or number. If there is none, the learners with that name. */
 export function knownStudents(learners: readonly LearnerView[], assignment: string, student: Student): readonly LearnerChoice[] {
 	const begun = learners.flatMap((learner) =>

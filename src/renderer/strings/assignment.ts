@@ -24,6 +24,8 @@ export const assignmentStrings = {
 		nameHint: "With commas between the names of a group.",
 		number: "Student number",
 		numberHint: "If your school gives numbers. It decides your run, so type it correctly.",
+		answersFollowName: "Another name or a number gives you another run, without your answers. They stay saved under your old name.",
+		answersFollowNumber: "You keep your answers if you change only the name. Another number gives you another run, without them.",
 		otherComputer: "Did you begin on another computer? Open the progress file that you saved there.",
 		lessons: "Lessons",
 		content: "What you hand in",

@@ -2,11 +2,10 @@
 import { Play } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import type { Assignment } from "../../../shared/assignment/assignment.ts";
-import { identityOf } from "../../../shared/assignment/student.ts";
 import { useApp } from "../../parts/context.ts";
 import { ContinueOffer } from "../../parts/LearnerList.tsx";
 import { ProgressFileButton } from "../../parts/ProgressFileButton.tsx";
-import { isSameName, knownStudents, type LearnerChoice } from "../../state/learner-names.ts";
+import { hasWork, isSameName, knownStudents, type LearnerChoice } from "../../state/learner-names.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 
@@ -15,10 +14,12 @@ const says = strings.assignment;
 export function StudentForm({ assignment }: { readonly assignment: Assignment }): ReactElement {
 	const app = useApp();
 	const { learners } = app;
-	const currentName = useStore(learners.store, ({ current }) => current?.people.join(", ") ?? "");
+	const current = useStore(learners.store, (state) => state.current);
+	// After "Correct the name…", the learner's work is inactive.
+	const earlier = current?.works.findLast((work) => work.assignment === assignment.id && work.lessons.length > 0)?.student;
 	const [typed, setTyped] = useState<{ readonly name?: string; readonly number?: string }>({});
 	const [offer, setOffer] = useState<readonly LearnerChoice[]>([]);
-	const { name = currentName, number = "" } = typed;
+	const { name = earlier?.name ?? current?.people.join(", ") ?? "", number = earlier?.number ?? "" } = typed;
 	const student = { name: name.trim(), number: number.trim() };
 	const edit = (change: typeof typed): void => {
 		setTyped({ ...typed, ...change });
@@ -26,11 +27,7 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 	};
 	const isCurrentName = (): boolean => isSameName(learners.current?.people ?? [], [name]);
 	const begin = (): void => {
-		// The same learner would continue the offered work, which the student has just declined.
-		const isDeclined = offer.some(
-			({ learner, work }) => learner.id === learners.current?.id && work !== undefined && identityOf(work.student) === identityOf(student),
-		);
-		if (isDeclined || !isCurrentName()) learners.begin(name.split(","));
+		if (!isCurrentName()) learners.begin(name.split(","));
 		void learners.beginAssignedWork(assignment.id, student);
 	};
 	const resume = ({ learner, work }: LearnerChoice): void => {
@@ -39,6 +36,7 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 	};
 	const submit = async (): Promise<void> => {
 		await app.attempt(learners.load());
+		if (hasWork(learners.current, assignment.id, student)) return learners.beginAssignedWork(assignment.id, student);
 		const known = knownStudents(learners.store.get().all, assignment.id, student).filter(({ work }) => work !== undefined || !isCurrentName());
 		if (known.length > 0) setOffer(known);
 		else begin();
@@ -68,6 +66,7 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 				/>
 				<small className="soft">{says.numberHint}</small>
 			</label>
+			{earlier !== undefined && <p>{earlier.number === "" ? says.answersFollowName : says.answersFollowNumber}</p>}
 			{offer.length > 0 ? (
 				<ContinueOffer choices={offer} onChoose={resume} onSeparate={begin} />
 			) : (
