@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { parseWithLabs } from "../../src/main/run/lesson-catalog.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
-import { flushJournals } from "../../src/renderer/lesson/action-journal.ts";
+import { flushJournals, hasPendingActions } from "../../src/renderer/lesson/action-journal.ts";
 import { inputOf, isFree, isLocked, mainAction } from "../../src/renderer/lesson/lesson-state.ts";
 import { StoredRuns } from "../../src/renderer/state/stored-runs.ts";
 import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
@@ -172,7 +172,7 @@ describe("in practice", () => {
 		expect(tab.lesson.state.saveError?.message).toBe("Disk full");
 		call.mockRestore();
 		tab.close();
-		expect(await flushJournals()).toBe(true);
+		expect([hasPendingActions(), await flushJournals(), hasPendingActions()]).toEqual([true, true, false]);
 		await tab.reload();
 		expect(inputOf(tab.lesson.state, tab.block("sent")).text).toBe("12");
 	});

@@ -10,6 +10,7 @@ import { TopBar } from "../parts/TopBar.tsx";
 import { placeOnPath } from "../state/lesson-path.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
+import { hasPendingActions } from "./action-journal.ts";
 import { LessonContext, useLesson, useLessonState } from "./context.ts";
 import { wouldTellMore } from "./hidden-fault.ts";
 import { ExplainingContext } from "./LessonText.tsx";
@@ -26,10 +27,17 @@ import "./drawing/drawing.css";
 
 const says = strings.lesson;
 
+function confirmUnload(event: BeforeUnloadEvent): void {
+	// Electron shows no prompt, and would silently refuse to close.
+	if (hasPendingActions() && window.quorate === undefined) event.preventDefault();
+}
+
 export function LessonScreen({ lesson }: { readonly lesson: LessonController }): ReactElement {
 	const terms = useMemo(() => new Terms(lesson.state.lesson.terms, glossary), [lesson]);
 	const [shown, explain] = useState<Term | null>(null);
 	const explaining = useMemo(() => ({ terms, shown, explain }), [terms, shown]);
+	// Never removed, because pending actions outlive the lesson page.
+	useEffect(() => window.addEventListener("beforeunload", confirmUnload), []);
 	useEffect(() => {
 		const refresh = (): void => void lesson.refresh();
 		window.addEventListener("focus", refresh);

@@ -13,6 +13,9 @@ export async function flushJournals(): Promise<boolean> {
 	return unsaved.size === 0;
 }
 
+/** Whether closing the page would lose actions. Those in flight are stored without it. */
+export const hasPendingActions = (): boolean => [...unsaved].some((journal) => journal.hasPending);
+
 export class ActionJournal {
 	/** Why the pending actions are not stored; null if the last write succeeded. */
 	error: Error | null = null;
@@ -32,6 +35,10 @@ export class ActionJournal {
 
 	get log(): ActionLog {
 		return [...this.#stored, ...this.#inFlight, ...this.#pending];
+	}
+
+	get hasPending(): boolean {
+		return this.#pending.length > 0;
 	}
 
 	/** The actions are part of `log` at once. Resolves when they are stored, or `error` is set. */
