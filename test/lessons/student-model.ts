@@ -1,6 +1,6 @@
 /**
  * A model-based test of the lesson page's controller, the progress database and the marker. Two tabs of one student pause, make
- * mistakes, go back and reload. The model holds every answer that a tab has acknowledged.
+ * mistakes, skip, change answers, go back and reload. The model holds every answer that a tab has acknowledged.
  */
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
@@ -14,7 +14,7 @@ import type { AnswerInput } from "../../src/shared/lesson/action-log.ts";
 import { delayOf } from "../../src/shared/lesson/delay.ts";
 import type { Lesson, LessonBlock } from "../../src/shared/lesson/lesson.ts";
 import { isRight } from "../../src/shared/lesson/marking.ts";
-import { type BlockProgress, isRunBlock } from "../../src/shared/lesson/progress.ts";
+import { type BlockProgress, isRunBlock, isTaskBlock } from "../../src/shared/lesson/progress.ts";
 import { hashOf } from "../../src/shared/lesson/shuffle.ts";
 import { defaultLessonSeed } from "../../src/shared/lesson/simulation.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
@@ -32,6 +32,9 @@ type Behaviour = (model: Model, tab: LessonTab, choice: number) => Promise<void>
 const planOf = plansOfLabs();
 const hourMs = 3_600_000;
 const actsMax = 100;
+const questionKinds: readonly string[] = ["choice", "number", "order", "write"];
+
+const isAssignedQuestion = (tab: LessonTab): boolean => tab.lesson.state.isAssigned && questionKinds.includes(tab.openBlock?.block.kind ?? "");
 
 function inputFor(solved: LessonBlock, shown: LessonBlock, { isMistake, choice }: { readonly isMistake: boolean; readonly choice: number }): AnswerInput {
 	if ("options" in solved)
@@ -76,6 +79,15 @@ const behaviours = {
 	back: (_, tab) => tab.lesson.back(),
 	restart: (_, tab) => tab.lesson.restartStep(),
 	wait: (_, tab) => (tab.openBlock?.clock == null ? Promise.resolve() : tab.lesson.command()),
+	skip: (_, tab) => (isTaskBlock(tab.openBlock?.block) || isAssignedQuestion(tab) ? tab.lesson.skip() : Promise.resolve()),
+	reveal: (_, tab) => (isTaskBlock(tab.openBlock?.block) && !tab.lesson.state.isAssigned ? tab.lesson.showMe() : Promise.resolve()),
+	/** "Change my answer" withdraws an acknowledged answer. */
+	async reopen({ acknowledged }, tab) {
+		const target = tab.lesson.state.step.blocks.findLast(({ block, status }) => questionKinds.includes(block.kind) && status !== "open");
+		if (target === undefined || !tab.lesson.state.isAssigned) return;
+		acknowledged.delete(target.key);
+		await tab.lesson.reopen(target);
+	},
 	async pause(_, tab) {
 		const { progress, work } = tab.lesson.state;
 		await vi.advanceTimersByTimeAsync(hourMs);
@@ -96,6 +108,7 @@ const behaviourName = fc.oneof(
 	{ weight: 4, arbitrary: fc.constant("progress" as const) },
 	{ weight: 2, arbitrary: fc.constant("mistake" as const) },
 	{ weight: 3, arbitrary: fc.constantFrom("back", "restart", "wait", "pause", "reload") },
+	{ weight: 1, arbitrary: fc.constantFrom("skip", "reveal", "reopen") },
 );
 
 const command = fc.tuple(behaviourName, fc.constantFrom(0, 0, 0, 1), fc.nat(50)).map(
