@@ -1,8 +1,11 @@
 /** Rules for the texts of the built-in lessons: saved answers stay valid, guessing does not pay, and terms are taught. */
 import { describe, expect, test } from "vitest";
 import { listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
+import { shuffleSalt } from "../../src/renderer/lesson/lesson-state.ts";
 import { textsOf } from "../../src/shared/lesson/expressions.ts";
 import type { BlockOf, Lesson, LessonBlock } from "../../src/shared/lesson/lesson.ts";
+import { shuffledOptions } from "../../src/shared/lesson/shuffle.ts";
+import { defaultLessonSeed } from "../../src/shared/lesson/simulation.ts";
 
 /**
  * Saved work refers to step indices, question ids and option indices, so lessons may only grow at the end.
@@ -69,6 +72,27 @@ test.each(Object.entries(releasedOutlines))("%s keeps its released steps, questi
 });
 
 describe("guessing", () => {
+	test("the right option is shown in each position about equally often", () => {
+		const positions = lessons.flatMap((lesson) =>
+			lesson.steps
+				.flatMap(({ blocks }) => blocks.filter(isQuestion))
+				.filter(({ options }) => options.length === 3)
+				.map(({ id, options }) =>
+					shuffledOptions(options, shuffleSalt({ lesson, seed: defaultLessonSeed, isAssigned: false }, id)).findIndex((option) => options[option]?.isRight),
+				),
+		);
+		for (const position of [0, 1, 2]) expect(positions.filter((shown) => shown === position).length / positions.length).toBeGreaterThan(0.22);
+	});
+
+	test.each([
+		["film-goes-on", /goes on|plays on|keeps playing/i],
+		["causal-order", /answer|reply|overtak/i],
+		["deadlock", /deadlock|forever|cycle/i],
+	])("the title and summary of %s do not reveal its prediction", (id, spoiler) => {
+		const { title, summary } = readLesson(id).lesson;
+		expect(`${title} ${summary}`).not.toMatch(spoiler);
+	});
+
 	test("yes and no are right about equally often", () => {
 		const count = (start: RegExp): number => questions.filter((question) => start.test(rightText(question))).length;
 		expect(Math.abs(count(/^Yes\b/) - count(/^No\b/))).toBeLessThanOrEqual(1);
