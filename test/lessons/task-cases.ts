@@ -78,7 +78,10 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 	"slowest-answer": { fewer: { solutions: [["5"], ["2"]], mistakes: [["30"]] } },
 	"job-goes-on": {
 		again: {
-			solutions: [["crash machine-1", "crash machine-2"]],
+			solutions: [
+				["crash machine-1", "crash machine-2"],
+				["crash machine-2", "crash machine-1", "crash machine-3"],
+			],
 			mistakes: [
 				["crash machine-1", "wait"],
 				["crash machine-3", "crash machine-4"],
@@ -97,7 +100,10 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 		},
 		"wait:2": { solutions: [[openPhoto]], mistakes: [[destroyRegion("ireland"), openPhoto]] },
 		race: {
-			solutions: [[...["texas", "ireland", "tokyo"].map(destroyRegion), openPhoto, "wait"]],
+			solutions: [
+				[...["texas", "ireland", "tokyo"].map(destroyRegion), openPhoto, "wait"],
+				[...["tokyo", "texas", "ireland"].map(destroyRegion), "wait", openPhoto, "wait"],
+			],
 			mistakes: [
 				[...["texas", "ireland"].map(destroyRegion), openPhoto, "wait"],
 				[...["texas", "ireland", "tokyo"].flatMap((region) => [destroyRegion(region), ...waits(2)]), openPhoto, "wait"],
@@ -112,7 +118,7 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 		},
 	},
 	"stateless-servers": {
-		lost: { solutions: [["event 1909"]], mistakes: [["event 1908"], ["node web-2"]] },
+		lost: { solutions: [["event 1909"], ["event 2026"]], mistakes: [["event 1908"], ["node web-2"]] },
 		database: {
 			solutions: [
 				["crash db-1", "crash db-2"],
@@ -129,7 +135,7 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 		},
 	},
 	"split-brain": {
-		lost: { solutions: [["event 1372"]], mistakes: [["event 1371"], ["node server-1"]] },
+		lost: { solutions: [["event 1372"], ["event 1414"]], mistakes: [["event 1371"], ["node server-1"]] },
 		"no-cut": {
 			solutions: [
 				["pause server-1", "resume server-1"],
@@ -197,7 +203,11 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 	},
 	gossip: {
 		"wait:1": { solutions: [["restart node-3"], ["crash node-7", "restart node-3", "restart node-7"]], mistakes: [["crash node-7", "restart node-3"]] },
-		stop: { solutions: [["crash node-1"]], mistakes: [["pause node-1"], ["crash node-2", "crash node-1"]], noDawdling: "expires" },
+		stop: {
+			solutions: [["crash node-1"], ["pause node-1", "crash node-1"]],
+			mistakes: [["pause node-1"], ["crash node-2", "crash node-1"]],
+			noDawdling: "expires",
+		},
 	},
 	"clock-sync": {
 		alone: {
@@ -237,7 +247,10 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 	},
 	tickets: {
 		"wait:1": {
-			solutions: [["crash server", "restart server"]],
+			solutions: [
+				["crash server", "restart server"],
+				["pause server", "crash server", "wait", "restart server"],
+			],
 			mistakes: [
 				["crash server", "wait"],
 				["pause server", "resume server"],
@@ -315,7 +328,7 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 		},
 	},
 	misbehaving: {
-		"wait:1": { solutions: [["restart bad"]], mistakes: [["crash good", "restart good"]] },
+		"wait:1": { solutions: [["restart bad"], ["crash good", "restart good", "restart bad"]], mistakes: [["crash good", "restart good"]] },
 		silent: { solutions: [["pause good"], ["cut watcher good"]], mistakes: [["crash good"], ["pause bad"], ["pause watcher", "resume watcher"]] },
 	},
 };
