@@ -1,31 +1,39 @@
-/** The contract has nothing unused: the window makes each call, and the lab service sends each message to the window. */
+/** Finds unused parts of the contract: the window must make every call, and every push must be sent and handled. */
 import { describe, expect, test } from "vitest";
 import { callNames } from "../../src/shared/contract/calls.ts";
 import { pushes } from "../../src/shared/contract/pushes.ts";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
 
-const textOf = (layer: string): string =>
+const readLayerSource = (layer: string): string =>
 	[...readTree(rootDirectory, [layer], [".ts", ".tsx"])]
 		.filter(([path]) => !isTestFile(path))
 		.map(([, text]) => text)
 		.join("\n");
 
-const [window, lab] = [textOf("src/renderer"), textOf("src/main")];
+const [rendererSource, mainSource] = [readLayerSource("src/renderer"), readLayerSource("src/main")];
 
-/** A name as it is said in so many ways; a type that is made of it uses nothing. */
-const says = (text: string, ways: readonly string[], name: string): boolean => ways.some((way) => new RegExp(`${way}"${name.replace(".", "\\.")}"`).test(text));
+/** Whether the quoted name follows one of the prefixes (regex sources). A mention in a type does not count as a use. */
+const isUsedIn = (text: string, prefixes: readonly string[], name: string): boolean =>
+	prefixes.some((prefix) => new RegExp(`${prefix}"${name.replace(".", "\\.")}"`).test(text));
 
 describe("the contract", () => {
-	test("has no call that the window never asks", () => {
+	test("has no call that the window never makes", () => {
 		expect(callNames.length).toBeGreaterThan(50);
-		expect(callNames.filter((name) => !says(window, ["\\b(?:call|look)\\(\\s*"], name))).toEqual([]);
+		expect(callNames.filter((name) => !isUsedIn(rendererSource, ["\\b(?:call|queryLog)\\(\\s*"], name))).toEqual([]);
 	});
 
-	test("has no word that the lab never says, and none that the window does not hear", () => {
+	test("has no push that the lab service never sends or the window never handles", () => {
 		const names = Object.keys(pushes);
 		expect(
-			names.filter((name) => !says(lab, ["\\b(?:push|tell|tellAll)\\(\\s*", "\\btellWatching\\(\\s*[\\w.]+,\\s*", "\\btell\\(\\s*\\w+,\\s*"], name)),
+			names.filter(
+				(name) =>
+					!isUsedIn(
+						mainSource,
+						["\\b(?:push|broadcast|pushFromHost|pushToActiveWindow)\\(\\s*", "\\bpushToWatchers\\(\\s*[\\w.]+,\\s*", "\\bpush\\(\\s*\\w+,\\s*"],
+						name,
+					),
+			),
 		).toEqual([]);
-		expect(names.filter((name) => !says(window, ["\\bclient\\.on\\(\\s*"], name))).toEqual([]);
+		expect(names.filter((name) => !isUsedIn(rendererSource, ["\\bclient\\.on\\(\\s*"], name))).toEqual([]);
 	});
 });

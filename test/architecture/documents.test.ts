@@ -1,4 +1,4 @@
-/** Documents lead to what is there, and the page of the command line has what the command line has. */
+/** Checks the Markdown documents for broken links and for drift from the code that they describe. */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
@@ -8,7 +8,7 @@ import { readTree, rootDirectory } from "./files.ts";
 
 const documents = readTree(rootDirectory, ["."], [".md"]);
 
-/** As GitHub makes them. */
+/** Heading anchors as GitHub generates them. */
 const anchorsOf = (text: string): readonly string[] =>
 	[...text.matchAll(/^#+ (.+)$/gm)].map(([, heading = ""]) =>
 		heading
@@ -17,11 +17,11 @@ const anchorsOf = (text: string): readonly string[] =>
 			.replaceAll(" ", "-"),
 	);
 
-test.each([...documents.keys()])("the links of %s lead to files and headings that exist", (path) => {
+test.each([...documents.keys()])("links in %s point to existing files and headings", (path) => {
 	const targets = [...(documents.get(path) ?? "").matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]+))?\)/g)];
 	const isLesson = path.startsWith("resources/lessons/");
 	const broken = targets.filter(([, file = "", anchor]) => {
-		// Of the run, such as #6s.
+		// In a lesson, an anchor such as #6s links to a simulation time.
 		if (isLesson && file === "" && timeOfLink(`#${anchor}`) !== undefined) return false;
 		const target = file === "" ? path : join(dirname(path), file);
 		return !existsSync(join(rootDirectory, target)) || (anchor !== undefined && !anchorsOf(documents.get(target) ?? "").includes(anchor));
@@ -41,7 +41,7 @@ test("docs/command-line.md has every command, every exit code, and only options 
 	expect([...options].filter((option) => option !== "--help" && !program.includes(`"${option}`))).toEqual([]);
 });
 
-test("docs/write-a-service.md shows the files of the example as they are", () => {
+test("docs/write-a-service.md quotes the example files verbatim", () => {
 	const blocks = [...(documents.get("docs/write-a-service.md") ?? "").matchAll(/^`([^`\n]+)`\n\n```\w+\n(.*?)\n```$/gms)];
 	expect(blocks.length).toBeGreaterThan(10);
 	for (const [, path = "", text] of blocks) expect(`${text}\n`, path).toBe(readFileSync(join(rootDirectory, path), "utf8"));

@@ -1,16 +1,16 @@
 /**
- * What modules offer that nobody takes. A value that only its own file uses needs no `export`, and one that nobody
- * uses at all needs no line. A type may be offered for what its own file offers: a caller can want to name it.
+ * Finds exports that no module imports. An exported type counts as used if its own file refers to it, because callers may need to
+ * name it.
  */
 import { posix } from "node:path";
 import type { FileTree } from "./files.ts";
 import { parsed, type SyntaxNode, visit } from "./imports.ts";
 
-/** Names that are taken from each module; `every`: by a way that does not say which. */
-type Taken = ReadonlyMap<string, ReadonlySet<string>>;
-const every = "*";
+/** Imported names by module path. `allNames` stands for an import that lists none, such as `import * as`. */
+type ImportedNames = ReadonlyMap<string, ReadonlySet<string>>;
+const allNames = "*";
 
-interface Offer {
+interface ExportedName {
 	readonly name: string;
 	readonly isType: boolean;
 }
@@ -20,68 +20,68 @@ const nameOf = (node: unknown): string => {
 	return name ?? value ?? "";
 };
 
-const listOf = (node: unknown): readonly SyntaxNode[] => (Array.isArray(node) ? (node as SyntaxNode[]) : []);
+const asNodes = (node: unknown): readonly SyntaxNode[] => (Array.isArray(node) ? (node as SyntaxNode[]) : []);
 
-function namesIn(pattern: SyntaxNode): readonly string[] {
+function boundNames(pattern: SyntaxNode): readonly string[] {
 	if (pattern.type === "Identifier") return [nameOf(pattern)];
-	if (pattern.type === "ObjectPattern") return listOf(pattern.properties).flatMap(({ value }) => namesIn(value as SyntaxNode));
-	return listOf(pattern.elements).flatMap((element) => (element === null ? [] : namesIn(element)));
+	if (pattern.type === "ObjectPattern") return asNodes(pattern.properties).flatMap(({ value }) => boundNames(value as SyntaxNode));
+	return asNodes(pattern.elements).flatMap((element) => (element === null ? [] : boundNames(element)));
 }
 
-function offersAt(statement: SyntaxNode): readonly Offer[] {
+function exportsOf(statement: SyntaxNode): readonly ExportedName[] {
 	if (statement.type !== "ExportNamedDeclaration") return [];
 	const declaration = statement.declaration as SyntaxNode | null;
-	if (declaration === null) return listOf(statement.specifiers).map(({ exported, exportKind }) => ({ name: nameOf(exported), isType: exportKind === "type" }));
+	if (declaration === null) return asNodes(statement.specifiers).map(({ exported, exportKind }) => ({ name: nameOf(exported), isType: exportKind === "type" }));
 	const names =
-		declaration.type === "VariableDeclaration" ? listOf(declaration.declarations).flatMap(({ id }) => namesIn(id as SyntaxNode)) : [nameOf(declaration.id)];
+		declaration.type === "VariableDeclaration" ? asNodes(declaration.declarations).flatMap(({ id }) => boundNames(id as SyntaxNode)) : [nameOf(declaration.id)];
 	return names.map((name) => ({ name, isType: declaration.type.startsWith("TS") }));
 }
 
-/** By which names a node takes something from which module. */
-function takenAt(node: SyntaxNode): { readonly source: SyntaxNode; readonly names: readonly string[] } | undefined {
+/** The module specifier and the imported names, if the node imports or re-exports anything. */
+function parseImport(node: SyntaxNode): { readonly source: SyntaxNode; readonly names: readonly string[] } | undefined {
 	const source = node.source as SyntaxNode | null | undefined;
 	if (source === null || source === undefined) return undefined;
 	if (node.type === "ImportDeclaration")
-		return { source, names: listOf(node.specifiers).map(({ imported }) => (imported === undefined ? every : nameOf(imported))) };
-	if (node.type === "ExportNamedDeclaration") return { source, names: listOf(node.specifiers).map(({ local }) => nameOf(local)) };
-	const takesAll = node.type === "ImportExpression" || node.type === "TSImportType" || node.type === "ExportAllDeclaration";
-	return takesAll ? { source, names: [every] } : undefined;
+		return { source, names: asNodes(node.specifiers).map(({ imported }) => (imported === undefined ? allNames : nameOf(imported))) };
+	if (node.type === "ExportNamedDeclaration") return { source, names: asNodes(node.specifiers).map(({ local }) => nameOf(local)) };
+	const importsAll = node.type === "ImportExpression" || node.type === "TSImportType" || node.type === "ExportAllDeclaration";
+	return importsAll ? { source, names: [allNames] } : undefined;
 }
 
-function takenIn(programs: ReadonlyMap<string, SyntaxNode>): Taken {
-	const taken = new Map<string, Set<string>>();
+function collectImportedNames(programs: ReadonlyMap<string, SyntaxNode>): ImportedNames {
+	const importedNames = new Map<string, Set<string>>();
 	for (const [from, program] of programs) {
 		visit(program, (node) => {
-			const found = takenAt(node);
-			if (typeof found?.source.value !== "string") return;
-			const path = posix.join(posix.dirname(from), found.source.value);
-			const known = taken.get(path) ?? new Set();
-			taken.set(path, known);
-			for (const name of found.names) known.add(name);
+			const parsedImport = parseImport(node);
+			if (typeof parsedImport?.source.value !== "string") return;
+			const path = posix.join(posix.dirname(from), parsedImport.source.value);
+			const known = importedNames.get(path) ?? new Set();
+			importedNames.set(path, known);
+			for (const name of parsedImport.names) known.add(name);
 		});
 	}
-	return taken;
+	return importedNames;
 }
 
-function mentions(text: string, name: string): number {
+function countReferences(text: string, name: string): number {
 	const code = text.replace(/\/\*[\s\S]*?\*\//g, "").replace(/^\s*\/\/.*$/gm, "");
 	return code.split(/[^\w$]+/).filter((word) => word === name).length;
 }
 
 /**
- * Every needless export as `path name`, in the order of the files.
- * @param isFound whether a name is taken by others than modules of the tree
+ * Returns each unused export as `path name`, in file order.
+ * @param isUsedImplicitly whether something other than an import in the tree uses the export
  */
-export function needlessExports(tree: FileTree, isFound: (path: string, name: string) => boolean = () => false): readonly string[] {
+export function needlessExports(tree: FileTree, isUsedImplicitly: (path: string, name: string) => boolean = () => false): readonly string[] {
 	const programs = new Map([...tree].map(([path, text]) => [path, parsed(path, text)]));
-	const taken = takenIn(programs);
+	const importedNames = collectImportedNames(programs);
 	return [...programs].flatMap(([path, program]) => {
-		const names = taken.get(path);
-		const isNeeded = ({ name, isType }: Offer): boolean =>
-			names?.has(every) || names?.has(name) || isFound(path, name) || (isType && mentions(tree.get(path) ?? "", name) > 1);
-		return listOf(program.body)
-			.flatMap(offersAt)
-			.filter((offer) => !isNeeded(offer))
+		const names = importedNames.get(path);
+		const isUsed = ({ name, isType }: ExportedName): boolean =>
+			names?.has(allNames) || names?.has(name) || isUsedImplicitly(path, name) || (isType && countReferences(tree.get(path) ?? "", name) > 1);
+		return asNodes(program.body)
+			.flatMap(exportsOf)
+			.filter((exportedName) => !isUsed(exportedName))
 			.map(({ name }) => `${path} ${name}`);
 	});
 }

@@ -1,6 +1,4 @@
-/**
- * The project's own text files, read once for the tests that look at all of them.
- */
+/** Reads the repository's text files for the architecture tests. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -9,7 +7,7 @@ export const rootDirectory = fileURLToPath(new URL("../..", import.meta.url));
 
 const skippedNames = new Set(["node_modules", "out", "dist", "coverage", "tmp", "bench-results", ".git"]);
 
-/** Text by path relative to the directory, with forward slashes, sorted. */
+/** File contents by relative path (forward slashes), sorted by path. */
 export type FileTree = ReadonlyMap<string, string>;
 
 /**

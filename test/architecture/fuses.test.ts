@@ -1,4 +1,4 @@
-/** What of Electron is switched off for good in the packed application. */
+/** Checks the Electron fuses (features fixed at packaging time) of the packaged application. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -7,8 +7,8 @@ import { rootDirectory } from "./files.ts";
 
 const { electronFuses } = parse(readFileSync(join(rootDirectory, "electron-builder.yml"), "utf8")) as { readonly electronFuses: object };
 
-/** The key for cookies is the user's key ring's, which may ask for a password; there are no cookies. */
-test("nobody turns the packed application into a bare Node, a debugger's target or another program", () => {
+/** Cookie encryption stays off: its key is in the user's keychain, which may prompt for a password, and the app has no cookies. */
+test("the packaged application cannot be run as plain Node, debugged or made to load other code", () => {
 	expect(electronFuses).toMatchObject({
 		runAsNode: false,
 		enableNodeOptionsEnvironmentVariable: false,

@@ -11,8 +11,8 @@ const manifest: Manifest = {
 	devDependencies: { vitest: "1", electron: "1" },
 };
 
-/** What the rules say of a small made-up tree. */
-function complaintsOf(files: Readonly<Record<string, string>>): string[] {
+/** Formatted rule violations of an in-memory file tree. */
+function findViolations(files: Readonly<Record<string, string>>): string[] {
 	return violationsIn(buildImportGraph(new Map(Object.entries(files))), manifest).map(describeViolation);
 }
 
@@ -21,12 +21,12 @@ describe("the project's import graph", () => {
 	const assets = new Set(readTree(rootDirectory, ["src", "docs"], [".css", ".svg", ".md"]).keys());
 	const graph = buildImportGraph(tree, assets);
 
-	test("keeps every import rule", () => {
-		const own = JSON.parse(readFileSync(join(rootDirectory, "package.json"), "utf8")) as Manifest;
-		expect(violationsIn(graph, own).map(describeViolation)).toEqual([]);
+	test("obeys every import rule", () => {
+		const projectManifest = JSON.parse(readFileSync(join(rootDirectory, "package.json"), "utf8")) as Manifest;
+		expect(violationsIn(graph, projectManifest).map(describeViolation)).toEqual([]);
 	});
 
-	test("is the whole graph: modules and their imports were found in every layer", () => {
+	test("contains imports from every layer", () => {
 		for (const layer of ["src/shared/", "src/core/", "src/main/", "src/preload/", "src/renderer/", "test/", "scripts/"]) {
 			const edges = graph.files.filter((path) => path.startsWith(layer)).flatMap((path) => graph.edgesOf.get(path) ?? []);
 			expect(edges.length, layer).toBeGreaterThan(0);
@@ -35,10 +35,10 @@ describe("the project's import graph", () => {
 	});
 });
 
-describe("the rules, on a tree that breaks them,", () => {
-	test("let a proper tree pass", () => {
+describe("the import rules", () => {
+	test("accept a valid tree", () => {
 		expect(
-			complaintsOf({
+			findViolations({
 				"src/shared/units.ts": `import { z } from "zod"; export const unit = z;`,
 				"src/core/node-api.ts": `import type { unit } from "../shared/units.ts";`,
 				"src/core/kernel.ts": `import "./node-api.ts"; import { sha256 } from "@noble/hashes/sha2.js";`,
@@ -54,55 +54,55 @@ describe("the rules, on a tree that breaks them,", () => {
 		).toEqual([]);
 	});
 
-	const forbidden: readonly [claim: string, path: string, text: string, said: RegExp][] = [
+	const forbidden: readonly [claim: string, path: string, text: string, expectedMessage: RegExp][] = [
 		["shared may import no other layer", "src/shared/a.ts", `import "../core/kernel.ts";`, /src\/shared may import nothing outside itself/],
 		["core may not import a service", "src/core/a.ts", `import "../os/echo.ts";`, /src\/core may import only src\/shared/],
 		["core may not import main", "src/core/a.ts", `export * from "../main/cli.ts";`, /imports src\/main\/cli\.ts/],
-		["an import of types alone counts", "src/core/a.ts", `import type { Echo } from "../os/echo.ts";`, /imports src\/os\/echo\.ts/],
-		["a type named in place counts", "src/core/a.ts", `export type Echo = import("../os/echo.ts").Echo;`, /imports src\/os\/echo\.ts/],
+		["a type-only import counts", "src/core/a.ts", `import type { Echo } from "../os/echo.ts";`, /imports src\/os\/echo\.ts/],
+		["an inline import type counts", "src/core/a.ts", `export type Echo = import("../os/echo.ts").Echo;`, /imports src\/os\/echo\.ts/],
 		["a dynamic import counts", "src/core/a.ts", `export const echo = import("../os/echo.ts");`, /imports src\/os\/echo\.ts/],
-		["os may import the node API of core only", "src/os/a.ts", `import "../core/kernel.ts";`, /only src\/shared and src\/core\/node-api\.ts/],
+		["os may import only the node API from core", "src/os/a.ts", `import "../core/kernel.ts";`, /only src\/shared and src\/core\/node-api\.ts/],
 		["the renderer may not import the kernel", "src/renderer/a.tsx", `import "../core/kernel.ts";`, /src\/renderer may import only src\/shared/],
 		["main may not import the renderer", "src/main/a.ts", `import "../renderer/main.tsx";`, /other processes/],
-		["a pure layer may not import Node", "src/core/a.ts", `import { readFileSync } from "node:fs";`, /runs without Node around it/],
-		["nor Node under its old names", "src/shared/a.ts", `import { readFileSync } from "fs";`, /runs without Node around it/],
-		["a pure layer may use few packages", "src/core/a.ts", `import "react";`, /may use only the packages/],
-		["the database belongs to one file", "src/main/session-store/reader.ts", `import "better-sqlite3";`, /one file owns the session's database/],
-		["threads belong to one folder", "src/main/cli.ts", `import "node:worker_threads";`, /results must not depend on it/],
-		["electron belongs to its entry", "src/main/session-store/reader.ts", `import type { App } from "electron";`, /runs without Electron/],
-		["packages are declared", "src/main/a.ts", `import "left-pad/lib";`, /package\.json does not declare it/],
-		["in tests too", "src/main/a.test.ts", `import "left-pad";`, /package\.json does not declare it/],
-		["development packages are not shipped", "src/main/a.ts", `import "vitest";`, /for development only/],
-		["a module does not import a test", "src/main/a.ts", `import "./cli.test.ts";`, /tests depend on the product/],
-		["nor does a script", "scripts/a.ts", `import "../src/main/cli.test.ts";`, /tests depend on the product/],
-		["a missing file is named", "src/main/a.ts", `import "./nowhere.ts";`, /src\/main\/nowhere\.ts, which does not exist/],
-		["imports are literal", "src/main/a.ts", `export const load = (name: string) => import(name);`, /known without running the program/],
+		["a pure layer may not import Node built-ins", "src/core/a.ts", `import { readFileSync } from "node:fs";`, /must not use Node built-ins/],
+		["built-ins are detected without the node: prefix", "src/shared/a.ts", `import { readFileSync } from "fs";`, /must not use Node built-ins/],
+		["a pure layer may use only allowlisted packages", "src/core/a.ts", `import "react";`, /may use only the packages/],
+		["only database.ts may import SQLite", "src/main/session-store/reader.ts", `import "better-sqlite3";`, /wraps all SQLite access/],
+		["only src/main/threads may import worker_threads", "src/main/cli.ts", `import "node:worker_threads";`, /results cannot depend on it/],
+		["only the desktop host may import Electron", "src/main/session-store/reader.ts", `import type { App } from "electron";`, /runs without Electron/],
+		["packages must be declared", "src/main/a.ts", `import "left-pad/lib";`, /package\.json does not declare it/],
+		["packages must be declared for tests too", "src/main/a.test.ts", `import "left-pad";`, /package\.json does not declare it/],
+		["production code may not import devDependencies", "src/main/a.ts", `import "vitest";`, /may import a devDependency only if/],
+		["a module may not import a test", "src/main/a.ts", `import "./cli.test.ts";`, /must not depend on tests/],
+		["a script may not import a test", "scripts/a.ts", `import "../src/main/cli.test.ts";`, /must not depend on tests/],
+		["a missing file is reported", "src/main/a.ts", `import "./nowhere.ts";`, /src\/main\/nowhere\.ts, which does not exist/],
+		["specifiers must be literals", "src/main/a.ts", `export const load = (name: string) => import(name);`, /statically analysable/],
 	];
-	test.each(forbidden)("%s", (_claim, path, text, said) => {
-		const others = {
+	test.each(forbidden)("%s", (_claim, path, text, expectedMessage) => {
+		const otherFiles = {
 			"src/core/kernel.ts": "",
 			"src/os/echo.ts": "",
 			"src/main/cli.ts": "",
 			"src/main/cli.test.ts": "",
 			"src/renderer/main.tsx": "",
 		};
-		const complaints = complaintsOf({ ...others, [path]: text });
-		expect(complaints).toHaveLength(1);
-		expect(complaints[0]).toMatch(said);
-		expect(complaints[0]).toContain(`${path}:1 `);
+		const violations = findViolations({ ...otherFiles, [path]: text });
+		expect(violations).toHaveLength(1);
+		expect(violations[0]).toMatch(expectedMessage);
+		expect(violations[0]).toContain(`${path}:1 `);
 	});
 
-	test("name the chain from the program to the offender", () => {
-		const [complaint] = complaintsOf({
+	test("report the import chain from the entry point to the offending module", () => {
+		const [violation] = findViolations({
 			"src/main/cli.ts": `import "./run.ts";`,
 			"src/main/run.ts": `\nimport "../core/kernel.ts";`,
 			"src/core/kernel.ts": `import type { Clock } from "./clock.ts";`,
 			"src/core/clock.ts": `\n\nimport "node:os";`,
 		});
-		expect(complaint).toBe(
+		expect(violation).toBe(
 			[
 				"src/core/clock.ts:3 imports node:os",
-				"    because  src/core runs without Node around it",
+				"    because  src/core must not use Node built-ins",
 				"    chain    src/main/cli.ts",
 				"          -> src/main/run.ts",
 				"          -> src/core/kernel.ts",
@@ -112,30 +112,32 @@ describe("the rules, on a tree that breaks them,", () => {
 		);
 	});
 
-	test("find what an entry loads by many steps, and let types pass there", () => {
+	test("detect forbidden transitive loads, ignoring type-only imports", () => {
 		const files = {
 			"src/main/threads/nodes/group-thread.ts": `import "../../wire.ts";`,
 			"src/main/wire.ts": `import { open } from "./session-store/database.ts";`,
 			"src/main/session-store/database.ts": `import Database from "better-sqlite3";`,
 		};
-		expect(complaintsOf(files)).toEqual([expect.stringMatching(/group-thread\.ts comes to load better-sqlite3.*wire\.ts.*database\.ts.*-> better-sqlite3/s)]);
-		expect(complaintsOf({ ...files, "src/main/wire.ts": `import type { open } from "./session-store/database.ts";` })).toEqual([]);
+		expect(findViolations(files)).toEqual([
+			expect.stringMatching(/group-thread\.ts transitively loads better-sqlite3.*wire\.ts.*database\.ts.*-> better-sqlite3/s),
+		]);
+		expect(findViolations({ ...files, "src/main/wire.ts": `import type { open } from "./session-store/database.ts";` })).toEqual([]);
 	});
 
-	test("find a cycle once, also one of types", () => {
-		const complaints = complaintsOf({
+	test("report a cycle once, even if it includes type-only imports", () => {
+		const violations = findViolations({
 			"src/core/a.ts": `import type { B } from "./b.ts";`,
 			"src/core/b.ts": `import { c } from "./c.ts";`,
 			"src/core/c.ts": `export * from "./a.ts";`,
 			"src/core/aside.ts": `import "./a.ts";`,
 		});
-		expect(complaints).toHaveLength(1);
-		expect(complaints[0]).toMatch(/imports itself by a detour.*a\.ts.*b\.ts.*c\.ts.*a\.ts/s);
+		expect(violations).toHaveLength(1);
+		expect(violations[0]).toMatch(/is part of an import cycle.*a\.ts.*b\.ts.*c\.ts.*a\.ts/s);
 	});
 });
 
-describe("reading a module's imports", () => {
-	test("finds each form, with its line, and tells types from values", () => {
+describe("import parsing", () => {
+	test("finds every import form with its line, and marks type-only imports", () => {
 		const text = [
 			`import type { A } from "./a.ts";`,
 			`import { type B, type C } from "./b.ts";`,
@@ -162,7 +164,7 @@ describe("reading a module's imports", () => {
 		]);
 	});
 
-	test("refuses a file that does not parse, by name", () => {
+	test("throws with the file name on a syntax error", () => {
 		expect(() => importsOf("broken.ts", "import {")).toThrow(/broken\.ts does not parse/);
 	});
 });

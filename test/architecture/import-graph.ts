@@ -1,7 +1,4 @@
-/**
- * The graph of the project's modules: who imports whom, how a module is reached, and where the
- * graph bites its own tail. Knows no rule about who may.
- */
+/** Builds the module import graph and finds import chains and cycles in it. The rules are in import-rules.ts. */
 import { builtinModules } from "node:module";
 import { posix } from "node:path";
 import type { FileTree } from "./files.ts";
@@ -26,7 +23,7 @@ export interface ImportGraph {
 
 const builtins = new Set(builtinModules);
 
-function targetOf(from: string, specifier: string | undefined, tree: FileTree, assets: ReadonlySet<string>): Edge["to"] {
+function resolveTarget(from: string, specifier: string | undefined, tree: FileTree, assets: ReadonlySet<string>): Edge["to"] {
 	if (specifier === undefined) return { kind: "computed" };
 	if (specifier.startsWith(".")) {
 		const path = posix.join(posix.dirname(from), specifier.replace(/\?.*$/, ""));
@@ -41,52 +38,52 @@ function targetOf(from: string, specifier: string | undefined, tree: FileTree, a
 	return { kind: "package", name, specifier };
 }
 
-/** @param assets paths that are imported but are no modules (style sheets, pictures) */
+/** @param assets importable files that are not modules (style sheets, images) */
 export function buildImportGraph(tree: FileTree, assets: ReadonlySet<string> = new Set()): ImportGraph {
 	const edgesOf = new Map<string, readonly Edge[]>();
 	for (const [from, text] of tree) {
 		edgesOf.set(
 			from,
-			importsOf(from, text).map(({ specifier, line, typeOnly }) => ({ from, line, typeOnly, to: targetOf(from, specifier, tree, assets) })),
+			importsOf(from, text).map(({ specifier, line, typeOnly }) => ({ from, line, typeOnly, to: resolveTarget(from, specifier, tree, assets) })),
 		);
 	}
 	return { files: [...tree.keys()], edgesOf };
 }
 
 /**
- * The shortest chain of imports from one of the starts to the goal, both included.
- * @param follows edges to walk along; all of them by default
+ * Returns the shortest import chain from any start to a goal module, including both ends.
+ * @param shouldFollow selects the edges to traverse; all by default
  */
 export function chainTo(
 	graph: ImportGraph,
 	starts: readonly string[],
-	goal: (path: string) => boolean,
-	follows: (edge: Edge) => boolean = () => true,
+	isGoal: (path: string) => boolean,
+	shouldFollow: (edge: Edge) => boolean = () => true,
 ): readonly string[] | undefined {
-	const cameFrom = new Map<string, string | undefined>(starts.map((start) => [start, undefined]));
-	for (const path of cameFrom.keys()) {
-		if (goal(path)) return trail(cameFrom, path);
+	const predecessors = new Map<string, string | undefined>(starts.map((start) => [start, undefined]));
+	for (const path of predecessors.keys()) {
+		if (isGoal(path)) return reconstructPath(predecessors, path);
 		for (const edge of graph.edgesOf.get(path) ?? []) {
-			if (edge.to.kind === "file" && follows(edge) && !cameFrom.has(edge.to.path)) cameFrom.set(edge.to.path, path);
+			if (edge.to.kind === "file" && shouldFollow(edge) && !predecessors.has(edge.to.path)) predecessors.set(edge.to.path, path);
 		}
 	}
 	return undefined;
 }
 
-function trail(cameFrom: ReadonlyMap<string, string | undefined>, last: string): readonly string[] {
+function reconstructPath(predecessors: ReadonlyMap<string, string | undefined>, last: string): readonly string[] {
 	const chain: string[] = [];
-	for (let path: string | undefined = last; path !== undefined; path = cameFrom.get(path)) chain.unshift(path);
+	for (let path: string | undefined = last; path !== undefined; path = predecessors.get(path)) chain.unshift(path);
 	return chain;
 }
 
-/** The shortest cycle through each module that has one, each cycle once, its first module repeated at its end. */
+/** Returns the shortest cycle through each module, without duplicates. Each cycle ends with its first module. */
 export function cyclesIn(graph: ImportGraph): readonly (readonly string[])[] {
 	const cycles = new Map<string, readonly string[]>();
 	for (const file of graph.files) {
 		const next = (graph.edgesOf.get(file) ?? []).flatMap((edge) => (edge.to.kind === "file" ? [edge.to.path] : []));
-		const back = chainTo(graph, next, (path) => path === file);
-		const members = [...(back ?? [])].sort().join(" ");
-		if (back && !cycles.has(members)) cycles.set(members, [file, ...back]);
+		const returnChain = chainTo(graph, next, (path) => path === file);
+		const cycleKey = [...(returnChain ?? [])].sort().join(" ");
+		if (returnChain && !cycles.has(cycleKey)) cycles.set(cycleKey, [file, ...returnChain]);
 	}
 	return [...cycles.values()];
 }

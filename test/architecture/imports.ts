@@ -1,16 +1,15 @@
 /**
- * Finds every way in which a module names another: import and export statements, `import type`,
- * `import("x")` as an expression and as a type, `require`. Type-only ones count like the rest: a
- * layer that uses another's types depends on it.
+ * Extracts a module's imports: import and export statements, `import type`, `import("x")` as an expression or type, and `require`.
+ * Type-only imports are included, because using a layer's types is a dependency too.
  */
 import { parseSync } from "vite";
 
 export interface ModuleImport {
 	/** As written; undefined for `import(expression)`. */
 	readonly specifier: string | undefined;
-	/** From 1. */
+	/** 1-based. */
 	readonly line: number;
-	/** Gone after compilation, so that it loads nothing. */
+	/** Erased by compilation, so it loads nothing at runtime. */
 	readonly typeOnly: boolean;
 }
 
@@ -24,7 +23,7 @@ function isSyntaxNode(value: unknown): value is SyntaxNode {
 	return typeof value === "object" && value !== null && typeof (value as { type?: unknown }).type === "string";
 }
 
-/** Calls back with a node and all that are in it, outermost first. */
+/** Visits a syntax node and its descendants in pre-order. */
 export function visit(value: unknown, onNode: (node: SyntaxNode) => void): void {
 	if (Array.isArray(value)) {
 		for (const item of value) visit(item, onNode);
@@ -34,8 +33,8 @@ export function visit(value: unknown, onNode: (node: SyntaxNode) => void): void 
 	}
 }
 
-/** The text of a literal, or of a template without holes. */
-function textOf(node: unknown): string | undefined {
+/** The text of a string literal or of a template literal without substitutions. */
+function literalText(node: unknown): string | undefined {
 	if (!isSyntaxNode(node)) return undefined;
 	if (node.type === "Literal" && typeof node.value === "string") return node.value;
 	if (node.type === "TemplateLiteral" && (node.expressions as unknown[]).length === 0) {
@@ -50,7 +49,7 @@ function everySpecifierIsType(node: SyntaxNode, kind: "importKind" | "exportKind
 	return specifiers.length > 0 && specifiers.every((specifier) => specifier[kind] === "type");
 }
 
-function importAt(node: SyntaxNode): { readonly source: unknown; readonly typeOnly: boolean } | undefined {
+function matchImport(node: SyntaxNode): { readonly source: unknown; readonly typeOnly: boolean } | undefined {
 	switch (node.type) {
 		case "ImportDeclaration":
 			return { source: node.source, typeOnly: everySpecifierIsType(node, "importKind") };
@@ -85,10 +84,10 @@ export function parsed(path: string, text: string): SyntaxNode {
 
 /** @throws Error when the file does not parse */
 export function importsOf(path: string, text: string): ModuleImport[] {
-	const found: ModuleImport[] = [];
+	const imports: ModuleImport[] = [];
 	visit(parsed(path, text), (node) => {
-		const match = importAt(node);
-		if (match) found.push({ specifier: textOf(match.source), line: text.slice(0, node.start).split("\n").length, typeOnly: match.typeOnly });
+		const match = matchImport(node);
+		if (match) imports.push({ specifier: literalText(match.source), line: text.slice(0, node.start).split("\n").length, typeOnly: match.typeOnly });
 	});
-	return found;
+	return imports;
 }

@@ -27,33 +27,33 @@ describe("npm ci on a fresh machine", () => {
 	const entries = (readJson("package-lock.json") as { readonly packages: Readonly<Record<string, LockEntry>> }).packages;
 	const locked = Object.entries(entries).filter(([path]) => path !== "");
 
-	test("finds the lock file in agreement with package.json", () => {
+	test("finds the lock file in sync with package.json", () => {
 		expect(entries[""]?.dependencies).toEqual(manifest.dependencies);
 		expect(entries[""]?.devDependencies).toEqual(manifest.devDependencies);
 		expect(entries[""]?.optionalDependencies).toEqual(manifest.optionalDependencies);
 	});
 
-	test("compiles nothing: npm 10 reads from the lock alone that the database brings its binaries", () => {
-		// npm does not write this line by itself: add it again after making a new lock file.
+	test("compiles nothing: the lock file tells npm 10 that better-sqlite3 is prebuilt", () => {
+		// npm does not write `gypfile` itself: add it again after regenerating the lock file.
 		expect(entries["node_modules/better-sqlite3"]?.gypfile).toBe(false);
 	});
 
-	test("asks the registry it is told to ask, and checks what it gets", () => {
+	test("uses the configured registry and verifies package integrity", () => {
 		for (const [path, { resolved, integrity }] of locked) {
 			expect(resolved, path).toBeUndefined();
 			expect(integrity, path).toMatch(/^sha512-/);
 		}
 	});
 
-	test("finds the binaries of every platform in the lock file, not only of the one it was made on", () => {
+	test("finds the optional packages of every platform in the lock file", () => {
 		const names = new Set(locked.map(([path]) => path.slice(path.lastIndexOf("node_modules/") + "node_modules/".length)));
-		const wanted = Object.values(entries).flatMap(({ optionalDependencies = {} }) => Object.keys(optionalDependencies));
-		expect(wanted.filter((name) => !names.has(name))).toEqual([]);
-		expect(wanted.length).toBeGreaterThan(20);
+		const optionalNames = Object.values(entries).flatMap(({ optionalDependencies = {} }) => Object.keys(optionalDependencies));
+		expect(optionalNames.filter((name) => !names.has(name))).toEqual([]);
+		expect(optionalNames.length).toBeGreaterThan(20);
 	});
 
 	test.each(["linux", "darwin", "win32"].flatMap((os) => ["x64", "arm64"].map((cpu) => [os, cpu] as const)))(
-		"gets a Node that is new enough and the database's binary on %s %s",
+		"installs a supported Node and a prebuilt better-sqlite3 on %s %s",
 		(os, cpu) => {
 			const name = nodePackages[`${os}-${cpu}`] ?? "none";
 			const node = entries[`node_modules/${name}`];
@@ -64,12 +64,12 @@ describe("npm ci on a fresh machine", () => {
 		},
 	);
 
-	test("knows which Node is new enough", () => {
-		const isEnough = ["20.20.2", "22.14.0", "22.15.0", "24.0.0"].map((version) => isNodeAtLeast(neededNode, version));
-		expect(isEnough).toEqual([false, false, true, true]);
+	test("rejects Node versions below the minimum", () => {
+		const isSupported = ["20.20.2", "22.14.0", "22.15.0", "24.0.0"].map((version) => isNodeAtLeast(neededNode, version));
+		expect(isSupported).toEqual([false, false, true, true]);
 	});
 
-	test("runs no install script that package.json does not decide upon", () => {
+	test("runs no install script that allowScripts does not list", () => {
 		const withScripts = locked.filter(([, { hasInstallScript }]) => hasInstallScript === true).map(([path]) => path.replace(/^.*node_modules\//, ""));
 		expect(withScripts.length).toBeGreaterThan(0);
 		for (const name of withScripts) expect(manifest.allowScripts[name], name).toBeTypeOf("boolean");

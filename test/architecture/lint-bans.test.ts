@@ -5,8 +5,8 @@ import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { rootDirectory } from "./files.ts";
 
-/** Each snippet is forbidden where results must repeat, with a diagnostic that says so. */
-const banned: readonly [name: string, snippet: string, said: RegExp][] = [
+/** Snippets that the linter must reject in the deterministic layers, each with the expected diagnostic. */
+const banned: readonly [name: string, snippet: string, diagnostic: RegExp][] = [
 	["Date.now", "export const at = Date.now();", /global variable Date/],
 	["new Date", "export const at = new Date();", /global variable Date/],
 	["Date as a type", "export type At = Date;", /global variable Date/],
@@ -18,12 +18,12 @@ const banned: readonly [name: string, snippet: string, said: RegExp][] = [
 	),
 	["Math.atan2", "export const x = (y: number) => Math.atan2(y, 2);", /exact functions of Math/],
 	["Math.hypot", "export const x = (y: number) => Math.hypot(y, 2);", /exact functions of Math/],
-	["Math.PI by its back door", `export const x = (y: "sin") => Math[y](1);`, /exact functions of Math/],
-	["Math handed on", "const m = Math;\nexport const x = m.floor(1);", /exact functions of Math/],
-	["Math taken apart", "const { floor } = Math;\nexport const x = floor(1);", /exact functions of Math/],
+	["computed access to Math", `export const x = (y: "sin") => Math[y](1);`, /exact functions of Math/],
+	["an alias of Math", "const m = Math;\nexport const x = m.floor(1);", /exact functions of Math/],
+	["destructuring Math", "const { floor } = Math;\nexport const x = floor(1);", /exact functions of Math/],
 	["a banned function inside an allowed one", "export const x = Math.floor(Math.sin(1));", /exact functions of Math/],
 	["**", "export const x = (y: number) => y ** 0.5;", /No powers/],
-	["** in brackets", "export const x = (y: number) => (1 + y) ** (y - 1);", /No powers/],
+	["** with parenthesised operands", "export const x = (y: number) => (1 + y) ** (y - 1);", /No powers/],
 	["**=", "export function x(y: number) {\n\tlet z = y;\n\tz **= 2;\n\treturn z;\n}", /No powers/],
 	["**= on a property", "export function x(y: { z: number }) {\n\ty.z **= 2;\n}", /No powers/],
 	["toLocaleString", "export const x = (1).toLocaleString();", /No locale/],
@@ -40,12 +40,12 @@ const banned: readonly [name: string, snippet: string, said: RegExp][] = [
 	["fetch", `export const x = fetch("x");`, /global variable fetch/],
 	["globalThis", "export const x = globalThis;", /global variable globalThis/],
 	["WeakRef", "export const x = new WeakRef({});", /global variable WeakRef/],
-	["Function from text", `export const x = new Function("return 1");`, /global variable Function/],
-	["node modules", `import { cpus } from "node:os";\nexport const x = cpus;`, /Node/i],
+	["new Function", `export const x = new Function("return 1");`, /global variable Function/],
+	["Node built-ins", `import { cpus } from "node:os";\nexport const x = cpus;`, /Node/i],
 	["for in", "export function x(y: object) {\n\tfor (const key in y) return key;\n\treturn undefined;\n}", /for-in/],
 ];
 
-/** Exact everywhere, so allowed. */
+/** These operations give the same result on every platform, so they are allowed. */
 const allowed = `export const x = (y: number) =>
 	Math.abs(y) + Math.ceil(y) + Math.clz32(y) + Math.floor(y) + Math.imul(y, 3) + Math.max(y, 1) + Math.min(y, 1) + Math.round(y) + Math.sign(y) + Math.sqrt(y) + Math.trunc(y) + y * y;
 `;
@@ -56,20 +56,20 @@ interface Report {
 
 describe("lint in shared, core and os", () => {
 	const directory = mkdtempSync(join(tmpdir(), "quorate-lint-"));
-	const errorsOf = new Map<string, string[]>();
+	const errorsByFile = new Map<string, string[]>();
 
 	const write = (path: string, text: string): void => {
 		mkdirSync(dirname(join(directory, path)), { recursive: true });
 		writeFileSync(join(directory, path), text);
 	};
 
-	const fileOf = (folder: string, index: number): string => `src/${folder}/ban-${index}.ts`;
+	const snippetPath = (folder: string, index: number): string => `src/${folder}/ban-${index}.ts`;
 
 	beforeAll(() => {
 		cpSync(join(rootDirectory, "biome.json"), join(directory, "biome.json"));
 		cpSync(join(rootDirectory, "scripts/lint"), join(directory, "scripts/lint"), { recursive: true });
 		for (const [index, [, snippet]] of banned.entries()) {
-			for (const layer of ["shared", "core", "os", "main"]) write(fileOf(layer, index), `${snippet}\n`);
+			for (const layer of ["shared", "core", "os", "main"]) write(snippetPath(layer, index), `${snippet}\n`);
 			write(`src/core/ban-${index}.test.ts`, `${snippet}\n`);
 		}
 		write("src/core/allowed.ts", allowed);
@@ -81,29 +81,29 @@ describe("lint in shared, core and os", () => {
 		);
 		for (const { severity, message, location } of (JSON.parse(stdout) as Report).diagnostics) {
 			const path = location.path.replace(/^\.\//, "");
-			if (severity === "error") errorsOf.set(path, [...(errorsOf.get(path) ?? []), message]);
+			if (severity === "error") errorsByFile.set(path, [...(errorsByFile.get(path) ?? []), message]);
 		}
 	});
 
 	afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-	test.each(banned.map(([name, , said], index) => ({ name, said, index })))("forbids $name", ({ said, index }) => {
-		for (const layer of ["shared", "core", "os"]) expect((errorsOf.get(fileOf(layer, index)) ?? []).join("\n"), layer).toMatch(said);
+	test.each(banned.map(([name, , diagnostic], index) => ({ name, said: diagnostic, index })))("forbids $name", ({ said: diagnostic, index }) => {
+		for (const layer of ["shared", "core", "os"]) expect((errorsByFile.get(snippetPath(layer, index)) ?? []).join("\n"), layer).toMatch(diagnostic);
 	});
 
-	test("allows the exact arithmetic", () => {
-		expect(errorsOf.get("src/core/allowed.ts")).toBeUndefined();
+	test("allows exact arithmetic", () => {
+		expect(errorsByFile.get("src/core/allowed.ts")).toBeUndefined();
 	});
 
-	test("forbids promises in the kernel and its programs", () => {
-		expect(errorsOf.get("src/core/later.ts")?.join("\n")).toMatch(/No Promise in core and os/);
+	test("forbids promises in core", () => {
+		expect(errorsByFile.get("src/core/later.ts")?.join("\n")).toMatch(/No Promise in core and os/);
 	});
 
-	test("leaves the clock and the mathematics to main and to tests", () => {
-		const ours = /global variable|exact functions|No powers|No locale/;
+	test("does not apply the bans to main or to tests", () => {
+		const banDiagnostics = /global variable|exact functions|No powers|No locale/;
 		for (const index of banned.keys()) {
-			expect((errorsOf.get(fileOf("main", index)) ?? []).join("\n")).not.toMatch(ours);
-			expect((errorsOf.get(`src/core/ban-${index}.test.ts`) ?? []).join("\n")).not.toMatch(ours);
+			expect((errorsByFile.get(snippetPath("main", index)) ?? []).join("\n")).not.toMatch(banDiagnostics);
+			expect((errorsByFile.get(`src/core/ban-${index}.test.ts`) ?? []).join("\n")).not.toMatch(banDiagnostics);
 		}
 	});
 });

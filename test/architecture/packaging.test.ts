@@ -4,52 +4,54 @@ import { describe, expect, test } from "vitest";
 import { packedFiles, readPacking } from "../support/packing.ts";
 import { rootDirectory } from "./files.ts";
 
-const packing = readPacking();
-const out = join(rootDirectory, "out");
-const packed = packedFiles(packing, "linux", "x64");
-const isUnpacked = (path: string): boolean => packing.asarUnpack.some((pattern) => matchesGlob(path, pattern));
+const config = readPacking();
+const outDirectory = join(rootDirectory, "out");
+const packed = packedFiles(config, "linux", "x64");
+const isUnpacked = (path: string): boolean => config.asarUnpack.some((pattern) => matchesGlob(path, pattern));
 
-describe("the packed application", () => {
-	test("comes for each system in the form it expects", () => {
-		expect([packing.linux.target, packing.mac.target, packing.win.target]).toEqual([["AppImage", "deb"], ["dmg"], ["nsis", "zip"]]);
+describe("the packaged application", () => {
+	test("has the usual installer formats of each platform", () => {
+		expect([config.linux.target, config.mac.target, config.win.target]).toEqual([["AppImage", "deb"], ["dmg"], ["nsis", "zip"]]);
 	});
 
-	test("opens session files, by what each system knows them by", () => {
-		for (const { fileAssociations } of [packing.linux, packing.mac, packing.win]) expect(fileAssociations.map(({ ext }) => ext)).toEqual(["quorate"]);
-		expect(packing.linux.fileAssociations[0]?.mimeType).toBe("application/vnd.quorate.session");
-		// A key of the registry: letters, figures and points, at most 39.
-		expect(packing.win.fileAssociations[0]?.name).toMatch(/^[A-Za-z][A-Za-z0-9.]{0,38}$/);
+	test("registers the session file type on each platform", () => {
+		for (const { fileAssociations } of [config.linux, config.mac, config.win]) expect(fileAssociations.map(({ ext }) => ext)).toEqual(["quorate"]);
+		expect(config.linux.fileAssociations[0]?.mimeType).toBe("application/vnd.quorate.session");
+		// A Windows ProgID: letters, digits and periods, at most 39 characters.
+		expect(config.win.fileAssociations[0]?.name).toMatch(/^[A-Za-z][A-Za-z0-9.]{0,38}$/);
 	});
 
-	test("is signed again after its fuses were changed, and so that its own libraries may be loaded", () => {
-		expect(packing.electronFuses.resetAdHocDarwinSignature).toBe(true);
-		expect([packing.mac.identity, packing.mac.hardenedRuntime]).toEqual(["-", false]);
+	test("is ad hoc signed after its fuses are set, without the hardened runtime that would block its libraries", () => {
+		expect(config.electronFuses.resetAdHocDarwinSignature).toBe(true);
+		expect([config.mac.identity, config.mac.hardenedRuntime]).toEqual(["-", false]);
 	});
 
-	test("is never started without its sandbox by its own menu entry", () => {
-		expect(packing.appImage.executableArgs).toEqual([]);
+	test("does not disable the sandbox in its desktop entry", () => {
+		expect(config.appImage.executableArgs).toEqual([]);
 	});
 
-	test("has an icon large enough for every system", () => {
-		const icon = readFileSync(join(rootDirectory, packing.icon));
+	test("has an icon large enough for every platform", () => {
+		const icon = readFileSync(join(rootDirectory, config.icon));
 		expect(icon.subarray(1, 4).toString("latin1")).toBe("PNG");
 		expect(icon.readUInt32BE(16)).toBeGreaterThanOrEqual(512);
 		expect(icon.readUInt32BE(20)).toBe(icon.readUInt32BE(16));
 	});
 
-	test("loads nothing of node_modules but the database", () => {
-		const programs = readdirSync(join(out, "main"), { recursive: true, encoding: "utf8" }).filter((name) => /\.c?js$/.test(name));
-		const loads = /(?:\bfrom ?|\bimport ?|\bimport\(|\brequire\()"([@a-z][\w./@-]*)"/g;
+	test("loads only better-sqlite3 from node_modules", () => {
+		const bundles = readdirSync(join(outDirectory, "main"), { recursive: true, encoding: "utf8" }).filter((name) => /\.c?js$/.test(name));
+		const importPattern = /(?:\bfrom ?|\bimport ?|\bimport\(|\brequire\()"([@a-z][\w./@-]*)"/g;
 		const loaded = new Set(
-			programs.flatMap((name) => [...readFileSync(join(out, "main", name), "utf8").matchAll(loads)].map(([, packageName = ""]) => packageName)),
+			bundles.flatMap((name) => [...readFileSync(join(outDirectory, "main", name), "utf8").matchAll(importPattern)].map(([, packageName = ""]) => packageName)),
 		);
-		const foreign = [...loaded].filter((name) => process.getBuiltinModule(name) === undefined && name !== "electron");
-		// Two accelerators of the sockets are done without.
-		expect(foreign.filter((name) => !["bufferutil", "utf-8-validate"].includes(name))).toEqual(["better-sqlite3"]);
+		const external = [...loaded].filter((name) => process.getBuiltinModule(name) === undefined && name !== "electron");
+		// The optional native accelerators of `ws` are not shipped.
+		expect(external.filter((name) => !["bufferutil", "utf-8-validate"].includes(name))).toEqual(["better-sqlite3"]);
 	});
 
-	test("brings every file of the page, the programs and the labs, what says its version, and of the rest nothing", () => {
-		const built = readdirSync(out, { recursive: true, encoding: "utf8" }).filter((name) => statSync(join(out, name)).isFile() && !name.endsWith(".map"));
+	test("contains the build output, the resources and package.json, and nothing unneeded", () => {
+		const built = readdirSync(outDirectory, { recursive: true, encoding: "utf8" }).filter(
+			(name) => statSync(join(outDirectory, name)).isFile() && !name.endsWith(".map"),
+		);
 		expect(packed).toEqual(expect.arrayContaining(built.map((name) => `out/${name}`)));
 		const { main } = JSON.parse(readFileSync(join(rootDirectory, "package.json"), "utf8")) as { readonly main: string };
 		expect(packed).toEqual(
@@ -65,15 +67,15 @@ describe("the packed application", () => {
 		["linux", "linux"],
 		["mac", "darwin"],
 		["win", "win32"],
-	] as const)("has for %s the native code of that system alone, for either processor", (system, prefix) => {
+	] as const)("for %s contains only that platform's native code, on both architectures", (system, prefix) => {
 		for (const arch of ["x64", "arm64"]) {
-			const files = packedFiles(packing, system, arch).filter((path) => path.endsWith(".node"));
+			const files = packedFiles(config, system, arch).filter((path) => path.endsWith(".node"));
 			expect(files).toEqual([`node_modules/better-sqlite3/prebuilds/${prefix}-${arch}.node`]);
 			expect(existsSync(join(rootDirectory, files[0] ?? ""))).toBe(true);
 		}
 	});
 
-	test("keeps every line of the program in the archive, where it is checked, and native code beside it, where it can be loaded", () => {
+	test("keeps all code in the integrity-checked asar, and unpacks native modules so that they can load", () => {
 		expect(packed.filter((path) => path.endsWith(".node")).every(isUnpacked)).toBe(true);
 		expect(packed.filter((path) => /\.(c?js|html|css|json)$/.test(path) && !path.startsWith("resources/")).filter(isUnpacked)).toEqual([]);
 	});

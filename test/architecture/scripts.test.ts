@@ -22,36 +22,36 @@ function write(path: string, text: string): string {
 	return full;
 }
 
-describe("knowing whether out/ is current", () => {
+describe("build freshness", () => {
 	beforeEach(() => {
 		for (const path of [...extraInputs, "src/core/a.ts", "src/core/b.ts"]) write(path, "x");
 	});
 
-	const stamp = (): void => {
+	const writeStamp = (): void => {
 		write("out/build-stamp.json", JSON.stringify({ fingerprint: fingerprintOfSources(directory) }));
 	};
 
-	test("it is current after a build, and not before", () => {
+	test("out/ is fresh only after a build", () => {
 		expect(isBuildFresh(directory)).toBe(false);
-		stamp();
+		writeStamp();
 		expect(isBuildFresh(directory)).toBe(true);
 	});
 
 	test.each<[string, () => void]>([
-		["a source was written later, in the same length", () => utimesSync(join(directory, "src/core/a.ts"), 2_000_000_000, 2_000_000_000)],
-		["a source is older than it was", () => utimesSync(join(directory, "src/core/a.ts"), 1_000_000_000, 1_000_000_000)],
-		["a source is new", () => write("src/os/c.ts", "x")],
-		["a source is gone", () => rmSync(join(directory, "src/core/b.ts"))],
+		["a source has a newer mtime and the same size", () => utimesSync(join(directory, "src/core/a.ts"), 2_000_000_000, 2_000_000_000)],
+		["a source has an older mtime", () => utimesSync(join(directory, "src/core/a.ts"), 1_000_000_000, 1_000_000_000)],
+		["a source was added", () => write("src/os/c.ts", "x")],
+		["a source was deleted", () => rmSync(join(directory, "src/core/b.ts"))],
 		["a package changed", () => write("package-lock.json", "xx")],
-		["the build was cut short", () => writeFileSync(stampPathOf(directory), "{")],
-	])("it is not when %s", (_what, change) => {
-		stamp();
+		["the build was interrupted", () => writeFileSync(stampPathOf(directory), "{")],
+	])("out/ is stale when %s", (_what, change) => {
+		writeStamp();
 		change();
 		expect(isBuildFresh(directory)).toBe(false);
 	});
 
-	test("tests are in no bundle, so they do not make it stale", () => {
-		stamp();
+	test("test files do not make out/ stale", () => {
+		writeStamp();
 		write("src/core/a.test.ts", "x");
 		expect(isBuildFresh(directory)).toBe(true);
 	});
@@ -60,16 +60,16 @@ describe("knowing whether out/ is current", () => {
 test.runIf(process.platform !== "win32").each([
 	["v24.0.0", false],
 	["v22.21.9", true],
-])("when the computer has Node %s, the installed one is kept: %s", (version, isKept) => {
+])("with system Node %s, the npm-installed Node is kept: %s", (version, isKept) => {
 	cpSync(join(rootDirectory, "scripts"), join(directory, "scripts"), { recursive: true });
 	const installed = write("node_modules/.bin/node", "");
-	const own = write("node", `#!/bin/sh\necho ${version}\n`);
-	chmodSync(own, 0o755);
-	spawnSync(process.execPath, [join(directory, "scripts/prefer-own-node.mjs")], { env: { ...process.env, npm_node_execpath: own } });
+	const systemNode = write("node", `#!/bin/sh\necho ${version}\n`);
+	chmodSync(systemNode, 0o755);
+	spawnSync(process.execPath, [join(directory, "scripts/prefer-own-node.mjs")], { env: { ...process.env, npm_node_execpath: systemNode } });
 	expect(existsSync(installed)).toBe(isKept);
 });
 
-test.each(["quorate", "start", "dev", "build", "check"])("without the packages that it needs, %s.mjs names the command that installs them", (name) => {
+test.each(["quorate", "start", "dev", "build", "check"])("%s.mjs suggests npm ci when packages are missing", (name) => {
 	cpSync(join(rootDirectory, "scripts"), join(directory, "scripts"), { recursive: true });
 	mkdirSync(join(directory, "src"));
 	const { status, stderr } = spawnSync(process.execPath, [join(directory, "scripts", `${name}.mjs`)], { encoding: "utf8" });
@@ -104,7 +104,7 @@ describe("the summary of a test run", () => {
 		]);
 	});
 
-	test("names files that failed outside their tests", () => {
+	test("lists files that failed outside their tests", () => {
 		expect(summarize([file("a.ts", "failed", []), file("b.ts", "failed", [result("one", "passed")])]).slice(-3)).toEqual([
 			"FAILED  a.ts (while loading, or in a hook)",
 			"FAILED  b.ts (while loading, or in a hook)",
@@ -112,7 +112,7 @@ describe("the summary of a test run", () => {
 		]);
 	});
 
-	test("names a suite that lacks a program once", () => {
+	test("lists a suite that is skipped for a missing program once", () => {
 		const tests = ["one", "two"].map((title) => result(title, "skipped", "Firefox [NOT RUN: not installed]"));
 		expect(summarize([file("a.ts", "passed", tests)]).filter((line) => line.startsWith("skipped"))).toEqual([
 			"skipped a.ts > Firefox [NOT RUN: not installed]",

@@ -1,43 +1,39 @@
-/** What the window says is written in one place: no component has words of its own, and no word is kept for nobody. */
+/** Checks that all UI text is in src/renderer/strings: components hard-code none, and no string is unused. */
 import { describe, expect, test } from "vitest";
 import { strings } from "../../src/renderer/strings.ts";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
 
-const wordsFolder = "src/renderer/strings";
-const sources = [...readTree(rootDirectory, ["src/renderer"], [".ts", ".tsx"])].filter(([path]) => !isTestFile(path) && !path.startsWith(wordsFolder));
+const stringsFolder = "src/renderer/strings";
+const sources = [...readTree(rootDirectory, ["src/renderer"], [".ts", ".tsx"])].filter(([path]) => !isTestFile(path) && !path.startsWith(stringsFolder));
 
-/** Comments may say what they want. */
 const withoutComments = (text: string): string => text.replaceAll(/\/\*[\s\S]*?\*\//g, "").replaceAll(/^(\s*|.*[;{,)]\s+)\/\/.*$/gm, "$1");
 
-/** Ways in which a component may have words of its own. */
-const ownWords: readonly (readonly [what: string, pattern: RegExp])[] = [
-	[
-		"an attribute that is read out or shown",
-		/\b(?:aria-label|aria-description|aria-roledescription|title|placeholder|alt|label|text)="[^"]*[A-Za-z]{2,}[^"]*"/g,
-	],
+/** Patterns that match hard-coded UI text. */
+const hardCodedPatterns: readonly (readonly [kind: string, pattern: RegExp])[] = [
+	["a user-visible attribute", /\b(?:aria-label|aria-description|aria-roledescription|title|placeholder|alt|label|text)="[^"]*[A-Za-z]{2,}[^"]*"/g],
 	["text between tags", />[^<>{}=();]*[A-Za-z]{2,}[^<>{}=();]*<\//g],
 	["a line of text", /^\s*[A-Z][a-z]+(?: [a-z,’-]+)+[.?!…]?$/gm],
 	["a sentence", /(["'`])[A-Z][a-z’']+(?: [A-Za-z0-9,’-]+){2,}[^"'`\n]*\1/g],
 ];
 
-/** An error that says a promise of the program is broken is for who writes it. */
-const isForWriters = (line: string): boolean => /throw new Error\(/.test(line);
+/** Messages of internal errors are for developers, so they may be hard-coded. */
+const isInternalError = (line: string): boolean => /throw new Error\(/.test(line);
 
-/** The line, and what of it was found. */
-function foundIn(text: string): readonly string[] {
-	const bare = withoutComments(text);
-	return ownWords.flatMap(([what, pattern]) =>
-		[...bare.matchAll(pattern)].flatMap(({ 0: found, index }) => {
-			const line = bare.slice(bare.lastIndexOf("\n", index) + 1, bare.indexOf("\n", index + found.length));
-			return isForWriters(line) ? [] : [`${what}: ${found.trim().slice(0, 80)}`];
+/** Returns each hard-coded text as `kind: text`. */
+function findHardCodedText(text: string): readonly string[] {
+	const code = withoutComments(text);
+	return hardCodedPatterns.flatMap(([kind, pattern]) =>
+		[...code.matchAll(pattern)].flatMap(({ 0: match, index }) => {
+			const line = code.slice(code.lastIndexOf("\n", index) + 1, code.indexOf("\n", index + match.length));
+			return isInternalError(line) ? [] : [`${kind}: ${match.trim().slice(0, 80)}`];
 		}),
 	);
 }
 
-describe("words of the window", () => {
-	test("are under strings/: no component has its own", () => {
+describe("UI strings", () => {
+	test("are not hard-coded outside strings/", () => {
 		expect(sources.length).toBeGreaterThan(100);
-		expect(sources.flatMap(([path, text]) => foundIn(text).map((found) => `${path} has ${found}`))).toEqual([]);
+		expect(sources.flatMap(([path, text]) => findHardCodedText(text).map((match) => `${path} has ${match}`))).toEqual([]);
 	});
 
 	test.each([
@@ -46,8 +42,8 @@ describe("words of the window", () => {
 		"<p>No session yet</p>",
 		"<p>\n\tPick one to run\n</p>",
 		'app.tell("note", "The run has ended here");',
-	])("would be found in %j", (text) => {
-		expect(foundIn(text)).not.toEqual([]);
+	])("are detected in %j", (text) => {
+		expect(findHardCodedText(text)).not.toEqual([]);
 	});
 
 	test.each([
@@ -57,17 +53,19 @@ describe("words of the window", () => {
 		"/** The run has ended here */",
 		'throw new Error("The store has no place");',
 		'const line = "set link a b lossRatio 0.1";',
-	])("are not taken for found in %j", (text) => {
-		expect(foundIn(text)).toEqual([]);
+	])("are not falsely detected in %j", (text) => {
+		expect(findHardCodedText(text)).toEqual([]);
 	});
 
-	test("are all said somewhere", () => {
-		// Some are names from tables of the contract (formats, topics), or states that services publish.
+	test("are all used", () => {
+		// Some keys are looked up by values from the contract (formats, topics) or by states that services publish.
 		const shared = readTree(rootDirectory, ["src/shared", "src/os"], [".ts"]).values();
-		const everything = [...sources.map(([, text]) => text), ...shared].map(withoutComments).join("\n");
-		const names = (value: object): readonly string[] =>
-			Object.entries(value).flatMap(([name, inner]) => [name, ...(typeof inner === "object" && inner !== null ? names(inner) : [])]);
-		const unsaid = [...new Set(names(strings))].filter((name) => !new RegExp(`(?:\\.|["'\`]|\\b)${name.replaceAll(/[^\w-]/g, ".")}\\b`).test(everything));
-		expect(unsaid).toEqual([]);
+		const allCode = [...sources.map(([, text]) => text), ...shared].map(withoutComments).join("\n");
+		const collectKeys = (value: object): readonly string[] =>
+			Object.entries(value).flatMap(([name, inner]) => [name, ...(typeof inner === "object" && inner !== null ? collectKeys(inner) : [])]);
+		const unusedKeys = [...new Set(collectKeys(strings))].filter(
+			(name) => !new RegExp(`(?:\\.|["'\`]|\\b)${name.replaceAll(/[^\w-]/g, ".")}\\b`).test(allCode),
+		);
+		expect(unusedKeys).toEqual([]);
 	});
 });

@@ -1,4 +1,4 @@
-/** Style sheets say nothing for nobody: their classes are given by components, and their properties are defined and used. */
+/** Finds dead CSS: unused classes, and custom properties that are unused or undefined. */
 import { describe, expect, test } from "vitest";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
 
@@ -9,22 +9,23 @@ function classesOf(style: string): ReadonlySet<string> {
 	return new Set(selectors.flatMap((selector) => [...selector.matchAll(/\.([a-zA-Z][\w-]*)/g)].map(([, name = ""]) => name)));
 }
 
-/** Given by its whole name, or by a beginning that something is put behind: `tone-${tone}`. */
-function isGiven(name: string, code: string): boolean {
-	const beginnings = [...name.matchAll(/-/g)].map(({ index }) => `${name.slice(0, index + 1)}\${`);
-	return new RegExp(`(?<![\\w-])${name}(?![\\w-])`).test(code) || beginnings.some((beginning) => code.includes(beginning));
+/** A class is used if the code has its full name, or a prefix in a template literal such as `tone-${tone}`. */
+function isClassUsed(name: string, code: string): boolean {
+	const prefixes = [...name.matchAll(/-/g)].map(({ index }) => `${name.slice(0, index + 1)}\${`);
+	return new RegExp(`(?<![\\w-])${name}(?![\\w-])`).test(code) || prefixes.some((prefix) => code.includes(prefix));
 }
 
-function classesForNobody(style: string, code: string): readonly string[] {
-	const bare = withoutComments(code);
-	return [...classesOf(style)].filter((name) => !isGiven(name, bare));
+function findUnusedClasses(style: string, code: string): readonly string[] {
+	const strippedCode = withoutComments(code);
+	return [...classesOf(style)].filter((name) => !isClassUsed(name, strippedCode));
 }
 
-const defined = (text: string): ReadonlySet<string> => new Set([...withoutComments(text).matchAll(/(--[\w-]+)["']?\]?\s*:/g)].map(([, name = ""]) => name));
-const used = (text: string): ReadonlySet<string> => new Set([...withoutComments(text).matchAll(/var\(\s*(--[\w-]+)/g)].map(([, name = ""]) => name));
+const definedProperties = (text: string): ReadonlySet<string> =>
+	new Set([...withoutComments(text).matchAll(/(--[\w-]+)["']?\]?\s*:/g)].map(([, name = ""]) => name));
+const usedProperties = (text: string): ReadonlySet<string> => new Set([...withoutComments(text).matchAll(/var\(\s*(--[\w-]+)/g)].map(([, name = ""]) => name));
 
-/** Measured by the library of menus, for whoever lays one out. */
-const isOfMenus = (name: string): boolean => name.startsWith("--radix-");
+/** Radix sets these properties at runtime. */
+const isRadixProperty = (name: string): boolean => name.startsWith("--radix-");
 
 describe("the window's style sheets", () => {
 	const sheets = readTree(rootDirectory, ["src/renderer"], [".css"]);
@@ -33,34 +34,38 @@ describe("the window's style sheets", () => {
 		.flatMap(([path, text]) => (isTestFile(path) ? [] : [text]))
 		.join("\n");
 
-	test("have no class that no component gives", () => {
-		const forNobody = [...sheets].flatMap(([path, text]) => classesForNobody(text, code).map((name) => `${path} .${name}`));
-		expect(forNobody).toEqual([]);
+	test("have no unused class", () => {
+		const unused = [...sheets].flatMap(([path, text]) => findUnusedClasses(text, code).map((name) => `${path} .${name}`));
+		expect(unused).toEqual([]);
 	});
 
-	test("use no custom property that nobody defines", () => {
-		const known = new Set([...defined(style), ...defined(code), ...[...withoutComments(code).matchAll(/["'](--[\w-]+)["']/g)].map(([, name = ""]) => name)]);
-		expect([...used(`${style}\n${code}`)].filter((name) => !known.has(name) && !isOfMenus(name))).toEqual([]);
+	test("use no undefined custom property", () => {
+		const known = new Set([
+			...definedProperties(style),
+			...definedProperties(code),
+			...[...withoutComments(code).matchAll(/["'](--[\w-]+)["']/g)].map(([, name = ""]) => name),
+		]);
+		expect([...usedProperties(`${style}\n${code}`)].filter((name) => !known.has(name) && !isRadixProperty(name))).toEqual([]);
 	});
 
-	test("define no custom property that nobody uses", () => {
-		// Drawings ask for colours by their names, without the two strokes.
+	test("define no unused custom property", () => {
+		// Drawing code looks up colours by name, without the leading `--`.
 		const isUsed = (name: string): boolean =>
-			used(style).has(name) || new RegExp(`${name}(?![\\w-])|["']${name.slice(2)}["']|--${name.slice(2).replace(/\d+$/, "")}\\$\\{`).test(code);
-		expect([...defined(style)].filter((name) => !isUsed(name))).toEqual([]);
+			usedProperties(style).has(name) || new RegExp(`${name}(?![\\w-])|["']${name.slice(2)}["']|--${name.slice(2).replace(/\d+$/, "")}\\$\\{`).test(code);
+		expect([...definedProperties(style)].filter((name) => !isUsed(name))).toEqual([]);
 	});
 });
 
-describe("looking for classes that nobody gives, in a sheet made for it,", () => {
+describe("the unused-class check", () => {
 	test.each([
-		["a class that is given", ".row { }", '<p className="a row" />', []],
-		["one that nobody gives", ".row > .old:hover { }", '<p className="row" />', ["old"]],
-		["one that is only spoken of", ".old { }", "// an old one\n/* old */", ["old"]],
-		["a part of another's name", ".old { }", '<p className="older is-old" />', ["old"]],
-		["one that is put together", ".tone-bad, .tone-good { }", `<p className={\`tone-\${tone}\`} />`, []],
-		["one in a rule within a rule", "@media (width < 9rem) { .old { } }", "", ["old"]],
-		["numbers, which are no classes", ".row { margin: .5rem 1.5em }", "row", []],
-	])("finds or leaves %s", (_what, style, code, found) => {
-		expect(classesForNobody(style, code)).toEqual(found);
+		["a used class", ".row { }", '<p className="a row" />', []],
+		["an unused class", ".row > .old:hover { }", '<p className="row" />', ["old"]],
+		["a class mentioned only in comments", ".old { }", "// an old one\n/* old */", ["old"]],
+		["a substring of another class name", ".old { }", '<p className="older is-old" />', ["old"]],
+		["a class built in a template literal", ".tone-bad, .tone-good { }", `<p className={\`tone-\${tone}\`} />`, []],
+		["a class in a nested rule", "@media (width < 9rem) { .old { } }", "", ["old"]],
+		["decimal numbers", ".row { margin: .5rem 1.5em }", "row", []],
+	])("handles %s", (_what, style, code, expected) => {
+		expect(findUnusedClasses(style, code)).toEqual(expected);
 	});
 });

@@ -1,4 +1,4 @@
-/** A small assignment, and hand-ins for it, made as teachers and students make them on the command line. */
+/** Builds a small assignment and hand-ins for it with the same code that the CLI uses. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { AnswerSheet } from "../../src/main/assignment/answer-sheet.ts";
@@ -15,7 +15,7 @@ import { hashOf } from "../../src/shared/lesson/shuffle.ts";
 
 const simulator = new LessonSimulator(plansOfLabs());
 
-/** Short runs of the smallest lab, and a question of each kind. */
+/** A lesson on the smallest lab, with short runs and one question of each kind. */
 export const pingLesson = `---
 title: One link
 summary: Two nodes exchange messages.
@@ -85,12 +85,12 @@ export interface TestHandIn {
 	readonly student: Student;
 	readonly answers?: { readonly [question: string]: string };
 	readonly changes?: Partial<HandInHeader>;
-	/** As another one got them. */
+	/** Solves this student's cases instead, to simulate copied work. */
 	readonly casesOfStudent?: Student;
 	readonly fileName?: string;
 }
 
-/** @returns its path */
+/** Works through the assignment and saves the hand-in. Returns its path. */
 export function handInOf({ folder, key, student, answers = goodAnswers, changes = {}, casesOfStudent = student, fileName }: TestHandIn): string {
 	const workFolder = join(folder, `.work-${hashOf(student.name + (fileName ?? ""))}`);
 	mkdirSync(workFolder, { recursive: true });

@@ -20,16 +20,16 @@ interface Page extends Pick<BrowserSession, "goto" | "evaluate" | "click"> {
 const viewport = { width: 1280, height: 720 };
 const timeout = 120_000;
 
-function onPath(program: string): string | undefined {
+function findOnPath(program: string): string | undefined {
 	return (process.env.PATH ?? "")
 		.split(delimiter)
 		.map((folder) => join(folder, program))
 		.find(existsSync);
 }
 
-const firefox = process.env.QUORATE_FIREFOX ?? onPath("firefox-esr") ?? onPath("firefox") ?? "";
+const firefox = process.env.QUORATE_FIREFOX ?? findOnPath("firefox-esr") ?? findOnPath("firefox") ?? "";
 
-function sessionOf(page: Page, browser: Pick<BrowserSession, "close">): BrowserSession {
+function toSession(page: Page, browser: Pick<BrowserSession, "close">): BrowserSession {
 	return {
 		goto: (url) => page.goto(url),
 		evaluate: (expression) => page.evaluate(expression),
@@ -41,7 +41,7 @@ function sessionOf(page: Page, browser: Pick<BrowserSession, "close">): BrowserS
 
 async function openChromium(): Promise<BrowserSession> {
 	const browser = await openBrowser();
-	return sessionOf(await browser.newPage({ viewport }), browser);
+	return toSession(await browser.newPage({ viewport }), browser);
 }
 
 async function openFirefox(): Promise<BrowserSession> {
@@ -50,11 +50,15 @@ async function openFirefox(): Promise<BrowserSession> {
 	const browser = await launch({ browser: "firefox", executablePath: firefox, defaultViewport: viewport, extraPrefsFirefox, timeout });
 	const page = await browser.newPage();
 	page.setDefaultTimeout(timeout);
-	return sessionOf(page, browser);
+	return toSession(page, browser);
 }
 
 export const browserEngines: readonly BrowserEngine[] = [
 	{ name: "Chromium", skipReason: null, open: openChromium },
 	{ name: "Firefox", skipReason: firefox === "" ? "install firefox-esr or set QUORATE_FIREFOX" : null, open: openFirefox },
-	{ name: "WebKit", skipReason: ["WebKitWebDriver", "xvfb-run", "xauth"].every(onPath) ? null : "install webkit2gtk-driver, xvfb and xauth", open: openWebKit },
+	{
+		name: "WebKit",
+		skipReason: ["WebKitWebDriver", "xvfb-run", "xauth"].every(findOnPath) ? null : "install webkit2gtk-driver, xvfb and xauth",
+		open: openWebKit,
+	},
 ];

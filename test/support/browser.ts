@@ -1,11 +1,11 @@
 /**
- * A real Chromium for tests: the one that is installed, or on Linux one that comes as a package. Its pages see the language
- * of a system without one, as in containers.
+ * Launches Chromium for tests: an installed one or, on Linux, the one from an npm package. Pages see the locale of a system with
+ * none configured, as in containers.
  */
 import { existsSync } from "node:fs";
 import { type Browser, type BrowserContext, chromium, type Page } from "playwright-core";
 
-const installed = [
+const installPaths = [
 	"/usr/bin/chromium-headless-shell",
 	"/usr/bin/chromium",
 	"/usr/bin/chromium-browser",
@@ -13,54 +13,54 @@ const installed = [
 	"/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
 ];
 
-/** Chromium does not start its sandbox for root. */
+/** Chromium's sandbox does not work as root. */
 const sandboxArgs: readonly string[] = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
 
-/** @throws Error when there is none */
+/** @throws Error if no browser is available */
 export async function browserProgram(): Promise<{ readonly executablePath: string; readonly args: readonly string[] }> {
-	const found = [process.env.QUORATE_CHROMIUM, ...installed].find((path) => path !== undefined && existsSync(path));
-	if (found !== undefined) return { executablePath: found, args: ["--disable-gpu", ...sandboxArgs] };
+	const installedPath = [process.env.QUORATE_CHROMIUM, ...installPaths].find((path) => path !== undefined && existsSync(path));
+	if (installedPath !== undefined) return { executablePath: installedPath, args: ["--disable-gpu", ...sandboxArgs] };
 	if (process.platform !== "linux" || process.arch !== "x64")
-		throw new Error("There is no browser. Install Chromium or Google Chrome, or name its program in QUORATE_CHROMIUM.");
+		throw new Error("No browser found. Install Chromium or Google Chrome, or set QUORATE_CHROMIUM to its executable.");
 	const { default: packaged } = await import("@sparticuz/chromium");
-	// It brings no sandbox. It would rather run as a single process, which does not outlive its first page.
+	// The packaged build has no sandbox. Its default arguments select single-process mode, which exits when the first page closes.
 	return { executablePath: await packaged.executablePath(), args: ["--disable-gpu", "--no-sandbox", "--no-zygote"] };
 }
 
-/** Our page before it has started. Pages of others have no such element. */
+/** Matches Quorate's page before it has rendered. Other pages have no such element. */
 const emptyRoot = "#root:empty";
 
-/** A window that cannot start shows nothing: closing its page ends at once whatever waits for it, with the reason. */
-async function closeUnstarted(page: Page | null, reason: string): Promise<void> {
+/** Closes a page that failed to render, so that pending waits fail at once with the reason instead of timing out. */
+async function closeIfBlank(page: Page | null, reason: string): Promise<void> {
 	if (page === null || page.isClosed()) return;
 	const isEmpty = await page.locator(emptyRoot).count();
 	if (isEmpty > 0) await page.close({ reason: `The window cannot start: ${reason}` });
 }
 
-/** As Chromium names it on a system without a language, where it comes as a package. `Intl` refuses it. */
-const languageOfNone = `Object.defineProperty(Navigator.prototype, "language", { configurable: true, get: () => "en-US@posix" })`;
+/** Sets the language that packaged Chromium reports on a system without a locale. `Intl` rejects this tag. */
+const posixLanguageScript = `Object.defineProperty(Navigator.prototype, "language", { configurable: true, get: () => "en-US@posix" })`;
 
-function watchStart(context: BrowserContext): void {
-	const gone = (): void => {}; // the page was closed or went on in between
-	context.on("weberror", (error) => void closeUnstarted(error.page(), error.error().stack ?? String(error.error())).catch(gone));
+function failFastOnStartupError(context: BrowserContext): void {
+	const ignore = (): void => {}; // The page has closed or navigated in the meantime.
+	context.on("weberror", (error) => void closeIfBlank(error.page(), error.error().stack ?? String(error.error())).catch(ignore));
 	context.on("response", (response) => {
 		const isScript = response.request().resourceType() === "script";
-		if (isScript && response.status() >= 400) void closeUnstarted(response.frame().page(), `${response.status()} for ${response.url()}`).catch(gone);
+		if (isScript && response.status() >= 400) void closeIfBlank(response.frame().page(), `${response.status()} for ${response.url()}`).catch(ignore);
 	});
 }
 
-/** The browser of a test reaches this computer and no other, whatever a page asks for. */
-const ownHosts = ["MAP * ~NOTFOUND", "EXCLUDE 127.0.0.1", "EXCLUDE localhost"];
+/** Resolver rules that block every host except localhost. */
+const localOnlyRules = ["MAP * ~NOTFOUND", "EXCLUDE 127.0.0.1", "EXCLUDE localhost"];
 
-/** @param hostRules names that lead to this computer: `MAP evil.example 127.0.0.1` */
+/** @param hostRules extra resolver rules that map names to localhost, such as `MAP evil.example 127.0.0.1` */
 export async function openBrowser(hostRules: readonly string[] = []): Promise<Browser> {
 	const { executablePath, args } = await browserProgram();
-	const rules = `--host-resolver-rules=${[...hostRules, ...ownHosts].join(", ")}`;
+	const rules = `--host-resolver-rules=${[...hostRules, ...localOnlyRules].join(", ")}`;
 	const { LC_ALL: _, LC_MESSAGES: __, LANGUAGE: ___, ...env } = process.env;
 	const browser = await chromium.launch({ executablePath, args: [...args, rules], env: { ...env, LANG: "C.UTF-8" } });
 	browser.on("context", (context) => {
-		watchStart(context);
-		void context.addInitScript(languageOfNone);
+		failFastOnStartupError(context);
+		void context.addInitScript(posixLanguageScript);
 	});
 	return browser;
 }

@@ -1,4 +1,4 @@
-/** Code of threads for the threads executor: as built into out/, and of one bundled file that is a node's thread by itself. */
+/** Thread entry files for the threads executor: the built ones in out/, or a custom node thread entry. */
 import type { ThreadFiles } from "../../src/main/threads/nodes/thread-pool.ts";
 
 export const builtThreads: ThreadFiles = {

@@ -1,4 +1,4 @@
-/** Bundles a thread's entry into one file, as the build does for the real one: threads start sooner. */
+/** Bundles a thread entry into one file, as the build does, so that threads start faster. */
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { builtinModules } from "node:module";
 import { tmpdir } from "node:os";
@@ -11,7 +11,10 @@ export interface BundledThread {
 	readonly folder: string;
 }
 
-/** @param source the entry's TypeScript file; the caller removes the folder */
+/**
+ * Writes the bundle to a temporary folder, which the caller must remove.
+ * @param source the entry's TypeScript file
+ */
 export async function bundleThread(source: URL): Promise<BundledThread> {
 	const [chunk] = await bundled({
 		root: fileURLToPath(new URL("../..", import.meta.url)),

@@ -10,12 +10,12 @@ export type Story = readonly (readonly [atUs: number, line: string])[];
 
 export interface ClusterRun {
 	readonly list: EventList;
-	/** Violated invariants, each as "name: sentence". */
+	/** Violated invariants, each as "name: description". */
 	readonly broken: readonly string[];
-	/** Crashes because of exceptions. */
+	/** Messages of exceptions that crashed a node. */
 	readonly exceptions: readonly string[];
 	facts<Name extends string>(name: Name, node?: string): ListedFact<Name>[];
-	/** What a service on a node shows in the inspector at the end. */
+	/** The service's inspector state at the end of the run. */
 	inspect(node: string, service: string): { readonly [field: string]: PlainValue };
 }
 
@@ -23,10 +23,10 @@ export function runCluster(definitions: readonly ServiceDefinition[], tiny: Tiny
 	const registry = registryOf(...definitions);
 	const plan = tinyPlan(tiny, registry);
 	const list = new EventList(plan);
-	const { kernel, watch } = judgedRun({ plan, registry, seed }, list, ...observers);
+	const { kernel, watch: invariants } = judgedRun({ plan, registry, seed }, list, ...observers);
 	return {
 		list,
-		broken: watch.verdicts().flatMap(({ name, breach }) => (breach === null ? [] : [`${name}: ${breach.what}`])),
+		broken: invariants.verdicts().flatMap(({ name, breach }) => (breach === null ? [] : [`${name}: ${breach.what}`])),
 		exceptions: list.of("nodeCrashed").flatMap(({ fields, body }) => (fields.reason === "exception" ? [String(body)] : [])),
 		facts: (name, node) => list.facts(name, node),
 		inspect: (node, service) =>

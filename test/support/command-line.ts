@@ -1,10 +1,10 @@
-/** Runs the built command line as a child process, as people and scripts do. */
+/** Runs the built CLI as a child process. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-const program = join(import.meta.dirname, "../../out/main/cli.js");
+const cliPath = join(import.meta.dirname, "../../out/main/cli.js");
 
 export interface Finished {
 	readonly code: number | null;
@@ -16,54 +16,54 @@ export interface Finished {
 export interface RunOptions {
 	readonly cwd?: string;
 	readonly env?: { readonly [name: string]: string };
-	/** No file may grow beyond so many kibibytes. */
+	/** File size limit in KiB (`ulimit -f`). */
 	readonly fileKbMax?: number;
 }
 
-function environment(extra: RunOptions["env"]): NodeJS.ProcessEnv {
-	// What npm tells its scripts is not meant for a program that a test starts.
+function childEnvironment(extra: RunOptions["env"]): NodeJS.ProcessEnv {
+	// Do not pass colour settings or npm's script variables to the child.
 	const { NO_COLOR: _, FORCE_COLOR: __, npm_lifecycle_event: ___, INIT_CWD: ____, ...rest } = process.env;
 	return { ...rest, ...extra };
 }
 
-/** A child that is still going on. */
+/** A running CLI child process. */
 export class Running {
 	readonly child: ChildProcess;
 	readonly finished: Promise<Finished>;
 	#out = "";
 	#err = "";
-	readonly #waits = new Set<() => void>();
+	readonly #waiters = new Set<() => void>();
 
-	constructor(words: readonly string[], { cwd = tmpdir(), env, fileKbMax }: RunOptions = {}) {
-		const command = [process.execPath, program, ...words];
+	constructor(args: readonly string[], { cwd = tmpdir(), env, fileKbMax }: RunOptions = {}) {
+		const command = [process.execPath, cliPath, ...args];
 		const [file = "", ...rest] = fileKbMax === undefined ? command : ["bash", "-c", `ulimit -f ${fileKbMax}; exec "$0" "$@"`, ...command];
-		this.child = spawn(file, rest, { cwd, env: environment(env), stdio: ["ignore", "pipe", "pipe"] });
+		this.child = spawn(file, rest, { cwd, env: childEnvironment(env), stdio: ["ignore", "pipe", "pipe"] });
 		this.child.stdout?.setEncoding("utf8").on("data", (text: string) => {
 			this.#out += text;
-			this.#look();
+			this.#wakeWaiters();
 		});
 		this.child.stderr?.setEncoding("utf8").on("data", (text: string) => {
 			this.#err += text;
-			this.#look();
+			this.#wakeWaiters();
 		});
 		this.finished = new Promise((resolve, reject) => {
 			this.child.once("error", reject);
 			this.child.once("close", (code, signal) => {
 				resolve({ code, signal, out: this.#out, err: this.#err });
-				this.#look();
+				this.#wakeWaiters();
 			});
 		});
 	}
 
-	/** Resolves once the output has this in it; rejects when the child ends without. */
+	/** Resolves when stdout or stderr matches the pattern. Rejects if the child exits first. */
 	async said(pattern: RegExp): Promise<void> {
-		let over: Finished | undefined;
+		let result: Finished | undefined;
 		void this.finished.then((finished) => {
-			over = finished;
+			result = finished;
 		});
 		while (!pattern.test(this.#out) && !pattern.test(this.#err)) {
-			if (over !== undefined) throw new Error(`ended with ${over.code} and never said ${pattern}:\n${over.out}\n${over.err}`);
-			await new Promise<void>((resolve) => this.#waits.add(resolve));
+			if (result !== undefined) throw new Error(`exited with ${result.code} before printing ${pattern}:\n${result.out}\n${result.err}`);
+			await new Promise<void>((resolve) => this.#waiters.add(resolve));
 		}
 	}
 
@@ -73,36 +73,36 @@ export class Running {
 		return this.#out.trim();
 	}
 
-	#look(): void {
-		for (const wake of this.#waits) wake();
-		this.#waits.clear();
+	#wakeWaiters(): void {
+		for (const wake of this.#waiters) wake();
+		this.#waiters.clear();
 	}
 }
 
-export function quorate(words: readonly string[], options: RunOptions = {}): Promise<Finished> {
-	return new Running(words, options).finished;
+export function quorate(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
+	return new Running(args, options).finished;
 }
 
-/** Records a run into a file. What is left of it after an instant may well fail checks, which are those of a whole run. */
-/** Exit codes of a run that came to its end, whatever its checks say. */
+/** Exit codes of a completed run, whatever the results of its checks. */
 export const runCodes: readonly number[] = [0, 1, 4, 5];
 
-export async function record(path: string, words: readonly string[]): Promise<void> {
-	const { code, err } = await quorate(["run", ...words, "--executor", "inline", "--save", path]);
-	if (!runCodes.includes(code ?? -1)) throw new Error(`${words.join(" ")}: ${code} ${err}`);
+/** Records a run to a session file. Failed checks are accepted, because a shortened run may fail checks meant for the full one. */
+export async function record(path: string, args: readonly string[]): Promise<void> {
+	const { code, err } = await quorate(["run", ...args, "--executor", "inline", "--save", path]);
+	if (!runCodes.includes(code ?? -1)) throw new Error(`${args.join(" ")}: ${code} ${err}`);
 }
 
-/** The object that `--json` prints last. */
+/** Parses the last line of `--json` output. */
 export function lastObject<Shape>({ out, err }: Finished): Shape {
 	const line = out.trimEnd().split("\n").at(-1) ?? "";
 	try {
 		return JSON.parse(line) as Shape;
 	} catch {
-		throw new Error(`no object at the end of:\n${out}\n${err}`);
+		throw new Error(`the last output line is not JSON:\n${out}\n${err}`);
 	}
 }
 
-/** A folder for the files of one test. */
+/** A temporary directory for one test. */
 export class Folder {
 	readonly path = mkdtempSync(join(tmpdir(), "quorate-cli-"));
 
@@ -115,6 +115,7 @@ export class Folder {
 	}
 }
 
+/** The `--json` summary of `quorate run`. */
 export interface RunObject {
 	readonly lab: string;
 	readonly variant: string;

@@ -1,7 +1,7 @@
-/** What does not fit on a page: a page that scrolls sideways, and anything to read or press that is cut off. */
+/** Finds layout overflow: a page that scrolls horizontally, and text or controls that are clipped. */
 import type { Page } from "playwright-core";
 
-/** @returns a line for each, such as `button "Run until…" is cut off at the right by 12 px` */
+/** @returns one description per problem, such as `button "Run until…" is cut off at the right by 12 px` */
 export function cutOff(page: Page): Promise<readonly string[]> {
 	return page.evaluate(() => {
 		interface Box {
@@ -34,36 +34,36 @@ export function cutOff(page: Page): Promise<readonly string[]> {
 			getComputedStyle(element: Element): Style;
 			readonly innerWidth: number;
 		};
-		const slackPx = 1.5;
-		const read = "button, a, input:not([type=file]), select, textarea, h1, h2, h3, h4, p, label, legend, summary, td, th, dt, dd, small, kbd";
-		const found: string[] = [];
+		const tolerancePx = 1.5;
+		const contentSelector = "button, a, input:not([type=file]), select, textarea, h1, h2, h3, h4, p, label, legend, summary, td, th, dt, dd, small, kbd";
+		const problems: string[] = [];
 		const { scrollWidth, clientWidth } = document.documentElement;
-		if (scrollWidth > clientWidth) found.push(`the page scrolls sideways: it is ${scrollWidth} px wide, the window ${clientWidth} px`);
-		for (const element of document.querySelectorAll(read)) {
+		if (scrollWidth > clientWidth) problems.push(`the page scrolls sideways: it is ${scrollWidth} px wide, the window ${clientWidth} px`);
+		for (const element of document.querySelectorAll(contentSelector)) {
 			const box = element.getBoundingClientRect();
 			if (box.width <= 1 || box.height <= 1 || element.closest("[aria-hidden=true], .hidden-visually, .timeline-legend") !== null) continue;
 			if (getComputedStyle(element).visibility === "hidden" || getComputedStyle(element).clipPath !== "none") continue;
 			const name = `${element.tagName.toLowerCase()} "${(element.getAttribute("aria-label") ?? element.textContent).trim().slice(0, 40)}"`;
-			const isCut = (left: number, right: number): void => {
-				const overPx = Math.round(Math.max(left - box.left, box.right - right));
-				if (overPx > slackPx) found.push(`${name} is cut off at the ${box.right > right ? "right" : "left"} by ${overPx} px`);
+			const checkHorizontalClip = (left: number, right: number): void => {
+				const overflowPx = Math.round(Math.max(left - box.left, box.right - right));
+				if (overflowPx > tolerancePx) problems.push(`${name} is cut off at the ${box.right > right ? "right" : "left"} by ${overflowPx} px`);
 			};
-			let isOut = false;
-			/** Less than the box where it is scrolled partly out of sight. */
+			let isScrolledAway = false;
+			/** The visible bottom edge, which is above `box.bottom` if the element is partly scrolled out of view. */
 			let bottom = box.bottom;
-			for (let holder = element.parentElement; holder !== null && !isOut; holder = holder.parentElement) {
-				const { overflowX, overflowY, position } = getComputedStyle(holder);
+			for (let ancestor = element.parentElement; ancestor !== null && !isScrolledAway; ancestor = ancestor.parentElement) {
+				const { overflowX, overflowY, position } = getComputedStyle(ancestor);
 				if (overflowX === "visible" && overflowY === "visible") continue;
-				const clip = holder.getBoundingClientRect();
-				// What was scrolled out of sight is not cut off: one can scroll there.
-				if (bottom <= clip.top || box.top >= clip.bottom) isOut = true;
+				const clip = ancestor.getBoundingClientRect();
+				// An element that is scrolled out of view is still reachable, so it does not count as clipped.
+				if (bottom <= clip.top || box.top >= clip.bottom) isScrolledAway = true;
 				else if (overflowY !== "hidden") bottom = Math.min(bottom, clip.bottom);
-				else if (bottom - clip.bottom > slackPx) found.push(`${name} is cut off at the bottom by ${Math.round(bottom - clip.bottom)} px`);
-				if (!isOut) isCut(clip.left, clip.right);
+				else if (bottom - clip.bottom > tolerancePx) problems.push(`${name} is cut off at the bottom by ${Math.round(bottom - clip.bottom)} px`);
+				if (!isScrolledAway) checkHorizontalClip(clip.left, clip.right);
 				if (position === "fixed") break;
 			}
-			if (!isOut) isCut(0, innerWidth);
+			if (!isScrolledAway) checkHorizontalClip(0, innerWidth);
 		}
-		return [...new Set(found)];
+		return [...new Set(problems)];
 	});
 }

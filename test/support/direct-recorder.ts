@@ -1,2 +1,2 @@
-/** The recorder of the product that needs no thread of its own. */
+/** Re-exports the session recorder that runs on the caller's thread. */
 export { DirectRecorder } from "../../src/main/session-store/direct-recorder.ts";

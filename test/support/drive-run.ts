@@ -1,4 +1,4 @@
-/** A cluster of nodes with drives and its coordinator on the real kernel, and the real content of the drives. */
+/** Runs drive nodes and their coordinator on the real kernel, and reads the actual contents of the drives. */
 import type { InvariantWatch } from "../../src/core/invariants.ts";
 import type { Kernel } from "../../src/core/kernel.ts";
 import type { PlainValue } from "../../src/core/node-api.ts";
@@ -24,7 +24,7 @@ export interface Year {
 	readonly node?: { readonly [key: string]: PlainValue };
 	readonly story?: readonly (readonly [atUs: number, line: string])[];
 	readonly physics?: { readonly lossRatio?: number; readonly bitsPerSecond?: number; readonly queueBytes?: number };
-	/** Records all events, for queries. */
+	/** Collects all events in `list`. */
 	readonly listed?: boolean;
 }
 
@@ -33,9 +33,9 @@ export class DriveRun {
 	readonly kernel: Kernel;
 	readonly list: EventList;
 	readonly #copies: CodeName;
-	readonly #watch: InvariantWatch;
+	readonly #invariants: InvariantWatch;
 
-	constructor({ machines = 5, drives = 4, copies = "3", annualFailures, startFailureRatio, untilUs = 20 * dayUs, seed = 1, listed = false, ...more }: Year) {
+	constructor({ machines = 5, drives = 4, copies = "3", annualFailures, startFailureRatio, untilUs = 20 * dayUs, seed = 1, listed = false, ...options }: Year) {
 		this.#copies = copies;
 		const disk = {
 			...plainDisk,
@@ -44,17 +44,17 @@ export class DriveRun {
 			...(startFailureRatio === undefined ? {} : { startFailureRatio }),
 		};
 		const nodes: { [name: string]: TinyNode } = {
-			boss: { services: [{ service: "drives-coordinator", config: { copies, unitsPerDrive: 6, spread: "node", ...more.coordinator } }] },
+			boss: { services: [{ service: "drives-coordinator", config: { copies, unitsPerDrive: 6, spread: "node", ...options.coordinator } }] },
 		};
 		for (let i = 1; i <= machines; i++) {
-			const config = { coordinator: "boss", heartbeat: "6h", unitGigabytes: 36, pieces: 1, repairMegabytesPerSecond: 10, ...more.node };
+			const config = { coordinator: "boss", heartbeat: "6h", unitGigabytes: 36, pieces: 1, repairMegabytesPerSecond: 10, ...options.node };
 			nodes[`m${i}`] = { services: [{ service: "drives", config }], disk };
 		}
-		const plan = tinyPlan({ nodes, untilUs, story: more.story ?? [], physics: more.physics ?? {} }, registry);
+		const plan = tinyPlan({ nodes, untilUs, story: options.story ?? [], physics: options.physics ?? {} }, registry);
 		this.list = new EventList(plan);
 		const { kernel, watch } = judgedRun({ plan, registry, seed }, ...(listed ? [this.list] : []));
 		this.kernel = kernel;
-		this.#watch = watch;
+		this.#invariants = watch;
 	}
 
 	get view(): { readonly [field: string]: PlainValue } {
@@ -62,7 +62,7 @@ export class DriveRun {
 	}
 
 	get holds(): boolean {
-		return this.#watch.verdicts().every(({ breach }) => breach === null);
+		return this.#invariants.verdicts().every(({ breach }) => breach === null);
 	}
 
 	/** Units by node and drive, according to the synced catalogues only. */
@@ -88,22 +88,22 @@ export class DriveRun {
 		});
 	}
 
-	/** The real content of the drives: lost stripes, stripes with missing units, units on two drives. */
+	/** Counts from the actual drive contents: lost stripes, stripes with missing units, and duplicated units. */
 	truth(): { readonly lost: number; readonly missing: number; readonly twice: number } {
 		const { units, needed } = codes[this.#copies];
-		const held = this.catalogues().flatMap((drive) => [...drive.units]);
+		const storedUnits = this.catalogues().flatMap((drive) => [...drive.units]);
 		const present = new Map<number, number>();
-		for (const unit of new Set(held)) present.set(Math.floor(unit / units), (present.get(Math.floor(unit / units)) ?? 0) + 1);
+		for (const unit of new Set(storedUnits)) present.set(Math.floor(unit / units), (present.get(Math.floor(unit / units)) ?? 0) + 1);
 		const stripes = this.view.stripes as number;
 		const counts = Array.from({ length: stripes }, (_, stripe) => present.get(stripe) ?? 0);
 		return {
 			lost: counts.filter((count) => count < needed).length,
 			missing: counts.filter((count) => count < units).length,
-			twice: held.length - new Set(held).size,
+			twice: storedUnits.length - new Set(storedUnits).size,
 		};
 	}
 
-	/** Crashes of programs; there should be none. */
+	/** Exceptions that crashed a node; there should be none. */
 	get exceptions(): PlainValue[] {
 		return this.list.of("nodeCrashed").flatMap(({ fields, body }) => (fields.reason === "exception" ? [body] : []));
 	}

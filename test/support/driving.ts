@@ -1,4 +1,4 @@
-/** A run's driver on a wall clock that moves only when it rests: what it is asked, what it tells, what it records. */
+/** Test harness for `RunDriver`: a fake wall clock, an in-memory recorder, and a log of the driver's messages. */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../src/core/kernel.ts";
 import type { LogBlock } from "../../src/core/log-sink.ts";
@@ -33,14 +33,14 @@ export const drivenPlan = tinyPlan(
 );
 export const drivenTask: RunTask = plainTask({ plan: drivenPlan, seed: 1, executor: { name: "inline", watchdogMs: 5_000, heapMb: 512 } });
 
-/** The run without a driver. */
+/** Digest of the same run on a bare kernel, without a driver. */
 export function plainDigest(commands: readonly RecordedCommand[] = [], untilUs = drivenPlan.untilUs): string {
 	const kernel = new Kernel({ plan: drivenPlan, seed: 1, executor: new InlineExecutor(drivenRegistry), commands });
 	kernel.advance({ untilUs });
 	return kernel.log.digest();
 }
 
-/** Keeps what it is given; fails after so many blocks if told so. */
+/** In-memory recorder. Fails with "disk-full" from block `failsAt` on. */
 class MemoryRecorder implements SessionRecorder {
 	path = "memory";
 	readonly branch = 0;
@@ -51,7 +51,7 @@ class MemoryRecorder implements SessionRecorder {
 	end: RecordingEnd | undefined;
 	closed = false;
 	commits = 0;
-	/** It is given things and takes none of them in. */
+	/** While set, `committedEvents` does not advance, as with a stalled disk. */
 	isStuck = false;
 	#committed = 0;
 	readonly #failsAt: number;
@@ -92,15 +92,15 @@ class MemoryRecorder implements SessionRecorder {
 	}
 }
 
-interface Drive {
+interface HarnessOptions {
 	readonly task?: Partial<RunTask>;
-	/** Called at every rest, before the driver goes on; asks and looks. */
+	/** Called each time the driver sleeps. Tests send requests and check state here. */
 	readonly at?: (drive: Driving) => void;
 	/** The block at which the recorder fails. */
 	readonly recorderFailsAt?: number;
 }
 
-/** A driver whose wall clock moves only when it rests, and a millisecond with every look. */
+/** Runs a driver on a fake wall clock, which advances by the length of each sleep and by 0.01 ms per reading. */
 export class Driving {
 	readonly told: FromCluster[] = [];
 	readonly driver: RunDriver;
@@ -108,9 +108,9 @@ export class Driving {
 	wallMs = 0;
 	rests = 0;
 
-	constructor({ task: own, at, recorderFailsAt = Number.POSITIVE_INFINITY }: Drive) {
+	constructor({ task: taskOverrides, at, recorderFailsAt = Number.POSITIVE_INFINITY }: HarnessOptions) {
 		this.driver = new RunDriver({
-			task: { ...drivenTask, ...own },
+			task: { ...drivenTask, ...taskOverrides },
 			executor: new InlineExecutor(drivenRegistry),
 			services: drivenRegistry,
 			openRecorder: (target) => {
@@ -140,7 +140,7 @@ export class Driving {
 	}
 }
 
-export async function drive(options: Drive = {}): Promise<{ readonly driving: Driving; readonly outcome: RunOutcome }> {
+export async function drive(options: HarnessOptions = {}): Promise<{ readonly driving: Driving; readonly outcome: RunOutcome }> {
 	const driving = new Driving(options);
 	return { driving, outcome: await driving.driver.run() };
 }
@@ -150,23 +150,23 @@ interface Step {
 	act(driving: Driving): void;
 }
 
-/** Takes the steps in order, each at the first rest at which it may be taken. */
-export function script(...steps: readonly Step[]): (driving: Driving) => void {
+/** Runs the steps in order, each at the first sleep at which its condition holds. */
+export function script(...steps: readonly Step[]): (harness: Driving) => void {
 	let next = 0;
-	return (driving) => {
-		for (let step = steps[next]; step?.when(driving) === true; step = steps[++next]) step.act(driving);
+	return (harness) => {
+		for (let step = steps[next]; step?.when(harness) === true; step = steps[++next]) step.act(harness);
 	};
 }
 
 export const ask =
 	(...requests: readonly ToCluster[]) =>
-	(driving: Driving): void => {
-		for (const request of requests) driving.ask(request);
+	(harness: Driving): void => {
+		for (const request of requests) harness.ask(request);
 	};
 export const paused =
 	(count: number) =>
-	(driving: Driving): boolean =>
-		driving.of("paused").length === count;
+	(harness: Driving): boolean =>
+		harness.of("paused").length === count;
 export const past =
 	(virtualUs: number) =>
 	({ driver }: Driving): boolean =>

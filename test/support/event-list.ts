@@ -1,4 +1,4 @@
-/** Collects a run's events as plain objects, with names in the place of indices. */
+/** Collects a run's events as plain objects, with names instead of indices. */
 
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { decode, type PlainValue } from "../../src/shared/codec.ts";
@@ -19,7 +19,7 @@ export interface ListedEvent {
 /** A fact, with the type of its value if its name declares one. */
 export type ListedFact<Name extends string> = Omit<ListedEvent, "body"> & { readonly body: FactValue<Name> };
 
-function readable(event: DecodedEvent, plan: Plan): ListedEvent {
+function toListedEvent(event: DecodedEvent, plan: Plan): ListedEvent {
 	const types = eventSchema[event.kind].fields as { readonly [field: string]: FieldType };
 	const fields: { [field: string]: number | string } = {};
 	for (const [field, value] of Object.entries(event.fields)) {
@@ -50,7 +50,7 @@ export class EventList implements EventObserver {
 	onEvent(words: Int32Array, start: number): void {
 		const event = decodeRecord(words, start);
 		if (typeof event === "string") throw new Error(event);
-		this.events.push(readable(event, this.#plan));
+		this.events.push(toListedEvent(event, this.#plan));
 	}
 
 	of(kind: EventKind, node?: string): ListedEvent[] {

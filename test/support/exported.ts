@@ -1,12 +1,12 @@
-/** What tests of exports begin with: a run with faults of every sort, as a file and as text of a format. */
+/** Helpers for export tests: record a session with many kinds of fault, and export it to bytes or text. */
 import { type ExportFormat, type ExportOptions, type ExportSource, exportSession } from "../../src/main/export/export.ts";
 import { openSession, type Session } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
 import { eventSchema } from "../../src/shared/event-schema.ts";
 import { type Folder, quorate, runCodes } from "./command-line.ts";
 
-/** Times and faults that every format has to tell. */
-const troubles = [
+/** Faults that every export format must represent. */
+const faultCommands = [
 	"400ms crash web-3",
 	"500ms partition {crowd balancer web-1 web-2} {web-4 web-5}",
 	"600ms heal all",
@@ -19,15 +19,15 @@ const troubles = [
 	"880ms clock web-4 +20ms",
 ];
 
-/** Records the front door with trouble in its first second, and pins a note to one event. */
+/** Records one second of the front-door lab with faults, and adds two notes: one on the first crash, one on no event. */
 export async function recordTrouble(folder: Folder, name = "trouble.quorate"): Promise<string> {
 	const path = folder.file(name);
-	const story = troubles.flatMap((line) => ["--at", line]);
-	const run = await quorate(["run", "front-door", "--executor", "inline", "--until", "1s", "--save", path, "--set", "ratePerSecond=120", ...story]);
+	const scenarioArgs = faultCommands.flatMap((line) => ["--at", line]);
+	const run = await quorate(["run", "front-door", "--executor", "inline", "--until", "1s", "--save", path, "--set", "ratePerSecond=120", ...scenarioArgs]);
 	if (!runCodes.includes(run.code ?? -1)) throw new Error(run.err);
 	const writer = SessionWriter.open(path);
 	try {
-		writer.annotations.addNote({ branch: 0, eventIndex: firstCrash(path), wallMs: 0, text: "Here it <breaks> & nobody notices." });
+		writer.annotations.addNote({ branch: 0, eventIndex: firstCrashIndex(path), wallMs: 0, text: "Here it <breaks> & nobody notices." });
 		writer.annotations.addNote({ branch: 0, eventIndex: -1, wallMs: 0, text: "A remark about nothing in particular." });
 	} finally {
 		writer.close();
@@ -35,7 +35,7 @@ export async function recordTrouble(folder: Folder, name = "trouble.quorate"): P
 	return path;
 }
 
-function firstCrash(path: string): number {
+function firstCrashIndex(path: string): number {
 	const session = openSession(path);
 	try {
 		for (const { index, words, start } of session.events()) if (words[start] === eventSchema.nodeCrashed.id) return index;
@@ -74,7 +74,7 @@ export interface Line {
 	readonly body?: unknown;
 }
 
-/** Every event, without the line that says what they are of, by the export that loses nothing: what the others are compared with. */
+/** Returns all events from the lossless JSONL export, without its header line. Other formats are compared with this. */
 export async function linesOf(source: ExportSource, options: ExportOptions = {}): Promise<readonly Line[]> {
 	const [, ...lines] = (await textOf(source, "jsonl", options)).trimEnd().split("\n");
 	return lines.map((line) => JSON.parse(line) as Line);

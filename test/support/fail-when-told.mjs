@@ -1,4 +1,4 @@
-/** Loaded before a program of ours, it makes it fail where nobody catches it, at the signal SIGUSR2. For tests. */
+/** Preload module for tests: makes the process throw an uncaught exception on SIGUSR2. */
 import { isMainThread } from "node:worker_threads";
 
 if (isMainThread) {

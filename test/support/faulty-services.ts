@@ -1,33 +1,36 @@
 /**
- * Programs that are hard on the thread that runs them: they loop, hoard, throw, say too much at once,
- * or hang where nobody expects it. For tests of the executors; each does its worst at a chosen tick.
+ * Services that stress their thread, for executor tests: they loop forever, exhaust memory, throw, flood the output or hang in
+ * `inspect`.
  */
 import type { Message, NodeContext, PlainValue, Service } from "../../src/core/node-api.ts";
 import { registryOf, service } from "./tiny-plan.ts";
 
 const tickUs = 1_000;
 
-function loopForEver(): void {
+function loopForever(): void {
 	for (let turn = 1; turn !== 0; turn = (turn + 2) | 1);
 }
 
-function hoardForEver(): void {
-	const hoard: number[][] = [];
-	for (;;) hoard.push(Array.from({ length: 1_000 }, (_, index) => index + 0.5));
+function exhaustMemory(): void {
+	const allocations: number[][] = [];
+	for (;;) allocations.push(Array.from({ length: 1_000 }, (_, index) => index + 0.5));
 }
 
-/** Logs every tick, and a draw in a handler before it; at tick `at` of its first life it does its worst. */
-function faulty(worst: () => void): (ctx: NodeContext, at: number) => Service {
-	return (ctx, at) => {
+/**
+ * Logs a random number and the tick in separate handlers. Calls `misbehave` at tick `faultTick` (0: at boot) of the first
+ * incarnation.
+ */
+function faulty(misbehave: () => void): (ctx: NodeContext, faultTick: number) => Service {
+	return (ctx, faultTick) => {
 		let tick = 0;
 		return {
 			boot() {
-				if (at === 0 && ctx.incarnation === 1) worst();
+				if (faultTick === 0 && ctx.incarnation === 1) misbehave();
 				ctx.every(tickUs, "hard.tick", () => ctx.log(`drew ${ctx.random.below(1_000)}`, "debug"));
 				ctx.every(tickUs, "hard.tick", () => {
 					tick++;
 					ctx.log(`tick ${tick}`);
-					if (tick === at && ctx.incarnation === 1) worst();
+					if (tick === faultTick && ctx.incarnation === 1) misbehave();
 				});
 			},
 			inspect: () => ({ tick }),
@@ -35,19 +38,19 @@ function faulty(worst: () => void): (ctx: NodeContext, at: number) => Service {
 	};
 }
 
-/** Says a lot before it hangs, in handlers of its own. */
+/** Logs many lines per tick, then hangs in a separate handler. */
 const talker = service("talker", ["hard.tick"], (ctx: NodeContext, lines: number) => ({
 	boot() {
 		ctx.every(tickUs, "hard.tick", () => {
 			for (let line = 0; line < lines; line++) ctx.log(`line ${line} at ${ctx.monoUs()} ${"and so on ".repeat(20)}`);
 		});
 		ctx.after(tickUs * 10 + 500, "hard.tick", () => {
-			if (ctx.incarnation === 1) loopForEver();
+			if (ctx.incarnation === 1) loopForever();
 		});
 	},
 }));
 
-/** Sends a mebibyte to everybody at each tick; the others say what they got. */
+/** Sends `bytes` bytes to every peer every ten ticks. Receivers log the length and a checksum. */
 const shouter = service("shouter", ["hard.tick", "hard.shout"], (ctx: NodeContext, bytes: number) => ({
 	boot() {
 		ctx.every(tickUs * 10, "hard.tick", () => {
@@ -64,7 +67,7 @@ const shouter = service("shouter", ["hard.tick", "hard.shout"], (ctx: NodeContex
 	},
 }));
 
-/** Keeps a counter in RAM and one on disk; tells both at each tick. */
+/** Increments one counter in memory and one on disk, and logs both. */
 const twoMemories = service("twoMemories", ["hard.tick"], (ctx: NodeContext) => {
 	let inRam = 0;
 	return {
@@ -84,19 +87,19 @@ const twoMemories = service("twoMemories", ["hard.tick"], (ctx: NodeContext) => 
 	};
 });
 
-/** Well-behaved but for its inspection, which hangs or throws as told. */
+/** Behaves normally, except that `inspect` hangs or throws, depending on the config. */
 const shy = service("shy", ["hard.tick"], (ctx: NodeContext, how: string) => ({
 	boot() {
 		ctx.every(tickUs, "hard.tick", () => ctx.log("tick"));
 	},
 	inspect: () => {
-		if (how === "hang") loopForEver();
+		if (how === "hang") loopForever();
 		if (how === "throw") throw new Error("do not look");
 		return { how } as { readonly [field: string]: PlainValue };
 	},
 }));
 
-/** Goes on after a while that is too long for the watchdog. */
+/** Blocks its thread for `wallMs`, long enough to trip the watchdog, and then continues. */
 const slow = service("slow", ["hard.tick"], (ctx: NodeContext, wallMs: number) => ({
 	boot() {
 		ctx.after(tickUs * 3, "hard.tick", () => {
@@ -108,7 +111,7 @@ const slow = service("slow", ["hard.tick"], (ctx: NodeContext, wallMs: number) =
 	},
 }));
 
-/** Does what no program can that is held to the rules of its room. */
+/** Calls `process.exit`, which a sandboxed service cannot do. */
 const quitter = service("quitter", ["hard.tick"], (ctx: NodeContext) => ({
 	boot() {
 		ctx.after(tickUs, "hard.tick", () => process.exit(3));
@@ -116,8 +119,8 @@ const quitter = service("quitter", ["hard.tick"], (ctx: NodeContext) => ({
 }));
 
 export const hardRegistry = registryOf(
-	service("looper", ["hard.tick"], faulty(loopForEver)),
-	service("hoarder", ["hard.tick"], faulty(hoardForEver)),
+	service("looper", ["hard.tick"], faulty(loopForever)),
+	service("hoarder", ["hard.tick"], faulty(exhaustMemory)),
 	service(
 		"thrower",
 		["hard.tick"],

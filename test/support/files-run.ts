@@ -1,6 +1,6 @@
 /**
- * Runs of the file system on a few nodes: three with the store and the stewards, block servers in three regions, one or more
- * users. Faults depend on the seed; then all are repaired.
+ * Runs the distributed file system on a small cluster: three nodes with the store and the stewards, block servers in three regions,
+ * and a user node.
  */
 import type { InvariantVerdict } from "../../src/core/invariants.ts";
 import type { Kernel } from "../../src/core/kernel.ts";
@@ -28,14 +28,14 @@ export interface FilesLab {
 	readonly capacityBytes?: number;
 	readonly blocks?: Config;
 	readonly steward?: Config;
-	/** For simulated users; if missing, there are none. */
+	/** Config of the simulated users. If omitted, there are none. */
 	readonly user?: Config;
 	readonly story?: Story;
 	readonly untilUs?: number;
 	readonly lossRatio?: number;
 	readonly tornRatio?: number;
 	readonly readErrorRatio?: number;
-	/** A program of the test on the node `user`, instead of the shell and the users. */
+	/** A test service to run on the node `user` instead of the shell and the simulated users. */
 	readonly program?: ServiceDefinition;
 	/** An additional node that reads the database for the test. */
 	readonly hasProbe?: boolean;
@@ -43,7 +43,7 @@ export interface FilesLab {
 
 const regions = ["texas", "ireland", "tokyo"] as const;
 
-/** Short times for small tests; each one can be changed. */
+/** Service configs with short timeouts for fast tests. `FilesLab` can override those of blocks and steward. */
 export const quickFiles = {
 	blocks: { beat: "150ms", report: "600ms", scrub: "150ms", idle: "1s" },
 	steward: {
@@ -107,17 +107,17 @@ export interface FilesRun {
 	readonly kernel: Kernel;
 	readonly plan: Plan;
 	readonly verdicts: readonly InvariantVerdict[];
-	/** What a service shows in the inspector. */
+	/** A service's inspector state. */
 	view(node: string, service: string): { readonly [field: string]: PlainValue };
 }
 
 export function runFiles(lab: FilesLab, seed: number, ...observers: readonly ((plan: Plan) => EventObserver)[]): FilesRun {
 	const { plan, registry } = filesPlan(lab);
-	const { kernel, watch } = judgedRun({ plan, registry, seed }, ...observers.map((make) => make(plan)));
+	const { kernel, watch: invariants } = judgedRun({ plan, registry, seed }, ...observers.map((make) => make(plan)));
 	return {
 		kernel,
 		plan,
-		verdicts: watch.verdicts(),
+		verdicts: invariants.verdicts(),
 		view: (node, service) => (kernel.inspect(plan.nodes.findIndex(({ name }) => name === node))?.[service] ?? {}) as { readonly [field: string]: PlainValue },
 	};
 }

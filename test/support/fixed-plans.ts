@@ -1,6 +1,6 @@
 /**
- * The plans of the runs in test/fixed-runs: labs with fewer events and early faults. Every service is in at least one of
- * them. Only used when a run is stored again.
+ * Plans for the golden runs in test/fixed-runs: labs with fewer events and early faults. Every service is in at least one. Only used
+ * to regenerate a run.
  */
 import { registry } from "../../src/os/registry.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
@@ -9,17 +9,17 @@ import type { Plan } from "../../src/shared/plan.ts";
 import { labPlan } from "./lab-run.ts";
 import { tinyPlan } from "./tiny-plan.ts";
 
-type Story = readonly (readonly [atUs: number, line: string])[];
+type Scenario = readonly (readonly [atUs: number, line: string])[];
 
-interface FromLab {
+interface PlanChanges {
 	readonly overrides?: LabOverrides;
 	/** Replaces the scenario of the lab. */
-	readonly story?: Story;
+	readonly story?: Scenario;
 	/** An additional service on a node of the lab. */
 	readonly beside?: { readonly node: string; readonly service: string; readonly config: PlainValue };
 }
 
-function fromLab(lab: string, { overrides, story, beside }: FromLab = {}): Plan {
+function fromLab(lab: string, { overrides, story, beside }: PlanChanges = {}): Plan {
 	const plan = labPlan(lab, overrides);
 	const nodes = plan.nodes.map(({ position: _, ...node }) =>
 		beside?.node === node.name ? { ...node, services: [...node.services, { service: beside.service, config: beside.config }] } : node,
@@ -30,41 +30,42 @@ function fromLab(lab: string, { overrides, story, beside }: FromLab = {}): Plan 
 		nodes,
 		names: [...names].sort(),
 		story: story === undefined ? plan.story : story.map(([atUs, line]) => ({ atUs, line })),
-		// Programs cannot see these.
+		// Services cannot observe these fields.
 		checks: [],
 		parameters: {},
 	};
 }
 
 const ms = 1_000;
-const crashOf = (node: string): Story => [
+const crashAndRestart = (node: string): Scenario => [
 	[400 * ms, `crash ${node}`],
 	[700 * ms, `restart ${node}`],
 ];
 
-/** Enough to show what the programs do, and few enough to run all of them in seconds. */
-const eventsUsual = 2_000;
-/** For programs that need some time at the start. */
-const eventsOf: { readonly [run: string]: number } = { "files-user": 6_000, jobs: 6_000, "ten-thousand-drives": 3_500 };
+/** Enough events to exercise the services, and few enough that all runs finish in seconds. */
+const defaultEventsMax = 2_000;
+/** Higher limits for runs whose services start slowly. */
+const eventsMaxByRun: { readonly [run: string]: number } = { "files-user": 6_000, jobs: 6_000, "ten-thousand-drives": 3_500 };
 
 export function eventsMax(run: string): number {
-	return eventsOf[run] ?? eventsUsual;
+	return eventsMaxByRun[run] ?? defaultEventsMax;
 }
 
 export const fixedPlans: { readonly [name: string]: () => Plan } = {
 	"bank-snapshot": () => fromLab("bank-snapshot"),
 	"causal-broadcast": () => fromLab("causal-broadcast"),
-	chatter: () => tinyPlan({ nodes: Object.fromEntries(["a", "b", "c"].map((name) => [name, { services: ["chatter"] }])), story: crashOf("b") }, registry),
+	chatter: () =>
+		tinyPlan({ nodes: Object.fromEntries(["a", "b", "c"].map((name) => [name, { services: ["chatter"] }])), story: crashAndRestart("b") }, registry),
 	"clock-sync": () => fromLab("clock-sync"),
 	deadlock: () => fromLab("deadlock"),
 	elections: () => fromLab("elections"),
-	"failure-detectors": () => fromLab("failure-detectors", { story: crashOf("node-3") }),
+	"failure-detectors": () => fromLab("failure-detectors", { story: crashAndRestart("node-3") }),
 	"files-user": () =>
 		fromLab("three-copies", {
 			story: [[2_000 * ms, "crash texas-1"]],
 			beside: { node: "laptop", service: "files-user", config: { think: "100ms" } },
 		}),
-	"front-door": () => fromLab("front-door", { overrides: { parameters: { ratePerSecond: "100" } }, story: crashOf("web-3") }),
+	"front-door": () => fromLab("front-door", { overrides: { parameters: { ratePerSecond: "100" } }, story: crashAndRestart("web-3") }),
 	gossip: () => fromLab("gossip"),
 	jobs: () =>
 		fromLab("server-on-fire", {
@@ -73,10 +74,10 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 				[1_400 * ms, "crash machine-2"],
 			],
 		}),
-	"leader-election": () => fromLab("leader-election", { overrides: { parameters: { think: "200ms" } }, story: crashOf("server-*") }),
-	leaderless: () => fromLab("leaderless", { story: crashOf("store-3") }),
+	"leader-election": () => fromLab("leader-election", { overrides: { parameters: { think: "200ms" } }, story: crashAndRestart("server-*") }),
+	leaderless: () => fromLab("leaderless", { story: crashAndRestart("store-3") }),
 	misbehaving: () => fromLab("misbehaving", { overrides: { variant: "throws" } }),
-	"movie-night": () => fromLab("movie-night", { story: [[1_000 * ms, 'ask laptop "play movie"'], ...crashOf("chicago-edge-1")] }),
+	"movie-night": () => fromLab("movie-night", { story: [[1_000 * ms, 'ask laptop "play movie"'], ...crashAndRestart("chicago-edge-1")] }),
 	"mutual-exclusion": () => fromLab("mutual-exclusion"),
 	"one-box-or-many": () => fromLab("one-box-or-many"),
 	ping: () => fromLab("ping"),
@@ -87,15 +88,15 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 				[3_000 * ms, "heal all"],
 			],
 		}),
-	"shopping-cart": () => fromLab("shopping-cart", { story: crashOf("web-2") }),
-	"slowest-answer": () => fromLab("slowest-answer", { overrides: { parameters: { servers: "10", slowRatio: "0.05" } }, story: crashOf("server-3") }),
+	"shopping-cart": () => fromLab("shopping-cart", { story: crashAndRestart("web-2") }),
+	"slowest-answer": () => fromLab("slowest-answer", { overrides: { parameters: { servers: "10", slowRatio: "0.05" } }, story: crashAndRestart("server-3") }),
 	"split-brain": () => fromLab("split-brain", { overrides: { parameters: { guard: "stonith" } }, story: [[1_000 * ms, "cut server-1 server-2"]] }),
 	"ten-thousand-drives": () =>
 		fromLab("ten-thousand-drives", {
 			overrides: { parameters: { machinesEach: "3", drivesEach: "30", sparesEach: "3", unitsPerDrive: "1", heartbeat: "1h" } },
 			story: [[3_600_000 * ms, "fail drive texas-a-* 3"]],
 		}),
-	tickets: () => fromLab("tickets", { overrides: { parameters: { period: "100ms" } }, story: [...crashOf("server"), [800 * ms, "crash client-1"]] }),
+	tickets: () => fromLab("tickets", { overrides: { parameters: { period: "100ms" } }, story: [...crashAndRestart("server"), [800 * ms, "crash client-1"]] }),
 	"two-phase-commit": () => fromLab("two-phase-commit"),
 	"which-came-first": () => fromLab("which-came-first"),
 };

@@ -1,7 +1,7 @@
 /**
- * Short runs whose events are stored in test/fixed-runs, one file per run. They show whether a part of the program (the
- * kernel or a service) behaves differently than before, and which part: the one that caused the first different event. The
- * plan is stored too, because a saved session is run again from its own plan.
+ * Golden runs: short runs whose events are stored in test/fixed-runs, one file each. Rerunning them detects a behaviour change and
+ * attributes it to the part (the kernel or a service) that caused the first differing event. The plan is stored too, because a saved
+ * session is verified against its own plan.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { engineVersion } from "../../src/core/event-log.ts";
@@ -17,10 +17,10 @@ import { runPlan } from "./lab-run.ts";
 
 const folder = new URL("../fixed-runs/", import.meta.url);
 const seed = 1;
-const signs = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-/** Two characters for each event: one for its node, one for all its data. */
-const signsOfEvent = 2;
-const eventsInLine = 60;
+const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+/** An event's signature has two characters: its node, and a hash of its record. */
+const charsPerEvent = 2;
+const eventsPerLine = 60;
 
 const kernelPart = "kernel";
 
@@ -40,13 +40,13 @@ export interface Change {
 	readonly event: string;
 }
 
-/** By part. */
+/** Version by part name. */
 export type Versions = { readonly [part: string]: number };
 
 export const versions: Versions = { [kernelPart]: engineVersion, ...Object.fromEntries([...registry.values()].map(({ name, version }) => [name, version])) };
 
 const releasedFile = new URL("../fixed-runs-released.json", import.meta.url);
-/** Versions of the newest release. Later versions can change until they are released. */
+/** Versions in the latest release. A higher version is unreleased, so its behaviour may still change. */
 const releasedVersions = JSON.parse(readFileSync(releasedFile, "utf8")) as Versions;
 
 export function isRaised(part: string): boolean {
@@ -58,13 +58,13 @@ export function noteRelease(): void {
 }
 
 export function adviceFor({ run, parts, event }: Change): string {
-	const what = `${parts.join(" or ")} does something else than before. First event that differs, in the run ${run}: ${event}`;
-	const keep = "node scripts/keep-fixed-runs.ts";
-	if (parts.some(isRaised)) return `${what}\nIts version has risen. Keep the new events: ${keep}`;
-	return `${what}
-If this is a mistake, correct it: saved sessions would no longer verify. If it is meant, raise the \`version\` of the part that
-changed (a service: in its definition; the kernel: \`engineVersion\` in src/core/event-log.ts), then: ${keep}
-If another part is the cause, raise that one's version and name it: ${keep} --part NAME`;
+	const summary = `${parts.join(" or ")} changed its behaviour. First differing event in run ${run}: ${event}`;
+	const command = "node scripts/keep-fixed-runs.ts";
+	if (parts.some(isRaised)) return `${summary}\nIts version is already bumped. Store the new events: ${command}`;
+	return `${summary}
+If this is unintended, fix it: saved sessions would no longer verify. If it is intended, bump the \`version\` of the part that
+changed (a service: in its definition; the kernel: \`engineVersion\` in src/core/event-log.ts), then: ${command}
+If another part is the cause, bump its version and name it: ${command} --part NAME`;
 }
 
 class Recorder implements EventObserver {
@@ -80,7 +80,7 @@ class Recorder implements EventObserver {
 	}
 
 	signs(): string {
-		return this.records.map((record) => `${signs[((record[recordNodeWord] as number) + 1) & 63]}${signs[hashOf(record) & 63]}`).join("");
+		return this.records.map((record) => `${alphabet[((record[recordNodeWord] as number) + 1) & 63]}${alphabet[hashOf(record) & 63]}`).join("");
 	}
 }
 
@@ -111,7 +111,7 @@ export function servicesOf(run: string): readonly string[] {
 	return readRun(run).plan.nodes.flatMap(({ services }) => services.map(({ service }) => service));
 }
 
-/** Runs the lab and stores its events. */
+/** Runs the plan and writes its golden file. */
 export function keepRun(run: string): void {
 	const plan = (fixedPlans[run] as () => Plan)();
 	const first = new Recorder(eventsMax(run) + 1);
@@ -120,13 +120,13 @@ export function keepRun(run: string): void {
 	const untilUs = last === undefined ? plan.untilUs : atUsOf(last);
 	const recorder = new Recorder();
 	const { fingerprint } = runPlan(plan, seed, { untilUs, observers: [recorder] });
-	const events = recorder.signs().match(new RegExp(`.{1,${eventsInLine * signsOfEvent}}`, "g")) ?? [];
+	const events = recorder.signs().match(new RegExp(`.{1,${eventsPerLine * charsPerEvent}}`, "g")) ?? [];
 	const lines = events.map((line) => `\t\t"${line}"`).join(",\n");
 	const text = `{\n\t"untilUs": ${untilUs},\n\t"fingerprint": "${fingerprint}",\n\t"events": [\n${lines}\n\t],\n\t"plan": ${canonicalJson(plan)}\n}\n`;
 	writeFileSync(fileOf(run), text);
 }
 
-/** Repeats a stored run. @returns null if there is no difference */
+/** Reruns a golden run. Returns null if nothing changed. */
 export function changeOf(run: string): Change | null {
 	const { plan, untilUs, fingerprint, events } = readRun(run);
 	const recorder = new Recorder();
@@ -136,37 +136,37 @@ export function changeOf(run: string): Change | null {
 	const record = recorder.records[index];
 	if (record === undefined) return { run, parts: servicesAt(plan, node), event: `an event of ${name} does not happen any more` };
 	const event = decodeRecord(record, 0) as DecodedEvent;
-	return { run, parts: partsBehind(event, plan), event: `${formatInstant(event.atUs)} ${eventText(event, plan)}` };
+	return { run, parts: suspectParts(event, plan), event: `${formatInstant(event.atUs)} ${eventText(event, plan)}` };
 }
 
 /**
- * The node whose own events differ first, and the position of that event in the new run; -1: it is missing there. The first
- * difference in the whole log could be at another node if an event is missing.
+ * Finds the node whose own event sequence diverges first, and that event's index in the new run (-1 if it is missing). Compares per
+ * node, because a missing event shifts the whole log and would blame another node.
  */
 function firstDifference(before: string, after: string): { readonly node: number; readonly index: number } {
-	const old = placesByNode(before);
-	const now = placesByNode(after);
+	const oldByNode = groupByNode(before);
+	const newByNode = groupByNode(after);
 	let first = { place: Number.POSITIVE_INFINITY, node: -1, index: -1 };
-	for (const node of new Set([...old.keys(), ...now.keys()])) {
-		const was = old.get(node) ?? [];
-		const is = now.get(node) ?? [];
-		const at = Array.from({ length: Math.max(was.length, is.length) }).findIndex((_, i) => was[i]?.sign !== is[i]?.sign);
-		if (at < 0) continue;
-		const place = Math.min(was[at]?.index ?? Number.POSITIVE_INFINITY, is[at]?.index ?? Number.POSITIVE_INFINITY);
-		if (place < first.place) first = { place, node, index: is[at]?.index ?? -1 };
+	for (const node of new Set([...oldByNode.keys(), ...newByNode.keys()])) {
+		const oldEvents = oldByNode.get(node) ?? [];
+		const newEvents = newByNode.get(node) ?? [];
+		const mismatch = Array.from({ length: Math.max(oldEvents.length, newEvents.length) }).findIndex((_, i) => oldEvents[i]?.sign !== newEvents[i]?.sign);
+		if (mismatch < 0) continue;
+		const position = Math.min(oldEvents[mismatch]?.index ?? Number.POSITIVE_INFINITY, newEvents[mismatch]?.index ?? Number.POSITIVE_INFINITY);
+		if (position < first.place) first = { place: position, node, index: newEvents[mismatch]?.index ?? -1 };
 	}
 	return first;
 }
 
-function placesByNode(text: string): Map<number, { readonly index: number; readonly sign: string }[]> {
-	const places = new Map<number, { readonly index: number; readonly sign: string }[]>();
-	for (let at = 0; at < text.length; at += signsOfEvent) {
-		const node = signs.indexOf(text[at] as string) - 1;
-		const own = places.get(node) ?? [];
-		places.set(node, own);
-		own.push({ index: at / signsOfEvent, sign: text[at + 1] as string });
+function groupByNode(text: string): Map<number, { readonly index: number; readonly sign: string }[]> {
+	const byNode = new Map<number, { readonly index: number; readonly sign: string }[]>();
+	for (let offset = 0; offset < text.length; offset += charsPerEvent) {
+		const node = alphabet.indexOf(text[offset] as string) - 1;
+		const nodeEvents = byNode.get(node) ?? [];
+		byNode.set(node, nodeEvents);
+		nodeEvents.push({ index: offset / charsPerEvent, sign: text[offset + 1] as string });
 	}
-	return places;
+	return byNode;
 }
 
 function servicesAt(plan: Plan, node: number): readonly string[] {
@@ -174,12 +174,12 @@ function servicesAt(plan: Plan, node: number): readonly string[] {
 	return services.length === 0 ? [kernelPart] : services;
 }
 
-/** The services that can have caused an event, or the kernel. */
-function partsBehind({ kind, node, fields }: DecodedEvent, plan: Plan): readonly string[] {
-	const isOfProgram = eventSchema[kind].class === "node" || kind === "messageSent" || (kind === "nodeCrashed" && fields.reason !== "command");
-	if (!isOfProgram) return [kernelPart];
+/** The services that may have caused an event, or the kernel. */
+function suspectParts({ kind, node, fields }: DecodedEvent, plan: Plan): readonly string[] {
+	const isFromService = eventSchema[kind].class === "node" || kind === "messageSent" || (kind === "nodeCrashed" && fields.reason !== "command");
+	if (!isFromService) return [kernelPart];
 	const all = servicesAt(plan, node);
 	const name = typeof fields.name === "number" ? plan.names[fields.name] : undefined;
-	const using = all.filter((service) => name !== undefined && registry.get(service)?.names.includes(name));
-	return using.length === 0 ? all : using;
+	const declaring = all.filter((service) => name !== undefined && registry.get(service)?.names.includes(name));
+	return declaring.length === 0 ? all : declaring;
 }

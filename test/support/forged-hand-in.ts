@@ -1,4 +1,4 @@
-/** Changes hand-ins: as somebody does who opens the file with another program, and as somebody who writes a new seal, too. */
+/** Tampers with hand-in files, for tests of tamper detection: by editing the database, or by rewriting the file with a valid seal. */
 import { renameSync } from "node:fs";
 import { blockEvents } from "../../src/core/log-sink.ts";
 import { packRun } from "../../src/main/session-store/compression.ts";
@@ -10,7 +10,7 @@ import type { JsonValue } from "../../src/shared/canonical-json.ts";
 import { recordLengthWord } from "../../src/shared/event-record.ts";
 import type { RecordedCommand, SessionHeader } from "../../src/shared/session.ts";
 
-/** Without a new seal. */
+/** Runs SQL on the file without updating its seal. */
 export function edit(path: string, sql: string): void {
 	const database = Database.open(path, "write");
 	try {
@@ -27,7 +27,7 @@ export interface Forgery {
 	readonly records?: (words: Int32Array, block: number) => void;
 }
 
-/** Writes the first run anew, with a seal that fits. */
+/** Rewrites the first run with the given changes and a valid seal. */
 export function forge(path: string, { header = {}, commands = (all) => all, records = () => {} }: Forgery): void {
 	const session = openSession(path);
 	const target = `${path}.new`;
@@ -36,9 +36,9 @@ export function forge(path: string, { header = {}, commands = (all) => all, reco
 	for (const command of commands([...session.commands()])) writer.writeCommand(0, command);
 	const events = [...session.events()];
 	for (const { block, eventCount, fromUs, untilUs, digest } of session.blocks()) {
-		const own = events.slice(block * blockEvents, block * blockEvents + eventCount);
+		const blockEventList = events.slice(block * blockEvents, block * blockEvents + eventCount);
 		const words = Int32Array.from(
-			own.flatMap((event) => [...event.words.subarray(event.start, event.start + (event.words[event.start + recordLengthWord] as number))]),
+			blockEventList.flatMap((event) => [...event.words.subarray(event.start, event.start + (event.words[event.start + recordLengthWord] as number))]),
 		);
 		records(words, block);
 		const parts = packRun({ words, wordCount: words.length, storedCount: eventCount, prefixed: false });

@@ -1,7 +1,4 @@
-/**
- * A crowd, a balancer and web servers on the real kernel, for tests of whole services: builds the plan,
- * runs it inline, and answers the questions that claims are made of. Wants no lab file.
- */
+/** Runs a crowd, a load balancer and web servers inline on the real kernel, without a lab file, and offers queries for service tests. */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import type { PlainValue } from "../../src/core/node-api.ts";
@@ -18,14 +15,14 @@ export interface FrontDoor {
 	readonly webServer?: Config;
 	readonly servers?: number;
 	readonly cores?: number;
-	/** Of every link. */
+	/** Link model of all links. */
 	readonly physics?: Partial<LinkModel>;
-	/** Of the links between the balancer and the servers alone. */
+	/** Overrides for the links between the balancer and the servers. */
 	readonly serverPhysics?: Partial<LinkModel>;
 	readonly story?: readonly (readonly [atUs: number, line: string])[];
 	readonly untilUs?: number;
 	readonly seed?: number;
-	/** Called about every 100 ms of virtual time. */
+	/** Called every 100 ms of simulation time. */
 	readonly look?: (kernel: Kernel) => void;
 }
 
@@ -44,15 +41,15 @@ export class FrontDoorRun {
 	readonly list: EventList;
 	readonly untilUs: number;
 
-	constructor(door: FrontDoor) {
-		const plan = planOf(door);
+	constructor(options: FrontDoor) {
+		const plan = buildPlan(options);
 		this.untilUs = plan.untilUs;
-		this.kernel = new Kernel({ plan, seed: door.seed ?? 1, executor: new InlineExecutor(registry) });
+		this.kernel = new Kernel({ plan, seed: options.seed ?? 1, executor: new InlineExecutor(registry) });
 		this.list = new EventList(plan);
 		this.kernel.log.observe(this.list);
 		for (let atUs = 100_000; atUs < plan.untilUs; atUs += 100_000) {
 			this.kernel.advance({ untilUs: atUs });
-			door.look?.(this.kernel);
+			options.look?.(this.kernel);
 		}
 		this.kernel.advance({ untilUs: plan.untilUs });
 	}
@@ -69,7 +66,7 @@ export class FrontDoorRun {
 			});
 	}
 
-	/** Requests sent to a server (or to all), in a half-open span of time. */
+	/** Requests sent to a server (or to any, if undefined) in [fromUs, toUs). */
 	requestsTo(server: string | undefined, fromUs = 0, toUs = Number.POSITIVE_INFINITY): ListedEvent[] {
 		return this.list
 			.of("messageSent", "balancer")
@@ -85,23 +82,23 @@ export class FrontDoorRun {
 		return this.kernel.inspect(this.kernel.plan.nodes.findIndex(({ name }) => name === node))?.[service] ?? {};
 	}
 
-	/** The busiest window of one second of a server: 0..1 of all its cores. */
+	/** A server's peak utilisation over any one-second window, from 0 to 1 across all cores. */
 	maxUtilisation(server: string): number {
 		const cores = this.kernel.plan.nodes.find(({ name }) => name === server)?.cores ?? 1;
 		return busiestSecondUs(this.list.of("computeFinished", server)) / (cores * 1_000_000);
 	}
 }
 
-export function runFrontDoor(door: FrontDoor): FrontDoorRun {
-	return new FrontDoorRun(door);
+export function runFrontDoor(options: FrontDoor): FrontDoorRun {
+	return new FrontDoorRun(options);
 }
 
 export function serverNames(servers = 5): string[] {
 	return Array.from({ length: servers }, (_, index) => `web-${index + 1}`);
 }
 
-function planOf(door: FrontDoor) {
-	const { crowd, balancer, webServer, servers = 5, cores = 1, physics = {}, serverPhysics = {}, story = [], untilUs = 10_000_000 } = door;
+function buildPlan(options: FrontDoor) {
+	const { crowd, balancer, webServer, servers = 5, cores = 1, physics = {}, serverPhysics = {}, story = [], untilUs = 10_000_000 } = options;
 	const web: TinyNode = { role: "web", cores, services: [{ service: "web-server", config: { meanWork: "4ms", ...webServer } }] };
 	const nodes: { readonly [name: string]: TinyNode } = {
 		crowd: { role: "client", services: [{ service: "crowd", config: { target: "balancer", visitors: 1_000, ratePerSecond: 500, ...crowd } }] },
@@ -113,8 +110,8 @@ function planOf(door: FrontDoor) {
 }
 
 /**
- * The most work in any window of one second, in microseconds of CPU time. The work done up to an instant
- * is a line of straight pieces, so the extreme windows begin or end where a piece does.
+ * Returns the most CPU time used in any one-second window. Cumulative CPU time is piecewise linear, so the busiest window starts or
+ * ends at a breakpoint.
  */
 function busiestSecondUs(computed: readonly ListedEvent[]): number {
 	const edges = computed.flatMap(({ atUs, fields }) => [
@@ -122,27 +119,27 @@ function busiestSecondUs(computed: readonly ListedEvent[]): number {
 		[atUs, -1],
 	]) as [number, number][];
 	edges.sort((a, b) => a[0] - b[0]);
-	const instants = [0];
-	const done = [0];
+	const breakpointsUs = [0];
+	const cumulativeUs = [0];
 	const slopes = [0];
-	let busy = 0;
+	let busyCores = 0;
 	for (const [atUs, change] of edges) {
-		const last = instants.length - 1;
-		done.push((done[last] as number) + busy * (atUs - (instants[last] as number)));
-		instants.push(atUs);
-		busy += change;
-		slopes.push(busy);
+		const last = breakpointsUs.length - 1;
+		cumulativeUs.push((cumulativeUs[last] as number) + busyCores * (atUs - (breakpointsUs[last] as number)));
+		breakpointsUs.push(atUs);
+		busyCores += change;
+		slopes.push(busyCores);
 	}
-	const doneBy = (atUs: number): number => {
+	const cpuTimeUntil = (atUs: number): number => {
 		let low = 0;
-		let high = instants.length - 1;
+		let high = breakpointsUs.length - 1;
 		while (low < high) {
 			const middle = (low + high + 1) >>> 1;
-			if ((instants[middle] as number) <= atUs) low = middle;
+			if ((breakpointsUs[middle] as number) <= atUs) low = middle;
 			else high = middle - 1;
 		}
-		return (done[low] as number) + (slopes[low] as number) * (atUs - (instants[low] as number));
+		return (cumulativeUs[low] as number) + (slopes[low] as number) * (atUs - (breakpointsUs[low] as number));
 	};
-	const starts = instants.flatMap((atUs) => [atUs, Math.max(0, atUs - 1_000_000)]);
-	return starts.reduce((most, startUs) => Math.max(most, doneBy(startUs + 1_000_000) - doneBy(startUs)), 0);
+	const starts = breakpointsUs.flatMap((atUs) => [atUs, Math.max(0, atUs - 1_000_000)]);
+	return starts.reduce((max, startUs) => Math.max(max, cpuTimeUntil(startUs + 1_000_000) - cpuTimeUntil(startUs)), 0);
 }

@@ -1,4 +1,4 @@
-/** Whether things are let go of: looked at through weak references, once all that nobody holds was collected. For tests. */
+/** Leak detection for tests: objects that survive garbage collection, and open files. */
 import { readdirSync, readlinkSync } from "node:fs";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
@@ -6,29 +6,29 @@ import { runInNewContext } from "node:vm";
 setFlagsFromString("--expose-gc");
 const collect = runInNewContext("gc") as () => void;
 
-/** A turn or two is enough for what is free; what somebody still holds is held however often one looks. */
+/** Unreachable objects are collected within a turn or two of the event loop; leaked ones survive any number of turns. */
 const turnsMax = 30;
 
-/** @returns how many of them somebody holds for good */
-export async function heldOf(things: readonly WeakRef<object>[]): Promise<number> {
-	let held = things.length;
-	for (let turn = 0; turn < turnsMax && held > 0; turn++) {
+/** Forces garbage collection and returns how many of the objects are still reachable. */
+export async function heldOf(refs: readonly WeakRef<object>[]): Promise<number> {
+	let retained = refs.length;
+	for (let turn = 0; turn < turnsMax && retained > 0; turn++) {
 		await new Promise(setImmediate);
 		collect();
-		held = things.filter((thing) => thing.deref() !== undefined).length;
+		retained = refs.filter((ref) => ref.deref() !== undefined).length;
 	}
-	return held;
+	return retained;
 }
 
-/** Files that this process has open under a folder; where the system does not tell, none. */
+/** Files under a folder that this process has open. Linux only; empty elsewhere. */
 export function openUnder(folder: string): readonly string[] {
 	if (process.platform !== "linux") return [];
-	return readdirSync("/proc/self/fd").flatMap((number) => {
+	return readdirSync("/proc/self/fd").flatMap((fd) => {
 		try {
-			const path = readlinkSync(`/proc/self/fd/${number}`);
+			const path = readlinkSync(`/proc/self/fd/${fd}`);
 			return path.startsWith(folder) ? [path] : [];
 		} catch {
-			return []; // closed meanwhile: the one that lists them is among them
+			return []; // Closed since the listing, like the descriptor that `readdirSync` itself used.
 		}
 	});
 }

@@ -1,9 +1,8 @@
 /**
- * Reads marks as the import of each platform does, and forgives nothing: the columns that it looks for, and how it finds a
- * student.
+ * Strict parsers that mimic each platform's grade import: the columns it requires and how it identifies a student.
  *
- * @source Moodle, mod/assign/feedback/offline/importgradeslib.php; Canvas, lib/gradebook_importer.rb;
- *   Gradescope, https://gradescope-autograders.readthedocs.io/en/latest/specs/
+ * @source Moodle, mod/assign/feedback/offline/importgradeslib.php; Canvas, lib/gradebook_importer.rb; Gradescope,
+ * https://gradescope-autograders.readthedocs.io/en/latest/specs/
  */
 import { z } from "zod";
 import { parseCsv } from "./strict-csv.ts";
@@ -13,40 +12,40 @@ export interface ReadGrade {
 	readonly name: string;
 }
 
-const pointsIn = (cell: string | undefined): number | null => {
+const parsePoints = (cell: string | undefined): number | null => {
 	if (cell === undefined || cell === "") return null;
-	if (!/^\d+(\.\d+)?$/.test(cell)) throw new Error(`no number: ${cell}`);
+	if (!/^\d+(\.\d+)?$/.test(cell)) throw new Error(`not a number: ${cell}`);
 	return Number(cell);
 };
 
-/** By the number of the participant. */
+/** Returns grades by participant ID. */
 export function readMoodleWorksheet(text: string): ReadonlyMap<string, ReadGrade & { readonly comment: string }> {
 	const [header = [], ...rows] = parseCsv(text);
-	const at = (column: string): number => {
-		const place = header.indexOf(column);
-		if (place < 0) throw new Error(`the import finds no column "${column}"`);
-		return place;
+	const requireColumn = (column: string): number => {
+		const index = header.indexOf(column);
+		if (index < 0) throw new Error(`the import finds no column "${column}"`);
+		return index;
 	};
-	const [id, grade, comments, name] = [at("Identifier"), at("Grade"), at("Feedback comments"), at("Full name")];
-	at("Last modified (grade)");
+	const [id, grade, comments, name] = [requireColumn("Identifier"), requireColumn("Grade"), requireColumn("Feedback comments"), requireColumn("Full name")];
+	requireColumn("Last modified (grade)");
 	return new Map(
 		rows.map((row) => {
 			const participant = row[id] ?? "";
-			if (!participant.startsWith("Participant ")) throw new Error(`no participant: ${participant}`);
-			return [participant.slice("Participant ".length), { points: pointsIn(row[grade]), name: row[name] ?? "", comment: row[comments] ?? "" }];
+			if (!participant.startsWith("Participant ")) throw new Error(`invalid participant ID: ${participant}`);
+			return [participant.slice("Participant ".length), { points: parsePoints(row[grade]), name: row[name] ?? "", comment: row[comments] ?? "" }];
 		}),
 	);
 }
 
-/** By the number of the user. */
+/** Returns grades by user ID. */
 export function readCanvasGradebook(text: string, assignment: string): ReadonlyMap<string, ReadGrade> {
 	const [header = [], ...rows] = parseCsv(text);
 	const section = header.indexOf("Section");
 	if (header[0]?.includes("Student") !== true || header[1]?.includes("ID") !== true || section < 2) throw new Error("the header row is invalid");
-	const column = header.findIndex((name, place) => place > section && name.replace(/ \(\d+\)$/, "") === assignment);
+	const column = header.findIndex((name, index) => index > section && name.replace(/ \(\d+\)$/, "") === assignment);
 	if (column < 0) throw new Error(`no column for ${assignment}`);
-	if (rows[0]?.[0]?.includes("Points Possible") !== true) throw new Error("the second row says nothing of the points possible");
-	return new Map(rows.slice(1).map((row) => [row[1] ?? "", { points: pointsIn(row[column]), name: row[0] ?? "" }]));
+	if (rows[0]?.[0]?.includes("Points Possible") !== true) throw new Error("the second row is not 'Points Possible'");
+	return new Map(rows.slice(1).map((row) => [row[1] ?? "", { points: parsePoints(row[column]), name: row[0] ?? "" }]));
 }
 
 const visibility = z.enum(["hidden", "after_due_date", "after_published", "visible"]).optional();

@@ -1,4 +1,4 @@
-/** Entry of the threads that run the programs of faulty-services.ts. */
+/** Node thread entry point for the services in faulty-services.ts. */
 import { enterThread } from "../../src/main/threads/enter-thread.ts";
 import { hardRegistry } from "./faulty-services.ts";
 

@@ -1,13 +1,13 @@
 /**
- * Frames that nobody should send, drawn from the contract itself: requests that fit every schema and make no sense,
- * requests with one part spoiled, and noise. For tests.
+ * Fuzz input for the lab service, generated from the contract's schemas: valid but meaningless requests, requests with one corrupted
+ * field, and random bytes.
  */
 import fc from "fast-check";
 import type { z } from "zod";
 import { encode, type PlainValue } from "../../src/shared/codec.ts";
 import { type CallName, callNames, calls } from "../../src/shared/contract/calls.ts";
 
-/** Texts that some schema takes: names of what there is, of what there is not, and lines of every grammar. */
+/** Candidate strings: existing and unknown IDs and names, commands, filters and edge cases. */
 const texts = [
 	...["r1", "r999", "j1", "j999", "u1", "u999", "o1", "o999", "a".repeat(16), "a".repeat(24), "victim", "nobody", "ping", "no-such-lab"],
 	...["crash server-1", "crash web-*", "2s resume client", "cut a b", "node=server-1 kind=message", "text~/(((/", "../../etc/passwd", "con", "", "\0"],
@@ -15,7 +15,7 @@ const texts = [
 ];
 const numbers = [0, 1, 2, 7, 100, 1_000, 60_000, 1_000_000, 4_095, -1, -1_000_000, 0.01, 0.5, 1e9, Number.MAX_SAFE_INTEGER];
 
-/** What a schema says about itself, as far as it is needed here. */
+/** The part of Zod's internal schema definition that the generator needs. */
 interface Definition {
 	readonly type: string;
 	readonly innerType?: z.ZodType;
@@ -29,20 +29,20 @@ interface Definition {
 
 const definitionOf = (schema: z.ZodType): Definition => (schema as unknown as { readonly _zod: { readonly def: Definition } })._zod.def;
 
-function ofPool(schema: z.ZodType, pool: readonly PlainValue[]): fc.Arbitrary<PlainValue> {
-	const taken = pool.filter((value) => schema.safeParse(value).success);
-	if (taken.length === 0) throw new Error("nothing in the pool fits this schema: add what does");
-	return fc.constantFrom(...taken);
+function fromPool(schema: z.ZodType, pool: readonly PlainValue[]): fc.Arbitrary<PlainValue> {
+	const accepted = pool.filter((value) => schema.safeParse(value).success);
+	if (accepted.length === 0) throw new Error("no value in the pool matches this schema; add one");
+	return fc.constantFrom(...accepted);
 }
 
-/** Values that the schema takes. */
-function fitting(schema: z.ZodType): fc.Arbitrary<PlainValue> {
+/** Generates values that the schema accepts. */
+function validValues(schema: z.ZodType): fc.Arbitrary<PlainValue> {
 	const { type, innerType, element, options, shape, values, entries, valueType } = definitionOf(schema);
 	switch (type) {
 		case "string":
-			return ofPool(schema, texts);
+			return fromPool(schema, texts);
 		case "number":
-			return ofPool(schema, numbers);
+			return fromPool(schema, numbers);
 		case "boolean":
 			return fc.boolean();
 		case "literal":
@@ -52,19 +52,19 @@ function fitting(schema: z.ZodType): fc.Arbitrary<PlainValue> {
 		case "custom":
 			return fc.uint8Array({ maxLength: 64 });
 		case "nullable":
-			return fc.oneof(fc.constant(null), fitting(innerType as z.ZodType));
+			return fc.oneof(fc.constant(null), validValues(innerType as z.ZodType));
 		case "optional":
-			return fc.option(fitting(innerType as z.ZodType), { nil: undefined as unknown as null });
+			return fc.option(validValues(innerType as z.ZodType), { nil: undefined as unknown as null });
 		case "union":
-			return fc.oneof(...(options ?? []).map(fitting));
+			return fc.oneof(...(options ?? []).map(validValues));
 		case "array":
-			return fc.array(fitting(element as z.ZodType), { maxLength: 3 });
+			return fc.array(validValues(element as z.ZodType), { maxLength: 3 });
 		case "record":
-			return fc.dictionary(fc.constantFrom("visitors", "servers", "__proto__"), fitting(valueType as z.ZodType), { maxKeys: 2 });
+			return fc.dictionary(fc.constantFrom("visitors", "servers", "__proto__"), validValues(valueType as z.ZodType), { maxKeys: 2 });
 		case "object":
-			return fc.record(Object.fromEntries(Object.entries(shape ?? {}).map(([field, inner]) => [field, fitting(inner)])));
+			return fc.record(Object.fromEntries(Object.entries(shape ?? {}).map(([field, inner]) => [field, validValues(inner)])));
 		default:
-			throw new Error(`a schema of a kind that is new here: ${type}`);
+			throw new Error(`unsupported schema type: ${type}`);
 	}
 }
 
@@ -77,23 +77,23 @@ const junk: fc.Arbitrary<PlainValue> = fc.oneof(
 	fc.constant(JSON.parse('{"__proto__":{"kind":"call"},"constructor":1}') as PlainValue),
 );
 
-/** One field is something else, or gone, or one too many. */
-const spoiled = (request: fc.Arbitrary<PlainValue>): fc.Arbitrary<PlainValue> =>
-	fc.tuple(request, junk, fc.nat(), fc.constantFrom("changed", "gone", "added")).map(([whole, rubbish, at, how]) => {
-		const fields = Object.entries(whole as { readonly [field: string]: PlainValue });
-		const [field = "", value = null] = fields[at % Math.max(1, fields.length)] ?? [];
-		if (how === "added" || fields.length === 0) return { ...(whole as object), unexpected: rubbish } as PlainValue;
-		const kept = fields.filter(([name]) => name !== field);
-		// Junk that happens to be what was there before spoils nothing.
-		return Object.fromEntries(how === "gone" || rubbish === value ? kept : [...kept, [field, rubbish]]) as PlainValue;
+/** Changes, removes or adds one field. */
+const corrupted = (request: fc.Arbitrary<PlainValue>): fc.Arbitrary<PlainValue> =>
+	fc.tuple(request, junk, fc.nat(), fc.constantFrom("changed", "gone", "added")).map(([valid, junkValue, position, mutation]) => {
+		const fields = Object.entries(valid as { readonly [field: string]: PlainValue });
+		const [field = "", value = null] = fields[position % Math.max(1, fields.length)] ?? [];
+		if (mutation === "added" || fields.length === 0) return { ...(valid as object), unexpected: junkValue } as PlainValue;
+		const otherFields = fields.filter(([name]) => name !== field);
+		// Junk that equals the original value would corrupt nothing, so the field is removed instead.
+		return Object.fromEntries(mutation === "gone" || junkValue === value ? otherFields : [...otherFields, [field, junkValue]]) as PlainValue;
 	});
 
-/** What starts runs or measures the computer takes too long to do it thousands of times: these requests are sent with a mistake only. */
-const costly: ReadonlySet<CallName> = new Set(["runs.start", "runs.again", "runs.continue", "runs.fork", "jobs.coupling", "assignments.make"]);
+/** Calls that start runs or benchmarks are too slow to make thousands of times, so they are only sent corrupted. */
+const expensiveCalls: ReadonlySet<CallName> = new Set(["runs.start", "runs.again", "runs.continue", "runs.fork", "jobs.coupling", "assignments.make"]);
 
 export interface HostileFrame {
 	readonly bytes: Uint8Array;
-	/** Which call it asks for, by which number; null where that cannot be known. */
+	/** The call's name and ID; null for noise. */
 	readonly call: { readonly name: string; readonly id: number } | null;
 }
 
@@ -102,35 +102,35 @@ interface Call {
 	readonly request: PlainValue;
 }
 
-const calling: fc.Arbitrary<Call> = fc.constantFrom(...callNames).chain((name) => {
-	const whole = fitting(calls[name].request);
-	const requests = costly.has(name) ? spoiled(whole) : fc.oneof({ arbitrary: whole, weight: 2 }, { arbitrary: spoiled(whole), weight: 1 });
+const randomCall: fc.Arbitrary<Call> = fc.constantFrom(...callNames).chain((name) => {
+	const valid = validValues(calls[name].request);
+	const requests = expensiveCalls.has(name) ? corrupted(valid) : fc.oneof({ arbitrary: valid, weight: 2 }, { arbitrary: corrupted(valid), weight: 1 });
 	return requests.map((request) => ({ name, request }));
 });
 
-const numbered = ({ name, request }: Call, id: number): Uint8Array => encode({ kind: "call", id, call: name, request });
-/** Calls have numbers from here on; what noise makes of a call has others. */
+const encodeCall = ({ name, request }: Call, id: number): Uint8Array => encode({ kind: "call", id, call: name, request });
+/** First call ID. It is large so that IDs decoded from noise do not collide with it. */
 const firstId = 1_000_000_000;
 
 const noise: fc.Arbitrary<Uint8Array> = fc.oneof(
 	fc.uint8Array({ maxLength: 64 }),
 	junk.map(encode),
-	fc.tuple(calling, fc.nat(), fc.integer({ min: 0, max: 255 })).map(([call, at, byte]) => {
-		const flipped = numbered(call, 1).slice();
-		flipped[at % flipped.length] = byte;
+	fc.tuple(randomCall, fc.nat(), fc.integer({ min: 0, max: 255 })).map(([call, position, byte]) => {
+		const flipped = encodeCall(call, 1).slice();
+		flipped[position % flipped.length] = byte;
 		return flipped;
 	}),
-	fc.tuple(calling, fc.nat()).map(([call, at]) => {
-		const whole = numbered(call, 1);
-		return whole.slice(0, at % whole.length);
+	fc.tuple(randomCall, fc.nat()).map(([call, position]) => {
+		const valid = encodeCall(call, 1);
+		return valid.slice(0, position % valid.length);
 	}),
 );
 
-/** Always the same for a seed; every call has a number of its own. */
+/** Deterministic for a seed. Every call has a unique ID. */
 export function hostileFrames({ seed, count }: { readonly seed: number; readonly count: number }): readonly HostileFrame[] {
-	const drawn = fc.sample(fc.oneof({ arbitrary: calling, weight: 4 }, { arbitrary: noise, weight: 1 }), { seed, numRuns: count });
-	return drawn.map((frame, place) => {
-		const id = firstId + place;
-		return frame instanceof Uint8Array ? { bytes: frame, call: null } : { bytes: numbered(frame, id), call: { name: frame.name, id } };
+	const samples = fc.sample(fc.oneof({ arbitrary: randomCall, weight: 4 }, { arbitrary: noise, weight: 1 }), { seed, numRuns: count });
+	return samples.map((frame, index) => {
+		const id = firstId + index;
+		return frame instanceof Uint8Array ? { bytes: frame, call: null } : { bytes: encodeCall(frame, id), call: { name: frame.name, id } };
 	});
 }

@@ -1,7 +1,6 @@
 /**
- * Jobs with random faults: three nodes with the database, three nodes that run jobs and store checkpoints on two drives
- * each, and a user at a shell. Every fourth seed has no file system, and checkpoints are in the database. At the end, the
- * content of the database is checked.
+ * Runs jobs under faults: three database nodes, three workers that store checkpoints on two drives each, and a user at a shell.
+ * Without the file system (`hasFiles` false), checkpoints go to the database. The database contents are checked at the end.
  */
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { effectKey, type JobRecord } from "../../src/os/jobs/records.ts";
@@ -28,9 +27,9 @@ export interface JobsFaultLab {
 }
 
 export interface JobsFaultRun {
-	/** All errors, as sentences. */
+	/** Descriptions of everything that went wrong. */
 	readonly problems: readonly string[];
-	/** The lines of the user, with the answers. */
+	/** The user's commands with their answers. */
 	readonly told: readonly { readonly line: string; readonly answer: string | null }[];
 	/** How often a job continued without its checkpoint. */
 	readonly lostCheckpoints: number;
@@ -39,7 +38,7 @@ export interface JobsFaultRun {
 export const jobsRegistry = new Map([...all, ["probe", probeDefinition]]);
 
 export const machines = ["m1", "m2", "m3"] as const;
-const keepers = ["k1", "k2", "k3"] as const;
+const storeNodes = ["k1", "k2", "k3"] as const;
 
 export function jobsPlan(lab: JobsFaultLab): Plan {
 	const { hasFiles, lossRatio = 0, tornRatio = 0, readErrorRatio = 0, capacityBytes = 1_000_000 } = lab;
@@ -65,7 +64,7 @@ export function jobsPlan(lab: JobsFaultLab): Plan {
 	return tinyPlan(
 		{
 			nodes: {
-				...Object.fromEntries(keepers.map((name) => [name, supervisor])),
+				...Object.fromEntries(storeNodes.map((name) => [name, supervisor])),
 				...Object.fromEntries(machines.map((name) => [name, machine])),
 				user: { services: [{ service: "shell", config: {} }] },
 				probe: { services: ["probe"] },
@@ -86,9 +85,9 @@ const crashedId = kindId("nodeCrashed");
 const crashReason = offsetOf("nodeCrashed", "reason");
 const lineId = kindId("logLine");
 
-class Watch implements EventObserver {
+class JobsObserver implements EventObserver {
 	readonly kindIds = new Set([askedId, answeredId, crashedId, lineId]);
-	/** By number of the request. */
+	/** By request sequence number. */
 	readonly told = new Map<number, { readonly line: string; readonly answer: string | null }>();
 	readonly problems: string[] = [];
 	table = "";
@@ -114,13 +113,13 @@ class Watch implements EventObserver {
 	}
 }
 
-/** Differences from a run without faults. */
+/** Checks the probe's dump of the database for differences from a fault-free run. */
 export function wrongIn(answer: string): readonly string[] {
 	const entries = probed(answer);
 	if (entries === null) return [`in the end: ${answer || "nobody answers"}`];
-	const left = under(entries, "jobs/").filter(([rest]) => rest !== "last");
+	const leftovers = under(entries, "jobs/").filter(([rest]) => rest !== "last");
 	return [
-		...left.map(([rest]) => `checkpoint ${rest} was left behind`),
+		...leftovers.map(([rest]) => `checkpoint ${rest} was left behind`),
 		...under<JobRecord>(entries, "job/").flatMap(([, { id, state, done, steps }]) => {
 			const effects = (entries[effectKey(id)] as number | undefined) ?? 0;
 			return [
@@ -134,18 +133,18 @@ export function wrongIn(answer: string): readonly string[] {
 
 export function runJobsFaults(lab: JobsFaultLab, seed: number): JobsFaultRun {
 	const plan = jobsPlan(lab);
-	const watch = new Watch(plan);
-	const { watch: verdicts } = judgedRun({ plan, registry: jobsRegistry, seed }, watch);
-	const broken = verdicts.verdicts().flatMap(({ name, breach }) => (breach === null ? [] : [`${name}: ${breach.what}`]));
-	const { told, table, lostCheckpoints } = watch;
-	return { problems: [...watch.problems, ...broken, ...wrongIn(table)], told: [...told.values()], lostCheckpoints };
+	const observer = new JobsObserver(plan);
+	const { watch: invariants } = judgedRun({ plan, registry: jobsRegistry, seed }, observer);
+	const violations = invariants.verdicts().flatMap(({ name, breach }) => (breach === null ? [] : [`${name}: ${breach.what}`]));
+	const { told: exchanges, table, lostCheckpoints } = observer;
+	return { problems: [...observer.problems, ...violations, ...wrongIn(table)], told: [...exchanges.values()], lostCheckpoints };
 }
 
 /** Time to detect a crash, for the reservation of a writer and the lease of a steward to expire, and to finish the work. */
 export const jobsBoundUs = 4_000_000;
 
-/** All valid answers to each line; users do not notice faults. */
-const right: { readonly [line: string]: RegExp } = {
+/** Valid answers by command prefix. Faults must not be visible to the user. */
+const validAnswers: { readonly [line: string]: RegExp } = {
 	"run primes 400000": /^there are 33860 primes up to 400000$/,
 	"run collatz 8000": /^the longest chain below 8000 starts at 6171 and has 262 numbers$/,
 	"run primes 300000": /^there are 25997 primes up to 300000$/,
@@ -155,12 +154,12 @@ const right: { readonly [line: string]: RegExp } = {
 };
 
 /** Wrong and missing answers. */
-export function wrongAnswers(told: readonly { readonly line: string; readonly answer: string | null }[]): readonly string[] {
-	const isKilling = told.some(({ line }) => line === "kill 2");
-	return told.flatMap(({ line, answer }) => {
+export function wrongAnswers(exchanges: readonly { readonly line: string; readonly answer: string | null }[]): readonly string[] {
+	const isKilling = exchanges.some(({ line }) => line === "kill 2");
+	return exchanges.flatMap(({ line, answer }) => {
 		if (answer === null) return [`${line} was not answered within ${jobsBoundUs / 1_000_000} s of the healing`];
-		const known = Object.entries(right).find(([begin]) => line.startsWith(begin))?.[1];
+		const pattern = Object.entries(validAnswers).find(([prefix]) => line.startsWith(prefix))?.[1];
 		if (isKilling && line.startsWith("run") && answer === "job 2: stopped by its user") return [];
-		return known?.test(answer) ? [] : [`${line} was answered ${answer}`];
+		return pattern?.test(answer) ? [] : [`${line} was answered ${answer}`];
 	});
 }

@@ -6,7 +6,7 @@ import { judgedRun } from "./judged-run.ts";
 import { tinyPlan } from "./tiny-plan.ts";
 
 export interface JobsLab {
-	/** Lines typed at the laptop. */
+	/** Commands typed at the laptop's shell. */
 	readonly lines: readonly (readonly [atUs: number, line: string])[];
 	readonly story?: readonly (readonly [atUs: number, line: string])[];
 	readonly workers?: number;
@@ -19,9 +19,9 @@ export interface JobsLab {
 export interface JobsRun {
 	readonly list: EventList;
 	readonly answers: readonly unknown[];
-	/** Decoded facts with a name. */
+	/** Decoded facts with the given name. */
 	facts(name: string): readonly { readonly node: string; readonly atUs: number; readonly value: { readonly [field: string]: PlainValue } }[];
-	/** Violated invariants, as sentences. */
+	/** Descriptions of service crashes and violated invariants. */
 	readonly broken: readonly string[];
 }
 

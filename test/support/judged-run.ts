@@ -1,4 +1,4 @@
-/** A complete run of a plan on the real kernel, in this thread, with the invariants of its services. */
+/** Runs a plan to its end inline on the real kernel, checking the invariants of its services. */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { InvariantWatch, invariantsOf } from "../../src/core/invariants.ts";
 import { Kernel } from "../../src/core/kernel.ts";
@@ -7,7 +7,7 @@ import type { ServiceRegistry } from "../../src/core/node-api.ts";
 import type { Plan } from "../../src/shared/plan.ts";
 
 export interface JudgedRun {
-	/** At the end of the run. */
+	/** The kernel in its final state. */
 	readonly kernel: Kernel;
 	readonly watch: InvariantWatch;
 }

@@ -1,4 +1,4 @@
-/** Labs of resources/labs as tests run them: compiled, run to an instant, judged. A new lab's folder is found by itself. */
+/** Compiles and runs the labs in resources/labs and evaluates their checks. New labs are discovered automatically. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { CheckSet } from "../../src/core/checks/check-set.ts";
 import type { Executor } from "../../src/core/executor.ts";
@@ -28,18 +28,18 @@ export function labPlan(lab: string, overrides: LabOverrides = {}, text = labTex
 }
 
 export interface LabOutcome {
-	/** Ids of the checks that did not pass. */
+	/** IDs of the checks that did not pass, including undecided ones. */
 	readonly failures: readonly string[];
-	/** Ids of those that failed, and were not merely undecided. */
+	/** IDs of the checks that failed, excluding undecided ones. */
 	readonly failed: readonly string[];
 	readonly events: number;
-	/** Number of events and digest. */
+	/** Event count and digest. */
 	readonly fingerprint: string;
 }
 
 export interface LabRunOptions {
 	readonly executor?: Executor;
-	/** Short of the lab's end: what the checks then say is not asked. */
+	/** Stops the run early. Checks are not evaluated if this is before the lab's end. */
 	readonly untilUs?: number;
 	readonly observers?: readonly EventObserver[];
 }
@@ -50,22 +50,22 @@ export function runPlan(
 	{ executor = new InlineExecutor(registry), untilUs = plan.untilUs, observers = [] }: LabRunOptions = {},
 ): LabOutcome {
 	const kernel = new Kernel({ plan, seed, executor });
-	const board = new CheckSet(plan, registry);
-	kernel.log.observe(board);
+	const checks = new CheckSet(plan, registry);
+	kernel.log.observe(checks);
 	for (const observer of observers) kernel.log.observe(observer);
 	kernel.advance({ untilUs });
-	const open = untilUs < plan.untilUs ? [] : board.verdicts(untilUs).filter(({ ok }) => !ok);
+	const notPassed = untilUs < plan.untilUs ? [] : checks.verdicts(untilUs).filter(({ ok }) => !ok);
 	const { eventCount } = kernel.log;
 	const fingerprint = `${eventCount} events ${kernel.log.digest()}`;
 	kernel.close();
-	const failures = open.map(({ id }) => id);
-	const failed = open.flatMap(({ id, result }) => (result === "failed" ? [id] : []));
+	const failures = notPassed.map(({ id }) => id);
+	const failed = notPassed.flatMap(({ id, result }) => (result === "failed" ? [id] : []));
 	return { failures, failed, events: eventCount, fingerprint };
 }
 
 /**
- * Labs whose runs are very long, on a cluster of less than a third: the same racks, regions and story, and fewer machines
- * with fewer drives. What is lost there is lost in the large one all the more.
+ * Parameters that shrink long-running labs to under a third of the cluster: the same racks, regions and scenario, with fewer
+ * machines and drives. Data loss in the small cluster implies data loss in the full one.
  */
 export const smaller: { readonly [lab: string]: NonNullable<LabOverrides["parameters"]> } = {
 	"ten-thousand-drives": { machinesEach: "3", drivesEach: "110", sparesEach: "10" },

@@ -1,5 +1,5 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: lab files name parameters so
-/** Small labs as their authors write them, and the compiler's answer to a text: a plan, or what is wrong with it. */
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: lab files use this syntax for parameters
+/** Sample lab files, and helpers that compile a lab's text to a plan or to its errors. */
 import { expect } from "vitest";
 import type { PlainValue } from "../../src/shared/codec.ts";
 import { QuorateError } from "../../src/shared/errors.ts";
@@ -33,7 +33,7 @@ export function refusal(text: string, overrides: LabOverrides = {}): QuorateErro
 	throw new Error("the lab was accepted");
 }
 
-/** The problems told, one an entry. */
+/** Returns the compiler's error messages, one per problem. */
 export function problems(text: string): readonly string[] {
 	const error = refusal(text);
 	expect(error.code).toBe("lab-invalid");

@@ -1,4 +1,4 @@
-/** A lab service with a library of its own, and windows on it that need no host. For tests. */
+/** A lab service with a temporary session library, and in-process clients that need neither Electron nor a web server. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,19 +7,19 @@ import type { CallRequest } from "../../src/shared/contract/calls.ts";
 import { type ByteTransport, LabClient } from "../../src/shared/contract/client.ts";
 import type { Push, PushName } from "../../src/shared/contract/pushes.ts";
 
-/** Carries frames between a client and a service in one process; a turn of the loop lies between the ends. */
+/** In-process transport between a client and the service. Each frame arrives on a later turn of the event loop. */
 class DirectTransport implements ByteTransport {
-	#take: (frame: Uint8Array) => void = () => {};
-	#end: (reason: string) => void = () => {};
+	#frameListener: (frame: Uint8Array) => void = () => {};
+	#closeListener: (reason: string) => void = () => {};
 	readonly #connection: ReturnType<LabService["connect"]>;
 	readonly #service: LabService;
 
 	constructor(service: LabService) {
 		this.#service = service;
 		this.#connection = service.connect({
-			send: (frame) => setImmediate(() => this.#take(frame.slice())),
+			send: (frame) => setImmediate(() => this.#frameListener(frame.slice())),
 			backlogBytes: () => 0,
-			close: (reason) => this.#end(reason),
+			close: (reason) => this.#closeListener(reason),
 		});
 	}
 
@@ -27,12 +27,12 @@ class DirectTransport implements ByteTransport {
 		setImmediate(() => this.#connection.receive(frame.slice()));
 	}
 
-	onFrame(take: (frame: Uint8Array) => void): void {
-		this.#take = take;
+	onFrame(listener: (frame: Uint8Array) => void): void {
+		this.#frameListener = listener;
 	}
 
-	onClose(take: (reason: string) => void): void {
-		this.#end = take;
+	onClose(listener: (reason: string) => void): void {
+		this.#closeListener = listener;
 	}
 
 	close(): void {
@@ -47,7 +47,7 @@ export interface TestLab {
 	close(): Promise<void>;
 }
 
-/** @param abilities of the host, besides the usual ones */
+/** @param abilities overrides for the default host capabilities */
 export function testLab(folder = mkdtempSync(join(tmpdir(), "quorate-lab-")), abilities: Partial<HostAbilities> = {}): TestLab {
 	const service = new LabService({
 		host: { name: "web", appVersion: "0.0.0", platform: "test", saveFile: async ({ ticket }) => ({ kind: "download", url: `/files/${ticket}` }), ...abilities },
@@ -65,8 +65,8 @@ export function testLab(folder = mkdtempSync(join(tmpdir(), "quorate-lab-")), ab
 	};
 }
 
-/** A start of a lab with nothing out of the ordinary. */
-export function startOf(lab: string, wishes: Partial<CallRequest<"runs.start">> = {}): CallRequest<"runs.start"> {
+/** A `runs.start` request with default options. */
+export function startOf(lab: string, overrides: Partial<CallRequest<"runs.start">> = {}): CallRequest<"runs.start"> {
 	return {
 		lab,
 		variant: null,
@@ -79,16 +79,16 @@ export function startOf(lab: string, wishes: Partial<CallRequest<"runs.start">> 
 		startPaused: false,
 		exploreRaces: false,
 		session: null,
-		...wishes,
+		...overrides,
 	};
 }
 
-/** The next push of this name that is wanted. */
-export function nextPush<Name extends PushName>(client: LabClient, name: Name, isWanted: (content: Push<Name>) => boolean = () => true): Promise<Push<Name>> {
+/** Resolves with the next push of this name that satisfies the predicate. */
+export function nextPush<Name extends PushName>(client: LabClient, name: Name, predicate: (content: Push<Name>) => boolean = () => true): Promise<Push<Name>> {
 	return new Promise((resolve, reject) => {
-		const stop = client.on(name, (content) => {
-			if (!isWanted(content)) return;
-			stop();
+		const unsubscribe = client.on(name, (content) => {
+			if (!predicate(content)) return;
+			unsubscribe();
 			resolve(content);
 		});
 		client.onClose(reject);

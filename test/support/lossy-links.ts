@@ -1,7 +1,7 @@
-/** Lines that lose, double and reorder, for searches under faults. */
+/** A link model that drops, duplicates and reorders messages, for fault searches. */
 import type { LinkModel } from "../../src/shared/plan.ts";
 
-/** @param lossRatio 0..1; half as many messages come twice, and as many come out of order */
+/** @param lossRatio 0 to 1; also the reorder ratio, and twice the duplicate ratio */
 export function poorLines(lossRatio: number): Partial<LinkModel> {
 	return {
 		floorUs: 1_000,

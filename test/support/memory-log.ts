@@ -1,4 +1,4 @@
-/** A run of a lab's own, held in memory and read like one that was recorded. */
+/** Runs a lab into an in-memory event log that can be queried like a recorded session. */
 import { readFileSync } from "node:fs";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
@@ -8,7 +8,7 @@ import { registry } from "../../src/os/registry.ts";
 import { readUs, recordAtWord, recordLengthWord } from "../../src/shared/event-record.ts";
 import { compileLab } from "../../src/shared/lab/compile.ts";
 
-/** A log in memory, with a count of what was read of it. */
+/** Counts the events that queries read, so that tests can check their cost. */
 export class MemoryLog {
 	readonly kernel: Kernel;
 	readonly events: StoredEvent[] = [];
@@ -34,10 +34,10 @@ export class MemoryLog {
 		return this.kernel.plan.untilUs;
 	}
 
-	/** As somebody sees it who has the first so many events, or those of them that are stored. */
+	/** Opens the first `eventCount` events. Those that fail `isStored` are omitted, as at a lower detail level. */
 	open(eventCount = this.events.length, isStored: (event: StoredEvent) => boolean = () => true): OpenLog {
 		const events = this.events.filter((event) => event.index >= eventCount || isStored(event));
-		const count = (event: StoredEvent): StoredEvent => {
+		const countRead = (event: StoredEvent): StoredEvent => {
 			this.read++;
 			return event;
 		};
@@ -47,7 +47,7 @@ export class MemoryLog {
 			head: () => ({ untilUs: eventCount === 0 ? 0 : this.atUs(eventCount - 1) }),
 			commands: () => this.kernel.plan.story.map((command) => ({ ...command, origin: "lab" })),
 			*events({ fromIndex = 0, toIndex = Number.POSITIVE_INFINITY }: EventQuery) {
-				for (const event of events) if (event.index >= fromIndex && event.index <= Math.min(toIndex, eventCount - 1)) yield count(event);
+				for (const event of events) if (event.index >= fromIndex && event.index <= Math.min(toIndex, eventCount - 1)) yield countRead(event);
 			},
 		};
 		return { session: session as unknown as Session, branch: 0, eventCount };

@@ -1,4 +1,4 @@
-/** A log kept in memory, to be exported: what tests give to exports in the place of a session file. */
+/** An in-memory export source that replaces a session file in tests. */
 import type { EventLog } from "../../src/core/event-log.ts";
 import type { ExportSource } from "../../src/main/export/export.ts";
 import type { EventQuery, StoredEvent } from "../../src/main/session-store/reader.ts";
@@ -26,7 +26,7 @@ export class MemorySource implements ExportSource {
 		});
 	}
 
-	/** Narrowed as a file is: what an export did not ask for, it does not get. */
+	/** Applies the query's index and time ranges, as a session file does. */
 	*events({ fromIndex = 0, toIndex = Number.POSITIVE_INFINITY, fromUs = 0, toUs = Number.POSITIVE_INFINITY }: EventQuery = {}): Generator<StoredEvent> {
 		for (const stored of this.stored) {
 			const atUs = readUs(stored.words, stored.start + recordAtWord);

@@ -1,4 +1,4 @@
-/** A network without nodes: sends messages by hand, runs the clock forward as the kernel does, keeps what happened. */
+/** Test harness for the network alone, without nodes: injects messages, advances time as the kernel does, and records the outcome. */
 
 import { InFlightMessage } from "../../src/core/network/flight.ts";
 import { Network } from "../../src/core/network/network.ts";
@@ -10,12 +10,12 @@ import type { LinkPlan, Plan } from "../../src/shared/plan.ts";
 import { frontPlan, nodePlan } from "./plans.ts";
 
 export interface GraphOptions {
-	/** Default: as many as the links need, after `switches`. */
+	/** Number of nodes, 2 by default. In links, switch indices follow the node indices. */
 	readonly nodes?: number;
 	readonly switches?: number;
 }
 
-/** Nodes n0, n1, ... then switches s0, s1, ..., joined by the links given. */
+/** A plan with nodes n0, n1, ..., switches s0, s1, ... and the given links. */
 export function graph(links: readonly LinkPlan[], { nodes = 2, switches = 0 }: GraphOptions = {}): Plan {
 	return frontPlan({
 		nodes: Array.from({ length: nodes }, (_, i) => nodePlan(`n${i}`)),
@@ -43,7 +43,7 @@ export interface SendOptions {
 
 export class NetworkWorld implements NetworkLog {
 	readonly network: Network;
-	/** One line an event: `instant what from#sequence.copy ...`. */
+	/** One line per network event: `atUs kind from#sequence.copy ...`. */
 	readonly lines: string[] = [];
 	readonly arrivals: Arrival[] = [];
 	readonly down = new Set<number>();
@@ -89,13 +89,13 @@ export class NetworkWorld implements NetworkLog {
 	send({ atUs = 0, from = 0, to = 1, sequence = this.#sequence + 1, bodyBytes = 36 }: SendOptions = {}): number {
 		this.#sequence = sequence;
 		this.runTo(atUs);
-		const flight = new InFlightMessage();
-		flight.from = from;
-		flight.to = to;
-		flight.sequence = sequence;
-		flight.sentUs = atUs;
-		flight.body = wholeOf(new Uint8Array(bodyBytes));
-		this.network.send(flight);
+		const message = new InFlightMessage();
+		message.from = from;
+		message.to = to;
+		message.sequence = sequence;
+		message.sentUs = atUs;
+		message.body = wholeOf(new Uint8Array(bodyBytes));
+		this.network.send(message);
 		return sequence;
 	}
 
@@ -104,7 +104,7 @@ export class NetworkWorld implements NetworkLog {
 		return this.network.apply(command, atUs);
 	}
 
-	/** Runs to the end of time. @returns `instant from#sequence.copy > to` a delivery */
+	/** Runs until the network is idle. Returns one `atUs from#sequence.copy > to` line per delivery. */
 	finish(): string[] {
 		this.runTo(Number.POSITIVE_INFINITY);
 		return this.arrivals.map(({ atUs, from, sequence, copy, to }) => `${atUs} ${from}#${sequence}.${copy} > ${to}`);

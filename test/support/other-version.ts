@@ -15,12 +15,12 @@ function withEcho<Result>(changes: Partial<Definition>, work: () => Result): Res
 	}
 }
 
-/** Acts as a Quorate with another version of the service. */
+/** Runs `work` as if this build had another version of `echo`, which produces the same or different events. */
 export function withOtherEcho<Result>(events: "same" | "different", work: () => Result): Result {
 	return withEcho({ version: 99, ...(events === "different" && { start: () => ({ on: {} }) }) }, work);
 }
 
-/** The number of runs of the lab `ping`, as long as its server does not restart. */
+/** Counts starts of `echo` during `work`. That equals the number of `ping` runs, unless the server restarts. */
 export function countEchoStarts(work: () => void): number {
 	let count = 0;
 	const start: Definition["start"] = (...parameters) => {

@@ -1,13 +1,13 @@
-/** What the packer is told to pack, and the files of the checkout that follow from it. For tests. */
+/** Reads electron-builder.yml and computes which repository files it would package. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, matchesGlob, sep } from "node:path";
 import { parse } from "yaml";
 import { z } from "zod";
 import { rootDirectory } from "../architecture/files.ts";
 
-const words = z.array(z.string()).min(1);
-/** A set of its own: plain words would be taken for the first and only patterns, and the rest for none. */
-const ownFiles = z.array(z.strictObject({ filter: z.string() })).length(1);
+const stringList = z.array(z.string()).min(1);
+/** Per-platform files must be a file set: electron-builder would take plain strings as the only patterns and ignore the shared ones. */
+const platformFiles = z.array(z.strictObject({ filter: z.string() })).length(1);
 
 const associations = z.array(
 	z.strictObject({
@@ -19,16 +19,16 @@ const associations = z.array(
 	}),
 );
 
-/** What we use of the packer's configuration, by its names; a word that it would not know fails here. */
-const configuration = z.strictObject({
+/** The electron-builder options in use. The schema is strict, so a misspelt key fails. */
+const configSchema = z.strictObject({
 	appId: z.string().regex(/^[\w-]+(\.[\w-]+)+$/),
 	productName: z.string(),
 	copyright: z.string(),
 	extraMetadata: z.strictObject({ homepage: z.url() }),
 	directories: z.strictObject({ output: z.string(), buildResources: z.string() }),
-	files: words,
+	files: stringList,
 	asar: z.strictObject({ smartUnpack: z.literal(false) }),
-	asarUnpack: words,
+	asarUnpack: stringList,
 	npmRebuild: z.boolean(),
 	icon: z.string(),
 	electronFuses: z.strictObject({
@@ -43,36 +43,36 @@ const configuration = z.strictObject({
 		resetAdHocDarwinSignature: z.literal(true),
 	}),
 	linux: z.strictObject({
-		files: ownFiles,
+		files: platformFiles,
 		category: z.string(),
-		target: words,
+		target: stringList,
 		fileAssociations: associations,
 		synopsis: z.string(),
 		maintainer: z.string().regex(/<\S+@\S+>$/),
 	}),
 	appImage: z.strictObject({ executableArgs: z.array(z.string()) }),
 	mac: z.strictObject({
-		files: ownFiles,
+		files: platformFiles,
 		category: z.string(),
-		target: words,
+		target: stringList,
 		identity: z.string(),
 		hardenedRuntime: z.boolean(),
 		fileAssociations: associations,
 	}),
-	win: z.strictObject({ files: ownFiles, target: words, fileAssociations: associations }),
+	win: z.strictObject({ files: platformFiles, target: stringList, fileAssociations: associations }),
 	nsis: z.strictObject({ oneClick: z.boolean(), perMachine: z.boolean(), allowToChangeInstallationDirectory: z.boolean() }),
 });
 
-export type Packing = z.infer<typeof configuration>;
+export type Packing = z.infer<typeof configSchema>;
 export type PackedSystem = "linux" | "mac" | "win";
 
 export function readPacking(): Packing {
-	return configuration.parse(parse(readFileSync(join(rootDirectory, "electron-builder.yml"), "utf8")));
+	return configSchema.parse(parse(readFileSync(join(rootDirectory, "electron-builder.yml"), "utf8")));
 }
 
-/** Files of the checkout that could be meant, by path with slashes. Of node_modules only what a pattern could name. */
-function candidates(): readonly string[] {
-	const within = (folder: string): readonly string[] =>
+/** Paths (forward slashes) that a pattern could match. In node_modules, only a few packages are scanned. */
+function candidateFiles(): readonly string[] {
+	const filesIn = (folder: string): readonly string[] =>
 		readdirSync(join(rootDirectory, folder), { recursive: true, withFileTypes: true })
 			.filter((entry) => entry.isFile())
 			.map((entry) => join(entry.parentPath, entry.name).slice(rootDirectory.length).split(sep).join("/").replace(/^\//, ""));
@@ -80,17 +80,20 @@ function candidates(): readonly string[] {
 	const folders = top.filter((entry) => entry.isDirectory() && !entry.name.startsWith(".") && !["node_modules", "dist"].includes(entry.name));
 	return [
 		...top.filter((entry) => entry.isFile()).map(({ name }) => name),
-		...folders.flatMap(({ name }) => within(name)),
-		...["better-sqlite3", "electron", "zod"].flatMap((name) => within(`node_modules/${name}`)),
+		...folders.flatMap(({ name }) => filesIn(name)),
+		...["better-sqlite3", "electron", "zod"].flatMap((name) => filesIn(`node_modules/${name}`)),
 	];
 }
 
-/** The last pattern that fits decides, as the packer has it. @returns paths with slashes, sorted */
-export function packedFiles(packing: Packing, system: PackedSystem, arch: string): readonly string[] {
-	const patterns = [...packing.files, ...packing[system].files.map(({ filter }) => filter)].map((pattern) => pattern.replaceAll(/\$\{arch\}/g, arch));
-	return candidates()
+/** Returns the packaged paths, sorted. As in electron-builder, the last matching pattern wins. */
+export function packedFiles(config: Packing, platform: PackedSystem, arch: string): readonly string[] {
+	const patterns = [...config.files, ...config[platform].files.map(({ filter }) => filter)].map((pattern) => pattern.replaceAll(/\$\{arch\}/g, arch));
+	return candidateFiles()
 		.filter((path) =>
-			patterns.reduce((is, pattern) => (pattern.startsWith("!") ? is && !matchesGlob(path, pattern.slice(1)) : is || matchesGlob(path, pattern)), false),
+			patterns.reduce(
+				(isIncluded, pattern) => (pattern.startsWith("!") ? isIncluded && !matchesGlob(path, pattern.slice(1)) : isIncluded || matchesGlob(path, pattern)),
+				false,
+			),
 		)
 		.sort();
 }

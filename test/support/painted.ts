@@ -1,21 +1,21 @@
 /**
- * What a page's canvases say: words, lines, fills and stamps of the latest painting of each, as the browser was told
- * to paint them. Pixels differ from computer to computer; what was painted does not.
+ * Records the canvas calls (text, strokes, fills and images) of each canvas's latest frame. Tests assert on these calls because
+ * pixels vary between machines.
  */
 import type { Page } from "playwright-core";
 
-interface PaintedWord {
+interface PaintedText {
 	readonly text: string;
-	/** In the canvas's own measure; the left end, the middle or the right end, as they were aligned. */
+	/** The text's anchor point in CSS pixels: its left end, centre or right end, depending on alignment. */
 	readonly x: number;
 	readonly y: number;
 }
 
-/** A line around something. */
+/** A stroked path. */
 export interface PaintedOutline {
-	/** What it was drawn by, a letter a step: `A` arc, `E` part of an ellipse, `L` line, `M` move, `R` rectangle with round corners, `Z` closed. */
+	/** One letter per path command: `A` arc, `E` ellipse, `L` line, `M` move, `R` rounded rectangle, `Z` close. */
 	readonly form: string;
-	/** What it lies within, in the canvas's own measure. */
+	/** Bounding box in CSS pixels. */
 	readonly left: number;
 	readonly top: number;
 	readonly right: number;
@@ -23,20 +23,20 @@ export interface PaintedOutline {
 }
 
 export interface Painting {
-	readonly words: readonly PaintedWord[];
-	/** Of each line and outline its colour and its dashes: `#b8360a 9,6`; without dashes the colour alone. */
+	readonly words: readonly PaintedText[];
+	/** Colour and dash pattern of each stroke, such as `#b8360a 9,6`; only the colour if it is solid. */
 	readonly lines: readonly string[];
-	/** Of each of these that was drawn step by step what it looks like. */
+	/** Shapes of the strokes that were built from path commands. */
 	readonly outlines: readonly PaintedOutline[];
 	readonly fills: readonly string[];
-	/** Outlines that were given as the text of a path: icons. */
+	/** SVG path strings of stroked `Path2D` objects, which are the icons. */
 	readonly icons: readonly string[];
-	/** Of each picture that was stamped on it the colours. */
+	/** The colours of each canvas that was copied in with `drawImage`. */
 	readonly stamps: readonly (readonly string[])[];
 }
 
-/** Runs in the page before its own scripts. A painting begins where all is wiped away. */
-const listening = `(() => {
+/** Init script that wraps the 2D context's methods. `clearRect` starts a new frame. */
+const recorderScript = `(() => {
 	const paintings = new WeakMap();
 	const blank = () => ({ words: [], lines: [], outlines: [], fills: [], icons: [], stamps: [] });
 	const paintingOf = (canvas) => {
@@ -103,13 +103,16 @@ const listening = `(() => {
 	window.paintedOn = paintingOf;
 })()`;
 
-/** From the next loading of the page on. */
+/** Starts recording canvas calls at the next page load. */
 export async function listenToPaintings(page: Page): Promise<void> {
-	await page.addInitScript(listening);
+	await page.addInitScript(recorderScript);
 }
 
-/** The latest painting of a canvas. @param place of those that the selector finds, from 0 */
-export function paintingOf(page: Page, selector: string, place = 0): Promise<Painting> {
+/**
+ * Returns the calls of a canvas's latest frame.
+ * @param index 0-based index among the selector's matches
+ */
+export function paintingOf(page: Page, selector: string, index = 0): Promise<Painting> {
 	return page.evaluate(
 		({ wanted, at }) => {
 			interface Browser {
@@ -119,6 +122,6 @@ export function paintingOf(page: Page, selector: string, place = 0): Promise<Pai
 			const { document, paintedOn } = globalThis as unknown as Browser;
 			return paintedOn(document.querySelectorAll(wanted)[at]);
 		},
-		{ wanted: selector, at: place },
+		{ wanted: selector, at: index },
 	);
 }

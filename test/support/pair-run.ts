@@ -1,4 +1,4 @@
-/** The pair, its database, its witness, its power switch and two customers, on the real kernel, inline. */
+/** Runs the failover pair with its database, witness, power switch and two customers, inline on the real kernel. */
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { customerDefinition } from "../../src/os/pair/customer.ts";
 import { databaseDefinition } from "../../src/os/pair/database.ts";
@@ -35,9 +35,9 @@ export interface PairLab {
 }
 
 export interface PairRun extends ClusterRun {
-	/** Exceptions, except those of the power switch. */
+	/** Exceptions other than the intentional crashes by the power switch. */
 	readonly failures: readonly string[];
-	/** Number of orders acknowledged after a time. */
+	/** Number of orders acknowledged at or after `fromUs`. */
 	acknowledged(fromUs: number): number;
 }
 

@@ -1,4 +1,4 @@
-/** Short sessions of the lab `ping`, with a header that says what a test wants. */
+/** Records short sessions of the `ping` lab, optionally with a falsified header. */
 import { CheckSet } from "../../src/core/checks/check-set.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../src/core/kernel.ts";
@@ -10,9 +10,9 @@ import { DirectRecorder } from "./direct-recorder.ts";
 
 export interface PingSession {
 	readonly detail?: SessionDetail;
-	/** Laid over what is true. */
+	/** Overrides fields of the real header. */
 	readonly header?: Partial<SessionHeader>;
-	/** Another than the header's: the events are then made up. */
+	/** Seed of the actual run. If it is not the header's seed, the session does not verify. */
 	readonly seedOfEvents?: number;
 	readonly commands?: readonly RecordedCommand[];
 	/** Ends the recording before the lab ends. */
@@ -28,11 +28,11 @@ export function recordPing(path: string, { detail = "full", header = {}, seedOfE
 	const kernel = new Kernel({ plan, seed: seedOfEvents, commands, executor: new InlineExecutor(registry) });
 	kernel.log.observe(new CommandRecorder(kernel, (command) => recorder.onCommand(command)));
 	kernel.log.addSink(recorder);
-	const board = new CheckSet(plan, registry);
-	kernel.log.observe(board);
+	const checks = new CheckSet(plan, registry);
+	kernel.log.observe(checks);
 	if (!isEmpty) kernel.advance({ untilUs: stopUs ?? plan.untilUs });
 	kernel.flush();
-	const verdicts = isEmpty ? [] : (board.verdicts(plan.untilUs) as unknown as readonly RecordedVerdict[]);
+	const verdicts = isEmpty ? [] : (checks.verdicts(plan.untilUs) as unknown as readonly RecordedVerdict[]);
 	recorder.close({ untilUs: isEmpty ? 0 : (stopUs ?? plan.untilUs), finished: !isEmpty && stopUs === undefined, verdicts });
 	if (recorder.failure !== null) throw recorder.failure;
 }

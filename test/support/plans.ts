@@ -1,4 +1,4 @@
-/** Small plans for tests, built by hand so that no test of a part depends on the lab compiler. */
+/** Small literal plans, so that unit tests do not depend on the lab compiler. */
 import type { LinkModel, LinkPlan, NodePlan, Plan } from "../../src/shared/plan.ts";
 
 export const physics: LinkModel = {
@@ -14,7 +14,7 @@ export const physics: LinkModel = {
 	queueBytes: 0,
 };
 
-export function nodePlan(name: string, over: Partial<NodePlan> = {}): NodePlan {
+export function nodePlan(name: string, overrides: Partial<NodePlan> = {}): NodePlan {
 	return {
 		name,
 		role: "node",
@@ -24,19 +24,19 @@ export function nodePlan(name: string, over: Partial<NodePlan> = {}): NodePlan {
 		disk: { drives: 1, capacityBytes: 1_048_576, writeUs: 10, readUs: 10, syncUs: 100, bytesPerSecond: 0, readErrorRatio: 0, tornRatio: 0 },
 		bootDelayUs: 0,
 		services: [],
-		...over,
+		...overrides,
 	};
 }
 
-export function linkPlan(a: number, b: number, over: Partial<LinkModel> = {}): LinkPlan {
-	return { name: `link-${a}-${b}`, a, b, forward: { ...physics, ...over }, backward: { ...physics, ...over } };
+export function linkPlan(a: number, b: number, overrides: Partial<LinkModel> = {}): LinkPlan {
+	return { name: `link-${a}-${b}`, a, b, forward: { ...physics, ...overrides }, backward: { ...physics, ...overrides } };
 }
 
 /**
- * client-1, balancer, web-1..web-5; the client and every server linked to the balancer; web-1 and web-2
- * in the region east, which is a switch linked to web-1.
+ * A plan with client-1, balancer and web-1 to web-5, all linked to the balancer. web-1 and web-2 are in the region east, whose
+ * switch is linked to web-1.
  */
-export function frontPlan(over: Partial<Plan> = {}): Plan {
+export function frontPlan(overrides: Partial<Plan> = {}): Plan {
 	const servers = [1, 2, 3, 4, 5].map((n) => nodePlan(`web-${n}`, { role: "web", region: n <= 2 ? 0 : -1 }));
 	return {
 		labId: "test",
@@ -53,6 +53,6 @@ export function frontPlan(over: Partial<Plan> = {}): Plan {
 		story: [],
 		checks: [],
 		names: ["health.probe", "http.reply", "http.request", "visit"],
-		...over,
+		...overrides,
 	};
 }

@@ -1,4 +1,4 @@
-/** The quorum store on five nodes with shoppers on two more, on the real kernel, inline. */
+/** Runs the quorum store on five nodes, with shoppers on two more, inline on the real kernel. */
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { quorumClientDefinition } from "../../src/os/quorum-store/client.ts";
 import { itemAdded } from "../../src/os/quorum-store/fact-names.ts";
@@ -11,7 +11,7 @@ export interface QuorumLab {
 	readonly seed?: number;
 	readonly store?: Config;
 	readonly client?: Config;
-	/** Settings of the shoppers on c2 that differ from those on c1. */
+	/** Config overrides for the shoppers on c2. */
 	readonly second?: Config;
 	readonly story?: Story;
 	readonly untilUs?: number;
@@ -21,7 +21,7 @@ export interface QuorumLab {
 }
 
 export interface QuorumRun extends ClusterRun {
-	/** Number of additions acknowledged after a time. */
+	/** Number of cart additions acknowledged at or after `fromUs`. */
 	added(fromUs?: number): number;
 }
 
@@ -37,7 +37,7 @@ export function quorumCluster(lab: QuorumLab): TinyPlan {
 		disk: { ...plainDisk, ...lab.disk },
 	};
 	const config: Config = { shoppers: 2, think: "60ms", timeout: "150ms", lasts: `${untilUs - 1_500_000}us`, adds: 1_000, ...lab.client };
-	const clientWith = (own: Config = {}) => ({ services: [{ service: "quorum-client", config: { ...config, ...own } }] });
+	const clientWith = (overrides: Config = {}) => ({ services: [{ service: "quorum-client", config: { ...config, ...overrides } }] });
 	const nodes = { ...Object.fromEntries(quorumStores.map((name) => [name, store])), c1: clientWith(), c2: clientWith(lab.second) };
 	const physics = { jitter: { kind: "uniform", maxUs: 2_000 }, ...lab.physics } as const;
 	return { nodes, physics, story: lab.story ?? [], untilUs };

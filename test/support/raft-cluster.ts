@@ -1,6 +1,6 @@
 /**
- * Several Raft cores with simulated messages, which are delivered in the order of the test. There is no kernel, and only the
- * test changes the time. Storage is perfect: after a restart a server has everything that `ready` asked to persist.
+ * A cluster of pure Raft cores without a kernel: the test controls message delivery and time. Storage is perfect: a restarted server
+ * has everything that `ready` asked to persist.
  */
 import type { MemberChange } from "../../src/os/raft/membership.ts";
 import { Raft } from "../../src/os/raft/raft.ts";
@@ -30,12 +30,12 @@ export interface CoreServer {
 	appliedIndex: number;
 }
 
-function textOf({ body }: Entry): string {
+function entryText({ body }: Entry): string {
 	return body.kind === "command" ? String(body.command) : body.kind;
 }
 
-const bytesOf = (lines: readonly string[]): Uint8Array => Uint8Array.from([...lines.join("\n")].map((character) => character.charCodeAt(0)));
-const linesOf = (data: Uint8Array): string[] =>
+const encodeSnapshot = (lines: readonly string[]): Uint8Array => Uint8Array.from([...lines.join("\n")].map((character) => character.charCodeAt(0)));
+const decodeSnapshot = (data: Uint8Array): string[] =>
 	data.length === 0
 		? []
 		: Array.from(data, (byte) => String.fromCharCode(byte))
@@ -47,14 +47,14 @@ export class RaftCluster {
 	mail: Letter[] = [];
 	nowUs = 0;
 	readonly options: RaftOptions;
-	/** Receives every output, for scripts and invariants. */
+	/** Receives every `Ready`, for scenario scripts and invariant checks. */
 	onReady: (server: string, ready: Ready) => void = () => undefined;
 	readonly #random: (below: number) => number;
-	readonly #first: Snapshot;
+	readonly #initialSnapshot: Snapshot;
 
 	/**
-	 * @param voters the first members; if missing, all
-	 * @param logs entries that some servers already have on their disks, given by their terms
+	 * @param voters the initial voters; all servers by default
+	 * @param logs initial log of each server, as a list of entry terms
 	 */
 	constructor(
 		names: readonly string[],
@@ -65,14 +65,14 @@ export class RaftCluster {
 	) {
 		this.options = { ...defaultOptions, ...options };
 		this.#random = random;
-		this.#first = { index: 0, term: 0, members: { voters: [...voters], learners: [] }, data: new Uint8Array(0) };
+		this.#initialSnapshot = { index: 0, term: 0, members: { voters: [...voters], learners: [] }, data: new Uint8Array(0) };
 		for (const name of names) {
 			const entries = (logs[name] ?? []).map((term, i): Entry => ({ index: i + 1, term, body: { kind: "command", command: `${i + 1}@${term}` }, bytes: 1 }));
-			this.#start(name, { hardState: { term: entries.at(-1)?.term ?? 0, vote: null, disk: 1 }, snapshot: this.#first, entries });
+			this.#start(name, { hardState: { term: entries.at(-1)?.term ?? 0, vote: null, disk: 1 }, snapshot: this.#initialSnapshot, entries });
 		}
 	}
 
-	/** A cluster whose first server is the leader, without messages in transit. */
+	/** Creates a cluster whose first server is the leader, with no messages in flight. */
 	static led(names: readonly string[], options: Partial<RaftOptions> = {}, voters: readonly string[] = names): RaftCluster {
 		const cluster = new RaftCluster(names, options, () => 0, voters);
 		cluster.nowUs = 100;
@@ -89,20 +89,20 @@ export class RaftCluster {
 
 	#start(name: string, stored: StoredState): void {
 		const raft = new Raft({ self: name, options: this.options, stored, random: this.#random, nowUs: this.nowUs });
-		this.servers.set(name, { raft, up: true, stored, applied: linesOf(stored.snapshot.data), appliedIndex: stored.snapshot.index });
+		this.servers.set(name, { raft, up: true, stored, applied: decodeSnapshot(stored.snapshot.data), appliedIndex: stored.snapshot.index });
 	}
 
-	/** Does all work that a server returns. */
+	/** Processes a server's pending `Ready` outputs: persists, applies and queues messages. */
 	flush(name: string): void {
 		const server = this.server(name);
 		for (let ready = server.raft.ready(this.nowUs); ready !== null; ready = server.raft.ready(this.nowUs)) {
 			this.#persist(server, ready);
 			if (ready.snapshot !== null) {
-				server.applied = linesOf(ready.snapshot.data);
+				server.applied = decodeSnapshot(ready.snapshot.data);
 				server.appliedIndex = ready.snapshot.index;
 			}
 			for (const entry of ready.committed) {
-				if (entry.body.kind === "command") server.applied.push(textOf(entry));
+				if (entry.body.kind === "command") server.applied.push(entryText(entry));
 				server.appliedIndex = entry.index;
 			}
 			this.mail.push(...ready.messages.map((envelope) => ({ from: name, ...envelope })));
@@ -118,7 +118,7 @@ export class RaftCluster {
 		server.stored = stored;
 	}
 
-	/** Sets the time to the server's next timeout; time never goes back. */
+	/** Advances the clock to the server's next timeout and ticks the server. Time never goes back. */
 	timeOut(name: string): void {
 		const { raft } = this.server(name);
 		this.nowUs = Math.max(this.nowUs, Math.min(raft.wakeUs, this.nowUs + 10 * this.options.electionUs));
@@ -126,33 +126,30 @@ export class RaftCluster {
 		this.flush(name);
 	}
 
-	deliver(letter: Letter): void {
-		const server = this.server(letter.to);
+	deliver(envelope: Letter): void {
+		const server = this.server(envelope.to);
 		if (!server.up) return;
-		server.raft.step(letter.from, structuredClone(letter.message) as RaftMessage, this.nowUs);
-		this.flush(letter.to);
+		server.raft.step(envelope.from, structuredClone(envelope.message) as RaftMessage, this.nowUs);
+		this.flush(envelope.to);
 	}
 
-	/** Delivers all messages, including the resulting ones. */
-	deliverAll(passes: (letter: Letter) => boolean = () => true): void {
+	/** Delivers messages, including those sent in response, until none are left. Drops those that `shouldDeliver` rejects. */
+	deliverAll(shouldDeliver: (envelope: Letter) => boolean = () => true): void {
 		for (let count = 0; this.mail.length > 0; count++) {
-			if (count > 10_000) throw new Error("the servers never fall silent");
-			const letter = this.mail.shift() as Letter;
-			if (passes(letter)) this.deliver(letter);
+			if (count > 10_000) throw new Error("message delivery does not terminate");
+			const envelope = this.mail.shift() as Letter;
+			if (shouldDeliver(envelope)) this.deliver(envelope);
 		}
 	}
 
-	/** Delivers the messages in transit from one server to another. */
+	/** Delivers the messages in flight from one server to another. */
 	deliverBetween(from: string, to: string): void {
-		const chosen = this.mail.filter((letter) => letter.from === from && letter.to === to);
-		this.mail = this.mail.filter((letter) => !chosen.includes(letter));
-		for (const letter of chosen) this.deliver(letter);
+		const selected = this.mail.filter((envelope) => envelope.from === from && envelope.to === to);
+		this.mail = this.mail.filter((envelope) => !selected.includes(envelope));
+		for (const envelope of selected) this.deliver(envelope);
 	}
 
-	/**
-	 * A server starts an election, and only these servers receive its messages, until it has won. Other messages stay in
-	 * transit.
-	 */
+	/** Runs elections until the server wins, exchanging messages only with `voters`. Other messages stay in flight. */
 	elect(name: string, voters: readonly string[] = [...this.servers.keys()].filter((other) => other !== name)): void {
 		for (let attempt = 0; this.server(name).raft.role !== "leader"; attempt++) {
 			if (attempt > 10) throw new Error(`${name} is not elected`);
@@ -166,15 +163,15 @@ export class RaftCluster {
 		}
 	}
 
-	/** Delivers all messages between these servers; all others are lost. */
+	/** Delivers all messages among these servers and drops the rest. */
 	deliverAmong(names: readonly string[]): void {
 		this.deliverAll(({ from, to }) => names.includes(from) && names.includes(to));
 	}
 
 	/** Whether two servers have different committed entries at an index. */
 	differentlyCommitted(a: string, b: string): boolean {
-		const [one, other] = [this.server(a).raft, this.server(b).raft];
-		for (let index = Math.min(one.commit, other.commit); index > 0; index--) if (one.log.termAt(index) !== other.log.termAt(index)) return true;
+		const [raftA, raftB] = [this.server(a).raft, this.server(b).raft];
+		for (let index = Math.min(raftA.commit, raftB.commit); index > 0; index--) if (raftA.log.termAt(index) !== raftB.log.termAt(index)) return true;
 		return false;
 	}
 
@@ -183,15 +180,15 @@ export class RaftCluster {
 	}
 
 	propose(name: string, text: string): boolean {
-		const place = this.server(name).raft.propose(text, text.length);
+		const position = this.server(name).raft.propose(text, text.length);
 		this.flush(name);
-		return place !== null;
+		return position !== null;
 	}
 
 	change(name: string, change: MemberChange): string | null {
-		const refusal = this.server(name).raft.changeMembers(change);
+		const rejection = this.server(name).raft.changeMembers(change);
 		this.flush(name);
-		return refusal;
+		return rejection;
 	}
 
 	crash(name: string): void {
@@ -202,23 +199,23 @@ export class RaftCluster {
 		this.#start(name, this.server(name).stored);
 	}
 
-	/** Restarts the server with another, empty disk. */
+	/** Restarts the server with a new, empty disk. */
 	wipe(name: string): void {
 		const { disk } = this.server(name).stored.hardState;
-		this.#start(name, { hardState: { term: 0, vote: null, disk: disk + 1 }, snapshot: this.#first, entries: [] });
+		this.#start(name, { hardState: { term: 0, vote: null, disk: disk + 1 }, snapshot: this.#initialSnapshot, entries: [] });
 	}
 
 	/** Makes a snapshot of all applied entries. */
 	compact(name: string): void {
 		const server = this.server(name);
-		const snapshot = server.raft.compact(server.appliedIndex, bytesOf(server.applied));
+		const snapshot = server.raft.compact(server.appliedIndex, encodeSnapshot(server.applied));
 		server.stored = { ...server.stored, snapshot, entries: server.stored.entries.filter(({ index }) => index > snapshot.index) };
 	}
 
-	/** `1 1 2=x`: the terms of a log, with the commands. */
+	/** Formats a log as `term:command` items, after `[..N]` if there is a snapshot up to index N. */
 	logOf(name: string): string {
 		const { log } = this.server(name).raft;
 		const base = log.snapshotIndex > 0 ? [`[..${log.snapshotIndex}]`] : [];
-		return [...base, ...log.slice(log.snapshotIndex + 1, log.lastIndex).map((entry) => `${entry.term}:${textOf(entry)}`)].join(" ");
+		return [...base, ...log.slice(log.snapshotIndex + 1, log.lastIndex).map((entry) => `${entry.term}:${entryText(entry)}`)].join(" ");
 	}
 }

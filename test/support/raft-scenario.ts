@@ -1,6 +1,6 @@
 /**
- * Reads and runs scenario scripts. A line that begins with `>` is an action, the indented lines below it are its results.
- * Lines with `#` are comments. `UPDATE_GOLDEN=1` writes the results again.
+ * Runs Raft scenario scripts (golden files). A line starting with `>` is a command, and the indented lines below it are its expected
+ * output. `#` starts a comment. `UPDATE_GOLDEN=1` regenerates the output.
  */
 import type { MemberChange } from "../../src/os/raft/membership.ts";
 import type { RaftMessage, RaftOptions, Ready } from "../../src/os/raft/types.ts";
@@ -36,38 +36,38 @@ function messageText(message: RaftMessage): string {
 
 class Scenario {
 	#cluster = new RaftCluster([]);
-	#lines: string[] = [];
-	readonly #cut = new Set<string>();
+	#output: string[] = [];
+	readonly #isolated = new Set<string>();
 
-	/** @returns the results of one line */
+	/** Runs one command and returns its output. */
 	play(line: string): readonly string[] {
-		this.#lines = [];
-		const [word = "", ...rest] = line.split(/\s+/);
-		this.#do(word, rest);
-		return this.#lines;
+		this.#output = [];
+		const [command = "", ...args] = line.split(/\s+/);
+		this.#execute(command, args);
+		return this.#output;
 	}
 
-	#do(word: string, rest: readonly string[]): void {
-		const [name = "", second = ""] = rest;
-		const act = this.#acts[word];
-		if (act === undefined) throw new Error(`unknown action "${word}"`);
-		act(name, second, rest);
+	#execute(command: string, args: readonly string[]): void {
+		const [name = "", second = ""] = args;
+		const handler = this.#handlers[command];
+		if (handler === undefined) throw new Error(`unknown action "${command}"`);
+		handler(name, second, args);
 	}
 
-	readonly #acts: { readonly [word: string]: (name: string, second: string, rest: readonly string[]) => void } = {
-		cluster: (_name, _second, rest) => this.#begin(rest),
+	readonly #handlers: { readonly [word: string]: (name: string, second: string, args: readonly string[]) => void } = {
+		cluster: (_name, _second, args) => this.#createCluster(args),
 		timeout: (name) => this.#cluster.timeOut(name),
 		deliver: (from, to) => this.#deliver(from, to),
 		lose: (from, to) => this.#lose(from, to),
 		wait: (duration) => {
 			this.#cluster.nowUs += Number(duration);
 		},
-		cut: (_name, _second, rest) => {
-			for (const node of rest) this.#cut.add(node);
+		cut: (_name, _second, args) => {
+			for (const node of args) this.#isolated.add(node);
 		},
-		heal: () => this.#cut.clear(),
+		heal: () => this.#isolated.clear(),
 		propose: (name, text) => {
-			if (!this.#cluster.propose(name, text)) this.#say(`${name} refuses the command`);
+			if (!this.#cluster.propose(name, text)) this.#print(`${name} refuses the command`);
 		},
 		learner: (name, node) => this.#change(name, { kind: "learner", node }),
 		voter: (name, node) => this.#change(name, { kind: "voter", node }),
@@ -85,8 +85,8 @@ class Scenario {
 	};
 
 	#change(name: string, change: MemberChange): void {
-		const refusal = this.#cluster.change(name, change);
-		if (refusal !== null) this.#say(`refused: ${refusal}`);
+		const rejection = this.#cluster.change(name, change);
+		if (rejection !== null) this.#print(`refused: ${rejection}`);
 	}
 
 	#read(name: string, id: number, byLease: boolean): void {
@@ -94,64 +94,68 @@ class Scenario {
 		this.#cluster.flush(name);
 	}
 
-	#say(line: string): void {
-		this.#lines.push(line);
+	#print(line: string): void {
+		this.#output.push(line);
 	}
 
-	#begin(words: readonly string[]): void {
+	#createCluster(args: readonly string[]): void {
 		const options: { [option: string]: number | boolean } = {};
 		const names: string[] = [];
 		let voters: string[] | undefined;
-		for (const word of words) {
-			const [key = "", value] = word.split("=");
+		for (const arg of args) {
+			const [key = "", value] = arg.split("=");
 			if (value === undefined) names.push(key);
 			else if (key === "voters") voters = value.split(",");
 			else options[key] = value === "on" ? true : value === "off" ? false : Number(value);
 		}
 		this.#cluster = new RaftCluster(names, options as Partial<RaftOptions>, () => 0, voters ?? names);
-		this.#cluster.onReady = (server, ready) => this.#tell(server, ready);
-		this.#cut.clear();
+		this.#cluster.onReady = (server, ready) => this.#printReady(server, ready);
+		this.#isolated.clear();
 	}
 
-	#tell(server: string, { hardState, snapshot, append, messages, committed, reads }: Ready): void {
+	#printReady(server: string, { hardState, snapshot, append, messages, committed, reads }: Ready): void {
 		const { raft } = this.#cluster.server(server);
-		if (hardState !== null) this.#say(`${server} stores term ${hardState.term}${hardState.vote === null ? "" : `, vote for ${hardState.vote}`} (${raft.role})`);
-		if (snapshot !== null) this.#say(`${server} installs the snapshot up to ${snapshot.index}`);
-		if (append !== null) this.#say(`${server} writes${entriesText(append.entries)} after ${append.after}`);
-		for (const { to, message } of messages) this.#say(`${server} -> ${to}: ${messageText(message)}`);
-		for (const { index, body } of committed) this.#say(`${server} applies ${index}: ${body.kind === "command" ? String(body.command) : body.kind}`);
-		for (const { id, index } of reads) this.#say(index < 0 ? `${server} cannot answer read ${id}` : `${server} can answer read ${id} at ${index}`);
+		if (hardState !== null)
+			this.#print(`${server} stores term ${hardState.term}${hardState.vote === null ? "" : `, vote for ${hardState.vote}`} (${raft.role})`);
+		if (snapshot !== null) this.#print(`${server} installs the snapshot up to ${snapshot.index}`);
+		if (append !== null) this.#print(`${server} writes${entriesText(append.entries)} after ${append.after}`);
+		for (const { to, message } of messages) this.#print(`${server} -> ${to}: ${messageText(message)}`);
+		for (const { index, body } of committed) this.#print(`${server} applies ${index}: ${body.kind === "command" ? String(body.command) : body.kind}`);
+		for (const { id, index } of reads) this.#print(index < 0 ? `${server} cannot answer read ${id}` : `${server} can answer read ${id} at ${index}`);
 	}
 
-	#passes = ({ from, to }: Letter): boolean => !this.#cut.has(from) && !this.#cut.has(to);
+	#isDeliverable = ({ from, to }: Letter): boolean => !this.#isolated.has(from) && !this.#isolated.has(to);
 
-	/** `deliver`: all messages until there are none. `deliver a b`: those in transit from a to b now (`*`: any server). */
+	/**
+	 * `deliver` runs until no messages are left. `deliver a b` delivers only those currently in flight from a to b (`*` matches any
+	 * server).
+	 */
 	#deliver(from: string, to: string): void {
 		if (from === "") {
-			this.#cluster.deliverAll(this.#passes);
+			this.#cluster.deliverAll(this.#isDeliverable);
 			return;
 		}
-		const chosen = this.#cluster.mail.filter((letter) => (from === "*" || letter.from === from) && (to === "*" || letter.to === to));
-		this.#cluster.mail = this.#cluster.mail.filter((letter) => !chosen.includes(letter));
-		for (const letter of chosen) if (this.#passes(letter)) this.#cluster.deliver(letter);
+		const selected = this.#cluster.mail.filter((envelope) => (from === "*" || envelope.from === from) && (to === "*" || envelope.to === to));
+		this.#cluster.mail = this.#cluster.mail.filter((envelope) => !selected.includes(envelope));
+		for (const envelope of selected) if (this.#isDeliverable(envelope)) this.#cluster.deliver(envelope);
 	}
 
 	#lose(from: string, to: string): void {
-		this.#cluster.mail = this.#cluster.mail.filter((letter) => !((from === "*" || letter.from === from) && (to === "*" || letter.to === to)));
+		this.#cluster.mail = this.#cluster.mail.filter((envelope) => !((from === "*" || envelope.from === from) && (to === "*" || envelope.to === to)));
 	}
 
 	#show(): void {
 		for (const [name, { raft, up }] of this.#cluster.servers) {
 			const { voters, learners } = raft.members;
 			const members = learners.length > 0 ? `${voters.join("")}+${learners.join("")}` : voters.join("");
-			this.#say(
+			this.#print(
 				`${name}${up ? "" : " (down)"} ${raft.role} term ${raft.term} commit ${raft.commit} members ${members} log ${this.#cluster.logOf(name) || "-"}`,
 			);
 		}
 	}
 }
 
-/** Runs a whole script. @returns it with the real results of each line */
+/** Runs a script and returns its text with the actual output under each command. */
 export function playScript(text: string): string {
 	const scenario = new Scenario();
 	const out: string[] = [];

@@ -1,7 +1,6 @@
 /**
- * Random clusters for property tests: nodes that chatter, clocks of every kind, links with every
- * fault, switches, disks that fail, and a story of commands. Everything comes from fast-check, so a
- * failing case shrinks to a small one and is named by its seed.
+ * fast-check generators of random clusters: chatter nodes, every clock model, faulty links, switches, failing disks and a scenario.
+ * A failing case shrinks and is reproducible from its seed.
  */
 import fc from "fast-check";
 import { chatter } from "../../src/os/chatter/chatter.ts";
@@ -76,7 +75,7 @@ const disk: fc.Arbitrary<DiskPlan> = fc.record({
 	bytesPerSecond: fc.constantFrom(0, 1_000_000),
 	readErrorRatio: ratio(0.2),
 	tornRatio: ratio(1),
-	// A death in about a third of a second, in labs that last a fifth of one.
+	// Mean time to failure of about 0.3 s; runs last at most 0.2 s.
 	annualFailures: fc.constantFrom(0, 100_000_000),
 	startFailureRatio: ratio(0.5),
 });
@@ -100,7 +99,7 @@ const node = (index: number): fc.Arbitrary<NodePlan> =>
 			services: [{ service: "chatter", config: { period: periodUs, bytesMax, bugRatio: buggy ? 0.002 : 0 } }],
 		}));
 
-/** A connected graph: a spanning tree over nodes and switches (nodes as leaves where there are switches), and some more links. */
+/** A connected graph: a spanning tree plus a few extra links. If there are switches, the nodes are the tree's leaves. */
 function links(nodeCount: number, switchCount: number): fc.Arbitrary<LinkPlan[]> {
 	const total = nodeCount + switchCount;
 	const name = (vertex: number): string => (vertex < nodeCount ? `n${vertex}` : `s${vertex - nodeCount}`);
@@ -124,7 +123,7 @@ function links(nodeCount: number, switchCount: number): fc.Arbitrary<LinkPlan[]>
 	});
 }
 
-function story(nodes: readonly NodePlan[], linkPlans: readonly LinkPlan[], untilUs: number): fc.Arbitrary<Plan["story"]> {
+function scenario(nodes: readonly NodePlan[], linkPlans: readonly LinkPlan[], untilUs: number): fc.Arbitrary<Plan["story"]> {
 	const nodeCount = nodes.length;
 	const anyNode = fc.integer({ min: 0, max: nodeCount - 1 }).map((index) => `n${index}`);
 	const drives = nodes.flatMap(({ name, disk }) => Array.from({ length: disk.drives }, (_, drive) => `fail drive ${name} ${drive}`));
@@ -155,7 +154,7 @@ function story(nodes: readonly NodePlan[], linkPlans: readonly LinkPlan[], until
 		.map((commands) => commands.sort((a, b) => a.atUs - b.atUs));
 }
 
-/** @param nodesMax keep small where every node is a thread */
+/** @param nodesMax keep this small if each node gets its own thread */
 export function randomLab(nodesMax: number): fc.Arbitrary<RandomLab> {
 	return fc
 		.record({
@@ -168,7 +167,7 @@ export function randomLab(nodesMax: number): fc.Arbitrary<RandomLab> {
 		.chain(({ nodeCount, switchCount, untilUs, exploreRaces, seed }) =>
 			fc
 				.tuple(fc.tuple(...Array.from({ length: nodeCount }, (_, index) => node(index))), links(nodeCount, switchCount))
-				.chain(([nodes, linkPlans]) => story(nodes, linkPlans, untilUs).map((commands) => ({ nodes, linkPlans, commands })))
+				.chain(([nodes, linkPlans]) => scenario(nodes, linkPlans, untilUs).map((commands) => ({ nodes, linkPlans, commands })))
 				.map(({ nodes, linkPlans, commands }) => ({
 					seed,
 					plan: {

@@ -1,6 +1,6 @@
 /**
- * Records into a folder that may fill up, reads the file back, and tells what came of it as JSON.
- * Arguments: the folder, `thread` or `direct`, and how many events to play.
+ * Child process script: records into a folder that may run out of space, reads the file back and prints the outcome as JSON.
+ * Arguments: the folder, `thread` or `direct`, and the number of events.
  */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -17,24 +17,26 @@ const target = { kind: "create", path, session } as const;
 const recorder = kind === "thread" ? new RecorderClient(target) : new DirectRecorder(target);
 const log = syntheticLog(session);
 const events: string[] = [];
-const textOf = (words: Int32Array, start: number) => words.subarray(start, start + (words[start + recordLengthWord] as number)).join(" ");
-let promised = 0;
+const recordText = (words: Int32Array, start: number) => words.subarray(start, start + (words[start + recordLengthWord] as number)).join(" ");
+let committedCount = 0;
 log.addSink(recorder);
-log.observe({ onEvent: (words, start) => void events.push(textOf(words, start)) });
+log.observe({ onEvent: (words, start) => void events.push(recordText(words, start)) });
 playSyntheticRun(log, {
 	eventCount: Number(eventCount),
 	onCommand: (command) => {
 		recorder.onCommand(command);
 		log.flush();
 		recorder.commit();
-		promised = Math.max(promised, recorder.committedEvents);
+		committedCount = Math.max(committedCount, recorder.committedEvents);
 	},
 });
 recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
 const failure = recorder.failure?.code ?? null;
 const stored = openSession(path);
-const found = [...stored.events()].map(({ words, start }) => textOf(words, start));
-const isPrefix = found.every((event, index) => event === events[index]);
+const readBack = [...stored.events()].map(({ words, start }) => recordText(words, start));
+const isPrefix = readBack.every((event, index) => event === events[index]);
 const { finished } = stored.head();
 stored.close();
-process.stdout.write(JSON.stringify({ failure, played: events.length, promised, found: found.length, isPrefix, finished, files: readdirSync(folder).sort() }));
+process.stdout.write(
+	JSON.stringify({ failure, played: events.length, promised: committedCount, found: readBack.length, isPrefix, finished, files: readdirSync(folder).sort() }),
+);

@@ -1,4 +1,4 @@
-/** Synthetic runs recorded into a session, with every event kept beside it to compare. */
+/** Records synthetic runs into sessions, and keeps a copy of every event for comparison. */
 import { expect } from "vitest";
 import type { EventLog } from "../../src/core/event-log.ts";
 import { type EventQuery, openSession, type Session } from "../../src/main/session-store/reader.ts";
@@ -15,13 +15,13 @@ export function textOf(words: Int32Array, start: number): string {
 
 export interface Played {
 	readonly log: EventLog;
-	/** Every event as text, stored or not. */
+	/** Every event as text, including those that the session does not store. */
 	readonly events: readonly string[];
 	readonly timesUs: readonly number[];
 	readonly commands: readonly RecordedCommand[];
 }
 
-/** Plays a synthetic run into a recorder and keeps every event beside it. */
+/** Plays a synthetic run into a recorder and returns a copy of its events. */
 export function play(
 	recorder: SessionRecorder,
 	eventCount: number,
@@ -61,7 +61,7 @@ export function record(path: string, detail: SessionDetail, eventCount: number):
 	return played;
 }
 
-/** Index and text of what a query finds. */
+/** Index and text of each event that matches the query. */
 export function read(session: Session, query: EventQuery = {}): [number, string][] {
 	return [...session.events(query)].map(({ index, words, start }) => [index, textOf(words, start)]);
 }
@@ -82,13 +82,13 @@ export function errorOf(action: () => unknown): QuorateError {
 		if (error instanceof QuorateError) return error;
 		throw error;
 	}
-	throw new Error("nothing was refused");
+	throw new Error("expected a QuorateError, but nothing was thrown");
 }
 
-/** Compares by the first difference: a diff of thousands of events helps nobody. */
-export function expectSame(found: readonly [number, string][], expected: readonly [number, string][]): void {
-	expect(found.findIndex(([index, text], i) => index !== expected[i]?.[0] || text !== expected[i]?.[1])).toBe(-1);
-	expect(found.length).toBe(expected.length);
+/** Reports only the first difference, because a diff of thousands of events is unreadable. */
+export function expectSame(actual: readonly [number, string][], expected: readonly [number, string][]): void {
+	expect(actual.findIndex(([index, text], i) => index !== expected[i]?.[0] || text !== expected[i]?.[1])).toBe(-1);
+	expect(actual.length).toBe(expected.length);
 }
 
 export const numbered = (events: readonly string[]): [number, string][] => events.map((text, index) => [index, text]);

@@ -1,4 +1,4 @@
-/** Logs made by hand, for tests of what folds over them. */
+/** Builds event logs record by record, for testing observers and folds. */
 import { wholeOf } from "../../src/shared/byte-range.ts";
 import { encode, type PlainValue } from "../../src/shared/codec.ts";
 import { layoutOf, RecordBuffer, recordLengthWord, writeUs } from "../../src/shared/event-record.ts";
@@ -8,7 +8,7 @@ export class LogBuilder {
 	readonly buffer = new RecordBuffer();
 	readonly starts: number[] = [];
 
-	/** Enumerations are given as their word; fields left out are 0. @returns the event's index */
+	/** Appends an event and returns its index. Enum fields are given by name; omitted fields are 0. */
 	add<K extends EventKind>(
 		kind: K,
 		at: { readonly atUs: number; readonly node?: number },
@@ -18,9 +18,9 @@ export class LogBuilder {
 		const layout = layoutOf(kind);
 		const bytes = eventSchema[kind].body === "none" ? undefined : wholeOf(encode(body));
 		const start = this.buffer.begin(layout, at.atUs, at.node ?? -1, 0, bytes);
-		const given = fields as { readonly [field: string]: number | string | undefined };
+		const values = fields as { readonly [field: string]: number | string | undefined };
 		for (const { name, type, offset } of layout.fields) {
-			const value = given[name] ?? 0;
+			const value = values[name] ?? 0;
 			const number = typeof value === "number" ? value : (type as readonly string[]).indexOf(value);
 			if (type === "us") writeUs(this.buffer.words, start + offset, number);
 			else this.buffer.words[start + offset] = number;
@@ -29,7 +29,7 @@ export class LogBuilder {
 		return this.starts.length - 1;
 	}
 
-	/** Shows every event to an observer, as the log would. */
+	/** Passes the events to an observer, respecting its `kindIds` as `EventLog` does. */
 	feed(observer: { readonly kindIds?: ReadonlySet<number>; onEvent(words: Int32Array, start: number, index: number): void }): void {
 		for (const [index, start] of this.starts.entries()) {
 			const { words } = this.buffer;
@@ -37,7 +37,7 @@ export class LogBuilder {
 		}
 	}
 
-	/** Words in all, for tests that read them as one block. */
+	/** Total length of all records in 32-bit words. */
 	get wordCount(): number {
 		return this.starts.reduce((sum, start) => sum + (this.buffer.words[start + recordLengthWord] as number), 0);
 	}

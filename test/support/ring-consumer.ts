@@ -1,4 +1,4 @@
-/** A thread that reads messages from a ring and answers with what they add up to. */
+/** Worker thread that reads messages from a ring buffer and posts a hash of them. */
 import { parentPort, workerData } from "node:worker_threads";
 import { RingReceiver } from "../../src/core/ring-channel.ts";
 

@@ -1,4 +1,4 @@
-/** A process that runs a little with threads, closes, and has nothing left to live for. */
+/** Child process script: runs briefly on the threads executor and closes the kernel. The process must then exit by itself. */
 import { Kernel } from "../../src/core/kernel.ts";
 import { ThreadsExecutor } from "../../src/main/threads/nodes/threads-executor.ts";
 import { threadsOf } from "./built-threads.ts";

@@ -1,7 +1,4 @@
-/**
- * Runs one service on several nodes with the real kernel, inline, and answers the questions of tests. By default there is a
- * link between every two nodes.
- */
+/** Runs one service on several nodes, inline on the real kernel, and offers queries for tests. By default the nodes form a full mesh. */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import type { Inspection, PlainValue, ServiceDefinition } from "../../src/core/node-api.ts";
@@ -10,12 +7,12 @@ import { registryOf, type TinyNode, type TinyPlan, tinyPlan } from "./tiny-plan.
 
 export interface ServiceRunOptions extends Omit<TinyPlan, "nodes"> {
 	readonly definition: ServiceDefinition;
-	/** n1, n2, ... */
+	/** Number of nodes, named n1, n2, ... */
 	readonly count: number;
 	readonly config?: { readonly [key: string]: PlainValue };
-	/** Settings of single nodes, by name, which replace the common ones. */
+	/** Config overrides by node name. */
 	readonly configs?: { readonly [node: string]: { readonly [key: string]: PlainValue } };
-	/** Of single nodes, by name. */
+	/** Node plan overrides by node name. */
 	readonly nodes?: { readonly [node: string]: Partial<TinyNode> };
 	readonly seed?: number;
 }
@@ -25,12 +22,15 @@ export class ServiceRun {
 	readonly list: EventList;
 	readonly #definition: ServiceDefinition;
 
-	constructor({ definition, count, config = {}, configs = {}, nodes: own = {}, seed = 1, ...tiny }: ServiceRunOptions) {
+	constructor({ definition, count, config = {}, configs = {}, nodes: nodeOverrides = {}, seed = 1, ...tiny }: ServiceRunOptions) {
 		this.#definition = definition;
 		const registry = registryOf(definition);
 		const names = Array.from({ length: count }, (_, index) => `n${index + 1}`);
 		const nodes = Object.fromEntries(
-			names.map((name): [string, TinyNode] => [name, { services: [{ service: definition.name, config: { ...config, ...configs[name] } }], ...own[name] }]),
+			names.map((name): [string, TinyNode] => [
+				name,
+				{ services: [{ service: definition.name, config: { ...config, ...configs[name] } }], ...nodeOverrides[name] },
+			]),
 		);
 		const plan = tinyPlan({ ...tiny, nodes }, registry);
 		this.kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry) });
@@ -60,20 +60,20 @@ export class ServiceRun {
 		return (this.kernel.inspect(index)?.[this.#definition.name] ?? {}) as Inspection;
 	}
 
-	/** Reasons of crashes; there should be none. */
+	/** Exceptions that crashed a node; there should be none. */
 	get exceptions(): PlainValue[] {
 		return this.list.of("nodeCrashed").flatMap(({ fields, body }) => (fields.reason === "exception" ? [body] : []));
 	}
 
-	/** The violation of an invariant, or null. */
+	/** The invariant's first violation, or null. */
 	broken(invariantName: string): string | null {
 		const invariant = this.#definition.invariants?.find(({ name }) => name === invariantName);
 		if (invariant === undefined) throw new Error(`${this.#definition.name} has no invariant ${invariantName}`);
 		const fold = invariant.start();
 		for (const { node, atUs, fields, body } of this.list.of("factStated")) {
 			if (!invariant.facts.includes(String(fields.name))) continue;
-			const complaint = fold.onFact({ node, name: String(fields.name), value: body, atUs });
-			if (complaint !== null) return complaint;
+			const violation = fold.onFact({ node, name: String(fields.name), value: body, atUs });
+			if (violation !== null) return violation;
 		}
 		return fold.end?.(this.kernel.plan.untilUs) ?? null;
 	}

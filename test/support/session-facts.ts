@@ -1,4 +1,4 @@
-/** What a release reads in a session, as it is kept beside the samples of its format. */
+/** Summarises what this build reads from a session file. The summaries are stored next to the sample files of each format version. */
 import { createHash } from "node:crypto";
 import { openSession, type Session } from "../../src/main/session-store/reader.ts";
 import { recordLengthWord } from "../../src/shared/event-record.ts";
@@ -14,8 +14,8 @@ function hashOfEvents(session: Session, branch: number): { readonly stored: numb
 	return { stored, hash: hash.digest("hex") };
 }
 
-/** What format 2 brought. */
-function factsSinceFormat2(session: Session): object {
+/** Fields added in format 2. */
+function summarizeFormat2(session: Session): object {
 	return {
 		answers: [...session.answers()].map(({ id, branch, eventIndex, question, answer }) => {
 			return `${branch} ${eventIndex} ${question} ${answer} ${session.field({ subject: "answer", of: id, name: "mark" }) ?? ""}`;
@@ -26,7 +26,7 @@ function factsSinceFormat2(session: Session): object {
 	};
 }
 
-function factsOf(session: Session): object {
+function summarizeSession(session: Session): object {
 	const { header, plan, labText, branches } = session;
 	return {
 		lab: header.labId,
@@ -49,21 +49,21 @@ function factsOf(session: Session): object {
 			...hashOfEvents(session, branch),
 		})),
 		notes: [...session.notes()].map(({ branch, eventIndex, text }) => `${branch} ${eventIndex} ${text}`),
-		...(header.formatVersion > 1 ? factsSinceFormat2(session) : {}),
+		...(header.formatVersion > 1 ? summarizeFormat2(session) : {}),
 	};
 }
 
-/** Of each of its runs. */
+/** Returns one summary per run in the file. */
 export function factsOfFile(path: string): readonly object[] {
-	const facts: object[] = [];
+	const summaries: object[] = [];
 	for (let run = 0, runs = 1; run < runs; run++) {
 		const session = openSession(path, { run });
 		runs = session.runCount;
 		try {
-			facts.push(factsOf(session));
+			summaries.push(summarizeSession(session));
 		} finally {
 			session.close();
 		}
 	}
-	return facts;
+	return summaries;
 }

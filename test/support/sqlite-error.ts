@@ -1,4 +1,7 @@
-/** Errors of SQLite as its own class makes them, for tests of what cannot be brought about. */
+/**
+ * Creates real `SqliteError` instances, for failures that a test cannot provoke. The class comes from an error of opening a
+ * directory.
+ */
 import { tmpdir } from "node:os";
 import { Database } from "../../src/main/session-store/database.ts";
 
@@ -6,8 +9,8 @@ export function sqliteError(code: string): Error {
 	try {
 		Database.open(tmpdir(), "write");
 	} catch (error) {
-		const made = (error as Error).constructor as new (message: string, code: string) => Error;
-		if (made.name === "SqliteError") return new made("disk I/O error", code);
+		const ErrorClass = (error as Error).constructor as new (message: string, code: string) => Error;
+		if (ErrorClass.name === "SqliteError") return new ErrorClass("disk I/O error", code);
 	}
-	throw new Error("SQLite has opened a folder");
+	throw new Error("opening a directory did not throw a SqliteError");
 }

@@ -1,6 +1,4 @@
-/**
- * Runs the store on a few servers with clients, on the real kernel, and returns the results of its invariants.
- */
+/** Runs the store on a few servers with load clients on the real kernel, and returns the results of its invariants. */
 import type { InvariantVerdict } from "../../src/core/invariants.ts";
 import type { Kernel } from "../../src/core/kernel.ts";
 import type { EventObserver } from "../../src/core/log-sink.ts";
@@ -44,17 +42,17 @@ export interface StoreRun {
 	readonly kernel: Kernel;
 	readonly verdicts: readonly InvariantVerdict[];
 	readonly plan: Plan;
-	/** What a server's store shows in the inspector. */
+	/** The inspector state of a server's store. */
 	view(node: string): { readonly [field: string]: PlainValue };
 }
 
 export function runStore(lab: StoreLab, seed: number, ...observers: readonly EventObserver[]): StoreRun {
 	const plan = storePlan(lab);
-	const { kernel, watch } = judgedRun({ plan, registry: storeRegistry, seed }, ...observers);
+	const { kernel, watch: invariants } = judgedRun({ plan, registry: storeRegistry, seed }, ...observers);
 	return {
 		kernel,
 		plan,
-		verdicts: watch.verdicts(),
+		verdicts: invariants.verdicts(),
 		view: (node) => (kernel.inspect(plan.nodes.findIndex(({ name }) => name === node))?.store ?? {}) as { readonly [field: string]: PlainValue },
 	};
 }

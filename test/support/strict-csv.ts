@@ -1,40 +1,40 @@
-/** A reader of CSV that forgives nothing: RFC 4180 to the letter, every record of one length. */
+/** A strict RFC 4180 parser that also requires all records to have the same number of fields. */
 
-/** @throws Error naming the position of the first departure from the RFC, but for another separator */
+/** @throws Error with the position of the first violation. A custom separator is the only deviation allowed. */
 export function parseCsv(text: string, separator = ","): string[][] {
 	const records: string[][] = [];
 	let record: string[] = [];
-	let at = 0;
-	const fail = (what: string): never => {
-		throw new Error(`${what} at character ${at}: ${JSON.stringify(text.slice(Math.max(0, at - 20), at + 20))}`);
+	let offset = 0;
+	const fail = (problem: string): never => {
+		throw new Error(`${problem} at character ${offset}: ${JSON.stringify(text.slice(Math.max(0, offset - 20), offset + 20))}`);
 	};
-	const quoted = (): string => {
+	const readQuoted = (): string => {
 		let value = "";
-		for (at++; ; at++) {
-			if (at >= text.length) fail("a quoted field does not end");
-			if (text[at] !== '"') value += text[at];
-			else if (text[at + 1] === '"') value += text[at++];
+		for (offset++; ; offset++) {
+			if (offset >= text.length) fail("a quoted field does not end");
+			if (text[offset] !== '"') value += text[offset];
+			else if (text[offset + 1] === '"') value += text[offset++];
 			else break;
 		}
-		at++;
+		offset++;
 		return value;
 	};
-	const bare = (): string => {
-		const from = at;
-		while (at < text.length && text[at] !== separator && text[at] !== "\r" && text[at] !== "\n") {
-			if (text[at] === '"') fail("a quote in a field that is not quoted");
-			at++;
+	const readUnquoted = (): string => {
+		const from = offset;
+		while (offset < text.length && text[offset] !== separator && text[offset] !== "\r" && text[offset] !== "\n") {
+			if (text[offset] === '"') fail("a quote in a field that is not quoted");
+			offset++;
 		}
-		return text.slice(from, at);
+		return text.slice(from, offset);
 	};
-	while (at < text.length) {
-		record.push(text[at] === '"' ? quoted() : bare());
-		if (text[at] === separator) {
-			at++;
+	while (offset < text.length) {
+		record.push(text[offset] === '"' ? readQuoted() : readUnquoted());
+		if (text[offset] === separator) {
+			offset++;
 			continue;
 		}
-		if (text[at] !== "\r" || text[at + 1] !== "\n") fail("a record does not end in CRLF");
-		at += 2;
+		if (text[offset] !== "\r" || text[offset + 1] !== "\n") fail("a record does not end in CRLF");
+		offset += 2;
 		if (records[0] !== undefined && record.length !== records[0].length) fail(`a record of ${record.length} fields`);
 		records.push(record);
 		record = [];
@@ -44,25 +44,25 @@ export function parseCsv(text: string, separator = ","): string[][] {
 }
 
 /**
- * Every cell as a spreadsheet has it that was told a separator, right or wrong: a quote begins a cell in quotes only
- * where the cell begins, what stands behind its end still belongs to it, and each line end outside ends a row.
+ * Splits text into cells as a lenient spreadsheet does with the given separator, even a wrong one. A quote is special only at the
+ * start of a cell, text after the closing quote joins the cell, and any unquoted line break ends the row.
  */
 export function cellsOpenedWith(text: string, separator: string): string[] {
 	const cells: string[] = [];
-	let at = 0;
-	while (at < text.length) {
+	let offset = 0;
+	while (offset < text.length) {
 		let cell = "";
-		if (text[at] === '"') {
-			for (at++; at < text.length; at++) {
-				if (text[at] !== '"') cell += text[at];
-				else if (text[at + 1] === '"') cell += text[at++];
+		if (text[offset] === '"') {
+			for (offset++; offset < text.length; offset++) {
+				if (text[offset] !== '"') cell += text[offset];
+				else if (text[offset + 1] === '"') cell += text[offset++];
 				else break;
 			}
-			at++;
+			offset++;
 		}
-		while (at < text.length && text[at] !== separator && text[at] !== "\r" && text[at] !== "\n") cell += text[at++];
+		while (offset < text.length && text[offset] !== separator && text[offset] !== "\r" && text[offset] !== "\n") cell += text[offset++];
 		cells.push(cell);
-		at++;
+		offset++;
 	}
 	return cells;
 }

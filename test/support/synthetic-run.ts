@@ -1,6 +1,6 @@
 /**
- * A made-up run for tests of the store and the exports: plausible traffic between a few nodes, the
- * same for the same seed, through the kernel's own log. It knows nothing of the kernel's physics.
+ * Generates plausible, seeded traffic between a few nodes, for tests of the session store and exports. Writes to a real `EventLog`,
+ * but runs no kernel or network model.
  */
 
 import { digestHeader, EventLog } from "../../src/core/event-log.ts";
@@ -93,9 +93,9 @@ export function logEvent<K extends EventKind>(
 	const start = buffer.begin(layout, at.atUs, at.node, at.lamport ?? 0, body === undefined ? undefined : wholeOf(encode(body)));
 	for (const { name, type } of layout.fields) {
 		const value = (fields as { readonly [field: string]: number })[name] as number;
-		const at = start + offsetOf(kind, name as EventFields<K>);
-		if (type === "us") writeUs(buffer.words, at, value);
-		else buffer.words[at] = value;
+		const offset = start + offsetOf(kind, name as EventFields<K>);
+		if (type === "us") writeUs(buffer.words, offset, value);
+		else buffer.words[offset] = value;
 	}
 	log.append(buffer.words, start, buffer.length);
 }
@@ -127,11 +127,11 @@ export function playSyntheticRun(
 	for (let step = 0; log.eventCount < eventCount; step++) {
 		random.draw(3, step, 0, 0);
 		atUs += 1 + (random.w0 % 400);
-		while (inFlight[0] !== undefined && inFlight[0].atUs <= atUs) arrive(log, inFlight.shift() as InFlight);
+		while (inFlight[0] !== undefined && inFlight[0].atUs <= atUs) logArrival(log, inFlight.shift() as InFlight);
 		const from = random.w1 % nodes;
 		const to = (from + 1 + (random.w2 % (nodes - 1))) % nodes;
-		const sequence = bump(sequences, from);
-		const spanSequence = bump(spans, from);
+		const sequence = increment(sequences, from);
+		const spanSequence = increment(spans, from);
 		logEvent(log, "timerFired", { atUs, node: from, lamport: step }, { name: 2, timerSequence: sequence });
 		logEvent(
 			log,
@@ -155,7 +155,7 @@ export function playSyntheticRun(
 	}
 }
 
-function arrive(log: EventLog, message: InFlight): void {
+function logArrival(log: EventLog, message: InFlight): void {
 	const { atUs, from, to, sequence, sentUs, spanSequence, isLost } = message;
 	if (isLost) {
 		logEvent(log, "messageDropped", { atUs, node: from }, { sequence, copy: 0, to, name: 1, link: from, reason: 0 });
@@ -167,7 +167,7 @@ function arrive(log: EventLog, message: InFlight): void {
 	logEvent(log, "spanFinished", { atUs, node: from }, { spanSequence, name: 3, status: 0, startedUs: sentUs }, { tries: 1 });
 }
 
-function bump(counters: number[], index: number): number {
+function increment(counters: number[], index: number): number {
 	const next = (counters[index] as number) + 1;
 	counters[index] = next;
 	return next;

@@ -1,4 +1,4 @@
-/** Small plans for tests: two or three nodes, direct links, nothing that the test does not say. */
+/** Builds small plans for tests, with direct links and defaults for everything that the test omits. */
 
 import type { ServiceDefinition, ServiceRegistry } from "../../src/core/node-api.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
@@ -24,7 +24,7 @@ export interface TinyNode extends Partial<Omit<NodePlan, "services">> {
 
 export interface TinyPlan extends Partial<Omit<Plan, "nodes" | "links" | "story">> {
 	readonly nodes: { readonly [name: string]: TinyNode };
-	/** Node names; every pair when left out. */
+	/** Links by node name; a full mesh by default. */
 	readonly links?: readonly { readonly a: string; readonly b: string; readonly physics?: Partial<LinkModel> }[];
 	readonly physics?: Partial<LinkModel>;
 	readonly story?: readonly (readonly [atUs: number, line: string])[];
@@ -47,8 +47,8 @@ export function tinyPlan(tiny: TinyPlan, registry: ServiceRegistry): Plan {
 		};
 	});
 	const pairs = tiny.links ?? nodeNames.flatMap((a, i) => nodeNames.slice(i + 1).map((b) => ({ a, b })));
-	const links = pairs.map(({ a, b, ...own }) => {
-		const physics = { ...plainLink, ...tiny.physics, ...("physics" in own ? own.physics : {}) };
+	const links = pairs.map(({ a, b, ...link }) => {
+		const physics = { ...plainLink, ...tiny.physics, ...("physics" in link ? link.physics : {}) };
 		return { name: `${a}-${b}`, a: nodeNames.indexOf(a), b: nodeNames.indexOf(b), forward: physics, backward: physics };
 	});
 	const names = new Set(nodes.flatMap(({ services }) => services.flatMap(({ service }) => registry.get(service)?.names ?? [])));

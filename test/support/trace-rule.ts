@@ -1,7 +1,6 @@
 /**
- * Structural rules of Trace Event JSON: every event has what its phase needs, slices of one thread
- * nest or stand apart, an arrow goes from one slice to one that does not begin before it, under a name that
- * Perfetto can read: at most 64 bits, in hexadecimal.
+ * Validates Trace Event JSON. Each event must have the fields of its phase, and the slices of a thread must nest or be disjoint. A
+ * flow must not end before it starts, and its ID must be one that Perfetto can read: hexadecimal, at most 64 bits.
  */
 
 export interface TraceEvent {
@@ -24,47 +23,47 @@ function checkNesting(slices: readonly TraceEvent[]): void {
 	const open: TraceEvent[] = [];
 	for (const slice of sorted) {
 		while ((open.at(-1)?.ts ?? 0) + (open.at(-1)?.dur ?? 0) <= slice.ts && open.length > 0) open.pop();
-		const around = open.at(-1);
-		if (around !== undefined && slice.ts + slice.dur > around.ts + around.dur)
-			throw new Error(`${slice.name} at ${slice.ts} overlaps ${around.name} at ${around.ts} on thread ${slice.pid}/${slice.tid}`);
+		const parent = open.at(-1);
+		if (parent !== undefined && slice.ts + slice.dur > parent.ts + parent.dur)
+			throw new Error(`${slice.name} at ${slice.ts} overlaps ${parent.name} at ${parent.ts} on thread ${slice.pid}/${slice.tid}`);
 		open.push(slice);
 	}
 }
 
-/** @throws Error saying which event breaks which rule */
+/** @throws Error naming the invalid event and the rule */
 export function checkTrace(text: string): readonly TraceEvent[] {
 	const { traceEvents } = JSON.parse(text) as { readonly traceEvents: readonly TraceEvent[] };
 	const threads = new Map<string, TraceEvent[]>();
-	const named = new Set<string>();
-	const beginnings = new Map<string, number>();
+	const namedTracks = new Set<string>();
+	const flowStarts = new Map<string, number>();
 	for (const event of traceEvents) {
-		const where = `${JSON.stringify(event)}`;
-		if (!phases.has(event.ph) || typeof event.name !== "string" || !Number.isInteger(event.pid)) throw new Error(`not a trace event: ${where}`);
+		const eventText = `${JSON.stringify(event)}`;
+		if (!phases.has(event.ph) || typeof event.name !== "string" || !Number.isInteger(event.pid)) throw new Error(`not a trace event: ${eventText}`);
 		if (event.ph === "M") {
-			named.add(event.name === "process_name" ? `${event.pid}` : `${event.pid}/${event.tid}`);
+			namedTracks.add(event.name === "process_name" ? `${event.pid}` : `${event.pid}/${event.tid}`);
 			continue;
 		}
-		if (!Number.isInteger(event.ts) || event.ts < 0 || !Number.isInteger(event.tid)) throw new Error(`no time or thread: ${where}`);
-		if (!named.has(`${event.pid}`)) throw new Error(`a process without a name: ${where}`);
+		if (!Number.isInteger(event.ts) || event.ts < 0 || !Number.isInteger(event.tid)) throw new Error(`no time or thread: ${eventText}`);
+		if (!namedTracks.has(`${event.pid}`)) throw new Error(`a process without a name: ${eventText}`);
 		if (event.ph === "X") {
-			if (!Number.isInteger(event.dur) || event.dur < 0) throw new Error(`no duration: ${where}`);
-			if (!named.has(`${event.pid}/${event.tid}`)) throw new Error(`a thread without a name: ${where}`);
+			if (!Number.isInteger(event.dur) || event.dur < 0) throw new Error(`no duration: ${eventText}`);
+			if (!namedTracks.has(`${event.pid}/${event.tid}`)) throw new Error(`a thread without a name: ${eventText}`);
 			const key = `${event.pid}/${event.tid}`;
 			const slices = threads.get(key) ?? [];
 			slices.push(event);
 			threads.set(key, slices);
 		}
-		const { bind_id: arrow } = event;
-		if ((event.flow_in === true) !== (arrow !== undefined && event.flow_out !== true)) throw new Error(`an arrow without one direction: ${where}`);
-		if (arrow === undefined) continue;
-		if (event.ph !== "X") throw new Error(`an arrow that hangs on no slice: ${where}`);
-		if (!/^0x[0-9a-f]{1,16}$/.test(arrow)) throw new Error(`an arrow that Perfetto does not draw: ${where}`);
+		const { bind_id: flowId } = event;
+		if ((event.flow_in === true) !== (flowId !== undefined && event.flow_out !== true)) throw new Error(`an arrow without one direction: ${eventText}`);
+		if (flowId === undefined) continue;
+		if (event.ph !== "X") throw new Error(`an arrow that hangs on no slice: ${eventText}`);
+		if (!/^0x[0-9a-f]{1,16}$/.test(flowId)) throw new Error(`an arrow that Perfetto does not draw: ${eventText}`);
 		if (event.flow_out === true) {
-			if (beginnings.has(arrow)) throw new Error(`an arrow that begins twice: ${where}`);
-			beginnings.set(arrow, event.ts);
+			if (flowStarts.has(flowId)) throw new Error(`an arrow that begins twice: ${eventText}`);
+			flowStarts.set(flowId, event.ts);
 		} else {
-			if ((beginnings.get(arrow) ?? Number.POSITIVE_INFINITY) > event.ts) throw new Error(`an arrow without a beginning: ${where}`);
-			beginnings.delete(arrow);
+			if ((flowStarts.get(flowId) ?? Number.POSITIVE_INFINITY) > event.ts) throw new Error(`an arrow without a beginning: ${eventText}`);
+			flowStarts.delete(flowId);
 		}
 	}
 	for (const slices of threads.values()) checkNesting(slices);

@@ -1,6 +1,6 @@
 /**
- * Two laptops, Anna's and Ben's, of one system with files and jobs: what they type, and what they are told. A precious
- * file is saved before everything and opened after it; whatever is done in between, it is there to the byte.
+ * Runs shell commands from two laptops, Anna's and Ben's, on a cluster with files and jobs. A canary file is saved before the
+ * commands and opened after them, and must be unchanged.
  */
 import { expect } from "vitest";
 import { registry as all } from "../../src/os/registry.ts";
@@ -11,7 +11,7 @@ import { type Probed, probeDefinition, probed } from "./probe.ts";
 import { type TinyNode, tinyPlan } from "./tiny-plan.ts";
 
 const second = 1_000_000;
-const precious = "precious.txt";
+const canaryFile = "precious.txt";
 const registry = new Map([...all, ["probe", probeDefinition]]);
 
 export interface Typed {
@@ -23,15 +23,18 @@ export interface Typed {
 }
 
 export interface TypedRun {
-	/** Answers, in the order of the lines. */
+	/** Answers in command order. */
 	readonly told: readonly string[];
-	/** All names, blocks and rooms in the end. */
+	/** All file system metadata at the end: names, blocks and usage. */
 	readonly entries: Probed;
-	/** Copies on all drives in the end. */
+	/** Total number of block replicas at the end. */
 	readonly copies: number;
 }
 
-/** Lines are typed by Anna, or by Ben when they begin with `ben: `. Everything that a run promises is asserted. */
+/**
+ * Types each line at Anna's laptop, or at Ben's if it starts with `ben: `. Asserts that no service crashes, no invariant is violated
+ * and the canary file is intact.
+ */
 export function typeAtLaptops(lines: Story, { story = [], capacityBytes = 1_000_000, untilUs = 9 * second, seed = 3, machines = 3 }: Typed = {}): TypedRun {
 	const disk = { drives: 1, capacityBytes, writeUs: 20, readUs: 50, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio: 0, tornRatio: 0 };
 	const supervisor: TinyNode = {
@@ -53,9 +56,9 @@ export function typeAtLaptops(lines: Story, { story = [], capacityBytes = 1_000_
 		const isBens = line.startsWith("ben: ");
 		return [atUs, `ask ${isBens ? "ben" : "anna"} ${JSON.stringify(isBens ? line.slice(5) : line)}`] as const;
 	});
-	const before = [1.5 * second, `ask anna "save ${precious} 6KB"`] as const;
+	const before = [1.5 * second, `ask anna "save ${canaryFile} 6KB"`] as const;
 	const after = [
-		[untilUs - second, `ask anna "open ${precious}"`],
+		[untilUs - second, `ask anna "open ${canaryFile}"`],
 		[untilUs - second, 'ask probe "files/"'],
 	] as const;
 	const plan = tinyPlan(
@@ -71,17 +74,17 @@ export function typeAtLaptops(lines: Story, { story = [], capacityBytes = 1_000_
 		registry,
 	);
 	const list = new EventList(plan);
-	const { kernel, watch } = judgedRun({ plan, registry, seed }, list);
+	const { kernel, watch: invariants } = judgedRun({ plan, registry, seed }, list);
 	const answered = new Map(list.of("answered").map(({ node, fields, body }) => [`${node} ${fields.askSequence}`, String(body)]));
 	const asked = list.of("asked").filter(({ node }) => node === "anna" || node === "ben");
-	const told = asked.map(({ node, fields }) => answered.get(`${node} ${fields.askSequence}`) ?? "(no answer)");
+	const answers = asked.map(({ node, fields }) => answered.get(`${node} ${fields.askSequence}`) ?? "(no answer)");
 	expect(list.of("nodeCrashed").filter(({ fields }) => fields.reason !== "command")).toEqual([]);
-	expect(watch.verdicts().flatMap(({ breach }) => (breach === null ? [] : [breach.what]))).toEqual([]);
-	expect(told.at(-1)).toBe(told[0]?.replace(/ is saved \((.*), 3 of 3 copies, checksum (.*)\)/, ": $1, exactly as it was saved (checksum $2)"));
-	const held = names.map((name) => {
+	expect(invariants.verdicts().flatMap(({ breach }) => (breach === null ? [] : [breach.what]))).toEqual([]);
+	expect(answers.at(-1)).toBe(answers[0]?.replace(/ is saved \((.*), 3 of 3 copies, checksum (.*)\)/, ": $1, exactly as it was saved (checksum $2)"));
+	const replicaCounts = names.map((name) => {
 		const blocks = kernel.inspect(plan.nodes.findIndex((node) => node.name === name))?.["files-blocks"] as { readonly copies?: readonly unknown[] } | undefined;
 		return blocks?.copies?.length ?? 0;
 	});
 	const entries = probed(list.of("answered", "probe").map(({ body }) => String(body))[0] ?? "");
-	return { told: told.slice(1, -1), entries: entries ?? {}, copies: held.reduce((sum, count) => sum + count, 0) };
+	return { told: answers.slice(1, -1), entries: entries ?? {}, copies: replicaCounts.reduce((sum, count) => sum + count, 0) };
 }

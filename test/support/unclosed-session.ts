@@ -1,39 +1,40 @@
-/**
- * Makes of a session what the first release of this program left when it was killed, or closed while somebody read: a file
- * with the beginning of the run, and all the rest in `-wal` beside it.
- */
+/** Turns a session file into the states that an unclean shutdown leaves behind. */
 import { copyFileSync, renameSync, rmSync } from "node:fs";
 import { Database } from "../../src/main/session-store/database.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { tables } from "../../src/main/session-store/schema.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
 
+/**
+ * Leaves only the start of the run in the file and the rest in `-wal`, as the first release did when it was killed, or closed while
+ * a reader was open.
+ */
 export function leaveUnclosed(path: string): void {
-	const whole = `${path}.whole`;
-	renameSync(path, whole);
-	const { header, labText, planText, close } = openWhole(whole);
+	const completePath = `${path}.whole`;
+	renameSync(path, completePath);
+	const { header, labText, planText, close } = openComplete(completePath);
 	SessionWriter.create(path, { header, labText, planText }).close();
 	close();
 	const database = Database.open(path, "write");
 	database.pragma("journal_mode = WAL");
 	database.pragma("wal_autocheckpoint = 0");
-	database.prepare("ATTACH ? AS whole").run(whole);
+	database.prepare("ATTACH ? AS whole").run(completePath);
 	database.execute("BEGIN");
 	for (const [table] of tables) database.execute(`DELETE FROM main.${table}; INSERT INTO main.${table} SELECT * FROM whole.${table}`);
 	database.execute("COMMIT");
 	for (const suffix of ["", "-wal"]) copyFileSync(path + suffix, `${path}${suffix}.left`);
 	database.close();
 	for (const suffix of ["", "-wal"]) renameSync(`${path}${suffix}.left`, path + suffix);
-	rmSync(whole);
+	rmSync(completePath);
 }
 
-function openWhole(path: string) {
+function openComplete(path: string) {
 	const session = openSession(path);
 	const { header, labText, planText } = session;
 	return { header, labText, planText, close: () => session.close() };
 }
 
-/** Makes of a session what a program leaves that is killed while it writes a commit: some pages are new, the old ones lie in `-journal`. */
+/** Simulates a kill during a commit: some pages are overwritten, and the originals are in `-journal`. */
 export function interruptCommit(path: string): void {
 	const database = Database.open(path, "write");
 	database.pragma("cache_size = 10");

@@ -1,19 +1,19 @@
-/** Every service that has a view of its own, and a lab with an instant that is telling in it. */
+/** Test case for a service view: a lab, and a time at which the view has something to show. */
 export interface ToldView {
-	/** The view's file, without its ending. */
+	/** The view's file name without `.view.tsx`. */
 	readonly view: string;
-	/** Its tab. */
+	/** Label of the view's tab. */
 	readonly tab: string;
 	readonly lab: string;
 	readonly variant?: string;
 	readonly until: string;
-	/** What nobody could show who was not fed. */
+	/** Text that appears only if the view received the run's facts. */
 	readonly sees: readonly RegExp[];
-	/** Things that are drawn, and how many at least. */
+	/** Selector of drawn elements, and their minimum count. */
 	readonly draws: readonly [selector: string, least: number];
 }
 
-/** Read off the runs as they are with seed 1; numbers that a service may well change are left open. */
+/** One case per view, taken from runs with seed 1. Numbers that a change to a service might alter are wildcards. */
 export const toldViews: readonly ToldView[] = [
 	{
 		view: "broadcast",

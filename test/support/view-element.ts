@@ -1,6 +1,6 @@
 /**
- * Views of services with what real runs stated up to telling instants, as elements that can be drawn without a window.
- * The window's rooms have types of their own, so what is taken of them is said here.
+ * Builds React elements of service views from the facts of real runs, for rendering without a window. The renderer is a separate
+ * TypeScript project, so it is imported dynamically and the needed types are declared here.
  */
 import { join } from "node:path";
 import { type ComponentType, type Context, createElement, type ReactElement } from "react";
@@ -11,13 +11,13 @@ import { rootDirectory } from "../architecture/files.ts";
 import { labPlan, runPlan, smaller } from "./lab-run.ts";
 import type { ToldView } from "./view-cases.ts";
 
-/** Of a view's module. */
+/** The `view` export of a view module. */
 interface View {
 	readonly facts: readonly string[];
 	readonly Component: ComponentType<object>;
 }
 
-const inRenderer = async <Module>(path: string): Promise<Module> => (await import(join(rootDirectory, "src/renderer", path))) as Module;
+const importFromRenderer = async <Module>(path: string): Promise<Module> => (await import(join(rootDirectory, "src/renderer", path))) as Module;
 
 export interface Looked {
 	readonly plan: Plan;
@@ -29,39 +29,39 @@ export interface Looked {
 export const causality = (index: number, past: readonly number[], future: readonly number[]) =>
 	({ index, past: new Set(past), future: new Set(future), cone: { nodes: new Map(), links: new Map(), messages: new Map() }, truncated: false }) as const;
 
-/** A view, and what its lab's run stated. */
+/** Loads a view, and runs its lab to collect the published facts. */
 export async function look({ view: name, lab, variant, until }: ToldView): Promise<Looked> {
-	const { view } = await inRenderer<{ readonly view: View }>(`views/${name}/${name}.view.tsx`);
+	const { view } = await importFromRenderer<{ readonly view: View }>(`views/${name}/${name}.view.tsx`);
 	const plan = labPlan(lab, { ...(variant === undefined ? {} : { variant }), parameters: smaller[lab] ?? {} });
-	const facts = new LatestFacts();
+	const latest = new LatestFacts();
 	const untilUs = parseDurationUs(until);
-	runPlan(plan, 1, { untilUs, observers: [facts] });
+	runPlan(plan, 1, { untilUs, observers: [latest] });
 	const names = new Set(view.facts.map((fact) => plan.names.indexOf(fact)).filter((fact) => fact >= 0));
-	return { plan, board: facts.entries(names, 4_000), untilUs, view };
+	return { plan, board: latest.entries(names, 4_000), untilUs, view };
 }
 
-/** What a view stands in: the window, the run and what is selected, the same for all that is shown of it. */
+/** Stub app, run and selection contexts, shared by all renders of a view. */
 export interface Around {
-	/** The view at its instant. */
-	element(looked: Looked): ReactElement;
+	/** The view at the fixture's time, wrapped in the contexts. */
+	element(fixture: Looked): ReactElement;
 }
 
-/** @param lit null: nothing is selected */
-export async function around({ plan }: Looked, lit: ReturnType<typeof causality> | null = null): Promise<Around> {
-	const { AppContext, RunContext } = await inRenderer<{ readonly [name: string]: Context<unknown> }>("parts/context.ts");
-	const { SelectedContext } = await inRenderer<{ readonly [name: string]: Context<unknown> }>("views/parts/FactLink.tsx");
-	const { Store } = await inRenderer<{ readonly Store: new (state: object) => object }>("state/store.ts");
-	const { initialRunState } = await inRenderer<{ initialRunState(run: object, plan: Plan): object }>("state/run-state.ts");
-	if (AppContext === undefined || RunContext === undefined || SelectedContext === undefined) throw new Error("a context has gone");
+/** @param selection causality of the selected event; null if nothing is selected */
+export async function around({ plan }: Looked, selection: ReturnType<typeof causality> | null = null): Promise<Around> {
+	const { AppContext, RunContext } = await importFromRenderer<{ readonly [name: string]: Context<unknown> }>("parts/context.ts");
+	const { SelectionContext } = await importFromRenderer<{ readonly [name: string]: Context<unknown> }>("views/parts/FactLink.tsx");
+	const { Store } = await importFromRenderer<{ readonly Store: new (state: object) => object }>("state/store.ts");
+	const { initialRunState } = await importFromRenderer<{ initialRunState(run: object, plan: Plan): object }>("state/run-state.ts");
+	if (AppContext === undefined || RunContext === undefined || SelectionContext === undefined) throw new Error("a React context is no longer exported");
 	const app = { store: new Store({ theme: "light", jobs: [] }) };
-	const run = { plan, look: () => new Promise(() => {}), store: new Store(initialRunState({ kind: "recorded", mode: "ended" }, plan)) };
-	const selected = { causality: lit, show: () => {} };
-	const doors = { nameOf: ({ name }: FactEntry) => plan.names[name] ?? "", command: () => {} };
+	const run = { plan, queryLog: () => new Promise(() => {}), store: new Store(initialRunState({ kind: "recorded", mode: "ended" }, plan)) };
+	const selected = { causality: selection, select: () => {} };
+	const callbacks = { nameOf: ({ name }: FactEntry) => plan.names[name] ?? "", command: () => {} };
 	return {
 		element: ({ board, untilUs, view }) => {
-			const props = { plan, board, atUs: untilUs, statusOf: () => "up" as const, ...doors };
-			const shown = createElement(SelectedContext, { value: selected }, createElement(view.Component, props));
-			return createElement(AppContext, { value: app }, createElement(RunContext, { value: run }, shown));
+			const props = { plan, facts: board, atUs: untilUs, statusOf: () => "up" as const, ...callbacks };
+			const viewElement = createElement(SelectionContext, { value: selected }, createElement(view.Component, props));
+			return createElement(AppContext, { value: app }, createElement(RunContext, { value: run }, viewElement));
 		},
 	};
 }

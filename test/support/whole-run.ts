@@ -1,4 +1,4 @@
-/** Runs that a lab service carries to their ends, and all that their logs hold. */
+/** Runs a lab to its end through a lab service, and reads its whole event log. */
 import { expect } from "vitest";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { type EventPage, type PagedEvent, readEventPage } from "../../src/shared/contract/event-page.ts";
@@ -7,10 +7,10 @@ import { nextPush, startOf } from "./lab-window.ts";
 
 export type RunView = Push<"run">["run"];
 
-/** Starts a run and waits until it has come to its end. */
-export async function wholeRun(client: LabClient, name: string, wishes: Parameters<typeof startOf>[1] = {}): Promise<RunView> {
+/** Starts a run and waits for it to end. */
+export async function wholeRun(client: LabClient, lab: string, overrides: Parameters<typeof startOf>[1] = {}): Promise<RunView> {
 	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended" || run.mode === "failed");
-	await client.call("runs.start", startOf(name, wishes));
+	await client.call("runs.start", startOf(lab, overrides));
 	const { run } = await ended;
 	expect(run.error).toBeNull();
 	return run;

@@ -1,4 +1,4 @@
-/** The double's `app`: the life of the application, from the lock that lets one run to the asking whether it may end. */
+/** Stand-in for Electron's `app`: the application lifecycle, from the single-instance lock to quitting. */
 import { EventEmitter } from "node:events";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -12,13 +12,13 @@ class App extends EventEmitter {
 	readonly #ready = Promise.withResolvers<void>();
 
 	/**
-	 * The test is the system: it says who came first, and carries the words of whoever came later. Chromium
-	 * adds switches of its own to those.
+	 * The test decides which instance is first, and forwards a second instance's arguments to it. Chromium adds its own switches to
+	 * those arguments.
 	 */
 	requestSingleInstanceLock(): boolean {
 		if (process.env.QUORATE_DOUBLE_SECOND === undefined) return true;
-		const [program = "", ...words] = process.argv;
-		tell({ kind: "secondInstance", words: [program, "--allow-file-access-from-files", ...words, "--original-process-start-time=1"], folder: process.cwd() });
+		const [program = "", ...args] = process.argv;
+		tell({ kind: "secondInstance", args: [program, "--allow-file-access-from-files", ...args, "--original-process-start-time=1"], folder: process.cwd() });
 		return false;
 	}
 
@@ -36,22 +36,22 @@ class App extends EventEmitter {
 	}
 
 	/**
-	 * Chromium sets its handlers of signals before the application is ready: earlier ones are never called again, and its own
-	 * hear one signal, so that the next one kills. Handlers that are set later take their place.
+	 * Mimics Chromium, which installs signal handlers before `ready`. Earlier handlers never run again. Chromium's own handle one
+	 * signal, so a second one kills the process. Handlers installed later replace them.
 	 */
 	#replaceSignals(): void {
 		for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
-			const isDeaf = process.listenerCount(signal) > 0;
+			const hadEarlyListener = process.listenerCount(signal) > 0;
 			process.removeAllListeners(signal);
 			let isReplaced = false;
-			const own = (): void => {
+			const chromiumHandler = (): void => {
 				if (isReplaced) return;
-				process.off(signal, own);
+				process.off(signal, chromiumHandler);
 				this.quit();
 			};
-			process.on(signal, own);
+			process.on(signal, chromiumHandler);
 			process.on("newListener", (name) => {
-				if (name === signal && !isDeaf) isReplaced = true;
+				if (name === signal && !hadEarlyListener) isReplaced = true;
 			});
 		}
 	}
@@ -81,35 +81,35 @@ class App extends EventEmitter {
 		this.recent.splice(0);
 	}
 
-	/** As Electron does: asks, closes the windows, asks again, and leaves only when nobody objects. */
+	/** As in Electron: emits `before-quit`, closes the windows, emits `will-quit`, and exits unless either event was prevented. */
 	quit(): void {
 		if (this.#isQuitting) return;
-		const before = preventable();
-		this.emit("before-quit", before.event);
-		if (before.isPrevented()) return;
+		const beforeQuit = preventable();
+		this.emit("before-quit", beforeQuit.event);
+		if (beforeQuit.isPrevented()) return;
 		this.#isQuitting = true;
 		for (const window of BrowserWindow.getAllWindows()) window.close();
-		const last = preventable();
-		this.emit("will-quit", last.event);
-		this.#isQuitting = !last.isPrevented();
+		const willQuit = preventable();
+		this.emit("will-quit", willQuit.event);
+		this.#isQuitting = !willQuit.isPrevented();
 		if (!this.#isQuitting) return;
 		this.emit("quit", {}, 0);
 		process.exit();
 	}
 
-	/** Asks nobody. */
+	/** Exits without emitting events. */
 	exit(code: number): void {
 		process.exit(code);
 	}
 
-	/** A file that nobody says to have taken goes to another program, so that it opens twice. */
+	/** Throws unless a listener calls `preventDefault`, because the OS would also open an unhandled file in another program. */
 	openFile(path: string): void {
 		const { event, isPrevented } = preventable();
 		this.emit("open-file", event, path);
-		if (!isPrevented()) throw new Error(`nobody has taken ${path}`);
+		if (!isPrevented()) throw new Error(`no open-file listener handled ${path}`);
 	}
 
-	/** The system shuts down. @returns whether it was asked to wait */
+	/** Simulates an OS shutdown. Returns whether the application asked to delay it. */
 	shutDown(): boolean {
 		const { event, isPrevented } = preventable();
 		powerMonitor.emit("shutdown", event);

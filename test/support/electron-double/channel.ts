@@ -1,50 +1,49 @@
-/** The wire between the double of Electron, in the application's process, and the test that pulls its strings. */
+/** The application's end of the IPC channel between the Electron stand-in and the test. */
 import type { FromApp } from "./messages.ts";
 
-/** For everything that Electron would keep for the application. */
+/** Root of the directories that `app.getPath` returns. */
 export const folder = process.env.QUORATE_DOUBLE_FOLDER ?? "";
 
 export function tell(message: FromApp): void {
 	process.send?.(message);
 }
 
-let asks = 0;
-const waiting = new Map<number, (value: unknown) => void>();
+let lastRequestId = 0;
+const pending = new Map<number, (value: unknown) => void>();
 
-/** Asks the other end, and waits for its answer. */
-export function ask<Reply>(say: (ask: number) => FromApp): Promise<Reply> {
-	const number = ++asks;
+/** Sends a request to the test and waits for the response. */
+export function ask<Reply>(createMessage: (requestId: number) => FromApp): Promise<Reply> {
+	const requestId = ++lastRequestId;
 	return new Promise<Reply>((resolve) => {
-		waiting.set(number, (value) => resolve(value as Reply));
-		tell(say(number));
+		pending.set(requestId, (value) => resolve(value as Reply));
+		tell(createMessage(requestId));
 	});
 }
 
-export function onAnswer(number: number, value: unknown): void {
-	waiting.get(number)?.(value);
-	waiting.delete(number);
+export function onAnswer(requestId: number, value: unknown): void {
+	pending.get(requestId)?.(value);
+	pending.delete(requestId);
 }
 
-/** An event that can be prevented. */
 export function preventable(): { readonly event: { preventDefault(): void }; isPrevented(): boolean } {
-	let prevented = false;
+	let isPrevented = false;
 	return {
 		event: {
 			preventDefault: () => {
-				prevented = true;
+				isPrevented = true;
 			},
 		},
-		isPrevented: () => prevented,
+		isPrevented: () => isPrevented,
 	};
 }
 
-/** How far the application has come: some of Electron must be used before it is ready, most of it after. */
+/** Application lifecycle state. Some Electron APIs must be called before `ready`, most after it. */
 export const life = { isReady: false, isSandboxed: false };
 
-export function afterReady(what: string): void {
-	if (!life.isReady) throw new Error(`${what} before the application was ready`);
+export function afterReady(operation: string): void {
+	if (!life.isReady) throw new Error(`${operation} before the application was ready`);
 }
 
-export function beforeReady(what: string): void {
-	if (life.isReady) throw new Error(`${what} after the application was ready`);
+export function beforeReady(operation: string): void {
+	if (life.isReady) throw new Error(`${operation} after the application was ready`);
 }

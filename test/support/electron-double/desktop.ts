@@ -1,7 +1,6 @@
 /**
- * The built desktop application, untouched, in a process of its own under the double of Electron; its
- * windows are pages of a real Chromium. This end is the system around it: it shows windows, answers
- * dialogs, opens files with it, and starts it a second time. For tests.
+ * Runs the unmodified desktop build in a child process with the Electron stand-in; its windows are pages of a real Chromium. This
+ * class plays the OS: it shows windows, answers dialogs, opens files and starts second instances.
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { join } from "node:path";
@@ -11,19 +10,19 @@ import type { AppWords, FrameWords, FromApp, PermissionWords, Questions, Served,
 import { type PageOwner, WindowPage } from "./pages.ts";
 
 const register = join(import.meta.dirname, "register.mjs");
-const failWhenTold = join(import.meta.dirname, "../fail-when-told.mjs");
+const throwOnSignal = join(import.meta.dirname, "../fail-when-told.mjs");
 
 export interface DesktopOptions {
 	readonly browser: Browser;
-	/** For everything that Electron would keep for the application. */
+	/** Root of the directories that `app.getPath` returns. */
 	readonly folder: string;
 	readonly libraryFolder: string;
-	/** After the program's own name. */
+	/** Command-line arguments, without the program name. */
 	readonly words?: readonly string[];
 	readonly colours?: "light" | "dark";
-	/** A file that the system hands over before the application is ready, as it does when it starts it with one. */
+	/** A file that the OS delivers before `ready`, as when opening the file launched the application. */
 	readonly openedFirst?: string;
-	/** The folder that holds the application; the checkout when left out. */
+	/** The application's folder; the repository root by default. */
 	readonly root?: string;
 }
 
@@ -32,22 +31,22 @@ export class DesktopDouble {
 	readonly #context: BrowserContext;
 	readonly #options: DesktopOptions;
 	readonly #windows = new Map<number, WindowPage>();
-	readonly #waiting = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>();
-	/** Answers that dialogs get, the next first; without one they are cancelled. */
-	readonly #dialogs: { readonly dialog: "open" | "save"; readonly path: string }[] = [];
-	readonly #wakes = new Set<() => void>();
-	#asks = 0;
-	#making = 0;
-	#front = 0;
+	readonly #pending = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>();
+	/** Queued dialog answers, oldest first. A dialog without one is cancelled. */
+	readonly #dialogAnswers: { readonly dialog: "open" | "save"; readonly path: string }[] = [];
+	readonly #waiters = new Set<() => void>();
+	#lastRequestId = 0;
+	#openingCount = 0;
+	#focusedId = 0;
 	#failure: Error | null = null;
-	#errors = "";
+	#stderr = "";
 	/** Messages that the application sent to its pages. */
 	messagesSent = 0;
-	/** How often the application has loaded a page again. */
+	/** Number of page reloads that the application requested. */
 	reloads = 0;
 	/** Options of the dialogs that were shown. */
 	readonly dialogs: unknown[] = [];
-	/** Addresses that pages wanted a window for. */
+	/** URLs that pages tried to open in a new window. */
 	readonly popups: string[] = [];
 	/** Resolves with the exit code. */
 	readonly ended: Promise<number | null>;
@@ -57,13 +56,13 @@ export class DesktopDouble {
 		this.#child = child;
 		this.#options = options;
 		child.on("message", (message) => {
-			this.#hear(message as FromApp).catch((error: Error) => this.#fail(error));
+			this.#handleMessage(message as FromApp).catch((error: Error) => this.#fail(error));
 		});
 		child.stderr?.setEncoding("utf8").on("data", (text: string) => {
-			this.#errors += text;
+			this.#stderr += text;
 		});
 		this.ended = new Promise((resolve) => child.once("exit", (code) => resolve(code)));
-		void this.ended.then((code) => this.#fail(new Error(`the application has left with ${code}\n${this.#errors}`)));
+		void this.ended.then((code) => this.#fail(new Error(`the application exited with ${code}\n${this.#stderr}`)));
 		context.on("page", (page) => {
 			this.#onPage(page).catch((error: Error) => this.#fail(error));
 		});
@@ -73,14 +72,14 @@ export class DesktopDouble {
 		const { browser, colours = "light" } = options;
 		const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, colorScheme: colours, reducedMotion: "reduce" });
 		const desktop = new DesktopDouble(context, DesktopDouble.#start(options, {}), options);
-		if (options.openedFirst !== undefined) desktop.#tell({ kind: "openFile", path: options.openedFirst });
-		desktop.#tell({ kind: "ready" });
+		if (options.openedFirst !== undefined) desktop.#send({ kind: "openFile", path: options.openedFirst });
+		desktop.#send({ kind: "ready" });
 		return desktop;
 	}
 
-	/** What the application said on its standard error. */
+	/** The application's stderr so far. */
 	get errors(): string {
-		return this.#errors;
+		return this.#stderr;
 	}
 
 	get pid(): number {
@@ -91,19 +90,19 @@ export class DesktopDouble {
 		return [...this.#windows.values()].map(({ page }) => page);
 	}
 
-	/** The page of a window, as soon as there are so many. */
+	/** Waits for the window at this index and returns its page. */
 	async page(index = 0): Promise<Page> {
-		await this.#until(() => this.#windows.size > index);
+		await this.#waitUntil(() => this.#windows.size > index);
 		return (this.#window(index) as WindowPage).page;
 	}
 
-	/** The page of a window that is in front. */
+	/** Waits until the window at this index has focus, and returns its page. */
 	async frontPage(index: number): Promise<Page> {
-		await this.#until(() => this.#windows.size > index && this.#front === this.#idAt(index));
+		await this.#waitUntil(() => this.#windows.size > index && this.#focusedId === this.#idAt(index));
 		return this.page(index);
 	}
 
-	/** How many messages the application has sent to its pages, once it has heard everything so far. */
+	/** Number of messages sent to pages, after a round trip that lets the application process earlier input. */
 	async sentSoFar(): Promise<number> {
 		await this.state();
 		return this.messagesSent;
@@ -113,95 +112,94 @@ export class DesktopDouble {
 		return (this.#window(index) as WindowPage).preferences;
 	}
 
-	/** What its pages asked for outside of the application. */
+	/** URLs outside the application that its pages requested. */
 	get strayRequests(): readonly string[] {
 		return [...this.#windows.values()].flatMap(({ strayRequests }) => strayRequests);
 	}
 
-	/** The next dialog of this kind gets this path. */
+	/** Queues the path that the next dialog of this kind returns. */
 	answer(dialog: "open" | "save", path: string): void {
-		this.#dialogs.push({ dialog, path });
+		this.#dialogAnswers.push({ dialog, path });
 	}
 
-	/** As by the user's hand. @param labels from the bar down */
+	/** Clicks a menu item. @param labels the path from the menu bar to the item */
 	async clickMenu(...labels: readonly string[]): Promise<void> {
-		if (!(await this.#ask("clickMenu", { labels }))) throw new Error(`nothing to click at ${labels.join(" > ")}`);
+		if (!(await this.#request("clickMenu", { labels }))) throw new Error(`nothing to click at ${labels.join(" > ")}`);
 	}
 
 	state(): Promise<AppWords> {
-		return this.#ask("state", {});
+		return this.#request("state", {});
 	}
 
-	/** A request exactly as it is written: nothing tidies it up. */
+	/** Sends a request to the application's protocol handler without normalising the URL. */
 	request(url: string, method = "GET"): Promise<Served> {
-		return this.#ask("request", { url, method });
+		return this.#request("request", { url, method });
 	}
 
 	permission(name: string, url = "app://quorate/", index = 0): Promise<PermissionWords> {
-		return this.#ask("permission", { window: this.#idAt(index), name, url });
+		return this.#request("permission", { window: this.#idAt(index), name, url });
 	}
 
 	isPrevented(event: string, url: string, index = 0): Promise<boolean> {
-		return this.#ask("mayNot", { window: this.#idAt(index), event, url });
+		return this.#request("isPrevented", { window: this.#idAt(index), event, url });
 	}
 
-	/** A message that claims to come from a frame; null: from one that has gone. */
+	/** Sends an IPC message with a forged sender frame; null means a destroyed frame. */
 	forge(channel: string, values: readonly unknown[], frame: FrameWords | null, index = 0): void {
-		this.#tell({ kind: "message", window: this.#idAt(index), channel, values, frame });
+		this.#send({ kind: "message", window: this.#idAt(index), channel, values, frame });
 	}
 
-	/** The user loads the window again. */
+	/** Reloads the window as the user would. */
 	async reload(index = 0): Promise<void> {
 		await this.#window(index)?.reload();
 	}
 
-	/** The system tells the application that a page has died. */
+	/** Reports a renderer crash to the application. */
 	crash(index = 0): void {
-		this.#tell({ kind: "window", window: this.#idAt(index), event: "crashed", url: "" });
+		this.#send({ kind: "window", window: this.#idAt(index), event: "crashed", url: "" });
 	}
 
 	async closeWindow(index = 0): Promise<void> {
 		await this.#window(index)?.page.close();
 	}
 
-	/** The system starts the program again while it runs. @returns the exit code of the second one */
-	async startAgain(words: readonly string[], folder: string): Promise<number | null> {
-		const second = DesktopDouble.#start({ ...this.#options, words }, { QUORATE_DOUBLE_SECOND: "1" }, folder);
+	/** Starts a second instance and returns its exit code. */
+	async startAgain(args: readonly string[], folder: string): Promise<number | null> {
+		const second = DesktopDouble.#start({ ...this.#options, words: args }, { QUORATE_DOUBLE_SECOND: "1" }, folder);
 		second.on("message", (message: FromApp) => {
-			if (message.kind === "secondInstance") this.#tell({ kind: "secondInstance", words: message.words, folder: message.folder });
+			if (message.kind === "secondInstance") this.#send({ kind: "secondInstance", args: message.args, folder: message.folder });
 		});
 		return new Promise((resolve) => second.once("exit", resolve));
 	}
 
-	/** The system opens a file with the application, as macOS does. */
+	/** Emits `open-file`, as macOS does. */
 	openFile(path: string): void {
-		this.#tell({ kind: "openFile", path });
+		this.#send({ kind: "openFile", path });
 	}
 
-	/** The user puts a window away. */
 	minimize(index = 0): void {
-		this.#front = 0;
-		this.#tell({ kind: "window", window: this.#idAt(index), event: "minimized", url: "" });
+		this.#focusedId = 0;
+		this.#send({ kind: "window", window: this.#idAt(index), event: "minimized", url: "" });
 	}
 
-	/** The system shuts down, or the user logs off. @returns whether the application asked it to wait */
+	/** Simulates an OS shutdown or logoff. Returns whether the application asked to delay it. */
 	shutDown(): Promise<boolean> {
-		return this.#ask("shutDown", {});
+		return this.#request("shutDown", {});
 	}
 
 	activate(): void {
-		this.#tell({ kind: "activate" });
+		this.#send({ kind: "activate" });
 	}
 
 	/** @returns the exit code */
 	async quit(): Promise<number | null> {
-		this.#tell({ kind: "quit" });
+		this.#send({ kind: "quit" });
 		const code = await this.ended;
 		await this.#context.close();
 		return code;
 	}
 
-	/** Whatever is still there is ended. */
+	/** Quits the application if it is still running, and closes the browser context. */
 	async close(): Promise<void> {
 		if (this.#child.exitCode === null && this.#child.signalCode === null) await this.quit();
 		else await this.#context.close();
@@ -211,13 +209,13 @@ export class DesktopDouble {
 		this.#child.kill(signal);
 	}
 
-	static #start({ folder, libraryFolder, words = [], root = rootDirectory }: DesktopOptions, env: NodeJS.ProcessEnv, cwd = root): ChildProcess {
-		const { NODE_OPTIONS: _, VITEST: __, ...around } = process.env;
-		return fork(join(root, "out", "main", "electron.js"), [...words], {
-			execArgv: ["--disable-warning=ExperimentalWarning", "--import", register, "--import", failWhenTold],
+	static #start({ folder, libraryFolder, words: args = [], root = rootDirectory }: DesktopOptions, env: NodeJS.ProcessEnv, cwd = root): ChildProcess {
+		const { NODE_OPTIONS: _, VITEST: __, ...parentEnv } = process.env;
+		return fork(join(root, "out", "main", "electron.js"), [...args], {
+			execArgv: ["--disable-warning=ExperimentalWarning", "--import", register, "--import", throwOnSignal],
 			serialization: "advanced",
 			cwd,
-			env: { ...around, ...env, QUORATE_LIBRARY: libraryFolder, QUORATE_DOUBLE_FOLDER: folder },
+			env: { ...parentEnv, ...env, QUORATE_LIBRARY: libraryFolder, QUORATE_DOUBLE_FOLDER: folder },
 			stdio: ["ignore", "inherit", "pipe", "ipc"],
 		});
 	}
@@ -230,40 +228,40 @@ export class DesktopDouble {
 		return [...this.#windows.values()][index];
 	}
 
-	#tell(message: ToApp): void {
-		// An application that has just left hears nothing more, which is no fault.
+	#send(message: ToApp): void {
+		// The application may just have exited, so send errors are ignored.
 		if (this.#child.connected) this.#child.send(message, () => {});
 	}
 
-	#ask<Name extends keyof Questions>(what: Name, asked: Questions[Name]["asked"]): Promise<Questions[Name]["reply"]> {
-		const ask = ++this.#asks;
+	#request<Name extends keyof Questions>(method: Name, params: Questions[Name]["params"]): Promise<Questions[Name]["reply"]> {
+		const requestId = ++this.#lastRequestId;
 		return new Promise((resolve, reject) => {
-			this.#waiting.set(ask, { resolve: resolve as (value: unknown) => void, reject });
-			this.#tell({ kind: "ask", ask, what, asked } as ToApp);
+			this.#pending.set(requestId, { resolve: resolve as (value: unknown) => void, reject });
+			this.#send({ kind: "request", requestId, method, params } as ToApp);
 		});
 	}
 
-	/** Whoever waits for something hears that it will not come. */
+	/** Rejects all pending requests and waits. */
 	#fail(error: Error): void {
 		this.#failure ??= error;
-		for (const { reject } of this.#waiting.values()) reject(error);
-		this.#waiting.clear();
+		for (const { reject } of this.#pending.values()) reject(error);
+		this.#pending.clear();
 		this.#wake();
 	}
 
-	async #until(isSo: () => boolean): Promise<void> {
-		while (!isSo()) {
+	async #waitUntil(condition: () => boolean): Promise<void> {
+		while (!condition()) {
 			if (this.#failure !== null) throw this.#failure;
-			await new Promise<void>((resolve) => this.#wakes.add(resolve));
+			await new Promise<void>((resolve) => this.#waiters.add(resolve));
 		}
 	}
 
 	#wake(): void {
-		for (const wake of this.#wakes) wake();
-		this.#wakes.clear();
+		for (const wake of this.#waiters) wake();
+		this.#waiters.clear();
 	}
 
-	async #hear(message: FromApp): Promise<void> {
+	async #handleMessage(message: FromApp): Promise<void> {
 		switch (message.kind) {
 			case "window":
 				await this.#openWindow(message.window, message.preferences);
@@ -279,7 +277,7 @@ export class DesktopDouble {
 				await this.#windows.get(message.window)?.page.close();
 				return;
 			case "focused":
-				this.#front = message.window;
+				this.#focusedId = message.window;
 				this.#wake();
 				return;
 			case "send":
@@ -287,29 +285,29 @@ export class DesktopDouble {
 				await this.#windows.get(message.window)?.send(message.channel, message.values);
 				return;
 			case "dialog":
-				this.#tell({ kind: "answer", ask: message.ask, value: this.#answerDialog(message.dialog, message.options) });
+				this.#send({ kind: "answer", requestId: message.requestId, value: this.#answerDialog(message.dialog, message.options) });
 				return;
 			case "secondInstance":
-				throw new Error("the first instance was not given its lock");
+				throw new Error("the first instance did not get the single-instance lock");
 			case "answer": {
-				const asked = this.#waiting.get(message.ask);
-				this.#waiting.delete(message.ask);
-				if (message.error === undefined) asked?.resolve(message.value);
-				else asked?.reject(new Error(message.error));
+				const pending = this.#pending.get(message.requestId);
+				this.#pending.delete(message.requestId);
+				if (message.error === undefined) pending?.resolve(message.value);
+				else pending?.reject(new Error(message.error));
 			}
 		}
 	}
 
-	/** Windows that are being made; what is said to them meanwhile waits. */
+	/** Window creation by window ID. A `load` message waits for it. */
 	readonly #opening = new Map<number, Promise<void>>();
 
 	#openWindow(id: number, preferences: { readonly [name: string]: unknown }): Promise<void> {
-		const event = (name: WindowEvent, url = ""): void => this.#tell({ kind: "window", window: id, event: name, url });
+		const event = (name: WindowEvent, url = ""): void => this.#send({ kind: "window", window: id, event: name, url });
 		const owner: PageOwner = {
-			serve: (url, method) => this.#ask("request", { url, method }),
-			mayNot: (name, url) => this.#ask("mayNot", { window: id, event: name, url }),
+			serve: (url, method) => this.#request("request", { url, method }),
+			isPrevented: (name, url) => this.#request("isPrevented", { window: id, event: name, url }),
 			onNavigating: (url) => event("navigating", url),
-			onMessage: (channel, values, frame) => this.#tell({ kind: "message", window: id, channel, values, frame }),
+			onMessage: (channel, values, frame) => this.#send({ kind: "message", window: id, channel, values, frame }),
 			onShown: () => event("shown"),
 			onCrashed: () => event("crashed"),
 			onGone: () => {
@@ -318,11 +316,11 @@ export class DesktopDouble {
 			},
 		};
 		const opened = (async () => {
-			this.#making++;
+			this.#openingCount++;
 			try {
 				this.#windows.set(id, await WindowPage.open(this.#context, preferences, owner));
 			} finally {
-				this.#making--;
+				this.#openingCount--;
 			}
 			this.#wake();
 		})();
@@ -330,29 +328,29 @@ export class DesktopDouble {
 		return opened;
 	}
 
-	async #load({ window, url, ask }: Extract<FromApp, { readonly kind: "load" }>): Promise<void> {
+	async #load({ window, url, requestId }: Extract<FromApp, { readonly kind: "load" }>): Promise<void> {
 		await this.#opening.get(window);
 		await this.#windows.get(window)?.load(url);
-		this.#tell({ kind: "answer", ask, value: undefined });
+		this.#send({ kind: "answer", requestId, value: undefined });
 	}
 
 	#answerDialog(dialog: "open" | "save", options: unknown): unknown {
 		this.dialogs.push(options);
-		const at = this.#dialogs.findIndex((one) => one.dialog === dialog);
-		const [given] = at < 0 ? [] : this.#dialogs.splice(at, 1);
-		if (dialog === "open") return given === undefined ? { canceled: true, filePaths: [] } : { canceled: false, filePaths: [given.path] };
-		return given === undefined ? { canceled: true, filePath: "" } : { canceled: false, filePath: given.path };
+		const index = this.#dialogAnswers.findIndex((queued) => queued.dialog === dialog);
+		const [answer] = index < 0 ? [] : this.#dialogAnswers.splice(index, 1);
+		if (dialog === "open") return answer === undefined ? { canceled: true, filePaths: [] } : { canceled: false, filePaths: [answer.path] };
+		return answer === undefined ? { canceled: true, filePath: "" } : { canceled: false, filePath: answer.path };
 	}
 
-	/** A page that no window of the application asked for: one of its pages did. */
+	/** Handles a popup: a page that another page opened, not the application. */
 	async #onPage(page: Page): Promise<void> {
-		if (this.#making > 0) return;
+		if (this.#openingCount > 0) return;
 		await page.route("**/*", (route) => route.abort("blockedbyclient"));
 		const url = page.url();
 		this.popups.push(url);
 		const opener = await page.opener().catch(() => null);
 		const window = [...this.#windows].find(([, known]) => known.page === opener)?.[0] ?? this.#idAt(0);
-		if (await this.#ask("mayOpen", { window, url })) throw new Error(`the application lets ${url} have a window`);
+		if (await this.#request("mayOpen", { window, url })) throw new Error(`the application allowed a popup for ${url}`);
 		await page.close();
 		this.#wake();
 	}

@@ -1,8 +1,6 @@
 /**
- * Stands in for the `electron` module under the built desktop application, in the application's own
- * process. Windows are pages of a real Chromium, which the test at the other end of the channel drives;
- * messages, requests and questions cross to it as data. Only what the application uses is here; anything
- * else is missing, and says so by failing.
+ * Stand-in for the `electron` module, loaded in the built application's process. Windows are pages of a real Chromium, driven by the
+ * test at the other end of the IPC channel. Only the APIs that the application uses exist; using any other fails.
  */
 import { app, powerMonitor } from "./app.ts";
 import { life, onAnswer, preventable, tell } from "./channel.ts";
@@ -14,18 +12,18 @@ import { BrowserWindow, ipcMain, onWindow, type WebContents, windowOf } from "./
 export { app, BrowserWindow, dialog, ipcMain, Menu, powerMonitor, protocol, session, shell };
 
 function contentsOf(window: number): WebContents {
-	const found = windowOf(window)?.webContents;
-	if (found === undefined) throw new Error(`there is no window ${window}`);
-	return found;
+	const contents = windowOf(window)?.webContents;
+	if (contents === undefined) throw new Error(`there is no window ${window}`);
+	return contents;
 }
 
-const answers: { readonly [Name in keyof Questions]: (asked: Questions[Name]["asked"]) => Questions[Name]["reply"] | Promise<Questions[Name]["reply"]> } = {
+const handlers: { readonly [Name in keyof Questions]: (params: Questions[Name]["params"]) => Questions[Name]["reply"] | Promise<Questions[Name]["reply"]> } = {
 	request: serve,
 	permission: ({ window, name, url }) => permissionWords(contentsOf(window), name, url),
-	mayNot: ({ window, event, url }) => {
-		const tried = preventable();
-		windowOf(window)?.webContents.emit(event, { ...tried.event, url, isMainFrame: true }, url);
-		return tried.isPrevented();
+	isPrevented: ({ window, event, url }) => {
+		const attempt = preventable();
+		windowOf(window)?.webContents.emit(event, { ...attempt.event, url, isMainFrame: true }, url);
+		return attempt.isPrevented();
 	},
 	mayOpen: ({ window, url }) => windowOf(window)?.webContents.openHandler({ url }).action !== "deny",
 	clickMenu: ({ labels }) => clickMenu(labels),
@@ -33,12 +31,12 @@ const answers: { readonly [Name in keyof Questions]: (asked: Questions[Name]["as
 	state: (): AppWords => ({ isSandboxed: life.isSandboxed, schemes, recent: app.recent, menu: menuLines() }),
 };
 
-async function answer(message: Extract<ToApp, { readonly kind: "ask" }>): Promise<void> {
+async function handleRequest(message: Extract<ToApp, { readonly kind: "request" }>): Promise<void> {
 	try {
-		const reply = answers[message.what] as (asked: unknown) => unknown;
-		tell({ kind: "answer", ask: message.ask, value: await reply(message.asked) });
+		const handler = handlers[message.method] as (params: unknown) => unknown;
+		tell({ kind: "answer", requestId: message.requestId, value: await handler(message.params) });
 	} catch (error) {
-		tell({ kind: "answer", ask: message.ask, error: String(error) });
+		tell({ kind: "answer", requestId: message.requestId, error: String(error) });
 	}
 }
 
@@ -54,7 +52,7 @@ process.on("message", (message: ToApp) => {
 			windowOf(message.window)?.webContents.receive(message.channel, message.values, message.frame);
 			return;
 		case "secondInstance":
-			app.emit("second-instance", {}, message.words, message.folder);
+			app.emit("second-instance", {}, message.args, message.folder);
 			return;
 		case "openFile":
 			app.openFile(message.path);
@@ -65,12 +63,12 @@ process.on("message", (message: ToApp) => {
 		case "quit":
 			app.quit();
 			return;
-		case "ask":
-			void answer(message);
+		case "request":
+			void handleRequest(message);
 			return;
 		case "answer":
-			onAnswer(message.ask, message.value);
+			onAnswer(message.requestId, message.value);
 	}
 });
-// Nobody is left to show anything to.
+// The test process is gone.
 process.on("disconnect", () => process.exit(1));

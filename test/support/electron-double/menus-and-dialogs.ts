@@ -1,4 +1,4 @@
-/** The double's menu, dialogs and trash: what the system shows for the application outside of its windows. */
+/** Stand-ins for Electron's `Menu`, `dialog` and `shell.trashItem`. */
 import { mkdirSync, renameSync } from "node:fs";
 import { basename, join } from "node:path";
 import { afterReady, ask, folder } from "./channel.ts";
@@ -15,15 +15,15 @@ interface MenuItem {
 }
 
 /** `CmdOrCtrl+Shift+N`: modifiers that Electron knows, then one key. */
-const accelerators =
+const acceleratorPattern =
 	/^((Cmd|Command|Ctrl|Control|CmdOrCtrl|CommandOrControl|Alt|Option|AltGr|Shift|Super|Meta)\+)*([A-Z0-9]|F\d{1,2}|Plus|Space|Tab|Esc|Delete)$/;
 
-/** As Electron does: an item that would be nothing, or whose key it does not know, is refused. */
-function demandItems(items: readonly MenuItem[]): void {
+/** As in Electron, rejects an item without a label, role or type, or with an invalid accelerator. */
+function validateItems(items: readonly MenuItem[]): void {
 	for (const { label, role, type, accelerator, submenu } of items) {
-		if (label === undefined && role === undefined && type === undefined) throw new TypeError("a menu item has a label, a role or a type");
-		if (accelerator !== undefined && !accelerators.test(accelerator)) throw new TypeError(`there is no key ${accelerator}`);
-		demandItems(submenu ?? []);
+		if (label === undefined && role === undefined && type === undefined) throw new TypeError("a menu item needs a label, a role or a type");
+		if (accelerator !== undefined && !acceleratorPattern.test(accelerator)) throw new TypeError(`invalid accelerator ${accelerator}`);
+		validateItems(submenu ?? []);
 	}
 }
 
@@ -31,7 +31,7 @@ let menu: readonly MenuItem[] = [];
 
 export const Menu = {
 	buildFromTemplate: (template: readonly MenuItem[]) => {
-		demandItems(template);
+		validateItems(template);
 		return template;
 	},
 	setApplicationMenu: (items: readonly MenuItem[]) => {
@@ -39,17 +39,17 @@ export const Menu = {
 	},
 };
 
-export function menuLines(items: readonly MenuItem[] = menu, above = ""): readonly string[] {
+export function menuLines(items: readonly MenuItem[] = menu, prefix = ""): readonly string[] {
 	return items.flatMap(({ label, role, type, accelerator, submenu }) => {
 		if (type === "separator") return [];
-		const line = `${above}${label ?? role ?? ""}`;
+		const line = `${prefix}${label ?? role ?? ""}`;
 		return [[line, accelerator].filter((part) => part !== undefined).join("\t"), ...menuLines(submenu ?? [], `${line} > `)];
 	});
 }
 
-/** @param labels from the bar down */
+/** @param labels the path from the menu bar to the item */
 export function clickMenu([label, ...rest]: readonly string[], items: readonly MenuItem[] = menu): boolean {
-	const item = items.find((one) => one.label === label || one.role === label);
+	const item = items.find((candidate) => candidate.label === label || candidate.role === label);
 	if (item === undefined || item.enabled === false) return false;
 	if (rest.length > 0) return clickMenu(rest, item.submenu ?? []);
 	item.click?.();
@@ -60,20 +60,20 @@ interface DialogOptions {
 	readonly filters?: readonly { readonly name: string; readonly extensions: readonly string[] }[];
 }
 
-/** @param words the options, behind the window that the dialog belongs to when there is one */
-function show(dialog: "open" | "save", words: readonly unknown[]): Promise<unknown> {
+/** @param args the options, optionally preceded by the parent window */
+function showDialog(dialog: "open" | "save", args: readonly unknown[]): Promise<unknown> {
 	afterReady("a dialog");
-	const options = words.at(-1) as DialogOptions;
-	if (words.length > 1 && !(words[0] instanceof BrowserWindow && !words[0].isDestroyed())) throw new TypeError("a dialog belongs to a window that is there");
+	const options = args.at(-1) as DialogOptions;
+	if (args.length > 1 && !(args[0] instanceof BrowserWindow && !args[0].isDestroyed())) throw new TypeError("the dialog's parent is not a live window");
 	for (const { extensions } of options.filters ?? [])
-		if (!extensions.every((extension) => /^(\w+|\*)$/.test(extension))) throw new TypeError(`extensions are words alone: ${extensions}`);
-	return ask((number) => ({ kind: "dialog", ask: number, dialog, options }));
+		if (!extensions.every((extension) => /^(\w+|\*)$/.test(extension))) throw new TypeError(`extensions must not contain dots or patterns: ${extensions}`);
+	return ask((requestId) => ({ kind: "dialog", requestId, dialog, options }));
 }
 
 export const dialog = {
 	showErrorBox: (title: string, content: string): void => void process.stderr.write(`${title}\n${content}\n`),
-	showOpenDialog: (...words: readonly unknown[]) => show("open", words),
-	showSaveDialog: (...words: readonly unknown[]) => show("save", words),
+	showOpenDialog: (...args: readonly unknown[]) => showDialog("open", args),
+	showSaveDialog: (...args: readonly unknown[]) => showDialog("save", args),
 };
 
 export const shell = {

@@ -1,9 +1,6 @@
-/**
- * What the double of Electron and the test that pulls its strings say to each other: plain data, over
- * the channel between two processes.
- */
+/** IPC messages between the Electron stand-in and the test process. Plain data only. */
 
-/** A page's frame, as the application is told of it. */
+/** The sender frame of an IPC message. */
 export interface FrameWords {
 	readonly url: string;
 	readonly isMain: boolean;
@@ -14,35 +11,34 @@ export interface WindowPreferences {
 	readonly [preference: string]: unknown;
 }
 
-/** From the application to the test. A number under `ask` wants an answer by that number. */
+/** Messages from the application to the test. `requestId` pairs a request with its answer. */
 export type FromApp =
 	| { readonly kind: "window"; readonly window: number; readonly preferences: WindowPreferences }
-	| { readonly kind: "load"; readonly window: number; readonly url: string; readonly ask: number }
+	| { readonly kind: "load"; readonly window: number; readonly url: string; readonly requestId: number }
 	| { readonly kind: "reload"; readonly window: number }
 	| { readonly kind: "close"; readonly window: number }
 	| { readonly kind: "focused"; readonly window: number }
 	| { readonly kind: "send"; readonly window: number; readonly channel: string; readonly values: readonly unknown[] }
-	| { readonly kind: "dialog"; readonly ask: number; readonly dialog: "open" | "save"; readonly options: unknown }
-	| { readonly kind: "secondInstance"; readonly words: readonly string[]; readonly folder: string }
-	| { readonly kind: "answer"; readonly ask: number; readonly value?: unknown; readonly error?: string };
+	| { readonly kind: "dialog"; readonly requestId: number; readonly dialog: "open" | "save"; readonly options: unknown }
+	| { readonly kind: "secondInstance"; readonly args: readonly string[]; readonly folder: string }
+	| { readonly kind: "answer"; readonly requestId: number; readonly value?: unknown; readonly error?: string };
 
-/** Things that happen to a window. */
 export type WindowEvent = "navigating" | "shown" | "minimized" | "gone" | "crashed";
 
-/** What the test asks of the application's side. */
+/** Requests from the test to the application, by method. */
 export interface Questions {
-	/** A request under a scheme the application serves, exactly as it is written. */
-	readonly request: { readonly asked: { readonly url: string; readonly method: string }; readonly reply: Served };
-	/** Something is about to happen in a page. @returns whether the application has prevented it */
-	readonly mayNot: { readonly asked: { readonly window: number; readonly event: string; readonly url: string }; readonly reply: boolean };
-	/** @returns whether a window may be opened from a page */
-	readonly mayOpen: { readonly asked: { readonly window: number; readonly url: string }; readonly reply: boolean };
-	readonly permission: { readonly asked: { readonly window: number; readonly name: string; readonly url: string }; readonly reply: PermissionWords };
-	/** Labels from the bar down. @returns whether there is such an item */
-	readonly clickMenu: { readonly asked: { readonly labels: readonly string[] }; readonly reply: boolean };
-	/** The system shuts down. @returns whether the application asked it to wait */
-	readonly shutDown: { readonly asked: Record<string, never>; readonly reply: boolean };
-	readonly state: { readonly asked: Record<string, never>; readonly reply: AppWords };
+	/** Fetches a URL from the application's protocol handler, without normalising it. */
+	readonly request: { readonly params: { readonly url: string; readonly method: string }; readonly reply: Served };
+	/** Emits a cancellable `webContents` event. Replies whether the application prevented it. */
+	readonly isPrevented: { readonly params: { readonly window: number; readonly event: string; readonly url: string }; readonly reply: boolean };
+	/** Replies whether the page may open a new window. */
+	readonly mayOpen: { readonly params: { readonly window: number; readonly url: string }; readonly reply: boolean };
+	readonly permission: { readonly params: { readonly window: number; readonly name: string; readonly url: string }; readonly reply: PermissionWords };
+	/** Takes the path from the menu bar to an item. Replies whether the item was clicked. */
+	readonly clickMenu: { readonly params: { readonly labels: readonly string[] }; readonly reply: boolean };
+	/** Simulates an OS shutdown. Replies whether the application asked to delay it. */
+	readonly shutDown: { readonly params: Record<string, never>; readonly reply: boolean };
+	readonly state: { readonly params: Record<string, never>; readonly reply: AppWords };
 }
 
 export interface Served {
@@ -57,44 +53,44 @@ export interface PermissionWords {
 	readonly device: boolean;
 }
 
-/** What was asked of Electron so far. */
+/** What the application has configured in Electron so far. */
 export interface AppWords {
 	readonly isSandboxed: boolean;
 	readonly schemes: readonly unknown[];
 	readonly recent: readonly string[];
-	/** `File > Open…`, with the accelerator or role behind it where there is one. */
+	/** One line per item, such as `File > Open…`, followed by a tab and the accelerator if it has one. */
 	readonly menu: readonly string[];
 }
 
-/** From the test to the application. */
+/** Messages from the test to the application. */
 export type ToApp =
 	| { readonly kind: "ready" }
 	| { readonly kind: "window"; readonly window: number; readonly event: WindowEvent; readonly url: string }
 	| { readonly kind: "message"; readonly window: number; readonly channel: string; readonly values: readonly unknown[]; readonly frame: FrameWords | null }
-	| { readonly kind: "secondInstance"; readonly words: readonly string[]; readonly folder: string }
+	| { readonly kind: "secondInstance"; readonly args: readonly string[]; readonly folder: string }
 	| { readonly kind: "openFile"; readonly path: string }
 	| { readonly kind: "activate" }
 	| { readonly kind: "quit" }
-	| { readonly kind: "answer"; readonly ask: number; readonly value: unknown }
+	| { readonly kind: "answer"; readonly requestId: number; readonly value: unknown }
 	| {
-			[Name in keyof Questions]: { readonly kind: "ask"; readonly ask: number; readonly what: Name; readonly asked: Questions[Name]["asked"] };
+			[Name in keyof Questions]: { readonly kind: "request"; readonly requestId: number; readonly method: Name; readonly params: Questions[Name]["params"] };
 	  }[keyof Questions];
 
-/** Electron carries more than this; what the application sends is this, and anything else would be lost on the way. */
-function demandPlain(value: unknown): void {
+/** Electron can transfer more types, but the application sends only these, and JSON would lose the others. */
+function assertPlain(value: unknown): void {
 	const isPlain =
 		value === null ||
 		["string", "boolean", "number"].includes(typeof value) ||
 		(typeof value === "object" && [Object.prototype, null].includes(Object.getPrototypeOf(value))) ||
 		Array.isArray(value);
-	if (!isPlain) throw new TypeError(`the double carries plain data and bytes, and this is ${Object.prototype.toString.call(value)}`);
+	if (!isPlain) throw new TypeError(`the stand-in transfers only plain data and bytes, not ${Object.prototype.toString.call(value)}`);
 }
 
-/** Values as one line of text, bytes included: what crosses between a page's world and this side. */
+/** Encodes values as JSON, with bytes in base64, to pass between a page and the test process. */
 export function encode(content: unknown): string {
 	return JSON.stringify(content, (_, value: unknown) => {
 		if (value instanceof Uint8Array) return { $bytes: Buffer.from(value).toString("base64") };
-		demandPlain(value);
+		assertPlain(value);
 		return value;
 	});
 }

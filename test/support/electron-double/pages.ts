@@ -1,10 +1,9 @@
 /**
- * The pages behind the double's windows: each a page of a real Chromium, whose preload script runs in a
- * world apart and whose requests are answered by the application. Knows no lab.
+ * The Chromium pages behind the stand-in's windows. Each runs its preload script in an isolated world, and the application answers
+ * its requests.
  *
- * Chromium has no scheme of the application's own, so `app://quorate/` is shown to it as an address that
- * is nowhere else: `https://quorate.app.invalid/`. This file alone knows; the application is told of the
- * addresses that it gave.
+ * Chromium has no custom schemes, so `app://quorate/` is mapped to `https://quorate.app.invalid/`. Only this file knows the mapping;
+ * the application sees its own URLs.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -14,23 +13,21 @@ import { decode, encode, type FrameWords, type WindowPreferences } from "./messa
 const joinWorlds = readFileSync(join(import.meta.dirname, "join-worlds.mjs"), "utf8");
 const worldName = "preload";
 const secret = "electron_double";
-const aside = ".app.invalid";
+const hostSuffix = ".app.invalid";
 
-/** @returns the address that Chromium is shown */
-function innerUrl(url: string): string {
-	return url.replace(/^app:\/\/([^/?#]*)/, `https://$1${aside}`);
+function toBrowserUrl(url: string): string {
+	return url.replace(/^app:\/\/([^/?#]*)/, `https://$1${hostSuffix}`);
 }
 
-/** @returns the address as the application knows it */
-function outerUrl(url: string): string {
-	const found = /^https:\/\/([^/?#]*)\.app\.invalid(.*)$/s.exec(url);
-	return found === null ? url : `app://${found[1]}${found[2]}`;
+function toAppUrl(url: string): string {
+	const match = /^https:\/\/([^/?#]*)\.app\.invalid(.*)$/s.exec(url);
+	return match === null ? url : `app://${match[1]}${match[2]}`;
 }
 
-/** What a page wants of the application. */
+/** A page's callbacks into the application. */
 export interface PageOwner {
 	serve(url: string, method: string): Promise<{ readonly status: number; readonly headers: { readonly [name: string]: string }; readonly body: Uint8Array }>;
-	mayNot(event: string, url: string): Promise<boolean>;
+	isPrevented(event: string, url: string): Promise<boolean>;
 	onNavigating(url: string): void;
 	onMessage(channel: string, values: readonly unknown[], frame: FrameWords): void;
 	onShown(): void;
@@ -38,13 +35,13 @@ export interface PageOwner {
 	onCrashed(): void;
 }
 
-/** The settings that Electron would otherwise not isolate a page with. */
-const demanded = { contextIsolation: true, sandbox: true, nodeIntegration: false, webviewTag: false } as const;
+/** The `webPreferences` that Electron needs to isolate a page. */
+const requiredPreferences = { contextIsolation: true, sandbox: true, nodeIntegration: false, webviewTag: false } as const;
 
 export class WindowPage {
 	readonly page: Page;
 	readonly preferences: WindowPreferences;
-	/** What the page asked for outside of the application; it was given nothing. */
+	/** Blocked requests to URLs outside the application. */
 	readonly strayRequests: string[] = [];
 	readonly #owner: PageOwner;
 	readonly #cdp: CDPSession;
@@ -52,8 +49,8 @@ export class WindowPage {
 	#mainFrameId = "";
 	readonly #frameUrls = new Map<string, string>();
 	readonly #frameOfWorld = new Map<number, string>();
-	/** Navigations to come that were begun by the application or the system. */
-	#sent = 0;
+	/** Pending navigations started by the application or the OS. These do not emit `will-navigate`. */
+	#expectedNavigations = 0;
 
 	private constructor(page: Page, cdp: CDPSession, preferences: WindowPreferences, owner: PageOwner) {
 		this.page = page;
@@ -63,30 +60,30 @@ export class WindowPage {
 	}
 
 	static async open(context: BrowserContext, preferences: WindowPreferences, owner: PageOwner): Promise<WindowPage> {
-		for (const [name, wanted] of Object.entries(demanded))
-			if (preferences[name] !== wanted) throw new Error(`the double shows isolated, sandboxed pages only, and ${name} is ${preferences[name]}`);
+		for (const [name, required] of Object.entries(requiredPreferences))
+			if (preferences[name] !== required) throw new Error(`the stand-in requires isolated, sandboxed pages, but ${name} is ${preferences[name]}`);
 		const page = await context.newPage();
-		const made = new WindowPage(page, await context.newCDPSession(page), preferences, owner);
-		await made.#prepare();
-		return made;
+		const windowPage = new WindowPage(page, await context.newCDPSession(page), preferences, owner);
+		await windowPage.#prepare();
+		return windowPage;
 	}
 
-	/** Shows an address, as the application asked. */
+	/** Loads a URL on the application's request. */
 	async load(url: string): Promise<void> {
-		this.#sent++;
-		await this.page.goto(innerUrl(url), { waitUntil: "load" });
+		this.#expectedNavigations++;
+		await this.page.goto(toBrowserUrl(url), { waitUntil: "load" });
 		this.#owner.onShown();
 	}
 
 	async reload(): Promise<void> {
-		this.#sent++;
+		this.#expectedNavigations++;
 		await this.page.reload({ waitUntil: "load" }).catch((error: Error) => {
-			// Overtaken by the next one.
+			// Superseded by a later navigation.
 			if (!error.message.includes("ERR_ABORTED")) throw error;
 		});
 	}
 
-	/** A message from the application. A page that is on its way out does not hear it. */
+	/** Delivers a message from the application. It is dropped if the page is unloading. */
 	async send(channel: string, values: readonly unknown[]): Promise<void> {
 		const executionContextId = this.#preloadWorld;
 		if (executionContextId === undefined) return;
@@ -96,20 +93,20 @@ export class WindowPage {
 				functionDeclaration: `(text) => globalThis[${JSON.stringify(secret)}]?.(text)`,
 				arguments: [{ value: encode({ channel, values }) }],
 			})
-			.catch(() => {}); // the page has gone on
+			.catch(() => {}); // The page has navigated away.
 	}
 
 	async #prepare(): Promise<void> {
 		const { page } = this;
 		const cdp = this.#cdp;
-		await page.route("**/*", (route) => this.#answer(route));
+		await page.route("**/*", (route) => this.#handleRoute(route));
 		page.on("close", () => this.#owner.onGone());
 		page.on("crash", () => this.#owner.onCrashed());
 		this.#listen();
 		await cdp.send("Page.enable");
 		await cdp.send("Runtime.enable");
 		await cdp.send("Runtime.addBinding", { name: `${secret}_send`, executionContextName: worldName });
-		await cdp.send("Page.addScriptToEvaluateOnNewDocument", { source: `(${bare(joinWorlds)})("page", ${JSON.stringify(secret)});` });
+		await cdp.send("Page.addScriptToEvaluateOnNewDocument", { source: `(${asExpression(joinWorlds)})("page", ${JSON.stringify(secret)});` });
 		await cdp.send("Page.addScriptToEvaluateOnNewDocument", { source: preloadScript(this.preferences.preload), worldName });
 	}
 
@@ -117,7 +114,7 @@ export class WindowPage {
 		const cdp = this.#cdp;
 		cdp.on("Page.frameNavigated", ({ frame }) => {
 			if (frame.parentId === undefined) this.#mainFrameId = frame.id;
-			this.#frameUrls.set(frame.id, outerUrl(frame.url));
+			this.#frameUrls.set(frame.id, toAppUrl(frame.url));
 		});
 		cdp.on("Runtime.executionContextCreated", ({ context }) => {
 			const { frameId = "" } = (context.auxData ?? {}) as { readonly frameId?: string };
@@ -136,15 +133,15 @@ export class WindowPage {
 		});
 	}
 
-	async #answer(route: Route): Promise<void> {
+	async #handleRoute(route: Route): Promise<void> {
 		const request = route.request();
 		try {
 			if (isMainNavigation(request, this.page) && !(await this.#mayNavigate(request))) await route.abort("aborted");
-			else if (outerUrl(request.url()) === request.url()) {
+			else if (toAppUrl(request.url()) === request.url()) {
 				this.strayRequests.push(request.url());
 				await route.abort("blockedbyclient");
 			} else {
-				const { status, headers, body } = await this.#owner.serve(outerUrl(request.url()), request.method());
+				const { status, headers, body } = await this.#owner.serve(toAppUrl(request.url()), request.method());
 				await route.fulfill({ status, headers: { ...headers }, body: Buffer.from(body) });
 			}
 		} catch (error) {
@@ -152,12 +149,12 @@ export class WindowPage {
 		}
 	}
 
-	/** The page may try to go elsewhere; the application is asked, as Electron asks it. */
+	/** As in Electron, the application can prevent a navigation that the page starts. */
 	async #mayNavigate(request: Request): Promise<boolean> {
-		const url = outerUrl(request.url());
-		const isSent = this.#sent > 0;
-		if (isSent) this.#sent--;
-		if (!isSent && (await this.#owner.mayNot("will-navigate", url))) return false;
+		const url = toAppUrl(request.url());
+		const isExpected = this.#expectedNavigations > 0;
+		if (isExpected) this.#expectedNavigations--;
+		if (!isExpected && (await this.#owner.isPrevented("will-navigate", url))) return false;
 		this.#owner.onNavigating(url);
 		return true;
 	}
@@ -167,16 +164,16 @@ function isMainNavigation(request: Request, page: Page): boolean {
 	return request.isNavigationRequest() && request.frame() === page.mainFrame();
 }
 
-/** Without the semicolon that ends it as a statement. */
-function bare(text: string): string {
+/** Strips the trailing semicolon, so that the statement can be used as an expression. */
+function asExpression(text: string): string {
 	return text.trim().replace(/;$/, "");
 }
 
-/** The built preload script with what a sandboxed one may require: nothing but Electron's own module. */
+/** Wraps the built preload script as the sandbox does: it can require only `electron`. */
 function preloadScript(path: string | undefined): string {
 	if (path === undefined) return "";
 	return `(() => {
-		const electron = (${bare(joinWorlds)})("preload", ${JSON.stringify(secret)}, globalThis[${JSON.stringify(`${secret}_send`)}]);
+		const electron = (${asExpression(joinWorlds)})("preload", ${JSON.stringify(secret)}, globalThis[${JSON.stringify(`${secret}_send`)}]);
 		if (electron === undefined) return;
 		const require = (name) => { if (name === "electron") return electron; throw new Error("module not found: " + name); };
 		const module = { exports: {} };

@@ -1,8 +1,8 @@
-/** Loaded before the built application: whoever asks for `electron` gets the double beside this file. */
+/** Preload module for the built application: resolves `electron` to the stand-in in this folder. */
 import { registerHooks } from "node:module";
 
-const double = new URL("electron.ts", import.meta.url).href;
+const standInUrl = new URL("electron.ts", import.meta.url).href;
 
 registerHooks({
-	resolve: (specifier, context, next) => (specifier === "electron" ? { url: double, shortCircuit: true } : next(specifier, context)),
+	resolve: (specifier, context, next) => (specifier === "electron" ? { url: standInUrl, shortCircuit: true } : next(specifier, context)),
 });

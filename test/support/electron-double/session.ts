@@ -1,16 +1,16 @@
-/** The double's session: schemes of the application's own, and what a page may have of the machine. */
+/** Stand-ins for Electron's `session` and `protocol`: custom schemes and permission handlers. */
 import { afterReady, beforeReady } from "./channel.ts";
 import type { PermissionWords, Served } from "./messages.ts";
 
 export const schemes: unknown[] = [];
 export const protocol = {
-	registerSchemesAsPrivileged: (more: readonly unknown[]) => {
+	registerSchemesAsPrivileged: (newSchemes: readonly unknown[]) => {
 		beforeReady("protocol.registerSchemesAsPrivileged()");
-		schemes.push(...more);
+		schemes.push(...newSchemes);
 	},
 };
 
-/** Of a window, which knows its session; the session does not know windows. */
+/** The part of `WebContents` used here, declared locally to avoid an import cycle with windows.ts. */
 interface Contents {
 	readonly id: number;
 }
@@ -27,7 +27,7 @@ class Session {
 			this.handlers.set(scheme, handler);
 		},
 	};
-	// Electron grants what nobody has decided upon.
+	// Electron grants permissions by default.
 	permissionRequest: PermissionRequest = (_contents, _permission, answer) => answer(true);
 	permissionCheck: PermissionCheck = () => true;
 	devicePermission: () => boolean = () => true;
@@ -45,23 +45,23 @@ class Session {
 	}
 }
 
-const only = new Session();
+const sharedSession = new Session();
 export const session = {
 	get defaultSession(): Session {
 		afterReady("session.defaultSession");
-		return only;
+		return sharedSession;
 	},
 };
 
 export async function serve({ url, method }: { readonly url: string; readonly method: string }): Promise<Served> {
-	const handler = only.handlers.get(url.split(":")[0] ?? "");
+	const handler = sharedSession.handlers.get(url.split(":")[0] ?? "");
 	if (handler === undefined) return { status: -1, headers: {}, body: new Uint8Array() };
-	// The platform's own Request would tidy the address up before the handler could be tried with it.
+	// A real `Request` would normalise the URL before the handler sees it.
 	const response = await handler({ url, method } as Request);
 	return { status: response.status, headers: Object.fromEntries(response.headers), body: new Uint8Array(await response.arrayBuffer()) };
 }
 
-/** As Chromium writes the origin of a standard scheme, with a slash. */
+/** Chromium writes the origin of a standard scheme with a trailing slash. */
 function originOf(url: string): string {
 	return /^\w+:\/\/[^/]*/.exec(url)?.[0].concat("/") ?? url;
 }
@@ -69,8 +69,8 @@ function originOf(url: string): string {
 export async function permissionWords(contents: Contents, name: string, url: string): Promise<PermissionWords> {
 	const details = { requestingUrl: url, isMainFrame: true };
 	return {
-		requested: await new Promise<boolean>((resolve) => only.permissionRequest(contents, name, resolve, details)),
-		checked: only.permissionCheck(contents, name, originOf(url), details),
-		device: only.devicePermission(),
+		requested: await new Promise<boolean>((resolve) => sharedSession.permissionRequest(contents, name, resolve, details)),
+		checked: sharedSession.permissionCheck(contents, name, originOf(url), details),
+		device: sharedSession.devicePermission(),
 	};
 }

@@ -1,4 +1,4 @@
-/** The double's windows: each the application's end of a page that the test shows in a real Chromium. */
+/** Stand-ins for `BrowserWindow`, `WebContents` and `ipcMain`. Each window is backed by a Chromium page in the test process. */
 import { EventEmitter } from "node:events";
 import { afterReady, ask, tell } from "./channel.ts";
 import type { FrameWords, ToApp, WindowPreferences } from "./messages.ts";
@@ -38,12 +38,12 @@ export class WebContents extends EventEmitter {
 	}
 
 	send(channel: string, ...values: unknown[]): void {
-		this.#demandLife();
+		this.#assertNotDestroyed();
 		tell({ kind: "send", window: this.id, channel, values: structuredClone(values) });
 	}
 
 	reload(): void {
-		this.#demandLife();
+		this.#assertNotDestroyed();
 		tell({ kind: "reload", window: this.id });
 	}
 
@@ -53,7 +53,7 @@ export class WebContents extends EventEmitter {
 		ipcMain.emit(channel, { sender: this, senderFrame }, ...values);
 	}
 
-	#demandLife(): void {
+	#assertNotDestroyed(): void {
 		if (this.#isDestroyed) throw new TypeError("Object has been destroyed");
 	}
 }
@@ -64,7 +64,7 @@ interface WindowOptions {
 
 const windows = new Map<number, BrowserWindow>();
 let windowCount = 0;
-let focused = 0;
+let focusedId = 0;
 
 export class BrowserWindow extends EventEmitter {
 	readonly id = ++windowCount;
@@ -76,7 +76,7 @@ export class BrowserWindow extends EventEmitter {
 		afterReady("a window");
 		this.webContents = new WebContents(this.id);
 		windows.set(this.id, this);
-		onCome(this);
+		createdListener(this);
 		tell({ kind: "window", window: this.id, preferences: webPreferences });
 	}
 
@@ -85,7 +85,7 @@ export class BrowserWindow extends EventEmitter {
 	}
 
 	static getFocusedWindow(): BrowserWindow | null {
-		return windows.get(focused) ?? null;
+		return windows.get(focusedId) ?? null;
 	}
 
 	static fromWebContents(contents: WebContents): BrowserWindow | null {
@@ -93,8 +93,8 @@ export class BrowserWindow extends EventEmitter {
 	}
 
 	loadURL(url: string): Promise<void> {
-		this.#demandLife();
-		return ask((number) => ({ kind: "load", window: this.id, url, ask: number }));
+		this.#assertNotDestroyed();
+		return ask((requestId) => ({ kind: "load", window: this.id, url, requestId }));
 	}
 
 	isDestroyed(): boolean {
@@ -102,26 +102,26 @@ export class BrowserWindow extends EventEmitter {
 	}
 
 	isMinimized(): boolean {
-		this.#demandLife();
+		this.#assertNotDestroyed();
 		return this.#isMinimized;
 	}
 
 	minimize(): void {
-		this.#demandLife();
+		this.#assertNotDestroyed();
 		this.#isMinimized = true;
-		focused = 0;
+		focusedId = 0;
 	}
 
 	restore(): void {
-		this.#demandLife();
+		this.#assertNotDestroyed();
 		this.#isMinimized = false;
 	}
 
-	/** A window that lies in the dock or the bar is not brought up by the focus alone. */
+	/** Focusing does not restore a minimised window. */
 	focus(): void {
-		this.#demandLife();
+		this.#assertNotDestroyed();
 		if (this.#isMinimized) return;
-		focused = this.id;
+		focusedId = this.id;
 		tell({ kind: "focused", window: this.id });
 		this.emit("focus");
 	}
@@ -131,7 +131,7 @@ export class BrowserWindow extends EventEmitter {
 	}
 
 	close(): void {
-		this.#demandLife();
+		this.#assertNotDestroyed();
 		tell({ kind: "close", window: this.id });
 		this.gone();
 	}
@@ -140,32 +140,30 @@ export class BrowserWindow extends EventEmitter {
 		if (!windows.delete(this.id)) return;
 		this.webContents.destroy();
 		this.emit("closed");
-		onGone();
+		closedListener();
 	}
 
-	#demandLife(): void {
+	#assertNotDestroyed(): void {
 		if (this.isDestroyed()) throw new TypeError("Object has been destroyed");
 	}
 }
 
-let onGone: () => void = () => {};
-let onCome: (window: BrowserWindow) => void = () => {};
+let closedListener: () => void = () => {};
+let createdListener: (window: BrowserWindow) => void = () => {};
 
-/** Who is told of each window that is made. */
-export function whenWindowComes(then: (window: BrowserWindow) => void): void {
-	onCome = then;
+export function whenWindowComes(listener: (window: BrowserWindow) => void): void {
+	createdListener = listener;
 }
 
-/** What becomes of the application when a window of it has gone. */
-export function whenWindowGoes(then: () => void): void {
-	onGone = then;
+export function whenWindowGoes(listener: () => void): void {
+	closedListener = listener;
 }
 
 export function windowOf(id: number): BrowserWindow | undefined {
 	return windows.get(id);
 }
 
-/** The system, or the page itself, has done something to a window. */
+/** Applies a window event that the OS or the page caused. */
 export function onWindow({ window: id, event, url }: Extract<ToApp, { readonly kind: "window" }>): void {
 	const window = windows.get(id);
 	if (window === undefined) return;
