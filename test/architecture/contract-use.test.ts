@@ -26,12 +26,7 @@ describe("the contract", () => {
 		const names = Object.keys(pushes);
 		expect(
 			names.filter(
-				(name) =>
-					!isUsedIn(
-						mainSource,
-						["\\b(?:push|broadcast|pushFromHost|pushToActiveWindow)\\(\\s*", "\\bpushToWatchers\\(\\s*[\\w.]+,\\s*", "\\bpush\\(\\s*\\w+,\\s*"],
-						name,
-					),
+				(name) => !isUsedIn(mainSource, ["\\b(?:push|broadcast|pushFromHost|pushToActiveWindow)\\(\\s*", "\\bpushToWatchers\\(\\s*[\\w.]+,\\s*"], name),
 			),
 		).toEqual([]);
 		expect(names.filter((name) => !isUsedIn(rendererSource, ["\\bclient\\.on\\(\\s*"], name))).toEqual([]);
