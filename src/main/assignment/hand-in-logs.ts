@@ -10,6 +10,7 @@ import type { LessonBlock } from "../../shared/lesson/lesson.ts";
 import { recoverRun } from "../run/recovered-run.ts";
 import { atUsOf } from "../session-store/log-location.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
+import type { Recordings } from "./recordings.ts";
 
 export interface RunReference {
 	readonly run: number;
@@ -24,14 +25,13 @@ export interface HandInLog extends LoggedLesson {
 }
 
 export interface HandInSource {
-	readonly path: string;
+	readonly recordings: Recordings;
 	readonly handIn: HandIn;
-	readonly runCount: number;
 }
 
 type StoredAnswer = Extract<HandIn, { version: 1 }>["answers"][number];
 
-export function logOf({ path, handIn, runCount }: HandInSource, assigned: AssignedCase): HandInLog {
+export function logOf({ recordings, handIn }: HandInSource, assigned: AssignedCase): HandInLog {
 	const { lesson } = assigned;
 	if (handIn.version === 2) {
 		const { seed, log, runs } = handIn.lessons.find((one) => one.lesson === lesson.id) ?? { seed: assigned.seed, log: [], runs: [] };
@@ -40,22 +40,38 @@ export function logOf({ path, handIn, runCount }: HandInSource, assigned: Assign
 			seed,
 			log,
 			timesUs: [],
-			runs: new Map(runs.filter(({ run }) => run < runCount).map(({ question, run }) => [question, { run, branch: 0 }])),
+			runs: new Map(runs.filter(({ run }) => run < recordings.count).map(({ question, run }) => [question, { run, branch: 0 }])),
 		};
 	}
 	const stored = handIn.answers.filter((answer) => answer.lesson === lesson.id);
 	const recovered = new Map<StoredAnswer, Recovered | null>();
 	for (const [run, answers] of Map.groupBy(stored, (answer) => answer.run)) {
-		if (run === null || run >= runCount) continue;
-		const session = openSession(path, { run, damaged: "prefix", depth: "structure" });
-		try {
-			for (const answer of answers) recovered.set(answer, recover(session, answer));
-		} finally {
-			session.close();
-		}
+		if (run === null || run >= recordings.count) continue;
+		withAllCommands(recordings, run, (session) => {
+			for (const same of Map.groupBy(answers, ({ branch, atUs, text }) => `${branch} ${atUs} ${selectedEvent.exec(text)?.[1]}`).values()) {
+				const found = recover(session, same[0] as StoredAnswer);
+				for (const answer of same) recovered.set(answer, found);
+			}
+		});
 	}
 	return migrate(assigned, stored, recovered);
 }
+
+/** The intact prefix of a damaged run can lack commands, so such a run is read without checking its events. */
+function withAllCommands(recordings: Recordings, run: number, read: (session: Session) => void): void {
+	if (recordings.use(run, ({ damage }) => damage === null)) {
+		recordings.use(run, read);
+		return;
+	}
+	const session = openSession(recordings.path, { run, damaged: "prefix", depth: "structure" });
+	try {
+		read(session);
+	} finally {
+		session.close();
+	}
+}
+
+const selectedEvent = /^event (\d{1,15})$/;
 
 interface Recovered {
 	readonly reference: RunReference;
@@ -72,7 +88,7 @@ function recover(session: Session, answer: StoredAnswer): Recovered | null {
 
 /** Format 1 accepted any event of the recording, also one after the time of the answer. */
 function selectedEventUs(session: Session, { branch, text }: StoredAnswer): number {
-	const index = /^event (\d{1,15})$/.exec(text)?.[1];
+	const index = selectedEvent.exec(text)?.[1];
 	if (index === undefined) return 0;
 	try {
 		const [event] = session.events({ branch, fromIndex: Number(index), toIndex: Number(index) });

@@ -15,10 +15,11 @@ import { givenCommands } from "../run/given-commands.ts";
 import type { LessonSimulator } from "../run/lesson-simulator.ts";
 import { changedPartNames } from "../run/parts.ts";
 import { atUsOf, idOf, kindOf } from "../session-store/log-location.ts";
-import { openSession, type Session } from "../session-store/reader.ts";
+import type { Session } from "../session-store/reader.ts";
 import { sha256 } from "../session-store/seal.ts";
 import { damageOf } from "./hand-in-file.ts";
 import type { RunReference } from "./hand-in-logs.ts";
+import type { Recordings } from "./recordings.ts";
 import { firstDifference, type Recorded } from "./run-again.ts";
 
 /** A recording, and the point of an answer that it should contain. */
@@ -81,7 +82,7 @@ export interface RunVerdict {
 }
 
 export interface VerifyContext {
-	readonly path: string;
+	readonly recordings: Recordings;
 	readonly simulator: LessonSimulator;
 	/** See `SimulationRequest`. */
 	readonly watch: readonly string[];
@@ -121,7 +122,9 @@ function discrepancy(session: Session, claims: readonly ClaimedRun[], context: V
 		const differsFrom = firstDifference({ plan, seed, commands: givenCommands(session, branch), recorded: recordedOf(session, branch) });
 		if (differsFrom !== null) return whyDifferent(session, branch, differsFrom);
 	}
-	return claims.every((claim) => contains(session, claim, plan))
+	// Many questions are about the same point of a run.
+	const distinct = new Map(claims.map((claim) => [JSON.stringify([claim.point.seed, claim.point.atUs, claim.point.commands]), claim]));
+	return [...distinct.values()].every((claim) => contains(session, claim, plan))
 		? null
 		: { kind: "commands", reason: `Run ${run + 1} is not the run that the answers describe.` };
 }
@@ -156,10 +159,5 @@ function verdictOn(session: Session, claims: readonly ClaimedRun[], context: Ver
 
 /** @param claims at least one, all about the same recording, in the order of the lesson */
 export function verifyRun(claims: readonly ClaimedRun[], context: VerifyContext): RunVerdict {
-	const session = openSession(context.path, { run: (claims[0] as ClaimedRun).run, damaged: "prefix" });
-	try {
-		return verdictOn(session, claims, context);
-	} finally {
-		session.close();
-	}
+	return context.recordings.use((claims[0] as ClaimedRun).run, (session) => verdictOn(session, claims, context));
 }

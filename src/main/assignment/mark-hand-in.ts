@@ -16,6 +16,7 @@ import type { LessonSimulator } from "../run/lesson-simulator.ts";
 import { openHandIn } from "./hand-in-file.ts";
 import { type HandInLog, type HandInSource, logOf } from "./hand-in-logs.ts";
 import { type VerifyContext, verifyRun } from "./hand-in-runs.ts";
+import { Recordings } from "./recordings.ts";
 
 /** A file that somebody handed in. */
 export interface HandInFile {
@@ -40,16 +41,17 @@ export function markHandIn({ path, file, hash, platformId, name }: HandInFile, k
 		isMarked: false,
 		questions: [],
 	};
+	const recordings = session && new Recordings(path, session);
 	try {
-		if (session === null || handIn === null) return { ...unmarked, assignment: handIn?.assignment ?? null, flags: [...flags] };
+		if (recordings === null || handIn === null) return { ...unmarked, assignment: handIn?.assignment ?? null, flags: [...flags] };
 		if (handIn.assignment !== key.assignment.id) {
 			const refusal: Flag = { kind: "assignment", reason: `This is a hand-in for another assignment: ${handIn.title}.` };
 			return { ...unmarked, assignment: handIn.assignment, flags: [...flags, refusal] };
 		}
-		const marked = marksOf({ path, handIn, runCount: session.runCount }, key, simulator);
+		const marked = marksOf({ recordings, handIn }, key, simulator);
 		return { ...unmarked, assignment: handIn.assignment, isMarked: true, flags: withoutRepeats([...flags, ...marked.flags]), questions: [...marked.questions] };
 	} finally {
-		session?.close();
+		recordings?.close();
 	}
 }
 
@@ -82,11 +84,11 @@ interface LessonToMark {
 	readonly points: AssignmentKey["points"];
 }
 
-function markLesson({ path, handIn }: HandInSource, { assigned, solved, logged, points }: LessonToMark, simulator: LessonSimulator): Marks {
+function markLesson({ recordings, handIn }: HandInSource, { assigned, solved, logged, points }: LessonToMark, simulator: LessonSimulator): Marks {
 	const watch = expressionsToMark(solved);
 	// The log is replayed on the student's edition of the lesson: with solutions, a skipped task would change the run.
 	const answers = simulator.run(deriveAnswers(logged), watch);
-	const { flags, unusable } = verifyRecordings(answers, logged, { path, simulator, watch });
+	const { flags, unusable } = verifyRecordings(answers, logged, { recordings, simulator, watch });
 	const questions = answers.flatMap((derived): readonly QuestionMark[] => {
 		const question = questionsOf(solved).find(({ id }) => id === derived.question.id);
 		if (question === undefined) return [];
