@@ -6,7 +6,7 @@ import { builtinModules } from "node:module";
 import { resolve } from "node:path";
 import { defineConfig } from "electron-vite";
 import type { Plugin } from "vite";
-import { bundled } from "./scripts/bundle.ts";
+import { bundleInMemory } from "./scripts/bundle.ts";
 import { fileSummaries } from "./scripts/file-summaries.ts";
 import { nodeProgram } from "./scripts/node-program.ts";
 import { rendererConfig } from "./scripts/renderer-config.ts";
@@ -36,7 +36,7 @@ function standaloneEntry(name: string, path: string): Plugin {
 		name: `quorate:standalone-${name}`,
 		apply: "build",
 		async buildStart() {
-			const chunks = await bundled({
+			const chunks = await bundleInMemory({
 				root,
 				target: nodeTarget,
 				input: { [name]: resolve(root, path) },

@@ -24,7 +24,7 @@ const nativeLoader = { experimental: { viteModuleRunner: false } };
 const sharedWorker = { ...nativeLoader, isolate: false };
 
 /** Only Vite can load these: they render React components or mock `electron`. */
-const viteOnly = ["test/hosts/fuzz-hosts", "test/window/views-lit"];
+const viteOnly = ["test/hosts/fuzz-hosts", "test/window/view-highlighting"];
 /** Files that replace modules, globals or timers get a process of their own. */
 const mocking = globSync("test/**/*.test.ts", { cwd: root })
 	.filter((path) => /\bvi\.(mock|spyOn|stub\w+|useFakeTimers)\(/.test(readFileSync(join(root, path), "utf8")))

@@ -15,7 +15,7 @@ export const outDirectory = join(rootDirectory, "out");
  */
 export const stampPathOf = (root = rootDirectory) => join(root, "out", "build-stamp.json");
 
-export const howToInstall = "quorate: the packages that build and test Quorate are not installed. Type: npm ci\n";
+export const missingPackagesMessage = "quorate: the packages that build and test Quorate are not installed. Type: npm ci\n";
 
 /** @returns {boolean} false before `npm ci`, and after `npm ci --omit=dev` */
 export const hasBuildTools = (root = rootDirectory) => existsSync(join(root, "node_modules", "electron-vite"));
@@ -49,7 +49,7 @@ function collectFiles(directory, files) {
  * @param {string} [root]
  * @returns {string} hexadecimal
  */
-export function fingerprintOfSources(root = rootDirectory) {
+export function sourceFingerprint(root = rootDirectory) {
 	/** @type {string[]} */
 	const files = extraInputs.map((path) => join(root, path));
 	collectFiles(join(root, "src"), files);
@@ -72,5 +72,5 @@ export function isBuildFresh(root = rootDirectory) {
 	} catch {
 		return false; // never built, or the stamp is truncated
 	}
-	return stamp.fingerprint === fingerprintOfSources(root);
+	return stamp.fingerprint === sourceFingerprint(root);
 }

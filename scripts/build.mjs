@@ -8,7 +8,7 @@ import "./needed-node.mjs";
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, unlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { fingerprintOfSources, hasBuildTools, howToInstall, isBuildFresh, outDirectory, rootDirectory, stampPathOf } from "./build-state.mjs";
+import { hasBuildTools, isBuildFresh, missingPackagesMessage, outDirectory, rootDirectory, sourceFingerprint, stampPathOf } from "./build-state.mjs";
 
 const options = new Set(process.argv.slice(2));
 const lockPath = join(outDirectory, ".building");
@@ -76,7 +76,7 @@ function removeAbandonedStaging() {
 async function buildIntoOut() {
 	removeAbandonedStaging();
 	const { build } = await import("electron-vite");
-	const fingerprint = fingerprintOfSources();
+	const fingerprint = sourceFingerprint();
 	await build({ logLevel: options.has("--verbose") ? "info" : "warn", build: { outDir: stagingDirectory } });
 	publish();
 	writeFileSync(stampPathOf(), `${JSON.stringify({ fingerprint })}\n`);
@@ -87,7 +87,7 @@ async function main() {
 	if (options.has("--if-stale") && isBuildFresh()) return;
 	if (!hasBuildTools()) {
 		if (!options.has("--if-possible")) process.exitCode = 1;
-		process.stderr.write(options.has("--if-possible") ? "quorate: not built, because the development packages are not installed\n" : howToInstall);
+		process.stderr.write(options.has("--if-possible") ? "quorate: not built, because the development packages are not installed\n" : missingPackagesMessage);
 		return;
 	}
 	await acquireLock();

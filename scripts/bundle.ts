@@ -1,7 +1,7 @@
 /** Bundles Node programs and their dependencies in memory. Used for worker thread code, which is not an entry of the main build. */
 import { build, type Rolldown } from "vite";
 
-export interface Bundling {
+export interface BundleOptions {
 	readonly root: string;
 	/** Node version to target, such as `node24`. */
 	readonly target: string;
@@ -12,7 +12,7 @@ export interface Bundling {
 	readonly output: Rolldown.OutputOptions;
 }
 
-export async function bundled({ root, target, input, external, output }: Bundling): Promise<readonly Rolldown.OutputChunk[]> {
+export async function bundleInMemory({ root, target, input, external, output }: BundleOptions): Promise<readonly Rolldown.OutputChunk[]> {
 	const result = (await build({
 		root,
 		configFile: false,

@@ -6,10 +6,10 @@ import "./needed-node.mjs";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative, resolve } from "node:path";
-import { hasBuildTools, howToInstall, rootDirectory } from "./build-state.mjs";
+import { hasBuildTools, missingPackagesMessage, rootDirectory } from "./build-state.mjs";
 import { spawnGroup } from "./child-groups.mjs";
 import { formatSummary, readReport } from "./test-report.mjs";
-import { endWithNpm } from "./under-npm.mjs";
+import { exitWithNpm } from "./under-npm.mjs";
 
 /** Vitest projects that can run without out/. */
 const unbuiltProjects = ["pure", "web"];
@@ -106,14 +106,14 @@ async function buildAndTest(projects) {
 
 async function main() {
 	if (!hasBuildTools()) {
-		process.stderr.write(howToInstall);
+		process.stderr.write(missingPackagesMessage);
 		process.exitCode = 1;
 		return;
 	}
 	const mode = modes[modeName];
 	if (mode === undefined) throw new Error(`unknown mode ${modeName}; expected one of: ${Object.keys(modes).join(", ")}`);
 	process.env.QUORATE_TIER = mode.tier;
-	endWithNpm();
+	exitWithNpm();
 	const startMs = performance.now();
 	const checks = mode.hasStaticChecks ? staticChecks.map(({ name, command }) => runQuietly(name, command)) : [];
 	const { build, report } = await buildAndTest(mode.projects);

@@ -4,9 +4,9 @@
  */
 import "./needed-node.mjs";
 import { parseArgs } from "node:util";
-import { electronProgram, hasDisplay, runDesktop, wasInterrupted } from "./electron.mjs";
+import { electronBinary, hasDisplay, runDesktop, wasInterrupted } from "./electron.mjs";
 import { ensureBuilt } from "./ensure-built.mjs";
-import { endWithNpm } from "./under-npm.mjs";
+import { exitWithNpm } from "./under-npm.mjs";
 
 const exitInternal = 70;
 const { values: options } = parseArgs({
@@ -14,7 +14,7 @@ const { values: options } = parseArgs({
 	allowNegative: true,
 });
 
-endWithNpm();
+exitWithNpm();
 // The main process and its threads run from out/.
 if (!ensureBuilt()) process.exit(exitInternal);
 // Imported late, so that an old Node or missing packages are reported first.
@@ -22,7 +22,7 @@ const { serveToBrowser, startDevServer } = await import("./dev-server.ts");
 
 /** @returns {Promise<boolean>} false if Electron cannot run here */
 async function runInElectron() {
-	const program = hasDisplay() ? await electronProgram() : null;
+	const program = hasDisplay() ? await electronBinary() : null;
 	if (program === null) return false;
 	const server = await startDevServer();
 	process.env.ELECTRON_RENDERER_URL = `${server.origin}/`;

@@ -66,7 +66,7 @@ function runChild(program, args, options, requestQuit = (child, signal) => void 
 }
 
 /** @returns {Promise<string | null>} path of the Electron binary, downloaded if necessary; null if unavailable */
-export async function electronProgram() {
+export async function electronBinary() {
 	let folder;
 	try {
 		folder = dirname(createRequire(import.meta.url).resolve("electron/package.json"));
@@ -101,16 +101,16 @@ const quitFlag = "--end-quorate";
  * the console, so the app is detached from the console and a second instance asks it to quit.
  * @param {NodeJS.Platform} platform
  * @param {string} program
- * @returns {{ readonly options: import("node:child_process").SpawnOptions, readonly askToEnd?: () => void }}
+ * @returns {{ readonly options: import("node:child_process").SpawnOptions, readonly requestQuit?: () => void }}
  */
-export function desktopManners(platform, program) {
+export function desktopLaunchConfig(platform, program) {
 	// Electron-based editors set this variable, which would start Electron as plain Node.
 	const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env;
 	if (platform !== "win32") return { options: { stdio: "inherit", env } };
 	const detachedEnv = { ...env, ELECTRON_NO_ATTACH_CONSOLE: "1" };
 	return {
 		options: { stdio: ["ignore", "pipe", "pipe"], env: detachedEnv },
-		askToEnd: () => void spawn(program, [rootDirectory, quitFlag], { stdio: "ignore", env: detachedEnv, detached: true }).on("error", () => {}),
+		requestQuit: () => void spawn(program, [rootDirectory, quitFlag], { stdio: "ignore", env: detachedEnv, detached: true }).on("error", () => {}),
 	};
 }
 
@@ -121,8 +121,8 @@ export function desktopManners(platform, program) {
  */
 export async function runDesktop(program, args) {
 	const startMs = performance.now();
-	const { options, askToEnd } = desktopManners(process.platform, program);
-	const code = await runChild(program, [rootDirectory, ...args], options, askToEnd);
+	const { options, requestQuit } = desktopLaunchConfig(process.platform, program);
+	const code = await runChild(program, [rootDirectory, ...args], options, requestQuit);
 	if (code !== 0 && !isInterrupted && performance.now() - startMs < startupFailureMs) return false;
 	process.exitCode = code ?? 0;
 	return true;

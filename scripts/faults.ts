@@ -9,7 +9,7 @@ import { parseArgs } from "node:util";
 import { tryParseDurationUs } from "../src/shared/units.ts";
 import type { ServiceUnderTest } from "../test/faults/cluster.ts";
 import { type Fault, runUnderFaults } from "../test/faults/run.ts";
-import { type Failure, kindOf, repeatLine, search, shrink } from "../test/faults/search.ts";
+import { type Failure, kindOf, reproCommand, search, shrink } from "../test/faults/search.ts";
 import { servicesNotTested, servicesUnderTest } from "../test/faults/services.ts";
 
 const usage = `npm run faults -- SERVICE... [--seeds 2000] [--from 1] [--parts 1]
@@ -96,7 +96,7 @@ function runSeed(service: ServiceUnderTest, seed: number, at: readonly string[] 
 function printFailure({ service, failure }: FailureReport): void {
 	print(`FAIL ${service}, seed ${failure.seed}`);
 	for (const problem of failure.problems) print(`  ${problem}`);
-	print(`  To repeat it: ${repeatLine(service, failure)}`);
+	print(`  To repeat it: ${reproCommand(service, failure)}`);
 }
 
 /** Searches one worker's share of the seeds. Shrinks the first failure of each kind. */

@@ -5,7 +5,7 @@
  */
 import { parseArgs } from "node:util";
 import { fixedPlans } from "../test/support/fixed-plans.ts";
-import { adviceFor, type Change, changeOf, isRaised, keepRun, keptRuns, noteRelease, versions } from "../test/support/fixed-runs.ts";
+import { adviceFor, type Change, detectChange, isVersionBumped, recordRelease, storedRuns, storeRun, versions } from "../test/support/fixed-runs.ts";
 
 const { values } = parseArgs({ options: { part: { type: "string" }, release: { type: "boolean" } } });
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -16,11 +16,11 @@ if (values.part !== undefined && versions[values.part] === undefined) {
 }
 const rejected: Change[] = [];
 for (const run of Object.keys(fixedPlans)) {
-	const change = keptRuns.includes(run) ? changeOf(run) : { run, parts: [], event: "new" };
+	const change = storedRuns.includes(run) ? detectChange(run) : { run, parts: [], event: "new" };
 	if (change === null) continue;
 	const parts = values.part === undefined ? change.parts : [values.part];
-	if (parts.length === 0 || parts.some(isRaised)) {
-		keepRun(run);
+	if (parts.length === 0 || parts.some(isVersionBumped)) {
+		storeRun(run);
 		print(`${run}: kept`);
 	} else rejected.push({ ...change, parts });
 }
@@ -30,4 +30,4 @@ if (first !== undefined) {
 	if (others.length > 0) print(`Also changed: ${others.map(({ run, parts }) => `${run} (${parts.join(" or ")})`).join(", ")}`);
 	process.exitCode = 1;
 }
-if (values.release === true) noteRelease();
+if (values.release === true) recordRelease();

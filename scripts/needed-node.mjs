@@ -5,7 +5,7 @@
 import { spawn } from "node:child_process";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { isNodeAtLeast, neededNode, nodePackages } from "./node-packages.mjs";
+import { isNodeAtLeast, minNodeVersion, nodePackages } from "./node-packages.mjs";
 
 /** The CLI's exit code for internal errors. */
 const exitInternal = 70;
@@ -41,11 +41,11 @@ function respawnWith(program) {
 	});
 }
 
-if (!isNodeAtLeast(neededNode, process.versions.node)) {
+if (!isNodeAtLeast(minNodeVersion, process.versions.node)) {
 	const program = packagedNode();
 	if (program === null) {
 		process.stderr.write(
-			`Quorate needs Node ${neededNode} or newer, and this is ${process.versions.node}. Type npm ci, which installs one, or get it from https://nodejs.org\n`,
+			`Quorate needs Node ${minNodeVersion} or newer, and this is ${process.versions.node}. Type npm ci, which installs one, or get it from https://nodejs.org\n`,
 		);
 		process.exit(exitInternal);
 	}

@@ -4,10 +4,10 @@
  */
 
 /** First version with Zstandard, which compresses sessions. */
-export const neededNode = "22.15";
+export const minNodeVersion = "22.15";
 
 /** Required by the build and test tools. */
-export const neededNodeForTools = "22.22";
+export const minNodeVersionForTools = "22.22";
 
 /**
  * @param {string} required such as `22.15`

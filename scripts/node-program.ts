@@ -8,8 +8,8 @@ import { dirname, relative, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { type Plugin, parseSync, type Rolldown } from "vite";
 import type { ServiceRegistry } from "../src/core/node-api.ts";
-import type { PartsOfProgram } from "../src/main/threads/nodes/node-program.ts";
-import { bundled } from "./bundle.ts";
+import type { PartsManifest } from "../src/main/threads/nodes/node-program.ts";
+import { bundleInMemory } from "./bundle.ts";
 
 export interface NodeProgramOptions {
 	readonly root: string;
@@ -24,7 +24,7 @@ interface ServiceModule {
 	readonly part: string;
 	readonly path: string;
 	/** Export name by service name. */
-	readonly exportOf: { readonly [service: string]: string };
+	readonly exportNames: { readonly [service: string]: string };
 }
 
 /** The modules that the registry imports services from. */
@@ -39,17 +39,17 @@ async function serviceModules(root: string): Promise<readonly ServiceModule[]> {
 		const services = Object.entries(exported).flatMap(([name, value]) => (serviceNames.has(value) ? [[serviceNames.get(value), name]] : []));
 		if (services.length === 0) continue;
 		const part = relative(dirname(path), modulePath).replace(/\.ts$/, "").replaceAll(/[\\/]/g, "-");
-		modules.push({ part, path: modulePath, exportOf: Object.fromEntries(services) });
+		modules.push({ part, path: modulePath, exportNames: Object.fromEntries(services) });
 	}
 	return modules;
 }
 
-function partsManifest(chunks: readonly Rolldown.OutputChunk[], modules: readonly ServiceModule[]): PartsOfProgram {
+function partsManifest(chunks: readonly Rolldown.OutputChunk[], modules: readonly ServiceModule[]): PartsManifest {
 	const names = new Set(chunks.map(({ fileName }) => fileName));
 	return {
 		needs: Object.fromEntries(chunks.map(({ fileName, imports }) => [fileName, [...new Set(imports)].filter((name) => names.has(name))])),
 		services: Object.fromEntries(
-			modules.flatMap(({ part, exportOf }) => Object.entries(exportOf).map(([service, name]) => [service, { part: `${part}.cjs`, name }])),
+			modules.flatMap(({ part, exportNames }) => Object.entries(exportNames).map(([service, name]) => [service, { part: `${part}.cjs`, name }])),
 		),
 	};
 }
@@ -61,7 +61,7 @@ export function nodeProgram({ root, target, external, folder }: NodeProgramOptio
 		async buildStart() {
 			const modules = await serviceModules(root);
 			const inputs = [["main", resolve(root, "src/main/threads/enter-thread.ts")], ...modules.map(({ part, path }) => [part, path])];
-			const chunks = await bundled({
+			const chunks = await bundleInMemory({
 				root,
 				target,
 				input: Object.fromEntries(inputs),

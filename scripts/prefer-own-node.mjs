@@ -6,7 +6,7 @@ import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { rootDirectory } from "./build-state.mjs";
-import { isNodeAtLeast, neededNodeForTools } from "./node-packages.mjs";
+import { isNodeAtLeast, minNodeVersionForTools } from "./node-packages.mjs";
 
 const nodeModules = join(rootDirectory, "node_modules");
 
@@ -18,6 +18,6 @@ function versionOf(program) {
 	return spawnSync(program, ["--version"], { encoding: "utf8" }).stdout?.trim().replace(/^v/, "") ?? "";
 }
 
-if (npmNode && !npmNode.startsWith(nodeModules) && isNodeAtLeast(neededNodeForTools, versionOf(npmNode))) {
+if (npmNode && !npmNode.startsWith(nodeModules) && isNodeAtLeast(minNodeVersionForTools, versionOf(npmNode))) {
 	for (const name of ["node", "node.cmd", "node.ps1"]) rmSync(join(nodeModules, ".bin", name), { force: true });
 }

@@ -8,16 +8,16 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { outDirectory } from "./build-state.mjs";
 import { ensureBuilt, isCheckout } from "./ensure-built.mjs";
-import { endWithNpm, goWhereTyped } from "./under-npm.mjs";
+import { exitWithNpm, restoreWorkingDirectory } from "./under-npm.mjs";
 
 const cliPath = join(outDirectory, "main", "cli.js");
 
 /** The CLI's exit code for internal errors. */
 const exitInternal = 70;
 
-endWithNpm();
+exitWithNpm();
 if (ensureBuilt()) {
-	goWhereTyped();
+	restoreWorkingDirectory();
 	process.argv[1] = cliPath;
 	if (!isCheckout) process.env.QUORATE_COMMAND ??= "npx quorate";
 	await import(pathToFileURL(cliPath).href);

@@ -1,9 +1,9 @@
 /** Describes the screenshots in the README. Independent of the browser that takes them. */
 import { join } from "node:path";
 
-export const pictureFolder = join(import.meta.dirname, "..", "docs", "screenshots");
-export const colours = ["light", "dark"] as const;
-export type Colours = (typeof colours)[number];
+export const screenshotFolder = join(import.meta.dirname, "..", "docs", "screenshots");
+export const colourSchemes = ["light", "dark"] as const;
+export type ColourScheme = (typeof colourSchemes)[number];
 
 export interface Scene {
 	readonly lab: string;
@@ -16,7 +16,7 @@ export interface Scene {
 	readonly select?: string;
 	readonly keys?: readonly string[];
 	/** Regular expression for text that appears once the stage is fully drawn. */
-	readonly says: string;
+	readonly readyText: string;
 }
 
 /** A lesson step, reached by choosing the same option in every earlier question. */
@@ -27,28 +27,28 @@ export interface LessonScene {
 	readonly answer: number;
 }
 
-export interface Picture {
+export interface Screenshot {
 	readonly name: string;
 	/** Null for the start screen. */
 	readonly scene: Scene | LessonScene | null;
 }
 
-export const pictures: readonly Picture[] = [
+export const screenshots: readonly Screenshot[] = [
 	{
 		name: "lesson",
 		scene: { lesson: "Split-brain", step: "Two active servers", answer: 2 },
 	},
 	{
 		name: "front-door",
-		scene: { lab: "front-door", seed: 42, until: "6.25s", clock: "00:06.250", stage: "Split view", select: "web-3", says: "[1-9][\\d,]* events" },
+		scene: { lab: "front-door", seed: 42, until: "6.25s", clock: "00:06.250", stage: "Split view", select: "web-3", readyText: "[1-9][\\d,]* events" },
 	},
 	{
 		name: "leader-election",
-		scene: { lab: "leader-election", seed: 42, until: "4s", clock: "00:04.000", stage: "Services", says: "is the leader" },
+		scene: { lab: "leader-election", seed: 42, until: "4s", clock: "00:04.000", stage: "Services", readyText: "is the leader" },
 	},
 	{ name: "start", scene: null },
 ];
 
-export function fileOf({ name }: Picture, colour: Colours): string {
+export function screenshotFileName({ name }: Screenshot, colour: ColourScheme): string {
 	return `${name}-${colour}.png`;
 }

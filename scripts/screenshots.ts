@@ -10,12 +10,12 @@ import { openWeb } from "../test/e2e/targets.ts";
 import { WindowDriver } from "../test/e2e/window-driver.ts";
 import { openBrowser } from "../test/support/browser.ts";
 import { ensureBuilt } from "./ensure-built.mjs";
-import { colours, fileOf, type LessonScene, type Picture, pictureFolder, pictures, type Scene } from "./screenshot-list.ts";
+import { colourSchemes, type LessonScene, type Scene, type Screenshot, screenshotFileName, screenshotFolder, screenshots } from "./screenshot-list.ts";
 
 const screenshotOptions = { animations: "disabled", caret: "hide" } as const;
 const triesMax = 20;
 
-async function setScene(driver: WindowDriver, { lab, seed, until, clock, stage, select, keys = [], says }: Scene): Promise<void> {
+async function setScene(driver: WindowDriver, { lab, seed, until, clock, stage, select, keys = [], readyText }: Scene): Promise<void> {
 	const { page } = driver;
 	await driver.toLabs();
 	await page.locator(".card", { hasText: `${lab} ·` }).click();
@@ -33,7 +33,7 @@ async function setScene(driver: WindowDriver, { lab, seed, until, clock, stage, 
 	await page.getByRole("button", { name: stage, exact: true }).click();
 	if (select !== undefined) await page.getByRole("button", { name: select, exact: true }).click();
 	for (const key of keys) await driver.keyboard.press(key);
-	await page.locator(".stage").getByText(new RegExp(says)).first().waitFor();
+	await page.locator(".stage").getByText(new RegExp(readyText)).first().waitFor();
 }
 
 async function setLessonScene(driver: WindowDriver, { lesson, step, answer }: LessonScene): Promise<void> {
@@ -66,7 +66,7 @@ async function stableScreenshot(page: Page): Promise<Buffer> {
 	throw new Error("the window does not come to rest");
 }
 
-async function capture(browser: Browser, screenshot: Picture): Promise<void> {
+async function capture(browser: Browser, screenshot: Screenshot): Promise<void> {
 	const folder = mkdtempSync(join(tmpdir(), "quorate-picture-"));
 	const { page, close } = await openWeb(browser, { folder, colours: "light" });
 	try {
@@ -77,8 +77,8 @@ async function capture(browser: Browser, screenshot: Picture): Promise<void> {
 		for (const notice of await page.locator(".notice").getByRole("button", { name: "Dismiss" }).all()) await notice.click();
 		await page.mouse.move(0, 0);
 		await page.evaluate("document.activeElement?.blur()");
-		for (const colour of colours) {
-			writeFileSync(join(pictureFolder, fileOf(screenshot, colour)), await stableScreenshot(page));
+		for (const colour of colourSchemes) {
+			writeFileSync(join(screenshotFolder, screenshotFileName(screenshot, colour)), await stableScreenshot(page));
 			await driver.keyboard.press("t");
 		}
 	} finally {
@@ -89,10 +89,10 @@ async function capture(browser: Browser, screenshot: Picture): Promise<void> {
 
 async function main(): Promise<void> {
 	if (!ensureBuilt()) throw new Error("the window could not be built");
-	mkdirSync(pictureFolder, { recursive: true });
+	mkdirSync(screenshotFolder, { recursive: true });
 	const browser = await openBrowser();
 	try {
-		for (const screenshot of pictures) await capture(browser, screenshot);
+		for (const screenshot of screenshots) await capture(browser, screenshot);
 	} finally {
 		await browser.close();
 	}

@@ -6,15 +6,15 @@ import "./needed-node.mjs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { outDirectory } from "./build-state.mjs";
-import { electronProgram, hasDisplay, runDesktop, wasInterrupted } from "./electron.mjs";
+import { electronBinary, hasDisplay, runDesktop, wasInterrupted } from "./electron.mjs";
 import { ensureBuilt } from "./ensure-built.mjs";
-import { endWithNpm, goWhereTyped } from "./under-npm.mjs";
+import { exitWithNpm, restoreWorkingDirectory } from "./under-npm.mjs";
 
 const exitInternal = 70;
 const exitInterrupted = 130;
 
-goWhereTyped();
-endWithNpm();
+restoreWorkingDirectory();
+exitWithNpm();
 /** Session paths are made absolute, because an Electron instance may already be running in another directory. */
 const args = process.argv.slice(2).map((arg) => (!/^(-|file:)/i.test(arg) && arg.toLowerCase().endsWith(".quorate") ? resolve(arg) : arg));
 
@@ -30,7 +30,7 @@ async function main() {
 		process.exitCode = exitInternal;
 		return;
 	}
-	const program = hasDisplay() ? await electronProgram() : null;
+	const program = hasDisplay() ? await electronBinary() : null;
 	if (wasInterrupted()) process.exitCode = exitInterrupted;
 	else if (!hasDisplay()) await openInBrowser("");
 	else if (program === null) await openInBrowser("Electron's program cannot be had here");

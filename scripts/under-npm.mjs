@@ -7,7 +7,7 @@ const pollMs = 500;
 const exitInterrupted = 130;
 
 /** Returns to the directory in which the user ran npm, so that relative paths resolve as expected. */
-export function goWhereTyped() {
+export function restoreWorkingDirectory() {
 	const initialCwd = process.env.INIT_CWD;
 	if (initialCwd && resolve(process.cwd()) === resolve(rootDirectory)) process.chdir(initialCwd);
 }
@@ -36,7 +36,7 @@ function npmPid() {
 }
 
 /** Exits when npm does. npm forwards SIGINT and SIGTERM, but cannot when it is killed itself. */
-export function endWithNpm() {
+export function exitWithNpm() {
 	if (process.env.npm_lifecycle_event === undefined) return;
 	const parent = process.ppid;
 	const npm = npmPid();

@@ -2,7 +2,7 @@
  * Events per second with the inline and threads executors as nodes and messages grow, and the simulation speed of a small cluster
  * that exchanges heartbeats. Run alone: `node scripts/bench/events.ts`.
  */
-import { heartbeatLab, inFolder, runLab } from "./lab-child.ts";
+import { runLab, withTempFolder, writeHeartbeatLab } from "./lab-child.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
 
 const executors = ["inline", "threads"] as const;
@@ -10,15 +10,16 @@ const executors = ["inline", "threads"] as const;
 export async function benchEvents(): Promise<BenchResult> {
 	const ratios: { [name: string]: number } = {};
 	const figures: string[] = [];
-	await inFolder(async (folder) => {
+	await withTempFolder(async (folder) => {
 		const labs: readonly (readonly [string, readonly string[]])[] = [
 			["ping", ["ping", "--set", "period=1ms", "--set", "latency=1ms", "--until", "20s"]],
 			["front-door", ["front-door"]],
 			...[5, 50, 200].map(
-				(nodes) => [`ring-${nodes}`, [heartbeatLab(folder, { nodes, period: "20ms", shape: "ring", duration: `${1_000 / nodes}s` })]] as const,
+				(nodes) => [`ring-${nodes}`, [writeHeartbeatLab(folder, { nodes, period: "20ms", shape: "ring", duration: `${1_000 / nodes}s` })]] as const,
 			),
 			...[1, 4].map(
-				(times) => [`ring-50, ${times} x messages`, [heartbeatLab(folder, { nodes: 50, period: `${20 / times}ms`, shape: "ring", duration: "10s" })]] as const,
+				(times) =>
+					[`ring-50, ${times} x messages`, [writeHeartbeatLab(folder, { nodes: 50, period: `${20 / times}ms`, shape: "ring", duration: "10s" })]] as const,
 			),
 		];
 		for (const [name, args] of labs) {
@@ -36,7 +37,9 @@ export async function benchEvents(): Promise<BenchResult> {
 
 export async function benchVirtualSpeed(): Promise<BenchResult> {
 	const measureSpeed = async (shape: "star" | "all"): Promise<readonly [speed: number, eventsEach: number]> => {
-		const cost = await inFolder((folder) => runLab([heartbeatLab(folder, { nodes: 5, period: "50ms", shape, duration: "1200s" }), "--executor", "inline"]));
+		const cost = await withTempFolder((folder) =>
+			runLab([writeHeartbeatLab(folder, { nodes: 5, period: "50ms", shape, duration: "1200s" }), "--executor", "inline"]),
+		);
 		return [cost.virtualUs / 1_000 / cost.wallMs, cost.events / (cost.virtualUs / 1_000_000)];
 	};
 	const [leader, leaderEvents] = await measureSpeed("star");

@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
 import { loadavg } from "node:os";
 import { openBrowser } from "../../test/support/browser.ts";
-import { inFolder } from "./lab-child.ts";
+import { withTempFolder } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
 import { serve, startLab, viewport } from "./window.ts";
 
@@ -31,7 +31,7 @@ function peakMb(): number {
 }
 
 export async function benchFirstRun(): Promise<BenchResult> {
-	return inFolder(async (folder) => {
+	return withTempFolder(async (folder) => {
 		const startedMs = performance.now();
 		const { host, url } = await serve(folder);
 		const browser = await openBrowser();

@@ -16,7 +16,7 @@ export interface LabCost {
 	readonly peakBytes: number;
 	/** Summed over all threads; unaffected by other load on the machine. */
 	readonly cpuMs: number;
-	readonly checksHold: boolean;
+	readonly allChecksPassed: boolean;
 }
 
 export interface ChildOptions {
@@ -33,7 +33,7 @@ export async function runProgram(
 	program: string,
 	args: readonly string[],
 	{ isOnOneCore = false }: ChildOptions = {},
-): Promise<{ code: number | null; last: string; peakBytes: number; cpuMs: number }> {
+): Promise<{ code: number | null; lastLine: string; peakBytes: number; cpuMs: number }> {
 	const command = [process.execPath, join(import.meta.dirname, "with-peak.mjs"), program, ...args];
 	const [executable, ...executableArgs] = isOnOneCore ? onOneCore(command) : command;
 	const child = spawn(executable as string, executableArgs, { stdio: ["ignore", "pipe", "inherit", "pipe"] });
@@ -43,14 +43,14 @@ export async function runProgram(
 		return chunks;
 	}) as [string[], string[]];
 	const code = await new Promise<number | null>((resolve) => child.on("close", resolve));
-	return { code, last: out.join("").trimEnd().split("\n").pop() ?? "", ...(JSON.parse(cost.join("")) as { peakBytes: number; cpuMs: number }) };
+	return { code, lastLine: out.join("").trimEnd().split("\n").pop() ?? "", ...(JSON.parse(cost.join("")) as { peakBytes: number; cpuMs: number }) };
 }
 
 /** @param args arguments of `quorate run`; `--json` and `--speed max` are added */
 export async function runLab(args: readonly string[], options: ChildOptions = {}): Promise<LabCost> {
-	const { code, last, peakBytes, cpuMs } = await runProgram(cli, ["run", ...args, "--speed", "max", "--json"], options);
+	const { code, lastLine, peakBytes, cpuMs } = await runProgram(cli, ["run", ...args, "--speed", "max", "--json"], options);
 	if (![0, 1, 4, 5].includes(code ?? -1)) throw new Error(`quorate run ${args.join(" ")} ended with ${code}`);
-	const result = JSON.parse(last) as {
+	const result = JSON.parse(lastLine) as {
 		wallMs: number;
 		virtualUs: number;
 		events: number;
@@ -59,11 +59,11 @@ export async function runLab(args: readonly string[], options: ChildOptions = {}
 		checks: { ok: boolean }[];
 	};
 	const { wallMs, virtualUs, events, digest } = result;
-	return { wallMs, virtualUs, events, digest, messages: result.messages.sent, peakBytes, cpuMs, checksHold: result.checks.every(({ ok }) => ok) };
+	return { wallMs, virtualUs, events, digest, messages: result.messages.sent, peakBytes, cpuMs, allChecksPassed: result.checks.every(({ ok }) => ok) };
 }
 
 /** Runs `work` in a temporary folder and deletes it afterwards. */
-export async function inFolder<Result>(work: (folder: string) => Promise<Result>): Promise<Result> {
+export async function withTempFolder<Result>(work: (folder: string) => Promise<Result>): Promise<Result> {
 	const folder = mkdtempSync(join(tmpdir(), "quorate-bench-"));
 	try {
 		return await work(folder);
@@ -72,7 +72,7 @@ export async function inFolder<Result>(work: (folder: string) => Promise<Result>
 	}
 }
 
-export interface Heartbeats {
+export interface HeartbeatOptions {
 	readonly nodes: number;
 	readonly period: string;
 	/** Who pings whom. `ring`: each node its neighbour; `star`: the first node all others; `all`: every pair, through a switch. */
@@ -81,7 +81,7 @@ export interface Heartbeats {
 }
 
 /** YAML of a lab whose nodes only ping each other. */
-export function heartbeatText({ nodes, period, shape, duration }: Heartbeats): string {
+export function heartbeatText({ nodes, period, shape, duration }: HeartbeatOptions): string {
 	const names = Array.from({ length: nodes }, (_, index) => `n-${index + 1}`);
 	const peersOf = (index: number): string[] => {
 		if (shape === "ring") return [names[(index + 1) % nodes] as string];
@@ -114,7 +114,7 @@ export function heartbeatText({ nodes, period, shape, duration }: Heartbeats): s
 }
 
 /** Writes the lab to `folder`. @returns its path */
-export function heartbeatLab(folder: string, options: Heartbeats): string {
+export function writeHeartbeatLab(folder: string, options: HeartbeatOptions): string {
 	const path = join(folder, `heartbeats-${options.nodes}-${options.period}-${options.shape}.yaml`);
 	writeFileSync(path, heartbeatText(options));
 	return path;

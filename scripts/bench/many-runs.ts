@@ -2,22 +2,22 @@
  * Latency of a timeline query on the watched run, alone and beside seven other runs at full speed. Run alone: `node
  * scripts/bench/many-runs.ts`.
  */
-import { inFolder } from "./lab-child.ts";
+import { withTempFolder } from "./lab-child.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
 import { measure } from "./service.ts";
 
 const others = 7;
-const questions = 20;
+const queries = 20;
 const secondsMax = 2;
 
 export async function benchManyRuns(): Promise<BenchResult> {
-	return inFolder(async (folder) => {
+	return withTempFolder(async (folder) => {
 		const {
 			alone = Number.NaN,
 			aloneLongest = Number.NaN,
 			busy = Number.NaN,
 			busyLongest = Number.NaN,
-		} = (await measure(folder, { kind: "beside", others, questions }, "inline")).figures;
+		} = (await measure(folder, { kind: "beside", others, queries }, "inline")).figures;
 		return {
 			name: "many-runs",
 			ratios: { "a question, beside seven other runs": rounded(busy / alone), longestSeconds: rounded(busyLongest / 1_000) },

@@ -11,7 +11,7 @@ import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
 import { type HandIn, handInField } from "../../src/shared/assignment/hand-in.ts";
 import { casesOf } from "../../src/shared/assignment/student.ts";
 import { hashOf } from "../../src/shared/lesson/shuffle.ts";
-import { handInOf, makeTestAssignment } from "../../test/support/assignment.ts";
+import { createHandIn as handInOf, makeTestAssignment } from "../../test/support/assignment.ts";
 import { runProgram } from "./lab-child.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
 
@@ -68,8 +68,8 @@ export async function benchMarking(): Promise<BenchResult> {
 			const pathsBySeed = new Map<number, string>();
 			for (let student = 0; student < count; student++) createHandIn(key, handIns, pathsBySeed, `Student ${student}`);
 			const startMs = performance.now();
-			const { code, last, peakBytes, cpuMs } = await runProgram(cli, ["mark", handIns, "--key", keyFile, "--out", join(folder, `${count}.csv`)]);
-			if (code !== 0) throw new Error(`marking ended with ${code}: ${last}`);
+			const { code, lastLine, peakBytes, cpuMs } = await runProgram(cli, ["mark", handIns, "--key", keyFile, "--out", join(folder, `${count}.csv`)]);
+			if (code !== 0) throw new Error(`marking ended with ${code}: ${lastLine}`);
 			costs.push({ seconds: (performance.now() - startMs) / 1_000, peakBytes, cpuMs });
 		}
 		const [small, large] = costs as [(typeof costs)[0], (typeof costs)[0]];

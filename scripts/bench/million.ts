@@ -5,12 +5,12 @@
 import { join } from "node:path";
 import { runLab, runProgram } from "./lab-child.ts";
 import { type BenchResult, median, printResult, rounded } from "./result.ts";
-import { frontDoor } from "./simulators.ts";
+import { frontDoorArgs } from "./simulators.ts";
 
 const memoryGrowthMax = 1.15;
 const groupsRatioMax = 1.3;
-const smallArgs = frontDoor(100_000);
-const largeArgs = frontDoor(1_000_000);
+const smallArgs = frontDoorArgs(100_000);
+const largeArgs = frontDoorArgs(1_000_000);
 
 export async function benchMillion(): Promise<BenchResult> {
 	const bareMs: number[] = [];

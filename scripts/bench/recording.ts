@@ -1,7 +1,7 @@
 /** Overhead of recording at detail `full`, measured in interleaved pairs of runs. Run alone: `node scripts/bench/recording.ts`. */
 import { statSync } from "node:fs";
 import { join } from "node:path";
-import { inFolder, runLab } from "./lab-child.ts";
+import { runLab, withTempFolder } from "./lab-child.ts";
 import { type BenchResult, median, printResult, rounded } from "./result.ts";
 
 const pairs = 5;
@@ -10,7 +10,7 @@ export async function benchRecording(): Promise<BenchResult> {
 	const args = ["front-door", "--executor", "inline", "--set", "servers=20", "--set", "ratePerSecond=2000", "--until", "40s"];
 	const ratios: number[] = [];
 	const figures: string[] = [];
-	await inFolder(async (folder) => {
+	await withTempFolder(async (folder) => {
 		for (let pair = 0; pair < pairs; pair++) {
 			const path = join(folder, `run-${pair}.quorate`);
 			const plain = await runLab(args);

@@ -1,9 +1,9 @@
 /** Consumer thread of the ring buffer benchmark. */
 import { parentPort } from "node:worker_threads";
-import { consume, type makeObject, sumObject, type Way } from "./ring-ways.ts";
+import { consume, type makeObject, sumObject, type Transport } from "./ring-transports.ts";
 
 export interface PeerTask {
-	readonly way: Way | "postMessage";
+	readonly transport: Transport | "postMessage";
 	readonly memory: SharedArrayBuffer | null;
 	readonly frames: number;
 }
@@ -13,10 +13,10 @@ let sum = 0;
 
 parentPort?.on("message", (message: PeerTask | ReturnType<typeof makeObject>) => {
 	if ("frames" in message) {
-		if (message.way === "postMessage" || message.memory === null) {
+		if (message.transport === "postMessage" || message.memory === null) {
 			framesLeft = message.frames;
 			sum = 0;
-		} else parentPort?.postMessage(consume(message.way, message.memory, message.frames));
+		} else parentPort?.postMessage(consume(message.transport, message.memory, message.frames));
 		return;
 	}
 	sum = (sum + sumObject(message)) | 0;

@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { type BenchResult, median, printResult, rounded } from "./result.ts";
 import type { PeerTask } from "./ring-peer.ts";
-import { expectedSum, makeMemory, makeObject, produce, type Way } from "./ring-ways.ts";
+import { expectedSum, makeMemory, makeObject, produce, type Transport } from "./ring-transports.ts";
 
 const repetitions = 5;
 /** Enough frames for about a third of a second per transport. */
@@ -18,9 +18,9 @@ const transports: readonly AnyTransport[] = ["ring", "postMessage", "ringbuf", "
 async function measure(peer: Worker, transport: AnyTransport, frames: number): Promise<number> {
 	const memory = transport === "postMessage" ? null : makeMemory(transport);
 	const startedMs = performance.now();
-	peer.postMessage({ way: transport, memory, frames } satisfies PeerTask);
+	peer.postMessage({ transport, memory, frames } satisfies PeerTask);
 	if (memory === null) for (let frame = 0; frame < frames; frame++) peer.postMessage(makeObject(frame));
-	else produce(transport as Way, memory, frames);
+	else produce(transport as Transport, memory, frames);
 	const [sum] = (await once(peer, "message")) as [number];
 	const elapsedMs = performance.now() - startedMs;
 	if (sum !== expectedSum(frames)) throw new Error(`${transport} lost or changed words`);

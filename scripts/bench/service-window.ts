@@ -6,10 +6,10 @@ import { LabClient } from "../../src/shared/contract/client.ts";
 export interface WindowTask {
 	readonly port: MessagePort;
 	readonly work:
-		| { readonly kind: "open"; readonly session: string; readonly looks: number }
+		| { readonly kind: "open"; readonly session: string; readonly seeks: number }
 		| { readonly kind: "run"; readonly ms: number; readonly servers: number }
 		/** Queries a watched run while `others` other runs execute at full speed. */
-		| { readonly kind: "beside"; readonly others: number; readonly questions: number };
+		| { readonly kind: "beside"; readonly others: number; readonly queries: number };
 }
 
 export interface WindowFigures {
@@ -38,7 +38,7 @@ async function runWorkload(port: MessagePort, work: WindowTask["work"]): Promise
 	return work.kind === "open" ? measureOpen(client, work) : measureBusyRun(client, work);
 }
 
-async function measureOpen(client: LabClient, { session, looks }: { readonly session: string; readonly looks: number }): Promise<WindowFigures> {
+async function measureOpen(client: LabClient, { session, seeks }: { readonly session: string; readonly seeks: number }): Promise<WindowFigures> {
 	const figures: { [name: string]: number } = {};
 	let lastMs = performance.now();
 	const timedCall = async <Name extends CallName>(label: string, name: Name, request: CallRequest<Name>): Promise<CallReply<Name>> => {
@@ -58,7 +58,7 @@ async function measureOpen(client: LabClient, { session, looks }: { readonly ses
 	figures.firstAnswers = Object.values(figures).reduce((sum, ms) => sum + ms, 0);
 	await timedCall("end", "log.view", { run: run.run, atUs: run.untilUs });
 	const seekMs: number[] = [];
-	for (let i = 0; i < looks; i++) {
+	for (let i = 0; i < seeks; i++) {
 		await timedCall("look", "log.view", { run: run.run, atUs: Math.floor((run.untilUs * ((i * 0.618_034) % 1)) / 1) });
 		seekMs.push(figures.look as number);
 	}
@@ -103,23 +103,20 @@ async function measureBusyRun(client: LabClient, { ms, servers }: { readonly ms:
 	return { statuses, asked: polls, events: stopped.events };
 }
 
-async function measureBesideOtherRuns(
-	client: LabClient,
-	{ others, questions }: { readonly others: number; readonly questions: number },
-): Promise<WindowFigures> {
+async function measureBesideOtherRuns(client: LabClient, { others, queries }: { readonly others: number; readonly queries: number }): Promise<WindowFigures> {
 	const watched = await startBusyRun(client, 5);
 	await client.call("runs.watch", { run: watched });
 	/** Median and maximum latency of timeline queries, in milliseconds. */
 	const measureQueries = async (): Promise<readonly [median: number, longest: number]> => {
 		const latenciesMs: number[] = [];
-		for (let query = 0; query < questions; query++) {
+		for (let query = 0; query < queries; query++) {
 			await new Promise((resolve) => setTimeout(resolve, 200));
 			const startedMs = performance.now();
 			await client.call("log.density", { run: watched, fromUs: 0, toUs: 1_000_000, buckets: 1_000, nodes: null });
 			latenciesMs.push(performance.now() - startedMs);
 		}
 		latenciesMs.sort((a, b) => a - b);
-		return [latenciesMs[questions >> 1] as number, latenciesMs.at(-1) as number];
+		return [latenciesMs[queries >> 1] as number, latenciesMs.at(-1) as number];
 	};
 	const [alone, aloneLongest] = await measureQueries();
 	const started: string[] = [];

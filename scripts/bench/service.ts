@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { MessageChannel, Worker } from "node:worker_threads";
 import { LabService } from "../../src/main/lab-service/lab-service.ts";
-import { inFolder, runLab } from "./lab-child.ts";
+import { runLab, withTempFolder } from "./lab-child.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
 import type { WindowFigures, WindowTask } from "./service-window.ts";
 
@@ -99,9 +99,9 @@ const millionEventsArgs = [
 ];
 
 export async function benchService(): Promise<BenchResult> {
-	return inFolder(async (folder) => {
+	return withTempFolder(async (folder) => {
 		const recorded = await runLab([...millionEventsArgs, "--until", "14s", "--save", join(folder, "million.quorate"), "--detail", "full"]);
-		const opened = await measure(folder, { kind: "open", session: "million", looks: seeks });
+		const opened = await measure(folder, { kind: "open", session: "million", seeks });
 		const threaded = await measure(folder, { kind: "run", ms: runMs, servers: 50 });
 		// More events and more states a second, because nothing waits for fifty threads to be given a core.
 		const inline = await measure(folder, { kind: "run", ms: runMs, servers: 50 }, "inline");

@@ -4,7 +4,7 @@
  */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { inFolder, type LabCost, onOneCore, runLab } from "./lab-child.ts";
+import { type LabCost, onOneCore, runLab, withTempFolder } from "./lab-child.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
 
 const servers = 50;
@@ -18,7 +18,7 @@ const sources = join(import.meta.dirname, "simulators");
  * CLI arguments for fifty single-core servers at 70% utilisation, of which web-3 crashes and restarts. The arrival rate does not
  * depend on `visitorCount`.
  */
-export function frontDoor(visitorCount: number): readonly string[] {
+export function frontDoorArgs(visitorCount: number): readonly string[] {
 	const settings = [`servers=${servers}`, `visitors=${visitorCount}`, `ratePerSecond=${ratePerSecond}`];
 	const seconds = Math.ceil(visitorCount / ratePerSecond) + 1;
 	return ["front-door", "--detail", "summary", "--until", `${seconds}s`, ...settings.flatMap((setting) => ["--set", setting])];
@@ -53,12 +53,12 @@ function measureCpuMs({ name, command }: Simulator): number {
 }
 
 export async function benchSimulators(): Promise<BenchResult> {
-	return inFolder(async (folder) => {
+	return withTempFolder(async (folder) => {
 		const others = installedSimulators(folder);
 		const runs: LabCost[] = [];
 		const times = new Map<string, number[]>(others.map(({ name }) => [name, []]));
 		for (let round = 0; round < rounds; round++) {
-			runs.push(await runLab([...frontDoor(visitors), "--executor", "inline"], { isOnOneCore: true }));
+			runs.push(await runLab([...frontDoorArgs(visitors), "--executor", "inline"], { isOnOneCore: true }));
 			for (const other of others) times.get(other.name)?.push(measureCpuMs(other));
 		}
 		// Noise only adds time, so take the minimum.

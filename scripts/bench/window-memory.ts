@@ -8,7 +8,7 @@ import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import type { CDPSession, Page } from "playwright-core";
 import { openBrowser } from "../../test/support/browser.ts";
-import { inFolder } from "./lab-child.ts";
+import { withTempFolder } from "./lab-child.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
 import { serve, startLab, viewport } from "./window.ts";
 
@@ -61,7 +61,7 @@ const growthOf = (values: readonly number[]): number =>
 	rounded(mean(values.slice(-Math.floor(values.length / 4))) / mean(values.slice(Math.floor(values.length / 4), Math.floor(values.length / 2))));
 
 export async function benchWindowMemory(minutes = defaultMinutes): Promise<BenchResult> {
-	return inFolder(async (folder) => {
+	return withTempFolder(async (folder) => {
 		const { host, url } = await serve(folder);
 		const browser = await openBrowser();
 		try {

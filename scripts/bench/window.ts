@@ -9,7 +9,7 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { WindowDriver } from "../../test/e2e/window-driver.ts";
 import { openBrowser } from "../../test/support/browser.ts";
-import { inFolder, runLab } from "./lab-child.ts";
+import { runLab, withTempFolder } from "./lab-child.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
 
 const root = join(import.meta.dirname, "..", "..");
@@ -155,7 +155,7 @@ const formatFrameStats = ({ p50Ms, p95Ms, frames, longTasks, longestMs, longTask
 	`p50 ${p50Ms} ms, p95 ${p95Ms} ms of ${frames} frames, ${longTasks} tasks over 50 ms of processor time (${longTasksWall} on the wall), the longest ${longestMs} ms`;
 
 export async function benchWindow(): Promise<BenchResult> {
-	return inFolder(async (folder) => {
+	return withTempFolder(async (folder) => {
 		const recorded = await runLab([
 			"front-door",
 			"--executor",

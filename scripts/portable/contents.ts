@@ -7,23 +7,23 @@ export interface PortableFile {
 	/** Relative to the distribution's root, with forward slashes. */
 	readonly path: string;
 	readonly bytes: Uint8Array;
-	readonly isProgram: boolean;
+	readonly isExecutable: boolean;
 }
 
 export interface PortableSystem {
 	readonly name: string;
 	/** Oldest operating system that Node and SQLite support. */
-	readonly needs: string;
+	readonly requirements: string;
 	/** Launcher scripts: file name in the distribution to template name in this folder. */
-	readonly starters: { readonly [name: string]: string };
+	readonly launchers: { readonly [name: string]: string };
 }
 
 const linux: Omit<PortableSystem, "name"> = {
-	needs: "glibc 2.34 or newer (Ubuntu 22.04, Debian 12, Fedora 35)",
-	starters: { "Quorate.sh": "Quorate.sh", "Quorate.desktop": "Quorate.desktop" },
+	requirements: "glibc 2.34 or newer (Ubuntu 22.04, Debian 12, Fedora 35)",
+	launchers: { "Quorate.sh": "Quorate.sh", "Quorate.desktop": "Quorate.desktop" },
 };
-const darwin: Omit<PortableSystem, "name"> = { needs: "macOS 11 or newer", starters: { "Quorate.command": "Quorate.sh" } };
-const win32: Omit<PortableSystem, "name"> = { needs: "Windows 10 or newer", starters: { "Quorate.cmd": "Quorate.cmd" } };
+const darwin: Omit<PortableSystem, "name"> = { requirements: "macOS 11 or newer", launchers: { "Quorate.command": "Quorate.sh" } };
+const win32: Omit<PortableSystem, "name"> = { requirements: "Windows 10 or newer", launchers: { "Quorate.cmd": "Quorate.cmd" } };
 
 export const portableSystems: { readonly [system: string]: PortableSystem } = {
 	"linux-x64": { name: "Linux on Intel and AMD processors", ...linux },
@@ -54,14 +54,14 @@ export interface ContentsOptions {
 }
 
 function renderTemplate(template: string, { system, version }: ContentsOptions): string {
-	const { name, needs } = portableSystems[system] as PortableSystem;
+	const { name, requirements } = portableSystems[system] as PortableSystem;
 	const start = readFileSync(join(import.meta.dirname, `start-${system.split("-")[0]}.txt`), "utf8").trimEnd();
 	return readFileSync(join(import.meta.dirname, template), "utf8")
 		.replaceAll("@START@", start)
 		.replaceAll("@VERSION@", version)
 		.replaceAll("@SYSTEM_NAME@", name)
 		.replaceAll("@SYSTEM@", system)
-		.replaceAll("@NEEDS@", needs);
+		.replaceAll("@NEEDS@", requirements);
 }
 
 export function portableContents(options: ContentsOptions): readonly PortableFile[] {
@@ -73,9 +73,9 @@ export function portableContents(options: ContentsOptions): readonly PortableFil
 	const text = (template: string): Buffer =>
 		Buffer.from(isWindows ? renderTemplate(template, options).replaceAll("\n", "\r\n") : renderTemplate(template, options));
 	return [
-		{ path: "README.txt", bytes: text("README.txt"), isProgram: false },
-		...Object.entries((portableSystems[system] as PortableSystem).starters).map(([path, template]) => ({ path, bytes: text(template), isProgram: true })),
-		{ path: isWindows ? "program/node.exe" : "program/node", bytes: node, isProgram: true },
-		...copied.map((path) => ({ path: `program/${path}`, bytes: readFileSync(join(rootDirectory, path)), isProgram: false })),
+		{ path: "README.txt", bytes: text("README.txt"), isExecutable: false },
+		...Object.entries((portableSystems[system] as PortableSystem).launchers).map(([path, template]) => ({ path, bytes: text(template), isExecutable: true })),
+		{ path: isWindows ? "program/node.exe" : "program/node", bytes: node, isExecutable: true },
+		...copied.map((path) => ({ path: `program/${path}`, bytes: readFileSync(join(rootDirectory, path)), isExecutable: false })),
 	];
 }

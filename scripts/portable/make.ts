@@ -47,14 +47,14 @@ function createZip(folder: string, files: readonly PortableFile[]): Uint8Array {
 		if (error !== null) throw error;
 		chunks.push(chunk);
 	});
-	for (const { path, bytes, isProgram } of files) {
+	for (const { path, bytes, isExecutable } of files) {
 		const entry: ZipInputFile = {
 			filename: `${folder}/${path}`,
 			size: bytes.length,
 			crc: crc32(bytes),
 			compression: zipMethodDeflate,
 			os: zipHostUnix,
-			attrs: ((isProgram ? modes.program : modes.other) << 16) >>> 0,
+			attrs: ((isExecutable ? modes.program : modes.other) << 16) >>> 0,
 		};
 		zip.add(entry);
 		entry.ondata?.(null, deflateRawSync(bytes), true);

@@ -23,7 +23,7 @@ export interface DriftSegment {
 	readonly startUs: number;
 	readonly oscillatorUs: number;
 	/** Fractional part of `oscillatorUs`, in millionths of a microsecond (0 to 999,999). */
-	readonly rest: number;
+	readonly remainder: number;
 	readonly driftPpm: number;
 }
 
@@ -68,7 +68,7 @@ export class DriftCursor {
 			assertDrift(-Math.abs(model.limitPpm));
 			assert(Number.isSafeInteger(model.stepPpm) && model.stepPpm >= 0, `a random walk in steps of ${model.stepPpm} ppm`);
 		}
-		this.restore({ index: 0, startUs: 0, oscillatorUs: 0, rest: 0, driftPpm: model.kind === "linear" ? model.driftPpm : this.#driftOf(0, 0) });
+		this.restore({ index: 0, startUs: 0, oscillatorUs: 0, remainder: 0, driftPpm: model.kind === "linear" ? model.driftPpm : this.#driftOf(0, 0) });
 	}
 
 	get endUs(): number {
@@ -76,10 +76,10 @@ export class DriftCursor {
 	}
 
 	segment(): DriftSegment {
-		return { index: this.#index, startUs: this.#startUs, oscillatorUs: this.#oscillatorUs, rest: this.#remainder, driftPpm: this.#driftPpm };
+		return { index: this.#index, startUs: this.#startUs, oscillatorUs: this.#oscillatorUs, remainder: this.#remainder, driftPpm: this.#driftPpm };
 	}
 
-	restore({ index, startUs, oscillatorUs, rest: remainder, driftPpm }: DriftSegment): void {
+	restore({ index, startUs, oscillatorUs, remainder, driftPpm }: DriftSegment): void {
 		this.#index = index;
 		this.#startUs = startUs;
 		this.#oscillatorUs = oscillatorUs;

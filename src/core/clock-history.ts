@@ -5,13 +5,13 @@
 
 import type { Command } from "../shared/command.ts";
 import { parseCommand } from "../shared/command-grammar.ts";
-import type { Of } from "../shared/contract/schema.ts";
+import type { Infer } from "../shared/contract/schema.ts";
 import type { clockView } from "../shared/contract/views.ts";
 import type { Plan } from "../shared/plan.ts";
 import { NodeClock } from "./clock.ts";
 import { Philox } from "./random.ts";
 
-export type ClockReading = Of<typeof clockView>;
+export type ClockReading = Infer<typeof clockView>;
 
 type ClockCommand = (Command & { readonly kind: "clockStep" | "clockDrift" }) & { readonly atUs: number };
 

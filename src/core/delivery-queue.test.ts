@@ -24,10 +24,10 @@ test("stays FIFO under any mix of push and drop", () => {
 				}
 				expect(queue.length).toBe(expected.length);
 				expect(queue.first?.sequence).toBe(expected[0]);
-				expect(queue.waiting().map(({ sequence }) => sequence)).toEqual(expected);
+				expect(queue.toArray().map(({ sequence }) => sequence)).toEqual(expected);
 			}
 			queue.drop();
-			expect([queue.length, queue.first, queue.waiting()]).toEqual([0, undefined, []]);
+			expect([queue.length, queue.first, queue.toArray()]).toEqual([0, undefined, []]);
 		}),
 		{ seed: 1, numRuns: 200 },
 	);

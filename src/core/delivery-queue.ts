@@ -32,7 +32,7 @@ export class DeliveryQueue {
 		this.#end = 0;
 	}
 
-	waiting(): Delivery[] {
+	toArray(): Delivery[] {
 		return this.#items.slice(this.#head, this.#end) as Delivery[];
 	}
 }

@@ -2,7 +2,7 @@
  * The kernel's mirror of every drive, rebuilt from disk events. A crash destroys the node's own copy, so this module decides what
  * survives: all synced writes, plus a random outcome for each unsynced one. The inspector reads disk contents from here too.
  */
-import { wholeOf } from "../shared/byte-range.ts";
+import { fullRange } from "../shared/byte-range.ts";
 import { decodeRange, type PlainValue } from "../shared/codec.ts";
 import { assert } from "../shared/errors.ts";
 import { bodyOf, offsetOf } from "../shared/event-record.ts";
@@ -46,7 +46,7 @@ export class DurableDisks {
 	}
 
 	onWritten(node: number, words: Int32Array, start: number): void {
-		const [path, record] = decodeRange(wholeOf(bodyOf(words, start))) as [string, Uint8Array];
+		const [path, record] = decodeRange(fullRange(bodyOf(words, start))) as [string, Uint8Array];
 		const operation = diskOperations[words[start + writtenOperationOffset] as number] as DiskOperation;
 		this.#drive(node, words[start + writtenDriveOffset] as number).pending.push({
 			diskSequence: words[start + writtenSequenceOffset] as number,
@@ -125,7 +125,7 @@ export class DurableDisks {
 				const drive = drives.get(index) as MirroredDrive;
 				const files = drive.durable
 					.image()
-					.files.map(({ path, records }) => ({ path, records: records.map((record) => (record.length === 0 ? "(torn)" : decodeRange(wholeOf(record)))) }));
+					.files.map(({ path, records }) => ({ path, records: records.map((record) => (record.length === 0 ? "(torn)" : decodeRange(fullRange(record)))) }));
 				if (drive.isDead) return { drive: index, dead: true, files, unsynced: [] };
 				return { drive: index, files, unsynced: drive.pending.map(({ operation, path }) => `${operation} ${path}`) };
 			});

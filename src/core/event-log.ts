@@ -3,7 +3,7 @@
  * block is retained, so memory does not grow with the length of the run.
  */
 
-import { wholeOf } from "../shared/byte-range.ts";
+import { fullRange } from "../shared/byte-range.ts";
 import { assert, fail } from "../shared/errors.ts";
 import { type KindLayout, RecordBuffer, readUs, recordAtWord, recordKindWord } from "../shared/event-record.ts";
 import { eventKindById } from "../shared/event-schema.ts";
@@ -94,7 +94,7 @@ export class EventLog {
 		fill: (words: Int32Array, start: number) => void,
 	): number {
 		this.#scratch.clear();
-		const start = this.#scratch.begin(layout, at.atUs, at.node, 0, body === undefined ? undefined : wholeOf(body));
+		const start = this.#scratch.begin(layout, at.atUs, at.node, 0, body === undefined ? undefined : fullRange(body));
 		fill(this.#scratch.words, start);
 		return this.append(this.#scratch.words, start, this.#scratch.length);
 	}

@@ -100,7 +100,7 @@ export interface WindowResult {
 	lamport: number;
 }
 
-export interface SetTimer {
+export interface PendingTimer {
 	/** Index into the plan's names. */
 	readonly name: number;
 	/** Simulation time at which the timer fires, at the clock's current drift. */
@@ -112,7 +112,7 @@ export interface NodeInspection {
 	/** By service name. */
 	readonly services: { readonly [service: string]: Inspection };
 	/** Earliest first; truncated, see `timersOmitted`. */
-	readonly timers: readonly SetTimer[];
+	readonly timers: readonly PendingTimer[];
 	readonly timersOmitted: number;
 }
 

@@ -9,7 +9,7 @@ import { formatDurationUs } from "../shared/units.ts";
 import type { EventObserver } from "./log-sink.ts";
 import type { Fact, Invariant, InvariantFold, ServiceRegistry } from "./node-api.ts";
 
-export interface Breach {
+export interface Violation {
 	/** Index of the violating event; -1 if the violation was found at the end of the run. */
 	readonly event: number;
 	/** Simulation time; -1 if found at the end of the run. */
@@ -18,11 +18,11 @@ export interface Breach {
 	readonly what: string;
 }
 
-export interface InvariantVerdict {
+export interface InvariantResult {
 	readonly name: string;
 	readonly shows: string;
 	/** The first violation, if any. */
-	readonly breach: Breach | null;
+	readonly violation: Violation | null;
 	/** Why the invariant is undecided; empty if it holds or is violated. */
 	readonly undecided: string;
 }
@@ -38,11 +38,11 @@ export function invariantsOf(plan: Plan, registry: ServiceRegistry): readonly In
 interface InvariantState {
 	readonly invariant: Invariant;
 	readonly fold: InvariantFold;
-	breach: Breach | null;
+	violation: Violation | null;
 	/** The fold's `end` has been evaluated. Reset by any later fact. */
 	isConcluded: boolean;
 	/** The unmet end condition, if the run was stopped before the lab's end. */
-	missing: string;
+	unmetEndCondition: string;
 	/** History of the reason for being undecided, by starting event; an empty reason means decided. */
 	readonly reasons: { readonly fromEvent: number; readonly reason: string }[];
 }
@@ -53,7 +53,7 @@ const onlyAtEndReason = "it is checked at the end of the run";
 function initialState(invariant: Invariant): InvariantState {
 	const fold = invariant.start();
 	const reason = fold.undecided === undefined ? noFactReason : (fold.undecided() ?? "");
-	return { invariant, fold, breach: null, isConcluded: false, missing: "", reasons: [{ fromEvent: -1, reason }] };
+	return { invariant, fold, violation: null, isConcluded: false, unmetEndCondition: "", reasons: [{ fromEvent: -1, reason }] };
 }
 
 /** Records a change in the reason for being undecided. Once decided, an invariant stays decided. */
@@ -67,7 +67,7 @@ function recordUndecidedReason({ fold, reasons }: InvariantState, index: number)
 const factId = kindId("factStated");
 const nameOffset = offsetOf("factStated", "name");
 
-export class InvariantWatch implements EventObserver {
+export class InvariantMonitor implements EventObserver {
 	readonly kindIds: ReadonlySet<number> = new Set([factId]);
 	readonly #plan: Plan;
 	readonly #states: readonly InvariantState[];
@@ -92,9 +92,9 @@ export class InvariantWatch implements EventObserver {
 		for (const state of subscribers) {
 			state.isConcluded = false;
 			// A run may continue past the lab's end. Its result must not depend on when results were requested earlier.
-			if (state.breach?.event === -1) state.breach = null;
+			if (state.violation?.event === -1) state.violation = null;
 			const description = state.fold.onFact(fact);
-			if (description !== null && state.breach === null) state.breach = { event: index, atUs: fact.atUs, what: description };
+			if (description !== null && state.violation === null) state.violation = { event: index, atUs: fact.atUs, what: description };
 			recordUndecidedReason(state, index);
 		}
 	}
@@ -103,31 +103,31 @@ export class InvariantWatch implements EventObserver {
 	 * The result of each invariant, in order.
 	 * @param isOver whether the run has ended, so that end conditions are evaluated too
 	 */
-	verdicts(isOver = true): readonly InvariantVerdict[] {
+	verdicts(isOver = true): readonly InvariantResult[] {
 		return this.#states.map((state) => {
 			if (isOver) this.#conclude(state);
-			const { invariant, fold, breach, missing, reasons } = state;
-			const endReason = isOver ? missing : invariant.isAboutEnd === true ? onlyAtEndReason : "";
+			const { invariant, fold, violation, unmetEndCondition, reasons } = state;
+			const endReason = isOver ? unmetEndCondition : invariant.isAboutEnd === true ? onlyAtEndReason : "";
 			const reason = endReason || (fold.undecided === undefined ? reasons.at(-1)?.reason : fold.undecided()) || "";
-			return { name: invariant.name, shows: invariant.shows, breach, undecided: breach !== null ? "" : reason };
+			return { name: invariant.name, shows: invariant.shows, violation, undecided: violation !== null ? "" : reason };
 		});
 	}
 
 	/** The results as of the event at `index`, without end conditions. */
-	verdictsAfter(index: number): readonly InvariantVerdict[] {
-		return this.#states.map(({ invariant: { name, shows, isAboutEnd }, breach, reasons }) => {
-			const isViolated = breach !== null && breach.event >= 0 && breach.event <= index;
+	verdictsAfter(index: number): readonly InvariantResult[] {
+		return this.#states.map(({ invariant: { name, shows, isAboutEnd }, violation, reasons }) => {
+			const isViolated = violation !== null && violation.event >= 0 && violation.event <= index;
 			const reason = isAboutEnd === true ? onlyAtEndReason : (reasons.findLast(({ fromEvent }) => fromEvent <= index)?.reason ?? "");
-			return { name, shows, breach: isViolated ? breach : null, undecided: isViolated ? "" : reason };
+			return { name, shows, violation: isViolated ? violation : null, undecided: isViolated ? "" : reason };
 		});
 	}
 
 	#conclude(state: InvariantState): void {
-		if (state.isConcluded || state.breach !== null) return;
+		if (state.isConcluded || state.violation !== null) return;
 		state.isConcluded = true;
 		const description = state.fold.end?.(this.#plan.untilUs) ?? null;
 		const isEarly = state.invariant.isAboutEnd === true && this.#plan.labUntilUs !== undefined;
-		state.missing = description !== null && isEarly ? `${description}; the lab goes on until ${formatDurationUs(this.#plan.labUntilUs ?? 0)}` : "";
-		if (description !== null && !isEarly) state.breach = { event: -1, atUs: -1, what: description };
+		state.unmetEndCondition = description !== null && isEarly ? `${description}; the lab goes on until ${formatDurationUs(this.#plan.labUntilUs ?? 0)}` : "";
+		if (description !== null && !isEarly) state.violation = { event: -1, atUs: -1, what: description };
 	}
 }

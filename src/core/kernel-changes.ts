@@ -5,7 +5,7 @@
 import type { Plan } from "../shared/plan.ts";
 import { engineVersion } from "./event-log.ts";
 
-export interface KernelUse {
+export interface RunInputs {
 	readonly plan: Plan;
 	/** Canonical lines of all commands in the run. */
 	readonly lines: readonly string[];
@@ -13,22 +13,22 @@ export interface KernelUse {
 
 interface KernelChange {
 	readonly version: number;
-	readonly what: string;
+	readonly description: string;
 	/** Whether the change can alter this run's events. */
-	concerns(inputs: KernelUse): boolean;
+	affects(inputs: RunInputs): boolean;
 }
 
-const hasCommand = ({ lines }: KernelUse, verb: string): boolean => lines.some((line) => line.startsWith(verb));
+const hasCommand = ({ lines }: RunInputs, verb: string): boolean => lines.some((line) => line.startsWith(verb));
 
 export const kernelChanges: readonly KernelChange[] = [
 	{
 		version: 2,
-		what: "heal gives a link back what set link had changed",
-		concerns: (inputs) => hasCommand(inputs, "set link ") && hasCommand(inputs, "heal "),
+		description: "heal gives a link back what set link had changed",
+		affects: (inputs) => hasCommand(inputs, "set link ") && hasCommand(inputs, "heal "),
 	},
 ];
 
 /** Whether a run recorded by another engine version may produce different events on this one. */
-export function kernelDiffers(recordedVersion: number, inputs: KernelUse): boolean {
-	return recordedVersion > engineVersion || kernelChanges.some(({ version, concerns }) => version > recordedVersion && concerns(inputs));
+export function kernelDiffers(recordedVersion: number, inputs: RunInputs): boolean {
+	return recordedVersion > engineVersion || kernelChanges.some(({ version, affects }) => version > recordedVersion && affects(inputs));
 }

@@ -18,15 +18,15 @@ import type { Sha256 } from "./digest.ts";
 import { DurableDisks } from "./durable-disks.ts";
 import { digestHeader, EventLog } from "./event-log.ts";
 import type { Delivery, Executor, NodeFailure, NodeInspection } from "./executor.ts";
-import { applyCommand, type CommandTargets, whyRefused } from "./kernel/apply-command.ts";
+import { applyCommand, type CommandTargets, commandRejectionReason } from "./kernel/apply-command.ts";
 import { Cluster } from "./kernel/cluster.ts";
 import { ControlQueue } from "./kernel/control-queue.ts";
 import { driveFailures } from "./kernel/drive-failures.ts";
 import { drawHiddenFaults } from "./kernel/hidden-faults.ts";
 import { KernelEvents } from "./kernel/kernel-events.ts";
 import type { NodeState } from "./kernel/node-state.ts";
-import { flightOf, receiverOf } from "./kernel/sent-flight.ts";
-import { formatVerdict, parseVerdict, type WatchdogVerdict } from "./kernel/watchdog-verdict.ts";
+import { messageFromRecord, receiverOf } from "./kernel/sent-message.ts";
+import { formatHalt, parseHalt, type WatchdogHalt } from "./kernel/watchdog-halt.ts";
 import { WindowMerge } from "./kernel/window-merge.ts";
 import { type InFlightSummary, Network } from "./network/network.ts";
 import type { Inspection, PlainValue } from "./node-api.ts";
@@ -112,7 +112,7 @@ export class Kernel {
 			network: this.#network,
 			control: this.#control,
 			philox,
-			verdicts: commands.filter(({ origin }) => origin === "watchdog").map(({ line }) => parseVerdict(line, plan)),
+			halts: commands.filter(({ origin }) => origin === "watchdog").map(({ line }) => parseHalt(line, plan)),
 		});
 		this.#targets = { cluster: this.#cluster, network: this.#network, events: this.#events };
 		executor.open(plan, seed);
@@ -208,7 +208,7 @@ export class Kernel {
 	 * Applies the commands that are due at `commandUs`, after finishing all earlier events, but runs no node or network event at that
 	 * time. This lets a paused run show the effect of a command immediately.
 	 */
-	settle(): void {
+	applyDueCommands(): void {
 		const floorUs = this.#commandFloorUs;
 		if (this.#control.nextUs > floorUs) return;
 		while (this.advance({ untilUs: floorUs }) !== "until");
@@ -232,7 +232,7 @@ export class Kernel {
 	/** Messages that have arrived but are not yet handled, because the node is paused or the run is being single-stepped. */
 	inbox(node: number): readonly Delivery[] {
 		const { held, staged } = this.#cluster.state(node);
-		return [...staged.waiting(), ...held];
+		return [...staged.toArray(), ...held];
 	}
 
 	inspectDisks(node: number): PlainValue {
@@ -282,7 +282,7 @@ export class Kernel {
 		}
 		const command = parseCommand(entry.line, this.plan);
 		const applied = { sequence: ++this.#commandSequence, origin: entry.origin, line: entry.line };
-		const rejectionReason = whyRefused(command, this.#targets);
+		const rejectionReason = commandRejectionReason(command, this.#targets);
 		if (rejectionReason !== null) {
 			this.#events.commandRefused(entry.atUs, applied, rejectionReason);
 			return;
@@ -320,7 +320,7 @@ export class Kernel {
 		for (const node of nodes) {
 			const result = this.#executor.result(node);
 			const records = this.#executor.records(node);
-			this.#cluster.takeResult(node, result);
+			this.#cluster.applyResult(node, result);
 			if (result.failure !== null) this.#dropUnhandled(node, records, result.failure);
 			else if (handlersMax === Number.POSITIVE_INFINITY) this.#cluster.state(node).staged.drop();
 			else this.#unstageHandled(node, records);
@@ -349,7 +349,7 @@ export class Kernel {
 
 	#send(node: number, records: RecordBuffer, start: number): void {
 		if (receiverOf(records, start) === node) return; // the runtime delivers loopback messages itself
-		const flight = flightOf(records, start, this.#bodies);
+		const flight = messageFromRecord(records, start, this.#bodies);
 		// Every value encodes to at least one byte, so an empty body marks a message that exceeded the size limit.
 		if (lengthOf(flight.body) === 0) this.#events.messageDropped(flight.sentUs, flight, -1, "tooLarge");
 		else this.#network.send(flight);
@@ -362,8 +362,8 @@ export class Kernel {
 	}
 
 	/** Records and logs a watchdog halt. In a replay, the command is already recorded. */
-	#recordHalt(atUs: number, halt: WatchdogVerdict): void {
-		const line = formatVerdict(halt, this.plan);
+	#recordHalt(atUs: number, halt: WatchdogHalt): void {
+		const line = formatHalt(halt, this.plan);
 		if (!this.#recorded.some((command) => command.line === line)) this.#recorded.push({ atUs, line, origin: "watchdog" });
 		this.#events.commandApplied(atUs, { sequence: ++this.#commandSequence, origin: "watchdog", line });
 	}
@@ -372,7 +372,7 @@ export class Kernel {
 	#dropUnhandled(node: number, records: RecordBuffer, failure: NodeFailure): void {
 		this.#unstageHandled(node, records);
 		const state = this.#cluster.state(node);
-		for (const delivery of state.staged.waiting()) this.#cluster.turnAway(delivery, failure.atUs);
+		for (const delivery of state.staged.toArray()) this.#cluster.dropAsNodeDown(delivery, failure.atUs);
 		state.staged.drop();
 	}
 

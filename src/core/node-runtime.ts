@@ -75,7 +75,7 @@ export class NodeRuntime {
 		this.#boot = boot;
 		this.#machine = new Machine(plan, seed, boot);
 		this.#handlers = plan.names.map(() => undefined);
-		this.#contextDependencies = { machine: this.#machine, calls: new PendingCalls(this.#machine), loop: (delivery) => this.#deliverToSelf(delivery) };
+		this.#contextDependencies = { machine: this.#machine, calls: new PendingCalls(this.#machine), deliverToSelf: (delivery) => this.#deliverToSelf(delivery) };
 		this.#context = new ProgramContext({ ...this.#contextDependencies, gate: null });
 		this.out = this.#machine.recorder.out;
 		this.result = { nextUs: boot.atUs, handlers: 0, failure: null, sequences: this.#machine.sequences, lamport: boot.lamport };
@@ -114,7 +114,7 @@ export class NodeRuntime {
 			case "failDrive": {
 				const drive = machine.drives[control.drive];
 				assert(drive !== undefined, "a drive that fails is one of the node's");
-				drive.die();
+				drive.failPermanently();
 				return;
 			}
 			case "clockStep":
@@ -155,7 +155,7 @@ export class NodeRuntime {
 	}
 
 	#timers(): Pick<NodeInspection, "timers" | "timersOmitted"> {
-		const pending = this.#machine.events.standing().filter(({ deadlineMonoUs }) => deadlineMonoUs >= 0);
+		const pending = this.#machine.events.pending().filter(({ deadlineMonoUs }) => deadlineMonoUs >= 0);
 		pending.sort((a, b) => a.atUs - b.atUs || a.sequence - b.sequence);
 		const timers = pending.slice(0, inspectedTimersMax).map(({ name, atUs }) => ({ name, dueUs: Math.min(usMax, atUs) }));
 		return { timers, timersOmitted: pending.length - timers.length };
@@ -253,7 +253,7 @@ export class NodeRuntime {
 		recorder.delivered(delivery);
 		const message = new ReceivedMessage(delivery, plan);
 		if (delivery.inReplyTo !== 0) {
-			this.#contextDependencies.calls.answer(message, delivery.inReplyTo);
+			this.#contextDependencies.calls.onReply(message, delivery.inReplyTo);
 			return;
 		}
 		const handler = this.#handlers[delivery.name];

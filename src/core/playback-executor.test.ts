@@ -6,7 +6,7 @@ import { InlineExecutor } from "./inline-executor.ts";
 import { Kernel } from "./kernel.ts";
 import { blockEvents } from "./log-sink.ts";
 import type { Message, NodeContext, ServiceRegistry } from "./node-api.ts";
-import { isPlayed } from "./playback-executor.ts";
+import { playedNodes } from "./playback-executor.ts";
 import { type RecordedRun, type Verification, Verifier } from "./verify.ts";
 
 const seed = 3;
@@ -61,7 +61,7 @@ function record(played: readonly number[], tamper: (words: Int32Array) => void =
 			tamper(record);
 			log.append(record, 0, record.length);
 			if (index % blockEvents === blockEvents - 1) digests.push(log.digest());
-			if (played.includes(record[recordNodeWord] as number) && isPlayed(record, 0)) records.push(record);
+			if (played.includes(record[recordNodeWord] as number) && playedNodes(record, 0)) records.push(record);
 		},
 	});
 	kernel.advance({ untilUs: plan.untilUs });

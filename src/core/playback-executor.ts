@@ -48,7 +48,7 @@ const deliveredOffsets = {
 const isWrittenByNode = eventKindById.map((kind, id) => (kind !== undefined && eventSchema[kind].class === "node") || id === sentId || id === deliveredId);
 
 /** Whether playback needs this record: an event written by the node, or a crash that its services caused. */
-export function isPlayed(words: Int32Array, start: number): boolean {
+export function playedNodes(words: Int32Array, start: number): boolean {
 	const kind = words[start + recordKindWord] as number;
 	return isWrittenByNode[kind] === true || (kind === crashedId && words[start + crashReasonOffset] !== commandCrashReason);
 }

@@ -1,16 +1,16 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { QuorateError } from "../shared/errors.ts";
-import { type RingPlace, RingReader, RingWriter, ringBytesMin, ringFootprintBytes, ringHeaderWords } from "./ring-buffer.ts";
+import { RingReader, type RingRegion, RingWriter, ringBytesMin, ringFootprintBytes, ringHeaderWords } from "./ring-buffer.ts";
 
 const seed = 20_260_101;
 
-function makeRing(dataBytes: number, offsetBytes = 0): RingPlace {
+function makeRing(dataBytes: number, offsetBytes = 0): RingRegion {
 	return { memory: new SharedArrayBuffer(offsetBytes + ringFootprintBytes(dataBytes)), offsetBytes, dataBytes };
 }
 
 /** Moves head and tail of a fresh ring to just before they wrap at 2^32. */
-function moveNearWrap(region: RingPlace): void {
+function moveNearWrap(region: RingRegion): void {
 	const words = new Int32Array(region.memory, region.offsetBytes);
 	const position = -(region.dataBytes / 4) | 0;
 	words[0] = position;

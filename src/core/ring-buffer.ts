@@ -38,13 +38,13 @@ export function ringFootprintBytes(dataBytes: number): number {
 }
 
 /** The shared memory of a ring. Must start zeroed, and `offsetBytes` must be a multiple of 64. */
-export interface RingPlace {
+export interface RingRegion {
 	readonly memory: SharedArrayBuffer;
 	readonly offsetBytes: number;
 	readonly dataBytes: number;
 }
 
-function wordsOf({ memory, offsetBytes, dataBytes }: RingPlace): Int32Array {
+function wordsOf({ memory, offsetBytes, dataBytes }: RingRegion): Int32Array {
 	return new Int32Array(memory, offsetBytes, ringFootprintBytes(dataBytes) / 4);
 }
 
@@ -80,7 +80,7 @@ export class RingWriter {
 	#frame = 0;
 	#reservedWords = 0;
 
-	constructor(region: RingPlace) {
+	constructor(region: RingRegion) {
 		this.words = wordsOf(region);
 		this.bytes = new Uint8Array(this.words.buffer, this.words.byteOffset, this.words.byteLength);
 		const sizeWords = region.dataBytes / 4;
@@ -166,7 +166,7 @@ export class RingReader {
 	#publishedTail: number;
 	#cachedHead: number;
 
-	constructor(region: RingPlace) {
+	constructor(region: RingRegion) {
 		this.words = wordsOf(region);
 		this.bytes = new Uint8Array(this.words.buffer, this.words.byteOffset, this.words.byteLength);
 		this.#mask = region.dataBytes / 4 - 1;

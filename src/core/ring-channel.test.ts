@@ -42,7 +42,7 @@ describe("a channel", () => {
 					while (receiver.receive()) expect(received(receiver)).toEqual(expected.shift());
 				}
 				expect(expected).toEqual([]);
-				expect(sender.deferred).toBe(false);
+				expect(sender.hasBacklog).toBe(false);
 			}),
 			{ seed, numRuns: 300 },
 		);
@@ -97,7 +97,7 @@ describe("a channel", () => {
 			sender.bytes.set([1, 2, 3, index], (start + 1) * 4);
 			sender.close();
 		}
-		expect(sender.deferred).toBe(true);
+		expect(sender.hasBacklog).toBe(true);
 		for (let index = 0; index < 40; index++) {
 			sender.flush();
 			expect(receiver.receive()).toBe(true);

@@ -5,7 +5,7 @@
  * Each frame starts with the number of words of its message that remain after it: 0 for a whole message or a last fragment.
  */
 import { assert } from "../shared/errors.ts";
-import { copyWords, type RingPlace, RingReader, RingWriter } from "./ring-buffer.ts";
+import { copyWords, RingReader, type RingRegion, RingWriter } from "./ring-buffer.ts";
 
 const frameHeaderWords = 1;
 /** A ring holds at least this many maximum-size frames, so that both sides can make progress. */
@@ -33,7 +33,7 @@ class Backlog {
 	}
 
 	/** Resets the backlog if it is empty, and shrinks it if it is oversized. */
-	settle(): void {
+	resetIfEmpty(): void {
 		if (this.from < this.to) return;
 		this.from = 0;
 		this.to = 0;
@@ -68,7 +68,7 @@ export class RingSender {
 	#sentWords = 0;
 	#openLength = -1;
 
-	constructor(region: RingPlace) {
+	constructor(region: RingRegion) {
 		this.#ring = new RingWriter(region);
 		this.#frameWordsMax = region.dataBytes / 4 / framesPerRing - 1;
 		this.words = this.#ring.words;
@@ -76,7 +76,7 @@ export class RingSender {
 	}
 
 	/** Whether messages are waiting in the backlog. */
-	get deferred(): boolean {
+	get hasBacklog(): boolean {
 		return this.#backlog.from < this.#backlog.to;
 	}
 
@@ -85,7 +85,7 @@ export class RingSender {
 	 * @returns index into `words` of its first word
 	 */
 	open(length: number): number {
-		if (!this.deferred && length + frameHeaderWords <= this.#frameWordsMax) {
+		if (!this.hasBacklog && length + frameHeaderWords <= this.#frameWordsMax) {
 			const start = this.#ring.reserve(length + frameHeaderWords);
 			if (start >= 0) {
 				this.words = this.#ring.words;
@@ -118,7 +118,7 @@ export class RingSender {
 	flush(): void {
 		const backlog = this.#backlog;
 		while (backlog.from < backlog.to && this.#sendFragment()) {}
-		backlog.settle();
+		backlog.resetIfEmpty();
 		this.#ring.publish();
 	}
 
@@ -161,7 +161,7 @@ export class RingReceiver {
 	#assembly: Int32Array | null = null;
 	#assembledWords = 0;
 
-	constructor(region: RingPlace) {
+	constructor(region: RingRegion) {
 		this.#ring = new RingReader(region);
 		this.words = this.#ring.words;
 		this.bytes = this.#ring.bytes;

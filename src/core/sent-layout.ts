@@ -2,7 +2,7 @@
 import { layoutOf, offsetOf } from "../shared/event-record.ts";
 
 export const sentLayout = layoutOf("messageSent");
-export const sentAt = {
+export const sentOffsets = {
 	sequence: offsetOf("messageSent", "sequence"),
 	to: offsetOf("messageSent", "to"),
 	name: offsetOf("messageSent", "name"),

@@ -1,18 +1,18 @@
 /** Entry point of the desktop app: manages the process lifecycle. Runs on Electron's main thread and must not block. */
 import { app } from "electron";
 import { defaultLibraryFolder } from "./lab-service/library.ts";
-import { sessionFilesAmong } from "./lab-service/session-files.ts";
+import { sessionFilesInArgs } from "./lab-service/session-files.ts";
 import { ErrorLog } from "./run/error-log.ts";
 import { Desktop } from "./window/desktop.ts";
-import { endInOrder, endSwitch } from "./window/endings.ts";
-import { Failure } from "./window/failure.ts";
+import { FatalErrorHandler } from "./window/fatal-error-handler.ts";
 import { registerPageScheme } from "./window/page-scheme.ts";
+import { installQuitHandlers, quitFlag } from "./window/quit-handlers.ts";
 
 function startApp(): void {
-	const failure = new Failure(new ErrorLog(defaultLibraryFolder()));
+	const failure = new FatalErrorHandler(new ErrorLog(defaultLibraryFolder()));
 	let desktop: Desktop | null = null;
 	/** Files requested before the app was ready. */
-	let pendingFiles: readonly string[] = sessionFilesAmong(process.argv.slice(1), process.cwd());
+	let pendingFiles: readonly string[] = sessionFilesInArgs(process.argv.slice(1), process.cwd());
 	let isClosed = false;
 	const open = (paths: readonly string[]): void => {
 		if (desktop === null) pendingFiles = [...pendingFiles, ...paths];
@@ -22,8 +22,8 @@ function startApp(): void {
 	registerPageScheme();
 	app.enableSandbox();
 	app.on("second-instance", (_event, args, folder) => {
-		if (args.includes(endSwitch)) app.quit();
-		else open(sessionFilesAmong(args.slice(1), folder));
+		if (args.includes(quitFlag)) app.quit();
+		else open(sessionFilesInArgs(args.slice(1), folder));
 	});
 	app.on("open-file", (event, path) => {
 		event.preventDefault();
@@ -35,25 +35,25 @@ function startApp(): void {
 		if (process.platform !== "darwin") app.quit();
 	});
 	app.on("will-quit", (event) => {
-		if (isClosed || (desktop === null && !failure.hasHappened)) return;
+		if (isClosed || (desktop === null && !failure.hasFailed)) return;
 		// Close open recordings before quitting.
 		event.preventDefault();
 		const closed = desktop?.close() ?? Promise.resolve();
 		void closed
-			.catch((error: unknown) => failure.end(error))
+			.catch((error: unknown) => failure.fail(error))
 			.then(() => {
 				isClosed = true;
-				failure.leave();
+				failure.exit();
 			});
 	});
 	// Not awaited: Electron becomes ready only after this module has finished loading.
 	void app.whenReady().then(() => {
-		endInOrder();
+		installQuitHandlers();
 		// Shares its library folder with the web host, so both list the same sessions.
 		desktop = new Desktop(defaultLibraryFolder());
 		void desktop.open(pendingFiles);
 	});
 }
 
-if (app.requestSingleInstanceLock() && !process.argv.includes(endSwitch)) startApp();
+if (app.requestSingleInstanceLock() && !process.argv.includes(quitFlag)) startApp();
 else app.quit();

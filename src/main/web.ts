@@ -1,8 +1,8 @@
 /** Entry point of the web host, which `npm start` falls back to when Electron cannot run. Thread: main. */
-import { sentencesOf } from "../shared/errors.ts";
+import { errorSentences } from "../shared/errors.ts";
 import { Terminal } from "./cli/terminal.ts";
 import { defaultLibraryFolder } from "./lab-service/library.ts";
-import { sessionFilesAmong } from "./lab-service/session-files.ts";
+import { sessionFilesInArgs } from "./lab-service/session-files.ts";
 import { ErrorLog } from "./run/error-log.ts";
 import { serve } from "./web/serve.ts";
 
@@ -13,12 +13,12 @@ const terminal = new Terminal();
 
 serve({
 	open: true,
-	endsWithWindow: true,
-	files: sessionFilesAmong(process.argv.slice(2), process.cwd()),
-	say: (line) => terminal.line(line),
+	exitsWithWindow: true,
+	files: sessionFilesInArgs(process.argv.slice(2), process.cwd()),
+	print: (line) => terminal.line(line),
 	note: (line) => terminal.note(line),
 }).catch((error: unknown) => {
 	const view = new ErrorLog(defaultLibraryFolder()).viewOf(error);
-	terminal.note(`quorate: ${sentencesOf(view).join("\n  ")}`);
+	terminal.note(`quorate: ${errorSentences(view).join("\n  ")}`);
 	process.exitCode = view.code === "internal" ? exitInternal : exitUsage;
 });

@@ -4,16 +4,16 @@
  */
 import { expect, test } from "vitest";
 import { fixedPlans } from "../../test/support/fixed-plans.ts";
-import { adviceFor, changeOf, keptRuns, servicesOf } from "../../test/support/fixed-runs.ts";
+import { adviceFor, detectChange, servicesOf, storedRuns } from "../../test/support/fixed-runs.ts";
 import { registry } from "./registry.ts";
 
 test("every service is in a fixed run", () => {
-	expect(keptRuns).toEqual(Object.keys(fixedPlans).sort());
-	const used = new Set(keptRuns.flatMap(servicesOf));
+	expect(storedRuns).toEqual(Object.keys(fixedPlans).sort());
+	const used = new Set(storedRuns.flatMap(servicesOf));
 	expect([...registry.keys()].filter((service) => !used.has(service))).toEqual([]);
 });
 
-test.each(keptRuns)("the parts in the run %s do what their versions did", (run) => {
-	const change = changeOf(run);
+test.each(storedRuns)("the parts in the run %s do what their versions did", (run) => {
+	const change = detectChange(run);
 	if (change !== null) expect.fail(adviceFor(change));
 });

@@ -1,26 +1,26 @@
 /** Root component: renders the current screen, the open dialog and the overlays. */
 import { LoaderCircle } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
-import { doWindowAction } from "./actions/window-actions.ts";
+import { runWindowAction } from "./actions/window-actions.ts";
 import { CorrectKey } from "./dialogs/CorrectKey.tsx";
 import { EmptyTrash } from "./dialogs/EmptyTrash.tsx";
 import { ExportDialog } from "./dialogs/ExportDialog.tsx";
 import { FillGradebook } from "./dialogs/FillGradebook.tsx";
 import { Glossary } from "./dialogs/Glossary.tsx";
-import { Keys } from "./dialogs/KeyboardShortcuts.tsx";
+import { KeyboardShortcuts } from "./dialogs/KeyboardShortcuts.tsx";
 import { FinishDialog, LearnerDialog, ResetProgressDialog } from "./dialogs/LearnerDialogs.tsx";
 import { MakeAssignment } from "./dialogs/MakeAssignment.tsx";
 import { NewRun } from "./dialogs/NewRun.tsx";
 import { Palette } from "./dialogs/Palette.tsx";
+import { RenameDialog, UntilDialog } from "./dialogs/PromptDialogs.tsx";
 import { Reconciliation } from "./dialogs/Reconciliation.tsx";
-import { RenameDialog, UntilDialog } from "./dialogs/SmallDialogs.tsx";
 import { onWindowKey } from "./keys.ts";
 import { LessonScreen } from "./lesson/LessonScreen.tsx";
 import { AppContext, RunContext, useApp } from "./parts/context.ts";
 import { DropZone } from "./parts/DropZone.tsx";
 import { watchFocus } from "./parts/focus.ts";
-import { SaidHere } from "./parts/InlineNotice.tsx";
-import { Mark } from "./parts/Logo.tsx";
+import { InlineNotice } from "./parts/InlineNotice.tsx";
+import { Logo } from "./parts/Logo.tsx";
 import { AssignmentScreen } from "./screens/AssignmentScreen.tsx";
 import { ExploreScreen } from "./screens/ExploreScreen.tsx";
 import { LabsScreen } from "./screens/LabsScreen.tsx";
@@ -33,21 +33,21 @@ import { strings } from "./strings.ts";
 
 export function App({ app }: { readonly app: AppController }): ReactElement {
 	const connection = useStore(app.store, (state) => state.connection);
-	const disconnectReason = useStore(app.store, (state) => state.lostBecause);
+	const disconnectReason = useStore(app.store, (state) => state.disconnectReason);
 	useEffect(() => {
 		const onKey = (event: KeyboardEvent): void => onWindowKey(app, event);
 		window.addEventListener("keydown", onKey);
 		return () => window.removeEventListener("keydown", onKey);
 	}, [app]);
 	useEffect(() => watchFocus(), []);
-	useEffect(() => app.onMenu((action) => void doWindowAction(app, action)), [app]);
-	if (connection !== "open") return <Splash isLost={connection === "lost"} because={disconnectReason} />;
+	useEffect(() => app.onMenu((action) => void runWindowAction(app, action)), [app]);
+	if (connection !== "open") return <Splash isLost={connection === "lost"} reason={disconnectReason} />;
 	return (
 		<AppContext value={app}>
 			<Screen />
 			<Dialogs />
 			<OpeningIndicator />
-			<SaidHere />
+			<InlineNotice />
 			<DropZone />
 		</AppContext>
 	);
@@ -67,10 +67,10 @@ function Screen(): ReactElement {
 	return page === "labs" ? <LabsScreen /> : <StartScreen />;
 }
 
-function Splash({ isLost, because: reason }: { readonly isLost: boolean; readonly because: string }): ReactElement {
+function Splash({ isLost, reason }: { readonly isLost: boolean; readonly reason: string }): ReactElement {
 	return (
 		<main className="splash">
-			<Mark />
+			<Logo />
 			<h1>{isLost ? strings.app.connectionLost : strings.app.name}</h1>
 			<p role="status">{isLost ? reason : strings.app.connecting}</p>
 			{isLost && (
@@ -90,7 +90,7 @@ function Dialogs(): ReactElement | null {
 	const dialog = useStore(app.store, (state) => state.dialog);
 	const run = useStore(app.store, (state) => state.current);
 	if (dialog === null) return null;
-	if (dialog.kind === "keys") return <Keys />;
+	if (dialog.kind === "keys") return <KeyboardShortcuts />;
 	if (dialog.kind === "glossary") return <Glossary />;
 	if (dialog.kind === "emptyTrash") return <EmptyTrash {...dialog} />;
 	if (dialog.kind === "newRun") return <NewRun {...dialog} />;

@@ -50,8 +50,8 @@ function spyOn(calls: string[], known: object): unknown {
 }
 
 interface KeyResult {
-	readonly isTaken: boolean;
-	readonly done: readonly string[];
+	readonly isHandled: boolean;
+	readonly calls: readonly string[];
 }
 
 function press(
@@ -60,12 +60,12 @@ function press(
 ): KeyResult {
 	const calls: string[] = [];
 	const state = { selection, speed: 1, picked: new Set([0]), shown, cursorUs: null, run: { virtualUs: 5 } };
-	const run = spyOn(calls, { state, plan, acts: spyOn(calls, {}) });
+	const run = spyOn(calls, { state, plan, commands: spyOn(calls, {}) });
 	const app = spyOn(calls, { state: { current: isRunOpen ? run : null, dialog: null, beside: null } });
 	let isHandled = false;
 	const event = { key, ctrlKey: isCtrl, altKey: false, metaKey: false, defaultPrevented: false, target: null, preventDefault: () => (isHandled = true) };
 	keys.onWindowKey(app, event);
-	return { isTaken: isHandled, done: calls };
+	return { isHandled, calls };
 }
 
 const node = { kind: "node", node: 0 } as const;
@@ -84,7 +84,7 @@ describe("listed shortcuts", () => {
 	test("each has an effect when a node is selected", () => {
 		const withoutEffect = listed.filter((name) => {
 			const isCtrl = name.startsWith("Ctrl ");
-			const { isTaken: isHandled, done: calls } = press(isCtrl ? name.slice(5).toLowerCase() : (browserKeyNames[name] ?? name), { selection: node, isCtrl });
+			const { isHandled, calls } = press(isCtrl ? name.slice(5).toLowerCase() : (browserKeyNames[name] ?? name), { selection: node, isCtrl });
 			return !isHandled || calls.length === 0;
 		});
 		expect(withoutEffect).toEqual([]);
@@ -95,20 +95,20 @@ describe("listed shortcuts", () => {
 		const printable = Array.from({ length: 95 }, (_, i) => String.fromCharCode(32 + i));
 		const named = ["Escape", "Enter", "Tab", "Home", "End", "PageUp", "PageDown", "Delete", "Insert", "Backspace", "F1", "F2", "F5", "ArrowUp", "ArrowLeft"];
 		for (const key of [...printable, ...named])
-			for (const selection of [node, link, null]) if (press(key, { selection }).isTaken) expect(known, `handled key: ${key}`).toContain(key);
+			for (const selection of [node, link, null]) if (press(key, { selection }).isHandled) expect(known, `handled key: ${key}`).toContain(key);
 		for (const key of [...printable, ...named])
-			if (press(key, { isCtrl: true }).isTaken) expect(known, `handled key with Ctrl: ${key}`).toContain(`Ctrl ${key.toUpperCase()}`);
+			if (press(key, { isCtrl: true }).isHandled) expect(known, `handled key with Ctrl: ${key}`).toContain(`Ctrl ${key.toUpperCase()}`);
 	});
 
 	test("x runs the selection's primary action: crash a node or cut a link", () => {
-		expect(press("x", { selection: node }).done).toEqual([expect.stringContaining('command ["crash a"')]);
-		expect(press("x", { selection: link }).done).toEqual([expect.stringContaining('command ["cut a b"')]);
+		expect(press("x", { selection: node }).calls).toEqual([expect.stringContaining('command ["crash a"')]);
+		expect(press("x", { selection: link }).calls).toEqual([expect.stringContaining('command ["cut a b"')]);
 		// Without a selection it shows a note and sends no command.
-		expect(press("x").done).toEqual([expect.stringContaining('notify ["note","Select a node')]);
+		expect(press("x").calls).toEqual([expect.stringContaining('notify ["note","Select a node')]);
 	});
 
 	test("run shortcuts do nothing when no run is open", () => {
-		for (const key of [" ", ".", "m", "u", "f", "Q", "x", "1", "n", "/"]) expect(press(key, { isRunOpen: false })).toEqual({ isTaken: false, done: [] });
-		expect(press("?", { isRunOpen: false }).done).toEqual(['openDialog [{"kind":"keys"}]']);
+		for (const key of [" ", ".", "m", "u", "f", "Q", "x", "1", "n", "/"]) expect(press(key, { isRunOpen: false })).toEqual({ isHandled: false, calls: [] });
+		expect(press("?", { isRunOpen: false }).calls).toEqual(['openDialog [{"kind":"keys"}]']);
 	});
 });

@@ -3,7 +3,7 @@
  * fields.
  */
 import { type WindowActionId, windowActions } from "../shared/window-actions.ts";
-import { doWindowAction } from "./actions/window-actions.ts";
+import { runWindowAction } from "./actions/window-actions.ts";
 import type { AppController } from "./state/app-controller.ts";
 
 /** Shortcut labels that differ from `KeyboardEvent.key`. */
@@ -45,5 +45,5 @@ export function onWindowKey(app: AppController, event: KeyboardEvent): void {
 	if (app.state.dialog !== null || event.defaultPrevented || event.altKey || event.metaKey) return;
 	if (!event.ctrlKey && (isTyping(target) || movesSlider(target, key) || document.querySelector("[role=menu]") !== null || pressesButton(target, key))) return;
 	const action = (event.ctrlKey ? ctrlKeys : plainKeys).get(key);
-	if (action !== undefined && doWindowAction(app, action)) event.preventDefault();
+	if (action !== undefined && runWindowAction(app, action)) event.preventDefault();
 }

@@ -8,7 +8,7 @@ import { App } from "./App.tsx";
 import { fontsLoaded } from "./drawing/load-fonts.ts";
 import { UnexpectedError } from "./parts/UnexpectedError.tsx";
 import { AppController } from "./state/app-controller.ts";
-import { applyTextSize, keptTextSize } from "./state/text-size.ts";
+import { applyTextSize, savedTextSize } from "./state/text-size.ts";
 import { viewsOf } from "./views/registry.ts";
 import "./style/tokens.css";
 import "./style/base.css";
@@ -29,7 +29,7 @@ const app = new AppController({ firstStage: (plan) => (viewsOf(plan).length > 0 
 // An error event without an error is a benign browser warning, such as a ResizeObserver loop.
 window.addEventListener("error", ({ error }) => (error == null ? undefined : app.fail(error)));
 window.addEventListener("unhandledrejection", ({ reason }) => app.fail(reason));
-applyTextSize(keptTextSize());
+applyTextSize(savedTextSize());
 // Canvases measure text, so the fonts must load first.
 void fontsLoaded().then(() =>
 	createRoot(container).render(

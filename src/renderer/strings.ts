@@ -2,11 +2,12 @@
  * All UI strings of the window, merged from the tables in strings/. Service views have theirs in strings/views/; event descriptions
  * come from src/shared, which the CLI also uses.
  */
-import { actingStrings } from "./strings/acting.ts";
+
 import { assignmentStrings } from "./strings/assignment.ts";
+import { clusterStrings } from "./strings/cluster.ts";
 import { exploreStrings } from "./strings/explore.ts";
 import { filesStrings } from "./strings/files.ts";
-import { lookingStrings } from "./strings/inspection.ts";
+import { inspectionStrings } from "./strings/inspection.ts";
 import { labStrings } from "./strings/lab.ts";
 import { lessonStrings } from "./strings/lesson.ts";
 import { markingStrings } from "./strings/marking.ts";
@@ -22,8 +23,8 @@ import { windowStrings } from "./strings/window.ts";
 export const strings = {
 	...startStrings,
 	...labStrings,
-	...actingStrings,
-	...lookingStrings,
+	...clusterStrings,
+	...inspectionStrings,
 	...filesStrings,
 	...parameterStrings,
 	...ownLabStrings,

@@ -11,7 +11,7 @@ describe("ByteArena", () => {
 				const arena = new ByteArena();
 				const ranges = values.map((value) => {
 					const source = new Uint8Array([1, 2, 3, ...value, 4]);
-					const range = arena.keep(source, 3, 3 + value.length);
+					const range = arena.store(source, 3, 3 + value.length);
 					source.fill(0xff);
 					return range;
 				});
@@ -24,11 +24,11 @@ describe("ByteArena", () => {
 
 	test("a large value gets its own array, so that a small range cannot retain it", () => {
 		const arena = new ByteArena();
-		const small = arena.keep(new Uint8Array(10), 0, 10);
-		const large = arena.keep(new Uint8Array(5_000), 0, 5_000);
+		const small = arena.store(new Uint8Array(10), 0, 10);
+		const large = arena.store(new Uint8Array(5_000), 0, 5_000);
 		expect(large.bytes).not.toBe(small.bytes);
 		expect(large.bytes.length).toBe(5_000);
-		expect(arena.keep(new Uint8Array(10), 0, 10).bytes).toBe(small.bytes);
+		expect(arena.store(new Uint8Array(10), 0, 10).bytes).toBe(small.bytes);
 	});
 });
 

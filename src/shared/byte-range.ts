@@ -12,7 +12,7 @@ export interface ByteRange {
 
 export const emptyRange: ByteRange = { bytes: new Uint8Array(0), start: 0, end: 0 };
 
-export function wholeOf(bytes: Uint8Array): ByteRange {
+export function fullRange(bytes: Uint8Array): ByteRange {
 	return { bytes, start: 0, end: bytes.length };
 }
 
@@ -42,7 +42,7 @@ export class ByteArena {
 	#used = 0;
 
 	/** Returns an immutable copy of `source[start, end)`. */
-	keep(source: Uint8Array, start: number, end: number): ByteRange {
+	store(source: Uint8Array, start: number, end: number): ByteRange {
 		const length = end - start;
 		// Not `slice`: on a Node Buffer, such as the encoder's, it returns a view instead of a copy.
 		if (length > sharedBytesMax) return { bytes: new Uint8Array(source.subarray(start, end)), start: 0, end: length };

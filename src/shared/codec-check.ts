@@ -13,7 +13,7 @@ const fixedBytes: readonly number[] = [
 ];
 
 /** Whether the encoding has an extension or the reserved marker. Does not detect truncation. */
-export function holdsForeign(bytes: Uint8Array): boolean {
+export function hasNonPlainData(bytes: Uint8Array): boolean {
 	let offset = 0;
 	for (let remainingValues = 1; remainingValues > 0 && offset < bytes.length; remainingValues--) {
 		const marker = bytes[offset++] as number;

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { ByteArena, wholeOf } from "./byte-range.ts";
+import { ByteArena, fullRange } from "./byte-range.ts";
 import { decode, decodeAny, decodeRange, encode, encodeAny, encodeTransient, type PlainValue } from "./codec.ts";
 import { QuorateError } from "./errors.ts";
 import { decodeSmall, encodeSmall } from "./small-values.ts";
@@ -49,7 +49,7 @@ describe("the codec", () => {
 				expect([...bytes.subarray(start, end)]).toEqual([...encoded]);
 				const padded = new Uint8Array([9, 9, ...encoded, 9]);
 				expect(decodeRange({ bytes: padded, start: 2, end: padded.length - 1 })).toEqual(input);
-				expect(decodeRange(wholeOf(encoded))).toEqual(input);
+				expect(decodeRange(fullRange(encoded))).toEqual(input);
 			}),
 			{ numRuns: 200, seed: 4 },
 		);
@@ -91,7 +91,7 @@ describe("the codec", () => {
 	test.each([100, 5_000, 100_000])("an arena copy of a transient encoding survives the next encoding: %d bytes", (length) => {
 		const input = new Uint8Array(length).map((_, at) => at % 251);
 		const { bytes, start, end } = encodeTransient(input);
-		const stored = new ByteArena().keep(bytes, start, end);
+		const stored = new ByteArena().store(bytes, start, end);
 		encode(new Uint8Array(length).fill(0x55));
 		expect((decodeRange(stored) as Uint8Array).every((byte, at) => byte === input[at])).toBe(true);
 	});

@@ -6,8 +6,8 @@
  */
 import { Packr, RESET_BUFFER_MODE, REUSE_BUFFER_MODE } from "msgpackr/pack";
 import { Unpackr } from "msgpackr/unpack";
-import { type ByteRange, copyBytes, wholeOf } from "./byte-range.ts";
-import { holdsForeign } from "./codec-check.ts";
+import { type ByteRange, copyBytes, fullRange } from "./byte-range.ts";
+import { hasNonPlainData } from "./codec-check.ts";
 import { QuorateError } from "./errors.ts";
 import type { PlainValue } from "./plain-value.ts";
 import { decodeSmall, encodeSmall } from "./small-values.ts";
@@ -57,8 +57,8 @@ const scratch = new Uint8Array(4_096);
 
 /** @throws QuorateError `internal` if the bytes do not encode plain data (callers that read files map it to another code) */
 export function decode(bytes: Uint8Array): PlainValue {
-	if (holdsForeign(bytes)) throw new QuorateError("internal", "undecodable value: it holds what is no plain data");
-	return decodeRange(wholeOf(bytes));
+	if (hasNonPlainData(bytes)) throw new QuorateError("internal", "undecodable value: it holds what is no plain data");
+	return decodeRange(fullRange(bytes));
 }
 
 /**

@@ -2,7 +2,7 @@
 import { linkProperties } from "./command.ts";
 import { commandVerbs } from "./command-grammar.ts";
 import type { Plan } from "./plan.ts";
-import { indexOf } from "./plan-index.ts";
+import { planIndexOf } from "./plan-index.ts";
 import { tryParseDurationUs } from "./units.ts";
 
 const suggestionsMax = 100;
@@ -18,12 +18,12 @@ function familyGlobs(names: readonly string[]): readonly string[] {
 }
 
 function targets(plan: Plan): readonly string[] {
-	const { nodeNames } = indexOf(plan);
+	const { nodeNames } = planIndexOf(plan);
 	return [...familyGlobs(nodeNames), ...nodeNames, ...plan.regions.map((region) => `@${region}`)];
 }
 
 function completeLinkEnds(typed: readonly string[], plan: Plan): readonly string[] | undefined {
-	const index = indexOf(plan);
+	const index = planIndexOf(plan);
 	const [first, ...rest] = typed;
 	if (first === undefined) return index.vertexNames.filter((_, vertex) => index.neighboursOf(vertex).length > 0);
 	const from = index.vertexOf(first);
@@ -53,7 +53,7 @@ function completeSetLink(typed: readonly string[], plan: Plan): readonly string[
 
 /** Candidates for the next word, given the complete words after the verb. */
 function completeArguments(verb: string, typed: readonly string[], plan: Plan): readonly string[] {
-	const { nodeNames } = indexOf(plan);
+	const { nodeNames } = planIndexOf(plan);
 	const unused = targets(plan).filter((name) => !typed.includes(name));
 	switch (verb) {
 		case "slow":

@@ -14,10 +14,10 @@ import type { Command } from "./command.ts";
 import { checkRange, delayUsMax, formatLink, formatLinkProperty, takeLink, takeLinkProperty, takeNode, takeQuantity, takeTargets } from "./command-targets.ts";
 import { unreachable } from "./errors.ts";
 import type { Plan, ScheduledCommand } from "./plan.ts";
-import { indexOf } from "./plan-index.ts";
+import { planIndexOf } from "./plan-index.ts";
 import { driftPpmMax, driftPpmMin, formatFactorMilli, tryParseFactorMilli, tryParsePpm } from "./quantities.ts";
 import { Cursor, type Token } from "./scanner.ts";
-import { plainLine } from "./typed-text.ts";
+import { normaliseLine } from "./typed-text.ts";
 import { formatDurationUs, tryParseDurationUs, usMax } from "./units.ts";
 
 interface Verb {
@@ -66,8 +66,8 @@ function takeMessage(cursor: Cursor, plan: Plan): { readonly from: number; reado
 	const name = match?.[1];
 	const sequence = Number(match?.[2]);
 	if (name === undefined || !(sequence <= int32Max)) cursor.fail(token, expected);
-	const from = indexOf(plan).nodesMatching(name);
-	if (from.length !== 1) cursor.fail({ ...token, text: name }, "the sender's name before #", indexOf(plan).nodeNames);
+	const from = planIndexOf(plan).nodesMatching(name);
+	if (from.length !== 1) cursor.fail({ ...token, text: name }, "the sender's name before #", planIndexOf(plan).nodeNames);
 	return { from: from[0] as number, sequence };
 }
 
@@ -126,7 +126,7 @@ const verbs: { readonly [verb: string]: Verb } = {
 			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParseInteger, "the number of a drive, from 0");
 			const last = Math.min(...nodes.map((node) => (plan.nodes[node]?.disk.drives ?? 0) - 1));
 			if (last < 0) cursor.failAt(token.at, "one of these nodes has no drives");
-			checkRange(cursor, token, value, { min: 0, max: last, shown: last === 0 ? "0, the only drive" : `0 to ${last}` });
+			checkRange(cursor, token, value, { min: 0, max: last, rangeText: last === 0 ? "0, the only drive" : `0 to ${last}` });
 			return { kind: "failDrive", nodes, drive: value };
 		},
 	},
@@ -134,7 +134,7 @@ const verbs: { readonly [verb: string]: Verb } = {
 		usage: "slow web-3 4x",
 		parse(cursor: Cursor, plan: Plan): Command {
 			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParseFactorMilli, "a factor such as 4x");
-			checkRange(cursor, token, value, { min: 1, max: factorMilliMax, shown: "0.001x to 1000000x" });
+			checkRange(cursor, token, value, { min: 1, max: factorMilliMax, rangeText: "0.001x to 1000000x" });
 			return { kind: "slow", nodes, factorMilli: value };
 		},
 	},
@@ -143,7 +143,7 @@ const verbs: { readonly [verb: string]: Verb } = {
 	heal: {
 		usage: "heal a b, heal a -> b, or heal all",
 		parse(cursor: Cursor, plan: Plan): Command {
-			const isName = cursor.peek(1).kind !== "end" && indexOf(plan).vertexOf("all") !== undefined;
+			const isName = cursor.peek(1).kind !== "end" && planIndexOf(plan).vertexOf("all") !== undefined;
 			if (!isName && cursor.takeWord("all")) return { kind: "healAll" };
 			return { kind: "heal", ...takeLink(cursor, plan) };
 		},
@@ -161,7 +161,7 @@ const verbs: { readonly [verb: string]: Verb } = {
 		usage: "clock web-3 +2s",
 		parse(cursor: Cursor, plan: Plan): Command {
 			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParseDurationUs, "a clock change such as +2s or -500ms");
-			checkRange(cursor, token, value, { min: -clockStepUsMax, max: clockStepUsMax, shown: "at most 50 years" });
+			checkRange(cursor, token, value, { min: -clockStepUsMax, max: clockStepUsMax, rangeText: "at most 50 years" });
 			return { kind: "clockStep", nodes, deltaUs: value };
 		},
 	},
@@ -172,7 +172,7 @@ const verbs: { readonly [verb: string]: Verb } = {
 			checkRange(cursor, token, value, {
 				min: driftPpmMin,
 				max: driftPpmMax,
-				shown: "more than -1000000ppm, at which a clock stops, and at most 1000000ppm",
+				rangeText: "more than -1000000ppm, at which a clock stops, and at most 1000000ppm",
 			});
 			return { kind: "clockDrift", nodes, driftPpm: value };
 		},
@@ -185,7 +185,7 @@ const verbs: { readonly [verb: string]: Verb } = {
 			const message = takeMessage(cursor, plan);
 			const token = cursor.peek();
 			const byUs = takeQuantity(cursor, tryParseDurationUs, "a duration such as 5ms");
-			checkRange(cursor, token, byUs, { min: 1, max: delayUsMax, shown: "at least 1us and at most a day" });
+			checkRange(cursor, token, byUs, { min: 1, max: delayUsMax, rangeText: "at least 1us and at most a day" });
 			return { kind: "delay", ...message, byUs };
 		},
 	},
@@ -216,8 +216,8 @@ export function parseCommand(line: string, plan: Plan): Command {
 }
 
 /** Normalises pasted text and blanks out a leading list bullet. */
-export function withoutListSign(line: string): string {
-	return plainLine(line).replace(/^(\s*)[-–—•*](?=\s+\d)/, "$1 ");
+export function stripListBullet(line: string): string {
+	return normaliseLine(line).replace(/^(\s*)[-–—•*](?=\s+\d)/, "$1 ");
 }
 
 /**
@@ -225,11 +225,11 @@ export function withoutListSign(line: string): string {
  * @throws GrammarError `command-invalid`
  */
 export function parseScheduled(line: string, plan: Plan): ScheduledCommand {
-	const cursor = new Cursor(withoutListSign(line), "command-invalid");
+	const cursor = new Cursor(stripListBullet(line), "command-invalid");
 	cursor.usage = "6s crash web-3";
 	const token = cursor.peek();
 	const atUs = takeQuantity(cursor, tryParseDurationUs, "a time such as 6s or 250ms");
-	checkRange(cursor, token, atUs, { min: 0, max: usMax, shown: "a time of at least 0s" });
+	checkRange(cursor, token, atUs, { min: 0, max: usMax, rangeText: "a time of at least 0s" });
 	const verb = cursor.peek();
 	// Only the watchdog issues `halt`: its step number is meaningless outside a recorded run.
 	if (verb.kind === "word" && verb.text === "halt") cursor.fail(verb, "a command", commandVerbs);

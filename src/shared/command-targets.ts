@@ -3,9 +3,9 @@
  * or throws a GrammarError. Pure.
  */
 import { type LinkDirection, type LinkProperty, linkProperties } from "./command.ts";
-import { nearest, someOf } from "./nearest.ts";
+import { abbreviateList, nearest } from "./nearest.ts";
 import type { Plan } from "./plan.ts";
-import { indexOf } from "./plan-index.ts";
+import { planIndexOf } from "./plan-index.ts";
 import { formatBitsPerSecond, formatRatio, tryParseBitsPerSecond, tryParseRatio } from "./quantities.ts";
 import type { Cursor, Token } from "./scanner.ts";
 import { formatDurationUs, tryParseDurationUs } from "./units.ts";
@@ -14,7 +14,7 @@ const targetExpected = "a node, a pattern such as web-* or a @region";
 
 function failTarget(cursor: Cursor, token: Token, plan: Plan): never {
 	const { text, at } = token;
-	const index = indexOf(plan);
+	const index = planIndexOf(plan);
 	if (text.startsWith("@")) {
 		if (plan.regions.includes(text.slice(1))) cursor.failAt(at, `no node is in the region ${text.slice(1)}`);
 		cursor.fail(
@@ -23,18 +23,18 @@ function failTarget(cursor: Cursor, token: Token, plan: Plan): never {
 			plan.regions.map((region) => `@${region}`),
 		);
 	}
-	if (text.includes("*")) cursor.failAt(at, `no node matches ${text}; nodes: ${someOf(index.nodeNames)}`);
+	if (text.includes("*")) cursor.failAt(at, `no node matches ${text}; nodes: ${abbreviateList(index.nodeNames)}`);
 	if (index.vertexOf(text) !== undefined)
 		cursor.failAt(at, `${text} is a switch or a region, not a node${plan.regions.includes(text) ? `; write @${text} for its nodes` : ""}`);
 	const suggestion = nearest(text, index.nodeNames);
-	cursor.failAt(at, `node not found: "${text}"${suggestion === undefined ? `; nodes: ${someOf(index.nodeNames)}` : `; did you mean ${suggestion}?`}`);
+	cursor.failAt(at, `node not found: "${text}"${suggestion === undefined ? `; nodes: ${abbreviateList(index.nodeNames)}` : `; did you mean ${suggestion}?`}`);
 }
 
 /** Parses one target into a non-empty, ascending list of nodes. */
 function takeTarget(cursor: Cursor, plan: Plan): readonly number[] {
 	const token = cursor.peek();
-	if (token.kind !== "word") cursor.fail(token, targetExpected, indexOf(plan).nodeNames);
-	const nodes = indexOf(plan).nodesMatching(token.text);
+	if (token.kind !== "word") cursor.fail(token, targetExpected, planIndexOf(plan).nodeNames);
+	const nodes = planIndexOf(plan).nodesMatching(token.text);
 	if (nodes.length === 0) failTarget(cursor, token, plan);
 	cursor.next();
 	return nodes;
@@ -56,7 +56,7 @@ export function takeNode(cursor: Cursor, plan: Plan): number {
 }
 
 function takeVertex(cursor: Cursor, plan: Plan): number {
-	const index = indexOf(plan);
+	const index = planIndexOf(plan);
 	const token = cursor.word("the name of a node, switch or region", index.vertexNames);
 	const vertex = index.vertexOf(token.text);
 	if (vertex !== undefined) return vertex;
@@ -66,7 +66,7 @@ function takeVertex(cursor: Cursor, plan: Plan): number {
 
 /** `a b` for both directions, `a -> b` for the one from a to b. */
 export function takeLink(cursor: Cursor, plan: Plan): { readonly link: number; readonly direction: LinkDirection } {
-	const index = indexOf(plan);
+	const index = planIndexOf(plan);
 	const a = takeVertex(cursor, plan);
 	const oneWay = cursor.take("arrow") !== undefined;
 	const { at } = cursor.peek();
@@ -74,14 +74,14 @@ export function takeLink(cursor: Cursor, plan: Plan): { readonly link: number; r
 	const link = index.linkBetween(a, b);
 	if (link === undefined) {
 		const names = index.neighboursOf(a).map((vertex) => index.vertexNames[vertex] as string);
-		const linksText = names.length === 0 ? "has no link" : `has links to ${someOf(names)}`;
+		const linksText = names.length === 0 ? "has no link" : `has links to ${abbreviateList(names)}`;
 		cursor.failAt(at, `there is no link between ${index.vertexNames[a]} and ${index.vertexNames[b]}; ${index.vertexNames[a]} ${linksText}`);
 	}
 	return { link, direction: oneWay ? (plan.links[link]?.a === a ? "forward" : "backward") : "both" };
 }
 
 export function formatLink(plan: Plan, link: number, direction: LinkDirection): string {
-	const names = indexOf(plan).vertexNames;
+	const names = planIndexOf(plan).vertexNames;
 	const { a, b } = plan.links[link] as Plan["links"][number];
 	if (direction === "both") return `${names[a]} ${names[b]}`;
 	return direction === "forward" ? `${names[a]} -> ${names[b]}` : `${names[b]} -> ${names[a]}`;
@@ -96,17 +96,17 @@ export function takeQuantity(cursor: Cursor, parse: (text: string) => number | u
 }
 
 /** Fails if `value` is outside `[min, max]`. `rangeText` describes the range in the error message. */
-export function checkRange(cursor: Cursor, token: Token, value: number, { min, max, shown }: { min: number; max: number; shown: string }): void {
-	if (value < min || value > max) cursor.failAt(token.at, `${token.text} is out of range; expected ${shown}`);
+export function checkRange(cursor: Cursor, token: Token, value: number, { min, max, rangeText }: { min: number; max: number; rangeText: string }): void {
+	if (value < min || value > max) cursor.failAt(token.at, `${token.text} is out of range; expected ${rangeText}`);
 }
 
 interface PropertyRule {
-	readonly read: (text: string) => number | undefined;
-	readonly write: (value: number) => string;
+	readonly parse: (text: string) => number | undefined;
+	readonly format: (value: number) => string;
 	readonly expected: string;
 	readonly min: number;
 	readonly max: number;
-	readonly shown: string;
+	readonly rangeText: string;
 }
 
 /** Maximum message delay: one day. */
@@ -115,20 +115,20 @@ export const delayUsMax = 86_400_000_000;
 const bitsPerSecondMax = 1_000_000_000_000;
 
 const ratioRule: PropertyRule = {
-	read: tryParseRatio,
-	write: formatRatio,
+	parse: tryParseRatio,
+	format: formatRatio,
 	expected: "a ratio from 0 to 1, such as 0.1 or 10%",
 	min: 0,
 	max: 1,
-	shown: "0 to 1",
+	rangeText: "0 to 1",
 };
 const durationRule = (min: number, rangeText: string): PropertyRule => ({
-	read: tryParseDurationUs,
-	write: formatDurationUs,
+	parse: tryParseDurationUs,
+	format: formatDurationUs,
 	expected: "a duration such as 5ms",
 	min,
 	max: delayUsMax,
-	shown: rangeText,
+	rangeText,
 });
 const propertyRules: { readonly [property in LinkProperty]: PropertyRule } = {
 	floorUs: durationRule(1, "at least 1us and at most a day"),
@@ -138,12 +138,12 @@ const propertyRules: { readonly [property in LinkProperty]: PropertyRule } = {
 	corruptRatio: ratioRule,
 	reorderRatio: ratioRule,
 	bitsPerSecond: {
-		read: tryParseBitsPerSecond,
-		write: formatBitsPerSecond,
+		parse: tryParseBitsPerSecond,
+		format: formatBitsPerSecond,
 		expected: "a rate such as 100Mbit/s, or unlimited",
 		min: 0,
 		max: bitsPerSecondMax,
-		shown: "at most 1000Gbit/s",
+		rangeText: "at most 1000Gbit/s",
 	},
 };
 
@@ -164,11 +164,11 @@ export function takeLinkProperty(cursor: Cursor): { readonly property: LinkPrope
 	if (property === undefined) cursor.fail(token, "a property of the link", linkProperties);
 	const rule = propertyRules[property];
 	const valueToken = cursor.peek();
-	const value = takeQuantity(cursor, rule.read, rule.expected);
+	const value = takeQuantity(cursor, rule.parse, rule.expected);
 	checkRange(cursor, valueToken, value, rule);
 	return { property, value };
 }
 
 export function formatLinkProperty(property: LinkProperty, value: number): string {
-	return `${property} ${propertyRules[property].write(value)}`;
+	return `${property} ${propertyRules[property].format(value)}`;
 }

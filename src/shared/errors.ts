@@ -70,7 +70,7 @@ export class QuorateError extends Error {
 }
 
 /** The user-facing text of an error: what happened, what is safe, what to do. */
-export function sentencesOf({ message, kept, advice }: Pick<QuorateError, "message" | "kept" | "advice">): readonly string[] {
+export function errorSentences({ message, kept, advice }: Pick<QuorateError, "message" | "kept" | "advice">): readonly string[] {
 	return [message, kept, advice].filter((sentence) => sentence !== "");
 }
 

@@ -3,7 +3,7 @@
  * always declared and a renamed file can still be identified. Pure.
  */
 import type { Plan } from "./plan.ts";
-import { formatInstant } from "./projection/event-text.ts";
+import { formatTime } from "./projection/event-text.ts";
 import { oneLine } from "./projection/preview.ts";
 
 /** Version of the layouts in docs/exports.md. Increment it when an existing reader would misread a new file. */
@@ -46,7 +46,7 @@ export interface ExportMetadata {
 	readonly search?: string;
 }
 
-export interface ExportMetadataPart {
+export interface ExportScope {
 	readonly fromUs?: number;
 	readonly toUs?: number;
 	readonly nodes?: Iterable<number>;
@@ -56,25 +56,25 @@ export interface ExportMetadataPart {
 	/** Set for a snapshot of a single point in time. */
 	readonly atUs?: number;
 	/** Human-readable descriptions of any other omissions. */
-	readonly because?: readonly string[];
+	readonly otherOmissions?: readonly string[];
 }
 
-export type HeldRun = Omit<
+export type ExportRunInfo = Omit<
 	ExportMetadata,
 	"program" | "formatVersion" | "fromUs" | "toUs" | "whole" | "holds" | "nodes" | "kinds" | "search" | "lab" | "title" | "variant"
 >;
 
 /** One description per active filter; empty if the export covers the whole session. */
-export function narrowings({ nodes }: Plan, untilUs: number, scope: ExportMetadataPart): readonly string[] {
-	const { fromUs = 0, toUs = Number.POSITIVE_INFINITY, kinds, search, atUs, because = [] } = scope;
+export function describeFilters({ nodes }: Plan, untilUs: number, scope: ExportScope): readonly string[] {
+	const { fromUs = 0, toUs = Number.POSITIVE_INFINITY, kinds, search, atUs, otherOmissions = [] } = scope;
 	const isPartial = fromUs > 0 || toUs < untilUs;
-	const range = isPartial ? [`from ${formatInstant(fromUs)} to ${formatInstant(Math.max(fromUs, Math.min(toUs, untilUs)))}`] : [];
+	const range = isPartial ? [`from ${formatTime(fromUs)} to ${formatTime(Math.max(fromUs, Math.min(toUs, untilUs)))}`] : [];
 	return [
-		...(atUs === undefined ? range : [`the cluster at ${formatInstant(atUs)}`]),
+		...(atUs === undefined ? range : [`the cluster at ${formatTime(atUs)}`]),
 		...(scope.nodes === undefined ? [] : [`nodes ${formatNames(namesOf(nodes, scope.nodes))}`]),
 		...(kinds === undefined ? [] : [`event kinds ${formatNames([...kinds])}`]),
 		...(search === undefined ? [] : [`events that match “${oneLine(search, textCharsLimit)}”`]),
-		...because,
+		...otherOmissions,
 	];
 }
 
@@ -88,9 +88,9 @@ function formatNames(names: readonly string[]): string {
 	return oneLine(names.slice(0, namesMax).join(", "), textCharsLimit) + more;
 }
 
-export function metadataEntriesOf(plan: Plan, run: HeldRun, scope: ExportMetadataPart): ExportMetadata {
+export function buildExportMetadata(plan: Plan, run: ExportRunInfo, scope: ExportScope): ExportMetadata {
 	const { format, ...runInfo } = run;
-	const filters = narrowings(plan, run.sessionUntilUs, scope);
+	const filters = describeFilters(plan, run.sessionUntilUs, scope);
 	const fromUs = scope.atUs ?? scope.fromUs ?? 0;
 	const { search } = scope;
 	return {
@@ -117,7 +117,7 @@ export function metadataLine({ lab, variant, seed, session, branch, holds, sessi
 	const variantParts = variant === undefined ? [] : [`variant ${short(variant)}`];
 	const run = [short(lab), ...variantParts, `seed ${seed}`, ...(session === undefined ? [] : [`session ${short(session)}`])];
 	const unfinishedSuffix = sessionFinished === false ? ", not finished" : "";
-	const length = `${formatInstant(sessionUntilUs)} long${unfinishedSuffix}`;
+	const length = `${formatTime(sessionUntilUs)} long${unfinishedSuffix}`;
 	const line = `${[...run, ...(branch === 0 ? [] : [`branch ${branch}`]), length].join(", ")}; content: ${holds}`;
 	// Also remove Unicode line separators.
 	return oneLine(line, textCharsLimit * 2).replace(/[\n\r\u0085\u2028\u2029]/g, " ");

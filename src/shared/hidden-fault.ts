@@ -6,7 +6,7 @@
  * The plan stores only the candidates, so it does not reveal the fault. Pure.
  */
 import type { Command } from "./command.ts";
-import { formatCommand, parseCommand, withoutListSign } from "./command-grammar.ts";
+import { formatCommand, parseCommand, stripListBullet } from "./command-grammar.ts";
 import { checkRange, takeQuantity } from "./command-targets.ts";
 import type { HiddenFault, Plan, ScheduledCommand } from "./plan.ts";
 import { Cursor, GrammarError } from "./scanner.ts";
@@ -19,13 +19,13 @@ const oneOf = /\bone\s+of(?=\s)/i;
 
 /** Whether a scenario line is meant as a hidden fault, even if it is malformed. */
 export function isHiddenFault(line: string): boolean {
-	const plain = withoutListSign(line);
+	const plain = stripListBullet(line);
 	return oneOf.test(plain.replace(/".*/s, "")) || /^\s*\d\S*\s+to\s/i.test(plain);
 }
 
 /** @throws GrammarError `command-invalid` */
 export function parseHiddenFault(input: string, plan: Plan): HiddenFault {
-	const line = withoutListSign(input);
+	const line = stripListBullet(input);
 	const cursor = new Cursor(line, "command-invalid");
 	cursor.usage = usage;
 	const fromUs = takeTime(cursor, "the earliest time, such as 6s", 0);
@@ -48,7 +48,7 @@ export function parseHiddenFault(input: string, plan: Plan): HiddenFault {
 function takeTime(cursor: Cursor, expected: string, min: number): number {
 	const token = cursor.peek();
 	const us = takeQuantity(cursor, tryParseDurationUs, expected);
-	checkRange(cursor, token, us, { min, max: usMax, shown: `a time of at least ${formatDurationUs(min)}` });
+	checkRange(cursor, token, us, { min, max: usMax, rangeText: `a time of at least ${formatDurationUs(min)}` });
 	return us;
 }
 

@@ -43,22 +43,22 @@ export function nearest(word: string, candidates: readonly string[]): string | u
 }
 
 /** Abbreviated list for error messages: `a, b, c and 4 more`. */
-export function someOf(words: readonly string[], shownMax = 8): string {
+export function abbreviateList(words: readonly string[], shownMax = 8): string {
 	if (words.length <= shownMax) return words.join(", ");
 	return `${words.slice(0, shownMax).join(", ")} and ${words.length - shownMax} more`;
 }
 
 /** Like `suggestionHint`, for case-sensitive map keys: points out a difference in case. */
-export function unknownKey(key: string, known: readonly string[]): string {
+export function unknownKeyHint(key: string, known: readonly string[]): string {
 	const caseMatch = known.find((candidate) => candidate.toLowerCase() === key.toLowerCase());
 	if (caseMatch !== undefined) return `; type ${caseMatch}: capital letters are different from small ones`;
 	const suggestion = nearest(key, known);
-	return suggestion === undefined ? `; expected ${someOf(known, 20)}` : `; did you mean ${suggestion}?`;
+	return suggestion === undefined ? `; expected ${abbreviateList(known, 20)}` : `; did you mean ${suggestion}?`;
 }
 
 /** Suffix for an error message: the closest candidate if there is one, else a list of candidates, else empty. */
-export function hint(word: string, candidates: readonly string[]): string {
+export function suggestionHint(word: string, candidates: readonly string[]): string {
 	const suggestion = nearest(word, candidates);
 	if (suggestion !== undefined) return `; did you mean ${suggestion}?`;
-	return candidates.length === 0 ? "" : `; there is ${someOf(candidates)}`;
+	return candidates.length === 0 ? "" : `; there is ${abbreviateList(candidates)}`;
 }

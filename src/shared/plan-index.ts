@@ -75,7 +75,7 @@ function buildIndex(plan: Plan): PlanIndex {
 	};
 }
 
-export function indexOf(plan: Plan): PlanIndex {
+export function planIndexOf(plan: Plan): PlanIndex {
 	const cached = indexes.get(plan);
 	if (cached !== undefined) return cached;
 	const index = buildIndex(plan);

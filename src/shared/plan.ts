@@ -185,4 +185,4 @@ export const nodesMax = 1_024;
 /** Per node. */
 export const drivesMax = 1_000;
 /** Per cluster. */
-export const drivesInAllMax = 20_000;
+export const totalDrivesMax = 20_000;

@@ -3,8 +3,8 @@
  * actual token, and a suggestion. Pure.
  */
 import { type ErrorCode, QuorateError } from "./errors.ts";
-import { hint } from "./nearest.ts";
-import { type Slip, slipIn, tidyQuantity } from "./typed-text.ts";
+import { suggestionHint } from "./nearest.ts";
+import { findTypo, normaliseQuantity, type Typo } from "./typed-text.ts";
 
 export type TokenKind = "word" | "text" | "open" | "close" | "arrow" | "compare" | "end";
 
@@ -51,7 +51,7 @@ const kindsByGroup: readonly TokenKind[] = ["arrow", "compare", "open", "close",
 
 function textOf(kind: TokenKind, source: string): string | undefined {
 	if (kind === "text") return source.startsWith('"') ? unquote(source) : source.slice(1, -1);
-	return asciiSymbols.get(source) ?? (kind === "word" && /\s/.test(source) ? tidyQuantity(source) : source);
+	return asciiSymbols.get(source) ?? (kind === "word" && /\s/.test(source) ? normaliseQuantity(source) : source);
 }
 
 function unquote(quoted: string): string | undefined {
@@ -139,7 +139,7 @@ export class Cursor {
 	/** Throws "expected X, but Y", with a suggestion from `candidates`. */
 	fail(token: Token, expected: string, candidates: readonly string[] = []): never {
 		const actual = token.kind === "end" ? "the line ends" : `"${token.text}" is written`;
-		this.failAt(token.at, `expected ${expected}, but ${actual}${hint(token.text, candidates)}`);
+		this.failAt(token.at, `expected ${expected}, but ${actual}${suggestionHint(token.text, candidates)}`);
 	}
 
 	failAt(position: number, message: string): never {
@@ -149,10 +149,10 @@ export class Cursor {
 	}
 
 	/** Finds a likely wrong character in the rejected word or just before it. */
-	#typoAt(position: number): Slip | undefined {
+	#typoAt(position: number): Typo | undefined {
 		const { line } = this;
 		const start = /\d,$/.test(line.slice(0, position)) ? line.slice(0, position - 1).search(/\d+$/) : position;
-		const typo = slipIn(/^\S*/.exec(line.slice(start))?.[0] ?? "");
+		const typo = findTypo(/^\S*/.exec(line.slice(start))?.[0] ?? "");
 		return typo === undefined ? undefined : { ...typo, at: start + typo.at };
 	}
 }

@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../test/support/tiny-plan.ts";
-import { completeSearch, isMistake, matches, parseSearch, type SearchableEvent, type SearchQuery } from "./search-query.ts";
+import { completeSearch, isSearchError, matchesSearch, parseSearch, type SearchableEvent, type SearchQuery } from "./search-query.ts";
 
 const idle = { services: [] };
 const plan = tinyPlan({ nodes: { crowd: idle, "web-1": idle, "web-2": idle, "web-3": idle }, links: [{ a: "crowd", b: "web-1" }] }, new Map());
 
 function parse(line: string): SearchQuery {
 	const query = parseSearch(line, plan);
-	if (isMistake(query)) throw new Error(query.said);
+	if (isSearchError(query)) throw new Error(query.message);
 	return query;
 }
 
@@ -16,18 +16,18 @@ const delivered: SearchableEvent = { kind: "messageDelivered", node: 3, peer: 0,
 describe("search queries", () => {
 	test("terms are combined with AND", () => {
 		const query = parse("node=web-3 kind=message text~/50[0-9]/");
-		expect(matches(query, delivered)).toBe(true);
-		expect(matches(query, { ...delivered, kind: "logLine" })).toBe(false);
-		expect(matches(query, { ...delivered, text: "200" })).toBe(false);
-		expect(matches(query, { ...delivered, node: 2, peer: 1 })).toBe(false);
+		expect(matchesSearch(query, delivered)).toBe(true);
+		expect(matchesSearch(query, { ...delivered, kind: "logLine" })).toBe(false);
+		expect(matchesSearch(query, { ...delivered, text: "200" })).toBe(false);
+		expect(matchesSearch(query, { ...delivered, node: 2, peer: 1 })).toBe(false);
 	});
 
 	test("accepts && between terms", () => {
-		expect(matches(parse("node=web-3 && text=/50./"), delivered)).toBe(true);
+		expect(matchesSearch(parse("node=web-3 && text=/50./"), delivered)).toBe(true);
 	});
 
 	test("matches a message by sender or receiver", () => {
-		expect(matches(parse("node=crowd"), delivered)).toBe(true);
+		expect(matchesSearch(parse("node=crowd"), delivered)).toBe(true);
 	});
 
 	test("accepts globs, lists, kind families and times", () => {
@@ -38,14 +38,14 @@ describe("search queries", () => {
 	});
 
 	test("a bare word is a literal, case-insensitive text match", () => {
-		expect(matches(parse("HTTP.response"), delivered)).toBe(true);
-		expect(matches(parse("http.x*"), delivered)).toBe(false);
-		expect(matches(parse('"reaches web-3"'), delivered)).toBe(true);
+		expect(matchesSearch(parse("HTTP.response"), delivered)).toBe(true);
+		expect(matchesSearch(parse("http.x*"), delivered)).toBe(false);
+		expect(matchesSearch(parse('"reaches web-3"'), delivered)).toBe(true);
 	});
 
 	test("an empty query matches everything", () => {
 		expect(parse("  ").isEmpty).toBe(true);
-		expect(matches(parse(""), delivered)).toBe(true);
+		expect(matchesSearch(parse(""), delivered)).toBe(true);
 	});
 
 	test.each([
@@ -56,9 +56,9 @@ describe("search queries", () => {
 		["at>=6", 0, /not a time/],
 	])("%s is rejected with an explanation", (line, at, pattern) => {
 		const error = parseSearch(line, plan);
-		expect(isMistake(error)).toBe(true);
+		expect(isSearchError(error)).toBe(true);
 		expect(error).toMatchObject({ at });
-		expect(isMistake(error) ? error.said : "").toMatch(pattern);
+		expect(isSearchError(error) ? error.message : "").toMatch(pattern);
 	});
 
 	test("completes the last term", () => {

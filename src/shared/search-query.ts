@@ -4,8 +4,8 @@
  */
 import { type EventKind, eventKinds, eventSchema } from "./event-schema.ts";
 import type { Plan } from "./plan.ts";
-import { indexOf } from "./plan-index.ts";
-import { plainLine } from "./typed-text.ts";
+import { planIndexOf } from "./plan-index.ts";
+import { normaliseLine } from "./typed-text.ts";
 import { tryParseDurationUs } from "./units.ts";
 
 export interface SearchQuery {
@@ -21,9 +21,9 @@ export interface SearchQuery {
 	readonly isEmpty: boolean;
 }
 
-export interface SearchMistake {
+export interface SearchError {
 	readonly at: number;
-	readonly said: string;
+	readonly message: string;
 }
 
 /** Aliases for groups of event kinds. */
@@ -88,7 +88,7 @@ function addFieldTerm(
 	const { field, operator, value, isPattern } = term;
 	switch (field) {
 		case "node": {
-			const nodes = value.split(",").flatMap((part) => indexOf(plan).nodesMatching(part));
+			const nodes = value.split(",").flatMap((part) => planIndexOf(plan).nodesMatching(part));
 			if (nodes.length === 0) return `node not found: ${value}`;
 			draft.nodes.push(...nodes);
 			return undefined;
@@ -114,26 +114,26 @@ function addFieldTerm(
 	}
 }
 
-export function parseSearch(input: string, plan: Plan): SearchQuery | SearchMistake {
-	const line = plainLine(input).replace(/[“”„]/g, '"');
+export function parseSearch(input: string, plan: Plan): SearchQuery | SearchError {
+	const line = normaliseLine(input).replace(/[“”„]/g, '"');
 	const draft: Draft = { nodes: [], kinds: [], texts: [], words: [], fromUs: undefined, toUs: undefined };
 	let at = 0;
 	while (line.slice(at).trim() !== "") {
 		termPattern.lastIndex = at;
 		const match = termPattern.exec(line);
-		if (match === null) return { at, said: "invalid search term" };
+		if (match === null) return { at, message: "invalid search term" };
 		const [, field, operator, pattern, quoted, plain, quotedWord, word] = match;
 		const error =
 			field === undefined || operator === undefined
 				? addWordTerm(draft, quotedWord ?? word ?? "")
 				: addFieldTerm(draft, plan, { field, operator, value: pattern ?? quoted ?? plain ?? "", isPattern: pattern !== undefined });
-		if (error !== undefined) return { at: at + (/^\s*/.exec(line.slice(at))?.[0].length ?? 0), said: error };
+		if (error !== undefined) return { at: at + (/^\s*/.exec(line.slice(at))?.[0].length ?? 0), message: error };
 		at = termPattern.lastIndex;
 	}
 	return { ...draft, isEmpty: line.trim() === "" };
 }
 
-export function isMistake(query: SearchQuery | SearchMistake): query is SearchMistake {
+export function isSearchError(query: SearchQuery | SearchError): query is SearchError {
 	return "at" in query;
 }
 
@@ -146,7 +146,7 @@ export function completeSearch(line: string, plan: Plan): readonly string[] {
 		value === undefined
 			? ["node=", "kind=", "text~/", "at>="]
 			: field === "node"
-				? indexOf(plan).nodeNames.map((name) => `node=${name}`)
+				? planIndexOf(plan).nodeNames.map((name) => `node=${name}`)
 				: field === "kind"
 					? [...Object.keys(kindGroups), ...eventKinds].map((kind) => `kind=${kind}`)
 					: [];
@@ -165,7 +165,7 @@ export interface SearchableEvent {
 	readonly text: string;
 }
 
-export function matches(query: SearchQuery, event: SearchableEvent): boolean {
+export function matchesSearch(query: SearchQuery, event: SearchableEvent): boolean {
 	if (query.nodes.length > 0 && !query.nodes.includes(event.node) && !query.nodes.includes(event.peer)) return false;
 	if (query.kinds.length > 0 && !query.kinds.includes(event.kind)) return false;
 	if (query.fromUs !== undefined && event.atUs < query.fromUs) return false;

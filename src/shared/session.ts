@@ -73,7 +73,7 @@ export interface RecordedCommand {
 }
 
 /** The outcome of a check, with its evidence. Read it with `storedResultOf`, because older sessions have only `ok`. */
-export interface RecordedVerdict {
+export interface RecordedCheckResult {
 	readonly id: string;
 	/** True only for `passed`. */
 	readonly ok: boolean;
@@ -91,7 +91,7 @@ export interface SessionHead {
 	readonly digest: Uint8Array;
 	/** False if the recording was interrupted or is still in progress. */
 	readonly finished: boolean;
-	readonly verdicts: readonly RecordedVerdict[];
+	readonly verdicts: readonly RecordedCheckResult[];
 }
 
 export interface SessionBranch {

@@ -15,7 +15,7 @@ const headroomBytes = 40;
 const stringLengthMax = 31;
 const itemsMax = 15;
 
-const markers = { map: 0x80, list: 0x90, text: 0xa0, nil: 0xc0, no: 0xc2, yes: 0xc3, float: 0xcb, one: 0xcc, two: 0xcd, four: 0xce } as const;
+const markers = { map: 0x80, list: 0x90, text: 0xa0, nil: 0xc0, false: 0xc2, true: 0xc3, float: 0xcb, uint8: 0xcc, uint16: 0xcd, uint32: 0xce } as const;
 
 /** @returns the encoding, which the next call overwrites, or null if the value needs the general encoder */
 export function encodeSmall(value: PlainValue): ByteRange | null {
@@ -28,7 +28,7 @@ function write(value: PlainValue | undefined, at: number): number {
 	if (at > bytesMax - headroomBytes) return -1;
 	if (typeof value === "number") return writeNumber(value, at);
 	if (typeof value === "string") return writeText(value, at);
-	if (typeof value === "boolean") target[at] = value ? markers.yes : markers.no;
+	if (typeof value === "boolean") target[at] = value ? markers.true : markers.false;
 	else if (value === null) target[at] = markers.nil;
 	else if (value === undefined) return -1;
 	else if (value.constructor === Object) return writeMap(value as { readonly [key: string]: PlainValue }, at);
@@ -48,17 +48,17 @@ function writeNumber(value: number, at: number): number {
 		return at + 1;
 	}
 	if (value < 0x100) {
-		target[at] = markers.one;
+		target[at] = markers.uint8;
 		target[at + 1] = value;
 		return at + 2;
 	}
 	if (value < 0x10000) {
-		target[at] = markers.two;
+		target[at] = markers.uint16;
 		target[at + 1] = value >>> 8;
 		target[at + 2] = value;
 		return at + 3;
 	}
-	target[at] = markers.four;
+	target[at] = markers.uint32;
 	target[at + 1] = value >>> 24;
 	target[at + 2] = value >>> 16;
 	target[at + 3] = value >>> 8;
@@ -133,15 +133,15 @@ function read(): PlainValue | undefined {
 	switch (marker) {
 		case markers.nil:
 			return null;
-		case markers.no:
+		case markers.false:
 			return false;
-		case markers.yes:
+		case markers.true:
 			return true;
-		case markers.one:
+		case markers.uint8:
 			return readUint(1);
-		case markers.two:
+		case markers.uint16:
 			return readUint(2);
-		case markers.four:
+		case markers.uint32:
 			return readUint(4);
 		default:
 			return undefined;

@@ -12,21 +12,21 @@ const hyphens = /[\u2010\u2011\u2212]/g;
 /** Zero-width characters, which often come with text copied from web pages and messengers. */
 const invisible = /[\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff]/g;
 
-export interface PlainText {
+export interface NormalisedText {
 	readonly text: string;
 	/** Maps an offset in `text` to the offset in the original. */
 	originalOffset(offset: number): number;
 }
 
 /** Converts exotic line endings to LF, preserving CR LF and the length of the text. */
-export function plainLineEnds(text: string): string {
+export function normaliseLineEnds(text: string): string {
 	return text.replace(lineEnds, "\n");
 }
 
 /** Normalises spaces, hyphens and line endings, and removes invisible characters. */
-export function plainText(original: string): PlainText {
+export function normaliseText(original: string): NormalisedText {
 	const removed = [...original.matchAll(invisible)].map(({ index }) => index);
-	const text = plainLine(plainLineEnds(original));
+	const text = normaliseLine(normaliseLineEnds(original));
 	if (removed.length === 0) return { text, originalOffset: (offset) => offset };
 	return {
 		text,
@@ -42,7 +42,7 @@ export function plainText(original: string): PlainText {
 }
 
 /** Like `normaliseText`, for a single line. */
-export function plainLine(line: string): string {
+export function normaliseLine(line: string): string {
 	return line.replace(spaces, " ").replace(hyphens, "-").replace(invisible, "");
 }
 
@@ -50,24 +50,24 @@ interface LookAlike {
 	readonly characters: string;
 	readonly name: string;
 	/** Either one replacement for all `characters`, or one for each. */
-	readonly instead: string | readonly string[];
+	readonly replacement: string | readonly string[];
 }
 
 const lookAlikes: readonly LookAlike[] = [
-	{ characters: "“”„‟«»″", name: "a curly quotation mark", instead: '"' },
-	{ characters: "‘’‚‛‹›′´", name: "a curly apostrophe", instead: "'" },
-	{ characters: "‒–—―", name: "a long dash", instead: "-" },
-	{ characters: "•·◦▪‣●○", name: "a bullet", instead: "-" },
-	{ characters: "…", name: "an ellipsis", instead: "..." },
-	{ characters: "×", name: "a multiplication sign", instead: "x" },
-	{ characters: "→⇒➔➝", name: "an arrow", instead: "->" },
-	{ characters: "≤≥≠", name: "a mathematical sign", instead: ["<=", ">=", "!="] },
-	{ characters: "АВЕКМНОРСТУХаеорсухіј", name: "a Cyrillic letter", instead: [..."ABEKMHOPCTYXaeopcyxij"] },
-	{ characters: "ΑΒΕΖΗΙΚΜΝΟΡΤΥΧο", name: "a Greek letter", instead: [..."ABEZHIKMNOPTYXo"] },
+	{ characters: "“”„‟«»″", name: "a curly quotation mark", replacement: '"' },
+	{ characters: "‘’‚‛‹›′´", name: "a curly apostrophe", replacement: "'" },
+	{ characters: "‒–—―", name: "a long dash", replacement: "-" },
+	{ characters: "•·◦▪‣●○", name: "a bullet", replacement: "-" },
+	{ characters: "…", name: "an ellipsis", replacement: "..." },
+	{ characters: "×", name: "a multiplication sign", replacement: "x" },
+	{ characters: "→⇒➔➝", name: "an arrow", replacement: "->" },
+	{ characters: "≤≥≠", name: "a mathematical sign", replacement: ["<=", ">=", "!="] },
+	{ characters: "АВЕКМНОРСТУХаеорсухіј", name: "a Cyrillic letter", replacement: [..."ABEKMHOPCTYXaeopcyxij"] },
+	{ characters: "ΑΒΕΖΗΙΚΜΝΟΡΤΥΧο", name: "a Greek letter", replacement: [..."ABEZHIKMNOPTYXo"] },
 ];
 
 /** A probably mistyped character and its offset. */
-export interface Slip {
+export interface Typo {
 	readonly at: number;
 	/** For example `"–" is a long dash; type - instead`. */
 	readonly message: string;
@@ -82,15 +82,15 @@ function fromFullWidth(character: string): string | undefined {
 function explainLookAlike(character: string): string | undefined {
 	const plain = fromFullWidth(character);
 	if (plain !== undefined) return `"${character}" is a full-width character; type ${plain} instead`;
-	for (const { characters, name, instead } of lookAlikes) {
+	for (const { characters, name, replacement } of lookAlikes) {
 		const index = characters.indexOf(character);
-		if (index >= 0) return `"${character}" is ${name}; type ${typeof instead === "string" ? instead : instead[index]} instead`;
+		if (index >= 0) return `"${character}" is ${name}; type ${typeof replacement === "string" ? replacement : replacement[index]} instead`;
 	}
 	return undefined;
 }
 
 /** Finds the first probably mistyped character in a rejected text. */
-export function slipIn(text: string): Slip | undefined {
+export function findTypo(text: string): Typo | undefined {
 	for (let at = 0; at < text.length; at++) {
 		const character = text[at] as string;
 		if (character > "~") {
@@ -112,14 +112,14 @@ function commaMessage(text: string, at: number): string {
 }
 
 /** Suffix for an error message, such as ` ("–" is a long dash; type - instead)`, or empty. */
-export function slipHint(text: string): string {
-	const typo = slipIn(text);
+export function typoHint(text: string): string {
+	const typo = findTypo(text);
 	return typo === undefined ? "" : ` (${typo.message})`;
 }
 
 /** Splits a text into lines, omitting blank lines and `#` comments. */
-export function listedLines(text: string): readonly string[] {
-	return plainLineEnds(text)
+export function contentLines(text: string): readonly string[] {
+	return normaliseLineEnds(text)
 		.split(/\r?\n/)
 		.filter((line) => !/^\s*(#|$)/.test(line));
 }
@@ -155,7 +155,7 @@ function canonicalUnit(unitText: string): string | undefined {
 }
 
 /** Normalises `10 S` and `10 s` to `10s`; returns other text unchanged. */
-export function tidyQuantity(text: string): string {
+export function normaliseQuantity(text: string): string {
 	const [, number, unitText] = /^\s*([+-]?(?:\d+(?:\.\d+)?|\.\d+)(?:e[+-]?\d+)?)\s*([a-zµμ%]+(?:\/s)?)\s*$/i.exec(text) ?? [];
 	const unit = unitText === undefined ? undefined : canonicalUnit(unitText);
 	return unit === undefined ? text : `${number}${unit}`;

@@ -3,7 +3,7 @@
  * per second, parts per million. Text is English and locale-independent.
  */
 import { QuorateError } from "./errors.ts";
-import { slipHint, tidyQuantity } from "./typed-text.ts";
+import { normaliseQuantity, typoHint } from "./typed-text.ts";
 
 declare const brand: unique symbol;
 /** Microseconds on a node's local clock. An unbranded number is simulation time, which programs cannot read. */
@@ -27,7 +27,7 @@ const timeUnits: readonly (readonly [string, number])[] = [
  * @returns whole microseconds, or undefined if the text is not a duration
  */
 export function tryParseDurationUs(text: string): number | undefined {
-	const match = /^([+-]?)(\d+(?:\.\d+)?)(us|ms|s|min|h|d)$/.exec(tidyQuantity(text));
+	const match = /^([+-]?)(\d+(?:\.\d+)?)(us|ms|s|min|h|d)$/.exec(normaliseQuantity(text));
 	if (!match) return undefined;
 	const [, sign, digits, unit] = match;
 	const scale = timeUnits.find(([name]) => name === unit)?.[1];
@@ -40,7 +40,7 @@ export function tryParseDurationUs(text: string): number | undefined {
 export function parseDurationUs(text: string): number {
 	const us = tryParseDurationUs(text);
 	if (us === undefined)
-		throw new QuorateError("usage", `"${text}" is not a duration; type a number and a unit, such as 250us, 10ms, 2s or 1min${slipHint(text)}`);
+		throw new QuorateError("usage", `"${text}" is not a duration; type a number and a unit, such as 250us, 10ms, 2s or 1min${typoHint(text)}`);
 	return us;
 }
 

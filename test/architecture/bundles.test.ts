@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { type PartsOfProgram, programText } from "../../src/main/threads/nodes/node-program.ts";
+import { type PartsManifest, programText } from "../../src/main/threads/nodes/node-program.ts";
 import { registry } from "../../src/os/registry.ts";
 import { builtThreads } from "../support/built-threads.ts";
 import { rootDirectory } from "./files.ts";
@@ -46,7 +46,7 @@ describe("the build output", () => {
 	});
 
 	test("every registered service has a node program chunk", () => {
-		const { services } = JSON.parse(readFileSync(builtThreads.program, "utf8")) as PartsOfProgram;
+		const { services } = JSON.parse(readFileSync(builtThreads.program, "utf8")) as PartsManifest;
 		expect(Object.keys(services).sort()).toEqual([...registry.keys()].sort());
 	});
 

@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { desktopManners } from "../../scripts/electron.mjs";
+import { desktopLaunchConfig } from "../../scripts/electron.mjs";
 import { fetchElectron } from "../../scripts/fetch-electron.mjs";
 import { rootDirectory } from "./files.ts";
 
@@ -111,8 +111,8 @@ describe("the Electron download", () => {
 
 describe("the application is asked to quit", () => {
 	test("by a signal on Linux and macOS", () => {
-		expect(desktopManners("linux", "electron")).toMatchObject({ options: { stdio: "inherit" } });
-		expect(desktopManners("darwin", "electron").askToEnd).toBeUndefined();
+		expect(desktopLaunchConfig("linux", "electron")).toMatchObject({ options: { stdio: "inherit" } });
+		expect(desktopLaunchConfig("darwin", "electron").requestQuit).toBeUndefined();
 	});
 
 	test.runIf(process.platform === "linux")("by a second instance on Windows, where the console's Ctrl-C does not reach it", async () => {
@@ -120,11 +120,11 @@ describe("the application is asked to quit", () => {
 		const program = join(folder, "electron");
 		const argsFile = join(folder, "words");
 		writeFileSync(program, `#!/bin/sh\nprintf '%s\\n' "$@" > "${argsFile}.next"\nmv "${argsFile}.next" "${argsFile}"\n`, { mode: 0o755 });
-		const { options, askToEnd } = desktopManners("win32", program);
+		const { options, requestQuit } = desktopLaunchConfig("win32", program);
 		expect(options).toMatchObject({ stdio: ["ignore", "pipe", "pipe"], env: { ELECTRON_NO_ATTACH_CONSOLE: "1" } });
-		askToEnd?.();
+		requestQuit?.();
 		await expect.poll(() => existsSync(argsFile)).toBe(true);
-		const quitFlag = /quitFlag = "(.*)"/.exec(readFileSync(join(rootDirectory, "src/main/window/endings.ts"), "utf8"))?.[1];
+		const quitFlag = /quitFlag = "(.*)"/.exec(readFileSync(join(rootDirectory, "src/main/window/quit-handlers.ts"), "utf8"))?.[1];
 		expect(readFileSync(argsFile, "utf8").trimEnd().split("\n").at(-1)).toBe(quitFlag);
 		rmSync(folder, { recursive: true, force: true });
 	});

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { needlessExports } from "./exports.ts";
+import { findUnusedExports } from "./exports.ts";
 import { readTree, rootDirectory } from "./files.ts";
 
 /** Exports used without an import: views (found by glob), Vitest setup files, and the Electron stand-in (loaded by a module hook). */
@@ -8,11 +8,11 @@ const isUsedImplicitly = (path: string, name: string): boolean =>
 
 test("every export is imported by another module", () => {
 	const tree = readTree(rootDirectory, ["."], [".ts", ".tsx", ".mjs"]);
-	expect(needlessExports(tree, isUsedImplicitly)).toEqual([]);
+	expect(findUnusedExports(tree, isUsedImplicitly)).toEqual([]);
 });
 
 describe("the unused-export check", () => {
-	const findUnused = (files: { readonly [path: string]: string }): readonly string[] => needlessExports(new Map(Object.entries(files)), isUsedImplicitly);
+	const findUnused = (files: { readonly [path: string]: string }): readonly string[] => findUnusedExports(new Map(Object.entries(files)), isUsedImplicitly);
 	const exporterSource =
 		"export const one = 1;\nexport function two() { return one; }\nexport interface Three { readonly four: Four }\nexport type Four = 4;\n";
 

@@ -4,7 +4,7 @@
  */
 import { posix } from "node:path";
 import type { FileTree } from "./files.ts";
-import { parsed, type SyntaxNode, visit } from "./imports.ts";
+import { parseModule, type SyntaxNode, visit } from "./imports.ts";
 
 /** Imported names by module path. `allNames` stands for an import that lists none, such as `import * as`. */
 type ImportedNames = ReadonlyMap<string, ReadonlySet<string>>;
@@ -72,8 +72,8 @@ function countReferences(text: string, name: string): number {
  * Returns each unused export as `path name`, in file order.
  * @param isUsedImplicitly whether something other than an import in the tree uses the export
  */
-export function needlessExports(tree: FileTree, isUsedImplicitly: (path: string, name: string) => boolean = () => false): readonly string[] {
-	const programs = new Map([...tree].map(([path, text]) => [path, parsed(path, text)]));
+export function findUnusedExports(tree: FileTree, isUsedImplicitly: (path: string, name: string) => boolean = () => false): readonly string[] {
+	const programs = new Map([...tree].map(([path, text]) => [path, parseModule(path, text)]));
 	const importedNames = collectImportedNames(programs);
 	return [...programs].flatMap(([path, program]) => {
 		const names = importedNames.get(path);

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { readTree, rootDirectory } from "./files.ts";
 import { buildImportGraph } from "./import-graph.ts";
-import { describeViolation, entries, type Manifest, violationsIn } from "./import-rules.ts";
+import { checkImportRules, describeViolation, entryPoints, type Manifest } from "./import-rules.ts";
 import { importsOf } from "./imports.ts";
 
 const manifest: Manifest = {
@@ -13,7 +13,7 @@ const manifest: Manifest = {
 
 /** Formatted rule violations of an in-memory file tree. */
 function findViolations(files: Readonly<Record<string, string>>): string[] {
-	return violationsIn(buildImportGraph(new Map(Object.entries(files))), manifest).map(describeViolation);
+	return checkImportRules(buildImportGraph(new Map(Object.entries(files))), manifest).map(describeViolation);
 }
 
 describe("the project's import graph", () => {
@@ -23,7 +23,7 @@ describe("the project's import graph", () => {
 
 	test("obeys every import rule", () => {
 		const projectManifest = JSON.parse(readFileSync(join(rootDirectory, "package.json"), "utf8")) as Manifest;
-		expect(violationsIn(graph, projectManifest).map(describeViolation)).toEqual([]);
+		expect(checkImportRules(graph, projectManifest).map(describeViolation)).toEqual([]);
 	});
 
 	test("contains imports from every layer", () => {
@@ -31,7 +31,7 @@ describe("the project's import graph", () => {
 			const edges = graph.files.filter((path) => path.startsWith(layer)).flatMap((path) => graph.edgesOf.get(path) ?? []);
 			expect(edges.length, layer).toBeGreaterThan(0);
 		}
-		expect(entries.filter((entry) => tree.has(entry)).length).toBeGreaterThan(2);
+		expect(entryPoints.filter((entry) => tree.has(entry)).length).toBeGreaterThan(2);
 	});
 });
 

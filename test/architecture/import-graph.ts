@@ -54,7 +54,7 @@ export function buildImportGraph(tree: FileTree, assets: ReadonlySet<string> = n
  * Returns the shortest import chain from any start to a goal module, including both ends.
  * @param shouldFollow selects the edges to traverse; all by default
  */
-export function chainTo(
+export function findChain(
 	graph: ImportGraph,
 	starts: readonly string[],
 	isGoal: (path: string) => boolean,
@@ -77,11 +77,11 @@ function reconstructPath(predecessors: ReadonlyMap<string, string | undefined>, 
 }
 
 /** Returns the shortest cycle through each module, without duplicates. Each cycle ends with its first module. */
-export function cyclesIn(graph: ImportGraph): readonly (readonly string[])[] {
+export function findCycles(graph: ImportGraph): readonly (readonly string[])[] {
 	const cycles = new Map<string, readonly string[]>();
 	for (const file of graph.files) {
 		const next = (graph.edgesOf.get(file) ?? []).flatMap((edge) => (edge.to.kind === "file" ? [edge.to.path] : []));
-		const returnChain = chainTo(graph, next, (path) => path === file);
+		const returnChain = findChain(graph, next, (path) => path === file);
 		const cycleKey = [...(returnChain ?? [])].sort().join(" ");
 		if (returnChain && !cycles.has(cycleKey)) cycles.set(cycleKey, [file, ...returnChain]);
 	}

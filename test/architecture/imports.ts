@@ -75,7 +75,7 @@ function matchImport(node: SyntaxNode): { readonly source: unknown; readonly typ
  * @param path decides the language (ts, tsx, mjs)
  * @throws Error when the file does not parse
  */
-export function parsed(path: string, text: string): SyntaxNode {
+export function parseModule(path: string, text: string): SyntaxNode {
 	const { program, errors } = parseSync(path, text);
 	const [error] = errors;
 	if (error) throw new Error(`${path} does not parse: ${error.message}`);
@@ -85,7 +85,7 @@ export function parsed(path: string, text: string): SyntaxNode {
 /** @throws Error when the file does not parse */
 export function importsOf(path: string, text: string): ModuleImport[] {
 	const imports: ModuleImport[] = [];
-	visit(parsed(path, text), (node) => {
+	visit(parseModule(path, text), (node) => {
 		const match = matchImport(node);
 		if (match) imports.push({ specifier: literalText(match.source), line: text.slice(0, node.start).split("\n").length, typeOnly: match.typeOnly });
 	});

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { isNodeAtLeast, neededNode, nodePackages } from "../../scripts/node-packages.mjs";
+import { isNodeAtLeast, minNodeVersion, nodePackages } from "../../scripts/node-packages.mjs";
 import { rootDirectory } from "./files.ts";
 
 interface LockEntry {
@@ -59,13 +59,13 @@ describe("npm ci on a fresh machine", () => {
 			const node = entries[`node_modules/${name}`];
 			expect(manifest.optionalDependencies?.[name]).toBe(node?.version);
 			expect([node?.os, node?.cpu, node?.optional].flat()).toEqual([os, cpu, true]);
-			expect(isNodeAtLeast(neededNode, node?.version ?? "")).toBe(true);
+			expect(isNodeAtLeast(minNodeVersion, node?.version ?? "")).toBe(true);
 			expect(existsSync(join(rootDirectory, `node_modules/better-sqlite3/prebuilds/${os}-${cpu}.node`))).toBe(true);
 		},
 	);
 
 	test("rejects Node versions below the minimum", () => {
-		const isSupported = ["20.20.2", "22.14.0", "22.15.0", "24.0.0"].map((version) => isNodeAtLeast(neededNode, version));
+		const isSupported = ["20.20.2", "22.14.0", "22.15.0", "24.0.0"].map((version) => isNodeAtLeast(minNodeVersion, version));
 		expect(isSupported).toEqual([false, false, true, true]);
 	});
 

@@ -1,12 +1,12 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, matchesGlob } from "node:path";
 import { describe, expect, test } from "vitest";
-import { packedFiles, readPacking } from "../support/packing.ts";
+import { packagedFiles, readBuilderConfig } from "../support/packaging.ts";
 import { rootDirectory } from "./files.ts";
 
-const config = readPacking();
+const config = readBuilderConfig();
 const outDirectory = join(rootDirectory, "out");
-const packed = packedFiles(config, "linux", "x64");
+const packed = packagedFiles(config, "linux", "x64");
 const isUnpacked = (path: string): boolean => config.asarUnpack.some((pattern) => matchesGlob(path, pattern));
 
 describe("the packaged application", () => {
@@ -69,7 +69,7 @@ describe("the packaged application", () => {
 		["win", "win32"],
 	] as const)("for %s contains only that platform's native code, on both architectures", (system, prefix) => {
 		for (const arch of ["x64", "arm64"]) {
-			const files = packedFiles(config, system, arch).filter((path) => path.endsWith(".node"));
+			const files = packagedFiles(config, system, arch).filter((path) => path.endsWith(".node"));
 			expect(files).toEqual([`node_modules/better-sqlite3/prebuilds/${prefix}-${arch}.node`]);
 			expect(existsSync(join(rootDirectory, files[0] ?? ""))).toBe(true);
 		}

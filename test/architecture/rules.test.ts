@@ -12,17 +12,17 @@ const files = (pattern: string): readonly string[] => globSync(pattern, { cwd: r
 const testSources = [...files("src/os/**/*.test.ts"), ...files("test/**/*.test.ts")].map(read).join("\n");
 
 /** Per service, maps the keyword that cites a paper in the source to the prefix of its sections in the table. */
-const papers: readonly { readonly service: string; readonly cites: { readonly [keyword: string]: string } }[] = [
-	{ service: "raft", cites: { thesis: "" } },
-	{ service: "membership", cites: { SWIM: "SWIM ", "Accrual Failure Detector": "phi " } },
-	{ service: "quorum-store", cites: { Dynamo: "Dynamo " } },
-	{ service: "pair", cites: { thesis: "thesis ", Leases: "Leases ", "Chubby Lock Service": "Chubby ", Burrows: "Chubby " } },
+const papers: readonly { readonly service: string; readonly prefixes: { readonly [keyword: string]: string } }[] = [
+	{ service: "raft", prefixes: { thesis: "" } },
+	{ service: "membership", prefixes: { SWIM: "SWIM ", "Accrual Failure Detector": "phi " } },
+	{ service: "quorum-store", prefixes: { Dynamo: "Dynamo " } },
+	{ service: "pair", prefixes: { thesis: "thesis ", Leases: "Leases ", "Chubby Lock Service": "Chubby ", Burrows: "Chubby " } },
 ];
 
 interface Rule {
 	readonly sections: readonly string[];
 	readonly name: string;
-	readonly where: readonly string[];
+	readonly files: readonly string[];
 }
 
 function readRules(service: string): readonly Rule[] {
@@ -30,7 +30,7 @@ function readRules(service: string): readonly Rule[] {
 	const rows = table.split("\n").filter((line) => line.startsWith("| "));
 	return rows.slice(2).map((row) => {
 		const [sections = "", name = "", where = ""] = row.slice(2, -2).split(" | ");
-		return { sections: sections.split(", "), name, where: [...where.matchAll(/`([^`]+)`/g)].map(([, file]) => file as string) };
+		return { sections: sections.split(", "), name, files: [...where.matchAll(/`([^`]+)`/g)].map(([, file]) => file as string) };
 	});
 }
 
@@ -46,7 +46,7 @@ function findCitedSections(text: string, keyword: string): Set<string> {
 	return sections;
 }
 
-describe.each(papers.map(({ service, cites }) => [service, cites] as const))("the rule table of %s", (service, cites) => {
+describe.each(papers.map(({ service, prefixes }) => [service, prefixes] as const))("the rule table of %s", (service, cites) => {
 	const rules = readRules(service);
 	const sources = new Map(
 		files(`src/os/${service}/*.ts`)
@@ -67,8 +67,8 @@ describe.each(papers.map(({ service, cites }) => [service, cites] as const))("th
 	});
 
 	test("every file listed for a rule cites the rule's section", () => {
-		const uncited = rules.flatMap(({ sections, where, name }) =>
-			where.filter((file) => !sections.some((section) => citedSections(sources.get(file) ?? "").includes(section))).map((file) => `${name}: ${file}`),
+		const uncited = rules.flatMap(({ sections, files, name }) =>
+			files.filter((file) => !sections.some((section) => citedSections(sources.get(file) ?? "").includes(section))).map((file) => `${name}: ${file}`),
 		);
 		expect(uncited).toEqual([]);
 	});

@@ -3,7 +3,7 @@ import { chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, utimesSy
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { extraInputs, fingerprintOfSources, isBuildFresh, stampPathOf } from "../../scripts/build-state.mjs";
+import { extraInputs, isBuildFresh, sourceFingerprint, stampPathOf } from "../../scripts/build-state.mjs";
 import { formatSummary, readReport } from "../../scripts/test-report.mjs";
 import { rootDirectory } from "./files.ts";
 
@@ -28,7 +28,7 @@ describe("build freshness", () => {
 	});
 
 	const writeStamp = (): void => {
-		write("out/build-stamp.json", JSON.stringify({ fingerprint: fingerprintOfSources(directory) }));
+		write("out/build-stamp.json", JSON.stringify({ fingerprint: sourceFingerprint(directory) }));
 	};
 
 	test("out/ is fresh only after a build", () => {

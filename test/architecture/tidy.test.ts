@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { readTree, rootDirectory } from "./files.ts";
-import { longFiles, untidinessIn } from "./tidy.ts";
+import { findTidyViolations, longFiles } from "./tidy.ts";
 
 const header = "/**\n * What it is for.\n */\n";
 
@@ -8,7 +8,7 @@ describe("the project", () => {
 	const tree = readTree(rootDirectory, ["."], [".ts", ".tsx", ".mjs", ".md", ".css", ".html", ".json", ".yaml", ".yml"]);
 
 	test("passes the tidy rules", () => {
-		expect(untidinessIn(tree)).toEqual([]);
+		expect(findTidyViolations(tree)).toEqual([]);
 	});
 
 	test("lists no unnecessary exception in longFiles", () => {
@@ -18,7 +18,7 @@ describe("the project", () => {
 });
 
 describe("the tidy check", () => {
-	const check = (path: string, text: string): readonly string[] => untidinessIn(new Map([[path, text]]));
+	const check = (path: string, text: string): readonly string[] => findTidyViolations(new Map([[path, text]]));
 
 	test("accepts valid files", () => {
 		expect(check("src/core/event-log.ts", `${header}export const x = 1;\n`)).toEqual([]);

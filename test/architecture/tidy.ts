@@ -55,7 +55,7 @@ const checkHeader: Rule = (path, text) =>
 const rules: readonly Rule[] = [checkLength, checkTrailingSpace, checkFinalNewline, checkLeftovers, checkFileName, checkHeader];
 
 /** Returns each violation as `path message`, in file order. */
-export function untidinessIn(tree: FileTree): readonly string[] {
+export function findTidyViolations(tree: FileTree): readonly string[] {
 	return [...tree].flatMap(([path, text]) =>
 		rules.flatMap((rule) => {
 			const message = rule(path, text);

@@ -84,8 +84,8 @@ test("the guide lists all views and panels in order, and every action on nodes, 
 	const { label: _, ...panels } = strings.side;
 	expect(firstColumnOf("view")).toEqual(Object.values(strings.stage.names));
 	expect(firstColumnOf("panel")).toEqual(Object.values(panels));
-	const { continue: continueLabel, endIt, verify, download, rename, duplicate, trash } = strings.start;
-	const actionLabels = new Set([...menus.map(({ label }) => label), continueLabel, endIt, verify, download, rename, duplicate, trash]);
+	const { continue: continueLabel, endRunAction, verify, download, rename, duplicate, trash } = strings.start;
+	const actionLabels = new Set([...menus.map(({ label }) => label), continueLabel, endRunAction, verify, download, rename, duplicate, trash]);
 	expect(actionLabels.size).toBeGreaterThan(28);
 	expect([...actionLabels].filter((name) => !bold.includes(name))).toEqual([]);
 });

@@ -14,13 +14,13 @@ import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 import { type AssignmentKey, readAssignment, readKey } from "../../src/shared/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../src/shared/assignment/marked-hand-in.ts";
 import { casesOf } from "../../src/shared/assignment/student.ts";
-import { Folder } from "../support/command-line.ts";
+import { TempFolder } from "../support/command-line.ts";
 import { countEchoStarts, withOtherEcho } from "../support/other-version.ts";
 
 const sample = (name: string): string => join(import.meta.dirname, "format-1", name);
 const releasedKey = readKey(readFileSync(sample("kinds.key.json"), "utf8"), "key");
 const planOf = plansOfLabs();
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 
 const mark = (path: string, key = releasedKey, simulator = new LessonSimulator(planOf)): MarkedHandIn =>

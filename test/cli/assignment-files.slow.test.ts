@@ -3,9 +3,9 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { openHandIn } from "../../src/main/assignment/hand-in-file.ts";
 import { pingLesson } from "../support/assignment.ts";
-import { Folder, quorate } from "../support/command-line.ts";
+import { quorate, TempFolder } from "../support/command-line.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 const run = (line: string) => quorate(["assignment", ...line.split(" ")], { cwd: folder.path });
 const read = (name: string): string => readFileSync(folder.file(name), "utf8");

@@ -3,13 +3,13 @@ import { basename, dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type AssignmentKey, readKey } from "../../src/shared/assignment/assignment.ts";
 import { casesOf } from "../../src/shared/assignment/student.ts";
-import { goodAnswers, handInOf, makeTestAssignment, pingLesson } from "../support/assignment.ts";
-import { Folder, quorate } from "../support/command-line.ts";
+import { createHandIn, goodAnswers, makeTestAssignment, pingLesson } from "../support/assignment.ts";
+import { quorate, TempFolder } from "../support/command-line.ts";
 import { edit, forge } from "../support/forged-hand-in.ts";
 import { gradescopeSchema, readCanvasGradebook, readMoodleWorksheet } from "../support/gradebook-readers.ts";
 import { parseCsv } from "../support/strict-csv.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 
 const oddNames = ['=HYPERLINK("http://example.org")', 'Grace "Amazing" Hopper', "Núñez, José Ångström", "+Ada", "李小龍"];
@@ -26,22 +26,22 @@ const out = folder.file("marks.csv");
 const mark = (...args: readonly string[]) => quorate(["mark", handIns, "--key", keyFile, "--out", out, ...args]);
 
 /** Defects of the last seven hand-ins, and the remark expected for each. */
-const defects: readonly { readonly name: string; readonly says: RegExp; make(path: string): Promise<void> | void }[] = [
-	{ name: "Student 19", says: /Events in the file were changed/, make: (path) => forge(path, { records: (words) => words.set([1], 4) }) },
+const defects: readonly { readonly name: string; readonly remark: RegExp; make(path: string): Promise<void> | void }[] = [
+	{ name: "Student 19", remark: /Events in the file were changed/, make: (path) => forge(path, { records: (words) => words.set([1], 4) }) },
 	{
 		name: "Student 20",
-		says: /do not match the seal/,
+		remark: /do not match the seal/,
 		make: (path) => edit(path, `UPDATE fields SET value = replace(value, '"chosen":[0]', '"chosen":[1]') WHERE name = 'handIn'`),
 	},
 	{
 		name: "Student 21",
-		says: /commands in the file do not give these events/,
+		remark: /commands in the file do not give these events/,
 		make: (path) => forge(path, { commands: (all) => all.filter(({ origin }) => origin !== "user") }),
 	},
-	{ name: "Student 22", says: /end of the file is missing/, make: (path) => truncateSync(path, 9_000) },
-	{ name: "Student 23", says: /that of another student/, make: () => {} },
-	{ name: "Student 24", says: /another assignment: Two links/, make: () => {} },
-	{ name: "Student 25", says: /Not marked: made with a newer/, make: (path) => edit(path, "PRAGMA user_version = 3") },
+	{ name: "Student 22", remark: /end of the file is missing/, make: (path) => truncateSync(path, 9_000) },
+	{ name: "Student 23", remark: /that of another student/, make: () => {} },
+	{ name: "Student 24", remark: /another assignment: Two links/, make: () => {} },
+	{ name: "Student 25", remark: /Not marked: made with a newer/, make: (path) => edit(path, "PRAGMA user_version = 3") },
 ];
 
 beforeAll(async () => {
@@ -57,7 +57,7 @@ beforeAll(async () => {
 		const student = { name, number: "" };
 		const { assignment } = key;
 		const otherCase = names.find((candidate) => casesOf(assignment, { name: candidate, number: "" })[0]?.seed !== casesOf(assignment, student)[0]?.seed) ?? "";
-		const path = handInOf({
+		const path = createHandIn({
 			folder: handIns,
 			key: name === "Student 24" ? other : key,
 			student,
@@ -93,7 +93,7 @@ describe("thirty hand-ins, seven of them defective,", () => {
 		const columnIndex = (column: string): number => header.indexOf(column);
 		expect(rows.length).toBe(30);
 		const rowOf = (name: string) => rows.find((row) => row[columnIndex("file")]?.replace(/^'/, "").startsWith(folderOf(name)) === true) ?? [];
-		for (const { name, says } of defects) expect(rowOf(name)[columnIndex("remarks")], name).toMatch(says);
+		for (const { name, remark } of defects) expect(rowOf(name)[columnIndex("remarks")], name).toMatch(remark);
 		for (const name of names.slice(0, 23)) expect([rowOf(name)[columnIndex("points")], rowOf(name)[columnIndex("remarks")]], name).toEqual(["4", ""]);
 		// An unmarkable hand-in gets an empty cell, not 0.
 		for (const name of ["Student 22", "Student 24", "Student 25"]) expect(rowOf(name)[columnIndex("points")], name).toBe("");

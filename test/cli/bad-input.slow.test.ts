@@ -1,8 +1,8 @@
 import { writeFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
-import { Folder, lastObject, quorate, type RunObject } from "../support/command-line.ts";
+import { parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 
 const validLab = `format: 1
@@ -98,7 +98,7 @@ describe("valid edge cases run", () => {
 			"inline",
 			"--json",
 		]);
-		const { messages } = lastObject<RunObject>(finished);
+		const { messages } = parseLastJson<RunJson>(finished);
 		expect(finished.code).toBe(0);
 		expect(messages.delivered).toBe(0);
 		expect(messages.dropped.loss).toBe(messages.sent);

@@ -5,11 +5,11 @@
 import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { Folder, Running } from "../support/command-line.ts";
+import { CliProcess, TempFolder } from "../support/command-line.ts";
 import { recordPing } from "../support/ping-session.ts";
 
 const root = join(import.meta.dirname, "../..");
-const folder = new Folder();
+const folder = new TempFolder();
 const seedFolder = folder.file("given");
 afterAll(() => folder.remove());
 
@@ -30,8 +30,8 @@ function examplesIn(page: string): readonly string[] {
 async function execute(line: string, cwd: string): Promise<void> {
 	const args = (line.match(/(?:"[^"]*"|\S)+/g) ?? []).map((word) => word.replaceAll('"', ""));
 	const isServer = args[0] === "serve";
-	const cli = new Running(isServer ? [...args, "--no-open"] : args, { cwd, env: { QUORATE_LIBRARY: join(cwd, "library") } });
-	if (isServer) await cli.said(/http:\/\//).finally(() => cli.child.kill());
+	const cli = new CliProcess(isServer ? [...args, "--no-open"] : args, { cwd, env: { QUORATE_LIBRARY: join(cwd, "library") } });
+	if (isServer) await cli.waitForOutput(/http:\/\//).finally(() => cli.child.kill());
 	const { code, out, err } = await cli.finished;
 	// A variant exists to make a check fail.
 	if (!isServer) expect(code, `quorate ${line}\n${out.slice(-1_500)}${err}`).toBe(args.includes("--variant") ? 1 : 0);

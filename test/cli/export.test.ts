@@ -1,14 +1,14 @@
 import { existsSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { Folder, lastObject, quorate, Running, type RunObject } from "../support/command-line.ts";
+import { CliProcess, parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 const sessionPath = folder.file("run.quorate");
 let events = 0;
 beforeAll(async () => {
 	const finished = await quorate(["run", "front-door", "--executor", "inline", "--until", "3s", "--save", sessionPath, "--json"]);
-	events = lastObject<RunObject>(finished).events;
+	events = parseLastJson<RunJson>(finished).events;
 });
 
 describe("quorate export", () => {
@@ -45,7 +45,7 @@ describe("quorate export", () => {
 	});
 
 	test("exits quietly when the pipe is closed", async () => {
-		const cli = new Running(["export", sessionPath, "--format", "jsonl"]);
+		const cli = new CliProcess(["export", sessionPath, "--format", "jsonl"]);
 		cli.child.stdout?.once("data", () => cli.child.stdout?.destroy());
 		const { code, err } = await cli.finished;
 		expect({ code, err }).toEqual({ code: 0, err: "" });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { labTopics } from "../../src/shared/lab/topics.ts";
-import { lastObject, quorate } from "../support/command-line.ts";
+import { parseLastJson, quorate } from "../support/command-line.ts";
 
 interface LabsObject {
 	readonly labs: readonly {
@@ -18,7 +18,7 @@ describe("quorate labs", () => {
 	test("--json lists every lab with its parameters and variants, each with the check it breaks", async () => {
 		const finished = await quorate(["labs", "--json"]);
 		expect(finished.code).toBe(0);
-		const { labs } = lastObject<LabsObject>(finished);
+		const { labs } = parseLastJson<LabsObject>(finished);
 		expect(labs.map(({ id }) => id)).toEqual([...labs.map(({ id }) => id)].sort());
 		expect(labs.map(({ id }) => id)).toEqual(expect.arrayContaining(["front-door", "misbehaving", "ping"]));
 		for (const { id, title, shows, topic, checks, variants } of labs) {

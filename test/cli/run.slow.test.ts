@@ -1,16 +1,16 @@
 import { writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { Folder, lastObject, quorate, type RunObject } from "../support/command-line.ts";
+import { parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
 
-async function run(...args: string[]): Promise<RunObject & { readonly code: number | null }> {
+async function run(...args: string[]): Promise<RunJson & { readonly code: number | null }> {
 	const finished = await quorate(["run", ...args, "--json"]);
-	return { ...lastObject<RunObject>(finished), code: finished.code };
+	return { ...parseLastJson<RunJson>(finished), code: finished.code };
 }
 
 describe("quorate run", () => {
 	test("--json prints the result as one object with every documented field", async () => {
 		const finished = await quorate(["run", "ping", "--json"]);
-		const object = lastObject<RunObject>(finished);
+		const object = parseLastJson<RunJson>(finished);
 		expect(finished.code).toBe(0);
 		expect(finished.err).toBe("");
 		expect(finished.out.trimEnd().split("\n")).toHaveLength(1);
@@ -78,7 +78,7 @@ describe("quorate run", () => {
 	});
 
 	test("exits with 5 on a program error, unless the lab expects it", async () => {
-		const folder = new Folder();
+		const folder = new TempFolder();
 		try {
 			const lab = (checks: string): string => `id: bug
 title: Bug

@@ -4,10 +4,10 @@ import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import { newSession, prepareLab } from "../../src/main/run/options.ts";
 import { registry } from "../../src/os/registry.ts";
-import { Folder, lastObject, quorate, Running, type RunObject } from "../support/command-line.ts";
+import { CliProcess, parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
 import { DirectRecorder } from "../support/direct-recorder.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 
 const sessionPath = folder.file("ping.quorate");
@@ -26,7 +26,7 @@ beforeAll(async () => {
 		sessionPath,
 		"--json",
 	]);
-	digest = lastObject<RunObject>(finished).digest;
+	digest = parseLastJson<RunJson>(finished).digest;
 });
 
 describe("a saved run", () => {
@@ -50,7 +50,7 @@ describe("a saved run", () => {
 		expect(out).toMatch(/finished/);
 		expect(out).toMatch(/failed +every-ping-answered/);
 		expect(out).toMatch(/3\.000000s {2}crash server-1 \(lab\)/);
-		const object = lastObject<{ branches: { digest: string; commands: unknown[] }[] }>(await quorate(["info", sessionPath, "--json"]));
+		const object = parseLastJson<{ branches: { digest: string; commands: unknown[] }[] }>(await quorate(["info", sessionPath, "--json"]));
 		expect(object.branches).toHaveLength(1);
 		expect(object.branches[0]?.digest).toBe(digest);
 		expect(object.branches[0]?.commands).toHaveLength(2);
@@ -59,7 +59,7 @@ describe("a saved run", () => {
 	test("replays in time order, one line per event", async () => {
 		const { code, out, err } = await quorate(["replay", sessionPath]);
 		const lines = out.trimEnd().split("\n");
-		const { events } = lastObject<RunObject>(
+		const { events } = parseLastJson<RunJson>(
 			await quorate(["run", "ping", "--executor", "inline", "--at", "3s crash server-1", "--at", "5s restart server-1", "--json"]),
 		);
 		expect(code).toBe(0);
@@ -95,7 +95,7 @@ describe("a saved run", () => {
 	});
 
 	test("replays into a pipe that closes early", async () => {
-		const cli = new Running(["replay", sessionPath]);
+		const cli = new CliProcess(["replay", sessionPath]);
 		cli.child.stdout?.once("data", () => cli.child.stdout?.destroy());
 		const { code, err } = await cli.finished;
 		expect(code).toBe(0);
@@ -128,8 +128,8 @@ describe("an existing file", () => {
 
 	test("that is being written is not replaced, even with --force", async () => {
 		const path = folder.file("busy.quorate");
-		const cli = new Running(["run", "ping", "--executor", "inline", "--speed", "0.1x", "--save", path, "--at", "1ms pause server-1"]);
-		await cli.said(/server-1 paused/);
+		const cli = new CliProcess(["run", "ping", "--executor", "inline", "--speed", "0.1x", "--save", path, "--at", "1ms pause server-1"]);
+		await cli.waitForOutput(/server-1 paused/);
 		const second = await quorate(["run", "ping", "--executor", "inline", "--save", path, "--force"]);
 		const forked = await quorate(["run", "--fork", path, "--from", "0s", "--until", "1s", "--executor", "inline"]);
 		const info = await quorate(["info", path]);
@@ -147,8 +147,8 @@ describe("an existing file", () => {
 describe("an interrupted run", () => {
 	test("ends cleanly on Ctrl-C, with a report, exit code 130 and an intact file", async () => {
 		const path = folder.file("interrupted.quorate");
-		const cli = new Running(["run", "ping", "--executor", "inline", "--speed", "1x", "--save", path, "--at", "10ms pause server-1"]);
-		await cli.said(/server-1 paused/);
+		const cli = new CliProcess(["run", "ping", "--executor", "inline", "--speed", "1x", "--save", path, "--at", "10ms pause server-1"]);
+		await cli.waitForOutput(/server-1 paused/);
 		cli.child.kill("SIGINT");
 		const { code, out } = await cli.finished;
 		expect(code).toBe(130);
@@ -161,15 +161,15 @@ describe("an interrupted run", () => {
 
 	test("leaves a file after kill -9 that opens, replays and verifies up to its last commit", async () => {
 		const path = folder.file("killed.quorate");
-		const cli = new Running(["run", "front-door", "--executor", "inline", "--speed", "2x", "--save", path]);
-		await cli.said(/web-3 is down/);
+		const cli = new CliProcess(["run", "front-door", "--executor", "inline", "--speed", "2x", "--save", path]);
+		await cli.waitForOutput(/web-3 is down/);
 		cli.child.kill("SIGKILL");
 		const { signal } = await cli.finished;
 		expect(signal).toBe("SIGKILL");
 		const copyWithoutWal = folder.file("alone.quorate");
 		copyFileSync(path, copyWithoutWal);
 		expect(await quorate(["info", copyWithoutWal])).toMatchObject({ code: 0, err: "" });
-		const { branches } = lastObject<{ branches: { events: number; finished: boolean; untilUs: number }[] }>(await quorate(["info", path, "--json"]));
+		const { branches } = parseLastJson<{ branches: { events: number; finished: boolean; untilUs: number }[] }>(await quorate(["info", path, "--json"]));
 		expect(branches[0]?.finished).toBe(false);
 		expect(branches[0]?.untilUs).toBeGreaterThan(4_000_000);
 		const replayed = await quorate(["replay", path]);
@@ -183,7 +183,7 @@ describe("an interrupted run", () => {
 	test("reports a full disk and keeps the committed events", async () => {
 		const path = folder.file("full.quorate");
 		// A shell file size limit simulates a full disk. At this speed it is reached after several writes.
-		const cli = new Running(["run", "front-door", "--executor", "inline", "--speed", "5x", "--save", path], { fileKbMax: 600 });
+		const cli = new CliProcess(["run", "front-door", "--executor", "inline", "--speed", "5x", "--save", path], { fileKbMax: 600 });
 		const { code, err, out } = await cli.finished;
 		expect(code).toBe(2);
 		expect(err).toMatch(/^quorate: .*(Disk full|could not write).*\n {2}The run is saved up to the last successful write/);
@@ -196,8 +196,8 @@ describe("an interrupted run", () => {
 	test("loses and duplicates no events when the watchdog restarts it", async () => {
 		const path = folder.file("hung.quorate");
 		const finished = await quorate(["run", "misbehaving", "--variant", "loops", "--executor", "inline", "--watchdog", "700ms", "--save", path, "--json"]);
-		const { digest: runDigest, events } = lastObject<RunObject>(finished);
-		const { branches } = lastObject<{ branches: { events: number; digest: string; finished: boolean; commands: { line: string; origin: string }[] }[] }>(
+		const { digest: runDigest, events } = parseLastJson<RunJson>(finished);
+		const { branches } = parseLastJson<{ branches: { events: number; digest: string; finished: boolean; commands: { line: string; origin: string }[] }[] }>(
 			await quorate(["info", path, "--json"]),
 		);
 		expect(branches).toHaveLength(1);
@@ -216,8 +216,8 @@ describe("--fork", () => {
 		copyFileSync(sessionPath, path);
 		const forked = await quorate(["run", "--fork", path, "--from", "4s", "--at", "6s pause server-1", "--executor", "inline", "--json"]);
 		expect(forked.code).toBe(1);
-		expect(lastObject<RunObject>(forked).digest).not.toBe(digest);
-		const { branches } = lastObject<{ branches: { parent: number; forkUs: number; digest: string; commands: { line: string; origin: string }[] }[] }>(
+		expect(parseLastJson<RunJson>(forked).digest).not.toBe(digest);
+		const { branches } = parseLastJson<{ branches: { parent: number; forkUs: number; digest: string; commands: { line: string; origin: string }[] }[] }>(
 			await quorate(["info", path, "--json"]),
 		);
 		expect(branches.map(({ parent, forkUs }) => [parent, forkUs])).toEqual([
@@ -245,7 +245,7 @@ describe("--fork", () => {
 	test("without new commands reproduces the main branch, also in a separate file", async () => {
 		const path = folder.file("copy.quorate");
 		const forked = await quorate(["run", "--fork", sessionPath, "--from", "4s", "--save", path, "--executor", "inline", "--json"]);
-		expect(lastObject<RunObject>(forked).digest).toBe(digest);
+		expect(parseLastJson<RunJson>(forked).digest).toBe(digest);
 		expect((await quorate(["verify", path])).out).toContain(digest);
 	});
 

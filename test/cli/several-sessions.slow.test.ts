@@ -5,11 +5,11 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
 import { personField } from "../../src/shared/session.ts";
-import { Folder, quorate } from "../support/command-line.ts";
+import { quorate, TempFolder } from "../support/command-line.ts";
 import { withOtherEcho } from "../support/other-version.ts";
 import { recordPing } from "../support/ping-session.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 const handIns = folder.file("hands");
 const handInPath = (name: string): string => join(handIns, name);

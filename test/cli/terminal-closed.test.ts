@@ -2,14 +2,14 @@
 import { readdirSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
-import { Folder, Running } from "../support/command-line.ts";
+import { CliProcess, TempFolder } from "../support/command-line.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 
 test("a run ends cleanly and flushes its file when the terminal closes", async () => {
-	const cli = new Running(["run", "ping", "--executor", "inline", "--speed", "1x", "--save", folder.file("closed.quorate"), "--at", "10ms pause server-1"]);
-	await cli.said(/server-1 paused/);
+	const cli = new CliProcess(["run", "ping", "--executor", "inline", "--speed", "1x", "--save", folder.file("closed.quorate"), "--at", "10ms pause server-1"]);
+	await cli.waitForOutput(/server-1 paused/);
 	for (const signal of ["SIGHUP", "SIGHUP", "SIGTERM"] as const) cli.child.kill(signal);
 	expect((await cli.finished).out).toMatch(/stopped early/);
 	expect(readdirSync(folder.path)).toEqual(["closed.quorate"]);

@@ -25,7 +25,7 @@ afterAll(async () => {
 	rmSync(folder, { recursive: true, force: true });
 });
 
-const availableTargets = targets.filter(([, { whyNot }]) => whyNot === null);
+const availableTargets = targets.filter(([, { skipReason }]) => skipReason === null);
 
 test.each(availableTargets)("on %s, a student hands in one file, and the teacher marks it", async (name, { open }) => {
 	const testFolder = join(folder, name.replaceAll(" ", "-"));
@@ -34,7 +34,7 @@ test.each(availableTargets)("on %s, a student hands in one file, and the teacher
 	) as [string, string, string, string];
 	mkdirSync(testFolder);
 	writeFileSync(lesson, pingLesson);
-	const { page, close, saved, chosen } = await open(browser, { folder: testFolder, colours: "light" });
+	const { page, close, saveFile, chooseFile } = await open(browser, { folder: testFolder, colours: "light" });
 	const driver = new WindowDriver(page);
 	const nextButton = page.locator(".lesson-foot .go");
 
@@ -48,15 +48,15 @@ test.each(availableTargets)("on %s, a student hands in one file, and the teacher
 	await page.getByLabel("Question 4: Why does client-1 wait?").fill("5");
 	await page.getByText("5 questions, 13 points in total").waitFor();
 	await driver.button("Make the assignment").click();
-	copyFileSync(await saved(() => driver.button("Save the assignment…").click()), assignmentFile);
-	copyFileSync(await saved(() => driver.button("Save the key…").click()), keyFile);
+	copyFileSync(await saveFile(() => driver.button("Save the assignment…").click()), assignmentFile);
+	copyFileSync(await saveFile(() => driver.button("Save the key…").click()), keyFile);
 	const key = readKey(readFileSync(keyFile, "utf8"), "key");
 	expect(key.points).toEqual({ "one-link/why": 5 });
 	await page.keyboard.press("Escape");
 	await page.locator(".home").click();
 
 	// The student
-	await chosen(assignmentFile, () => page.getByRole("button", { name: /Open a file/ }).click());
+	await chooseFile(assignmentFile, () => page.getByRole("button", { name: /Open a file/ }).click());
 	await page.getByLabel("Your name").fill("Ada Lovelace");
 	await driver.button("Begin").click();
 	await page.getByRole("button", { name: /^One link/ }).click();
@@ -73,7 +73,7 @@ test.each(availableTargets)("on %s, a student hands in one file, and the teacher
 	await page.locator(".home").click();
 	await page.getByText("Name: Ada Lovelace").waitFor();
 	expect(await page.locator(".hand-in-answers").innerText()).toContain("The answer takes time.");
-	copyFileSync(await saved(() => driver.button(/Save the file to hand in/).click()), handedIn);
+	copyFileSync(await saveFile(() => driver.button(/Save the file to hand in/).click()), handedIn);
 	const marked = markHandIn({ path: handedIn, file: "ada", hash: "", platformId: null, name: "" }, key, new LessonSimulator(plansOfLabs()));
 	expect(marked.flags).toEqual([]);
 	expect(marked.questions.map(({ question, state }) => `${question} ${state}`)).toEqual([
@@ -116,7 +116,7 @@ test.each(availableTargets)("on %s, a student hands in one file, and the teacher
 	writeFileSync(worksheet, "Identifier,Full name,Grade,Maximum grade,Feedback comments\r\nParticipant 12,Ada Lovelace,,100.00,\r\n");
 	await driver.button("Save the marks…").click();
 	await page.getByRole("menuitem", { name: "Moodle: grading worksheet…" }).click();
-	const filled = await saved(() => page.getByLabel("Open the downloaded file…").last().setInputFiles(worksheet));
+	const filled = await saveFile(() => page.getByLabel("Open the downloaded file…").last().setInputFiles(worksheet));
 	expect(readFileSync(filled, "utf8")).toContain(`Participant 12,Ada Lovelace,${(points ?? 0) + 5},100.00,`);
 	await page.getByText("a maximum of 100 points").waitFor();
 

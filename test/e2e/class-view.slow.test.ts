@@ -1,16 +1,16 @@
 /** Class view for a projector: the teacher counts votes, the class discusses and votes again, then the lab runs. */
 import { expect, test } from "vitest";
-import { holdWindow } from "./window-fixture.ts";
+import { setUpWindow } from "./window-fixture.ts";
 
-const { hand } = holdWindow();
+const { driver } = setUpWindow();
 
 test("a class votes twice, and sees what happened beside both votes", async () => {
-	const { page } = hand;
+	const { page } = driver;
 	const nextButton = page.locator(".lesson-foot .go");
-	await hand.openLesson("Who has my file?");
-	await hand.button("More").click();
+	await driver.openLesson("Who has my file?");
+	await driver.button("More").click();
 	await page.getByRole("menuitem", { name: "Class view" }).click();
-	await hand.button("Save the file").click();
+	await driver.button("Save the file").click();
 	await page.locator(".stage-view").waitFor();
 	await page.locator(".shows-text").waitFor();
 
@@ -19,10 +19,10 @@ test("a class votes twice, and sees what happened beside both votes", async () =
 	const [errorOption, opensOption] = ["“I get an error.”", "“The file opens after a few seconds.”"];
 	await page.getByLabel(`Hands for ${errorOption}, First vote`).fill("12");
 	await page.getByLabel(`Hands for ${opensOption}, First vote`).fill("4");
-	await hand.button(`One more hand for ${opensOption}`).click();
+	await driver.button(`One more hand for ${opensOption}`).click();
 	await page.getByText("17 answers").waitFor();
-	expect(await hand.axe()).toEqual([]);
-	await hand.button("Discuss").click();
+	expect(await driver.axe()).toEqual([]);
+	await driver.button("Discuss").click();
 	await page.getByText("Talk to your neighbour for two minutes.", { exact: false }).waitFor();
 	await page.getByLabel(`Hands for ${opensOption}, After the discussion`).fill("15");
 	expect(await page.getByLabel(`Hands for ${errorOption}, First vote`).innerText()).toBe("12");
@@ -37,8 +37,8 @@ test("a class votes twice, and sees what happened beside both votes", async () =
 	expect(await votes.count()).toBeGreaterThan(0);
 	expect(await votes.allInnerTexts()).toContainEqual(expect.stringContaining("15"));
 
-	await hand.button("More").click();
+	await driver.button("More").click();
 	await page.getByRole("menuitem", { name: "End class view" }).click();
 	await page.locator(".stage-view").waitFor();
-	expect(await hand.axe()).toEqual([]);
+	expect(await driver.axe()).toEqual([]);
 });

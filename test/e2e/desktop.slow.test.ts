@@ -11,20 +11,20 @@ import { windowFrameBytesMax } from "../../src/shared/contract/limits.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { openBrowser } from "../support/browser.ts";
 import { quorate } from "../support/command-line.ts";
-import { DesktopDouble, type DesktopOptions } from "../support/electron-double/desktop.ts";
-import { packedFiles, readPacking } from "../support/packing.ts";
+import { type DesktopOptions, DesktopStandIn } from "../support/electron-double/desktop.ts";
+import { packagedFiles, readBuilderConfig } from "../support/packaging.ts";
 import { WindowDriver } from "./window-driver.ts";
 
 const frameChannel = "quorate:frame";
 const pageUrl = "app://quorate/";
-/** Copied from src/main/window/endings.ts, which only Electron can load. */
+/** Copied from src/main/window/quit-handlers.ts, which only Electron can load. */
 const endSwitch = "--end-quorate";
 const hello = writeFrame({ kind: "hello", contractVersion });
 
 let browser: Browser;
 let folder: string;
 let homework: string;
-let desktop: DesktopDouble;
+let desktop: DesktopStandIn;
 
 beforeAll(async () => {
 	browser = await openBrowser();
@@ -38,17 +38,17 @@ afterAll(async () => {
 });
 
 let launchCount = 0;
-async function start(words: readonly string[] = [], options: Pick<DesktopOptions, "root" | "openedFirst"> = {}): Promise<Page> {
+async function start(args: readonly string[] = [], options: Pick<DesktopOptions, "root" | "launchFile"> = {}): Promise<Page> {
 	const testFolder = join(folder, String(++launchCount));
 	mkdirSync(testFolder);
-	desktop = await DesktopDouble.open({
+	desktop = await DesktopStandIn.open({
 		browser,
 		folder: join(testFolder, "electron"),
 		libraryFolder: join(testFolder, "library"),
-		words,
+		args,
 		...options,
 	});
-	return new WindowDriver(await desktop.frontPage(0)).page;
+	return new WindowDriver(await desktop.focusedPage(0)).page;
 }
 
 /** Waits for the lab screen. */
@@ -233,7 +233,7 @@ describe("opening files", () => {
 	test("opens a file passed to a second instance, relative to its working directory", async () => {
 		const page = await start();
 		await page.locator(".card").first().waitFor();
-		expect(await desktop.startAgain(["homework.quorate"], folder)).toBe(0);
+		expect(await desktop.startSecondInstance(["homework.quorate"], folder)).toBe(0);
 		await waitForSession(page);
 		expect(desktop.pages).toHaveLength(1);
 	});
@@ -246,7 +246,7 @@ describe("opening files", () => {
 	});
 
 	test("opens a file that the OS sends before the app is ready", async () => {
-		await waitForSession(await start([], { openedFirst: homework }));
+		await waitForSession(await start([], { launchFile: homework }));
 		expect(desktop.pages).toHaveLength(1);
 	});
 
@@ -254,15 +254,15 @@ describe("opening files", () => {
 		const page = await start();
 		await page.locator(".card").first().waitFor();
 		desktop.minimize();
-		expect(await desktop.startAgain([], folder)).toBe(0);
-		expect(await desktop.frontPage(0)).toBe(page);
+		expect(await desktop.startSecondInstance([], folder)).toBe(0);
+		expect(await desktop.focusedPage(0)).toBe(page);
 		expect(desktop.pages).toHaveLength(1);
 	});
 
 	test("opens a file from the OS only in the front window", async () => {
 		await start();
 		await desktop.clickMenu("File", "New Window");
-		const pages = [await desktop.page(0), await desktop.frontPage(1)] as const;
+		const pages = [await desktop.page(0), await desktop.focusedPage(1)] as const;
 		for (const page of pages) await page.locator(".card").first().waitFor();
 		desktop.openFile(homework);
 		await waitForSession(pages[1]);
@@ -303,14 +303,14 @@ describe("opening files", () => {
 
 test("the packaged files suffice to open a session and run a lab", async () => {
 	const root = join(folder, "packed");
-	const files = packedFiles(readPacking(), process.platform === "darwin" ? "mac" : process.platform === "win32" ? "win" : "linux", process.arch);
+	const files = packagedFiles(readBuilderConfig(), process.platform === "darwin" ? "mac" : process.platform === "win32" ? "win" : "linux", process.arch);
 	for (const path of files) cpSync(join(rootDirectory, path), join(root, path));
 	const page = await start([homework], { root });
 	await waitForSession(page);
 	await page.getByRole("button", { name: "All labs and sessions" }).click();
 	const driver = new WindowDriver(page);
 	await driver.start("front-door", "Start");
-	await driver.rowTakes("web-1", /^[1-9]/);
+	await driver.waitForRowRate("web-1", /^[1-9]/);
 	expect(driver.troubles).toEqual([]);
 	expect(await desktop.quit()).toBe(0);
 	expect(desktop.errors).toBe("");
@@ -323,7 +323,7 @@ describe("shutdown", () => {
 		page = await start();
 		driver = new WindowDriver(page);
 		await driver.start("front-door", "Start");
-		await driver.rowTakes("web-1", /^[1-9]/);
+		await driver.waitForRowRate("web-1", /^[1-9]/);
 	});
 	afterEach(() => desktop.close());
 
@@ -356,7 +356,7 @@ describe("shutdown", () => {
 	});
 
 	test("a quit request from a second instance, as sent by the Windows launcher, closes recordings and exits", async () => {
-		expect(await desktop.startAgain([endSwitch], folder)).toBe(0);
+		expect(await desktop.startSecondInstance([endSwitch], folder)).toBe(0);
 		expect(await desktop.ended).toBe(0);
 		await expectClosed();
 	});
@@ -380,7 +380,7 @@ describe("shutdown", () => {
 		desktop.crash();
 		await isLoaded;
 		await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
-		await driver.rowTakes("web-1", /^[1-9]/);
+		await driver.waitForRowRate("web-1", /^[1-9]/);
 		for (let i = 0; i < 10; i++) desktop.crash();
 		await desktop.state();
 		expect(desktop.reloads).toBe(5);

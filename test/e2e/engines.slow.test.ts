@@ -5,7 +5,7 @@ import { openWebLab, type WebLab } from "../../src/main/web/web-lab.ts";
 import { describeLab } from "../../src/shared/lab/compile.ts";
 import type { LessonBlock, LessonStep } from "../../src/shared/lesson/lesson.ts";
 import { browserEngines } from "../support/browser-engines.ts";
-import { Folder } from "../support/command-line.ts";
+import { TempFolder } from "../support/command-line.ts";
 import { labText } from "../support/lab-run.ts";
 import { EngineDriver } from "./engine-driver.ts";
 
@@ -61,12 +61,12 @@ async function completeStep(driver: EngineDriver, { heading, blocks }: LessonSte
 
 for (const { name, skipReason, open } of browserEngines) {
 	describe.skipIf(skipReason)(skipReason === null ? name : `${name} [NOT RUN: ${skipReason}]`, () => {
-		let folder: Folder;
+		let folder: TempFolder;
 		let lab: WebLab;
 		let driver: EngineDriver;
 
 		beforeAll(async () => {
-			folder = new Folder();
+			folder = new TempFolder();
 			lab = await openWebLab({ libraryFolder: folder.file("library"), executor: "inline" });
 			driver = new EngineDriver(await open(folder.path));
 			await driver.open(lab.host.url);

@@ -1,44 +1,44 @@
 /** Completes every lesson by mouse, using the built-in help for tasks, and checks for clipped content and axe violations. */
 import { afterEach, beforeAll, expect, test } from "vitest";
 import { lessonIds, readLesson } from "../../src/main/run/lesson-catalog.ts";
-import { cutOff } from "../support/cut-off.ts";
+import { findClipped } from "../support/clipping.ts";
 import { Student } from "./student.ts";
-import { holdWindow } from "./window-fixture.ts";
+import { setUpWindow } from "./window-fixture.ts";
 
-const { hand } = holdWindow();
-const student = new Student(hand, "mouse");
+const { driver } = setUpWindow();
+const student = new Student(driver, "mouse");
 /** Layouts already checked by axe, which is slow and would find the same in the next lesson. */
 const checkedLayouts = new Set<string>();
 /** Their optional parts are slow and draw nothing new. test/lessons covers their tasks. */
 const expensiveLessons: readonly string[] = ["fifty-servers", "files-on-cheap-drives"];
 
-beforeAll(() => hand.page.clock.install());
+beforeAll(() => driver.page.clock.install());
 // Also after a failure, so that the next lesson starts from the list.
 afterEach(async () => {
-	if ((await hand.page.locator(".lesson-screen").count()) > 0) await hand.page.locator(".home").click();
+	if ((await driver.page.locator(".lesson-screen").count()) > 0) await driver.page.locator(".home").click();
 });
 
 test.each(lessonIds())("%s", async (id) => {
 	const { lesson } = readLesson(id);
 	const problems: string[] = [];
-	const look = async (state: string): Promise<void> => {
-		for (const line of await cutOff(hand.page)) problems.push(`${state}: ${line}`);
-		const layout = await hand.page
+	const onState = async (state: string): Promise<void> => {
+		for (const line of await findClipped(driver.page)) problems.push(`${state}: ${line}`);
+		const layout = await driver.page
 			.locator(".stage-view, .lesson-words > *")
 			.evaluateAll((elements) => elements.map((element) => String((element as unknown as { readonly className: string }).className)).join());
 		if (checkedLayouts.has(layout)) return;
 		checkedLayouts.add(layout);
-		for (const { rule, html } of await hand.axe()) problems.push(`${state}: ${rule} ${html.join(" ")}`);
+		for (const { rule, html } of await driver.axe()) problems.push(`${state}: ${rule} ${html.join(" ")}`);
 	};
-	await student.learn(lesson, { look });
+	await student.learn(lesson, { onState });
 	if (!expensiveLessons.includes(id)) {
-		await hand.button("Try the extra part").click();
-		await student.continueToSummary(lesson, { look });
+		await driver.button("Try the extra part").click();
+		await student.continueToSummary(lesson, { onState });
 	}
 	expect(problems).toEqual([]);
-	await hand.page.locator(".home").click();
-	await hand.page
-		.locator(".stop", { has: hand.page.getByText(lesson.title, { exact: true }) })
+	await driver.page.locator(".home").click();
+	await driver.page
+		.locator(".stop", { has: driver.page.getByText(lesson.title, { exact: true }) })
 		.getByText("Done")
 		.waitFor();
 });

@@ -8,7 +8,7 @@ import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { windowFrameBytesMax } from "../../src/shared/contract/limits.ts";
 import { openBrowser } from "../support/browser.ts";
-import { Running } from "../support/command-line.ts";
+import { CliProcess } from "../support/command-line.ts";
 import { WindowDriver } from "./window-driver.ts";
 
 /** Attacker-controlled host names that resolve to loopback (DNS rebinding). */
@@ -17,7 +17,7 @@ const reboundHosts = ["evil.example", "rebound.example"] as const;
 let browser: Browser;
 let context: BrowserContext;
 let folder: string;
-let lab: Running;
+let lab: CliProcess;
 let base: URL;
 let driver: WindowDriver;
 let attackerServer: Server;
@@ -26,12 +26,12 @@ let attackerPort: number;
 beforeAll(async () => {
 	browser = await openBrowser(reboundHosts.map((name) => `MAP ${name} 127.0.0.1`));
 	folder = mkdtempSync(join(tmpdir(), "quorate-hostile-"));
-	lab = new Running(["serve", "--no-open", "--library", folder], { cwd: folder });
+	lab = new CliProcess(["serve", "--no-open", "--library", folder], { cwd: folder });
 	let out = "";
 	lab.child.stdout?.on("data", (text: string) => {
 		out += text;
 	});
-	await lab.said(/token=\S+\n/);
+	await lab.waitForOutput(/token=\S+\n/);
 	base = new URL(out.trim());
 	context = await browser.newContext();
 	const page = await context.newPage();

@@ -1,16 +1,16 @@
 /** The command line below a lesson's drawing. */
 import { expect, test } from "vitest";
 import { eventually } from "./window-driver.ts";
-import { holdWindow } from "./window-fixture.ts";
+import { setUpWindow } from "./window-fixture.ts";
 
-const fixture = holdWindow();
-const { hand } = fixture;
+const fixture = setUpWindow();
+const { driver } = fixture;
 
 test("a student finishes the first lesson despite a typo, a restart and reloads", async () => {
-	const { page } = hand;
+	const { page } = driver;
 	const nextButton = page.locator(".lesson-foot .go");
 	const waitForNextLabel = (text: string | RegExp): Promise<void> => expect.poll(() => nextButton.innerText(), eventually).toMatch(text);
-	await hand.openLesson("Who has my file?");
+	await driver.openLesson("Who has my file?");
 	await nextButton.click();
 	await waitForNextLabel("Choose an answer");
 	const transcript = page.getByRole("region", { name: "Commands and answers" });
@@ -34,11 +34,11 @@ test("a student finishes the first lesson despite a typo, a restart and reloads"
 	await input.fill("open budgte.pdf");
 	await input.press("Enter");
 	await page.getByText("Not done yet.").waitFor();
-	expect(await hand.axe()).toEqual([]);
-	await hand.button("Restart this step").click();
+	expect(await driver.axe()).toEqual([]);
+	await driver.button("Restart this step").click();
 	await transcript.getByText("open budgte.pdf").waitFor({ state: "detached" });
 	await page.getByRole("button", { name: /^ireland-1, / }).click();
-	await hand.button("Crash").click();
+	await driver.button("Crash").click();
 	await page.getByText("Not done yet.").waitFor();
 	await fixture.lab.reload();
 	await input.fill("open budget.pdf");
@@ -53,6 +53,6 @@ test("a student finishes the first lesson despite a typo, a restart and reloads"
 	expect(await page.getByRole("textbox").inputValue()).toBe("It fails.");
 	await nextButton.click();
 	await page.locator(".lesson-summary").getByText("location transparency").waitFor();
-	await hand.button(/^Next lesson/).click();
+	await driver.button(/^Next lesson/).click();
 	await page.getByText("Before you start").waitFor();
 });

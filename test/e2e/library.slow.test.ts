@@ -4,37 +4,37 @@ import { join } from "node:path";
 import { afterAll, expect, test, vi } from "vitest";
 import { startRoute } from "../../src/renderer/state/route.ts";
 import { record } from "../support/command-line.ts";
-import { holdWindow } from "./window-fixture.ts";
+import { setUpWindow } from "./window-fixture.ts";
 
-const fixture = holdWindow({
+const fixture = setUpWindow({
 	async prepare({ library }) {
 		vi.stubEnv("QUORATE_ANSWERS", "off");
 		await record(join(library, "old.quorate"), ["ping"]);
 	},
 });
-const { hand } = fixture;
+const { driver } = fixture;
 
 afterAll(() => void vi.unstubAllEnvs());
 
 test("with answers off, neither a button nor an old history entry leads to the teacher's page", async () => {
-	await hand.page.locator(".to-labs").waitFor();
-	await hand.page.evaluate(`history.replaceState(${JSON.stringify({ ...startRoute, page: "teacher" })}, "")`);
+	await driver.page.locator(".to-labs").waitFor();
+	await driver.page.evaluate(`history.replaceState(${JSON.stringify({ ...startRoute, page: "teacher" })}, "")`);
 	await fixture.lab.reload();
-	await hand.page.locator(".stop").first().waitFor();
-	expect(await hand.button(/For teachers/).count()).toBe(0);
+	await driver.page.locator(".stop").first().waitFor();
+	expect(await driver.button(/For teachers/).count()).toBe(0);
 });
 
 test("the trash is emptied only after confirmation", async () => {
 	const trashed = (): string[] => readdirSync(join(fixture.library, ".trash"));
-	await hand.toLabs();
-	await hand.page.getByText(/^Size: [1-9]/).waitFor();
-	await hand.page.locator(".session-open").press("Delete");
-	await hand.button("Empty trash…").click();
-	await hand.page.getByText("This deletes 1 session (").waitFor();
-	await hand.button("Cancel").click();
+	await driver.toLabs();
+	await driver.page.getByText(/^Size: [1-9]/).waitFor();
+	await driver.page.locator(".session-open").press("Delete");
+	await driver.button("Empty trash…").click();
+	await driver.page.getByText("This deletes 1 session (").waitFor();
+	await driver.button("Cancel").click();
 	expect(trashed()).toHaveLength(1);
-	await hand.button("Empty trash…").click();
-	await hand.button("Empty trash").click();
-	await hand.page.getByText(/^Trash:/).waitFor({ state: "detached" });
+	await driver.button("Empty trash…").click();
+	await driver.button("Empty trash").click();
+	await driver.page.getByText(/^Trash:/).waitFor({ state: "detached" });
 	expect(trashed()).toEqual([]);
 });

@@ -7,14 +7,14 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { menuActions } from "../../src/shared/contract/pushes.ts";
 import { openBrowser } from "../support/browser.ts";
 import { quorate } from "../support/command-line.ts";
-import { DesktopDouble } from "../support/electron-double/desktop.ts";
+import { DesktopStandIn } from "../support/electron-double/desktop.ts";
 import { WindowDriver } from "./window-driver.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-menus-"));
 const homework = join(folder, "homework.quorate");
 const essay = join(folder, "essay.quorate");
 let browser: Browser;
-let desktop: DesktopDouble;
+let desktop: DesktopStandIn;
 let page: Page;
 let driver: WindowDriver;
 
@@ -23,8 +23,8 @@ beforeAll(async () => {
 	await quorate(["run", "ping", "--save", homework, "--speed", "max"]);
 	browser = await openBrowser();
 	mkdirSync(join(folder, "library"));
-	desktop = await DesktopDouble.open({ browser, folder: join(folder, "electron"), libraryFolder: join(folder, "library") });
-	driver = new WindowDriver(await desktop.frontPage(0));
+	desktop = await DesktopStandIn.open({ browser, folder: join(folder, "electron"), libraryFolder: join(folder, "library") });
+	driver = new WindowDriver(await desktop.focusedPage(0));
 	page = driver.page;
 	await page.locator(".card").first().waitFor();
 });
@@ -41,40 +41,40 @@ const closeDialog = async (name: string): Promise<void> => {
 };
 
 /** Menu path and expected effect of each action. The tests run in this order and share one window. */
-const items: { readonly [action in (typeof menuActions)[number]]: { readonly labels: readonly [string, string]; does(): Promise<unknown> } } = {
-	about: { labels: ["Help", "About Quorate"], does: () => page.locator(".notice", { hasText: /^Quorate \d+\.\d+\.\d+, engine \d+/ }).waitFor() },
+const items: { readonly [action in (typeof menuActions)[number]]: { readonly labels: readonly [string, string]; waitForEffect(): Promise<unknown> } } = {
+	about: { labels: ["Help", "About Quorate"], waitForEffect: () => page.locator(".notice", { hasText: /^Quorate \d+\.\d+\.\d+, engine \d+/ }).waitFor() },
 	shortcuts: {
 		labels: ["Help", "Keyboard Shortcuts"],
-		async does() {
+		async waitForEffect() {
 			await dialog("Keyboard shortcuts").waitFor();
 			await closeDialog("Keyboard shortcuts");
 		},
 	},
-	open: { labels: ["File", "Open…"], does: () => page.getByRole("heading", { level: 1, name: "Ping" }).waitFor() },
+	open: { labels: ["File", "Open…"], waitForEffect: () => page.getByRole("heading", { level: 1, name: "Ping" }).waitFor() },
 	export: {
 		labels: ["File", "Export…"],
-		async does() {
+		async waitForEffect() {
 			await dialog("Export").waitFor();
 			await closeDialog("Export");
 		},
 	},
 	palette: {
 		labels: ["View", "Command Palette…"],
-		async does() {
+		async waitForEffect() {
 			await dialog("Command").waitFor();
 			await closeDialog("Command");
 		},
 	},
-	toggleTheme: { labels: ["View", "Light or Dark"], does: () => page.locator('html[data-theme="dark"]').waitFor() },
-	verify: { labels: ["File", "Verify"], does: () => page.getByText("Verified: all events match.").waitFor() },
-	undo: { labels: ["Edit", "Undo in New Branch"], does: () => page.getByText("There is no command to undo.").waitFor() },
-	newRun: { labels: ["File", "New Run…"], does: () => page.locator(".card").first().waitFor() },
+	toggleTheme: { labels: ["View", "Light or Dark"], waitForEffect: () => page.locator('html[data-theme="dark"]').waitFor() },
+	verify: { labels: ["File", "Verify"], waitForEffect: () => page.getByText("Verified: all events match.").waitFor() },
+	undo: { labels: ["Edit", "Undo in New Branch"], waitForEffect: () => page.getByText("There is no command to undo.").waitFor() },
+	newRun: { labels: ["File", "New Run…"], waitForEffect: () => page.locator(".card").first().waitFor() },
 };
 
-test.each(Object.entries(items))("%s", async (action, { labels, does }) => {
+test.each(Object.entries(items))("%s", async (action, { labels, waitForEffect }) => {
 	if (action === "open") desktop.answer("open", homework);
 	await desktop.clickMenu(...labels);
-	await does();
+	await waitForEffect();
 	expect(driver.troubles).toEqual([]);
 });
 

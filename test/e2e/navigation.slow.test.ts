@@ -4,22 +4,22 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { makeTestAssignment } from "../support/assignment.ts";
 import { eventually } from "./window-driver.ts";
-import { holdWindow } from "./window-fixture.ts";
+import { setUpWindow } from "./window-fixture.ts";
 
-const fixture = holdWindow({ anew: "folder" });
-const { hand } = fixture;
+const fixture = setUpWindow({ perTest: "folder" });
+const { driver } = fixture;
 
 async function expectShown(selector: string): Promise<void> {
-	await expect.poll(() => hand.page.locator(selector).count(), eventually).toBe(1);
+	await expect.poll(() => driver.page.locator(selector).count(), eventually).toBe(1);
 }
 
 async function press(button: "goBack" | "goForward" | "reload", selector: string): Promise<void> {
-	await hand.page[button]();
+	await driver.page[button]();
 	await expectShown(selector);
 }
 
 test("Back, Forward and Reload work across the start page, the labs and a run", async () => {
-	await hand.start("ping", "Start paused");
+	await driver.start("ping", "Start paused");
 	await press("reload", ".lab");
 	await press("goBack", ".labs-page");
 	await press("goBack", "main.start");
@@ -31,9 +31,9 @@ test("Back, Forward and Reload work across the start page, the labs and a run", 
 test("Back, Forward and Reload work across the teacher's pages and keep the opened key", async () => {
 	const path = join(fixture.folder, "key.json");
 	writeFileSync(path, JSON.stringify(await makeTestAssignment({ seeds: 1 })));
-	await hand.button(/For teachers/).click();
-	await hand.button(/^Mark/).click();
-	await hand.page.locator(".marking input[type=file]").setInputFiles(path);
+	await driver.button(/For teachers/).click();
+	await driver.button(/^Mark/).click();
+	await driver.page.locator(".marking input[type=file]").setInputFiles(path);
 	const keyOpenedSelector = ".marking input[webkitdirectory]";
 	await expectShown(keyOpenedSelector);
 	await press("reload", keyOpenedSelector);
@@ -42,19 +42,19 @@ test("Back, Forward and Reload work across the teacher's pages and keep the open
 });
 
 test("Back returns from Explore to its lesson, also after a reload", async () => {
-	await hand.openLesson("Who has my file?");
+	await driver.openLesson("Who has my file?");
 	await expectShown(".lesson");
 	await press("reload", ".lesson");
-	await hand.page.locator(".lesson-foot .go").click();
+	await driver.page.locator(".lesson-foot .go").click();
 	// Explore is locked until the prediction has been run.
-	await hand.page.locator(".lesson input[type=radio]").first().check();
-	await hand.page.locator(".lesson-foot .go").click();
-	await hand.page
+	await driver.page.locator(".lesson input[type=radio]").first().check();
+	await driver.page.locator(".lesson-foot .go").click();
+	await driver.page
 		.getByText(/^Step 3 of/)
 		.first()
 		.waitFor();
-	await hand.button(/^More/).click();
-	await hand.page.getByRole("menuitem", { name: "Explore with all tools" }).click();
+	await driver.button(/^More/).click();
+	await driver.page.getByRole("menuitem", { name: "Explore with all tools" }).click();
 	await expectShown(".to-lesson");
 	await press("goBack", ".lesson");
 	await press("goForward", ".to-lesson");
@@ -66,18 +66,18 @@ test("Back returns from Explore to its lesson, also after a reload", async () =>
 test("an assignment and its lesson survive a reload", async () => {
 	const path = join(fixture.folder, "assignment.json");
 	writeFileSync(path, JSON.stringify((await makeTestAssignment({ seeds: 1 })).assignment));
-	await fixture.lab.chosen(path, () => hand.button(/Open a file/).click());
-	await hand.page.getByLabel("Your name").fill("Student A");
-	await hand.button("Begin").click();
+	await fixture.lab.chooseFile(path, () => driver.button(/Open a file/).click());
+	await driver.page.getByLabel("Your name").fill("Student A");
+	await driver.button("Begin").click();
 	await expectShown(".hand-in");
 	await press("reload", ".hand-in");
-	await hand.button(/^One link/).click();
+	await driver.button(/^One link/).click();
 	await expectShown(".lesson");
 	await press("reload", ".lesson");
 	await press("goBack", ".hand-in");
 	await press("goBack", "main.start");
 	await press("goForward", ".hand-in");
-	await hand.page.evaluate("sessionStorage.clear()");
+	await driver.page.evaluate("sessionStorage.clear()");
 	await press("reload", "main.start");
-	await hand.page.getByText("Open the file of the assignment again").first().waitFor();
+	await driver.page.getByText("Open the file of the assignment again").first().waitFor();
 });

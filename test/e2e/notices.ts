@@ -20,7 +20,7 @@ interface Browser {
 async function watchNotices(
 	page: Page,
 	successPrefix: string | null,
-): Promise<{ heard(): Promise<{ readonly isError: boolean; readonly text: string }>; end(): Promise<void> }> {
+): Promise<{ firstNotice(): Promise<{ readonly isError: boolean; readonly text: string }>; stop(): Promise<void> }> {
 	const handle = await page.evaluateHandle((prefix) => {
 		const { document, MutationObserver } = globalThis as unknown as Browser;
 		const notices = () => [...document.querySelectorAll(".notices .notice, .jobs .notice, .said-here .notice")];
@@ -40,8 +40,8 @@ async function watchNotices(
 		return { promise, end: () => observer.disconnect() };
 	}, successPrefix);
 	return {
-		heard: () => handle.evaluate(({ promise }) => promise),
-		async end() {
+		firstNotice: () => handle.evaluate(({ promise }) => promise),
+		async stop() {
 			await handle.evaluate(({ end }) => end());
 			await handle.dispose();
 		},
@@ -55,29 +55,29 @@ async function visibleNotices(page: Page): Promise<string> {
 }
 
 interface ActionOptions<Result> {
-	act(): Promise<void>;
+	action(): Promise<void>;
 	/** The expected result, or the start of the success notice. */
-	readonly given: Promise<Result> | string;
+	readonly result: Promise<Result> | string;
 }
 
 /** Performs the action and waits for its result. @throws on an error notice, with its text; on timeout, with the visible notices */
-export async function givenBy<Result>(page: Page, { act, given }: ActionOptions<Result>): Promise<Result> {
-	const expectsNotice = typeof given === "string";
-	if (!expectsNotice) given.catch(() => {}); // the race below reports the rejection
-	const watcher = await watchNotices(page, expectsNotice ? given : null);
+export async function performAndWait<Result>(page: Page, { action, result }: ActionOptions<Result>): Promise<Result> {
+	const expectsNotice = typeof result === "string";
+	if (!expectsNotice) result.catch(() => {}); // the race below reports the rejection
+	const watcher = await watchNotices(page, expectsNotice ? result : null);
 	let timer: NodeJS.Timeout | undefined;
 	try {
-		await act();
-		const noticeResult = watcher.heard().then(({ isError, text }) => {
+		await action();
+		const noticeResult = watcher.firstNotice().then(({ isError, text }) => {
 			if (isError) throw new Error(`the page shows an error: ${text}`);
 			return undefined as Result;
 		});
 		const timeout = new Promise<never>((_, reject) => {
 			timer = setTimeout(() => void visibleNotices(page).then((text) => reject(new Error(`timed out; the page shows:\n${text}`)), reject), waitMsMax);
 		});
-		return await Promise.race(expectsNotice ? [noticeResult, timeout] : [given, noticeResult, timeout]);
+		return await Promise.race(expectsNotice ? [noticeResult, timeout] : [result, noticeResult, timeout]);
 	} finally {
 		clearTimeout(timer);
-		await watcher.end();
+		await watcher.stop();
 	}
 }

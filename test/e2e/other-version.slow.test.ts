@@ -6,19 +6,19 @@ import { strings } from "../../src/renderer/strings.ts";
 import { pingLesson } from "../support/assignment.ts";
 import { withOtherEcho } from "../support/other-version.ts";
 import { recordPing } from "../support/ping-session.ts";
-import { holdWindow } from "./window-fixture.ts";
+import { setUpWindow } from "./window-fixture.ts";
 
-const fixture = holdWindow({
+const fixture = setUpWindow({
 	async prepare({ library }) {
 		withOtherEcho("different", () => recordPing(join(library, "old.quorate"), { stopUs: 1_500_000 }));
 	},
 });
-const { hand } = fixture;
+const { driver } = fixture;
 
 test("two Windows-1252 lessons with the same file name are both added to an assignment and decoded correctly", async () => {
-	await hand.button(/For teachers/).click();
-	await hand.button(/Make an assignment/).click();
-	const dialog = hand.page.getByRole("dialog");
+	await driver.button(/For teachers/).click();
+	await driver.button(/Make an assignment/).click();
+	const dialog = driver.page.getByRole("dialog");
 	for (const [index, word] of ["Größe", "Käse"].entries()) {
 		const buffer = Buffer.from(pingLesson.replace("One link", word).replace("Who answers?", `${word}?`), "latin1");
 		await dialog.locator("input[type=file]").setInputFiles({ name: "lesson.md", mimeType: "text/markdown", buffer });
@@ -26,18 +26,18 @@ test("two Windows-1252 lessons with the same file name are both added to an assi
 	}
 	await dialog.getByText("Points for single questions").click();
 	await expect.poll(() => dialog.textContent()).toMatch(/Größe\?.*Käse\?/s);
-	await hand.page.keyboard.press("Escape");
-	await hand.button(strings.startPage.toStart).click();
+	await driver.page.keyboard.press("Escape");
+	await driver.button(strings.startPage.toStart).click();
 });
 
 test("continuing an outdated session offers to run it again, in a new session", async () => {
-	await hand.toLabs();
-	await hand.page.locator(".session-open").click();
-	await hand
+	await driver.toLabs();
+	await driver.page.locator(".session-open").click();
+	await driver
 		.button(/^Continue/)
 		.first()
 		.click();
-	await hand.button("Run again with this version").click();
-	await hand.page.getByText("This is a new session with the same lab").waitFor();
+	await driver.button("Run again with this version").click();
+	await driver.page.getByText("This is a new session with the same lab").waitFor();
 	expect(readdirSync(fixture.library)).toEqual(expect.arrayContaining(["old.quorate", "old again.quorate"]));
 });

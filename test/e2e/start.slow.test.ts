@@ -9,7 +9,7 @@ import { afterAll, afterEach, beforeEach, describe, expect, test } from "vitest"
 import { rootDirectory } from "../architecture/files.ts";
 import { quorate } from "../support/command-line.ts";
 import { nextPush } from "../support/lab-window.ts";
-import { clientAt } from "../support/web-host-process.ts";
+import { connectClient } from "../support/web-host-process.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-start-"));
 const groups: number[] = [];
@@ -98,7 +98,7 @@ interface StartedProcess {
 	out(): string;
 	errors(): string;
 	/** Resolves once stderr matches. */
-	complains(pattern: RegExp): Promise<void>;
+	waitForStderr(pattern: RegExp): Promise<void>;
 	readonly ended: Promise<number | null>;
 }
 
@@ -136,7 +136,7 @@ function start(command: readonly string[], env: NodeJS.ProcessEnv = {}): Started
 		group,
 		out: () => out,
 		errors: () => errors,
-		complains: (pattern) =>
+		waitForStderr: (pattern) =>
 			new Promise((resolve) => {
 				const check = (): void => (pattern.test(errors) ? resolve() : undefined);
 				stderrListeners.add(check);
@@ -195,7 +195,7 @@ describe("without Electron", () => {
 		writeFileSync(join(folder, "essay.quorate"), "My holidays");
 		const { group, ended, out } = start([...script, "homework.quorate", "essay.quorate"], { INIT_CWD: folder });
 		await argsOf("bin/chromium");
-		const client = await clientAt(out().trim());
+		const client = await connectClient(out().trim());
 		const [{ session }, notice] = await Promise.all([nextPush(client, "openSession"), nextPush(client, "notice")]);
 		expect([session, notice.text]).toEqual(["homework", `${join(folder, "essay.quorate")} could not be opened.`]);
 		killGroup(group, "SIGINT");
@@ -242,8 +242,8 @@ describe("without Electron", () => {
 		const env = { ELECTRON_SKIP_BINARY_DOWNLOAD: "", ELECTRON_MIRROR: `http://127.0.0.1:${port}/`, TMPDIR: folder, XDG_CACHE_HOME: folder };
 		const stderrLines: string[] = [];
 		for (let i = 0; i < 2; i++) {
-			const { group, ended, errors, complains } = start(script, env);
-			await complains(/Open the address above/);
+			const { group, ended, errors, waitForStderr } = start(script, env);
+			await waitForStderr(/Open the address above/);
 			stderrLines.push(...errors().split("\n").slice(0, 3));
 			killGroup(group, "SIGINT");
 			await ended;
@@ -260,8 +260,8 @@ describe("without Electron", () => {
 	});
 
 	test("without any browser, the URL is printed", async () => {
-		const { group, ended, out, complains } = start(script);
-		await complains(/No browser found\. Open the address above in a browser\.\n/);
+		const { group, ended, out, waitForStderr } = start(script);
+		await waitForStderr(/No browser found\. Open the address above in a browser\.\n/);
 		expect(out()).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/\?token=\S+\n$/);
 		killGroup(group, "SIGINT");
 		expect(await ended).toBe(0);

@@ -28,9 +28,9 @@ function shownText(markdown: string): string {
 
 interface LearnOptions {
 	/** Called once for each distinct page state. */
-	look?(state: string): Promise<void>;
+	onState?(state: string): Promise<void>;
 	/** Tasks to perform without help, keyed by the label of the primary button. */
-	readonly does?: { readonly [button: string]: () => Promise<void> };
+	readonly tasks?: { readonly [button: string]: () => Promise<void> };
 }
 
 export class Student {
@@ -178,7 +178,7 @@ export class Student {
 		await this.continueToSummary(lesson, options);
 	}
 
-	async continueToSummary({ steps, earlier }: Lesson, { look, does = {} }: LearnOptions = {}): Promise<void> {
+	async continueToSummary({ steps, earlier }: Lesson, { onState, tasks = {} }: LearnOptions = {}): Promise<void> {
 		const blocks = [...(earlier === null ? [] : [earlier.question]), ...steps.flatMap((step) => step.blocks)];
 		await this.#primaryButton.waitFor();
 		const summary = this.#driver.page.locator(".lesson-summary");
@@ -190,11 +190,11 @@ export class Student {
 				continue;
 			}
 			const state = `${await this.#heading()}: ${button}`;
-			if (!seen.has(state)) await look?.(state);
+			if (!seen.has(state)) await onState?.(state);
 			seen.add(state);
-			await (does[button]?.() ?? this.#performAction(button, blocks));
+			await (tasks[button]?.() ?? this.#performAction(button, blocks));
 		}
 		await summary.waitFor();
-		await look?.("Summary");
+		await onState?.("Summary");
 	}
 }

@@ -7,9 +7,9 @@ import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import { _electron, type Browser, type ElectronApplication, type Page } from "playwright-core";
 import { rootDirectory } from "../architecture/files.ts";
-import { Running } from "../support/command-line.ts";
-import { DesktopDouble } from "../support/electron-double/desktop.ts";
-import { givenBy } from "./notices.ts";
+import { CliProcess } from "../support/command-line.ts";
+import { DesktopStandIn } from "../support/electron-double/desktop.ts";
+import { performAndWait } from "./notices.ts";
 
 export interface OpenOptions {
 	/** The test's scratch folder; reopening with the same folder keeps the library. The web host's temporary files go to its `tmp`. */
@@ -24,11 +24,11 @@ export interface LabWindow {
 	readonly page: Page;
 	reload(): Promise<void>;
 	/** Opens a second window of the same application. */
-	another(): Promise<Page>;
+	openAnother(): Promise<Page>;
 	/** Runs an action that downloads or saves a file. @returns the file's path */
-	saved(action: () => Promise<void>): Promise<string>;
+	saveFile(action: () => Promise<void>): Promise<string>;
 	/** Runs an action that opens a file chooser, and selects `path`. */
-	chosen(path: string, action: () => Promise<void>): Promise<void>;
+	chooseFile(path: string, action: () => Promise<void>): Promise<void>;
 	/** URLs of requests to other hosts. */
 	readonly strayRequests: readonly string[];
 	close(): Promise<void>;
@@ -37,7 +37,7 @@ export interface LabWindow {
 export interface Target {
 	readonly name: string;
 	/** Null if the target can run. */
-	readonly whyNot: string | null;
+	readonly skipReason: string | null;
 	open(browser: Browser, options: OpenOptions): Promise<LabWindow>;
 }
 
@@ -47,7 +47,7 @@ export async function openWeb(browser: Browser, { folder, colours, isOneThread =
 	const temporary = join(folder, "tmp");
 	mkdirSync(temporary, { recursive: true });
 	const executor = isOneThread ? ["--executor", "inline"] : [];
-	const host = new Running(["serve", "--no-open", "--library", join(folder, "library"), ...executor], {
+	const host = new CliProcess(["serve", "--no-open", "--library", join(folder, "library"), ...executor], {
 		cwd: folder,
 		env: { TMPDIR: temporary, TEMP: temporary },
 	});
@@ -64,18 +64,18 @@ export async function openWeb(browser: Browser, { folder, colours, isOneThread =
 		page,
 		strayRequests,
 		reload: async () => void (await page.reload()),
-		async another() {
+		async openAnother() {
 			const other = await context.newPage();
 			await other.goto(new URL("/", url).href);
 			return other;
 		},
-		async saved(action) {
-			const download = await givenBy(page, { act: action, given: page.waitForEvent("download") });
+		async saveFile(action) {
+			const download = await performAndWait(page, { action, result: page.waitForEvent("download") });
 			const path = join(folder, `${++downloads} ${basename(download.suggestedFilename())}`);
 			await download.saveAs(path);
 			return path;
 		},
-		async chosen(path, action) {
+		async chooseFile(path, action) {
 			const [chooser] = await Promise.all([page.waitForEvent("filechooser"), action()]);
 			await chooser.setFiles(path);
 		},
@@ -88,7 +88,7 @@ export async function openWeb(browser: Browser, { folder, colours, isOneThread =
 }
 
 async function openStandIn(browser: Browser, { folder, colours }: OpenOptions): Promise<LabWindow> {
-	const desktop = await DesktopDouble.open({ browser, folder: join(folder, "electron"), libraryFolder: join(folder, "library"), colours });
+	const desktop = await DesktopStandIn.open({ browser, folder: join(folder, "electron"), libraryFolder: join(folder, "library"), colours });
 	const page = await desktop.page();
 	let saves = 0;
 	return {
@@ -97,17 +97,17 @@ async function openStandIn(browser: Browser, { folder, colours }: OpenOptions): 
 			return desktop.strayRequests;
 		},
 		reload: () => desktop.reload(),
-		async another() {
+		async openAnother() {
 			await desktop.clickMenu("File", "New Window");
 			return desktop.page(1);
 		},
-		async saved(action) {
+		async saveFile(action) {
 			const path = join(folder, `saved ${++saves}`);
 			desktop.answer("save", path);
-			await givenBy(page, { act: action, given: `Saved as ${basename(path)}` });
+			await performAndWait(page, { action, result: `Saved as ${basename(path)}` });
 			return path;
 		},
-		async chosen(path, action) {
+		async chooseFile(path, action) {
 			desktop.answer("open", path);
 			await action();
 		},
@@ -172,7 +172,7 @@ async function openElectron(_: Browser, { folder, colours }: OpenOptions): Promi
 		page,
 		strayRequests,
 		reload: async () => void (await page.reload()),
-		async another() {
+		async openAnother() {
 			const [other] = await Promise.all([
 				app.waitForEvent("window"),
 				app.evaluate(({ Menu }) => {
@@ -182,15 +182,15 @@ async function openElectron(_: Browser, { folder, colours }: OpenOptions): Promi
 			]);
 			return other;
 		},
-		async saved(action) {
+		async saveFile(action) {
 			const path = join(folder, `saved ${++saves}`);
 			await app.evaluate(({ dialog }, filePath) => {
 				dialog.showSaveDialog = (async () => ({ canceled: false, filePath })) as typeof dialog.showSaveDialog;
 			}, path);
-			await givenBy(page, { act: action, given: `Saved as ${basename(path)}` });
+			await performAndWait(page, { action, result: `Saved as ${basename(path)}` });
 			return path;
 		},
-		async chosen(path, action) {
+		async chooseFile(path, action) {
 			await app.evaluate(({ dialog }, filePath) => {
 				dialog.showOpenDialog = (async () => ({ canceled: false, filePaths: [filePath] })) as typeof dialog.showOpenDialog;
 			}, path);
@@ -200,16 +200,16 @@ async function openElectron(_: Browser, { folder, colours }: OpenOptions): Promi
 	};
 }
 
-export const webHost: Target = { name: "the web host in Chromium", whyNot: null, open: openWeb };
+export const webHost: Target = { name: "the web host in Chromium", skipReason: null, open: openWeb };
 
 const allTargets: readonly Target[] = [
 	webHost,
-	{ name: "the built desktop application under the Electron stand-in", whyNot: null, open: openStandIn },
-	{ name: "Electron itself", whyNot: electronSkipReason(), open: openElectron },
+	{ name: "the built desktop application under the Electron stand-in", skipReason: null, open: openStandIn },
+	{ name: "Electron itself", skipReason: electronSkipReason(), open: openElectron },
 ];
 
 /** Rows for `describe.each`. The title of a skipped target includes the reason. */
 export const targets: readonly (readonly [title: string, target: Target])[] = allTargets.map((target) => [
-	target.whyNot === null ? target.name : `${target.name} [NOT RUN: ${target.whyNot}]`,
+	target.skipReason === null ? target.name : `${target.name} [NOT RUN: ${target.skipReason}]`,
 	target,
 ]);

@@ -4,9 +4,9 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { exportLessons } from "../../src/main/lesson-export/export-lessons.ts";
 import { lessonIds, readLesson } from "../../src/main/run/lesson-catalog.ts";
-import { holdWindow } from "./window-fixture.ts";
+import { setUpWindow } from "./window-fixture.ts";
 
-const fixture = holdWindow();
+const fixture = setUpWindow();
 
 async function countSheets(page: Page, format: "A4" | "Letter"): Promise<number> {
 	const pdf = await page.pdf({ format });
@@ -22,7 +22,7 @@ test.each(lessonIds())("the page of %s fits on one sheet", async (id) => {
 });
 
 test("the window shows a lesson's teacher page, prints it without controls, and saves the questions", async () => {
-	const { page } = fixture.hand;
+	const { page } = fixture.driver;
 	await page.getByRole("button", { name: "For teachers" }).click();
 	await page.getByRole("button", { name: "Split-brain" }).click();
 	await page.getByText("The usual wrong idea").waitFor();
@@ -30,7 +30,7 @@ test("the window shows a lesson's teacher page, prints it without controls, and 
 	await page.emulateMedia({ media: "print" });
 	expect(await page.getByRole("button").count()).toBe(0);
 	await page.emulateMedia({ media: "screen" });
-	const path = await fixture.lab.saved(() => page.getByRole("button", { name: "Questions for Moodle…" }).click());
+	const path = await fixture.lab.saveFile(() => page.getByRole("button", { name: "Questions for Moodle…" }).click());
 	expect(path).toMatch(/split-brain\.moodle\.xml$/);
 	expect(readFileSync(path, "utf8")).toContain('<question type="multichoice">');
 });

@@ -9,14 +9,14 @@ import type { Locator } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { rootDirectory } from "../architecture/files.ts";
 import { record } from "../support/command-line.ts";
-import { type ToldView, toldViews as told } from "../support/view-cases.ts";
+import { viewCases as told, type ViewCase } from "../support/view-cases.ts";
 import { targets } from "./targets.ts";
-import { holdWindow } from "./window-fixture.ts";
+import { setUpWindow } from "./window-fixture.ts";
 
 const viewsFolder = join(rootDirectory, "src/renderer/views");
 
 /** Name of the recorded session in the library. */
-const sessionNameOf = ({ lab, variant }: ToldView): string => (variant === undefined ? lab : `${lab} ${variant}`);
+const sessionNameOf = ({ lab, variant }: ViewCase): string => (variant === undefined ? lab : `${lab} ${variant}`);
 
 /** Runs in the page: the element's horizontal overflow in pixels. */
 function overflowPx(element: unknown): number {
@@ -48,8 +48,8 @@ test("every view has a test case whose lab runs its service", () => {
 
 /** One target is enough: all show the same page. */
 describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
-	const { whyNot } = target;
-	const { hand } = holdWindow({ target, prepare: ({ library }) => cpSync(recordingsFolder, library, { recursive: true }) });
+	const { skipReason } = target;
+	const { driver } = setUpWindow({ target, prepare: ({ library }) => cpSync(recordingsFolder, library, { recursive: true }) });
 
 	/** Waits for the pattern anywhere in the view's text. */
 	const waitForText = (view: Locator, pattern: RegExp): Promise<void> =>
@@ -60,45 +60,45 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 				throw new Error(`the view does not show ${pattern}:\n${await view.innerText()}`);
 			});
 
-	test.skipIf(whyNot).each(told.map((viewCase) => [viewCase.view, viewCase] as const))("the view of %s shows the published facts", async (_, viewCase) => {
-		const { page } = hand;
-		if ((await page.locator(".lab").count()) > 0) await hand.home();
-		await hand.openSession(sessionNameOf(viewCase));
-		await hand.button("Services").click();
+	test.skipIf(skipReason).each(told.map((viewCase) => [viewCase.view, viewCase] as const))("the view of %s shows the published facts", async (_, viewCase) => {
+		const { page } = driver;
+		if ((await page.locator(".lab").count()) > 0) await driver.home();
+		await driver.openSession(sessionNameOf(viewCase));
+		await driver.button("Services").click();
 		// Press End before a tab has the focus; there it would select the last tab.
-		await hand.keyboard.press("End");
+		await driver.keyboard.press("End");
 		await page.locator(".service-bar").getByRole("tab", { name: viewCase.tab, exact: true }).click();
 		const view = page.locator(".service-view[data-state=active]");
-		for (const pattern of viewCase.sees) await waitForText(view, pattern);
-		const [selector, countMin] = viewCase.draws;
+		for (const pattern of viewCase.expectedText) await waitForText(view, pattern);
+		const [selector, countMin] = viewCase.expectedElements;
 		await view
 			.locator(selector)
 			.nth(countMin - 1)
 			.waitFor({ state: "attached" });
 		expect(await view.evaluate(overflowPx), "horizontal overflow").toBe(0);
 		await page.emulateMedia({ colorScheme: "dark" });
-		expect(await hand.axe(["color-contrast"]), "dark").toEqual([]);
+		expect(await driver.axe(["color-contrast"]), "dark").toEqual([]);
 		// Activating a fact selects its event and highlights the event's causes and effects.
 		await view.locator("[data-events]").last().focus();
 		// Query the focused element, because another may have become the last.
 		const eventIndexes = (await view.locator("[data-events]:focus").getAttribute("data-events"))?.split(" ");
-		await hand.keyboard.press("Enter");
+		await driver.keyboard.press("Enter");
 		await view.locator(".view-cone", { hasText: "selected event" }).waitFor();
 		await view.locator(".cone-self").first().waitFor();
 		const index = (await page.locator(".inspect-event").innerText()).match(/#(\d+)/)?.[1] ?? "none";
 		expect(eventIndexes).toContain(index);
-		expect(await hand.axe(["color-contrast"]), "highlighted, dark").toEqual([]);
+		expect(await driver.axe(["color-contrast"]), "highlighted, dark").toEqual([]);
 		await page.emulateMedia({ colorScheme: "light" });
-		expect(await hand.axe(), "highlighted, light").toEqual([]);
+		expect(await driver.axe(), "highlighted, light").toEqual([]);
 		expect(await view.evaluate(overflowPx), "horizontal overflow when highlighted").toBe(0);
-		expect(hand.troubles).toEqual([]);
+		expect(driver.troubles).toEqual([]);
 	});
 
-	test.skipIf(whyNot)("a view updates during a live run, and measures this computer on request", async () => {
-		const { page } = hand;
-		if ((await page.locator(".lab").count()) > 0) await hand.home();
-		await hand.start("one-box-or-many", "Start");
-		await hand.button("Services").click();
+	test.skipIf(skipReason)("a view updates during a live run, and measures this computer on request", async () => {
+		const { page } = driver;
+		if ((await page.locator(".lab").count()) > 0) await driver.home();
+		await driver.start("one-box-or-many", "Start");
+		await driver.button("Services").click();
 		const view = page.locator(".service-view[data-state=active]");
 		await waitForText(view, /[1-5] of 6 tasks finished|All results are correct/);
 		await view.getByRole("button", { name: "Start measurement" }).click();
@@ -108,8 +108,8 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await waitForText(view, /One access to shared data/);
 		await waitForText(view, /atomic operations\s*no updates lost/);
 		await waitForText(view, /the crashed thread keeps the lock/);
-		expect(await hand.axe(), "light").toEqual([]);
+		expect(await driver.axe(), "light").toEqual([]);
 		await page.emulateMedia({ colorScheme: "dark" });
-		expect(await hand.axe(["color-contrast"]), "dark").toEqual([]);
+		expect(await driver.axe(["color-contrast"]), "dark").toEqual([]);
 	});
 });

@@ -53,11 +53,11 @@ export class WindowDriver {
 
 	/** @param page omit it to `attach` a page later */
 	constructor(page?: Page) {
-		if (page !== undefined) this.take(page);
+		if (page !== undefined) this.attach(page);
 	}
 
 	/** Switches to another page and discards the errors of the previous one. */
-	take(page: Page): void {
+	attach(page: Page): void {
 		const pageErrors: string[] = [];
 		this.#page = page;
 		this.#pageErrors = pageErrors;
@@ -115,7 +115,7 @@ export class WindowDriver {
 	}
 
 	/** Selects a lab on the start page. @param lab its id, or its title */
-	async choose(lab: string): Promise<void> {
+	async selectLab(lab: string): Promise<void> {
 		await this.toLabs();
 		await this.page
 			.locator(".card")
@@ -125,7 +125,7 @@ export class WindowDriver {
 
 	/** Starts a lab with its default settings. @param lab its id, or its title */
 	async start(lab: string, buttonName: "Start" | "Start paused"): Promise<void> {
-		await this.choose(lab);
+		await this.selectLab(lab);
 		await this.button(buttonName).click();
 		await this.page.locator(".lab").waitFor();
 	}
@@ -144,7 +144,7 @@ export class WindowDriver {
 	}
 
 	/** Runs a paused run until a time. @param time as typed: `2s`, `300ms` */
-	async goOnTo(time: string): Promise<void> {
+	async runUntil(time: string): Promise<void> {
 		await this.button("Run until…").click();
 		await this.page.getByRole("menuitem", { name: "a time" }).click();
 		const dialog = this.page.getByRole("dialog");
@@ -175,21 +175,21 @@ export class WindowDriver {
 	}
 
 	/** Waits until the row shows this state. */
-	rowIn(name: string, state: string): Promise<void> {
+	waitForRowState(name: string, state: string): Promise<void> {
 		return this.row(name).getByText(state, { exact: true }).waitFor();
 	}
 
 	/** Waits until the row's incoming message rate matches the pattern. */
-	async rowTakes(name: string, perSecond: RegExp): Promise<void> {
+	async waitForRowRate(name: string, perSecond: RegExp): Promise<void> {
 		await this.row(name).locator("td.number").filter({ hasText: perSecond }).waitFor();
 	}
 
 	/** Page coordinates of a node, after pending layout and drawing. */
-	async placeOf(node: string): Promise<Point> {
+	async positionOf(node: string): Promise<Point> {
 		const names = await this.nodeNames();
 		const index = names.indexOf(node);
 		// The graph is fitted to its container in the frame after a resize.
-		await this.framesDrawn(2);
+		await this.waitForFrames(2);
 		if (index < 0) throw new Error(`no node is called ${node}: ${names.join(" ")}`);
 		return this.page.locator(".topology-graph").evaluate((element, id) => {
 			// Cytoscape stores its instance on the container element.
@@ -205,7 +205,7 @@ export class WindowDriver {
 	}
 
 	/** The page's visible text, for failure messages. Never throws. */
-	async words(): Promise<string> {
+	async pageText(): Promise<string> {
 		const text = await this.page
 			.locator("body")
 			.innerText({ timeout: 5_000 })
@@ -214,7 +214,7 @@ export class WindowDriver {
 	}
 
 	/** Waits for animation frames, so that pending drawing has finished. */
-	async framesDrawn(count: number): Promise<void> {
+	async waitForFrames(count: number): Promise<void> {
 		await this.page.evaluate(async (count) => {
 			const { requestAnimationFrame } = globalThis as unknown as { requestAnimationFrame(drawn: () => void): void };
 			for (let frames = 0; frames < count; frames++) await new Promise<void>((drawn) => requestAnimationFrame(() => drawn()));
@@ -229,15 +229,15 @@ export class WindowDriver {
 	}
 
 	/** Clicks an item of a node's context menu. */
-	async chooseAt(node: string, item: string): Promise<void> {
-		const { x, y } = await this.placeOf(node);
+	async clickNodeMenu(node: string, item: string): Promise<void> {
+		const { x, y } = await this.positionOf(node);
 		await this.page.mouse.click(x, y, { button: "right" });
 		await this.page.getByRole("menu", { name: node, exact: true }).getByRole("menuitem", { name: item }).click();
 	}
 
 	/** Selects the nodes with the lasso tool. */
 	async lasso(...nodes: readonly string[]): Promise<void> {
-		const positions = await Promise.all(nodes.map((node) => this.placeOf(node)));
+		const positions = await Promise.all(nodes.map((node) => this.positionOf(node)));
 		const margin = 34;
 		const [left, right] = [Math.min(...positions.map(({ x }) => x)) - margin, Math.max(...positions.map(({ x }) => x)) + margin];
 		const [top, bottom] = [Math.min(...positions.map(({ y }) => y)) - margin, Math.max(...positions.map(({ y }) => y)) + margin];
@@ -263,7 +263,7 @@ export class WindowDriver {
 	}
 
 	/** Class names of the elements that have a CSS animation or transition. */
-	moving(): Promise<readonly string[]> {
+	animatedClasses(): Promise<readonly string[]> {
 		return this.page.evaluate(() => {
 			interface Element {
 				readonly className: unknown;

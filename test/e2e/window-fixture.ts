@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect } from "vitest";
 import { openBrowser } from "../support/browser.ts";
-import { listenToPaintings } from "../support/painted.ts";
+import { installCanvasRecorder } from "../support/canvas-recorder.ts";
 import { type LabWindow, type OpenOptions, type Target, webHost } from "./targets.ts";
 import { WindowDriver } from "./window-driver.ts";
 
@@ -16,30 +16,37 @@ export interface WindowFolder {
 	readonly library: string;
 }
 
-export interface HoldOptions {
+export interface WindowFixtureOptions {
 	/** Default: a browser on the web host. */
 	readonly target?: Target;
 	/** Web host only. `inline` (default) is twice as fast; `automatic` is what users get. */
 	readonly executor?: "inline" | "automatic";
 	readonly colours?: OpenOptions["colours"];
 	/** "folder" gives each test its own folder and window. By default they share one: opening it takes longer than most tests. */
-	readonly anew?: "folder";
-	/** Records canvas drawing calls, for `paintingOf`. */
-	readonly isListenedTo?: boolean;
+	readonly perTest?: "folder";
+	/** Records canvas drawing calls, for `lastCanvasFrame`. */
+	readonly recordsCanvas?: boolean;
 	/** Fills each folder before its window opens. */
 	prepare?(at: WindowFolder): Promise<void> | void;
 }
 
 /** Available in tests and in hooks registered after `setUpWindow`. */
-export interface HeldWindow extends WindowFolder {
+export interface WindowFixture extends WindowFolder {
 	readonly browser: Browser;
 	readonly lab: LabWindow;
 	/** Shared by all tests; attached to the page of the current window. */
-	readonly hand: WindowDriver;
+	readonly driver: WindowDriver;
 }
 
 /** Registers the hooks; call it at module level or in `describe`. Opens nothing if the target is skipped. */
-export function holdWindow({ target = webHost, executor = "inline", colours = "light", anew, isListenedTo = false, prepare }: HoldOptions = {}): HeldWindow {
+export function setUpWindow({
+	target = webHost,
+	executor = "inline",
+	colours = "light",
+	perTest,
+	recordsCanvas = false,
+	prepare,
+}: WindowFixtureOptions = {}): WindowFixture {
 	const driver = new WindowDriver();
 	let browser: Browser | undefined;
 	let folder: string | undefined;
@@ -48,8 +55,8 @@ export function holdWindow({ target = webHost, executor = "inline", colours = "l
 		if (part === undefined) throw new Error("no window is open");
 		return part;
 	};
-	const fixture: HeldWindow = {
-		hand: driver,
+	const fixture: WindowFixture = {
+		driver,
 		get browser() {
 			return required(browser);
 		},
@@ -63,9 +70,9 @@ export function holdWindow({ target = webHost, executor = "inline", colours = "l
 			return required(lab);
 		},
 	};
-	if (target.whyNot !== null) return fixture;
+	if (target.skipReason !== null) return fixture;
 
-	const [before, after] = anew === "folder" ? [beforeEach, afterEach] : [beforeAll, afterAll];
+	const [before, after] = perTest === "folder" ? [beforeEach, afterEach] : [beforeAll, afterAll];
 	// After-hooks run in reverse order, so resources close in reverse order, even if one hook fails.
 	let pageErrors: readonly string[] = [];
 	after(() => expect(pageErrors).toEqual([]));
@@ -83,11 +90,11 @@ export function holdWindow({ target = webHost, executor = "inline", colours = "l
 	});
 	before(async () => {
 		lab = await target.open(fixture.browser, { folder: fixture.folder, colours, isOneThread: executor === "inline" });
-		if (isListenedTo) {
-			await listenToPaintings(lab.page);
+		if (recordsCanvas) {
+			await installCanvasRecorder(lab.page);
 			await lab.reload();
 		}
-		driver.take(lab.page);
+		driver.attach(lab.page);
 	});
 	after(async () => {
 		pageErrors = [...driver.troubles];
@@ -97,7 +104,7 @@ export function holdWindow({ target = webHost, executor = "inline", colours = "l
 	// Runs before the window closes: appends the page's text to a failed test's error.
 	afterEach(async ({ task }) => {
 		const [error] = task.result?.errors ?? [];
-		if (error !== undefined && lab !== undefined) error.message += `\nThe page: ${await driver.words()}`;
+		if (error !== undefined && lab !== undefined) error.message += `\nThe page: ${await driver.pageText()}`;
 	});
 	return fixture;
 }

@@ -1,41 +1,41 @@
 /** Browser smoke tests of a run and of the teacher's page. The slow tier covers the details. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { holdWindow } from "./window-fixture.ts";
+import { setUpWindow } from "./window-fixture.ts";
 
-const fixture = holdWindow({ executor: "automatic" });
-const { hand } = fixture;
+const fixture = setUpWindow({ executor: "automatic" });
+const { driver } = fixture;
 
 test("a teacher reads the answers of a lesson, and saves its questions", async () => {
-	await hand.button(/^For teachers/).click();
-	await hand.button(/All or nothing$/).click();
-	await hand.page.getByText("The usual wrong idea").waitFor();
-	const path = await fixture.lab.saved(() => hand.button("Questions for Moodle…").click());
+	await driver.button(/^For teachers/).click();
+	await driver.button(/All or nothing$/).click();
+	await driver.page.getByText("The usual wrong idea").waitFor();
+	const path = await fixture.lab.saveFile(() => driver.button("Questions for Moodle…").click());
 	expect(readFileSync(path, "utf8")).toContain('<question type="multichoice">');
-	await hand.page.locator(".home").click();
+	await driver.page.locator(".home").click();
 });
 
 test("a run with a crash is saved, reopened, verified and exported", async () => {
-	const { page } = hand;
-	await hand.start("ping", "Start paused");
-	await hand.goOnTo("100ms");
-	await hand.chooseAt("server-1", "Crash");
-	await hand.rowIn("server-1", "down");
-	await hand.button("Go to end").click();
+	const { page } = driver;
+	await driver.start("ping", "Start paused");
+	await driver.runUntil("100ms");
+	await driver.clickNodeMenu("server-1", "Crash");
+	await driver.waitForRowState("server-1", "down");
+	await driver.button("Go to end").click();
 	await page.getByText("Ended", { exact: true }).waitFor();
 	await page.getByRole("button", { name: "Export…" }).click();
-	const session = await fixture.lab.saved(() => page.getByRole("button", { name: "Session file: the whole run" }).click());
-	await hand.keyboard.press("Escape");
-	await hand.home();
+	const session = await fixture.lab.saveFile(() => page.getByRole("button", { name: "Session file: the whole run" }).click());
+	await driver.keyboard.press("Escape");
+	await driver.home();
 
-	await fixture.lab.chosen(session, () => page.getByRole("button", { name: "Open a file…" }).click());
-	await hand.button("Branches").click();
+	await fixture.lab.chooseFile(session, () => page.getByRole("button", { name: "Open a file…" }).click());
+	await driver.button("Branches").click();
 	await page.getByRole("button", { name: "Verify session" }).click();
 	await page.getByText("Verified: all events match.").waitFor();
 	await page.getByRole("button", { name: "Export…" }).click();
 	await page.locator("input[name=format][value=jsonl]").check();
-	await hand.button("Export").click();
-	const exported = await fixture.lab.saved(() => page.locator(".jobs .notice").getByRole("button", { name: "Save…" }).click());
+	await driver.button("Export").click();
+	const exported = await fixture.lab.saveFile(() => page.locator(".jobs .notice").getByRole("button", { name: "Save…" }).click());
 	const events: unknown[] = readFileSync(exported, "utf8")
 		.trimEnd()
 		.split("\n")

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { messagePort } from "../../src/main/export/pcapng.ts";
-import { exportFormatFacts, exportFormats } from "../../src/shared/export-formats.ts";
+import { exportFormatInfo, exportFormats } from "../../src/shared/export-formats.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { quorate } from "../support/command-line.ts";
 import { labIds } from "../support/lab-run.ts";
@@ -13,7 +13,7 @@ const guide = readFileSync(join(rootDirectory, "docs/user-guide.md"), "utf8");
 test("docs/exports.md lists every format in its table and in a section", () => {
 	for (const format of exportFormats) {
 		expect(page).toContain(`| \`${format}\` |`);
-		expect(page).toContain(`| \`.${exportFormatFacts[format].ending}\` |`);
+		expect(page).toContain(`| \`.${exportFormatInfo[format].extension}\` |`);
 		expect(page).toMatch(new RegExp(`^## .*\\b${format}\\b`, "m"));
 	}
 	expect(page).toContain(`udp.port==${messagePort},json`);

@@ -9,20 +9,20 @@ import { palettes } from "../../src/shared/drawing/palette.ts";
 import { eventKinds } from "../../src/shared/event-schema.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { openBrowser } from "../support/browser.ts";
-import { Folder } from "../support/command-line.ts";
-import { type Line, linesOf, recordTrouble, textOf, withSession } from "../support/exported.ts";
+import { TempFolder } from "../support/command-line.ts";
+import { exportEvents, exportText, type JsonlEvent, recordFaultySession, withSession } from "../support/export-helpers.ts";
 import { labIds, labPlan } from "../support/lab-run.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { logEvent, playSyntheticRun, syntheticPlan } from "../support/synthetic-run.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 let path = "";
-let lines: readonly Line[] = [];
+let lines: readonly JsonlEvent[] = [];
 
 beforeAll(async () => {
-	path = await recordTrouble(folder);
-	lines = await withSession(path, (session) => linesOf(session));
+	path = await recordFaultySession(folder);
+	lines = await withSession(path, (session) => exportEvents(session));
 });
 
 /** @throws on any parser warning or error, even a recoverable one */
@@ -67,7 +67,7 @@ function expectHarmless(root: Element): void {
 
 describe("the topology SVG", () => {
 	test.each(["light", "dark"] as const)("shows every node with its state in the %s theme", async (theme) => {
-		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-topology", { drawing: { theme, atUs: 550_000 } })));
+		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-topology", { drawing: { theme, atUs: 550_000 } })));
 		expectHarmless(root);
 		expect(textsOf(root)).toEqual(expect.arrayContaining(["Load balancing", "front-door  ·  seed 1  ·  at 0.550000s", "web-1", "web-5", "down", "A", "B"]));
 		expect(elementsByTag(root, "title")[0]?.textContent).toBe("Load balancing");
@@ -76,7 +76,7 @@ describe("the topology SVG", () => {
 	});
 
 	test("distinguishes cut and clogged links from healthy ones", async () => {
-		const at = (atUs: number): Promise<string> => withSession(path, (session) => textOf(session, "svg-topology", { drawing: { atUs } }));
+		const at = (atUs: number): Promise<string> => withSession(path, (session) => exportText(session, "svg-topology", { drawing: { atUs } }));
 		expect(elementsByTag(parseSvg(await at(300_000)), "desc")[0]?.textContent).not.toMatch(/cut|holds/);
 		expect(elementsByTag(parseSvg(await at(660_000)), "desc")[0]?.textContent).toMatch(/: cut one way/);
 		expect(elementsByTag(parseSvg(await at(900_000)), "desc")[0]?.textContent).toMatch(/: holds messages/);
@@ -94,10 +94,10 @@ describe("the topology SVG", () => {
 		for (let sequence = 6; sequence <= 8; sequence++)
 			logEvent(source.log, "messageDropped", { atUs: 2_100, node: 0 }, { sequence, copy: 0, to: 1, name: 3, link: 0, reason: 0 });
 		logEvent(source.log, "messageSent", { atUs: 2_200, node: 0 }, { ...message, sequence: 10 }, null);
-		const root = parseSvg(await textOf(source, "svg-topology", { drawing: { atUs: 600, theme: "light" } }));
+		const root = parseSvg(await exportText(source, "svg-topology", { drawing: { atUs: 600, theme: "light" } }));
 		// The legend has one of each.
 		expect(countMarkers(root)).toEqual({ requests: 1 + 3, replies: 1 + 2, losses: 1 + 3 });
-		const later = parseSvg(await textOf(source, "svg-topology", { drawing: { atUs: 2_050, theme: "light" } }));
+		const later = parseSvg(await exportText(source, "svg-topology", { drawing: { atUs: 2_050, theme: "light" } }));
 		expect(countMarkers(later)).toEqual({ requests: 1 + 1, replies: 1, losses: 1 + 3 });
 	});
 
@@ -119,21 +119,21 @@ describe("the topology SVG", () => {
 		] as const)
 			logEvent(source.log, "messageDelivered", { atUs, node: 1 }, { ...arrival, sequence, copy });
 		const at = async (atUs: number): Promise<object> => {
-			const root = parseSvg(await textOf(source, "svg-topology", { drawing: { atUs, theme: "light" } }));
+			const root = parseSvg(await exportText(source, "svg-topology", { drawing: { atUs, theme: "light" } }));
 			const duplicateMarkers = elementsByTag(root, "path").filter((path) => path.getAttribute("stroke") === palettes.light.warning).length;
-			return { messages: countMarkers(root).requests, sheets: duplicateMarkers, isTold: textsOf(root).includes("duplicate") };
+			return { messages: countMarkers(root).requests, sheets: duplicateMarkers, hasLegendEntry: textsOf(root).includes("duplicate") };
 		};
 		// The legend has one envelope, plus one with a duplicate marker while a duplicate is shown.
-		expect(await at(150)).toEqual({ messages: 1 + 3, sheets: 0, isTold: false });
-		expect(await at(600)).toEqual({ messages: 2 + 4, sheets: 1 + 1, isTold: true });
-		expect(await at(1_500)).toEqual({ messages: 2 + 5, sheets: 1 + 2, isTold: true });
-		expect(await at(2_150)).toEqual({ messages: 2 + 3, sheets: 1 + 1, isTold: true });
-		expect(await at(2_350)).toEqual({ messages: 1 + 1, sheets: 0, isTold: false });
+		expect(await at(150)).toEqual({ messages: 1 + 3, sheets: 0, hasLegendEntry: false });
+		expect(await at(600)).toEqual({ messages: 2 + 4, sheets: 1 + 1, hasLegendEntry: true });
+		expect(await at(1_500)).toEqual({ messages: 2 + 5, sheets: 1 + 2, hasLegendEntry: true });
+		expect(await at(2_150)).toEqual({ messages: 2 + 3, sheets: 1 + 1, hasLegendEntry: true });
+		expect(await at(2_350)).toEqual({ messages: 1 + 1, sheets: 0, hasLegendEntry: false });
 	});
 
 	test("uses the node positions passed by the window", async () => {
 		const positions = new Map(Array.from({ length: 7 }, (_, vertex) => [vertex, { x: vertex * 200, y: 0 }]));
-		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-topology", { drawing: { places: positions } })));
+		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-topology", { drawing: { positions } })));
 		const xs = ["crowd", "balancer", "web-1", "web-2"].map((name) =>
 			Number(
 				elementsByTag(root, "text")
@@ -146,7 +146,7 @@ describe("the topology SVG", () => {
 
 	test("has a deterministic layout when no positions are given", async () => {
 		const plan = syntheticPlan(9);
-		const draw = (): Promise<string> => textOf(new MemorySource(plan), "svg-topology");
+		const draw = (): Promise<string> => exportText(new MemorySource(plan), "svg-topology");
 		const first = await draw();
 		expect(first).toBe(await draw());
 		const positions = elementsByTag(parseSvg(first), "text")
@@ -177,7 +177,7 @@ describe("the timeline SVG", () => {
 	const filter = { fromUs: 390_000, toUs: 520_000 };
 
 	test("has one lane per node and shows each visible message and loss once", async () => {
-		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-timeline", { filter })));
+		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter })));
 		expectHarmless(root);
 		expect(textsOf(root)).toEqual(expect.arrayContaining(["crowd", "balancer", "web-1", "web-5", "down", "partition", "simulation time"]));
 		const visible = lines.filter(({ atUs }) => atUs >= filter.fromUs && atUs <= filter.toUs);
@@ -187,7 +187,7 @@ describe("the timeline SVG", () => {
 	});
 
 	test("counts the lost messages in the visible range", async () => {
-		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-timeline", { filter })));
+		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter })));
 		const isVisible = (atUs: number): boolean => atUs >= filter.fromUs && atUs <= filter.toUs;
 		const sentInRange = new Set(
 			lines.flatMap(({ kind, atUs, node, fields }) => (kind === "messageSent" && isVisible(atUs) ? [`${node}#${fields.sequence}`] : [])),
@@ -202,7 +202,7 @@ describe("the timeline SVG", () => {
 	test("draws fault durations as bars, and omits network faults in causal order", async () => {
 		const range = { fromUs: 390_000, toUs: 1_000_000 };
 		const at = (timeBase: "true" | "causal"): Promise<string> =>
-			withSession(path, (session) => textOf(session, "svg-timeline", { filter: range, drawing: { timeBase } }));
+			withSession(path, (session) => exportText(session, "svg-timeline", { filter: range, drawing: { timeBase } }));
 		const root = parseSvg(await at("true"));
 		expectHarmless(root);
 		const bars = elementsByTag(root, "title").map(({ textContent }) => textContent);
@@ -223,7 +223,7 @@ describe("the timeline SVG", () => {
 
 	test("has no arrow that points back in time", async () => {
 		for (const timeBase of ["true", "causal", "vector"] as const) {
-			const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-timeline", { filter, drawing: { timeBase } })));
+			const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter, drawing: { timeBase } })));
 			const arrows = elementsByTag(root, "path").map((element) => /^M([\d.-]+) [\d.-]+L([\d.-]+) /.exec(element.getAttribute("d") ?? ""));
 			const ends = arrows.flatMap((match) => (match === null ? [] : [[Number(match[1]), Number(match[2])] as const]));
 			expect(ends.length).toBeGreaterThan(30);
@@ -233,7 +233,7 @@ describe("the timeline SVG", () => {
 
 	test("marks the selected time with a line, or with a labelled consistent cut in logical time", async () => {
 		const at = (atUs: number, timeBase: "true" | "causal" | "vector"): Promise<string> =>
-			withSession(path, (session) => textOf(session, "svg-timeline", { filter, drawing: { atUs, timeBase } }));
+			withSession(path, (session) => exportText(session, "svg-timeline", { filter, drawing: { atUs, timeBase } }));
 		const line = elementsByTag(parseSvg(await at(450_000, "true")), "path").filter(
 			(element) => element.getAttribute("stroke") === palettes.light.select && /^M[\d.]+ [\d.]+L/.test(element.getAttribute("d") ?? ""),
 		);
@@ -255,14 +255,14 @@ describe("the timeline SVG", () => {
 	});
 
 	test("shows node faults in causal order too", async () => {
-		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-timeline", { filter, drawing: { timeBase: "causal" } })));
+		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter, drawing: { timeBase: "causal" } })));
 		expect(textsOf(root)).toEqual(expect.arrayContaining(["down", "network"]));
 		expect(textsOf(root).some((word) => /fault/.test(word) && /not shown in this order/.test(word))).toBe(true);
 	});
 
 	test("labels events with vector clocks that increase along each lane", async () => {
 		const narrowFilter = { fromUs: 390_000, toUs: 402_000, nodes: new Set([1, 2, 4, 5]) };
-		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-timeline", { filter: narrowFilter, drawing: { timeBase: "vector" } })));
+		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter: narrowFilter, drawing: { timeBase: "vector" } })));
 		expect(textsOf(root)).toEqual(expect.arrayContaining(["Σ  sum of vector clock", "through hidden lanes", "Σ1"]));
 		const clocks = elementsByTag(root, "text").flatMap((text) => {
 			const match = /^\(([\d ]+)\)$/.exec(text.textContent ?? "");
@@ -278,28 +278,28 @@ describe("the timeline SVG", () => {
 	test("switches to density shading when there are too many events", async () => {
 		const source = new MemorySource();
 		playSyntheticRun(source.log, { eventCount: 9_000 });
-		const root = parseSvg(await textOf(source, "svg-timeline"));
+		const root = parseSvg(await exportText(source, "svg-timeline"));
 		expectHarmless(root);
 		expect(textsOf(root)).toContain("number of events");
-		expect((await textOf(source, "svg-timeline")).length).toBeLessThan(300_000);
+		expect((await exportText(source, "svg-timeline")).length).toBeLessThan(300_000);
 		// Losses are not shaded: each of the 400 columns that contains a loss gets a cross.
 		const columnUs = (source.log.lastUs + 1) / 400;
-		const lost = (await linesOf(source)).filter(({ kind }) => kind === "messageDropped");
+		const lost = (await exportEvents(source)).filter(({ kind }) => kind === "messageDropped");
 		const columns = new Set(lost.map(({ atUs }) => Math.floor(atUs / columnUs)));
 		expect(countCrosses(root)).toBe(columns.size);
 		expect(columns.size).toBeGreaterThan(50);
 		const withoutLosses = { kinds: new Set(eventKinds.filter((kind) => kind !== "messageDropped")) };
-		expect(countCrosses(parseSvg(await textOf(source, "svg-timeline", { filter: withoutLosses })))).toBe(0);
+		expect(countCrosses(parseSvg(await exportText(source, "svg-timeline", { filter: withoutLosses })))).toBe(0);
 	});
 
 	test("states the node and kind filters in its subtitle", async () => {
 		const narrow = { ...filter, nodes: new Set([1, 2]), kinds: new Set(["messageSent"] as const) };
-		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-timeline", { filter: narrow })));
+		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter: narrow })));
 		expect(textsOf(root).find((word) => word.startsWith("front-door"))).toMatch(/s {2}· {2}nodes balancer, web-1 {2}· {2}event kinds messageSent$/);
 	});
 
 	test("shows only the requested nodes", async () => {
-		const root = parseSvg(await withSession(path, (session) => textOf(session, "svg-timeline", { filter: { ...filter, nodes: new Set([1, 2]) } })));
+		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter: { ...filter, nodes: new Set([1, 2]) } })));
 		expect(textsOf(root).filter((word) => /^(crowd|balancer|web-\d)$/.test(word))).toEqual(["balancer", "web-1"]);
 	});
 });
@@ -312,7 +312,7 @@ function countCrosses(root: Element): number {
 	return paths.reduce((sum, element) => sum + (element.getAttribute("d")?.match(/M/g)?.length ?? 0) / 2, 0);
 }
 
-function countLossesSentEarlier(visible: readonly Line[], sent: ReadonlySet<string>): number {
+function countLossesSentEarlier(visible: readonly JsonlEvent[], sent: ReadonlySet<string>): number {
 	return visible.filter(({ kind, node, fields }) => kind === "messageDropped" && !sent.has(`${node}#${fields.sequence}`)).length;
 }
 
@@ -340,7 +340,7 @@ describe("every SVG export", () => {
 		});
 		playSyntheticRun(source.log, { eventCount: 300 });
 		for (const format of ["svg-topology", "svg-timeline"] as const) {
-			const root = parseSvg(await textOf(source, format));
+			const root = parseSvg(await exportText(source, format));
 			expectHarmless(root);
 			expect(elementsByTag(root, "title")[0]?.textContent).toContain('<script>alert("1")</script>');
 		}
@@ -359,7 +359,7 @@ describe("every SVG export", () => {
 			const page = await browser.newPage({ viewport: { width: 900, height: 600 } });
 			const colours = new Map<string, number>();
 			for (const format of ["svg-topology", "svg-timeline"] as const) {
-				const svg = await withSession(path, (session) => textOf(session, format, { filter: { fromUs: 390_000, toUs: 520_000 } }));
+				const svg = await withSession(path, (session) => exportText(session, format, { filter: { fromUs: 390_000, toUs: 520_000 } }));
 				colours.set(format, await page.evaluate<number>(`(${countColoursScript})(${JSON.stringify(svg)})`));
 			}
 			for (const [format, count] of colours) expect(count, format).toBeGreaterThan(50);

@@ -10,9 +10,9 @@ import { exportLessons } from "../../src/main/lesson-export/export-lessons.ts";
 import { plansOfLabs } from "../../src/main/run/lesson-catalog.ts";
 import type { LessonFormat } from "../../src/shared/lesson/lesson-formats.ts";
 import { type ParsedLesson, parseLesson } from "../../src/shared/lesson/parse-lesson.ts";
-import { Folder } from "../support/command-line.ts";
+import { TempFolder } from "../support/command-line.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 
 const text = `---

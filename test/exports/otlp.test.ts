@@ -2,8 +2,8 @@
 import otlp from "@opentelemetry/otlp-transformer/build/src/generated/root.js";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { eventKinds } from "../../src/shared/event-schema.ts";
-import { Folder } from "../support/command-line.ts";
-import { type Line, linesOf, recordTrouble, textOf, withSession } from "../support/exported.ts";
+import { TempFolder } from "../support/command-line.ts";
+import { exportEvents, exportText, type JsonlEvent, recordFaultySession, withSession } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { logEvent, syntheticPlan } from "../support/synthetic-run.ts";
 
@@ -44,10 +44,10 @@ interface MessageType {
 const requestType: MessageType = (otlp as unknown as { opentelemetry: { proto: { collector: { trace: { v1: { ExportTraceServiceRequest: MessageType } } } } } })
 	.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 let traces: Traces = { resourceSpans: [] };
-let lines: readonly Line[] = [];
+let lines: readonly JsonlEvent[] = [];
 const spansOf = ({ resourceSpans }: Traces): readonly Span[] => resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans));
 const attributeText = (attributes: readonly Attribute[], key: string): string | undefined => {
 	const value = attributes.find((attribute) => attribute.key === key)?.value;
@@ -55,10 +55,10 @@ const attributeText = (attributes: readonly Attribute[], key: string): string | 
 };
 
 beforeAll(async () => {
-	const path = await recordTrouble(folder);
+	const path = await recordFaultySession(folder);
 	await withSession(path, async (session) => {
-		traces = JSON.parse(await textOf(session, "otlp")) as Traces;
-		lines = await linesOf(session);
+		traces = JSON.parse(await exportText(session, "otlp")) as Traces;
+		lines = await exportEvents(session);
 	});
 });
 
@@ -294,7 +294,7 @@ describe("OpenTelemetry spans", () => {
 	});
 
 	test("survive the round trip with attributes of every type", async () => {
-		const document = JSON.parse(await textOf(smallRun(), "otlp")) as object;
+		const document = JSON.parse(await exportText(smallRun(), "otlp")) as object;
 		expect(protobufRoundTrip(document)).toStrictEqual(withoutEmptyLists(document));
 	});
 
@@ -307,7 +307,7 @@ describe("OpenTelemetry spans", () => {
 	});
 
 	test("of a small run match the expected document", async () => {
-		expect(JSON.parse(await textOf(smallRun(), "otlp"))).toStrictEqual(smallDocument);
+		expect(JSON.parse(await exportText(smallRun(), "otlp"))).toStrictEqual(smallDocument);
 	});
 
 	test("have the names, times, statuses and attributes of the log", () => {
@@ -381,14 +381,14 @@ describe("OpenTelemetry spans", () => {
 		logEvent(source.log, "spanStarted", { atUs: 10, node: 0 }, { spanSequence: 1, name: 3, traceNode: 0, traceSequence: 1, parentNode: -1, parentSequence: 0 });
 		logEvent(source.log, "nodeCrashed", { atUs: 25, node: 0 }, { incarnation: 1, reason: 0 }, "");
 		logEvent(source.log, "nodeBooted", { atUs: 90, node: 0 }, { incarnation: 2 });
-		const [span] = spansOf(JSON.parse(await textOf(source, "otlp")) as Traces);
+		const [span] = spansOf(JSON.parse(await exportText(source, "otlp")) as Traces);
 		expect(span).toMatchObject({ startTimeUnixNano: "10000", endTimeUnixNano: "25000", status: { code: 2, message: "node crashed" } });
 	});
 
 	test("form a valid empty document if there are none", async () => {
 		const source = new MemorySource();
 		logEvent(source.log, "networkHealed", { atUs: 0, node: -1 }, {});
-		expect(JSON.parse(await textOf(source, "otlp"))).toEqual({ resourceSpans: [] });
+		expect(JSON.parse(await exportText(source, "otlp"))).toEqual({ resourceSpans: [] });
 		expect(eventKinds).toContain("networkHealed");
 	});
 
@@ -400,7 +400,7 @@ describe("OpenTelemetry spans", () => {
 		logEvent(log, "messageDuplicated", { atUs: 200, node: 0 }, { sequence: 1, copy: 1, link: 0 });
 		for (const [copy, atUs] of [600, 900].entries())
 			logEvent(log, "messageDelivered", { atUs, node: 1 }, { from: 0, sequence: 1, copy, name: 1, inReplyTo: 0, sentUs: 100 });
-		const { resourceSpans } = JSON.parse(await textOf(source, "otlp", { filter: { branch: 3 } })) as Traces;
+		const { resourceSpans } = JSON.parse(await exportText(source, "otlp", { filter: { branch: 3 } })) as Traces;
 		const spans = resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap((scoped) => scoped.spans));
 		const copyOf = ({ attributes }: Span): string | undefined => attributes.find(({ key }) => key === "quorate.message.copy")?.value.intValue;
 		expect(spans.map((span) => [copyOf(span), span.endTimeUnixNano])).toEqual([

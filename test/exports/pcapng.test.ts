@@ -2,23 +2,23 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { Folder } from "../support/command-line.ts";
-import { bytesOf, type Line, linesOf, recordTrouble, withSession } from "../support/exported.ts";
+import { TempFolder } from "../support/command-line.ts";
+import { exportBytes, exportEvents, type JsonlEvent, recordFaultySession, withSession } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
-import { walkPcapng } from "../support/pcapng-walk.ts";
+import { parsePcapng } from "../support/pcapng-parser.ts";
 import { logEvent, syntheticPlan } from "../support/synthetic-run.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 const capture = folder.file("run.pcapng");
-let lines: readonly Line[] = [];
+let lines: readonly JsonlEvent[] = [];
 const messageSent = { sequence: 1, to: 1, name: 1, expects: 0, inReplyTo: 0, traceNode: -1, traceSequence: 0, spanNode: -1, spanSequence: 0 };
 
 beforeAll(async () => {
-	const path = await recordTrouble(folder);
+	const path = await recordFaultySession(folder);
 	await withSession(path, async (session) => {
-		writeFileSync(capture, await bytesOf(session, "pcapng"));
-		lines = await linesOf(session);
+		writeFileSync(capture, await exportBytes(session, "pcapng"));
+		lines = await exportEvents(session);
 	});
 });
 
@@ -26,8 +26,8 @@ const count = (kind: string): number => lines.filter((line) => line.kind === kin
 
 describe("pcapng packets", () => {
 	test("are well-formed, in time order, and one per message event", async () => {
-		const path = await recordTrouble(folder, "again.quorate");
-		const { interfaces, names, packets } = walkPcapng(await withSession(path, (session) => bytesOf(session, "pcapng")));
+		const path = await recordFaultySession(folder, "again.quorate");
+		const { interfaces, names, packets } = parsePcapng(await withSession(path, (session) => exportBytes(session, "pcapng")));
 		expect(interfaces).toEqual(["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5", "network"]);
 		expect([...names]).toContainEqual(["10.0.0.1", "crowd"]);
 		const kinds = ["messageSent", "messageDelivered", "messageDropped", "messageDuplicated", "messageHeld"];
@@ -39,27 +39,27 @@ describe("pcapng packets", () => {
 	});
 
 	test("come with run metadata, the application name and interface descriptions", async () => {
-		const { about, madeBy, ends } = walkPcapng(readFileSync(capture));
-		expect(about[0]).toBe(
+		const { sectionComments, application, interfaceDetails } = parsePcapng(readFileSync(capture));
+		expect(sectionComments[0]).toBe(
 			"Load balancing\nfront-door, seed 1, session trouble, 1.000000s long; content: everything\nTimes are simulation times. The run starts at 1970-01-01 00:00.",
 		);
-		expect(madeBy).toBe("Quorate");
-		expect(ends.slice(0, 2)).toEqual([
+		expect(application).toBe("Quorate");
+		expect(interfaceDetails.slice(0, 2)).toEqual([
 			{ name: "crowd", description: "client", address: "10.0.0.1.255.255.0.0" },
 			{ name: "balancer", description: "balancer", address: "10.0.0.2.255.255.0.0" },
 		]);
-		expect(ends.at(-1)).toEqual({ name: "network", description: "lost and held messages", address: "" });
+		expect(interfaceDetails.at(-1)).toEqual({ name: "network", description: "lost and held messages", address: "" });
 	});
 
 	test("carry the sender, receiver, message id and body", async () => {
-		const { interfaces, packets } = walkPcapng(readFileSync(capture));
+		const { interfaces, packets } = parsePcapng(readFileSync(capture));
 		const messageEvents = lines.filter(({ kind }) => /^message(Sent|Delivered|Dropped|Duplicated|Held)$/.test(kind));
 		const sent = new Map(messageEvents.flatMap((line) => (line.kind === "messageSent" ? [[`${line.node}#${line.fields.sequence}`, line]] : [])));
 		const address = (name: unknown): string => `10.0.0.${interfaces.indexOf(String(name)) + 1}`;
 		packets.forEach(({ atUs, bytes, comment, ...packet }, i) => {
-			const { kind, node, fields, ...line } = messageEvents[i] as Line;
+			const { kind, node, fields, ...line } = messageEvents[i] as JsonlEvent;
 			const from = kind === "messageDelivered" ? fields.from : node;
-			const message = sent.get(`${from}#${fields.sequence}`) as Line;
+			const message = sent.get(`${from}#${fields.sequence}`) as JsonlEvent;
 			const { to, name, inReplyTo } = message.fields;
 			expect(atUs).toBe(BigInt(line.atUs));
 			expect(interfaces[packet.interface]).toBe(kind === "messageSent" || kind === "messageDelivered" ? node : "network");
@@ -86,7 +86,7 @@ describe("pcapng packets", () => {
 		logEvent(source.log, "messageSent", { atUs: 10, node: 0 }, messageSent, "sent before");
 		logEvent(source.log, "messageDelivered", { atUs: 30, node: 1 }, { from: 0, sequence: 1, copy: 0, name: 1, inReplyTo: 0, sentUs: 10 });
 		logEvent(source.log, "messageSent", { atUs: 50, node: 0 }, { ...messageSent, sequence: 2 }, "sent after");
-		const { packets } = walkPcapng(await bytesOf(source, "pcapng", { filter: { fromUs: 20, toUs: 40 } }));
+		const { packets } = parsePcapng(await exportBytes(source, "pcapng", { filter: { fromUs: 20, toUs: 40 } }));
 		expect(packets.map(({ atUs, bytes }) => [atUs, JSON.parse(bytes.subarray(28).toString("utf8"))])).toEqual([
 			[30n, { kind: "ping.request", message: "web-1#1", body: "sent before" }],
 		]);
@@ -95,14 +95,14 @@ describe("pcapng packets", () => {
 	test("truncate the sequence number to the 16 bits of the IP id", async () => {
 		const source = new MemorySource();
 		logEvent(source.log, "messageSent", { atUs: 10, node: 0 }, { ...messageSent, sequence: 0x1_2345 }, null);
-		expect(walkPcapng(await bytesOf(source, "pcapng")).packets[0]?.bytes.readUInt16BE(4)).toBe(0x2345);
+		expect(parsePcapng(await exportBytes(source, "pcapng")).packets[0]?.bytes.readUInt16BE(4)).toBe(0x2345);
 	});
 
 	test("support timestamps of centuries and messages larger than a datagram", async () => {
 		const source = new MemorySource();
 		const atUs = 285 * 365 * 86_400 * 1_000_000;
 		logEvent(source.log, "messageSent", { atUs, node: 0 }, messageSent, "x".repeat(100_000));
-		const [packet] = walkPcapng(await bytesOf(source, "pcapng")).packets;
+		const [packet] = parsePcapng(await exportBytes(source, "pcapng")).packets;
 		expect(packet?.atUs).toBe(BigInt(atUs));
 		expect(JSON.parse(packet?.bytes.subarray(28).toString("utf8") ?? "")).toMatchObject({
 			kind: "ping.request",
@@ -115,7 +115,7 @@ describe("pcapng packets", () => {
 		const source = new MemorySource({ ...plan, nodes: plan.nodes.map((node, i) => ({ ...node, name: ["a\0b", "ü".repeat(3_000), "😀"][i] as string })) });
 		logEvent(source.log, "messageDelivered", { atUs: 1, node: 1 }, { from: 0, sequence: 7, copy: 0, name: 1, inReplyTo: 0, sentUs: 0 });
 		logEvent(source.log, "messageDropped", { atUs: 2, node: 2 }, { sequence: 8, copy: 0, to: 1, name: 1, link: 0, reason: 2 });
-		const { interfaces, packets } = walkPcapng(await bytesOf(source, "pcapng"));
+		const { interfaces, packets } = parsePcapng(await exportBytes(source, "pcapng"));
 		expect(interfaces[1]).toMatch(/^ü+$/);
 		expect(packets.map(({ bytes }) => JSON.parse(bytes.subarray(28).toString("utf8")).body)).toEqual([null, null]);
 	});
@@ -149,7 +149,7 @@ describe("pcapng packets in tshark (if installed)", () => {
 		expect(rows.length).toBe(sent.length);
 		rows.forEach((row, i) => {
 			const [time = "", at, from, to, comment = ""] = row.split("\t");
-			const { kind, atUs, node, fields } = sent[i] as Line;
+			const { kind, atUs, node, fields } = sent[i] as JsonlEvent;
 			expect(Math.round(Number(time) * 1e6)).toBe(atUs);
 			if (kind === "messageSent") expect([at, from, to, comment]).toEqual([node, node, fields.to, `${fields.name} ${node} -> ${fields.to}`]);
 			if (kind === "messageDelivered") expect([at, from, to]).toEqual([node, fields.from, node]);

@@ -4,9 +4,9 @@ import { writeFileSync } from "node:fs";
 import { decode, encode } from "fast-png";
 import { afterAll, expect, test } from "vitest";
 import { withTexts } from "../../src/renderer/export/png-text.ts";
-import { Folder } from "../support/command-line.ts";
+import { TempFolder } from "../support/command-line.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 const data = Uint8Array.from({ length: 5 * 3 * 4 }, (_, i) => (i * 37) & 0xff);
 const png = encode({ width: 5, height: 3, data, channels: 4, depth: 8 });

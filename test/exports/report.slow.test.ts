@@ -13,8 +13,8 @@ import { rerunCommand } from "../../src/main/export/rerun-command.ts";
 import { readLab } from "../../src/main/run/lab-catalog.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
 import { openBrowser } from "../support/browser.ts";
-import { Folder, quorate } from "../support/command-line.ts";
-import { recordTrouble, textOf, withSession } from "../support/exported.ts";
+import { quorate, TempFolder } from "../support/command-line.ts";
+import { exportText, recordFaultySession, withSession } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { logEvent, playSyntheticRun, syntheticPlan } from "../support/synthetic-run.ts";
 
@@ -31,16 +31,16 @@ const guideQuestions = [
 	"No answer has come. What can have happened, and can `client-1` find out which?",
 	"Is the check\n   wrong?",
 ];
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 let path = "";
 let page = "";
 let digest = "";
 
 beforeAll(async () => {
-	path = await recordTrouble(folder);
+	path = await recordFaultySession(folder);
 	await withSession(path, async (session) => {
-		page = await textOf(session, "html");
+		page = await exportText(session, "html");
 		digest = toHex(session.head().digest);
 	});
 });
@@ -100,7 +100,7 @@ describe("the report", () => {
 	test("shows failed checks with their evidence", async () => {
 		const file = folder.file("broken.quorate");
 		await quorate(["run", "ping", "--executor", "inline", "--variant", "cut", "--save", file]);
-		const html = await withSession(file, (session) => textOf(session, "html"));
+		const html = await withSession(file, (session) => exportText(session, "html"));
 		expect(await validationErrors(html)).toEqual([]);
 		expect(visibleText(html)).toMatch(/✗ \d+ of \d+ checks failed/);
 		expect(html).toMatch(/<li><span class="mono">\d+\.\d{6}s<\/span> .*\(event \d+\)/);
@@ -123,7 +123,7 @@ describe("the report", () => {
 	});
 
 	test("of a time range lists earlier commands but no later ones", async () => {
-		const content = await withSession(path, async (session) => visibleText(await textOf(session, "html", { filter: { fromUs: 600_000, toUs: 700_000 } })));
+		const content = await withSession(path, async (session) => visibleText(await exportText(session, "html", { filter: { fromUs: 600_000, toUs: 700_000 } })));
 		expect(content).toContain("0.400000s crash web-3");
 		expect(content).toContain("0.650000s cut balancer");
 		expect(content).not.toContain("web-2 paused");
@@ -158,7 +158,7 @@ describe("the report", () => {
 			const sent = { sequence: 1, to: 0, name: 1, expects: 0, inReplyTo: 0, traceNode: -1, traceSequence: 0, spanNode: -1, spanSequence: 0 };
 			logEvent(source.log, "messageSent", { atUs: 10 + node, node }, sent, null);
 		}
-		const html = await textOf(source, "html");
+		const html = await exportText(source, "html");
 		expect(visibleText(html)).toContain("All events and messages. 40 of 60 nodes are shown: those that crashed, and the busiest.");
 		const [, lanes = ""] = /<desc id="timeline-text">[^<]*?\. (web-[^<]*?)\. /.exec(html) ?? [];
 		expect(lanes.split(", ")).toEqual([...Array.from({ length: 39 }, (_, i) => `web-${i + 16}`), "web-59"]);
@@ -171,7 +171,7 @@ describe("the report", () => {
 		logEvent(source.log, "nodeCrashed", { atUs: 10, node: 0 }, { incarnation: 1, reason: 0 }, "");
 		logEvent(source.log, "commandRefused", { atUs: 30, node: -1 }, { commandSequence: 1, origin: 1 }, "crash web-1: it is down");
 		source.verdicts = [{ id: "calm", ok: false, evidence: [{ index: 1, atUs: 20, text: "a client saw it" }] }];
-		expect(visibleText(await textOf(source, "html"))).toMatch(
+		expect(visibleText(await exportText(source, "html"))).toMatch(
 			/First failed check, at 0\.000020s: “nobody notices” .* crash web-1 web-1 crashed\. user 0\.000020s ✗ calm failed: a client saw it check 0\.000030s No effect: crash web-1: it is down\. user/,
 		);
 	});
@@ -209,7 +209,7 @@ describe("the report", () => {
 				damage: { reasons: ["block 3 <b>was</b> altered"], parts: new Set(["events" as const]), readableEvents: new Map([[0, 10]]) },
 			});
 			expect(hasRerunCommand(damaged)).toBe(false);
-			const html = await textOf(damaged, "html");
+			const html = await exportText(damaged, "html");
 			expect(visibleText(html)).toContain("The session file is damaged (block 3 <b>was</b> altered). This report uses only the undamaged part");
 			expect(await validationErrors(html)).toEqual([]);
 			expect(visibleText(html)).toContain("This run cannot be repeated without the session file");
@@ -231,7 +231,7 @@ describe("the report", () => {
 		const notes = ["Question 2: It <cannot> know.\nNobody can.", "name: Ada & Grace", "A remark.", "Q1) Two ways to lose it.", "Name:", "Question 0: none"];
 		for (const text of notes) writer.annotations.addNote({ branch: 0, eventIndex: -1, wallMs: 0, text });
 		writer.close();
-		const html = await withSession(file, (session) => textOf(session, "html"));
+		const html = await withSession(file, (session) => exportText(session, "html"));
 		expect(await validationErrors(html)).toEqual([]);
 		const content = visibleText(html);
 		expect(content).toContain("a run of ping by Ada & Grace");
@@ -242,7 +242,7 @@ describe("the report", () => {
 		expect(content).toMatch(/can client-1 find out which\? It <cannot> know\. Nobody can\. Question 3 Is the check wrong\? No answer\. /);
 		expect(content).toMatch(/Notes Note 3 A remark\. Note 5 Name: Note 6 Question 0: none What happened/);
 		expect(visibleText(page)).not.toMatch(/Handed in by|Answers/);
-		const withAuthor = await withSession(file, (session) => textOf(session, "html", { drawing: { by: " Zoë <Zed> " } }));
+		const withAuthor = await withSession(file, (session) => exportText(session, "html", { drawing: { by: " Zoë <Zed> " } }));
 		expect(visibleText(withAuthor)).toMatch(/Handed in by Zoë <Zed> /);
 		expect(withAuthor).not.toContain("Ada");
 	});
@@ -271,14 +271,14 @@ describe("the report", () => {
 			...[`Name: ${evil}`, `Question 1: ${evil}`, `Question 99: ${evil}`].map((text, i) => ({ id: i + 2, branch: 0, eventIndex: -1, wallMs: 0, text })),
 		];
 		source.verdicts = [{ id: evil, ok: false, expression: evil, observed: evil, evidence: [{ index: 1, atUs: 2, text: evil }, null, 7] }];
-		const html = await textOf(source, "html");
+		const html = await exportText(source, "html");
 		expect(html).not.toContain("<script");
 		expect(await validationErrors(html)).toEqual([]);
 		expect(visibleText(html).split("</title>").length).toBeGreaterThan(10);
 	});
 
 	test("is valid for an empty run and for an unfinished one", async () => {
-		const empty = await textOf(new MemorySource(), "html");
+		const empty = await exportText(new MemorySource(), "html");
 		expect(await validationErrors(empty)).toEqual([]);
 		const source = new MemorySource({ ...syntheticPlan(), checks: [] });
 		playSyntheticRun(source.log, { eventCount: 50 });
@@ -286,7 +286,7 @@ describe("the report", () => {
 		const unfinished = new Proxy(source, {
 			get: (target, name: keyof MemorySource) => (name === "branches" ? [{ ...target.branches[0], head }] : target[name]),
 		});
-		const html = await textOf(unfinished, "html");
+		const html = await exportText(unfinished, "html");
 		expect(await validationErrors(html)).toEqual([]);
 		expect(visibleText(html)).toContain("The run is not finished");
 	});

@@ -1,21 +1,21 @@
 /** The trace export: a small run compared with the full expected output, and a recorded run compared with its log. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { Folder } from "../support/command-line.ts";
-import { type Line, linesOf, recordTrouble, textOf, withSession } from "../support/exported.ts";
+import { TempFolder } from "../support/command-line.ts";
+import { exportEvents, exportText, type JsonlEvent, recordFaultySession, withSession } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { logEvent } from "../support/synthetic-run.ts";
-import { checkTrace, type TraceEvent } from "../support/trace-rule.ts";
+import { checkTrace, type TraceEvent } from "../support/trace-validator.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 let trace: readonly TraceEvent[] = [];
-let lines: readonly Line[] = [];
+let lines: readonly JsonlEvent[] = [];
 
 beforeAll(async () => {
-	const path = await recordTrouble(folder);
+	const path = await recordFaultySession(folder);
 	await withSession(path, async (session) => {
-		trace = checkTrace(await textOf(session, "trace"));
-		lines = await linesOf(session);
+		trace = checkTrace(await exportText(session, "trace"));
+		lines = await exportEvents(session);
 	});
 });
 
@@ -55,7 +55,7 @@ const computeSlice = { ph: "X", name: "compute", cat: "compute", pid: 3 };
 
 describe("a small run", () => {
 	test("gives exactly the expected trace events", async () => {
-		const document = JSON.parse(await textOf(smallRun(), "trace")) as { readonly traceEvents: readonly object[] };
+		const document = JSON.parse(await exportText(smallRun(), "trace")) as { readonly traceEvents: readonly object[] };
 		const { traceEvents, ...rest } = document;
 		// No other top-level keys: some Perfetto versions stop parsing at an unknown one.
 		expect(rest).toStrictEqual({ displayTimeUnit: "ms", otherData: expect.objectContaining({ lab: "synthetic", seed: 7, holds: "everything" }) });

@@ -52,7 +52,7 @@ test("the export dialog fits a 1280 by 720 screen without scrolling", async () =
 
 test.each(["png-topology", "png-timeline"])("%s is a large enough image with metadata", async (format) => {
 	await openDialog(format);
-	const bytes = readFileSync(await lab.saved(start));
+	const bytes = readFileSync(await lab.saveFile(start));
 	expect(bytes.subarray(1, 4).toString("latin1")).toBe("PNG");
 	expect(bytes.readUInt32BE(16)).toBeGreaterThan(1_200);
 	expect(bytes.length).toBeGreaterThan(20_000);
@@ -78,7 +78,7 @@ test("an export can be limited to the visible range", async () => {
 	const scopeLabel = (await driver.page.locator(".export-dialog small").textContent()) ?? "";
 	expect(scopeLabel).toMatch(/^[\d.]+ (s|ms|µs|min).* to .*, all nodes$/);
 	const job = driver.page.locator(".jobs .notice");
-	const path = await lab.saved(start);
+	const path = await lab.saveFile(start);
 	const lines = readFileSync(path, "utf8")
 		.trimEnd()
 		.split("\n")
@@ -103,7 +103,7 @@ test.runIf(process.platform !== "win32")("a cancelled export leaves no file", as
 	await driver.page.locator(".jobs").getByRole("button", { name: "Cancel" }).click();
 	// The service handles calls in order, so a response to a later call proves that it received the cancellation.
 	await driver.keyboard.press("Home");
-	await driver.rowTakes("web-1", /^0$/);
+	await driver.waitForRowRate("web-1", /^0$/);
 	pipe.destroy();
 	await driver.page.locator(".jobs").getByText("Cancelled").waitFor();
 	expect(temporaryFiles()).toEqual(before);
@@ -114,7 +114,7 @@ test("a failed download is reported at once in the page", async () => {
 	const library = join(folder, "library");
 	for (const name of readdirSync(library).filter((file) => file.endsWith(".quorate"))) rmSync(join(library, name));
 	await driver.page.getByRole("button", { name: "Export…" }).click();
-	const saving = lab.saved(() => driver.page.getByRole("button", { name: "Session file: the whole run" }).click());
+	const saving = lab.saveFile(() => driver.page.getByRole("button", { name: "Session file: the whole run" }).click());
 	await expect(saving).rejects.toThrow(/the page says: Session not found: "front-door .*"/);
 });
 

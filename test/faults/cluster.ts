@@ -31,7 +31,7 @@ export interface ClusterUnderTest {
 	readonly healUs: number;
 	readonly faultDurationUsMax?: number;
 	/** Invariants that this cluster is allowed to violate. */
-	readonly notPromised?: readonly string[];
+	readonly waivedInvariants?: readonly string[];
 	/** Whether this program failure is intended. */
 	isExpected?(failure: string): boolean;
 	/** Additional checks at the end of a run. Returns one message per problem. */

@@ -12,7 +12,7 @@ export type TimedCommand = readonly [atUs: number, line: string];
 /** Advances the run until `untilUs` or the first matching trigger. */
 export interface Wait {
 	readonly untilUs: number;
-	readonly isWanted?: (trigger: Trigger) => boolean;
+	readonly matches?: (trigger: Trigger) => boolean;
 }
 
 /** Each `yield` advances the run and returns the matching trigger, if any. */
@@ -25,9 +25,9 @@ export interface RunningCluster {
 	/** The time at which a command issued now takes effect. */
 	nowUs(): number;
 	/** Schedules the commands of one fault, from start to recovery. */
-	give(...commands: readonly TimedCommand[]): void;
+	schedule(...commands: readonly TimedCommand[]): void;
 	/** Reserves a disk wipe for this node. Returns false if the node is not wipeable or the budget is spent. */
-	takeWipe(node: string): boolean;
+	tryReserveWipe(node: string): boolean;
 }
 
 const afterTriggers: readonly FaultKind[] = ["crash", "crash", "crash", "powerCut", "pause", "isolate", "wipe", "cut"];
@@ -51,7 +51,7 @@ export function* drawFaults(run: RunningCluster): FaultSequence {
 	}
 }
 
-function* adminCommands({ cluster, choices, give: schedule, nowUs }: RunningCluster, node: string): FaultSequence {
+function* adminCommands({ cluster, choices, schedule, nowUs }: RunningCluster, node: string): FaultSequence {
 	const { adminCommands: candidates = [] } = cluster;
 	if (candidates.length === 0) return;
 	const startUs = nowUs();
@@ -79,7 +79,7 @@ function* faultAfterTrigger(run: RunningCluster): FaultSequence {
 	if (kinds.length === 0) return;
 	const wanted: TriggerKind = choices.pick(triggerKinds);
 	const nodes = choices.oneIn(2) ? cluster.nodes : [choices.pick(cluster.nodes)];
-	const trigger = yield { untilUs: run.nowUs() + drawDurationUs(run), isWanted: ({ kind, node }) => kind === wanted && nodes.includes(nameOf(cluster, node)) };
+	const trigger = yield { untilUs: run.nowUs() + drawDurationUs(run), matches: ({ kind, node }) => kind === wanted && nodes.includes(nameOf(cluster, node)) };
 	if (trigger !== null) injectFault(run, choices.pick(kinds), nameOf(cluster, trigger.node), nameOf(cluster, trigger.receiver));
 }
 
@@ -109,7 +109,7 @@ function linkedTo(cluster: ClusterUnderTest, name: string): readonly string[] {
  * then reaches only the second group, which does not know of that message. Held messages are released at that point.
  */
 function* forgottenPromise(run: RunningCluster): FaultSequence {
-	const { cluster, choices, give: schedule, nowUs } = run;
+	const { cluster, choices, schedule, nowUs } = run;
 	const { kinds, nodes, wipeable = nodes } = cluster;
 	const node = choices.pick(choices.oneIn(2) ? nodes : wipeable);
 	const neighbours = linkedTo(cluster, node);
@@ -117,7 +117,7 @@ function* forgottenPromise(run: RunningCluster): FaultSequence {
 	const mayHold = kinds.includes("clog");
 	const waitForMessage = (from: readonly string[], to: readonly string[], wanted: TriggerKind = "sent", waitUsMax = durationUsMax(cluster)): Wait => ({
 		untilUs: nowUs() + waitUsMax,
-		isWanted: ({ kind, node: sender, receiver }) => kind === wanted && from.includes(nameOf(cluster, sender)) && to.includes(nameOf(cluster, receiver)),
+		matches: ({ kind, node: sender, receiver }) => kind === wanted && from.includes(nameOf(cluster, sender)) && to.includes(nameOf(cluster, receiver)),
 	});
 
 	if (choices.oneIn(2)) yield* adminCommands(run, node);
@@ -140,7 +140,7 @@ function* forgottenPromise(run: RunningCluster): FaultSequence {
 	const promise = early ?? (yield waitForMessage([node], first, choices.pick<TriggerKind>(["sentAfterSync", "sent"])));
 	if (promise !== null) {
 		const crashUs = nowUs();
-		const isWiped = kinds.includes("wipe") && choices.oneIn(2) && run.takeWipe(node);
+		const isWiped = kinds.includes("wipe") && choices.oneIn(2) && run.tryReserveWipe(node);
 		schedule([crashUs, `crash ${node}`], ...(isWiped ? [[crashUs, `wipe ${node}`] as const] : []));
 		yield { untilUs: crashUs + 1 };
 		const restartUs = crashUs + 1_000 + choices.below(20_000);
@@ -174,7 +174,7 @@ interface HeldMessages {
 }
 
 /** Holds several messages to a node and releases them together, so that it answers the last while still writing the first. */
-function* deliverInBurst({ choices, give: schedule, nowUs }: RunningCluster, { from, to, next }: HeldMessages): FaultSequence {
+function* deliverInBurst({ choices, schedule, nowUs }: RunningCluster, { from, to, next }: HeldMessages): FaultSequence {
 	for (const sender of from) schedule([nowUs(), `clog ${sender} -> ${to}`]);
 	for (let held = choices.below(5); held > 0; held--) yield next();
 	const deliverUs = nowUs() + choices.below(5_000);
@@ -184,7 +184,7 @@ function* deliverInBurst({ choices, give: schedule, nowUs }: RunningCluster, { f
 /** Starts a fault now. @param peer the other end for link faults; chosen at random if there is no link to it */
 function injectFault(run: RunningCluster, kind: FaultKind, node: string, peer = ""): void {
 	const atUs = run.nowUs();
-	run.give(...commandsOf(run, { kind, node, peer, atUs, endUs: atUs + drawDurationUs(run) }));
+	run.schedule(...commandsOf(run, { kind, node, peer, atUs, endUs: atUs + drawDurationUs(run) }));
 }
 
 interface Fault {
@@ -219,7 +219,7 @@ function commandsOf(run: RunningCluster, { kind, node, peer, atUs, endUs }: Faul
 		case "crash":
 			return during(`crash ${node}`, `restart ${node}`);
 		case "wipe":
-			return [[atUs, `crash ${node}`], ...(run.takeWipe(node) ? [[atUs, `wipe ${node}`] as const] : []), [endUs, `restart ${node}`]];
+			return [[atUs, `crash ${node}`], ...(run.tryReserveWipe(node) ? [[atUs, `wipe ${node}`] as const] : []), [endUs, `restart ${node}`]];
 		case "powerCut":
 			return [
 				[atUs, `crash ${all}`],

@@ -6,7 +6,7 @@ import { crashReasons } from "../../src/shared/event-schema.ts";
 import type { FactValue } from "../../src/shared/fact.ts";
 import type { Plan } from "../../src/shared/plan.ts";
 
-export interface StatedFact<Name extends string = string> {
+export interface PublishedFact<Name extends string = string> {
 	readonly node: string;
 	readonly atUs: number;
 	readonly value: FactValue<Name>;
@@ -79,7 +79,7 @@ export class FactList implements EventObserver {
 	}
 
 	/** Facts with this name, in log order. */
-	of<Name extends string>(name: Name): readonly StatedFact<Name>[] {
+	of<Name extends string>(name: Name): readonly PublishedFact<Name>[] {
 		const facts = this.#facts.get(this.#plan.names.indexOf(name)) ?? [];
 		return facts.map(({ node, atUs, body }) => ({ node: this.#plan.nodes[node]?.name ?? "", atUs, value: decode(body) as FactValue<Name> }));
 	}

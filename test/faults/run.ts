@@ -1,6 +1,6 @@
 /** One run of a service under faults. Faults are generated during the run and recorded, so that it can be replayed. */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
-import { type InvariantVerdict, InvariantWatch, invariantsOf } from "../../src/core/invariants.ts";
+import { InvariantMonitor, type InvariantResult, invariantsOf } from "../../src/core/invariants.ts";
 import { Kernel, type RecordedCommand } from "../../src/core/kernel.ts";
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import type { Inspection } from "../../src/core/node-api.ts";
@@ -19,7 +19,7 @@ export interface FaultRun {
 	readonly problems: readonly string[];
 	readonly faults: readonly Fault[];
 	/** Whether a node lost disk data that others may rely on. If so, other faults after that point are worth trying. */
-	readonly hasForgotten: boolean;
+	readonly hasLostData: boolean;
 }
 
 /** Commands that restart and resume all nodes, heal all links, and reset clock drift and processor speed. */
@@ -49,15 +49,15 @@ class FaultInjector implements RunningCluster {
 	readonly #kernel: Kernel;
 	readonly #triggers = new TriggerWatch();
 	readonly #wiped = new Set<string>();
-	hasForgotten = false;
+	hasLostData = false;
 
 	constructor({ cluster, seed, variation = 0 }: RunOptions, kernel: Kernel) {
 		this.cluster = cluster;
 		this.choices = new Choices(seed);
 		this.#kernel = kernel;
 		this.#triggers.onFound = () => kernel.requestStop();
-		this.#triggers.onForgotten = () => {
-			this.hasForgotten = true;
+		this.#triggers.onDataLost = () => {
+			this.hasLostData = true;
 			this.choices.variation = variation;
 		};
 		kernel.log.observe(this.#triggers);
@@ -65,13 +65,13 @@ class FaultInjector implements RunningCluster {
 
 	readonly nowUs = (): number => this.#kernel.commandUs;
 
-	readonly give = (...commands: readonly TimedCommand[]): void => {
+	readonly schedule = (...commands: readonly TimedCommand[]): void => {
 		// Later recovery commands are unnecessary, because everything is healed at `healUs`.
 		const fault = commands.filter(([atUs]) => atUs < this.cluster.healUs);
 		if (fault.length > 0) this.faults.push(fault.map(([atUs, line]) => [this.#kernel.command(line, atUs).atUs, line]));
 	};
 
-	takeWipe(node: string): boolean {
+	tryReserveWipe(node: string): boolean {
 		const { wipeable, wipesMax = 0 } = this.cluster;
 		if (wipeable?.includes(node) === false) return false;
 		if (!this.#wiped.has(node) && this.#wiped.size >= wipesMax) return false;
@@ -85,8 +85,8 @@ class FaultInjector implements RunningCluster {
 		this.#wait({ untilUs: this.cluster.healUs });
 	}
 
-	#wait({ untilUs, isWanted }: Wait): Trigger | null {
-		this.#triggers.waitFor(isWanted ?? null);
+	#wait({ untilUs, matches }: Wait): Trigger | null {
+		this.#triggers.waitFor(matches ?? null);
 		this.#kernel.advance({ untilUs: Math.min(untilUs, this.cluster.healUs) });
 		return this.#triggers.found;
 	}
@@ -101,7 +101,7 @@ export interface RunOptions {
 	readonly variation?: number;
 	readonly observers?: readonly EventObserver[];
 	/** Called at the end with the result of each invariant. */
-	readonly onVerdicts?: (verdicts: readonly InvariantVerdict[]) => void;
+	readonly onVerdicts?: (verdicts: readonly InvariantResult[]) => void;
 }
 
 export function runUnderFaults(options: RunOptions): FaultRun {
@@ -110,7 +110,7 @@ export function runUnderFaults(options: RunOptions): FaultRun {
 	const commands = (options.faults ?? []).flat().map(([atUs, line]): RecordedCommand => ({ atUs, line, origin: "user" }));
 	const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry), commands });
 	const facts = new FactList(plan);
-	const invariants = new InvariantWatch(plan, invariantsOf(plan, registry));
+	const invariants = new InvariantMonitor(plan, invariantsOf(plan, registry));
 	for (const observer of [invariants, facts, ...observers]) kernel.log.observe(observer);
 	const injector = new FaultInjector(options, kernel);
 	if (options.faults === undefined) injector.run();
@@ -123,11 +123,13 @@ export function runUnderFaults(options: RunOptions): FaultRun {
 	options.onVerdicts?.(verdicts);
 	const problems = [
 		...facts.failures.filter((failure) => cluster.isExpected?.(failure) !== true),
-		...verdicts.flatMap(({ name, breach }) => (breach === null || cluster.notPromised?.includes(name) === true ? [] : [`${name}: ${breach.what}`])),
+		...verdicts.flatMap(({ name, violation }) =>
+			violation === null || cluster.waivedInvariants?.includes(name) === true ? [] : [`${name}: ${violation.what}`],
+		),
 		...(cluster.problemsIn?.({ facts, inspect }) ?? []),
 	];
 	kernel.close();
-	return { problems, faults, hasForgotten: injector.hasForgotten };
+	return { problems, faults, hasLostData: injector.hasLostData };
 }
 
 function nodeIndex(plan: Plan, node: string): number {

@@ -13,9 +13,9 @@ const runsMaxDefault = 8;
 /** Runs the faults of one seed. @returns null if no problem was found */
 export function search(service: ServiceUnderTest, seed: number, hooks: Pick<RunOptions, "observers" | "onVerdicts"> = {}): Failure | null {
 	for (let variation = 0; variation < (service.runsMax ?? runsMaxDefault); variation++) {
-		const { problems, faults, hasForgotten } = runUnderFaults({ cluster: service.cluster(seed), seed, variation, ...hooks });
+		const { problems, faults, hasLostData } = runUnderFaults({ cluster: service.cluster(seed), seed, variation, ...hooks });
 		if (problems.length > 0) return { seed, problems, faults };
-		if (!hasForgotten) return null;
+		if (!hasLostData) return null;
 	}
 	return null;
 }
@@ -56,7 +56,7 @@ function removeChunks(faults: readonly Fault[], stillFails: (rest: readonly Faul
 }
 
 /** The command line that reproduces a failure. */
-export function repeatLine(service: string, { seed, faults }: Failure): string {
+export function reproCommand(service: string, { seed, faults }: Failure): string {
 	const commands = faults.flat().map(([atUs, line]) => ` --at '${atUs}us ${line}'`);
 	return `npm run -s faults -- ${service} --seed ${seed}${commands.join("")}`;
 }

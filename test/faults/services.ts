@@ -1,5 +1,6 @@
 /** The services that the fault search covers, and why it skips the others. */
 import type { ServiceUnderTest } from "./cluster.ts";
+import { cartsService, couplingService, filmsService } from "./services/applications.ts";
 import { commitService } from "./services/commit.ts";
 import { filesService } from "./services/files.ts";
 import {
@@ -19,7 +20,6 @@ import { quorumService } from "./services/quorum-store.ts";
 import { raftService } from "./services/raft.ts";
 import { searchService } from "./services/search.ts";
 import { ticketsService } from "./services/tickets.ts";
-import { cartsService, couplingService, filmsService } from "./services/work.ts";
 
 export const servicesUnderTest: readonly ServiceUnderTest[] = [
 	broadcastService,

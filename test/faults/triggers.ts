@@ -51,7 +51,7 @@ export class TriggerWatch implements EventObserver {
 	/** Called when an event matches the predicate given to `waitFor`. */
 	onFound: () => void = () => {};
 	/** Called when a node loses disk data that its sent messages may depend on. */
-	onForgotten: () => void = () => {};
+	onDataLost: () => void = () => {};
 
 	waitFor(matches: ((trigger: Trigger) => boolean) | null): void {
 		this.#matches = matches;
@@ -91,10 +91,10 @@ export class TriggerWatch implements EventObserver {
 				this.#disks.delete(node);
 				return;
 			case lostId:
-				if (this.#hadSentBeforeSync) this.onForgotten();
+				if (this.#hadSentBeforeSync) this.onDataLost();
 				return;
 			case wipedId:
-				this.onForgotten();
+				this.onDataLost();
 				return;
 			case sentId:
 				this.#onSent(disk, node, words[start + sentTo] as number);

@@ -4,10 +4,10 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { quorate, Running } from "../support/command-line.ts";
+import { CliProcess, quorate } from "../support/command-line.ts";
 
 let folder = "";
-let host: Running | undefined;
+let host: CliProcess | undefined;
 
 beforeEach(() => {
 	folder = mkdtempSync(join(tmpdir(), "quorate-addresses-"));
@@ -19,12 +19,12 @@ afterEach(async () => {
 });
 
 async function serve(...flags: readonly string[]): Promise<URL> {
-	host = new Running(["serve", "--no-open", "--library", join(folder, "library"), ...flags], { cwd: folder });
+	host = new CliProcess(["serve", "--no-open", "--library", join(folder, "library"), ...flags], { cwd: folder });
 	let out = "";
 	host.child.stdout?.on("data", (text: string) => {
 		out += text;
 	});
-	await host.said(/token=\S+\n/);
+	await host.waitForOutput(/token=\S+\n/);
 	return new URL(out.trim());
 }
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
-import { nextPush, startOf } from "../support/lab-window.ts";
+import { nextPush, startRequest } from "../support/lab-window.ts";
 import { killHosts, startHost } from "../support/web-host-process.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-full-"));
@@ -15,10 +15,10 @@ afterEach(() => {
 
 test.runIf(process.platform === "linux")("a full disk ends the recording with an error; committed events stay readable and the service continues", async () => {
 	// Shells count this limit in 512 or 1,024 bytes; bash uses 1,024.
-	const { client, child } = await startHost({ library: folder, first: "ulimit -f 3072" });
+	const { client, child } = await startHost({ library: folder, setupScript: "ulimit -f 3072" });
 	const notice = nextPush(client, "notice", ({ tone }) => tone === "fault");
 	const ended = nextPush(client, "run", ({ run }) => run.mode === "failed");
-	await client.call("runs.start", startOf("front-door", { session: "large", untilUs: 600_000_000 }));
+	await client.call("runs.start", startRequest("front-door", { session: "large", untilUs: 600_000_000 }));
 	const { error } = await notice;
 	expect(error).toMatchObject({ code: "disk-full" });
 	expect(error?.kept).not.toBe("");
@@ -35,7 +35,7 @@ test.runIf(process.platform === "linux")("a full disk ends the recording with an
 	await expect(client.call("sessions.duplicate", { session: "large" })).resolves.toMatchObject({ session: "large copy" });
 
 	const smallRunEnded = nextPush(client, "run", (push) => push.run.session === "small" && push.run.mode === "ended");
-	await client.call("runs.start", startOf("ping", { session: "small", untilUs: 500_000 }));
+	await client.call("runs.start", startRequest("ping", { session: "small", untilUs: 500_000 }));
 	expect((await smallRunEnded).run).toMatchObject({ finished: true, error: null });
 	expect(child.exitCode).toBeNull();
 

@@ -17,8 +17,8 @@ import type { LabClient } from "../../src/shared/contract/client.ts";
 import { type LabFrame, readLabFrame, writeFrame } from "../../src/shared/contract/frames.ts";
 import { errorCodes } from "../../src/shared/errors.ts";
 import { type HostileFrame, hostileFrames } from "../support/hostile-frames.ts";
-import { startOf, testLab } from "../support/lab-window.ts";
-import { clientAt } from "../support/web-host-process.ts";
+import { startRequest, testLab } from "../support/lab-window.ts";
+import { connectClient } from "../support/web-host-process.ts";
 
 const electron = vi.hoisted(() => ({ ipcMain: null as EventEmitter | null }));
 vi.mock("electron", async () => {
@@ -47,8 +47,8 @@ type OpenRaw = (onFrame: (frame: LabFrame) => void) => Promise<RawWindow>;
 
 /** Starts one run for the fuzzer to act on, and one that must stay untouched. @returns the id of the second */
 async function startRuns(client: LabClient): Promise<string> {
-	await client.call("runs.start", startOf("ping", { startPaused: true, session: "victim" })); // r1, the id that the frames use
-	const { run } = await client.call("runs.start", startOf("ping", { startPaused: true, session: "precious" }));
+	await client.call("runs.start", startRequest("ping", { startPaused: true, session: "victim" })); // r1, the id that the frames use
+	const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, session: "precious" }));
 	await client.call("runs.command", { run: run.run, line: "pause server-1", atUs: null });
 	await client.call("notes.add", { session: "precious", branch: 0, eventIndex: 0, text: "mine" });
 	return run.run;
@@ -127,7 +127,7 @@ test("the web host survives hostile frames on its socket", async () => {
 	writeFileSync(join(folder, "page", "index.html"), "<!doctype html>");
 	const lab = await openWebLab({ libraryFolder: join(folder, "library"), pageFolder: join(folder, "page") });
 	try {
-		const client = await clientAt(lab.host.url);
+		const client = await connectClient(lab.host.url);
 		const run = await startRuns(client);
 		const { origin } = new URL(lab.host.url);
 		const { headers } = await fetch(lab.host.url, { redirect: "manual" });
@@ -167,7 +167,7 @@ class FakeContents extends EventEmitter {
 	send(_channel: string, frame: Uint8Array): void {
 		const bytes = structuredClone(frame);
 		setImmediate(() => {
-			this.say("quorate:taken", bytes.length);
+			this.sendFromPage("quorate:taken", bytes.length);
 			this.#onFrame(readLabFrame(bytes));
 		});
 	}
@@ -176,13 +176,13 @@ class FakeContents extends EventEmitter {
 		throw new Error("unexpected reload");
 	}
 
-	say(channel: string, content: unknown): void {
+	sendFromPage(channel: string, content: unknown): void {
 		electron.ipcMain?.emit(channel, { sender: this, senderFrame: this.mainFrame }, structuredClone(content));
 	}
 }
 
 test("the Electron host survives hostile IPC messages", async () => {
-	const lab = testLab(join(folder, "library"), { name: "electron", askForFile: async () => null, saveFile: async () => ({ kind: "cancelled" }) });
+	const lab = testLab(join(folder, "library"), { name: "electron", showOpenDialog: async () => null, saveFile: async () => ({ kind: "cancelled" }) });
 	try {
 		const client = lab.window();
 		await client.welcome;
@@ -195,11 +195,11 @@ test("the Electron host survives hostile IPC messages", async () => {
 			windows.add(contents as never);
 			// Messages that are not frames are ignored.
 			for (const content of ["hello", 5, null, { kind: "call" }, [1], new ArrayBuffer(8), Number.NaN]) {
-				contents.say("quorate:frame", content);
-				contents.say("quorate:taken", content);
+				contents.sendFromPage("quorate:frame", content);
+				contents.sendFromPage("quorate:taken", content);
 			}
 			return {
-				send: (bytes) => contents.say("quorate:frame", bytes),
+				send: (bytes) => contents.sendFromPage("quorate:frame", bytes),
 				close: async () => void contents.emit("destroyed"),
 			};
 		});
@@ -215,7 +215,7 @@ test("reloading a page in Electron resets its connection and subscriptions", asy
 	try {
 		const client = lab.window();
 		await client.welcome;
-		const { run } = await client.call("runs.start", startOf("ping", { startPaused: true }));
+		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
 		const { ElectronWindows } = await import("../../src/main/window/electron-windows.ts");
 		const windows = new ElectronWindows(lab.service, () => true);
 		const received: LabFrame[] = [];
@@ -229,12 +229,12 @@ test("reloading a page in Electron resets its connection and subscriptions", asy
 				wakeUp = resolve;
 			});
 		windows.add(contents as never);
-		contents.say("quorate:frame", writeFrame({ kind: "hello", contractVersion }));
-		contents.say("quorate:frame", writeFrame({ kind: "call", id: 1, call: "runs.watch", request: { run: run.run } }));
+		contents.sendFromPage("quorate:frame", writeFrame({ kind: "hello", contractVersion }));
+		contents.sendFromPage("quorate:frame", writeFrame({ kind: "call", id: 1, call: "runs.watch", request: { run: run.run } }));
 		while (!received.some(({ kind }) => kind === "reply")) await next();
 		contents.emit("did-start-navigation", { isMainFrame: true, isSameDocument: false });
 		received.length = 0;
-		contents.say("quorate:frame", writeFrame({ kind: "call", id: 2, call: "runs.list", request: {} }));
+		contents.sendFromPage("quorate:frame", writeFrame({ kind: "call", id: 2, call: "runs.list", request: {} }));
 		while (received.length === 0) await next();
 		expect(received).toMatchObject([{ kind: "refusal", id: 2, error: { code: "request-invalid" } }]);
 		await client.call("runs.stepEvent", { run: run.run });

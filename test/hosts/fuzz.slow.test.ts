@@ -2,16 +2,16 @@ import { readdirSync } from "node:fs";
 import { setImmediate as turn } from "node:timers/promises";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { filesMax } from "../../src/main/lab-service/file-transfers.ts";
-import { jobsKeptMax } from "../../src/main/lab-service/jobs.ts";
+import { downloadsMax } from "../../src/main/lab-service/file-transfers.ts";
+import { retainedJobsMax } from "../../src/main/lab-service/jobs.ts";
 import type { LabService } from "../../src/main/lab-service/lab-service.ts";
 import { runsMax } from "../../src/main/lab-service/run-limit.ts";
 import { decode, encode, type PlainValue } from "../../src/shared/codec.ts";
 import { type CallName, callNames, calls, contractVersion } from "../../src/shared/contract/calls.ts";
 import { type LabFrame, readLabFrame, writeFrame } from "../../src/shared/contract/frames.ts";
 import { errorCodes } from "../../src/shared/errors.ts";
-import { heldOf, openUnder } from "../support/garbage-collection.ts";
-import { startOf, type TestLab, testLab } from "../support/lab-window.ts";
+import { countRetained, openFilesUnder } from "../support/garbage-collection.ts";
+import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 let lab: TestLab;
 
@@ -23,14 +23,14 @@ afterAll(() => lab.close());
 
 /** A client that sends raw frames to the service. */
 class RawWindow {
-	readonly heard: LabFrame[] = [];
+	readonly received: LabFrame[] = [];
 	readonly connection: ReturnType<LabService["connect"]>;
 	#wake: () => void = () => {};
 
 	constructor(service: LabService) {
 		this.connection = service.connect({
 			send: (bytes) => {
-				this.heard.push(readLabFrame(bytes));
+				this.received.push(readLabFrame(bytes));
 				this.#wake();
 			},
 			backlogBytes: () => 0,
@@ -39,8 +39,8 @@ class RawWindow {
 	}
 
 	/** Received frames other than pushes. */
-	get answers(): readonly (LabFrame & { readonly kind: "reply" | "refusal" | "welcome" })[] {
-		return this.heard.filter((frame) => frame.kind !== "push");
+	get responses(): readonly (LabFrame & { readonly kind: "reply" | "refusal" | "welcome" })[] {
+		return this.received.filter((frame) => frame.kind !== "push");
 	}
 
 	async until(isDone: () => boolean): Promise<void> {
@@ -151,11 +151,11 @@ describe("hostile frames", () => {
 	}, async () => {
 		const client = lab.window();
 		await client.welcome;
-		await client.call("runs.start", startOf("ping", { startPaused: true, session: "victim" })); // r1, the id that the frames use
-		const { run } = await client.call("runs.start", startOf("ping", { startPaused: true, session: "precious" }));
+		await client.call("runs.start", startRequest("ping", { startPaused: true, session: "victim" })); // r1, the id that the frames use
+		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, session: "precious" }));
 
 		const all = fc.sample(frame, { seed: 20_26, numRuns: frameCount });
-		const before = lab.service.held.ofWindows;
+		const before = lab.service.resourceUsage.transient;
 		const weakRefs: WeakRef<object>[] = [];
 		for (let from = 0; from < all.length; from += framesPerWindow) {
 			// The rate limit is per connection, so each batch uses a new one.
@@ -167,24 +167,24 @@ describe("hostile frames", () => {
 				window.connection.receive(sent);
 				// A cancel frame must not change the number of responses, whether or not its call is in flight.
 				if (at % 3 === 0) window.connection.receive(writeFrame({ kind: "cancel", id: idOf(all[at] as Uint8Array) }));
-				if ((at + 1) % framesInFlight === 0) await window.until(() => window.answers.length > at - from + 1);
+				if ((at + 1) % framesInFlight === 0) await window.until(() => window.responses.length > at - from + 1);
 			}
-			expect([window.answers.length, window.connection.callsUnderWay]).toEqual([framesPerWindow + 1, 0]);
+			expect([window.responses.length, window.connection.pendingCallCount]).toEqual([framesPerWindow + 1, 0]);
 			lab.service.disconnect(window.connection);
 			weakRefs.push(new WeakRef(window), new WeakRef(window.connection));
 		}
 		// Wait until reader threads and jobs have finished the leftover work.
-		while (lab.service.held.ofWindows.questions + lab.service.held.ofWindows.jobsUnderWay > 0) await turn();
-		const { ofWindows, kept } = lab.service.held;
-		expect({ ...ofWindows, live: 0 }).toEqual({ ...before, live: 0 });
-		expect(ofWindows.live).toBeLessThanOrEqual(before.live);
+		while (lab.service.resourceUsage.transient.pendingRequests + lab.service.resourceUsage.transient.runningJobs > 0) await turn();
+		const { transient, retained } = lab.service.resourceUsage;
+		expect({ ...transient, live: 0 }).toEqual({ ...before, live: 0 });
+		expect(transient.live).toBeLessThanOrEqual(before.live);
 		expect(
-			Object.entries({ runs: runsMax, remembered: kept.runs, jobs: jobsKeptMax, files: filesMax }).filter(
-				([resource, limit]) => kept[resource as "runs"] > limit,
+			Object.entries({ runs: runsMax, remembered: retained.runs, jobs: retainedJobsMax, files: downloadsMax }).filter(
+				([resource, limit]) => retained[resource as "runs"] > limit,
 			),
 		).toEqual([]);
-		expect(await heldOf(weakRefs)).toBe(0);
-		expect(openUnder(lab.folder).filter((path) => /\.incoming|\(deleted\)/.test(path))).toEqual([]);
+		expect(await countRetained(weakRefs)).toBe(0);
+		expect(openFilesUnder(lab.folder).filter((path) => /\.incoming|\(deleted\)/.test(path))).toEqual([]);
 		expect((await client.call("runs.describe", { run: run.run })).run).toMatchObject({ session: "precious", mode: "paused", error: null });
 		expect((await client.call("sessions.list", {})).sessions.map(({ session }) => session)).toContain("precious");
 		// No uploads of disconnected windows remain.
@@ -198,10 +198,10 @@ describe("hostile frames", () => {
 				const window = new RawWindow(lab.service);
 				window.connection.receive(writeFrame({ kind: "hello", contractVersion }));
 				for (const [at, value] of batch.entries()) window.connection.receive(encode({ ...(value as { readonly [key: string]: PlainValue }), id: at + 1 }));
-				await window.until(() => window.answers.length > batch.length);
-				const numbers = window.answers.map((answer) => (answer.kind === "welcome" ? 0 : answer.id));
+				await window.until(() => window.responses.length > batch.length);
+				const numbers = window.responses.map((answer) => (answer.kind === "welcome" ? 0 : answer.id));
 				expect(numbers.sort((a, b) => a - b)).toEqual([0, ...batch.map((_, at) => at + 1)]);
-				for (const answer of window.answers) {
+				for (const answer of window.responses) {
 					if (answer.kind !== "refusal") continue;
 					expect(codes.has(answer.error.code)).toBe(true);
 					expect(`${answer.error.message} ${answer.error.advice}`).not.toMatch(/node_modules|\.ts:\d|at \w+ \(/);
@@ -217,7 +217,7 @@ describe("hostile frames", () => {
 		window.connection.receive(writeFrame({ kind: "call", id: 1, call: "runs.list", request: {} }));
 		window.connection.receive(writeFrame({ kind: "hello", contractVersion: contractVersion + 1 }));
 		window.connection.receive(writeFrame({ kind: "call", id: 2, call: "runs.list", request: {} }));
-		expect(window.answers.map((answer) => (answer.kind === "refusal" ? answer.error.code : "reply"))).toEqual([
+		expect(window.responses.map((answer) => (answer.kind === "refusal" ? answer.error.code : "reply"))).toEqual([
 			"request-invalid",
 			"version-differs",
 			"request-invalid",
@@ -228,7 +228,7 @@ describe("hostile frames", () => {
 		const window = new RawWindow(lab.service);
 		window.connection.receive(writeFrame({ kind: "hello", contractVersion }));
 		for (let id = 1; id <= 3_000; id++) window.connection.receive(writeFrame({ kind: "call", id, call: "runs.list", request: {} }));
-		const rejected = window.answers.filter((answer) => answer.kind === "refusal");
+		const rejected = window.responses.filter((answer) => answer.kind === "refusal");
 		expect(rejected.length).toBeGreaterThan(1_000);
 		expect(new Set(rejected.map((answer) => (answer.kind === "refusal" ? answer.error.code : "")))).toEqual(new Set(["too-busy"]));
 	});

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { LabClient } from "../../src/shared/contract/client.ts";
-import { nextPush, startOf, type TestLab, testLab } from "../support/lab-window.ts";
-import { eventsOf, type RunView, wholeRun } from "../support/whole-run.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { type RunView, readAllEvents, runToEnd } from "../support/run-to-end.ts";
 
 let lab: TestLab;
 let client: LabClient;
@@ -16,15 +16,15 @@ afterEach(() => lab.close());
 
 describe("a run in the lab service", () => {
 	test("starts and ends, and all its events can be read", async () => {
-		const run = await wholeRun(client, "ping");
+		const run = await runToEnd(client, "ping");
 		expect(run).toMatchObject({ labId: "ping", seed: 7, finished: true, kind: "recorded", committedEvents: run.events });
-		const events = await eventsOf(client, run.run);
+		const events = await readAllEvents(client, run.run);
 		expect(events).toHaveLength(run.events);
 		expect(events.map(({ index }) => index)).toEqual(events.map((_, i) => i));
 	});
 
 	test("is reported as ended only when its file is available", async () => {
-		const { run, session } = (await client.call("runs.start", startOf("front-door", { startPaused: true, untilUs: 2_000_000 }))).run;
+		const { run, session } = (await client.call("runs.start", startRequest("front-door", { startPaused: true, untilUs: 2_000_000 }))).run;
 		await client.call("runs.watch", { run });
 		const pushes: RunView[] = [];
 		for (const push of ["status", "run"] as const) client.on(push, (content) => void (content.run.run === run && pushes.push(content.run)));
@@ -38,7 +38,7 @@ describe("a run in the lab service", () => {
 	});
 
 	test("can be stepped, commanded, watched and stopped while paused", async () => {
-		const { run } = await client.call("runs.start", startOf("front-door", { startPaused: true, speed: 1 }));
+		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true, speed: 1 }));
 		expect(run.kind).toBe("live");
 		await client.call("runs.watch", { run: run.run });
 		const stepped = nextPush(client, "paused", ({ reason }) => reason === "step");
@@ -61,7 +61,7 @@ describe("a run in the lab service", () => {
 	});
 
 	test("shows a command in its state, lines and log at once while paused", async () => {
-		const { run } = await client.call("runs.start", startOf("front-door", { startPaused: true }));
+		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true }));
 		await client.call("runs.watch", { run: run.run });
 		const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
 		await client.call("runs.runUntil", { run: run.run, untilUs: 1_000_000, waitFor: null });
@@ -92,7 +92,7 @@ describe("a run in the lab service", () => {
 	});
 
 	test("rejects an invalid command and stays alive", async () => {
-		const { run } = await client.call("runs.start", startOf("ping", { startPaused: true, speed: 1 }));
+		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
 		await expect(client.call("runs.command", { run: run.run, line: "crush client-1", atUs: null })).rejects.toMatchObject({ code: "command-invalid" });
 		await expect(
 			client.call("runs.runUntil", { run: run.run, untilUs: null, waitFor: { kind: "event", event: "nodeCrashed", node: "nobody" } }),
@@ -103,7 +103,7 @@ describe("a run in the lab service", () => {
 	});
 
 	test("is unchanged by a fork, and comparison finds the first differing event", async () => {
-		const old = await wholeRun(client, "front-door", { untilUs: 3_000_000 });
+		const old = await runToEnd(client, "front-door", { untilUs: 3_000_000 });
 		const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
 		const { run } = await client.call("runs.fork", {
 			run: old.run,
@@ -122,11 +122,11 @@ describe("a run in the lab service", () => {
 		const compared = await client.call("log.compare", { run: old.run, other: fork.run });
 		expect(compared.there).toMatchObject({ atUs: 1_000_000, index: compared.sameEvents });
 		expect(compared.there?.text).toContain("crash web-2");
-		expect(await eventsOf(client, old.run)).toHaveLength(old.events);
+		expect(await readAllEvents(client, old.run)).toHaveLength(old.events);
 	});
 
 	test("stops recording when forked within its file, but not when forked to a separate file", async () => {
-		const { run: old } = await client.call("runs.start", startOf("ping", { startPaused: true, speed: 1 }));
+		const { run: old } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
 		await client.call("runs.watch", { run: old.run });
 		const arrived = nextPush(client, "paused", ({ reason }) => reason === "until");
 		await client.call("runs.setSpeed", { run: old.run, speed: "max" });
@@ -149,7 +149,7 @@ describe("a run in the lab service", () => {
 	});
 
 	test("lets a node be inspected at a past time", async () => {
-		const run = await wholeRun(client, "front-door", { untilUs: 3_000_000 });
+		const run = await runToEnd(client, "front-door", { untilUs: 3_000_000 });
 		const early = await client.call("nodes.inspect", { run: run.run, node: 1, atUs: 500_000 });
 		const late = await client.call("nodes.inspect", { run: run.run, node: 1, atUs: 2_500_000 });
 		expect(early.atUs).toBe(500_000);
@@ -162,7 +162,7 @@ describe("a run in the lab service", () => {
 
 describe("the library", () => {
 	test("lists, renames, duplicates, annotates, trashes and opens sessions", async () => {
-		const { session } = await wholeRun(client, "ping", { session: "my run", untilUs: 1_000_000 });
+		const { session } = await runToEnd(client, "ping", { session: "my run", untilUs: 1_000_000 });
 		expect(session).toBe("my run");
 		await client.call("sessions.writeLayout", { session, text: "{}" });
 		const { note } = await client.call("notes.add", { session, branch: 0, eventIndex: 3, text: "look here" });
@@ -180,7 +180,7 @@ describe("the library", () => {
 	});
 
 	test("refuses to trash or continue a session that is being recorded", async () => {
-		const { run } = await client.call("runs.start", startOf("ping", { startPaused: true }));
+		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
 		const trashed = client.call("sessions.trash", { session: run.session });
 		await expect(trashed).rejects.toMatchObject({ code: "session-locked", kept: "Its run continues.", advice: expect.stringMatching(/^End the run first/) });
 		for (const call of [client.call("runs.continue", { session: run.session, branch: 0, speed: 1, startPaused: true })])
@@ -188,7 +188,7 @@ describe("the library", () => {
 	});
 
 	test("accepts a session uploaded in parts and rejects other files", async () => {
-		const { session } = await wholeRun(client, "ping", { untilUs: 500_000 });
+		const { session } = await runToEnd(client, "ping", { untilUs: 500_000 });
 		const { ticket } = await client.call("files.session", { session });
 		const { readFileSync } = await import("node:fs");
 		const bytes = new Uint8Array(readFileSync(lab.service.files.get(ticket).path));
@@ -205,7 +205,7 @@ describe("the library", () => {
 
 describe("jobs", () => {
 	test("verify a session, export a file, and can be cancelled", async () => {
-		const { run, session } = await wholeRun(client, "ping", { untilUs: 2_000_000 });
+		const { run, session } = await runToEnd(client, "ping", { untilUs: 2_000_000 });
 		const verified = nextPush(client, "job", ({ job }) => job.kind === "verify" && job.state !== "running");
 		await client.call("jobs.verify", { session, branch: null });
 		expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
@@ -227,7 +227,7 @@ describe("two windows on one service", () => {
 		const other = lab.window();
 		await other.welcome;
 		const announced = nextPush(other, "run");
-		const { run } = await client.call("runs.start", startOf("ping", { startPaused: true, speed: 1 }));
+		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
 		expect((await announced).run.run).toBe(run.run);
 		await other.call("runs.watch", { run: run.run });
 		const paused = nextPush(other, "paused");
@@ -240,7 +240,7 @@ describe("two windows on one service", () => {
 	test("receive pushes until each watch has been matched by an unwatch", async () => {
 		const other = lab.window();
 		await other.welcome;
-		const { run } = await client.call("runs.start", startOf("ping", { startPaused: true, speed: 1 }));
+		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
 		const runRef = { run: run.run };
 		await client.call("runs.watch", runRef);
 		for (const call of ["runs.watch", "runs.watch", "runs.unwatch"] as const) await other.call(call, runRef);
@@ -263,7 +263,7 @@ describe("two windows on one service", () => {
 	test("see each other's commands and the end of the run", async () => {
 		const other = lab.window();
 		await other.welcome;
-		const { run } = await client.call("runs.start", startOf("front-door", { startPaused: true, speed: 1 }));
+		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true, speed: 1 }));
 		for (const window of [client, other]) await window.call("runs.watch", { run: run.run });
 		const seen = [client, other].map((window) => nextPush(window, "status", ({ now }) => now.view.commandsApplied === 2));
 		const crashLine = nextPush(other, "lines", ({ lines }) => lines.some(({ text }) => text.includes("web-2 crashed")));

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
-import { wholeRun } from "../support/whole-run.ts";
+import { runToEnd } from "../support/run-to-end.ts";
 
 let lab: TestLab;
 let client: LabClient;
@@ -18,7 +18,7 @@ afterEach(() => lab.close());
 describe("values of a run", () => {
 	test("are evaluated separately for each interval of a chart", async () => {
 		const story = ["1500ms crash web-3", "3s crash web-4"];
-		const { run, seed } = await wholeRun(client, "front-door", { untilUs: 4_000_000, story });
+		const { run, seed } = await runToEnd(client, "front-door", { untilUs: 4_000_000, story });
 		const expressions = ["crashes of web-*", "throughput of visit", "maxUtilisation of web-1", "crashes after 2s"];
 		const { series, stepUs } = await client.call("log.chart", { run, fromUs: 0, toUs: 5_000_000, points: 5, expressions });
 		expect(stepUs).toBe(1_000_000);

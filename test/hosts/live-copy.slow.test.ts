@@ -5,7 +5,7 @@ import { openSession, type Session } from "../../src/main/session-store/reader.t
 import { uploadPartBytesMax } from "../../src/shared/contract/calls.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { recordLengthWord } from "../../src/shared/event-record.ts";
-import { nextPush, startOf, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 let lab: TestLab;
 let client: LabClient;
@@ -48,7 +48,7 @@ const recordsOf = (path: string, toIndex: number): readonly string[] =>
 
 /** Starts a long run and resolves once more than `events` events are committed. */
 async function startLongRun(events: number): Promise<{ readonly run: string; readonly session: string }> {
-	const { run } = await client.call("runs.start", startOf("front-door", { speed: 20, session: "lesson", untilUs: 600_000_000 }));
+	const { run } = await client.call("runs.start", startRequest("front-door", { speed: 20, session: "lesson", untilUs: 600_000_000 }));
 	await client.call("runs.watch", { run: run.run });
 	await nextPush(client, "status", (status) => status.run.committedEvents > events);
 	return run;

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
-import { nextPush, startOf, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 let lab: TestLab;
 let client: LabClient;
@@ -18,7 +18,7 @@ afterEach(() => lab.close());
 const texts = async (session: string): Promise<readonly string[]> => (await client.call("notes.list", { session })).notes.map(({ text }) => text);
 
 test("a note on a live run is stored at once, and survives a fork and the end of the run", async () => {
-	const { run } = await client.call("runs.start", startOf("ping", { session: "noted", startPaused: true }));
+	const { run } = await client.call("runs.start", startRequest("ping", { session: "noted", startPaused: true }));
 	await client.call("runs.watch", { run: run.run });
 	/** Steps to the next delivery and waits until its events are committed. */
 	const step = async (before: number): Promise<number> => {
@@ -50,7 +50,7 @@ test("a note on a live run is stored at once, and survives a fork and the end of
 });
 
 test("notes can be changed and deleted during and after a run", async () => {
-	const { run } = await client.call("runs.start", startOf("ping", { session: "noted", startPaused: true }));
+	const { run } = await client.call("runs.start", startRequest("ping", { session: "noted", startPaused: true }));
 	const add = async (text: string) => (await client.call("notes.add", { session: "noted", branch: 0, eventIndex: -1, text })).note;
 	const [first, second, third] = [await add("the frist ping"), await add("wrong"), await add("right")];
 	const change = ({ id: _, ...note }: typeof first, newText: string | null) => client.call("notes.change", { session: "noted", note, newText });

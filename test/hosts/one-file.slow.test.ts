@@ -3,21 +3,21 @@ import { copyFileSync, readdirSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
-import { Folder, quorate, Running } from "../support/command-line.ts";
-import { nextPush, startOf } from "../support/lab-window.ts";
-import { clientAt } from "../support/web-host-process.ts";
+import { CliProcess, quorate, TempFolder } from "../support/command-line.ts";
+import { nextPush, startRequest } from "../support/lab-window.ts";
+import { connectClient } from "../support/web-host-process.ts";
 
 const watchedUs = 200_000;
 /** Longer than any test, so that a run ends only when the test ends it. */
 const hourUs = 3_600_000_000;
 
-let folder: Folder;
-let host: Running;
+let folder: TempFolder;
+let host: CliProcess;
 let client: LabClient;
 
 async function startHost(): Promise<void> {
-	host = new Running(["serve", "--no-open", "--library", folder.file("library")]);
-	client = await clientAt(await host.address());
+	host = new CliProcess(["serve", "--no-open", "--library", folder.file("library")]);
+	client = await connectClient(await host.address());
 }
 
 async function stopHost(signal: NodeJS.Signals): Promise<void> {
@@ -26,7 +26,7 @@ async function stopHost(signal: NodeJS.Signals): Promise<void> {
 }
 
 beforeEach(async () => {
-	folder = new Folder();
+	folder = new TempFolder();
 	await startHost();
 });
 afterEach(async () => {
@@ -39,7 +39,7 @@ const sidecarFiles = (): readonly string[] => readdirSync(folder.file("library")
 
 /** Starts a run and queries its log as a window does, so that a reader thread has the file open. @returns the id of the run */
 async function watch(session: string): Promise<string> {
-	const { run } = (await client.call("runs.start", startOf("ping", { speed: 1, session, untilUs: hourUs }))).run;
+	const { run } = (await client.call("runs.start", startRequest("ping", { speed: 1, session, untilUs: hourUs }))).run;
 	await client.call("runs.watch", { run });
 	await nextPush(client, "status", (status) => status.run.run === run && status.run.virtualUs >= watchedUs && status.run.committedEvents > 0);
 	await client.call("log.view", { run, atUs: watchedUs });

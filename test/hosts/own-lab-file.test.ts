@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { readLab } from "../../src/main/run/lab-catalog.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
-import { nextPush, startOf, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 const validText = readLab("ping").text.replace(/^title: .*$/m, "title: My own pings");
 const invalidText = validText.replace(/^duration: .*$/m, "duration: long");
@@ -24,7 +24,7 @@ beforeAll(async () => {
 afterAll(() => lab.close());
 
 const run = async (own: string): Promise<string> =>
-	(await client.call("runs.start", startOf("ping", { like: own, untilUs: 100_000, session: null }))).run.title;
+	(await client.call("runs.start", startRequest("ping", { like: own, untilUs: 100_000, session: null }))).run.title;
 
 test("edits are pushed at once, errors have line and column, and the last valid version stays usable", async () => {
 	writeFileSync(path, validText);

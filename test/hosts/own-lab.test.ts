@@ -9,7 +9,7 @@ import { registry } from "../../src/os/registry.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { DirectRecorder } from "../support/direct-recorder.ts";
 import { labPlan } from "../support/lab-run.ts";
-import { startOf, type TestLab, testLab } from "../support/lab-window.ts";
+import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 const customLabText = readLab("ping")
 	.text.replace(/^title: .*$/m, "title: My own pings")
@@ -46,18 +46,18 @@ test("a session of a custom lab runs again with that lab and its guide", async (
 	const described = await client.call("labs.describe", { lab: "ping", like });
 	expect(described).toMatchObject({ lab: { title: "My own pings" }, guide: "# What I ask of you\n", guideFrom: "lab" });
 
-	const again = await client.call("runs.start", startOf("ping", { like, seed: 4, session: "again", untilUs: 500_000 }));
+	const again = await client.call("runs.start", startRequest("ping", { like, seed: 4, session: "again", untilUs: 500_000 }));
 	expect(again.run.title).toBe("My own pings");
 	expect((await client.call("labs.describe", { lab: "ping", like: again.run.run })).guide).toBe("# What I ask of you\n");
-	expect((await client.call("runs.start", startOf("ping", { seed: 4, untilUs: 500_000 }))).run.title).not.toBe("My own pings");
+	expect((await client.call("runs.start", startRequest("ping", { seed: 4, untilUs: 500_000 }))).run.title).not.toBe("My own pings");
 });
 
 test("runs.setup returns the options that a run was started with", async () => {
 	const parameters = { visitors: "5000", ratePerSecond: "100" };
 	const story = ["300ms crash web-1"];
-	const first = await client.call("runs.start", startOf("front-door", { variant: "no-admission", parameters, story, untilUs: 400_000 }));
+	const first = await client.call("runs.start", startRequest("front-door", { variant: "no-admission", parameters, story, untilUs: 400_000 }));
 	expect(await client.call("runs.setup", { run: first.run.run })).toEqual({ variant: "no-admission", parameters, story, untilUs: 400_000 });
-	const plain = await client.call("runs.start", startOf("front-door"));
+	const plain = await client.call("runs.start", startRequest("front-door"));
 	expect(await client.call("runs.setup", { run: plain.run.run })).toEqual({ variant: "", parameters: {}, story: [], untilUs: null });
 });
 

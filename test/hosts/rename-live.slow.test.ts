@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
-import { nextPush, startOf, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 let lab: TestLab;
 let client: LabClient;
@@ -13,7 +13,7 @@ beforeEach(async () => {
 	lab = testLab();
 	client = lab.window();
 	await client.welcome;
-	({ run } = (await client.call("runs.start", startOf("front-door", { session: "before", startPaused: true, untilUs: 3_000_000 }))).run);
+	({ run } = (await client.call("runs.start", startRequest("front-door", { session: "before", startPaused: true, untilUs: 3_000_000 }))).run);
 	await client.call("runs.watch", { run });
 });
 afterEach(() => lab.close());

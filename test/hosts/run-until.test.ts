@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { serviceStanding } from "../../src/os/standing.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
-import { nextPush, startOf, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 let lab: TestLab;
 let client: LabClient;
@@ -16,7 +16,7 @@ beforeEach(async () => {
 afterEach(() => lab.close());
 
 test.each(["elections", "leader-election"])("in %s, the run pauses at the first leader, and at the next one after a crash", async (name) => {
-	const { run } = await client.call("runs.start", startOf(name, { startPaused: true }));
+	const { run } = await client.call("runs.start", startRequest(name, { startPaused: true }));
 	const { plan } = await client.call("runs.describe", { run: run.run });
 	await client.call("runs.watch", { run: run.run });
 	const untilLeader = async (): Promise<{ readonly atUs: number; readonly leaders: readonly number[] }> => {
@@ -26,7 +26,7 @@ test.each(["elections", "leader-election"])("in %s, the run pauses at the first 
 		const { now } = await nextPush(client, "status", ({ run: { mode } }) => mode === "paused");
 		const names = serviceStanding.namesIn(plan as never);
 		const { entries } = await client.call("log.board", { run: run.run, atUs: null, names });
-		return { atUs: virtualUs, leaders: [...serviceStanding.of(plan as never, entries, now.view.nodes).leaders] };
+		return { atUs: virtualUs, leaders: [...serviceStanding.resolve(plan as never, entries, now.view.nodes).leaders] };
 	};
 	const first = await untilLeader();
 	expect(first.leaders).toHaveLength(1);

@@ -3,10 +3,10 @@ import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { RunView } from "../../src/main/lab-service/run-entry.ts";
-import { liveMax } from "../../src/main/lab-service/run-limit.ts";
+import { liveRunsMax } from "../../src/main/lab-service/run-limit.ts";
 import type { CallRequest } from "../../src/shared/contract/calls.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
-import { nextPush, startOf, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 let lab: TestLab;
 let client: LabClient;
@@ -22,7 +22,7 @@ afterEach(() => lab.close());
 const scratchFiles = (): string[] => readdirSync(lab.service.library.scratch.folder);
 
 async function startScratch(options: Partial<CallRequest<"runs.start">> = {}, window = client): Promise<RunView> {
-	const { run } = await window.call("runs.start", startOf("elections", { scratch: true, startPaused: true, lessonTitle: "Who leads", ...options }));
+	const { run } = await window.call("runs.start", startRequest("elections", { scratch: true, startPaused: true, lessonTitle: "Who leads", ...options }));
 	await window.call("runs.watch", { run: run.run });
 	return run;
 }
@@ -72,9 +72,9 @@ test("a disconnect deletes only that window's scratch runs, and shutdown deletes
 });
 
 test("scratch runs do not evict a paused run", async () => {
-	await client.call("runs.start", startOf("elections", { startPaused: true }));
-	for (let i = 0; i < liveMax; i++) await startScratch();
-	await client.call("runs.start", startOf("elections", { startPaused: true }));
+	await client.call("runs.start", startRequest("elections", { startPaused: true }));
+	for (let i = 0; i < liveRunsMax; i++) await startScratch();
+	await client.call("runs.start", startRequest("elections", { startPaused: true }));
 	expect((await client.call("runs.list", {})).runs.map(({ mode }) => mode)).toEqual(["paused", "paused"]);
 });
 

@@ -8,7 +8,7 @@ import { desktopOpener, findChromium, hasDisplay } from "../../src/main/web/brow
 import { rootDirectory } from "../architecture/files.ts";
 import { quorate } from "../support/command-line.ts";
 import { nextPush } from "../support/lab-window.ts";
-import { clientAt } from "../support/web-host-process.ts";
+import { connectClient } from "../support/web-host-process.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-serve-"));
 const children: ChildProcess[] = [];
@@ -75,7 +75,7 @@ describe("quorate serve with files", () => {
 		await quorate(["run", "ping", "--until", "1s", "--save", path]);
 		renameSync(path, join(folder, "handed in"));
 		const { child, firstLine, ended } = await start(["out/main/cli.js", "serve", "--no-open", join(folder, "handed in")]);
-		const client = await clientAt(firstLine);
+		const client = await connectClient(firstLine);
 		const { session } = await nextPush(client, "openSession");
 		expect(session).toBe("handed in");
 		const { run } = await client.call("runs.open", { session, branch: 0, salvage: false });

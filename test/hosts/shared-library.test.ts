@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { afterEach, expect, test } from "vitest";
-import { startOf, type TestLab, testLab } from "../support/lab-window.ts";
+import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 import { killHosts, startHost } from "../support/web-host-process.ts";
 
 let lab: TestLab;
@@ -20,7 +20,7 @@ test.each([
 	const client = lab.window();
 	const other = await startHost({ library: lab.folder });
 	const session = "theirs";
-	const { run } = await other.client.call("runs.start", startOf("ping", { session, startPaused: true }));
+	const { run } = await other.client.call("runs.start", startRequest("ping", { session, startPaused: true }));
 	await expect(client.call("sessions.trash", { session })).rejects.toMatchObject({ code: "session-locked" });
 	await expect(client.call("sessions.rename", { session, to: "mine" })).rejects.toMatchObject({ code: "session-locked" });
 	expect((await other.client.call("runs.stop", { run: run.run })).run.error).toBeNull();
@@ -33,7 +33,7 @@ test("the scratch files of another process are swept only after it is killed", a
 	lab = testLab();
 	const { scratch } = lab.service.library;
 	const other = await startHost({ library: lab.folder });
-	const { run } = await other.client.call("runs.start", startOf("ping", { scratch: true, startPaused: true }));
+	const { run } = await other.client.call("runs.start", startRequest("ping", { scratch: true, startPaused: true }));
 	await scratch.sweep();
 	expect(readdirSync(scratch.folder)).toContain(`${run.session}.quorate`);
 	other.child.kill("SIGKILL");

@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
-import { nextPush, startOf, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 import { killHosts, startHost } from "../support/web-host-process.ts";
 
 let folder = "";
@@ -52,7 +52,7 @@ function eventsIn(path: string): number {
 test.each(["own", "outside"] as const)("a session in the trash (%s) is intact, and leaves no files behind", async (kind) => {
 	const client = await open(kind);
 	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
-	await client.call("runs.start", startOf("ping", { session: "lesson", untilUs: 1_000_000 }));
+	await client.call("runs.start", startRequest("ping", { session: "lesson", untilUs: 1_000_000 }));
 	const { run } = await ended;
 	await client.call("sessions.writeLayout", { session: "lesson", text: "{}" });
 	await client.call("sessions.trash", { session: "lesson" });
@@ -65,7 +65,7 @@ test.each(["own", "outside"] as const)("a session in the trash (%s) is intact, a
 
 test("a session of a killed host is trashed as one file with all committed events", async () => {
 	const first = await startHost({ library });
-	const { run } = await first.client.call("runs.start", startOf("front-door", { speed: 1, session: "lesson" }));
+	const { run } = await first.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
 	await first.client.call("runs.watch", { run: run.run });
 	const { run: lastStatus } = await nextPush(first.client, "status", (status) => status.run.committedEvents > 2_000);
 	first.child.kill("SIGKILL");

@@ -75,7 +75,7 @@ beforeAll(async () => {
 	writeFileSync(join(folder, "page", "index.html"), "<!doctype html><title>Quorate</title>");
 	writeFileSync(join(folder, "page", "assets", "main.js"), "0;");
 	writeFileSync(join(folder, "secret.txt"), "secret");
-	lab = await openWebLab({ libraryFolder: join(folder, "library"), pageFolder: join(folder, "page"), onEntered: () => loginCount++ });
+	lab = await openWebLab({ libraryFolder: join(folder, "library"), pageFolder: join(folder, "page"), onLogin: () => loginCount++ });
 	base = new URL(lab.host.url);
 	const { status, headers } = await request(`${base.pathname}${base.search}`);
 	expect(status).toBe(303);
@@ -189,7 +189,7 @@ describe("files", () => {
 	});
 
 	test("a generated file is downloaded by its ticket", async () => {
-		const { ticket } = lab.service.files.keepBytes(new TextEncoder().encode("hello"), { name: '../ü".html', mediaType: "text/html" });
+		const { ticket } = lab.service.files.addDownloadFromBytes(new TextEncoder().encode("hello"), { name: '../ü".html', mediaType: "text/html" });
 		const { status, headers, body } = await request(`/files/${ticket}`, withCookie());
 		expect([status, body]).toEqual([200, "hello"]);
 		expect(headers["content-type"]).toBe("application/octet-stream");

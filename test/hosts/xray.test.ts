@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { CallReply } from "../../src/shared/contract/calls.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
-import { nextPush, startOf, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 let lab: TestLab;
 let client: LabClient;
@@ -17,7 +17,7 @@ afterEach(() => lab.close());
 
 test("the x-ray of a save lists the laptop first, and a majority of nodes that wrote to disk", async () => {
 	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended" || run.mode === "failed");
-	await client.call("runs.start", startOf("budget-pdf", { untilUs: 5_000_000 }));
+	await client.call("runs.start", startRequest("budget-pdf", { untilUs: 5_000_000 }));
 	const { run } = await ended;
 	const { plan } = await client.call("runs.describe", { run: run.run });
 	const { traces } = await client.call("log.traces", { run: run.run, fromUs: 3_000_000, toUs: 5_000_000, order: "latest", limit: 100 });

@@ -9,9 +9,9 @@ import { WebSocket } from "ws";
 import { rootDirectory } from "../architecture/files.ts";
 import { WindowDriver } from "../e2e/window-driver.ts";
 import { openBrowser } from "../support/browser.ts";
-import { Folder } from "../support/command-line.ts";
+import { TempFolder } from "../support/command-line.ts";
 
-const checkout = new Folder();
+const checkout = new TempFolder();
 const driver = new WindowDriver();
 let server: ChildProcess;
 let browser: Browser;
@@ -33,7 +33,7 @@ beforeAll(async () => {
 		server.once("close", () => reject(new Error(output)));
 	});
 	browser = await openBrowser();
-	driver.take(await browser.newPage());
+	driver.attach(await browser.newPage());
 	await driver.page.goto(url);
 });
 
@@ -46,7 +46,7 @@ afterAll(async () => {
 test("edits to a component and a style sheet appear in a live run without a page load", async () => {
 	const { page } = driver;
 	await driver.start("budget-pdf", "Start paused");
-	await driver.goOnTo("100ms");
+	await driver.runUntil("100ms");
 	const input = page.locator(".shell-form input");
 	await page.locator(".service-bar").getByRole("tab", { name: "Terminal", exact: true }).click();
 	await input.fill("unsent text");

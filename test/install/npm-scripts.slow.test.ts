@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { rootDirectory } from "../architecture/files.ts";
-import { Running } from "../support/command-line.ts";
-import { runOutside, userEnvironment } from "./outside.ts";
+import { CliProcess } from "../support/command-line.ts";
+import { runAsUser, userEnvironment } from "./user-environment.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-npm-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -16,18 +16,18 @@ const env = { ...userEnvironment(), INIT_CWD: folder };
 
 test("a relative path is resolved against the folder in which npm was run", () => {
 	const lab = join(rootDirectory, "resources/labs/ping");
-	runOutside(lab, "npm", ["run", "-s", "quorate", "--", "run", "lab.yaml", "--save", join(folder, "typed there.quorate")]);
+	runAsUser(lab, "npm", ["run", "-s", "quorate", "--", "run", "lab.yaml", "--save", join(folder, "typed there.quorate")]);
 	expect(existsSync(join(folder, "typed there.quorate"))).toBe(true);
 });
 
 // Debian's shell does not forward signals, so two signals are two requests under npm too. The test plays the role of that shell.
 test("a second Ctrl-C exits immediately", async () => {
-	const cli = new Running(["run", "ping", "--speed", "1x", "--at", "10ms pause server-1"], { env: { npm_lifecycle_event: "quorate" } });
-	await cli.said(/server-1 paused/);
+	const cli = new CliProcess(["run", "ping", "--speed", "1x", "--at", "10ms pause server-1"], { env: { npm_lifecycle_event: "quorate" } });
+	await cli.waitForOutput(/server-1 paused/);
 	for (const signal of ["SIGINT", "SIGTERM"] as const) cli.child.kill(signal);
 	const { code, out } = await cli.finished;
 	expect(code).toBe(130);
-	expect(out).not.toMatch(/broken off/);
+	expect(out).not.toMatch(/stopped early/);
 });
 
 /** Pids of npm and its descendants, found by this test's folder in their environment. */
@@ -42,9 +42,9 @@ function spawnedPids(): readonly string[] {
 }
 
 const scripts = {
-	"npm start": { words: ["start"], says: "http://" },
-	"npm run quorate -- serve": { words: ["run", "-s", "quorate", "--", "serve", "--no-open"], says: "http://" },
-	"npm test": { words: ["test", "--", "src/core/network"], says: "RUN" },
+	"npm start": { args: ["start"], readyText: "http://" },
+	"npm run quorate -- serve": { args: ["run", "-s", "quorate", "--", "serve", "--no-open"], readyText: "http://" },
+	"npm test": { args: ["test", "--", "src/core/network"], readyText: "RUN" },
 } as const;
 
 /** A terminal sends Ctrl-C to the whole process group; a script or the OS signals only npm. */
@@ -65,15 +65,15 @@ test.runIf(process.platform === "linux").each<[keyof typeof scripts, keyof typeo
 	["npm test", "Ctrl-C"],
 	["npm test", "SIGTERM for npm alone"],
 ])("%s leaves no process behind after %s", async (script, termination) => {
-	const { words, says } = scripts[script];
-	const npm = spawn("npm", words, {
+	const { args, readyText } = scripts[script];
+	const npm = spawn("npm", args, {
 		cwd: rootDirectory,
 		// Without a display, `npm start` opens nothing on this computer.
 		env: { ...env, QUORATE_LIBRARY: folder, DISPLAY: "", WAYLAND_DISPLAY: "" },
 		detached: true,
 		stdio: ["ignore", "pipe", "ignore"],
 	});
-	await new Promise<void>((resolve) => npm.stdout.setEncoding("utf8").on("data", (text: string) => (text.includes(says) ? resolve() : undefined)));
+	await new Promise<void>((resolve) => npm.stdout.setEncoding("utf8").on("data", (text: string) => (text.includes(readyText) ? resolve() : undefined)));
 	expect(spawnedPids().length).toBeGreaterThan(1);
 	terminations[termination](npm);
 	await expect.poll(spawnedPids, { timeout: 60_000 }).toEqual([]);

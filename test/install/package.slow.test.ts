@@ -5,8 +5,8 @@ import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { rootDirectory } from "../architecture/files.ts";
-import { builtInPackages } from "../architecture/import-rules.ts";
-import { runOutside, serveOutside, userEnvironment } from "./outside.ts";
+import { bundledPackages } from "../architecture/import-rules.ts";
+import { runAsUser, serveAsUser, userEnvironment } from "./user-environment.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-package-"));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -19,8 +19,8 @@ function emptyFolder(name: string): string {
 
 /** Installing this checkout has put all dependencies in npm's cache. */
 const install = (folder: string, spec: string, env?: NodeJS.ProcessEnv) =>
-	runOutside(folder, "npm", ["install", "--prefer-offline", "--no-audit", "--no-fund", spec], env);
-const quorate = (folder: string, ...args: readonly string[]) => runOutside(folder, "npx", ["--no", "quorate", ...args]);
+	runAsUser(folder, "npm", ["install", "--prefer-offline", "--no-audit", "--no-fund", spec], env);
+const quorate = (folder: string, ...args: readonly string[]) => runAsUser(folder, "npx", ["--no", "quorate", ...args]);
 
 interface PackResult {
 	readonly filename: string;
@@ -31,7 +31,7 @@ let archive = "";
 let paths: readonly string[] = [];
 beforeAll(() => {
 	const args = ["pack", "--json", "--ignore-scripts", "--pack-destination", root];
-	const output = JSON.parse(runOutside(rootDirectory, "npm", args)) as readonly PackResult[] | { readonly [name: string]: PackResult };
+	const output = JSON.parse(runAsUser(rootDirectory, "npm", args)) as readonly PackResult[] | { readonly [name: string]: PackResult };
 	const [packed] = Object.values(output);
 	if (packed === undefined) throw new Error("npm packed nothing");
 	archive = join(root, packed.filename);
@@ -53,13 +53,13 @@ test("installed from the tarball, the package runs, saves, verifies, exports and
 	expect(quorate(folder, "run", "front-door", "--save", "monday.quorate")).toMatch(/again +npx quorate run front-door --seed 1/);
 	expect(quorate(folder, "verify", "monday.quorate")).toMatch(/\b123,\d{3} events|same|PASS/);
 	expect(quorate(folder, "export", "monday.quorate", "--format", "html")).toMatch(/^<!DOCTYPE html>/);
-	const server = await serveOutside(folder, "npx", ["--no", "quorate", "serve", "--no-open", "--library", "library"]);
+	const server = await serveAsUser(folder, "npx", ["--no", "quorate", "serve", "--no-open", "--library", "library"]);
 	expect((await fetch(server.address, { redirect: "manual" })).status).toBeLessThan(400);
-	await server.end();
+	await server.stop();
 	await expect(fetch(server.address)).rejects.toThrow();
 });
 
-const buildTools = new Set(["electron-vite", "vite", "@vitejs/plugin-react", ...builtInPackages]);
+const buildTools = new Set(["electron-vite", "vite", "@vitejs/plugin-react", ...bundledPackages]);
 
 /** Creates a git repository of the current sources. Omits test and lint dependencies and Node, to keep the install fast. */
 function createRepository(): string {
@@ -84,7 +84,7 @@ function createRepository(): string {
 	manifest.devDependencies = Object.fromEntries(Object.entries(manifest.devDependencies).filter(([name]) => buildTools.has(name)));
 	manifest.optionalDependencies = {};
 	writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
-	const git = (...args: readonly string[]) => runOutside(folder, "git", ["-c", "user.name=Test", "-c", "user.email=test@quorate.invalid", ...args]);
+	const git = (...args: readonly string[]) => runAsUser(folder, "git", ["-c", "user.name=Test", "-c", "user.email=test@quorate.invalid", ...args]);
 	git("init", "--quiet");
 	git("add", "--all");
 	git("commit", "--quiet", "--message", "all");
@@ -98,5 +98,5 @@ test("installed from git, the package builds to the same files as the tarball, a
 	install(folder, `git+${pathToFileURL(createRepository())}`, env);
 	const isDifferent = (path: string): boolean => !readFileSync(join(folder, "node_modules/quorate", path)).equals(readFileSync(join(rootDirectory, path)));
 	expect(paths.filter((path) => !["package.json", "README.md"].includes(path)).filter(isDifferent)).toEqual([]);
-	expect(runOutside(folder, "npx", ["--no", "quorate", "run", "front-door"], env)).toMatch(/digest/);
+	expect(runAsUser(folder, "npx", ["--no", "quorate", "run", "front-door"], env)).toMatch(/digest/);
 });

@@ -6,7 +6,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { portableContents, portableSystems } from "../../scripts/portable/contents.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { openBrowser } from "../support/browser.ts";
-import { runOutside, serveOutside } from "./outside.ts";
+import { runAsUser, serveAsUser } from "./user-environment.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-portable-"));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -31,7 +31,7 @@ describe.each(Object.keys(portableSystems))("the folder for %s", (system) => {
 
 	test("has an executable launcher, named in the README, and plain ASCII text files", () => {
 		const launcher = { linux: "Quorate.desktop", darwin: "Quorate.command", win32: "Quorate.cmd" }[system.split("-")[0] ?? ""] ?? "none";
-		expect(files.find(({ path }) => path === launcher)?.isProgram).toBe(true);
+		expect(files.find(({ path }) => path === launcher)?.isExecutable).toBe(true);
 		expect(textOf("README.txt")).toContain(launcher);
 		for (const { path } of files.filter((file) => !file.path.startsWith("program/"))) {
 			expect(textOf(path), path).not.toMatch(/@[A-Z_]+@/);
@@ -54,23 +54,23 @@ describe.runIf(isLinux)("the folder for Linux, unpacked", () => {
 	test("runs a lab and serves the window with an empty home and no Node or npm on the path", async () => {
 		for (const path of [folder, home, tools]) mkdirSync(path);
 		for (const name of ["sh", "dirname", "uname", "mkdir", "cp", "chmod", "mv", "rm"]) symlinkSync(join("/bin", name), join(tools, name));
-		const zip = runOutside(rootDirectory, process.execPath, ["scripts/portable/make.ts", "linux-x64"]).trim();
-		runOutside(folder, "unzip", ["-q", zip]);
+		const zip = runAsUser(rootDirectory, process.execPath, ["scripts/portable/make.ts", "linux-x64"]).trim();
+		runAsUser(folder, "unzip", ["-q", zip]);
 		installFolder = join(folder, readdirSync(folder)[0] ?? "");
-		expect(runOutside(home, join(installFolder, "Quorate.sh"), ["run", "front-door"], env)).toMatch(/again +sh Quorate\.sh run front-door/);
+		expect(runAsUser(home, join(installFolder, "Quorate.sh"), ["run", "front-door"], env)).toMatch(/again +sh Quorate\.sh run front-door/);
 
-		const server = await serveOutside(home, join(installFolder, "Quorate.sh"), [], env);
+		const server = await serveAsUser(home, join(installFolder, "Quorate.sh"), [], env);
 		const browser = await openBrowser();
 		const page = await browser.newPage();
 		await page.goto(server.address);
 		await page.locator(".card").first().waitFor();
 		await browser.close();
-		expect(await server.end()).toBe(0);
+		expect(await server.stop()).toBe(0);
 	});
 
 	test("runs from a stick without execute permission", () => {
 		chmodSync(join(installFolder, "program/node"), 0o644);
-		expect(runOutside(home, "/bin/sh", [join(installFolder, "Quorate.sh"), "labs"], env)).toContain("front-door");
+		expect(runAsUser(home, "/bin/sh", [join(installFolder, "Quorate.sh"), "labs"], env)).toContain("front-door");
 		expect(readdirSync(join(home, ".cache/quorate"))).toHaveLength(1);
 	});
 });

@@ -54,7 +54,12 @@ test(
 				fc.integer({ min: 1, max: 5 }),
 				fc.integer({ min: 5_000, max: 250_000 }),
 				async (lab, bytes, groupsMax, sliceUs) => {
-					const options = { own: new InlineExecutor(registry), thread: builtGroupThread, board: HandlerProgress.memoryFor(groupsMax), heapMb: 64 };
+					const options = {
+						localExecutor: new InlineExecutor(registry),
+						thread: builtGroupThread,
+						progressMemory: HandlerProgress.memoryFor(groupsMax),
+						heapMb: 64,
+					};
 					const grouped = run(lab, new GroupsExecutor({ ...options, groupsMax, ringBytes: bytes }), sliceUs);
 					expect(grouped).toBe(run(lab, new InlineExecutor(registry)));
 				},

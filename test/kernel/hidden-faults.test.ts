@@ -7,12 +7,12 @@ import { rerunCommand } from "../../src/main/export/rerun-command.ts";
 import { thumbnailOf } from "../../src/main/log-queries/thumbnails.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { registry } from "../../src/os/registry.ts";
-import { readValueExpression } from "../../src/shared/check/value-expression.ts";
+import { parseValueExpression } from "../../src/shared/check/value-expression.ts";
 import { parseSelection } from "../../src/shared/lesson/selection.ts";
-import { Folder, quorate } from "../support/command-line.ts";
+import { quorate, TempFolder } from "../support/command-line.ts";
 import { labPlan } from "../support/lab-run.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 
 const line = "6s to 10s crash one of web-* db-*";
@@ -28,7 +28,7 @@ test("the plan lists the candidates but not the outcome", () => {
 test("a lesson can refer to hiddenFault only if the run has one", () => {
 	expect(parseSelection("hiddenFault", plan)).toEqual({ kind: "hiddenFault", nodes: [2, 3, 4, 5, 6, 7] });
 	expect(() => parseSelection("hiddenFault", labPlan("shopping-cart"))).toThrow("this run has no hidden fault");
-	expect(() => readValueExpression("hiddenFault", labPlan("shopping-cart"))).toThrow("hiddenFault is for lessons whose run has a hidden fault");
+	expect(() => parseValueExpression("hiddenFault", labPlan("shopping-cart"))).toThrow("hiddenFault is for lessons whose run has a hidden fault");
 });
 
 test("seeds choose every node, and times in the whole range", () => {
@@ -48,7 +48,7 @@ test("an expression gives the node and the time only after the fault", () => {
 	const node = command.replace("crash ", "");
 	const other = node === "web-1" ? "web-2" : "web-1";
 	const observe = (expression: string): (() => number | null) => {
-		const fold = new ValueFold(readValueExpression(expression, plan), plan, registry);
+		const fold = new ValueFold(parseValueExpression(expression, plan), plan, registry);
 		kernel.log.observe(fold);
 		return () => fold.read(kernel.nowUs).number;
 	};

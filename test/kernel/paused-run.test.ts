@@ -53,7 +53,7 @@ test("commands to a paused run, including those on in-flight messages, replay fr
 				for (let i = 0; i < action.steps; i++) live.kernel.step(untilUs);
 				const { atUs } = live.kernel.command(commandOf(live, action));
 				if (!action.settles || atUs >= untilUs) continue;
-				live.kernel.settle();
+				live.kernel.applyDueCommands();
 				const last = live.list.events.filter(({ kind }) => kind === "commandApplied" || kind === "commandRefused").at(-1);
 				expect([last?.atUs, live.kernel.nowUs]).toEqual([atUs, atUs]);
 				if (action.flight !== null) counts[last?.kind === "commandApplied" ? "applied" : "refused"]++;
@@ -79,7 +79,7 @@ test("a dropped message is never delivered, and a delayed one arrives later by t
 			const copies = flights.filter(({ from, sequence }) => from === chosen.from && sequence === chosen.sequence);
 			kernel.command(delayUs === null ? `drop n${chosen.from}#${chosen.sequence}` : `delay n${chosen.from}#${chosen.sequence} ${delayUs}us`);
 			const before = list.events.length;
-			kernel.settle();
+			kernel.applyDueCommands();
 			const dropped = list.events.slice(before).filter(({ kind, fields }) => kind === "messageDropped" && fields.reason === "command");
 			const remaining = kernel.inFlight().filter(({ from, sequence }) => from === chosen.from && sequence === chosen.sequence);
 			if (delayUs === null) {

@@ -218,10 +218,10 @@ describe("under random server and link faults", () => {
 		const { chicago, ohio } = regions;
 		const everything = {
 			machines: [...chicago.machines, ...ohio.machines, "names-texas", "texas-origin"],
-			lines: [...chicago.lines, ...ohio.lines, "chicago texas", "ohio texas"],
+			links: [...chicago.links, ...ohio.links, "chicago texas", "ohio texas"],
 		};
 		for (const seed of seedRange(filmSeeds)) {
-			const { story } = new EdgeFaults(seed).strike(everything, { fromUs: 4_500_000, untilUs: 25_000_000, faults: 16, longestUs: 3_000_000 });
+			const { story } = new EdgeFaults(seed).addFaults(everything, { fromUs: 4_500_000, untilUs: 25_000_000, faults: 16, longestUs: 3_000_000 });
 			const text = withScenario(readLabText("movie-night"), ['3s ask laptop "play movie"', ...story]);
 			const parameters = {
 				...{ filmSeconds: "30", viewers: "2", renditions: String(1 + (seed % 4)) },
@@ -243,7 +243,7 @@ describe("under random server and link faults", () => {
 			const order = faults.below(2) === 0 ? (["chicago", "ohio", "chicago"] as const) : (["ohio", "chicago", "ohio"] as const);
 			// Each region has 9 s of faults, then 8 s without, in which names update and the buffer refills.
 			for (const [turn, region] of order.entries())
-				faults.strike(regions[region], {
+				faults.addFaults(regions[region], {
 					fromUs: 8_000_000 + turn * 17_000_000,
 					untilUs: 17_000_000 + turn * 17_000_000,
 					faults: 8,

@@ -1,7 +1,7 @@
 /** Each lab of resources/labs and each of its variants, with the expected results of its checks. New labs are found automatically. */
 import { expect } from "vitest";
 import type { LabOverrides } from "../../src/shared/lab/compile.ts";
-import { type LabOutcome, labIds, smaller, variantsOf } from "../support/lab-run.ts";
+import { type LabOutcome, labIds, reducedParameters, variantsOf } from "../support/lab-run.ts";
 
 /** The programs of `misbehaving` hang and exhaust memory, so it has its own test file. */
 export const inProcessLabs: readonly string[] = labIds.filter((id) => id !== "misbehaving");
@@ -27,7 +27,7 @@ interface LabCase {
 export function casesOf(lab: string, { isFullSize = false } = {}): readonly (readonly [title: string, LabCase])[] {
 	const variants = variantsOf(lab).map(({ id, breaks }) => {
 		// Thresholds assume the full size, so only an expected failure can be tested on a smaller cluster.
-		const parameters = isFullSize || breaks === "" ? {} : (smaller[lab] ?? {});
+		const parameters = isFullSize || breaks === "" ? {} : (reducedParameters[lab] ?? {});
 		return [`variant ${id} breaks ${breaks || "nothing"}`, { overrides: { variant: id, parameters }, breaks }] as const;
 	});
 	return [["every check passes", { overrides: {}, breaks: null }], ...variants];

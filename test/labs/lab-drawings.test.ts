@@ -1,7 +1,7 @@
 /** In a lab's default layout, links should not cross unrelated nodes, to which they would appear to connect. */
 import { expect, test } from "vitest";
 import { layOutNodes } from "../../src/main/export/node-layout.ts";
-import { between, distance, type Point } from "../../src/shared/drawing/message-path.ts";
+import { distance, interpolate, type Point } from "../../src/shared/drawing/message-path.ts";
 import { nodeRadius } from "../../src/shared/drawing/topology/node-radius.ts";
 import { labIds, labPlan } from "../support/lab-run.ts";
 
@@ -21,7 +21,7 @@ const acceptedCrossings: { readonly [lab: string]: number } = {
 function distanceToSegment(point: Point, from: Point, to: Point): number {
 	const [x, y] = [to.x - from.x, to.y - from.y];
 	const ratio = ((point.x - from.x) * x + (point.y - from.y) * y) / (x * x + y * y);
-	return distance(point, between(from, to, Math.min(1, Math.max(0, ratio))));
+	return distance(point, interpolate(from, to, Math.min(1, Math.max(0, ratio))));
 }
 
 test.each(labIds)("%s has no more link-node crossings than accepted", async (lab) => {

@@ -1,6 +1,6 @@
 /** The lab whose programs hang and exhaust memory. It runs in child processes. */
 import { expect, test } from "vitest";
-import { lastObject, quorate, type RunObject } from "../support/command-line.ts";
+import { parseLastJson, quorate, type RunJson } from "../support/command-line.ts";
 import { casesOf, expectOutcome } from "./lab-cases.ts";
 
 test.each(casesOf("misbehaving"))("%s, with the same digest under both executors", async (_, labCase) => {
@@ -8,7 +8,7 @@ test.each(casesOf("misbehaving"))("%s, with the same digest under both executors
 	// Exhausting memory takes a while, so only the endless loop gets a short watchdog timeout.
 	const watchdog = variant === "loops" ? "700ms" : "60s";
 	const args = ["run", "misbehaving", ...(variant === undefined ? [] : ["--variant", variant]), "--watchdog", watchdog, "--heap-mb", "48", "--json"];
-	const runs = await Promise.all(["inline", "threads"].map(async (executor) => lastObject<RunObject>(await quorate([...args, "--executor", executor]))));
+	const runs = await Promise.all(["inline", "threads"].map(async (executor) => parseLastJson<RunJson>(await quorate([...args, "--executor", executor]))));
 	for (const { checks, seed } of runs) {
 		const failures = checks.flatMap(({ id, ok }) => (ok ? [] : [id]));
 		const failed = checks.flatMap(({ id, result }) => (result === "failed" ? [id] : []));

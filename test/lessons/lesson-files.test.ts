@@ -6,10 +6,10 @@ import { work } from "../../src/main/assignment/work.ts";
 import { readLab } from "../../src/main/run/lab-catalog.ts";
 import { lessonIds, lessonsFolder, readLessonFile, readLessonText } from "../../src/main/run/lesson-catalog.ts";
 import { parseLesson } from "../../src/shared/lesson/parse-lesson.ts";
-import { handInOf, pingLesson } from "../support/assignment.ts";
-import { Folder } from "../support/command-line.ts";
+import { createHandIn, pingLesson } from "../support/assignment.ts";
+import { TempFolder } from "../support/command-line.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 
 function saved(text: string): string {
@@ -42,7 +42,7 @@ test("a lab file beside the lesson travels with the assignment, and is used for 
 		{ title: "Own lab", seeds: 1, points: {}, lessons: [{ text, isOpen: false, questions: [] }] },
 		{ testSeed: async (lesson, seed) => work.testSeed({ lesson, seed }), threads: 1, onProgress: () => {} },
 	);
-	const path = handInOf({ folder: folder.path, key, student: { name: "Student A", number: "" }, answers: { cut: "cut client-1 host-1" } });
+	const path = createHandIn({ folder: folder.path, key, student: { name: "Student A", number: "" }, answers: { cut: "cut client-1 host-1" } });
 	const { flags, questions } = work.markHandIn({ file: { path, file: "a", hash: "", platformId: null, name: "" }, key });
 	expect([flags, questions.at(-1)?.state]).toEqual([[], "right"]);
 });

@@ -11,7 +11,7 @@ import { handInField } from "../../src/shared/assignment/hand-in.ts";
 import type { Lesson } from "../../src/shared/lesson/lesson.ts";
 import { waitsMax } from "../../src/shared/lesson/tasks.ts";
 import { makeTestAssignment, pingLesson } from "../support/assignment.ts";
-import { startOf, type TestLab, testLab } from "../support/lab-window.ts";
+import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 import { LessonTab } from "./lesson-tab.ts";
 
 const taskLesson = `---
@@ -188,7 +188,7 @@ describe("in practice", () => {
 		const { host, learners } = tab;
 		await host.client.call(
 			"runs.start",
-			startOf("shopping-cart", { variant: "no-faults", story: ["1s to 2s crash one of web-*"], startPaused: true, session: "found" }),
+			startRequest("shopping-cart", { variant: "no-faults", story: ["1s to 2s crash one of web-*"], startPaused: true, session: "found" }),
 		);
 		const opens = async (isTeaching = false): Promise<boolean> =>
 			(await new StoredRuns({ host, learners, runs: () => [], isTeaching: () => isTeaching }).open("found")) !== undefined;

@@ -33,7 +33,14 @@ export class LessonTab {
 		const client = lab.window();
 		const fail = (error: unknown): undefined => void this.errors.push(error);
 		this.#lab = lab;
-		this.host = { client, fail, show: () => {}, tell: () => {}, refuse: (text) => void this.refusals.push(text), attempt: (reply) => reply.catch(fail) };
+		this.host = {
+			client,
+			fail,
+			show: () => {},
+			notify: () => {},
+			showRejection: (text) => void this.refusals.push(text),
+			attempt: (reply) => reply.catch(fail),
+		};
 		this.learners = new Learners({ client, fail, remembered: { get: () => null, set: () => {} } });
 	}
 

@@ -8,8 +8,8 @@ import { work } from "../../src/main/assignment/work.ts";
 import { type MarkFlags, markCommand, type PoolFactory } from "../../src/main/cli/mark-command.ts";
 import { Terminal } from "../../src/main/cli/terminal.ts";
 import { shortDigest } from "../../src/shared/marking/uploads.ts";
-import { goodAnswers, handInOf, makeTestAssignment } from "../support/assignment.ts";
-import { Folder } from "../support/command-line.ts";
+import { createHandIn, goodAnswers, makeTestAssignment } from "../support/assignment.ts";
+import { TempFolder } from "../support/command-line.ts";
 
 export const key = await makeTestAssignment({ seeds: 1 });
 
@@ -30,9 +30,9 @@ const results = memoised<unknown>();
 /** Gives 4 of 10 points and has one text, unless `answers` replaces some. */
 export function handIn(name: string, answers: Cells = {}, number = ""): Uint8Array {
 	return handIns([name, answers, number], () => {
-		const folder = new Folder();
+		const folder = new TempFolder();
 		const changes = { work: shortDigest(JSON.stringify([name, answers, number])) };
-		const bytes = readFileSync(handInOf({ folder: folder.path, key, student: { name, number }, answers: { ...goodAnswers, ...answers }, changes }));
+		const bytes = readFileSync(createHandIn({ folder: folder.path, key, student: { name, number }, answers: { ...goodAnswers, ...answers }, changes }));
 		folder.remove();
 		return bytes;
 	});
@@ -48,7 +48,7 @@ export const moodle = (name: string, id: number, file = "a.quorate"): string => 
 
 export const worksheetHeader = "Identifier,Full name,Group,Grade,Maximum grade,Last modified (grade),Feedback comments";
 
-export class Course extends Folder {
+export class Course extends TempFolder {
 	constructor(files: { readonly [path: string]: Uint8Array | string } = {}) {
 		super();
 		onTestFinished(() => this.remove());

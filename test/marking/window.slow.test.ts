@@ -1,19 +1,19 @@
 import { readFileSync } from "node:fs";
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
-import { holdWindow } from "../e2e/window-fixture.ts";
-import { goodAnswers, handInOf, makeTestAssignment, pingLesson } from "../support/assignment.ts";
-import { cutOff } from "../support/cut-off.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+import { createHandIn, goodAnswers, makeTestAssignment, pingLesson } from "../support/assignment.ts";
+import { findClipped } from "../support/clipping.ts";
 
-const held = holdWindow();
-const { hand } = held;
+const held = setUpWindow();
+const { driver } = held;
 
 async function expectUsable(screen: string): Promise<void> {
-	expect.soft([...(await cutOff(hand.page)), ...(await hand.axe())], screen).toEqual([]);
+	expect.soft([...(await findClipped(driver.page)), ...(await driver.axe())], screen).toEqual([]);
 }
 
 test("a teacher marks 20 questions, matches a file, corrects the key and fills Canvas", async () => {
-	const { page } = hand;
+	const { page } = driver;
 	const more = Array.from({ length: 15 }, (_, index) => `\n:::number{#n${index} answer=1}\nHow many links are there?\n:::\n`);
 	const key = await makeTestAssignment({ seeds: 1, lesson: pingLesson + more.join("") });
 	const pick = (label: string, name: string, content: Uint8Array | string) =>
@@ -22,8 +22,8 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 			.last()
 			.setInputFiles({ name, mimeType: "", buffer: Buffer.from(content) });
 	const totals = () => page.locator(".marking-sum").allInnerTexts();
-	await hand.button(/For teachers/).click();
-	await hand.button("Mark hand-ins").click();
+	await driver.button(/For teachers/).click();
+	await driver.button("Mark hand-ins").click();
 	await pick("Open the key…", "key.json", JSON.stringify(key.assignment));
 	await page.getByText("expected the key").waitFor();
 	await pick("Open the key…", "key.json", JSON.stringify(key));
@@ -33,7 +33,7 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 		["Same Name", "42"],
 		["Typo", ""],
 	] as const) {
-		const path = handInOf({ folder: held.folder, key, student: { name, number }, answers: { ...goodAnswers, n0: "2" } });
+		const path = createHandIn({ folder: held.folder, key, student: { name, number }, answers: { ...goodAnswers, n0: "2" } });
 		await pick("Open files…", "class.zip", zipSync({ "a.quorate": readFileSync(path) }));
 	}
 	await page.getByText("Files: 3 marked.").waitFor();
@@ -51,10 +51,10 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 	expect(await page.getByLabel("Few right answers").count()).toBe(1);
 	await page.getByText("Few right answers for question 6.").waitFor();
 	// Question columns scroll sideways, so only accessibility is checked here.
-	expect(await hand.axe()).toEqual([]);
+	expect(await driver.axe()).toEqual([]);
 
 	const gradebook = "Student,ID,SIS User ID,Section,Quiz (7)\nSame Name,1,41,A,\nSame Name,2,42,A,\nÉlève 3,3,43,A,\nStudent 4,4,44,A,";
-	await hand.button("Check the files…").click();
+	await driver.button("Check the files…").click();
 	await pick("Open a class list…", "list.csv", Buffer.from(gradebook, "latin1"));
 	await page.getByText("Typo: Not on the class list.").waitFor();
 	expect(await page.locator(".marking-name:has(svg)").allTextContents()).toEqual(["Typo "]);
@@ -62,22 +62,22 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 	await page.getByRole("checkbox", { name: "Typo" }).uncheck();
 	await page.getByRole("checkbox", { name: "Élève 3" }).check();
 	await expectUsable("files");
-	await hand.button("Assign the file").click();
+	await driver.button("Assign the file").click();
 	await page.keyboard.press("Escape");
 
-	await hand.button("Correct the key…").click();
+	await driver.button("Correct the key…").click();
 	await page.getByRole("dialog").getByRole("combobox").selectOption({ label: "6. one-link/n0" });
 	await page.getByLabel("Expected answer").fill("2");
-	await hand.button("Correct and mark again").click();
+	await driver.button("Correct and mark again").click();
 	await page.getByText("Same Name (41): from 5.5 to 7.5 points").waitFor();
 	await expectUsable("key");
 	await page.keyboard.press("Escape");
 
-	await hand.button("Save the marks…").click();
+	await driver.button("Save the marks…").click();
 	await page.getByRole("menuitem", { name: "Canvas: gradebook…" }).click();
 	await pick("Open the downloaded file…", "list.csv", gradebook);
 	await page.getByText("Which column gets the points?").waitFor();
 	await expectUsable("fill");
-	const filled = readFileSync(await held.lab.saved(() => hand.button("Quiz (7)").click()), "utf8");
+	const filled = readFileSync(await held.lab.saveFile(() => driver.button("Quiz (7)").click()), "utf8");
 	expect(filled.match(/(?<=,A,)[\d.]*/g)).toEqual(["7.5", "9", "6", ""]);
 });

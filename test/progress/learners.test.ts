@@ -129,15 +129,15 @@ test("a progress file changes the learner and returns to the open assignment; an
 	const app = {
 		learners,
 		state: { page: "assignment" as const },
-		home: vi.fn(),
-		tell: vi.fn(),
+		goHome: vi.fn(),
+		notify: vi.fn(),
 		attempt: <Reply>(reply: Promise<Reply>) => reply.catch((error) => void failures.push(error)),
 	};
 	for (const content of ["", "{}"]) expect(await continueWithFile(app, new File([content], "notes.json"))).toBe(false);
-	expect(app.tell).toHaveBeenCalledWith("warning", "“notes.json” is empty.", expect.anything());
+	expect(app.notify).toHaveBeenCalledWith("warning", "“notes.json” is empty.", expect.anything());
 	expect(failures.splice(0)).toMatchObject([{ message: "“notes.json” is not a progress file." }]);
 	expect(learners.current?.people).toEqual(["Bo"]);
 	expect(await continueWithFile(app, new File([text], "Ada.json"))).toBe(true);
-	expect(app.home).toHaveBeenCalledExactlyOnceWith("assignment");
+	expect(app.goHome).toHaveBeenCalledExactlyOnceWith("assignment");
 	expect(await learners.logStore(practice).append([])).toEqual([answer("in flight")]);
 });

@@ -62,20 +62,20 @@ test("an append waits for another program's lock, while the host answers other c
 	expect((await waiting).log).toEqual([answer("first"), answer("second")]);
 });
 
-const within = ["unshare", "--user", "--map-root-user", "--mount"];
-const canMount = process.platform === "linux" && spawnSync("unshare", [...within.slice(1), "sh", "-ec", "mount -t tmpfs tmpfs /mnt"]).status === 0;
+const wrapper = ["unshare", "--user", "--map-root-user", "--mount"];
+const canMount = process.platform === "linux" && spawnSync("unshare", [...wrapper.slice(1), "sh", "-ec", "mount -t tmpfs tmpfs /mnt"]).status === 0;
 
 describe.skipIf(!canMount)("on a private mount", () => {
 	test("a read-only library is read and exported, and refuses appends", async () => {
-		const first = 'mount --bind "$QUORATE_LIBRARY" "$QUORATE_LIBRARY"; mount -o remount,bind,ro "$QUORATE_LIBRARY"';
-		const host = await startHost({ library: computerWithAda().folder, within, first });
+		const setupScript = 'mount --bind "$QUORATE_LIBRARY" "$QUORATE_LIBRARY"; mount -o remount,bind,ro "$QUORATE_LIBRARY"';
+		const host = await startHost({ library: computerWithAda().folder, wrapper, setupScript });
 		await expect(append(host, [answer("second")])).rejects.toThrow("is read-only");
 		expect(await read(host)).toEqual([answer("first")]);
 		expect(await host.client.call("progress.export", { learner: "ada", name: "Ada.json" })).toHaveProperty("ticket");
 	});
 
 	test("a full disk refuses the append and keeps the log", async () => {
-		const host = await startHost({ library: temporaryFolder(), within, first: 'mount -t tmpfs -o size=256k tmpfs "$QUORATE_LIBRARY"' });
+		const host = await startHost({ library: temporaryFolder(), wrapper, setupScript: 'mount -t tmpfs -o size=256k tmpfs "$QUORATE_LIBRARY"' });
 		await create(host);
 		await append(host, [answer("first")]);
 		await expect(append(host, Array(50).fill(answer("x".repeat(8_000))))).rejects.toMatchObject({ code: "disk-full" });

@@ -1,13 +1,13 @@
 /** Invalid shell commands from two users of a cluster with files and jobs. Each gets a clear error, and existing data is unchanged. */
 import { describe, expect, test } from "vitest";
-import type { Story } from "../support/files-run.ts";
-import { type Typed, typeAtLaptops } from "../support/two-laptops.ts";
+import type { Scenario } from "../support/files-run.ts";
+import { type LaptopOptions, typeAtLaptops } from "../support/two-laptops.ts";
 
 const second = 1_000_000;
-const runLines = (lines: Story, typed: Typed = {}): readonly string[] => typeAtLaptops(lines, typed).told;
+const runLines = (lines: Scenario, typed: LaptopOptions = {}): readonly string[] => typeAtLaptops(lines, typed).answers;
 
 /** Schedules the lines far enough apart for each to be answered. */
-const inTurn = (lines: readonly string[]): Story => lines.map((line, index) => [2 * second + index * 300_000, line] as const);
+const inTurn = (lines: readonly string[]): Scenario => lines.map((line, index) => [2 * second + index * 300_000, line] as const);
 
 describe("a user gets a clear error and loses no data when the user", () => {
 	test("asks for an unknown file", () => {

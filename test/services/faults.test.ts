@@ -3,13 +3,13 @@
  * rule removed show that the search can find bugs.
  */
 import { afterEach, describe, expect, test, vi } from "vitest";
-import type { InvariantVerdict } from "../../src/core/invariants.ts";
+import type { InvariantResult } from "../../src/core/invariants.ts";
 import type { NodeContext, ServiceRegistry } from "../../src/core/node-api.ts";
 import { RaftState } from "../../src/os/raft/state.ts";
 import { registry } from "../../src/os/registry.ts";
 import type { ClusterUnderTest, ServiceUnderTest } from "../faults/cluster.ts";
 import { FaultTally } from "../faults/fault-tally.ts";
-import { kindOf, repeatLine, search, shrink } from "../faults/search.ts";
+import { kindOf, reproCommand, search, shrink } from "../faults/search.ts";
 import { commitUnderFaults } from "../faults/services/commit.ts";
 import { filesUnderFaults } from "../faults/services/files.ts";
 import { pairUnderFaults } from "../faults/services/pair.ts";
@@ -36,7 +36,7 @@ const tally = new FaultTally();
 const tested = new Set<string>();
 /** Invariants that were decided in at least one run. */
 const decided = new Set<string>();
-function onVerdicts(verdicts: readonly InvariantVerdict[]): void {
+function onVerdicts(verdicts: readonly InvariantResult[]): void {
 	for (const { name, undecided } of verdicts) if (undecided === "") decided.add(name);
 }
 
@@ -45,7 +45,7 @@ test.each(servicesUnderTest)("$name keeps its invariants under faults", (service
 	for (let seed = 1; seed <= (seedCounts[service.name] ?? defaultSeedCount); seed++) {
 		for (const { services } of service.cluster(seed).plan.nodes) for (const running of services) tested.add(running.service);
 		const failure = search(service, seed, { observers: [tally], onVerdicts });
-		if (failure !== null) failures.push(`${failure.problems.join(", ")}\n${repeatLine(service.name, shrink(service, failure))}`);
+		if (failure !== null) failures.push(`${failure.problems.join(", ")}\n${reproCommand(service.name, shrink(service, failure))}`);
 	}
 	expect(failures).toEqual([]);
 });

@@ -1,12 +1,12 @@
 /** Checks documented claims about the file system against the event log. */
 import { describe, expect, test } from "vitest";
 import { EventList } from "../support/event-list.ts";
-import { brokenIn, type FilesLab, runFiles, type Story } from "../support/files-run.ts";
+import { type FilesLab, runFiles, type Scenario, violationsOf } from "../support/files-run.ts";
 import { labPlan, runPlan } from "../support/lab-run.ts";
 
 const second = 1_000_000;
 
-function run(lines: Story, lab: FilesLab = {}) {
+function run(lines: Scenario, lab: FilesLab = {}) {
 	let list: EventList | undefined;
 	const story = [...lines.map(([atUs, line]) => [atUs, `ask user ${JSON.stringify(line)}`] as const), ...(lab.story ?? [])].sort(([a], [b]) => a - b);
 	const done = runFiles({ untilUs: 8 * second, ...lab, story }, 5, (plan) => {
@@ -14,7 +14,7 @@ function run(lines: Story, lab: FilesLab = {}) {
 		return list;
 	});
 	const events = list as EventList;
-	expect(brokenIn(done)).toEqual([]);
+	expect(violationsOf(done)).toEqual([]);
 	return { run: done, events, answers: events.of("answered", "user").map(({ body }) => String(body)) };
 }
 
@@ -23,7 +23,7 @@ interface BlockMove {
 	readonly machine: string;
 	readonly part: string;
 	readonly from: readonly string[];
-	readonly isOver: boolean;
+	readonly isFinished: boolean;
 }
 
 function movesOf(events: EventList): readonly BlockMove[] {
@@ -32,24 +32,24 @@ function movesOf(events: EventList): readonly BlockMove[] {
 		.filter(({ fields }) => fields.name === "files.moving")
 		.map(({ atUs, node, body }) => {
 			const { key, from = [], gone = false } = body as { readonly key: string; readonly from?: readonly string[]; readonly gone?: boolean };
-			return { atUs, machine: node, part: key, from, isOver: gone };
+			return { atUs, machine: node, part: key, from, isFinished: gone };
 		});
 }
 
 /** The peak number of concurrent repairs, in total and per node. */
-function peakRepairs(events: EventList): { readonly inAll: number; readonly each: number } {
+function peakRepairs(events: EventList): { readonly total: number; readonly perNode: number } {
 	const open = new Map<string, readonly string[]>();
 	let total = 0;
 	let perNode = 0;
-	for (const { machine, part, from, isOver } of movesOf(events)) {
-		if (isOver) open.delete(`${machine} ${part}`);
+	for (const { machine, part, from, isFinished } of movesOf(events)) {
+		if (isFinished) open.delete(`${machine} ${part}`);
 		else open.set(`${machine} ${part}`, [machine, ...from]);
 		total = Math.max(total, open.size);
 		const loads = new Map<string, number>();
 		for (const name of [...open.values()].flat()) loads.set(name, (loads.get(name) ?? 0) + 1);
 		perNode = Math.max(perNode, ...loads.values());
 	}
-	return { inAll: total, each: perNode };
+	return { total, perNode };
 }
 
 describe("a save", () => {
@@ -90,21 +90,21 @@ describe("a save", () => {
 });
 
 describe("repairs", () => {
-	const twoNodesCrash = { machines: 6, untilUs: 12 * second, story: [[4 * second, "crash m1 m2"]] as Story };
+	const twoNodesCrash = { machines: 6, untilUs: 12 * second, story: [[4 * second, "crash m1 m2"]] as Scenario };
 
 	test("are limited in number: in total, and for one node", () => {
 		const narrow = run([[2 * second, "save a 120KB"]], { ...twoNodesCrash, steward: { repairsMax: 2, repairsEach: 1 } });
-		expect(peakRepairs(narrow.events)).toEqual({ inAll: 2, each: 1 });
+		expect(peakRepairs(narrow.events)).toEqual({ total: 2, perNode: 1 });
 		const wide = run([[2 * second, "save a 120KB"]], { ...twoNodesCrash, steward: { repairsMax: 8, repairsEach: 4 } });
-		expect(peakRepairs(wide.events).inAll).toBeGreaterThan(2);
-		expect(peakRepairs(wide.events).inAll).toBeLessThanOrEqual(8);
+		expect(peakRepairs(wide.events).total).toBeGreaterThan(2);
+		expect(peakRepairs(wide.events).total).toBeLessThanOrEqual(8);
 	});
 
 	test("use no more bandwidth than allowed", () => {
 		const meanRepairUs = (steward: FilesLab["steward"]): number => {
 			const { events } = run([[2 * second, "save a 80KB"]], { ...twoNodesCrash, untilUs: 20 * second, steward: { repairsMax: 1, repairsEach: 1, ...steward } });
 			const moves = movesOf(events);
-			const repairCount = moves.filter(({ isOver }) => !isOver).length;
+			const repairCount = moves.filter(({ isFinished }) => !isFinished).length;
 			expect(repairCount).toBeGreaterThan(5);
 			return ((moves.at(-1)?.atUs ?? 0) - (moves[0]?.atUs ?? 0)) / repairCount;
 		};
@@ -122,7 +122,7 @@ describe("repairs", () => {
 			{ ...twoNodesCrash, untilUs: 16 * second, steward: { repairsMax: 1, repairsEach: 1 } },
 		);
 		const order = movesOf(events)
-			.filter(({ isOver }) => !isOver)
+			.filter(({ isFinished }) => !isFinished)
 			.map(({ part }) => part.split("/")[0] as string);
 		const [many, few] = [
 			...new Set(
@@ -170,7 +170,7 @@ test("copies are rebalanced automatically if disk usage differs too much", () =>
 				[4 * second, "restart m1"],
 			],
 		});
-		return ["m1", "m4"].map((machine) => ((done.view(machine, "files-blocks").drives as readonly { readonly used: number }[])[0]?.used ?? 0) / 300_000);
+		return ["m1", "m4"].map((machine) => ((done.inspect(machine, "files-blocks").drives as readonly { readonly used: number }[])[0]?.used ?? 0) / 300_000);
 	};
 	const [usedM1 = 0, usedM4 = 1] = usedBy(0.2);
 	expect(Math.abs(usedM1 - usedM4)).toBeLessThan(0.25);

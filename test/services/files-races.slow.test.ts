@@ -6,24 +6,24 @@
  */
 import { expect, test } from "vitest";
 import { keys } from "../../src/os/files/records.ts";
-import type { Story } from "../support/files-run.ts";
-import { untidy } from "../support/files-tidy.ts";
-import { under } from "../support/probe.ts";
-import { type Typed, type TypedRun, typeAtLaptops } from "../support/two-laptops.ts";
+import { findInconsistencies } from "../support/files-consistency.ts";
+import type { Scenario } from "../support/files-run.ts";
+import { entriesWithPrefix } from "../support/probe.ts";
+import { type LaptopOptions, type LaptopRun, typeAtLaptops } from "../support/two-laptops.ts";
 
 const second = 1_000_000;
 /** Copies of the file that every run checks: two blocks with three copies each. */
 const preciousCopies = 6;
 
-function runLines(lines: Story, typed: Typed): TypedRun {
+function runLines(lines: Scenario, typed: LaptopOptions): LaptopRun {
 	const run = typeAtLaptops(lines, typed);
-	expect(untidy(run.entries)).toEqual([]);
+	expect(findInconsistencies(run.entries)).toEqual([]);
 	return run;
 }
 
 /** Number of copies listed in the metadata. */
-function listedCopies({ entries }: TypedRun): number {
-	const blocks = under<{ readonly shards: readonly { readonly at: readonly unknown[] }[] }>(entries, keys.blocks);
+function listedCopies({ entries }: LaptopRun): number {
+	const blocks = entriesWithPrefix<{ readonly shards: readonly { readonly at: readonly unknown[] }[] }>(entries, keys.blocks);
 	return blocks.reduce((sum, [, { shards }]) => sum + shards.reduce((count, { at }) => count + at.length, 0), 0);
 }
 
@@ -47,7 +47,7 @@ test("if a database server and a node of the pipeline crash at any time during a
 				],
 			},
 		);
-		const [saved = "", opened = ""] = run.told;
+		const [saved = "", opened = ""] = run.answers;
 		if (saved.includes("is saved"))
 			expect(opened).toBe(saved.replace(/ is saved \((.*), \d of 3 copies, checksum (.*)\)/, ": $1, exactly as it was saved (checksum $2)"));
 		else expect(saved).toMatch(/nothing was changed|did not answer in time/);
@@ -71,7 +71,7 @@ test("a writer that returns after its reservation has expired changes nothing", 
 				],
 			},
 		);
-		const [late, saved = "", opened] = run.told;
+		const [late, saved = "", opened] = run.answers;
 		expect(late).toMatch(
 			/^the reservation of report.txt expired|^report.txt is saved \(200.0 KB|^only \d nodes? stored block \d+ in time|did not answer in time/,
 		);
@@ -91,11 +91,11 @@ test("a name that is deleted at any time while it is written has the new file or
 				[3 * second, "save report.txt 20KB"],
 				[2_990_000 + i * 15_000, "ben: rm report.txt"],
 				[6 * second, "ben: open report.txt"],
-			].sort(([a], [b]) => (a as number) - (b as number)) as unknown as Story,
+			].sort(([a], [b]) => (a as number) - (b as number)) as unknown as Scenario,
 			{},
 		);
-		const opened = run.told.at(-1) ?? "";
-		expect(run.told.filter((answer) => answer === "report.txt is deleted" || answer === "file not found: report.txt")).not.toEqual([]);
+		const opened = run.answers.at(-1) ?? "";
+		expect(run.answers.filter((answer) => answer === "report.txt is deleted" || answer === "file not found: report.txt")).not.toEqual([]);
 		expect(opened).toMatch(/^report.txt: 20.0 KB|^file not found: report.txt$/);
 		outcomes.add(opened.slice(0, 12));
 	}
@@ -119,8 +119,8 @@ test("a slow node that is replaced during a save leaves no unknown copy", () => 
 				],
 			},
 		);
-		expect(run.told[0]).toMatch(/^report.txt is saved/);
-		expect(run.told[1]).toMatch(/exactly as it was saved/);
+		expect(run.answers[0]).toMatch(/^report.txt is saved/);
+		expect(run.answers[1]).toMatch(/exactly as it was saved/);
 		expect(run.copies).toBe(listedCopies(run));
 		expect(run.copies).toBe(preciousCopies + 45);
 	}

@@ -1,12 +1,12 @@
 /** The file system as users see it: saving, opening, listing, deleting and replacing files, and errors. */
 import { describe, expect, test } from "vitest";
 import { EventList } from "../support/event-list.ts";
-import { brokenIn, type FilesLab, runFiles, type Story } from "../support/files-run.ts";
+import { type FilesLab, runFiles, type Scenario, violationsOf } from "../support/files-run.ts";
 
 const second = 1_000_000;
 
 /** Types shell lines at the given times. */
-function runLines(lines: Story, lab: FilesLab = {}) {
+function runLines(lines: Scenario, lab: FilesLab = {}) {
 	let list: EventList | undefined;
 	const story = [...lines.map(([atUs, line]) => [atUs, `ask user ${JSON.stringify(line)}`] as const), ...(lab.story ?? [])].sort(([a], [b]) => a - b);
 	const run = runFiles({ untilUs: 8 * second, ...lab, story }, 5, (plan) => {
@@ -40,7 +40,7 @@ describe("a user", () => {
 		const blocks = (answers[3] as string).split("\n").filter((line) => line.includes("(block "));
 		expect(blocks).toHaveLength(6);
 		for (const block of blocks) for (const region of ["texas", "ireland", "tokyo"]) expect(block).toContain(region);
-		expect(brokenIn(run)).toEqual([]);
+		expect(violationsOf(run)).toEqual([]);
 	});
 
 	test("deletes a file, and soon no drive has any part of it", () => {
@@ -49,7 +49,7 @@ describe("a user", () => {
 			[3 * second, "save b 1KB"],
 			[4 * second, "rm a"],
 		]);
-		const copies = ["m1", "m2", "m3", "m4", "m5", "m6"].map((machine) => (run.view(machine, "files-blocks").copies as readonly unknown[]).length);
+		const copies = ["m1", "m2", "m3", "m4", "m5", "m6"].map((machine) => (run.inspect(machine, "files-blocks").copies as readonly unknown[]).length);
 		expect(copies.reduce((sum, count) => sum + count)).toBe(3);
 	});
 
@@ -63,7 +63,7 @@ describe("a user", () => {
 		]);
 		expect(answers[2]).toContain("a: 0 B, exactly as it was saved");
 		expect(answers[4]).toContain("a: 5.0 KB, exactly as it was saved");
-		expect(brokenIn(run)).toEqual([]);
+		expect(violationsOf(run)).toEqual([]);
 	});
 
 	test("gets a clear error for invalid requests", () => {
@@ -109,7 +109,7 @@ describe("a user", () => {
 		);
 		expect(answers[0]).toContain("a is saved (40.0 KB, 9 of 9 shards");
 		expect(answers[1]).toContain("a: 40.0 KB, exactly as it was saved");
-		expect(brokenIn(run)).toEqual([]);
+		expect(violationsOf(run)).toEqual([]);
 	});
 
 	test("gets an error if there is no space, and still has the old file", () => {
@@ -127,7 +127,7 @@ describe("a user", () => {
 		expect(answers[2]).toContain("exactly as it was saved");
 		expect(answers[3]).toBe("file not found: large");
 		expect(answers[4]).toContain("other is saved");
-		expect(brokenIn(run)).toEqual([]);
+		expect(violationsOf(run)).toEqual([]);
 	});
 
 	test("has a quota for each folder", () => {
@@ -158,7 +158,7 @@ describe("a user", () => {
 			);
 			expect(answers[1]).toContain("exactly as it was saved");
 			expect(answers[2]).toContain("b is saved");
-			expect(brokenIn(run)).toEqual([]);
+			expect(violationsOf(run)).toEqual([]);
 		}
 	});
 });
@@ -226,7 +226,7 @@ describe("the steward", () => {
 		expect(answers[1]).not.toContain("which does not answer");
 		expect(answers[1]).toContain("its node did not answer for too long");
 		expect([...healthOf(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
-		expect(brokenIn(run)).toEqual([]);
+		expect(violationsOf(run)).toEqual([]);
 	});
 
 	test("reports which block was lost and why", () => {
@@ -238,7 +238,7 @@ describe("the steward", () => {
 			{
 				machines: 3,
 				story: ["m1", "m2", "m3"].flatMap(
-					(machine): Story => [
+					(machine): Scenario => [
 						[3 * second, `crash ${machine}`],
 						[3 * second, `wipe ${machine}`],
 						[3.1 * second, `restart ${machine}`],
@@ -249,7 +249,7 @@ describe("the steward", () => {
 		expect(answers[1]).toMatch(
 			/^a cannot be opened: 1 of 1 blocks are lost\n {2}bytes 0 to 4095 \(block \d+-1\/00\): 0 of 1 needed parts are left; a copy at m\d, drive \d: it was missing after a restart of its node/,
 		);
-		expect(brokenIn(run)).toEqual([]);
+		expect(violationsOf(run)).toEqual([]);
 	});
 
 	test("replaces corrupted copies before they are the last ones", () => {
@@ -273,14 +273,14 @@ describe("the steward", () => {
 		).toBe(true);
 		expect(answers[1]).toContain("exactly as it was saved");
 		expect([...healthOf(events).values()].every(({ state }) => state === "whole")).toBe(true);
-		expect(brokenIn(run)).toEqual([]);
+		expect(violationsOf(run)).toEqual([]);
 	});
 
 	test("empties a node, and no block ever has too few copies", () => {
 		const { events, run } = runLines([[2 * second, "save a 24KB"]], { story: [[3 * second, 'ask k1 "drain m1"']] });
-		expect(run.view("m1", "files-blocks").copies).toEqual([]);
+		expect(run.inspect("m1", "files-blocks").copies).toEqual([]);
 		expect([...healthOf(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
-		expect(brokenIn(run)).toEqual([]);
+		expect(violationsOf(run)).toEqual([]);
 	});
 
 	test("moves copies to emptier nodes with `rebalance`", () => {
@@ -294,10 +294,10 @@ describe("the steward", () => {
 				[5 * second, 'ask k1 "rebalance"'],
 			],
 		});
-		const used = (machine: string) => ((run.view(machine, "files-blocks").drives as readonly { readonly used: number }[])[0]?.used ?? 0) / 300_000;
+		const used = (machine: string) => ((run.inspect(machine, "files-blocks").drives as readonly { readonly used: number }[])[0]?.used ?? 0) / 300_000;
 		expect(used("m1")).toBeGreaterThan(0.2);
 		expect(Math.abs(used("m1") - used("m4"))).toBeLessThan(0.1);
-		expect(brokenIn(run)).toEqual([]);
+		expect(violationsOf(run)).toEqual([]);
 	});
 
 	test("moves copies back to a region that was unavailable", () => {
@@ -326,7 +326,7 @@ test("the replacement of a drive in a running node is detected, and its copies a
 	const { events, run } = runLines([[2 * second, "save a 24KB"]], { story: [[3 * second, 'ask m1 "scrap 0"']] });
 	expect(String(events.of("answered", "m1")[0]?.body)).toBe("drive 0 was replaced by an empty one");
 	expect([...healthOf(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
-	expect(brokenIn(run)).toEqual([]);
+	expect(violationsOf(run)).toEqual([]);
 });
 
 test("a failed drive is distinguished from an empty one and not used, and its copies are made again on working drives", () => {
@@ -342,7 +342,7 @@ test("a failed drive is distinguished from an empty one and not used, and its co
 	expect(answers[2]).not.toMatch(/m\d drive 0/);
 	expect(answers[2]).toContain("drive 0: the drive failed");
 	expect([...healthOf(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
-	expect(brokenIn(run)).toEqual([]);
+	expect(violationsOf(run)).toEqual([]);
 });
 
 test("a copy whose description cannot be read at first is not removed", () => {
@@ -356,7 +356,7 @@ test("a copy whose description cannot be read at first is not removed", () => {
 			machines: 3,
 			readErrorRatio: 0.9,
 			story: all.flatMap(
-				(machine): Story => [
+				(machine): Scenario => [
 					[3 * second, `crash ${machine}`],
 					[3.1 * second, `restart ${machine}`],
 				],
@@ -364,5 +364,5 @@ test("a copy whose description cannot be read at first is not removed", () => {
 		},
 	);
 	expect(answers[1]).toContain("exactly as it was saved");
-	expect(brokenIn(run)).toEqual([]);
+	expect(violationsOf(run)).toEqual([]);
 });

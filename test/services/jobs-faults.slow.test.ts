@@ -1,12 +1,12 @@
 /** Cleanup of old checkpoints after crashes, and recovery from lost checkpoints. For jobs under random faults see faults.test.ts. */
 import { describe, expect, test } from "vitest";
-import type { Story } from "../support/files-run.ts";
+import type { Scenario } from "../support/files-run.ts";
 import { type JobsFaultRun, machines, runJobsFaults, wrongAnswers } from "../support/jobs-faults.ts";
 
-const problemsOf = ({ problems, told }: JobsFaultRun): readonly string[] => [...problems, ...wrongAnswers(told)];
+const problemsOf = ({ problems, exchanges }: JobsFaultRun): readonly string[] => [...problems, ...wrongAnswers(exchanges)];
 
 describe("old checkpoints", () => {
-	const crashAll = (atUs: number): Story => [
+	const crashAll = (atUs: number): Scenario => [
 		[atUs, "crash m1 m2 m3"],
 		[2_200_000, "restart m1 m2 m3"],
 	];
@@ -15,27 +15,27 @@ describe("old checkpoints", () => {
 	test("are soon removed after a crash at any time while a checkpoint is saved or a job ends", () => {
 		const problems = Array.from({ length: 24 }, (_, i) => {
 			const hasFiles = i % 3 > 0;
-			const lines: Story = [[300_000, "run primes 400000"], ...(hasFiles ? ([[5_500_000, "ls"]] as const) : [])];
+			const lines: Scenario = [[300_000, "run primes 400000"], ...(hasFiles ? ([[5_500_000, "ls"]] as const) : [])];
 			return problemsOf(runJobsFaults({ lines, story: crashAll(600_000 + i * 61_000), jobs, hasFiles, untilUs: 6_500_000 }, 1));
 		});
 		expect(problems.flat()).toEqual([]);
 	});
 
 	test("of a job that was stopped while its node was down are removed only by the periodic sweep", () => {
-		const lines: Story = [
+		const lines: Scenario = [
 			[300_000, "run primes 400000"],
 			[1_200_000, "kill 1"],
 			[5_500_000, "ls"],
 		];
 		const remainingFiles = (sweep: string): unknown =>
-			runJobsFaults({ lines, story: crashAll(1_000_000), jobs: { ...jobs, sweep }, hasFiles: true, untilUs: 6_500_000 }, 1).told.at(-1)?.answer;
+			runJobsFaults({ lines, story: crashAll(1_000_000), jobs: { ...jobs, sweep }, hasFiles: true, untilUs: 6_500_000 }, 1).exchanges.at(-1)?.answer;
 		expect(remainingFiles("500ms")).toBe("no files");
 		expect(remainingFiles("100h")).toMatch(/^jobs\/1\/\d-m\d/);
 	});
 });
 
 test("if all copies of a checkpoint are lost, its steps are computed again once, and the user still gets the answer", () => {
-	const story: Story = [
+	const story: Scenario = [
 		...machines.map((machine) => [650_000, `ask ${machine} "scrap 0"`] as const),
 		...machines.map((machine) => [650_000, `ask ${machine} "scrap 1"`] as const),
 		[660_000, "crash m1 m2 m3"],

@@ -1,6 +1,6 @@
 /** Messages are sent as positional lists, so each service's definition must name every part of every message. */
 import { expect, test } from "vitest";
-import { bodiesOf } from "../../src/main/lab-service/message-shapes.ts";
+import { messageShapesOf } from "../../src/main/lab-service/message-shapes.ts";
 import { acceptedShape, encodeAccepted } from "../../src/os/commit/acceptor.ts";
 import { electionBodies } from "../../src/os/elections/elections.ts";
 import { bodyOfWrite, writeShape } from "../../src/os/logical-clocks/stamp.ts";
@@ -11,7 +11,7 @@ import type { PlainValue } from "../../src/shared/codec.ts";
 import { messageShapes } from "../../src/shared/contract/views.ts";
 import { decodeRecord, kindId } from "../../src/shared/event-record.ts";
 import { decodeOrNull } from "../../src/shared/projection/preview.ts";
-import { labIds, labPlan, runPlan, smaller, variantsOf } from "../support/lab-run.ts";
+import { labIds, labPlan, reducedParameters, runPlan, variantsOf } from "../support/lab-run.ts";
 
 /** The programs of `misbehaving` hang or run out of memory. */
 const safeLabs = labIds.filter((id) => id !== "misbehaving");
@@ -40,8 +40,8 @@ test("every part of every message of every lab, and of its variants, has a name"
 	const unnamed = new Map<string, string>();
 	for (const lab of safeLabs) {
 		for (const variant of [undefined, ...variantsOf(lab).map(({ id }) => id)]) {
-			const plan = labPlan(lab, { parameters: smaller[lab] ?? {}, ...(variant === undefined ? {} : { variant }) });
-			const shapes = bodiesOf(plan);
+			const plan = labPlan(lab, { parameters: reducedParameters[lab] ?? {}, ...(variant === undefined ? {} : { variant }) });
+			const shapes = messageShapesOf(plan);
 			const onEvent = (words: Int32Array, start: number): void => {
 				const event = decodeRecord(words, start);
 				if (typeof event === "string") throw new Error(event);

@@ -169,11 +169,11 @@ test("state-machine safety fails, and is detected, when members change before th
 	};
 	const withRule = play();
 	expect(withRule.server("b").raft.members.voters).toContain("a");
-	expect(withRule.differentlyCommitted("a", "b")).toBe(false);
+	expect(withRule.hasConflictingCommits("a", "b")).toBe(false);
 	mutated.rules = { whyNoChange: ({ changeIndex, commit }) => (changeIndex > commit ? "another change is under way" : null) };
 	const without = play();
 	expect(without.server("b").raft.members.voters).toEqual(["b", "c", "d"]);
-	expect(without.differentlyCommitted("a", "b")).toBe(true);
+	expect(without.hasConflictingCommits("a", "b")).toBe(true);
 });
 
 test("state-machine safety fails, and is detected, when two servers are added at once (thesis 4.1)", () => {
@@ -188,9 +188,9 @@ test("state-machine safety fails, and is detected, when two servers are added at
 		cluster.deliverAmong(["b", "c"]);
 		return cluster;
 	};
-	expect(play().differentlyCommitted("a", "b")).toBe(false);
+	expect(play().hasConflictingCommits("a", "b")).toBe(false);
 	mutated.rules = { whyNoChange: ({ hasCommittedInTerm }) => (hasCommittedInTerm ? null : "nothing of its own") };
-	expect(play().differentlyCommitted("a", "b")).toBe(true);
+	expect(play().hasConflictingCommits("a", "b")).toBe(true);
 });
 
 test("no acknowledged write lost fails, and is detected, when a server answers before its disk is synced (thesis 3.8)", () => {

@@ -10,7 +10,7 @@ interface Scenario {
 	readonly lab: string;
 	readonly overrides: LabOverrides;
 	/** Checks that must pass. The faults may fail the lab's other checks. */
-	readonly safe: readonly string[];
+	readonly safetyChecks: readonly string[];
 }
 
 const paxosCommit = { protocol: "paxos", yesRatio: "1", transactions: "1" };
@@ -41,7 +41,7 @@ test.each<[string, Scenario]>([
 					"1350ms heal coordinator participant-1",
 				],
 			},
-			safe: ["atomic", "votes-count", "all-decide"],
+			safetyChecks: ["atomic", "votes-count", "all-decide"],
 		},
 	],
 	[
@@ -49,7 +49,7 @@ test.each<[string, Scenario]>([
 		{
 			lab: "quorum-of-three",
 			overrides: { untilUs: 9_000_000, story: askedTwice(["7103ms crash witness"]) },
-			safe: ["no-order-lost", "one-writer", "one-leader"],
+			safetyChecks: ["no-order-lost", "one-writer", "one-leader"],
 		},
 	],
 	[
@@ -57,7 +57,7 @@ test.each<[string, Scenario]>([
 		{
 			lab: "quorum-of-three",
 			overrides: { untilUs: 9_000_000, story: askedTwice(["7109ms crash witness", "7109500us wipe witness"]) },
-			safe: ["no-order-lost", "one-writer", "one-leader"],
+			safetyChecks: ["no-order-lost", "one-writer", "one-leader"],
 		},
 	],
 	[
@@ -78,10 +78,10 @@ test.each<[string, Scenario]>([
 					"2932ms heal all",
 				],
 			},
-			safe: ["one-leader", "logs-match", "leader-has-all", "same-history"],
+			safetyChecks: ["one-leader", "logs-match", "leader-has-all", "same-history"],
 		},
 	],
-])("%s", (_, { lab, overrides, safe }) => {
+])("%s", (_, { lab, overrides, safetyChecks }) => {
 	const failures = failuresOf(lab, 1, overrides);
-	expect(safe.filter((check) => failures.includes(check))).toEqual([]);
+	expect(safetyChecks.filter((check) => failures.includes(check))).toEqual([]);
 });

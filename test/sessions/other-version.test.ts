@@ -1,17 +1,17 @@
 /** Verifying, branching and re-running sessions that were saved with another version of a service. */
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { executorNamed } from "../../src/main/run/options.ts";
+import { executorOptionsFor } from "../../src/main/run/options.ts";
 import { prepareFork } from "../../src/main/run/session-fork.ts";
-import { type BranchVerdict, verifyBranch } from "../../src/main/run/verify-session.ts";
+import { type BranchVerification, verifyBranch } from "../../src/main/run/verify-session.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { registry } from "../../src/os/registry.ts";
-import { Folder, lastObject, quorate, type RunObject } from "../support/command-line.ts";
+import { parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
 import { testLab } from "../support/lab-window.ts";
 import { withOtherEcho } from "../support/other-version.ts";
 import { recordPing } from "../support/ping-session.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 afterAll(() => folder.remove());
 
 function saved(name: string, events: "same" | "different"): string {
@@ -20,9 +20,9 @@ function saved(name: string, events: "same" | "different"): string {
 	return path;
 }
 
-function verify(path: string): Promise<BranchVerdict> {
+function verify(path: string): Promise<BranchVerification> {
 	const session = openSession(path);
-	return verifyBranch(session, 0, { registry, executor: executorNamed("inline") }).finally(() => session.close());
+	return verifyBranch(session, 0, { registry, executor: executorOptionsFor("inline") }).finally(() => session.close());
 }
 
 const fork = (path: string) => prepareFork({ path, branch: 0, atUs: 1_000_000, story: [], save: null, executor: {}, speed: "max" });
@@ -36,7 +36,7 @@ test("a session whose digest still matches is verified, and can be branched", as
 test("an outdated session cannot be branched, but runs again with its lab, seed and commands", async () => {
 	const path = saved("outdated", "different");
 	await expect(fork(path)).rejects.toMatchObject({ code: "session-outdated" });
-	const { digest } = lastObject<RunObject>(await quorate(["run", "--again", path, "--json"]));
+	const { digest } = parseLastJson<RunJson>(await quorate(["run", "--again", path, "--json"]));
 	expect(await verify(saved("reference", "same"))).toMatchObject({ digest });
 });
 

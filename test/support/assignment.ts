@@ -79,7 +79,7 @@ export const goodAnswers = {
 	cut: "cut client-1 server-1",
 } as const;
 
-export interface TestHandIn {
+export interface HandInOptions {
 	readonly folder: string;
 	readonly key: AssignmentKey;
 	readonly student: Student;
@@ -91,7 +91,7 @@ export interface TestHandIn {
 }
 
 /** Works through the assignment and saves the hand-in. Returns its path. */
-export function handInOf({ folder, key, student, answers = goodAnswers, changes = {}, casesOfStudent = student, fileName }: TestHandIn): string {
+export function createHandIn({ folder, key, student, answers = goodAnswers, changes = {}, casesOfStudent = student, fileName }: HandInOptions): string {
 	const workFolder = join(folder, `.work-${hashOf(student.name + (fileName ?? ""))}`);
 	mkdirSync(workFolder, { recursive: true });
 	const sheet = join(workFolder, "answers.yaml");

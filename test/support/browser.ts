@@ -17,7 +17,7 @@ const installPaths = [
 const sandboxArgs: readonly string[] = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
 
 /** @throws Error if no browser is available */
-export async function browserProgram(): Promise<{ readonly executablePath: string; readonly args: readonly string[] }> {
+export async function findBrowser(): Promise<{ readonly executablePath: string; readonly args: readonly string[] }> {
 	const installedPath = [process.env.QUORATE_CHROMIUM, ...installPaths].find((path) => path !== undefined && existsSync(path));
 	if (installedPath !== undefined) return { executablePath: installedPath, args: ["--disable-gpu", ...sandboxArgs] };
 	if (process.platform !== "linux" || process.arch !== "x64")
@@ -54,7 +54,7 @@ const localOnlyRules = ["MAP * ~NOTFOUND", "EXCLUDE 127.0.0.1", "EXCLUDE localho
 
 /** @param hostRules extra resolver rules that map names to localhost, such as `MAP evil.example 127.0.0.1` */
 export async function openBrowser(hostRules: readonly string[] = []): Promise<Browser> {
-	const { executablePath, args } = await browserProgram();
+	const { executablePath, args } = await findBrowser();
 	const rules = `--host-resolver-rules=${[...hostRules, ...localOnlyRules].join(", ")}`;
 	const { LC_ALL: _, LC_MESSAGES: __, LANGUAGE: ___, ...env } = process.env;
 	const browser = await chromium.launch({ executablePath, args: [...args, rules], env: { ...env, LANG: "C.UTF-8" } });

@@ -9,6 +9,6 @@ export const builtThreads: ThreadFiles = {
 export const builtGroupThread = new URL("../../out/main/group-thread.js", import.meta.url);
 
 /** @param program a module that calls `enterThread` */
-export function threadsOf(program: URL): ThreadFiles {
+export function threadFilesFor(program: URL): ThreadFiles {
 	return { supervisor: new URL("../../src/main/threads/nodes/supervisor-thread.ts", import.meta.url), program };
 }

@@ -4,7 +4,7 @@ import { builtinModules } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { bundled } from "../../scripts/bundle.ts";
+import { bundleInMemory } from "../../scripts/bundle.ts";
 
 export interface BundledThread {
 	readonly entry: URL;
@@ -16,7 +16,7 @@ export interface BundledThread {
  * @param source the entry's TypeScript file
  */
 export async function bundleThread(source: URL): Promise<BundledThread> {
-	const [chunk] = await bundled({
+	const [chunk] = await bundleInMemory({
 		root: fileURLToPath(new URL("../..", import.meta.url)),
 		target: "node24",
 		input: { thread: fileURLToPath(source) },

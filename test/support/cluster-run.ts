@@ -1,17 +1,17 @@
 /** Runs several services on a few nodes with the real kernel, inline, and returns violations, facts and crashes. */
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import type { PlainValue, ServiceDefinition } from "../../src/core/node-api.ts";
+import { runWithInvariants } from "./checked-run.ts";
 import { EventList, type ListedFact } from "./event-list.ts";
-import { judgedRun } from "./judged-run.ts";
 import { registryOf, type TinyPlan, tinyPlan } from "./tiny-plan.ts";
 
 export type Config = { readonly [key: string]: PlainValue };
-export type Story = readonly (readonly [atUs: number, line: string])[];
+export type Scenario = readonly (readonly [atUs: number, line: string])[];
 
 export interface ClusterRun {
 	readonly list: EventList;
 	/** Violated invariants, each as "name: description". */
-	readonly broken: readonly string[];
+	readonly violations: readonly string[];
 	/** Messages of exceptions that crashed a node. */
 	readonly exceptions: readonly string[];
 	facts<Name extends string>(name: Name, node?: string): ListedFact<Name>[];
@@ -23,10 +23,10 @@ export function runCluster(definitions: readonly ServiceDefinition[], tiny: Tiny
 	const registry = registryOf(...definitions);
 	const plan = tinyPlan(tiny, registry);
 	const list = new EventList(plan);
-	const { kernel, watch: invariants } = judgedRun({ plan, registry, seed }, list, ...observers);
+	const { kernel, invariants } = runWithInvariants({ plan, registry, seed }, list, ...observers);
 	return {
 		list,
-		broken: invariants.verdicts().flatMap(({ name, breach }) => (breach === null ? [] : [`${name}: ${breach.what}`])),
+		violations: invariants.verdicts().flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.what}`])),
 		exceptions: list.of("nodeCrashed").flatMap(({ fields, body }) => (fields.reason === "exception" ? [String(body)] : [])),
 		facts: (name, node) => list.facts(name, node),
 		inspect: (node, service) =>

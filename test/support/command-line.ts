@@ -6,7 +6,7 @@ import { join } from "node:path";
 
 const cliPath = join(import.meta.dirname, "../../out/main/cli.js");
 
-export interface Finished {
+export interface CliResult {
 	readonly code: number | null;
 	readonly signal: NodeJS.Signals | null;
 	readonly out: string;
@@ -27,9 +27,9 @@ function childEnvironment(extra: RunOptions["env"]): NodeJS.ProcessEnv {
 }
 
 /** A running CLI child process. */
-export class Running {
+export class CliProcess {
 	readonly child: ChildProcess;
-	readonly finished: Promise<Finished>;
+	readonly finished: Promise<CliResult>;
 	#out = "";
 	#err = "";
 	readonly #waiters = new Set<() => void>();
@@ -56,8 +56,8 @@ export class Running {
 	}
 
 	/** Resolves when stdout or stderr matches the pattern. Rejects if the child exits first. */
-	async said(pattern: RegExp): Promise<void> {
-		let result: Finished | undefined;
+	async waitForOutput(pattern: RegExp): Promise<void> {
+		let result: CliResult | undefined;
 		void this.finished.then((finished) => {
 			result = finished;
 		});
@@ -69,7 +69,7 @@ export class Running {
 
 	/** The login address that `quorate serve` prints. */
 	async address(): Promise<string> {
-		await this.said(/token=\S+\n/);
+		await this.waitForOutput(/token=\S+\n/);
 		return this.#out.trim();
 	}
 
@@ -79,21 +79,21 @@ export class Running {
 	}
 }
 
-export function quorate(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
-	return new Running(args, options).finished;
+export function quorate(args: readonly string[], options: RunOptions = {}): Promise<CliResult> {
+	return new CliProcess(args, options).finished;
 }
 
 /** Exit codes of a completed run, whatever the results of its checks. */
-export const runCodes: readonly number[] = [0, 1, 4, 5];
+export const completedRunCodes: readonly number[] = [0, 1, 4, 5];
 
 /** Records a run to a session file. Failed checks are accepted, because a shortened run may fail checks meant for the full one. */
 export async function record(path: string, args: readonly string[]): Promise<void> {
 	const { code, err } = await quorate(["run", ...args, "--executor", "inline", "--save", path]);
-	if (!runCodes.includes(code ?? -1)) throw new Error(`${args.join(" ")}: ${code} ${err}`);
+	if (!completedRunCodes.includes(code ?? -1)) throw new Error(`${args.join(" ")}: ${code} ${err}`);
 }
 
 /** Parses the last line of `--json` output. */
-export function lastObject<Shape>({ out, err }: Finished): Shape {
+export function parseLastJson<Shape>({ out, err }: CliResult): Shape {
 	const line = out.trimEnd().split("\n").at(-1) ?? "";
 	try {
 		return JSON.parse(line) as Shape;
@@ -103,7 +103,7 @@ export function lastObject<Shape>({ out, err }: Finished): Shape {
 }
 
 /** A temporary directory for one test. */
-export class Folder {
+export class TempFolder {
 	readonly path = mkdtempSync(join(tmpdir(), "quorate-cli-"));
 
 	file(name: string): string {
@@ -116,7 +116,7 @@ export class Folder {
 }
 
 /** The `--json` summary of `quorate run`. */
-export interface RunObject {
+export interface RunJson {
 	readonly lab: string;
 	readonly variant: string;
 	readonly seed: number;

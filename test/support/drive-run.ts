@@ -1,18 +1,18 @@
 /** Runs drive nodes and their coordinator on the real kernel, and reads the actual contents of the drives. */
-import type { InvariantWatch } from "../../src/core/invariants.ts";
+import type { InvariantMonitor } from "../../src/core/invariants.ts";
 import type { Kernel } from "../../src/core/kernel.ts";
 import type { PlainValue } from "../../src/core/node-api.ts";
 import { coordinatorDefinition } from "../../src/os/drives/coordinator.ts";
 import { driveNodeDefinition } from "../../src/os/drives/drive-node.ts";
 import { type CodeName, codes } from "../../src/os/drives/redundancy.ts";
+import { runWithInvariants } from "./checked-run.ts";
 import { EventList } from "./event-list.ts";
-import { judgedRun } from "./judged-run.ts";
 import { plainDisk, registryOf, type TinyNode, tinyPlan } from "./tiny-plan.ts";
 
 export const dayUs = 86_400_000_000;
 const registry = registryOf(coordinatorDefinition, driveNodeDefinition);
 
-export interface Year {
+export interface DriveRunOptions {
 	readonly machines?: number;
 	readonly drives?: number;
 	readonly copies?: CodeName;
@@ -25,7 +25,7 @@ export interface Year {
 	readonly story?: readonly (readonly [atUs: number, line: string])[];
 	readonly physics?: { readonly lossRatio?: number; readonly bitsPerSecond?: number; readonly queueBytes?: number };
 	/** Collects all events in `list`. */
-	readonly listed?: boolean;
+	readonly collectEvents?: boolean;
 }
 
 /** One node per region, all linked to the coordinator and to each other. */
@@ -33,9 +33,19 @@ export class DriveRun {
 	readonly kernel: Kernel;
 	readonly list: EventList;
 	readonly #copies: CodeName;
-	readonly #invariants: InvariantWatch;
+	readonly #invariants: InvariantMonitor;
 
-	constructor({ machines = 5, drives = 4, copies = "3", annualFailures, startFailureRatio, untilUs = 20 * dayUs, seed = 1, listed = false, ...options }: Year) {
+	constructor({
+		machines = 5,
+		drives = 4,
+		copies = "3",
+		annualFailures,
+		startFailureRatio,
+		untilUs = 20 * dayUs,
+		seed = 1,
+		collectEvents = false,
+		...options
+	}: DriveRunOptions) {
 		this.#copies = copies;
 		const disk = {
 			...plainDisk,
@@ -52,17 +62,17 @@ export class DriveRun {
 		}
 		const plan = tinyPlan({ nodes, untilUs, story: options.story ?? [], physics: options.physics ?? {} }, registry);
 		this.list = new EventList(plan);
-		const { kernel, watch } = judgedRun({ plan, registry, seed }, ...(listed ? [this.list] : []));
+		const { kernel, invariants } = runWithInvariants({ plan, registry, seed }, ...(collectEvents ? [this.list] : []));
 		this.kernel = kernel;
-		this.#invariants = watch;
+		this.#invariants = invariants;
 	}
 
 	get view(): { readonly [field: string]: PlainValue } {
 		return this.kernel.inspect(0)?.["drives-coordinator"] as { readonly [field: string]: PlainValue };
 	}
 
-	get holds(): boolean {
-		return this.#invariants.verdicts().every(({ breach }) => breach === null);
+	get invariantsHold(): boolean {
+		return this.#invariants.verdicts().every(({ violation }) => violation === null);
 	}
 
 	/** Units by node and drive, according to the synced catalogues only. */
@@ -89,7 +99,7 @@ export class DriveRun {
 	}
 
 	/** Counts from the actual drive contents: lost stripes, stripes with missing units, and duplicated units. */
-	truth(): { readonly lost: number; readonly missing: number; readonly twice: number } {
+	actualCounts(): { readonly lost: number; readonly missing: number; readonly duplicated: number } {
 		const { units, needed } = codes[this.#copies];
 		const storedUnits = this.catalogues().flatMap((drive) => [...drive.units]);
 		const present = new Map<number, number>();
@@ -99,7 +109,7 @@ export class DriveRun {
 		return {
 			lost: counts.filter((count) => count < needed).length,
 			missing: counts.filter((count) => count < units).length,
-			twice: storedUnits.length - new Set(storedUnits).size,
+			duplicated: storedUnits.length - new Set(storedUnits).size,
 		};
 	}
 

@@ -4,21 +4,21 @@ import { belowOf, Philox } from "../../src/core/random.ts";
 /** Philox purpose word for scenario draws; distinct from the kernel's purposes. */
 const scenarioPurpose = 99;
 
-export interface Place {
+export interface FaultTargets {
 	/** Nodes that may be crashed, paused or partitioned. */
 	readonly machines: readonly string[];
 	/** Links that may be cut or made lossy, each as `a b`. */
-	readonly lines: readonly string[];
+	readonly links: readonly string[];
 }
 
-export const regions: { readonly [name in "chicago" | "ohio"]: Place } = {
+export const regions: { readonly [name in "chicago" | "ohio"]: FaultTargets } = {
 	chicago: {
 		machines: ["chicago-door", "chicago-edge-1", "chicago-edge-2"],
-		lines: ["chicago chicago-door", "chicago chicago-edge-1", "chicago chicago-edge-2"],
+		links: ["chicago chicago-door", "chicago chicago-edge-1", "chicago chicago-edge-2"],
 	},
 	ohio: {
 		machines: ["ohio-door", "ohio-edge-1", "ohio-edge-2", "names-ohio"],
-		lines: ["ohio ohio-door", "ohio ohio-edge-1", "ohio ohio-edge-2", "ohio names-ohio", "chicago ohio"],
+		links: ["ohio ohio-door", "ohio ohio-edge-1", "ohio ohio-edge-2", "ohio names-ohio", "chicago ohio"],
 	},
 };
 
@@ -27,7 +27,7 @@ interface TimedCommand {
 	readonly line: string;
 }
 
-export interface Strike {
+export interface FaultOptions {
 	readonly fromUs: number;
 	readonly untilUs: number;
 	readonly faults: number;
@@ -56,13 +56,13 @@ export class EdgeFaults {
 	 * Adds `faults` random faults in the time range, all repaired by `untilUs`. One time in three, it also partitions the target nodes
 	 * from all others or, with `halfway`, only from the viewers and the origin, so that the nodes that monitor them notice nothing.
 	 */
-	strike({ machines, lines }: Place, { fromUs, untilUs, faults, longestUs, halfway = false }: Strike): this {
+	addFaults({ machines, links }: FaultTargets, { fromUs, untilUs, faults, longestUs, halfway = false }: FaultOptions): this {
 		const hasPartition = this.below(3) === 0;
 		for (let fault = 0; fault < faults; fault++) {
 			const atUs = fromUs + this.below(untilUs - fromUs - 10_000);
 			const endUs = Math.min(untilUs - 1_000, atUs + 1_000 + this.below(longestUs));
 			const machine = machines[this.below(machines.length)] as string;
-			const link = lines[this.below(lines.length)] as string;
+			const link = links[this.below(links.length)] as string;
 			const [begin, end] = [
 				[`crash ${machine}`, `restart ${machine}`],
 				[`pause ${machine}`, `resume ${machine}`],
@@ -77,7 +77,7 @@ export class EdgeFaults {
 			if (others.length > 0) this.#commands.push({ atUs, line: `partition {${machines.join(" ")}} {${others.join(" ")}}` });
 		}
 		for (const machine of machines) this.#commands.push({ atUs: untilUs, line: `resume ${machine}` }, { atUs: untilUs, line: `restart ${machine}` });
-		for (const link of lines) this.#commands.push({ atUs: untilUs, line: `set link ${link} lossRatio 0` });
+		for (const link of links) this.#commands.push({ atUs: untilUs, line: `set link ${link} lossRatio 0` });
 		this.#commands.push({ atUs: untilUs, line: "heal all" });
 		return this;
 	}

@@ -118,7 +118,7 @@ const quitter = service("quitter", ["hard.tick"], (ctx: NodeContext) => ({
 	},
 }));
 
-export const hardRegistry = registryOf(
+export const faultyRegistry = registryOf(
 	service("looper", ["hard.tick"], faulty(loopForever)),
 	service("hoarder", ["hard.tick"], faulty(exhaustMemory)),
 	service(

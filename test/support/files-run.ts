@@ -2,7 +2,7 @@
  * Runs the distributed file system on a small cluster: three nodes with the store and the stewards, block servers in three regions,
  * and a user node.
  */
-import type { InvariantVerdict } from "../../src/core/invariants.ts";
+import type { InvariantResult } from "../../src/core/invariants.ts";
 import type { Kernel } from "../../src/core/kernel.ts";
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import type { ServiceDefinition } from "../../src/core/node-api.ts";
@@ -13,13 +13,13 @@ import { shellDefinition } from "../../src/os/shell/shell.ts";
 import { storeDefinition } from "../../src/os/store/store.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
 import type { Plan } from "../../src/shared/plan.ts";
-import { judgedRun } from "./judged-run.ts";
-import { poorLines } from "./lossy-links.ts";
+import { runWithInvariants } from "./checked-run.ts";
+import { lossyLinkModel } from "./lossy-links.ts";
 import { probeDefinition } from "./probe.ts";
 import { registryOf, type TinyNode, tinyPlan } from "./tiny-plan.ts";
 
 type Config = { readonly [key: string]: PlainValue };
-export type Story = readonly (readonly [atUs: number, line: string])[];
+export type Scenario = readonly (readonly [atUs: number, line: string])[];
 
 export interface FilesLab {
 	/** Number of block servers, distributed over three regions. */
@@ -30,7 +30,7 @@ export interface FilesLab {
 	readonly steward?: Config;
 	/** Config of the simulated users. If omitted, there are none. */
 	readonly user?: Config;
-	readonly story?: Story;
+	readonly story?: Scenario;
 	readonly untilUs?: number;
 	readonly lossRatio?: number;
 	readonly tornRatio?: number;
@@ -94,7 +94,7 @@ export function filesPlan(lab: FilesLab): { readonly plan: Plan; readonly regist
 		["user", { region: 0, services: lab.program === undefined ? userServices(lab) : [lab.program.name] }],
 		...(lab.hasProbe === true ? [["probe", { region: 0, services: ["probe"] }] as const] : []),
 	]);
-	const physics = poorLines(lossRatio);
+	const physics = lossyLinkModel(lossRatio);
 	return { plan: tinyPlan({ nodes, physics, regions, story: lab.story ?? [], untilUs: lab.untilUs ?? 5_000_000 }, registry), registry };
 }
 
@@ -106,22 +106,23 @@ function userServices({ user }: FilesLab): TinyNode["services"] {
 export interface FilesRun {
 	readonly kernel: Kernel;
 	readonly plan: Plan;
-	readonly verdicts: readonly InvariantVerdict[];
+	readonly verdicts: readonly InvariantResult[];
 	/** A service's inspector state. */
-	view(node: string, service: string): { readonly [field: string]: PlainValue };
+	inspect(node: string, service: string): { readonly [field: string]: PlainValue };
 }
 
 export function runFiles(lab: FilesLab, seed: number, ...observers: readonly ((plan: Plan) => EventObserver)[]): FilesRun {
 	const { plan, registry } = filesPlan(lab);
-	const { kernel, watch: invariants } = judgedRun({ plan, registry, seed }, ...observers.map((make) => make(plan)));
+	const { kernel, invariants } = runWithInvariants({ plan, registry, seed }, ...observers.map((make) => make(plan)));
 	return {
 		kernel,
 		plan,
 		verdicts: invariants.verdicts(),
-		view: (node, service) => (kernel.inspect(plan.nodes.findIndex(({ name }) => name === node))?.[service] ?? {}) as { readonly [field: string]: PlainValue },
+		inspect: (node, service) =>
+			(kernel.inspect(plan.nodes.findIndex(({ name }) => name === node))?.[service] ?? {}) as { readonly [field: string]: PlainValue },
 	};
 }
 
-export function brokenIn({ verdicts }: FilesRun): readonly string[] {
-	return verdicts.flatMap(({ name, breach }) => (breach === null ? [] : [`${name}: ${breach.what}`]));
+export function violationsOf({ verdicts }: FilesRun): readonly string[] {
+	return verdicts.flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.what}`]));
 }

@@ -16,15 +16,15 @@ interface PlanChanges {
 	/** Replaces the scenario of the lab. */
 	readonly story?: Scenario;
 	/** An additional service on a node of the lab. */
-	readonly beside?: { readonly node: string; readonly service: string; readonly config: PlainValue };
+	readonly extraService?: { readonly node: string; readonly service: string; readonly config: PlainValue };
 }
 
-function fromLab(lab: string, { overrides, story, beside }: PlanChanges = {}): Plan {
+function fromLab(lab: string, { overrides, story, extraService }: PlanChanges = {}): Plan {
 	const plan = labPlan(lab, overrides);
 	const nodes = plan.nodes.map(({ position: _, ...node }) =>
-		beside?.node === node.name ? { ...node, services: [...node.services, { service: beside.service, config: beside.config }] } : node,
+		extraService?.node === node.name ? { ...node, services: [...node.services, { service: extraService.service, config: extraService.config }] } : node,
 	);
-	const names = new Set([...plan.names, ...(beside === undefined ? [] : (registry.get(beside.service)?.names ?? []))]);
+	const names = new Set([...plan.names, ...(extraService === undefined ? [] : (registry.get(extraService.service)?.names ?? []))]);
 	return {
 		...plan,
 		nodes,
@@ -63,7 +63,7 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 	"files-user": () =>
 		fromLab("three-copies", {
 			story: [[2_000 * ms, "crash texas-1"]],
-			beside: { node: "laptop", service: "files-user", config: { think: "100ms" } },
+			extraService: { node: "laptop", service: "files-user", config: { think: "100ms" } },
 		}),
 	"front-door": () => fromLab("front-door", { overrides: { parameters: { ratePerSecond: "100" } }, story: crashAndRestart("web-3") }),
 	gossip: () => fromLab("gossip"),

@@ -11,7 +11,7 @@ import { canonicalJson } from "../../src/shared/canonical-json.ts";
 import { type DecodedEvent, decodeRecord, readUs, recordAtWord, recordLengthWord, recordNodeWord } from "../../src/shared/event-record.ts";
 import { eventSchema } from "../../src/shared/event-schema.ts";
 import type { Plan } from "../../src/shared/plan.ts";
-import { eventText, formatInstant } from "../../src/shared/projection/event-text.ts";
+import { eventText, formatTime } from "../../src/shared/projection/event-text.ts";
 import { eventsMax, fixedPlans } from "./fixed-plans.ts";
 import { runPlan } from "./lab-run.ts";
 
@@ -49,18 +49,18 @@ const releasedFile = new URL("../fixed-runs-released.json", import.meta.url);
 /** Versions in the latest release. A higher version is unreleased, so its behaviour may still change. */
 const releasedVersions = JSON.parse(readFileSync(releasedFile, "utf8")) as Versions;
 
-export function isRaised(part: string): boolean {
+export function isVersionBumped(part: string): boolean {
 	return (versions[part] ?? 0) > (releasedVersions[part] ?? 0);
 }
 
-export function noteRelease(): void {
+export function recordRelease(): void {
 	writeFileSync(releasedFile, `${JSON.stringify(versions, null, "\t")}\n`);
 }
 
 export function adviceFor({ run, parts, event }: Change): string {
 	const summary = `${parts.join(" or ")} changed its behaviour. First differing event in run ${run}: ${event}`;
 	const command = "node scripts/keep-fixed-runs.ts";
-	if (parts.some(isRaised)) return `${summary}\nIts version is already bumped. Store the new events: ${command}`;
+	if (parts.some(isVersionBumped)) return `${summary}\nIts version is already bumped. Store the new events: ${command}`;
 	return `${summary}
 If this is unintended, fix it: saved sessions would no longer verify. If it is intended, bump the \`version\` of the part that
 changed (a service: in its definition; the kernel: \`engineVersion\` in src/core/event-log.ts), then: ${command}
@@ -79,7 +79,7 @@ class Recorder implements EventObserver {
 		if (this.records.length < this.#max) this.records.push(words.slice(start, start + (words[start + recordLengthWord] as number)));
 	}
 
-	signs(): string {
+	signatures(): string {
 		return this.records.map((record) => `${alphabet[((record[recordNodeWord] as number) + 1) & 63]}${alphabet[hashOf(record) & 63]}`).join("");
 	}
 }
@@ -99,7 +99,7 @@ function fileOf(run: string): URL {
 
 const atUsOf = (record: Int32Array): number => readUs(record, recordAtWord);
 
-export const keptRuns: readonly string[] = readdirSync(folder)
+export const storedRuns: readonly string[] = readdirSync(folder)
 	.map((name) => name.replace(/\.json$/, ""))
 	.sort();
 
@@ -112,7 +112,7 @@ export function servicesOf(run: string): readonly string[] {
 }
 
 /** Runs the plan and writes its golden file. */
-export function keepRun(run: string): void {
+export function storeRun(run: string): void {
 	const plan = (fixedPlans[run] as () => Plan)();
 	const first = new Recorder(eventsMax(run) + 1);
 	runPlan(plan, seed, { observers: [first] });
@@ -120,23 +120,23 @@ export function keepRun(run: string): void {
 	const untilUs = last === undefined ? plan.untilUs : atUsOf(last);
 	const recorder = new Recorder();
 	const { fingerprint } = runPlan(plan, seed, { untilUs, observers: [recorder] });
-	const events = recorder.signs().match(new RegExp(`.{1,${eventsPerLine * charsPerEvent}}`, "g")) ?? [];
+	const events = recorder.signatures().match(new RegExp(`.{1,${eventsPerLine * charsPerEvent}}`, "g")) ?? [];
 	const lines = events.map((line) => `\t\t"${line}"`).join(",\n");
 	const text = `{\n\t"untilUs": ${untilUs},\n\t"fingerprint": "${fingerprint}",\n\t"events": [\n${lines}\n\t],\n\t"plan": ${canonicalJson(plan)}\n}\n`;
 	writeFileSync(fileOf(run), text);
 }
 
 /** Reruns a golden run. Returns null if nothing changed. */
-export function changeOf(run: string): Change | null {
+export function detectChange(run: string): Change | null {
 	const { plan, untilUs, fingerprint, events } = readRun(run);
 	const recorder = new Recorder();
 	if (runPlan(plan, seed, { untilUs, observers: [recorder] }).fingerprint === fingerprint) return null;
-	const { node, index } = firstDifference(events.join(""), recorder.signs());
+	const { node, index } = firstDifference(events.join(""), recorder.signatures());
 	const name = plan.nodes[node]?.name ?? "the network";
 	const record = recorder.records[index];
 	if (record === undefined) return { run, parts: servicesAt(plan, node), event: `an event of ${name} does not happen any more` };
 	const event = decodeRecord(record, 0) as DecodedEvent;
-	return { run, parts: suspectParts(event, plan), event: `${formatInstant(event.atUs)} ${eventText(event, plan)}` };
+	return { run, parts: suspectParts(event, plan), event: `${formatTime(event.atUs)} ${eventText(event, plan)}` };
 }
 
 /**
@@ -146,14 +146,14 @@ export function changeOf(run: string): Change | null {
 function firstDifference(before: string, after: string): { readonly node: number; readonly index: number } {
 	const oldByNode = groupByNode(before);
 	const newByNode = groupByNode(after);
-	let first = { place: Number.POSITIVE_INFINITY, node: -1, index: -1 };
+	let first = { position: Number.POSITIVE_INFINITY, node: -1, index: -1 };
 	for (const node of new Set([...oldByNode.keys(), ...newByNode.keys()])) {
 		const oldEvents = oldByNode.get(node) ?? [];
 		const newEvents = newByNode.get(node) ?? [];
 		const mismatch = Array.from({ length: Math.max(oldEvents.length, newEvents.length) }).findIndex((_, i) => oldEvents[i]?.sign !== newEvents[i]?.sign);
 		if (mismatch < 0) continue;
 		const position = Math.min(oldEvents[mismatch]?.index ?? Number.POSITIVE_INFINITY, newEvents[mismatch]?.index ?? Number.POSITIVE_INFINITY);
-		if (position < first.place) first = { place: position, node, index: newEvents[mismatch]?.index ?? -1 };
+		if (position < first.position) first = { position, node, index: newEvents[mismatch]?.index ?? -1 };
 	}
 	return first;
 }

@@ -9,7 +9,7 @@ import { type TinyNode, tinyPlan } from "./tiny-plan.ts";
 
 type Config = { readonly [key: string]: PlainValue };
 
-export interface FrontDoor {
+export interface FrontDoorOptions {
 	readonly crowd?: Config;
 	readonly balancer?: Config;
 	readonly webServer?: Config;
@@ -23,7 +23,7 @@ export interface FrontDoor {
 	readonly untilUs?: number;
 	readonly seed?: number;
 	/** Called every 100 ms of simulation time. */
-	readonly look?: (kernel: Kernel) => void;
+	readonly onSample?: (kernel: Kernel) => void;
 }
 
 export interface Visit {
@@ -41,7 +41,7 @@ export class FrontDoorRun {
 	readonly list: EventList;
 	readonly untilUs: number;
 
-	constructor(options: FrontDoor) {
+	constructor(options: FrontDoorOptions) {
 		const plan = buildPlan(options);
 		this.untilUs = plan.untilUs;
 		this.kernel = new Kernel({ plan, seed: options.seed ?? 1, executor: new InlineExecutor(registry) });
@@ -49,7 +49,7 @@ export class FrontDoorRun {
 		this.kernel.log.observe(this.list);
 		for (let atUs = 100_000; atUs < plan.untilUs; atUs += 100_000) {
 			this.kernel.advance({ untilUs: atUs });
-			options.look?.(this.kernel);
+			options.onSample?.(this.kernel);
 		}
 		this.kernel.advance({ untilUs: plan.untilUs });
 	}
@@ -89,7 +89,7 @@ export class FrontDoorRun {
 	}
 }
 
-export function runFrontDoor(options: FrontDoor): FrontDoorRun {
+export function runFrontDoor(options: FrontDoorOptions): FrontDoorRun {
 	return new FrontDoorRun(options);
 }
 
@@ -97,7 +97,7 @@ export function serverNames(servers = 5): string[] {
 	return Array.from({ length: servers }, (_, index) => `web-${index + 1}`);
 }
 
-function buildPlan(options: FrontDoor) {
+function buildPlan(options: FrontDoorOptions) {
 	const { crowd, balancer, webServer, servers = 5, cores = 1, physics = {}, serverPhysics = {}, story = [], untilUs = 10_000_000 } = options;
 	const web: TinyNode = { role: "web", cores, services: [{ service: "web-server", config: { meanWork: "4ms", ...webServer } }] };
 	const nodes: { readonly [name: string]: TinyNode } = {

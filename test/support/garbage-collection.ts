@@ -10,7 +10,7 @@ const collect = runInNewContext("gc") as () => void;
 const turnsMax = 30;
 
 /** Forces garbage collection and returns how many of the objects are still reachable. */
-export async function heldOf(refs: readonly WeakRef<object>[]): Promise<number> {
+export async function countRetained(refs: readonly WeakRef<object>[]): Promise<number> {
 	let retained = refs.length;
 	for (let turn = 0; turn < turnsMax && retained > 0; turn++) {
 		await new Promise(setImmediate);
@@ -21,7 +21,7 @@ export async function heldOf(refs: readonly WeakRef<object>[]): Promise<number> 
 }
 
 /** Files under a folder that this process has open. Linux only; empty elsewhere. */
-export function openUnder(folder: string): readonly string[] {
+export function openFilesUnder(folder: string): readonly string[] {
 	if (process.platform !== "linux") return [];
 	return readdirSync("/proc/self/fd").flatMap((fd) => {
 		try {

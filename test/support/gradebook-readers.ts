@@ -7,7 +7,7 @@
 import { z } from "zod";
 import { parseCsv } from "./strict-csv.ts";
 
-export interface ReadGrade {
+export interface ImportedGrade {
 	readonly points: number | null;
 	readonly name: string;
 }
@@ -19,7 +19,7 @@ const parsePoints = (cell: string | undefined): number | null => {
 };
 
 /** Returns grades by participant ID. */
-export function readMoodleWorksheet(text: string): ReadonlyMap<string, ReadGrade & { readonly comment: string }> {
+export function readMoodleWorksheet(text: string): ReadonlyMap<string, ImportedGrade & { readonly comment: string }> {
 	const [header = [], ...rows] = parseCsv(text);
 	const requireColumn = (column: string): number => {
 		const index = header.indexOf(column);
@@ -38,7 +38,7 @@ export function readMoodleWorksheet(text: string): ReadonlyMap<string, ReadGrade
 }
 
 /** Returns grades by user ID. */
-export function readCanvasGradebook(text: string, assignment: string): ReadonlyMap<string, ReadGrade> {
+export function readCanvasGradebook(text: string, assignment: string): ReadonlyMap<string, ImportedGrade> {
 	const [header = [], ...rows] = parseCsv(text);
 	const section = header.indexOf("Section");
 	if (header[0]?.includes("Student") !== true || header[1]?.includes("ID") !== true || section < 2) throw new Error("the header row is invalid");

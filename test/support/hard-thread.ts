@@ -1,5 +1,5 @@
 /** Node thread entry point for the services in faulty-services.ts. */
 import { enterThread } from "../../src/main/threads/enter-thread.ts";
-import { hardRegistry } from "./faulty-services.ts";
+import { faultyRegistry } from "./faulty-services.ts";
 
-enterThread(hardRegistry);
+enterThread(faultyRegistry);

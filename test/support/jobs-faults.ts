@@ -8,15 +8,15 @@ import { registry as all } from "../../src/os/registry.ts";
 import { decode, type PlainValue } from "../../src/shared/codec.ts";
 import { bodyOf, kindId, offsetOf, recordNodeWord } from "../../src/shared/event-record.ts";
 import type { Plan } from "../../src/shared/plan.ts";
-import { quickFiles, type Story } from "./files-run.ts";
-import { judgedRun } from "./judged-run.ts";
-import { poorLines } from "./lossy-links.ts";
-import { probeDefinition, probed, under } from "./probe.ts";
+import { runWithInvariants } from "./checked-run.ts";
+import { quickFiles, type Scenario } from "./files-run.ts";
+import { lossyLinkModel } from "./lossy-links.ts";
+import { entriesWithPrefix, parseProbeAnswer, probeDefinition } from "./probe.ts";
 import { type TinyNode, tinyPlan } from "./tiny-plan.ts";
 
 export interface JobsFaultLab {
-	readonly lines: Story;
-	readonly story: Story;
+	readonly lines: Scenario;
+	readonly story: Scenario;
 	readonly jobs?: { readonly [option: string]: PlainValue };
 	readonly hasFiles: boolean;
 	readonly untilUs: number;
@@ -30,7 +30,7 @@ export interface JobsFaultRun {
 	/** Descriptions of everything that went wrong. */
 	readonly problems: readonly string[];
 	/** The user's commands with their answers. */
-	readonly told: readonly { readonly line: string; readonly answer: string | null }[];
+	readonly exchanges: readonly { readonly line: string; readonly answer: string | null }[];
 	/** How often a job continued without its checkpoint. */
 	readonly lostCheckpoints: number;
 }
@@ -55,8 +55,8 @@ export function jobsPlan(lab: JobsFaultLab): Plan {
 		disk,
 		bootDelayUs: 20_000,
 	};
-	const physics = poorLines(lossRatio);
-	const story: Story = [
+	const physics = lossyLinkModel(lossRatio);
+	const story: Scenario = [
 		...lab.lines.map(([atUs, line]) => [atUs, `ask user ${JSON.stringify(line)}`] as const),
 		...lab.story,
 		[lab.untilUs - 1_000_000, 'ask probe "job/ effect/ jobs/"'],
@@ -88,9 +88,9 @@ const lineId = kindId("logLine");
 class JobsObserver implements EventObserver {
 	readonly kindIds = new Set([askedId, answeredId, crashedId, lineId]);
 	/** By request sequence number. */
-	readonly told = new Map<number, { readonly line: string; readonly answer: string | null }>();
+	readonly exchanges = new Map<number, { readonly line: string; readonly answer: string | null }>();
 	readonly problems: string[] = [];
-	table = "";
+	databaseDump = "";
 	lostCheckpoints = 0;
 	readonly #plan: Plan;
 
@@ -102,25 +102,25 @@ class JobsObserver implements EventObserver {
 		const body = (): string => String(decode(bodyOf(words, start)));
 		const node = this.#plan.nodes[words[start + recordNodeWord] as number]?.name;
 		if (words[start] === crashedId && words[start + crashReason] !== 0) this.problems.push(`the program of ${node} failed: ${body()}`);
-		if (words[start] === askedId && node === "user") this.told.set(words[start + askSequence] as number, { line: body(), answer: null });
+		if (words[start] === askedId && node === "user") this.exchanges.set(words[start + askSequence] as number, { line: body(), answer: null });
 		if (words[start] === answeredId && node === "user") this.#answered(words[start + answerSequence] as number, body());
-		if (words[start] === answeredId && node === "probe") this.table = body();
+		if (words[start] === answeredId && node === "probe") this.databaseDump = body();
 		if (words[start] === lineId && body().includes("is not available")) this.lostCheckpoints++;
 	}
 
 	#answered(sequence: number, answer: string): void {
-		this.told.set(sequence, { line: this.told.get(sequence)?.line ?? "", answer });
+		this.exchanges.set(sequence, { line: this.exchanges.get(sequence)?.line ?? "", answer });
 	}
 }
 
 /** Checks the probe's dump of the database for differences from a fault-free run. */
-export function wrongIn(answer: string): readonly string[] {
-	const entries = probed(answer);
+export function checkFinalState(answer: string): readonly string[] {
+	const entries = parseProbeAnswer(answer);
 	if (entries === null) return [`in the end: ${answer || "nobody answers"}`];
-	const leftovers = under(entries, "jobs/").filter(([rest]) => rest !== "last");
+	const leftovers = entriesWithPrefix(entries, "jobs/").filter(([rest]) => rest !== "last");
 	return [
 		...leftovers.map(([rest]) => `checkpoint ${rest} was left behind`),
-		...under<JobRecord>(entries, "job/").flatMap(([, { id, state, done, steps }]) => {
+		...entriesWithPrefix<JobRecord>(entries, "job/").flatMap(([, { id, state, done, steps }]) => {
 			const effects = (entries[effectKey(id)] as number | undefined) ?? 0;
 			return [
 				...(state === "done" || state === "killed" ? [] : [`job ${id} is ${state} with ${done} of ${steps} steps`]),
@@ -134,10 +134,10 @@ export function wrongIn(answer: string): readonly string[] {
 export function runJobsFaults(lab: JobsFaultLab, seed: number): JobsFaultRun {
 	const plan = jobsPlan(lab);
 	const observer = new JobsObserver(plan);
-	const { watch: invariants } = judgedRun({ plan, registry: jobsRegistry, seed }, observer);
-	const violations = invariants.verdicts().flatMap(({ name, breach }) => (breach === null ? [] : [`${name}: ${breach.what}`]));
-	const { told: exchanges, table, lostCheckpoints } = observer;
-	return { problems: [...observer.problems, ...violations, ...wrongIn(table)], told: [...exchanges.values()], lostCheckpoints };
+	const { invariants } = runWithInvariants({ plan, registry: jobsRegistry, seed }, observer);
+	const violations = invariants.verdicts().flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.what}`]));
+	const { exchanges, databaseDump, lostCheckpoints } = observer;
+	return { problems: [...observer.problems, ...violations, ...checkFinalState(databaseDump)], exchanges: [...exchanges.values()], lostCheckpoints };
 }
 
 /** Time to detect a crash, for the reservation of a writer and the lease of a steward to expire, and to finish the work. */

@@ -1,8 +1,8 @@
 /** A database, workers and a laptop on the real kernel, for tests of jobs. */
 import type { PlainValue } from "../../src/core/node-api.ts";
 import { registry } from "../../src/os/registry.ts";
+import { runWithInvariants } from "./checked-run.ts";
 import { EventList } from "./event-list.ts";
-import { judgedRun } from "./judged-run.ts";
 import { tinyPlan } from "./tiny-plan.ts";
 
 export interface JobsLab {
@@ -22,7 +22,7 @@ export interface JobsRun {
 	/** Decoded facts with the given name. */
 	facts(name: string): readonly { readonly node: string; readonly atUs: number; readonly value: { readonly [field: string]: PlainValue } }[];
 	/** Descriptions of service crashes and violated invariants. */
-	readonly broken: readonly string[];
+	readonly violations: readonly string[];
 }
 
 export function runJobs(lab: JobsLab): JobsRun {
@@ -44,7 +44,7 @@ export function runJobs(lab: JobsLab): JobsRun {
 		registry,
 	);
 	const list = new EventList(plan);
-	const { watch } = judgedRun({ plan, registry, seed }, list);
+	const { invariants } = runWithInvariants({ plan, registry, seed }, list);
 	const crashes = list.of("nodeCrashed").filter(({ fields }) => fields.reason !== "command");
 	return {
 		list,
@@ -53,9 +53,9 @@ export function runJobs(lab: JobsLab): JobsRun {
 			list
 				.of("factStated")
 				.flatMap(({ node, atUs, fields, body }) => (fields.name === name ? [{ node, atUs, value: body as { readonly [field: string]: PlainValue } }] : [])),
-		broken: [
+		violations: [
 			...crashes.map(({ node, body }) => `the program of ${node} failed: ${String(body)}`),
-			...watch.verdicts().flatMap(({ breach }) => (breach === null ? [] : [breach.what])),
+			...invariants.verdicts().flatMap(({ violation }) => (violation === null ? [] : [violation.what])),
 		],
 	};
 }

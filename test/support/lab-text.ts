@@ -23,7 +23,7 @@ export function compile(text: string, overrides: LabOverrides = {}): Plan {
 	return compileLab({ text, fileName: "lab.yaml", services, overrides }).plan;
 }
 
-export function refusal(text: string, overrides: LabOverrides = {}): QuorateError {
+export function compileError(text: string, overrides: LabOverrides = {}): QuorateError {
 	try {
 		compile(text, overrides);
 	} catch (error) {
@@ -35,13 +35,13 @@ export function refusal(text: string, overrides: LabOverrides = {}): QuorateErro
 
 /** Returns the compiler's error messages, one per problem. */
 export function problems(text: string): readonly string[] {
-	const error = refusal(text);
+	const error = compileError(text);
 	expect(error.code).toBe("lab-invalid");
 	return error.message.split("\n");
 }
 
-export const head = "id: small\ntitle: Small\nshows: A little.\nduration: 10s\n";
-export const pair = `${head}nodes:
+export const labHeader = "id: small\ntitle: Small\nshows: A little.\nduration: 10s\n";
+export const basicLab = `${labHeader}nodes:
   - name: crowd
     role: client
     services: [{ service: crowd }]
@@ -53,7 +53,7 @@ links:
     latency: 5ms
 `;
 
-export const withParameters = `${pair.replace("count: 3", "count: ${servers}").replace("latency: 5ms", "latency: ${latency}")}    loss: \${loss}
+export const labWithParameters = `${basicLab.replace("count: 3", "count: ${servers}").replace("latency: 5ms", "latency: ${latency}")}    loss: \${loss}
 parameters:
   - { name: servers, title: Servers, type: integer, min: 1, max: 5, default: 2 }
   - { name: latency, title: Latency, type: duration, min: 1ms, max: 1s, default: 10ms }

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type HostAbilities, LabService } from "../../src/main/lab-service/lab-service.ts";
+import { type HostCapabilities, LabService } from "../../src/main/lab-service/lab-service.ts";
 import type { CallRequest } from "../../src/shared/contract/calls.ts";
 import { type ByteTransport, LabClient } from "../../src/shared/contract/client.ts";
 import type { Push, PushName } from "../../src/shared/contract/pushes.ts";
@@ -48,7 +48,7 @@ export interface TestLab {
 }
 
 /** @param abilities overrides for the default host capabilities */
-export function testLab(folder = mkdtempSync(join(tmpdir(), "quorate-lab-")), abilities: Partial<HostAbilities> = {}): TestLab {
+export function testLab(folder = mkdtempSync(join(tmpdir(), "quorate-lab-")), abilities: Partial<HostCapabilities> = {}): TestLab {
 	const service = new LabService({
 		host: { name: "web", appVersion: "0.0.0", platform: "test", saveFile: async ({ ticket }) => ({ kind: "download", url: `/files/${ticket}` }), ...abilities },
 		libraryFolder: folder,
@@ -66,7 +66,7 @@ export function testLab(folder = mkdtempSync(join(tmpdir(), "quorate-lab-")), ab
 }
 
 /** A `runs.start` request with default options. */
-export function startOf(lab: string, overrides: Partial<CallRequest<"runs.start">> = {}): CallRequest<"runs.start"> {
+export function startRequest(lab: string, overrides: Partial<CallRequest<"runs.start">> = {}): CallRequest<"runs.start"> {
 	return {
 		lab,
 		variant: null,

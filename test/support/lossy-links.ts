@@ -2,7 +2,7 @@
 import type { LinkModel } from "../../src/shared/plan.ts";
 
 /** @param lossRatio 0 to 1; also the reorder ratio, and twice the duplicate ratio */
-export function poorLines(lossRatio: number): Partial<LinkModel> {
+export function lossyLinkModel(lossRatio: number): Partial<LinkModel> {
 	return {
 		floorUs: 1_000,
 		jitter: { kind: "uniform", maxUs: 1_000 },

@@ -12,7 +12,7 @@ import { compileLab } from "../../src/shared/lab/compile.ts";
 export class MemoryLog {
 	readonly kernel: Kernel;
 	readonly events: StoredEvent[] = [];
-	read = 0;
+	readCount = 0;
 
 	constructor(
 		lab: string,
@@ -38,7 +38,7 @@ export class MemoryLog {
 	open(eventCount = this.events.length, isStored: (event: StoredEvent) => boolean = () => true): OpenLog {
 		const events = this.events.filter((event) => event.index >= eventCount || isStored(event));
 		const countRead = (event: StoredEvent): StoredEvent => {
-			this.read++;
+			this.readCount++;
 			return event;
 		};
 		const session = {

@@ -7,7 +7,7 @@ import { bmcDefinition, powerSupplyDefinition, powerSwitchDefinition } from "../
 import { pairDefinition } from "../../src/os/pair/server.ts";
 import { witnessDefinition } from "../../src/os/pair/witness.ts";
 import type { DiskPlan } from "../../src/shared/plan.ts";
-import { type ClusterRun, type Config, runCluster, type Story } from "./cluster-run.ts";
+import { type ClusterRun, type Config, runCluster, type Scenario } from "./cluster-run.ts";
 import { plainDisk, registryOf, type TinyPlan } from "./tiny-plan.ts";
 
 export const pairRegistry = registryOf(
@@ -27,7 +27,7 @@ export interface PairLab {
 	readonly witness?: Config;
 	readonly power?: Config;
 	readonly customer?: Config;
-	readonly story?: Story;
+	readonly story?: Scenario;
 	readonly untilUs?: number;
 	readonly physics?: TinyPlan["physics"];
 	readonly disk?: Partial<DiskPlan>;

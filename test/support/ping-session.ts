@@ -5,10 +5,10 @@ import { Kernel, type RecordedCommand } from "../../src/core/kernel.ts";
 import { newSession, prepareLab } from "../../src/main/run/options.ts";
 import { CommandRecorder } from "../../src/main/simulation/command-recorder.ts";
 import { registry } from "../../src/os/registry.ts";
-import type { RecordedVerdict, SessionDetail, SessionHeader } from "../../src/shared/session.ts";
+import type { RecordedCheckResult, SessionDetail, SessionHeader } from "../../src/shared/session.ts";
 import { DirectRecorder } from "./direct-recorder.ts";
 
-export interface PingSession {
+export interface PingSessionOptions {
 	readonly detail?: SessionDetail;
 	/** Overrides fields of the real header. */
 	readonly header?: Partial<SessionHeader>;
@@ -21,7 +21,10 @@ export interface PingSession {
 	readonly isEmpty?: boolean;
 }
 
-export function recordPing(path: string, { detail = "full", header = {}, seedOfEvents = 1, isEmpty = false, commands = [], stopUs }: PingSession = {}): void {
+export function recordPing(
+	path: string,
+	{ detail = "full", header = {}, seedOfEvents = 1, isEmpty = false, commands = [], stopUs }: PingSessionOptions = {},
+): void {
 	const { plan, lab } = prepareLab({ lab: "ping", untilUs: 2_000_000 }, registry);
 	const session = newSession({ plan, seed: 1, labText: lab.text, detail, executor: "inline", createdMs: 0 });
 	const recorder = new DirectRecorder({ kind: "create", path, session: { ...session, header: { ...session.header, ...header } } });
@@ -32,7 +35,7 @@ export function recordPing(path: string, { detail = "full", header = {}, seedOfE
 	kernel.log.observe(checks);
 	if (!isEmpty) kernel.advance({ untilUs: stopUs ?? plan.untilUs });
 	kernel.flush();
-	const verdicts = isEmpty ? [] : (checks.verdicts(plan.untilUs) as unknown as readonly RecordedVerdict[]);
+	const verdicts = isEmpty ? [] : (checks.verdicts(plan.untilUs) as unknown as readonly RecordedCheckResult[]);
 	recorder.close({ untilUs: isEmpty ? 0 : (stopUs ?? plan.untilUs), finished: !isEmpty && stopUs === undefined, verdicts });
 	if (recorder.failure !== null) throw recorder.failure;
 }

@@ -14,14 +14,14 @@ export const probeDefinition: ServiceDefinition = service("probe", storeClientNa
 	return { ask: (line) => read(line.split(" ")) };
 });
 
-export type Probed = { readonly [key: string]: PlainValue };
+export type ProbeEntries = { readonly [key: string]: PlainValue };
 
 /** Parses the probe's answer. Returns null if the probe or the database did not respond. */
-export function probed(answer: string): Probed | null {
-	return answer.startsWith("{") ? (JSON.parse(answer) as Probed) : null;
+export function parseProbeAnswer(answer: string): ProbeEntries | null {
+	return answer.startsWith("{") ? (JSON.parse(answer) as ProbeEntries) : null;
 }
 
 /** Entries whose key has the prefix, with the prefix removed. */
-export function under<Value>(entries: Probed, prefix: string): readonly (readonly [rest: string, value: Value])[] {
+export function entriesWithPrefix<Value>(entries: ProbeEntries, prefix: string): readonly (readonly [rest: string, value: Value])[] {
 	return Object.entries(entries).flatMap(([key, value]) => (key.startsWith(prefix) ? [[key.slice(prefix.length), value as Value] as const] : []));
 }

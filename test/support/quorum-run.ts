@@ -4,7 +4,7 @@ import { quorumClientDefinition } from "../../src/os/quorum-store/client.ts";
 import { itemAdded } from "../../src/os/quorum-store/fact-names.ts";
 import { quorumStoreDefinition } from "../../src/os/quorum-store/quorum-store.ts";
 import type { DiskPlan } from "../../src/shared/plan.ts";
-import { type ClusterRun, type Config, runCluster, type Story } from "./cluster-run.ts";
+import { type ClusterRun, type Config, runCluster, type Scenario } from "./cluster-run.ts";
 import { plainDisk, registryOf, type TinyPlan } from "./tiny-plan.ts";
 
 export interface QuorumLab {
@@ -13,7 +13,7 @@ export interface QuorumLab {
 	readonly client?: Config;
 	/** Config overrides for the shoppers on c2. */
 	readonly second?: Config;
-	readonly story?: Story;
+	readonly story?: Scenario;
 	readonly untilUs?: number;
 	readonly physics?: TinyPlan["physics"];
 	readonly disk?: Partial<DiskPlan>;

@@ -17,7 +17,7 @@ const defaultOptions: RaftOptions = {
 	unsafe: false,
 };
 
-export interface Letter extends Envelope {
+export interface RoutedMessage extends Envelope {
 	readonly from: string;
 }
 
@@ -44,7 +44,7 @@ const decodeSnapshot = (data: Uint8Array): string[] =>
 
 export class RaftCluster {
 	readonly servers = new Map<string, CoreServer>();
-	mail: Letter[] = [];
+	inFlight: RoutedMessage[] = [];
 	nowUs = 0;
 	readonly options: RaftOptions;
 	/** Receives every `Ready`, for scenario scripts and invariant checks. */
@@ -73,7 +73,7 @@ export class RaftCluster {
 	}
 
 	/** Creates a cluster whose first server is the leader, with no messages in flight. */
-	static led(names: readonly string[], options: Partial<RaftOptions> = {}, voters: readonly string[] = names): RaftCluster {
+	static withLeader(names: readonly string[], options: Partial<RaftOptions> = {}, voters: readonly string[] = names): RaftCluster {
 		const cluster = new RaftCluster(names, options, () => 0, voters);
 		cluster.nowUs = 100;
 		cluster.timeOut(names[0] as string);
@@ -105,7 +105,7 @@ export class RaftCluster {
 				if (entry.body.kind === "command") server.applied.push(entryText(entry));
 				server.appliedIndex = entry.index;
 			}
-			this.mail.push(...ready.messages.map((envelope) => ({ from: name, ...envelope })));
+			this.inFlight.push(...ready.messages.map((envelope) => ({ from: name, ...envelope })));
 			this.onReady(name, ready);
 		}
 	}
@@ -126,7 +126,7 @@ export class RaftCluster {
 		this.flush(name);
 	}
 
-	deliver(envelope: Letter): void {
+	deliver(envelope: RoutedMessage): void {
 		const server = this.server(envelope.to);
 		if (!server.up) return;
 		server.raft.step(envelope.from, structuredClone(envelope.message) as RaftMessage, this.nowUs);
@@ -134,18 +134,18 @@ export class RaftCluster {
 	}
 
 	/** Delivers messages, including those sent in response, until none are left. Drops those that `shouldDeliver` rejects. */
-	deliverAll(shouldDeliver: (envelope: Letter) => boolean = () => true): void {
-		for (let count = 0; this.mail.length > 0; count++) {
+	deliverAll(shouldDeliver: (envelope: RoutedMessage) => boolean = () => true): void {
+		for (let count = 0; this.inFlight.length > 0; count++) {
 			if (count > 10_000) throw new Error("message delivery does not terminate");
-			const envelope = this.mail.shift() as Letter;
+			const envelope = this.inFlight.shift() as RoutedMessage;
 			if (shouldDeliver(envelope)) this.deliver(envelope);
 		}
 	}
 
 	/** Delivers the messages in flight from one server to another. */
 	deliverBetween(from: string, to: string): void {
-		const selected = this.mail.filter((envelope) => envelope.from === from && envelope.to === to);
-		this.mail = this.mail.filter((envelope) => !selected.includes(envelope));
+		const selected = this.inFlight.filter((envelope) => envelope.from === from && envelope.to === to);
+		this.inFlight = this.inFlight.filter((envelope) => !selected.includes(envelope));
 		for (const envelope of selected) this.deliver(envelope);
 	}
 
@@ -169,7 +169,7 @@ export class RaftCluster {
 	}
 
 	/** Whether two servers have different committed entries at an index. */
-	differentlyCommitted(a: string, b: string): boolean {
+	hasConflictingCommits(a: string, b: string): boolean {
 		const [raftA, raftB] = [this.server(a).raft, this.server(b).raft];
 		for (let index = Math.min(raftA.commit, raftB.commit); index > 0; index--) if (raftA.log.termAt(index) !== raftB.log.termAt(index)) return true;
 		return false;
@@ -213,7 +213,7 @@ export class RaftCluster {
 	}
 
 	/** Formats a log as `term:command` items, after `[..N]` if there is a snapshot up to index N. */
-	logOf(name: string): string {
+	formatLog(name: string): string {
 		const { log } = this.server(name).raft;
 		const base = log.snapshotIndex > 0 ? [`[..${log.snapshotIndex}]`] : [];
 		return [...base, ...log.slice(log.snapshotIndex + 1, log.lastIndex).map((entry) => `${entry.term}:${entryText(entry)}`)].join(" ");

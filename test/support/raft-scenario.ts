@@ -4,7 +4,7 @@
  */
 import type { MemberChange } from "../../src/os/raft/membership.ts";
 import type { RaftMessage, RaftOptions, Ready } from "../../src/os/raft/types.ts";
-import { type Letter, RaftCluster } from "./raft-cluster.ts";
+import { RaftCluster, type RoutedMessage } from "./raft-cluster.ts";
 
 function entriesText(entries: readonly { readonly index: number; readonly term: number }[]): string {
 	return entries.length === 0 ? "" : ` entries ${entries.map(({ index, term }) => `${index}@${term}`).join(" ")}`;
@@ -124,7 +124,7 @@ class Scenario {
 		for (const { id, index } of reads) this.#print(index < 0 ? `${server} cannot answer read ${id}` : `${server} can answer read ${id} at ${index}`);
 	}
 
-	#isDeliverable = ({ from, to }: Letter): boolean => !this.#isolated.has(from) && !this.#isolated.has(to);
+	#isDeliverable = ({ from, to }: RoutedMessage): boolean => !this.#isolated.has(from) && !this.#isolated.has(to);
 
 	/**
 	 * `deliver` runs until no messages are left. `deliver a b` delivers only those currently in flight from a to b (`*` matches any
@@ -135,13 +135,13 @@ class Scenario {
 			this.#cluster.deliverAll(this.#isDeliverable);
 			return;
 		}
-		const selected = this.#cluster.mail.filter((envelope) => (from === "*" || envelope.from === from) && (to === "*" || envelope.to === to));
-		this.#cluster.mail = this.#cluster.mail.filter((envelope) => !selected.includes(envelope));
+		const selected = this.#cluster.inFlight.filter((envelope) => (from === "*" || envelope.from === from) && (to === "*" || envelope.to === to));
+		this.#cluster.inFlight = this.#cluster.inFlight.filter((envelope) => !selected.includes(envelope));
 		for (const envelope of selected) if (this.#isDeliverable(envelope)) this.#cluster.deliver(envelope);
 	}
 
 	#lose(from: string, to: string): void {
-		this.#cluster.mail = this.#cluster.mail.filter((envelope) => !((from === "*" || envelope.from === from) && (to === "*" || envelope.to === to)));
+		this.#cluster.inFlight = this.#cluster.inFlight.filter((envelope) => !((from === "*" || envelope.from === from) && (to === "*" || envelope.to === to)));
 	}
 
 	#show(): void {
@@ -149,7 +149,7 @@ class Scenario {
 			const { voters, learners } = raft.members;
 			const members = learners.length > 0 ? `${voters.join("")}+${learners.join("")}` : voters.join("");
 			this.#print(
-				`${name}${up ? "" : " (down)"} ${raft.role} term ${raft.term} commit ${raft.commit} members ${members} log ${this.#cluster.logOf(name) || "-"}`,
+				`${name}${up ? "" : " (down)"} ${raft.role} term ${raft.term} commit ${raft.commit} members ${members} log ${this.#cluster.formatLog(name) || "-"}`,
 			);
 		}
 	}

@@ -6,7 +6,7 @@
 import { belowOf, Philox } from "../../src/core/random.ts";
 import type { RaftLog } from "../../src/os/raft/log.ts";
 import type { Entry, RaftOptions } from "../../src/os/raft/types.ts";
-import { type Letter, RaftCluster } from "./raft-cluster.ts";
+import { RaftCluster, type RoutedMessage } from "./raft-cluster.ts";
 
 /** Deliberate bugs that the property checks must detect. */
 export interface Mutations {
@@ -29,12 +29,12 @@ class RaftWalk {
 	readonly #randomBelow: (count: number) => number;
 	readonly #leaders = new Map<number, string>();
 	/** Each leader's last log entry at the previous check. */
-	readonly #leaderLogEnds = new Map<string, { readonly leads: number; readonly index: number; readonly term: number }>();
+	readonly #leaderLogEnds = new Map<string, { readonly leaderTerm: number; readonly index: number; readonly term: number }>();
 	/** The first entry that any server applied at each index. */
 	readonly #applied = new Map<number, string>();
 	#proposals = 0;
 	/** The first violated property. */
-	broken: string | null = null;
+	violation: string | null = null;
 
 	readonly #mutations: Mutations;
 
@@ -59,7 +59,7 @@ class RaftWalk {
 		const { raft, up } = cluster.server(name);
 		const choice = this.#randomBelow(100);
 		cluster.nowUs += this.#randomBelow(6);
-		if (cluster.mail.length > inFlightMax) cluster.mail.splice(0, cluster.mail.length - inFlightMax);
+		if (cluster.inFlight.length > inFlightMax) cluster.inFlight.splice(0, cluster.inFlight.length - inFlightMax);
 		if (choice < 62) this.#deliverRandomMessage();
 		else if (choice < 66) this.#pickMessage(true);
 		else if (!up) {
@@ -108,12 +108,12 @@ class RaftWalk {
 		return finalStates.size === 1 ? null : "members differ in what they applied";
 	}
 
-	#pickMessage(shouldRemove: boolean): Letter | undefined {
-		const { mail } = this.cluster;
-		if (mail.length === 0) return undefined;
+	#pickMessage(shouldRemove: boolean): RoutedMessage | undefined {
+		const { inFlight } = this.cluster;
+		if (inFlight.length === 0) return undefined;
 		// Mostly in order, so that there is progress.
-		const index = this.#randomBelow(3) === 0 ? this.#randomBelow(mail.length) : 0;
-		return shouldRemove ? mail.splice(index, 1)[0] : mail[index];
+		const index = this.#randomBelow(3) === 0 ? this.#randomBelow(inFlight.length) : 0;
+		return shouldRemove ? inFlight.splice(index, 1)[0] : inFlight[index];
 	}
 
 	#deliverRandomMessage(): void {
@@ -139,7 +139,7 @@ class RaftWalk {
 	}
 
 	#fail(description: string): void {
-		this.broken ??= description;
+		this.violation ??= description;
 	}
 
 	#checkStateMachineSafety(name: string, entry: Entry): void {
@@ -165,9 +165,9 @@ class RaftWalk {
 	#checkLeaderAppendOnly(leader: string): void {
 		const { term: leaderTerm, log } = this.cluster.server(leader).raft;
 		const end = this.#leaderLogEnds.get(leader);
-		if (end?.leads === leaderTerm && end.index >= log.snapshotIndex && log.termAt(end.index) !== end.term)
+		if (end?.leaderTerm === leaderTerm && end.index >= log.snapshotIndex && log.termAt(end.index) !== end.term)
 			this.#fail(`leader append-only: ${leader} overwrites entry ${end.index} of its own log`);
-		this.#leaderLogEnds.set(leader, { leads: leaderTerm, index: log.lastIndex, term: log.lastTerm });
+		this.#leaderLogEnds.set(leader, { leaderTerm, index: log.lastIndex, term: log.lastTerm });
 	}
 
 	#checkLeaderCompleteness(leader: string): void {
@@ -207,7 +207,7 @@ export function walk(
 ): string | null {
 	const servers = 3 + (seed % 3);
 	const randomWalk = new RaftWalk(seed, servers, { batchEntries: 1 + (seed % 4), preVote: seed % 2 === 0, ...options }, mutations);
-	for (let i = 0; i < steps && randomWalk.broken === null; i++) randomWalk.step();
-	const livenessFailure = randomWalk.broken === null && options.unsafe !== true ? randomWalk.settle(150) : null;
-	return randomWalk.broken ?? (livenessFailure === null ? null : `liveness: ${livenessFailure}`);
+	for (let i = 0; i < steps && randomWalk.violation === null; i++) randomWalk.step();
+	const livenessFailure = randomWalk.violation === null && options.unsafe !== true ? randomWalk.settle(150) : null;
+	return randomWalk.violation ?? (livenessFailure === null ? null : `liveness: ${livenessFailure}`);
 }

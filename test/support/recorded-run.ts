@@ -9,11 +9,11 @@ import type { RecordedCommand, SessionDetail } from "../../src/shared/session.ts
 import { DirectRecorder } from "./direct-recorder.ts";
 import { playSyntheticRun, syntheticLog, syntheticSession } from "./synthetic-run.ts";
 
-export function textOf(words: Int32Array, start: number): string {
+export function recordText(words: Int32Array, start: number): string {
 	return words.subarray(start, start + (words[start + recordLengthWord] as number)).join(" ");
 }
 
-export interface Played {
+export interface PlayedRun {
 	readonly log: EventLog;
 	/** Every event as text, including those that the session does not store. */
 	readonly events: readonly string[];
@@ -26,7 +26,7 @@ export function play(
 	recorder: SessionRecorder,
 	eventCount: number,
 	options: { readonly seed?: number; readonly afterwards?: (log: EventLog) => void } = {},
-): Played {
+): PlayedRun {
 	const log = syntheticLog(syntheticSession());
 	const events: string[] = [];
 	const timesUs: number[] = [];
@@ -34,7 +34,7 @@ export function play(
 	log.addSink(recorder);
 	log.observe({
 		onEvent: (words, start) => {
-			events.push(textOf(words, start));
+			events.push(recordText(words, start));
 			timesUs.push(readUs(words, start + recordAtWord));
 		},
 	});
@@ -53,7 +53,7 @@ export function play(
 
 export const verdicts = [{ id: "calm", ok: true, evidence: [1, 2] }];
 
-export function record(path: string, detail: SessionDetail, eventCount: number): Played {
+export function record(path: string, detail: SessionDetail, eventCount: number): PlayedRun {
 	const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession({ detail }) });
 	const played = play(recorder, eventCount);
 	recorder.close({ untilUs: played.log.lastUs + 5, finished: true, verdicts });
@@ -63,7 +63,7 @@ export function record(path: string, detail: SessionDetail, eventCount: number):
 
 /** Index and text of each event that matches the query. */
 export function read(session: Session, query: EventQuery = {}): [number, string][] {
-	return [...session.events(query)].map(({ index, words, start }) => [index, textOf(words, start)]);
+	return [...session.events(query)].map(({ index, words, start }) => [index, recordText(words, start)]);
 }
 
 export function readAll(path: string, query: EventQuery = {}): [number, string][] {
@@ -75,7 +75,7 @@ export function readAll(path: string, query: EventQuery = {}): [number, string][
 	}
 }
 
-export function errorOf(action: () => unknown): QuorateError {
+export function catchQuorateError(action: () => unknown): QuorateError {
 	try {
 		action();
 	} catch (error) {
@@ -86,9 +86,9 @@ export function errorOf(action: () => unknown): QuorateError {
 }
 
 /** Reports only the first difference, because a diff of thousands of events is unreadable. */
-export function expectSame(actual: readonly [number, string][], expected: readonly [number, string][]): void {
+export function expectSameEvents(actual: readonly [number, string][], expected: readonly [number, string][]): void {
 	expect(actual.findIndex(([index, text], i) => index !== expected[i]?.[0] || text !== expected[i]?.[1])).toBe(-1);
 	expect(actual.length).toBe(expected.length);
 }
 
-export const numbered = (events: readonly string[]): [number, string][] => events.map((text, index) => [index, text]);
+export const withIndices = (events: readonly string[]): [number, string][] => events.map((text, index) => [index, text]);

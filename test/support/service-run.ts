@@ -66,7 +66,7 @@ export class ServiceRun {
 	}
 
 	/** The invariant's first violation, or null. */
-	broken(invariantName: string): string | null {
+	violationOf(invariantName: string): string | null {
 		const invariant = this.#definition.invariants?.find(({ name }) => name === invariantName);
 		if (invariant === undefined) throw new Error(`${this.#definition.name} has no invariant ${invariantName}`);
 		const fold = invariant.start();

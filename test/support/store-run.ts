@@ -1,13 +1,13 @@
 /** Runs the store on a few servers with load clients on the real kernel, and returns the results of its invariants. */
-import type { InvariantVerdict } from "../../src/core/invariants.ts";
+import type { InvariantResult } from "../../src/core/invariants.ts";
 import type { Kernel } from "../../src/core/kernel.ts";
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { storeLoadDefinition } from "../../src/os/store/load-generator.ts";
 import { storeDefinition } from "../../src/os/store/store.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
 import type { Plan } from "../../src/shared/plan.ts";
-import { judgedRun } from "./judged-run.ts";
-import { poorLines } from "./lossy-links.ts";
+import { runWithInvariants } from "./checked-run.ts";
+import { lossyLinkModel } from "./lossy-links.ts";
 import { registryOf, tinyPlan } from "./tiny-plan.ts";
 
 export const storeRegistry = registryOf(storeDefinition, storeLoadDefinition);
@@ -34,31 +34,31 @@ export function storePlan(lab: StoreLab): Plan {
 		...serverNames(servers).map((name) => [name, { services: [{ service: "store", config: lab.store ?? {} }], disk, bootDelayUs: 20_000 }] as const),
 		...Array.from({ length: loads }, (_, i) => [`c${i + 1}`, { services: [{ service: "store-load", config: lab.load ?? {} }] }]),
 	]);
-	const physics = poorLines(lossRatio);
+	const physics = lossyLinkModel(lossRatio);
 	return tinyPlan({ nodes, physics, story: lab.story ?? [], untilUs: lab.untilUs ?? 3_000_000 }, storeRegistry);
 }
 
 export interface StoreRun {
 	readonly kernel: Kernel;
-	readonly verdicts: readonly InvariantVerdict[];
+	readonly verdicts: readonly InvariantResult[];
 	readonly plan: Plan;
 	/** The inspector state of a server's store. */
-	view(node: string): { readonly [field: string]: PlainValue };
+	inspect(node: string): { readonly [field: string]: PlainValue };
 }
 
 export function runStore(lab: StoreLab, seed: number, ...observers: readonly EventObserver[]): StoreRun {
 	const plan = storePlan(lab);
-	const { kernel, watch: invariants } = judgedRun({ plan, registry: storeRegistry, seed }, ...observers);
+	const { kernel, invariants } = runWithInvariants({ plan, registry: storeRegistry, seed }, ...observers);
 	return {
 		kernel,
 		plan,
 		verdicts: invariants.verdicts(),
-		view: (node) => (kernel.inspect(plan.nodes.findIndex(({ name }) => name === node))?.store ?? {}) as { readonly [field: string]: PlainValue },
+		inspect: (node) => (kernel.inspect(plan.nodes.findIndex(({ name }) => name === node))?.store ?? {}) as { readonly [field: string]: PlainValue },
 	};
 }
 
-export function broken({ verdicts }: StoreRun): readonly string[] {
-	return verdicts.flatMap(({ name, breach }) => (breach === null ? [] : [`${name}: ${breach.what}`]));
+export function violationsOf({ verdicts }: StoreRun): readonly string[] {
+	return verdicts.flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.what}`]));
 }
 
 export const serverNames = (servers: number): string[] => Array.from({ length: servers }, (_, i) => `s${i + 1}`);

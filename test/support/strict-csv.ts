@@ -47,7 +47,7 @@ export function parseCsv(text: string, separator = ","): string[][] {
  * Splits text into cells as a lenient spreadsheet does with the given separator, even a wrong one. A quote is special only at the
  * start of a cell, text after the closing quote joins the cell, and any unquoted line break ends the row.
  */
-export function cellsOpenedWith(text: string, separator: string): string[] {
+export function splitLikeSpreadsheet(text: string, separator: string): string[] {
 	const cells: string[] = [];
 	let offset = 0;
 	while (offset < text.length) {

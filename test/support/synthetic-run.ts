@@ -6,7 +6,7 @@
 import { digestHeader, EventLog } from "../../src/core/event-log.ts";
 import { Philox } from "../../src/core/random.ts";
 import type { NewSession } from "../../src/main/session-store/recording.ts";
-import { wholeOf } from "../../src/shared/byte-range.ts";
+import { fullRange } from "../../src/shared/byte-range.ts";
 import { canonicalJson } from "../../src/shared/canonical-json.ts";
 import { encode, type PlainValue } from "../../src/shared/codec.ts";
 import { layoutOf, offsetOf, RecordBuffer, writeUs } from "../../src/shared/event-record.ts";
@@ -90,7 +90,7 @@ export function logEvent<K extends EventKind>(
 ): void {
 	const layout = layoutOf(kind);
 	const buffer = new RecordBuffer(64);
-	const start = buffer.begin(layout, at.atUs, at.node, at.lamport ?? 0, body === undefined ? undefined : wholeOf(encode(body)));
+	const start = buffer.begin(layout, at.atUs, at.node, at.lamport ?? 0, body === undefined ? undefined : fullRange(encode(body)));
 	for (const { name, type } of layout.fields) {
 		const value = (fields as { readonly [field: string]: number })[name] as number;
 		const offset = start + offsetOf(kind, name as EventFields<K>);

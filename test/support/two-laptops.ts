@@ -4,29 +4,29 @@
  */
 import { expect } from "vitest";
 import { registry as all } from "../../src/os/registry.ts";
+import { runWithInvariants } from "./checked-run.ts";
 import { EventList } from "./event-list.ts";
-import { quickFiles, type Story } from "./files-run.ts";
-import { judgedRun } from "./judged-run.ts";
-import { type Probed, probeDefinition, probed } from "./probe.ts";
+import { quickFiles, type Scenario } from "./files-run.ts";
+import { type ProbeEntries, parseProbeAnswer, probeDefinition } from "./probe.ts";
 import { type TinyNode, tinyPlan } from "./tiny-plan.ts";
 
 const second = 1_000_000;
 const canaryFile = "precious.txt";
 const registry = new Map([...all, ["probe", probeDefinition]]);
 
-export interface Typed {
-	readonly story?: Story;
+export interface LaptopOptions {
+	readonly story?: Scenario;
 	readonly capacityBytes?: number;
 	readonly untilUs?: number;
 	readonly seed?: number;
 	readonly machines?: number;
 }
 
-export interface TypedRun {
+export interface LaptopRun {
 	/** Answers in command order. */
-	readonly told: readonly string[];
+	readonly answers: readonly string[];
 	/** All file system metadata at the end: names, blocks and usage. */
-	readonly entries: Probed;
+	readonly entries: ProbeEntries;
 	/** Total number of block replicas at the end. */
 	readonly copies: number;
 }
@@ -35,7 +35,10 @@ export interface TypedRun {
  * Types each line at Anna's laptop, or at Ben's if it starts with `ben: `. Asserts that no service crashes, no invariant is violated
  * and the canary file is intact.
  */
-export function typeAtLaptops(lines: Story, { story = [], capacityBytes = 1_000_000, untilUs = 9 * second, seed = 3, machines = 3 }: Typed = {}): TypedRun {
+export function typeAtLaptops(
+	lines: Scenario,
+	{ story = [], capacityBytes = 1_000_000, untilUs = 9 * second, seed = 3, machines = 3 }: LaptopOptions = {},
+): LaptopRun {
 	const disk = { drives: 1, capacityBytes, writeUs: 20, readUs: 50, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio: 0, tornRatio: 0 };
 	const supervisor: TinyNode = {
 		services: [
@@ -74,17 +77,17 @@ export function typeAtLaptops(lines: Story, { story = [], capacityBytes = 1_000_
 		registry,
 	);
 	const list = new EventList(plan);
-	const { kernel, watch: invariants } = judgedRun({ plan, registry, seed }, list);
+	const { kernel, invariants } = runWithInvariants({ plan, registry, seed }, list);
 	const answered = new Map(list.of("answered").map(({ node, fields, body }) => [`${node} ${fields.askSequence}`, String(body)]));
 	const asked = list.of("asked").filter(({ node }) => node === "anna" || node === "ben");
 	const answers = asked.map(({ node, fields }) => answered.get(`${node} ${fields.askSequence}`) ?? "(no answer)");
 	expect(list.of("nodeCrashed").filter(({ fields }) => fields.reason !== "command")).toEqual([]);
-	expect(invariants.verdicts().flatMap(({ breach }) => (breach === null ? [] : [breach.what]))).toEqual([]);
+	expect(invariants.verdicts().flatMap(({ violation }) => (violation === null ? [] : [violation.what]))).toEqual([]);
 	expect(answers.at(-1)).toBe(answers[0]?.replace(/ is saved \((.*), 3 of 3 copies, checksum (.*)\)/, ": $1, exactly as it was saved (checksum $2)"));
 	const replicaCounts = names.map((name) => {
 		const blocks = kernel.inspect(plan.nodes.findIndex((node) => node.name === name))?.["files-blocks"] as { readonly copies?: readonly unknown[] } | undefined;
 		return blocks?.copies?.length ?? 0;
 	});
-	const entries = probed(list.of("answered", "probe").map(({ body }) => String(body))[0] ?? "");
-	return { told: answers.slice(1, -1), entries: entries ?? {}, copies: replicaCounts.reduce((sum, count) => sum + count, 0) };
+	const entries = parseProbeAnswer(list.of("answered", "probe").map(({ body }) => String(body))[0] ?? "");
+	return { answers: answers.slice(1, -1), entries: entries ?? {}, copies: replicaCounts.reduce((sum, count) => sum + count, 0) };
 }

@@ -1,5 +1,5 @@
 /** Test case for a service view: a lab, and a time at which the view has something to show. */
-export interface ToldView {
+export interface ViewCase {
 	/** The view's file name without `.view.tsx`. */
 	readonly view: string;
 	/** Label of the view's tab. */
@@ -8,21 +8,21 @@ export interface ToldView {
 	readonly variant?: string;
 	readonly until: string;
 	/** Text that appears only if the view received the run's facts. */
-	readonly sees: readonly RegExp[];
+	readonly expectedText: readonly RegExp[];
 	/** Selector of drawn elements, and their minimum count. */
-	readonly draws: readonly [selector: string, least: number];
+	readonly expectedElements: readonly [selector: string, least: number];
 }
 
 /** One case per view, taken from runs with seed 1. Numbers that a change to a service might alter are wildcards. */
-export const toldViews: readonly ToldView[] = [
+export const viewCases: readonly ViewCase[] = [
 	{
 		view: "broadcast",
 		tab: "Broadcast",
 		lab: "causal-broadcast",
 		variant: "plain",
 		until: "3s",
-		sees: [/\d+ messages delivered before their causes/, /node-\d #\d+/],
-		draws: [".broadcast-message", 20],
+		expectedText: [/\d+ messages delivered before their causes/, /node-\d #\d+/],
+		expectedElements: [".broadcast-message", 20],
 	},
 	{
 		view: "carts",
@@ -30,32 +30,32 @@ export const toldViews: readonly ToldView[] = [
 		lab: "shopping-cart",
 		variant: "in-memory",
 		until: "8s",
-		sees: [/\d+ items? lost from \d+ carts?/, /\d+ carts lost/, /lost: \w+/],
-		draws: [".carts-cell.is-there", 12],
+		expectedText: [/\d+ items? lost from \d+ carts?/, /\d+ carts lost/, /lost: \w+/],
+		expectedElements: [".carts-cell.is-there", 12],
 	},
 	{
 		view: "clocks",
 		tab: "Clocks",
 		lab: "clock-sync",
 		until: "8s",
-		sees: [/All clock errors are within their limits/, /12:00:08\.\d{3}/, /± \d/],
-		draws: [".clocks-face", 4],
+		expectedText: [/All clock errors are within their limits/, /12:00:08\.\d{3}/, /± \d/],
+		expectedElements: [".clocks-face", 4],
 	},
 	{
 		view: "commit",
 		tab: "Commit",
 		lab: "two-phase-commit",
 		until: "2300ms",
-		sees: [/votes? blocked for .*: coordinator is down/, /4 \(N − 1\)/],
-		draws: [".commit-cell", 12],
+		expectedText: [/votes? blocked for .*: coordinator is down/, /4 \(N − 1\)/],
+		expectedElements: [".commit-cell", 12],
 	},
 	{
 		view: "coupling",
 		tab: "Memory or messages",
 		lab: "one-box-or-many",
 		until: "4s",
-		sees: [/All results are correct/, /messages take [\d.]+ times as long/, /[\d,]+ accesses/, /not part of the run/],
-		draws: [".log-fill", 6],
+		expectedText: [/All results are correct/, /messages take [\d.]+ times as long/, /[\d,]+ accesses/, /not part of the run/],
+		expectedElements: [".log-fill", 6],
 	},
 	{
 		view: "deadlock",
@@ -63,59 +63,73 @@ export const toldViews: readonly ToldView[] = [
 		lab: "deadlock",
 		variant: "nobody-looks",
 		until: "5s",
-		sees: [/Deadlock: node-\d → node-\d/, /deadlocked [\d.]+ s/],
-		draws: [".deadlock-edge.is-ring", 2],
+		expectedText: [/Deadlock: node-\d → node-\d/, /deadlocked [\d.]+ s/],
+		expectedElements: [".deadlock-edge.is-ring", 2],
 	},
 	{
 		view: "drives",
 		tab: "Drives",
 		lab: "ten-thousand-drives",
 		until: "6d",
-		sees: [/day 6 of 6/, /3 replicas, on random drives/, /Drives\s*10000/],
-		draws: [".uplot canvas", 4],
+		expectedText: [/day 6 of 6/, /3 replicas, on random drives/, /Drives\s*10000/],
+		expectedElements: [".uplot canvas", 4],
 	},
 	{
 		view: "elections",
 		tab: "Election",
 		lab: "elections",
 		until: "4600ms",
-		sees: [/node-4 is the leader for 4 of 4 running nodes/, /n² − n − 1/, /as expected/],
-		draws: [".view-grid tbody tr", 5],
+		expectedText: [/node-4 is the leader for 4 of 4 running nodes/, /n² − n − 1/, /as expected/],
+		expectedElements: [".view-grid tbody tr", 5],
 	},
 	{
 		view: "files",
 		tab: "Files",
 		lab: "three-copies",
 		until: "22s",
-		sees: [/\d blocks with missing replicas/, /photo\.jpg/, /ireland-3/, /2 of 3/],
-		draws: ["button.files-chip", 12],
+		expectedText: [/\d blocks with missing replicas/, /photo\.jpg/, /ireland-3/, /2 of 3/],
+		expectedElements: ["button.files-chip", 12],
 	},
-	{ view: "gossip", tab: "Gossip", lab: "gossip", until: "3s", sees: [/All 32 nodes have the news since round \d/], draws: [".gossip-cell", 32] },
+	{
+		view: "gossip",
+		tab: "Gossip",
+		lab: "gossip",
+		until: "3s",
+		expectedText: [/All 32 nodes have the news since round \d/],
+		expectedElements: [".gossip-cell", 32],
+	},
 	{
 		view: "jobs",
 		tab: "Jobs",
 		lab: "server-on-fire",
 		until: "14s",
-		sees: [/1 job running/, /\d takeovers?/, /checkpoint at step [\d,]+/, /machine-\d took over from machine-\d at step \d+/],
-		draws: [".jobs-stretch:not(.is-key)", 1],
+		expectedText: [/1 job running/, /\d takeovers?/, /checkpoint at step [\d,]+/, /machine-\d took over from machine-\d at step \d+/],
+		expectedElements: [".jobs-stretch:not(.is-key)", 1],
 	},
 	{
 		view: "membership",
 		tab: "Membership",
 		lab: "failure-detectors",
 		until: "4600ms",
-		sees: [/\d suspicions/, /truth/],
-		draws: ["button.members-cell.is-suspected", 4],
+		expectedText: [/\d suspicions/, /truth/],
+		expectedElements: ["button.members-cell.is-suspected", 4],
 	},
-	{ view: "mutual-exclusion", tab: "Mutual exclusion", lab: "mutual-exclusion", until: "4s", sees: [/\d+ entries so far/], draws: [".view-grid tbody tr", 3] },
+	{
+		view: "mutual-exclusion",
+		tab: "Mutual exclusion",
+		lab: "mutual-exclusion",
+		until: "4s",
+		expectedText: [/\d+ entries so far/],
+		expectedElements: [".view-grid tbody tr", 3],
+	},
 	{
 		view: "pair",
 		tab: "Pair",
 		lab: "split-brain",
 		variant: "naive-pair",
 		until: "12s",
-		sees: [/Both servers are active/, /\d+ records were overwritten/, /lost/],
-		draws: [".pair-was", 3],
+		expectedText: [/Both servers are active/, /\d+ records were overwritten/, /lost/],
+		expectedElements: [".pair-was", 3],
 	},
 	{
 		view: "tickets",
@@ -123,24 +137,24 @@ export const toldViews: readonly ToldView[] = [
 		lab: "tickets",
 		variant: "in-memory",
 		until: "8s",
-		sees: [/\d+ tickets were given more than once/],
-		draws: [".ticket.is-repeated", 4],
+		expectedText: [/\d+ tickets were given more than once/],
+		expectedElements: [".ticket.is-repeated", 4],
 	},
 	{
 		view: "quorum-store",
 		tab: "Quorum",
 		lab: "leaderless",
 		until: "16s",
-		sees: [/with different replicas/, /Replicas of cart-1/, /missing/],
-		draws: [".quorum-version", 6],
+		expectedText: [/with different replicas/, /Replicas of cart-1/, /missing/],
+		expectedElements: [".quorum-version", 6],
 	},
 	{
 		view: "raft",
 		tab: "Raft",
 		lab: "leader-election",
 		until: "4100ms",
-		sees: [/server-\d is the leader in term \d/, /4 of 5 servers up/, /voted for server-\d/],
-		draws: [".raft-cell.is-committed", 20],
+		expectedText: [/server-\d is the leader in term \d/, /4 of 5 servers up/, /voted for server-\d/],
+		expectedElements: [".raft-cell.is-committed", 20],
 	},
 	{
 		view: "search",
@@ -148,31 +162,31 @@ export const toldViews: readonly ToldView[] = [
 		lab: "slowest-answer",
 		variant: "no-second-request",
 		until: "12s",
-		sees: [/The latest search took/, /\d+ of 200 searches were slow/],
-		draws: [".server-cell", 100],
+		expectedText: [/The latest search took/, /\d+ of 200 searches were slow/],
+		expectedElements: [".server-cell", 100],
 	},
 	{
 		view: "shell",
 		tab: "Terminal",
 		lab: "budget-pdf",
 		until: "11s",
-		sees: [/save budget\.pdf 24KB/, /exactly as it was saved/, /\d nodes, \d+ messages/],
-		draws: [".xray-when", 2],
+		expectedText: [/save budget\.pdf 24KB/, /exactly as it was saved/, /\d nodes, \d+ messages/],
+		expectedElements: [".xray-when", 2],
 	},
 	{
 		view: "snapshot",
 		tab: "Bank",
 		lab: "bank-snapshot",
 		until: "2600ms",
-		sees: [/All \d snapshots have the correct total/, /= 5,000/],
-		draws: [".bank-piece", 5],
+		expectedText: [/All \d snapshots have the correct total/, /= 5,000/],
+		expectedElements: [".bank-piece", 5],
 	},
 	{
 		view: "streaming",
 		tab: "Streaming",
 		lab: "movie-night",
 		until: "26s",
-		sees: [/playing/, /no stalls/, /chicago-door: \d+ segments/, /chicago-door is not healthy/, /disk read \d+ ms/],
-		draws: [".streaming-cell.is-seen", 10],
+		expectedText: [/playing/, /no stalls/, /chicago-door: \d+ segments/, /chicago-door is not healthy/, /disk read \d+ ms/],
+		expectedElements: [".streaming-cell.is-seen", 10],
 	},
 ];

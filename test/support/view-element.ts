@@ -8,18 +8,18 @@ import type { Plan } from "../../src/shared/plan.ts";
 import { type FactEntry, LatestFacts } from "../../src/shared/projection/latest-facts.ts";
 import { parseDurationUs } from "../../src/shared/units.ts";
 import { rootDirectory } from "../architecture/files.ts";
-import { labPlan, runPlan, smaller } from "./lab-run.ts";
-import type { ToldView } from "./view-cases.ts";
+import { labPlan, reducedParameters, runPlan } from "./lab-run.ts";
+import type { ViewCase } from "./view-cases.ts";
 
 /** The `view` export of a view module. */
 interface View {
-	readonly facts: readonly string[];
+	readonly factNames: readonly string[];
 	readonly Component: ComponentType<object>;
 }
 
 const importFromRenderer = async <Module>(path: string): Promise<Module> => (await import(join(rootDirectory, "src/renderer", path))) as Module;
 
-export interface Looked {
+export interface ViewFixture {
 	readonly plan: Plan;
 	readonly board: readonly FactEntry[];
 	readonly untilUs: number;
@@ -30,24 +30,24 @@ export const causality = (index: number, past: readonly number[], future: readon
 	({ index, past: new Set(past), future: new Set(future), cone: { nodes: new Map(), links: new Map(), messages: new Map() }, truncated: false }) as const;
 
 /** Loads a view, and runs its lab to collect the published facts. */
-export async function look({ view: name, lab, variant, until }: ToldView): Promise<Looked> {
+export async function loadViewFixture({ view: name, lab, variant, until }: ViewCase): Promise<ViewFixture> {
 	const { view } = await importFromRenderer<{ readonly view: View }>(`views/${name}/${name}.view.tsx`);
-	const plan = labPlan(lab, { ...(variant === undefined ? {} : { variant }), parameters: smaller[lab] ?? {} });
+	const plan = labPlan(lab, { ...(variant === undefined ? {} : { variant }), parameters: reducedParameters[lab] ?? {} });
 	const latest = new LatestFacts();
 	const untilUs = parseDurationUs(until);
 	runPlan(plan, 1, { untilUs, observers: [latest] });
-	const names = new Set(view.facts.map((fact) => plan.names.indexOf(fact)).filter((fact) => fact >= 0));
+	const names = new Set(view.factNames.map((fact) => plan.names.indexOf(fact)).filter((fact) => fact >= 0));
 	return { plan, board: latest.entries(names, 4_000), untilUs, view };
 }
 
 /** Stub app, run and selection contexts, shared by all renders of a view. */
-export interface Around {
+export interface ViewHost {
 	/** The view at the fixture's time, wrapped in the contexts. */
-	element(fixture: Looked): ReactElement;
+	element(fixture: ViewFixture): ReactElement;
 }
 
 /** @param selection causality of the selected event; null if nothing is selected */
-export async function around({ plan }: Looked, selection: ReturnType<typeof causality> | null = null): Promise<Around> {
+export async function createViewHost({ plan }: ViewFixture, selection: ReturnType<typeof causality> | null = null): Promise<ViewHost> {
 	const { AppContext, RunContext } = await importFromRenderer<{ readonly [name: string]: Context<unknown> }>("parts/context.ts");
 	const { SelectionContext } = await importFromRenderer<{ readonly [name: string]: Context<unknown> }>("views/parts/FactLink.tsx");
 	const { Store } = await importFromRenderer<{ readonly Store: new (state: object) => object }>("state/store.ts");

@@ -6,7 +6,7 @@ import { LabClient } from "../../src/shared/contract/client.ts";
 import { rootDirectory } from "../architecture/files.ts";
 
 /** Logs in with the single-use URL that the host printed, and connects a client. */
-export async function clientAt(address: string): Promise<LabClient> {
+export async function connectClient(address: string): Promise<LabClient> {
 	const url = new URL(address);
 	const { headers } = await fetch(url, { redirect: "manual" });
 	const cookie = String(headers.get("set-cookie")).split(";")[0] ?? "";
@@ -35,24 +35,24 @@ export interface HostProcess {
 export interface HostOptions {
 	readonly library: string;
 	/** Shell commands to run before the host starts, such as limits and mounts. */
-	readonly first?: string;
+	readonly setupScript?: string;
 	/** A command that wraps the shell, such as `unshare --mount`. */
-	readonly within?: readonly string[];
+	readonly wrapper?: readonly string[];
 }
 
 const running: ChildProcess[] = [];
 
 /** Starts the built web host and connects a client. */
-export async function startHost({ library, first = "", within = [] }: HostOptions): Promise<HostProcess> {
+export async function startHost({ library, setupScript = "", wrapper = [] }: HostOptions): Promise<HostProcess> {
 	const { DISPLAY: _, WAYLAND_DISPLAY: __, ...env } = process.env;
-	const [program = "", ...args] = [...within, "bash", "-ec", `${first}\nexec "$0" "$1"`, process.execPath, join(rootDirectory, "out/main/web.js")];
+	const [program = "", ...args] = [...wrapper, "bash", "-ec", `${setupScript}\nexec "$0" "$1"`, process.execPath, join(rootDirectory, "out/main/web.js")];
 	const child = spawn(program, args, { env: { ...env, QUORATE_LIBRARY: library }, stdio: ["ignore", "pipe", "ignore"] });
 	running.push(child);
 	const ended = new Promise<number | null>((resolve) => child.once("exit", resolve));
 	const address = new Promise<string>((resolve) => child.stdout?.setEncoding("utf8").once("data", (line: string) => resolve(line.trim())));
 	const earlyExit = ended.then((code) => Promise.reject(new Error(`the host exited with ${code} before printing its URL`)));
 	earlyExit.catch(() => {}); // The host normally exits long after the race below is settled.
-	return { client: await clientAt(await Promise.race([address, earlyExit])), child, ended };
+	return { client: await connectClient(await Promise.race([address, earlyExit])), child, ended };
 }
 
 /** Kills all hosts that tests have started. */

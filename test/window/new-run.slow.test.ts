@@ -1,12 +1,12 @@
 /** The new-run dialog shows the effective parameters, and the run uses them. */
 import { expect, test } from "vitest";
-import { holdWindow } from "../e2e/window-fixture.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
 
-const { hand } = holdWindow();
+const { driver } = setUpWindow();
 
 test("values set by the variant or the user are marked, used, and kept for another seed", async () => {
-	await hand.choose("front-door");
-	const dialog = hand.page.getByRole("dialog");
+	await driver.selectLab("front-door");
+	const dialog = driver.page.getByRole("dialog");
 	const rate = dialog.getByLabel("Visitors per second (mean)");
 	const servers = dialog.getByLabel("Web servers", { exact: true });
 	await dialog.getByLabel("Variant").selectOption("no-admission");
@@ -14,13 +14,13 @@ test("values set by the variant or the user are marked, used, and kept for anoth
 	await dialog.getByText("Set by the variant. In the lab: 500").waitFor();
 	await servers.fill("4");
 	await dialog.getByText("Changed from 5").waitFor();
-	expect(await hand.axe()).toEqual([]);
-	await hand.button("Start paused").click();
-	await hand.page.locator(".lab").waitFor();
-	await hand.row("web-4").waitFor();
-	expect(await hand.row("web-5").count()).toBe(0);
+	expect(await driver.axe()).toEqual([]);
+	await driver.button("Start paused").click();
+	await driver.page.locator(".lab").waitFor();
+	await driver.row("web-4").waitFor();
+	expect(await driver.row("web-5").count()).toBe(0);
 
-	await hand.button("Run again with another seed…").click();
+	await driver.button("Run again with another seed…").click();
 	await dialog.getByText("Changed from 5").waitFor();
 	expect([await servers.inputValue(), await rate.inputValue(), await dialog.getByLabel("Seed").inputValue()]).toEqual(["4", "1000", "43"]);
 });

@@ -1,9 +1,9 @@
 /** Notices: their placement, lifetime and keyboard access. Also covers which control gets the Space key. */
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
-import { holdWindow } from "../e2e/window-fixture.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
 
-const { hand } = holdWindow();
+const { driver } = setUpWindow();
 
 const invalidFile = { name: "milk.txt", bytes: new TextEncoder().encode("milk") };
 
@@ -36,67 +36,71 @@ async function coveredBy(element: Locator, others: readonly string[]): Promise<r
 const protectedSelectors = [".topology .legend", ".stage-body", ".rail", ".transport", ".side", ".lab-head"];
 
 test("a note and a warning cover nothing on the run screen, and are dismissed by keyboard", async () => {
-	await hand.start("front-door", "Start paused");
-	await hand.command("crash web-3");
-	const note = hand.page.locator(".notice", { hasText: "crash web-3" });
+	await driver.start("front-door", "Start paused");
+	await driver.command("crash web-3");
+	const note = driver.page.locator(".notice", { hasText: "crash web-3" });
 	expect(await coveredBy(note, protectedSelectors)).toEqual([]);
-	await hand.drop(invalidFile, ".stage");
-	const warning = hand.page.locator(".notice.warning", { hasText: "“milk.txt” is not a Quorate session file." });
+	await driver.drop(invalidFile, ".stage");
+	const warning = driver.page.locator(".notice.warning", { hasText: "“milk.txt” is not a Quorate session file." });
 	await warning.waitFor();
 	expect(await coveredBy(warning, protectedSelectors)).toEqual([]);
 	expect(await warning.locator("xpath=ancestor::*[@role='status']").count()).toBe(1);
-	expect(await hand.axe()).toEqual([]);
-	await hand.page.locator(".stage").focus();
-	await hand.tabTo("Dismiss");
-	await hand.keyboard.press("Enter");
+	expect(await driver.axe()).toEqual([]);
+	await driver.page.locator(".stage").focus();
+	await driver.tabTo("Dismiss");
+	await driver.keyboard.press("Enter");
 	await note.waitFor({ state: "detached" });
-	await hand.tabTo("Dismiss");
-	await hand.keyboard.press("Escape");
+	await driver.tabTo("Dismiss");
+	await driver.keyboard.press("Escape");
 	await warning.waitFor({ state: "detached" });
 	// No focused control captures the Space key.
-	await hand.keyboard.press("Space");
-	await hand.button("Pause").waitFor();
+	await driver.keyboard.press("Space");
+	await driver.button("Pause").waitFor();
 });
 
 test("an error from a dialog's action is shown inside the dialog", async () => {
-	await hand.choose("front-door");
-	const dialog = hand.page.getByRole("dialog", { name: "Load balancing" });
+	await driver.selectLab("front-door");
+	const dialog = driver.page.getByRole("dialog", { name: "Load balancing" });
 	await dialog.getByLabel("Web servers", { exact: true }).fill("0");
-	await hand.button("Start").click();
+	await driver.button("Start").click();
 	const fault = dialog.locator("[role=status] .notice.fault");
 	await fault.waitFor();
 	expect(await coveredBy(fault, [".dialog-head", ".new-run"])).toEqual([]);
-	expect(await hand.axe()).toEqual([]);
-	expect(await hand.page.locator(".notice").count()).toBe(1);
+	expect(await driver.axe()).toEqual([]);
+	expect(await driver.page.locator(".notice").count()).toBe(1);
 	await fault.getByRole("button", { name: "Dismiss" }).press("Enter");
 	await fault.waitFor({ state: "detached" });
 	await dialog.waitFor();
 	// Correcting the input clears the error without dismissing it.
-	await hand.button("Start").click();
+	await driver.button("Start").click();
 	await fault.waitFor();
 	await dialog.getByLabel("Web servers", { exact: true }).fill("5");
-	await hand.button("Start paused").click();
-	await hand.page.locator(".lab").waitFor();
-	expect(await hand.page.locator(".notice").count()).toBe(0);
+	await driver.button("Start paused").click();
+	await driver.page.locator(".lab").waitFor();
+	expect(await driver.page.locator(".notice").count()).toBe(0);
 });
 
 test("a warning covers nothing on the start page", async () => {
-	await hand.toLabs();
-	await hand.page.locator(".card").first().waitFor();
-	await hand.drop(invalidFile, "main");
-	const warning = hand.page.locator(".notice.warning");
+	await driver.toLabs();
+	await driver.page.locator(".card").first().waitFor();
+	await driver.drop(invalidFile, "main");
+	const warning = driver.page.locator(".notice.warning");
 	await warning.waitFor();
 	expect(await coveredBy(warning, [".top-bar", ".section-head", ".topic-head", ".input", ".card", ".drop"])).toEqual([]);
 });
 
 test("a warning changes neither the stage's size nor its zoom", async () => {
-	await hand.start("front-door", "Start paused");
-	await hand.button("Zoom in").first().click();
-	await hand.button("Zoom in").first().click();
-	const measureStage = async (): Promise<unknown> => [await boxOf(hand.page.locator(".stage-body")), await hand.placeOf("web-1"), await hand.placeOf("crowd")];
+	await driver.start("front-door", "Start paused");
+	await driver.button("Zoom in").first().click();
+	await driver.button("Zoom in").first().click();
+	const measureStage = async (): Promise<unknown> => [
+		await boxOf(driver.page.locator(".stage-body")),
+		await driver.positionOf("web-1"),
+		await driver.positionOf("crowd"),
+	];
 	const before = await measureStage();
-	await hand.drop(invalidFile, ".stage");
-	const warning = hand.page.locator(".notice.warning");
+	await driver.drop(invalidFile, ".stage");
+	const warning = driver.page.locator(".notice.warning");
 	await warning.waitFor();
 	expect(await measureStage()).toEqual(before);
 	await warning.getByRole("button", { name: "Dismiss" }).click();
@@ -105,53 +109,53 @@ test("a warning changes neither the stage's size nor its zoom", async () => {
 });
 
 test("a note replaced by a newer one stays available and is dismissed separately", async () => {
-	await hand.start("front-door", "Start paused");
-	await hand.command("crash web-3");
-	await hand.page.locator(".note-line .notice", { hasText: "crash web-3" }).waitFor();
-	expect(await hand.page.locator(".note-more").count()).toBe(0);
-	await hand.command("crash web-4");
-	await hand.page.locator(".note-line .notice", { hasText: "crash web-4" }).waitFor();
-	const more = hand.button("1 earlier message");
+	await driver.start("front-door", "Start paused");
+	await driver.command("crash web-3");
+	await driver.page.locator(".note-line .notice", { hasText: "crash web-3" }).waitFor();
+	expect(await driver.page.locator(".note-more").count()).toBe(0);
+	await driver.command("crash web-4");
+	await driver.page.locator(".note-line .notice", { hasText: "crash web-4" }).waitFor();
+	const more = driver.button("1 earlier message");
 	await more.click();
-	const earlier = hand.page.locator(".told-rows .notice");
+	const earlier = driver.page.locator(".told-rows .notice");
 	await earlier.waitFor();
 	expect(await earlier.allInnerTexts()).toEqual(["crash web-3"]);
 	expect(await coveredBy(earlier, protectedSelectors)).toEqual([]);
-	expect(await hand.axe()).toEqual([]);
+	expect(await driver.axe()).toEqual([]);
 	expect(await more.getAttribute("aria-expanded")).toBe("true");
-	expect(await hand.page.locator(".note-line .notice").innerText()).toBe("crash web-4");
+	expect(await driver.page.locator(".note-line .notice").innerText()).toBe("crash web-4");
 	await earlier.getByRole("button", { name: "Dismiss" }).click();
 	await earlier.waitFor({ state: "detached" });
 	await more.waitFor({ state: "detached" });
 });
 
 test("the run-ended notice disappears on continuing or on leaving the screen", async () => {
-	await hand.start("front-door", "Start paused");
-	const ended = hand.page.locator(".notice", { hasText: "Run ended." });
-	await hand.button("End run").click();
+	await driver.start("front-door", "Start paused");
+	const ended = driver.page.locator(".notice", { hasText: "Run ended." });
+	await driver.button("End run").click();
 	await ended.waitFor();
-	await hand.button("Continue").click();
-	await hand.page.locator(".notice", { hasText: "The run continues." }).waitFor();
-	await hand.button("End run").waitFor();
+	await driver.button("Continue").click();
+	await driver.page.locator(".notice", { hasText: "The run continues." }).waitFor();
+	await driver.button("End run").waitFor();
 	await ended.waitFor({ state: "detached" });
-	await hand.home();
-	await hand.page.locator(".labs-page").waitFor();
-	await hand.page.locator(".notice").first().waitFor({ state: "detached" });
+	await driver.home();
+	await driver.page.locator(".labs-page").waitFor();
+	await driver.page.locator(".notice").first().waitFor({ state: "detached" });
 });
 
 test("Space plays after clicking a button, but activates a button focused by keyboard", async () => {
-	await hand.start("front-door", "Start paused");
+	await driver.start("front-door", "Start paused");
 	for (const name of ["Topology", "Zoom in", "Timeline", "Next event"]) {
-		await hand.button(name).first().click();
-		await hand.keyboard.press("Space");
-		await hand.button("Pause").waitFor();
-		await hand.keyboard.press("Space");
-		await hand.button("Play").waitFor();
+		await driver.button(name).first().click();
+		await driver.keyboard.press("Space");
+		await driver.button("Pause").waitFor();
+		await driver.keyboard.press("Space");
+		await driver.button("Play").waitFor();
 	}
-	await hand.tabTo("Topology");
-	await hand.keyboard.press("Space");
-	await hand.page.locator(".tool[aria-pressed=true]", { hasText: "Topology" }).waitFor();
-	await hand.keyboard.press("Space");
-	expect(await hand.button("Play").count()).toBe(1);
-	expect(await hand.page.locator("button:focus-visible").textContent()).toContain("Topology");
+	await driver.tabTo("Topology");
+	await driver.keyboard.press("Space");
+	await driver.page.locator(".tool[aria-pressed=true]", { hasText: "Topology" }).waitFor();
+	await driver.keyboard.press("Space");
+	expect(await driver.button("Play").count()).toBe(1);
+	expect(await driver.page.locator("button:focus-visible").textContent()).toContain("Topology");
 });

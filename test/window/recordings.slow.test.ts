@@ -3,10 +3,10 @@ import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
-import { holdWindow } from "../e2e/window-fixture.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
 import { record } from "../support/command-line.ts";
 
-const { hand } = holdWindow({
+const { driver } = setUpWindow({
 	async prepare({ library }) {
 		for (const [name, seed, until] of [
 			["first", "1", "3s"],
@@ -20,111 +20,111 @@ const { hand } = holdWindow({
 	},
 });
 beforeEach(async () => {
-	await hand.openSession("first");
-	await hand.rowIn("web-1", "up");
+	await driver.openSession("first");
+	await driver.waitForRowState("web-1", "up");
 });
 
 test("a recording plays to its end, pauses, and shows the state at each time", async () => {
-	await hand.page.getByText("Replay", { exact: true }).waitFor();
-	await hand.keyboard.press("Home");
-	await hand.clock.filter({ hasText: /^00:00\.000000$/ }).waitFor();
-	await hand.page.locator(".speed input").fill("0");
-	await hand.keyboard.press("Escape");
-	expect(await hand.page.locator(".speed output").textContent()).toBe("0.01×");
-	await hand.button("Play").click();
-	await hand.clock.filter({ hasNotText: /^00:00\.000000$/ }).waitFor();
-	await hand.button("Pause").click();
-	await hand.button("Play").waitFor();
+	await driver.page.getByText("Replay", { exact: true }).waitFor();
+	await driver.keyboard.press("Home");
+	await driver.clock.filter({ hasText: /^00:00\.000000$/ }).waitFor();
+	await driver.page.locator(".speed input").fill("0");
+	await driver.keyboard.press("Escape");
+	expect(await driver.page.locator(".speed output").textContent()).toBe("0.01×");
+	await driver.button("Play").click();
+	await driver.clock.filter({ hasNotText: /^00:00\.000000$/ }).waitFor();
+	await driver.button("Pause").click();
+	await driver.button("Play").waitFor();
 	// At 0.01× the crash is still far away, even on a slow computer.
-	await hand.rowIn("web-2", "up");
+	await driver.waitForRowState("web-2", "up");
 	// Seek to 10 ms before the crash. At this speed the state changes during playback, three minutes before the end.
-	await hand.page.getByRole("slider", { name: "Time in the run" }).fill("990000");
-	await hand.clock.filter({ hasText: /^00:00\.990000$/ }).waitFor();
-	await hand.page.getByRole("slider", { name: "Time in the run" }).blur();
-	await hand.button("Play").click();
-	await hand.rowIn("web-2", "down");
-	await hand.button("Pause").click();
-	await hand.button("Play").waitFor();
-	expect(await hand.clock.textContent()).toMatch(/^00:0[12]\./);
-	const pausedClock = await hand.clock.textContent();
-	for (let presses = 0; presses < 30; presses++) await hand.keyboard.press(">");
-	expect(await hand.page.locator(".speed output").textContent()).toBe("max");
-	expect(await hand.clock.textContent()).toBe(pausedClock);
-	await hand.button("Play").click();
-	await hand.clock.filter({ hasText: /^00:03\.000000$/ }).waitFor();
-	await hand.rowIn("web-2", "down");
-	await hand.button("Play").waitFor();
+	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("990000");
+	await driver.clock.filter({ hasText: /^00:00\.990000$/ }).waitFor();
+	await driver.page.getByRole("slider", { name: "Time in the run" }).blur();
+	await driver.button("Play").click();
+	await driver.waitForRowState("web-2", "down");
+	await driver.button("Pause").click();
+	await driver.button("Play").waitFor();
+	expect(await driver.clock.textContent()).toMatch(/^00:0[12]\./);
+	const pausedClock = await driver.clock.textContent();
+	for (let presses = 0; presses < 30; presses++) await driver.keyboard.press(">");
+	expect(await driver.page.locator(".speed output").textContent()).toBe("max");
+	expect(await driver.clock.textContent()).toBe(pausedClock);
+	await driver.button("Play").click();
+	await driver.clock.filter({ hasText: /^00:03\.000000$/ }).waitFor();
+	await driver.waitForRowState("web-2", "down");
+	await driver.button("Play").waitFor();
 });
 
 async function compareWith(name: string): Promise<void> {
-	await hand.keyboard.press("5");
-	await hand.page
-		.locator(".other-sessions li", { has: hand.page.getByText(name, { exact: true }) })
+	await driver.keyboard.press("5");
+	await driver.page
+		.locator(".other-sessions li", { has: driver.page.getByText(name, { exact: true }) })
 		.getByRole("button", { name: "Show side by side" })
 		.click();
-	await hand.page.getByRole("region", { name: /^Other branch: main branch/ }).waitFor();
+	await driver.page.getByRole("region", { name: /^Other branch: main branch/ }).waitFor();
 }
 
 test("a compared session shows its end time only while the viewed time is past it", async () => {
 	await compareWith("short");
-	await hand.keyboard.press("End");
-	await hand.clock.filter({ hasText: /^00:03\.000000$/ }).waitFor();
-	const endedLabel = hand.page
+	await driver.keyboard.press("End");
+	await driver.clock.filter({ hasText: /^00:03\.000000$/ }).waitFor();
+	const endedLabel = driver.page
 		.getByRole("region", { name: /^Other branch/ })
 		.locator("header")
 		.getByText("ended at 00:02.000", { exact: true });
 	await endedLabel.waitFor();
-	expect(await hand.page.getByText(/^ended at/).count()).toBe(1);
-	expect(await hand.axe()).toEqual([]);
-	await hand.page.getByRole("slider", { name: "Time in the run" }).fill("1500000");
-	await hand.clock.filter({ hasText: /^00:01\.5/ }).waitFor();
+	expect(await driver.page.getByText(/^ended at/).count()).toBe(1);
+	expect(await driver.axe()).toEqual([]);
+	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("1500000");
+	await driver.clock.filter({ hasText: /^00:01\.5/ }).waitFor();
 	await endedLabel.waitFor({ state: "detached" });
 });
 
 test("comparison finds the first differing event, and none against a copy", async () => {
 	await compareWith("second");
-	const comparisonResult = hand.page.locator(".beside-verdict");
+	const comparisonResult = driver.page.locator(".beside-verdict");
 	await comparisonResult.getByText(/^The first [1-9][\d,]* events? are the same\. Then:$/).waitFor();
 	const [thisBranch, otherBranch] = [
-		hand.page.getByRole("region", { name: "This branch: main branch · seed 1" }),
-		hand.page.getByRole("region", { name: "Other branch: main branch · seed 2" }),
+		driver.page.getByRole("region", { name: "This branch: main branch · seed 1" }),
+		driver.page.getByRole("region", { name: "Other branch: main branch · seed 2" }),
 	];
 	const texts = [await thisBranch.locator(".beside-event").textContent(), await otherBranch.locator(".beside-event").textContent()];
 	expect(texts[0]).toMatch(/^◆ ./);
 	expect(texts[1]).toMatch(/^◆ ./);
-	await hand.keyboard.press("End");
-	await hand.clock.filter({ hasText: /^00:03\.000000$/ }).waitFor();
-	await hand.button("Go to first difference").click();
-	await hand.clock.filter({ hasNotText: /^00:03\.000000$/ }).waitFor();
-	expect(await hand.axe()).toEqual([]);
-	await hand.button("Close comparison").click();
+	await driver.keyboard.press("End");
+	await driver.clock.filter({ hasText: /^00:03\.000000$/ }).waitFor();
+	await driver.button("Go to first difference").click();
+	await driver.clock.filter({ hasNotText: /^00:03\.000000$/ }).waitFor();
+	expect(await driver.axe()).toEqual([]);
+	await driver.button("Close comparison").click();
 	await otherBranch.waitFor({ state: "detached" });
 	await compareWith("same");
 	await comparisonResult.getByText("No differences").waitFor();
 });
 
 test("events are searched by node, kind and text; an invalid query shows an error without emptying the list", async () => {
-	await hand.keyboard.press("End");
-	await hand.keyboard.press("Control+f");
-	const field = hand.page.locator("#event-search");
-	const bar = hand.page.locator(".events-bar");
+	await driver.keyboard.press("End");
+	await driver.keyboard.press("Control+f");
+	const field = driver.page.locator("#event-search");
+	const bar = driver.page.locator(".events-bar");
 	await bar.filter({ hasText: /[\d,]+ events$/ }).waitFor();
-	await hand.keyboard.type("node=web-3 kind=message text~/http\\.request/");
+	await driver.keyboard.type("node=web-3 kind=message text~/http\\.request/");
 	await bar.filter({ hasText: /^([\d,]+ of [\d,]+ events match|first [\d,]+ matches)$/ }).waitFor();
-	const rows = hand.page.locator(".event-row");
+	const rows = driver.page.locator(".event-row");
 	await rows.first().waitFor();
 	await expect.poll(() => rows.filter({ hasNotText: "web-3" }).count(), eventually).toBe(0);
 	expect(await rows.filter({ hasNotText: "http.request" }).count()).toBe(0);
 	await field.fill("node=web-3 kind=message text~/503/");
-	await hand.page.getByText("No matching events").waitFor();
+	await driver.page.getByText("No matching events").waitFor();
 	await field.fill("text~/(/");
-	await hand.page.locator(".search-said").waitFor();
+	await driver.page.locator(".search-said").waitFor();
 	await rows.first().waitFor();
 });
 
 test("chart tables are plausible: p50 at most p99, load from 0 to 1, losses only after the crash", async () => {
-	await hand.keyboard.press("6");
-	const chart = (title: string) => hand.page.locator(".chart", { has: hand.page.getByRole("heading", { name: title }) });
+	await driver.keyboard.press("6");
+	const chart = (title: string) => driver.page.locator(".chart", { has: driver.page.getByRole("heading", { name: title }) });
 	const tableOf = async (title: string): Promise<readonly (readonly number[])[]> => {
 		await chart(title).getByText("Show as table").click();
 		const rows = chart(title).locator("tbody tr");

@@ -1,52 +1,52 @@
 /** The requests view: recent requests ordered by latest, slowest or failed, and the waterfall of one request. */
 import { expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
-import { holdWindow } from "../e2e/window-fixture.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
 
-const { hand } = holdWindow();
+const { driver } = setUpWindow();
 
-const rows = () => hand.page.locator(".request");
+const rows = () => driver.page.locator(".request");
 /** The rows' durations; Infinity for unfinished requests. */
 const durationsMs = async (): Promise<readonly number[]> =>
 	(await rows().locator(".number").allTextContents()).map((text) =>
 		text === "not finished" ? Number.POSITIVE_INFINITY : Number(/^([\d.]+) ms$/.exec(text)?.[1]),
 	);
 
-const summary = () => hand.page.locator(".request-head p");
+const summary = () => driver.page.locator(".request-head p");
 
 test("the latest requests are listed, and selecting one shows its waterfall", async () => {
-	await hand.start("front-door", "Start paused");
-	await hand.goOnTo("2s");
-	await hand.button("Requests").click();
+	await driver.start("front-door", "Start paused");
+	await driver.runUntil("2s");
+	await driver.button("Requests").click();
 	await summary()
 		.filter({ hasText: /^[\d,]{3,} requests started in the 2 s before this time\. The list shows 200\.$/ })
 		.waitFor();
 	const finished = rows().filter({ hasText: " ms" }).first();
 	const durationText = (await finished.locator(".number").textContent()) ?? "nothing";
 	await finished.click();
-	const waterfall = hand.page.locator(".waterfall");
+	const waterfall = driver.page.locator(".waterfall");
 	await waterfall.locator(".span-time", { hasText: durationText }).first().waitFor();
 	for (const spanLabel of ["crowd \u2192 balancer", /^balancer \u2192 web-\d$/, /^web-\d$/, /^web-\d \u2192 balancer$/, "balancer \u2192 crowd"])
 		await waterfall.locator(".span strong", { hasText: spanLabel }).first().waitFor();
 	await waterfall.locator(".span-bar").first().click();
-	await hand.page.locator(".inspect-event").waitFor();
-	expect(await hand.axe()).toEqual([]);
+	await driver.page.locator(".inspect-event").waitFor();
+	expect(await driver.axe()).toEqual([]);
 });
 
 test("requests are sorted by duration or filtered to failures", async () => {
-	await hand.command("crash web-*");
-	await hand.goOnTo("2500ms");
-	await hand.button("Slowest").click();
+	await driver.command("crash web-*");
+	await driver.runUntil("2500ms");
+	await driver.button("Slowest").click();
 	const isSorted = async (): Promise<boolean> => {
 		const durations = await durationsMs();
 		return durations.length === 200 && durations.every((ms, i) => i === 0 || ms <= (durations[i - 1] ?? 0));
 	};
 	await expect.poll(isSorted, eventually).toBe(true);
-	await hand.button("Failed").click();
+	await driver.button("Failed").click();
 	await summary()
 		.filter({ hasText: /^\d+ failed requests? started in the 2 s before this time/ })
 		.waitFor();
-	const failed = hand.page.locator(".request svg[aria-label=error]");
+	const failed = driver.page.locator(".request svg[aria-label=error]");
 	await expect.poll(async () => [await rows().count(), await failed.count()], eventually).toEqual([await rows().count(), await rows().count()]);
 	expect(await failed.count()).toBeGreaterThan(0);
 });

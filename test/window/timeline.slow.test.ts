@@ -1,79 +1,79 @@
 /** The timeline: arranging lanes by mouse and keyboard, and the text alternative of the viewed time in each time base. */
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
-import { holdWindow } from "../e2e/window-fixture.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
 
-const { hand } = holdWindow();
+const { driver } = setUpWindow();
 
-const laneLabels = (): Locator => hand.page.locator(".lane-list li label");
+const laneLabels = (): Locator => driver.page.locator(".lane-list li label");
 
 async function openLaneList(): Promise<readonly string[]> {
-	await hand.button("Lanes").click();
+	await driver.button("Lanes").click();
 	await laneLabels().first().waitFor();
 	return (await laneLabels().allTextContents()).map((name) => name.trim());
 }
 
 test("lanes are moved and hidden by keyboard in a list that stays open, and moved by dragging", async () => {
-	await hand.start("front-door", "Start paused");
-	await hand.keyboard.press("3");
+	await driver.start("front-door", "Start paused");
+	await driver.keyboard.press("3");
 	expect((await openLaneList()).slice(0, 3)).toEqual(["crowd", "balancer", "web-1"]);
-	await hand.button("Move crowd down").focus();
-	await hand.keyboard.press("Enter");
+	await driver.button("Move crowd down").focus();
+	await driver.keyboard.press("Enter");
 	await laneLabels().first().getByText("balancer").waitFor();
 	// The focus follows the lane, so the same key moves it again.
-	await hand.keyboard.press("Enter");
+	await driver.keyboard.press("Enter");
 	await laneLabels().first().waitFor();
-	await hand.page.waitForFunction(`document.querySelectorAll(".lane-list li label")[2]?.textContent.trim() === "crowd"`);
-	await hand.page.getByRole("checkbox", { name: "web-2", exact: true }).focus();
-	await hand.keyboard.press(" ");
-	await hand.button("1 hidden").waitFor();
-	await hand.button("Show all lanes").click();
-	await hand.button("Lanes").waitFor();
-	await hand.keyboard.press("Escape");
-	const box = await hand.page.locator(".timeline-canvas").boundingBox();
+	await driver.page.waitForFunction(`document.querySelectorAll(".lane-list li label")[2]?.textContent.trim() === "crowd"`);
+	await driver.page.getByRole("checkbox", { name: "web-2", exact: true }).focus();
+	await driver.keyboard.press(" ");
+	await driver.button("1 hidden").waitFor();
+	await driver.button("Show all lanes").click();
+	await driver.button("Lanes").waitFor();
+	await driver.keyboard.press("Escape");
+	const box = await driver.page.locator(".timeline-canvas").boundingBox();
 	if (box === null) throw new Error("the timeline is not visible");
 	const laneAt = (row: number): number => box.y + 24 + ((box.height - 24) / 7) * (row + 0.5);
-	const { mouse } = hand.page;
+	const { mouse } = driver.page;
 	await mouse.move(box.x + 50, laneAt(0));
 	await mouse.down();
 	await mouse.move(box.x + 50, laneAt(1), { steps: 4 });
 	await mouse.move(box.x + 50, laneAt(3), { steps: 6 });
 	await mouse.up();
-	await hand.page.getByText("balancer is lane 4 of 7").waitFor();
+	await driver.page.getByText("balancer is lane 4 of 7").waitFor();
 	expect((await openLaneList()).slice(0, 4)).toEqual(["web-1", "crowd", "web-2", "balancer"]);
 });
 
 test("lanes below the fold are counted, and reached by keys, wheel and a button", async () => {
-	await hand.start("gossip", "Start paused");
-	await hand.keyboard.press("3");
-	const [above, below] = ["above", "below"].map((side) => hand.page.getByRole("button", { name: new RegExp(`^\\d+ more lanes ${side}$`) })) as [
+	await driver.start("gossip", "Start paused");
+	await driver.keyboard.press("3");
+	const [above, below] = ["above", "below"].map((side) => driver.page.getByRole("button", { name: new RegExp(`^\\d+ more lanes ${side}$`) })) as [
 		Locator,
 		Locator,
 	];
 	await below.waitFor();
-	await hand.page.locator(".timeline-canvas").focus();
-	await hand.keyboard.press("PageDown");
+	await driver.page.locator(".timeline-canvas").focus();
+	await driver.keyboard.press("PageDown");
 	await above.waitFor();
 	await above.click();
 	await below.waitFor();
-	await hand.page.locator(".timeline-canvas").hover({ position: { x: 40, y: 120 } });
-	await hand.page.mouse.wheel(0, 2_000);
+	await driver.page.locator(".timeline-canvas").hover({ position: { x: 40, y: 120 } });
+	await driver.page.mouse.wheel(0, 2_000);
 	await above.waitFor();
 	expect(await below.count()).toBe(0);
 });
 
 test("the viewed time is described per node clock, or as a consistent cut in causal order", async () => {
-	await hand.start("which-came-first", "Start paused");
-	await hand.keyboard.press("3");
-	for (let step = 0; step < 40; step++) await hand.keyboard.press(".");
-	await hand.orderBy("node clocks");
-	await hand.page.getByText(/^Clocks at simulation time 00:0\d\.\d{3}: A -?[\d.]+ \S+, B -?[\d.]+ \S+, C -?[\d.]+ \S+\.$/).waitFor({ state: "attached" });
-	await hand.orderBy("Lamport time");
-	await hand.page
+	await driver.start("which-came-first", "Start paused");
+	await driver.keyboard.press("3");
+	for (let step = 0; step < 40; step++) await driver.keyboard.press(".");
+	await driver.orderBy("node clocks");
+	await driver.page.getByText(/^Clocks at simulation time 00:0\d\.\d{3}: A -?[\d.]+ \S+, B -?[\d.]+ \S+, C -?[\d.]+ \S+\.$/).waitFor({ state: "attached" });
+	await driver.orderBy("Lamport time");
+	await driver.page
 		.getByText(/^Consistent cut at 00:0\d\.\d{3}: .*\b[ABC] after L\d+.*\. All causes of an event before the cut are before it, too\.$/)
 		.waitFor({ state: "attached" });
-	await hand.orderBy("vector clocks");
-	await hand.page.getByText(/^Consistent cut at 00:0\d\.\d{3}: .*\b[ABC] after Σ\d+/).waitFor({ state: "attached" });
-	await hand.orderBy("simulation time");
-	await hand.page.getByText(/^Consistent cut at/).waitFor({ state: "detached" });
+	await driver.orderBy("vector clocks");
+	await driver.page.getByText(/^Consistent cut at 00:0\d\.\d{3}: .*\b[ABC] after Σ\d+/).waitFor({ state: "attached" });
+	await driver.orderBy("simulation time");
+	await driver.page.getByText(/^Consistent cut at/).waitFor({ state: "detached" });
 });

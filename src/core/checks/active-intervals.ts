@@ -3,7 +3,7 @@
  * event-based bound opens or closes an interval on every occurrence; if both bounds use the same event, each occurrence opens one
  * fixed-length interval. Events logged at the same time but before the opening event are outside.
  */
-import { type Moment, momentEvents, type When } from "../../shared/check/check.ts";
+import { anchorEvents, type CheckInterval, type TimePoint } from "../../shared/check/check.ts";
 import { kindId, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { formatDurationUs } from "../../shared/units.ts";
@@ -24,8 +24,8 @@ class EventBound {
 	readonly offsetUs: number;
 	readonly #mask: NodeMask;
 
-	constructor(moment: Extract<Moment, { kind: "event" }>, plan: Plan) {
-		this.kindId = kindId(momentEvents[moment.word]);
+	constructor(moment: Extract<TimePoint, { kind: "event" }>, plan: Plan) {
+		this.kindId = kindId(anchorEvents[moment.word]);
 		this.offsetUs = moment.offsetUs;
 		this.#mask = new NodeMask(moment.nodes, plan.nodes.length);
 	}
@@ -35,24 +35,24 @@ class EventBound {
 	}
 }
 
-function fixedTimeUs(moment: Moment): number {
+function fixedTimeUs(moment: TimePoint): number {
 	return moment.kind === "at" ? moment.us : Number.POSITIVE_INFINITY;
 }
 
 /** `crash of web-3`, `cut`, `restart of any of 5 nodes`. */
-function describeEvent({ word, nodes }: Extract<Moment, { kind: "event" }>, plan: Plan): string {
+function describeEvent({ word, nodes }: Extract<TimePoint, { kind: "event" }>, plan: Plan): string {
 	if (nodes === null) return word;
 	if (nodes.length > namedNodesMax) return `${word} of any of ${nodes.length} nodes`;
 	return `${word} of ${nodes.map((node) => plan.nodes[node]?.name ?? "?").join(" or ")}`;
 }
 
-function describeBound(moment: Moment, plan: Plan): string {
+function describeBound(moment: TimePoint, plan: Plan): string {
 	if (moment.kind === "end") return "the end";
 	if (moment.kind === "at") return formatDurationUs(moment.us);
 	return moment.offsetUs === 0 ? describeEvent(moment, plan) : `${describeEvent(moment, plan)} + ${formatDurationUs(moment.offsetUs)}`;
 }
 
-function isSameEvent({ from, to }: When): boolean {
+function isSameEvent({ from, to }: CheckInterval): boolean {
 	if (from.kind !== "event" || to.kind !== "event" || from.word !== to.word) return false;
 	return from.nodes === null || (from.nodes.length === to.nodes?.length && from.nodes.every((node, index) => node === to.nodes?.[index]));
 }
@@ -68,10 +68,10 @@ export class ActiveIntervals {
 	#intervals: Interval[] = [];
 	#isOpen = false;
 	#hasOpeningEventOccurred = false;
-	readonly #when: When;
+	readonly #when: CheckInterval;
 	readonly #plan: Plan;
 
-	constructor(when: When, plan: Plan) {
+	constructor(when: CheckInterval, plan: Plan) {
 		this.#when = when;
 		this.#plan = plan;
 		this.#from = when.from.kind === "event" ? new EventBound(when.from, plan) : null;
@@ -111,7 +111,7 @@ export class ActiveIntervals {
 	}
 
 	/** Updates the intervals. Call for each watched event before the check counts it. */
-	note(words: Int32Array, start: number): void {
+	onEvent(words: Int32Array, start: number): void {
 		const atUs = readUs(words, start + recordAtWord);
 		const isFrom = this.#from?.matches(words, start) ?? false;
 		if (isFrom) this.#hasOpeningEventOccurred = true;
@@ -143,7 +143,7 @@ export class ActiveIntervals {
 	}
 
 	/** Whether the closed span overlaps any interval. */
-	touches(fromUs: number, toUs: number): boolean {
+	overlaps(fromUs: number, toUs: number): boolean {
 		return this.#intervals.some((interval) => toUs >= interval.fromUs && fromUs <= interval.toUs);
 	}
 
@@ -165,7 +165,7 @@ export class ActiveIntervals {
 	}
 
 	/** Explains why no interval has been active by `endUs`; empty if one has. */
-	gap(endUs: number): string {
+	inactiveReason(endUs: number): string {
 		if (this.#intervals.some(({ fromUs, toUs }) => fromUs <= endUs && fromUs <= toUs)) return "";
 		const { from, to } = this.#when;
 		if (from.kind !== "event") return `the run did not reach ${describeBound(from, this.#plan)}`;

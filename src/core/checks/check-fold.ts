@@ -48,26 +48,26 @@ export interface CheckFold extends EventObserver {
 }
 
 /** A fold's raw evaluation at `endUs`, from which `buildVerdict` derives the verdict. */
-export interface Finding {
+export interface Evaluation {
 	readonly endUs: number;
 	/** Whether the observed value satisfies the check. */
 	readonly holds: boolean;
 	/** Why there was no data to evaluate; empty if there was. */
-	readonly nothing: string;
+	readonly noDataReason: string;
 	/** No later event can change the outcome. */
-	readonly isSettled: boolean;
+	readonly isFinal: boolean;
 	readonly observed: string;
 	readonly evidence: readonly Evidence[];
 }
 
 /** A check that does not hold but still could is undecided until the lab's end time, and fails only then. */
-export function verdictOn({ id, expression }: Pick<CheckPlan, "id" | "expression">, plan: Plan, evaluation: Finding): CheckVerdict {
-	const { endUs, holds, nothing, isSettled, observed, evidence } = evaluation;
+export function buildVerdict({ id, expression }: Pick<CheckPlan, "id" | "expression">, plan: Plan, evaluation: Evaluation): CheckVerdict {
+	const { endUs, holds, noDataReason, isFinal, observed, evidence } = evaluation;
 	const labUntilUs = plan.labUntilUs ?? plan.untilUs;
-	const canStillPass = !holds && !isSettled && endUs < labUntilUs;
-	const reason = nothing !== "" ? nothing : canStillPass ? `the lab runs until ${formatDurationText(labUntilUs)}` : "";
+	const canStillPass = !holds && !isFinal && endUs < labUntilUs;
+	const reason = noDataReason !== "" ? noDataReason : canStillPass ? `the lab runs until ${formatDurationText(labUntilUs)}` : "";
 	const result = reason !== "" ? "undecided" : holds ? "passed" : "failed";
-	return { id, ok: result === "passed", result, reason, final: isSettled, expression, observed, evidence: result === "passed" ? [] : evidence };
+	return { id, ok: result === "passed", result, reason, final: isFinal, expression, observed, evidence: result === "passed" ? [] : evidence };
 }
 
 export const evidenceMax = 5;

@@ -20,11 +20,11 @@ import { UtilisationFold } from "./utilisation-fold.ts";
  * @throws QuorateError `check-invalid` (never for a compiled plan, whose checks are already validated)
  */
 export function createCheckFold(checkPlan: CheckPlan, plan: Plan, services: ServiceRegistry = new Map()): CheckFold {
-	return foldOf(parseCheck(checkPlan.expression, plan), checkPlan, plan, services);
+	return createFoldForCheck(parseCheck(checkPlan.expression, plan), checkPlan, plan, services);
 }
 
 /** Creates the fold for an already parsed check. */
-export function foldOf(check: Check, checkPlan: CheckPlan, plan: Plan, services: ServiceRegistry): CheckFold {
+export function createFoldForCheck(check: Check, checkPlan: CheckPlan, plan: Plan, services: ServiceRegistry): CheckFold {
 	const { subject } = check;
 	switch (subject.kind) {
 		case "invariant":

@@ -7,11 +7,11 @@ import type { CheckPlan, Plan } from "../../shared/plan.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import type { ServiceRegistry } from "../node-api.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
-import { type CheckFold, type CheckVerdict, EvidenceList, isLowerBound, isUpperBound, verdictOn } from "./check-fold.ts";
+import { buildVerdict, type CheckFold, type CheckVerdict, EvidenceList, isLowerBound, isUpperBound } from "./check-fold.ts";
+import { type CountPrecondition, countPrecondition } from "./count-precondition.ts";
 import { describeRecord } from "./evidence-text.ts";
 import { MatchedEvents } from "./matched-events.ts";
-import { type CountedSubject, matcherOf } from "./matchers.ts";
-import { type Occasion, occasionOf } from "./occasion.ts";
+import { type CountedSubject, createMatcher } from "./matchers.ts";
 
 export class CountFold implements CheckFold {
 	readonly id: string;
@@ -27,7 +27,7 @@ export class CountFold implements CheckFold {
 	readonly #evidenceFrom: number;
 	#count = 0;
 	/** Activity required for a count of 0 to be meaningful; null if none is required. */
-	readonly #precondition: Occasion | null;
+	readonly #precondition: CountPrecondition | null;
 	#preconditionCount = 0;
 
 	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: CountedSubject }, plan: Plan, services: ServiceRegistry) {
@@ -37,21 +37,21 @@ export class CountFold implements CheckFold {
 		this.#services = services;
 		this.#check = check;
 		this.#isRate = check.subject.kind === "throughput";
-		this.#events = new MatchedEvents(matcherOf(check.subject, plan, services), new ActiveIntervals(check.when, plan));
-		this.#precondition = occasionOf(check.subject, plan);
+		this.#events = new MatchedEvents(createMatcher(check.subject, plan, services), new ActiveIntervals(check.when, plan));
+		this.#precondition = countPrecondition(check.subject, plan);
 		this.kindIds = new Set([...this.#events.kindIds, ...(this.#precondition === null ? [] : [this.#precondition.kindId])]);
 		const isCountLimit = isUpperBound(check.operator) && !this.#isRate;
 		this.#evidenceFrom = isCountLimit ? (check.operator === "<" ? check.value : check.value + 1) : Number.POSITIVE_INFINITY;
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
-		if (this.#events.when.isResetBy(words, start)) {
+		if (this.#events.intervals.isResetBy(words, start)) {
 			this.#count = 0;
 			this.#preconditionCount = 0;
 			this.#evidence = new EvidenceList();
 		}
-		const atUs = this.#events.take(words, start);
-		if (this.#preconditionCount === 0 && this.#precondition?.isAt(words, start, this.#events.when)) this.#preconditionCount++;
+		const atUs = this.#events.accept(words, start);
+		if (this.#preconditionCount === 0 && this.#precondition?.isMetBy(words, start, this.#events.intervals)) this.#preconditionCount++;
 		if (atUs < 0) return;
 		this.#count++;
 		if (this.#count < this.#evidenceFrom || this.#evidence.isFull) return;
@@ -69,29 +69,31 @@ export class CountFold implements CheckFold {
 
 	/** Why there is no data: no interval was active, or the precondition was not met. Otherwise empty. */
 	#noDataReason(endUs: number): string {
-		const inactiveReason = this.#events.when.gap(endUs);
-		return inactiveReason !== "" || this.#count > 0 || this.#precondition === null || this.#preconditionCount > 0 ? inactiveReason : this.#precondition.missing;
+		const inactiveReason = this.#events.intervals.inactiveReason(endUs);
+		return inactiveReason !== "" || this.#count > 0 || this.#precondition === null || this.#preconditionCount > 0
+			? inactiveReason
+			: this.#precondition.unmetReason;
 	}
 
 	value(endUs: number): number {
-		const lengthUs = this.#isRate ? this.#events.when.lengthUs(endUs) : 0;
+		const lengthUs = this.#isRate ? this.#events.intervals.lengthUs(endUs) : 0;
 		return !this.#isRate ? this.#count : lengthUs === 0 ? 0 : (this.#count * usPerSecond) / lengthUs;
 	}
 
 	verdict(endUs: number): CheckVerdict {
 		const { operator, value } = this.#check;
-		const { when } = this.#events;
+		const { intervals } = this.#events;
 		const observedValue = this.value(endUs);
 		const holds = compare(observedValue, operator, value);
 		const isMonotonic = !this.#isRate && !this.#check.when.isLastOnly;
 		// For a monotonic count, an exceeded upper bound or a reached lower bound is final.
 		const isDecided =
 			isMonotonic && ((isUpperBound(operator) && !holds && this.#count > value - (operator === "<" ? 1 : 0)) || (isLowerBound(operator) && holds));
-		return verdictOn({ id: this.id, expression: this.#expression }, this.#plan, {
+		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			holds,
-			nothing: this.#noDataReason(endUs),
-			isSettled: isDecided || when.isOver(endUs),
+			noDataReason: this.#noDataReason(endUs),
+			isFinal: isDecided || intervals.isOver(endUs),
 			observed: this.#isRate ? `${Math.floor(observedValue * 100) / 100} per second` : String(this.#count),
 			evidence: [...this.#evidence.items],
 		});

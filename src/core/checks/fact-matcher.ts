@@ -1,6 +1,6 @@
 /** Matches facts by name, node and value fields. Decodes the body only if name and node match. */
 import type { FactFilter } from "../../shared/check/check.ts";
-import { fitsFields } from "../../shared/check/fact-fields.ts";
+import { matchesFields } from "../../shared/check/fact-fields.ts";
 import { bodyOf, kindId, offsetOf, recordNodeWord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { decodeOrNull } from "../../shared/projection/preview.ts";
@@ -16,6 +16,6 @@ export function factMatcher({ name, nodes, fields }: FactFilter, plan: Plan): Ma
 		matches: (words, start) =>
 			words[start + nameOffset] === name &&
 			mask.has(words[start + recordNodeWord] as number) &&
-			(fields.length === 0 || fitsFields(decodeOrNull(bodyOf(words, start)), fields)),
+			(fields.length === 0 || matchesFields(decodeOrNull(bodyOf(words, start)), fields)),
 	};
 }

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { frontPlan } from "../../../test/support/plans.ts";
 import { LogBuilder } from "../../../test/support/records.ts";
-import { readValueExpression } from "../../shared/check/value-expression.ts";
+import { parseValueExpression } from "../../shared/check/value-expression.ts";
 import type { PlainValue } from "../../shared/codec.ts";
 import type { CheckVerdict } from "./check-fold.ts";
 import { createCheckFold } from "./check-set.ts";
@@ -24,7 +24,7 @@ function verdict(expression: string, log: LogBuilder, endUs = 20 * second): Chec
 }
 
 function value(expression: string, log: LogBuilder, endUs = 20 * second): ReadValue {
-	const fold = new ValueFold(readValueExpression(expression, plan), plan, new Map());
+	const fold = new ValueFold(parseValueExpression(expression, plan), plan, new Map());
 	log.feed(fold);
 	return fold.read(endUs);
 }

@@ -7,7 +7,7 @@ import type { CheckPlan, Plan } from "../../shared/plan.ts";
 import { decodeOrNull } from "../../shared/projection/preview.ts";
 import { formatDurationText } from "../../shared/units.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
-import { type CheckFold, type CheckVerdict, type Evidence, verdictOn } from "./check-fold.ts";
+import { buildVerdict, type CheckFold, type CheckVerdict, type Evidence } from "./check-fold.ts";
 import { describeRecord } from "./evidence-text.ts";
 import { MatchedEvents } from "./matched-events.ts";
 import type { Matcher } from "./matcher.ts";
@@ -49,7 +49,7 @@ export class HiddenFaultFold implements CheckFold {
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
-		const atUs = this.#events.take(words, start);
+		const atUs = this.#events.accept(words, start);
 		if (atUs >= 0) this.#firstFault ??= { index, atUs, text: describeRecord(words, start, this.#plan) };
 	}
 
@@ -67,11 +67,11 @@ export class HiddenFaultFold implements CheckFold {
 	verdict(endUs: number): CheckVerdict {
 		const { operator, value } = this.#check;
 		const noDataReason = this.#firstFault === null ? "no hidden fault hit these nodes" : "";
-		return verdictOn({ id: this.id, expression: this.#expression }, this.#plan, {
+		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			holds: this.#firstFault !== null && compare(this.#firstFault.atUs, operator, value),
-			nothing: this.#events.when.gap(endUs) || noDataReason,
-			isSettled: this.#firstFault !== null || this.#events.when.isOver(endUs),
+			noDataReason: this.#events.intervals.inactiveReason(endUs) || noDataReason,
+			isFinal: this.#firstFault !== null || this.#events.intervals.isOver(endUs),
 			observed: this.#firstFault === null ? noDataReason : formatDurationText(this.#firstFault.atUs),
 			evidence: this.#firstFault === null ? [] : [this.#firstFault],
 		});

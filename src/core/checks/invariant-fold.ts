@@ -4,11 +4,11 @@
  */
 import { assert } from "../../shared/errors.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
-import { type InvariantVerdict, InvariantWatch } from "../invariants.ts";
+import { InvariantMonitor, type InvariantResult } from "../invariants.ts";
 import type { Invariant } from "../node-api.ts";
-import { type CheckFold, type CheckVerdict, verdictOn } from "./check-fold.ts";
+import { buildVerdict, type CheckFold, type CheckVerdict } from "./check-fold.ts";
 
-const unknownInvariantResult = { breach: null, undecided: "no service of this lab checks it" };
+const unknownInvariantResult = { violation: null, undecided: "no service of this lab checks it" };
 
 export class InvariantCheckFold implements CheckFold {
 	readonly id: string;
@@ -16,14 +16,14 @@ export class InvariantCheckFold implements CheckFold {
 	readonly #expression: string;
 	readonly #plan: Plan;
 	/** Null if no service of this lab defines the invariant. */
-	readonly #monitor: InvariantWatch | null;
+	readonly #monitor: InvariantMonitor | null;
 	#lastIndex = -1;
 
 	constructor({ id, expression }: CheckPlan, invariant: Invariant | undefined, plan: Plan) {
 		this.id = id;
 		this.#expression = expression;
 		this.#plan = plan;
-		this.#monitor = invariant === undefined ? null : new InvariantWatch(plan, [invariant]);
+		this.#monitor = invariant === undefined ? null : new InvariantMonitor(plan, [invariant]);
 		this.kindIds = this.#monitor?.kindIds ?? new Set();
 	}
 
@@ -56,14 +56,14 @@ export class InvariantCheckFold implements CheckFold {
 		return this.#toVerdict(this.#monitor?.verdictsAfter(index)[0] ?? unknownInvariantResult, false);
 	}
 
-	#toVerdict({ breach, undecided }: Pick<InvariantVerdict, "breach" | "undecided">, isOver: boolean): CheckVerdict {
-		const evidence = breach === null || breach.event < 0 ? [] : [{ index: breach.event, atUs: breach.atUs, text: breach.what }];
-		return verdictOn({ id: this.id, expression: this.#expression }, this.#plan, {
+	#toVerdict({ violation, undecided }: Pick<InvariantResult, "violation" | "undecided">, isOver: boolean): CheckVerdict {
+		const evidence = violation === null || violation.event < 0 ? [] : [{ index: violation.event, atUs: violation.atUs, text: violation.what }];
+		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs: this.#plan.untilUs,
-			holds: breach === null,
-			nothing: undecided,
-			isSettled: breach !== null || isOver || this.#monitor === null,
-			observed: breach?.what ?? (undecided === "" ? "no violation" : undecided),
+			holds: violation === null,
+			noDataReason: undecided,
+			isFinal: violation !== null || isOver || this.#monitor === null,
+			observed: violation?.what ?? (undecided === "" ? "no violation" : undecided),
 			evidence,
 		});
 	}

@@ -8,12 +8,12 @@ import type { Matcher } from "./matcher.ts";
 
 export class MatchedEvents {
 	readonly kindIds: ReadonlySet<number>;
-	readonly when: ActiveIntervals;
+	readonly intervals: ActiveIntervals;
 	readonly #matcher: Matcher;
 
 	constructor(matcher: Matcher, when: ActiveIntervals) {
 		this.#matcher = matcher;
-		this.when = when;
+		this.intervals = when;
 		this.kindIds = new Set([matcher.kindId, ...when.kindIds]);
 	}
 
@@ -21,15 +21,15 @@ export class MatchedEvents {
 	 * Call for every event of `kindIds`, in log order.
 	 * @returns the event's time, or -1 if the check ignores it
 	 */
-	take(words: Int32Array, start: number): number {
+	accept(words: Int32Array, start: number): number {
 		const kind = words[start] as number;
-		if (this.when.watches(kind)) this.when.note(words, start);
+		if (this.intervals.watches(kind)) this.intervals.onEvent(words, start);
 		if (kind !== this.#matcher.kindId || !this.#matcher.matches(words, start)) return -1;
 		const atUs = readUs(words, start + recordAtWord);
-		return this.when.contains(atUs) ? atUs : -1;
+		return this.intervals.contains(atUs) ? atUs : -1;
 	}
 
 	clone(): MatchedEvents {
-		return new MatchedEvents(this.#matcher, this.when.clone());
+		return new MatchedEvents(this.#matcher, this.intervals.clone());
 	}
 }

@@ -53,7 +53,7 @@ export function spanMatcher(kind: "spanStarted" | "spanFinished", subject: Named
 export type CountedSubject = Extract<Subject, { kind: "requests" | "delivered" | "dropped" | "errors" | "throughput" | "facts" | "count" | "programErrors" }>;
 
 /** @param services declare which exceptions are intentional (`stopsNode`) */
-export function matcherOf(subject: CountedSubject, plan: Plan, services: ServiceRegistry): Matcher {
+export function createMatcher(subject: CountedSubject, plan: Plan, services: ServiceRegistry): Matcher {
 	const nodeCount = plan.nodes.length;
 	switch (subject.kind) {
 		case "requests": {

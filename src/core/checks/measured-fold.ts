@@ -3,7 +3,7 @@ import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { offsetOf, readUs } from "../../shared/event-record.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
-import { type CheckFold, type CheckVerdict, type Evidence, EvidenceList, verdictOn } from "./check-fold.ts";
+import { buildVerdict, type CheckFold, type CheckVerdict, type Evidence, EvidenceList } from "./check-fold.ts";
 import { describeRecord } from "./evidence-text.ts";
 import { MatchedEvents } from "./matched-events.ts";
 import { namedMatcher } from "./matchers.ts";
@@ -35,7 +35,7 @@ export class MeasuredFold implements CheckFold {
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
-		const atUs = this.#events.take(words, start);
+		const atUs = this.#events.accept(words, start);
 		if (atUs < 0) return;
 		const value = readUs(words, start + valueOffset);
 		const isExtreme = this.#extreme === null || (this.#subject.extreme === "highest" ? value > this.#extreme : value < this.#extreme);
@@ -72,11 +72,11 @@ export class MeasuredFold implements CheckFold {
 		const holds = this.#extreme !== null && compare(this.#extreme, operator, value);
 		const noDataReason = this.#extreme === null ? `no ${this.#plan.names[this.#subject.name] ?? "number"} was reported` : "";
 		const evidence = this.#extremeEvidence === null ? [] : [this.#extremeEvidence];
-		return verdictOn({ id: this.id, expression: this.#expression }, this.#plan, {
+		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			holds,
-			nothing: this.#events.when.gap(endUs) || noDataReason,
-			isSettled: (this.#isLimit && !holds && this.#extreme !== null) || this.#events.when.isOver(endUs),
+			noDataReason: this.#events.intervals.inactiveReason(endUs) || noDataReason,
+			isFinal: (this.#isLimit && !holds && this.#extreme !== null) || this.#events.intervals.isOver(endUs),
 			observed: this.#extreme === null ? noDataReason : String(this.#extreme),
 			evidence: this.#isLimit ? [...this.#evidence.items] : evidence,
 		});

@@ -7,7 +7,7 @@ import { offsetOf, readUs } from "../../shared/event-record.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
 import { formatCount, formatDurationText } from "../../shared/units.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
-import { type CheckFold, type CheckVerdict, EvidenceList, isLowerBound, verdictOn } from "./check-fold.ts";
+import { buildVerdict, type CheckFold, type CheckVerdict, EvidenceList, isLowerBound } from "./check-fold.ts";
 import { describeRecord } from "./evidence-text.ts";
 import { Histogram } from "./histogram.ts";
 import { MatchedEvents } from "./matched-events.ts";
@@ -41,7 +41,7 @@ export class PercentileFold implements CheckFold {
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
-		const atUs = this.#events.take(words, start);
+		const atUs = this.#events.accept(words, start);
 		if (atUs < 0) return;
 		const durationUs = Math.max(0, atUs - readUs(words, start + startedOffset));
 		this.#histogram.add(durationUs);
@@ -106,11 +106,11 @@ export class PercentileFold implements CheckFold {
 		const name = this.#plan.names[this.#subject.name] ?? "span";
 		const holds = count > 0 && this.#holds();
 		const noDataReason = count === 0 ? `no ${name} was finished` : "";
-		return verdictOn({ id: this.id, expression: this.#expression }, this.#plan, {
+		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			holds,
-			nothing: this.#events.when.gap(endUs) || noDataReason,
-			isSettled: this.#isFinalFailure(holds) || this.#events.when.isOver(endUs),
+			noDataReason: this.#events.intervals.inactiveReason(endUs) || noDataReason,
+			isFinal: this.#isFinalFailure(holds) || this.#events.intervals.isOver(endUs),
 			observed: count === 0 ? noDataReason : `${formatDurationText(this.#histogram.atRank(this.#rank()))} (${formatCount(count, "span")})`,
 			evidence: [...this.#evidence.items],
 		});

@@ -4,13 +4,13 @@
  * its active intervals. Changes at the same time are applied atomically.
  */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
-import { fieldOf, fitsFields } from "../../shared/check/fact-fields.ts";
+import { fieldOf, matchesFields } from "../../shared/check/fact-fields.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../../shared/event-record.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
 import { decodeOrNull } from "../../shared/projection/preview.ts";
 import { formatDurationText } from "../../shared/units.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
-import { type CheckFold, type CheckVerdict, type Evidence, verdictOn } from "./check-fold.ts";
+import { buildVerdict, type CheckFold, type CheckVerdict, type Evidence } from "./check-fold.ts";
 import { describeRecord } from "./evidence-text.ts";
 import { NodeMask } from "./node-mask.ts";
 
@@ -63,7 +63,7 @@ export class StateFold implements CheckFold {
 			this.#sinceUs = atUs;
 		}
 		const kind = words[start + recordKindWord] as number;
-		if (this.#intervals.watches(kind)) this.#intervals.note(words, start);
+		if (this.#intervals.watches(kind)) this.#intervals.onEvent(words, start);
 		const node = words[start + recordNodeWord] as number;
 		const previousValue = this.value();
 		if (kind === nodeCrashed) this.#nodes.delete(node);
@@ -77,7 +77,7 @@ export class StateFold implements CheckFold {
 		const value = decodeOrNull(bodyOf(words, start));
 		this.#hasFacts = true;
 		this.#nodes.delete(node);
-		if (!fitsFields(value, subject.fields)) return;
+		if (!matchesFields(value, subject.fields)) return;
 		this.#nodes.add(node);
 		if (subject.kind === "nodes") return;
 		const field = fieldOf(value, subject.field) ?? null;
@@ -89,7 +89,7 @@ export class StateFold implements CheckFold {
 	}
 
 	/** Whether the current state satisfies the comparison. */
-	isTrue(): boolean {
+	holdsNow(): boolean {
 		const state = this.value();
 		return typeof state === "number" && compare(state, this.#check.operator, this.#check.value);
 	}
@@ -97,7 +97,7 @@ export class StateFold implements CheckFold {
 	/** The violation, if the current state fails the check at an active time between `#sinceUs` and `toUs`. */
 	#violationUntil(toUs: number): StateViolation | null {
 		const state = this.value();
-		if (state === null || this.isTrue() || !this.#intervals.touches(this.#sinceUs, toUs)) return null;
+		if (state === null || this.holdsNow() || !this.#intervals.overlaps(this.#sinceUs, toUs)) return null;
 		return { atUs: this.#sinceUs, state, evidence: this.#cause };
 	}
 
@@ -116,11 +116,11 @@ export class StateFold implements CheckFold {
 	verdict(endUs: number): CheckVerdict {
 		const violation = this.#violation ?? this.#violationUntil(Math.max(endUs, this.#sinceUs));
 		const noDataReason = this.#hasFacts ? "" : `no ${this.#plan.names[this.#check.subject.name] ?? "fact"} was published`;
-		return verdictOn({ id: this.id, expression: this.#expression }, this.#plan, {
+		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			holds: violation === null,
-			nothing: this.#intervals.gap(endUs) || noDataReason,
-			isSettled: violation !== null || this.#intervals.isOver(endUs),
+			noDataReason: this.#intervals.inactiveReason(endUs) || noDataReason,
+			isFinal: violation !== null || this.#intervals.isOver(endUs),
 			observed: violation === null ? String(this.value() ?? noDataReason) : `${violation.state} at ${formatDurationText(violation.atUs)}`,
 			evidence: violation?.evidence == null ? [] : [violation.evidence],
 		});

@@ -8,7 +8,7 @@ import type { CheckPlan, Plan } from "../../shared/plan.ts";
 import { formatDurationText } from "../../shared/units.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
 import { BusyWindow, type WindowSink, windowSteps } from "./busy-window.ts";
-import { type CheckFold, type CheckVerdict, type Evidence, evidenceMax, isUpperBound, verdictOn } from "./check-fold.ts";
+import { buildVerdict, type CheckFold, type CheckVerdict, type Evidence, evidenceMax, isUpperBound } from "./check-fold.ts";
 import { percentText } from "./evidence-text.ts";
 import { NodeMask } from "./node-mask.ts";
 
@@ -64,9 +64,9 @@ class NodeTracker implements WindowSink {
 	onWindow(lastStep: number, busyUs: number): void {
 		const toUs = (lastStep + 1) * this.#stepUs;
 		const ratio = busyUs / (this.#fold.overUs * this.#cores);
-		const isEvidence = toUs - this.#fold.overUs >= this.#evidenceEndUs && this.#fold.breaks(ratio);
+		const isEvidence = toUs - this.#fold.overUs >= this.#evidenceEndUs && this.#fold.isViolatedBy(ratio);
 		if (!isEvidence && ratio <= this.peak.ratio) return;
-		if (!this.#fold.counts(toUs)) return;
+		if (!this.#fold.isWindowActive(toUs)) return;
 		if (ratio > this.peak.ratio) {
 			this.peak.ratio = ratio;
 			this.peak.node = this.#node;
@@ -112,7 +112,7 @@ export class UtilisationFold implements CheckFold {
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
-		if (this.#intervals.watches(words[start] as number)) this.#intervals.note(words, start);
+		if (this.#intervals.watches(words[start] as number)) this.#intervals.onEvent(words, start);
 		if (words[start] !== computeFinished) return;
 		const node = words[start + recordNodeWord] as number;
 		if (!this.#nodes.has(node)) return;
@@ -137,12 +137,12 @@ export class UtilisationFold implements CheckFold {
 	}
 
 	/** Whether a single window with this utilisation violates the check. */
-	breaks(ratio: number): boolean {
+	isViolatedBy(ratio: number): boolean {
 		return isUpperBound(this.#check.operator) && ratio > 0 && !compare(ratio, this.#check.operator, this.#check.value) && ratio >= this.#check.value;
 	}
 
 	/** Whether the window ending at `toUs` lies within an active interval. */
-	counts(toUs: number): boolean {
+	isWindowActive(toUs: number): boolean {
 		return this.#intervals.covers(toUs - this.overUs, toUs);
 	}
 
@@ -165,11 +165,11 @@ export class UtilisationFold implements CheckFold {
 		const peak = this.#peakAt(endUs);
 		const holds = compare(peak.ratio, this.#check.operator, this.#check.value);
 		const isTooShort = this.#intervals.longestUs(endUs) < this.overUs;
-		return verdictOn({ id: this.id, expression: this.#expression }, this.#plan, {
+		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			holds,
-			nothing: this.#intervals.gap(endUs) || (isTooShort ? `the checked period is shorter than ${formatDurationText(this.overUs)}` : ""),
-			isSettled: (isUpperBound(this.#check.operator) && !holds && peak.ratio >= this.#check.value) || this.#intervals.isOver(endUs),
+			noDataReason: this.#intervals.inactiveReason(endUs) || (isTooShort ? `the checked period is shorter than ${formatDurationText(this.overUs)}` : ""),
+			isFinal: (isUpperBound(this.#check.operator) && !holds && peak.ratio >= this.#check.value) || this.#intervals.isOver(endUs),
 			observed: peak.node < 0 ? `no work in any ${formatDurationText(this.overUs)}` : this.describe(peak.node, peak.ratio, peak.toUs),
 			evidence: peak.evidence.sort((a, b) => a.atUs - b.atUs || a.index - b.index),
 		});

@@ -10,7 +10,7 @@ import type { Plan } from "../../shared/plan.ts";
 import type { EventObserver } from "../log-sink.ts";
 import type { ServiceRegistry } from "../node-api.ts";
 import type { CheckFold } from "./check-fold.ts";
-import { foldOf } from "./check-set.ts";
+import { createFoldForCheck } from "./check-set.ts";
 
 export interface ReadValue {
 	/** Empty if there is no data yet. */
@@ -38,7 +38,12 @@ export class ValueFold implements EventObserver {
 		const { subject, unit, when, comparison } = value;
 		this.#value = value;
 		this.#unit = displayUnit(value, plan);
-		this.#fold = foldOf({ subject, unit, when, ...(comparison ?? placeholderComparison) }, { id: "value", expression: "", shows: "" }, plan, services);
+		this.#fold = createFoldForCheck(
+			{ subject, unit, when, ...(comparison ?? placeholderComparison) },
+			{ id: "value", expression: "", shows: "" },
+			plan,
+			services,
+		);
 		this.kindIds = this.#fold.kindIds;
 	}
 

@@ -15,7 +15,7 @@ export interface CommandTargets {
 }
 
 /** Why the command cannot be applied in the current state, or null. Has no side effects. */
-export function whyRefused(command: Command, { cluster, network }: CommandTargets): string | null {
+export function commandRejectionReason(command: Command, { cluster, network }: CommandTargets): string | null {
 	switch (command.kind) {
 		case "crash":
 		case "restart":
@@ -30,11 +30,11 @@ export function whyRefused(command: Command, { cluster, network }: CommandTarget
 			return reasons.every((reason) => reason !== null) ? reasons.join("; ") : null;
 		}
 		case "ask":
-			return cluster.whyRefused("ask", command.node);
+			return cluster.rejectionReason("ask", command.node);
 		case "halt":
 			return "a verdict of the watchdog takes effect at its handler, not at an instant";
 		default:
-			return network.whyRefused(command);
+			return network.rejectionReason(command);
 	}
 }
 
@@ -59,7 +59,7 @@ function applyToNodes(command: Exclude<Command, NetworkCommand>, atUs: number, c
 }
 
 function nodeRejectionReason(command: NodesCommand, node: number, cluster: Cluster): string | null {
-	return command.kind === "failDrive" ? cluster.whyDriveRefuses(node, command.drive) : cluster.whyRefused(command.kind, node);
+	return command.kind === "failDrive" ? cluster.driveRejectionReason(node, command.drive) : cluster.rejectionReason(command.kind, node);
 }
 
 function applyToNode(command: NodesCommand, node: number, atUs: number, cluster: Cluster): void {
@@ -94,13 +94,13 @@ function applyToNode(command: NodesCommand, node: number, atUs: number, cluster:
 function logNetworkCommand(command: NetworkCommand, atUs: number, events: KernelEvents): void {
 	switch (command.kind) {
 		case "cut":
-			events.linkMarked("linkCut", atUs, command.link, command.direction);
+			events.linkEvent("linkCut", atUs, command.link, command.direction);
 			break;
 		case "clog":
-			events.linkMarked("linkClogged", atUs, command.link, command.direction);
+			events.linkEvent("linkClogged", atUs, command.link, command.direction);
 			break;
 		case "heal":
-			events.linkMarked("linkHealed", atUs, command.link, command.direction);
+			events.linkEvent("linkHealed", atUs, command.link, command.direction);
 			break;
 		case "healAll":
 			events.networkHealed(atUs);

@@ -4,7 +4,7 @@
  * that time.
  */
 
-import { nodeStatusWords } from "../../shared/common-labels.ts";
+import { nodeStatusLabels } from "../../shared/common-labels.ts";
 import { assert, fail } from "../../shared/errors.ts";
 import type { CrashReason, DriveFailureCause } from "../../shared/event-schema.ts";
 import type { NodePlan, Plan } from "../../shared/plan.ts";
@@ -18,7 +18,7 @@ import { type Philox, purposes, ratioOf } from "../random.ts";
 import type { ControlQueue } from "./control-queue.ts";
 import type { KernelEvents } from "./kernel-events.ts";
 import { type NodeState, type NodeStatus, newNodeState } from "./node-state.ts";
-import type { WatchdogVerdict } from "./watchdog-verdict.ts";
+import type { WatchdogHalt } from "./watchdog-halt.ts";
 
 export interface ClusterDependencies {
 	readonly plan: Plan;
@@ -28,7 +28,7 @@ export interface ClusterDependencies {
 	readonly network: Network;
 	readonly control: ControlQueue;
 	readonly philox: Philox;
-	readonly verdicts: readonly WatchdogVerdict[];
+	readonly halts: readonly WatchdogHalt[];
 }
 
 const never = Number.POSITIVE_INFINITY;
@@ -55,10 +55,10 @@ export class Cluster {
 	}
 
 	/** Why the node cannot accept this command in its current status, or null. */
-	whyRefused(operation: "crash" | "restart" | "pause" | "resume" | "slow" | "wipe" | "clockStep" | "clockDrift" | "ask", node: number): string | null {
+	rejectionReason(operation: "crash" | "restart" | "pause" | "resume" | "slow" | "wipe" | "clockStep" | "clockDrift" | "ask", node: number): string | null {
 		const { status } = this.state(node);
 		const name = this.#plan(node).name;
-		const statusText = `${name} is ${nodeStatusWords[status]}`;
+		const statusText = `${name} is ${nodeStatusLabels[status]}`;
 		const hasStatus = (...statuses: readonly NodeStatus[]): boolean => statuses.includes(status);
 		switch (operation) {
 			case "crash":
@@ -85,7 +85,7 @@ export class Cluster {
 		state.incarnation++;
 		events.nodeBooted(atUs, node, state.incarnation);
 		this.#startDrives(atUs, node, state.incarnation);
-		const halt = this.#dependencies.verdicts.find((candidate) => candidate.node === node && candidate.incarnation === state.incarnation);
+		const halt = this.#dependencies.halts.find((candidate) => candidate.node === node && candidate.incarnation === state.incarnation);
 		executor.boot({
 			node,
 			plan: this.#plan(node),
@@ -116,7 +116,7 @@ export class Cluster {
 		const writeLoss = disks.onCrash(node);
 		if (writeLoss.lost + writeLoss.torn > 0) events.diskLost(atUs, node, writeLoss);
 		// Messages queued during a pause are dropped.
-		for (const delivery of state.held) this.turnAway(delivery, atUs);
+		for (const delivery of state.held) this.dropAsNodeDown(delivery, atUs);
 		state.held = [];
 	}
 
@@ -134,16 +134,16 @@ export class Cluster {
 		const state = this.state(node);
 		state.status = "paused";
 		state.nextUs = never;
-		this.#dependencies.events.nodeMarked("nodePaused", atUs, node);
+		this.#dependencies.events.nodeEvent("nodePaused", atUs, node);
 		this.#sendControl(node, { kind: "pause", atUs });
 	}
 
 	resume(atUs: number, node: number): void {
 		const state = this.state(node);
 		state.status = "up";
-		this.#dependencies.events.nodeMarked("nodeResumed", atUs, node);
+		this.#dependencies.events.nodeEvent("nodeResumed", atUs, node);
 		this.#sendControl(node, { kind: "resume", atUs });
-		for (const delivery of state.held) this.hand(node, delivery);
+		for (const delivery of state.held) this.stage(node, delivery);
 		state.held = [];
 		// Held messages arrived in the past, but are handled at the time of the resume.
 		state.nextUs = atUs;
@@ -156,12 +156,12 @@ export class Cluster {
 	}
 
 	wipe(atUs: number, node: number): void {
-		this.#dependencies.events.nodeMarked("diskWiped", atUs, node);
+		this.#dependencies.events.nodeEvent("diskWiped", atUs, node);
 		this.#dependencies.disks.wipe(node);
 		this.#sendControl(node, { kind: "wipe", atUs });
 	}
 
-	whyDriveRefuses(node: number, drive: number): string | null {
+	driveRejectionReason(node: number, drive: number): string | null {
 		return this.#dependencies.disks.isDead(node, drive) ? `drive ${drive} of ${this.#plan(node).name} is dead already` : null;
 	}
 
@@ -212,7 +212,7 @@ export class Cluster {
 		const state = this.state(node);
 		switch (state.status) {
 			case "up":
-				this.hand(node, delivery);
+				this.stage(node, delivery);
 				return true;
 			case "paused":
 				state.held.push(delivery);
@@ -223,7 +223,7 @@ export class Cluster {
 	}
 
 	/** Passes a message to the executor for the current window. */
-	hand(node: number, delivery: Delivery): void {
+	stage(node: number, delivery: Delivery): void {
 		const state = this.state(node);
 		state.staged.push(delivery);
 		if (delivery.atUs < state.nextUs) state.nextUs = delivery.atUs;
@@ -231,14 +231,14 @@ export class Cluster {
 	}
 
 	/** Returns a staged or held message to the network, which drops it as `nodeDown` no earlier than `atUs`. */
-	turnAway(delivery: Delivery, atUs: number): void {
+	dropAsNodeDown(delivery: Delivery, atUs: number): void {
 		const flight = delivery as InFlightMessage; // every delivery from the network is an InFlightMessage
 		flight.atUs = Math.max(flight.atUs, atUs);
 		this.#dependencies.network.returnDelivery(flight);
 	}
 
 	/** Updates a node's state from its window result. */
-	takeResult(node: number, result: WindowResult): void {
+	applyResult(node: number, result: WindowResult): void {
 		const state = this.state(node);
 		state.nextUs = result.nextUs;
 		state.lamport = result.lamport;

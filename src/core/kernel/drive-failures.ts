@@ -11,15 +11,15 @@ import { type Philox, purposes } from "../random.ts";
 
 const yearUs = 365 * 86_400_000_000;
 
-export interface DriveDeath {
+export interface DriveWearOut {
 	readonly atUs: number;
 	readonly node: number;
 	readonly drive: number;
 }
 
 /** Sorted by time. */
-export function driveFailures(plan: Plan, philox: Philox): readonly DriveDeath[] {
-	const wearOuts: DriveDeath[] = [];
+export function driveFailures(plan: Plan, philox: Philox): readonly DriveWearOut[] {
+	const wearOuts: DriveWearOut[] = [];
 	for (const [node, { disk }] of plan.nodes.entries()) {
 		const { drives, annualFailures = 0 } = disk;
 		for (let drive = 0; annualFailures > 0 && drive < drives; drive++) {

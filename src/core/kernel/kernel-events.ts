@@ -17,7 +17,7 @@ import {
 } from "../../shared/event-schema.ts";
 import type { EventLog } from "../event-log.ts";
 import type { InFlightMessage } from "../network/flight.ts";
-import type { Restored } from "../network/network-command.ts";
+import type { RestoredProperty } from "../network/network-command.ts";
 import type { NetworkLog } from "../network/network-log.ts";
 
 type FieldValues<K extends EventKind> = { readonly [F in keyof (typeof eventSchema)[K]["fields"]]: number };
@@ -56,7 +56,7 @@ export class KernelEvents implements NetworkLog {
 		this.#write("nodeRestarting", { atUs, node }, { readyUs });
 	}
 
-	nodeMarked(kind: "nodePaused" | "nodeResumed" | "diskWiped", atUs: number, node: number): void {
+	nodeEvent(kind: "nodePaused" | "nodeResumed" | "diskWiped", atUs: number, node: number): void {
 		this.#write(kind, { atUs, node }, {});
 	}
 
@@ -80,7 +80,7 @@ export class KernelEvents implements NetworkLog {
 		this.#write("clockDriftChanged", { atUs, node }, { driftPpm });
 	}
 
-	linkMarked(kind: "linkCut" | "linkHealed" | "linkClogged", atUs: number, link: number, direction: Direction): void {
+	linkEvent(kind: "linkCut" | "linkHealed" | "linkClogged", atUs: number, link: number, direction: Direction): void {
 		this.#write(kind, { atUs, node: -1 }, { link, direction: directions.indexOf(direction) });
 	}
 
@@ -88,7 +88,7 @@ export class KernelEvents implements NetworkLog {
 		this.#write("linkChanged", { atUs, node: -1 }, { link, direction: directions.indexOf(direction) }, { ...change });
 	}
 
-	linkRestored(atUs: number, { link, direction, property, value }: Restored): void {
+	linkRestored(atUs: number, { link, direction, property, value }: RestoredProperty): void {
 		this.#write("linkChanged", { atUs, node: -1 }, { link, direction: directions.indexOf(direction) }, { property, value, restored: true });
 	}
 

@@ -37,7 +37,7 @@ class Cursor {
 	}
 
 	/** Emits all of this node's records, and its failure, at the current time. */
-	giveInstant(sink: MergeSink): void {
+	emitCurrentTime(sink: MergeSink): void {
 		const records = this.#records;
 		const atUs = this.atUs;
 		while (this.atUs === atUs) {
@@ -92,7 +92,7 @@ export class WindowMerge {
 				currentUs = first.atUs;
 				this.#sink.onInstant(currentUs);
 			}
-			first.giveInstant(this.#sink);
+			first.emitCurrentTime(this.#sink);
 			if (first.done) {
 				const last = --this.#count;
 				this.#cursors[0] = this.#cursors[last] as Cursor;

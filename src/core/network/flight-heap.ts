@@ -3,7 +3,7 @@
  * comparisons touch no object. The order is total, so it does not depend on insertion order.
  */
 import { assert } from "../../shared/errors.ts";
-import { compareAtSameInstant, InFlightMessage } from "./flight.ts";
+import { compareAtSameTime, InFlightMessage } from "./flight.ts";
 
 /** Fills unused slots, so that popped messages can be garbage-collected. */
 const placeholder = new InFlightMessage();
@@ -31,7 +31,7 @@ export class InFlightHeap {
 		while (hole > 0) {
 			const parent = (hole - 1) >> 1;
 			const parentUs = times[parent] as number;
-			if (parentUs < atUs || (parentUs === atUs && compareAtSameInstant(flights[parent] as InFlightMessage, flight) < 0)) break;
+			if (parentUs < atUs || (parentUs === atUs && compareAtSameTime(flights[parent] as InFlightMessage, flight) < 0)) break;
 			times[hole] = parentUs;
 			flights[hole] = flights[parent] as InFlightMessage;
 			hole = parent;
@@ -85,12 +85,12 @@ export class InFlightHeap {
 			const right = child + 1;
 			if (right < size) {
 				const rightUs = times[right] as number;
-				if (rightUs < childUs || (rightUs === childUs && compareAtSameInstant(flights[right] as InFlightMessage, flights[child] as InFlightMessage) < 0)) {
+				if (rightUs < childUs || (rightUs === childUs && compareAtSameTime(flights[right] as InFlightMessage, flights[child] as InFlightMessage) < 0)) {
 					child = right;
 					childUs = rightUs;
 				}
 			}
-			if (atUs < childUs || (atUs === childUs && compareAtSameInstant(flight, flights[child] as InFlightMessage) < 0)) break;
+			if (atUs < childUs || (atUs === childUs && compareAtSameTime(flight, flights[child] as InFlightMessage) < 0)) break;
 			times[hole] = childUs;
 			flights[hole] = flights[child] as InFlightMessage;
 			hole = child;

@@ -50,7 +50,7 @@ export class InFlightMessage implements Delivery {
 }
 
 /** Compares by (vertex, tie, from, sequence, copy); negative if `a` comes first. */
-export function compareAtSameInstant(a: InFlightMessage, b: InFlightMessage): number {
+export function compareAtSameTime(a: InFlightMessage, b: InFlightMessage): number {
 	if (a.vertex !== b.vertex) return a.vertex - b.vertex;
 	if (a.tie !== b.tie) return a.tie - b.tie;
 	if (a.from !== b.from) return a.from - b.from;
@@ -61,7 +61,7 @@ export function compareAtSameInstant(a: InFlightMessage, b: InFlightMessage): nu
 /** Total order over in-flight messages: (atUs, vertex, tie, from, sequence, copy). */
 export function compareFlights(a: InFlightMessage, b: InFlightMessage): number {
 	if (a.atUs !== b.atUs) return a.atUs < b.atUs ? -1 : 1;
-	return compareAtSameInstant(a, b);
+	return compareAtSameTime(a, b);
 }
 
 /** Creates a duplicate with the given copy number. */

@@ -140,7 +140,7 @@ export class LinkDirection {
 	 * Enforces FIFO order: returns the earliest time at or after `arrivalUs` that is strictly later than every earlier arrival (at
 	 * equal times the event key would decide). FIFO is suspended while a command has enabled reordering.
 	 */
-	inOrder(arrivalUs: number): number {
+	enforceFifo(arrivalUs: number): number {
 		if (arrivalUs > this.#lastArrivalUs) {
 			this.#lastArrivalUs = arrivalUs;
 			return arrivalUs;
@@ -154,7 +154,7 @@ export class LinkDirection {
 	}
 
 	/** Empties the link. */
-	forget(): void {
+	clear(): void {
 		this.held = [];
 		this.#lastArrivalUs = 0;
 		this.#freeUs = 0;
@@ -162,7 +162,7 @@ export class LinkDirection {
 	}
 
 	/** Shifts the transmit backlog by the duration of a clog. The caller records released messages with `noteArrival`. */
-	thaw(pausedUs: number): void {
+	resumeAfterClog(pausedUs: number): void {
 		if (this.#freeUs >= this.cloggedSinceUs) this.#freeUs += pausedUs;
 	}
 

@@ -23,7 +23,7 @@ export function isNetworkCommand(command: Command): command is NetworkCommand {
 }
 
 /** Why the value is invalid for the property, or null. */
-export function whyLinkRefuses(plan: Plan, command: Extract<Command, { kind: "setLink" }>): string | null {
+export function setLinkRejectionReason(plan: Plan, command: Extract<Command, { kind: "setLink" }>): string | null {
 	const { property, value } = command;
 	const link = plan.links[command.link];
 	if (link === undefined) return `there is no link ${command.link}`;
@@ -48,7 +48,7 @@ function ratioRejectionReason(property: string, value: number): string | null {
 }
 
 /** A link property that a heal resets to its planned value. */
-export interface Restored {
+export interface RestoredProperty {
 	readonly link: number;
 	readonly direction: CommandDirection;
 	readonly property: LinkProperty;
@@ -64,10 +64,14 @@ function plannedValue(physics: LinkModel, property: LinkProperty): number | null
 }
 
 /** The overridden properties of a link, in property order. Two directions that return to the same value yield one `both` entry. */
-export function changesOf(plan: Plan, [forward, backward]: readonly [LinkDirection, LinkDirection], direction: CommandDirection): readonly Restored[] {
+export function propertiesToRestore(
+	plan: Plan,
+	[forward, backward]: readonly [LinkDirection, LinkDirection],
+	direction: CommandDirection,
+): readonly RestoredProperty[] {
 	const { link } = forward;
 	const planned = plan.links[link] as Plan["links"][number];
-	return linkProperties.flatMap((property): readonly Restored[] => {
+	return linkProperties.flatMap((property): readonly RestoredProperty[] => {
 		const isForwardChanged = direction !== "backward" && forward.changed.has(property);
 		const isBackwardChanged = direction !== "forward" && backward.changed.has(property);
 		const values = { forward: plannedValue(planned.forward, property), backward: plannedValue(planned.backward, property) };
@@ -80,7 +84,7 @@ export function changesOf(plan: Plan, [forward, backward]: readonly [LinkDirecti
 }
 
 /** Resets overridden properties to their planned values. */
-export function restore(direction: LinkDirection, physics: LinkModel): void {
+export function restoreProperties(direction: LinkDirection, physics: LinkModel): void {
 	for (const property of direction.changed) {
 		if (property === "jitterUs") direction.setJitter(physics.jitter);
 		else setProperty(direction, property, property === "reorderRatio" && physics.fifo ? 0 : physics[property]);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { graph, NetworkWorld } from "../../../test/support/network-world.ts";
+import { graph, NetworkHarness } from "../../../test/support/network-harness.ts";
 import { linkPlan, physics } from "../../../test/support/plans.ts";
 import { messageBytesMax } from "../../shared/plan.ts";
 
@@ -13,7 +13,7 @@ describe("routes", () => {
 	});
 
 	test("a message takes the live path with the lowest minimum latency, hop by hop", () => {
-		const world = new NetworkWorld(detour);
+		const world = new NetworkHarness(detour);
 		world.send();
 		expect(world.finish()).toEqual(["30 0#1.0 > 1"]);
 		expect(world.lines).toEqual(["10 forwarded 0#1.0 vertex 2 link 2", "20 forwarded 0#1.0 vertex 3 link 3"]);
@@ -21,21 +21,21 @@ describe("routes", () => {
 
 	test("nodes never forward", () => {
 		const line = graph([linkPlan(0, 1), linkPlan(1, 2)], { nodes: 3 });
-		const world = new NetworkWorld(line);
+		const world = new NetworkHarness(line);
 		world.send({ to: 2 });
 		expect(world.finish()).toEqual([]);
 		expect(world.lines).toEqual(["0 noRoute 0#1.0 link -1"]);
 	});
 
 	test("equal-cost paths are resolved by the smaller link index", () => {
-		const world = new NetworkWorld(graph([linkPlan(0, 1, { floorUs: 7 }), linkPlan(0, 1, { floorUs: 7 })]));
+		const world = new NetworkHarness(graph([linkPlan(0, 1, { floorUs: 7 }), linkPlan(0, 1, { floorUs: 7 })]));
 		world.send();
 		expect(world.network.inFlightCount).toBe(1);
 		expect(world.network.inFlight()).toMatchObject([{ link: 0, direction: "forward", enteredUs: 0, arrivesUs: 7, sequence: 1, copy: 0, from: 0, to: 1 }]);
 	});
 
 	test("after a cut, messages are rerouted from their current switch or dropped if no route remains", () => {
-		const world = new NetworkWorld(
+		const world = new NetworkHarness(
 			graph([linkPlan(0, 2, { floorUs: 10 }), linkPlan(2, 1, { floorUs: 10 }), linkPlan(2, 3, { floorUs: 20 }), linkPlan(3, 1, { floorUs: 20 })], {
 				switches: 2,
 			}),
@@ -49,7 +49,7 @@ describe("routes", () => {
 	});
 
 	test("changing floorUs reroutes later messages", () => {
-		const world = new NetworkWorld(detour);
+		const world = new NetworkHarness(detour);
 		world.apply({ kind: "setLink", link: 2, direction: "forward", property: "floorUs", value: 31 }, 0);
 		world.send();
 		expect(world.finish()).toEqual(["50 0#1.0 > 1"]);
@@ -57,7 +57,7 @@ describe("routes", () => {
 
 	test("routes can be asymmetric", () => {
 		const oneWay = linkPlan(0, 1, { floorUs: 5 });
-		const world = new NetworkWorld(graph([{ ...oneWay, backward: { ...physics, floorUs: 90 } }, linkPlan(0, 1, { floorUs: 20 })]));
+		const world = new NetworkHarness(graph([{ ...oneWay, backward: { ...physics, floorUs: 90 } }, linkPlan(0, 1, { floorUs: 20 })]));
 		world.send({ from: 0, to: 1 });
 		world.send({ from: 1, to: 0 });
 		expect(world.finish()).toEqual(["5 0#1.0 > 1", "20 1#2.0 > 0"]);
@@ -66,7 +66,7 @@ describe("routes", () => {
 
 describe("lookahead", () => {
 	test("is the smallest floorUs of any direction that is not cut", () => {
-		const world = new NetworkWorld(graph([linkPlan(0, 1, { floorUs: 10 }), linkPlan(0, 1, { floorUs: 30 })]));
+		const world = new NetworkHarness(graph([linkPlan(0, 1, { floorUs: 10 }), linkPlan(0, 1, { floorUs: 30 })]));
 		expect(world.network.lookaheadUs()).toBe(10);
 		world.apply({ kind: "cut", link: 0, direction: "forward" }, 0);
 		expect(world.network.lookaheadUs()).toBe(10);
@@ -83,7 +83,7 @@ describe("lookahead", () => {
 
 describe("arrivals", () => {
 	test("a message over the limit is dropped as too large, one at the limit is not", () => {
-		const world = new NetworkWorld(pair());
+		const world = new NetworkHarness(pair());
 		world.send({ bodyBytes: messageBytesMax });
 		world.send({ bodyBytes: messageBytesMax + 1 });
 		expect(world.finish()).toEqual(["1000 0#1.0 > 1"]);
@@ -91,7 +91,7 @@ describe("arrivals", () => {
 	});
 
 	test("a drop at a down receiver is logged at the arrival time, in order with other events", () => {
-		const world = new NetworkWorld(
+		const world = new NetworkHarness(
 			graph(
 				[
 					linkPlan(0, 1, { floorUs: 1_000 }),
@@ -114,7 +114,7 @@ describe("arrivals", () => {
 	});
 
 	test("a delivery that its node never handled is logged as nodeDown", () => {
-		const world = new NetworkWorld(pair());
+		const world = new NetworkHarness(pair());
 		world.send();
 		world.network.takeDeliveries(2_000, (_, delivery) => {
 			world.network.returnDelivery(delivery);
@@ -127,7 +127,7 @@ describe("arrivals", () => {
 
 	test("a corrupt message is dropped where its checksum fails: at the next switch or the receiver", () => {
 		const corrupt = linkPlan(0, 2, { corruptRatio: 1 });
-		const world = new NetworkWorld(graph([corrupt, linkPlan(2, 1)], { switches: 1 }));
+		const world = new NetworkHarness(graph([corrupt, linkPlan(2, 1)], { switches: 1 }));
 		world.send();
 		expect(world.finish()).toEqual([]);
 		expect(world.lines).toEqual(["1000 corruption 0#1.0 link 0"]);
@@ -136,7 +136,7 @@ describe("arrivals", () => {
 
 describe("one-way cuts and partitions", () => {
 	test("a one-way cut drops in-flight and later messages in that direction only", () => {
-		const world = new NetworkWorld(pair());
+		const world = new NetworkHarness(pair());
 		world.send({ from: 0, to: 1 });
 		world.send({ from: 1, to: 0 });
 		world.apply({ kind: "cut", link: 0, direction: "forward" }, 500);
@@ -147,7 +147,7 @@ describe("one-way cuts and partitions", () => {
 	});
 
 	test("a cut precedes an arrival at the same time, and a heal precedes a send", () => {
-		const world = new NetworkWorld(pair());
+		const world = new NetworkHarness(pair());
 		world.send();
 		world.apply({ kind: "cut", link: 0, direction: "both" }, 1_000);
 		world.apply({ kind: "heal", link: 0, direction: "both" }, 2_000);
@@ -157,7 +157,7 @@ describe("one-way cuts and partitions", () => {
 
 	test("a partition drops in-flight and later messages between its groups on any route", () => {
 		const star = graph([linkPlan(0, 3), linkPlan(1, 3), linkPlan(2, 3)], { nodes: 3, switches: 1 });
-		const world = new NetworkWorld(star);
+		const world = new NetworkHarness(star);
 		world.send({ from: 0, to: 1 });
 		world.apply({ kind: "partition", groups: [[0], [1]] }, 100);
 		world.send({ atUs: 200, from: 0, to: 1 });
@@ -168,7 +168,7 @@ describe("one-way cuts and partitions", () => {
 	});
 
 	test("a second partition replaces the first, and healing all ends it", () => {
-		const world = new NetworkWorld(graph([linkPlan(0, 1), linkPlan(0, 2)], { nodes: 3 }));
+		const world = new NetworkHarness(graph([linkPlan(0, 1), linkPlan(0, 2)], { nodes: 3 }));
 		world.apply({ kind: "partition", groups: [[0], [1, 2]] }, 0);
 		world.apply({ kind: "partition", groups: [[0], [2]] }, 0);
 		world.send({ to: 1 });
@@ -180,7 +180,7 @@ describe("one-way cuts and partitions", () => {
 	});
 
 	test("a partition with a node in two groups is rejected, and the previous one remains", () => {
-		const world = new NetworkWorld(pair());
+		const world = new NetworkHarness(pair());
 		world.apply({ kind: "partition", groups: [[0], [1]] }, 0);
 		expect(
 			world.apply(
@@ -198,7 +198,7 @@ describe("one-way cuts and partitions", () => {
 
 describe("clogs", () => {
 	test("a clog holds in-flight and new messages, and a heal releases them in order", () => {
-		const world = new NetworkWorld(pair({ fifo: false }));
+		const world = new NetworkHarness(pair({ fifo: false }));
 		world.send({ atUs: 0 });
 		world.send({ atUs: 10 });
 		world.apply({ kind: "clog", link: 0, direction: "forward" }, 700);
@@ -210,7 +210,7 @@ describe("clogs", () => {
 	});
 
 	test("held messages arrive strictly after the heal and in order", () => {
-		const world = new NetworkWorld(pair({ fifo: false }));
+		const world = new NetworkHarness(pair({ fifo: false }));
 		for (const atUs of [0, 0, 0]) world.send({ atUs });
 		world.apply({ kind: "clog", link: 0, direction: "forward" }, 1_000);
 		world.apply({ kind: "heal", link: 0, direction: "forward" }, 1_000);
@@ -218,7 +218,7 @@ describe("clogs", () => {
 	});
 
 	test("messages sent during a clog travel as if sent at the heal, in order, and can be duplicated", () => {
-		const world = new NetworkWorld(pair({ fifo: false, duplicateRatio: 0.5, jitter: { kind: "uniform", maxUs: 5_000 } }));
+		const world = new NetworkHarness(pair({ fifo: false, duplicateRatio: 0.5, jitter: { kind: "uniform", maxUs: 5_000 } }));
 		world.apply({ kind: "clog", link: 0, direction: "forward" }, 0);
 		for (let i = 0; i < 50; i++) world.send({ atUs: 10 + i });
 		world.apply({ kind: "heal", link: 0, direction: "forward" }, 100);
@@ -232,7 +232,7 @@ describe("clogs", () => {
 	});
 
 	test("on a FIFO link, messages sent after the heal arrive after the held ones", () => {
-		const world = new NetworkWorld(pair({ floorUs: 1 }));
+		const world = new NetworkHarness(pair({ floorUs: 1 }));
 		for (let i = 0; i < 3; i++) world.send();
 		world.apply({ kind: "clog", link: 0, direction: "forward" }, 1);
 		world.apply({ kind: "heal", link: 0, direction: "forward" }, 1);
@@ -241,7 +241,7 @@ describe("clogs", () => {
 	});
 
 	test("a message held on two consecutive links incurs the full latency of the second", () => {
-		const world = new NetworkWorld(graph([linkPlan(0, 2), linkPlan(2, 1)], { switches: 1 }));
+		const world = new NetworkHarness(graph([linkPlan(0, 2), linkPlan(2, 1)], { switches: 1 }));
 		world.send();
 		world.apply({ kind: "clog", link: 0, direction: "both" }, 900);
 		world.apply({ kind: "heal", link: 0, direction: "both" }, 2_000);
@@ -251,7 +251,7 @@ describe("clogs", () => {
 	});
 
 	test("a heal releases each held message once", () => {
-		const world = new NetworkWorld(pair());
+		const world = new NetworkHarness(pair());
 		world.apply({ kind: "clog", link: 0, direction: "forward" }, 0);
 		world.send();
 		world.apply({ kind: "heal", link: 0, direction: "forward" }, 10);
@@ -261,7 +261,7 @@ describe("clogs", () => {
 	});
 
 	test("a clogged link stays routable, and cutting it drops the held messages", () => {
-		const world = new NetworkWorld(pair());
+		const world = new NetworkHarness(pair());
 		world.apply({ kind: "clog", link: 0, direction: "both" }, 0);
 		world.send({ atUs: 5 });
 		world.apply({ kind: "cut", link: 0, direction: "both" }, 10);
@@ -271,7 +271,7 @@ describe("clogs", () => {
 	});
 
 	test("a message is held when it reaches a clogged hop", () => {
-		const world = new NetworkWorld(graph([linkPlan(0, 2), linkPlan(2, 1)], { switches: 1 }));
+		const world = new NetworkHarness(graph([linkPlan(0, 2), linkPlan(2, 1)], { switches: 1 }));
 		world.send();
 		world.apply({ kind: "clog", link: 1, direction: "both" }, 1);
 		world.apply({ kind: "heal", link: 1, direction: "both" }, 4_000);
@@ -282,7 +282,7 @@ describe("clogs", () => {
 
 describe("drop and delay commands", () => {
 	test("drop removes every copy in flight and is rejected if there is none", () => {
-		const world = new NetworkWorld(pair({ duplicateRatio: 1 }));
+		const world = new NetworkHarness(pair({ duplicateRatio: 1 }));
 		world.send();
 		expect(world.apply({ kind: "drop", from: 0, sequence: 1 }, 10)).toBeNull();
 		expect(world.apply({ kind: "drop", from: 0, sequence: 1 }, 10)).toBe("message 1 of n0 is not on its way: it has arrived, was lost or was never sent");
@@ -291,7 +291,7 @@ describe("drop and delay commands", () => {
 	});
 
 	test("delay affects only the given message", () => {
-		const world = new NetworkWorld(pair());
+		const world = new NetworkHarness(pair());
 		world.send({ atUs: 0 });
 		world.send({ atUs: 1 });
 		world.apply({ kind: "delay", from: 0, sequence: 1, byUs: 500 }, 10);
@@ -299,7 +299,7 @@ describe("drop and delay commands", () => {
 	});
 
 	test("the delay of a held message applies after its release", () => {
-		const world = new NetworkWorld(pair({ fifo: false }));
+		const world = new NetworkHarness(pair({ fifo: false }));
 		world.send({ atUs: 0 });
 		world.apply({ kind: "clog", link: 0, direction: "forward" }, 900);
 		world.send({ atUs: 950 });
@@ -310,7 +310,7 @@ describe("drop and delay commands", () => {
 	});
 
 	test("a negative or overflowing delay is rejected", () => {
-		const world = new NetworkWorld(pair());
+		const world = new NetworkHarness(pair());
 		world.send();
 		expect(world.apply({ kind: "delay", from: 0, sequence: 1, byUs: -1 }, 1)).toContain("0 at least");
 		expect(world.apply({ kind: "delay", from: 0, sequence: 1, byUs: Number.MAX_SAFE_INTEGER }, 1)).toContain("end of time");
@@ -329,14 +329,14 @@ describe("settings", () => {
 		["reorderRatio", 2],
 		["bitsPerSecond", -1],
 	] as const)("%s cannot be %d", (property, value) => {
-		const world = new NetworkWorld(pair());
+		const world = new NetworkHarness(pair());
 		expect(world.apply({ kind: "setLink", link: 0, direction: "both", property, value }, 0)).toContain(`${property} is ${value}`);
 		world.send();
 		expect(world.finish()).toEqual(["1000 0#1.0 > 1"]);
 	});
 
 	test("reorderRatio suspends FIFO order until it is reset to 0", () => {
-		const world = new NetworkWorld(pair({ fifo: true }));
+		const world = new NetworkHarness(pair({ fifo: true }));
 		const reorder = (value: number) => ({ kind: "setLink", link: 0, direction: "both", property: "reorderRatio", value }) as const;
 		world.apply(reorder(1), 0);
 		for (let i = 0; i < 50; i++) world.send({ atUs: i });
@@ -349,7 +349,7 @@ describe("settings", () => {
 	});
 
 	test("a setting affects only later messages in its direction", () => {
-		const world = new NetworkWorld(pair());
+		const world = new NetworkHarness(pair());
 		world.send({ atUs: 0, from: 0, to: 1 });
 		world.apply({ kind: "setLink", link: 0, direction: "forward", property: "lossRatio", value: 1 }, 10);
 		world.send({ atUs: 10, from: 0, to: 1 });
@@ -359,7 +359,7 @@ describe("settings", () => {
 	});
 
 	test("non-network commands are ignored", () => {
-		const world = new NetworkWorld(pair());
+		const world = new NetworkHarness(pair());
 		expect(world.apply({ kind: "crash", nodes: [0] }, 0)).toBeNull();
 	});
 });

@@ -16,7 +16,15 @@ import type { Delivery } from "../executor.ts";
 import { Philox } from "../random.ts";
 import { InFlightMessage } from "./flight.ts";
 import { LinkDirection } from "./link-direction.ts";
-import { changesOf, isNetworkCommand, type NetworkCommand, type Restored, restore, setProperty, whyLinkRefuses } from "./network-command.ts";
+import {
+	isNetworkCommand,
+	type NetworkCommand,
+	propertiesToRestore,
+	type RestoredProperty,
+	restoreProperties,
+	setLinkRejectionReason,
+	setProperty,
+} from "./network-command.ts";
 import type { NetworkLog } from "./network-log.ts";
 import { Partition } from "./partition.ts";
 import { Routing } from "./routing.ts";
@@ -145,20 +153,20 @@ export class Network {
 	}
 
 	/** The link properties that a heal command would reset. */
-	restoredBy(command: NetworkCommand): readonly Restored[] {
-		if (command.kind === "heal") return changesOf(this.#plan, this.#bothDirections(command.link), command.direction);
+	restoredBy(command: NetworkCommand): readonly RestoredProperty[] {
+		if (command.kind === "heal") return propertiesToRestore(this.#plan, this.#bothDirections(command.link), command.direction);
 		if (command.kind !== "healAll") return [];
-		return this.#plan.links.flatMap((_, link) => changesOf(this.#plan, this.#bothDirections(link), "both"));
+		return this.#plan.links.flatMap((_, link) => propertiesToRestore(this.#plan, this.#bothDirections(link), "both"));
 	}
 
 	/** Why the command cannot be applied in the current state, or null. Has no side effects. */
-	whyRefused(command: Command): string | null {
+	rejectionReason(command: Command): string | null {
 		if (!isNetworkCommand(command)) return null;
 		switch (command.kind) {
 			case "setLink":
-				return whyLinkRefuses(this.#plan, command);
+				return setLinkRejectionReason(this.#plan, command);
 			case "partition":
-				return this.#partition.whyRefused(command.groups, this.#plan.nodes);
+				return this.#partition.rejectionReason(command.groups, this.#plan.nodes);
 			case "drop":
 				return this.#messageRejectionReason(command, 0);
 			case "delay":
@@ -175,7 +183,7 @@ export class Network {
 	 */
 	apply(command: Command, atUs: number): string | null {
 		if (!isNetworkCommand(command)) return null;
-		const reason = this.whyRefused(command);
+		const reason = this.rejectionReason(command);
 		if (reason !== null) return reason;
 		assert(this.nextDeliveryUs() >= atUs && this.nextHopUs() >= atUs, "no network event is pending before a command");
 		this.#execute(command, atUs);
@@ -244,12 +252,12 @@ export class Network {
 	#cut(direction: LinkDirection, atUs: number): void {
 		this.#transit.drop((flight) => flight.direction === direction.index, atUs, "cut");
 		direction.state = "cut";
-		direction.forget();
+		direction.clear();
 	}
 
 	#heal(direction: LinkDirection, atUs: number): void {
 		const planned = this.#plan.links[direction.link] as Plan["links"][number];
-		restore(direction, (direction.index & 1) === 0 ? planned.forward : planned.backward);
+		restoreProperties(direction, (direction.index & 1) === 0 ? planned.forward : planned.backward);
 		if (direction.state === "clogged") this.#transit.release(direction, atUs);
 		else direction.state = "live";
 	}

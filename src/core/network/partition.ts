@@ -34,7 +34,7 @@ export class Partition {
 	}
 
 	/** Why the groups are invalid, or null. */
-	whyRefused(groups: readonly (readonly number[])[], nodes: readonly NodePlan[]): string | null {
+	rejectionReason(groups: readonly (readonly number[])[], nodes: readonly NodePlan[]): string | null {
 		const seen = new Set<number>();
 		for (const node of groups.flat()) {
 			const name = nodes[node]?.name;

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { graph, NetworkWorld } from "../../../test/support/network-world.ts";
+import { graph, NetworkHarness } from "../../../test/support/network-harness.ts";
 import { linkPlan, physics } from "../../../test/support/plans.ts";
 import type { LinkModel } from "../../shared/plan.ts";
 import { heldMessagesMax } from "./transit.ts";
@@ -8,13 +8,13 @@ import { heldMessagesMax } from "./transit.ts";
 const pair = (overrides: Partial<LinkModel> = {}) => graph([linkPlan(0, 1, overrides)]);
 
 /** Sends `count` messages, one every `everyUs`, and runs to the end. */
-function sendMany(world: NetworkWorld, count: number, everyUs: number): NetworkWorld {
+function sendMany(world: NetworkHarness, count: number, everyUs: number): NetworkHarness {
 	for (let i = 0; i < count; i++) world.send({ atUs: i * everyUs });
 	world.finish();
 	return world;
 }
 
-function countOf(world: NetworkWorld, eventName: string): number {
+function countOf(world: NetworkHarness, eventName: string): number {
 	return world.lines.filter((line) => line.includes(` ${eventName} `)).length;
 }
 
@@ -32,13 +32,13 @@ describe("random faults", () => {
 		["duplicated", "duplicateRatio"],
 	] as const)("%s occurs at the rate given by %s", (eventName, property) => {
 		for (const ratio of [0.01, 0.3]) {
-			const world = sendMany(new NetworkWorld(pair({ [property]: ratio }), { seed: 7 }), count, 10);
+			const world = sendMany(new NetworkHarness(pair({ [property]: ratio }), { seed: 7 }), count, 10);
 			expect(Math.abs(countOf(world, eventName) - count * ratio)).toBeLessThan(fiveSigma(count, ratio));
 		}
 	});
 
 	test("a fraction reorderRatio of messages is delayed by 1 to reorderUs", () => {
-		const world = sendMany(new NetworkWorld(pair({ fifo: false, reorderRatio: 0.2, reorderUs: 500 }), { seed: 7 }), count, 10);
+		const world = sendMany(new NetworkHarness(pair({ fifo: false, reorderRatio: 0.2, reorderUs: 500 }), { seed: 7 }), count, 10);
 		const lateUs = world.arrivals.map(({ atUs, sequence }) => atUs - 1_000 - (sequence - 1) * 10).filter((us) => us !== 0);
 		expect(Math.abs(lateUs.length - count * 0.2)).toBeLessThan(fiveSigma(count, 0.2));
 		expect(Math.min(...lateUs)).toBe(1);
@@ -48,7 +48,7 @@ describe("random faults", () => {
 	});
 
 	test("the reordering delay defaults to at most floorUs", () => {
-		const world = sendMany(new NetworkWorld(pair({ fifo: false, reorderRatio: 1 }), { seed: 3 }), 5_000, 10);
+		const world = sendMany(new NetworkHarness(pair({ fifo: false, reorderRatio: 1 }), { seed: 3 }), 5_000, 10);
 		const lateUs = world.arrivals.map(({ atUs, sequence }) => atUs - 1_000 - (sequence - 1) * 10);
 		expect(Math.min(...lateUs)).toBeGreaterThanOrEqual(1);
 		expect(Math.max(...lateUs)).toBeGreaterThan(990);
@@ -56,14 +56,14 @@ describe("random faults", () => {
 	});
 
 	test("a fault never occurs at ratio 0 and always at ratio 1", () => {
-		expect(sendMany(new NetworkWorld(pair({ lossRatio: 1 })), 2_000, 1).arrivals).toEqual([]);
-		expect(sendMany(new NetworkWorld(pair()), 2_000, 1).lines).toEqual([]);
-		const duplicated = sendMany(new NetworkWorld(pair({ duplicateRatio: 1 })), 2_000, 1);
+		expect(sendMany(new NetworkHarness(pair({ lossRatio: 1 })), 2_000, 1).arrivals).toEqual([]);
+		expect(sendMany(new NetworkHarness(pair()), 2_000, 1).lines).toEqual([]);
+		const duplicated = sendMany(new NetworkHarness(pair({ duplicateRatio: 1 })), 2_000, 1);
 		expect(duplicated.arrivals.length).toBe(4_000);
 	});
 
 	test("duplication and corruption are independent", () => {
-		const world = sendMany(new NetworkWorld(pair({ fifo: false, duplicateRatio: 0.5, corruptRatio: 0.5 }), { seed: 11 }), count, 10);
+		const world = sendMany(new NetworkHarness(pair({ fifo: false, duplicateRatio: 0.5, corruptRatio: 0.5 }), { seed: 11 }), count, 10);
 		const corrupt = new Set(world.lines.filter((line) => line.includes("corruption")).map((line) => line.split(" ")[2]));
 		const duplicated = world.lines.filter((line) => line.includes("duplicated")).map((line) => line.split(" ")[2]?.replace(".1", ""));
 		const originalsCorrupt = duplicated.filter((original) => corrupt.has(`${original}.0`)).length;
@@ -75,20 +75,20 @@ describe("random faults", () => {
 	});
 
 	test("corruption is independent of loss", () => {
-		const world = sendMany(new NetworkWorld(pair({ fifo: false, lossRatio: 0.4, corruptRatio: 0.4 }), { seed: 13 }), count, 10);
+		const world = sendMany(new NetworkHarness(pair({ fifo: false, lossRatio: 0.4, corruptRatio: 0.4 }), { seed: 13 }), count, 10);
 		const arrived = count - countOf(world, "loss");
 		expect(Math.abs(countOf(world, "corruption") - arrived * 0.4)).toBeLessThan(fiveSigma(arrived, 0.4));
 	});
 
 	test("draws are independent per link and per message sent at the same time", () => {
-		const world = new NetworkWorld(graph([linkPlan(0, 2, { lossRatio: 0.5 }), linkPlan(2, 1, { lossRatio: 0.5 })], { switches: 1 }), { seed: 17 });
+		const world = new NetworkHarness(graph([linkPlan(0, 2, { lossRatio: 0.5 }), linkPlan(2, 1, { lossRatio: 0.5 })], { switches: 1 }), { seed: 17 });
 		sendMany(world, 10_000, 0);
 		expect(Math.abs(world.arrivals.length - 2_500)).toBeLessThan(fiveSigma(10_000, 0.25));
 	});
 
 	test("a message's outcome does not depend on its send time", () => {
 		const lost = (startUs: number): (string | undefined)[] => {
-			const world = new NetworkWorld(pair({ lossRatio: 0.5 }), { seed: 19 });
+			const world = new NetworkHarness(pair({ lossRatio: 0.5 }), { seed: 19 });
 			for (let i = 0; i < 100; i++) world.send({ atUs: startUs + i });
 			return world.lines.map((line) => line.split(" ")[2]);
 		};
@@ -96,7 +96,7 @@ describe("random faults", () => {
 	});
 
 	test("delay is the floor plus the jitter's quantile of the draw", () => {
-		const world = sendMany(new NetworkWorld(pair({ fifo: false, jitter: { kind: "uniform", maxUs: 99 } }), { seed: 5 }), count, 10);
+		const world = sendMany(new NetworkHarness(pair({ fifo: false, jitter: { kind: "uniform", maxUs: 99 } }), { seed: 5 }), count, 10);
 		const jitters = world.arrivals.map(({ atUs, sequence }) => atUs - 1_000 - (sequence - 1) * 10);
 		expect(Math.min(...jitters)).toBe(0);
 		expect(Math.max(...jitters)).toBe(99);
@@ -111,7 +111,7 @@ describe("duplicates", () => {
 			...link,
 			forward: { ...physics, duplicateRatio: 1 },
 		}));
-		const world = new NetworkWorld(graph(links, { switches: 3 }));
+		const world = new NetworkHarness(graph(links, { switches: 3 }));
 		world.send();
 		world.finish();
 		expect(world.arrivals.map(({ copy }) => copy).sort((a, b) => a - b)).toEqual(Array.from({ length: 16 }, (_, i) => i));
@@ -119,13 +119,13 @@ describe("duplicates", () => {
 
 	test("a message is not duplicated after 30 hops", () => {
 		const line = Array.from({ length: 32 }, (_, i) => linkPlan(i === 0 ? 0 : i + 1, i === 31 ? 1 : i + 2, { duplicateRatio: i === 31 ? 1 : 0 }));
-		const world = new NetworkWorld(graph(line, { switches: 31 }));
+		const world = new NetworkHarness(graph(line, { switches: 31 }));
 		world.send();
 		expect(world.finish()).toEqual(["32000 0#1.0 > 1"]);
 	});
 
 	test("with exploreRaces, a duplicate may precede its original at the same time", () => {
-		const world = new NetworkWorld(pair({ fifo: false, duplicateRatio: 1 }), { exploreRaces: true });
+		const world = new NetworkHarness(pair({ fifo: false, duplicateRatio: 1 }), { exploreRaces: true });
 		for (let i = 0; i < 40; i++) world.send({ atUs: i });
 		world.finish();
 		const firstCopies = new Map(world.arrivals.toReversed().map(({ sequence, copy }) => [sequence, copy]));
@@ -138,7 +138,7 @@ describe("duplicates", () => {
 describe("bandwidth", () => {
 	test("simultaneous messages are serialised at the link's bit rate", () => {
 		// 36 + 64 bytes at 8 Mbit/s: 100 us each.
-		const world = new NetworkWorld(pair({ bitsPerSecond: 8_000_000, queueBytes: 1_000_000 }));
+		const world = new NetworkHarness(pair({ bitsPerSecond: 8_000_000, queueBytes: 1_000_000 }));
 		for (let i = 0; i < 5; i++) world.send({ atUs: 50 });
 		world.finish();
 		expect(world.arrivals.map(({ atUs }) => atUs)).toEqual([1_150, 1_250, 1_350, 1_450, 1_550]);
@@ -146,7 +146,7 @@ describe("bandwidth", () => {
 
 	test("transmission times accumulate no rounding error", () => {
 		// 100 bytes at 3 Mbit/s: 266 2/3 us each.
-		const world = new NetworkWorld(pair({ bitsPerSecond: 3_000_000, queueBytes: 10_000_000 }));
+		const world = new NetworkHarness(pair({ bitsPerSecond: 3_000_000, queueBytes: 10_000_000 }));
 		for (let i = 0; i < 3_750; i++) world.send();
 		world.finish();
 		expect(world.arrivals.slice(0, 3).map(({ atUs }) => atUs)).toEqual([1_267, 1_534, 1_800]);
@@ -154,7 +154,7 @@ describe("bandwidth", () => {
 	});
 
 	test("an idle link accepts any size, and a full queue drops messages", () => {
-		const world = new NetworkWorld(pair({ bitsPerSecond: 8_000_000, queueBytes: 250 }));
+		const world = new NetworkHarness(pair({ bitsPerSecond: 8_000_000, queueBytes: 250 }));
 		for (let i = 0; i < 4; i++) world.send(); // 100 on the wire, 200 in all, 300 > 250 ...
 		world.send({ atUs: 50 }); // 150 + 100 fit exactly
 		world.send({ atUs: 100 }); // 200 + 100 do not
@@ -166,7 +166,7 @@ describe("bandwidth", () => {
 
 	test("all senders share a link's bandwidth", () => {
 		const plan = graph([linkPlan(0, 3), linkPlan(1, 3), linkPlan(3, 2, { bitsPerSecond: 8_000_000, queueBytes: 10_000 })], { nodes: 3, switches: 1 });
-		const world = new NetworkWorld(plan);
+		const world = new NetworkHarness(plan);
 		world.send({ from: 0, to: 2 });
 		world.send({ from: 1, to: 2 });
 		world.finish();
@@ -177,7 +177,7 @@ describe("bandwidth", () => {
 	});
 
 	test("a new rate affects only later messages", () => {
-		const world = new NetworkWorld(pair({ bitsPerSecond: 8_000_000, queueBytes: 10_000 }));
+		const world = new NetworkHarness(pair({ bitsPerSecond: 8_000_000, queueBytes: 10_000 }));
 		world.send();
 		world.apply({ kind: "setLink", link: 0, direction: "both", property: "bitsPerSecond", value: 800_000 }, 10);
 		world.send({ atUs: 10 });
@@ -187,7 +187,7 @@ describe("bandwidth", () => {
 
 	test("a new rate does not let a message overtake one being transmitted", () => {
 		// 100 bytes at 3 Mbit/s: until 266 2/3 us; the next starts at 267.
-		const world = new NetworkWorld(pair({ bitsPerSecond: 3_000_000, queueBytes: 10_000 }));
+		const world = new NetworkHarness(pair({ bitsPerSecond: 3_000_000, queueBytes: 10_000 }));
 		world.send();
 		world.apply({ kind: "setLink", link: 0, direction: "both", property: "bitsPerSecond", value: 8_000_000 }, 10);
 		world.send({ atUs: 10 });
@@ -196,7 +196,7 @@ describe("bandwidth", () => {
 	});
 
 	test("a cut clears the transmit queue", () => {
-		const world = new NetworkWorld(pair({ bitsPerSecond: 8_000, queueBytes: 10_000 }));
+		const world = new NetworkHarness(pair({ bitsPerSecond: 8_000, queueBytes: 10_000 }));
 		world.send();
 		world.apply({ kind: "cut", link: 0, direction: "both" }, 10);
 		world.apply({ kind: "heal", link: 0, direction: "both" }, 20);
@@ -206,7 +206,7 @@ describe("bandwidth", () => {
 	});
 
 	test("a clog pauses transmission and a heal resumes it", () => {
-		const world = new NetworkWorld(pair({ bitsPerSecond: 8_000_000, queueBytes: 10_000 }));
+		const world = new NetworkHarness(pair({ bitsPerSecond: 8_000_000, queueBytes: 10_000 }));
 		world.send();
 		world.send();
 		world.apply({ kind: "clog", link: 0, direction: "both" }, 30);
@@ -244,7 +244,7 @@ describe("properties", () => {
 	test("inFlight(limit) is a prefix of the full list, and inFlightCount is its length", () => {
 		fc.assert(
 			fc.property(fc.array(fc.tuple(fc.nat(500), fc.nat(3)), { minLength: 1, maxLength: 60 }), fc.nat(70), fc.boolean(), (sends, limit, clogged) => {
-				const world = new NetworkWorld(pair({ fifo: false, duplicateRatio: 0.3, jitter: { kind: "uniform", maxUs: 5 } }));
+				const world = new NetworkHarness(pair({ fifo: false, duplicateRatio: 0.3, jitter: { kind: "uniform", maxUs: 5 } }));
 				if (clogged) world.apply({ kind: "clog", link: 0, direction: "backward" }, 0);
 				for (const [atUs, from] of sends.sort(([a], [b]) => a - b)) world.send({ atUs, from: from % 2, to: 1 - (from % 2) });
 				const all = world.network.inFlight();
@@ -256,7 +256,7 @@ describe("properties", () => {
 	});
 
 	test("a clogged direction holds heldMessagesMax messages and drops the rest as queueFull", () => {
-		const world = new NetworkWorld(pair());
+		const world = new NetworkHarness(pair());
 		world.apply({ kind: "clog", link: 0, direction: "both" }, 0);
 		for (let i = 0; i < heldMessagesMax + 3; i++) world.send({ atUs: 1 });
 		expect(countOf(world, "held")).toBe(heldMessagesMax);
@@ -269,7 +269,7 @@ describe("properties", () => {
 	test("a FIFO direction preserves order under any link model and clog", () => {
 		fc.assert(
 			fc.property(anyPhysics, sendSchedule, fc.integer({ min: 0, max: 5_000 }), fc.integer({ min: 0, max: 5_000 }), (overrides, sends, clogUs, spanUs) => {
-				const world = new NetworkWorld(pair({ ...overrides, fifo: true, duplicateRatio: 0 }));
+				const world = new NetworkHarness(pair({ ...overrides, fifo: true, duplicateRatio: 0 }));
 				const commands = [
 					{ atUs: clogUs, command: { kind: "clog", link: 0, direction: "both" } as const },
 					{ atUs: clogUs + spanUs, command: { kind: "heal", link: 0, direction: "both" } as const },
@@ -304,7 +304,7 @@ describe("properties", () => {
 					],
 					{ switches: 1 },
 				);
-				const world = new NetworkWorld(plan, { exploreRaces });
+				const world = new NetworkHarness(plan, { exploreRaces });
 				const sentUs: number[] = [];
 				for (const { gapUs, from } of sends) {
 					sentUs.push((sentUs.at(-1) ?? 0) + gapUs);
@@ -329,7 +329,7 @@ describe("properties", () => {
 				// Without FIFO and a bandwidth limit, messages could interact only through their draws.
 				const independentModel = { ...overrides, fifo: false, bitsPerSecond: 0 };
 				const run = (omit: number) => {
-					const world = new NetworkWorld(pair(independentModel));
+					const world = new NetworkHarness(pair(independentModel));
 					let atUs = 0;
 					sends.forEach(({ gapUs, from }, index) => {
 						atUs += gapUs;
@@ -348,7 +348,7 @@ describe("properties", () => {
 			nodes: 3,
 		});
 		const run = (disturbed: boolean): string[] => {
-			const world = new NetworkWorld(twoLinks);
+			const world = new NetworkHarness(twoLinks);
 			if (disturbed) world.apply({ kind: "setLink", link: 1, direction: "both", property: "lossRatio", value: 0.9 }, 0);
 			for (let i = 0; i < 200; i++) world.send({ atUs: i * 10, to: 1 + (i % 2) });
 			return [...world.finish(), ...world.lines].filter((line) => line.endsWith("> 1") || line.endsWith("link 0"));
@@ -361,7 +361,7 @@ describe("properties", () => {
 			fc.property(anyPhysics, sendSchedule, fc.array(fc.integer({ min: 1, max: 20_000 }), { maxLength: 20 }), (overrides, sends, stops) => {
 				const plan = graph([linkPlan(0, 2, overrides), linkPlan(2, 1, overrides)], { switches: 1 });
 				const run = (windowEnds: readonly number[]): string[] => {
-					const world = new NetworkWorld(plan);
+					const world = new NetworkHarness(plan);
 					let atUs = 0;
 					for (const { gapUs, from } of sends) {
 						atUs += gapUs;
@@ -379,7 +379,7 @@ describe("properties", () => {
 	test("the same seed repeats the result and another seed changes it", () => {
 		const plan = pair({ lossRatio: 0.3, duplicateRatio: 0.3, fifo: false, jitter: { kind: "exponential", meanUs: 400 } });
 		const run = (worldSeed: number): string => {
-			const world = sendMany(new NetworkWorld(plan, { seed: worldSeed }), 200, 10);
+			const world = sendMany(new NetworkHarness(plan, { seed: worldSeed }), 200, 10);
 			return JSON.stringify([world.arrivals, world.lines]);
 		};
 		expect(run(1)).toBe(run(1));
@@ -392,7 +392,7 @@ describe("properties", () => {
 			{ nodes: 7 },
 		);
 		const run = (exploreRaces: boolean, worldSeed: number) => {
-			const world = new NetworkWorld(star, { exploreRaces, seed: worldSeed });
+			const world = new NetworkHarness(star, { exploreRaces, seed: worldSeed });
 			for (let round = 0; round < 4; round++) for (let from = 0; from < 6; from++) world.send({ atUs: round * 100, from, to: 6 });
 			world.finish();
 			return world.arrivals;

@@ -116,7 +116,7 @@ export class Transit {
 		const held = direction.held;
 		direction.held = [];
 		direction.state = "live";
-		direction.thaw(atUs - direction.cloggedSinceUs);
+		direction.resumeAfterClog(atUs - direction.cloggedSinceUs);
 		let lastUs = atUs;
 		for (const flight of held) {
 			if (flight.remainingUs < 0) {
@@ -165,10 +165,10 @@ export class Transit {
 		}
 		const arrivesUs = departsUs + direction.floorUs + jitterUs + flight.extraUs;
 		flight.extraUs = 0;
-		flight.atUs = direction.inOrder(arrivesUs > notBeforeUs ? arrivesUs : notBeforeUs);
+		flight.atUs = direction.enforceFifo(arrivesUs > notBeforeUs ? arrivesUs : notBeforeUs);
 		this.#scheduleArrival(flight);
 		if (duplicate !== null) {
-			duplicate.atUs = direction.inOrder(Math.max(duplicate.atUs, notBeforeUs));
+			duplicate.atUs = direction.enforceFifo(Math.max(duplicate.atUs, notBeforeUs));
 			this.breakTie(duplicate);
 			this.#log.messageDuplicated(atUs, duplicate, direction.link);
 			this.#scheduleArrival(duplicate);

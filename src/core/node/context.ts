@@ -14,13 +14,13 @@ import type { Machine } from "./machine.ts";
 import { OneShotSignal } from "./one-shot-signal.ts";
 import { OpenSpan } from "./open-span.ts";
 import type { OutputGate } from "./output-gate.ts";
-import { type PendingCalls, RefusedCall } from "./pending-calls.ts";
+import { OversizedCall, type PendingCalls } from "./pending-calls.ts";
 import { type PlanTables, planTables } from "./plan-tables.ts";
 import { ProgramRandom } from "./program-random.ts";
 import type { ReceivedMessage } from "./received-message.ts";
-import type { Outgoing } from "./recorder.ts";
+import type { OutgoingMessage } from "./recorder.ts";
 import { Suspension } from "./tasks.ts";
-import { OneTimer, RepeatingTimer, ResettableAlarm } from "./timers.ts";
+import { OneShotTimer, RepeatingTimer, ResettableAlarm } from "./timers.ts";
 
 /** Latency of a message that a node sends to itself, which bypasses the network. */
 const loopbackUs = 1;
@@ -30,7 +30,7 @@ export interface ContextDependencies {
 	readonly machine: Machine;
 	readonly calls: PendingCalls;
 	/** Delivers a loopback message. */
-	readonly loop: (delivery: Delivery) => void;
+	readonly deliverToSelf: (delivery: Delivery) => void;
 	/** Null if the service does not use output commit. */
 	readonly gate: OutputGate | null;
 }
@@ -50,9 +50,9 @@ export class ProgramContext implements NodeContext {
 	readonly #deliverToSelf: (delivery: Delivery) => void;
 	readonly #gate: OutputGate | null;
 
-	constructor({ machine, calls, loop, gate }: ContextDependencies) {
+	constructor({ machine, calls, deliverToSelf, gate }: ContextDependencies) {
 		this.#machine = machine;
-		this.#deliverToSelf = loop;
+		this.#deliverToSelf = deliverToSelf;
 		this.#calls = calls;
 		this.#gate = gate;
 		this.#tables = planTables(machine.plan);
@@ -88,17 +88,17 @@ export class ProgramContext implements NodeContext {
 		const nameIndex = this.#nameIndex(name);
 		const isHeld = this.#gate?.isClosed === true;
 		const sequence = this.#send({ to: this.#nodeIndex(to), name: nameIndex, body, expectsReply: true, inReplyTo: 0 });
-		if (sequence === 0) return new RefusedCall() as Call as Call<Body>;
+		if (sequence === 0) return new OversizedCall() as Call as Call<Body>;
 		const call = this.#calls.open(sequence);
-		if (isHeld) this.#gate?.hold(() => this.#calls.startTime(call, nameIndex, options.timeoutUs));
-		else this.#calls.startTime(call, nameIndex, options.timeoutUs);
+		if (isHeld) this.#gate?.hold(() => this.#calls.startTimeout(call, nameIndex, options.timeoutUs));
+		else this.#calls.startTimeout(call, nameIndex, options.timeoutUs);
 		return call as Call as Call<Body>;
 	}
 
 	// --- time
 
 	after(delayUs: number, name: string, action: () => Handled): Timer {
-		return new OneTimer(this.#machine, delayUs, this.#nameIndex(name), action);
+		return new OneShotTimer(this.#machine, delayUs, this.#nameIndex(name), action);
 	}
 
 	every(periodUs: number, name: string, action: () => Handled): Timer {
@@ -177,16 +177,16 @@ export class ProgramContext implements NodeContext {
 		// An oversized message is recorded without its body; the kernel drops it for that reason.
 		const body = isTooLarge ? emptyRange : encoded;
 		const { to, name, expectsReply, inReplyTo } = message;
-		const outgoing: Outgoing = { sequence, to, name, expectsReply, inReplyTo, trace: machine.tasks.trace };
+		const outgoing: OutgoingMessage = { sequence, to, name, expectsReply, inReplyTo, trace: machine.tasks.trace };
 		if (this.#gate?.isClosed === true) {
-			const bodyCopy = this.#bodies.keep(body.bytes, body.start, body.end);
+			const bodyCopy = this.#bodies.store(body.bytes, body.start, body.end);
 			this.#gate.hold(() => this.#transmit(outgoing, bodyCopy));
 		} else this.#transmit(outgoing, body);
 		return isTooLarge ? 0 : sequence;
 	}
 
 	/** Records the send, and delivers a loopback message unless it is oversized. */
-	#transmit(message: Outgoing, body: ByteRange): void {
+	#transmit(message: OutgoingMessage, body: ByteRange): void {
 		const machine = this.#machine;
 		const { recorder } = machine;
 		const { sequence, to, name, expectsReply, inReplyTo, trace } = message;
@@ -204,7 +204,7 @@ export class ProgramContext implements NodeContext {
 			sentUs: machine.nowUs(),
 			lamport: recorder.lamport,
 			...trace,
-			body: this.#bodies.keep(body.bytes, body.start, body.end),
+			body: this.#bodies.store(body.bytes, body.start, body.end),
 		});
 	}
 

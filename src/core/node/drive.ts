@@ -2,7 +2,7 @@
  * A drive on a running node: operations are sequential, take time, and can fail. What survives a crash is decided by
  * core/durable-disks.ts from the records written here.
  */
-import { wholeOf } from "../../shared/byte-range.ts";
+import { fullRange } from "../../shared/byte-range.ts";
 import { decodeRange, encode, type PlainValue } from "../../shared/codec.ts";
 import type { DiskPlan } from "../../shared/plan.ts";
 import type { DriveImage } from "../executor.ts";
@@ -106,7 +106,7 @@ export class RunningDrive implements Drive {
 	get(path: string): Task<DiskResult<PlainValue>> {
 		return this.#read(path, (records) => {
 			const last = records[records.length - 1] as Uint8Array;
-			return last.length === 0 ? undefined : decodeRange(wholeOf(last));
+			return last.length === 0 ? undefined : decodeRange(fullRange(last));
 		});
 	}
 
@@ -115,7 +115,7 @@ export class RunningDrive implements Drive {
 			const values: PlainValue[] = [];
 			for (const record of records) {
 				if (record.length === 0) break;
-				values.push(decodeRange(wholeOf(record)));
+				values.push(decodeRange(fullRange(record)));
 			}
 			return values;
 		});
@@ -132,7 +132,7 @@ export class RunningDrive implements Drive {
 	}
 
 	/** Fails permanently and discards all files. Pending operations fail at their completion time. */
-	die(): void {
+	failPermanently(): void {
 		this.#clear();
 		this.#isDead = true;
 	}

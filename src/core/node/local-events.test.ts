@@ -69,8 +69,8 @@ describe("LocalEvents", () => {
 			local[push](timer);
 			local.cancel(timer);
 		}
-		expect(local.lying).toBeLessThan(3_000);
-		expect(local.standing()).toEqual([first]);
+		expect(local.storedCount).toBeLessThan(3_000);
+		expect(local.pending()).toEqual([first]);
 	});
 
 	test("rebuild reorders retimed events", () => {

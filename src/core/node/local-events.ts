@@ -109,21 +109,21 @@ class EventHeap {
 		return top;
 	}
 
-	countCancelled(): void {
+	onCancelled(): void {
 		this.#cancelled++;
 		if (this.#cancelled <= sweepThreshold.heap || this.#cancelled * 2 <= this.#items.length) return;
-		for (const event of this.takeStanding()) this.push(event);
+		for (const event of this.takePending()) this.push(event);
 	}
 
 	/** Empties the heap and returns its pending events. */
-	takeStanding(): LocalEvent[] {
-		const pending = this.standing();
+	takePending(): LocalEvent[] {
+		const pending = this.pending();
 		this.#items = [];
 		this.#cancelled = 0;
 		return pending;
 	}
 
-	standing(): LocalEvent[] {
+	pending(): LocalEvent[] {
 		return this.#items.filter((event) => !event.cancelled);
 	}
 
@@ -174,21 +174,21 @@ class EventQueue {
 		return first;
 	}
 
-	countCancelled(): void {
+	onCancelled(): void {
 		this.#cancelled++;
-		if (this.#cancelled > sweepThreshold.queue && this.#cancelled * 2 > this.#items.length - this.#head) this.#items = this.takeStanding();
+		if (this.#cancelled > sweepThreshold.queue && this.#cancelled * 2 > this.#items.length - this.#head) this.#items = this.takePending();
 	}
 
 	/** Empties the queue and returns its pending events. */
-	takeStanding(): LocalEvent[] {
-		const pending = this.standing();
+	takePending(): LocalEvent[] {
+		const pending = this.pending();
 		this.#items = [];
 		this.#head = 0;
 		this.#cancelled = 0;
 		return pending;
 	}
 
-	standing(): LocalEvent[] {
+	pending(): LocalEvent[] {
 		return this.#items.slice(this.#head).filter((event) => !event.cancelled);
 	}
 
@@ -209,11 +209,11 @@ export class LocalEvents {
 
 	/** Number of pending events. */
 	get size(): number {
-		return this.standing().length;
+		return this.pending().length;
 	}
 
 	/** Number of stored events, including cancelled ones that have not been swept. */
-	get lying(): number {
+	get storedCount(): number {
 		return this.#heap.length + this.#timeouts.length;
 	}
 
@@ -250,12 +250,12 @@ export class LocalEvents {
 		// The event may stay stored until its time, so release its references for garbage collection.
 		event.target = noOp;
 		event.trace = noTrace;
-		this.#containerOf(event).countCancelled();
+		this.#containerOf(event).onCancelled();
 	}
 
 	/** Lets `retime` change the time of each pending event, then restores the order. */
 	rebuild(retime: (event: LocalEvent) => void): void {
-		for (const event of [...this.#heap.takeStanding(), ...this.#timeouts.takeStanding()]) {
+		for (const event of [...this.#heap.takePending(), ...this.#timeouts.takePending()]) {
 			retime(event);
 			event.isQueued = false;
 			this.#heap.push(event);
@@ -263,8 +263,8 @@ export class LocalEvents {
 	}
 
 	/** All pending events, unsorted. */
-	standing(): LocalEvent[] {
-		return [...this.#heap.standing(), ...this.#timeouts.standing()];
+	pending(): LocalEvent[] {
+		return [...this.#heap.pending(), ...this.#timeouts.pending()];
 	}
 
 	#containerOf({ isQueued }: LocalEvent): EventHeap | EventQueue {

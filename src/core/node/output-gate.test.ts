@@ -10,7 +10,10 @@ const names = ["p.fact", "p.ask", "p.later"];
 const { writeUs, syncUs } = plainDisk;
 
 /** Runs the service on `a`; `b` calls it after 10 ms. */
-function runOn(start: (ctx: NodeContext) => Service, options: { readonly waits?: boolean; readonly story?: TinyPlan["story"]; readonly drives?: number } = {}) {
+function runOn(
+	start: (ctx: NodeContext) => Service,
+	options: { readonly outputCommit?: boolean; readonly story?: TinyPlan["story"]; readonly drives?: number } = {},
+) {
 	const client = service("q", names, (ctx) => ({
 		*boot() {
 			yield* ctx.sleep(10_000, "p.later");
@@ -18,7 +21,7 @@ function runOn(start: (ctx: NodeContext) => Service, options: { readonly waits?:
 			ctx.log(result.ok ? String(result.body) : result.error);
 		},
 	}));
-	const registry = registryOf({ ...service("p", names, start), outputCommit: options.waits ?? true }, client);
+	const registry = registryOf({ ...service("p", names, start), outputCommit: options.outputCommit ?? true }, client);
 	const disk = { ...plainDisk, drives: options.drives ?? 1 };
 	const plan = tinyPlan({ nodes: { a: { services: ["p"], disk }, b: { services: ["q"] } }, untilUs: 100_000, story: options.story ?? [] }, registry);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
@@ -145,5 +148,5 @@ describe("a service with output commit", () => {
 });
 
 test("a service without output commit emits its output immediately", () => {
-	expect(kinds(runOn(writeAndReply, { waits: false }))).toEqual(["factStated", "messageSent", "diskWritten"]);
+	expect(kinds(runOn(writeAndReply, { outputCommit: false }))).toEqual(["factStated", "messageSent", "diskWritten"]);
 });

@@ -21,7 +21,7 @@ interface HeldOutput {
 	/** Number of the last write that must be synced first. */
 	readonly afterWrite: number;
 	readonly trace: TraceContext;
-	readonly say: () => void;
+	readonly emit: () => void;
 }
 
 export class OutputGate {
@@ -34,7 +34,7 @@ export class OutputGate {
 
 	constructor(drives: readonly RunningDrive[], tasks: TaskRunner) {
 		this.#tasks = tasks;
-		this.#drives = drives.map((drive) => new TrackedDrive(drive, { nextWrite: () => ++this.#writeCount, synced: () => this.#release() }));
+		this.#drives = drives.map((drive) => new TrackedDrive(drive, { nextWrite: () => ++this.#writeCount, onSynced: () => this.#release() }));
 		this.drives = this.#drives;
 	}
 
@@ -45,14 +45,14 @@ export class OutputGate {
 
 	/** Calls `emit` once all writes so far are synced. Held output keeps its order. */
 	hold(emit: () => void): void {
-		this.#held.push({ afterWrite: this.#writeCount, trace: this.#tasks.trace, say: emit });
+		this.#held.push({ afterWrite: this.#writeCount, trace: this.#tasks.trace, emit });
 	}
 
 	/** Group commit, called after every handler: syncs each drive that held output waits for, unless it is already syncing. */
 	sync(): void {
 		if (this.#held.length === 0) return;
 		const last = this.#held[this.#held.length - 1] as HeldOutput;
-		for (const drive of this.#drives) if (drive.oldestUnsynced <= last.afterWrite && !drive.isSyncing) drive.syncOrStop();
+		for (const drive of this.#drives) if (drive.oldestUnsynced <= last.afterWrite && !drive.isSyncing) drive.syncOrCrash();
 	}
 
 	#release(): void {
@@ -62,7 +62,7 @@ export class OutputGate {
 		const released = this.#held.splice(0, firstBlocked < 0 ? this.#held.length : firstBlocked);
 		for (const held of released) {
 			this.#tasks.trace = held.trace;
-			held.say();
+			held.emit();
 		}
 		this.#tasks.trace = trace;
 	}
@@ -72,7 +72,7 @@ interface WriteTracker {
 	/** Allocates a write number, from one counter for all drives. */
 	nextWrite(): number;
 	/** Called after each successful sync. */
-	synced(): void;
+	onSynced(): void;
 }
 
 /** Wraps a drive to track its unsynced writes. */
@@ -116,7 +116,7 @@ class TrackedDrive implements Drive {
 	}
 
 	/** The gate's own sync. Crashes the node on failure, because held output could never be released. */
-	syncOrStop(): void {
+	syncOrCrash(): void {
 		this.#sync(() => {
 			throw new Error("the drive has failed, and what the node has yet to say depends on it");
 		});
@@ -130,7 +130,7 @@ class TrackedDrive implements Drive {
 			this.#pendingSyncs--;
 			if (!isSuccess) return onFailure();
 			this.#unsynced = this.#unsynced.filter((write) => write > newest);
-			this.#tracker.synced();
+			this.#tracker.onSynced();
 		});
 	}
 

@@ -28,7 +28,7 @@ class PendingCall extends Suspension<CallResult> implements Call, Due {
 }
 
 /** A call that has already failed with `tooLarge`. */
-export class RefusedCall extends Suspension<CallResult> implements Call {
+export class OversizedCall extends Suspension<CallResult> implements Call {
 	constructor() {
 		super("reply");
 		this.end({ ok: false, error: "tooLarge" });
@@ -92,12 +92,12 @@ export class PendingCalls {
 	 * Starts the timeout; call when the request leaves the node.
 	 * @param name the timer's index into the plan's names
 	 */
-	startTime(call: PendingCall, name: number, timeoutUs: number): void {
+	startTimeout(call: PendingCall, name: number, timeoutUs: number): void {
 		if (!call.done) call.timeout = this.#machine.scheduleTimeout(timeoutUs, name, call);
 	}
 
 	/** Completes a call with its reply. Late and duplicate replies are ignored. */
-	answer(message: ReceivedMessage, inReplyTo: number): void {
+	onReply(message: ReceivedMessage, inReplyTo: number): void {
 		const call = this.#pending.take(inReplyTo);
 		if (call === null) return;
 		this.#cancelTimeout(call);

@@ -4,7 +4,7 @@ import { encodeTransient, type PlainValue } from "../../shared/codec.ts";
 import { layoutOf, offsetOf, RecordBuffer, writeUs } from "../../shared/event-record.ts";
 import { diskFailures, diskOperations, logLevels } from "../../shared/event-schema.ts";
 import type { Delivery } from "../executor.ts";
-import { sentAt, sentLayout } from "../sent-layout.ts";
+import { sentLayout, sentOffsets } from "../sent-layout.ts";
 import type { CpuWork } from "./cpu.ts";
 import type { DriveRecord } from "./drive.ts";
 import type { TraceContext } from "./trace.ts";
@@ -60,7 +60,7 @@ const answeredLayout = layoutOf("answered");
 const answeredOffset = offsetOf("answered", "askSequence");
 
 /** The header of an outgoing message. */
-export interface Outgoing {
+export interface OutgoingMessage {
 	readonly sequence: number;
 	readonly to: number;
 	readonly name: number;
@@ -82,15 +82,15 @@ export class NodeRecorder {
 		this.lamport = lamport;
 	}
 
-	sent(message: Outgoing, body: ByteRange): void {
+	sent(message: OutgoingMessage, body: ByteRange): void {
 		const start = this.out.begin(sentLayout, this.nowUs, this.#node, ++this.lamport, body);
 		const words = this.out.words;
-		words[start + sentAt.sequence] = message.sequence;
-		words[start + sentAt.to] = message.to;
-		words[start + sentAt.name] = message.name;
-		words[start + sentAt.expects] = message.expectsReply ? 1 : 0;
-		words[start + sentAt.inReplyTo] = message.inReplyTo;
-		const trace = start + sentAt.trace;
+		words[start + sentOffsets.sequence] = message.sequence;
+		words[start + sentOffsets.to] = message.to;
+		words[start + sentOffsets.name] = message.name;
+		words[start + sentOffsets.expects] = message.expectsReply ? 1 : 0;
+		words[start + sentOffsets.inReplyTo] = message.inReplyTo;
+		const trace = start + sentOffsets.trace;
 		words[trace] = message.trace.traceNode;
 		words[trace + 1] = message.trace.traceSequence;
 		words[trace + 2] = message.trace.spanNode;

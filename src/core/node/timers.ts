@@ -18,7 +18,7 @@ function withoutTrace<Result>({ tasks }: Machine, schedule: () => Result): Resul
 }
 
 /** Implements `ctx.after`. */
-export class OneTimer implements Timer, Due {
+export class OneShotTimer implements Timer, Due {
 	readonly #machine: Machine;
 	readonly #action: () => Handled;
 	readonly #event: LocalEvent;

@@ -6,7 +6,7 @@ import { Lexer, Parser, parseDocument } from "yaml";
 import { z } from "../../shared/contract/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { nestingMax } from "../../shared/json-limits.ts";
-import { plainLine, plainLineEnds } from "../../shared/typed-text.ts";
+import { normaliseLine, normaliseLineEnds } from "../../shared/typed-text.ts";
 import { formatThousands } from "../../shared/units.ts";
 
 export interface SheetAnswer {
@@ -24,7 +24,7 @@ const tokensMax = 50_000;
 const quotedAnswer = z.strictObject({ value: z.string(), text: z.string() });
 
 const isMap = (value: unknown): value is { readonly [name: string]: unknown } => typeof value === "object" && value !== null && !Array.isArray(value);
-const indentOf = (line: string): number => plainLine(line).replaceAll("\t", "    ").search(/\S/);
+const indentOf = (line: string): number => normaliseLine(line).replaceAll("\t", "    ").search(/\S/);
 const isBlankOrComment = (line: string): boolean => /^\s*(#|$)/.test(line);
 const withoutComment = (line: string): string => line.replace(/(^|\s)#.*/, "");
 /** Joins lines as YAML does: an empty line begins a paragraph. */
@@ -97,7 +97,7 @@ function withQuotedAnswers(lines: readonly string[], fileName: string): string {
 		if (isBlankOrComment(line)) continue;
 		if (indentOf(line) <= indentOf(first)) {
 			isInLesson = /^[^{]*:\s*(&\S+\s*)?$/.test(withoutComment(line));
-			if (isInLesson) quoted[index] = plainLine(line);
+			if (isInLesson) quoted[index] = normaliseLine(line);
 			continue;
 		}
 		if (line.trimStart().startsWith("{")) isInLesson = false;
@@ -107,7 +107,7 @@ function withQuotedAnswers(lines: readonly string[], fileName: string): string {
 		const isAlias = /^\*\w+\s*$/.test(rest) && end === index + 1;
 		const answer = isAlias ? rest : JSON.stringify(readAnswer([rest, ...lines.slice(index + 1, end)], fileName));
 		quoted.fill("", index, end);
-		quoted[index] = `${" ".repeat(indentOf(first) + 2)}${plainLine(name).trim()}: ${anchor} ${answer}`;
+		quoted[index] = `${" ".repeat(indentOf(first) + 2)}${normaliseLine(name).trim()}: ${anchor} ${answer}`;
 	}
 	return quoted.join("\n");
 }
@@ -118,7 +118,7 @@ export function parseAnswerSheet(source: string, fileName: string): SheetAnswers
 		throw new QuorateError("usage", `${fileName}: ${message}`);
 	};
 	// A sheet that was copied from a page may still have its code fence.
-	const lines = plainLineEnds(source)
+	const lines = normaliseLineEnds(source)
 		.replaceAll(/^```\w*[ \t]*$/gm, "")
 		.split(/\r?\n/);
 	if (lines.length > linesMax) refuse(`the limit is ${formatThousands(linesMax)} lines`);

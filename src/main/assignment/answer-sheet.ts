@@ -10,7 +10,7 @@
  */
 
 import { QuorateError } from "../../shared/errors.ts";
-import { hint } from "../../shared/nearest.ts";
+import { suggestionHint } from "../../shared/nearest.ts";
 import { readTextFile } from "../run/text-file.ts";
 import { parseAnswerSheet, type SheetAnswer, type SheetAnswers } from "./answer-sheet-syntax.ts";
 
@@ -45,7 +45,8 @@ export class AnswerSheet {
 		for (const [lesson, answers] of this.#answers)
 			for (const question of answers.keys()) {
 				const name = `${lesson}/${question}`;
-				if (!this.#asked.has(name)) throw new QuorateError("usage", `${this.#fileName}: there is no question "${name}"${hint(name, [...this.#asked])}`);
+				if (!this.#asked.has(name))
+					throw new QuorateError("usage", `${this.#fileName}: there is no question "${name}"${suggestionHint(name, [...this.#asked])}`);
 			}
 	}
 }

@@ -3,7 +3,7 @@ import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { type HandIn, handInField, handInSchema, handInVersion } from "../../shared/assignment/hand-in.ts";
 import type { Flag } from "../../shared/assignment/marked-hand-in.ts";
 import type { JsonValue } from "../../shared/canonical-json.ts";
-import { QuorateError, sentencesOf } from "../../shared/errors.ts";
+import { errorSentences, QuorateError } from "../../shared/errors.ts";
 import type { DamagedPart } from "../../shared/session.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import { applicationId, schemaVersion } from "../session-store/schema.ts";
@@ -69,7 +69,7 @@ export function openHandIn(path: string): OpenedHandIn {
 	} catch (error) {
 		session?.close();
 		if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-		const said = sentencesOf({ message: error.message.replace(`${path} is `, "This file is "), kept: "", advice: error.advice }).join(". ");
+		const said = errorSentences({ message: error.message.replace(`${path} is `, "This file is "), kept: "", advice: error.advice }).join(". ");
 		return { session: null, handIn: null, flags: [{ kind: "incomplete", reason: said }] };
 	}
 }

@@ -1,7 +1,7 @@
 import { truncateSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { goodAnswers, handInOf, makeTestAssignment } from "../../../test/support/assignment.ts";
-import { Folder } from "../../../test/support/command-line.ts";
+import { createHandIn, goodAnswers, makeTestAssignment } from "../../../test/support/assignment.ts";
+import { TempFolder } from "../../../test/support/command-line.ts";
 import { edit, forge } from "../../../test/support/forged-hand-in.ts";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import { totalOf } from "../../shared/assignment/marked-hand-in.ts";
@@ -10,7 +10,7 @@ import { plansOfLabs } from "../run/lesson-catalog.ts";
 import { LessonSimulator } from "../run/lesson-simulator.ts";
 import { markHandIn } from "./mark-hand-in.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 const simulator = new LessonSimulator(plansOfLabs());
 let key: AssignmentKey;
 beforeAll(async () => {
@@ -21,8 +21,8 @@ afterAll(() => folder.remove());
 const mark = (path: string) => markHandIn({ path, file: "a", hash: "", platformId: null, name: "ada_17" }, key, simulator);
 const ada = { name: "Ada Lovelace", number: "" };
 let count = 0;
-const handIn = (options: Partial<Parameters<typeof handInOf>[0]> = {}): string =>
-	handInOf({ folder: folder.path, key, student: ada, fileName: `${++count}.quorate`, ...options });
+const handIn = (options: Partial<Parameters<typeof createHandIn>[0]> = {}): string =>
+	createHandIn({ folder: folder.path, key, student: ada, fileName: `${++count}.quorate`, ...options });
 
 describe("a hand-in", () => {
 	test("is marked by what happens when its run is run again", () => {

@@ -8,7 +8,7 @@ import { questionName, questionsOf, withoutAnswers, withQuestions } from "../../
 import { QuorateError } from "../../shared/errors.ts";
 import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { numbersIn, withNumbers } from "../../shared/lesson/numbers.ts";
-import { hint } from "../../shared/nearest.ts";
+import { suggestionHint } from "../../shared/nearest.ts";
 import { checkFileSize } from "../../shared/text-decoding.ts";
 import { readLab } from "../run/lab-catalog.ts";
 import { type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
@@ -52,7 +52,7 @@ function chosenOf(text: LessonText, questions: readonly string[]): Lesson {
 	const { lesson } = parseWithLabs(text);
 	const known = questionsOf(lesson).map(({ id }) => id);
 	const unknown = questions.find((id) => !known.includes(id));
-	if (unknown !== undefined) throw new QuorateError("usage", `${lesson.id} has no question "${unknown}"${hint(unknown, known)}`);
+	if (unknown !== undefined) throw new QuorateError("usage", `${lesson.id} has no question "${unknown}"${suggestionHint(unknown, known)}`);
 	const chosen = questions.length === 0 ? lesson : withQuestions(lesson, new Set(questions));
 	if (questionsOf(chosen).length === 0) throw new QuorateError("usage", `The lesson "${lesson.title}" has no question that gives points`);
 	return { ...chosen, earlier: null };
@@ -113,7 +113,7 @@ export async function makeAssignment({ title, lessons, seeds, points }: NewAssig
 	if (twice !== undefined) throw new QuorateError("usage", `The lesson "${twice.id}" is there twice; name all its questions at once`);
 	const names = chosen.flatMap((lesson) => questionsOf(lesson).map((question) => questionName(lesson.id, question.id)));
 	const unknown = Object.keys(points).find((name) => !names.includes(name));
-	if (unknown !== undefined) throw new QuorateError("usage", `There is no question "${unknown}"${hint(unknown, names)}`);
+	if (unknown !== undefined) throw new QuorateError("usage", `There is no question "${unknown}"${suggestionHint(unknown, names)}`);
 	const parts: Assignment["parts"][number][] = [];
 	for (const ofLesson of cases) {
 		const tested: Assignment["parts"][number]["cases"][number][] = [];

@@ -2,7 +2,7 @@
 import { constants, copyFileSync, existsSync, mkdirSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
 import { writeFileAtomically } from "../export/atomic-file.ts";
-import { placeErrorOf } from "../session-store/file-errors.ts";
+import { fileSystemErrorOf } from "../session-store/file-errors.ts";
 
 /** @throws QuorateError */
 export function makeOutputFolder(path: string): void {
@@ -11,7 +11,7 @@ export function makeOutputFolder(path: string): void {
 	} catch (error) {
 		const { code } = error as NodeJS.ErrnoException;
 		if (code === "EEXIST" || code === "ENOENT") throw new QuorateError("usage", `"${path}" is not a folder`, { advice: "Give a folder after --out." });
-		throw placeErrorOf(error, path) ?? error;
+		throw fileSystemErrorOf(error, path) ?? error;
 	}
 }
 
@@ -29,7 +29,7 @@ export function backUp(paths: readonly string[]): readonly string[] {
 				copyFileSync(path, backupPath(path, number), constants.COPYFILE_EXCL);
 				return backupPath(path, number);
 			} catch (error) {
-				throw placeErrorOf(error, path) ?? error;
+				throw fileSystemErrorOf(error, path) ?? error;
 			}
 		});
 }

@@ -17,7 +17,7 @@ import { readSelected } from "../../shared/lesson/selection.ts";
 import { filledText, type Simulated } from "../../shared/lesson/simulation.ts";
 import { scriptMoves } from "../../shared/lesson/tasks.ts";
 import { numberText, readTypedNumber } from "../../shared/lesson/typed-number.ts";
-import { plainLine } from "../../shared/typed-text.ts";
+import { normaliseLine } from "../../shared/typed-text.ts";
 import type { LessonSimulator } from "../run/lesson-simulator.ts";
 import type { AnswerSheet } from "./answer-sheet.ts";
 
@@ -108,7 +108,7 @@ function actionsFor({ key, block, before, clock }: BlockProgress, { written, nam
 	const charsMax = clock === null ? lessonLimits.textChars : logLimits.lineChars;
 	if (written.length > charsMax) refuse(`expected at most ${charsMax} characters; found ${written.length}`);
 	if (clock !== null && before !== null) {
-		const lines = plainLine(written)
+		const lines = normaliseLine(written)
 			.split(/[;\n]/)
 			.map((line) => line.trim())
 			.filter((line) => line !== "");

@@ -1,9 +1,9 @@
 /** `quorate coupling`: benchmarks shared memory against message passing on real threads. */
 import type { CouplingReport } from "../../shared/contract/coupling.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { runCouplingBenchmark, threadsHere } from "../threads/coupling/coupling-benchmark.ts";
+import { defaultThreadCount, runCouplingBenchmark } from "../threads/coupling/coupling-benchmark.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
-import { grouped } from "./format.ts";
+import { formatCount } from "./format.ts";
 import type { Terminal } from "./terminal.ts";
 
 export interface CouplingFlags {
@@ -14,7 +14,7 @@ export interface CouplingFlags {
 const threadsMax = 64;
 
 export async function couplingCommand(flags: CouplingFlags, terminal: Terminal): Promise<ExitCode> {
-	const threads = flags.threads === undefined ? threadsHere() : Number(flags.threads);
+	const threads = flags.threads === undefined ? defaultThreadCount() : Number(flags.threads);
 	if (!Number.isInteger(threads) || threads < 2 || threads > threadsMax)
 		throw new QuorateError("usage", `--threads must be a whole number from 2 to ${threadsMax}; found "${flags.threads}"`);
 	const report = await runCouplingBenchmark({ threads });
@@ -35,7 +35,7 @@ function printReport({ threads, counter, sum, matrix, death }: CouplingReport, t
 	terminal.line();
 	row("", "shared memory", "messages");
 	row("one access to shared data", formatNanoseconds(atomic.nanosecondsEach), `${formatNanoseconds(roundTrip.nanosecondsEach)} round trip`);
-	row(`sum of ${grouped(sum.items)} numbers`, `${sum.sharedMs.toFixed(1)} ms`, `${sum.sentMs.toFixed(1)} ms`);
+	row(`sum of ${formatCount(sum.items)} numbers`, `${sum.sharedMs.toFixed(1)} ms`, `${sum.sentMs.toFixed(1)} ms`);
 	row(`product of ${matrix.order} x ${matrix.order} matrices`, `${matrix.sharedMs.toFixed(1)} ms`, `${matrix.sentMs.toFixed(1)} ms`);
 	row("results", sum.isRight && matrix.isRight ? "correct" : "WRONG", sum.isRight && matrix.isRight ? "correct" : "WRONG");
 	row(
@@ -45,7 +45,7 @@ function printReport({ threads, counter, sum, matrix, death }: CouplingReport, t
 	);
 	terminal.line();
 	terminal.line(
-		`${grouped(counter.times)} increments without atomic operations: ${grouped(plain.counted)} counted, ${(plain.lostRatio * 100).toFixed(1)}% lost, ${formatNanoseconds(plain.nanosecondsEach)} each. With atomic operations: ${grouped(atomic.counted)} counted.`,
+		`${formatCount(counter.times)} increments without atomic operations: ${formatCount(plain.counted)} counted, ${(plain.lostRatio * 100).toFixed(1)}% lost, ${formatNanoseconds(plain.nanosecondsEach)} each. With atomic operations: ${formatCount(atomic.counted)} counted.`,
 	);
-	terminal.line(`One message takes as long as ${grouped(roundTrip.nanosecondsEach / atomic.nanosecondsEach)} accesses to shared memory.`);
+	terminal.line(`One message takes as long as ${formatCount(roundTrip.nanosecondsEach / atomic.nanosecondsEach)} accesses to shared memory.`);
 }

@@ -5,12 +5,12 @@ import { PassThrough } from "node:stream";
 import type { WriteStream } from "node:tty";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { assert, QuorateError } from "../../shared/errors.ts";
-import { tellCrash } from "./crash-report.ts";
+import { printRunError } from "./crash-report.ts";
 import { Terminal } from "./terminal.ts";
 
-function createTerminal(): { readonly terminal: Terminal; said(): string } {
+function createTerminal(): { readonly terminal: Terminal; stderr(): string } {
 	const [out, err] = [new PassThrough(), new PassThrough()];
-	return { terminal: new Terminal(out as unknown as WriteStream, err as unknown as WriteStream, {}), said: () => String(err.read() ?? "") };
+	return { terminal: new Terminal(out as unknown as WriteStream, err as unknown as WriteStream, {}), stderr: () => String(err.read() ?? "") };
 }
 
 function assertionError(): unknown {
@@ -35,14 +35,14 @@ describe("crash report", () => {
 	});
 
 	test("an internal error writes the seed, repro command and stack, and returns exit code 70", () => {
-		const { terminal: to, said } = createTerminal();
-		const code = tellCrash(assertionError(), { lab: "ping", seed: 42, again: "quorate run ping --seed 42", saved: "a.quorate" }, to);
+		const { terminal: to, stderr } = createTerminal();
+		const code = printRunError(assertionError(), { lab: "ping", seed: 42, again: "quorate run ping --seed 42", saved: "a.quorate" }, to);
 		const [name = ""] = readdirSync(folder);
 		const report = JSON.parse(readFileSync(join(folder, name), "utf8")) as { seed: number; again: string; error: string; stack: string };
 		expect(code).toBe(70);
 		expect(report).toMatchObject({ lab: "ping", seed: 42, again: "quorate run ping --seed 42", error: "invariant broken: one is more than two" });
 		expect(report.stack).toContain("crash-report.test");
-		const text = said();
+		const text = stderr();
 		expect(text).toMatch(/internal error: invariant broken: one is more than two/);
 		expect(text).toContain("Seed: 42.");
 		expect(text).toContain(name);
@@ -51,15 +51,15 @@ describe("crash report", () => {
 
 	test("is also written for errors that are not a QuorateError", () => {
 		const { terminal: to } = createTerminal();
-		expect(tellCrash(new TypeError("undefined is not a function"), {}, to)).toBe(70);
+		expect(printRunError(new TypeError("undefined is not a function"), {}, to)).toBe(70);
 		expect(readdirSync(folder)).toHaveLength(1);
 	});
 
 	test("is not written for expected errors", () => {
-		const { terminal: to, said } = createTerminal();
-		expect(tellCrash(new QuorateError("usage", "no such thing", { kept: "All is well.", advice: "Ask for another." }), {}, to)).toBe(2);
-		expect(tellCrash(new QuorateError("verify-differs", "it differs"), {}, to)).toBe(3);
-		expect(said()).toBe("quorate: no such thing\n  All is well.\n  Ask for another.\nquorate: it differs\n");
+		const { terminal: to, stderr } = createTerminal();
+		expect(printRunError(new QuorateError("usage", "no such thing", { kept: "All is well.", advice: "Ask for another." }), {}, to)).toBe(2);
+		expect(printRunError(new QuorateError("verify-differs", "it differs"), {}, to)).toBe(3);
+		expect(stderr()).toBe("quorate: no such thing\n  All is well.\n  Ask for another.\nquorate: it differs\n");
 		expect(readdirSync(folder)).toEqual([]);
 	});
 });
@@ -69,7 +69,7 @@ describe("Terminal", () => {
 		const out = new PassThrough();
 		const to = new Terminal(out as unknown as WriteStream, new PassThrough() as unknown as WriteStream, {});
 		let notifications = 0;
-		to.whenReaderGone(() => notifications++);
+		to.onPipeClosed(() => notifications++);
 		out.emit("error", Object.assign(new Error("write EPIPE"), { code: "EPIPE" }));
 		expect(notifications).toBe(1);
 		expect(to.readerGone).toBe(true);

@@ -3,7 +3,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { engineVersion } from "../../core/event-log.ts";
-import { fromUnknown } from "../session-store/unknown-error.ts";
+import { toQuorateError } from "../session-store/unknown-error.ts";
 import { printError } from "./errors.ts";
 import { type ExitCode, exitCodeOf } from "./exit-codes.ts";
 import type { Terminal } from "./terminal.ts";
@@ -45,13 +45,13 @@ function writeCrashReport(error: Error, context: CrashContext): string | undefin
 
 /** Writes a crash report. @returns a message with its path */
 export function reportCrash(error: unknown, context: CrashContext = {}): string {
-	const path = writeCrashReport(error instanceof Error ? error : fromUnknown(error), context);
+	const path = writeCrashReport(error instanceof Error ? error : toQuorateError(error), context);
 	return path === undefined ? "The error report could not be written." : `Please report this error. Details: ${path}`;
 }
 
 /** Prints the error that ended a run, and writes a crash report if it is internal. */
-export function tellCrash(error: unknown, context: CrashContext, terminal: Terminal): ExitCode {
-	const quorateError = fromUnknown(error);
+export function printRunError(error: unknown, context: CrashContext, terminal: Terminal): ExitCode {
+	const quorateError = toQuorateError(error);
 	printError(quorateError, terminal);
 	if (quorateError.code === "internal") {
 		const seed = context.seed === undefined ? "" : `Seed: ${context.seed}. `;

@@ -1,8 +1,8 @@
 /** Prints an error to stderr: its message, which data is safe, and advice. */
-import { type QuorateError, sentencesOf } from "../../shared/errors.ts";
+import { errorSentences, type QuorateError } from "../../shared/errors.ts";
 import type { Terminal } from "./terminal.ts";
 
 export function printError(error: Pick<QuorateError, "code" | "message" | "kept" | "advice">, terminal: Terminal): void {
 	const prefix = error.code === "internal" ? "quorate: internal error: " : "quorate: ";
-	terminal.note(prefix + sentencesOf(error).join("\n  "));
+	terminal.note(prefix + errorSentences(error).join("\n  "));
 }

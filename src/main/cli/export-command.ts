@@ -4,24 +4,24 @@ import { dirname, join, parse } from "node:path";
 import { setImmediate as turn } from "node:timers/promises";
 import { type DrawingTheme, drawingThemes } from "../../shared/drawing/palette.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { type ExportFormat, exportFormatFacts, exportFormats } from "../../shared/export-formats.ts";
+import { type ExportFormat, exportFormatInfo, exportFormats } from "../../shared/export-formats.ts";
 import type { Plan } from "../../shared/plan.ts";
-import { isMistake, parseSearch } from "../../shared/search-query.ts";
+import { isSearchError, parseSearch } from "../../shared/search-query.ts";
 import { parseDurationUs } from "../../shared/units.ts";
 import { writeFileAtomically } from "../export/atomic-file.ts";
 import { type DrawingOptions, type ExportSink, type ExportSource, exportSession } from "../export/export.ts";
-import { countingSource } from "../export/progress-source.ts";
+import { progressSource } from "../export/progress-source.ts";
 import type { ExportFilter } from "../export/source.ts";
 import type { Session } from "../session-store/reader.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { Interrupts } from "./interrupts.ts";
-import { refuseBytesOnScreen, requireFree } from "./output-file.ts";
-import { choice } from "./run-flags.ts";
-import { eachSession } from "./session-files.ts";
-import { branchOf, type PickFlags, type ReadFlags, readPick } from "./sessions.ts";
+import { rejectBinaryOnTerminal, requireNoOverwrite } from "./output-file.ts";
+import { parseChoice } from "./run-flags.ts";
+import { forEachSession } from "./session-batch.ts";
+import { type FilterFlags, parseBranch, parseFilterFlags, type ReadFlags } from "./sessions.ts";
 import type { Terminal } from "./terminal.ts";
 
-export interface ExportFlags extends PickFlags, ReadFlags {
+export interface ExportFlags extends FilterFlags, ReadFlags {
 	readonly format: string;
 	readonly out?: string;
 	readonly force?: boolean;
@@ -39,20 +39,20 @@ const timeBases = { time: "true", causal: "causal", vector: "vector" } as const;
 const progressIntervalMs = 2_000;
 
 export async function exportCommand(paths: readonly string[], flags: ExportFlags, terminal: Terminal): Promise<ExitCode> {
-	const format = choice("format", flags.format, exportFormats);
+	const format = parseChoice("format", flags.format, exportFormats);
 	const drawing = parseDrawingOptions(flags);
 	const usedPaths = new Set<string>();
-	return eachSession(paths, flags, terminal, async (session, batchItem) => {
-		const branch = branchOf(session, flags.branch);
-		const filter: ExportFilter = { ...readPick(flags, session.plan), ...parseSearchFlag(flags.search, session.plan), branch };
+	return forEachSession(paths, flags, terminal, async (session, batchItem) => {
+		const branch = parseBranch(session, flags.branch);
+		const filter: ExportFilter = { ...parseFilterFlags(flags, session.plan), ...parseSearchFlag(flags.search, session.plan), branch };
 		const write = (sink: ExportSink, source: ExportSource = session): Promise<void> => exportSession(source, format, sink, { filter, drawing });
 		const fileOptions = { force: flags.force === true, session, branch, format, terminal, write };
 		if (batchItem !== null) {
-			const out = uniqueOutputPath(flags.out, `${batchItem.name}.${exportFormatFacts[format].ending}`, usedPaths);
-			return exportToFile(out, { ...fileOptions, tell: () => terminal.line(`${batchItem.label}: saved as ${out}`) });
+			const out = uniqueOutputPath(flags.out, `${batchItem.name}.${exportFormatInfo[format].extension}`, usedPaths);
+			return exportToFile(out, { ...fileOptions, onSaved: () => terminal.line(`${batchItem.label}: saved as ${out}`) });
 		}
 		if (flags.out === undefined) return exportToStdout(format, terminal, write);
-		return exportToFile(flags.out, { ...fileOptions, tell: () => terminal.note(`Saved as ${flags.out}`) });
+		return exportToFile(flags.out, { ...fileOptions, onSaved: () => terminal.note(`Saved as ${flags.out}`) });
 	});
 }
 
@@ -77,20 +77,20 @@ function uniqueOutputPath(folder: string | undefined, name: string, usedPaths: S
 function parseDrawingOptions({ at, theme, order }: ExportFlags): DrawingOptions {
 	return {
 		...(at === undefined ? {} : { atUs: parseDurationUs(at) }),
-		...(theme === undefined ? {} : { theme: choice<DrawingTheme>("theme", theme, drawingThemes) }),
-		...(order === undefined ? {} : { timeBase: timeBases[choice("order", order, orders)] }),
+		...(theme === undefined ? {} : { theme: parseChoice<DrawingTheme>("theme", theme, drawingThemes) }),
+		...(order === undefined ? {} : { timeBase: timeBases[parseChoice("order", order, orders)] }),
 	};
 }
 
 function parseSearchFlag(line: string | undefined, plan: Plan): Pick<ExportFilter, "search" | "searchLine"> {
 	if (line === undefined) return {};
 	const search = parseSearch(line, plan);
-	if (isMistake(search)) throw new QuorateError("usage", `Error in --search at "${line.slice(search.at, search.at + 40)}": ${search.said}`);
+	if (isSearchError(search)) throw new QuorateError("usage", `Error in --search at "${line.slice(search.at, search.at + 40)}": ${search.message}`);
 	return { search, searchLine: line.trim() };
 }
 
 async function exportToStdout(format: ExportFormat, terminal: Terminal, write: (sink: ExportSink) => Promise<void>): Promise<ExitCode> {
-	if (exportFormatFacts[format].isBinary) refuseBytesOnScreen(format, terminal);
+	if (exportFormatInfo[format].isBinary) rejectBinaryOnTerminal(format, terminal);
 	const sink: ExportSink = {
 		async write(bytes) {
 			terminal.write(bytes);
@@ -113,12 +113,12 @@ interface ExportFileOptions {
 	readonly format: ExportFormat;
 	readonly terminal: Terminal;
 	readonly write: (sink: ExportSink, source: ExportSource) => Promise<void>;
-	readonly tell: () => void;
+	readonly onSaved: () => void;
 }
 
 async function exportToFile(path: string, options: ExportFileOptions): Promise<ExitCode> {
 	const { force, terminal, write } = options;
-	requireFree(path, force);
+	requireNoOverwrite(path, force);
 	let isCancelled = false;
 	const interrupts = new Interrupts(
 		terminal,
@@ -128,14 +128,14 @@ async function exportToFile(path: string, options: ExportFileOptions): Promise<E
 		() => terminal.note("Export cancelled. Press Ctrl-C again to quit now."),
 	);
 	const progress = new Progress(options);
-	const rest = async (): Promise<void> => {
+	const onYield = async (): Promise<void> => {
 		await turn(); // yield to the event loop, so that Ctrl-C is handled
 		if (isCancelled) throw new ExportAborted();
-		progress.tell();
+		progress.print();
 	};
 	try {
-		await writeFileAtomically(path, (sink) => write(sink, progress.source), { rest });
-		options.tell();
+		await writeFileAtomically(path, (sink) => write(sink, progress.source), { onYield });
+		options.onSaved();
 		return exitCodes.ok;
 	} catch (error) {
 		if (error instanceof ExportAborted) return exitCodes.interrupted;
@@ -154,20 +154,20 @@ class Progress {
 
 	constructor({ session, branch, format, terminal }: ExportFileOptions) {
 		this.#terminal = terminal;
-		this.source = countingSource({
+		this.source = progressSource({
 			session,
 			branch,
 			eventCount: session.head(branch).eventCount,
 			format,
-			tell: (done, total) => {
+			onProgress: (done, total) => {
 				this.#ratio = done / total;
 			},
 		});
 	}
 
-	tell(): void {
+	print(): void {
 		const nowMs = performance.now();
-		if (!this.#terminal.isLive || nowMs - this.#lastPrintedMs < progressIntervalMs) return;
+		if (!this.#terminal.isInteractive || nowMs - this.#lastPrintedMs < progressIntervalMs) return;
 		this.#lastPrintedMs = nowMs;
 		this.#terminal.note(`Exporting: ${Math.floor(this.#ratio * 100)}%`);
 	}

@@ -2,31 +2,31 @@
 import { usPerSecond } from "../../shared/units.ts";
 
 /** `12,345,678` */
-export function grouped(value: number): string {
+export function formatCount(value: number): string {
 	return String(Math.round(value)).replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
 /** `6.21s`, `0.004s` */
-export function seconds(us: number, digits = 2): string {
+export function formatSeconds(us: number, digits = 2): string {
 	return `${(us / usPerSecond).toFixed(digits)}s`;
 }
 
 /** Wall time: `840 ms`, `12.3 s`, `2 min 5 s`. */
-export function wallTime(ms: number): string {
+export function formatWallTime(ms: number): string {
 	if (ms < 1_000) return `${Math.round(ms)} ms`;
 	if (ms < 120_000) return `${(ms / 1_000).toFixed(1)} s`;
 	return `${Math.floor(ms / 60_000)} min ${Math.round((ms % 60_000) / 1_000)} s`;
 }
 
 /** `31%` */
-export function percent(ratio: number): string {
+export function formatPercent(ratio: number): string {
 	return `${Math.round(ratio * 100)}%`;
 }
 
 /** Speed relative to real time: `0.98x`, `16.7x`, `1,240x`. */
-export function pace(ratio: number): string {
+export function formatSpeed(ratio: number): string {
 	if (!Number.isFinite(ratio)) return "";
-	return ratio >= 100 ? `${grouped(ratio)}x` : `${ratio.toFixed(ratio >= 10 ? 1 : 2)}x`;
+	return ratio >= 100 ? `${formatCount(ratio)}x` : `${ratio.toFixed(ratio >= 10 ? 1 : 2)}x`;
 }
 
 /** A bar of `width` characters, readable without colour. */
@@ -42,6 +42,6 @@ export function padded(text: string, width: number, align: "left" | "right" = "l
 }
 
 /** `1 node`, `2 nodes` */
-export function counted(count: number, singular: string, plural = `${singular}s`): string {
-	return `${grouped(count)} ${count === 1 ? singular : plural}`;
+export function pluralise(count: number, singular: string, plural = `${singular}s`): string {
+	return `${formatCount(count)} ${count === 1 ? singular : plural}`;
 }

@@ -1,17 +1,17 @@
 /** `quorate info`: describes session files without running them. */
 import { statSync } from "node:fs";
 import { toHex } from "../../core/digest.ts";
-import { resultOf, standingOf, standingWords } from "../../shared/check/result.ts";
-import { branchWord, forkWords } from "../../shared/common-labels.ts";
-import { formatInstant } from "../../shared/projection/event-text.ts";
-import { personField, type RecordedVerdict } from "../../shared/session.ts";
+import { checkStatusLabels, checkStatusOf, storedResultOf } from "../../shared/check/result.ts";
+import { branchLabel, branchOriginLabel } from "../../shared/common-labels.ts";
+import { formatTime } from "../../shared/projection/event-text.ts";
+import { personField, type RecordedCheckResult } from "../../shared/session.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import type { Session } from "../session-store/reader.ts";
+import { checkStatusWidth } from "./check-status-style.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
-import { counted, grouped } from "./format.ts";
-import { eachSession } from "./session-files.ts";
+import { formatCount, pluralise } from "./format.ts";
+import { forEachSession } from "./session-batch.ts";
 import type { ReadFlags } from "./sessions.ts";
-import { standingWidth } from "./standing.ts";
 import type { Terminal } from "./terminal.ts";
 
 const commandsShownMax = 20;
@@ -21,7 +21,7 @@ export interface InfoFlags extends ReadFlags {
 }
 
 export async function infoCommand(paths: readonly string[], flags: InfoFlags, terminal: Terminal): Promise<ExitCode> {
-	return eachSession(paths, flags, terminal, (session, batchItem) => {
+	return forEachSession(paths, flags, terminal, (session, batchItem) => {
 		if (flags.json === true) terminal.line(JSON.stringify(toJson(session)));
 		else if (batchItem === null) for (const line of detailLines(session)) terminal.line(line);
 		else terminal.line(`${batchItem.label}: ${summaryLine(session)}`);
@@ -32,14 +32,14 @@ export async function infoCommand(paths: readonly string[], flags: InfoFlags, te
 function summaryLine(session: Session): string {
 	const { header, branches } = session;
 	const { eventCount, untilUs, finished, verdicts } = session.head();
-	const passed = verdicts.filter((verdict) => resultOf(verdict, finished) === "passed").length;
+	const passed = verdicts.filter((verdict) => storedResultOf(verdict, finished) === "passed").length;
 	const person = personOf(session);
 	return [
 		`${header.labId}, seed ${header.seed}`,
 		...(person === null ? [] : [`by ${person}`]),
-		`${counted(eventCount, "event")} up to ${formatDurationUs(untilUs)}${finished ? "" : ", not finished"}`,
-		...(branches.length === 1 ? [] : [counted(branches.length, "branch", "branches")]),
-		...(verdicts.length === 0 ? [] : [`${passed} of ${counted(verdicts.length, "check")} passed`]),
+		`${pluralise(eventCount, "event")} up to ${formatDurationUs(untilUs)}${finished ? "" : ", not finished"}`,
+		...(branches.length === 1 ? [] : [pluralise(branches.length, "branch", "branches")]),
+		...(verdicts.length === 0 ? [] : [`${passed} of ${pluralise(verdicts.length, "check")} passed`]),
 	].join(", ");
 }
 
@@ -93,7 +93,7 @@ function detailLines(session: Session): string[] {
 	const answers = [...session.answers()];
 	const person = personOf(session);
 	return [
-		`${path}, ${grouped(statSync(path).size)} bytes`,
+		`${path}, ${formatCount(statSync(path).size)} bytes`,
 		`  lab       ${header.labId} (version ${header.labVersion}): ${plan.title}${plan.variant === "" ? "" : `, variant ${plan.variant}`}`,
 		...(person === null ? [] : [`  person    ${person}`]),
 		`  seed      ${header.seed}`,
@@ -102,26 +102,26 @@ function detailLines(session: Session): string[] {
 		`  created   ${createdAt(session) ?? "unknown"}, executor ${header.executor}, detail ${header.detail}`,
 		`  versions  engine ${header.engineVersion}, events ${header.eventSchemaVersion}, format ${header.formatVersion}`,
 		...session.branches.flatMap(({ branch }) => branchLines(session, branch)),
-		...(notes.length === 0 ? [] : [`  notes     ${counted(notes.length, "note")}`]),
-		...(answers.length === 0 ? [] : [`  answers   ${counted(answers.length, "answer")}`]),
+		...(notes.length === 0 ? [] : [`  notes     ${pluralise(notes.length, "note")}`]),
+		...(answers.length === 0 ? [] : [`  answers   ${pluralise(answers.length, "answer")}`]),
 	];
 }
 
-function checkStatusLabel(verdict: RecordedVerdict, isFinished: boolean): string {
-	return standingWords[standingOf({ result: resultOf(verdict, isFinished), final: verdict.final === true }, isFinished)].padEnd(standingWidth);
+function checkStatusLabel(verdict: RecordedCheckResult, isFinished: boolean): string {
+	return checkStatusLabels[checkStatusOf({ result: storedResultOf(verdict, isFinished), final: verdict.final === true }, isFinished)].padEnd(checkStatusWidth);
 }
 
 function branchLines(session: Session, branchNumber: number): string[] {
 	const { head, parent, forkUs, forkIndex } = session.branches.find(({ branch }) => branch === branchNumber) as Session["branches"][number];
-	const origin = parent < 0 ? branchWord(branchNumber) : `${forkWords(parent, formatDurationUs(forkUs))}, event ${grouped(forkIndex)}`;
+	const origin = parent < 0 ? branchLabel(branchNumber) : `${branchOriginLabel(parent, formatDurationUs(forkUs))}, event ${formatCount(forkIndex)}`;
 	const commands = [...session.commands(branchNumber)];
 	const state = head.finished ? "finished" : "not finished";
 	const shown = commands
 		.slice(0, commandsShownMax)
-		.map(({ atUs, origin: commandOrigin, line }) => `              ${formatInstant(atUs).padStart(12)}  ${line} (${commandOrigin})`);
+		.map(({ atUs, origin: commandOrigin, line }) => `              ${formatTime(atUs).padStart(12)}  ${line} (${commandOrigin})`);
 	if (commands.length > shown.length) shown.push(`              and ${commands.length - shown.length} more`);
 	return [
-		`  branch ${branchNumber}  ${origin}: ${counted(head.eventCount, "event")} up to ${formatDurationUs(head.untilUs)}, ${state}`,
+		`  branch ${branchNumber}  ${origin}: ${pluralise(head.eventCount, "event")} up to ${formatDurationUs(head.untilUs)}, ${state}`,
 		`              digest ${toHex(head.digest)}`,
 		...head.verdicts.map(
 			(verdict) =>

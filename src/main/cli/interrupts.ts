@@ -2,7 +2,7 @@
  * Signal handling for CLI commands. The first Ctrl-C requests a graceful stop, which loses no data; the second exits at once. SIGHUP
  * and SIGTERM only ever request a graceful stop. Thread: main.
  */
-import { interruptEcho } from "../web/interrupt-echo.ts";
+import { duplicateSignalDetector } from "../web/duplicate-signal.ts";
 import { exitCodes } from "./exit-codes.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -13,7 +13,7 @@ export class Interrupts {
 	readonly #handle: (signal: NodeJS.Signals) => void;
 
 	constructor(terminal: Terminal, stop: () => void, print: (text: string) => void) {
-		const isDuplicate = interruptEcho();
+		const isDuplicate = duplicateSignalDetector();
 		this.#handle = (signal) => {
 			if (isDuplicate()) return;
 			this.#count++;
@@ -24,7 +24,7 @@ export class Interrupts {
 		};
 		for (const signal of signals) process.on(signal, this.#handle);
 		// Also stop when the output pipe closes.
-		terminal.whenReaderGone(() => {
+		terminal.onPipeClosed(() => {
 			if (this.#count === 0) stop();
 		});
 	}

@@ -5,8 +5,8 @@ import { writeFileAtomically } from "../export/atomic-file.ts";
 import { exportLessons } from "../lesson-export/export-lessons.ts";
 import { lessonIds, listLessons, readLesson, readLessonFile } from "../run/lesson-catalog.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
-import { refuseBytesOnScreen, requireFree } from "./output-file.ts";
-import { choice } from "./run-flags.ts";
+import { rejectBinaryOnTerminal, requireNoOverwrite } from "./output-file.ts";
+import { parseChoice } from "./run-flags.ts";
 import type { Terminal } from "./terminal.ts";
 
 export interface LessonExportFlags {
@@ -21,9 +21,9 @@ export async function exportLessonsCommand(
 	{ format: written, out, force }: LessonExportFlags,
 	terminal: Terminal,
 ): Promise<ExitCode> {
-	const format = choice("format", written, lessonFormats);
-	if (out !== undefined) requireFree(out, force === true);
-	else if (lessonFormatFacts[format].isBinary) refuseBytesOnScreen(format, terminal);
+	const format = parseChoice("format", written, lessonFormats);
+	if (out !== undefined) requireNoOverwrite(out, force === true);
+	else if (lessonFormatFacts[format].isBinary) rejectBinaryOnTerminal(format, terminal);
 	const parsed =
 		name === undefined ? listLessons("en").lessons.map(({ id }) => readLesson(id)) : [lessonIds().includes(name) ? readLesson(name) : readLessonFile(name)];
 	if (parsed.length === 0) throw new QuorateError("usage", "There are no lessons");

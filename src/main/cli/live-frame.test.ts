@@ -5,8 +5,8 @@ import { LogBuilder } from "../../../test/support/records.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { Projection } from "../../shared/projection/projection.ts";
 import type { RunStatus } from "../simulation/cluster-protocol.ts";
-import { bar, counted, grouped, pace, padded, percent, wallTime } from "./format.ts";
-import { cutLine, frameLines, type Paint } from "./live-frame.ts";
+import { bar, formatCount, formatPercent, formatSpeed, formatWallTime, padded, pluralise } from "./format.ts";
+import { frameLines, type Paint, truncateLine } from "./live-frame.ts";
 
 const plain: Paint = (text) => text;
 
@@ -95,21 +95,21 @@ describe("the live status table", () => {
 
 describe("truncating a styled line", () => {
 	test("counts only visible characters and resets the style", () => {
-		expect(cutLine("\x1b[31mabcdef\x1b[39m", 4)).toBe("\x1b[31mabcd\x1b[0m");
-		expect(cutLine("\x1b[31mabcd\x1b[39m", 4)).toBe("\x1b[31mabcd\x1b[39m");
-		expect(cutLine("abc", 4)).toBe("abc");
+		expect(truncateLine("\x1b[31mabcdef\x1b[39m", 4)).toBe("\x1b[31mabcd\x1b[0m");
+		expect(truncateLine("\x1b[31mabcd\x1b[39m", 4)).toBe("\x1b[31mabcd\x1b[39m");
+		expect(truncateLine("abc", 4)).toBe("abc");
 	});
 });
 
 describe("number formatting", () => {
 	test("groups, rounds and pads independently of the locale", () => {
-		expect([0, 999, 1_000, 1_234_567].map(grouped)).toEqual(["0", "999", "1,000", "1,234,567"]);
-		expect([0, 0.314, 1].map(percent)).toEqual(["0%", "31%", "100%"]);
-		expect([0.981, 16.73, 1_240.2].map(pace)).toEqual(["0.98x", "16.7x", "1,240x"]);
-		expect([840, 12_345, 125_000].map(wallTime)).toEqual(["840 ms", "12.3 s", "2 min 5 s"]);
+		expect([0, 999, 1_000, 1_234_567].map(formatCount)).toEqual(["0", "999", "1,000", "1,234,567"]);
+		expect([0, 0.314, 1].map(formatPercent)).toEqual(["0%", "31%", "100%"]);
+		expect([0.981, 16.73, 1_240.2].map(formatSpeed)).toEqual(["0.98x", "16.7x", "1,240x"]);
+		expect([840, 12_345, 125_000].map(formatWallTime)).toEqual(["840 ms", "12.3 s", "2 min 5 s"]);
 		expect(bar(0.5, 4)).toBe("██░░");
 		expect(bar(7, 4)).toBe("████");
 		expect([padded("abc", 5), padded("abc", 5, "right"), padded("abcdef", 4)]).toEqual(["abc  ", "  abc", "abc…"]);
-		expect([counted(1, "crash", "crashes"), counted(2, "crash", "crashes")]).toEqual(["1 crash", "2 crashes"]);
+		expect([pluralise(1, "crash", "crashes"), pluralise(2, "crash", "crashes")]).toEqual(["1 crash", "2 crashes"]);
 	});
 });

@@ -1,13 +1,13 @@
 /** Renders the status table of a live run as lines of text. Pure; live-view.ts writes them to the terminal. */
-import { standingOf, standingWords } from "../../shared/check/result.ts";
-import { drawingWords } from "../../shared/drawing/labels.ts";
+import { checkStatusLabels, checkStatusOf } from "../../shared/check/result.ts";
+import { drawingLabels } from "../../shared/drawing/labels.ts";
 import { dropText } from "../../shared/projection/event-text.ts";
 import type { NodeView, ProjectionSnapshot } from "../../shared/projection/snapshot.ts";
 import { formatFactorMilli } from "../../shared/quantities.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import type { RunStatus } from "../simulation/cluster-protocol.ts";
-import { bar, grouped, pace, padded, percent, seconds } from "./format.ts";
-import { standingStyles, standingWidth } from "./standing.ts";
+import { checkStatusStyles, checkStatusWidth } from "./check-status-style.ts";
+import { bar, formatCount, formatPercent, formatSeconds, formatSpeed, padded } from "./format.ts";
 import type { Style } from "./terminal.ts";
 
 export type Paint = (text: string, ...styles: readonly Style[]) => string;
@@ -32,7 +32,7 @@ function shownNodes(nodes: readonly NodeView[], count: number): readonly NodeVie
 }
 
 function stateText({ status, factorMilli }: NodeView): string {
-	return status === "up" && factorMilli !== 1_000 ? `${drawingWords.nodeStates.slow} ${formatFactorMilli(factorMilli)}` : drawingWords.nodeStates[status];
+	return status === "up" && factorMilli !== 1_000 ? `${drawingLabels.nodeStates.slow} ${formatFactorMilli(factorMilli)}` : drawingLabels.nodeStates[status];
 }
 
 function stateStyle({ status, factorMilli }: NodeView): Style {
@@ -42,12 +42,12 @@ function stateStyle({ status, factorMilli }: NodeView): Style {
 
 function nodeLine(node: NodeView, nameWidth: number, columns: number, paint: Paint): string {
 	const busy = node.utilisationRatio;
-	const load = node.status === "down" ? " ".repeat(utilisationBarWidth + 6) : `${bar(busy, utilisationBarWidth)} ${percent(busy).padStart(5)}`;
+	const load = node.status === "down" ? " ".repeat(utilisationBarWidth + 6) : `${bar(busy, utilisationBarWidth)} ${formatPercent(busy).padStart(5)}`;
 	const head = ` ${padded(node.name, nameWidth)} `;
 	const wait = node.cpuWaitUs === 0 ? "" : `${(node.cpuWaitUs / 1_000).toFixed(1)} ms`;
-	const numbers = ` ${wait.padStart(9)} ${grouped(node.messagesInPerSecond).padStart(8)} ${grouped(node.messagesOutPerSecond).padStart(8)} ${String(node.incarnation).padStart(6)}  `;
+	const numbers = ` ${wait.padStart(9)} ${formatCount(node.messagesInPerSecond).padStart(8)} ${formatCount(node.messagesOutPerSecond).padStart(8)} ${String(node.incarnation).padStart(6)}  `;
 	const available = columns - head.length - 11 - load.length - numbers.length;
-	const error = available > 8 && node.lastErrorUs >= 0 ? padded(`${seconds(node.lastErrorUs)} ${node.lastError}`, available).trimEnd() : "";
+	const error = available > 8 && node.lastErrorUs >= 0 ? padded(`${formatSeconds(node.lastErrorUs)} ${node.lastError}`, available).trimEnd() : "";
 	return head + paint(padded(stateText(node), 11), stateStyle(node)) + (busy > 0.8 ? paint(load, "yellow") : load) + numbers + paint(error, "dim");
 }
 
@@ -58,18 +58,18 @@ function headerLine(nameWidth: number): string {
 
 function progressLine({ virtualUs, untilUs, paceRatio, mode, speed }: RunStatus, columns: number, paint: Paint): string {
 	const targetSpeed = speed === "max" ? "" : ` of ${speed}x`;
-	const tail = mode === "paused" ? "  paused" : `  ${pace(paceRatio)}${targetSpeed}`;
-	const head = ` ${seconds(virtualUs)} of ${formatDurationUs(untilUs)}  `;
+	const tail = mode === "paused" ? "  paused" : `  ${formatSpeed(paceRatio)}${targetSpeed}`;
+	const head = ` ${formatSeconds(virtualUs)} of ${formatDurationUs(untilUs)}  `;
 	const ratio = untilUs > 0 ? virtualUs / untilUs : 1;
 	const width = Math.max(5, Math.min(40, columns - head.length - tail.length - 8));
-	return head + paint(bar(ratio, width), "cyan") + percent(ratio).padStart(6) + tail;
+	return head + paint(bar(ratio, width), "cyan") + formatPercent(ratio).padStart(6) + tail;
 }
 
 function messagesLine({ messages, events }: ProjectionSnapshot): string {
 	const lost = Object.entries(messages.dropped);
 	const total = lost.reduce((sum, [, count]) => sum + count, 0);
-	const reasons = lost.map(([reason, count]) => `${dropText(reason)} ${grouped(count)}`).join(", ");
-	return ` ${padded("messages", labelWidth)}${grouped(messages.sent)} sent, ${grouped(messages.delivered)} delivered, ${grouped(total)} lost${total > 0 ? ` (${reasons})` : ""}; ${grouped(events)} events`;
+	const reasons = lost.map(([reason, count]) => `${dropText(reason)} ${formatCount(count)}`).join(", ");
+	return ` ${padded("messages", labelWidth)}${formatCount(messages.sent)} sent, ${formatCount(messages.delivered)} delivered, ${formatCount(total)} lost${total > 0 ? ` (${reasons})` : ""}; ${formatCount(events)} events`;
 }
 
 function linksLine({ links, partition, nodes }: ProjectionSnapshot, paint: Paint): string | undefined {
@@ -82,15 +82,15 @@ function linksLine({ links, partition, nodes }: ProjectionSnapshot, paint: Paint
 
 function checkLines({ checks, mode }: RunStatus, paint: Paint): string[] {
 	return checks.map((check, index) => {
-		const checkStatus = standingOf(check, mode === "ended");
+		const checkStatus = checkStatusOf(check, mode === "ended");
 		const label = padded(index === 0 ? "checks" : "", labelWidth);
 		const detail = checkStatus === "undecided" ? check.reason : check.observed;
-		return ` ${label}${paint(standingWords[checkStatus].padEnd(standingWidth), ...standingStyles[checkStatus])} ${check.id}: ${detail}`;
+		return ` ${label}${paint(checkStatusLabels[checkStatus].padEnd(checkStatusWidth), ...checkStatusStyles[checkStatus])} ${check.id}: ${detail}`;
 	});
 }
 
 /** Truncates a styled line to `columns` visible characters. */
-export function cutLine(line: string, columns: number): string {
+export function truncateLine(line: string, columns: number): string {
 	let width = 0;
 	let index = 0;
 	while (index < line.length) {
@@ -122,5 +122,5 @@ export function frameLines(title: string, status: RunStatus, { columns, rows }: 
 		...(hidden > 0 ? [paint(` … and ${hidden} more nodes`, "dim")] : []),
 		...below,
 	];
-	return lines.slice(0, rows).map((line) => cutLine(line, columns));
+	return lines.slice(0, rows).map((line) => truncateLine(line, columns));
 }

@@ -4,7 +4,7 @@
  */
 import type { EventLine, RunStatus } from "../simulation/cluster-protocol.ts";
 import { eventLineText, omittedText } from "./event-line-text.ts";
-import { cutLine, frameLines } from "./live-frame.ts";
+import { frameLines, truncateLine } from "./live-frame.ts";
 import type { RunView } from "./run-view.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -46,7 +46,7 @@ export class LiveView implements RunView {
 		this.#draw(texts);
 	}
 
-	remark(text: string): void {
+	note(text: string): void {
 		this.#draw([text]);
 	}
 
@@ -63,7 +63,7 @@ export class LiveView implements RunView {
 		const size = { columns, rows: rows - 1 };
 		const paint = this.#terminal.style.bind(this.#terminal);
 		const table = this.#status === null ? [] : frameLines(this.#title, this.#status, size, paint);
-		const lines = [...above.map((line) => cutLine(line, columns)), ...table];
+		const lines = [...above.map((line) => truncateLine(line, columns)), ...table];
 		const cursorUp = this.#drawnRows > 0 ? `\x1b[${this.#drawnRows}A\r` : "";
 		this.#terminal.write(`${beginFrame}${cursorUp}${lines.map((line) => `${line}${clearToLineEnd}\n`).join("")}${clearBelow}${endFrame}`);
 		this.#drawnRows = table.length;

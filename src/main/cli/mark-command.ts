@@ -17,7 +17,7 @@ import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { Interrupts } from "./interrupts.ts";
 import { applyDecisions } from "./mark-decisions.ts";
 import { Progress } from "./progress.ts";
-import { choice } from "./run-flags.ts";
+import { parseChoice } from "./run-flags.ts";
 import type { Terminal } from "./terminal.ts";
 
 export interface MarkFlags {
@@ -70,7 +70,7 @@ export async function markCommand(
 	createPool: PoolFactory = (limits) => new WorkPool(limits),
 ): Promise<ExitCode> {
 	const key = readKeyFile(flags.key);
-	const gradebook = choice("for", flags.for, gradebookNames);
+	const gradebook = parseChoice("for", flags.for, gradebookNames);
 	const part = partOf(flags.part);
 	if (flags.merge !== true && path === undefined) throw new QuorateError("usage", "Expected a folder with hand-ins");
 	if (part !== null && flags.assign.length + flags.set.length > 0) throw new QuorateError("usage", "Use --assign and --set with --merge, not with --part");

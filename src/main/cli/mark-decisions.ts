@@ -4,7 +4,7 @@ import { targetOf } from "../../shared/marking/attempts.ts";
 import type { ClassResults, StudentResult } from "../../shared/marking/class-results.ts";
 import { nameKey } from "../../shared/marking/names.ts";
 import { type Decision, emptyMark, type MarkEdit, parsePoints } from "../../shared/marking/records.ts";
-import { hint } from "../../shared/nearest.ts";
+import { suggestionHint } from "../../shared/nearest.ts";
 import type { ClassMarking } from "../marking/class-marking.ts";
 
 function findStudent({ students }: ClassResults, typed: string): StudentResult {
@@ -17,7 +17,7 @@ function findStudent({ students }: ClassResults, typed: string): StudentResult {
 	if (match === undefined)
 		throw new QuorateError(
 			"usage",
-			`There is no student "${wanted}"${hint(
+			`There is no student "${wanted}"${suggestionHint(
 				wanted,
 				students.map(({ student }) => student.name),
 			)}`,

@@ -1,12 +1,12 @@
 /** Defines the CLI's commands and options, and handles top-level errors. Each command is implemented in its own module. Thread: main. */
 import { Command, CommanderError, Help } from "commander";
-import { exportFormatFacts, exportFormats } from "../../shared/export-formats.ts";
+import { exportFormatInfo, exportFormats } from "../../shared/export-formats.ts";
 import { lessonFormatFacts, lessonFormats } from "../../shared/lesson/lesson-formats.ts";
 import { requireAnswersOn } from "../run/answer-policy.ts";
 import { addAssignmentCommands } from "./assignment-program.ts";
 import { benchCommand } from "./bench-command.ts";
 import { type CouplingFlags, couplingCommand } from "./coupling-command.ts";
-import { tellCrash } from "./crash-report.ts";
+import { printRunError } from "./crash-report.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { type ExportFlags, exportCommand } from "./export-command.ts";
 import { type InfoFlags, infoCommand } from "./info-command.ts";
@@ -17,7 +17,7 @@ import { replayCommand } from "./replay-command.ts";
 import { runCommand } from "./run-command.ts";
 import type { RunFlags } from "./run-flags.ts";
 import { type ServeFlags, serveCommand } from "./serve-command.ts";
-import type { PickFlags, ReadFlags } from "./sessions.ts";
+import type { FilterFlags, ReadFlags } from "./sessions.ts";
 import { Terminal } from "./terminal.ts";
 import { type VerifyFlags, verifyCommand } from "./verify-command.ts";
 
@@ -117,7 +117,7 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 		.option("--kind <kind>", "only this kind of event, or control, network or node; can be repeated", collect, [])
 		.option("--branch <n>", "branch (default: 0, the main branch)")
 		.option("--salvage", "read the undamaged part of a damaged file")
-		.action(async (file: string, flags: PickFlags & ReadFlags) => finish(await replayCommand(file, flags, terminal)));
+		.action(async (file: string, flags: FilterFlags & ReadFlags) => finish(await replayCommand(file, flags, terminal)));
 
 	program
 		.command("verify")
@@ -139,7 +139,7 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 		.command("export")
 		.argument("<files...>", "session files, or folders with session files")
 		.description("export a saved run for other programs")
-		.requiredOption("--format <name>", exportFormats.map((format) => `${format}: ${exportFormatFacts[format].summary}`).join("; "))
+		.requiredOption("--format <name>", exportFormats.map((format) => `${format}: ${exportFormatInfo[format].summary}`).join("; "))
 		.option("--out <file>", "file, or folder for several runs (default: standard output)")
 		.option("--force", "replace an existing file")
 		.option("--from <time>", "first time, such as 5s")
@@ -192,12 +192,12 @@ export async function runCommandLine(args: readonly string[]): Promise<void> {
 		process.exitCode = code;
 	};
 	const program = buildProgram(terminal, finish);
-	process.on("uncaughtException", (error) => process.exit(tellCrash(error, {}, terminal)));
+	process.on("uncaughtException", (error) => process.exit(printRunError(error, {}, terminal)));
 	try {
 		if (args.length === 0) program.outputHelp();
 		else await program.parseAsync(args, { from: "user" });
 	} catch (error) {
 		if (error instanceof CommanderError) finish(error.exitCode === 0 ? exitCodes.ok : exitCodes.usage);
-		else finish(tellCrash(error, {}, terminal));
+		else finish(printRunError(error, {}, terminal));
 	}
 }

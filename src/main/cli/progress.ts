@@ -12,7 +12,7 @@ export class Progress {
 	}
 
 	show(done: number, total: number): void {
-		if (!this.#terminal.isLive) return;
+		if (!this.#terminal.isInteractive) return;
 		this.#isShown = true;
 		this.#terminal.write(`\r${done} of ${total} ${this.#label}`);
 	}

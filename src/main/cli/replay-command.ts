@@ -2,11 +2,11 @@
 import { decodeRecord, offsetOf, recordKindWord, recordNodeWord } from "../../shared/event-record.ts";
 import { eventKindById, eventSchema } from "../../shared/event-schema.ts";
 import type { Plan } from "../../shared/plan.ts";
-import { eventText, formatInstant } from "../../shared/projection/event-text.ts";
+import { eventText, formatTime } from "../../shared/projection/event-text.ts";
 import type { Session, StoredEvent } from "../session-store/reader.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
-import { counted, grouped, padded } from "./format.ts";
-import { branchOf, type EventPick, type PickFlags, type ReadFlags, readPick, withSession } from "./sessions.ts";
+import { formatCount, padded, pluralise } from "./format.ts";
+import { type EventSelection, type FilterFlags, parseBranch, parseFilterFlags, type ReadFlags, withSession } from "./sessions.ts";
 import type { Terminal } from "./terminal.ts";
 
 const timeWidth = 14;
@@ -22,7 +22,7 @@ const peerOffsets: readonly (number | undefined)[] = (() => {
 	return offsets;
 })();
 
-function matchesFilter({ words, start }: StoredEvent, { nodes, kinds }: EventPick): boolean {
+function matchesFilter({ words, start }: StoredEvent, { nodes, kinds }: EventSelection): boolean {
 	const kind = words[start + recordKindWord] as number;
 	const kindName = eventKindById[kind];
 	if (kinds !== undefined && (kindName === undefined || !kinds.has(kindName))) return false;
@@ -35,10 +35,10 @@ function formatEvent({ words, start }: StoredEvent, plan: Plan, nodeWidth: numbe
 	const event = decodeRecord(words, start);
 	if (typeof event === "string") return event;
 	const node = plan.nodes[event.node]?.name ?? "";
-	return `${formatInstant(event.atUs).padStart(timeWidth)}  ${padded(node, nodeWidth)}  ${padded(event.kind, kindWidth)}  ${eventText(event, plan)}`;
+	return `${formatTime(event.atUs).padStart(timeWidth)}  ${padded(node, nodeWidth)}  ${padded(event.kind, kindWidth)}  ${eventText(event, plan)}`;
 }
 
-async function printEvents(session: Session, branch: number, filter: EventPick, terminal: Terminal): Promise<number> {
+async function printEvents(session: Session, branch: number, filter: EventSelection, terminal: Terminal): Promise<number> {
 	const { plan } = session;
 	const nodeWidth = Math.min(24, Math.max(4, ...plan.nodes.map(({ name }) => name.length)));
 	const bounds = { ...(filter.fromUs === undefined ? {} : { fromUs: filter.fromUs }), ...(filter.toUs === undefined ? {} : { toUs: filter.toUs }) };
@@ -58,13 +58,13 @@ async function printEvents(session: Session, branch: number, filter: EventPick, 
 	return shown;
 }
 
-export async function replayCommand(path: string, flags: PickFlags & ReadFlags, terminal: Terminal): Promise<ExitCode> {
+export async function replayCommand(path: string, flags: FilterFlags & ReadFlags, terminal: Terminal): Promise<ExitCode> {
 	return withSession(path, flags, terminal, async (session) => {
-		const branch = branchOf(session, flags.branch);
-		const shown = await printEvents(session, branch, readPick(flags, session.plan), terminal);
+		const branch = parseBranch(session, flags.branch);
+		const shown = await printEvents(session, branch, parseFilterFlags(flags, session.plan), terminal);
 		const { detail } = session.header;
 		const detailNote = detail === "full" ? "" : `. The run was saved with detail ${detail}, not with every event`;
-		terminal.note(`${grouped(shown)} of ${counted(session.head(branch).eventCount, "event")}${detailNote}`);
+		terminal.note(`${formatCount(shown)} of ${pluralise(session.head(branch).eventCount, "event")}${detailNote}`);
 		return exitCodes.ok;
 	});
 }

@@ -1,16 +1,16 @@
 /** Formats the result of a run, as JSON or as text. */
 
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
-import { meaningOf } from "../../shared/check/check.ts";
-import { type Standing, standingOf, standingWords } from "../../shared/check/result.ts";
-import { drawingWords } from "../../shared/drawing/labels.ts";
+import { checkDescription } from "../../shared/check/check.ts";
+import { type CheckStatus, checkStatusLabels, checkStatusOf } from "../../shared/check/result.ts";
+import { drawingLabels } from "../../shared/drawing/labels.ts";
 import type { Plan } from "../../shared/plan.ts";
-import { dropText, formatInstant } from "../../shared/projection/event-text.ts";
+import { dropText, formatTime } from "../../shared/projection/event-text.ts";
 import type { MessageCounts, NodeStatusView } from "../../shared/projection/snapshot.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import type { RunOutcome } from "../simulation/cluster-protocol.ts";
-import { counted, grouped, pace, wallTime } from "./format.ts";
-import { standingStyles, standingWidth } from "./standing.ts";
+import { checkStatusStyles, checkStatusWidth } from "./check-status-style.ts";
+import { formatCount, formatSpeed, formatWallTime, pluralise } from "./format.ts";
 import type { Terminal } from "./terminal.ts";
 
 export interface RunIdentity {
@@ -21,9 +21,9 @@ export interface RunIdentity {
 	/** Supplies the checks' descriptions. */
 	readonly checks: Plan["checks"];
 	/** Path of the session file; null if the run is not recorded. */
-	readonly saved: string | null;
+	readonly savedPath: string | null;
 	/** Command that reproduces the run. */
-	readonly again: string;
+	readonly reproCommand: string;
 }
 
 /** The `--json` output. Its fields are documented: add, but never change or remove. */
@@ -51,36 +51,36 @@ export function reportObject(run: RunIdentity, outcome: RunOutcome): object {
 			messagesOut,
 			lastError,
 		})),
-		saved: run.saved,
+		saved: run.savedPath,
 	};
 }
 
 function messagesLine({ sent, delivered, dropped, duplicated }: MessageCounts): string {
 	const lost = Object.entries(dropped).filter(([, count]) => count > 0);
 	const total = lost.reduce((sum, [, count]) => sum + count, 0);
-	const reasons = lost.map(([reason, count]) => `${dropText(reason)} ${grouped(count)}`).join(", ");
-	const parts = [`${grouped(sent)} sent`, `${grouped(delivered)} delivered`, `${grouped(total)} lost${total > 0 ? ` (${reasons})` : ""}`];
-	if (duplicated > 0) parts.push(`${grouped(duplicated)} duplicated`);
+	const reasons = lost.map(([reason, count]) => `${dropText(reason)} ${formatCount(count)}`).join(", ");
+	const parts = [`${formatCount(sent)} sent`, `${formatCount(delivered)} delivered`, `${formatCount(total)} lost${total > 0 ? ` (${reasons})` : ""}`];
+	if (duplicated > 0) parts.push(`${formatCount(duplicated)} duplicated`);
 	return parts.join(", ");
 }
 
 function nodesLine(outcome: RunOutcome): string {
 	const counts = new Map<NodeStatusView, number>();
 	for (const { status } of outcome.view.nodes) counts.set(status, (counts.get(status) ?? 0) + 1);
-	const parts = [...counts].map(([status, count]) => `${grouped(count)} ${drawingWords.nodeStates[status]}`);
+	const parts = [...counts].map(([status, count]) => `${formatCount(count)} ${drawingLabels.nodeStates[status]}`);
 	const crashes = outcome.view.nodes.reduce((sum, node) => sum + node.crashes, 0);
-	return `${parts.join(", ")}${crashes > 0 ? `; ${counted(crashes, "crash", "crashes")}` : ""}`;
+	return `${parts.join(", ")}${crashes > 0 ? `; ${pluralise(crashes, "crash", "crashes")}` : ""}`;
 }
 
 function checkLines(terminal: Terminal, { checks }: RunIdentity, results: readonly CheckVerdict[], isFinished: boolean): string[] {
 	return results.flatMap((result) => {
 		const { id, expression, observed, reason, evidence } = result;
-		const status = standingOf(result, isFinished);
-		const statusLabel = terminal.style(standingWords[status].padEnd(standingWidth), ...standingStyles[status]);
-		const indent = " ".repeat(standingWidth + 6);
-		const evidenceLines = evidence.map(({ index, atUs, text }) => `${indent}${formatInstant(atUs)}  ${text} (event ${index})`);
+		const status = checkStatusOf(result, isFinished);
+		const statusLabel = terminal.style(checkStatusLabels[status].padEnd(checkStatusWidth), ...checkStatusStyles[status]);
+		const indent = " ".repeat(checkStatusWidth + 6);
+		const evidenceLines = evidence.map(({ index, atUs, text }) => `${indent}${formatTime(atUs)}  ${text} (event ${index})`);
 		return [
-			`    ${statusLabel}  ${id}: ${meaningOf(id, checks)}`,
+			`    ${statusLabel}  ${id}: ${checkDescription(id, checks)}`,
 			`${indent}${expression}; ${reason === "" ? `observed: ${observed}` : reason}`,
 			...evidenceLines,
 		];
@@ -90,30 +90,35 @@ function checkLines(terminal: Terminal, { checks }: RunIdentity, results: readon
 /** `all 5 passed`, or a count per status. */
 function checksLine(results: readonly CheckVerdict[], isFinished: boolean): string {
 	if (results.length === 0) return "none";
-	const counts = new Map<Standing, number>();
-	for (const result of results) counts.set(standingOf(result, isFinished), (counts.get(standingOf(result, isFinished)) ?? 0) + 1);
+	const counts = new Map<CheckStatus, number>();
+	for (const result of results) counts.set(checkStatusOf(result, isFinished), (counts.get(checkStatusOf(result, isFinished)) ?? 0) + 1);
 	if (counts.get("passed") === results.length) return `all ${results.length} passed`;
 	const worstFirst = ["failed", "undecided", "open", "soFar", "passed"] as const;
-	return worstFirst.flatMap((status) => (counts.has(status) ? [`${counts.get(status)} ${standingWords[status]}`] : [])).join(", ");
+	return worstFirst.flatMap((status) => (counts.has(status) ? [`${counts.get(status)} ${checkStatusLabels[status]}`] : [])).join(", ");
 }
 
 export function reportLines(terminal: Terminal, run: RunIdentity, outcome: RunOutcome): string[] {
 	const { verdicts: results, virtualUs, wallMs } = outcome;
 	const name = `${run.lab}${run.variant === "" ? "" : ` (${run.variant})`}`;
 	const suffix = outcome.finished ? "" : ", stopped early";
-	const ratio = wallMs > 0 ? ` (${pace(virtualUs / 1_000 / wallMs)})` : "";
-	const head = terminal.style(`${name}, seed ${run.seed}, ${run.executor}: ${formatDurationUs(virtualUs)} in ${wallTime(wallMs)}${ratio}${suffix}`, "bold");
+	const ratio = wallMs > 0 ? ` (${formatSpeed(virtualUs / 1_000 / wallMs)})` : "";
+	const head = terminal.style(
+		`${name}, seed ${run.seed}, ${run.executor}: ${formatDurationUs(virtualUs)} in ${formatWallTime(wallMs)}${ratio}${suffix}`,
+		"bold",
+	);
 	return [
 		head,
-		`  events    ${grouped(outcome.events)}`,
+		`  events    ${formatCount(outcome.events)}`,
 		`  messages  ${messagesLine(outcome.view.messages)}`,
 		`  nodes     ${nodesLine(outcome)}`,
 		`  checks    ${checksLine(results, outcome.finished)}`,
 		...checkLines(terminal, run, results, outcome.finished),
 		`  digest    ${outcome.digest}`,
-		...(run.saved === null
+		...(run.savedPath === null
 			? []
-			: [`  saved     ${run.saved}${outcome.recordingFailure === null ? "" : ` (incomplete: only the first ${counted(outcome.committedEvents, "event")})`}`]),
-		`  again     ${run.again}`,
+			: [
+					`  saved     ${run.savedPath}${outcome.recordingFailure === null ? "" : ` (incomplete: only the first ${pluralise(outcome.committedEvents, "event")})`}`,
+				]),
+		`  again     ${run.reproCommand}`,
 	];
 }

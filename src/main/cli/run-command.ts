@@ -2,25 +2,25 @@
 
 import { registry } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { lateCommands } from "../../shared/lab/compile.ts";
+import { lateCommandWarnings } from "../../shared/lab/compile.ts";
 import { sessionDetails } from "../../shared/session.ts";
 import { shellWords } from "../../shared/shell-words.ts";
 import { formatDurationUs, parseDurationUs } from "../../shared/units.ts";
 import { LabRun } from "../run/lab-run.ts";
-import { newSession, plainTask, prepareLab, readSeed, readSpeed } from "../run/options.ts";
-import { requireRoom } from "../run/session-file.ts";
+import { defaultTask, newSession, parseSeed, parseSpeed, prepareLab } from "../run/options.ts";
+import { requireNewSessionPath } from "../run/session-file.ts";
 import { prepareFork } from "../run/session-fork.ts";
 import { prepareRerun } from "../run/session-rerun.ts";
 import { fromPlain } from "../session-store/recorder-protocol.ts";
 import type { ExecutorName, RunOutcome, RunTask } from "../simulation/cluster-protocol.ts";
-import { type CrashContext, tellCrash } from "./crash-report.ts";
+import { type CrashContext, printRunError } from "./crash-report.ts";
 import { printError } from "./errors.ts";
 import { type ExitCode, exitCodeOf, exitCodeOfChecks, exitCodes } from "./exit-codes.ts";
 import { Interrupts } from "./interrupts.ts";
 import { LiveView } from "./live-view.ts";
 import { ownCommand } from "./own-command.ts";
 import { type RunIdentity, reportLines, reportObject } from "./report.ts";
-import { choice, executorWishes, positiveDuration, type RunFlags, settings, wholeNumber } from "./run-flags.ts";
+import { parseChoice, parseExecutorOptions, parsePositiveDuration, parseSettings, parseWholeNumber, type RunFlags } from "./run-flags.ts";
 import { PlainView, type RunView, SilentView } from "./run-view.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -29,9 +29,9 @@ interface PreparedRun {
 	readonly title: string;
 	readonly identity: RunIdentity;
 	/** Warnings, such as commands scheduled after the end of the run. */
-	readonly remarks: readonly string[];
+	readonly warnings: readonly string[];
 	/** Session file that the run will create, if any. */
-	readonly creates: string | null;
+	readonly newSessionPath: string | null;
 }
 
 const executorText: { readonly [name in ExecutorName]: string } = {
@@ -42,22 +42,22 @@ const executorText: { readonly [name in ExecutorName]: string } = {
 
 export async function runCommand(lab: string | undefined, flags: RunFlags, terminal: Terminal): Promise<ExitCode> {
 	const view = createView(flags, terminal);
-	const { task, title, identity, creates, remarks } = await prepare(lab, flags);
-	if (creates !== null && flags.force !== true) requireRoom(creates);
+	const { task, title, identity, newSessionPath, warnings } = await prepare(lab, flags);
+	if (newSessionPath !== null && flags.force !== true) requireNewSessionPath(newSessionPath);
 	view.begin(title);
-	for (const remark of remarks) view.remark(`Note: ${remark}`);
+	for (const remark of warnings) view.note(`Note: ${remark}`);
 	const run = new LabRun(
-		{ ...task, statusEveryMs: view.statusEveryMs, tellLines: view.wantsLines },
+		{ ...task, statusEveryMs: view.statusEveryMs, reportsLines: view.wantsLines },
 		{
 			onStatus: (status) => view.onStatus(status),
 			onLines: (lines, omitted) => view.onLines(lines, omitted),
-			onVerdict: (line) => view.remark(`Node stopped by the watchdog (${line}). The run is repeated up to this point.`),
+			onWatchdogHalt: (line) => view.note(`Node stopped by the watchdog (${line}). The run is repeated up to this point.`),
 		},
 	);
 	const interrupts = new Interrupts(
 		terminal,
-		() => run.ask({ kind: "stop" }),
-		(text) => view.remark(text),
+		() => run.send({ kind: "stop" }),
+		(text) => view.note(text),
 	);
 	try {
 		const outcome = await run.outcome;
@@ -67,7 +67,7 @@ export async function runCommand(lab: string | undefined, flags: RunFlags, termi
 		return exitCodeFor(outcome, interrupts.count > 0, terminal);
 	} catch (error) {
 		view.end();
-		return tellCrash(error, crashContext(lab, flags, task, identity), terminal);
+		return printRunError(error, crashContext(lab, flags, task, identity), terminal);
 	} finally {
 		interrupts.release();
 	}
@@ -84,12 +84,12 @@ function exitCodeFor(outcome: RunOutcome, interrupted: boolean, terminal: Termin
 }
 
 function crashContext(lab: string | undefined, flags: RunFlags, task: RunTask, identity: RunIdentity): CrashContext {
-	return { lab: lab ?? `branch of ${flags.fork}`, variant: task.plan.variant, seed: task.seed, again: identity.again, saved: identity.saved };
+	return { lab: lab ?? `branch of ${flags.fork}`, variant: task.plan.variant, seed: task.seed, again: identity.reproCommand, saved: identity.savedPath };
 }
 
 function createView({ json }: RunFlags, terminal: Terminal): RunView {
 	if (json === true) return new SilentView(terminal);
-	return terminal.isLive ? new LiveView(terminal) : new PlainView(terminal);
+	return terminal.isInteractive ? new LiveView(terminal) : new PlainView(terminal);
 }
 
 async function prepare(lab: string | undefined, flags: RunFlags): Promise<PreparedRun> {
@@ -107,25 +107,31 @@ async function prepare(lab: string | undefined, flags: RunFlags): Promise<Prepar
 }
 
 function prepareFromLab(name: string, flags: RunFlags): PreparedRun {
-	const seed = readSeed(flags.seed);
-	const detail = choice("detail", flags.detail ?? "full", sessionDetails);
-	const untilUs = flags.until === undefined ? undefined : positiveDuration("--until", flags.until);
-	const { lab, plan, remarks } = prepareLab(
-		{ lab: name, variant: flags.variant, parameters: settings(flags.set), untilUs, story: flags.at, exploreRaces: flags.exploreRaces },
+	const seed = parseSeed(flags.seed);
+	const detail = parseChoice("detail", flags.detail ?? "full", sessionDetails);
+	const untilUs = flags.until === undefined ? undefined : parsePositiveDuration("--until", flags.until);
+	const { lab, plan, warnings } = prepareLab(
+		{ lab: name, variant: flags.variant, parameters: parseSettings(flags.set), untilUs, story: flags.at, exploreRaces: flags.exploreRaces },
 		registry,
 	);
-	const saved = flags.save ?? null;
-	const base = plainTask({ plan, seed, executor: executorWishes(flags), speed: readSpeed(flags.speed) });
+	const savedPath = flags.save ?? null;
+	const base = defaultTask({ plan, seed, executor: parseExecutorOptions(flags), speed: parseSpeed(flags.speed) });
 	const executor = base.executor.name;
 	const session = () => newSession({ plan, seed, labText: lab.text, guide: lab.guide, detail, executor, createdMs: Date.now() });
 	const task: RunTask = {
 		...base,
-		recording: saved === null ? null : { kind: "at-once", target: { kind: "create", path: saved, session: session(), replaces: flags.force === true } },
+		recording: savedPath === null ? null : { kind: "at-once", target: { kind: "create", path: savedPath, session: session(), replaces: flags.force === true } },
 	};
 	const { variant } = plan;
-	const title = `${plan.title}${variant === "" ? "" : ` (${variant})`}: seed ${seed}, ${formatDurationUs(plan.untilUs)}, ${executorText[executor]}${saved === null ? "" : `, saved in ${saved}`}`;
-	const again = shellWords([...ownCommand(), "run", name, ...reproArgs(flags, seed)]);
-	return { task, title, remarks, identity: { lab: plan.labId, variant, seed, executor, checks: plan.checks, saved, again }, creates: saved };
+	const title = `${plan.title}${variant === "" ? "" : ` (${variant})`}: seed ${seed}, ${formatDurationUs(plan.untilUs)}, ${executorText[executor]}${savedPath === null ? "" : `, saved in ${savedPath}`}`;
+	const reproCommand = shellWords([...ownCommand(), "run", name, ...reproArgs(flags, seed)]);
+	return {
+		task,
+		title,
+		warnings,
+		identity: { lab: plan.labId, variant, seed, executor, checks: plan.checks, savedPath, reproCommand },
+		newSessionPath: savedPath,
+	};
 }
 
 /** The arguments that determine the run's events; display and recording options are left out. */
@@ -148,7 +154,7 @@ function rejectSetupOptions(mode: "--fork" | "--again", flags: RunFlags, others:
 		if (value !== undefined) throw new QuorateError("usage", `${name} cannot be used with ${mode}: the session decides it`);
 }
 
-const parseBranch = ({ branch }: RunFlags): number => (branch === undefined ? 0 : wholeNumber("--branch", branch, { min: 0 }));
+const parseBranch = ({ branch }: RunFlags): number => (branch === undefined ? 0 : parseWholeNumber("--branch", branch, { min: 0 }));
 
 const rerunCommand = (path: string, branch: number): string =>
 	shellWords([...ownCommand(), "run", "--again", path, ...(branch === 0 ? [] : ["--branch", String(branch)])]);
@@ -158,34 +164,42 @@ function prepareFromSession(flags: RunFlags, path: string): PreparedRun {
 	const branch = parseBranch(flags);
 	const rerun = prepareRerun(path, branch);
 	const { plan, seed, commands, untilUs } = rerun;
-	const base = plainTask({ plan, seed, executor: executorWishes(flags), speed: readSpeed(flags.speed) });
+	const base = defaultTask({ plan, seed, executor: parseExecutorOptions(flags), speed: parseSpeed(flags.speed) });
 	const executor = base.executor.name;
-	const saved = flags.save ?? null;
-	const session = newSession({ ...rerun, detail: choice("detail", flags.detail ?? rerun.detail, sessionDetails), executor, createdMs: Date.now() });
+	const savedPath = flags.save ?? null;
+	const session = newSession({ ...rerun, detail: parseChoice("detail", flags.detail ?? rerun.detail, sessionDetails), executor, createdMs: Date.now() });
 	const recording: RunTask["recording"] =
-		saved === null ? null : { kind: "at-once", target: { kind: "create", path: saved, session, replaces: flags.force === true } };
-	const title = `${plan.title}: ${path} again, seed ${seed}, ${formatDurationUs(untilUs)}, ${executorText[executor]}${saved === null ? "" : `, saved in ${saved}`}`;
-	const identity: RunIdentity = { lab: plan.labId, variant: plan.variant, seed, executor, checks: plan.checks, saved, again: rerunCommand(path, branch) };
-	return { task: { ...base, commands, untilUs, recording }, title, identity, remarks: [], creates: saved };
+		savedPath === null ? null : { kind: "at-once", target: { kind: "create", path: savedPath, session, replaces: flags.force === true } };
+	const title = `${plan.title}: ${path} again, seed ${seed}, ${formatDurationUs(untilUs)}, ${executorText[executor]}${savedPath === null ? "" : `, saved in ${savedPath}`}`;
+	const identity: RunIdentity = {
+		lab: plan.labId,
+		variant: plan.variant,
+		seed,
+		executor,
+		checks: plan.checks,
+		savedPath,
+		reproCommand: rerunCommand(path, branch),
+	};
+	return { task: { ...base, commands, untilUs, recording }, title, identity, warnings: [], newSessionPath: savedPath };
 }
 
 async function prepareBranch(flags: RunFlags, path: string): Promise<PreparedRun> {
 	rejectSetupOptions("--fork", flags, { "--detail": flags.save === undefined ? flags.detail : undefined });
 	if (flags.from === undefined) throw new QuorateError("usage", "--fork needs the time at which the new branch begins, such as --from 6s");
-	const saved = flags.save ?? path;
+	const savedPath = flags.save ?? path;
 	const branch = parseBranch(flags);
 	const fork = await prepareFork({
 		path,
 		branch,
 		atUs: parseDurationUs(flags.from),
-		untilUs: flags.until === undefined ? undefined : positiveDuration("--until", flags.until),
+		untilUs: flags.until === undefined ? undefined : parsePositiveDuration("--until", flags.until),
 		story: flags.at,
 		save:
 			flags.save === undefined
 				? null
-				: { path: flags.save, detail: choice("detail", flags.detail ?? "full", sessionDetails), createdMs: Date.now(), replaces: flags.force === true },
-		executor: executorWishes(flags),
-		speed: readSpeed(flags.speed),
+				: { path: flags.save, detail: parseChoice("detail", flags.detail ?? "full", sessionDetails), createdMs: Date.now(), replaces: flags.force === true },
+		executor: parseExecutorOptions(flags),
+		speed: parseSpeed(flags.speed),
 	}).catch((error: unknown) => {
 		if (!(error instanceof QuorateError) || error.code !== "session-outdated") throw error;
 		const advice = `To run it again with this version: ${rerunCommand(path, branch)} --save again.quorate`;
@@ -193,9 +207,9 @@ async function prepareBranch(flags: RunFlags, path: string): Promise<PreparedRun
 	});
 	const { plan, seed } = fork;
 	const executor = fork.executor.name;
-	const title = `${plan.title}: branch of ${path} from ${flags.from}, seed ${seed}, ${formatDurationUs(fork.untilUs)}, ${executorText[executor]}, saved in ${saved}`;
-	const again = shellWords([...ownCommand(), "run", "--fork", path, "--from", flags.from, ...flags.at.flatMap((line) => ["--at", line])]);
-	const identity: RunIdentity = { lab: plan.labId, variant: plan.variant, seed, executor, checks: plan.checks, saved, again };
-	const remarks = lateCommands({ story: fork.wishes, untilUs: fork.untilUs });
-	return { task: fork, title, identity, remarks, creates: flags.save ?? null };
+	const title = `${plan.title}: branch of ${path} from ${flags.from}, seed ${seed}, ${formatDurationUs(fork.untilUs)}, ${executorText[executor]}, saved in ${savedPath}`;
+	const reproCommand = shellWords([...ownCommand(), "run", "--fork", path, "--from", flags.from, ...flags.at.flatMap((line) => ["--at", line])]);
+	const identity: RunIdentity = { lab: plan.labId, variant: plan.variant, seed, executor, checks: plan.checks, savedPath, reproCommand };
+	const warnings = lateCommandWarnings({ story: fork.initialCommands, untilUs: fork.untilUs });
+	return { task: fork, title, identity, warnings, newSessionPath: flags.save ?? null };
 }

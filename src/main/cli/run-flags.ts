@@ -1,7 +1,7 @@
 /** Options of the commands that start runs, and their parsers. */
 import { QuorateError } from "../../shared/errors.ts";
 import { parseDurationUs } from "../../shared/units.ts";
-import type { ExecutorWishes } from "../run/options.ts";
+import type { ExecutorOverrides } from "../run/options.ts";
 import type { ExecutorName } from "../simulation/cluster-protocol.ts";
 
 export interface RunFlags {
@@ -28,19 +28,19 @@ export interface RunFlags {
 
 export const executorNames = ["threads", "inline", "groups"] as const satisfies readonly ExecutorName[];
 
-export function choice<const Choice extends string>(name: string, text: string, choices: readonly Choice[]): Choice {
+export function parseChoice<const Choice extends string>(name: string, text: string, choices: readonly Choice[]): Choice {
 	const match = choices.find((candidate) => candidate === text);
 	if (match === undefined) throw new QuorateError("usage", `--${name} must be one of ${choices.join(", ")}; found "${text}"`);
 	return match;
 }
 
-export function positiveDuration(name: string, text: string): number {
+export function parsePositiveDuration(name: string, text: string): number {
 	const us = parseDurationUs(text);
 	if (us <= 0) throw new QuorateError("usage", `${name} must be a duration above zero, such as 30s; found ${text}`);
 	return us;
 }
 
-export function wholeNumber(name: string, text: string, { min, max = Number.MAX_SAFE_INTEGER }: { readonly min: number; readonly max?: number }): number {
+export function parseWholeNumber(name: string, text: string, { min, max = Number.MAX_SAFE_INTEGER }: { readonly min: number; readonly max?: number }): number {
 	const value = /^\d{1,15}$/.test(text) ? Number(text) : Number.NaN;
 	if (value >= min && value <= max) return value;
 	const range = max === Number.MAX_SAFE_INTEGER ? `of at least ${min}` : `from ${min} to ${max}`;
@@ -48,7 +48,7 @@ export function wholeNumber(name: string, text: string, { min, max = Number.MAX_
 }
 
 /** Parses `--set name=value` options. */
-export function settings(texts: readonly string[]): { readonly [name: string]: string } {
+export function parseSettings(texts: readonly string[]): { readonly [name: string]: string } {
 	const entries = texts.map((text): readonly [string, string] => {
 		const separator = text.indexOf("=");
 		if (separator < 1) throw new QuorateError("usage", `Invalid --set "${text}". Use name=value, such as --set servers=10`);
@@ -62,17 +62,17 @@ const ringBytesMax = 67_108_864;
 const heapMbRange = { min: 16, max: 65_536 };
 
 /** The executor options given explicitly; the lab and the speed determine the rest. */
-export function executorWishes({ executor, ringBytes, watchdog, heapMb }: RunFlags): ExecutorWishes {
+export function parseExecutorOptions({ executor, ringBytes, watchdog, heapMb }: RunFlags): ExecutorOverrides {
 	return {
-		...(executor === undefined ? {} : { name: choice("executor", executor, executorNames) }),
-		...(watchdog === undefined ? {} : { watchdogMs: Math.max(1, Math.round(positiveDuration("--watchdog", watchdog) / 1_000)) }),
-		...(heapMb === undefined ? {} : { heapMb: wholeNumber("--heap-mb", heapMb, heapMbRange) }),
+		...(executor === undefined ? {} : { name: parseChoice("executor", executor, executorNames) }),
+		...(watchdog === undefined ? {} : { watchdogMs: Math.max(1, Math.round(parsePositiveDuration("--watchdog", watchdog) / 1_000)) }),
+		...(heapMb === undefined ? {} : { heapMb: parseWholeNumber("--heap-mb", heapMb, heapMbRange) }),
 		...(ringBytes === undefined ? {} : { ringBytes: parseRingBytes(ringBytes) }),
 	};
 }
 
 function parseRingBytes(text: string): number {
-	const value = wholeNumber("--ring-bytes", text, { min: ringBytesMin, max: ringBytesMax });
+	const value = parseWholeNumber("--ring-bytes", text, { min: ringBytesMin, max: ringBytesMax });
 	if (!Number.isInteger(Math.log2(value)))
 		throw new QuorateError("usage", `--ring-bytes must be a power of two from ${ringBytesMin} to ${ringBytesMax}; found ${text}`);
 	return value;

@@ -11,7 +11,7 @@ export interface RunView {
 	onStatus(status: RunStatus): void;
 	onLines(lines: readonly EventLine[], omitted: number): void;
 	/** Prints a message that is not an event. */
-	remark(text: string): void;
+	note(text: string): void;
 	/** Prepares the terminal for the final report. */
 	end(): void;
 }
@@ -29,7 +29,7 @@ export class SilentView implements RunView {
 	begin(): void {}
 	onStatus(): void {}
 	onLines(): void {}
-	remark(text: string): void {
+	note(text: string): void {
 		this.#terminal.note(text);
 	}
 	end(): void {}
@@ -56,7 +56,7 @@ export class PlainView implements RunView {
 		if (omitted > 0) this.#terminal.line(omittedText(omitted));
 	}
 
-	remark(text: string): void {
+	note(text: string): void {
 		this.#terminal.note(text);
 	}
 

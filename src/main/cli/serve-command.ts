@@ -1,6 +1,6 @@
 /** `quorate serve`: runs the web host until Ctrl-C. Thread: main. */
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
-import { choice, executorNames, wholeNumber } from "./run-flags.ts";
+import { executorNames, parseChoice, parseWholeNumber } from "./run-flags.ts";
 import type { Terminal } from "./terminal.ts";
 
 export interface ServeFlags {
@@ -18,17 +18,17 @@ const portMax = 65_535;
 export async function serveCommand(files: readonly string[], { port, address, library, executor, open }: ServeFlags, terminal: Terminal): Promise<ExitCode> {
 	// Imported lazily, so that other commands do not load the server.
 	const { serve } = await import("../web/serve.ts");
-	const { sessionsNamed } = await import("../lab-service/session-files.ts");
+	const { validateFileArgs } = await import("../lab-service/session-files.ts");
 	await serve({
 		open,
-		files: sessionsNamed(files, process.cwd()),
-		endsWithWindow: false,
-		say: (line) => terminal.line(line),
+		files: validateFileArgs(files, process.cwd()),
+		exitsWithWindow: false,
+		print: (line) => terminal.line(line),
 		note: (line) => terminal.note(line),
-		...(port === undefined ? {} : { port: wholeNumber("--port", port, { min: 0, max: portMax }) }),
+		...(port === undefined ? {} : { port: parseWholeNumber("--port", port, { min: 0, max: portMax }) }),
 		...(address === undefined ? {} : { address }),
 		...(library === undefined ? {} : { libraryFolder: library }),
-		...(executor === undefined ? {} : { executor: choice("executor", executor, executorNames) }),
+		...(executor === undefined ? {} : { executor: parseChoice("executor", executor, executorNames) }),
 	});
 	return exitCodes.ok;
 }

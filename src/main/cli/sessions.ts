@@ -1,9 +1,9 @@
 /** Shared by the commands that read a session: opening it, and the options that select events. */
 import { QuorateError } from "../../shared/errors.ts";
 import { type EventKind, eventKinds, eventSchema } from "../../shared/event-schema.ts";
-import { hint } from "../../shared/nearest.ts";
+import { suggestionHint } from "../../shared/nearest.ts";
 import type { Plan } from "../../shared/plan.ts";
-import { indexOf } from "../../shared/plan-index.ts";
+import { planIndexOf } from "../../shared/plan-index.ts";
 import { parseDurationUs } from "../../shared/units.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import type { Terminal } from "./terminal.ts";
@@ -30,7 +30,7 @@ export async function withSession<Result>(
 }
 
 /** @throws QuorateError `usage` if the session has no such branch */
-export function branchOf(session: Session, text: string | undefined): number {
+export function parseBranch(session: Session, text: string | undefined): number {
 	if (text === undefined) return 0;
 	const branch = /^\d{1,6}$/.test(text) ? Number(text) : Number.NaN;
 	if (session.branches.some((candidate) => candidate.branch === branch)) return branch;
@@ -40,7 +40,7 @@ export function branchOf(session: Session, text: string | undefined): number {
 	);
 }
 
-export interface PickFlags {
+export interface FilterFlags {
 	readonly from?: string;
 	readonly to?: string;
 	readonly node?: readonly string[];
@@ -48,7 +48,7 @@ export interface PickFlags {
 }
 
 /** An absent field matches every event. */
-export interface EventPick {
+export interface EventSelection {
 	readonly fromUs?: number;
 	readonly toUs?: number;
 	readonly nodes?: ReadonlySet<number>;
@@ -60,13 +60,13 @@ const classes = ["control", "network", "node"] as const;
 function kindsNamed(term: string): readonly EventKind[] {
 	if (classes.some((className) => className === term)) return eventKinds.filter((kind) => eventSchema[kind].class === term);
 	const kind = eventKinds.find((candidate) => candidate.toLowerCase() === term.toLowerCase());
-	if (kind === undefined) throw new QuorateError("usage", `Unknown kind of event: "${term}"${hint(term, [...eventKinds, ...classes])}`);
+	if (kind === undefined) throw new QuorateError("usage", `Unknown kind of event: "${term}"${suggestionHint(term, [...eventKinds, ...classes])}`);
 	return [kind];
 }
 
 function nodesNamed(target: string, plan: Plan): readonly number[] {
-	const nodes = indexOf(plan).nodesMatching(target);
-	if (nodes.length === 0) throw new QuorateError("usage", `Node not found: "${target}"${hint(target, indexOf(plan).nodeNames)}`);
+	const nodes = planIndexOf(plan).nodesMatching(target);
+	if (nodes.length === 0) throw new QuorateError("usage", `Node not found: "${target}"${suggestionHint(target, planIndexOf(plan).nodeNames)}`);
 	return nodes;
 }
 
@@ -75,7 +75,7 @@ function splitCommas(values: readonly string[]): readonly string[] {
 }
 
 /** @throws QuorateError `usage` */
-export function readPick({ from, to, node = [], kind = [] }: PickFlags, plan: Plan): EventPick {
+export function parseFilterFlags({ from, to, node = [], kind = [] }: FilterFlags, plan: Plan): EventSelection {
 	const fromUs = from === undefined ? undefined : parseDurationUs(from);
 	const toUs = to === undefined ? undefined : parseDurationUs(to);
 	if (fromUs !== undefined && toUs !== undefined && toUs < fromUs) throw new QuorateError("usage", `--to ${to} is earlier than --from ${from}`);

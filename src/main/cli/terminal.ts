@@ -34,7 +34,7 @@ export class Terminal {
 	}
 
 	/** Sets the listener for a closed output pipe. Called at once if the pipe is already closed. */
-	whenReaderGone(listener: () => void): void {
+	onPipeClosed(listener: () => void): void {
 		this.#pipeClosedListener = listener;
 		if (this.#isPipeClosed) listener();
 	}
@@ -44,7 +44,7 @@ export class Terminal {
 	}
 
 	/** True if stdout is a terminal that supports cursor movement. */
-	get isLive(): boolean {
+	get isInteractive(): boolean {
 		return this.#out.isTTY === true && this.#env.TERM !== "dumb";
 	}
 
@@ -60,7 +60,7 @@ export class Terminal {
 	get hasColour(): boolean {
 		if ((this.#env.NO_COLOR ?? "") !== "") return false;
 		if ((this.#env.FORCE_COLOR ?? "") !== "") return this.#env.FORCE_COLOR !== "0";
-		return this.isLive;
+		return this.isInteractive;
 	}
 
 	style(text: string, ...styles: readonly Style[]): string {

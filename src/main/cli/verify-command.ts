@@ -1,14 +1,14 @@
 /** `quorate verify`: runs sessions again and compares all events. */
 import { registry } from "../../os/registry.ts";
-import { branchWord } from "../../shared/common-labels.ts";
-import { executorNamed } from "../run/options.ts";
+import { branchLabel } from "../../shared/common-labels.ts";
+import { executorOptionsFor } from "../run/options.ts";
 import { type ChangedPart, changedParts } from "../run/parts.ts";
-import { type BranchVerdict, obstacleWords, resultOfAll, type VerifyResult, verifyBranch } from "../run/verify-session.ts";
+import { type BranchVerification, obstacleMessages, overallResult, type VerifyResult, verifyBranch } from "../run/verify-session.ts";
 import type { Session } from "../session-store/reader.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
-import { counted, grouped } from "./format.ts";
-import { choice, executorNames } from "./run-flags.ts";
-import { eachSession } from "./session-files.ts";
+import { formatCount, pluralise } from "./format.ts";
+import { executorNames, parseChoice } from "./run-flags.ts";
+import { forEachSession } from "./session-batch.ts";
 import type { Terminal } from "./terminal.ts";
 
 export interface VerifyFlags {
@@ -24,11 +24,11 @@ const exitCodeByResult: { readonly [result in VerifyResult]: ExitCode } = {
 };
 
 export async function verifyCommand(paths: readonly string[], flags: VerifyFlags, terminal: Terminal): Promise<ExitCode> {
-	const executor = executorNamed(choice("executor", flags.executor, executorNames));
-	return eachSession(paths, { json: flags.json === true }, terminal, async (session, batchItem) => {
-		const verdicts: BranchVerdict[] = [];
+	const executor = executorOptionsFor(parseChoice("executor", flags.executor, executorNames));
+	return forEachSession(paths, { json: flags.json === true }, terminal, async (session, batchItem) => {
+		const verdicts: BranchVerification[] = [];
 		for (const { branch } of session.branches) verdicts.push(await verifyBranch(session, branch, { registry, executor }));
-		const result = resultOfAll(verdicts);
+		const result = overallResult(verdicts);
 		const changed = changedParts(session, registry);
 		if (flags.json === true) terminal.line(JSON.stringify(toJson(session, { result, changed, verdicts })));
 		else if (batchItem === null) {
@@ -42,7 +42,7 @@ export async function verifyCommand(paths: readonly string[], flags: VerifyFlags
 interface SessionVerification {
 	readonly result: VerifyResult;
 	readonly changed: readonly ChangedPart[];
-	readonly verdicts: readonly BranchVerdict[];
+	readonly verdicts: readonly BranchVerification[];
 }
 
 function toJson({ path, header, run, runCount }: Session, { result, changed, verdicts }: SessionVerification): object {
@@ -61,30 +61,30 @@ function changedLines(changed: readonly ChangedPart[]): readonly string[] {
 function summaryLine(session: Session, { result, changed, verdicts }: SessionVerification, terminal: Terminal): string {
 	if (result === "same") {
 		const events = verdicts.reduce((sum, verdict) => sum + (verdict.kind === "same" ? verdict.events : 0), 0);
-		return `${terminal.style("PASS", "green")}: ${counted(events, "event")} match in ${counted(verdicts.length, "branch", "branches")}`;
+		return `${terminal.style("PASS", "green")}: ${pluralise(events, "event")} match in ${pluralise(verdicts.length, "branch", "branches")}`;
 	}
-	const worst = verdicts.find((verdict) => resultOfAll([verdict]) === result) ?? verdicts.find(({ kind }) => kind !== "same");
+	const worst = verdicts.find((verdict) => overallResult([verdict]) === result) ?? verdicts.find(({ kind }) => kind !== "same");
 	const [first = ""] = worst === undefined ? [] : branchLines(session, worst, terminal);
 	return [first, ...changedLines(changed).map((line) => line.trim())].join("; ");
 }
 
 /** The first line states the result. */
-function branchLines(session: Session, verdict: BranchVerdict, terminal: Terminal): readonly string[] {
-	const branch = session.branches.length > 1 ? `${branchWord(verdict.branch)}: ` : "";
+function branchLines(session: Session, verdict: BranchVerification, terminal: Terminal): readonly string[] {
+	const branch = session.branches.length > 1 ? `${branchLabel(verdict.branch)}: ` : "";
 	const failLabel = `${branch}${terminal.style("FAIL", "red")}`;
 	const warningLabel = (text: string): string => `${branch}${terminal.style(text, "yellow")}`;
 	switch (verdict.kind) {
 		case "same": {
 			const { finished } = session.head(verdict.branch);
 			const suffix = finished ? "" : " (the run is not finished)";
-			return [`${branch}${terminal.style("PASS", "green")}: ${counted(verdict.events, "event")} match${suffix}; digest ${verdict.digest}`];
+			return [`${branch}${terminal.style("PASS", "green")}: ${pluralise(verdict.events, "event")} match${suffix}; digest ${verdict.digest}`];
 		}
 		case "partly":
 			return [
-				`${warningLabel("PARTLY VERIFIED")}: ${counted(verdict.events, "event")} match. Not run again, because their services have changed: ${verdict.leftOut.join(", ")}`,
+				`${warningLabel("PARTLY VERIFIED")}: ${pluralise(verdict.events, "event")} match. Not run again, because their services have changed: ${verdict.leftOut.join(", ")}`,
 			];
 		case "notRun":
-			return [`${warningLabel("NOT VERIFIED")}: the file is undamaged, but it cannot be run again: ${obstacleWords[verdict.obstacle]}`];
+			return [`${warningLabel("NOT VERIFIED")}: the file is undamaged, but it cannot be run again: ${obstacleMessages[verdict.obstacle]}`];
 		case "empty":
 			return [`${warningLabel("NOT VERIFIED")}: the file has no events`];
 		case "verdicts":
@@ -92,8 +92,8 @@ function branchLines(session: Session, verdict: BranchVerdict, terminal: Termina
 		case "differs": {
 			const { index, exact, fromIndex, recorded, repeated } = verdict.difference;
 			const location = exact
-				? `first difference at event ${grouped(index)}`
-				: `first difference between events ${grouped(fromIndex)} and ${grouped(index)} (not every event is in the file: detail ${session.header.detail})`;
+				? `first difference at event ${formatCount(index)}`
+				: `first difference between events ${formatCount(fromIndex)} and ${formatCount(index)} (not every event is in the file: detail ${session.header.detail})`;
 			return [`${failLabel}: ${location}`, `  saved     ${recorded ?? "nothing"}`, `  repeated  ${repeated ?? "nothing"}`];
 		}
 	}

@@ -1,17 +1,17 @@
 /** Writes an export atomically: to a temporary file that is renamed when complete, and removed on error or cancellation. */
 import { closeSync, fsyncSync, openSync, renameSync, rmSync, writeSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
-import { placeErrorOf } from "../session-store/file-errors.ts";
+import { fileSystemErrorOf } from "../session-store/file-errors.ts";
 import type { ExportSink } from "./export.ts";
 
 /** Writes bytes starting at `offset` and returns the number written, like `writeSync`. */
-export type WriteSome = (bytes: Uint8Array, offset: number) => number;
+export type PartialWrite = (bytes: Uint8Array, offset: number) => number;
 
 /**
  * Retries short writes: a full disk reports its error only on the next call.
  * @throws QuorateError `disk-full` if a write makes no progress
  */
-export function writeWhole(bytes: Uint8Array, partialWrite: WriteSome): void {
+export function writeFully(bytes: Uint8Array, partialWrite: PartialWrite): void {
 	for (let offset = 0; offset < bytes.length; ) {
 		const written = partialWrite(bytes, offset);
 		if (!(written > 0))
@@ -20,20 +20,24 @@ export function writeWhole(bytes: Uint8Array, partialWrite: WriteSome): void {
 	}
 }
 
-export function unfinished(path: string): string {
+export function partialPathOf(path: string): string {
 	return `${path}.partial`;
 }
 
 export interface FileOptions {
 	/** Called periodically. Throw to abort the export. */
-	readonly rest?: () => void | Promise<void>;
+	readonly onYield?: () => void | Promise<void>;
 	/** File mode, subject to the umask. */
 	readonly mode?: number;
 }
 
 /** @throws QuorateError `disk-full`, `usage` (missing folder or no write permission), or any error of `write` */
-export async function writeFileAtomically(path: string, write: (sink: ExportSink) => Promise<void>, { rest, mode = 0o666 }: FileOptions = {}): Promise<number> {
-	const partial = unfinished(path);
+export async function writeFileAtomically(
+	path: string,
+	write: (sink: ExportSink) => Promise<void>,
+	{ onYield, mode = 0o666 }: FileOptions = {},
+): Promise<number> {
+	const partial = partialPathOf(path);
 	let file: number | undefined;
 	let bytesWritten = 0;
 	try {
@@ -41,11 +45,11 @@ export async function writeFileAtomically(path: string, write: (sink: ExportSink
 		const descriptor = file;
 		await write({
 			write: (bytes) => {
-				writeWhole(bytes, (buffer, offset) => writeSync(descriptor, buffer, offset));
+				writeFully(bytes, (buffer, offset) => writeSync(descriptor, buffer, offset));
 				bytesWritten += bytes.length;
-				return rest?.();
+				return onYield?.();
 			},
-			...(rest === undefined ? {} : { rest }),
+			...(onYield === undefined ? {} : { onYield }),
 		});
 		fsyncSync(file);
 		closeSync(file);
@@ -65,7 +69,7 @@ function toWriteError(path: string, error: unknown): unknown {
 	const kept = "No other file was changed, and no incomplete export is left.";
 	const advice = "Check the path and your permissions for the folder.";
 	if ((error as NodeJS.ErrnoException).code === "ENOENT") return new QuorateError("usage", `${path} cannot be written: folder not found`, { kept, advice });
-	const pathError = placeErrorOf(error, path);
+	const pathError = fileSystemErrorOf(error, path);
 	if (pathError === undefined) return error;
 	const { code, message } = pathError;
 	return code === "disk-full"

@@ -10,12 +10,12 @@ const formulaWithin = /([;\t\r\n]"*)(?='*[=+\-@＝＋－＠])/gu;
 const formulaInJson = /(?<=;)[=+\-@＝＋－＠]/gu;
 
 /** @param isText whether spreadsheets treat the value as plain text without a leading apostrophe */
-export function harmless(value: string, isText: (value: string) => boolean): string {
+export function escapeFormulas(value: string, isText: (value: string) => boolean): string {
 	return `${isText(value) ? "" : "'"}${value.replace(formulaWithin, "$1'")}`;
 }
 
 /** Uses `\u` escapes, which keep the JSON value intact. JSON has no raw tabs or line breaks, so only semicolons matter. */
-export function harmlessJson(value: string): string {
+export function escapeJsonFormulas(value: string): string {
 	return value.replace(formulaInJson, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
@@ -24,6 +24,6 @@ export function quoted(value: string): string {
 }
 
 /** Also quotes semicolons and tabs, for readers that split on several separators. */
-export function quotedWhereNeeded(value: string): string {
+export function quoteIfNeeded(value: string): string {
 	return /[",;\t\r\n]/.test(value) ? quoted(value) : value;
 }

@@ -13,10 +13,10 @@
  * @source RFC 4180; OWASP, CSV Injection; SAP Community Wiki, "Excel files - CSV format"
  */
 import { eventKinds, eventSchema } from "../../shared/event-schema.ts";
-import { Names } from "../../shared/projection/named-fields.ts";
-import { formulaStart, harmless, harmlessJson, quoted, quotedWhereNeeded } from "./csv-cells.ts";
+import { NameResolver } from "../../shared/projection/named-fields.ts";
+import { escapeFormulas, escapeJsonFormulas, formulaStart, quoted, quoteIfNeeded } from "./csv-cells.ts";
 import { metadataOf } from "./metadata.ts";
-import { type ExportFilter, type ExportSource, secondsText, wantedEvents } from "./source.ts";
+import { type ExportFilter, type ExportSource, filteredEvents, secondsText } from "./source.ts";
 import { bodyValue, valueJson } from "./value-json.ts";
 
 /** Distinct field names, in schema order. */
@@ -47,8 +47,8 @@ const csvDialect: Dialect = {
 	separator: ",",
 	time: secondsText,
 	number: String,
-	text: (value) => quotedWhereNeeded(harmless(value, (text) => !formulaStart.test(text))),
-	json: (value) => quotedWhereNeeded(harmlessJson(value)),
+	text: (value) => quoteIfNeeded(escapeFormulas(value, (text) => !formulaStart.test(text))),
+	json: (value) => quoteIfNeeded(escapeJsonFormulas(value)),
 };
 
 /** Excel's cell limit. Excess characters would spill into the next row. */
@@ -67,8 +67,8 @@ const excelDialect: Dialect = {
 	time: (atUs) => quoted(`${secondsText(atUs)}s`),
 	number: (value) => (Number.isInteger(value) ? String(value) : quoted(`'${value}`)),
 	// Excel may convert any other text to a number or a date.
-	text: (value) => excelText(harmless(value, (text) => text === "" || /^[\p{L}[{]/u.test(text))),
-	json: (value) => excelText(harmlessJson(value)),
+	text: (value) => excelText(escapeFormulas(value, (text) => text === "" || /^[\p{L}[{]/u.test(text))),
+	json: (value) => excelText(escapeJsonFormulas(value)),
 };
 
 /** Strings are written as text, other values as JSON, which never starts like a formula (a negative number is still a number). */
@@ -81,12 +81,12 @@ function bodyCell(body: Uint8Array, { text, number, json }: Dialect): string {
 
 function* table(source: ExportSource, filter: ExportFilter, dialect: Dialect): Generator<string> {
 	const { columns, separator, time, number, text, json } = dialect;
-	const names = new Names(source.plan);
+	const names = new NameResolver(source.plan);
 	const cell = (value: string | number | null | undefined): string =>
 		value === null || value === undefined ? "" : typeof value === "number" ? number(value) : text(value);
 	let metadataCell = json(JSON.stringify({ quorate: metadataOf(source, filter, dialect.format) }));
 	yield `${columns.join(separator)}\r\n`;
-	for (const event of wantedEvents(source, filter)) {
+	for (const event of filteredEvents(source, filter)) {
 		if (event === null) {
 			yield "";
 			continue;

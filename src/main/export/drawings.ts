@@ -1,27 +1,27 @@
 /** SVG exports: the topology at a given time, and the timeline (space-time diagram). */
 
-import { drawingWords } from "../../shared/drawing/labels.ts";
+import { drawingLabels } from "../../shared/drawing/labels.ts";
 import type { Point } from "../../shared/drawing/message-path.ts";
 import { type DrawingTheme, palettes } from "../../shared/drawing/palette.ts";
 import { type Heading, withMetadata } from "../../shared/drawing/svg.ts";
-import type { PictureTimeBase } from "../../shared/drawing/timeline/timeline-picture.ts";
 import { timelineSvg } from "../../shared/drawing/timeline/timeline-svg.ts";
+import type { TimelineTimeBase } from "../../shared/drawing/timeline/timeline-types.ts";
 import { topologySvg } from "../../shared/drawing/topology/topology-svg.ts";
 import { type ExportMetadata, metadataAscii } from "../../shared/export-metadata.ts";
-import { formatInstant } from "../../shared/projection/event-text.ts";
-import { instantOf } from "./instants.ts";
-import { leftOut, metadataOf } from "./metadata.ts";
+import { formatTime } from "../../shared/projection/event-text.ts";
+import { snapshotAt } from "./cluster-snapshots.ts";
+import { describeOmissions, metadataOf } from "./metadata.ts";
 import { layOutNodes } from "./node-layout.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
-import { sightOf } from "./timeline-data.ts";
+import { readTimelineData } from "./timeline-data.ts";
 
 export interface DrawingOptions {
 	/** Topology: the time to draw, by default the end of the exported range. Timeline: the time to mark, by default none. */
 	readonly atUs?: number;
 	readonly theme?: DrawingTheme;
 	/** Node positions from the window. */
-	readonly places?: ReadonlyMap<number, Point>;
-	readonly timeBase?: Exclude<PictureTimeBase, "local">;
+	readonly positions?: ReadonlyMap<number, Point>;
+	readonly timeBase?: Exclude<TimelineTimeBase, "local">;
 	/** Author of a report. If omitted or empty, the name is taken from the notes. */
 	readonly by?: string;
 }
@@ -32,11 +32,11 @@ const timelineWidthPx = 1_600;
 /** Heading that identifies a drawing by lab, variant and seed. */
 export function headingOf({ plan, header }: ExportSource, timeLabel: string): Heading {
 	const variant = plan.variant === "" ? [] : [`variant ${plan.variant}`];
-	return { title: plan.title, facts: [header.labId, ...variant, drawingWords.seed(header.seed), timeLabel] };
+	return { title: plan.title, details: [header.labId, ...variant, drawingLabels.seed(header.seed), timeLabel] };
 }
 
 /** End of the run or of the filtered range, whichever is earlier. */
-export function lastInstant(source: ExportSource, { branch, toUs }: ExportFilter): number {
+export function rangeEndUs(source: ExportSource, { branch, toUs }: ExportFilter): number {
 	return Math.min(toUs ?? Number.POSITIVE_INFINITY, source.head(branch ?? 0).untilUs);
 }
 
@@ -49,21 +49,21 @@ function embedMetadata(svg: string, metadata: ExportMetadata): string {
 }
 
 export async function* topologyFile(source: ExportSource, filter: ExportFilter, options: DrawingOptions): AsyncGenerator<string> {
-	const atUs = options.atUs ?? lastInstant(source, filter);
-	const snapshot = yield* instantOf(source, { branch: filter.branch ?? 0, atUs });
-	const places = await layOutNodes(source.plan, options.places);
-	const heading = headingOf(source, drawingWords.at(formatInstant(atUs)));
-	const svg = topologySvg({ ...snapshot, plan: source.plan, places, heading, palette: palettes[options.theme ?? "light"] });
+	const atUs = options.atUs ?? rangeEndUs(source, filter);
+	const snapshot = yield* snapshotAt(source, { branch: filter.branch ?? 0, atUs });
+	const positions = await layOutNodes(source.plan, options.positions);
+	const heading = headingOf(source, drawingLabels.at(formatTime(atUs)));
+	const svg = topologySvg({ ...snapshot, plan: source.plan, positions, heading, palette: palettes[options.theme ?? "light"] });
 	const { branch = 0 } = filter;
 	yield embedMetadata(svg, metadataOf(source, { branch }, "svg-topology", atUs));
 }
 
 export function* timelineFile(source: ExportSource, filter: ExportFilter, { theme, timeBase, atUs }: DrawingOptions): Generator<string> {
 	const nodes = shownNodes(source, filter);
-	const timeline = yield* sightOf(source, { filter, nodes, eventsMax: eventsDrawnMax, buckets: 400 });
+	const timeline = yield* readTimelineData(source, { filter, nodes, eventsMax: eventsDrawnMax, buckets: 400 });
 	const { fromUs: _, toUs: __, ...filterWithoutTime } = filter;
-	const { title, facts } = headingOf(source, drawingWords.between(formatInstant(timeline.fromUs), formatInstant(timeline.toUs)));
-	const heading = { title, facts: [...facts, ...leftOut(source, filterWithoutTime)] };
+	const { title, details } = headingOf(source, drawingLabels.between(formatTime(timeline.fromUs), formatTime(timeline.toUs)));
+	const heading = { title, details: [...details, ...describeOmissions(source, filterWithoutTime)] };
 	const svg = timelineSvg({
 		...timeline,
 		plan: source.plan,

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { MemorySource } from "../../../test/support/memory-source.ts";
-import { checkShivizLog } from "../../../test/support/shiviz-rule.ts";
-import { cellsOpenedWith, parseCsv } from "../../../test/support/strict-csv.ts";
+import { checkShivizLog } from "../../../test/support/shiviz-validator.ts";
+import { parseCsv, splitLikeSpreadsheet } from "../../../test/support/strict-csv.ts";
 import { logEvent, playSyntheticRun, syntheticPlan } from "../../../test/support/synthetic-run.ts";
-import { checkTrace } from "../../../test/support/trace-rule.ts";
+import { checkTrace } from "../../../test/support/trace-validator.ts";
 import { type EventKind, eventKinds, eventSchema } from "../../shared/event-schema.ts";
 import { storedKinds } from "../../shared/session.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
@@ -203,7 +203,7 @@ describe("csv", () => {
 				logEvent(source.log, "logLine", { atUs: 0, node: 0 }, { level: 1 }, line);
 				logEvent(source.log, "messageSent", { atUs: 0, node: 0 }, messageSent, { text: line, [line]: 1 });
 				const csv = await exported(source, "csv");
-				for (const separator of [",", ";", "\t"]) expect(cellsOpenedWith(csv, separator).filter((cell) => /^[=+\-@＝]/.test(cell))).toEqual([]);
+				for (const separator of [",", ";", "\t"]) expect(splitLikeSpreadsheet(csv, separator).filter((cell) => /^[=+\-@＝]/.test(cell))).toEqual([]);
 				const [, first, second] = parseCsv(csv);
 				expect(unescapeCell(first?.at(-2))).toBe(line);
 				expect(JSON.parse(second?.at(-2) ?? "")).toEqual({ text: line, [line]: 1 });

@@ -22,7 +22,7 @@ export interface ExportSink {
 	/** A returned promise is awaited before the next write (backpressure). */
 	write(bytes: Uint8Array): void | Promise<void>;
 	/** Called periodically, even when there is no output. Throw to abort the export. */
-	rest?(): void | Promise<void>;
+	onYield?(): void | Promise<void>;
 }
 
 type Stream = (source: ExportSource, filter: ExportFilter, drawing: DrawingOptions) => Iterable<Piece> | AsyncIterable<Piece>;
@@ -97,13 +97,13 @@ export async function exportSession(rawSource: ExportSource, format: ExportForma
 	// `for await` costs a microtask per piece, and most formats are synchronous.
 	if (Symbol.iterator in pieces) {
 		for (const piece of pieces) {
-			if (piece.length === 0) await sink.rest?.();
+			if (piece.length === 0) await sink.onYield?.();
 			else chunks.add(piece);
 			if (chunks.isFull) await flush();
 		}
 	} else {
 		for await (const piece of pieces) {
-			if (piece.length === 0) await sink.rest?.();
+			if (piece.length === 0) await sink.onYield?.();
 			else chunks.add(piece);
 			if (chunks.isFull) await flush();
 		}

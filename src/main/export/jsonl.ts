@@ -1,14 +1,14 @@
 /** Lossless JSON Lines export: a metadata line, then one line per event. */
 import { eventSchema } from "../../shared/event-schema.ts";
-import { Names } from "../../shared/projection/named-fields.ts";
+import { NameResolver } from "../../shared/projection/named-fields.ts";
 import { metadataOf } from "./metadata.ts";
-import { type ExportFilter, type ExportSource, secondsText, wantedEvents } from "./source.ts";
+import { type ExportFilter, type ExportSource, filteredEvents, secondsText } from "./source.ts";
 import { bodyValue, valueJson } from "./value-json.ts";
 
 export function* jsonlText(source: ExportSource, filter: ExportFilter): Generator<string> {
-	const names = new Names(source.plan);
+	const names = new NameResolver(source.plan);
 	yield `${JSON.stringify({ quorate: metadataOf(source, filter, "jsonl") })}\n`;
-	for (const event of wantedEvents(source, filter)) {
+	for (const event of filteredEvents(source, filter)) {
 		if (event === null) {
 			yield "";
 			continue;

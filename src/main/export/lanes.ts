@@ -22,7 +22,7 @@ export class Lanes {
 	}
 
 	/** Assigns a finished interval to the lane that became free most recently. */
-	place(startUs: number, endUs: number): number {
+	assign(startUs: number, endUs: number): number {
 		let best = -1;
 		this.#freeFromUs.forEach((free, lane) => {
 			if (free <= startUs && (best < 0 || free > (this.#freeFromUs[best] as number))) best = lane;

@@ -1,6 +1,6 @@
 /** Counts sent, delivered and lost messages by message name. */
 
-import type { Names } from "../../shared/projection/named-fields.ts";
+import type { NameResolver } from "../../shared/projection/named-fields.ts";
 import type { IndexedEvent } from "./source.ts";
 
 export interface MessageRow {
@@ -14,15 +14,15 @@ type Column = "sent" | "delivered" | "lost";
 const columns: { readonly [kind: string]: Column } = { messageSent: "sent", messageDelivered: "delivered", messageDropped: "lost" };
 
 export class MessageTable {
-	readonly #names: Names;
+	readonly #names: NameResolver;
 	readonly #rows = new Map<number, { [column in Column]: number }>();
 	readonly #reasons = new Map<string, number>();
 
-	constructor(names: Names) {
+	constructor(names: NameResolver) {
 		this.#names = names;
 	}
 
-	take({ kind, fields }: IndexedEvent): void {
+	add({ kind, fields }: IndexedEvent): void {
 		const column = columns[kind];
 		if (column === undefined) return;
 		const name = Number(fields.name);

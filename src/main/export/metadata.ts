@@ -2,7 +2,7 @@
 import { basename } from "node:path";
 import { toHex } from "../../core/digest.ts";
 import type { ExportFormat } from "../../shared/export-formats.ts";
-import { type ExportMetadata, type ExportMetadataPart, metadataEntriesOf, narrowings } from "../../shared/export-metadata.ts";
+import { buildExportMetadata, describeFilters, type ExportMetadata, type ExportScope } from "../../shared/export-metadata.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
 
 const extension = ".quorate";
@@ -12,7 +12,7 @@ function sessionName(path: string): string {
 	return name.endsWith(extension) ? name.slice(0, -extension.length) : name;
 }
 
-function partOf({ header, damage }: ExportSource, filter: ExportFilter): ExportMetadataPart {
+function partOf({ header, damage }: ExportSource, filter: ExportFilter): ExportScope {
 	const { fromUs, toUs, nodes, kinds, search, searchLine } = filter;
 	return {
 		...(fromUs === undefined ? {} : { fromUs }),
@@ -20,7 +20,7 @@ function partOf({ header, damage }: ExportSource, filter: ExportFilter): ExportM
 		...(nodes === undefined ? {} : { nodes }),
 		...(kinds === undefined ? {} : { kinds }),
 		...(search === undefined || search.isEmpty ? {} : { search: searchLine ?? "" }),
-		because: [
+		otherOmissions: [
 			...(header.detail === "full" ? [] : [`events saved at detail ${header.detail}`]),
 			...((damage ?? null) === null ? [] : ["undamaged part of a damaged file"]),
 		],
@@ -28,8 +28,8 @@ function partOf({ header, damage }: ExportSource, filter: ExportFilter): ExportM
 }
 
 /** Describes what the export omits from the session. */
-export function leftOut(source: ExportSource, filter: ExportFilter): readonly string[] {
-	return narrowings(source.plan, source.head(filter.branch ?? 0).untilUs, partOf(source, filter));
+export function describeOmissions(source: ExportSource, filter: ExportFilter): readonly string[] {
+	return describeFilters(source.plan, source.head(filter.branch ?? 0).untilUs, partOf(source, filter));
 }
 
 /** @param atUs the time shown, for a snapshot drawing */
@@ -49,5 +49,5 @@ export function metadataOf(source: ExportSource, filter: ExportFilter, format: E
 		digest: toHex(head.digest),
 		engineVersion: header.engineVersion,
 	};
-	return metadataEntriesOf(plan, run, { ...partOf(source, filter), ...(atUs === undefined ? {} : { atUs }) });
+	return buildExportMetadata(plan, run, { ...partOf(source, filter), ...(atUs === undefined ? {} : { atUs }) });
 }

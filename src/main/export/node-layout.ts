@@ -4,13 +4,13 @@
  */
 
 import type { Point } from "../../shared/drawing/message-path.ts";
-import { wantedPlaces } from "../../shared/drawing/topology/arrange-places.ts";
+import { initialPositions } from "../../shared/drawing/topology/initial-positions.ts";
 import { nodeRadius } from "../../shared/drawing/topology/node-radius.ts";
 import type { Plan } from "../../shared/plan.ts";
 
 /** @param fixedPositions in drawing coordinates */
 export async function layOutNodes(plan: Plan, fixedPositions: ReadonlyMap<number, Point> = new Map()): Promise<ReadonlyMap<number, Point>> {
-	const known = wantedPlaces(plan);
+	const known = initialPositions(plan);
 	for (const [vertex, point] of fixedPositions) known.set(vertex, point);
 	const vertexCount = plan.nodes.length + plan.switches.length;
 	return known.size >= vertexCount ? known : layOut(plan, known);

@@ -12,10 +12,10 @@
  */
 import { decode } from "../../shared/codec.ts";
 import type { ExportMetadata } from "../../shared/export-metadata.ts";
-import { Names } from "../../shared/projection/named-fields.ts";
-import { type MessageEnd, MessagesUnderWay, type SentMessage } from "./messages-under-way.ts";
+import { NameResolver } from "../../shared/projection/named-fields.ts";
+import { InFlightMessages, type MessageEnd, type SentMessage } from "./in-flight-messages.ts";
 import { metadataOf } from "./metadata.ts";
-import { type ExportFilter, type ExportSource, type IndexedEvent, wantedEvents } from "./source.ts";
+import { type ExportFilter, type ExportSource, filteredEvents, type IndexedEvent } from "./source.ts";
 import { messageSpanId, messageTraceId, spanId, traceId } from "./span-ids.ts";
 
 type Json = { readonly [property: string]: unknown };
@@ -36,7 +36,7 @@ const depthMax = 16;
 /** Serialised spans of one node. */
 interface Batch {
 	readonly spans: string[];
-	letters: number;
+	charCount: number;
 }
 
 interface OpenSpan {
@@ -79,9 +79,9 @@ function programAttributes(body: Uint8Array): readonly Json[] {
 
 class OtlpWriter {
 	readonly #source: ExportSource;
-	readonly #names: Names;
+	readonly #names: NameResolver;
 	readonly #open = new Map<string, OpenSpan>();
-	readonly #messages = new MessagesUnderWay();
+	readonly #messages = new InFlightMessages();
 	/** Trace and span ids of requests that await a reply. */
 	readonly #requests = new Map<string, Json>();
 	readonly #batches = new Map<number, Batch>();
@@ -92,11 +92,11 @@ class OtlpWriter {
 	constructor(source: ExportSource, metadata: ExportMetadata) {
 		this.#source = source;
 		this.#metadata = metadata;
-		this.#names = new Names(source.plan);
+		this.#names = new NameResolver(source.plan);
 	}
 
 	/** @returns the batches that this event filled, each an entry of `resourceSpans` */
-	take(event: IndexedEvent): readonly string[] {
+	apply(event: IndexedEvent): readonly string[] {
 		this.#lastUs = Math.max(this.#lastUs, event.atUs);
 		switch (event.kind) {
 			case "spanStarted":
@@ -108,10 +108,10 @@ class OtlpWriter {
 				return this.#abortSpans(event.node, event.atUs, "node crashed");
 			case "messageSent":
 				this.#trackRequest(event);
-				this.#messages.take(event);
+				this.#messages.apply(event);
 				return [];
 			default: {
-				const ended = this.#messages.take(event);
+				const ended = this.#messages.apply(event);
 				return ended === undefined ? [] : this.#endMessage(ended, event);
 			}
 		}
@@ -121,7 +121,7 @@ class OtlpWriter {
 	*end(): Generator<string> {
 		for (const node of [...new Set([...this.#open.values()].map((span) => span.node))])
 			yield* this.#abortSpans(node, this.#lastUs, "not finished at the end of the run");
-		for (const message of this.#messages.left)
+		for (const message of this.#messages.remaining)
 			yield* this.#add(message.from, this.#messageSpan(message, 0, { endUs: this.#lastUs, status: { code: codes.unset }, fate: "underWay" }));
 		for (const [node, { spans }] of this.#batches) if (spans.length > 0) yield this.#serialiseBatch(node, spans);
 	}
@@ -232,16 +232,16 @@ class OtlpWriter {
 		const text = JSON.stringify(span);
 		const full: string[] = [];
 		let batch = this.#batches.get(node);
-		if (batch === undefined || batch.letters + text.length > batchCharsMax) {
+		if (batch === undefined || batch.charCount + text.length > batchCharsMax) {
 			if (batch !== undefined && batch.spans.length > 0) full.push(this.#serialiseBatch(node, batch.spans));
-			batch = { spans: [], letters: 0 };
+			batch = { spans: [], charCount: 0 };
 			this.#batches.set(node, batch);
 		}
 		batch.spans.push(text);
-		batch.letters += text.length;
+		batch.charCount += text.length;
 		if (batch.spans.length < batchSpans) return full;
 		// Reset instead of deleted, to keep the node order of the final flush.
-		this.#batches.set(node, { spans: [], letters: 0 });
+		this.#batches.set(node, { spans: [], charCount: 0 });
 		return [...full, this.#serialiseBatch(node, batch.spans)];
 	}
 
@@ -285,9 +285,9 @@ export function* otlpText(source: ExportSource, filter: ExportFilter): Generator
 		return `${isFirst ? "" : isFull ? lineEnd + lineStart : ","}${batch}`;
 	};
 	yield lineStart;
-	for (const event of wantedEvents(source, filter)) {
+	for (const event of filteredEvents(source, filter)) {
 		if (event === null) yield "";
-		else yield* writer.take(event).map(withSeparator);
+		else yield* writer.apply(event).map(withSeparator);
 	}
 	for (const batch of writer.end()) yield withSeparator(batch);
 	yield lineEnd;

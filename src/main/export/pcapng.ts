@@ -6,9 +6,9 @@
 import { type ExportMetadata, metadataAscii, metadataLine } from "../../shared/export-metadata.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
-import { Names } from "../../shared/projection/named-fields.ts";
+import { NameResolver } from "../../shared/projection/named-fields.ts";
 import { oneLine } from "../../shared/projection/preview.ts";
-import { MessagesUnderWay, type SentMessage } from "./messages-under-way.ts";
+import { InFlightMessages, type SentMessage } from "./in-flight-messages.ts";
 import { metadataOf } from "./metadata.ts";
 import {
 	datagram,
@@ -21,7 +21,7 @@ import {
 	textOption,
 	wordOption,
 } from "./pcapng-blocks.ts";
-import { decodeEvent, type ExportFilter, type ExportSource, type IndexedEvent, isWanted, queryOf } from "./source.ts";
+import { decodeEvent, type ExportFilter, type ExportSource, type IndexedEvent, matchesFilter, queryOf } from "./source.ts";
 import { bodyValue, valueJson } from "./value-json.ts";
 
 const codes = { comment: 1, applicationName: 4, interfaceName: 2, interfaceDescription: 3, address: 4, resolution: 9, flags: 2 } as const;
@@ -57,15 +57,15 @@ function interfaces(plan: Plan): readonly Buffer[] {
 
 class PacketWriter {
 	readonly #source: ExportSource;
-	readonly #names: Names;
-	readonly #messages = new MessagesUnderWay();
+	readonly #names: NameResolver;
+	readonly #messages = new InFlightMessages();
 
 	readonly #metadata: ExportMetadata;
 
 	constructor(source: ExportSource, metadata: ExportMetadata) {
 		this.#source = source;
 		this.#metadata = metadata;
-		this.#names = new Names(source.plan);
+		this.#names = new NameResolver(source.plan);
 	}
 
 	*head(): Generator<Buffer> {
@@ -78,16 +78,16 @@ class PacketWriter {
 	}
 
 	/** @returns the packet for a visible message event, otherwise undefined */
-	take(event: IndexedEvent, isVisible: boolean): Buffer | undefined {
+	apply(event: IndexedEvent, isVisible: boolean): Buffer | undefined {
 		const { kind, node, fields } = event;
 		const sequence = Number(fields.sequence);
 		const sender = kind === "messageDelivered" ? Number(fields.from) : node;
-		const tracked = kind.startsWith("message") ? this.#messages.of(sender, sequence) : undefined;
-		this.#messages.take(event);
+		const tracked = kind.startsWith("message") ? this.#messages.get(sender, sequence) : undefined;
+		this.#messages.apply(event);
 		if (!isVisible) return undefined;
 		switch (kind) {
 			case "messageSent":
-				return this.#packet(event, this.#messages.of(node, sequence), { interface: node, direction: outbound, from: node, to: Number(fields.to) });
+				return this.#packet(event, this.#messages.get(node, sequence), { interface: node, direction: outbound, from: node, to: Number(fields.to) });
 			case "messageDelivered":
 				return this.#packet(event, tracked, { interface: node, direction: inbound, from: sender, to: node });
 			case "messageDropped":
@@ -163,7 +163,7 @@ export function* pcapngBytes(source: ExportSource, filter: ExportFilter): Genera
 	let scanned = 0;
 	for (const stored of source.events(queryFromStart)) {
 		if (++scanned % 1_024 === 0) yield "";
-		const packet = writer.take(decodeEvent(stored), isWanted(stored, filter, source.plan));
+		const packet = writer.apply(decodeEvent(stored), matchesFilter(stored, filter, source.plan));
 		if (packet !== undefined) yield packet;
 	}
 }

@@ -17,26 +17,26 @@ const passCounts: { readonly [F in ExportFormat]: number } = {
 	html: 6,
 };
 
-export interface CountingOptions {
+export interface ProgressSourceOptions {
 	readonly session: Session;
 	readonly branch: number;
 	/** Number of events available to the export. */
 	readonly eventCount: number;
 	readonly format: ExportFormat;
 	/** Called every few thousand events. `done` never decreases. */
-	readonly tell: (done: number, total: number) => void;
+	readonly onProgress: (done: number, total: number) => void;
 }
 
 const progressIntervalEvents = 4_096;
 
-export function countingSource({ session, branch, eventCount, format, tell }: CountingOptions): ExportSource {
+export function progressSource({ session, branch, eventCount, format, onProgress }: ProgressSourceOptions): ExportSource {
 	const total = Math.max(1, eventCount) * passCounts[format];
 	let passesDone = 0;
 	let done = 0;
 	const reportProgress = (index: number): void => {
 		// After a pass that ends early, the next one may start at a lower position.
 		done = Math.min(total - 1, Math.max(done, passesDone * eventCount + index));
-		tell(done, total);
+		onProgress(done, total);
 	};
 	return {
 		header: session.header,

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { toldIn } from "./report-answers.ts";
+import { classifyNotes } from "./report-answers.ts";
 
 const classify = (...texts: string[]) =>
-	toldIn(
+	classifyNotes(
 		texts.map((text) => ({ text })),
 		0,
 	);

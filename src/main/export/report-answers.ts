@@ -2,7 +2,7 @@
  * Extracts the author's name and the answers to the lab guide's questions from a student's notes. Both are notes with a prefix
  * (`Name: Ada`, `Question 2: because ...`), so they are stored in the session and covered by its seal. All other notes are remarks.
  */
-import { guideOfSame } from "../run/lab-catalog.ts";
+import { guideOfIdenticalLab } from "../run/lab-catalog.ts";
 import type { ExportSource } from "./source.ts";
 
 const nameCharsMax = 200;
@@ -17,7 +17,7 @@ export interface Answer<Note> {
 	readonly note: Note | null;
 }
 
-export interface Told<Note> {
+export interface ClassifiedNotes<Note> {
 	/** The author; empty if unknown. */
 	readonly by: string;
 	/** Sorted by question, then by creation order. */
@@ -35,7 +35,7 @@ const invisibleStart = /^[\s\u200b-\u200f\u2060]+/;
  * @param questionCount number of questions in the guide; unanswered ones are listed if at least one is answered
  * @param author overrides the name in the notes
  */
-export function toldIn<Note extends { readonly text: string }>(notes: readonly Note[], questionCount: number, author = ""): Told<Note> {
+export function classifyNotes<Note extends { readonly text: string }>(notes: readonly Note[], questionCount: number, author = ""): ClassifiedNotes<Note> {
 	const names = new Set<string>();
 	const answers: Answer<Note>[] = [];
 	const remarks: Note[] = [];
@@ -64,6 +64,6 @@ function parseQuestions(guide: string): readonly string[] {
 
 /** Uses the guide stored in the session, or else the built-in guide if the lab is identical. */
 export function questionsOf(source: ExportSource): readonly string[] {
-	const guide = source.guide?.() ?? (source.labText === undefined ? "" : guideOfSame(source.plan.labId, source.labText));
+	const guide = source.guide?.() ?? (source.labText === undefined ? "" : guideOfIdenticalLab(source.plan.labId, source.labText));
 	return parseQuestions(guide);
 }

@@ -1,15 +1,15 @@
 /** The drawings and charts of the report. */
 import { chartLinesMax, chartSvg } from "../../shared/drawing/chart-svg.ts";
-import { drawingWords } from "../../shared/drawing/labels.ts";
+import { drawingLabels } from "../../shared/drawing/labels.ts";
 import { pagePalette } from "../../shared/drawing/palette.ts";
 import { shortDuration } from "../../shared/drawing/time-scale.ts";
 import { timelineSvg } from "../../shared/drawing/timeline/timeline-svg.ts";
 import { topologySvg } from "../../shared/drawing/topology/topology-svg.ts";
-import { formatInstant } from "../../shared/projection/event-text.ts";
+import { formatTime } from "../../shared/projection/event-text.ts";
 import { formatCount } from "../../shared/units.ts";
 import { type DrawingOptions, headingOf, shownNodes } from "./drawings.ts";
 import { layOutNodes } from "./node-layout.ts";
-import type { Findings } from "./report-findings.ts";
+import type { ReportData } from "./report-data.ts";
 import { captioned, elementOf, figure, section, text } from "./report-html.ts";
 import { seriesOf } from "./series.ts";
 import type { TimelineData } from "./timeline-data.ts";
@@ -20,12 +20,12 @@ const sideBySideNodes = 40;
 /** With more lanes, a timeline is taller than half a page. */
 const tallTimelineLanes = 14;
 
-function timelineFigure(findings: Findings, timeline: TimelineData, id: string): string {
+function timelineFigure(findings: ReportData, timeline: TimelineData, id: string): string {
 	const { source, lanes, notes } = findings;
 	const pins = notes.flatMap(({ event }, i) =>
 		event === null || event.atUs < timeline.fromUs || event.atUs > timeline.toUs ? [] : [{ atUs: event.atUs, node: event.node, label: String(i + 1) }],
 	);
-	const range = drawingWords.between(formatInstant(timeline.fromUs), formatInstant(timeline.toUs));
+	const range = drawingLabels.between(formatTime(timeline.fromUs), formatTime(timeline.toUs));
 	return timelineSvg({
 		...timeline,
 		plan: source.plan,
@@ -42,18 +42,21 @@ function timelineFigure(findings: Findings, timeline: TimelineData, id: string):
 	});
 }
 
-export async function drawings(findings: Findings, options: DrawingOptions): Promise<string> {
-	const { whole, focus } = findings;
-	return [await snapshotFigures(findings, options), timelines(findings, whole, focus)].join("\n");
+export async function drawings(findings: ReportData, options: DrawingOptions): Promise<string> {
+	const { overview, focus } = findings;
+	return [await snapshotFigures(findings, options), timelines(findings, overview, focus)].join("\n");
 }
 
 /** Topology drawings before, at and after the faults. */
-async function snapshotFigures({ source, moments, faultsWithoutPicture: undrawnCount }: Findings, options: DrawingOptions): Promise<string> {
-	const places = await layOutNodes(source.plan, options.places);
-	const figures = moments.map(({ atUs, why, said, instant }, i) => {
-		const heading = headingOf(source, drawingWords.at(formatInstant(atUs)));
-		const svg = topologySvg({ ...instant, plan: source.plan, places, heading, palette: pagePalette, isInline: true, id: `moment-${i + 1}` });
-		return captioned(svg, `<strong>${i + 1}. ${text(why)}</strong>, <span class="mono">${formatInstant(atUs)}</span>${said === "" ? "" : `: ${text(said)}`}`);
+async function snapshotFigures({ source, keySnapshots, undrawnFaultCount: undrawnCount }: ReportData, options: DrawingOptions): Promise<string> {
+	const positions = await layOutNodes(source.plan, options.positions);
+	const figures = keySnapshots.map(({ atUs, title, description, snapshot }, i) => {
+		const heading = headingOf(source, drawingLabels.at(formatTime(atUs)));
+		const svg = topologySvg({ ...snapshot, plan: source.plan, positions, heading, palette: pagePalette, isInline: true, id: `moment-${i + 1}` });
+		return captioned(
+			svg,
+			`<strong>${i + 1}. ${text(title)}</strong>, <span class="mono">${formatTime(atUs)}</span>${description === "" ? "" : `: ${text(description)}`}`,
+		);
 	});
 	const more = undrawnCount === 0 ? "" : elementOf("p", `${formatCount(undrawnCount, "more fault")} without a drawing: see “What happened”.`, "shows");
 	return section(
@@ -63,7 +66,7 @@ async function snapshotFigures({ source, moments, faultsWithoutPicture: undrawnC
 	);
 }
 
-function timelines(findings: Findings, whole: TimelineData, focus: TimelineData | null): string {
+function timelines(findings: ReportData, whole: TimelineData, focus: TimelineData | null): string {
 	// Lanes have a fixed height, so a tall timeline may get its own printed page.
 	const { lanes, source, filter } = findings;
 	const shape = lanes.length > tallTimelineLanes ? "tall" : "";
@@ -84,8 +87,8 @@ const floats = (bytes: Uint8Array): Float32Array => new Float32Array(bytes.slice
 const percent = (value: number): string => `${Math.round(value * 1_000) / 10}%`;
 const plainNumber = (value: number): string => String(Math.round(value * 100) / 100);
 
-export function charts({ source, filter, branch, whole }: Findings): string {
-	const { fromUs, toUs } = whole;
+export function charts({ source, filter, branch, overview }: ReportData): string {
+	const { fromUs, toUs } = overview;
 	const nodes = shownNodes(source, filter);
 	const series = seriesOf({ session: source, branch: branch.branch, eventCount: branch.head.eventCount }, { fromUs, toUs, points: chartPoints, nodes });
 	const loads = floats(series.utilisation);

@@ -1,7 +1,7 @@
 /** HTML building blocks of the report. Text from files is escaped as it is inserted. */
 import { escapeXml } from "../../shared/drawing/svg.ts";
-import { formatInstant } from "../../shared/projection/event-text.ts";
-import { closeDirections } from "./well-formed.ts";
+import { formatTime } from "../../shared/projection/event-text.ts";
+import { closeBidiControls } from "./well-formed.ts";
 
 /** Row limit of tables and lists. */
 export const rowsMax = 500;
@@ -11,8 +11,8 @@ export function elementOf(name: string, content: string, className = ""): string
 }
 
 /** Escapes text and closes its bidirectional controls, so that they cannot affect the text after it. */
-export const text = (value: string): string => escapeXml(closeDirections(value));
-export const instant = (us: number): string => `<td class="instant mono">${formatInstant(us)}</td>`;
+export const text = (value: string): string => escapeXml(closeBidiControls(value));
+export const timeCell = (us: number): string => `<td class="instant mono">${formatTime(us)}</td>`;
 
 export function section(title: string, ...content: readonly string[]): string {
 	return `<section>\n<h2>${text(title)}</h2>\n${content.join("\n")}\n</section>`;

@@ -6,29 +6,29 @@
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
 import { toHex } from "../../core/digest.ts";
-import { meaningOf } from "../../shared/check/check.ts";
-import { type CheckResult, resultOf, standingOf, standingWords } from "../../shared/check/result.ts";
-import { branchWord, forkWords, nodeStatusWords } from "../../shared/common-labels.ts";
+import { checkDescription } from "../../shared/check/check.ts";
+import { type CheckResult, checkStatusLabels, checkStatusOf, storedResultOf } from "../../shared/check/result.ts";
+import { branchLabel, branchOriginLabel, nodeStatusLabels } from "../../shared/common-labels.ts";
 import { shortDuration } from "../../shared/drawing/time-scale.ts";
 import { metadataAscii } from "../../shared/export-metadata.ts";
-import { dropText, formatInstant } from "../../shared/projection/event-text.ts";
-import type { RecordedVerdict } from "../../shared/session.ts";
+import { dropText, formatTime } from "../../shared/projection/event-text.ts";
+import type { RecordedCheckResult } from "../../shared/session.ts";
 import { shellWords } from "../../shared/shell-words.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { type DrawingOptions, headingOf } from "./drawings.ts";
 import type { MessageTable } from "./message-table.ts";
-import { leftOut, metadataOf } from "./metadata.ts";
+import { describeOmissions, metadataOf } from "./metadata.ts";
+import { evidenceOf, type PinnedNote, type ReportData, readReportData, violationsOf } from "./report-data.ts";
 import { charts, drawings } from "./report-figures.ts";
-import { breachesOf, evidenceOf, type Findings, type PinnedNote, readFindings } from "./report-findings.ts";
-import { elementOf, instant, section, table, text } from "./report-html.ts";
-import { listed } from "./report-story.ts";
+import { joinWithAnd } from "./report-history.ts";
+import { elementOf, section, table, text, timeCell } from "./report-html.ts";
 import { reportStyle } from "./report-style.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
 
-function verdictLine(verdicts: readonly RecordedVerdict[], isFinished: boolean): string {
+function verdictLine(verdicts: readonly RecordedCheckResult[], isFinished: boolean): string {
 	if (!isFinished) return elementOf("p", "The run is not finished. This report shows it up to its latest saved event.", "verdict open");
 	if (verdicts.length === 0) return elementOf("p", "This lab has no checks.", "verdict open");
-	const count = (wanted: CheckResult): number => verdicts.filter((verdict) => resultOf(verdict, true) === wanted).length;
+	const count = (wanted: CheckResult): number => verdicts.filter((verdict) => storedResultOf(verdict, true) === wanted).length;
 	const [failed, undecided] = [count("failed"), count("undecided")];
 	if (failed > 0) return elementOf("p", `${resultMarks.failed} ${failed} of ${verdicts.length} checks failed`, "verdict bad");
 	if (undecided > 0) return elementOf("p", `${resultMarks.undecided} ${undecided} of ${verdicts.length} checks not decided`, "verdict undecided");
@@ -38,7 +38,7 @@ function verdictLine(verdicts: readonly RecordedVerdict[], isFinished: boolean):
 const resultMarks = { passed: "✓", failed: "✗", undecided: "?" } as const;
 const resultClasses = { passed: "good", failed: "bad", undecided: "undecided" } as const;
 
-function factList({ source, branch, atUs, filter }: Findings): string {
+function factList({ source, branch, atUs, filter }: ReportData): string {
 	const { plan, header } = source;
 	const { session } = metadataOf(source, filter, "html");
 	const parameters = Object.entries(plan.parameters).map(([name, value]) => `${name} = ${String(value)}`);
@@ -52,8 +52,8 @@ function factList({ source, branch, atUs, filter }: Findings): string {
 			"Run",
 			`${shortDuration(branch.head.untilUs)} of simulation time, ${formatThousands(branch.head.eventCount)} events${branch.head.finished ? "" : ", not finished"}`,
 		],
-		...(branch.parent < 0 ? [] : [["Branch", `${branchWord(branch.branch)}, ${forkWords(branch.parent, formatInstant(branch.forkUs))}`] as const]),
-		["Content", leftOut(source, filter).join("; ") || `everything up to ${formatInstant(atUs)}`],
+		...(branch.parent < 0 ? [] : [["Branch", `${branchLabel(branch.branch)}, ${branchOriginLabel(branch.parent, formatTime(branch.forkUs))}`] as const]),
+		["Content", describeOmissions(source, filter).join("; ") || `everything up to ${formatTime(atUs)}`],
 		["Cluster", `${plan.nodes.length} nodes, ${plan.links.length} links`],
 		...(header.createdMs === 0 ? [] : [["Recorded", new Date(header.createdMs).toISOString()] as const]),
 		["Versions", `engine ${header.engineVersion}, events ${header.eventSchemaVersion}, session format ${header.formatVersion}`],
@@ -63,23 +63,23 @@ function factList({ source, branch, atUs, filter }: Findings): string {
 }
 
 /** @param isFinished whether the run has ended; results are provisional until then */
-function checkCard(verdict: RecordedVerdict, description: string, isFinished: boolean): string {
+function checkCard(verdict: RecordedCheckResult, description: string, isFinished: boolean): string {
 	const { id, expression, observed, reason } = verdict;
-	const result = resultOf(verdict, isFinished);
-	const checkStatus = standingOf({ result, final: verdict.final === true }, isFinished);
+	const result = storedResultOf(verdict, isFinished);
+	const checkStatus = checkStatusOf({ result, final: verdict.final === true }, isFinished);
 	const observation = checkStatus === "undecided" && reason ? `Not decided because: ${reason}` : observed === undefined ? "" : `Observed: ${observed}`;
 	const evidence = evidenceOf(verdict).map(({ index, atUs, text: content }) => {
-		const where = typeof atUs === "number" ? `<span class="mono">${formatInstant(atUs)}</span> ` : "";
+		const where = typeof atUs === "number" ? `<span class="mono">${formatTime(atUs)}</span> ` : "";
 		return `<li>${where}${text(String(content ?? ""))}${typeof index === "number" ? ` <span class="shows">(event ${index})</span>` : ""}</li>`;
 	});
-	const head = `<h3><span class="mark">${resultMarks[result]} ${standingWords[checkStatus]}</span>${text(description || id)}</h3>`;
+	const head = `<h3><span class="mark">${resultMarks[result]} ${checkStatusLabels[checkStatus]}</span>${text(description || id)}</h3>`;
 	const list = evidence.length === 0 ? "" : `<ul>${evidence.join("")}</ul>`;
 	const rule = [description === "" ? undefined : id, expression].filter((part) => part !== undefined).join(": ");
 	return `<div class="check ${resultClasses[result]}">${head}${elementOf("p", text(observation))}${list}<p><code>${text(rule)}</code></p></div>`;
 }
 
-function checks({ source, branch, verdicts }: Findings): string {
-	const cards = verdicts.map((verdict) => checkCard(verdict, meaningOf(verdict.id, source.plan.checks), branch.head.finished));
+function checks({ source, branch, verdicts }: ReportData): string {
+	const cards = verdicts.map((verdict) => checkCard(verdict, checkDescription(verdict.id, source.plan.checks), branch.head.finished));
 	return section("Checks", ...(cards.length === 0 ? [elementOf("p", "No results.", "shows")] : cards));
 }
 
@@ -87,16 +87,16 @@ const reasonsMax = 5;
 const originLabels: { readonly [origin: string]: string } = { lab: "scenario", user: "user", watchdog: "watchdog", "": "simulation" };
 
 /** A summary of the run in a few sentences. */
-function leadParagraph({ source, story, verdicts, messages }: Findings): string {
+function leadParagraph({ source, history, verdicts, messages }: ReportData): string {
 	const lost = sumOf(messages, "lost");
 	const traffic = `${source.plan.nodes.length} nodes sent ${formatThousands(sumOf(messages, "sent"))} messages; ${lost === 0 ? "none" : formatThousands(lost)} ${lost === 1 ? "was" : "were"} lost.`;
-	const { faults } = story;
-	const faultSummary = faults.length === 0 ? "There were no faults." : `Faults: ${listed(faults)}.`;
-	const [violation] = breachesOf(verdicts);
+	const { faults } = history;
+	const faultSummary = faults.length === 0 ? "There were no faults." : `Faults: ${joinWithAnd(faults)}.`;
+	const [violation] = violationsOf(verdicts);
 	const failed =
 		violation === undefined
 			? ""
-			: ` First failed check, at ${formatInstant(violation.atUs)}: “${meaningOf(violation.check, source.plan.checks) || violation.check}”`;
+			: ` First failed check, at ${formatTime(violation.atUs)}: “${checkDescription(violation.check, source.plan.checks) || violation.check}”`;
 	return elementOf("p", text(`${traffic} ${faultSummary}${failed}`), "lead");
 }
 
@@ -106,32 +106,32 @@ interface Row {
 }
 
 /** Commands, faults and failed checks, in time order. */
-function historySection(data: Findings): string {
-	const { story, verdicts, atUs: endUs } = data;
-	const historyRows = story.lines.map(({ atUs, command, origin, said }): Row => {
+function historySection(data: ReportData): string {
+	const { history, verdicts, atUs: endUs } = data;
+	const historyRows = history.lines.map(({ atUs, command, origin, sentences }): Row => {
 		const line = command === "" ? "" : `<code>${text(command)}</code>`;
-		const paragraphs = said.map((sentence) => elementOf("p", text(sentence)));
+		const paragraphs = sentences.map((sentence) => elementOf("p", text(sentence)));
 		return { atUs, cells: `<td class="story">${line}${paragraphs.join("")}</td><td>${text(originLabels[origin] ?? origin)}</td>` };
 	});
-	const violationRows = breachesOf(verdicts)
+	const violationRows = violationsOf(verdicts)
 		.filter(({ atUs }) => atUs <= endUs)
 		.map(({ atUs, check, text: evidence }): Row => {
 			const mark = `<p><span class="mark">✗</span>${text(check)} failed: ${text(evidence)}</p>`;
 			return { atUs, cells: `<td class="story bad">${mark}</td><td>check</td>` };
 		});
-	const rows = [...historyRows, ...violationRows].sort((a, b) => a.atUs - b.atUs).map(({ atUs, cells }) => `<tr>${instant(atUs)}${cells}</tr>`);
-	const more = story.left === 0 ? "" : elementOf("p", `${story.left} more lines are in the session.`, "shows");
+	const rows = [...historyRows, ...violationRows].sort((a, b) => a.atUs - b.atUs).map(({ atUs, cells }) => `<tr>${timeCell(atUs)}${cells}</tr>`);
+	const more = history.left === 0 ? "" : elementOf("p", `${history.left} more lines are in the session.`, "shows");
 	const head = [{ name: "Time" }, { name: "What happened" }, { name: "Source" }];
 	return section("What happened", leadParagraph(data), table(head, rows, "There were no commands and no faults."), more);
 }
 
 /** Describes the event that a note is pinned to. */
 function pinOf({ event, eventIndex }: PinnedNote): string {
-	if (event !== null) return elementOf("p", `<span class="mono">${formatInstant(event.atUs)}</span> ${text(event.text)} (event ${eventIndex})`, "shows");
+	if (event !== null) return elementOf("p", `<span class="mono">${formatTime(event.atUs)}</span> ${text(event.text)} (event ${eventIndex})`, "shows");
 	return eventIndex < 0 ? "" : elementOf("p", `about event ${eventIndex}`, "shows");
 }
 
-function notes({ notes: all, told: { remarks } }: Findings): string {
+function notes({ notes: all, classifiedNotes: { remarks } }: ReportData): string {
 	if (remarks.length === 0) return "";
 	const cards = remarks.map((note) => `<div class="note"><h3>Note ${all.indexOf(note) + 1}</h3><p class="lines">${text(note.text)}</p>${pinOf(note)}</div>`);
 	return section("Notes", ...cards);
@@ -142,9 +142,9 @@ function questionHtml(question: string | undefined): string {
 	return question === undefined ? "" : elementOf("p", text(question).replace(/`([^`]+)`/g, "<code>$1</code>"), "asked");
 }
 
-function answers({ notes: all, questions, told }: Findings): string {
-	if (told.answers.length === 0) return "";
-	const cards = told.answers.map(({ question, text: content, note }) => {
+function answers({ notes: all, questions, classifiedNotes }: ReportData): string {
+	if (classifiedNotes.answers.length === 0) return "";
+	const cards = classifiedNotes.answers.map(({ question, text: content, note }) => {
 		const head = `<h3>Question ${question}${note === null ? "" : ` <span class="shows">(note ${all.indexOf(note) + 1})</span>`}</h3>`;
 		const answer = note === null ? elementOf("p", "No answer.", "shows") : `<p class="lines">${text(content)}</p>${pinOf(note)}`;
 		return `<div class="note${note === null ? " missing" : ""}">${head}${questionHtml(questions[question - 1])}${answer}</div>`;
@@ -153,11 +153,11 @@ function answers({ notes: all, questions, told }: Findings): string {
 }
 
 /** Without an author, the printed page has a blank line for the name. */
-function byLine({ told: { by } }: Findings): string {
+function byLine({ classifiedNotes: { by } }: ReportData): string {
 	return by === "" ? elementOf("p", "Name", "blank") : `<p class="by">Handed in by <strong><bdi>${text(by)}</bdi></strong></p>`;
 }
 
-function statistics({ source, messages, instant: { view } }: Findings): string {
+function statistics({ source, messages, finalSnapshot: { view } }: ReportData): string {
 	const number = (value: number): string => `<td class="number">${formatThousands(value)}</td>`;
 	const rows = messages.rows.map(
 		({ name, sent, delivered, lost }) => `<tr><td><code>${text(name)}</code></td>${number(sent)}${number(delivered)}${number(lost)}</tr>`,
@@ -165,7 +165,7 @@ function statistics({ source, messages, instant: { view } }: Findings): string {
 	const reasons = messages.reasons.map(({ reason, count }) => `<tr><td>${text(dropText(reason))}</td>${number(count)}</tr>`);
 	const nodes = view.nodes.map(
 		({ name, role, status, crashes, messagesIn, messagesOut }) =>
-			`<tr><td>${text(name)}</td><td>${text(role)}</td><td>${nodeStatusWords[status]}</td>${number(crashes)}${number(messagesIn)}${number(messagesOut)}</tr>`,
+			`<tr><td>${text(name)}</td><td>${text(role)}</td><td>${nodeStatusLabels[status]}</td>${number(crashes)}${number(messagesIn)}${number(messagesOut)}</tr>`,
 	);
 	const numberColumn = (name: string): { readonly name: string; readonly isNumber: true } => ({ name, isNumber: true });
 	return section(
@@ -184,7 +184,7 @@ function statistics({ source, messages, instant: { view } }: Findings): string {
 	);
 }
 
-function howToVerify({ source, branch, again }: Findings): string {
+function howToVerify({ source, branch, rerunCommandLine }: ReportData): string {
 	const file = shellWords([source.path === undefined ? "SESSION.quorate" : basename(source.path)]);
 	const number = branch.branch;
 	return section(
@@ -193,16 +193,16 @@ function howToVerify({ source, branch, again }: Findings): string {
 		`<pre>${text(`quorate verify ${file}\nquorate info ${file}`)}</pre>`,
 		elementOf(
 			"p",
-			`The first command repeats the run. The second one shows the digest, which must be the same as in this report: ${toHex(branch.head.digest).slice(0, 12)}… for ${branchWord(number)}. In the window, open the file and select “Verify”.`,
+			`The first command repeats the run. The second one shows the digest, which must be the same as in this report: ${toHex(branch.head.digest).slice(0, 12)}… for ${branchLabel(number)}. In the window, open the file and select “Verify”.`,
 		),
-		...(again === null
+		...(rerunCommandLine === null
 			? [elementOf("p", "This run cannot be repeated without the session file.", "shows")]
-			: [elementOf("p", "Without the file, this command gives the same run with the same digest:"), `<pre>${text(again)}</pre>`]),
+			: [elementOf("p", "Without the file, this command gives the same run with the same digest:"), `<pre>${text(rerunCommandLine)}</pre>`]),
 	);
 }
 
 /** Shown first, because damage makes the rest of the report incomplete. */
-function damageLine({ source }: Findings): string {
+function damageLine({ source }: ReportData): string {
 	const damage = source.damage ?? null;
 	if (damage === null) return "";
 	const reasons = damage.reasons.slice(0, reasonsMax).join("; ");
@@ -214,7 +214,7 @@ function sumOf({ rows }: MessageTable, column: "sent" | "delivered" | "lost"): n
 }
 
 /** Six headline figures of the run. */
-function summary({ branch, messages, instant: { view }, verdicts }: Findings): string {
+function summary({ branch, messages, finalSnapshot: { view }, verdicts }: ReportData): string {
 	const passed = verdicts.filter(({ ok }) => ok).length;
 	const numbers: readonly (readonly [name: string, value: string])[] = [
 		[branch.head.finished ? "checks passed" : "checks OK so far", verdicts.length === 0 ? "none" : `${passed} of ${verdicts.length}`],
@@ -233,11 +233,11 @@ function contentSecurityPolicy(): string {
 }
 
 export async function* reportPage(source: ExportSource, filter: ExportFilter, options: DrawingOptions): AsyncGenerator<string> {
-	const data = yield* readFindings(source, filter, options);
+	const data = yield* readReportData(source, filter, options);
 	const { plan, header } = source;
-	const { by } = data.told;
+	const { by } = data.classifiedNotes;
 	const title = plan.title.trim() === "" ? "A run" : plan.title;
-	const { facts } = headingOf(source, shortDuration(data.branch.head.untilUs));
+	const { details } = headingOf(source, shortDuration(data.branch.head.untilUs));
 	yield `<!DOCTYPE html>
 <html lang="en">
 <head>
@@ -252,7 +252,7 @@ export async function* reportPage(source: ExportSource, filter: ExportFilter, op
 <body>
 <header>
 <h1>${text(title)}</h1>
-<p class="facts">${text(facts.join("  ·  "))}</p>
+<p class="facts">${text(details.join("  ·  "))}</p>
 ${byLine(data)}
 ${damageLine(data)}${verdictLine(data.verdicts, data.branch.head.finished)}
 ${summary(data)}

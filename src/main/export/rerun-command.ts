@@ -8,7 +8,7 @@ import type { LabOverrides } from "../../shared/lab/compile.ts";
 import { shellWords } from "../../shared/shell-words.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { labIds, readLab } from "../run/lab-catalog.ts";
-import { compiledText, setupOf } from "../run/setup-of.ts";
+import { compileLabText, recoverOverrides } from "../run/recover-overrides.ts";
 import type { ExportSource } from "./source.ts";
 
 /** Null if the run can only be reproduced from the session file. */
@@ -17,8 +17,8 @@ export function rerunCommand(source: ExportSource, branch: number): string | nul
 	if (labText === undefined || !isReproducible(source, branch)) return null;
 	return nullOnError(() => {
 		if (!labIds().includes(plan.labId) || readLab(plan.labId).text !== labText) return null;
-		const setup = setupOf(plan, labText);
-		return canonicalJson(compiledText(labText, setup)) === canonicalJson(plan) ? shellWords(commandArguments(plan.labId, header.seed, setup)) : null;
+		const setup = recoverOverrides(plan, labText);
+		return canonicalJson(compileLabText(labText, setup)) === canonicalJson(plan) ? shellWords(commandArguments(plan.labId, header.seed, setup)) : null;
 	});
 }
 

@@ -82,8 +82,8 @@ const bytesOf = (values: Float32Array): Uint8Array => new Uint8Array(values.buff
 export function seriesOf(log: SeriesLog, range: SeriesRange): CallReply<"log.series"> {
 	const fold = new SeriesFold(log.session.plan, range);
 	const { fromUs, toUs } = range;
-	for (const event of log.session.events({ branch: log.branch, fromUs, toUs, toIndex: log.eventCount - 1 })) fold.take(event);
-	return fold.answer(log.session.head(log.branch).untilUs);
+	for (const event of log.session.events({ branch: log.branch, fromUs, toUs, toIndex: log.eventCount - 1 })) fold.add(event);
+	return fold.result(log.session.head(log.branch).untilUs);
 }
 
 /** Accumulates the series one event at a time. */
@@ -109,7 +109,7 @@ export class SeriesFold {
 		};
 	}
 
-	take(event: StoredEvent): void {
+	add(event: StoredEvent): void {
 		const lane = this.#laneOf.get(nodeOf(event));
 		if (lane === undefined) return;
 		const sums = this.#sums;
@@ -137,7 +137,7 @@ export class SeriesFold {
 	}
 
 	/** @param reachUs end time of the log at the time of the query */
-	answer(reachUs: number): CallReply<"log.series"> {
+	result(reachUs: number): CallReply<"log.series"> {
 		const lanes = this.#lanes;
 		const sums = this.#sums;
 		const { stepUs, points } = this.#grid;

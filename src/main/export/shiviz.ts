@@ -12,7 +12,7 @@ import { metadataLine } from "../../shared/export-metadata.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { metadataOf } from "./metadata.ts";
-import { decodeEvent, type ExportFilter, type ExportSource, isWanted, queryOf, secondsText } from "./source.ts";
+import { decodeEvent, type ExportFilter, type ExportSource, matchesFilter, queryOf, secondsText } from "./source.ts";
 import { VectorClocks } from "./vector-clocks.ts";
 
 /** `at` and `kind` become searchable fields. The group order matches the default expression, which ShiViz applies to pasted logs. */
@@ -50,7 +50,7 @@ export function* shivizText(source: ExportSource, filter: ExportFilter): Generat
 	for (const stored of source.events(queryOf(filter))) {
 		if (++scanned % 1_024 === 0) yield "";
 		const event = decodeEvent(stored);
-		const isVisible = isWanted(stored, filter, source.plan);
+		const isVisible = matchesFilter(stored, filter, source.plan);
 		const clock = clocks.advance(event, isVisible);
 		if (!isVisible) continue;
 		const text = eventText(event, source.plan).replace(/[\r\n\u2028\u2029]/g, " "); // everything that a regex treats as a line break

@@ -4,7 +4,7 @@ import { type DecodedEvent, decodeRecord, readUs, recordAtWord, recordNodeWord }
 import { type EventKind, eventKindById } from "../../shared/event-schema.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
-import { matches, type SearchQuery } from "../../shared/search-query.ts";
+import { matchesSearch as matches, type SearchQuery } from "../../shared/search-query.ts";
 import type { RecordedCommand, SessionBranch, SessionDamage, SessionHead, SessionHeader, SessionNote } from "../../shared/session.ts";
 import type { EventQuery, StoredEvent } from "../session-store/reader.ts";
 
@@ -41,7 +41,7 @@ export interface ExportFilter {
 }
 
 /** Without a search, this reads only the record header. */
-export function isWanted(stored: StoredEvent, filter: ExportFilter, plan: Plan): boolean {
+export function matchesFilter(stored: StoredEvent, filter: ExportFilter, plan: Plan): boolean {
 	const { words, start } = stored;
 	const kind = eventKindById[words[start] as number];
 	if (filter.kinds !== undefined && (kind === undefined || !filter.kinds.has(kind))) return false;
@@ -63,11 +63,11 @@ const yieldIntervalEvents = 1_024;
  * Yields the matching events in order, and null periodically even if nothing matches, so that the caller can report progress or
  * cancel.
  */
-export function* wantedEvents(source: ExportSource, filter: ExportFilter): Generator<IndexedEvent | null> {
+export function* filteredEvents(source: ExportSource, filter: ExportFilter): Generator<IndexedEvent | null> {
 	let scanned = 0;
 	for (const stored of source.events(queryOf(filter))) {
 		if (++scanned % yieldIntervalEvents === 0) yield null;
-		if (isWanted(stored, filter, source.plan)) yield decodeEvent(stored);
+		if (matchesFilter(stored, filter, source.plan)) yield decodeEvent(stored);
 	}
 }
 

@@ -13,7 +13,7 @@ function hex(value: number, digits: number): string {
 const nodeHex = (node: number): string => hex((node + 1) >>> 0, 8);
 const sequenceHex = (sequence: number): string => hex(sequence >>> 0, 8);
 
-export interface MessageName {
+export interface MessageKey {
 	readonly from: number;
 	readonly sequence: number;
 	readonly copy: number;
@@ -28,12 +28,12 @@ export function spanId(node: number, sequence: number): string {
 }
 
 /** Trace id of a message that is sent outside any trace. */
-export function messageTraceId({ from, sequence }: MessageName): string {
+export function messageTraceId({ from, sequence }: MessageKey): string {
 	return `80000000${nodeHex(from)}00000000${sequenceHex(sequence)}`;
 }
 
 const copyMask = 0x7fff;
 
-export function messageSpanId({ from, sequence, copy }: MessageName): string {
+export function messageSpanId({ from, sequence, copy }: MessageKey): string {
 	return hex((0x80000000 | ((copy & copyMask) << 16) | ((from + 1) & 0xffff)) >>> 0, 8) + sequenceHex(sequence);
 }

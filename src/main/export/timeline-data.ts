@@ -1,19 +1,19 @@
 /** Folds a log into the data of a timeline drawing. Above a limit, a density map replaces the single events. */
 import { type Band, BandFold } from "../../shared/drawing/bands.ts";
-import type { PictureArrow, PictureDensity, PictureEvent, PictureFault } from "../../shared/drawing/timeline/timeline-picture.ts";
+import type { DiagramArrow, DiagramDensity, DiagramEvent, DiagramFault } from "../../shared/drawing/timeline/timeline-types.ts";
 import { readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
 import { eventKindById, eventSchema } from "../../shared/event-schema.ts";
-import { MessagesUnderWay } from "./messages-under-way.ts";
-import { decodeEvent, type ExportFilter, type ExportSource, type IndexedEvent, isWanted, queryOf } from "./source.ts";
+import { InFlightMessages } from "./in-flight-messages.ts";
+import { decodeEvent, type ExportFilter, type ExportSource, type IndexedEvent, matchesFilter, queryOf } from "./source.ts";
 
 export interface TimelineData {
 	readonly fromUs: number;
 	readonly toUs: number;
 	readonly headUs: number;
-	readonly events: readonly PictureEvent[];
-	readonly arrows: readonly PictureArrow[];
-	readonly density: PictureDensity | null;
-	readonly faults: readonly PictureFault[];
+	readonly events: readonly DiagramEvent[];
+	readonly arrows: readonly DiagramArrow[];
+	readonly density: DiagramDensity | null;
+	readonly faults: readonly DiagramFault[];
 	/** Fault intervals that overlap the range. */
 	readonly bands: readonly Band[];
 }
@@ -30,25 +30,25 @@ const faultsMax = 4_000;
 const bandsMax = 1_000;
 
 /** Yields periodically to allow cancellation. */
-export function* sightOf(source: ExportSource, { filter, nodes, eventsMax, buckets }: TimelineDataOptions): Generator<"", TimelineData> {
+export function* readTimelineData(source: ExportSource, { filter, nodes, eventsMax, buckets }: TimelineDataOptions): Generator<"", TimelineData> {
 	const headUs = source.head(filter.branch ?? 0).untilUs;
 	const fromUs = filter.fromUs ?? 0;
 	const toUs = Math.max(fromUs + 1, Math.min(filter.toUs ?? headUs, Math.max(headUs, fromUs + 1)));
 	const densityMap = new DensityMap(nodes, { fromUs, toUs, buckets });
-	const under = new MessagesUnderWay();
-	const events: PictureEvent[] = [];
-	const arrows: PictureArrow[] = [];
-	const faults: PictureFault[] = [];
+	const inFlight = new InFlightMessages();
+	const events: DiagramEvent[] = [];
+	const arrows: DiagramArrow[] = [];
+	const faults: DiagramFault[] = [];
 	const bandFold = new BandFold(source.plan);
 	const shownNodes = new Set(nodes);
-	const wanted = new Set<string>();
+	const visibleSends = new Set<string>();
 	let isOverLimit = false;
 	let scanned = 0;
 	const { fromUs: _, toUs: __, ...queryFromStart } = queryOf(filter); // includes faults and sends before the range
 	for (const stored of source.events(queryFromStart)) {
 		if (++scanned % 1_024 === 0) yield "";
 		const atUs = readUs(stored.words, stored.start + recordAtWord);
-		if (atUs > toUs && (isOverLimit || under.size === 0)) break;
+		if (atUs > toUs && (isOverLimit || inFlight.size === 0)) break;
 		const kind = eventKindById[stored.words[stored.start] as number];
 		if (kind === undefined) continue;
 		const node = stored.words[stored.start + recordNodeWord] as number;
@@ -57,20 +57,20 @@ export function* sightOf(source: ExportSource, { filter, nodes, eventsMax, bucke
 			if (faults.length < faultsMax) faults.push({ atUs, kind, node });
 		}
 		const isMessage = kind.startsWith("message");
-		const isSeen = shownNodes.has(node) && atUs >= fromUs && atUs <= toUs && isWanted(stored, filter, source.plan);
-		if (isSeen) densityMap.add(node, atUs, kind === "messageDropped");
-		if (isOverLimit || (!isSeen && !isMessage)) continue;
+		const isVisible = shownNodes.has(node) && atUs >= fromUs && atUs <= toUs && matchesFilter(stored, filter, source.plan);
+		if (isVisible) densityMap.add(node, atUs, kind === "messageDropped");
+		if (isOverLimit || (!isVisible && !isMessage)) continue;
 		const event = decodeEvent(stored);
-		if (isSeen && kind !== "messageDropped") events.push({ index: event.index, atUs, node, kind, lamport: event.lamport });
+		if (isVisible && kind !== "messageDropped") events.push({ index: event.index, atUs, node, kind, lamport: event.lamport });
 		if (isMessage) {
-			if (kind === "messageSent" && isSeen) wanted.add(keyOf(node, event.fields.sequence));
-			if (atUs <= toUs || kind !== "messageSent") applyMessageEvent(event, { under, wanted, isSeen, arrows });
+			if (kind === "messageSent" && isVisible) visibleSends.add(keyOf(node, event.fields.sequence));
+			if (atUs <= toUs || kind !== "messageSent") applyMessageEvent(event, { inFlight, visibleSends, isVisible, arrows });
 		}
 		if (events.length > eventsMax) isOverLimit = true;
 	}
 	if (!isOverLimit)
-		for (const message of under.left)
-			if (wanted.has(keyOf(message.from, message.sequence))) for (const copy of message.copies) arrows.push(arrowOf(message, copy, undefined));
+		for (const message of inFlight.remaining)
+			if (visibleSends.has(keyOf(message.from, message.sequence))) for (const copy of message.copies) arrows.push(arrowOf(message, copy, undefined));
 	const { bands } = bandFold.within(fromUs, toUs, bandsMax);
 	const range = { fromUs, toUs, headUs: Math.max(headUs, 1) };
 	if (isOverLimit) return { ...range, events: [], arrows: [], density: densityMap.density, faults, bands };
@@ -80,32 +80,32 @@ export function* sightOf(source: ExportSource, { filter, nodes, eventsMax, bucke
 const keyOf = (node: number, sequence: unknown): string => `${node}:${Number(sequence)}`;
 
 interface ArrowContext {
-	readonly under: MessagesUnderWay;
+	readonly inFlight: InFlightMessages;
 	/** Keys of messages whose send event is visible. */
-	readonly wanted: Set<string>;
-	readonly isSeen: boolean;
-	readonly arrows: PictureArrow[];
+	readonly visibleSends: Set<string>;
+	readonly isVisible: boolean;
+	readonly arrows: DiagramArrow[];
 }
 
 /** A message is drawn if its send event or its end is visible. */
-function applyMessageEvent(event: IndexedEvent, { under, wanted, isSeen, arrows }: ArrowContext): void {
-	const ended = under.take(event);
+function applyMessageEvent(event: IndexedEvent, { inFlight, visibleSends, isVisible, arrows }: ArrowContext): void {
+	const ended = inFlight.apply(event);
 	if (ended === undefined) return;
-	if (isSeen || wanted.has(keyOf(ended.message.from, ended.message.sequence))) arrows.push(arrowOf(ended.message, ended.copy, event));
+	if (isVisible || visibleSends.has(keyOf(ended.message.from, ended.message.sequence))) arrows.push(arrowOf(ended.message, ended.copy, event));
 }
 
 function arrowOf(
 	{ from, to, name, sentUs, sent }: { readonly from: number; readonly to: number; readonly name: number; readonly sentUs: number; readonly sent: IndexedEvent },
 	copy: number,
 	end: IndexedEvent | undefined,
-): PictureArrow {
+): DiagramArrow {
 	const fate = end === undefined ? "underWay" : end.kind === "messageDropped" ? "lost" : "delivered";
 	return { from, to, name, copy, sentIndex: sent.index, sentUs, endIndex: end?.index ?? -1, endUs: end?.atUs ?? -1, fate };
 }
 
 class DensityMap {
 	readonly #lanes: ReadonlyMap<number, number>;
-	readonly #density: PictureDensity & { readonly counts: Float64Array; readonly lost: Float64Array };
+	readonly #density: DiagramDensity & { readonly counts: Float64Array; readonly lost: Float64Array };
 
 	constructor(nodes: readonly number[], { fromUs, toUs, buckets }: { readonly fromUs: number; readonly toUs: number; readonly buckets: number }) {
 		this.#lanes = new Map(nodes.map((node, lane) => [node, lane]));
@@ -113,7 +113,7 @@ class DensityMap {
 		this.#density = { fromUs, bucketUs, buckets, nodes, counts: new Float64Array(nodes.length * buckets), lost: new Float64Array(buckets) };
 	}
 
-	get density(): PictureDensity {
+	get density(): DiagramDensity {
 		return this.#density;
 	}
 

@@ -9,10 +9,10 @@
  */
 import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
-import { Names } from "../../shared/projection/named-fields.ts";
+import { NameResolver } from "../../shared/projection/named-fields.ts";
 import { Lanes } from "./lanes.ts";
 import { metadataOf } from "./metadata.ts";
-import { type ExportFilter, type ExportSource, type IndexedEvent, wantedEvents } from "./source.ts";
+import { type ExportFilter, type ExportSource, filteredEvents, type IndexedEvent } from "./source.ts";
 
 /** Common fields of metadata events. Viewers require a category and a timestamp on every event. */
 const metadataFields = { ph: "M", cat: "__metadata", ts: 0 } as const;
@@ -40,7 +40,7 @@ type Properties = { readonly [property: string]: unknown };
 
 class TraceWriter {
 	readonly #plan: Plan;
-	readonly #names: Names;
+	readonly #names: NameResolver;
 	readonly #tracks = new Map<number, NodeTrack>();
 	readonly #threads = new Set<number>();
 	readonly #processes = new Set<number>();
@@ -51,11 +51,11 @@ class TraceWriter {
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
-		this.#names = new Names(plan);
+		this.#names = new NameResolver(plan);
 	}
 
 	/** @returns the serialised trace events for one log event */
-	take(event: IndexedEvent): readonly string[] {
+	apply(event: IndexedEvent): readonly string[] {
 		this.#lines = [];
 		this.#lastUs = event.atUs;
 		this.#write(event);
@@ -86,7 +86,7 @@ class TraceWriter {
 				this.#message("in", event, arrowId(node, number("sequence"), number("copy")), this.#process(-1));
 				return;
 			case "computeFinished": {
-				const lane = this.#track(node).compute.place(number("startedUs"), atUs);
+				const lane = this.#track(node).compute.assign(number("startedUs"), atUs);
 				const waitedUs = number("startedUs") - number("askedUs");
 				this.#slice(node, computeThreads + lane, `cpu ${lane + 1}`, "compute", number("startedUs"), atUs, { waitedUs });
 				return;
@@ -118,7 +118,7 @@ class TraceWriter {
 		const { open, spans } = this.#track(node);
 		const span = open.get(sequence);
 		// The span may have started before the exported range.
-		const lane = span?.lane ?? spans.place(startedUs, atUs);
+		const lane = span?.lane ?? spans.assign(startedUs, atUs);
 		open.delete(sequence);
 		spans.leave(lane, atUs);
 		const args = { status: fields.status, text: eventText(event, this.#plan) };
@@ -219,7 +219,7 @@ export function* traceText(source: ExportSource, filter: ExportFilter): Generato
 		}
 		return text;
 	};
-	for (const event of wantedEvents(source, filter)) yield event === null ? "" : list(writer.take(event));
+	for (const event of filteredEvents(source, filter)) yield event === null ? "" : list(writer.apply(event));
 	yield list(writer.end());
 	yield "\n]}\n";
 }

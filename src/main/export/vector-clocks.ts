@@ -20,10 +20,10 @@ export class VectorClocks {
 	readonly #clocks: readonly Int32Array[];
 	readonly #inFlight = new Map<number, InFlight>();
 	/** Host index for events that no program observes. */
-	readonly world: number;
+	readonly networkHost: number;
 
 	constructor(nodeCount: number) {
-		this.world = nodeCount;
+		this.networkHost = nodeCount;
 		this.#clocks = Array.from({ length: nodeCount + 1 }, () => new Int32Array(nodeCount + 1));
 	}
 
@@ -38,9 +38,9 @@ export class VectorClocks {
 			case "messageDuplicated":
 			case "messageHeld":
 			case "messageForwarded":
-				return this.world;
+				return this.networkHost;
 			default:
-				return node >= 0 && node < this.world ? node : this.world;
+				return node >= 0 && node < this.networkHost ? node : this.networkHost;
 		}
 	}
 

@@ -39,7 +39,7 @@ function deepToWellFormed<Value>(value: Value): Value {
 const bidiOpener = /[\u202a\u202b\u202d\u202e\u2066\u2067\u2068]/;
 
 /** Appends a terminator for each bidirectional embedding, override or isolate that the text leaves open. */
-export function closeDirections(text: string): string {
+export function closeBidiControls(text: string): string {
 	if (!bidiOpener.test(text)) return text;
 	const open: string[] = [];
 	for (const character of text) {

@@ -21,7 +21,7 @@ export function assignmentCalls(dependencies: AssignmentCallsDependencies): Call
 	return {
 		"assignments.handIn": (request) => handIn(dependencies, request),
 		"assignments.questions": async ({ lessons }) => ({
-			lessons: (await librarian.ask("questions", { lessons: assignedLessons(lessons) })) as CallReply<"assignments.questions">["lessons"],
+			lessons: (await librarian.query("questions", { lessons: assignedLessons(lessons) })) as CallReply<"assignments.questions">["lessons"],
 		}),
 		"assignments.make": (request, connection) => assignments.make(request, (done, total) => connection.push("making", { done, total })),
 		...markingCalls(dependencies),
@@ -36,9 +36,9 @@ async function handIn(
 	let missingSessions = 0;
 	for (const session of new Set(lessons.flatMap(({ log }) => [...foldLog(log).sessions]))) {
 		try {
-			await runs.inFile(session);
-			const path = library.existing(session);
-			if ((await librarian.ask("notes", { path })).notes.length > 0) attachments.push(path);
+			await runs.flush(session);
+			const path = library.requirePath(session);
+			if ((await librarian.query("notes", { path })).notes.length > 0) attachments.push(path);
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
 			missingSessions++;

@@ -11,13 +11,13 @@ import { type AssignedLesson, makeAssignment } from "../assignment/new-assignmen
 import { MarkingFolder } from "../marking/marking-folder.ts";
 import { lessonIds, lessonsFolder, readLessonText } from "../run/lesson-catalog.ts";
 import { WorkPool } from "../threads/work-pool/work-pool.ts";
-import type { FileTransfers, KeptFile } from "./file-transfers.ts";
+import type { Download, FileTransfers } from "./file-transfers.ts";
 
 type Tell = (done: number, total: number) => void;
 type Marked = CallReply<"marking.run">;
 type FileView = CallReply<"marking.download">["file"];
 
-const viewOf = ({ ticket, name, bytes }: KeptFile): FileView => ({ ticket, name, bytes });
+const viewOf = ({ ticket, name, bytes }: Download): FileView => ({ ticket, name, bytes });
 
 /** @throws QuorateError `lab-not-found` */
 export function assignedLessons(lessons: CallRequest<"assignments.make">["lessons"]): readonly AssignedLesson[] {
@@ -75,14 +75,17 @@ export class Assignments {
 		);
 		const kept = (content: object, ending: string): FileView =>
 			viewOf(
-				this.#files.keepBytes(new TextEncoder().encode(`${JSON.stringify(content)}\n`), { name: `${title}.${ending}.json`, mediaType: "application/json" }),
+				this.#files.addDownloadFromBytes(new TextEncoder().encode(`${JSON.stringify(content)}\n`), {
+					name: `${title}.${ending}.json`,
+					mediaType: "application/json",
+				}),
 			);
 		return { assignment: kept(key.assignment, "assignment"), key: kept(key, "key") };
 	}
 
 	/** @param path of the file that was made */
 	keepHandIn(path: string, handIn: Parameters<typeof handInFileName>[0]): FileView {
-		return viewOf(this.#files.keep({ path, name: handInFileName(handIn), mediaType: "application/vnd.quorate.session" }));
+		return viewOf(this.#files.addDownload({ path, name: handInFileName(handIn), mediaType: "application/vnd.quorate.session" }));
 	}
 
 	// --- marking

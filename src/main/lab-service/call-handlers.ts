@@ -7,6 +7,6 @@ export type CallHandlers<Names extends CallName = CallName> = {
 };
 
 /** Turns a void result into the empty reply. */
-export function done(_: void): Record<string, never> {
+export function emptyReply(_: void): Record<string, never> {
 	return {};
 }

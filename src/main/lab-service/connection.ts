@@ -5,7 +5,7 @@
 
 import { type CallName, callNames, calls, contractVersion } from "../../shared/contract/calls.ts";
 import type { ErrorView } from "../../shared/contract/errors.ts";
-import { type LabFrame, problemOf, readWindowFrame, type Welcome, writeFrame } from "../../shared/contract/frames.ts";
+import { describeZodError, type LabFrame, readWindowFrame, type Welcome, writeFrame } from "../../shared/contract/frames.ts";
 import { labFrameBytesMax } from "../../shared/contract/limits.ts";
 import type { Push, PushName } from "../../shared/contract/pushes.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -70,7 +70,7 @@ export class Connection {
 		return this.#isClosed;
 	}
 
-	get callsUnderWay(): number {
+	get pendingCallCount(): number {
 		return this.#pendingCalls.size;
 	}
 
@@ -158,7 +158,7 @@ export class Connection {
 		if (!knownCalls.has(name)) throw new QuorateError("request-invalid", "Unknown request");
 		const call = name as CallName;
 		const parsed = calls[call].request.safeParse(request);
-		if (!parsed.success) throw new QuorateError("request-invalid", `${call}: ${problemOf(parsed.error)}`);
+		if (!parsed.success) throw new QuorateError("request-invalid", `${call}: ${describeZodError(parsed.error)}`);
 		const controller = new AbortController();
 		this.#pendingCalls.set(controller, id);
 		this.#dependencies

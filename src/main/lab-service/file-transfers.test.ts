@@ -28,7 +28,7 @@ describe("an upload", () => {
 		controller.abort();
 		await files.abandon(owner);
 		await expect(beginning).rejects.toMatchObject({ code: "cancelled" });
-		expect([files.held.uploads, readdirSync(folder)]).toEqual([0, []]);
+		expect([files.resourceCounts.uploads, readdirSync(folder)]).toEqual([0, []]);
 	});
 
 	test("is rejected as too-busy while four others are open or being created", async () => {
@@ -38,7 +38,7 @@ describe("an upload", () => {
 			...["too-busy", "too-busy"],
 		]);
 		await files.abandon(owner);
-		expect([files.held.uploads, readdirSync(folder)]).toEqual([0, []]);
+		expect([files.resourceCounts.uploads, readdirSync(folder)]).toEqual([0, []]);
 		await files.begin(owner, fileInfo);
 	});
 
@@ -51,11 +51,11 @@ describe("an upload", () => {
 		const write = vi.spyOn(handlePrototype, "write").mockRejectedValueOnce(diskFull);
 		try {
 			const upload = await files.begin(owner, fileInfo);
-			await expect(files.part(owner, upload, new Uint8Array(3))).rejects.toBe(diskFull);
+			await expect(files.appendChunk(owner, upload, new Uint8Array(3))).rejects.toBe(diskFull);
 			await expect(files.end(owner, upload)).rejects.toBe(diskFull);
 			// A closed handle has descriptor -1.
 			const { fd } = write.mock.contexts[0] as unknown as FileHandle;
-			expect([fd, files.held.uploads, readdirSync(folder)]).toEqual([-1, 0, []]);
+			expect([fd, files.resourceCounts.uploads, readdirSync(folder)]).toEqual([-1, 0, []]);
 		} finally {
 			write.mockRestore();
 		}
@@ -69,8 +69,8 @@ describe("an upload", () => {
 
 describe("downloads", () => {
 	test("the oldest are evicted beyond 64, and the reported size matches the rest", () => {
-		const downloads = Array.from({ length: 70 }, (_, i) => files.keepBytes(new Uint8Array(i + 1), { name: `${i}.png`, mediaType: "image/png" }));
-		expect(files.held).toEqual({ uploads: 0, files: 64, bytes: downloads.slice(6).reduce((sum, { bytes }) => sum + bytes, 0) });
+		const downloads = Array.from({ length: 70 }, (_, i) => files.addDownloadFromBytes(new Uint8Array(i + 1), { name: `${i}.png`, mediaType: "image/png" }));
+		expect(files.resourceCounts).toEqual({ uploads: 0, files: 64, bytes: downloads.slice(6).reduce((sum, { bytes }) => sum + bytes, 0) });
 		expect(() => files.get(downloads[5]?.ticket ?? "")).toThrow(/no longer available/);
 		expect(files.get(downloads[6]?.ticket ?? "").bytes).toBe(7);
 	});

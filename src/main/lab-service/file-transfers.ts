@@ -10,7 +10,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 
-export interface KeptFile {
+export interface Download {
 	readonly ticket: string;
 	readonly path: string;
 	/** File name shown to the user. */
@@ -27,11 +27,11 @@ interface Upload {
 	readonly file: FileHandle;
 	received: number;
 	/** Tail of the queue of writes. */
-	turn: Promise<unknown>;
+	lastWrite: Promise<unknown>;
 }
 
 /** Downloads retained. */
-export const filesMax = 64;
+export const downloadsMax = 64;
 const downloadBytesMax = 2 ** 31;
 const uploadsMax = 4;
 
@@ -47,7 +47,7 @@ function safeFileName(name: string): string {
 
 export class FileTransfers {
 	readonly #incoming: () => string;
-	readonly #downloads = new Map<string, KeptFile>();
+	readonly #downloads = new Map<string, Download>();
 	readonly #uploads = new Map<string, Upload>();
 	/** Uploads whose file is still being created. */
 	#creatingCount = 0;
@@ -59,7 +59,7 @@ export class FileTransfers {
 		this.#incoming = incoming;
 	}
 
-	get held(): { readonly uploads: number; readonly files: number; readonly bytes: number } {
+	get resourceCounts(): { readonly uploads: number; readonly files: number; readonly bytes: number } {
 		let bytes = 0;
 		for (const { bytes: fileBytes } of this.#downloads.values()) bytes += fileBytes;
 		return { uploads: this.#uploads.size + this.#creatingCount, files: this.#downloads.size, bytes };
@@ -72,26 +72,26 @@ export class FileTransfers {
 	}
 
 	/** Registers a download, evicting the oldest over the limits. @param file its path must come from `newPath`; eviction deletes it */
-	keep(file: Omit<KeptFile, "ticket" | "bytes">): KeptFile {
-		const download: KeptFile = { ...file, name: safeFileName(file.name), ticket: randomBytes(24).toString("base64url"), bytes: statSync(file.path).size };
+	addDownload(file: Omit<Download, "ticket" | "bytes">): Download {
+		const download: Download = { ...file, name: safeFileName(file.name), ticket: randomBytes(24).toString("base64url"), bytes: statSync(file.path).size };
 		this.#downloads.set(download.ticket, download);
-		let { bytes } = this.held;
+		let { bytes } = this.resourceCounts;
 		for (const old of this.#downloads.values()) {
-			if (old === download || (this.#downloads.size <= filesMax && bytes <= downloadBytesMax)) break;
+			if (old === download || (this.#downloads.size <= downloadsMax && bytes <= downloadBytesMax)) break;
 			bytes -= old.bytes;
 			this.#evict(old);
 		}
 		return download;
 	}
 
-	keepBytes(bytes: Uint8Array, { name, mediaType }: { readonly name: string; readonly mediaType: string }): KeptFile {
+	addDownloadFromBytes(bytes: Uint8Array, { name, mediaType }: { readonly name: string; readonly mediaType: string }): Download {
 		const path = this.newPath();
 		writeFileSync(path, bytes, { mode: 0o600 });
-		return this.keep({ path, name, mediaType });
+		return this.addDownload({ path, name, mediaType });
 	}
 
 	/** @throws QuorateError `session-not-found` */
-	get(ticket: string): KeptFile {
+	get(ticket: string): Download {
 		const download = this.#downloads.get(ticket);
 		if (download === undefined) throw new QuorateError("session-not-found", "This file is no longer available", { advice: "Export it again." });
 		return download;
@@ -113,7 +113,7 @@ export class FileTransfers {
 		const file = await open(path, "wx", 0o600).finally(() => {
 			this.#creatingCount--;
 		});
-		this.#uploads.set(upload, { owner, name, bytes, path, file, received: 0, turn: Promise.resolve() });
+		this.#uploads.set(upload, { owner, name, bytes, path, file, received: 0, lastWrite: Promise.resolve() });
 		if (signal?.aborted === true) {
 			// The owner disconnected while the file was being created, so `abandon` missed this upload.
 			await this.abort(owner, upload);
@@ -122,7 +122,7 @@ export class FileTransfers {
 		return upload;
 	}
 
-	async part(owner: object, upload: string, bytes: Uint8Array): Promise<number> {
+	async appendChunk(owner: object, upload: string, bytes: Uint8Array): Promise<number> {
 		const state = this.#getUpload(owner, upload);
 		if (state.received + bytes.length > state.bytes) {
 			await this.abort(owner, upload);
@@ -130,18 +130,18 @@ export class FileTransfers {
 		}
 		state.received += bytes.length;
 		const position = state.received - bytes.length;
-		state.turn = state.turn.then(() => state.file.write(bytes, 0, bytes.length, position));
-		await state.turn;
+		state.lastWrite = state.lastWrite.then(() => state.file.write(bytes, 0, bytes.length, position));
+		await state.lastWrite;
 		return state.received;
 	}
 
 	/** Completes an upload. The caller owns the returned file. */
 	async end(owner: object, upload: string): Promise<{ readonly path: string; readonly name: string }> {
-		const { received, bytes, turn, file, path, name } = this.#getUpload(owner, upload);
+		const { received, bytes, lastWrite, file, path, name } = this.#getUpload(owner, upload);
 		if (received !== bytes) throw new QuorateError("request-invalid", `Only ${received} of ${bytes} bytes were received`);
 		this.#uploads.delete(upload);
 		try {
-			await turn;
+			await lastWrite;
 			return { path, name };
 		} catch (error) {
 			this.discard(path); // a write failed, so the file is incomplete despite the byte count
@@ -154,7 +154,7 @@ export class FileTransfers {
 	async abort(owner: object, upload: string): Promise<void> {
 		const state = this.#getUpload(owner, upload);
 		this.#uploads.delete(upload);
-		await state.turn.catch(() => {});
+		await state.lastWrite.catch(() => {});
 		await state.file.close().catch(() => {});
 		rmSync(state.path, { force: true });
 	}
@@ -176,13 +176,13 @@ export class FileTransfers {
 		this.#folder = null;
 	}
 
-	#getUpload(owner: object, getUpload: string): Upload {
-		const state = this.#uploads.get(getUpload);
-		if (state === undefined || state.owner !== owner) throw new QuorateError("request-invalid", `Upload not found: ${getUpload}`);
+	#getUpload(owner: object, upload: string): Upload {
+		const state = this.#uploads.get(upload);
+		if (state === undefined || state.owner !== owner) throw new QuorateError("request-invalid", `Upload not found: ${upload}`);
 		return state;
 	}
 
-	#evict(file: KeptFile): void {
+	#evict(file: Download): void {
 		this.#downloads.delete(file.ticket);
 		rmSync(file.path, { force: true });
 	}

@@ -34,7 +34,7 @@ export class FileWatch {
 	}
 
 	/** Checks the file, at most once per `pollIntervalMs`. */
-	look(): void {
+	poll(): void {
 		const nowMs = this.#nowMs();
 		const path = this.#path;
 		if (path === null || this.#isPolling || nowMs - this.#polledAtMs < pollIntervalMs) return;
@@ -49,7 +49,7 @@ export class FileWatch {
 	}
 
 	/** Switches to a new path; null suspends the watch during a move. */
-	follow(path: string | null): void {
+	setPath(path: string | null): void {
 		this.#path = path;
 	}
 

@@ -6,14 +6,14 @@
 import { rmSync } from "node:fs";
 import type { ErrorView } from "../../shared/contract/errors.ts";
 import type { jobView } from "../../shared/contract/library-views.ts";
-import type { Of } from "../../shared/contract/schema.ts";
+import type { Infer } from "../../shared/contract/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { unfinished } from "../export/atomic-file.ts";
-import type { Asked } from "../log-queries/reader-protocol.ts";
+import { partialPathOf } from "../export/atomic-file.ts";
+import type { QueryParams } from "../log-queries/reader-protocol.ts";
 import { ReaderClient } from "../threads/reader/reader-client.ts";
 import type { FileTransfers } from "./file-transfers.ts";
 
-export type JobView = Of<typeof jobView>;
+export type JobView = Infer<typeof jobView>;
 
 interface Job {
 	view: JobView;
@@ -23,19 +23,19 @@ interface Job {
 }
 
 export interface ExportRequest {
-	readonly asked: Omit<Asked<"export">, "target">;
+	readonly request: Omit<QueryParams<"export">, "target">;
 	readonly name: string;
 	readonly mediaType: string;
 }
 
 /** Deletes an output file and its partial version. */
 function discard(path: string): void {
-	for (const name of [path, unfinished(path)]) rmSync(name, { force: true });
+	for (const name of [path, partialPathOf(path)]) rmSync(name, { force: true });
 }
 
 const runningMax = 4;
 /** Jobs retained; only finished ones are evicted. */
-export const jobsKeptMax = 64;
+export const retainedJobsMax = 64;
 
 export class Jobs {
 	readonly #files: FileTransfers;
@@ -54,25 +54,25 @@ export class Jobs {
 		this.#errorView = errorView;
 	}
 
-	get held(): { readonly running: number; readonly known: number } {
+	get resourceCounts(): { readonly running: number; readonly known: number } {
 		return { running: [...this.#jobs.values()].filter(({ view }) => view.state === "running").length, known: this.#jobs.size };
 	}
 
-	verify(request: Asked<"verify">): JobView {
-		return this.#start("verify", null, async (reader, onProgress) => ({ verdict: await reader.ask("verify", request, { onProgress }) }));
+	verify(request: QueryParams<"verify">): JobView {
+		return this.#start("verify", null, async (reader, onProgress) => ({ verdict: await reader.query("verify", request, { onProgress }) }));
 	}
 
 	/** Returns the running benchmark if there is one, because two would disturb each other. */
 	coupling(): JobView {
 		const running = [...this.#jobs.values()].find(({ view }) => view.kind === "coupling" && view.state === "running");
-		return running?.view ?? this.#start("coupling", null, async (reader, onProgress) => ({ coupling: await reader.ask("coupling", null, { onProgress }) }));
+		return running?.view ?? this.#start("coupling", null, async (reader, onProgress) => ({ coupling: await reader.query("coupling", null, { onProgress }) }));
 	}
 
-	export({ asked, name, mediaType }: ExportRequest): JobView {
+	export({ request, name, mediaType }: ExportRequest): JobView {
 		const path = this.#files.newPath();
 		return this.#start("export", path, async (reader, onProgress) => {
-			await reader.ask("export", { ...asked, target: path }, { onProgress });
-			const { ticket, bytes, name: safeName } = this.#files.keep({ path, name, mediaType });
+			await reader.query("export", { ...request, target: path }, { onProgress });
+			const { ticket, bytes, name: safeName } = this.#files.addDownload({ path, name, mediaType });
 			return { file: { ticket, name: safeName, mediaType, bytes } };
 		});
 	}
@@ -97,7 +97,7 @@ export class Jobs {
 		target: string | null,
 		work: (reader: ReaderClient, onProgress: (done: number, total: number) => void) => Promise<Partial<Pick<JobView, "verdict" | "file" | "coupling">>>,
 	): JobView {
-		if (this.held.running >= runningMax)
+		if (this.resourceCounts.running >= runningMax)
 			throw new QuorateError("too-busy", "Too many exports and verifications at once", { advice: "Wait until one of them has finished." });
 		const id = `j${++this.#count}`;
 		const reader = new ReaderClient();
@@ -125,7 +125,7 @@ export class Jobs {
 
 	#evictFinished(): void {
 		for (const [id, { view }] of this.#jobs) {
-			if (this.#jobs.size <= jobsKeptMax) return;
+			if (this.#jobs.size <= retainedJobsMax) return;
 			if (view.state !== "running") this.#jobs.delete(id);
 		}
 	}

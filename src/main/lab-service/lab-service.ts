@@ -12,10 +12,10 @@ import type { HostName } from "../../shared/contract/frames.ts";
 import type { OwnLabView } from "../../shared/contract/own-lab-calls.ts";
 import type { Push, PushName } from "../../shared/contract/pushes.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { exportFormatFacts } from "../../shared/export-formats.ts";
+import { exportFormatInfo } from "../../shared/export-formats.ts";
 import { lessonFormatFacts } from "../../shared/lesson/lesson-formats.ts";
-import type { KeptLab } from "../log-queries/labs.ts";
-import type { Asked, LogCall } from "../log-queries/reader-protocol.ts";
+import type { StoredLab } from "../log-queries/labs.ts";
+import type { LogCall, QueryParams } from "../log-queries/reader-protocol.ts";
 import { areAnswersOff, requireAnswersOn } from "../run/answer-policy.ts";
 import { ErrorLog } from "../run/error-log.ts";
 import { readTextFile } from "../run/text-file.ts";
@@ -24,16 +24,16 @@ import { ReaderClient, type RequestOptions } from "../threads/reader/reader-clie
 import { WorkPool } from "../threads/work-pool/work-pool.ts";
 import { type AssignmentCall, assignmentCalls } from "./assignment-calls.ts";
 import { Assignments } from "./assignments.ts";
-import { type CallHandlers, done } from "./call-handlers.ts";
+import { type CallHandlers, emptyReply } from "./call-handlers.ts";
 import { Connection, type WindowPort } from "./connection.ts";
-import { FileTransfers, type KeptFile } from "./file-transfers.ts";
+import { type Download, FileTransfers } from "./file-transfers.ts";
 import { Jobs } from "./jobs.ts";
 import { Library } from "./library.ts";
-import { bodiesOf } from "./message-shapes.ts";
+import { messageShapesOf } from "./message-shapes.ts";
 import { OwnLabs } from "./own-labs.ts";
 import { ProgressService } from "./progress-service.ts";
 import type { ResourceUsage } from "./resource-usage.ts";
-import { type RunEntry, type RunView, viewOfRun } from "./run-entry.ts";
+import { type RunEntry, type RunView, toRunView } from "./run-entry.ts";
 import { Runs } from "./runs.ts";
 import { type SessionCall, sessionCalls } from "./session-calls.ts";
 import { SessionFileAccess } from "./session-file-access.ts";
@@ -41,20 +41,20 @@ import { isLabFile } from "./session-files.ts";
 import { SummaryCache } from "./summary-cache.ts";
 
 /** Platform features that the host (Electron or web) provides. */
-export interface HostAbilities {
+export interface HostCapabilities {
 	readonly name: HostName;
 	readonly appVersion: string;
 	readonly platform: string;
 	/** Shows a save dialog and writes the file, or returns a download URL. */
-	saveFile(file: KeptFile): Promise<CallReply<"files.save">>;
+	saveFile(file: Download): Promise<CallReply<"files.save">>;
 	/** Shows an open dialog; null if cancelled. Absent if the host has no dialog. */
-	askForFile?(): Promise<string | null>;
+	showOpenDialog?(): Promise<string | null>;
 	/** Moves a file to the system trash. If absent, the library's own trash folder is used. */
 	trashFile?(path: string): Promise<void>;
 }
 
 export interface LabServiceOptions {
-	readonly host: HostAbilities;
+	readonly host: HostCapabilities;
 	readonly libraryFolder: string;
 	/** Default: chosen per run from its lab and speed. */
 	readonly executor?: ExecutorName;
@@ -69,11 +69,11 @@ export class LabService {
 	readonly #progress: ProgressService;
 	readonly #assignments: Assignments;
 	readonly #ownLabs = new OwnLabs({
-		read: (path, fileName) => this.#fileReader.ask("ownLab", { path, fileName }),
+		read: (path, fileName) => this.#fileReader.query("ownLab", { path, fileName }),
 		onChange: (lab) => this.#broadcast("ownLab", { lab, isOpened: false }),
 		onError: (error) => void this.errors.viewOf(error),
 	});
-	readonly #host: HostAbilities;
+	readonly #host: HostCapabilities;
 	readonly #connections = new Set<Connection>();
 	/** Serves log queries. */
 	readonly #reader = new ReaderClient();
@@ -95,7 +95,7 @@ export class LabService {
 
 	constructor({ host, libraryFolder, executor }: LabServiceOptions) {
 		this.#host = host;
-		this.library = new Library(libraryFolder, async (path, target) => void (await this.#fileReader.ask("copy", { path, target })));
+		this.library = new Library(libraryFolder, async (path, target) => void (await this.#fileReader.query("copy", { path, target })));
 		void this.library.sweepIncoming(Date.now());
 		void this.library.scratch.sweep();
 		this.files = new FileTransfers(() => this.library.incomingFolder());
@@ -108,7 +108,7 @@ export class LabService {
 		this.#runs = new Runs({
 			library: this.library,
 			reader: this.#reader,
-			librarian: this.#fileReader,
+			fileReader: this.#fileReader,
 			executor: executor === undefined ? {} : { name: executor },
 			errors: this.errors,
 			nowMs: () => Date.now(),
@@ -129,17 +129,23 @@ export class LabService {
 				onStatus: (entry, status) => {
 					if (!this.#isWatched(entry.run) || entry.live === null) return;
 					const { wallMs, paceRatio } = status;
-					this.#pushToWatchers(entry.run, "status", { run: viewOfRun(entry), speed: entry.live.moves.speed, wallMs, paceRatio, now: entry.live.now(status) });
+					this.#pushToWatchers(entry.run, "status", {
+						run: toRunView(entry),
+						speed: entry.live.control.speed,
+						wallMs,
+						paceRatio,
+						now: entry.live.currentView(status),
+					});
 				},
 				onLines: ({ run }, lines, omitted) => this.#pushToWatchers(run, "lines", { run, lines, omitted }),
 				onPaused: ({ run }, { virtualUs, reason }) => this.#pushToWatchers(run, "paused", { run, virtualUs, reason }),
-				onEnded: ({ run, session }) => this.#broadcast("notice", { run, tone: "warning", text: evictionMessage(session), error: null }),
+				onEvicted: ({ run, session }) => this.#broadcast("notice", { run, tone: "warning", text: evictionMessage(session), error: null }),
 				onFileGone: ({ run, session }) => {
 					const error = fileGoneError(session);
 					this.#broadcast("notice", { run, tone: "fault", text: error.message, error });
 					this.#broadcast("library", {});
 				},
-				onVerdict: ({ run }, line) =>
+				onWatchdogHalt: ({ run }, line) =>
 					this.#broadcast("notice", {
 						run,
 						tone: "warning",
@@ -151,7 +157,7 @@ export class LabService {
 		this.#access = new SessionFileAccess({
 			library: this.library,
 			reader: this.#reader,
-			librarian: this.#fileReader,
+			fileReader: this.#fileReader,
 			errors: this.errors,
 			isRecording: (session) => this.#runs.isRecording(session),
 		});
@@ -159,22 +165,22 @@ export class LabService {
 	}
 
 	/** Resource counts, for leak tests. */
-	get held(): ResourceUsage {
-		const { uploads, files, bytes: fileBytes } = this.files.held;
-		const { underWay, live, known: runs, remembered } = this.#runs.held;
-		const { running: jobsUnderWay, known: jobs } = this.#jobs.held;
+	get resourceUsage(): ResourceUsage {
+		const { uploads, files, bytes: fileBytes } = this.files.resourceCounts;
+		const { pending, live, known: runs, lruSize } = this.#runs.resourceCounts;
+		const { running: runningJobs, known: jobs } = this.#jobs.resourceCounts;
 		const connections = [...this.#connections];
 		return {
-			ofWindows: {
+			transient: {
 				windows: connections.length,
 				watched: connections.reduce((sum, { watched }) => sum + watched.length, 0),
-				calls: connections.reduce((sum, { callsUnderWay }) => sum + callsUnderWay, 0),
-				questions: this.#reader.underWay + this.#fileReader.underWay + this.#summaries.looks + underWay,
+				calls: connections.reduce((sum, { pendingCallCount }) => sum + pendingCallCount, 0),
+				pendingRequests: this.#reader.pendingCount + this.#fileReader.pendingCount + this.#summaries.pendingCount + pending,
 				uploads,
-				jobsUnderWay,
+				runningJobs,
 				live,
 			},
-			kept: { runs, remembered, jobs, files, fileBytes },
+			retained: { runs, lruSize, jobs, files, fileBytes },
 		};
 	}
 
@@ -186,7 +192,7 @@ export class LabService {
 				engineVersion,
 				host: this.#host.name,
 				platform: this.#host.platform,
-				hasOpenDialog: this.#host.askForFile !== undefined,
+				hasOpenDialog: this.#host.showOpenDialog !== undefined,
 				areAnswersOff: areAnswersOff(),
 				windows: this.#connections.size,
 			}),
@@ -208,16 +214,16 @@ export class LabService {
 	disconnect(connection: Connection): void {
 		connection.end();
 		this.#connections.delete(connection);
-		for (const run of connection.watched) this.#runs.left(run);
+		for (const run of connection.watched) this.#runs.onUnwatched(run);
 		for (const [run, owner] of this.#scratchOwners) if (owner === connection) this.#runs.stop(run).catch(this.errors.logUnexpected);
 		this.files.abandon(connection).catch(this.errors.logUnexpected);
 	}
 
 	/** Imports a session file into the library, unless it is already there. @returns the session name */
-	async admit(path: string): Promise<string> {
+	async importSession(path: string): Promise<string> {
 		const existingName = this.library.nameOf(path);
 		if (existingName !== null) return existingName;
-		await this.#fileReader.ask("check", { path });
+		await this.#fileReader.query("check", { path });
 		const session = await this.library.importFile(path, path.split(/[\\/]/).at(-1) ?? "session");
 		this.#broadcast("library", {});
 		return session;
@@ -228,13 +234,13 @@ export class LabService {
 		return this.#ownLabs.openPath(path);
 	}
 
-	#resolveLabSource(sourceId: string | undefined): KeptLab | undefined {
+	#resolveLabSource(sourceId: string | undefined): StoredLab | undefined {
 		if (sourceId === undefined) return undefined;
-		return sourceId.startsWith("o") ? this.#ownLabs.kept(sourceId) : this.#runs.keptLab(sourceId);
+		return sourceId.startsWith("o") ? this.#ownLabs.sourceOf(sourceId) : this.#runs.labSource(sourceId);
 	}
 
 	/** Broadcasts a push from the host. If no window is connected, queues it for the first one. */
-	tell<Name extends "openSession" | "ownLab" | "menu" | "notice">(push: Name, content: Push<Name>): void {
+	pushFromHost<Name extends "openSession" | "ownLab" | "menu" | "notice">(push: Name, content: Push<Name>): void {
 		if ([...this.#connections].some(({ isGreeted }) => isGreeted)) this.#broadcast(push, content);
 		else if (this.#queuedPushes.length < queuedPushesMax) this.#queuedPushes.push((connection) => connection.push(push, content));
 	}
@@ -260,13 +266,13 @@ export class LabService {
 
 			"errors.report": ({ stack }) => ({ advice: this.errors.viewOf(windowError(stack)).advice }),
 
-			"labs.list": () => this.#fileReader.ask("labs", null),
-			"labs.describe": ({ lab, like: sourceId }) => this.#fileReader.ask("lab", { lab, kept: this.#resolveLabSource(sourceId) }),
+			"labs.list": () => this.#fileReader.query("labs", null),
+			"labs.describe": ({ lab, like: sourceId }) => this.#fileReader.query("lab", { lab, stored: this.#resolveLabSource(sourceId) }),
 
 			"labs.remarks": async ({ lab, like: sourceId, variant, parameters, untilUs, story }) => {
-				const options = { lab, kept: this.#resolveLabSource(sourceId), variant: variant ?? undefined, parameters, untilUs: untilUs ?? undefined, story };
-				const { remarks } = await this.#fileReader.ask("compile", options);
-				return { remarks: [...remarks] };
+				const options = { lab, stored: this.#resolveLabSource(sourceId), variant: variant ?? undefined, parameters, untilUs: untilUs ?? undefined, story };
+				const { warnings } = await this.#fileReader.query("compile", options);
+				return { remarks: [...warnings] };
 			},
 
 			"runs.start": async (request, connection, signal) => {
@@ -278,25 +284,25 @@ export class LabService {
 				}
 				return this.#runReply(entry);
 			},
-			"runs.list": () => ({ runs: this.#runs.all.filter(({ scratch }) => scratch === undefined).map((entry) => viewOfRun(entry)) }),
+			"runs.list": () => ({ runs: this.#runs.all.filter(({ scratch }) => scratch === undefined).map((entry) => toRunView(entry)) }),
 			"runs.open": async (request) => this.#runReply(await this.#runs.open(request)),
 			"runs.describe": ({ run }) => {
 				const entry = this.#runs.get(run);
-				return { run: viewOfRun(entry), plan: entry.plan, bodies: bodiesOf(entry.plan) };
+				return { run: toRunView(entry), plan: entry.plan, bodies: messageShapesOf(entry.plan) };
 			},
 			"runs.setup": ({ run }) => {
 				const { plan, labText } = this.#runs.get(run);
-				return this.#fileReader.ask("setup", { plan, labText });
+				return this.#fileReader.query("setup", { plan, labText });
 			},
-			"runs.again": async (request) => this.#runReply(await this.#runs.again(request)),
+			"runs.again": async (request) => this.#runReply(await this.#runs.rerun(request)),
 			"runs.continue": (request) =>
-				this.#access.handedOver(this.library.existing(request.session), async () => this.#runReply(await this.#runs.continue(request))),
+				this.#access.withExclusiveAccess(this.library.requirePath(request.session), async () => this.#runReply(await this.#runs.continue(request))),
 			"runs.fork": async (request) => {
 				const fork = (): Promise<RunEntry> => this.#runs.fork(request);
 				const { session } = this.#runs.get(request.run);
 				// A fork into a separate file only reads this one.
-				const entry = await (request.separate ? fork() : this.#access.handedOver(this.library.pathOf(session), fork));
-				return { ...this.#runReply(entry), refusals: (await entry.live?.wishesRefused) ?? [] };
+				const entry = await (request.separate ? fork() : this.#access.withExclusiveAccess(this.library.pathOf(session), fork));
+				return { ...this.#runReply(entry), refusals: (await entry.live?.forkRejections) ?? [] };
 			},
 			"runs.stop": async ({ run }) => this.#runReply(await this.#runs.stop(run)),
 			"runs.watch": ({ run }, connection) => {
@@ -305,32 +311,32 @@ export class LabService {
 				const status = entry.live?.status;
 				if (status != null && entry.live !== null) {
 					const { wallMs, paceRatio } = status;
-					connection.push("status", { run: viewOfRun(entry), speed: entry.live.moves.speed, wallMs, paceRatio, now: entry.live.now(status) });
+					connection.push("status", { run: toRunView(entry), speed: entry.live.control.speed, wallMs, paceRatio, now: entry.live.currentView(status) });
 				}
 				return {};
 			},
 			"runs.unwatch": ({ run }, connection) => {
 				connection.unwatch(run);
-				this.#runs.left(run);
+				this.#runs.onUnwatched(run);
 				return {};
 			},
 
-			"runs.play": ({ run }) => done(this.#runs.live(run).moves.play()),
-			"runs.pause": ({ run }) => done(this.#runs.live(run).moves.pause()),
-			"runs.stepEvent": ({ run }) => done(this.#runs.live(run).moves.stepEvent()),
-			"runs.stepMessage": ({ run }) => done(this.#runs.live(run).moves.stepMessage()),
-			"runs.setSpeed": ({ run, speed }) => done(this.#runs.live(run).moves.setSpeed(speed)),
+			"runs.play": ({ run }) => emptyReply(this.#runs.live(run).control.play()),
+			"runs.pause": ({ run }) => emptyReply(this.#runs.live(run).control.pause()),
+			"runs.stepEvent": ({ run }) => emptyReply(this.#runs.live(run).control.stepEvent()),
+			"runs.stepMessage": ({ run }) => emptyReply(this.#runs.live(run).control.stepMessage()),
+			"runs.setSpeed": ({ run, speed }) => emptyReply(this.#runs.live(run).control.setSpeed(speed)),
 			"runs.runUntil": ({ run, untilUs, waitFor }) => {
 				const live = this.#runs.live(run);
 				const nodeName = waitFor?.kind === "event" ? waitFor.node : null;
 				if (nodeName !== null && !live.plan.nodes.some(({ name }) => name === nodeName)) throw new QuorateError("usage", `Node not found: "${nodeName}"`);
-				return done(live.moves.runUntil({ untilUs, waitFor }));
+				return emptyReply(live.control.runUntil({ untilUs, waitFor }));
 			},
 			"runs.toEnd": ({ run }) => {
 				const { scratch, plan } = this.#runs.get(run);
-				const { moves } = this.#runs.live(run);
+				const { control } = this.#runs.live(run);
 				// A scratch run has no end, and would fill the disk.
-				return done(scratch === undefined ? moves.toEnd() : moves.runUntil({ untilUs: plan.untilUs, waitFor: null }));
+				return emptyReply(scratch === undefined ? control.toEnd() : control.runUntil({ untilUs: plan.untilUs, waitFor: null }));
 			},
 			"runs.command": ({ run, line, atUs }) => this.#runs.live(run).command(line, atUs),
 
@@ -341,27 +347,27 @@ export class LabService {
 				this.#queryLog("log.density", request, { signal, onProgress: (done, total) => connection.push("reading", { run: request.run, done, total }) }),
 			"log.messages": (request, _, signal) => this.#queryLog("log.messages", request, { signal }),
 			"log.view": (request, _, signal) => this.#queryLog("log.view", request, { signal }),
-			"log.board": (request, _, signal) => this.#runs.board(request, signal),
+			"log.board": (request, _, signal) => this.#runs.facts(request, signal),
 			"log.traces": (request, _, signal) => this.#queryLog("log.traces", request, { signal }),
 			"log.spans": (request, _, signal) => this.#queryLog("log.spans", request, { signal }),
 			"log.xray": (request, _, signal) => this.#queryLog("log.xray", request, { signal }),
 			"log.series": (request, _, signal) => this.#queryLog("log.series", request, { signal }),
 			"log.clocks": (request, _, signal) => this.#queryLog("log.clocks", request, { signal }),
 			"log.compare": async ({ run, other }, _, signal) => {
-				const [location, otherLocation] = await Promise.all([this.#runs.logOf(run), this.#runs.logOf(other)]);
-				return this.#reader.ask("log.compare", { place: location, other: otherLocation }, { signal });
+				const [location, otherLocation] = await Promise.all([this.#runs.locateLog(run), this.#runs.locateLog(other)]);
+				return this.#reader.query("log.compare", { place: location, other: otherLocation }, { signal });
 			},
 
 			"log.chart": (request, _, signal) => this.#queryLog("log.chart", request, { signal }),
 
-			"lessons.list": (request) => this.#fileReader.ask("lessons", request),
+			"lessons.list": (request) => this.#fileReader.query("lessons", request),
 			"lessons.simulate": (request) => this.#lessonWorker.run("simulate", request),
-			"lessons.read": (request) => this.#fileReader.ask("lesson", request),
+			"lessons.read": (request) => this.#fileReader.query("lesson", request),
 			"lessons.export": async (request, _, signal) => {
 				const { lesson, format } = request;
-				const { bytes } = await this.#lessonExporter.ask("lessonExport", request, { signal });
+				const { bytes } = await this.#lessonExporter.query("lessonExport", request, { signal });
 				const { ending, mediaType } = lessonFormatFacts[format];
-				const { ticket } = this.files.keepBytes(bytes, { name: `${lesson}.${ending}`, mediaType });
+				const { ticket } = this.files.addDownloadFromBytes(bytes, { name: `${lesson}.${ending}`, mediaType });
 				return { ticket, page: format === "page" ? new TextDecoder().decode(bytes) : "" };
 			},
 
@@ -378,13 +384,13 @@ export class LabService {
 			"nodes.inspect": (request) => this.#runs.inspect(request),
 
 			"jobs.verify": async ({ session, branch }) => {
-				await this.#runs.inFile(session);
-				return { job: this.#jobs.verify({ path: this.library.existing(session), branch }) };
+				await this.#runs.flush(session);
+				return { job: this.#jobs.verify({ path: this.library.requirePath(session), branch }) };
 			},
 			"jobs.export": async ({ run, ...request }) => {
-				const { ending, mediaType } = exportFormatFacts[request.format];
-				const name = `${this.#runs.get(run).session}.${ending}`;
-				return { job: this.#jobs.export({ asked: { place: await this.#runs.logOf(run), request }, name, mediaType }) };
+				const { extension, mediaType } = exportFormatInfo[request.format];
+				const name = `${this.#runs.get(run).session}.${extension}`;
+				return { job: this.#jobs.export({ request: { place: await this.#runs.locateLog(run), request }, name, mediaType }) };
 			},
 			"jobs.coupling": () => ({ job: this.#jobs.coupling() }),
 			"jobs.cancel": async ({ job }) => ({ job: await this.#jobs.cancel(job) }),
@@ -393,27 +399,27 @@ export class LabService {
 			"files.session": async ({ session }) => {
 				// Copy the file: the download may happen much later and must not block its writer or readers.
 				const path = this.files.newPath();
-				await this.#runs.inFile(session);
-				await this.#fileReader.ask("copy", { path: this.library.existing(session), target: path });
-				const { ticket, name, bytes } = this.files.keep({ path, name: `${session}.quorate`, mediaType: "application/vnd.quorate.session" });
+				await this.#runs.flush(session);
+				await this.#fileReader.query("copy", { path: this.library.requirePath(session), target: path });
+				const { ticket, name, bytes } = this.files.addDownload({ path, name: `${session}.quorate`, mediaType: "application/vnd.quorate.session" });
 				return { ticket, name, bytes };
 			},
-			"files.keep": ({ name, mediaType, bytes }) => ({ ticket: this.files.keepBytes(bytes, { name, mediaType }).ticket }),
+			"files.keep": ({ name, mediaType, bytes }) => ({ ticket: this.files.addDownloadFromBytes(bytes, { name, mediaType }).ticket }),
 			"files.open": async () => {
-				if (this.#host.askForFile === undefined)
+				if (this.#host.showOpenDialog === undefined)
 					throw new QuorateError("not-here", "The browser cannot open this dialog", { advice: "Use “Open a file…” on the start screen." });
-				const path = await this.#host.askForFile();
+				const path = await this.#host.showOpenDialog();
 				if (path === null) return { session: null, lab: null };
 				if (/\.json$/i.test(path))
 					return { session: null, lab: null, text: { name: basename(path), content: readTextFile(path, { fileName: basename(path), bytesMax: 33_554_432 }) } };
-				return isLabFile(path) ? { session: null, lab: await this.openLab(path) } : { session: await this.admit(path), lab: null };
+				return isLabFile(path) ? { session: null, lab: await this.openLab(path) } : { session: await this.importSession(path), lab: null };
 			},
 			"uploads.begin": async (request, connection, signal) => ({ upload: await this.files.begin(connection, request, signal) }),
-			"uploads.part": async ({ upload, part }, connection) => ({ received: await this.files.part(connection, upload, part) }),
+			"uploads.part": async ({ upload, part }, connection) => ({ received: await this.files.appendChunk(connection, upload, part) }),
 			"uploads.end": async ({ upload }, connection) => {
 				const { path, name } = await this.files.end(connection, upload);
 				try {
-					await this.#fileReader.ask("check", { path });
+					await this.#fileReader.query("check", { path });
 				} catch (error) {
 					this.files.discard(path);
 					throw error;
@@ -435,7 +441,7 @@ export class LabService {
 			runs: this.#runs,
 			access: this.#access,
 			summaries: this.#summaries,
-			librarian: this.#fileReader,
+			fileReader: this.#fileReader,
 			trashFile: this.#host.trashFile,
 			onChange: () => this.#libraryChanged(),
 		});
@@ -456,12 +462,12 @@ export class LabService {
 
 	/** Runs a log query. A live run is flushed first, so the result covers every event so far. */
 	async #queryLog<Name extends LogCall>(call: Name, { run, ...request }: CallRequest<Name>, options: RequestOptions): Promise<CallReply<Name>> {
-		const query = { place: await this.#runs.logOf(run), request };
-		return (await this.#reader.ask(call, query as unknown as Asked<Name>, options)) as CallReply<Name>;
+		const query = { place: await this.#runs.locateLog(run), request };
+		return (await this.#reader.query(call, query as unknown as QueryParams<Name>, options)) as CallReply<Name>;
 	}
 
 	#runReply(entry: RunEntry): { readonly run: RunView } {
-		return { run: viewOfRun(entry) };
+		return { run: toRunView(entry) };
 	}
 
 	#libraryChanged(): Record<string, never> {

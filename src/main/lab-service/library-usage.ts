@@ -3,10 +3,10 @@ import { lstat, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { companions } from "../session-store/identity.ts";
+import { sidecarSuffixes } from "../session-store/identity.ts";
 import type { Library } from "./library.ts";
 
-const sessionFile = new RegExp(`\\.quorate(${companions.join("|")})?$`);
+const sessionFile = new RegExp(`\\.quorate(${sidecarSuffixes.join("|")})?$`);
 
 async function filesIn(folder: string, { recursive = false } = {}): Promise<string[]> {
 	const entries = await readdir(folder, { withFileTypes: true, recursive }).catch(() => []); // created on first use

@@ -10,7 +10,7 @@ import { homedir } from "node:os";
 import { basename, join } from "node:path";
 import { sessionId } from "../../shared/contract/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { bytesOf, companions, isUnclosed } from "../session-store/identity.ts";
+import { fileSizeOf, isUnclosed, sidecarSuffixes } from "../session-store/identity.ts";
 import { lockSession, type SessionLock } from "../session-store/lock.ts";
 import { requireWritableName } from "../session-store/path.ts";
 import { ScratchFiles } from "./scratch-files.ts";
@@ -114,7 +114,7 @@ export class Library {
 	}
 
 	/** @throws QuorateError `session-not-found` */
-	existing(session: string): string {
+	requirePath(session: string): string {
 		const path = this.pathOf(session);
 		if (statSync(path, { throwIfNoEntry: false })?.isFile() === true) return path;
 		throw new QuorateError("session-not-found", `Session not found: "${session}"`, {
@@ -132,10 +132,10 @@ export class Library {
 	}
 
 	/** Sessions with journal or lock files: left by a killed process, or being written by another. */
-	async unclosed(): Promise<readonly string[]> {
+	async listUnclosed(): Promise<readonly string[]> {
 		const names = await readdir(this.folder).catch(() => []); // `list` reports this error
 		const sessions = names.flatMap((name) =>
-			companions.flatMap((suffix) => (name.endsWith(extension + suffix) ? [name.slice(0, -(extension + suffix).length)] : [])),
+			sidecarSuffixes.flatMap((suffix) => (name.endsWith(extension + suffix) ? [name.slice(0, -(extension + suffix).length)] : [])),
 		);
 		return [...new Set(sessions)].filter((session) => sessionId.safeParse(session).success && this.has(session));
 	}
@@ -177,7 +177,7 @@ export class Library {
 	}
 
 	/** Sanitises `preferredName` and makes it unique by appending 2, 3 and so on. */
-	freeName(preferredName: string): string {
+	uniqueName(preferredName: string): string {
 		const cleaned = truncateName(
 			preferredName
 				.normalize("NFC")
@@ -188,14 +188,14 @@ export class Library {
 		this.makeFolder();
 		for (let suffix = 1; suffix <= nameAttemptsMax; suffix++) {
 			const name = suffix === 1 ? stem : `${stem} ${suffix}`;
-			if (!this.has(name) && bytesOf(`${this.pathOf(name)}-wal`) === 0) return name;
+			if (!this.has(name) && fileSizeOf(`${this.pathOf(name)}-wal`) === 0) return name;
 		}
 		throw new QuorateError("session-exists", `There are already ${nameAttemptsMax} sessions with the name "${stem}"`, { advice: "Rename some of them." });
 	}
 
 	/** @throws QuorateError `session-not-found`, `session-exists`; QuorateError `usage` when the name is too long */
 	requireRenamable(session: string, newName: string): void {
-		this.existing(session);
+		this.requirePath(session);
 		if (this.scratch.has(session)) throw new QuorateError("usage", "The run of a lesson cannot be renamed");
 		requireWritableName(this.pathOf(newName));
 		if (!existsSync(this.pathOf(newName))) return;
@@ -233,7 +233,7 @@ export class Library {
 	}
 
 	async duplicate(session: string): Promise<string> {
-		const copy = await this.importFile(this.existing(session), `${session} copy`);
+		const copy = await this.importFile(this.requirePath(session), `${session} copy`);
 		const layout = this.readLayout(session);
 		if (layout !== null) this.writeLayout(copy, layout);
 		return copy;
@@ -241,8 +241,8 @@ export class Library {
 
 	/** A session's file and the journals of a killed writer. The lock file is left to its holder. */
 	filesOf(session: string): readonly string[] {
-		const path = this.existing(session);
-		return ["", ...companions]
+		const path = this.requirePath(session);
+		return ["", ...sidecarSuffixes]
 			.filter((suffix) => suffix !== "-lock")
 			.map((suffix) => path + suffix)
 			.filter((file) => existsSync(file));
@@ -250,26 +250,26 @@ export class Library {
 
 	/** Moves a session and its journals to the library's trash folder. */
 	trash(session: string, nowMs: number): void {
-		const from = this.existing(session);
+		const from = this.requirePath(session);
 		const folder = this.trashFolder;
 		try {
 			mkdirSync(folder, { recursive: true });
 			const target = join(folder, `${session} ${nowMs}${extension}`);
 			for (const file of this.filesOf(session)) renameSync(file, target + file.slice(from.length));
-			this.dropLayout(session);
+			this.deleteLayout(session);
 		} catch (error) {
 			throw toUserError(error, "moved to the trash", "It was not changed.");
 		}
 	}
 
 	/** Deletes the saved layout, so that a later session with this name does not inherit it. */
-	dropLayout(session: string): void {
+	deleteLayout(session: string): void {
 		rmSync(this.#layoutPath(session), { force: true });
 	}
 
 	/** Moves a complete file on the same file system into the library. @returns the session name */
 	adopt(path: string, preferredName: string): string {
-		const name = this.freeName(preferredName.replace(/\.quorate$/i, ""));
+		const name = this.uniqueName(preferredName.replace(/\.quorate$/i, ""));
 		renameSync(path, this.pathOf(name));
 		return name;
 	}
@@ -285,7 +285,7 @@ export class Library {
 		try {
 			copy = join(this.incomingFolder(), `${process.pid}-copy-${randomBytes(6).toString("hex")}`);
 			await this.#copy(path, copy);
-			const name = this.freeName(preferredName.replace(/\.quorate$/i, ""));
+			const name = this.uniqueName(preferredName.replace(/\.quorate$/i, ""));
 			for (const suffix of suffixes) if (existsSync(copy + suffix)) renameSync(copy + suffix, this.pathOf(name) + suffix);
 			return name;
 		} catch (error) {
@@ -317,7 +317,7 @@ export class Library {
 	}
 
 	writeLayout(session: string, text: string): void {
-		this.existing(session);
+		this.requirePath(session);
 		if (this.scratch.has(session)) return; // scratch sessions are never reopened
 		mkdirSync(join(this.folder, ".layouts"), { recursive: true });
 		writeFileSync(this.#layoutPath(session), text);

@@ -13,13 +13,13 @@ import type { Plan } from "../../shared/plan.ts";
 import type { NoteChange } from "../../shared/session.ts";
 import { LabRun } from "../run/lab-run.ts";
 import { fromPlain } from "../session-store/recorder-protocol.ts";
-import type { DrawnNow, EventLine, FromCluster, RunOutcome, RunStatus, RunTask } from "../simulation/cluster-protocol.ts";
-import { PendingReplies, type Waiting } from "./pending-replies.ts";
+import type { EventLine, FromCluster, RenderState, RunOutcome, RunStatus, RunTask } from "../simulation/cluster-protocol.ts";
+import { PendingReplies, type Resolvers } from "./pending-replies.ts";
 import { RunControl } from "./run-control.ts";
 
 /** `refusal` is why the command was rejected at its scheduled time; empty if it was applied. */
-export type Taken = { readonly atUs: number; readonly line: string; readonly refusal: string };
-export type Inspected = FromCluster & { readonly kind: "inspected" };
+export type CommandResult = { readonly atUs: number; readonly line: string; readonly refusal: string };
+export type InspectReply = FromCluster & { readonly kind: "inspected" };
 type FactsReply = FromCluster & { readonly kind: "board" };
 type CurrentView = Push<"status">["now"];
 
@@ -27,7 +27,7 @@ export interface LiveRunListener {
 	onStatus(run: LiveRun, status: RunStatus): void;
 	onLines(run: LiveRun, lines: readonly EventLine[], omitted: number): void;
 	onPaused(run: LiveRun, paused: FromCluster & { readonly kind: "paused" }): void;
-	onVerdict(run: LiveRun, line: string): void;
+	onWatchdogHalt(run: LiveRun, line: string): void;
 	/** Called after success or failure. */
 	onEnd(run: LiveRun): void;
 }
@@ -47,15 +47,15 @@ export class LiveRun {
 	/** Commands outside the lab's scenario. Together with plan and seed they reproduce the run. */
 	readonly commands: { readonly atUs: number; readonly line: string; readonly origin: "user" | "watchdog" }[];
 	/** Play, pause, step and speed. */
-	readonly moves: RunControl;
+	readonly control: RunControl;
 	readonly #run: LabRun;
 	readonly #listener: LiveRunListener;
-	readonly #commandReplies = new PendingReplies<Taken>();
+	readonly #commandReplies = new PendingReplies<CommandResult>();
 	/** Accepted commands whose result is not yet known, by request id. */
 	readonly #acceptedCommands = new Map<number, RecordedCommand>();
 	readonly #forkRejections = Promise.withResolvers<readonly string[]>();
 	readonly #readable = Promise.withResolvers<void>();
-	readonly #inspectReplies = new PendingReplies<Inspected>();
+	readonly #inspectReplies = new PendingReplies<InspectReply>();
 	readonly #factsReplies = new PendingReplies<FactsReply>();
 	readonly #moveReplies = new PendingReplies<void>();
 	readonly #flushReplies = new PendingReplies<number>(flushTimeoutMs);
@@ -72,7 +72,7 @@ export class LiveRun {
 		this.#pausedAtUs = task.fork?.atUs ?? task.catchUpUs;
 		this.#activeMode = task.startPaused ? "paused" : "running";
 		this.commands = [...task.commands];
-		let recordingStart: Waiting<{ readonly path: string; readonly branch: number }> = { resolve: () => {}, reject: () => {} };
+		let recordingStart: Resolvers<{ readonly path: string; readonly branch: number }> = { resolve: () => {}, reject: () => {} };
 		this.recorded = new Promise((resolve, reject) => {
 			recordingStart = { resolve, reject };
 		});
@@ -85,18 +85,18 @@ export class LiveRun {
 				listener.onStatus(this, status);
 			},
 			onLines: (lines, omitted) => listener.onLines(this, lines, omitted),
-			onVerdict: (line) => {
+			onWatchdogHalt: (line) => {
 				this.commands.push({ atUs: this.virtualUs, line, origin: "watchdog" });
 				// The thread that would report their results is gone; the restarted run replays them.
 				for (const id of [...this.#acceptedCommands.keys()]) this.#completeCommand(id, "");
-				listener.onVerdict(this, line);
+				listener.onWatchdogHalt(this, line);
 			},
 			onMessage: (message) => {
 				if (message.kind === "recording") recordingStart.resolve(message);
 				else this.#handleMessage(message);
 			},
 		});
-		this.moves = new RunControl({ ask: (request) => this.#run.ask(request), virtualUs: () => this.virtualUs, speed: task.speed });
+		this.control = new RunControl({ send: (request) => this.#run.send(request), virtualUs: () => this.virtualUs, speed: task.speed });
 		this.ended = this.#run.outcome.then(
 			(outcome) => this.#end(outcome, null, recordingStart),
 			(error: QuorateError) => this.#end(null, error, recordingStart),
@@ -104,8 +104,8 @@ export class LiveRun {
 	}
 
 	/** Rejection reasons of the commands given at the fork; empty if all were applied. */
-	get wishesRefused(): Promise<readonly string[]> {
-		return this.task.wishes.length === 0 ? Promise.resolve([]) : this.#forkRejections.promise;
+	get forkRejections(): Promise<readonly string[]> {
+		return this.task.initialCommands.length === 0 ? Promise.resolve([]) : this.#forkRejections.promise;
 	}
 
 	/** Resolves after the first commit, which makes the branch visible in the file, or when the run ends. */
@@ -113,7 +113,7 @@ export class LiveRun {
 		return this.#readable.promise;
 	}
 
-	get questions(): number {
+	get pendingRequestCount(): number {
 		return this.#commandReplies.count + this.#inspectReplies.count + this.#factsReplies.count + this.#moveReplies.count + this.#flushReplies.count;
 	}
 
@@ -146,8 +146,8 @@ export class LiveRun {
 	}
 
 	/** The view model of the current time, for a status push. */
-	now({ view, virtualUs, checks, drawn = emptyDrawing }: RunStatus): CurrentView {
-		const { flights, omitted, lost, wallsUs } = drawn;
+	currentView({ view, virtualUs, checks, renderState = emptyDrawing }: RunStatus): CurrentView {
+		const { flights, omitted, lost, wallsUs } = renderState;
 		const shownFlights = flights.slice(0, flightsMax - lost.length);
 		return {
 			view,
@@ -159,32 +159,32 @@ export class LiveRun {
 	}
 
 	/** @throws QuorateError `command-invalid` */
-	async command(line: string, atUs: number | null): Promise<Taken> {
+	async command(line: string, atUs: number | null): Promise<CommandResult> {
 		if (this.#commandReplies.isFull) throw new QuorateError("too-busy", "Too many commands are waiting");
-		return this.#commandReplies.for(this.#run.command(line, atUs ?? 0));
+		return this.#commandReplies.waitFor(this.#run.command(line, atUs ?? 0));
 	}
 
 	/** Stores a note in the session file within half a second. */
 	changeNote(note: NoteChange): void {
-		this.#run.ask({ kind: "note", note });
+		this.#run.send({ kind: "note", note });
 	}
 
-	async inspect(node: number): Promise<Inspected> {
+	async inspect(node: number): Promise<InspectReply> {
 		if (this.#inspectReplies.isFull) throw new QuorateError("too-busy", "Too many requests are waiting");
-		return this.#inspectReplies.for(this.#run.inspect(node));
+		return this.#inspectReplies.waitFor(this.#run.inspect(node));
 	}
 
 	/** Latest published facts. @param names indices into the plan's names */
-	async board(names: readonly number[]): Promise<FactsReply> {
+	async facts(names: readonly number[]): Promise<FactsReply> {
 		if (this.#factsReplies.isFull) throw new QuorateError("too-busy", "Too many requests are waiting");
-		return this.#factsReplies.for(this.#run.board(names));
+		return this.#factsReplies.waitFor(this.#run.requestFacts(names));
 	}
 
 	/** Flushes all events so far to the session file. Gives up silently after `flushTimeoutMs`. */
-	async inFile(): Promise<void> {
+	async flush(): Promise<void> {
 		if (this.isOver || this.#flushReplies.isFull) return;
 		try {
-			const committedEvents = await this.#flushReplies.for(this.#run.untilInFile());
+			const committedEvents = await this.#flushReplies.waitFor(this.#run.requestFlush());
 			this.#flushedEvents = Math.max(this.#flushedEvents, committedEvents);
 		} catch {
 			// The run has ended and its file is complete, or the flush timed out.
@@ -196,12 +196,12 @@ export class LiveRun {
 	 * @throws QuorateError if the move failed; the file then keeps its name
 	 */
 	async moveFile(path: string): Promise<void> {
-		await this.#moveReplies.for(this.#run.moveFile(path));
+		await this.#moveReplies.waitFor(this.#run.moveFile(path));
 	}
 
 	/** Stops the run gracefully and waits until its file is closed. */
 	async stop(): Promise<void> {
-		if (!this.isOver) this.#run.ask({ kind: "stop" });
+		if (!this.isOver) this.#run.send({ kind: "stop" });
 		await this.ended;
 	}
 
@@ -217,30 +217,30 @@ export class LiveRun {
 				this.#acceptedCommands.set(message.id, message.command);
 				return;
 			case "commandDone":
-				this.#completeCommand(message.id, message.refusal);
+				this.#completeCommand(message.id, message.rejectionReason);
 				return;
 			case "commandRefused":
-				this.#commandReplies.refuse(message.id, errorFromView(message.error));
+				this.#commandReplies.reject(message.id, errorFromView(message.error));
 				return;
 			case "wishesTaken":
 				this.commands.push(...message.commands);
-				this.#forkRejections.resolve(message.refusals);
+				this.#forkRejections.resolve(message.rejectionReasons);
 				return;
 			case "inspected":
-				this.#inspectReplies.give(message.id, message);
+				this.#inspectReplies.resolve(message.id, message);
 				return;
 			case "board":
-				this.#factsReplies.give(message.id, message);
+				this.#factsReplies.resolve(message.id, message);
 				return;
 			case "fileMoved":
-				if (message.error === null) this.#moveReplies.give(message.id, undefined);
-				else this.#moveReplies.refuse(message.id, errorFromView(message.error));
+				if (message.error === null) this.#moveReplies.resolve(message.id, undefined);
+				else this.#moveReplies.reject(message.id, errorFromView(message.error));
 				return;
 			case "inFile":
-				this.#flushReplies.give(message.id, message.committedEvents);
+				this.#flushReplies.resolve(message.id, message.committedEvents);
 				return;
 			case "paused":
-				this.moves.onPaused(message.move);
+				this.control.onPaused(message.move);
 				this.#pausedAtUs = Math.max(this.#pausedAtUs, message.virtualUs);
 				this.#listener.onPaused(this, message);
 				return;
@@ -253,10 +253,10 @@ export class LiveRun {
 		const command = this.#acceptedCommands.get(id);
 		if (command === undefined) return;
 		this.#acceptedCommands.delete(id);
-		this.#commandReplies.give(id, { atUs: command.atUs, line: command.line, refusal });
+		this.#commandReplies.resolve(id, { atUs: command.atUs, line: command.line, refusal });
 	}
 
-	#end(outcome: RunOutcome | null, failure: QuorateError | null, recordingStart: Waiting<never>): void {
+	#end(outcome: RunOutcome | null, failure: QuorateError | null, recordingStart: Resolvers<never>): void {
 		this.outcome = outcome;
 		this.failure = failure ?? (outcome?.recordingFailure == null ? null : fromPlain(outcome.recordingFailure));
 		const endedError = new QuorateError("run-not-live", "The run has ended");
@@ -264,16 +264,16 @@ export class LiveRun {
 		this.#acceptedCommands.clear();
 		this.#forkRejections.resolve([]);
 		this.#readable.resolve();
-		this.#commandReplies.refuseAll(endedError);
-		this.#inspectReplies.refuseAll(endedError);
-		this.#factsReplies.refuseAll(endedError);
-		this.#moveReplies.refuseAll(endedError);
-		this.#flushReplies.refuseAll(endedError);
+		this.#commandReplies.rejectAll(endedError);
+		this.#inspectReplies.rejectAll(endedError);
+		this.#factsReplies.rejectAll(endedError);
+		this.#moveReplies.rejectAll(endedError);
+		this.#flushReplies.rejectAll(endedError);
 		this.#listener.onEnd(this);
 	}
 }
 
-const emptyDrawing: DrawnNow = { wallsUs: [], flights: [], omitted: 0, lost: [] };
+const emptyDrawing: RenderState = { wallsUs: [], flights: [], omitted: 0, lost: [] };
 
 function flightView(
 	{ from, to, sequence, copy, name, isReply, link, direction, enteredUs, arrivesUs }: InFlightSummary,

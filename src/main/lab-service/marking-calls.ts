@@ -13,7 +13,7 @@ import { exportGradebook, spreadsheetText } from "../marking/gradebook-export.ts
 import { parseTable } from "../marking/tables.ts";
 import type { ReaderClient } from "../threads/reader/reader-client.ts";
 import type { Assignments } from "./assignments.ts";
-import { type CallHandlers, done } from "./call-handlers.ts";
+import { type CallHandlers, emptyReply } from "./call-handlers.ts";
 import type { FileTransfers } from "./file-transfers.ts";
 import type { Library } from "./library.ts";
 
@@ -31,7 +31,7 @@ type Download = CallReply<"marking.download">["file"];
 const mediaTypes = { csv: "text/csv", json: "application/json", zip: "application/zip" } as const;
 
 function offer(files: FileTransfers, content: Uint8Array, stem: string, extension: keyof typeof mediaTypes): Download {
-	const { ticket, name, bytes } = files.keepBytes(content, { name: `${stem}.${extension}`, mediaType: mediaTypes[extension] });
+	const { ticket, name, bytes } = files.addDownloadFromBytes(content, { name: `${stem}.${extension}`, mediaType: mediaTypes[extension] });
 	return { ticket, name, bytes };
 }
 
@@ -78,7 +78,7 @@ export function markingCalls({ assignments, library, files, librarian, onChange 
 		"marking.continue": ({ assignment }) => assignments.folderOf(assignment).view(),
 		"marking.add": async ({ assignment, upload, path }, connection) => {
 			const uploaded = await files.end(connection, upload);
-			return done(
+			return emptyReply(
 				await assignments
 					.folderOf(assignment)
 					.add(uploaded.path, path)
@@ -92,30 +92,30 @@ export function markingCalls({ assignments, library, files, librarian, onChange 
 				return { marks: tables.marks(), decisions: tables.decisions(), conflicts };
 			}),
 		"marking.roster": ({ assignment, table: text }) =>
-			done(
+			emptyReply(
 				assignments
 					.folderOf(assignment)
 					.load()
 					.setRoster(readRoster(parseTable(text, "This file").table)),
 			),
-		"marking.correct": ({ assignment, correction }) => done(assignments.folderOf(assignment).correct(correction)),
+		"marking.correct": ({ assignment, correction }) => emptyReply(assignments.folderOf(assignment).correct(correction)),
 		"marking.table": (request) => table(files, assignments.folderOf(request.assignment).load(), request),
 		"marking.download": ({ assignment, kind }) => ({ file: download(files, assignments.folderOf(assignment).load(), kind) }),
 		"marking.look": async ({ assignment, hash, run }) => {
 			const before = opened.get(`${hash} ${run}`);
 			if (before !== undefined && (await library.entry(before)) !== null) return { session: before };
 			const session = await assignments.folderOf(assignment).withHandIn(hash, async (path, name) => {
-				await librarian.ask("check", { path });
+				await librarian.query("check", { path });
 				// The window opens the first run of a file.
 				if (run === 0) return library.importFile(path, name);
 				const target = join(library.incomingFolder(), randomUUID());
-				await librarian.ask("takeRun", { path, run, target });
+				await librarian.query("takeRun", { path, run, target });
 				return library.adopt(target, name);
 			});
 			opened.set(`${hash} ${run}`, session);
 			onChange();
 			return { session };
 		},
-		"marking.remove": ({ assignment }) => done(assignments.folderOf(assignment).remove()),
+		"marking.remove": ({ assignment }) => emptyReply(assignments.folderOf(assignment).remove()),
 	};
 }

@@ -8,6 +8,6 @@ import type { Plan } from "../../shared/plan.ts";
 
 const allShapes: MessageShapes = Object.assign({}, ...[...registry.values()].map(({ bodies }) => bodies ?? {}));
 
-export function bodiesOf({ names }: Pick<Plan, "names">): MessageShapes {
+export function messageShapesOf({ names }: Pick<Plan, "names">): MessageShapes {
 	return Object.fromEntries(names.flatMap((name) => (Object.hasOwn(allShapes, name) ? [[name, allShapes[name] ?? {}] as const] : [])));
 }

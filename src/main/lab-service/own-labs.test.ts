@@ -16,7 +16,7 @@ test("a file that changes while it is opened is read again", async () => {
 			const text = readFileSync(path, "utf8");
 			// An editor saves the file after the read and before the watch starts.
 			if (reads++ === 0) writeFileSync(path, "second version");
-			return { kept: null, lab: null, problem: text };
+			return { stored: null, lab: null, problem: text };
 		},
 		onChange: resolve,
 		onError: reject,

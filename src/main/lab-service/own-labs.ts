@@ -8,7 +8,7 @@ import { stat } from "node:fs/promises";
 import { basename } from "node:path";
 import { type OwnLabView, ownLabsMax } from "../../shared/contract/own-lab-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { KeptLab, ReadOwnLab } from "../log-queries/labs.ts";
+import type { StoredLab, UserLabResult } from "../log-queries/labs.ts";
 
 const pollIntervalMs = 500;
 
@@ -20,14 +20,14 @@ async function fileStamp(path: string): Promise<string> {
 
 interface OwnLab {
 	readonly view: OwnLabView;
-	readonly kept: KeptLab | null;
+	readonly source: StoredLab | null;
 	/** The watched file; null if the lab was uploaded by the window. */
 	readonly path: string | null;
 }
 
 export interface OwnLabsDependencies {
 	/** Reads and validates the file on a reader thread. */
-	readonly read: (path: string, fileName: string) => Promise<ReadOwnLab>;
+	readonly read: (path: string, fileName: string) => Promise<UserLabResult>;
 	readonly onChange: (lab: OwnLabView) => void;
 	readonly onError: (error: unknown) => void;
 }
@@ -69,8 +69,8 @@ export class OwnLabs {
 	}
 
 	/** The last valid source of a lab. @throws QuorateError `lab-not-found` */
-	kept(own: string): KeptLab {
-		const source = this.#labs.get(own)?.kept;
+	sourceOf(own: string): StoredLab {
+		const source = this.#labs.get(own)?.source;
 		if (source == null) throw new QuorateError("lab-not-found", "This lab is no longer open.", { advice: "Open its file again." });
 		return source;
 	}
@@ -83,11 +83,11 @@ export class OwnLabs {
 		sourcePath: string,
 		{ own, file, path }: { readonly own: string | null; readonly file: string; readonly path: string | null },
 	): Promise<OwnLabView> {
-		const { kept, lab, problem } = await this.#dependencies.read(sourcePath, file);
+		const { stored, lab, problem } = await this.#dependencies.read(sourcePath, file);
 		const previous = own === null ? undefined : this.#labs.get(own);
 		const id = previous?.view.own ?? `o${++this.#count}`;
 		const view = { own: id, file, lab: lab ?? previous?.view.lab ?? null, version: (previous?.view.version ?? 0) + 1, problem };
-		this.#labs.set(id, { view, kept: kept ?? previous?.kept ?? null, path });
+		this.#labs.set(id, { view, source: stored ?? previous?.source ?? null, path });
 		for (const oldest of this.#labs.keys()) {
 			if (this.#labs.size <= ownLabsMax) break;
 			this.#forget(oldest);

@@ -4,22 +4,22 @@ import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { formatDurationUs } from "../../shared/units.ts";
-import { plainTask } from "../run/options.ts";
+import { defaultTask } from "../run/options.ts";
 import type { NodeContents, RunTask } from "../simulation/cluster-protocol.ts";
 import type { ReaderClient } from "../threads/reader/reader-client.ts";
 import type { Library } from "./library.ts";
 import { LiveRun, type LiveRunListener } from "./live-run.ts";
-import { liveOf, type RunEntry } from "./run-entry.ts";
-import { tooMany } from "./run-limit.ts";
+import { type RunEntry, requireLive } from "./run-entry.ts";
+import { tooManyError } from "./run-limit.ts";
 
 /** Concurrent replays; each is a full run. */
 const replaysMax = 2;
 
-const noopListener: LiveRunListener = { onStatus: () => {}, onLines: () => {}, onPaused: () => {}, onVerdict: () => {}, onEnd: () => {} };
+const noopListener: LiveRunListener = { onStatus: () => {}, onLines: () => {}, onPaused: () => {}, onWatchdogHalt: () => {}, onEnd: () => {} };
 
 export interface PastNodeStateDependencies {
 	readonly library: Library;
-	readonly librarian: ReaderClient;
+	readonly fileReader: ReaderClient;
 }
 
 export class PastNodeState {
@@ -40,13 +40,13 @@ export class PastNodeState {
 		const { plan } = entry;
 		if (node >= plan.nodes.length) throw new QuorateError("usage", `Node not found: ${node}`);
 		if (atUs === null) {
-			return toInspectReply(await liveOf(entry).inspect(node), plan);
+			return toInspectReply(await requireLive(entry).inspect(node), plan);
 		}
-		if (this.#replayCount >= replaysMax) throw tooMany("instants are being visited");
+		if (this.#replayCount >= replaysMax) throw tooManyError("instants are being visited");
 		this.#replayCount++;
 		try {
 			const task = await this.#replayTask(entry, atUs);
-			const replay = new LiveRun({ ...task, recording: null, startPaused: true, statusEveryMs: 0, tellLines: false }, noopListener);
+			const replay = new LiveRun({ ...task, recording: null, startPaused: true, statusEveryMs: 0, reportsLines: false }, noopListener);
 			try {
 				return toInspectReply({ ...(await replay.inspect(node)), atUs }, plan);
 			} finally {
@@ -62,11 +62,11 @@ export class PastNodeState {
 		if (live !== null) {
 			if (atUs > live.virtualUs) throw new QuorateError("usage", `The run has only reached ${formatDurationUs(live.virtualUs)}`);
 			const commands = live.commands.filter((command) => command.atUs < atUs);
-			return { ...plainTask({ plan, seed, executor }), commands, untilUs: atUs + 1, fork: { atUs, expected: null } };
+			return { ...defaultTask({ plan, seed, executor }), commands, untilUs: atUs + 1, fork: { atUs, expected: null } };
 		}
-		const path = this.#dependencies.library.existing(session);
-		return this.#dependencies.librarian.ask("prepareFork", {
-			wishes: { path, branch, atUs, untilUs: atUs + 1, story: [], save: null, executor, speed: "max" },
+		const path = this.#dependencies.library.requirePath(session);
+		return this.#dependencies.fileReader.query("prepareFork", {
+			options: { path, branch, atUs, untilUs: atUs + 1, story: [], save: null, executor, speed: "max" },
 		});
 	}
 }

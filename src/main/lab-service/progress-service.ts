@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { progressCalls, UnreadableFile } from "../../shared/contract/progress-calls.ts";
 import { format1Folder } from "../progress/format-1-folder.ts";
 import { ProgressClient } from "../threads/progress/progress-client.ts";
-import { type CallHandlers, done } from "./call-handlers.ts";
+import { type CallHandlers, emptyReply } from "./call-handlers.ts";
 import type { FileTransfers } from "./file-transfers.ts";
 
 export class ProgressService {
@@ -27,13 +27,13 @@ export class ProgressService {
 			"progress.create": (request) => this.#store.call("create", request),
 			"progress.rename": (request) => this.#store.call("rename", request),
 			"progress.reset": (request) => this.#store.call("reset", request),
-			"progress.remove": async (request) => done(await this.#store.call("remove", request)),
+			"progress.remove": async (request) => emptyReply(await this.#store.call("remove", request)),
 			"progress.selectWork": (request) => this.#store.call("selectWork", request),
 			"progress.read": (request) => this.#store.call("read", request),
 			"progress.append": (request) => this.#store.call("append", request),
 			"progress.export": async ({ learner, name }) => {
 				const bytes = await this.#transfer.call("exportFile", learner);
-				return { ticket: this.#files.keepBytes(bytes, { name, mediaType: "text/plain" }).ticket };
+				return { ticket: this.#files.addDownloadFromBytes(bytes, { name, mediaType: "text/plain" }).ticket };
 			},
 			"progress.import": async ({ upload, current }, connection) => {
 				const { path, name } = await this.#files.end(connection, upload);

@@ -2,17 +2,17 @@
 
 export interface ResourceUsage {
 	/** Transient resources: back at their baseline once the windows have disconnected and their calls have settled. */
-	readonly ofWindows: {
+	readonly transient: {
 		readonly windows: number;
 		readonly watched: number;
 		readonly calls: number;
 		/** Requests pending on reader threads and runs. */
-		readonly questions: number;
+		readonly pendingRequests: number;
 		readonly uploads: number;
-		readonly jobsUnderWay: number;
+		readonly runningJobs: number;
 		/** Live runs. They outlive their window until a call stops them. */
 		readonly live: number;
 	};
 	/** Retained across windows, each up to a limit. `lruSize` counts the entries of the run limit's LRU list. */
-	readonly kept: { readonly runs: number; readonly remembered: number; readonly jobs: number; readonly files: number; readonly fileBytes: number };
+	readonly retained: { readonly runs: number; readonly lruSize: number; readonly jobs: number; readonly files: number; readonly fileBytes: number };
 }

@@ -7,7 +7,7 @@ let control: RunControl;
 
 beforeEach(() => {
 	requests.length = 0;
-	control = new RunControl({ ask: (request) => void requests.push(request), virtualUs: () => 10, speed: 1 });
+	control = new RunControl({ send: (request) => void requests.push(request), virtualUs: () => 10, speed: 1 });
 });
 
 /** Sequence number of the latest control request. */

@@ -9,7 +9,7 @@ import type { Breakpoint, Speed, ToCluster } from "../simulation/cluster-protoco
 type Request = Extract<ToCluster, { readonly kind: "pause" | "resume" | "step" | "speed" | "share" | "runUntil" | "pauseWhen" }>;
 
 export interface RunControlDependencies {
-	ask(request: Request): void;
+	send(request: Request): void;
 	virtualUs(): number;
 	/** The speed selected by the user. */
 	readonly speed: Speed;
@@ -58,21 +58,21 @@ export class RunControl {
 
 	setSpeed(speed: Speed): void {
 		this.#speed = speed;
-		if (!this.#isSpeedOverridden) this.#dependencies.ask({ kind: "speed", speed });
+		if (!this.#isSpeedOverridden) this.#dependencies.send({ kind: "speed", speed });
 	}
 
 	/** Fraction of wall time that the run may use; see `RunShareOptions`. */
 	setShare(ratio: number): void {
 		if (ratio === this.#shareRatio) return;
 		this.#shareRatio = ratio;
-		this.#dependencies.ask({ kind: "share", ratio });
+		this.#dependencies.send({ kind: "share", ratio });
 	}
 
 	runUntil({ untilUs, waitFor }: { readonly untilUs: number | null; readonly waitFor: CallRequest<"runs.runUntil">["waitFor"] }): void {
 		this.#clearOverrides();
 		if (waitFor !== null) this.#setBreakpoint(toBreakpoint(waitFor, this.#dependencies.virtualUs()));
 		if (untilUs === null) this.#sendControl("resume");
-		else this.#dependencies.ask({ kind: "runUntil", untilUs, move: ++this.#sequence });
+		else this.#dependencies.send({ kind: "runUntil", untilUs, move: ++this.#sequence });
 	}
 
 	toEnd(): void {
@@ -88,23 +88,23 @@ export class RunControl {
 	}
 
 	#sendControl(kind: "resume" | "pause" | "step"): void {
-		this.#dependencies.ask({ kind, move: ++this.#sequence });
+		this.#dependencies.send({ kind, move: ++this.#sequence });
 	}
 
 	#overrideSpeed(): void {
 		this.#isSpeedOverridden = true;
-		this.#dependencies.ask({ kind: "speed", speed: "max" });
+		this.#dependencies.send({ kind: "speed", speed: "max" });
 	}
 
 	#setBreakpoint(predicate: Breakpoint): void {
 		this.#hasBreakpoint = true;
-		this.#dependencies.ask({ kind: "pauseWhen", predicate });
+		this.#dependencies.send({ kind: "pauseWhen", predicate });
 	}
 
 	/** Removes the temporary breakpoint and restores the user's speed. */
 	#clearOverrides(): void {
-		if (this.#hasBreakpoint) this.#dependencies.ask({ kind: "pauseWhen", predicate: null });
-		if (this.#isSpeedOverridden) this.#dependencies.ask({ kind: "speed", speed: this.#speed });
+		if (this.#hasBreakpoint) this.#dependencies.send({ kind: "pauseWhen", predicate: null });
+		if (this.#isSpeedOverridden) this.#dependencies.send({ kind: "speed", speed: this.#speed });
 		this.#hasBreakpoint = false;
 		this.#isSpeedOverridden = false;
 	}

@@ -1,7 +1,7 @@
 /** The service's record of a live or recorded run, and its view for windows. */
 
 import { errorViewOf } from "../../shared/contract/errors.ts";
-import type { Of } from "../../shared/contract/schema.ts";
+import type { Infer } from "../../shared/contract/schema.ts";
 import type { runView } from "../../shared/contract/views.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan.ts";
@@ -9,7 +9,7 @@ import type { SessionDetail } from "../../shared/session.ts";
 import type { OpenedBranch } from "../log-queries/reader-protocol.ts";
 import type { LiveRun } from "./live-run.ts";
 
-export type RunView = Of<typeof runView>;
+export type RunView = Infer<typeof runView>;
 
 export interface RunEntry {
 	/** The run's id, such as `r1`. */
@@ -25,7 +25,7 @@ export interface RunEntry {
 	readonly guide: string;
 	readonly salvage: boolean;
 	/** Distinguishes the session file from another that had the same path. */
-	readonly making: string;
+	readonly fingerprint: string;
 	/** Set for a scratch run. `title` names the sessions that are forked from it. */
 	readonly scratch?: { readonly title: string };
 	/** Null for a run that was opened from a file; `opened` is set instead. */
@@ -34,7 +34,7 @@ export interface RunEntry {
 }
 
 /** @throws QuorateError `run-not-live` */
-export function liveOf({ live }: RunEntry): LiveRun {
+export function requireLive({ live }: RunEntry): LiveRun {
 	if (live !== null && !live.isOver) return live;
 	throw new QuorateError("run-not-live", live === null ? "This is a saved run" : "This run has ended", {
 		kept: "You can still view all of it.",
@@ -43,11 +43,11 @@ export function liveOf({ live }: RunEntry): LiveRun {
 }
 
 /** True for a live run that has not ended, whether running or paused. */
-export function goesOn({ live }: RunEntry): boolean {
+export function isActive({ live }: RunEntry): boolean {
 	return live !== null && !live.isOver;
 }
 
-export function viewOfRun({ run, session, branch, parent, plan, seed, detail, live, opened, scratch }: RunEntry): RunView {
+export function toRunView({ run, session, branch, parent, plan, seed, detail, live, opened, scratch }: RunEntry): RunView {
 	const { labId, title, variant, hiddenFaults } = plan;
 	const common = { run, session, branch, parent, labId, title, variant, seed, hasHiddenFault: hiddenFaults !== undefined, detail };
 	if (live !== null) {

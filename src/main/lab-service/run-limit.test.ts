@@ -11,7 +11,7 @@ function limitFor(entries: Map<string, RunEntry>): RunLimit {
 		isWatched: () => false,
 		end: async () => {},
 		forget: ({ run }) => void entries.delete(run),
-		onEnded: () => {},
+		onEvicted: () => {},
 	});
 }
 
@@ -19,7 +19,7 @@ test("touching unknown runs does not grow the LRU list", () => {
 	const limit = limitFor(new Map([["r1", recordedEntry("r1")]]));
 	limit.touch("r1");
 	for (let i = 2; i < 1_000; i++) limit.touch(`r${i}`);
-	expect(limit.remembered).toBe(1);
+	expect(limit.lruSize).toBe(1);
 });
 
 test("an evicted run leaves the LRU list, and touching it does not add it again", () => {
@@ -27,8 +27,8 @@ test("an evicted run leaves the LRU list, and touching it does not add it again"
 	const limit = limitFor(entries);
 	for (const run of entries.keys()) limit.touch(run);
 	limit.touch("r0");
-	limit.makeKnown();
-	expect([entries.has("r0"), entries.has("r1"), limit.remembered]).toEqual([true, false, 63]);
+	limit.ensureEntrySlot();
+	expect([entries.has("r0"), entries.has("r1"), limit.lruSize]).toEqual([true, false, 63]);
 	limit.touch("r1");
-	expect(limit.remembered).toBe(63);
+	expect(limit.lruSize).toBe(63);
 });

@@ -3,9 +3,9 @@
  * watched; its session file remains.
  */
 import { QuorateError } from "../../shared/errors.ts";
-import { goesOn, type RunEntry } from "./run-entry.ts";
+import { isActive, type RunEntry } from "./run-entry.ts";
 
-export const liveMax = 8;
+export const liveRunsMax = 8;
 export const runsMax = 64;
 
 export interface RunLimitDependencies {
@@ -18,7 +18,7 @@ export interface RunLimitDependencies {
 	/** Removes a finished run from the registry. */
 	forget(entry: RunEntry): void;
 	/** A run was stopped to make room. */
-	onEnded(entry: RunEntry): void;
+	onEvicted(entry: RunEntry): void;
 }
 
 export class RunLimit {
@@ -31,7 +31,7 @@ export class RunLimit {
 	}
 
 	/** Length of the LRU list. */
-	get remembered(): number {
+	get lruSize(): number {
 		return this.#lru.size;
 	}
 
@@ -47,28 +47,28 @@ export class RunLimit {
 	 * @param isStarting the new run is already counted by `starting`
 	 * @throws QuorateError `too-busy` if every live run is executing or watched
 	 */
-	async make({ replaced = null, isBegun = false }: { readonly replaced?: string | null; readonly isBegun?: boolean } = {}): Promise<void> {
-		this.makeKnown();
-		while (this.#liveCount(replaced) - (isBegun ? 1 : 0) >= liveMax) {
-			const entry = this.#leastRecentlyUsed((candidate) => goesOn(candidate) && candidate.session !== replaced && candidate.live?.mode === "paused");
-			if (entry === undefined) throw tooMany("live runs", "End one of them. The start screen lists them.");
+	async ensureLiveSlot({ replaced = null, isStarting = false }: { readonly replaced?: string | null; readonly isStarting?: boolean } = {}): Promise<void> {
+		this.ensureEntrySlot();
+		while (this.#liveCount(replaced) - (isStarting ? 1 : 0) >= liveRunsMax) {
+			const entry = this.#leastRecentlyUsed((candidate) => isActive(candidate) && candidate.session !== replaced && candidate.live?.mode === "paused");
+			if (entry === undefined) throw tooManyError("live runs", "End one of them. The start screen lists them.");
 			await this.#dependencies.end(entry);
-			this.#dependencies.onEnded(entry);
+			this.#dependencies.onEvicted(entry);
 		}
 	}
 
 	/** Makes room for one more registry entry. @throws QuorateError `too-busy` */
-	makeKnown(): void {
+	ensureEntrySlot(): void {
 		while (this.#dependencies.all().length >= runsMax) {
-			const entry = this.#leastRecentlyUsed((candidate) => !goesOn(candidate));
-			if (entry === undefined) throw tooMany("open runs", "Close a window that shows a run.");
+			const entry = this.#leastRecentlyUsed((candidate) => !isActive(candidate));
+			if (entry === undefined) throw tooManyError("open runs", "Close a window that shows a run.");
 			this.#dependencies.forget(entry);
 			this.#lru.delete(entry.run);
 		}
 	}
 
 	#liveCount(replaced: string | null): number {
-		return this.#dependencies.all().filter((entry) => goesOn(entry) && entry.session !== replaced).length + this.#dependencies.starting();
+		return this.#dependencies.all().filter((entry) => isActive(entry) && entry.session !== replaced).length + this.#dependencies.starting();
 	}
 
 	#leastRecentlyUsed(isEvictable: (entry: RunEntry) => boolean): RunEntry | undefined {
@@ -78,6 +78,6 @@ export class RunLimit {
 	}
 }
 
-export function tooMany(subject: string, advice = "Close some of them first."): QuorateError {
+export function tooManyError(subject: string, advice = "Close some of them first."): QuorateError {
 	return new QuorateError("too-busy", `Too many ${subject}`, { kept: "All of them continue.", advice });
 }

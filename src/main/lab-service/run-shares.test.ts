@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { shareOf } from "./run-shares.ts";
+import { cpuShareOf } from "./run-shares.ts";
 
 const sevenUnwatched = { isWatched: false, isAnyWatched: true, unwatched: 7 };
 
 test("a watched run is not throttled, and no run is when none is watched", () => {
-	expect(shareOf({ ...sevenUnwatched, isWatched: true, cores: 2 })).toBe(1);
-	expect(shareOf({ ...sevenUnwatched, isAnyWatched: false, cores: 2 })).toBe(1);
+	expect(cpuShareOf({ ...sevenUnwatched, isWatched: true, cores: 2 })).toBe(1);
+	expect(cpuShareOf({ ...sevenUnwatched, isAnyWatched: false, cores: 2 })).toBe(1);
 });
 
 test.each([
@@ -13,9 +13,9 @@ test.each([
 	[2, 1],
 	[4, 3],
 ])("with %d cores, seven unwatched runs share %d", (cores, totalShare) => {
-	expect(7 * shareOf({ ...sevenUnwatched, cores })).toBeCloseTo(totalShare);
+	expect(7 * cpuShareOf({ ...sevenUnwatched, cores })).toBeCloseTo(totalShare);
 });
 
 test("a single unwatched run is not throttled on two cores", () => {
-	expect(shareOf({ ...sevenUnwatched, unwatched: 1, cores: 2 })).toBe(1);
+	expect(cpuShareOf({ ...sevenUnwatched, unwatched: 1, cores: 2 })).toBe(1);
 });

@@ -12,7 +12,7 @@ export interface RunShareOptions {
 const coresMin = 0.5;
 
 /** @returns the fraction of wall time that the run may use, in (0, 1] */
-export function shareOf({ isWatched, isAnyWatched, unwatched, cores }: RunShareOptions): number {
+export function cpuShareOf({ isWatched, isAnyWatched, unwatched, cores }: RunShareOptions): number {
 	if (isWatched || !isAnyWatched) return 1;
 	return Math.min(1, Math.max(coresMin, cores - 1) / Math.max(1, unwatched));
 }

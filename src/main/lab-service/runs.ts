@@ -6,26 +6,26 @@
 import { randomInt } from "node:crypto";
 import { availableParallelism } from "node:os";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
-import { statusEveryMs } from "../../shared/contract/pushes.ts";
+import { statusIntervalMs } from "../../shared/contract/pushes.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { NoteChange } from "../../shared/session.ts";
 import { formatDurationUs, usMax } from "../../shared/units.ts";
-import type { KeptLab } from "../log-queries/labs.ts";
+import type { StoredLab } from "../log-queries/labs.ts";
 import type { ErrorLog } from "../run/error-log.ts";
-import { type ExecutorWishes, plainTask, seedDefault } from "../run/options.ts";
-import { type LogLocation, makingOf } from "../session-store/log-location.ts";
+import { defaultTask, type ExecutorOverrides, seedDefault } from "../run/options.ts";
+import { fingerprintOf, type LogLocation } from "../session-store/log-location.ts";
 import type { RunTask } from "../simulation/cluster-protocol.ts";
 import type { ReaderClient } from "../threads/reader/reader-client.ts";
 import { FileWatch } from "./file-watch.ts";
-import { KnownRuns } from "./known-runs.ts";
 import type { Library } from "./library.ts";
+import { LiveRenames } from "./live-renames.ts";
 import { LiveRun, type LiveRunListener } from "./live-run.ts";
-import { dayAndTime, makingBy, recordedInto } from "./new-recording.ts";
+import { fingerprintOfTask, localTimestamp, newFileRecording } from "./new-recording.ts";
 import { PastNodeState } from "./past-node-state.ts";
-import { Renames } from "./renames.ts";
-import { goesOn, liveOf, type RunEntry, type RunView, viewOfRun } from "./run-entry.ts";
-import { tooMany } from "./run-limit.ts";
-import { shareOf } from "./run-shares.ts";
+import { isActive, type RunEntry, type RunView, requireLive, toRunView } from "./run-entry.ts";
+import { tooManyError } from "./run-limit.ts";
+import { RunRegistry } from "./run-registry.ts";
+import { cpuShareOf } from "./run-shares.ts";
 
 export interface RunsListener {
 	onRun(view: RunView): void;
@@ -33,9 +33,9 @@ export interface RunsListener {
 	onStatus(entry: RunEntry, status: Parameters<LiveRunListener["onStatus"]>[1]): void;
 	onLines(entry: RunEntry, lines: Parameters<LiveRunListener["onLines"]>[1], omitted: number): void;
 	onPaused(entry: RunEntry, paused: Parameters<LiveRunListener["onPaused"]>[1]): void;
-	onVerdict(entry: RunEntry, line: string): void;
+	onWatchdogHalt(entry: RunEntry, line: string): void;
 	/** The run was stopped to make room for another. */
-	onEnded(entry: RunEntry): void;
+	onEvicted(entry: RunEntry): void;
 	/** The run's session file was moved, deleted or replaced externally. */
 	onFileGone(entry: RunEntry): void;
 }
@@ -45,8 +45,8 @@ export interface RunsDependencies {
 	/** Serves log queries. */
 	readonly reader: ReaderClient;
 	/** Compiles labs and prepares runs, without delaying log queries. */
-	readonly librarian: ReaderClient;
-	readonly executor: ExecutorWishes;
+	readonly fileReader: ReaderClient;
+	readonly executor: ExecutorOverrides;
 	readonly listener: RunsListener;
 	readonly errors: ErrorLog;
 	isWatched(run: string): boolean;
@@ -61,11 +61,11 @@ const scratchRunsMax = 48;
 
 export class Runs {
 	readonly #dependencies: RunsDependencies;
-	readonly #registry: KnownRuns;
+	readonly #registry: RunRegistry;
 	readonly #nodeStates: PastNodeState;
 	/** Session file watches of live runs, by run id. */
 	readonly #watches = new Map<string, FileWatch>();
-	readonly #renames: Renames;
+	readonly #renames: LiveRenames;
 	/** Scratch runs that are starting; shutdown waits for them. */
 	readonly #scratchStarts = new Set<Promise<RunEntry>>();
 
@@ -73,16 +73,16 @@ export class Runs {
 		this.#dependencies = dependencies;
 		const { isWatched, listener } = dependencies;
 		this.#nodeStates = new PastNodeState(dependencies);
-		this.#renames = new Renames({ readers: [dependencies.reader, dependencies.librarian] });
-		this.#registry = new KnownRuns({
+		this.#renames = new LiveRenames({ readers: [dependencies.reader, dependencies.fileReader] });
+		this.#registry = new RunRegistry({
 			library: dependencies.library,
 			isWatched,
 			onRun: (view) => listener.onRun(view),
-			onForgotten: (run) => {
+			onRemoved: (run) => {
 				this.#watches.delete(run);
 				listener.onClosed(run);
 			},
-			onEnded: (entry) => listener.onEnded(entry),
+			onEvicted: (entry) => listener.onEvicted(entry),
 		});
 	}
 
@@ -91,13 +91,13 @@ export class Runs {
 	}
 
 	/** Counts of pending requests and tracked runs. */
-	get held(): { readonly underWay: number; readonly live: number; readonly known: number; readonly remembered: number } {
-		const pendingRequests = this.all.reduce((sum, { live }) => sum + (live?.questions ?? 0), 0);
+	get resourceCounts(): { readonly pending: number; readonly live: number; readonly known: number; readonly lruSize: number } {
+		const pendingRequests = this.all.reduce((sum, { live }) => sum + (live?.pendingRequestCount ?? 0), 0);
 		return {
-			underWay: pendingRequests + this.#registry.starting + this.#nodeStates.count,
-			live: this.all.filter(goesOn).length,
+			pending: pendingRequests + this.#registry.starting + this.#nodeStates.count,
+			live: this.all.filter(isActive).length,
 			known: Math.max(this.all.length, this.#watches.size),
-			remembered: this.#registry.room.remembered,
+			lruSize: this.#registry.limit.lruSize,
 		};
 	}
 
@@ -108,7 +108,7 @@ export class Runs {
 
 	/** @throws QuorateError `run-not-found`, `run-not-live` */
 	live(run: string): LiveRun {
-		return liveOf(this.get(run));
+		return requireLive(this.get(run));
 	}
 
 	isRecording(session: string): boolean {
@@ -116,38 +116,38 @@ export class Runs {
 	}
 
 	/** Locates a run's log, after flushing it if the run is live. */
-	async logOf(run: string): Promise<LogLocation> {
-		await this.get(run).live?.inFile();
+	async locateLog(run: string): Promise<LogLocation> {
+		await this.get(run).live?.flush();
 		await this.#renames.settled(() => this.get(run).session);
 		return this.#logLocation(run);
 	}
 
 	/** Flushes buffered events to the session file. */
-	async inFile(session: string): Promise<void> {
-		await Promise.all(this.all.map((entry) => (entry.session === session ? entry.live?.inFile() : undefined)));
+	async flush(session: string): Promise<void> {
+		await Promise.all(this.all.map((entry) => (entry.session === session ? entry.live?.flush() : undefined)));
 	}
 
 	#logLocation(run: string): LogLocation {
 		const entry = this.get(run);
-		const { session, branch, salvage, making, live, opened } = entry;
+		const { session, branch, salvage, fingerprint, live, opened } = entry;
 		const committedEvents = live?.committedEvents ?? opened?.branch.head.eventCount ?? 0;
-		return { path: this.#dependencies.library.pathOf(session), branch, salvage, making, committedEvents };
+		return { path: this.#dependencies.library.pathOf(session), branch, salvage, fingerprint, committedEvents };
 	}
 
 	/** The lab source saved with a run; the installed lab with that id may differ. */
-	keptLab(run: string): KeptLab {
+	labSource(run: string): StoredLab {
 		const { labText, guide } = this.get(run);
 		return { text: labText, guide };
 	}
 
 	/** @param savedLab source from a run or from the user's own lab, used instead of the installed lab */
-	async start(options: CallRequest<"runs.start">, savedLab?: KeptLab): Promise<RunEntry> {
-		if (options.scratch !== true) await this.#registry.room.make();
+	async start(options: CallRequest<"runs.start">, savedLab?: StoredLab): Promise<RunEntry> {
+		if (options.scratch !== true) await this.#registry.limit.ensureLiveSlot();
 		const { lab, variant, parameters, untilUs, story: scenario, exploreRaces, speed, startPaused, detail } = options;
 		const seed = options.seed === "random" ? randomInt(1, 1_000_000_000) : (options.seed ?? seedDefault);
-		const { plan, labText, guide } = await this.#dependencies.librarian.ask("compile", {
+		const { plan, labText, guide } = await this.#dependencies.fileReader.query("compile", {
 			lab,
-			kept: options.labText === undefined ? savedLab : { text: options.labText, guide: "" },
+			stored: options.labText === undefined ? savedLab : { text: options.labText, guide: "" },
 			variant: variant ?? undefined,
 			parameters,
 			untilUs: untilUs ?? undefined,
@@ -157,7 +157,7 @@ export class Runs {
 		});
 		const { library, nowMs } = this.#dependencies;
 		library.makeFolder();
-		const baseTask = { ...plainTask({ plan, seed, executor: this.#dependencies.executor, speed }), startPaused };
+		const baseTask = { ...defaultTask({ plan, seed, executor: this.#dependencies.executor, speed }), startPaused };
 		const setup = { parent: null, plan, seed, detail, labText, guide };
 		if (options.scratch === true)
 			return this.#startScratch({ ...baseTask, untilUs: usMax }, { ...setup, scratch: { title: options.lessonTitle || plan.labId } });
@@ -167,21 +167,22 @@ export class Runs {
 				advice: "Use another name.",
 			});
 		const session =
-			options.session ?? this.#registry.freeSessionName(`${options.lessonTitle ?? plan.labId}${variant === null ? "" : `-${variant}`} ${dayAndTime(nowMs())}`);
+			options.session ??
+			this.#registry.freeSessionName(`${options.lessonTitle ?? plan.labId}${variant === null ? "" : `-${variant}`} ${localTimestamp(nowMs())}`);
 		return this.#begin(this.#withNewSessionFile(baseTask, { ...setup, session }));
 	}
 
 	/** Adds a recording into a new session file to the task. */
-	#withNewSessionFile(unrecorded: RunTask, setup: Omit<RunSetup, "making">, lessonTitle?: string): RunSetup & { readonly task: RunTask } {
+	#withNewSessionFile(unrecorded: RunTask, setup: Omit<RunSetup, "fingerprint">, lessonTitle?: string): RunSetup & { readonly task: RunTask } {
 		const { library, nowMs } = this.#dependencies;
-		const recording = recordedInto(library.pathOf(setup.session), { ...setup, lessonTitle, executor: unrecorded.executor.name, createdMs: nowMs() });
+		const recording = newFileRecording(library.pathOf(setup.session), { ...setup, lessonTitle, executor: unrecorded.executor.name, createdMs: nowMs() });
 		const task = { ...unrecorded, recording };
-		return { ...setup, making: makingBy(task, ""), task };
+		return { ...setup, fingerprint: fingerprintOfTask(task, ""), task };
 	}
 
-	async #startScratch(unrecorded: RunTask, setup: Omit<RunSetup, "making" | "session">): Promise<RunEntry> {
+	async #startScratch(unrecorded: RunTask, setup: Omit<RunSetup, "fingerprint" | "session">): Promise<RunEntry> {
 		const count = this.all.filter(({ scratch }) => scratch !== undefined).length + this.#scratchStarts.size;
-		if (count >= scratchRunsMax) throw tooMany("runs of lessons", "Close a window that shows a lesson.");
+		if (count >= scratchRunsMax) throw tooManyError("runs of lessons", "Close a window that shows a lesson.");
 		const files = this.#dependencies.library.scratch;
 		const { task, ...runSetup } = this.#withNewSessionFile(unrecorded, { ...setup, session: files.reserve() });
 		const started = this.#record(task, runSetup);
@@ -201,19 +202,19 @@ export class Runs {
 		if (!separate) throw new QuorateError("usage", "The run of a lesson cannot have branches", { advice: "Use “Explore with all tools” first." });
 		const { plan, seed, detail, labText, guide } = parent;
 		const { executor, nowMs } = this.#dependencies;
-		const live = liveOf(parent);
+		const live = requireLive(parent);
 		requireReached(live, atUs);
 		if (untilUs !== null && untilUs < atUs)
 			throw new QuorateError("usage", `A branch from ${formatDurationUs(atUs)} is not possible: the run ends at ${formatDurationUs(untilUs)}`);
 		const task: RunTask = {
-			...plainTask({ plan, seed, executor, speed }),
+			...defaultTask({ plan, seed, executor, speed }),
 			startPaused,
 			commands: live.commands.filter((command) => command.atUs <= atUs || atUs === live.virtualUs),
 			untilUs: untilUs ?? (atUs < plan.untilUs ? plan.untilUs : Math.min(usMax, atUs + plan.untilUs)),
 			catchUpUs: atUs,
-			wishes: commands.map((line) => ({ atUs, line })),
+			initialCommands: commands.map((line) => ({ atUs, line })),
 		};
-		const session = this.#registry.freeSessionName(`${title} ${dayAndTime(nowMs())}`);
+		const session = this.#registry.freeSessionName(`${title} ${localTimestamp(nowMs())}`);
 		return this.#begin(this.#withNewSessionFile(task, { session, parent: null, plan, seed, detail, labText, guide }, title));
 	}
 
@@ -222,7 +223,7 @@ export class Runs {
 		const { run, atUs, commands, untilUs, separate, speed, startPaused } = request;
 		const parent = this.get(run);
 		if (parent.scratch !== undefined) return this.#forkScratch(parent, parent.scratch.title, request);
-		await this.#registry.room.make({ replaced: separate ? null : parent.session });
+		await this.#registry.limit.ensureLiveSlot({ replaced: separate ? null : parent.session });
 		const { plan, seed, detail, labText, guide, live } = parent;
 		const { library, nowMs, executor } = this.#dependencies;
 		const scenario = commands.map((line) => `${formatDurationUs(atUs)} ${line}`);
@@ -230,19 +231,19 @@ export class Runs {
 		if (!separate) await this.#stopWriters(parent.session);
 		if (separate && live !== null && !live.isOver) {
 			requireReached(live, atUs);
-			const baseTask = plainTask({ plan, seed, executor, speed });
+			const baseTask = defaultTask({ plan, seed, executor, speed });
 			const task: RunTask = {
 				...baseTask,
 				startPaused,
 				commands: live.commands.filter((command) => command.atUs < atUs),
 				untilUs: untilUs ?? live.task.untilUs,
 				fork: { atUs, expected: null },
-				wishes: commands.map((line) => ({ atUs, line })),
+				initialCommands: commands.map((line) => ({ atUs, line })),
 			};
 			return this.#begin(this.#withNewSessionFile(task, { session, parent: run, plan, seed, detail, labText, guide }));
 		}
-		const task = await this.#dependencies.librarian.ask("prepareFork", {
-			wishes: {
+		const task = await this.#dependencies.fileReader.query("prepareFork", {
+			options: {
 				path: library.pathOf(parent.session),
 				branch: parent.branch,
 				atUs,
@@ -253,31 +254,41 @@ export class Runs {
 				speed,
 			},
 		});
-		return this.#begin({ session, parent: run, plan, seed, detail, labText, guide, making: makingBy(task, parent.making), task: { ...task, startPaused } });
+		return this.#begin({
+			session,
+			parent: run,
+			plan,
+			seed,
+			detail,
+			labText,
+			guide,
+			fingerprint: fingerprintOfTask(task, parent.fingerprint),
+			task: { ...task, startPaused },
+		});
 	}
 
 	/** Resumes an interrupted recording. */
 	async continue({ session, branch, speed, startPaused }: CallRequest<"runs.continue">): Promise<RunEntry> {
-		await this.#registry.room.make();
-		const path = this.#dependencies.library.existing(session);
+		await this.#registry.limit.ensureLiveSlot();
+		const path = this.#dependencies.library.requirePath(session);
 		if (this.isRecording(session))
 			throw new QuorateError("session-locked", "This session is used by another run", {
 				kept: "That run continues.",
 				advice: "Open that run, or end it first.",
 			});
 		const location: LogLocation = { path, branch, salvage: false, committedEvents: 0 };
-		const { plan, header, labText, guide } = await this.#dependencies.librarian.ask("open", { place: location });
-		await this.#dependencies.librarian.ask("forget", { path });
-		const task = await this.#dependencies.librarian.ask("prepareContinue", { path, branch, executor: this.#dependencies.executor, speed });
+		const { plan, header, labText, guide } = await this.#dependencies.fileReader.query("open", { place: location });
+		await this.#dependencies.fileReader.query("forget", { path });
+		const task = await this.#dependencies.fileReader.query("prepareContinue", { path, branch, executor: this.#dependencies.executor, speed });
 		const { seed, detail } = header;
-		return this.#begin({ session, parent: null, plan, seed, detail, labText, guide, making: makingOf(header), task: { ...task, startPaused } });
+		return this.#begin({ session, parent: null, plan, seed, detail, labText, guide, fingerprint: fingerprintOf(header), task: { ...task, startPaused } });
 	}
 
-	async again({ session: saved, branch }: CallRequest<"runs.again">): Promise<RunEntry> {
-		const { library, librarian, executor } = this.#dependencies;
-		const { commands, reachedUs, untilUs, ...setup } = await librarian.ask("prepareRerun", { path: library.existing(saved), branch });
-		await this.#registry.room.make();
-		const task: RunTask = { ...plainTask({ ...setup, executor, speed: 1 }), commands, untilUs, catchUpUs: reachedUs, startPaused: true };
+	async rerun({ session: saved, branch }: CallRequest<"runs.again">): Promise<RunEntry> {
+		const { library, fileReader, executor } = this.#dependencies;
+		const { commands, reachedUs, untilUs, ...setup } = await fileReader.query("prepareRerun", { path: library.requirePath(saved), branch });
+		await this.#registry.limit.ensureLiveSlot();
+		const task: RunTask = { ...defaultTask({ ...setup, executor, speed: 1 }), commands, untilUs, catchUpUs: reachedUs, startPaused: true };
 		return this.#begin(this.#withNewSessionFile(task, { ...setup, parent: null, session: this.#registry.freeSessionName(`${saved} again`) }));
 	}
 
@@ -285,13 +296,13 @@ export class Runs {
 	async open({ session, branch, salvage }: CallRequest<"runs.open">): Promise<RunEntry> {
 		const existing = this.all.find((entry) => entry.session === session && entry.branch === branch && (entry.live !== null || entry.salvage === salvage));
 		if (existing?.live != null && !existing.live.isOver) return existing;
-		const path = this.#dependencies.library.existing(session);
-		const opened = await this.#dependencies.reader.ask("open", { place: { path, branch, salvage, committedEvents: 0 } });
+		const path = this.#dependencies.library.requirePath(session);
+		const opened = await this.#dependencies.reader.query("open", { place: { path, branch, salvage, committedEvents: 0 } });
 		// An entry with this session name may refer to a file that has since been replaced.
-		if (existing !== undefined && existing.making === makingOf(opened.header)) return existing;
-		this.#registry.room.makeKnown();
+		if (existing !== undefined && existing.fingerprint === fingerprintOf(opened.header)) return existing;
+		this.#registry.limit.ensureEntrySlot();
 		const entry: RunEntry = {
-			run: this.#registry.nextName(),
+			run: this.#registry.nextRunId(),
 			session,
 			branch,
 			parent: null,
@@ -301,7 +312,7 @@ export class Runs {
 			labText: opened.labText,
 			guide: opened.guide,
 			salvage,
-			making: makingOf(opened.header),
+			fingerprint: fingerprintOf(opened.header),
 			live: null,
 			opened,
 		};
@@ -310,8 +321,8 @@ export class Runs {
 	}
 
 	/** Updates the runs of a session that was renamed. */
-	renamed(session: string, to: string): void {
-		this.#registry.renamed(session, to);
+	onSessionRenamed(session: string, to: string): void {
+		this.#registry.onSessionRenamed(session, to);
 	}
 
 	/**
@@ -324,8 +335,8 @@ export class Runs {
 		if (writer === undefined) return false;
 		if (this.#renames.isMoving(session) || this.#registry.isStarting(session) || this.#registry.isStarting(to)) throw sessionStartingError();
 		const [path, target] = [this.#dependencies.library.pathOf(session), this.#dependencies.library.pathOf(to)];
-		const move = { session, path, target, live: liveOf(writer), watch: this.#watches.get(writer.run) };
-		await this.#registry.whileStarting(to, () => this.#renames.move(move, () => this.renamed(session, to)));
+		const move = { session, path, target, live: requireLive(writer), watch: this.#watches.get(writer.run) };
+		await this.#registry.withReservedName(to, () => this.#renames.move(move, () => this.onSessionRenamed(session, to)));
 		return true;
 	}
 
@@ -342,7 +353,7 @@ export class Runs {
 			library.scratch.remove(session);
 			this.#registry.forget(run);
 		};
-		await reader.without(library.pathOf(session), remove).catch((error: unknown) => {
+		await reader.withExclusiveAccess(library.pathOf(session), remove).catch((error: unknown) => {
 			errors.logUnexpected(error); // on shutdown the reader is already closed
 			return remove();
 		});
@@ -354,17 +365,17 @@ export class Runs {
 	}
 
 	/** Facts published up to `atUs`; null means the latest. */
-	async board({ run, ...request }: CallRequest<"log.board">, signal: AbortSignal): Promise<CallReply<"log.board">> {
+	async facts({ run, ...request }: CallRequest<"log.board">, signal: AbortSignal): Promise<CallReply<"log.board">> {
 		const { live } = this.get(run);
 		if (request.atUs === null && live !== null && !live.isOver) {
 			try {
-				const { atUs, entries, omitted } = await live.board(request.names);
+				const { atUs, entries, omitted } = await live.facts(request.names);
 				return { atUs, entries, omitted };
 			} catch (error) {
 				if (!live.isOver) throw error; // the run has just ended: read its file instead
 			}
 		}
-		return this.#dependencies.reader.ask("log.board", { place: await this.logOf(run), request }, { signal });
+		return this.#dependencies.reader.query("log.board", { place: await this.locateLog(run), request }, { signal });
 	}
 
 	/** Stops every run and closes its recording. */
@@ -379,7 +390,7 @@ export class Runs {
 
 	/** A session file has one writer, so stop the current one before recording another branch. */
 	async #stopWriters(session: string): Promise<void> {
-		const writers = this.all.filter((entry) => entry.session === session && goesOn(entry));
+		const writers = this.all.filter((entry) => entry.session === session && isActive(entry));
 		await Promise.all(writers.map(({ live }) => live?.stop()));
 		if (this.#registry.isStarting(session)) throw sessionStartingError();
 	}
@@ -393,17 +404,17 @@ export class Runs {
 		const writer = this.#registry.writerOf(session);
 		if (writer === undefined) return false;
 		if (note.branch > writer.branch) throw new QuorateError("usage", `Branch not found: ${note.branch}`);
-		liveOf(writer).changeNote(note);
+		requireLive(writer).changeNote(note);
 		return true;
 	}
 
 	/** A window stopped watching the run. */
-	left(run: string): void {
-		this.#registry.room.touch(run);
+	onUnwatched(run: string): void {
+		this.#registry.limit.touch(run);
 	}
 
 	#begin({ task, ...setup }: RunSetup & { readonly task: RunTask }): Promise<RunEntry> {
-		return this.#registry.whileStarting(setup.session, () => this.#record(task, setup));
+		return this.#registry.withReservedName(setup.session, () => this.#record(task, setup));
 	}
 
 	async #record(task: RunTask, setup: RunSetup): Promise<RunEntry> {
@@ -414,27 +425,27 @@ export class Runs {
 			// Look the entry up again, because its session may have been renamed.
 			if (entry !== null) action(this.#registry.find(entry.run) ?? entry);
 		};
-		if (setup.scratch === undefined) await this.#registry.room.make({ isBegun: true });
+		if (setup.scratch === undefined) await this.#registry.limit.ensureLiveSlot({ isStarting: true });
 		const live = new LiveRun(
-			{ ...task, statusEveryMs, tellLines: true, forWindow: true },
+			{ ...task, statusEveryMs: statusIntervalMs, reportsLines: true, forWindow: true },
 			{
 				onStatus: (_, status) => {
-					fileWatch?.look();
+					fileWatch?.poll();
 					withEntry((current) => {
-						current.live?.moves.setShare(this.#cpuShare(current));
+						current.live?.control.setShare(this.#cpuShare(current));
 						listener.onStatus(current, status);
 					});
 				},
 				onLines: (_, lines, omitted) => withEntry((current) => listener.onLines(current, lines, omitted)),
 				onPaused: (_, paused) =>
 					withEntry((current) => {
-						this.#registry.room.touch(current.run);
+						this.#registry.limit.touch(current.run);
 						listener.onPaused(current, paused);
 					}),
-				onVerdict: (_, line) => withEntry((current) => listener.onVerdict(current, line)),
+				onWatchdogHalt: (_, line) => withEntry((current) => listener.onWatchdogHalt(current, line)),
 				onEnd: (ended) => {
-					if (ended.failure !== null) ended.failure = errors.asTold(ended.failure);
-					withEntry((current) => listener.onRun(viewOfRun(current)));
+					if (ended.failure !== null) ended.failure = errors.toUserError(ended.failure);
+					withEntry((current) => listener.onRun(toRunView(current)));
 				},
 			},
 		);
@@ -442,7 +453,7 @@ export class Runs {
 		// Listeners query the file immediately, so wait until the branch is visible.
 		if (task.recording?.kind === "from-fork") await live.readable;
 		fileWatch = new FileWatch(path, () => withEntry((current) => listener.onFileGone(current)), nowMs);
-		entry = { run: this.#registry.nextName(), branch, salvage: false, live, opened: null, ...setup };
+		entry = { run: this.#registry.nextRunId(), branch, salvage: false, live, opened: null, ...setup };
 		this.#watches.set(entry.run, fileWatch);
 		this.#registry.add(entry);
 		return entry;
@@ -451,7 +462,7 @@ export class Runs {
 	#cpuShare({ run }: RunEntry): number {
 		const { isWatched } = this.#dependencies;
 		const unwatched = this.all.filter((entry) => entry.live?.mode === "running" && !isWatched(entry.run)).length;
-		return shareOf({ isWatched: isWatched(run), isAnyWatched: this.all.some((entry) => isWatched(entry.run)), unwatched, cores: availableParallelism() });
+		return cpuShareOf({ isWatched: isWatched(run), isAnyWatched: this.all.some((entry) => isWatched(entry.run)), unwatched, cores: availableParallelism() });
 	}
 }
 

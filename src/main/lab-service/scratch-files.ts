@@ -6,7 +6,7 @@ import { randomBytes } from "node:crypto";
 import { mkdirSync, rmSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { companions } from "../session-store/identity.ts";
+import { sidecarSuffixes } from "../session-store/identity.ts";
 import { withLock } from "../session-store/open-for-writing.ts";
 
 const fileName = /^scratch-[0-9a-f]{16}\.quorate$/;
@@ -46,7 +46,7 @@ function removeUnlessLocked(path: string): void {
 	try {
 		withLock(path, (lock) => {
 			// The session file goes last, because it is the one that a sweep looks for.
-			for (const suffix of [...companions, ""]) if (suffix !== "-lock") rmSync(path + suffix, { force: true });
+			for (const suffix of [...sidecarSuffixes, ""]) if (suffix !== "-lock") rmSync(path + suffix, { force: true });
 			lock.release();
 		});
 	} catch {

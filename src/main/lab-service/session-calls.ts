@@ -1,7 +1,7 @@
 /** Handlers of the `sessions.*` and `notes.*` calls. */
 import type { CallName } from "../../shared/contract/calls.ts";
 import type { ReaderClient } from "../threads/reader/reader-client.ts";
-import { type CallHandlers, done } from "./call-handlers.ts";
+import { type CallHandlers, emptyReply } from "./call-handlers.ts";
 import type { Library } from "./library.ts";
 import { emptyTrash, libraryUsage } from "./library-usage.ts";
 import type { Runs } from "./runs.ts";
@@ -18,14 +18,14 @@ export interface SessionCallsDependencies {
 	readonly runs: Runs;
 	readonly access: SessionFileAccess;
 	readonly summaries: SummaryCache;
-	readonly librarian: ReaderClient;
+	readonly fileReader: ReaderClient;
 	/** Undefined: use the library's own trash folder. */
 	readonly trashFile: ((path: string) => Promise<void>) | undefined;
 	/** The list of sessions has changed. */
 	onChange(): void;
 }
 
-export function sessionCalls({ library, runs, access, summaries, librarian, trashFile, onChange }: SessionCallsDependencies): CallHandlers<SessionCall> {
+export function sessionCalls({ library, runs, access, summaries, fileReader, trashFile, onChange }: SessionCallsDependencies): CallHandlers<SessionCall> {
 	/** Notes added to a live run get negative ids until the file assigns real ones. */
 	let provisionalNoteId = 0;
 	return {
@@ -33,58 +33,58 @@ export function sessionCalls({ library, runs, access, summaries, librarian, tras
 			folder: library.folder,
 			sessions: await Promise.all(
 				(await library.list()).map((entry, index) =>
-					summaries.of(entry, library.pathOf(entry.session), { isLive: runs.isRecording(entry.session), hasPicture: index < thumbnailsMax }),
+					summaries.get(entry, library.pathOf(entry.session), { isLive: runs.isRecording(entry.session), hasThumbnail: index < thumbnailsMax }),
 				),
 			),
 		}),
 		"sessions.describe": async ({ session }) => {
-			const path = library.existing(session);
+			const path = library.requirePath(session);
 			const entry = (await library.entry(session)) ?? { session, bytes: 0, changedMs: 0 };
-			const described = await librarian.ask("describe", { path });
-			return { session: await summaries.of(entry, path, { isLive: runs.isRecording(session), hasPicture: true }), ...described };
+			const described = await fileReader.query("describe", { path });
+			return { session: await summaries.get(entry, path, { isLive: runs.isRecording(session), hasThumbnail: true }), ...described };
 		},
 		"sessions.rename": async ({ session, to }) => {
 			library.requireRenamable(session, to);
 			if (await runs.renameLive(session, to)) library.moveLayout(session, to);
 			else {
-				await access.quiet(session);
+				await access.release(session);
 				await library.whileLocked(session, () => library.rename(session, to));
-				runs.renamed(session, to);
+				runs.onSessionRenamed(session, to);
 			}
 			onChange();
 			return {};
 		},
 		"sessions.duplicate": async ({ session }) => {
-			await runs.inFile(session);
+			await runs.flush(session);
 			const copy = await library.duplicate(session);
 			onChange();
 			return { session: copy };
 		},
 		"sessions.trash": async ({ session }) => {
-			await access.quiet(session, "leave");
+			await access.release(session, "leave");
 			if (trashFile === undefined) await library.whileLocked(session, () => library.trash(session, Date.now()));
-			else await access.trashOutside(session, trashFile);
+			else await access.moveToSystemTrash(session, trashFile);
 			onChange();
 			return {};
 		},
 		"sessions.usage": () => libraryUsage(library),
-		"sessions.emptyTrash": async () => done(await emptyTrash(library).finally(onChange)),
+		"sessions.emptyTrash": async () => emptyReply(await emptyTrash(library).finally(onChange)),
 		"sessions.readLayout": ({ session }) => ({ text: library.readLayout(session) }),
-		"sessions.writeLayout": ({ session, text }) => done(library.writeLayout(session, text)),
-		"notes.list": ({ session }) => librarian.ask("notes", { path: library.existing(session) }),
+		"sessions.writeLayout": ({ session, text }) => emptyReply(library.writeLayout(session, text)),
+		"notes.list": ({ session }) => fileReader.query("notes", { path: library.requirePath(session) }),
 		"notes.add": async ({ session, ...request }) => {
 			const note = { ...request, wallMs: Date.now() };
 			if (runs.changeNote(session, note)) return { note: { id: --provisionalNoteId, ...note } };
-			const path = library.existing(session);
-			await access.quiet(session, "leave");
-			return librarian.ask("addNote", { path, note });
+			const path = library.requirePath(session);
+			await access.release(session, "leave");
+			return fileReader.query("addNote", { path, note });
 		},
 
 		"notes.change": async ({ session, note, newText }) => {
 			if (runs.changeNote(session, { ...note, newText })) return {};
-			const path = library.existing(session);
-			await access.quiet(session, "leave");
-			await librarian.ask("changeNote", { path, note: { ...note, newText } });
+			const path = library.requirePath(session);
+			await access.release(session, "leave");
+			await fileReader.query("changeNote", { path, note: { ...note, newText } });
 			return {};
 		},
 	};

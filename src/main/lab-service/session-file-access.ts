@@ -12,7 +12,7 @@ export interface SessionFileAccessDependencies {
 	/** Serves log queries, and keeps files open. */
 	readonly reader: ReaderClient;
 	/** Inspects files without keeping them open. */
-	readonly librarian: ReaderClient;
+	readonly fileReader: ReaderClient;
 	readonly errors: ErrorLog;
 	isRecording(session: string): boolean;
 }
@@ -28,42 +28,42 @@ export class SessionFileAccess {
 	}
 
 	async #recoverUnclosed(): Promise<void> {
-		const { library, librarian, errors } = this.#dependencies;
-		for (const session of await library.unclosed()) {
+		const { library, fileReader, errors } = this.#dependencies;
+		for (const session of await library.listUnclosed()) {
 			// Fails if another process is writing or the disk is full. The session is then read with its journal, and retried at the next
 			// start.
-			await librarian.ask("settle", { path: library.pathOf(session) }).catch(errors.logUnexpected);
+			await fileReader.query("settle", { path: library.pathOf(session) }).catch(errors.logUnexpected);
 		}
 	}
 
 	/** Runs `work` while the reader has released the file; its queries wait meanwhile. */
-	async handedOver<Result>(path: string, work: () => Promise<Result>): Promise<Result> {
+	async withExclusiveAccess<Result>(path: string, work: () => Promise<Result>): Promise<Result> {
 		await this.#recovered;
-		return this.#dependencies.reader.without(path, work);
+		return this.#dependencies.reader.withExclusiveAccess(path, work);
 	}
 
 	/**
 	 * Makes the reader release a session that no run is recording. By default also merges a leftover journal into the file.
 	 * @throws QuorateError `session-locked` while a run of this service is recording it
 	 */
-	async quiet(session: string, journal: "merge" | "leave" = "merge"): Promise<void> {
-		const { library, reader, librarian, isRecording } = this.#dependencies;
+	async release(session: string, journal: "merge" | "leave" = "merge"): Promise<void> {
+		const { library, reader, fileReader, isRecording } = this.#dependencies;
 		if (isRecording(session))
 			throw new QuorateError("session-locked", "This session is in use", { kept: "Its run continues.", advice: "End the run first. It stays saved." });
-		const path = library.existing(session);
+		const path = library.requirePath(session);
 		await this.#recovered;
-		await reader.ask("forget", { path });
-		if (journal === "merge" && library.isUnclosed(session)) await librarian.ask("settle", { path });
+		await reader.query("forget", { path });
+		if (journal === "merge" && library.isUnclosed(session)) await fileReader.query("settle", { path });
 	}
 
 	/** Moves a session to the system trash, as a single restorable file if its journal can be merged, otherwise with its journals. */
-	async trashOutside(session: string, trashFile: (path: string) => Promise<void>): Promise<void> {
-		const { library, librarian, errors } = this.#dependencies;
+	async moveToSystemTrash(session: string, trashFile: (path: string) => Promise<void>): Promise<void> {
+		const { library, fileReader, errors } = this.#dependencies;
 		await this.#recovered;
-		if (library.isUnclosed(session)) await librarian.ask("settle", { path: library.existing(session) }).catch(errors.logUnexpected);
+		if (library.isUnclosed(session)) await fileReader.query("settle", { path: library.requirePath(session) }).catch(errors.logUnexpected);
 		await library.whileLocked(session, async () => {
 			for (const file of library.filesOf(session)) await trashFile(file);
-			library.dropLayout(session);
+			library.deleteLayout(session);
 		});
 	}
 }

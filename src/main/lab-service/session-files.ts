@@ -18,7 +18,7 @@ function toPath(arg: string): string {
 export const isLabFile = (path: string): boolean => /\.ya?ml$/i.test(path);
 
 /** Selects files by extension and makes their paths absolute. @param args may include unrelated flags */
-export function sessionFilesAmong(args: readonly string[], cwd: string): readonly string[] {
+export function sessionFilesInArgs(args: readonly string[], cwd: string): readonly string[] {
 	return args
 		.filter((arg) => !arg.startsWith("-"))
 		.map(toPath)
@@ -32,7 +32,7 @@ export function sessionFilesAmong(args: readonly string[], cwd: string): readonl
  * @returns absolute paths
  * @throws QuorateError `session-not-found`, `session-damaged` if a file is not a session, `session-unsupported`
  */
-export function sessionsNamed(args: readonly string[], cwd: string): readonly string[] {
+export function validateFileArgs(args: readonly string[], cwd: string): readonly string[] {
 	return args.map((arg) => {
 		const path = resolve(cwd, toPath(arg));
 		if (!existsSync(path)) throw new QuorateError("session-not-found", `File not found: ${arg}`, { kept: "Quorate was not started." });

@@ -18,7 +18,7 @@ const concurrentReadsMax = 16;
 export class SummaryCache {
 	readonly #reader: ReaderClient;
 	readonly #errorView: (error: unknown) => ErrorView;
-	readonly #cache = new Map<string, { readonly stamp: string; readonly found: Summary }>();
+	readonly #cache = new Map<string, { readonly stamp: string; readonly summary: Summary }>();
 	#activeReads = 0;
 	readonly #queue: (() => void)[] = [];
 
@@ -28,23 +28,23 @@ export class SummaryCache {
 	}
 
 	/** Reads in progress or queued. */
-	get looks(): number {
+	get pendingCount(): number {
 		return this.#activeReads + this.#queue.length;
 	}
 
-	async of(entry: LibraryEntry, path: string, { isLive, hasPicture }: { readonly isLive: boolean; readonly hasPicture: boolean }): Promise<SessionView> {
+	async get(entry: LibraryEntry, path: string, { isLive, hasThumbnail }: { readonly isLive: boolean; readonly hasThumbnail: boolean }): Promise<SessionView> {
 		const { content, problem } = await this.#cachedSummary(entry, path, isLive);
-		return { ...entry, isLive, content: content === null || hasPicture ? content : { ...content, thumbnail: noThumbnail }, problem };
+		return { ...entry, isLive, content: content === null || hasThumbnail ? content : { ...content, thumbnail: noThumbnail }, problem };
 	}
 
 	async #cachedSummary({ bytes, changedMs }: LibraryEntry, path: string, isLive: boolean): Promise<Summary> {
 		const stamp = `${bytes} ${changedMs}`;
 		const cached = this.#cache.get(path);
-		if (cached !== undefined && cached.stamp === stamp && !isLive) return cached.found;
+		if (cached !== undefined && cached.stamp === stamp && !isLive) return cached.summary;
 		const summary = await this.#read(path);
 		this.#cache.delete(path);
 		// Cache only errors caused by the file's content; I/O and lock errors may be transient.
-		if (summary.problem === null || permanentErrors.has(summary.problem.code)) this.#cache.set(path, { stamp, found: summary });
+		if (summary.problem === null || permanentErrors.has(summary.problem.code)) this.#cache.set(path, { stamp, summary });
 		for (const oldest of this.#cache.keys()) {
 			if (this.#cache.size <= cacheSizeMax) break;
 			this.#cache.delete(oldest);
@@ -56,7 +56,7 @@ export class SummaryCache {
 		while (this.#activeReads >= concurrentReadsMax) await new Promise<void>((resolve) => this.#queue.push(resolve));
 		this.#activeReads++;
 		try {
-			return await this.#reader.ask("summary", { path });
+			return await this.#reader.query("summary", { path });
 		} catch (error) {
 			return { content: null, problem: this.#errorView(error) };
 		} finally {

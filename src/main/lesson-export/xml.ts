@@ -3,7 +3,7 @@
  * Knows nothing of lessons.
  */
 import { DOMImplementation, type Element, type Node, XMLSerializer } from "@xmldom/xmldom";
-import { writableText } from "../../shared/drawing/svg.ts";
+import { sanitiseXmlText } from "../../shared/drawing/svg.ts";
 
 export type Child = Node | string | undefined;
 type Attributes = { readonly [name: string]: string | number | undefined };
@@ -19,18 +19,18 @@ export class XmlTree {
 	/** What is undefined is left out. @param namespace of this element, if it is not that of the document */
 	element(name: string, attributes: Attributes, children: readonly Child[] = [], namespace = this.#namespace): Element {
 		const made = this.#document.createElementNS(namespace, name);
-		for (const [key, value] of Object.entries(attributes)) if (value !== undefined) made.setAttribute(key, writableText(String(value)));
+		for (const [key, value] of Object.entries(attributes)) if (value !== undefined) made.setAttribute(key, sanitiseXmlText(String(value)));
 		for (const child of children) if (child !== undefined) made.appendChild(typeof child === "string" ? this.text(child) : child);
 		return made;
 	}
 
 	text(value: string): Node {
-		return this.#document.createTextNode(writableText(value));
+		return this.#document.createTextNode(sanitiseXmlText(value));
 	}
 
 	/** The same text, but written without escapes: `<![CDATA[a < b]]>`. */
 	literal(value: string): Node {
-		return this.#document.createCDATASection(writableText(value).replaceAll("]]>", "]] >"));
+		return this.#document.createCDATASection(sanitiseXmlText(value).replaceAll("]]>", "]] >"));
 	}
 }
 

@@ -6,7 +6,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MemoryLog } from "../../../test/support/memory-log.ts";
 import { decodeRecord } from "../../shared/event-record.ts";
-import { indexOf } from "../../shared/plan-index.ts";
+import { planIndexOf } from "../../shared/plan-index.ts";
 import { messageKey } from "../../shared/projection/causal-cone.ts";
 import type { OpenLog } from "../session-store/log-location.ts";
 import { causalityOf } from "./causality.ts";
@@ -72,7 +72,7 @@ function reachableFrom(pairs: readonly (readonly [number, number])[], from: numb
 
 /** Uses short slices, which must not affect the result. */
 function coneOf(open: OpenLog, index: number, limit: number): ReturnType<typeof causalityOf> {
-	return causalityOf({ log: () => open, sliceEvents: 100, rest: () => Promise.resolve() }, index, limit);
+	return causalityOf({ log: () => open, sliceEvents: 100, yieldControl: () => Promise.resolve() }, index, limit);
 }
 
 describe.each(runs)("in %s", (lab, overrides) => {
@@ -99,7 +99,7 @@ describe.each(runs)("in %s", (lab, overrides) => {
 	});
 
 	test("the cone's nodes, links and messages match its events", async () => {
-		const names = indexOf(log.kernel.plan).vertexNames;
+		const names = planIndexOf(log.kernel.plan).vertexNames;
 		await fc.assert(
 			fc.asyncProperty(fc.constantFrom(...indexes), async (index) => {
 				const { past, future, nodes, links, messages } = await coneOf(open, index, 20_000);
@@ -137,7 +137,7 @@ test("a command's effects are in its future, and it is in their past", async () 
 	const events = log.events.map(({ words, start }) => decodeRecord(words, start) as TestEvent);
 	const crash = events.findIndex(({ kind }) => kind === "nodeCrashed");
 	const command = events.findLastIndex(({ kind }, index) => kind === "commandApplied" && index < crash);
-	const names = indexOf(log.kernel.plan);
+	const names = planIndexOf(log.kernel.plan);
 	expect((await coneOf(log.open(), crash, 5_000)).past).toContain(command);
 	const { future, nodes } = await coneOf(log.open(), command, 5_000);
 	expect(future[0]).toBe(crash);

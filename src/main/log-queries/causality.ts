@@ -10,7 +10,7 @@ import { ConeBuilder, type ConeMessageSide, messageKey } from "../../shared/proj
 import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { deliveredKey, sentKey, wordOf } from "./message-keys.ts";
-import { type Sliced, scanInSlices } from "./sliced-scan.ts";
+import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
 const sentTo = offsetOf("messageSent", "to");
 const sentSequence = offsetOf("messageSent", "sequence");
@@ -81,37 +81,37 @@ class ConeSideScan {
 	}
 
 	/** Counts one scanned event. Returns false when the scan should stop. */
-	goesOn(): boolean {
+	shouldContinue(): boolean {
 		if (++this.#scanned > scanEventsMax) this.truncated = true;
-		else if (this.truncated && (++this.#scannedAfterTruncation > afterTruncationEventsMax || this.#cone.isWhole(this.#name))) return false;
+		else if (this.truncated && (++this.#scannedAfterTruncation > afterTruncationEventsMax || this.#cone.isSaturated(this.#name))) return false;
 		return this.#scanned <= scanEventsMax;
 	}
 
-	take(event: StoredEvent): void {
+	addEvent(event: StoredEvent): void {
 		if (this.indexes.length < this.#limit) this.indexes.push(event.index);
 		else this.truncated = true;
 	}
 
 	/** Adds a node that has an event in the cone. Its other events on this side are then in the cone too. */
-	join(node: number): void {
+	addNode(node: number): void {
 		this.nodes.add(node);
-		this.#cone.node(node, this.#name);
+		this.#cone.addNode(node, this.#name);
 	}
 
 	/** Adds the link that the event changed, if any. */
-	changed(event: StoredEvent): void {
+	addChangedLink(event: StoredEvent): void {
 		const offset = linkOffsets.get(kindOf(event));
-		if (offset !== undefined) this.#cone.link(wordOf(event, offset), this.#name);
+		if (offset !== undefined) this.#cone.addLink(wordOf(event, offset), this.#name);
 	}
 
-	crossed(event: StoredEvent, from: number, { to, via }: TrackedMessage): void {
-		this.#cone.crossed({ from, to, via }, this.#name);
-		if (kindOf(event) === idOf.messageSent) this.carried(event);
+	addRoute(event: StoredEvent, from: number, { to, via }: TrackedMessage): void {
+		this.#cone.addRoute({ from, to, via }, this.#name);
+		if (kindOf(event) === idOf.messageSent) this.addMessage(event);
 	}
 
 	/** Adds the message of a send event to this side. */
-	carried(event: StoredEvent): void {
-		this.#cone.message({ from: nodeOf(event), sequence: wordOf(event, sentSequence), side: this.#name });
+	addMessage(event: StoredEvent): void {
+		this.#cone.addMessage({ from: nodeOf(event), sequence: wordOf(event, sentSequence), side: this.#name });
 	}
 }
 
@@ -125,7 +125,7 @@ function isCommandEffect(event: StoredEvent): boolean {
 	return controlKinds.has(kindOf(event)) && !commandKinds.has(kindOf(event));
 }
 
-async function scanPast(context: Sliced, origin: StoredEvent, side: ConeSideScan): Promise<void> {
+async function scanPast(context: ScanContext, origin: StoredEvent, side: ConeSideScan): Promise<void> {
 	/** Time of the fault whose command the backward scan will reach next; -1 if none. */
 	let commandUs = controlKinds.has(kindOf(origin)) && !commandKinds.has(kindOf(origin)) ? atUsOf(origin) : -1;
 	const trackMessage = (event: StoredEvent): void => {
@@ -136,7 +136,7 @@ async function scanPast(context: Sliced, origin: StoredEvent, side: ConeSideScan
 	else if (nodeOf(origin) >= 0) side.nodes.add(nodeOf(origin));
 	trackMessage(origin);
 	const visit = (event: StoredEvent): boolean => {
-		if (!side.goesOn()) return true;
+		if (!side.shouldContinue()) return true;
 		const kind = kindOf(event);
 		const key = networkMessageKey(event);
 		if (key !== null) {
@@ -144,76 +144,76 @@ async function scanPast(context: Sliced, origin: StoredEvent, side: ConeSideScan
 			if (message === undefined || kind === idOf.messageDropped) return false;
 			if (kind === idOf.messageForwarded && (message.copy === null || message.copy === wordOf(event, forwardedCopy)))
 				message.via.unshift(wordOf(event, forwardedVertex));
-			side.take(event);
+			side.addEvent(event);
 			return false;
 		}
 		if (commandKinds.has(kind)) {
-			if (atUsOf(event) === commandUs && kind === idOf.commandApplied) side.take(event);
+			if (atUsOf(event) === commandUs && kind === idOf.commandApplied) side.addEvent(event);
 			commandUs = -1;
 			return false;
 		}
 		const message = kind === idOf.messageSent ? side.messages.get(sentKey(event)) : undefined;
 		if (message === undefined && !side.nodes.has(nodeOf(event))) return false;
-		if (message !== undefined) side.crossed(event, nodeOf(event), message);
-		side.join(nodeOf(event));
+		if (message !== undefined) side.addRoute(event, nodeOf(event), message);
+		side.addNode(nodeOf(event));
 		trackMessage(event);
 		if (controlKinds.has(kind)) commandUs = atUsOf(event);
-		side.take(event);
+		side.addEvent(event);
 		return false;
 	};
 	await scanInSlices(context, { toIndex: origin.index - 1, isBackwards: true }, visit);
 }
 
-async function scanFuture(context: Sliced, origin: StoredEvent, side: ConeSideScan): Promise<void> {
+async function scanFuture(context: ScanContext, origin: StoredEvent, side: ConeSideScan): Promise<void> {
 	/** Time of the origin command while its effects are being scanned; otherwise -1. */
 	let commandUs = kindOf(origin) === idOf.commandApplied ? atUsOf(origin) : -1;
 	const trackMessage = (event: StoredEvent): void => {
 		if (kindOf(event) !== idOf.messageSent) return;
 		side.messages.set(sentKey(event), { copy: null, to: wordOf(event, sentTo), via: [] });
-		side.carried(event);
+		side.addMessage(event);
 	};
 	const originKey = networkMessageKey(origin);
 	if (originKey === null && nodeOf(origin) >= 0) side.nodes.add(nodeOf(origin));
 	else if (originKey !== null && kindOf(origin) !== idOf.messageDropped) side.messages.set(originKey, { copy: null, to: -1, via: initialRoute(origin) });
 	trackMessage(origin);
 	const visit = (event: StoredEvent): boolean => {
-		if (!side.goesOn()) return true;
+		if (!side.shouldContinue()) return true;
 		const kind = kindOf(event);
 		if (commandUs >= 0 && (atUsOf(event) !== commandUs || !isCommandEffect(event))) commandUs = -1;
 		const key = networkMessageKey(event);
 		if (key !== null) {
 			const message = side.messages.get(key);
-			if (commandUs >= 0) side.take(event);
+			if (commandUs >= 0) side.addEvent(event);
 			if (message === undefined || commandUs >= 0) return false;
 			if (kind === idOf.messageForwarded) message.via.push(wordOf(event, forwardedVertex));
-			side.take(event);
+			side.addEvent(event);
 			return false;
 		}
-		if (commandUs >= 0) side.changed(event);
+		if (commandUs >= 0) side.addChangedLink(event);
 		const message = kind === idOf.messageDelivered ? side.messages.get(deliveredKey(event)) : undefined;
 		if (message === undefined && commandUs < 0 && (nodeOf(event) < 0 || !side.nodes.has(nodeOf(event)))) return false;
-		if (message !== undefined) side.crossed(event, wordOf(event, deliveredFrom), { ...message, to: nodeOf(event) });
-		if (nodeOf(event) >= 0) side.join(nodeOf(event));
+		if (message !== undefined) side.addRoute(event, wordOf(event, deliveredFrom), { ...message, to: nodeOf(event) });
+		if (nodeOf(event) >= 0) side.addNode(nodeOf(event));
 		trackMessage(event);
-		side.take(event);
+		side.addEvent(event);
 		return false;
 	};
 	await scanInSlices(context, { fromIndex: origin.index + 1 }, visit);
 }
 
 /** @param limit maximum number of events per side; the scan for nodes and links goes a little further */
-export async function causalityOf(context: Sliced, index: number, limit: number): Promise<CallReply<"log.causality">> {
+export async function causalityOf(context: ScanContext, index: number, limit: number): Promise<CallReply<"log.causality">> {
 	const log = context.log();
 	const cone = new ConeBuilder(log.session.plan, { messagesMax: limit });
 	const past = new ConeSideScan(cone, "past", limit);
 	const future = new ConeSideScan(cone, "future", limit);
 	const origin = eventAt(log, index);
 	if (origin !== undefined) {
-		if (networkMessageKey(origin) === null) cone.node(nodeOf(origin), "both");
+		if (networkMessageKey(origin) === null) cone.addNode(nodeOf(origin), "both");
 		const link = linkOffsets.get(kindOf(origin));
-		if (link !== undefined) cone.link(wordOf(origin, link), "both");
+		if (link !== undefined) cone.addLink(wordOf(origin, link), "both");
 		await scanPast(context, origin, past);
 		await scanFuture(context, origin, future);
 	}
-	return { past: past.indexes, future: future.indexes, truncated: past.truncated || future.truncated, ...cone.told() };
+	return { past: past.indexes, future: future.indexes, truncated: past.truncated || future.truncated, ...cone.build() };
 }

@@ -1,13 +1,13 @@
 /** Evaluates expressions per time period of a log, for charts. Runs on the reader thread. */
 import { ValueFold } from "../../core/checks/value-fold.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import { type ParsedValue, readValueExpression } from "../../shared/check/value-expression.ts";
+import { type ParsedValue, parseValueExpression } from "../../shared/check/value-expression.ts";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { GrammarError } from "../../shared/scanner.ts";
 import { atUsOf, kindOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
-import { type Sliced, scanInSlices } from "./sliced-scan.ts";
+import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
 type Parsed<Result> = { readonly value: Result; readonly problem: "" } | { readonly value: null; readonly problem: string };
 
@@ -61,14 +61,14 @@ function fitToPeriod(subject: ParsedValue["subject"], periodUs: number): ParsedV
 }
 
 function curveOf(expression: string, inputs: { readonly plan: Plan; readonly registry: ServiceRegistry }): Curve {
-	const value = readValueExpression(expression, inputs.plan);
+	const value = parseValueExpression(expression, inputs.plan);
 	if (value.when.from.kind !== "at" || value.when.from.us !== 0 || value.when.to.kind !== "end")
 		throw new GrammarError("check-invalid", "a chart shows every time; leave out after, before and between", 0, "");
 	return new Curve(value, inputs);
 }
 
 export async function chartOf(
-	context: Sliced,
+	context: ScanContext,
 	{ fromUs, toUs, points, expressions }: ChartRequest,
 	inputs: { readonly plan: Plan; readonly registry: ServiceRegistry; readonly reachUs: number },
 ): Promise<CallReply<"log.chart">> {

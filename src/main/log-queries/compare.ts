@@ -14,21 +14,21 @@ function isSame(a: StoredEvent, b: StoredEvent): boolean {
 }
 
 /** The two logs of a sliced comparison. */
-export interface Pair {
+export interface ComparisonContext {
 	/** The current logs. Invalid after `yieldControl`. */
 	logs(): readonly [here: OpenLog, there: OpenLog];
 	readonly sliceEvents: number;
 	/** @throws QuorateError `cancelled` */
-	rest(): Promise<void>;
+	yieldControl(): Promise<void>;
 }
 
 /** Cost of comparing one block, in events. */
 const blockCostEvents = 256;
 
 /** Compares block digests and returns the first event index of the first differing block. */
-async function firstDifferingBlock({ logs, sliceEvents, rest }: Pair, eventCount: number): Promise<number> {
+async function firstDifferingBlock({ logs, sliceEvents, yieldControl }: ComparisonContext, eventCount: number): Promise<number> {
 	const sliceBlocks = Math.max(1, Math.floor(sliceEvents / blockCostEvents));
-	for (let sameEvents = 0; ; await rest()) {
+	for (let sameEvents = 0; ; await yieldControl()) {
 		const [here, there] = logs();
 		if (here.session.header.digestHeader !== there.session.header.digestHeader) return 0;
 		const others = there.session.blocks({ branch: there.branch, fromIndex: sameEvents });
@@ -44,7 +44,7 @@ async function firstDifferingBlock({ logs, sliceEvents, rest }: Pair, eventCount
 }
 
 /** Compares the events that both logs had at the start of the call. */
-export async function compareLogs(context: Pair): Promise<CallReply<"log.compare">> {
+export async function compareLogs(context: ComparisonContext): Promise<CallReply<"log.compare">> {
 	const [hereCount, thereCount] = context.logs().map(({ eventCount }) => eventCount) as [number, number];
 	const summarise = (event: StoredEvent | undefined, log: OpenLog): { index: number; atUs: number; text: string } | null =>
 		event === undefined ? null : { index: event.index, atUs: atUsOf(event), text: textOf(event, log.session.plan).slice(0, 1_000) };
@@ -68,6 +68,6 @@ export async function compareLogs(context: Pair): Promise<CallReply<"log.compare
 			const extra = others.next();
 			return { sameEvents, here: null, there: summarise(extra.done === true ? undefined : extra.value, there) };
 		}
-		await context.rest();
+		await context.yieldControl();
 	}
 }

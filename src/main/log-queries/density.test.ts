@@ -13,7 +13,7 @@ function slowCommands(count: number): readonly string[] {
 function queryDensity(log: MemoryLog, { fromUs, toUs }: { readonly fromUs: number; readonly toUs: number }): CallReply<"log.density"> {
 	const index = new DensityIndex(log.kernel.plan);
 	while (!index.advance(log.open(), 4_096));
-	return index.answer(log.open(), { fromUs, toUs, buckets: 1, nodes: null });
+	return index.query(log.open(), { fromUs, toUs, buckets: 1, nodes: null });
 }
 
 /** Indices of the control events in a time range, read directly from the log. */

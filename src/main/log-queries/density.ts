@@ -92,7 +92,7 @@ export class DensityIndex {
 		this.#baseUs *= 2;
 	}
 
-	answer(log: OpenLog, { fromUs, toUs, buckets, nodes }: DensityRange): CallReply<"log.density"> {
+	query(log: OpenLog, { fromUs, toUs, buckets, nodes }: DensityRange): CallReply<"log.density"> {
 		const lanes = (nodes ?? log.session.plan.nodes.map((_, node) => node)).filter((node) => node < this.#nodeCount);
 		const bucketUs = Math.max(1, toUs - fromUs + 1) / buckets;
 		const counts = new Uint32Array(lanes.length * buckets);

@@ -1,24 +1,24 @@
 /** Exports a log to a file and reports progress. Runs on a reader thread. */
 import { QuorateError } from "../../shared/errors.ts";
-import { isMistake, parseSearch, type SearchQuery } from "../../shared/search-query.ts";
+import { isSearchError, parseSearch, type SearchQuery } from "../../shared/search-query.ts";
 import { writeFileAtomically } from "../export/atomic-file.ts";
 import { type DrawingOptions, exportSession } from "../export/export.ts";
-import { countingSource } from "../export/progress-source.ts";
+import { progressSource } from "../export/progress-source.ts";
 import type { ExportFilter } from "../export/source.ts";
 import type { OpenLog } from "../session-store/log-location.ts";
-import type { Asked, Progress } from "./reader-protocol.ts";
+import type { ProgressListener, QueryParams } from "./reader-protocol.ts";
 
 function searchOf(line: string | null, log: OpenLog): SearchQuery | undefined {
 	if (line === null || line.trim() === "") return undefined;
 	const search = parseSearch(line, log.session.plan);
-	if (isMistake(search)) throw new QuorateError("usage", `Error in the search: ${search.said}`);
+	if (isSearchError(search)) throw new QuorateError("usage", `Error in the search: ${search.message}`);
 	return search;
 }
 
 /** @throws QuorateError `usage` for an invalid search; other codes for an unreadable log or a full disk */
 export async function exportLog(
 	log: OpenLog,
-	{ request, target, tell }: { readonly request: Asked<"export">["request"]; readonly target: string; readonly tell: Progress },
+	{ request, target, onProgress }: { readonly request: QueryParams<"export">["request"]; readonly target: string; readonly onProgress: ProgressListener },
 ): Promise<{ readonly bytes: number }> {
 	const { format, fromUs, toUs, kinds, nodes, drawing } = request;
 	const search = searchOf(request.search, log);
@@ -37,10 +37,10 @@ export async function exportLog(
 					theme: drawing.theme,
 					by: drawing.by,
 					...(drawing.atUs === null ? {} : { atUs: drawing.atUs }),
-					places: new Map(drawing.places.map(({ vertex, x, y }) => [vertex, { x, y }])),
+					positions: new Map(drawing.places.map(({ vertex, x, y }) => [vertex, { x, y }])),
 				};
-	const source = countingSource({ ...log, format, tell });
+	const source = progressSource({ ...log, format, onProgress });
 	const bytes = await writeFileAtomically(target, (sink) => exportSession(source, format, sink, { filter, drawing: drawingOptions }), { mode: 0o600 });
-	tell(log.eventCount, log.eventCount);
+	onProgress(log.eventCount, log.eventCount);
 	return { bytes };
 }

@@ -4,8 +4,8 @@ import type { CallReply } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
-import { compile, guideOfSame, type LabText, readCatalogue, readLab, readLabFile, withoutFile } from "../run/lab-catalog.ts";
-import { clusterOf } from "./cluster-picture.ts";
+import { compile, guideOfIdenticalLab, type LabText, readCatalogue, readLab, readLabFile, stripFileName } from "../run/lab-catalog.ts";
+import { clusterThumbnailOf } from "./cluster-thumbnail.ts";
 
 const invalidShownMax = 100;
 const problemCharsMax = 4_000;
@@ -22,14 +22,14 @@ export function listLabs(registry: ServiceRegistry, { folder, summaries = new Fi
 	const summaryOf = (lab: LabText, id: string) => {
 		const { plan, description } = compile(lab, registry, {});
 		const { title, shows, durationUs, topic, place } = description;
-		return { id, title, shows, durationUs, topic, place, cluster: clusterOf(plan) };
+		return { id, title, shows, durationUs, topic, place, cluster: clusterThumbnailOf(plan) };
 	};
-	const { labs, invalid } = readCatalogue((lab, id) => summaries.of({ kind: "lab", id, text: lab.text }, () => summaryOf(lab, id)), folder);
+	const { labs, invalid } = readCatalogue((lab, id) => summaries.getOrCompute({ kind: "lab", id, text: lab.text }, () => summaryOf(lab, id)), folder);
 	return { labs: [...labs], invalid: invalid.slice(0, invalidShownMax).map(({ file, problem }) => ({ file, problem: problem.slice(0, problemCharsMax) })) };
 }
 
 /** A lab as stored in a session. */
-export interface KeptLab {
+export interface StoredLab {
 	readonly text: string;
 	/** Empty in older sessions, which store no guide. */
 	readonly guide: string;
@@ -39,31 +39,34 @@ export interface KeptLab {
  * @param lab a lab id validated by the contract, never a path
  * @param stored the lab of a session, described instead of the built-in one
  */
-export function describeLabFully({ lab, kept }: { readonly lab: string; readonly kept?: KeptLab | undefined }, folder?: string): CallReply<"labs.describe"> {
-	if (kept === undefined) {
+export function describeLabFully(
+	{ lab, stored }: { readonly lab: string; readonly stored?: StoredLab | undefined },
+	folder?: string,
+): CallReply<"labs.describe"> {
+	if (stored === undefined) {
 		const { text, fileName, guide } = readLab(lab, folder);
 		return { lab: { ...describeLab(text, fileName), id: lab }, guide, guideFrom: "lab", text };
 	}
-	const { text, guide } = kept;
-	const builtInGuide = guide === "" ? guideOfSame(lab, text, folder) : "";
+	const { text, guide } = stored;
+	const builtInGuide = guide === "" ? guideOfIdenticalLab(lab, text, folder) : "";
 	return { lab: describeLab(text), guide: guide || builtInGuide, guideFrom: builtInGuide === "" ? "lab" : "program", text };
 }
 
 /** Result of reading a user's lab file. `stored` and `lab` are null if the file has errors. */
-export interface ReadOwnLab {
-	readonly kept: KeptLab | null;
+export interface UserLabResult {
+	readonly stored: StoredLab | null;
 	readonly lab: { readonly id: string; readonly title: string } | null;
 	readonly problem: string;
 }
 
 /** Reads and compiles a user's lab file without running it. @param fileName used in error messages */
-export function readOwnLab({ path, fileName }: { readonly path: string; readonly fileName: string }, registry: ServiceRegistry): ReadOwnLab {
+export function readUserLab({ path, fileName }: { readonly path: string; readonly fileName: string }, registry: ServiceRegistry): UserLabResult {
 	try {
 		const lab = readLabFile(path, fileName);
 		const { id, title } = compile(lab, registry, {}).description;
-		return { kept: { text: lab.text, guide: lab.guide }, lab: { id, title }, problem: "" };
+		return { stored: { text: lab.text, guide: lab.guide }, lab: { id, title }, problem: "" };
 	} catch (error) {
 		if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-		return { kept: null, lab: null, problem: withoutFile(error.message, fileName).slice(0, problemCharsMax) };
+		return { stored: null, lab: null, problem: stripFileName(error.message, fileName).slice(0, problemCharsMax) };
 	}
 }

@@ -11,7 +11,7 @@ import { newSession, prepareLab } from "../run/options.ts";
 import type { LogLocation } from "../session-store/log-location.ts";
 import { Session } from "../session-store/reader.ts";
 import { LogReader } from "./log-reader.ts";
-import type { Answer, Asked, Pace, QuestionName } from "./reader-protocol.ts";
+import type { QueryHooks, QueryName, QueryParams, QueryResult } from "./reader-protocol.ts";
 
 let folder = "";
 let place: LogLocation;
@@ -42,29 +42,29 @@ const range = { fromUs: 0, toUs: 2_000_000 };
 const page = { fromIndex: 0, toIndex: null, fromUs: null, toUs: null, kinds: null, nodes: null, text: null, limit: 10, backwards: false };
 const noProgress = (): never => expect.unreachable("unexpected progress report");
 const noYield = (): Promise<void> => Promise.reject(new Error("unexpected yield"));
-const unslicedHooks: Pace = { tell: noProgress, rest: noYield };
+const unslicedHooks: QueryHooks = { onProgress: noProgress, yieldControl: noYield };
 
 /** Queries a reader that reads the whole log in one slice. */
-const queryUnsliced = <Name extends QuestionName>(query: Name, params: Asked<Name>): Promise<Answer<Name>> =>
-	new LogReader({ registry, sliceEvents: 1_000_000 }).answer(query, params, unslicedHooks);
+const queryUnsliced = <Name extends QueryName>(query: Name, params: QueryParams<Name>): Promise<QueryResult<Name>> =>
+	new LogReader({ registry, sliceEvents: 1_000_000 }).handle(query, params, unslicedHooks);
 
 test("a first read is sliced, lets other queries interleave, and matches an unsliced read", async () => {
 	const progress: (readonly [done: number, total: number])[] = [];
 	let yields = 0;
 	const reader = new LogReader({ registry, sliceEvents: 1_000 });
-	const rest = async (): Promise<void> => {
+	const yieldControl = async (): Promise<void> => {
 		yields++;
-		expect(await reader.answer("log.events", { place, request: page }, unslicedHooks)).toMatchObject({ nextIndex: 10 });
+		expect(await reader.handle("log.events", { place, request: page }, unslicedHooks)).toMatchObject({ nextIndex: 10 });
 	};
 	const request = { ...range, buckets: 50, nodes: null };
-	const sliced = await reader.answer("log.density", { place, request }, { tell: (done, total) => void progress.push([done, total]), rest });
+	const sliced = await reader.handle("log.density", { place, request }, { onProgress: (done, total) => void progress.push([done, total]), yieldControl });
 	expect(eventCount).toBeGreaterThan(3_000);
 	const slices = Math.ceil(eventCount / 1_000);
 	expect(progress).toEqual(Array.from({ length: slices }, (_, slice) => [Math.min(eventCount, (slice + 1) * 1_000), eventCount]));
 	expect(yields).toBe(progress.length - 1);
 	expect(sliced).toEqual(await queryUnsliced("log.density", { place, request }));
 	// The index is cached, so a second query does not yield.
-	await reader.answer("log.density", { place, request }, unslicedHooks);
+	await reader.handle("log.density", { place, request }, unslicedHooks);
 });
 
 /** Every query whose first scan may cover the whole log. */
@@ -83,7 +83,7 @@ const scans = {
 } as const;
 type ScanQuery = keyof typeof scans;
 const queries = Object.keys(scans) as ScanQuery[];
-const paramsOf = (query: ScanQuery): Asked<ScanQuery> => ({ place, request: scans[query] }) as unknown as Asked<ScanQuery>;
+const paramsOf = (query: ScanQuery): QueryParams<ScanQuery> => ({ place, request: scans[query] }) as unknown as QueryParams<ScanQuery>;
 
 describe.each(queries)("%s", (query) => {
 	test("gives the unsliced result, even if the file is closed between slices", async () => {
@@ -91,12 +91,12 @@ describe.each(queries)("%s", (query) => {
 		for (const isClosed of [false, true]) {
 			const reader = new LogReader({ registry, sliceEvents });
 			let yields = 0;
-			const rest = async (): Promise<void> => {
+			const yieldControl = async (): Promise<void> => {
 				yields++;
 				// Closes the file and drops its cached indexes.
-				if (isClosed) await reader.answer("forget", { path: place.path }, unslicedHooks);
+				if (isClosed) await reader.handle("forget", { path: place.path }, unslicedHooks);
 			};
-			const sliced = await reader.answer(query, paramsOf(query), { tell: () => {}, rest });
+			const sliced = await reader.handle(query, paramsOf(query), { onProgress: () => {}, yieldControl });
 			expect(sliced).toEqual(await queryUnsliced(query, paramsOf(query)));
 			expect([yields >= Math.floor(eventCount / sliceEvents) - 1, yields <= Math.ceil(eventCount / sliceEvents)]).toEqual([true, true]);
 		}
@@ -106,8 +106,8 @@ describe.each(queries)("%s", (query) => {
 		const reader = new LogReader({ registry, sliceEvents: 500 });
 		const read = vi.spyOn(Session.prototype, "events");
 		let yields = 0;
-		const rest = (): Promise<void> => (++yields < 2 ? Promise.resolve() : Promise.reject(new QuorateError("cancelled", "Cancelled")));
-		await expect(reader.answer(query, paramsOf(query), { tell: () => {}, rest })).rejects.toMatchObject({ code: "cancelled" });
+		const yieldControl = (): Promise<void> => (++yields < 2 ? Promise.resolve() : Promise.reject(new QuorateError("cancelled", "Cancelled")));
+		await expect(reader.handle(query, paramsOf(query), { onProgress: () => {}, yieldControl })).rejects.toMatchObject({ code: "cancelled" });
 		// One read per slice, or per block when scanning backwards, plus the lookup of the first or last event.
 		expect(read.mock.calls.length).toBeLessThanOrEqual(5);
 		expect(yields).toBe(2);
@@ -118,16 +118,16 @@ describe.each(queries)("%s", (query) => {
 test("concurrent queries for different times each get their own result", async () => {
 	const reader = new LogReader({ registry, sliceEvents: 400 });
 	const timesUs = [1_900_000, 400_000, 1_200_000, 1_999_999];
-	const rest = (): Promise<void> => new Promise(setImmediate);
-	const results = await Promise.all(timesUs.map((atUs) => reader.answer("log.view", { place, request: { atUs } }, { tell: () => {}, rest })));
+	const yieldControl = (): Promise<void> => new Promise(setImmediate);
+	const results = await Promise.all(timesUs.map((atUs) => reader.handle("log.view", { place, request: { atUs } }, { onProgress: () => {}, yieldControl })));
 	for (const [i, atUs] of timesUs.entries()) expect(results[i]).toEqual(await queryUnsliced("log.view", { place, request: { atUs } }));
 });
 
 test("a backward page is the same when sliced", async () => {
 	const request = { ...page, fromIndex: null, backwards: true, text: "web-3", limit: 50 };
 	let yields = 0;
-	const rest = async (): Promise<void> => void yields++;
-	const sliced = await new LogReader({ registry, sliceEvents: 800 }).answer("log.events", { place, request }, { tell: () => {}, rest });
+	const yieldControl = async (): Promise<void> => void yields++;
+	const sliced = await new LogReader({ registry, sliceEvents: 800 }).handle("log.events", { place, request }, { onProgress: () => {}, yieldControl });
 	expect(sliced).toEqual(await queryUnsliced("log.events", { place, request }));
 	// Text search costs more per event, so its slices are shorter.
 	expect(yields).toBeGreaterThan(2);
@@ -141,8 +141,8 @@ describe("log comparison", () => {
 			const otherCount = record(other, command === null ? [] : [command]);
 			const params = { place, other: { ...place, path: other, committedEvents: otherCount } };
 			let yields = 0;
-			const rest = async (): Promise<void> => void yields++;
-			const sliced = await new LogReader({ registry, sliceEvents: 256 }).answer("log.compare", params, { tell: noProgress, rest });
+			const yieldControl = async (): Promise<void> => void yields++;
+			const sliced = await new LogReader({ registry, sliceEvents: 256 }).handle("log.compare", params, { onProgress: noProgress, yieldControl });
 			expect(sliced).toEqual(await queryUnsliced("log.compare", params));
 			expect(sliced.here === null).toBe(command === null);
 			// One block per slice.
@@ -151,10 +151,10 @@ describe("log comparison", () => {
 	});
 
 	test("stops when cancelled", async () => {
-		const rest = (): Promise<void> => Promise.reject(new QuorateError("cancelled", "Cancelled"));
+		const yieldControl = (): Promise<void> => Promise.reject(new QuorateError("cancelled", "Cancelled"));
 		const blocks = vi.spyOn(Session.prototype, "blocks");
 		await expect(
-			new LogReader({ registry, sliceEvents: 256 }).answer("log.compare", { place, other: place }, { tell: noProgress, rest }),
+			new LogReader({ registry, sliceEvents: 256 }).handle("log.compare", { place, other: place }, { onProgress: noProgress, yieldControl }),
 		).rejects.toMatchObject({
 			code: "cancelled",
 		});

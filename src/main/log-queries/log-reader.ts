@@ -14,14 +14,14 @@ import { exportLessons } from "../lesson-export/export-lessons.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
 import { givenCommands } from "../run/given-commands.ts";
 import { listLessons, readLesson } from "../run/lesson-catalog.ts";
-import { plainTask, prepareLab } from "../run/options.ts";
+import { defaultTask, prepareLab } from "../run/options.ts";
+import { recoverOverrides } from "../run/recover-overrides.ts";
 import { prepareFork, requireReproducible } from "../run/session-fork.ts";
 import { prepareRerun } from "../run/session-rerun.ts";
-import { setupOf } from "../run/setup-of.ts";
 import { copySession } from "../session-store/copy.ts";
 import type { LogLocation, OpenLog } from "../session-store/log-location.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
-import { settleSession } from "../session-store/settle.ts";
+import { recoverSession } from "../session-store/recover-session.ts";
 import { SessionWriter } from "../session-store/writer.ts";
 import type { RunTask } from "../simulation/cluster-protocol.ts";
 import { runCouplingBenchmark } from "../threads/coupling/coupling-benchmark.ts";
@@ -29,14 +29,14 @@ import { causalityOf, eventAt } from "./causality.ts";
 import { chartOf } from "./chart.ts";
 import { compareLogs } from "./compare.ts";
 import { exportLog } from "./export-job.ts";
-import { type InstantViews, lastUs } from "./instants.ts";
-import { describeLabFully, listLabs, readOwnLab } from "./labs.ts";
+import { describeLabFully, listLabs, readUserLab } from "./labs.ts";
 import { messagesWithin } from "./messages.ts";
 import { neighboursOf } from "./neighbours.ts";
 import { OpenLogs } from "./open-logs.ts";
-import { eventPage, pageOfOne } from "./pages.ts";
-import type { Answer, Asked, Pace, QuestionName } from "./reader-protocol.ts";
-import { type Sliced, scanInSlices } from "./sliced-scan.ts";
+import { eventPage, singleEventPage } from "./pages.ts";
+import type { QueryHooks, QueryName, QueryParams, QueryResult } from "./reader-protocol.ts";
+import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
+import { lastEventUs, type StateIndex } from "./state-index.ts";
 import { describeSession, summaryOf } from "./summaries.ts";
 import { SpanFold, TraceFold } from "./traces.ts";
 import { verifySession } from "./verify-job.ts";
@@ -55,7 +55,7 @@ export class LogReader {
 	readonly #logs: OpenLogs;
 	readonly #registry: ServiceRegistry;
 	readonly #sliceEvents: number;
-	readonly #summaries = FileSummaries.ofBuild();
+	readonly #summaries = FileSummaries.fromBuild();
 
 	constructor({ registry, sliceEvents: slice = sliceEvents }: LogReaderDependencies) {
 		this.#registry = registry;
@@ -64,34 +64,34 @@ export class LogReader {
 	}
 
 	/** @throws QuorateError */
-	async answer<Name extends QuestionName>(query: Name, params: Asked<Name>, hooks: Pace): Promise<Answer<Name>> {
-		const handler = (this.#handlers as { readonly [query: string]: (params: never, hooks: Pace) => unknown })[query];
+	async handle<Name extends QueryName>(query: Name, params: QueryParams<Name>, hooks: QueryHooks): Promise<QueryResult<Name>> {
+		const handler = (this.#handlers as { readonly [query: string]: (params: never, hooks: QueryHooks) => unknown })[query];
 		if (handler === undefined) throw new QuorateError("internal", `Unknown request: ${query}`);
-		return (await handler(params as never, hooks)) as Answer<Name>;
+		return (await handler(params as never, hooks)) as QueryResult<Name>;
 	}
 
-	readonly #handlers: { readonly [Name in QuestionName]: (params: Asked<Name>, hooks: Pace) => Answer<Name> | Promise<Answer<Name>> } = {
+	readonly #handlers: { readonly [Name in QueryName]: (params: QueryParams<Name>, hooks: QueryHooks) => QueryResult<Name> | Promise<QueryResult<Name>> } = {
 		"log.events": ({ place, request }, hooks) => eventPage(this.#scanContext(place, hooks), request),
 		"log.event": ({ place, request: { index } }) => {
 			const log = this.#logs.open(place);
 			const event = eventAt(log, index);
-			return { page: pageOfOne(event, log.eventCount), neighbours: event === undefined ? [] : neighboursOf(log, event) };
+			return { page: singleEventPage(event, log.eventCount), neighbours: event === undefined ? [] : neighboursOf(log, event) };
 		},
 		"log.causality": ({ place, request: { index, limit } }, hooks) => causalityOf(this.#scanContext(place, hooks), index, limit),
-		"log.density": async ({ place, request }, { tell, rest }) => {
+		"log.density": async ({ place, request }, { onProgress, yieldControl }) => {
 			requireOrder(request);
 			let log = this.#logs.open(place);
 			requireSize(request.buckets * (request.nodes?.length ?? log.session.plan.nodes.length) * 4);
 			const { density } = this.#logs.learnt(place, log);
 			const isLong = log.eventCount - density.eventCount > this.#sliceEvents;
 			while (!density.advance(log, this.#sliceEvents)) {
-				tell(density.eventCount, log.eventCount);
-				await rest();
+				onProgress(density.eventCount, log.eventCount);
+				await yieldControl();
 				// An interleaved query may have reopened the file.
 				log = this.#logs.open(place);
 			}
-			if (isLong) tell(log.eventCount, log.eventCount);
-			return density.answer(log, request);
+			if (isLong) onProgress(log.eventCount, log.eventCount);
+			return density.query(log, request);
 		},
 		"log.messages": ({ place, request }, hooks) => {
 			requireOrder(request);
@@ -102,19 +102,19 @@ export class LogReader {
 			return instants.at(log, atUs);
 		},
 		"log.board": async ({ place, request }, hooks) => {
-			const { log, instants } = await this.#advanceIndex(place, request.atUs ?? lastUs(this.#logs.open(place)), hooks);
-			return instants.board(log, request);
+			const { log, instants } = await this.#advanceIndex(place, request.atUs ?? lastEventUs(this.#logs.open(place)), hooks);
+			return instants.factsAt(log, request);
 		},
 		"log.traces": async ({ place, request }, hooks) => {
 			requireOrder(request);
 			const fold = new TraceFold(request);
-			await scanInSlices(this.#scanContext(place, hooks), { fromUs: request.fromUs }, (event) => fold.take(event));
-			return fold.answer();
+			await scanInSlices(this.#scanContext(place, hooks), { fromUs: request.fromUs }, (event) => fold.apply(event));
+			return fold.result();
 		},
 		"log.spans": async ({ place, request }, hooks) => {
 			const fold = new SpanFold(request);
-			await scanInSlices(this.#scanContext(place, hooks), {}, (event) => fold.take(event));
-			return fold.answer();
+			await scanInSlices(this.#scanContext(place, hooks), {}, (event) => fold.apply(event));
+			return fold.result();
 		},
 		"log.xray": ({ place, request }, hooks) => xrayOf(this.#scanContext(place, hooks), request),
 		"log.series": async ({ place, request }, hooks) => {
@@ -126,17 +126,17 @@ export class LogReader {
 			const fold = new SeriesFold(plan, request);
 			const { fromUs, toUs } = request;
 			await scanInSlices(this.#scanContext(place, hooks), { fromUs, toUs }, (event) => {
-				fold.take(event);
+				fold.add(event);
 				return false;
 			});
-			return fold.answer(reachUs);
+			return fold.result(reachUs);
 		},
 		"log.clocks": ({ place, request }) => {
 			requireOrder(request);
 			const log = this.#logs.open(place);
 			const nodes = (request.nodes ?? log.session.plan.nodes.map((_, node) => node)).filter((node) => node < log.session.plan.nodes.length);
 			const grid = { fromUs: request.fromUs, stepUs: (request.toUs - request.fromUs) / (request.points - 1), points: request.points };
-			const wallTimesUs = this.#logs.learnt(place, log).instants.clocks(log, nodes, grid);
+			const wallTimesUs = this.#logs.learnt(place, log).stateIndex.clocks(log, nodes, grid);
 			return { ...grid, nodes, wallUs: new Uint8Array(wallTimesUs.buffer) };
 		},
 		"log.chart": ({ place, request }, hooks) => {
@@ -144,20 +144,20 @@ export class LogReader {
 			const { session } = this.#logs.open(place);
 			return chartOf(this.#scanContext(place, hooks), request, { plan: session.plan, registry: this.#registry, reachUs: session.head(place.branch).untilUs });
 		},
-		"log.compare": ({ place, other }, { rest }) =>
-			compareLogs({ logs: () => [this.#logs.open(place), this.#logs.open(other)], sliceEvents: this.#sliceEvents, rest }),
+		"log.compare": ({ place, other }, { yieldControl }) =>
+			compareLogs({ logs: () => [this.#logs.open(place), this.#logs.open(other)], sliceEvents: this.#sliceEvents, yieldControl }),
 		labs: () => listLabs(this.#registry, { summaries: this.#summaries }),
 		lab: (params) => describeLabFully(params),
-		ownLab: (params) => readOwnLab(params, this.#registry),
+		ownLab: (params) => readUserLab(params, this.#registry),
 		lessons: ({ language }) => listLessons(language, { summaries: this.#summaries }),
 		lesson: ({ lesson, language }) => ({ lesson: readLesson(lesson, language).lesson }),
 		lessonExport: ({ lesson, language, format }) => ({ bytes: exportLessons([readLesson(lesson, language)], format) }),
 		compile: (options) => {
-			const { lab, plan, remarks } = prepareLab(options, this.#registry);
-			return { plan, labText: lab.text, guide: lab.guide, remarks };
+			const { lab, plan, warnings } = prepareLab(options, this.#registry);
+			return { plan, labText: lab.text, guide: lab.guide, warnings };
 		},
 		setup: ({ plan, labText }) => {
-			const { variant = "", parameters = {}, untilUs = null, story = [] } = setupOf(plan, labText);
+			const { variant = "", parameters = {}, untilUs = null, story = [] } = recoverOverrides(plan, labText);
 			return { variant, parameters: { ...parameters }, untilUs, story: [...story] };
 		},
 		open: ({ place }) => {
@@ -196,7 +196,7 @@ export class LogReader {
 				writer.close();
 			}
 		},
-		prepareFork: ({ wishes }) => prepareFork(wishes),
+		prepareFork: ({ options }) => prepareFork(options),
 		prepareRerun: ({ path, branch }) => prepareRerun(path, branch),
 		prepareContinue: (params) => prepareContinue(params),
 		questions: ({ lessons }) => questionsToAssign(lessons),
@@ -210,7 +210,7 @@ export class LogReader {
 		},
 		settle: ({ path }) => {
 			this.#logs.forget(path);
-			settleSession(path);
+			recoverSession(path);
 			return null;
 		},
 		copy: async ({ path, target }) => {
@@ -221,24 +221,24 @@ export class LogReader {
 			openSession(path, { damaged: "prefix", depth: "full" }).close();
 			return null;
 		},
-		verify: ({ path, branch }, { tell }) => verifySession(path, { branch, registry: this.#registry, tell }),
-		coupling: (_, { tell }) => runCouplingBenchmark({ onProgress: tell }),
-		export: ({ place, request, target }, { tell }) => exportLog(this.#logs.open(place), { request, target, tell }),
+		verify: ({ path, branch }, { onProgress }) => verifySession(path, { branch, registry: this.#registry, onProgress }),
+		coupling: (_, { onProgress }) => runCouplingBenchmark({ onProgress }),
+		export: ({ place, request, target }, { onProgress }) => exportLog(this.#logs.open(place), { request, target, onProgress }),
 	};
 
-	#scanContext(place: LogLocation, { rest }: Pace): Sliced {
-		return { log: () => this.#logs.open(place), sliceEvents: this.#sliceEvents, rest };
+	#scanContext(place: LogLocation, { yieldControl }: QueryHooks): ScanContext {
+		return { log: () => this.#logs.open(place), sliceEvents: this.#sliceEvents, yieldControl };
 	}
 
 	/** Advances the state index to `atUs`, in slices. */
-	async #advanceIndex(place: LogLocation, atUs: number, { rest }: Pace): Promise<{ readonly log: OpenLog; readonly instants: InstantViews }> {
+	async #advanceIndex(place: LogLocation, atUs: number, { yieldControl }: QueryHooks): Promise<{ readonly log: OpenLog; readonly instants: StateIndex }> {
 		let log = this.#logs.open(place);
-		const { instants } = this.#logs.learnt(place, log);
-		while (!instants.approach(log, atUs, this.#sliceEvents)) {
-			await rest();
+		const { stateIndex } = this.#logs.learnt(place, log);
+		while (!stateIndex.advanceTowards(log, atUs, this.#sliceEvents)) {
+			await yieldControl();
 			log = this.#logs.open(place);
 		}
-		return { log, instants };
+		return { log, instants: stateIndex };
 	}
 }
 
@@ -263,7 +263,7 @@ function requireSize(bytes: number): void {
 	if (bytes > pageBytesMax) throw new QuorateError("usage", "The result is too large", { advice: "Select a shorter period or fewer nodes." });
 }
 
-async function prepareContinue({ path, branch, executor, speed }: Asked<"prepareContinue">): Promise<RunTask> {
+async function prepareContinue({ path, branch, executor, speed }: QueryParams<"prepareContinue">): Promise<RunTask> {
 	const session = openSession(path, { damaged: "prefix" });
 	try {
 		if (session.damage !== null)
@@ -273,7 +273,7 @@ async function prepareContinue({ path, branch, executor, speed }: Asked<"prepare
 		await requireReproducible(session, branch);
 		const { plan, header } = session;
 		return {
-			...plainTask({ plan, seed: header.seed, executor, speed }),
+			...defaultTask({ plan, seed: header.seed, executor, speed }),
 			commands: givenCommands(session, branch),
 			untilUs: Math.max(plan.untilUs, untilUs),
 			catchUpUs: untilUs,

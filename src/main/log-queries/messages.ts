@@ -1,14 +1,14 @@
 /** Reconstructs messages from the log, from the send event to the outcome of each copy. Scans are bounded. */
-import type { Of } from "../../shared/contract/schema.ts";
+import type { Infer } from "../../shared/contract/schema.ts";
 import type { arrowView, flightView } from "../../shared/contract/views.ts";
 import { offsetOf } from "../../shared/event-record.ts";
 import { dropReasons } from "../../shared/event-schema.ts";
 import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
-import { type Sliced, scanInSlices } from "./sliced-scan.ts";
+import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
-export type Arrow = Of<typeof arrowView>;
-export type Flight = Of<typeof flightView>;
+export type Arrow = Infer<typeof arrowView>;
+export type Flight = Infer<typeof flightView>;
 
 const sent = {
 	sequence: offsetOf("messageSent", "sequence"),
@@ -41,7 +41,7 @@ export class MessageTracker {
 	}
 
 	/** @returns the message that the event delivers or drops, if any */
-	take(event: StoredEvent): Arrow | undefined {
+	apply(event: StoredEvent): Arrow | undefined {
 		switch (kindOf(event)) {
 			case idOf.messageSent:
 				this.#onSent(event);
@@ -108,7 +108,7 @@ const lookAheadEvents = 50_000;
 
 /** @returns the messages in flight at any time in the range, in send order */
 export async function messagesWithin(
-	context: Sliced,
+	context: ScanContext,
 	{ fromUs, toUs, nodes, limit }: MessageRange,
 ): Promise<{ readonly messages: readonly Arrow[]; readonly truncated: boolean }> {
 	const nodeFilter = nodes === null ? null : new Set(nodes);
@@ -120,7 +120,7 @@ export async function messagesWithin(
 	await scanInSlices(context, { fromIndex: Math.max(0, indexAt(context.log(), fromUs) - lookBackEvents) }, (event) => {
 		const isAfter = atUsOf(event) > toUs;
 		if (isAfter && kindOf(event) === idOf.messageSent) return ++scannedAfter > lookAheadEvents;
-		const ended = tracker.take(event);
+		const ended = tracker.apply(event);
 		if (ended !== undefined && isWanted(ended)) matches.push(ended);
 		truncated ||= matches.length > limit;
 		return truncated || (isAfter && (tracker.open.size === 0 || ++scannedAfter > lookAheadEvents));
@@ -150,7 +150,7 @@ export function flightsAt(log: OpenLog, tracker: MessageTracker, nextIndex: numb
 		for (const event of log.session.events({ branch: log.branch, fromIndex: nextIndex, toIndex: log.eventCount - 1 })) {
 			if (unresolved === 0 || ++scanned > lookAheadEvents) break;
 			if (kindOf(event) === idOf.messageSent) continue;
-			const ended = ahead.take(event);
+			const ended = ahead.apply(event);
 			if (ended === undefined) continue;
 			ends.set(keyOf(ended.from, ended.sequence, ended.copy), ended);
 			unresolved--;

@@ -5,10 +5,10 @@
 
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { type LogLocation, makingOf, type OpenLog } from "../session-store/log-location.ts";
+import { fingerprintOf, type LogLocation, type OpenLog } from "../session-store/log-location.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import { DensityIndex } from "./density.ts";
-import { InstantViews } from "./instants.ts";
+import { StateIndex } from "./state-index.ts";
 
 interface OpenFile {
 	readonly path: string;
@@ -19,7 +19,7 @@ interface OpenFile {
 interface LogIndexes {
 	readonly key: string;
 	readonly density: DensityIndex;
-	readonly instants: InstantViews;
+	readonly stateIndex: StateIndex;
 }
 
 const filesMax = 6;
@@ -49,8 +49,8 @@ export class OpenLogs {
 	}
 
 	/** Rejects a file that was replaced by another session, to which the cached indexes do not apply. */
-	#requireSameSession({ session, path }: OpenFile, { making }: LogLocation): void {
-		if (making === undefined || makingOf(session.header) === making) return;
+	#requireSameSession({ session, path }: OpenFile, { fingerprint }: LogLocation): void {
+		if (fingerprint === undefined || fingerprintOf(session.header) === fingerprint) return;
 		this.forget(path);
 		throw new QuorateError("session-not-found", `The file of this run was replaced by another session`, {
 			kept: "Neither session was changed.",
@@ -64,7 +64,7 @@ export class OpenLogs {
 		const indexes = cached ?? {
 			key,
 			density: new DensityIndex(log.session.plan),
-			instants: new InstantViews(log, this.#registry),
+			stateIndex: new StateIndex(log, this.#registry),
 		};
 		this.#indexes = [indexes, ...this.#indexes.filter((candidate) => candidate !== indexes)].slice(0, indexedLogsMax);
 		return indexes;
@@ -89,7 +89,7 @@ export class OpenLogs {
 	}
 
 	#reopen(file: OpenFile): void {
-		const grown = file.session.grown();
+		const grown = file.session.refresh();
 		if (grown !== null) {
 			file.session = grown;
 			return;

@@ -6,7 +6,7 @@ import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { atUsOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
-import { type Sliced, scanInSlices } from "./sliced-scan.ts";
+import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
 export type EventPage = CallReply<"log.events">;
 export type PageRequest = Omit<CallRequest<"log.events">, "run">;
@@ -56,7 +56,7 @@ class PageBuilder {
 }
 
 /** A page with the given event, or an empty page. */
-export function pageOfOne(event: StoredEvent | undefined, eventCount: number): EventPage {
+export function singleEventPage(event: StoredEvent | undefined, eventCount: number): EventPage {
 	const builder = new PageBuilder();
 	if (event !== undefined) builder.add(event);
 	return builder.page({ backwards: false, nextIndex: null, eventCount });
@@ -83,7 +83,7 @@ function matcher({ kinds, nodes, text, fromUs, toUs }: PageRequest, plan: Plan):
 /** Cost of formatting one event as text, in scanned events. */
 const textCostEvents = 8;
 
-export async function eventPage(context: Sliced, request: PageRequest): Promise<EventPage> {
+export async function eventPage(context: ScanContext, request: PageRequest): Promise<EventPage> {
 	const { session, eventCount } = context.log();
 	const { backwards, limit, fromUs, toUs } = request;
 	const matches = matcher(request, session.plan);

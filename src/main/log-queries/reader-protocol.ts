@@ -8,12 +8,12 @@ import type { ErrorView } from "../../shared/contract/errors.ts";
 import type { Plan } from "../../shared/plan.ts";
 import type { NoteChange, RecordedCommand, SessionBranch, SessionHeader } from "../../shared/session.ts";
 import type { AssignedLesson, LessonQuestions } from "../assignment/new-assignment.ts";
-import type { ExecutorWishes, LabOptions } from "../run/options.ts";
+import type { ExecutorOverrides, LabOptions } from "../run/options.ts";
 import type { BranchOptions } from "../run/session-fork.ts";
 import type { Rerun } from "../run/session-rerun.ts";
 import type { LogLocation } from "../session-store/log-location.ts";
 import type { RunTask } from "../simulation/cluster-protocol.ts";
-import type { KeptLab, ReadOwnLab } from "./labs.ts";
+import type { StoredLab, UserLabResult } from "./labs.ts";
 
 export type LogCall = Exclude<CallName & `log.${string}`, "log.compare">;
 /** The contract's log calls, with the run id replaced by `place`, the location of its log. */
@@ -43,13 +43,13 @@ export interface CompiledRequest {
 	readonly labText: string;
 	readonly guide: string;
 	/** Notices to show the user before the run. */
-	readonly remarks: readonly string[];
+	readonly warnings: readonly string[];
 }
 
 interface OtherQueries {
 	readonly labs: { readonly params: null; readonly result: CallReply<"labs.list"> };
-	readonly lab: { readonly params: { readonly lab: string; readonly kept?: KeptLab | undefined }; readonly result: CallReply<"labs.describe"> };
-	readonly ownLab: { readonly params: { readonly path: string; readonly fileName: string }; readonly result: ReadOwnLab };
+	readonly lab: { readonly params: { readonly lab: string; readonly stored?: StoredLab | undefined }; readonly result: CallReply<"labs.describe"> };
+	readonly ownLab: { readonly params: { readonly path: string; readonly fileName: string }; readonly result: UserLabResult };
 	readonly lessons: { readonly params: CallRequest<"lessons.list">; readonly result: CallReply<"lessons.list"> };
 	readonly lesson: { readonly params: CallRequest<"lessons.read">; readonly result: CallReply<"lessons.read"> };
 	readonly lessonExport: { readonly params: CallRequest<"lessons.export">; readonly result: { readonly bytes: Uint8Array } };
@@ -72,11 +72,11 @@ interface OtherQueries {
 		readonly result: CallReply<"notes.add">;
 	};
 	readonly changeNote: { readonly params: { readonly path: string; readonly note: NoteChange }; readonly result: null };
-	readonly prepareFork: { readonly params: { readonly wishes: BranchOptions }; readonly result: RunTask };
+	readonly prepareFork: { readonly params: { readonly options: BranchOptions }; readonly result: RunTask };
 	readonly prepareRerun: { readonly params: { readonly path: string; readonly branch: number }; readonly result: Rerun };
 	/** Builds the task that resumes an interrupted recording. */
 	readonly prepareContinue: {
-		readonly params: { readonly path: string; readonly branch: number; readonly executor: ExecutorWishes; readonly speed: RunTask["speed"] };
+		readonly params: { readonly path: string; readonly branch: number; readonly executor: ExecutorOverrides; readonly speed: RunTask["speed"] };
 		readonly result: RunTask;
 	};
 	/** Closes the file, so that it can be moved. */
@@ -91,7 +91,7 @@ interface OtherQueries {
 	readonly takeRun: { readonly params: { readonly path: string; readonly run: number; readonly target: string }; readonly result: null };
 	/** Runs the full integrity check on a file. */
 	readonly check: { readonly params: { readonly path: string }; readonly result: null };
-	readonly verify: { readonly params: { readonly path: string; readonly branch: number | null }; readonly result: VerifyFindings };
+	readonly verify: { readonly params: { readonly path: string; readonly branch: number | null }; readonly result: VerifyReport };
 	/** Runs the coupling benchmark on this computer, on its own threads. */
 	readonly coupling: { readonly params: null; readonly result: CouplingReport };
 	readonly export: {
@@ -100,20 +100,20 @@ interface OtherQueries {
 	};
 }
 
-export type VerifyFindings = NonNullable<CallReply<"jobs.verify">["job"]["verdict"]>;
-export type Questions = LogQueries & OtherQueries;
-export type QuestionName = keyof Questions;
-export type Asked<Name extends QuestionName> = Questions[Name]["params"];
-export type Answer<Name extends QuestionName> = Questions[Name]["result"];
+export type VerifyReport = NonNullable<CallReply<"jobs.verify">["job"]["verdict"]>;
+export type ReaderQueries = LogQueries & OtherQueries;
+export type QueryName = keyof ReaderQueries;
+export type QueryParams<Name extends QueryName> = ReaderQueries[Name]["params"];
+export type QueryResult<Name extends QueryName> = ReaderQueries[Name]["result"];
 
-export interface AskedReader {
+export interface ReaderRequest {
 	readonly id: number;
-	readonly question: QuestionName;
-	readonly asked: unknown;
+	readonly query: QueryName;
+	readonly params: unknown;
 }
 
 /** A new request, or the cancellation of one. */
-export type ToReader = ({ readonly kind: "question" } & AskedReader) | { readonly kind: "callOff"; readonly id: number };
+export type ToReader = ({ readonly kind: "question" } & ReaderRequest) | { readonly kind: "callOff"; readonly id: number };
 
 export type FromReader =
 	| { readonly kind: "answer"; readonly id: number; readonly answer: unknown }
@@ -121,11 +121,11 @@ export type FromReader =
 	| { readonly kind: "progress"; readonly id: number; readonly done: number; readonly total: number };
 
 /** Called periodically during a long query. */
-export type Progress = (done: number, total: number) => void;
+export type ProgressListener = (done: number, total: number) => void;
 
 /** Hooks through which a long query cooperates with the scheduler. */
-export interface Pace {
-	readonly tell: Progress;
+export interface QueryHooks {
+	readonly onProgress: ProgressListener;
 	/** Called between slices to let other queries run. @throws QuorateError `cancelled` if the query was cancelled */
-	rest(): Promise<void>;
+	yieldControl(): Promise<void>;
 }

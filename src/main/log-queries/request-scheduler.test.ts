@@ -1,14 +1,14 @@
 /** Checks the scheduling order by recording each step that a request takes. */
 import { describe, expect, test } from "vitest";
-import type { AskedReader, QuestionName } from "./reader-protocol.ts";
+import type { QueryName, ReaderRequest } from "./reader-protocol.ts";
 import { RequestScheduler } from "./request-scheduler.ts";
 
-const requestOf = (id: number, query: QuestionName): AskedReader => ({ id, question: query, asked: null });
+const requestOf = (id: number, query: QueryName): ReaderRequest => ({ id, query, params: null });
 
 /** A fake reader whose requests take a given number of steps. */
 class FakeReader {
-	readonly told: string[] = [];
-	readonly turns: RequestScheduler;
+	readonly trace: string[] = [];
+	readonly scheduler: RequestScheduler;
 	readonly #steps: ReadonlyMap<number, number>;
 	readonly #actions = new Map<string, () => void>();
 	#finished = Promise.withResolvers<void>();
@@ -16,8 +16,8 @@ class FakeReader {
 
 	constructor(steps: Readonly<Record<number, number>>) {
 		this.#steps = new Map(Object.entries(steps).map(([id, count]) => [Number(id), count]));
-		this.turns = new RequestScheduler({
-			answer: async ({ id }, yieldControl) => {
+		this.scheduler = new RequestScheduler({
+			handle: async ({ id }, yieldControl) => {
 				try {
 					for (let step = 1; step <= (this.#steps.get(id) ?? 1); step++) {
 						if (step > 1) await yieldControl();
@@ -33,13 +33,13 @@ class FakeReader {
 				this.#record(`${id} dropped`);
 				this.#settle();
 			},
-			breathe: () => new Promise(setImmediate),
+			pollMessages: () => new Promise(setImmediate),
 		});
 	}
 
-	take(id: number, query: QuestionName): void {
+	enqueue(id: number, query: QueryName): void {
 		this.#pending++;
-		this.turns.take(requestOf(id, query));
+		this.scheduler.enqueue(requestOf(id, query));
 	}
 
 	/** Runs `action` right after `entry` is recorded. */
@@ -49,11 +49,11 @@ class FakeReader {
 
 	async over(): Promise<readonly string[]> {
 		await this.#finished.promise;
-		return this.told;
+		return this.trace;
 	}
 
 	#record(entry: string): void {
-		this.told.push(entry);
+		this.trace.push(entry);
 		this.#actions.get(entry)?.();
 	}
 
@@ -65,17 +65,17 @@ class FakeReader {
 describe("log queries", () => {
 	test("are interleaved round-robin", async () => {
 		const reader = new FakeReader({ 1: 4, 2: 2 });
-		reader.take(1, "log.density");
-		reader.take(2, "log.view");
+		reader.enqueue(1, "log.density");
+		reader.enqueue(2, "log.view");
 		expect(await reader.over()).toEqual(["1.1", "2.1", "1.2", "2.2", "2 answered", "1.3", "1.4", "1 answered"]);
 	});
 
 	test("alternate between new and running queries", async () => {
 		const reader = new FakeReader({ 1: 3, 2: 3 });
-		reader.take(1, "log.density");
-		reader.take(2, "log.series");
+		reader.enqueue(1, "log.density");
+		reader.enqueue(2, "log.series");
 		reader.when("2.1", () => {
-			for (const id of [11, 12, 13]) reader.take(id, "log.events");
+			for (const id of [11, 12, 13]) reader.enqueue(id, "log.events");
 		});
 		const trace = await reader.over();
 		expect(trace.filter((entry) => !entry.endsWith("answered"))).toEqual(["1.1", "2.1", "1.2", "11.1", "2.2", "12.1", "1.3", "13.1", "2.3"]);
@@ -83,19 +83,19 @@ describe("log queries", () => {
 
 	test("an exclusive request waits for running queries, then runs alone", async () => {
 		const reader = new FakeReader({ 1: 3, 2: 2, 5: 2, 6: 2 });
-		reader.take(1, "log.density");
-		reader.take(2, "forget");
-		reader.when("2.1", () => reader.take(6, "log.view"));
+		reader.enqueue(1, "log.density");
+		reader.enqueue(2, "forget");
+		reader.when("2.1", () => reader.enqueue(6, "log.view"));
 		const trace = await reader.over();
 		expect(trace).toEqual(["1.1", "1.2", "1.3", "1 answered", "2.1", "2.2", "2 answered", "6.1", "6.2", "6 answered"]);
 	});
 
 	test("run without interleaving behind a waiting exclusive request, so that it does not starve", async () => {
 		const reader = new FakeReader({ 1: 3, 3: 100, 4: 100 });
-		reader.take(1, "log.density");
-		reader.take(2, "forget");
-		reader.take(3, "log.series");
-		reader.when("1.2", () => reader.take(4, "log.series"));
+		reader.enqueue(1, "log.density");
+		reader.enqueue(2, "forget");
+		reader.enqueue(3, "log.series");
+		reader.when("1.2", () => reader.enqueue(4, "log.series"));
 		const trace = await reader.over();
 		const indexOf = (entry: string): number => trace.indexOf(entry);
 		expect([indexOf("3.100") - indexOf("3.1"), indexOf("4.100") - indexOf("4.1")]).toEqual([99, 99]);
@@ -106,21 +106,21 @@ describe("log queries", () => {
 describe("cancellation", () => {
 	test("drops a queued request, and stops a running one at its next yield", async () => {
 		const reader = new FakeReader({ 1: 1_000, 2: 3 });
-		reader.take(1, "log.series");
-		reader.take(2, "log.view");
-		reader.take(3, "log.view");
+		reader.enqueue(1, "log.series");
+		reader.enqueue(2, "log.view");
+		reader.enqueue(3, "log.view");
 		reader.when("2.1", () => {
-			for (const id of [1, 3]) reader.turns.callOff(id);
+			for (const id of [1, 3]) reader.scheduler.cancel(id);
 		});
 		expect(await reader.over()).toEqual(["1.1", "2.1", "3 dropped", "1 cancelled", "2.2", "2.3", "2 answered"]);
 	});
 
 	test("also stops a query that runs without interleaving", async () => {
 		const reader = new FakeReader({ 1: 2, 3: 1_000 });
-		reader.take(1, "log.density");
-		reader.take(2, "forget");
-		reader.take(3, "log.series");
-		reader.when("3.4", () => reader.turns.callOff(3));
+		reader.enqueue(1, "log.density");
+		reader.enqueue(2, "forget");
+		reader.enqueue(3, "log.series");
+		reader.when("3.4", () => reader.scheduler.cancel(3));
 		const trace = await reader.over();
 		expect(trace.filter((entry) => entry.startsWith("3"))).toEqual(["3.1", "3.2", "3.3", "3.4", "3 cancelled"]);
 		expect(trace.at(-1)).toBe("2 answered");
@@ -128,10 +128,10 @@ describe("cancellation", () => {
 
 	test("prevents the start of a request, and has no effect on a finished one", async () => {
 		const reader = new FakeReader({});
-		reader.take(1, "log.series");
-		reader.take(2, "log.view");
-		reader.turns.callOff(1);
-		reader.when("2 answered", () => reader.turns.callOff(2));
+		reader.enqueue(1, "log.series");
+		reader.enqueue(2, "log.view");
+		reader.scheduler.cancel(1);
+		reader.when("2 answered", () => reader.scheduler.cancel(2));
 		expect(await reader.over()).toEqual(["1 dropped", "2.1", "2 answered"]);
 	});
 });

@@ -6,43 +6,43 @@
  * without interleaving, so that it does not starve. A cancelled request is dropped from the queue or stopped at its next yield.
  */
 import { QuorateError } from "../../shared/errors.ts";
-import type { AskedReader } from "./reader-protocol.ts";
+import type { ReaderRequest } from "./reader-protocol.ts";
 
 export interface RequestSchedulerDependencies {
 	/**
 	 * Never rejects.
 	 * @param yieldControl to call wherever the work can be interrupted; throws QuorateError `cancelled` after cancellation
 	 */
-	answer(request: AskedReader, yieldControl: () => Promise<void>): Promise<void>;
+	handle(request: ReaderRequest, yieldControl: () => Promise<void>): Promise<void>;
 	/** Called for a request that was cancelled before it started. */
-	drop(request: AskedReader): void;
+	drop(request: ReaderRequest): void;
 	/** Yields to the event loop, so that new requests and cancellations arrive. */
-	breathe(): Promise<void>;
+	pollMessages(): Promise<void>;
 }
 
 /** Whether the request may run while others are in progress. */
-function canInterleave({ question }: AskedReader): boolean {
-	return question.startsWith("log.");
+function canInterleave({ query }: ReaderRequest): boolean {
+	return query.startsWith("log.");
 }
 
-export function calledOff(): QuorateError {
+export function cancelledError(): QuorateError {
 	return new QuorateError("cancelled", "Cancelled");
 }
 
 /** A started request. */
 class RunningRequest {
-	readonly question: AskedReader;
+	readonly request: ReaderRequest;
 	/** The request overtook a waiting exclusive request, so it runs without interleaving. */
-	readonly isHurried: boolean;
-	isCalledOff = false;
+	readonly isUninterrupted: boolean;
+	isCancelled = false;
 	isDone = false;
 	#isStarted = false;
 	#resume: () => void = () => {};
 	#yielded = Promise.withResolvers<void>();
 
-	constructor(request: AskedReader, isHurried: boolean) {
-		this.question = request;
-		this.isHurried = isHurried;
+	constructor(request: ReaderRequest, isHurried: boolean) {
+		this.request = request;
+		this.isUninterrupted = isHurried;
 	}
 
 	/** Runs the request until its next yield or its end. */
@@ -59,7 +59,7 @@ class RunningRequest {
 		await this.#yielded.promise;
 	}
 
-	async rest(): Promise<void> {
+	async suspend(): Promise<void> {
 		const { promise, resolve } = Promise.withResolvers<void>();
 		this.#resume = resolve;
 		this.#yielded.resolve();
@@ -69,7 +69,7 @@ class RunningRequest {
 
 export class RequestScheduler {
 	readonly #dependencies: RequestSchedulerDependencies;
-	readonly #queue: AskedReader[] = [];
+	readonly #queue: ReaderRequest[] = [];
 	/** Least recently run first. */
 	#running: RunningRequest[] = [];
 	#isBusy = false;
@@ -80,34 +80,34 @@ export class RequestScheduler {
 		this.#dependencies = dependencies;
 	}
 
-	take(request: AskedReader): void {
+	enqueue(request: ReaderRequest): void {
 		this.#queue.push(request);
 		if (!this.#isBusy) void this.#work();
 	}
 
 	/** Has no effect on a finished request. */
-	callOff(id: number): void {
+	cancel(id: number): void {
 		const index = this.#queue.findIndex((request) => request.id === id);
 		for (const request of index < 0 ? [] : this.#queue.splice(index, 1)) this.#dependencies.drop(request);
-		for (const running of this.#running) if (running.question.id === id) running.isCalledOff = true;
+		for (const running of this.#running) if (running.request.id === id) running.isCancelled = true;
 	}
 
 	async #work(): Promise<void> {
 		this.#isBusy = true;
 		for (;;) {
-			await this.#dependencies.breathe();
+			await this.#dependencies.pollMessages();
 			const running = this.#next();
 			if (running === undefined) break;
-			await running.step(() => this.#dependencies.answer(running.question, () => this.#yieldControl(running)));
+			await running.step(() => this.#dependencies.handle(running.request, () => this.#yieldControl(running)));
 			if (running.isDone) this.#running = this.#running.filter((other) => other !== running);
 		}
 		this.#isBusy = false;
 	}
 
 	async #yieldControl(running: RunningRequest): Promise<void> {
-		if (running.isHurried) await this.#dependencies.breathe();
-		else await running.rest();
-		if (running.isCalledOff) throw calledOff();
+		if (running.isUninterrupted) await this.#dependencies.pollMessages();
+		else await running.suspend();
+		if (running.isCancelled) throw cancelledError();
 	}
 
 	/** Alternates between starting a queued request and resuming a running one. */
@@ -133,6 +133,6 @@ export class RequestScheduler {
 	}
 
 	#isLocked(): boolean {
-		return this.#running.some(({ question }) => !canInterleave(question));
+		return this.#running.some(({ request }) => !canInterleave(request));
 	}
 }

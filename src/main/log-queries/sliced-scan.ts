@@ -8,23 +8,23 @@ import { backwards, type OpenLog } from "../session-store/log-location.ts";
 import type { EventQuery, StoredEvent } from "../session-store/reader.ts";
 
 /** The log and the slicing of a scan. */
-export interface Sliced {
+export interface ScanContext {
 	/** The current log. Invalid after `yieldControl`. */
 	log(): OpenLog;
 	readonly sliceEvents: number;
 	/** @throws QuorateError `cancelled` */
-	rest(): Promise<void>;
+	yieldControl(): Promise<void>;
 }
 
-export interface Stretch extends Omit<EventQuery, "branch"> {
+export interface ScanRange extends Omit<EventQuery, "branch"> {
 	/** Scans from the last event to the first. The visitor must then apply the time range itself. */
 	readonly isBackwards?: boolean;
 }
 
 /** @param visit called with each event; returns true to stop the scan */
 export async function scanInSlices(
-	{ log, sliceEvents, rest }: Sliced,
-	scanRange: Stretch,
+	{ log, sliceEvents, yieldControl }: ScanContext,
+	scanRange: ScanRange,
 	visit: (event: StoredEvent, log: OpenLog) => boolean,
 ): Promise<void> {
 	const lastIndex = log().eventCount - 1;
@@ -43,11 +43,11 @@ export async function scanInSlices(
 		if (next === undefined) return;
 		if (scanRange.isBackwards === true) range.toIndex = next.index;
 		else range.fromIndex = next.index;
-		await rest();
+		await yieldControl();
 	}
 }
 
-function eventsOf(log: OpenLog, { isBackwards, ...range }: Stretch & { readonly fromIndex: number; readonly toIndex: number }): Iterable<StoredEvent> {
+function eventsOf(log: OpenLog, { isBackwards, ...range }: ScanRange & { readonly fromIndex: number; readonly toIndex: number }): Iterable<StoredEvent> {
 	if (range.toIndex < range.fromIndex) return [];
 	return isBackwards === true ? backwards(log, range.toIndex, range.fromIndex) : log.session.events({ ...range, branch: log.branch });
 }

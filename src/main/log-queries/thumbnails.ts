@@ -8,7 +8,7 @@ import { thumbnailBuckets, thumbnailMarksMax } from "../../shared/contract/libra
 import { wasHidden } from "../../shared/hidden-fault.ts";
 import { atUsOf } from "../session-store/log-location.ts";
 import type { Session } from "../session-store/reader.ts";
-import { clusterOf } from "./cluster-picture.ts";
+import { clusterThumbnailOf } from "./cluster-thumbnail.ts";
 
 type Thumbnail = NonNullable<CallReply<"sessions.list">["sessions"][number]["content"]>["thumbnail"];
 
@@ -25,7 +25,7 @@ export function thumbnailOf(session: Session, branch: number): Thumbnail {
 	if (eventCount <= countedEventsMax)
 		for (const event of session.events({ branch })) spread(histogram, { fromUs: atUsOf(event), toUs: atUsOf(event), events: 1 });
 	else for (const segment of segments(session, { branch, eventCount, untilUs })) spread(histogram, segment);
-	return { ...clusterOf(session.plan), untilUs, counts: counts.map(Math.round), ...marksOf(session, branch) };
+	return { ...clusterThumbnailOf(session.plan), untilUs, counts: counts.map(Math.round), ...marksOf(session, branch) };
 }
 
 interface Histogram {

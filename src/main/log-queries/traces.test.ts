@@ -28,8 +28,8 @@ describe("traces in a time range", () => {
 
 	function query(order: CallRequest<"log.traces">["order"], limit: number): CallReply<"log.traces"> {
 		const fold = new TraceFold({ ...range, order, limit });
-		for (const event of log.events) if (log.atUs(event.index) >= range.fromUs && fold.take(event)) break;
-		return fold.answer();
+		for (const event of log.events) if (log.atUs(event.index) >= range.fromUs && fold.apply(event)) break;
+		return fold.result();
 	}
 
 	test("are all counted, even if the limit returns only some", () => {
@@ -81,13 +81,13 @@ describe("a single trace", () => {
 
 	function spansOf(trace: { readonly traceNode: number; readonly traceSequence: number }): CallReply<"log.spans"> {
 		const fold = new SpanFold(trace);
-		for (const event of log.events) if (fold.take(event)) break;
-		return fold.answer();
+		for (const event of log.events) if (fold.apply(event)) break;
+		return fold.result();
 	}
 	const traces = (() => {
 		const fold = new TraceFold({ fromUs: 900_000, toUs: 1_500_000, order: "latest", limit: 500 });
-		for (const event of log.events) if (fold.take(event)) break;
-		return fold.answer().traces;
+		for (const event of log.events) if (fold.apply(event)) break;
+		return fold.result().traces;
 	})();
 
 	test("includes its messages to the balancer, to a server and back", () => {
@@ -127,11 +127,11 @@ describe("a duplicated message", () => {
 	}
 	const reported = new Map<string, CallReply<"log.spans">["messages"][number]>();
 	const requests = new TraceFold({ fromUs: 500_000, toUs: 1_500_000, order: "latest", limit: 500 });
-	for (const event of log.events) if (requests.take(event)) break;
-	for (const trace of requests.answer().traces) {
+	for (const event of log.events) if (requests.apply(event)) break;
+	for (const trace of requests.result().traces) {
 		const fold = new SpanFold(trace);
-		for (const event of log.events) if (fold.take(event)) break;
-		for (const message of fold.answer().messages) reported.set(`${message.from} ${message.sequence}`, message);
+		for (const event of log.events) if (fold.apply(event)) break;
+		for (const message of fold.result().messages) reported.set(`${message.from} ${message.sequence}`, message);
 	}
 	const duplicated = [...reported]
 		.map(([key, { fate, endIndex }]) => ({ fate, endIndex, ends: ends.get(key) ?? [] }))

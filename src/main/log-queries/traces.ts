@@ -1,6 +1,6 @@
 /** Lists request traces and reconstructs the spans and messages of one trace. Scans are bounded. */
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
-import type { Of } from "../../shared/contract/schema.ts";
+import type { Infer } from "../../shared/contract/schema.ts";
 import type { arrowView, spanView, traceSummary } from "../../shared/contract/views.ts";
 import { bodyOf, offsetOf, readUs } from "../../shared/event-record.ts";
 import { dropReasons, spanStatuses } from "../../shared/event-schema.ts";
@@ -8,9 +8,9 @@ import { decodeOrNull } from "../../shared/projection/preview.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 
-type Span = Of<typeof spanView>;
-type Trace = Of<typeof traceSummary>;
-type Arrow = Of<typeof arrowView>;
+type Span = Infer<typeof spanView>;
+type Trace = Infer<typeof traceSummary>;
+type Arrow = Infer<typeof arrowView>;
 
 const started = {
 	sequence: offsetOf("spanStarted", "spanSequence"),
@@ -70,7 +70,7 @@ export class TraceFold {
 	}
 
 	/** @returns true when the scan can stop */
-	take(event: StoredEvent): boolean {
+	apply(event: StoredEvent): boolean {
 		if (++this.#scanned > scanEventsMax) return true;
 		const kind = kindOf(event);
 		if (kind === idOf.spanStarted) this.#start(event);
@@ -78,7 +78,7 @@ export class TraceFold {
 		return atUsOf(event) > this.#request.toUs && this.#roots.size === 0;
 	}
 
-	answer(): CallReply<"log.traces"> {
+	result(): CallReply<"log.traces"> {
 		const { order, limit } = this.#request;
 		const matching = [...this.#traces.values()].filter(({ status }) => order !== "failed" || status === "error");
 		return { traces: matching.sort(byOrder[order]).slice(0, limit), count: matching.length, truncated: this.#truncated };
@@ -125,7 +125,7 @@ export class SpanFold {
 	}
 
 	/** @returns true when the scan can stop */
-	take(event: StoredEvent): boolean {
+	apply(event: StoredEvent): boolean {
 		const kind = kindOf(event);
 		if (kind === idOf.messageSent) this.#send(event);
 		else if (kind === idOf.messageDelivered) this.#endMessage(event, `${word(event, delivered.from)}:${word(event, delivered.sequence)}`, "delivered");
@@ -143,7 +143,7 @@ export class SpanFold {
 		return this.#spans.size > 0 && ++this.#scannedSinceMatch > scanEventsMax / 4;
 	}
 
-	answer(): CallReply<"log.spans"> {
+	result(): CallReply<"log.spans"> {
 		return { spans: [...this.#spans.values()], messages: [...this.#messages.values()], truncated: this.#truncated };
 	}
 

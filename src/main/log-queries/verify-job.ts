@@ -1,20 +1,20 @@
 /** Re-runs one or all branches of a session and reports a result for each. */
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import { executorNamed } from "../run/options.ts";
-import { type BranchVerdict, obstacleWords, resultOfAll, verifyBranch } from "../run/verify-session.ts";
+import { executorOptionsFor } from "../run/options.ts";
+import { type BranchVerification, obstacleMessages, overallResult, verifyBranch } from "../run/verify-session.ts";
 import { openSession } from "../session-store/reader.ts";
-import type { Progress, VerifyFindings } from "./reader-protocol.ts";
+import type { ProgressListener, VerifyReport } from "./reader-protocol.ts";
 
-type BranchReport = VerifyFindings["branches"][number];
+type BranchReport = VerifyReport["branches"][number];
 
 export interface VerifyJobOptions {
 	/** Null for all branches. */
 	readonly branch: number | null;
 	readonly registry: ServiceRegistry;
-	readonly tell: Progress;
+	readonly onProgress: ProgressListener;
 }
 
-function branchReportOf(verdict: BranchVerdict, events: number): BranchReport {
+function branchReportOf(verdict: BranchVerification, events: number): BranchReport {
 	const { branch } = verdict;
 	const inconclusive = (text: string): BranchReport => ({
 		branch,
@@ -29,7 +29,7 @@ function branchReportOf(verdict: BranchVerdict, events: number): BranchReport {
 		case "partly":
 			return inconclusive(`${verdict.events} events match. Not run again, because their services have changed: ${verdict.leftOut.join(", ")}`);
 		case "notRun":
-			return inconclusive(`The file is undamaged, but it cannot be run again: ${obstacleWords[verdict.obstacle]}.`);
+			return inconclusive(`The file is undamaged, but it cannot be run again: ${obstacleMessages[verdict.obstacle]}.`);
 		case "empty":
 			return inconclusive("The file has no events.");
 		case "same":
@@ -53,20 +53,20 @@ function branchReportOf(verdict: BranchVerdict, events: number): BranchReport {
 }
 
 /** @throws QuorateError if the session cannot be read or re-run */
-export async function verifySession(path: string, { branch, registry, tell }: VerifyJobOptions): Promise<VerifyFindings> {
+export async function verifySession(path: string, { branch, registry, onProgress: tell }: VerifyJobOptions): Promise<VerifyReport> {
 	const session = openSession(path);
 	try {
 		const selected = session.branches.filter((candidate) => branch === null || candidate.branch === branch);
 		const total = selected.reduce((sum, { head }) => sum + head.eventCount, 0);
 		let doneEvents = 0;
-		const verdicts: BranchVerdict[] = [];
+		const verdicts: BranchVerification[] = [];
 		for (const { branch: number, head } of selected) {
 			const onProgress = (events: number): void => tell(doneEvents + Math.min(events, head.eventCount), total);
-			verdicts.push(await verifyBranch(session, number, { registry, executor: executorNamed("inline"), onProgress }));
+			verdicts.push(await verifyBranch(session, number, { registry, executor: executorOptionsFor("inline"), onProgress }));
 			doneEvents += head.eventCount;
 			tell(doneEvents, total);
 		}
-		const result = resultOfAll(verdicts);
+		const result = overallResult(verdicts);
 		const branches = verdicts.map((verdict) => branchReportOf(verdict, session.head(verdict.branch).eventCount));
 		return { same: result === "same", result, branches };
 	} finally {

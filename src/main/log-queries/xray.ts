@@ -6,7 +6,7 @@ import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { offsetOf, readUs } from "../../shared/event-record.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
-import { type Sliced, scanInSlices } from "./sliced-scan.ts";
+import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
 type Xray = CallReply<"log.xray">;
 type NodeWork = Xray["machines"][number];
@@ -39,7 +39,7 @@ const stepStarts: ReadonlySet<number> = new Set([idOf.messageDelivered, idOf.tim
 /** A node's work since its last handler invocation, and whether it belongs to the request. */
 class Step {
 	counts = zeroCounts();
-	isOurs = false;
+	belongsToTrace = false;
 	atUs = 0;
 }
 
@@ -51,13 +51,13 @@ class XrayScan {
 	readonly #steps = new Map<number, Step>();
 	readonly #workByNode = new Map<number, Counts & { firstUs: number; lastUs: number }>();
 	readonly #hops = new Map<string, { from: number; to: number; messages: number }>();
-	isOver = false;
+	isFinished = false;
 
 	constructor(request: { readonly traceNode: number; readonly traceSequence: number }) {
 		this.#request = request;
 	}
 
-	take(event: StoredEvent): void {
+	apply(event: StoredEvent): void {
 		const node = nodeOf(event);
 		const kind = kindOf(event);
 		if (node < 0) return;
@@ -82,26 +82,26 @@ class XrayScan {
 		switch (kind) {
 			case idOf.messageSent:
 				if (!this.#belongsToTrace(event, sent.traceNode, sent.traceSequence) || this.#messages.size >= messagesMax) return;
-				step.isOurs = true;
+				step.belongsToTrace = true;
 				counts.sent++;
 				this.#messages.add(`${node} ${word(event, sent.sequence)}`);
 				this.#addHop(node, word(event, sent.to));
 				return;
 			case idOf.messageDelivered:
 				if (!this.#messages.has(`${word(event, delivered.from)} ${word(event, delivered.sequence)}`)) return;
-				step.isOurs = true;
+				step.belongsToTrace = true;
 				counts.received++;
 				return;
 			case idOf.spanStarted:
 				if (!this.#belongsToTrace(event, spanStarted.traceNode, spanStarted.traceSequence)) return;
-				step.isOurs = true;
+				step.belongsToTrace = true;
 				this.#spans.add(`${node} ${word(event, spanStarted.sequence)}`);
 				return;
 			case idOf.spanFinished: {
 				const sequence = word(event, spanFinished);
 				if (!this.#spans.delete(`${node} ${sequence}`)) return;
-				step.isOurs = true;
-				if (node === this.#request.traceNode && sequence === this.#request.traceSequence) this.isOver = true;
+				step.belongsToTrace = true;
+				if (node === this.#request.traceNode && sequence === this.#request.traceSequence) this.isFinished = true;
 				return;
 			}
 			case idOf.computeFinished:
@@ -130,7 +130,7 @@ class XrayScan {
 		else hop.messages++;
 	}
 
-	#endStep(node: number, { isOurs: belongsToTrace, counts, atUs }: Step): void {
+	#endStep(node: number, { belongsToTrace, counts, atUs }: Step): void {
 		if (!belongsToTrace) return;
 		const work = this.#workByNode.get(node) ?? { ...zeroCounts(), firstUs: atUs, lastUs: atUs };
 		for (const field of Object.keys(counts) as (keyof Counts)[]) work[field] += counts[field];
@@ -140,13 +140,13 @@ class XrayScan {
 }
 
 /** @param request its `fromUs` must not be later than the start of the request */
-export async function xrayOf(context: Sliced, request: Omit<CallRequest<"log.xray">, "run">): Promise<Xray> {
+export async function xrayOf(context: ScanContext, request: Omit<CallRequest<"log.xray">, "run">): Promise<Xray> {
 	const scan = new XrayScan(request);
 	let scanned = 0;
 	let scannedAfter = 0;
 	await scanInSlices(context, { fromUs: request.fromUs }, (event) => {
-		if (++scanned > scanEventsMax || atUsOf(event) > request.toUs || (scan.isOver && ++scannedAfter > afterEventsMax)) return true;
-		scan.take(event);
+		if (++scanned > scanEventsMax || atUsOf(event) > request.toUs || (scan.isFinished && ++scannedAfter > afterEventsMax)) return true;
+		scan.apply(event);
 		return false;
 	});
 	return scan.result(scanned > scanEventsMax);

@@ -2,8 +2,8 @@
 import { createHash, randomUUID } from "node:crypto";
 import { createReadStream, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Of, z } from "../../shared/contract/schema.ts";
-import { placeErrorOf } from "../session-store/file-errors.ts";
+import type { Infer, z } from "../../shared/contract/schema.ts";
+import { fileSystemErrorOf } from "../session-store/file-errors.ts";
 
 export const hashOf = (content: string | Uint8Array): string => createHash("sha256").update(content).digest("hex");
 
@@ -22,20 +22,20 @@ export function replaceFile(path: string, content: string | Uint8Array, { flush 
 		renameSync(partial, path);
 	} catch (error) {
 		rmSync(partial, { force: true });
-		throw placeErrorOf(error, path) ?? error;
+		throw fileSystemErrorOf(error, path) ?? error;
 	}
 }
 
 /** For data that can be computed again. Undefined if it is damaged. */
-export function parseCached<Schema extends z.ZodType>(json: string, schema: Schema): Of<Schema> | undefined {
+export function parseCached<Schema extends z.ZodType>(json: string, schema: Schema): Infer<Schema> | undefined {
 	try {
-		return schema.safeParse(JSON.parse(json)).data as Of<Schema> | undefined;
+		return schema.safeParse(JSON.parse(json)).data as Infer<Schema> | undefined;
 	} catch (error) {
 		if (error instanceof SyntaxError) return undefined;
 		throw error;
 	}
 }
 
-export function readCached<Schema extends z.ZodType>(path: string, schema: Schema): Of<Schema> | undefined {
+export function readCached<Schema extends z.ZodType>(path: string, schema: Schema): Infer<Schema> | undefined {
 	return existsSync(path) ? parseCached(readFileSync(path, "utf8"), schema) : undefined;
 }

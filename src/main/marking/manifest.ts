@@ -1,11 +1,11 @@
 /** `outputs.json` of a details folder: the database that its files were written from, and their hashes. */
 import { basename, join } from "node:path";
-import { type Of, z } from "../../shared/contract/schema.ts";
+import { type Infer, z } from "../../shared/contract/schema.ts";
 import { readCached, replaceFile } from "./durable-file.ts";
 
 /** Paths are relative to the details folder. */
 const schema = z.strictObject({ database: z.string(), hashes: z.record(z.string(), z.string()) });
-type Manifest = Of<typeof schema>;
+type Manifest = Infer<typeof schema>;
 
 export const readManifest = (folder: string): Manifest | undefined => readCached(join(folder, "outputs.json"), schema);
 

@@ -4,7 +4,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { uploaderOf } from "../../shared/marking/platform-names.ts";
 import { markingLimits, type ReceivedFile } from "../../shared/marking/records.ts";
-import { shownText } from "../session-store/database.ts";
+import { sanitiseText } from "../session-store/database.ts";
 import { applicationId } from "../session-store/schema.ts";
 import { type ArchiveEntry, withArchive } from "./archives.ts";
 import { hashOfFile } from "./durable-file.ts";
@@ -140,7 +140,7 @@ class Scanner implements Scan {
 			await read();
 		} catch (error) {
 			if (isFatal(error)) throw error;
-			this.#add(location, { kind: "unreadable", reason: `This file cannot be opened: ${shownText((error as Error).message)}.` });
+			this.#add(location, { kind: "unreadable", reason: `This file cannot be opened: ${sanitiseText((error as Error).message)}.` });
 		}
 	}
 
@@ -169,7 +169,7 @@ export async function scanHandIns(input: string, options: ScanOptions): Promise<
 		else await scanner.file(path, { file, source, uploader: uploaderOf(`${basename(dirname(path))}/${file}`) }, null);
 	} catch (error) {
 		if (isFatal(error)) throw error;
-		throw new QuorateError("usage", `${input} cannot be opened: ${shownText((error as Error).message)}`, {
+		throw new QuorateError("usage", `${input} cannot be opened: ${sanitiseText((error as Error).message)}`, {
 			advice: "Download it again, or unpack it yourself.",
 		});
 	}

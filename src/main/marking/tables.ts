@@ -2,7 +2,7 @@
 import { parse } from "csv-parse/sync";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Table } from "../../shared/marking/platform-tables.ts";
-import { formulaStart, harmless, quotedWhereNeeded } from "../export/csv-cells.ts";
+import { escapeFormulas, formulaStart, quoteIfNeeded } from "../export/csv-cells.ts";
 import { readTextFile } from "../run/text-file.ts";
 
 const bytesMax = 67_108_864;
@@ -44,7 +44,7 @@ export const readTable = (path: string): CsvTable => parseTable(readTextFile(pat
 
 const isInert = (cell: string): boolean => /^(-|-?\d+([.,]\d+)?)$/.test(cell);
 
-export const guardCell = (cell: string): string => (isInert(cell) ? cell : harmless(cell, (text) => !formulaStart.test(text)));
+export const guardCell = (cell: string): string => (isInert(cell) ? cell : escapeFormulas(cell, (text) => !formulaStart.test(text)));
 
 const booleanWord = /^\s*(true|false|wahr|falsch|vrai|faux|verdadero|verdadeiro|vero|falso|waar|onwaar|sant|falskt|prawda|fałsz)\s*$/i;
 
@@ -52,7 +52,7 @@ const booleanWord = /^\s*(true|false|wahr|falsch|vrai|faux|verdadero|verdadeiro|
 const looksLikeValue = (text: string): boolean => booleanWord.test(text) || (/\d/.test(text) && (text.match(/\p{L}+/gu)?.length ?? 0) <= 1);
 
 /** Also keeps a spreadsheet from converting the text to a value, which it would save in another spelling. */
-export const guardText = (cell: string): string => harmless(cell, (text) => !formulaStart.test(text) && !looksLikeValue(text));
+export const guardText = (cell: string): string => escapeFormulas(cell, (text) => !formulaStart.test(text) && !looksLikeValue(text));
 
 /** For the teacher's own columns: plain numbers stay numbers, so that they can be sorted and summed. */
 export const guardOwnCell = (cell: string): string => (/^(-|-?(0|[1-9]\d{0,14})([.,]\d?[1-9])?)$/.test(cell) ? cell : guardText(cell));
@@ -68,5 +68,5 @@ export const guardImported = (cell: string): string => (isInert(cell) ? cell : c
 
 /** RFC 4180. @param guard makes a cell safe for spreadsheets */
 export function tableText({ table, separator }: CsvTable, guard: (cell: string, column: number) => string = guardCell): string {
-	return table.map((row) => `${row.map((cell, column) => quotedWhereNeeded(guard(cell, column))).join(separator)}\r\n`).join("");
+	return table.map((row) => `${row.map((cell, column) => quoteIfNeeded(guard(cell, column))).join(separator)}\r\n`).join("");
 }

@@ -1,6 +1,6 @@
 /** The teacher's input for one assignment, in SQLite. Marks and decisions are append-only, so no entered value is ever erased. */
 import { randomBytes } from "node:crypto";
-import { type Of, z } from "../../shared/contract/schema.ts";
+import { type Infer, z } from "../../shared/contract/schema.ts";
 import { mergeEdit } from "../../shared/marking/mark-merge.ts";
 import { type Decision, decision, type MarkEdit, markValue, roster, type TeacherMark, teacherMark } from "../../shared/marking/records.ts";
 import type { Database, Row } from "../session-store/database.ts";
@@ -35,9 +35,9 @@ const topics = {
 	total: z.strictObject({ key: z.string(), points, change: z.strictObject({ before: points, after: points }).nullable() }),
 } as const;
 type Topic = keyof typeof topics;
-type Entry<Name extends Topic> = Of<(typeof topics)[Name]>;
+type Entry<Name extends Topic> = Infer<(typeof topics)[Name]>;
 
-const parse = <Schema extends z.ZodType>(schema: Schema, { json }: Row): Of<Schema> => schema.parse(JSON.parse(String(json))) as Of<Schema>;
+const parse = <Schema extends z.ZodType>(schema: Schema, { json }: Row): Infer<Schema> => schema.parse(JSON.parse(String(json))) as Infer<Schema>;
 
 /** Valid during one transaction. */
 export class TeacherTables {

@@ -3,14 +3,14 @@ import { createHash } from "node:crypto";
 import { assignmentId } from "../../shared/assignment/assignment.ts";
 import { studentSchema } from "../../shared/assignment/hand-in.ts";
 import { hexId, lessonKey, people } from "../../shared/contract/progress-calls.ts";
-import { instantUs, list, type Of, text, z } from "../../shared/contract/schema.ts";
+import { type Infer, list, text, timeUs, z } from "../../shared/contract/schema.ts";
 import { type RecoveredRun, votes } from "../../shared/lesson/action-log.ts";
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
 import type { LearnerRecord, LessonLogs } from "./learner-record.ts";
 import { type LogEntry, wallMs } from "./log-entries.ts";
 
-const runReference = z.strictObject({ session: text(100), branch: z.int().min(0), atUs: instantUs });
-export type RunReference = Of<typeof runReference>;
+const runReference = z.strictObject({ session: text(100), branch: z.int().min(0), atUs: timeUs });
+export type RunReference = Infer<typeof runReference>;
 
 const answer = z.strictObject({
 	chosen: list(z.int().min(0).max(lessonLimits.options), lessonLimits.options),
@@ -35,7 +35,7 @@ export const format1File = z.strictObject({
 	assignments: z.record(assignmentId, z.strictObject({ student: studentSchema, work: hexId, lessons })).optional(),
 	savedMs: wallMs,
 });
-export type Format1File = Of<typeof format1File>;
+export type Format1File = Infer<typeof format1File>;
 
 type RecoverRun = (reference: RunReference) => RecoveredRun | null;
 
@@ -45,7 +45,7 @@ export const hashOf = (value: unknown): string => createHash("sha256").update(JS
 export function convertFormat1(file: Format1File, recover: RecoverRun): LearnerRecord {
 	const { people, lesson, savedMs, assignments = {} } = file;
 	const id = hashOf([people, savedMs]);
-	const entriesOf = (saved: Of<typeof snapshot>): readonly LogEntry[] => {
+	const entriesOf = (saved: Infer<typeof snapshot>): readonly LogEntry[] => {
 		const sessions = new Set<string>();
 		const answers = Object.entries(saved.answers).map(([block, { run: reference, ...input }]) => {
 			const run = reference === undefined ? null : recover(reference);
@@ -58,7 +58,7 @@ export function convertFormat1(file: Format1File, recover: RecoverRun): LearnerR
 		];
 		return actions.map((action) => ({ atMs: savedMs, writer: hashOf([id, action]), action }));
 	};
-	const logsOf = (snapshots: Of<typeof lessons>): LessonLogs => Object.entries(snapshots).map(([lesson, saved]) => ({ lesson, entries: entriesOf(saved) }));
+	const logsOf = (snapshots: Infer<typeof lessons>): LessonLogs => Object.entries(snapshots).map(([lesson, saved]) => ({ lesson, entries: entriesOf(saved) }));
 	const works = Object.entries(assignments).map(([assignment, work]) => ({ ...work, assignment, isActive: true, lessons: logsOf(work.lessons) }));
 	return { id, people, lesson, savedMs, lessons: logsOf(file.lessons), works };
 }

@@ -1,13 +1,13 @@
 /** Everything that is stored about one learner. This is the content of a format 2 progress file. Pure. */
 import { assignedWorkView, learnerView, lessonKey, progressLimits } from "../../shared/contract/progress-calls.ts";
-import { list, type Of, z } from "../../shared/contract/schema.ts";
+import { type Infer, list, z } from "../../shared/contract/schema.ts";
 import { logLimits } from "../../shared/lesson/action-log.ts";
 import { logEntry, wallMs } from "./log-entries.ts";
 
 const lessons = list(z.strictObject({ lesson: lessonKey, entries: list(logEntry, logLimits.actions) }), progressLimits.lessons);
 
 export const learnerRecord = learnerView.extend({ savedMs: wallMs, lessons, works: list(assignedWorkView.extend({ lessons }), progressLimits.works) });
-export type LearnerRecord = Of<typeof learnerRecord>;
+export type LearnerRecord = Infer<typeof learnerRecord>;
 export type LessonLogs = LearnerRecord["lessons"];
 
 export const allLogs = (record: LearnerRecord): LessonLogs => [...record.lessons, ...record.works.flatMap((work) => work.lessons)];

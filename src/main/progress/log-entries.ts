@@ -1,6 +1,6 @@
 /** The stored form of an action log: a set of timestamped entries, so that copies from several computers merge by union. Pure. */
 import { hexId } from "../../shared/contract/progress-calls.ts";
-import { type Of, z } from "../../shared/contract/schema.ts";
+import { type Infer, z } from "../../shared/contract/schema.ts";
 import { type ActionLog, lessonAction } from "../../shared/lesson/action-log.ts";
 
 /** The range of `Date`. */
@@ -9,7 +9,7 @@ export const wallMs = z.int().min(0).max(wallMsMax);
 
 /** `atMs` and `writer` identify and order the entries of a log. */
 export const logEntry = z.strictObject({ atMs: wallMs, writer: hexId, action: lessonAction });
-export type LogEntry = Of<typeof logEntry>;
+export type LogEntry = Infer<typeof logEntry>;
 
 export const entryId = ({ atMs, writer }: LogEntry): string => `${atMs} ${writer}`;
 

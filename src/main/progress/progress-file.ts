@@ -1,11 +1,11 @@
 /** Reads and writes the file with which a learner continues on another computer. See docs/progress.md. */
 import { progressLimits } from "../../shared/contract/progress-calls.ts";
-import { type Of, z } from "../../shared/contract/schema.ts";
+import { type Infer, z } from "../../shared/contract/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { exceededJsonLimit } from "../../shared/json-limits.ts";
 import { logLimits } from "../../shared/lesson/action-log.ts";
 import { readTextFile } from "../run/text-file.ts";
-import { shownText } from "../session-store/database.ts";
+import { sanitiseText } from "../session-store/database.ts";
 import { format1File } from "./format-1.ts";
 import { type LearnerRecord, learnerRecord } from "./learner-record.ts";
 
@@ -29,8 +29,8 @@ function exceededLimit(root: unknown): string | null {
 }
 
 /** @throws QuorateError that names the file and the cause */
-export function readProgressFile({ path, name }: { readonly path: string; readonly name: string }): Of<typeof progressFile> {
-	const refusal = (problem: string, advice = saveAgain): QuorateError => new QuorateError("usage", `“${name}” ${shownText(problem)}.`, { advice });
+export function readProgressFile({ path, name }: { readonly path: string; readonly name: string }): Infer<typeof progressFile> {
+	const refusal = (problem: string, advice = saveAgain): QuorateError => new QuorateError("usage", `“${name}” ${sanitiseText(problem)}.`, { advice });
 	const text = readTextFile(path, { fileName: name, bytesMax: progressLimits.fileBytes });
 	if (text.trim() === "") throw refusal("is empty");
 	const nesting = exceededJsonLimit(text);

@@ -22,7 +22,7 @@ test("an internal error is logged once with its stack and cause, and the advice 
 	expect(view.code).toBe("internal");
 	expect(view.advice).toContain(path);
 	expect(log.viewOf(error)).toEqual(view);
-	expect(log.viewOf(log.asTold(error))).toEqual(view);
+	expect(log.viewOf(log.toUserError(error))).toEqual(view);
 	const text = readFileSync(path, "utf8");
 	expect(text.match(/TypeError: x is not a function\n {4}at .*error-log\.test\.ts/g)).toHaveLength(1);
 	expect(text).toMatch(/caused by: RangeError: too deep/);

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type ErrorView, errorViewOf } from "../../shared/contract/errors.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { placeErrorOf } from "../session-store/file-errors.ts";
+import { fileSystemErrorOf } from "../session-store/file-errors.ts";
 
 const fileName = "quorate-errors.log";
 /** A larger log is rotated to `.old`. */
@@ -38,7 +38,7 @@ export class ErrorLog {
 
 	/** Converts an error to its user-facing form, logging it if it is internal. */
 	viewOf(error: unknown): ErrorView {
-		const view = errorViewOf(placeErrorOf(error) ?? error);
+		const view = errorViewOf(fileSystemErrorOf(error) ?? error);
 		if (view.code !== "internal") return view;
 		const key = typeof error === "object" && error !== null ? error : undefined;
 		const cached = key === undefined ? undefined : loggedErrors.get(key);
@@ -54,7 +54,7 @@ export class ErrorLog {
 	readonly logUnexpected = (error: unknown): void => void this.viewOf(error);
 
 	/** Like `viewOf`, but returns an error that can be thrown without being logged again. */
-	asTold(error: unknown): QuorateError {
+	toUserError(error: unknown): QuorateError {
 		const { code, message, kept, advice } = this.viewOf(error);
 		const userError = new QuorateError(code, message, { kept, advice });
 		loggedErrors.set(userError, { code, message, kept, advice });

@@ -22,14 +22,14 @@ export class FileSummaries {
 	}
 
 	/** Loads the precomputed cache; empty when running from the sources. */
-	static ofBuild(): FileSummaries {
+	static fromBuild(): FileSummaries {
 		const here = import.meta.dirname;
 		const path = [join(here, summariesFile), join(here, "..", summariesFile)].find((candidate) => existsSync(candidate));
 		return new FileSummaries(path === undefined ? {} : JSON.parse(readFileSync(path, "utf8")));
 	}
 
 	/** @param read called on a cache miss; errors are not cached */
-	of<Summary>({ kind, id, text }: SummarizedFile, read: () => Summary): Summary {
+	getOrCompute<Summary>({ kind, id, text }: SummarizedFile, read: () => Summary): Summary {
 		const digest = Buffer.from(sha256(Buffer.from(JSON.stringify([kind, id, text])))).toString("hex");
 		const cached = this.#summaries.get(digest);
 		if (cached !== undefined) return cached as Summary;

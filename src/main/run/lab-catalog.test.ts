@@ -58,7 +58,7 @@ test("a session without a guide uses the installed one only if the lab text is i
 	const { text } = readLab("ping");
 	writeFile("added/lab.yaml", text);
 	writeFile("added/guide.md", "# My pings\n");
-	const described = (text: string) => describeLabFully({ lab: "added", kept: { text, guide: "" } }, folder);
+	const described = (text: string) => describeLabFully({ lab: "added", stored: { text, guide: "" } }, folder);
 	expect(described(text)).toMatchObject({ guide: "# My pings\n", guideFrom: "program" });
 	expect(described(`${text}\n`)).toMatchObject({ guide: "", guideFrom: "lab" });
 });

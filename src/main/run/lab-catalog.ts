@@ -5,9 +5,9 @@ import type { ServiceRegistry } from "../../core/node-api.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type CompiledLab, compileLab, describeLab, type LabOverrides } from "../../shared/lab/compile.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
-import { hint } from "../../shared/nearest.ts";
+import { suggestionHint } from "../../shared/nearest.ts";
 import { guideFile } from "../../shared/session.ts";
-import { plainText } from "../../shared/typed-text.ts";
+import { normaliseText } from "../../shared/typed-text.ts";
 import { readTextFile } from "./text-file.ts";
 
 const labFile = "lab.yaml";
@@ -48,7 +48,7 @@ export function readLabFile(path: string, fileName: string): LabText {
 function readGuide(path: string): string {
 	if (!existsSync(path)) return "";
 	try {
-		return plainText(readTextFile(path, { fileName: guideFile, bytesMax: guideBytesMax })).text;
+		return normaliseText(readTextFile(path, { fileName: guideFile, bytesMax: guideBytesMax })).text;
 	} catch (error) {
 		if (!(error instanceof QuorateError)) throw error;
 		// The lab works without a guide, so show the error in its place, where the author will see it.
@@ -76,7 +76,7 @@ export function readLab(name: string, folder = labsFolder()): LabText {
 			advice: `The labs of Quorate have names without a path: ${ids.join(", ")}.`,
 		});
 	}
-	throw new QuorateError("lab-not-found", `Lab not found: "${name}"${hint(name, ids)}`, {
+	throw new QuorateError("lab-not-found", `Lab not found: "${name}"${suggestionHint(name, ids)}`, {
 		advice: "To list the labs: quorate labs. For a lab of your own, give its path, such as ./my-lab/lab.yaml.",
 	});
 }
@@ -114,7 +114,7 @@ function misplacedFiles(folder: string): readonly InvalidLab[] {
 }
 
 /** Strips the file name from each line of a compiler message. */
-export function withoutFile(message: string, file: string): string {
+export function stripFileName(message: string, file: string): string {
 	const lines = message.split("\n").map((line) => (line.startsWith(`${file}:`) ? line.slice(file.length + 1) : line));
 	return lines.map((line) => line.replace(/^(\d+):(\d+): /, "line $1, column $2: ")).join("\n");
 }
@@ -131,7 +131,7 @@ export function readCatalogue<Lab>(read: (lab: LabText, id: string) => Lab, fold
 			labs.push(read(readLab(id, folder), id));
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-			invalid.push({ file, problem: withoutFile(error.message, file) });
+			invalid.push({ file, problem: stripFileName(error.message, file) });
 		}
 	}
 	return { labs, invalid: [...invalid, ...misplacedFiles(folder)] };
@@ -143,7 +143,7 @@ export function describeLabs(folder?: string): Catalogue<LabDescription> {
 }
 
 /** The guide of an installed lab, if its text equals `text`; otherwise empty. */
-export function guideOfSame(lab: string, text: string, folder = labsFolder()): string {
+export function guideOfIdenticalLab(lab: string, text: string, folder = labsFolder()): string {
 	if (!labIds(folder).includes(lab)) return "";
 	const installed = readLab(lab, folder);
 	return installed.text === text ? installed.guide : "";

@@ -1,30 +1,30 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { Folder } from "../../../test/support/command-line.ts";
+import { TempFolder } from "../../../test/support/command-line.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import { registry } from "../../os/registry.ts";
 import { openSession } from "../session-store/reader.ts";
 import type { FromCluster, RunOutcome, RunTask } from "../simulation/cluster-protocol.ts";
 import { LabRun } from "./lab-run.ts";
-import { newSession, type PreparedLab, plainTask, prepareLab } from "./options.ts";
+import { defaultTask, newSession, type PreparedLab, prepareLab } from "./options.ts";
 
 /** Starts a run on a real thread, collects its messages and lets tests wait for them. */
 class RunObserver {
-	readonly told: FromCluster[] = [];
-	readonly verdicts: string[] = [];
+	readonly messages: FromCluster[] = [];
+	readonly watchdogCommands: string[] = [];
 	readonly run: LabRun;
-	#waiters: { readonly is: (message: FromCluster) => boolean; readonly resolve: (message: FromCluster) => void }[] = [];
+	#waiters: { readonly matches: (message: FromCluster) => boolean; readonly resolve: (message: FromCluster) => void }[] = [];
 
-	/** @param onVerdict called during a watchdog restart, between the old thread's exit and the new one's start */
-	constructor(task: RunTask, onVerdict: (run: LabRun) => void = () => {}) {
+	/** @param onHalt called during a watchdog restart, between the old thread's exit and the new one's start */
+	constructor(task: RunTask, onHalt: (run: LabRun) => void = () => {}) {
 		this.run = new LabRun(task, {
-			onVerdict: (line) => {
-				this.verdicts.push(line);
-				onVerdict(this.run);
+			onWatchdogHalt: (line) => {
+				this.watchdogCommands.push(line);
+				onHalt(this.run);
 			},
 			onMessage: (message) => {
-				this.told.push(message);
-				const matched = this.#waiters.filter(({ is }) => is(message));
+				this.messages.push(message);
+				const matched = this.#waiters.filter(({ matches }) => matches(message));
 				this.#waiters = this.#waiters.filter((waiter) => !matched.includes(waiter));
 				for (const { resolve } of matched) resolve(message);
 			},
@@ -34,7 +34,7 @@ class RunObserver {
 	/** The next message of a kind. */
 	next<K extends FromCluster["kind"]>(kind: K): Promise<Extract<FromCluster, { readonly kind: K }>> {
 		return new Promise((resolve) => {
-			this.#waiters.push({ is: (message) => message.kind === kind, resolve: (message) => resolve(message as Extract<FromCluster, { readonly kind: K }>) });
+			this.#waiters.push({ matches: (message) => message.kind === kind, resolve: (message) => resolve(message as Extract<FromCluster, { readonly kind: K }>) });
 		});
 	}
 }
@@ -52,12 +52,12 @@ describe("a run on its own thread", () => {
 	beforeAll(() => {
 		ping = prepareLab({ lab: "ping" }, registry);
 	});
-	const task = (overrides: Partial<RunTask> = {}): RunTask => ({ ...plainTask({ plan: ping.plan, seed: 1, executor: inline }), ...overrides });
+	const task = (overrides: Partial<RunTask> = {}): RunTask => ({ ...defaultTask({ plan: ping.plan, seed: 1, executor: inline }), ...overrides });
 
 	test("can be paused, inspected, given a command and resumed, and the result is reproducible", async () => {
 		const observer = new RunObserver(task({ startPaused: true }));
 		const paused = observer.next("paused");
-		observer.run.ask({ kind: "runUntil", untilUs: 2_500_000 });
+		observer.run.send({ kind: "runUntil", untilUs: 2_500_000 });
 		expect(await paused).toMatchObject({ virtualUs: 2_500_000, reason: "until" });
 		const inspected = observer.next("inspected");
 		observer.run.inspect(0);
@@ -65,7 +65,7 @@ describe("a run on its own thread", () => {
 		const taken = observer.next("commandTaken");
 		const id = observer.run.command("crash server-1");
 		expect(await taken).toMatchObject({ id, command: { atUs: 2_500_000, line: "crash server-1", origin: "user" } });
-		observer.run.ask({ kind: "resume" });
+		observer.run.send({ kind: "resume" });
 		const outcome = await observer.run.outcome;
 		expect(outcome.view.nodes[1]?.status).toBe("down");
 		expect(outcome.digest).toBe(referenceDigest(ping, outcome.commands));
@@ -73,7 +73,7 @@ describe("a run on its own thread", () => {
 
 	test("stops promptly even while waiting to keep its pace", async () => {
 		const observer = new RunObserver(task({ speed: 0.01 }));
-		observer.run.ask({ kind: "stop" });
+		observer.run.send({ kind: "stop" });
 		const outcome = await observer.run.outcome;
 		expect(outcome.finished).toBe(false);
 		expect(outcome.virtualUs).toBeLessThan(1_000_000);
@@ -96,7 +96,7 @@ describe("a run on its own thread", () => {
 });
 
 describe("a node that hangs under the inline executor", () => {
-	const folder = new Folder();
+	const folder = new TempFolder();
 	afterAll(() => folder.remove());
 
 	test("the run is replayed and continues, keeping a command sent during the restart and a complete file", async () => {
@@ -104,11 +104,11 @@ describe("a node that hangs under the inline executor", () => {
 		const path = folder.file("hung.quorate");
 		const session = newSession({ plan: lab.plan, seed: 1, labText: lab.lab.text, detail: "full", executor: "inline", createdMs: 0 });
 		const observer = new RunObserver(
-			{ ...plainTask({ plan: lab.plan, seed: 1, executor: inline }), recording: { kind: "at-once", target: { kind: "create", path, session } } },
+			{ ...defaultTask({ plan: lab.plan, seed: 1, executor: inline }), recording: { kind: "at-once", target: { kind: "create", path, session } } },
 			(run) => run.command("slow good 2x"),
 		);
 		const outcome = await observer.run.outcome;
-		expect(observer.verdicts).toEqual(["halt bad incarnation 1 step 2 hung"]);
+		expect(observer.watchdogCommands).toEqual(["halt bad incarnation 1 step 2 hung"]);
 		expect(outcome.commands.map(({ line, origin }) => [line, origin])).toEqual([
 			["halt bad incarnation 1 step 2 hung", "watchdog"],
 			["slow good 2x", "user"],
@@ -123,9 +123,9 @@ describe("a node that hangs under the inline executor", () => {
 
 	test("the restarted run keeps the latest speed and play state, not the initial ones", async () => {
 		const { plan } = prepareLab({ lab: "misbehaving", variant: "loops" }, registry);
-		const { run } = new RunObserver({ ...plainTask({ plan, seed: 1, executor: inline }), startPaused: true, speed: 0.01 });
-		run.ask({ kind: "speed", speed: "max" });
-		run.ask({ kind: "resume" });
+		const { run } = new RunObserver({ ...defaultTask({ plan, seed: 1, executor: inline }), startPaused: true, speed: 0.01 });
+		run.send({ kind: "speed", speed: "max" });
+		run.send({ kind: "resume" });
 		expect(await run.outcome).toMatchObject({ finished: true, virtualUs: plan.untilUs });
 	});
 });

@@ -18,8 +18,8 @@ import {
 	sharesThreads,
 	type ToCluster,
 } from "../simulation/cluster-protocol.ts";
-import type { HandlerPlace } from "../simulation/handler-progress.ts";
-import { type HandlerVerdict, watchInlineHandlers, watchLimits } from "../simulation/inline-watchdog.ts";
+import type { RunningHandler } from "../simulation/handler-progress.ts";
+import { type HandlerFailure, watchInlineHandlers, watchLimits } from "../simulation/inline-watchdog.ts";
 import { ClusterClient, type ClusterDeath } from "../threads/cluster/cluster-client.ts";
 
 /** More restarts than this indicate a problem common to all nodes. */
@@ -29,7 +29,7 @@ export interface RunListener {
 	onStatus?(status: RunStatus): void;
 	onLines?(lines: readonly EventLine[], omitted: number): void;
 	/** The watchdog halted a node and restarts the run. `line` is the `halt` command. */
-	onVerdict?(line: string): void;
+	onWatchdogHalt?(line: string): void;
 	onMessage?(message: FromCluster): void;
 }
 
@@ -68,7 +68,7 @@ export class LabRun {
 	}
 
 	/** Sends a request that has no reply. */
-	ask(request: Exclude<ToCluster, { readonly id: number }>): void {
+	send(request: Exclude<ToCluster, { readonly id: number }>): void {
 		if (request.kind === "stop") this.#isStopRequested = true;
 		this.#rememberControl(request);
 		this.#client.send(request);
@@ -102,7 +102,7 @@ export class LabRun {
 	 * @param names indices into the plan's names
 	 * @returns the request id
 	 */
-	board(names: readonly number[]): number {
+	requestFacts(names: readonly number[]): number {
 		const id = ++this.#lastRequestId;
 		this.#client.send({ kind: "board", id, names });
 		return id;
@@ -116,7 +116,7 @@ export class LabRun {
 	}
 
 	/** Requests a reply once all events so far are in the session file. @returns the request id */
-	untilInFile(): number {
+	requestFlush(): number {
 		const id = ++this.#lastRequestId;
 		const request: ToCluster = { kind: "untilInFile", id };
 		this.#pending.set(id, request);
@@ -125,9 +125,9 @@ export class LabRun {
 	}
 
 	/** Builds a task that replays this run up to `atUs` and then diverges. Starts nothing and does not affect this run. */
-	forkTask(atUs: number, forkCommands: RunTask["wishes"] = []): RunTask {
+	forkTask(atUs: number, forkCommands: RunTask["initialCommands"] = []): RunTask {
 		const commands = this.#commands.filter((command) => command.atUs < atUs);
-		return { ...this.#task, commands, fork: { atUs, expected: null }, wishes: forkCommands, recording: null, catchUpUs: 0, linesFromIndex: 0 };
+		return { ...this.#task, commands, fork: { atUs, expected: null }, initialCommands: forkCommands, recording: null, catchUpUs: 0, linesFromIndex: 0 };
 	}
 
 	/** Terminates the run; only committed events remain in the file. */
@@ -210,7 +210,7 @@ export class LabRun {
 
 	#handleThreadDeath(death: ClusterDeath): void {
 		this.#cancelWatchdog();
-		const location = this.#client.board.read();
+		const location = this.#client.progress.read();
 		if (death.reason === "outOfMemory" && location !== null) {
 			void this.#restartWithHalt(location, "outOfMemory");
 			return;
@@ -223,7 +223,7 @@ export class LabRun {
 	}
 
 	/** Terminates the thread and replays the run on a new one, with the node halted at the offending handler. */
-	async #restartWithHalt(location: HandlerPlace, reason: HandlerVerdict): Promise<void> {
+	async #restartWithHalt(location: RunningHandler, reason: HandlerFailure): Promise<void> {
 		this.#cancelWatchdog();
 		await this.#client.terminate();
 		if (this.#hasSettled) return; // the run finished meanwhile
@@ -238,11 +238,11 @@ export class LabRun {
 		const { node, incarnation, step, atUs } = location;
 		const line = formatCommand({ kind: "halt", node, incarnation, step, reason }, this.#task.plan);
 		this.#commands.push({ atUs, line, origin: "watchdog" });
-		this.#listener.onVerdict?.(line);
+		this.#listener.onWatchdogHalt?.(line);
 		this.#client = this.#start({
 			...this.#task,
 			commands: this.#commands,
-			wishes: this.#areForkCommandsTaken ? [] : this.#task.wishes,
+			initialCommands: this.#areForkCommandsTaken ? [] : this.#task.initialCommands,
 			fork: this.#recordedTo === null ? this.#task.fork : null,
 			catchUpUs: Math.max(this.#task.catchUpUs, this.#reachedUs, atUs),
 			linesFromIndex: this.#nextLineIndex,

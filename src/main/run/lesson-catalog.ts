@@ -11,9 +11,9 @@ import { QuorateError } from "../../shared/errors.ts";
 import type { LabFiles, PlanOf, RunSetup } from "../../shared/lesson/lab-names.ts";
 import { type EarlierQuestion, type Lesson, lessonLimits } from "../../shared/lesson/lesson.ts";
 import { type EarlierOf, type LessonFile, type ParsedLesson, parseLesson } from "../../shared/lesson/parse-lesson.ts";
-import { hint } from "../../shared/nearest.ts";
+import { suggestionHint } from "../../shared/nearest.ts";
 import type { Plan } from "../../shared/plan.ts";
-import { plainText } from "../../shared/typed-text.ts";
+import { normaliseText } from "../../shared/typed-text.ts";
 import { FileSummaries } from "./file-summaries.ts";
 import { compile, labsFolder, readLab } from "./lab-catalog.ts";
 import type { PreparedLab } from "./options.ts";
@@ -70,7 +70,7 @@ export function plansOfLabs(): PlanOf {
 /** Reads the lab files that a lesson names from its own folder. Links are not followed: the text goes into assignments. */
 function labFilesBeside(path: string, lessonText: string): LabFiles {
 	const folder = dirname(path);
-	const names = new Set([...plainText(lessonText).text.matchAll(/\blab\W{1,12}([a-z][a-z0-9-]{0,57}\.ya?ml)\b/g)].map(([, name = ""]) => name));
+	const names = new Set([...normaliseText(lessonText).text.matchAll(/\blab\W{1,12}([a-z][a-z0-9-]{0,57}\.ya?ml)\b/g)].map(([, name = ""]) => name));
 	const present = [...names].filter((name) => lstatSync(join(folder, name), { throwIfNoEntry: false })?.isFile() === true);
 	return Object.fromEntries(present.map((name) => [name, readTextFile(join(folder, name), { fileName: name, bytesMax: 4 * lessonLimits.fileChars })]));
 }
@@ -92,13 +92,13 @@ const read = (file: File, { planOf, earlierOf }: ReadOptions): ParsedLesson => p
 function earlierQuestions(language: string, folder: string): EarlierOf {
 	return (lesson, question) => {
 		const ids = lessonIds(folder);
-		if (!ids.includes(lesson)) return `no lesson is called ${lesson}${hint(lesson, ids)}`;
+		if (!ids.includes(lesson)) return `no lesson is called ${lesson}${suggestionHint(lesson, ids)}`;
 		const { title, steps } = read(fileOf(lesson, language, folder), {}).lesson;
 		const questions = steps.flatMap(({ blocks }) => blocks.flatMap((block) => (isQuestion(block) ? [block] : [])));
 		const found = questions.find(({ id }) => id === question);
 		const ofLesson = questions.map(({ id }) => id);
 		return found === undefined
-			? `${lesson} has no question ${question} that can be asked without a run${hint(question, ofLesson)}`
+			? `${lesson} has no question ${question} that can be asked without a run${suggestionHint(question, ofLesson)}`
 			: { lesson, title, question: found };
 	};
 }
@@ -136,7 +136,7 @@ export function listLessons(language: string, { folder = lessonsFolder(), summar
 		const file = fileOf(id, language, folder);
 		try {
 			const text = textOf(file);
-			lessons.push(summaries.of({ kind: "lesson", id: `${id} ${file.language}`, text: text.text }, () => summaryOf(text)));
+			lessons.push(summaries.getOrCompute({ kind: "lesson", id: `${id} ${file.language}`, text: text.text }, () => summaryOf(text)));
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
 			invalid.push({ file: join("resources", "lessons", id, basename(file.path)), problem: error.message.slice(0, problemCharsMax) });
@@ -153,7 +153,8 @@ export function listLessons(language: string, { folder = lessonsFolder(), summar
  */
 export function readLesson(id: string, language = english, folder = lessonsFolder()): ParsedLesson {
 	const ids = lessonIds(folder);
-	if (!ids.includes(id)) throw new QuorateError("lab-not-found", `Lesson not found: "${id}"${hint(id, ids)}`, { advice: "To list lessons: quorate lessons" });
+	if (!ids.includes(id))
+		throw new QuorateError("lab-not-found", `Lesson not found: "${id}"${suggestionHint(id, ids)}`, { advice: "To list lessons: quorate lessons" });
 	return read(fileOf(id, language, folder), { planOf: plansOfLabs(), earlierOf: earlierQuestions(language, folder) });
 }
 

@@ -3,7 +3,7 @@ import { ValueFold } from "../../core/checks/value-fold.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import { registry } from "../../os/registry.ts";
-import { readValueExpression } from "../../shared/check/value-expression.ts";
+import { parseValueExpression } from "../../shared/check/value-expression.ts";
 import type { BlockOf } from "../../shared/lesson/lesson.ts";
 import type { RunPoint, RunValue } from "../../shared/lesson/simulation.ts";
 import type { Plan } from "../../shared/plan.ts";
@@ -32,7 +32,7 @@ export class LessonRun {
 	#observe(expression: string, endless: Plan): ((atUs: number) => RunValue) | null {
 		const { plan, log } = this.kernel;
 		try {
-			const value = readValueExpression(expression, plan);
+			const value = parseValueExpression(expression, plan);
 			const fold = new ValueFold(value, plan, registry);
 			log.observe(fold);
 			if (value.subject.kind !== "invariant") return (atUs) => fold.read(atUs);

@@ -9,7 +9,7 @@ import { eventSchemaVersion } from "../../shared/event-schema.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { guideFile, lessonTitleFile, type SessionDetail, type SessionHeader, sessionFormatVersion } from "../../shared/session.ts";
-import { tidyQuantity } from "../../shared/typed-text.ts";
+import { normaliseQuantity } from "../../shared/typed-text.ts";
 import type { NewSession } from "../session-store/recording.ts";
 import { type ExecutorName, type ExecutorOptions, type RunTask, type Speed, speedMax, speedMin } from "../simulation/cluster-protocol.ts";
 import { compile, type LabText, readLab } from "./lab-catalog.ts";
@@ -22,9 +22,9 @@ const watchdogMsDefault = 5_000;
 const heapMbDefault: { readonly [name in ExecutorName]: number } = { threads: 64, inline: 512, groups: 512 };
 
 /** Explicitly chosen executor options. They never affect the events. */
-export type ExecutorWishes = Partial<ExecutorOptions>;
+export type ExecutorOverrides = Partial<ExecutorOptions>;
 
-export function executorNamed(name: ExecutorName, overrides: ExecutorWishes = {}): ExecutorOptions {
+export function executorOptionsFor(name: ExecutorName, overrides: ExecutorOverrides = {}): ExecutorOptions {
 	return { watchdogMs: watchdogMsDefault, heapMb: heapMbDefault[name], ...overrides, name };
 }
 
@@ -41,7 +41,7 @@ export interface LabOptions {
 	/** Id or path. */
 	readonly lab: string;
 	/** Lab source to use instead of reading a file, such as the one saved in a session. `lab` then only appears in messages. */
-	readonly kept?: { readonly text: string; readonly guide: string } | undefined;
+	readonly stored?: { readonly text: string; readonly guide: string } | undefined;
 	readonly variant?: string | undefined;
 	readonly parameters?: { readonly [name: string]: string } | undefined;
 	readonly untilUs?: number | undefined;
@@ -55,17 +55,17 @@ export interface PreparedLab {
 	readonly plan: Plan;
 	readonly description: LabDescription;
 	/** Warnings to show before the run. */
-	readonly remarks: readonly string[];
+	readonly warnings: readonly string[];
 }
 
 /** @throws QuorateError `lab-not-found`, `lab-invalid`, `usage`, `command-invalid`, `check-invalid` */
-export function prepareLab({ lab: name, kept, variant, parameters, untilUs, story, exploreRaces }: LabOptions, registry: ServiceRegistry): PreparedLab {
-	const lab = kept === undefined ? readLab(name) : { ...kept, fileName: `${name} of the session` };
+export function prepareLab({ lab: name, stored, variant, parameters, untilUs, story, exploreRaces }: LabOptions, registry: ServiceRegistry): PreparedLab {
+	const lab = stored === undefined ? readLab(name) : { ...stored, fileName: `${name} of the session` };
 	return { lab, ...compile(lab, registry, { variant, parameters, untilUs, story, exploreRaces }) };
 }
 
 /** Parses `7` or `random`. @throws QuorateError `usage` */
-export function readSeed(text: string | undefined): number {
+export function parseSeed(text: string | undefined): number {
 	if (text === undefined) return seedDefault;
 	if (text === "random") return randomInt(1, randomSeedLimit);
 	const seed = /^\d{1,16}$/.test(text) ? Number(text) : Number.NaN;
@@ -74,9 +74,9 @@ export function readSeed(text: string | undefined): number {
 }
 
 /** Parses `1x`, `0.5x`, `10` or `max`. @throws QuorateError `usage` */
-export function readSpeed(text: string): Speed {
+export function parseSpeed(text: string): Speed {
 	if (text === "max") return "max";
-	const speed = /^\d+(\.\d+)?x?$/.test(tidyQuantity(text)) ? Number.parseFloat(text) : Number.NaN;
+	const speed = /^\d+(\.\d+)?x?$/.test(normaliseQuantity(text)) ? Number.parseFloat(text) : Number.NaN;
 	if (speed >= speedMin && speed <= speedMax) return speed;
 	throw new QuorateError("usage", `"${text}" is not a speed; use ${speedMin}x to ${speedMax}x, or max`);
 }
@@ -85,16 +85,16 @@ export interface TaskOptions {
 	readonly plan: Plan;
 	readonly seed: number;
 	/** Missing options are derived from the lab and the speed. */
-	readonly executor?: ExecutorWishes;
+	readonly executor?: ExecutorOverrides;
 	readonly speed?: Speed;
 }
 
 /** A task with default settings, for callers to override. */
-export function plainTask({ plan, seed, executor = {}, speed = "max" }: TaskOptions): RunTask {
+export function defaultTask({ plan, seed, executor = {}, speed = "max" }: TaskOptions): RunTask {
 	return {
 		plan,
 		seed,
-		executor: executorNamed(executor.name ?? defaultExecutor(plan, speed), executor),
+		executor: executorOptionsFor(executor.name ?? defaultExecutor(plan, speed), executor),
 		commands: [],
 		untilUs: plan.untilUs,
 		speed,
@@ -102,11 +102,11 @@ export function plainTask({ plan, seed, executor = {}, speed = "max" }: TaskOpti
 		catchUpUs: 0,
 		linesFromIndex: 0,
 		fork: null,
-		wishes: [],
+		initialCommands: [],
 		pauseWhen: null,
 		recording: null,
 		statusEveryMs: 0,
-		tellLines: false,
+		reportsLines: false,
 	};
 }
 

@@ -7,7 +7,7 @@ import { checkedPath } from "../session-store/path.ts";
  * Fails early if a session cannot be created at the path; the writer checks again.
  * @throws QuorateError `session-exists`, `session-not-found` (no such folder), `usage`
  */
-export function requireRoom(givenPath: string): void {
+export function requireNewSessionPath(givenPath: string): void {
 	const path = checkedPath(givenPath);
 	if (!existsSync(path)) return;
 	throw new QuorateError("session-exists", `${givenPath} already exists`, {

@@ -14,7 +14,7 @@ import { formatDurationUs } from "../../shared/units.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import type { ForkPoint, RunTask, Speed } from "../simulation/cluster-protocol.ts";
 import { givenCommands } from "./given-commands.ts";
-import { type ExecutorWishes, executorNamed, newSession, plainTask } from "./options.ts";
+import { defaultTask, type ExecutorOverrides, executorOptionsFor, newSession } from "./options.ts";
 import { changedPartNames } from "./parts.ts";
 import { tryReproduce } from "./verify-session.ts";
 
@@ -28,7 +28,7 @@ export interface BranchOptions {
 	readonly story: readonly string[];
 	/** Records into a separate file; null adds a branch to the session. */
 	readonly save: { readonly path: string; readonly detail: SessionDetail; readonly createdMs: number; readonly replaces?: boolean } | null;
-	readonly executor: ExecutorWishes;
+	readonly executor: ExecutorOverrides;
 	readonly speed: Speed;
 }
 
@@ -41,7 +41,7 @@ export async function requireReproducible(session: Session, branch: number): Pro
 	if (changed.length === 0) return;
 	const lastDigest = [...session.blocks({ branch })].at(-1)?.digest;
 	const key = hash("sha256", JSON.stringify([session.header, session.planText, givenCommands(session, branch), lastDigest]));
-	if (!reproducible.has(key) && (await tryReproduce(session, branch, { registry, executor: executorNamed("inline") })) === null)
+	if (!reproducible.has(key) && (await tryReproduce(session, branch, { registry, executor: executorOptionsFor("inline") })) === null)
 		throw new QuorateError(
 			"session-outdated",
 			`${basename(session.path)} cannot be continued, because this has changed since it was saved: ${changed.join(", ")}`,
@@ -75,13 +75,13 @@ function buildForkTask(session: Session, { path, branch, atUs, untilUs, story, s
 	if (early !== undefined)
 		throw new QuorateError("usage", `"${early.line}" at ${formatDurationUs(early.atUs)} is earlier than the new branch at ${formatDurationUs(atUs)}`);
 	const { seed } = header;
-	const task = plainTask({ plan, seed, executor, speed });
+	const task = defaultTask({ plan, seed, executor, speed });
 	return {
 		...task,
 		commands: givenCommands(session, branch).filter((command) => command.atUs < atUs),
 		untilUs: endUs,
 		fork: { atUs, expected: lastBlockBefore(session, branch, atUs) },
-		wishes: forkCommands,
+		initialCommands: forkCommands,
 		recording:
 			save === null
 				? { kind: "from-fork", path, parent: branch, name: "" }

@@ -4,7 +4,7 @@ import type { Plan } from "../../shared/plan.ts";
 import type { SessionDetail } from "../../shared/session.ts";
 import { openSession } from "../session-store/reader.ts";
 import { givenCommands } from "./given-commands.ts";
-import { compiledText, setupOf } from "./setup-of.ts";
+import { compileLabText, recoverOverrides } from "./recover-overrides.ts";
 
 export interface Rerun {
 	readonly plan: Plan;
@@ -24,7 +24,7 @@ export function prepareRerun(path: string, branch: number): Rerun {
 	try {
 		const { labText, header } = session;
 		// The saved plan lists the message and timer names of the old services, so the lab is compiled again.
-		const plan = compiledText(labText, setupOf(session.plan, labText));
+		const plan = compileLabText(labText, recoverOverrides(session.plan, labText));
 		// The watchdog's commands refer to handlers of the old run.
 		const commands = givenCommands(session, branch).filter(({ origin }) => origin === "user");
 		const { untilUs: reachedUs, finished } = session.head(branch);

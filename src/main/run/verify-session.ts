@@ -4,13 +4,13 @@
  * (core/playback-executor.ts). The file is read on the calling thread; the re-execution has its own.
  */
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import { isPlayed, type PlayedNodes } from "../../core/playback-executor.ts";
+import { type PlayedNodes, playedNodes } from "../../core/playback-executor.ts";
 import { digestBytes, type RecordedRun, type Verification } from "../../core/verify.ts";
 import { differingResults } from "../../shared/check/result.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { decodeRecord, RecordBuffer, recordLengthWord, recordNodeWord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
-import { eventText, formatInstant } from "../../shared/projection/event-text.ts";
+import { eventText, formatTime } from "../../shared/projection/event-text.ts";
 import type { Session } from "../session-store/reader.ts";
 import { fromPlain } from "../session-store/recorder-protocol.ts";
 import { type ExecutorOptions, sharesThreads } from "../simulation/cluster-protocol.ts";
@@ -44,7 +44,7 @@ export type Obstacle =
 	/** The session comes from a newer version, with unknown lab features. */
 	| "later";
 
-export const obstacleWords: { readonly [obstacle in Obstacle]: string } = {
+export const obstacleMessages: { readonly [obstacle in Obstacle]: string } = {
 	kernel: "the simulator has changed since",
 	services: "all its nodes use services that have changed since",
 	detail: "a service has changed since, and the file does not have every event",
@@ -52,7 +52,7 @@ export const obstacleWords: { readonly [obstacle in Obstacle]: string } = {
 	later: "it was saved by a newer version of Quorate",
 };
 
-export type BranchVerdict =
+export type BranchVerification =
 	| { readonly kind: "same"; readonly branch: number; readonly events: number; readonly digest: string }
 	/** The nodes in `leftOut` were played back because their services have changed; all events match. */
 	| { readonly kind: "partly"; readonly branch: number; readonly events: number; readonly digest: string; readonly leftOut: readonly string[] }
@@ -66,7 +66,7 @@ export type BranchVerdict =
 export type VerifyResult = "same" | "partly" | "nothing" | "differs";
 
 /** Combines the results of all branches of a session. */
-export function resultOfAll(results: readonly BranchVerdict[]): VerifyResult {
+export function overallResult(results: readonly BranchVerification[]): VerifyResult {
 	if (results.some(({ kind }) => kind === "differs" || kind === "verdicts")) return "differs";
 	if (results.every(({ kind }) => kind === "same")) return "same";
 	return results.some(({ kind }) => kind === "same" || kind === "partly") ? "partly" : "nothing";
@@ -112,7 +112,7 @@ function collectPlayback(session: Session, branch: number, nodes: readonly numbe
 		buffer = new RecordBuffer();
 	};
 	for (const { words, start } of session.events({ branch })) {
-		if (!playbackNodes.has(words[start + recordNodeWord] as number) || !isPlayed(words, start)) continue;
+		if (!playbackNodes.has(words[start + recordNodeWord] as number) || !playedNodes(words, start)) continue;
 		const length = words[start + recordLengthWord] as number;
 		total += length;
 		if (total > playbackWordsMax) return undefined;
@@ -168,7 +168,7 @@ export async function tryReproduce(session: Session, branch: number, options: Ve
 }
 
 /** @throws QuorateError if the re-execution fails */
-export async function verifyBranch(session: Session, branch: number, options: VerifyOptions): Promise<BranchVerdict> {
+export async function verifyBranch(session: Session, branch: number, options: VerifyOptions): Promise<BranchVerification> {
 	const { eventCount, finished, verdicts } = session.head(branch);
 	if (eventCount === 0) return { kind: "empty", branch };
 	const match = changedParts(session, options.registry).length > 0 ? await tryReproduce(session, branch, options) : null;
@@ -223,7 +223,7 @@ function reexecute(recorded: RecordedRun, { executor, onProgress }: VerifyOption
 			const symptom = verdict === "hung" ? "does not respond" : "uses too much memory";
 			const error = new QuorateError(
 				"verify-differs",
-				`the repeated run ${symptom} at ${formatInstant(atUs)}, in handler ${step} of ${name}, but the saved run did not`,
+				`the repeated run ${symptom} at ${formatTime(atUs)}, in handler ${step} of ${name}, but the saved run did not`,
 			);
 			void client.terminate().then(() => reject(error));
 		});
@@ -241,7 +241,7 @@ interface RecordSlice {
 function describeRecord(record: RecordSlice | undefined, plan: Plan): string | null {
 	if (record === undefined) return null;
 	const event = decodeRecord(record.words, record.start);
-	return typeof event === "string" ? event : `${formatInstant(event.atUs)}  ${eventText(event, plan)}`;
+	return typeof event === "string" ? event : `${formatTime(event.atUs)}  ${eventText(event, plan)}`;
 }
 
 function areRecordsEqual(a: RecordSlice, b: RecordSlice): boolean {
@@ -285,7 +285,7 @@ function firstDifference(session: Session, branch: number, { firstIndex, eventCo
 function lengthDifference(session: Session, branch: number, verification: Verification & { readonly kind: "otherLength" }): EventDifference {
 	const { recordedEvents, repeatedEvents, lastUs } = verification;
 	const index = Math.min(recordedEvents, repeatedEvents);
-	if (repeatedEvents > recordedEvents) return { index, exact: true, fromIndex: index, recorded: null, repeated: `another event, by ${formatInstant(lastUs)}` };
+	if (repeatedEvents > recordedEvents) return { index, exact: true, fromIndex: index, recorded: null, repeated: `another event, by ${formatTime(lastUs)}` };
 	for (const { words, start } of session.events({ branch, fromIndex: index, toIndex: index })) {
 		return {
 			index,

@@ -2,7 +2,7 @@
 import { canonicalJson, type JsonValue } from "../../shared/canonical-json.ts";
 import { assert } from "../../shared/errors.ts";
 import { type FieldName, type NoteChange, type SessionAnswer, type SessionNote, sessionLimits } from "../../shared/session.ts";
-import { deleteRemark, insertAnswer, insertNote, noteNumber, putField } from "./annotations.ts";
+import { deleteAnnotation, findNoteId, insertAnswer, insertNote, putField } from "./annotations.ts";
 import type { Database } from "./database.ts";
 
 /**
@@ -37,15 +37,15 @@ export class AnnotationWriter {
 		}
 		assert((newText?.length ?? 0) * 3 <= sessionLimits.noteBytes, "The note is too long");
 		this.#annotate(note.branch, (database) => {
-			const id = noteNumber(database, this.#run, note);
+			const id = findNoteId(database, this.#run, note);
 			if (id === undefined) return;
-			if (newText === null) deleteRemark(database, "note", id);
+			if (newText === null) deleteAnnotation(database, "note", id);
 			else database.prepare("UPDATE notes SET text = ? WHERE id = ?").run(newText, id);
 		});
 	}
 
 	removeNote(id: number): void {
-		this.#annotate(0, (database) => deleteRemark(database, "note", id));
+		this.#annotate(0, (database) => deleteAnnotation(database, "note", id));
 	}
 
 	/**
@@ -58,7 +58,7 @@ export class AnnotationWriter {
 	}
 
 	removeAnswer(id: number): void {
-		this.#annotate(0, (database) => deleteRemark(database, "answer", id));
+		this.#annotate(0, (database) => deleteAnnotation(database, "answer", id));
 	}
 
 	/** Sets or replaces a field's value. */

@@ -6,7 +6,7 @@ import { sameBytes } from "../../shared/bytes.ts";
 import { canonicalJson, type JsonValue } from "../../shared/canonical-json.ts";
 import { type FieldName, type LabFile, type SessionAnswer, type SessionNote, sessionLimits } from "../../shared/session.ts";
 import type { Database, Row } from "./database.ts";
-import { anyNaN, integer, isHash, isText, storedBranch, whole } from "./rows.ts";
+import { anyNaN, integer, isHash, isIntegerInRange, isText, storedBranch } from "./rows.ts";
 import { SealHash, sha256 } from "./seal.ts";
 
 /** Path prefix of lab files in the `files` table. Other paths belong to later versions and are preserved. */
@@ -25,7 +25,7 @@ export function insertNote(database: Database, run: number, note: Omit<SessionNo
 }
 
 /** @returns the id of a note with exactly this content, or undefined */
-export function noteNumber(database: Database, run: number, note: Omit<SessionNote, "id">): number | undefined {
+export function findNoteId(database: Database, run: number, note: Omit<SessionNote, "id">): number | undefined {
 	const sql = "SELECT id FROM notes WHERE branch = ? AND event_index = ? AND wall_ms = ? AND text = ? LIMIT 1";
 	return database.prepare(sql).get(storedBranch(run, note.branch), note.eventIndex, note.wallMs, note.text)?.id as number | undefined;
 }
@@ -37,7 +37,7 @@ export function insertAnswer(database: Database, run: number, answer: Omit<Sessi
 }
 
 /** Deletes a note or answer with all its fields, including those of later versions. */
-export function deleteRemark(database: Database, subject: "note" | "answer", id: number): void {
+export function deleteAnnotation(database: Database, subject: "note" | "answer", id: number): void {
 	database.prepare(subject === "note" ? "DELETE FROM notes WHERE id = ?" : "DELETE FROM answers WHERE id = ?").run(id);
 	database.prepare("DELETE FROM fields WHERE subject = ? AND of = ?").run(subject, id);
 }
@@ -60,7 +60,7 @@ export function noteRow(database: Database, run: number, after: number): Session
 	const bindings = [after, storedBranch(run, 0), storedBranch(run + 1, 0)] as const;
 	const size = database.prepare(`SELECT octet_length(text) AS text ${where}`).get(...bindings);
 	if (size === undefined) return undefined;
-	if (!whole(size.text, 0, sessionLimits.noteBytes)) return `the note after number ${after} has an invalid size`;
+	if (!isIntegerInRange(size.text, 0, sessionLimits.noteBytes)) return `the note after number ${after} has an invalid size`;
 	const row = database.prepare(`SELECT id, branch, event_index, wall_ms, text ${where}`).get(...bindings);
 	if (row === undefined) return undefined;
 	const common = commonColumnsOf(row, run, after);
@@ -76,7 +76,8 @@ export function answerRow(database: Database, run: number, after: number): Sessi
 	const size = database.prepare(`SELECT octet_length(question) AS question, octet_length(answer) AS answer ${where}`).get(...bindings);
 	if (size === undefined) return undefined;
 	const { noteBytes } = sessionLimits;
-	if (!whole(size.question, 0, noteBytes) || !whole(size.answer, 0, noteBytes)) return `the answer after number ${after} has an invalid size`;
+	if (!isIntegerInRange(size.question, 0, noteBytes) || !isIntegerInRange(size.answer, 0, noteBytes))
+		return `the answer after number ${after} has an invalid size`;
 	const row = database.prepare(`SELECT id, branch, event_index, wall_ms, question, answer ${where}`).get(...bindings);
 	if (row === undefined) return undefined;
 	const common = commonColumnsOf(row, run, after);
@@ -98,7 +99,7 @@ export function labFileRow(database: Database, run: number, path: string): LabFi
 	const stored = labFolder + path;
 	const bytes = database.prepare(`SELECT octet_length(content) AS bytes ${where}`).get(run, stored)?.bytes;
 	if (bytes === undefined) return undefined;
-	if (!whole(bytes, 0, sessionLimits.labFileBytes)) return `the lab file ${path} has an invalid size`;
+	if (!isIntegerInRange(bytes, 0, sessionLimits.labFileBytes)) return `the lab file ${path} has an invalid size`;
 	const row = database.prepare(`SELECT checksum, content ${where}`).get(run, stored);
 	const { checksum, content } = row ?? {};
 	if (!(content instanceof Uint8Array) || !isHash(checksum) || !sameBytes(sha256(content), checksum)) return `the lab file ${path} does not match its checksum`;
@@ -117,7 +118,7 @@ export function filesAreIntact(database: Database): boolean {
 	for (let after = 0; ; ) {
 		const size = database.prepare(`SELECT id, octet_length(content) AS bytes ${next}`).get(after);
 		if (size === undefined) return true;
-		if (!whole(size.id, after + 1) || !whole(size.bytes, 0, sessionLimits.labFileBytes)) return false;
+		if (!isIntegerInRange(size.id, after + 1) || !isIntegerInRange(size.bytes, 0, sessionLimits.labFileBytes)) return false;
 		const { checksum, content } = database.prepare(`SELECT checksum, content ${next}`).get(after) ?? {};
 		if (!(content instanceof Uint8Array) || !isHash(checksum) || !sameBytes(sha256(content), checksum)) return false;
 		after = size.id;
@@ -146,7 +147,7 @@ export function fieldValue(database: Database, run: number, field: FieldName): J
 	const where = "FROM fields WHERE subject = ? AND of = ? AND name = ? ORDER BY id LIMIT 1";
 	const bindings = [field.subject, subjectId(run, field), field.name] as const;
 	const bytes = database.prepare(`SELECT octet_length(value) AS bytes ${where}`).get(...bindings)?.bytes;
-	if (!whole(bytes, 0, sessionLimits.fieldBytes)) return undefined;
+	if (!isIntegerInRange(bytes, 0, sessionLimits.fieldBytes)) return undefined;
 	return readJson(String(database.prepare(`SELECT value ${where}`).get(...bindings)?.value));
 }
 
@@ -184,7 +185,7 @@ export function annotationsDigest(database: Database, formatVersion: number): Ui
 			const row = database.prepare(sql).get(after);
 			if (row === undefined) break;
 			for (const value of Object.values(row)) hashValue(hash, value);
-			if (!whole(row.id, after + 1)) break; // ids are not ascending, so the seal will not match
+			if (!isIntegerInRange(row.id, after + 1)) break; // ids are not ascending, so the seal will not match
 			after = row.id;
 		}
 	}
@@ -192,7 +193,7 @@ export function annotationsDigest(database: Database, formatVersion: number): Ui
 }
 
 function hashValue(hash: SealHash, value: unknown): void {
-	if (whole(value, Number.MIN_SAFE_INTEGER)) hash.integer(value);
+	if (isIntegerInRange(value, Number.MIN_SAFE_INTEGER)) hash.integer(value);
 	else if (typeof value === "string") hash.text(value);
 	else if (value instanceof Uint8Array) hash.bytes(value);
 	else hash.text(`\0${String(value)}`);

@@ -9,7 +9,7 @@ import { constants as zlib, zstdCompressSync, zstdDecompressSync } from "node:zl
 import { assert, QuorateError } from "../../shared/errors.ts";
 import { recordLengthWord } from "../../shared/event-record.ts";
 import { sessionLimits } from "../../shared/session.ts";
-import type { StoredRun } from "./recording.ts";
+import type { SelectedRecords } from "./recording.ts";
 import { type SealedBlock, type SealedPart, sha256 } from "./seal.ts";
 
 assert(new Uint8Array(new Int32Array([1]).buffer)[0] === 1, "Sessions need a little-endian computer");
@@ -29,14 +29,14 @@ export interface PackedBlock extends SealedBlock {
 /** Level 1, because the recorder must keep up with the kernel. */
 const compression = { params: { [zlib.ZSTD_c_compressionLevel]: 1 } };
 
-function pack(run: StoredRun, from: number, to: number, firstOffset: number, storedCount: number): PackedPart {
+function pack(run: SelectedRecords, from: number, to: number, firstOffset: number, storedCount: number): PackedPart {
 	const raw = new Uint8Array(run.words.buffer, run.words.byteOffset + from * 4, (to - from) * 4);
 	const records = new Uint8Array(zstdCompressSync(raw, compression));
 	return { firstOffset, storedCount, rawBytes: raw.length, checksum: sha256(records), records };
 }
 
 /** Most blocks have one part. A block of huge messages is split to bound the reader's memory. */
-export function packRun(run: StoredRun): PackedPart[] {
+export function packRun(run: SelectedRecords): PackedPart[] {
 	const { words, wordCount, prefixed } = run;
 	if (run.storedCount === 0) return [];
 	const prefix = prefixed ? 1 : 0;

@@ -6,7 +6,7 @@ import { constants, copyFileSync, existsSync, rmSync } from "node:fs";
 import { basename } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { Database, isUnreadable, needsCopy, translateError } from "./database.ts";
-import { companions } from "./identity.ts";
+import { sidecarSuffixes } from "./identity.ts";
 
 /**
  * Produces a single file that includes the journal of a killed run. Falls back to a byte copy for an invalid database or a read-only
@@ -21,7 +21,7 @@ export async function copySession(path: string, target: string): Promise<void> {
 		if (readError !== null) copyBytes(path, target);
 		if (!isUnreadable(readError)) mergeJournal(target);
 	} catch (error) {
-		for (const suffix of ["", ...companions]) rmSync(target + suffix, { force: true });
+		for (const suffix of ["", ...sidecarSuffixes]) rmSync(target + suffix, { force: true });
 		throw toCopyError(error, path);
 	}
 }
@@ -40,7 +40,7 @@ async function copyPages(path: string, target: string): Promise<unknown> {
 		}
 	} catch (error) {
 		if (!isUnreadable(error) && !needsCopy(error)) throw error;
-		for (const suffix of ["", ...companions]) rmSync(target + suffix, { force: true });
+		for (const suffix of ["", ...sidecarSuffixes]) rmSync(target + suffix, { force: true });
 		return error;
 	}
 }

@@ -6,7 +6,7 @@
  */
 import Sqlite from "better-sqlite3";
 import { QuorateError } from "../../shared/errors.ts";
-import { diskFull, isDiskFull, placeErrorOf } from "./file-errors.ts";
+import { diskFullError, fileSystemErrorOf, isDiskFull } from "./file-errors.ts";
 
 export type SqlValue = null | number | string | Uint8Array;
 /** An untrusted row. Validate each column before use. */
@@ -19,11 +19,11 @@ export interface Statement {
 }
 
 /** Makes text from SQLite, a parser or a file safe to show: removes control characters and limits the length. */
-export function shownText(text: string): string {
+export function sanitiseText(text: string): string {
 	return text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, " ").slice(0, 300);
 }
 
-export function noSession(path: string): QuorateError {
+export function notASessionError(path: string): QuorateError {
 	return new QuorateError("session-unsupported", `${path} is not a Quorate session file`, {
 		kept: "The file was not changed.",
 		advice: "Select another file. If this one was a session, copy it again from the original.",
@@ -32,10 +32,10 @@ export function noSession(path: string): QuorateError {
 
 /** Translates SQLite and file system errors into user-facing ones. Returns other errors unchanged. */
 export function translateError(error: unknown, path: string): Error {
-	if (!(error instanceof Sqlite.SqliteError)) return placeErrorOf(error, path) ?? (error as Error);
+	if (!(error instanceof Sqlite.SqliteError)) return fileSystemErrorOf(error, path) ?? (error as Error);
 	const { code } = error;
-	const message = shownText(error.message);
-	if (code === "SQLITE_FULL") return diskFull(path);
+	const message = sanitiseText(error.message);
+	if (code === "SQLITE_FULL") return diskFullError(path);
 	if (code.startsWith("SQLITE_BUSY") || code.startsWith("SQLITE_LOCKED"))
 		return new QuorateError("session-locked", `${path} is used by another program`, { advice: "Wait until that program has finished." });
 	// A read error, such as from an unplugged USB drive, does not mean that the file is damaged.
@@ -44,11 +44,11 @@ export function translateError(error: unknown, path: string): Error {
 			kept: "The file was not changed.",
 			advice: "Connect the disk again, or check it. The session may be undamaged.",
 		});
-	if (code === "SQLITE_NOTADB") return noSession(path);
+	if (code === "SQLITE_NOTADB") return notASessionError(path);
 	if (/^SQLITE_(CORRUPT|FORMAT|IOERR_SHORT_READ|IOERR_CORRUPTFS)/.test(code))
 		return new QuorateError("session-damaged", `${path} is damaged: ${message}`, { kept: "The file was not changed." });
 	if (code.startsWith("SQLITE_IOERR")) {
-		if (isDiskFull(path)) return diskFull(path);
+		if (isDiskFull(path)) return diskFullError(path);
 		return new QuorateError("disk-full", `The disk could not write ${path} (${code})`, {
 			kept: "The run is saved up to the last successful write.",
 			advice: "Check the disk, or save to another one.",
@@ -117,7 +117,7 @@ export class Database {
 	}
 
 	/** Makes a connection that was opened with `create` wait for locks. */
-	waitForOthers(): void {
+	enableBusyTimeout(): void {
 		this.pragma(`busy_timeout = ${busyTimeoutMs}`);
 	}
 
@@ -140,7 +140,7 @@ export class Database {
 	}
 
 	/** Runs `action` in a read transaction. It must be short, because it blocks the writer, and must leave no statement unfinished. */
-	reading<Result>(action: () => Result): Result {
+	inReadTransaction<Result>(action: () => Result): Result {
 		if (this.inTransaction) return action();
 		this.prepare("BEGIN").run();
 		try {

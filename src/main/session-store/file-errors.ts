@@ -14,7 +14,7 @@ export function isDiskFull(path: string): boolean {
 	}
 }
 
-export function diskFull(path: string): QuorateError {
+export function diskFullError(path: string): QuorateError {
 	return new QuorateError("disk-full", `Disk full: ${path} could not be written`, {
 		kept: "The run is saved up to the last successful write.",
 		advice: "Free some space, then run again. Or save to another disk.",
@@ -38,10 +38,10 @@ const reasonByErrno: { readonly [code: string]: string } = {
 const pathCharsMax = 200;
 
 /** @returns undefined for any other error, which may be a bug */
-export function placeErrorOf(error: unknown, path = (error as NodeJS.ErrnoException | undefined)?.path ?? "a file"): QuorateError | undefined {
+export function fileSystemErrorOf(error: unknown, path = (error as NodeJS.ErrnoException | undefined)?.path ?? "a file"): QuorateError | undefined {
 	const code = error instanceof Error ? (error as NodeJS.ErrnoException).code : undefined;
 	if (code === undefined) return undefined;
-	if (code === "ENOSPC" || code === "EDQUOT" || code === "EFBIG") return diskFull(path);
+	if (code === "ENOSPC" || code === "EDQUOT" || code === "EFBIG") return diskFullError(path);
 	const reason = reasonByErrno[code];
 	if (reason === undefined) return undefined;
 	const shown = path.length > pathCharsMax ? `${path.slice(0, pathCharsMax)}...` : path;

@@ -3,7 +3,7 @@ import { mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { errorOf, read } from "../../../test/support/recorded-run.ts";
+import { catchQuorateError, read } from "../../../test/support/recorded-run.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import { registry } from "../../os/registry.ts";
@@ -57,7 +57,7 @@ it("a refreshed session equals a newly opened one", () => {
 		if (step === 7) job.note({ branch: 0, eventIndex: 3, wallMs: 1, text: "look here" });
 		if (step === 11) job.writer.createBranch({ parent: 0, forkIndex: 1_024, forkUs: 60_000, name: "other" });
 		advanceTo(step * 61_000);
-		const grown = session.grown();
+		const grown = session.refresh();
 		if (grown === null) throw new Error("refresh failed on an intact session");
 		session = grown;
 		const fresh = openSession(path, { depth: "structure" });
@@ -78,7 +78,7 @@ it("a refresh reads only the new blocks", () => {
 	for (const untilUs of [1_000_500, 1_001_000, 1_001_500]) {
 		advanceTo(untilUs);
 		prepare.mockClear();
-		session = session.grown() as Session;
+		session = session.refresh() as Session;
 		// The open block, possibly a new one, and the probe past the end.
 		expect(blockReads()).toBeLessThanOrEqual(3);
 	}
@@ -93,7 +93,7 @@ it("an open iterator continues after a refresh", () => {
 	const events = session.events();
 	const before = [events.next().value?.index, events.next().value?.index];
 	advanceTo(400_000);
-	const grown = session.grown();
+	const grown = session.refresh();
 	expect(grown?.head().eventCount).toBeGreaterThan(eventCount);
 	expect([...before, ...[...events].map(({ index }) => index)]).toEqual(Array.from({ length: eventCount }, (_, i) => i));
 	grown?.close();
@@ -111,16 +111,16 @@ it.each([
 	const intruder = Database.open(path, "write");
 	intruder.execute(sql);
 	intruder.close();
-	expect(session.grown()).toBeNull();
+	expect(session.refresh()).toBeNull();
 	session.close();
-	expect(errorOf(() => openSession(path, { depth: "structure" })).code).toBe("session-damaged");
+	expect(catchQuorateError(() => openSession(path, { depth: "structure" })).code).toBe("session-damaged");
 });
 
 it.runIf(process.platform !== "win32")("a session whose file was moved away cannot be refreshed", () => {
 	advanceTo(200_000);
 	const session = openSession(path, { depth: "structure" });
 	renameSync(path, `${path}.away`);
-	expect(session.grown()).toBeNull();
+	expect(session.refresh()).toBeNull();
 	session.close();
 	renameSync(`${path}.away`, path);
 });

@@ -8,14 +8,14 @@ export function identityOf(path: string): string {
 }
 
 /** @returns 0 if the file does not exist or the name is invalid */
-export function bytesOf(path: string): number {
+export function fileSizeOf(path: string): number {
 	return existsSync(path) ? statSync(path).size : 0;
 }
 
 /** Suffixes of the files that exist next to a session while it is written, or after its writer was killed. */
-export const companions = ["-wal", "-shm", "-journal", "-lock"] as const;
+export const sidecarSuffixes = ["-wal", "-shm", "-journal", "-lock"] as const;
 
 /** Whether the session is still being written or was not closed cleanly. */
 export function isUnclosed(path: string): boolean {
-	return companions.some((suffix) => existsSync(path + suffix));
+	return sidecarSuffixes.some((suffix) => existsSync(path + suffix));
 }

@@ -12,9 +12,9 @@ import { eventSchemaVersion } from "../../shared/event-schema.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { type DamagedPart, type SessionHeader, sessionLimits } from "../../shared/session.ts";
 import { annotationsDigest, filesAreIntact } from "./annotations.ts";
-import { type Database, noSession, shownText, translateError } from "./database.ts";
+import { type Database, notASessionError, sanitiseText, translateError } from "./database.ts";
 import { allBranches, type BlockRow, blockRow, branchCount, branchRow, commandRow, partRecords, runCount, storedBranch } from "./rows.ts";
-import { applicationId, fitsFormat, isKnownFormat, type SchemaRow, schemaVersion } from "./schema.ts";
+import { applicationId, isKnownFormat, matchesFormat, type SchemaRow, schemaVersion } from "./schema.ts";
 import { type BranchRow, sealOfBlock, sealOfCommand, sealOfRoot, sealOfSession, sha256 } from "./seal.ts";
 import { readHeader, readPlan, type StoredHeader } from "./session-json.ts";
 
@@ -46,7 +46,7 @@ export interface CheckedBranch {
 	/** Number of commands with intact links. */
 	readonly intactCommands: number;
 	/** Resume points for an incremental check: after the last full block, and after the last command. */
-	readonly wholeBlocks: BlockLink;
+	readonly lastFullBlock: BlockLink;
 	readonly lastCommand: CommandLink;
 	/** Seal of a block, where a child branch's chain may start. Undefined beyond the intact blocks. */
 	sealAt(block: number): Uint8Array | undefined;
@@ -86,7 +86,7 @@ function damagedError(path: string, reason: string): QuorateError {
  * @throws QuorateError `session-unsupported` if the file is not a session or has a later format
  */
 function identify(database: Database, path: string): number {
-	if (database.pragma("application_id") !== applicationId) throw noSession(path);
+	if (database.pragma("application_id") !== applicationId) throw notASessionError(path);
 	const version = database.pragma("user_version");
 	if (isKnownFormat(version)) return version;
 	throw new QuorateError("session-unsupported", `${path} has session format ${version}; this version of Quorate reads formats up to ${schemaVersion}`, {
@@ -97,16 +97,16 @@ function identify(database: Database, path: string): number {
 
 function checkSchema(database: Database, path: string, formatVersion: number): void {
 	const rows = database.prepare("SELECT type, name, tbl_name, sql FROM sqlite_schema LIMIT ?").all(schemaRowsMax + 1) as readonly unknown[];
-	if (rows.length > schemaRowsMax || !fitsFormat(rows as readonly SchemaRow[], formatVersion))
+	if (rows.length > schemaRowsMax || !matchesFormat(rows as readonly SchemaRow[], formatVersion))
 		throw damagedError(path, "its tables are not those of a session");
 }
 
 function quickCheck(database: Database, reasons: string[]): void {
 	try {
 		const verdict = database.pragma("quick_check(1)");
-		if (verdict !== "ok") reasons.push(`its pages are inconsistent (${shownText(String(verdict))})`);
+		if (verdict !== "ok") reasons.push(`its pages are inconsistent (${sanitiseText(String(verdict))})`);
 	} catch (error) {
-		reasons.push(`its pages cannot be read (${shownText((error as Error).message)})`);
+		reasons.push(`its pages cannot be read (${sanitiseText((error as Error).message)})`);
 	}
 }
 
@@ -140,13 +140,13 @@ function tryRead<Value>(read: () => Value): Value | string {
 	try {
 		return read();
 	} catch (error) {
-		return `a page cannot be read (${shownText((error as Error).message)})`;
+		return `a page cannot be read (${sanitiseText((error as Error).message)})`;
 	}
 }
 
 interface ChainResult extends BlockLink {
 	/** Position after the last full block. */
-	readonly whole: BlockLink;
+	readonly lastFull: BlockLink;
 	readonly problem: string | undefined;
 }
 
@@ -154,10 +154,10 @@ interface ChainResult extends BlockLink {
 function followBlocks(database: Database, branch: number, { run, firstBlock, from, depth }: FollowOptions): ChainResult {
 	const stored = storedBranch(run, branch);
 	let { seal, last } = from;
-	let whole = from;
+	let lastFull = from;
 	for (let { blocks } = from; ; blocks++) {
 		const block = firstBlock + blocks;
-		const end = (problem: string | undefined): ChainResult => ({ blocks, seal, last, whole, problem });
+		const end = (problem: string | undefined): ChainResult => ({ blocks, seal, last, lastFull, problem });
 		if (block >= sessionLimits.blocks) return end("there are too many blocks");
 		const row = tryRead(() => blockRow(database, stored, block));
 		if (row === undefined) return end(undefined);
@@ -168,7 +168,7 @@ function followBlocks(database: Database, branch: number, { run, firstBlock, fro
 		if (intact !== true) return end(typeof intact === "string" ? intact : `the records of block ${block} do not match their checksum`);
 		seal = row.seal;
 		last = row;
-		if (row.eventCount === blockEvents) whole = { blocks: blocks + 1, seal, last };
+		if (row.eventCount === blockEvents) lastFull = { blocks: blocks + 1, seal, last };
 	}
 }
 
@@ -246,7 +246,7 @@ function checkBranch(
 		return undefined;
 	}
 	const previous = known.get(branch);
-	const chain = followBlocks(database, branch, { run, firstBlock, from: previous?.wholeBlocks ?? { blocks: 0, seal: start, last: undefined }, depth });
+	const chain = followBlocks(database, branch, { run, firstBlock, from: previous?.lastFullBlock ?? { blocks: 0, seal: start, last: undefined }, depth });
 	const commands = followCommands(database, branch, run, previous?.lastCommand ?? { commands: 0, seal: root, sequence: -1 });
 	if (chain.problem !== undefined) report(chain.problem);
 	else if (chain.blocks !== row.blockCount || !sameBytes(chain.seal, row.blockSeal)) report("its blocks do not match its header");
@@ -259,8 +259,8 @@ function checkBranch(
 		const sealed = block < firstBlock + chain.blocks ? blockRow(database, storedBranch(run, branch), block) : undefined;
 		return typeof sealed === "object" ? sealed.seal : undefined;
 	};
-	const { blocks: intactBlocks, last: lastBlock, whole: wholeBlocks } = chain;
-	return { row, firstBlock, intactBlocks, lastBlock, intactCommands: commands.commands, wholeBlocks, lastCommand: commands, sealAt };
+	const { blocks: intactBlocks, last: lastBlock, lastFull: lastFullBlock } = chain;
+	return { row, firstBlock, intactBlocks, lastBlock, intactCommands: commands.commands, lastFullBlock, lastCommand: commands, sealAt };
 }
 
 interface IntegrityCheckOptions {
@@ -329,7 +329,7 @@ function versionsOfFormat1({ nodes }: Plan): SessionHeader["serviceVersions"] {
  * Incrementally checks an intact session that its writer has appended to, by resuming the chains where the previous check ended.
  * @returns undefined if the file has changed in any other way and needs a full check
  */
-export function checkGrown(database: Database, known: CheckedSession): CheckedSession | undefined {
+export function checkAppended(database: Database, known: CheckedSession): CheckedSession | undefined {
 	const reasons: string[] = [];
 	const { formatVersion, run, roots } = known;
 	try {

@@ -12,13 +12,13 @@ export interface LogLocation {
 	/** Accept the intact prefix of a damaged file. */
 	readonly salvage: boolean;
 	/** Expected `fingerprintOf` the session, to detect a replaced file. Not checked if omitted. */
-	readonly making?: string;
+	readonly fingerprint?: string;
 	/** Number of events that the recorder has reported as committed. */
 	readonly committedEvents: number;
 }
 
 /** Distinguishes a session from others that were created at the same path. */
-export function makingOf({ digestHeader, createdMs }: SessionHeader): string {
+export function fingerprintOf({ digestHeader, createdMs }: SessionHeader): string {
 	return `${createdMs} ${digestHeader}`;
 }
 

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
-import { errorOf, expectSame, numbered, play, readAll, record } from "../../../test/support/recorded-run.ts";
+import { catchQuorateError, expectSameEvents, play, readAll, record, withIndices } from "../../../test/support/recorded-run.ts";
 import { sqliteError } from "../../../test/support/sqlite-error.ts";
 import { syntheticSession } from "../../../test/support/synthetic-run.ts";
 import { interruptCommit, leaveUnclosed } from "../../../test/support/unclosed-session.ts";
@@ -15,7 +15,7 @@ import { copySession } from "./copy.ts";
 import { Database } from "./database.ts";
 import { isUnclosed } from "./identity.ts";
 import { openSession } from "./reader.ts";
-import { settleSession } from "./settle.ts";
+import { recoverSession } from "./recover-session.ts";
 import { SessionWriter } from "./writer.ts";
 
 let folder = "";
@@ -38,7 +38,7 @@ describe("a session that is read during recording", () => {
 		const iterator = activeReader.events();
 		iterator.next();
 		copyFileSync(path, copy);
-		expectSame(readAll(copy), numbered(events));
+		expectSameEvents(readAll(copy), withIndices(events));
 		expect([existsSync(`${path}-wal`), statSync(`${path}-journal`).size]).toEqual([false, 0]);
 
 		recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
@@ -48,7 +48,7 @@ describe("a session that is read during recording", () => {
 		idleReader.close();
 		activeReader.close();
 		copyFileSync(path, copy);
-		expectSame(readAll(copy), numbered(events));
+		expectSameEvents(readAll(copy), withIndices(events));
 	});
 });
 
@@ -68,7 +68,7 @@ describe.runIf(process.platform !== "win32")("a session that is moved externally
 		expect(recorder.failure).toBeNull();
 		expect(readdirSync(folder).sort()).toEqual(["moved.quorate", "run.quorate"]);
 		expect(readFileSync(path, "utf8")).toBe("My holidays");
-		expectSame(readAll(moved), numbered(events));
+		expectSameEvents(readAll(moved), withIndices(events));
 	});
 });
 
@@ -82,7 +82,7 @@ describe("another program that holds a read lock", () => {
 		const { events, log } = play(recorder, 5_000);
 		recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
 		expect(recorder.failure).toBeNull();
-		expectSame(readAll(path), numbered(events));
+		expectSameEvents(readAll(path), withIndices(events));
 		await once(other, "exit");
 	});
 
@@ -103,7 +103,7 @@ describe("another program that holds a read lock", () => {
 		recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
 		expect(recorder.failure).toMatchObject({ code: "session-locked", kept: "The run is saved up to the last successful write." });
 		other.close();
-		expectSame(readAll(path), numbered(events));
+		expectSameEvents(readAll(path), withIndices(events));
 	});
 });
 
@@ -111,9 +111,9 @@ describe("a session that an earlier version did not close", () => {
 	it("is read with its WAL file, and a copy without it explains what is missing", () => {
 		const { events } = record(path, "full", 3_000);
 		leaveUnclosed(path);
-		expectSame(readAll(path), numbered(events));
+		expectSameEvents(readAll(path), withIndices(events));
 		copyFileSync(path, copy);
-		expect(errorOf(() => openSession(copy))).toMatchObject({
+		expect(catchQuorateError(() => openSession(copy))).toMatchObject({
 			code: "session-damaged",
 			message: expect.stringMatching(/copy\.quorate is incomplete: the latest part of the run is missing\. It was saved in copy\.quorate-wal$/),
 			advice: expect.stringMatching(/^Copy copy\.quorate-wal into the same folder\. Or open the original file once in Quorate, and copy it again\./),
@@ -132,7 +132,7 @@ describe("a session that an earlier version did not close", () => {
 			return open(file, mode);
 		});
 		try {
-			expectSame(readAll(path), numbered(events));
+			expectSameEvents(readAll(path), withIndices(events));
 			expect(openSpy).toHaveBeenCalledWith(path, "read");
 		} finally {
 			openSpy.mockRestore();
@@ -142,12 +142,12 @@ describe("a session that an earlier version did not close", () => {
 
 	it("becomes one file when it is opened for writing or recovered", () => {
 		const { events } = record(path, "full", 3_000);
-		for (const recover of [() => SessionWriter.open(path).close(), () => settleSession(path)]) {
+		for (const recover of [() => SessionWriter.open(path).close(), () => recoverSession(path)]) {
 			leaveUnclosed(path);
 			expect(isUnclosed(path)).toBe(true);
 			recover();
 			expect(readdirSync(folder)).toEqual(["run.quorate"]);
-			expectSame(readAll(path), numbered(events));
+			expectSameEvents(readAll(path), withIndices(events));
 		}
 	});
 
@@ -155,28 +155,28 @@ describe("a session that an earlier version did not close", () => {
 		const { events } = record(path, "full", 10_000);
 		interruptCommit(path);
 		copyFileSync(path, copy);
-		expect(errorOf(() => openSession(copy))).toMatchObject({
+		expect(catchQuorateError(() => openSession(copy))).toMatchObject({
 			code: "session-damaged",
 			advice: expect.stringContaining("open the original once in Quorate and copy it again"),
 		});
-		expectSame(readAll(path), numbered(events));
+		expectSameEvents(readAll(path), withIndices(events));
 		rmSync(copy);
 		await copySession(path, copy);
-		expectSame(readAll(copy), numbered(events));
-		settleSession(path);
+		expectSameEvents(readAll(copy), withIndices(events));
+		recoverSession(path);
 		expect(readdirSync(folder).sort()).toEqual(["copy.quorate", "run.quorate"]);
-		expectSame(readAll(path), numbered(events));
+		expectSameEvents(readAll(path), withIndices(events));
 	});
 
 	it("is not recovered while it is being written, or if it is not a session", () => {
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() });
 		writeFileSync(`${path}-wal`, "something");
-		expect(errorOf(() => settleSession(path)).code).toBe("session-locked");
+		expect(catchQuorateError(() => recoverSession(path)).code).toBe("session-locked");
 		rmSync(`${path}-wal`);
 		recorder.close();
 		writeFileSync(path, "My holidays");
 		writeFileSync(`${path}-wal`, "something");
-		expect(errorOf(() => settleSession(path)).code).toBe("session-unsupported");
+		expect(catchQuorateError(() => recoverSession(path)).code).toBe("session-unsupported");
 		expect(readFileSync(path, "utf8")).toBe("My holidays");
 	});
 });
@@ -187,7 +187,7 @@ describe("a partially copied session", () => {
 		const { size } = statSync(path);
 		const half = Math.floor(size / 2);
 		truncateSync(path, half);
-		expect(errorOf(() => openSession(path))).toMatchObject({
+		expect(catchQuorateError(() => openSession(path))).toMatchObject({
 			code: "session-damaged",
 			message: expect.stringContaining(`is incomplete: its end is missing: it has ${half} of ${size} bytes`),
 			advice: expect.stringContaining("Copy run.quorate again from the original"),
@@ -201,7 +201,7 @@ describe("a partially copied session", () => {
 		for (const bytes of [0, 1, 15, 16, 99, 100, 4_095, 4_096, 4_097, ...parts, whole.length - 4_096, whole.length - 100, whole.length - 1]) {
 			writeFileSync(path, whole.subarray(0, bytes));
 			expect(
-				errorOf(() => openSession(path)),
+				catchQuorateError(() => openSession(path)),
 				`${bytes} bytes`,
 			).toMatchObject({
 				code: "session-damaged",
@@ -221,7 +221,7 @@ describe("sidecar files of a deleted session", () => {
 		expect(readdirSync(folder)).toEqual(["run.quorate"]);
 		rmSync(path);
 		writeFileSync(`${path}-wal`, "events");
-		expect(errorOf(() => SessionWriter.create(path, syntheticSession()))).toMatchObject({
+		expect(catchQuorateError(() => SessionWriter.create(path, syntheticSession()))).toMatchObject({
 			code: "session-exists",
 			message: expect.stringContaining("run.quorate-wal already exists. It has the latest part of a session"),
 		});
@@ -236,12 +236,12 @@ describe("long names", () => {
 		SessionWriter.create(join(folder, chinese(79)), syntheticSession()).close();
 		for (const name of [chinese(80), `${"x".repeat(258)}.quorate`]) {
 			const path = join(folder, name);
-			expect(errorOf(() => SessionWriter.create(path, syntheticSession()))).toMatchObject({
+			expect(catchQuorateError(() => SessionWriter.create(path, syntheticSession()))).toMatchObject({
 				code: "usage",
 				message: expect.stringMatching(/^The name of the file is too long: \d+ bytes, at most 2\d\d are possible/),
 			});
 		}
-		expect(errorOf(() => openSession(join(folder, "x".repeat(300)))).code).toBe("usage");
+		expect(catchQuorateError(() => openSession(join(folder, "x".repeat(300)))).code).toBe("usage");
 		// An existing file with a longer name can still be read.
 		copyFileSync(join(folder, chinese(79)), join(folder, chinese(82)));
 		openSession(join(folder, chinese(82))).close();

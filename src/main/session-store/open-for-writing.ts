@@ -8,7 +8,7 @@ import { accessSync, constants, existsSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { Database, translateError } from "./database.ts";
-import { bytesOf } from "./identity.ts";
+import { fileSizeOf } from "./identity.ts";
 import { lockSession, type SessionLock } from "./lock.ts";
 import { requireWritableName } from "./path.ts";
 import { pageBytes } from "./schema.ts";
@@ -17,13 +17,13 @@ import { pageBytes } from "./schema.ts";
  * Also removes the stale sidecar files of a deleted session, unless they contain events.
  * @throws QuorateError `session-exists` if the file or a non-empty `-wal` file exists
  */
-export function refuseExisting(path: string): void {
+export function requireAbsent(path: string): void {
 	if (existsSync(path))
 		throw new QuorateError("session-exists", `${path} already exists`, {
 			kept: "The file was not changed.",
 			advice: "Use another name, or move the existing file.",
 		});
-	if (bytesOf(`${path}-wal`) > 0)
+	if (fileSizeOf(`${path}-wal`) > 0)
 		throw new QuorateError("session-exists", `${path}-wal already exists. It has the latest part of a session with that name`, {
 			kept: "The file was not changed.",
 			advice: "Use another name, or move this file to the folder of its session.",
@@ -57,7 +57,7 @@ export function withLock<Result>(path: string, action: (lock: SessionLock) => Re
  * Creates a database and removes the file if `action` fails.
  * @throws QuorateError `disk-full`, or else the raw error
  */
-export function makingFile<Result>(path: string, action: (database: Database) => Result): Result {
+export function withNewDatabase<Result>(path: string, action: (database: Database) => Result): Result {
 	try {
 		return withDatabase(path, "create", action);
 	} catch (error) {

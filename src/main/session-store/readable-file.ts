@@ -10,11 +10,11 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { Database, isUnreadable, needsCopy } from "./database.ts";
-import { bytesOf, identityOf } from "./identity.ts";
+import { fileSizeOf, identityOf } from "./identity.ts";
 import { pageBytes } from "./schema.ts";
 
 /** Describes the missing part of a file and how to recover it. */
-export interface Lack {
+export interface MissingData {
 	readonly reason: string;
 	readonly advice: string;
 }
@@ -22,7 +22,7 @@ export interface Lack {
 export interface ReadableFile {
 	readonly database: Database;
 	/** Null if nothing is known to be missing. */
-	readonly lack: Lack | null;
+	readonly missingData: MissingData | null;
 	/** False if a copy is being read or the file was replaced. */
 	isCurrent(): boolean;
 	close(): void;
@@ -49,7 +49,7 @@ function closingOnError<Result>(database: Database, action: () => Result): Resul
 }
 
 /** Opens a temporary copy, which is deleted on close. */
-function openCopy(path: string, change: (copy: string) => void): Omit<ReadableFile, "lack"> {
+function openCopy(path: string, change: (copy: string) => void): Omit<ReadableFile, "missingData"> {
 	const folder = mkdtempSync(join(tmpdir(), "quorate-"));
 	const remove = () => rmSync(folder, { recursive: true, force: true });
 	try {
@@ -97,14 +97,14 @@ function headerOf(path: string): FileHeader | null {
 }
 
 /** @param claimed the expected size; null if even the header is cut off */
-function missingEnd(path: string, bytes: number, claimed: number | null): Lack {
+function missingEnd(path: string, bytes: number, claimed: number | null): MissingData {
 	return {
 		reason: `its end is missing: it has ${bytes} of ${claimed ?? `at least ${pageBytes}`} bytes`,
 		advice: `Copy ${basename(path)} again from the original, and wait until the copy is complete.`,
 	};
 }
 
-function missingWal(path: string): Lack {
+function missingWal(path: string): MissingData {
 	const name = `${basename(path)}-wal`;
 	return {
 		reason: `the latest part of the run is missing. It was saved in ${name}`,
@@ -112,7 +112,7 @@ function missingWal(path: string): Lack {
 	};
 }
 
-export function incomplete(path: string, { reason, advice }: Lack, kept = ""): QuorateError {
+export function incompleteError(path: string, { reason, advice }: MissingData, kept = ""): QuorateError {
 	return new QuorateError("session-damaged", `${path} is incomplete: ${reason}`, { kept: `${kept}The file was not changed.`, advice });
 }
 
@@ -122,30 +122,30 @@ function isTruncatedHeader(path: string, bytes: number): boolean {
 }
 
 /** Compares sizes, because SQLite reads a truncated last page as if it ended in zeros. */
-function detectTruncation(path: string, database: Database): Lack | null {
-	return database.reading(() => {
+function detectTruncation(path: string, database: Database): MissingData | null {
+	return database.inReadTransaction(() => {
 		const claimed = Number(database.pragma("page_count")) * Number(database.pragma("page_size"));
-		const bytes = bytesOf(path);
+		const bytes = fileSizeOf(path);
 		return bytes < claimed ? missingEnd(path, bytes, claimed) : null;
 	});
 }
 
-function detectMissingData(path: string, database: Database, journalBytes: number): Lack | null {
+function detectMissingData(path: string, database: Database, journalBytes: number): MissingData | null {
 	if (database.pragma("journal_mode") !== "wal") return detectTruncation(path, database);
 	return journalBytes === 0 ? missingWal(path) : null;
 }
 
 /** @returns a zero-padded copy, or undefined if the file is not truncated */
 function openPadded(path: string): ReadableFile | undefined {
-	const bytes = bytesOf(path);
+	const bytes = fileSizeOf(path);
 	const claimed = headerOf(path)?.bytes ?? 0;
 	if (claimed <= bytes) return undefined;
-	const lack = missingEnd(path, bytes, claimed);
-	if (claimed > bytes * paddingFactorMax) throw incomplete(path, lack);
+	const missingData = missingEnd(path, bytes, claimed);
+	if (claimed > bytes * paddingFactorMax) throw incompleteError(path, missingData);
 	try {
-		return { ...openCopy(path, (copy) => truncateSync(copy, claimed)), lack };
+		return { ...openCopy(path, (copy) => truncateSync(copy, claimed)), missingData };
 	} catch (error) {
-		throw isUnreadable(error) ? incomplete(path, lack) : error;
+		throw isUnreadable(error) ? incompleteError(path, missingData) : error;
 	}
 }
 
@@ -154,19 +154,19 @@ function openPadded(path: string): ReadableFile | undefined {
  * error, for the caller to translate
  */
 export function openReadable(path: string): ReadableFile {
-	const bytes = bytesOf(path);
-	if (bytes === 0) throw incomplete(path, { reason: "it is empty", advice: missingEnd(path, 0, null).advice });
-	if (isTruncatedHeader(path, bytes)) throw incomplete(path, missingEnd(path, bytes, null));
-	const journalBytes = bytesOf(`${path}-wal`);
+	const bytes = fileSizeOf(path);
+	if (bytes === 0) throw incompleteError(path, { reason: "it is empty", advice: missingEnd(path, 0, null).advice });
+	if (isTruncatedHeader(path, bytes)) throw incompleteError(path, missingEnd(path, bytes, null));
+	const journalBytes = fileSizeOf(`${path}-wal`);
 	try {
 		const database = open(path, "read");
-		const lack = closingOnError(database, () => detectMissingData(path, database, journalBytes));
+		const missingData = closingOnError(database, () => detectMissingData(path, database, journalBytes));
 		const identity = identityOf(path);
-		return { database, lack, isCurrent: () => identityOf(path) === identity, close: () => database.close() };
+		return { database, missingData, isCurrent: () => identityOf(path) === identity, close: () => database.close() };
 	} catch (error) {
 		if (needsCopy(error)) {
-			const lack = journalBytes === 0 && headerOf(path)?.usesWal === true ? missingWal(path) : null;
-			return { ...openCopy(path, () => {}), lack };
+			const missingData = journalBytes === 0 && headerOf(path)?.usesWal === true ? missingWal(path) : null;
+			return { ...openCopy(path, () => {}), missingData };
 		}
 		const padded = isUnreadable(error) ? openPadded(path) : undefined;
 		if (padded === undefined) throw error;

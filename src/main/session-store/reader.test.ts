@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { errorOf, expectSame, numbered, read, record } from "../../../test/support/recorded-run.ts";
+import { catchQuorateError, expectSameEvents, read, record, withIndices } from "../../../test/support/recorded-run.ts";
 import { syntheticSession } from "../../../test/support/synthetic-run.ts";
 import { Database } from "./database.ts";
 import { openSession } from "./reader.ts";
@@ -18,10 +18,10 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 describe("an invalid session file", () => {
 	it("is reported as not found if the file or its folder is missing", () => {
-		expect(errorOf(() => openSession(path))).toMatchObject({ code: "session-not-found" });
-		expect(errorOf(() => openSession(join(folder, "none/run.quorate")))).toMatchObject({ code: "session-not-found" });
-		expect(errorOf(() => openSession(folder))).toMatchObject({ code: "session-not-found" });
-		expect(errorOf(() => SessionWriter.create(join(folder, "none/run.quorate"), syntheticSession()))).toMatchObject({ code: "session-not-found" });
+		expect(catchQuorateError(() => openSession(path))).toMatchObject({ code: "session-not-found" });
+		expect(catchQuorateError(() => openSession(join(folder, "none/run.quorate")))).toMatchObject({ code: "session-not-found" });
+		expect(catchQuorateError(() => openSession(folder))).toMatchObject({ code: "session-not-found" });
+		expect(catchQuorateError(() => SessionWriter.create(join(folder, "none/run.quorate"), syntheticSession()))).toMatchObject({ code: "session-not-found" });
 	});
 
 	it.each([
@@ -29,7 +29,7 @@ describe("an invalid session file", () => {
 		["a text", Buffer.from("five web servers\n".repeat(100)), "session-unsupported"],
 	])("is rejected if it is %s", (_, bytes, code) => {
 		writeFileSync(path, bytes);
-		expect(errorOf(() => openSession(path)).code).toBe(code);
+		expect(catchQuorateError(() => openSession(path)).code).toBe(code);
 		expect(readFileSync(path).equals(bytes)).toBe(true);
 	});
 
@@ -37,7 +37,7 @@ describe("an invalid session file", () => {
 		const database = Database.open(path, "create");
 		database.execute("CREATE TABLE session (id INTEGER PRIMARY KEY)");
 		database.close();
-		expect(errorOf(() => openSession(path)).code).toBe("session-unsupported");
+		expect(catchQuorateError(() => openSession(path)).code).toBe("session-unsupported");
 	});
 
 	it("is rejected with its format version if a later version wrote it", () => {
@@ -45,8 +45,8 @@ describe("an invalid session file", () => {
 		const database = Database.open(path, "write");
 		database.execute("PRAGMA user_version = 3");
 		database.close();
-		expect(errorOf(() => openSession(path))).toMatchObject({ code: "session-unsupported", message: expect.stringContaining("format 3") });
-		expect(errorOf(() => SessionWriter.open(path)).code).toBe("session-unsupported");
+		expect(catchQuorateError(() => openSession(path))).toMatchObject({ code: "session-unsupported", message: expect.stringContaining("format 3") });
+		expect(catchQuorateError(() => SessionWriter.open(path)).code).toBe("session-unsupported");
 	});
 
 	it.each([
@@ -80,7 +80,7 @@ describe("an invalid session file", () => {
 		const database = Database.open(path, "write");
 		database.execute(sql);
 		database.close();
-		const error = errorOf(() => openSession(path));
+		const error = catchQuorateError(() => openSession(path));
 		expect(error.code).toBe("session-damaged");
 		expect(error.message).toContain(path);
 	});
@@ -90,11 +90,11 @@ describe("an invalid session file", () => {
 		const database = Database.open(path, "write");
 		database.execute("UPDATE parts SET records = zeroblob(10) WHERE block = 3");
 		database.close();
-		expect(errorOf(() => openSession(path)).kept).toContain("3072 events");
+		expect(catchQuorateError(() => openSession(path)).kept).toContain("3072 events");
 		const session = openSession(path, { damaged: "prefix" });
 		expect(session.damage?.reasons.join()).toContain("block 3");
 		expect(session.damage?.readableEvents.get(0)).toBe(3_072);
-		expectSame(read(session), numbered(events.slice(0, 3_072)));
+		expectSameEvents(read(session), withIndices(events.slice(0, 3_072)));
 		expect(session.head()).toMatchObject({ eventCount: 3_072, finished: false, verdicts: [] });
 		session.close();
 	});
@@ -105,14 +105,14 @@ describe("an invalid session file", () => {
 		database.execute("UPDATE parts SET records = zeroblob(10) WHERE block = 1");
 		database.close();
 		const session = openSession(path, { depth: "structure" });
-		expect(errorOf(() => read(session)).code).toBe("session-damaged");
+		expect(catchQuorateError(() => read(session)).code).toBe("session-damaged");
 		expect(read(session, { toIndex: 1_023 }).length).toBe(1_024);
 		session.close();
 	});
 
 	it("is not overwritten by a new session", () => {
 		writeFileSync(path, "my thesis");
-		expect(errorOf(() => SessionWriter.create(path, syntheticSession())).code).toBe("session-exists");
+		expect(catchQuorateError(() => SessionWriter.create(path, syntheticSession())).code).toBe("session-exists");
 		expect(readFileSync(path, "utf8")).toBe("my thesis");
 		expect(existsSync(`${path}-lock`)).toBe(false);
 	});

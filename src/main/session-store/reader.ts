@@ -28,9 +28,9 @@ import { answerRow, fieldValue, labFilePaths, labFileRow, noteRow } from "./anno
 import { unpack } from "./compression.ts";
 import { copyRun } from "./copy-run.ts";
 import { type Database, translateError } from "./database.ts";
-import { type CheckDepth, type CheckedBranch, type CheckedSession, checkGrown, checkSession } from "./integrity-check.ts";
+import { type CheckDepth, type CheckedBranch, type CheckedSession, checkAppended, checkSession } from "./integrity-check.ts";
 import { checkedPath } from "./path.ts";
-import { incomplete, type Lack, openReadable, type ReadableFile } from "./readable-file.ts";
+import { incompleteError, type MissingData, openReadable, type ReadableFile } from "./readable-file.ts";
 import { recordLength } from "./record-check.ts";
 import { type BlockRow, blockRow, commandRow, partRecords, storedBranch } from "./rows.ts";
 import { sha256 } from "./seal.ts";
@@ -116,10 +116,10 @@ export class Session {
 		const isIntact = checked.reasons.length === 0;
 		const views = [...checked.branches.values()].map((branch) => viewOf(branch, isIntact)).filter((view) => view !== undefined);
 		this.#branches = new Map(views.map((view) => [view.branch, view]));
-		const reasons = [...(file.lack === null ? [] : [file.lack.reason]), ...checked.reasons];
-		const parts = new Set<DamagedPart>([...(file.lack === null ? [] : (["end"] as const)), ...checked.damaged]);
+		const reasons = [...(file.missingData === null ? [] : [file.missingData.reason]), ...checked.reasons];
+		const parts = new Set<DamagedPart>([...(file.missingData === null ? [] : (["end"] as const)), ...checked.damaged]);
 		this.damage = reasons.length === 0 ? null : { reasons, parts, readableEvents: new Map(views.map((view) => [view.branch, view.readable])) };
-		this.problem = this.damage === null ? null : problemOf(path, this.damage, file.lack);
+		this.problem = this.damage === null ? null : problemOf(path, this.damage, file.missingData);
 	}
 
 	get branches(): readonly SessionBranch[] {
@@ -242,10 +242,10 @@ export class Session {
 	 * valid.
 	 * @returns null if the file must be reopened; the caller must then close this session
 	 */
-	grown(): Session | null {
+	refresh(): Session | null {
 		try {
 			if (this.damage !== null || !this.#file.isCurrent()) return null;
-			const checked = this.#read(() => checkGrown(this.#database, this.#checked));
+			const checked = this.#read(() => checkAppended(this.#database, this.#checked));
 			return checked === undefined ? null : new Session(this.path, checked, this.#file);
 		} catch {
 			return null; // reopening will report the error
@@ -324,7 +324,7 @@ export class Session {
 	/** Reads one consistent snapshot. The writer can commit between calls. */
 	#read<Value>(action: () => Value): Value {
 		try {
-			return this.#database.reading(action);
+			return this.#database.inReadTransaction(action);
 		} catch (error) {
 			throw translateError(error, this.path);
 		}
@@ -377,26 +377,26 @@ export function openSession(givenPath: string, { damaged = "refuse", depth = "fu
 	try {
 		const opened = openReadable(path);
 		file = opened;
-		const checked = opened.database.reading(() => checkSession(opened.database, path, { depth, run }));
+		const checked = opened.database.inReadTransaction(() => checkSession(opened.database, path, { depth, run }));
 		const session = new Session(path, checked, opened);
 		if (session.problem !== null && damaged === "refuse") throw withSalvageAdvice(session.problem, session.head().eventCount);
 		return session;
 	} catch (error) {
 		file?.close();
-		throw file?.lack ? missingDataError(path, file.lack, error) : translateError(error, path);
+		throw file?.missingData ? missingDataError(path, file.missingData, error) : translateError(error, path);
 	}
 }
 
 /** For an incomplete file, the missing data is a more useful message than SQLite's error. */
-function missingDataError(path: string, missingData: Lack, error: unknown): Error {
+function missingDataError(path: string, missingData: MissingData, error: unknown): Error {
 	const translated = translateError(error, path);
-	return !(translated instanceof QuorateError) || translated.message.includes(missingData.reason) ? translated : incomplete(path, missingData);
+	return !(translated instanceof QuorateError) || translated.message.includes(missingData.reason) ? translated : incompleteError(path, missingData);
 }
 
-function problemOf(path: string, damage: SessionDamage, missingData: Lack | null): QuorateError {
+function problemOf(path: string, damage: SessionDamage, missingData: MissingData | null): QuorateError {
 	const readable = damage.readableEvents.get(0) ?? 0;
 	const kept = readable > 0 ? `The first ${readable} events are undamaged. ` : "";
-	if (missingData !== null) return incomplete(path, missingData, kept);
+	if (missingData !== null) return incompleteError(path, missingData, kept);
 	return new QuorateError("session-damaged", `${path} is damaged: ${damage.reasons[0] ?? "its checksum is wrong"}`, {
 		kept: `${kept}The file was not changed.`,
 		advice: "If it is a copy, open the original once in Quorate and copy it again.",

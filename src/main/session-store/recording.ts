@@ -9,8 +9,8 @@ import { RecordBuffer, readUs, recordAtWord, recordLengthWord } from "../../shar
 import {
 	type LabFile,
 	type NoteChange,
+	type RecordedCheckResult,
 	type RecordedCommand,
-	type RecordedVerdict,
 	type SessionDetail,
 	type SessionHeader,
 	storedKinds,
@@ -51,7 +51,7 @@ export interface RecordingEnd {
 	readonly untilUs: number;
 	/** False if the run was interrupted. */
 	readonly finished: boolean;
-	readonly verdicts: readonly RecordedVerdict[];
+	readonly verdicts: readonly RecordedCheckResult[];
 }
 
 /** A log sink that writes a session. It never affects the run: after a write error it sets `failure` and discards further input. */
@@ -79,7 +79,7 @@ export interface SessionRecorder extends LogSink {
 }
 
 /** The records of a block that were selected for storage. */
-export interface StoredRun {
+export interface SelectedRecords {
 	readonly words: Int32Array;
 	readonly wordCount: number;
 	readonly storedCount: number;
@@ -95,7 +95,7 @@ export interface BlockInput {
 	readonly untilUs: number;
 	readonly digest: Uint8Array;
 	readonly complete: boolean;
-	readonly run: StoredRun;
+	readonly run: SelectedRecords;
 }
 
 /**
@@ -133,13 +133,13 @@ export class BlockSelector {
 	}
 
 	/** @returns a view of the block's own words, or of a scratch buffer that is valid until the next call */
-	select(block: LogBlock): StoredRun {
+	select(block: LogBlock): SelectedRecords {
 		if (this.#detail === "full") return { words: block.words, wordCount: block.wordCount, storedCount: block.eventCount, prefixed: false };
 		const storedCount = selectRecords(block, this.#stored, this.#scratch);
 		return { words: this.#scratch.words, wordCount: this.#scratch.length, storedCount, prefixed: true };
 	}
 
-	input(block: LogBlock, run: StoredRun): BlockInput {
+	input(block: LogBlock, run: SelectedRecords): BlockInput {
 		const { block: number, eventCount, untilUs, digest, complete } = block;
 		return { block: number, eventCount, fromUs: readUs(block.words, recordAtWord), untilUs, digest, complete, run };
 	}

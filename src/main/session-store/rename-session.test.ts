@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
-import { errorOf } from "../../../test/support/recorded-run.ts";
+import { catchQuorateError } from "../../../test/support/recorded-run.ts";
 import { playSyntheticRun, syntheticLog, syntheticSession } from "../../../test/support/synthetic-run.ts";
 import { RecorderClient } from "../threads/recorder/recorder-client.ts";
 import { openSession } from "./reader.ts";
@@ -85,7 +85,7 @@ it.runIf(process.platform !== "win32").each(recorders)("an open reader keeps wor
 
 it.each(recorders)("an existing target is not overwritten (%s)", (_, Recorder) => {
 	writeFileSync(target, "somebody's own");
-	const events = recordWith(Recorder, (recorder) => expect(errorOf(() => recorder.moveTo(target))).toMatchObject({ code: "session-exists" }));
+	const events = recordWith(Recorder, (recorder) => expect(catchQuorateError(() => recorder.moveTo(target))).toMatchObject({ code: "session-exists" }));
 	expect(eventsIn(path)).toBe(events);
 	expect(readFileSync(target, "utf8")).toBe("somebody's own");
 });
@@ -96,7 +96,7 @@ it.runIf(process.platform !== "win32").each(recorders)("a file that replaced the
 		waitForCommit(recorder);
 		renameSync(path, join(folder, "away.quorate"));
 		writeFileSync(path, "somebody's own");
-		expect(errorOf(() => recorder.moveTo(target))).toMatchObject({ code: "session-not-found" });
+		expect(catchQuorateError(() => recorder.moveTo(target))).toMatchObject({ code: "session-not-found" });
 		expect(readFileSync(path, "utf8")).toBe("somebody's own");
 		rmSync(path);
 		renameSync(join(folder, "away.quorate"), path);

@@ -6,7 +6,7 @@ import { identityOf } from "./identity.ts";
 const kept = "Its name was not changed, and the run continues.";
 
 /** @param identity of the expected file @throws QuorateError `session-not-found` if the file is missing or was replaced */
-export function requireSame(path: string, identity: string): void {
+export function requireSameFile(path: string, identity: string): void {
 	if (identityOf(path) !== identity) throw renameError(path, "it was moved or replaced");
 }
 
@@ -17,18 +17,18 @@ export function renameTo(path: string, target: string): void {
 	} catch (error) {
 		const { code = "unknown" } = error as NodeJS.ErrnoException;
 		// Windows cannot rename a file that is open.
-		throw process.platform === "win32" && ["EBUSY", "EPERM", "EACCES"].includes(code) ? isBeingRead(path) : renameError(path, code);
+		throw process.platform === "win32" && ["EBUSY", "EPERM", "EACCES"].includes(code) ? fileInUseError(path) : renameError(path, code);
 	}
 }
 
-export function isBeingRead(path: string): QuorateError {
+export function fileInUseError(path: string): QuorateError {
 	return new QuorateError("session-locked", `${path} is in use`, {
 		kept,
 		advice: "Wait until an export or a verification has finished, then try again.",
 	});
 }
 
-export function wasReadTooLong(path: string): QuorateError {
+export function finalCommitBlockedError(path: string): QuorateError {
 	return new QuorateError("session-locked", `The end of the run could not be saved: another program uses ${path}`, {
 		kept: "The run is saved up to the last successful write.",
 		advice: "Close that program. Then continue the run, or start it again.",

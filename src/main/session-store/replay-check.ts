@@ -12,13 +12,13 @@ import type { Database } from "./database.ts";
 import { type BlockRow, partRecords } from "./rows.ts";
 
 /** @throws QuorateError `verify-differs` */
-export function checkRepeats(path: string, stored: BlockRow | undefined, block: PackedBlock): void {
+export function checkReplayedBlock(path: string, stored: BlockRow | undefined, block: PackedBlock): void {
 	// The replay also flushes partial blocks, but only blocks of equal length can be compared.
 	if (stored === undefined || stored.eventCount !== block.eventCount || sameBytes(stored.digest, block.digest)) return;
 	throw mismatchError(path, block.block, block.eventCount);
 }
 
-export interface GoingOn {
+export interface BlockExtension {
 	readonly path: string;
 	readonly database: Database;
 	readonly branch: number;
@@ -29,10 +29,10 @@ export interface GoingOn {
 }
 
 /** @throws QuorateError `verify-differs` */
-export function checkGoesOn({ path, database, branch, stored, block }: GoingOn): void {
+export function checkExtendedBlock({ path, database, branch, stored, block }: BlockExtension): void {
 	assert(stored !== undefined, "the partial block is missing");
 	if (stored.eventCount === block.eventCount) {
-		checkRepeats(path, stored, block);
+		checkReplayedBlock(path, stored, block);
 		return;
 	}
 	const old = Buffer.concat(stored.parts.map((part, i) => rawOf(partRecords(database, branch, block.block, i), part.rawBytes)));

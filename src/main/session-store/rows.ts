@@ -12,14 +12,14 @@ import type { PackedPart } from "./compression.ts";
 import type { Database, Row } from "./database.ts";
 import type { BranchRow, SealedBlock, SealedPart } from "./seal.ts";
 
-export function whole(value: unknown, min: number, max: number = Number.MAX_SAFE_INTEGER): value is number {
+export function isIntegerInRange(value: unknown, min: number, max: number = Number.MAX_SAFE_INTEGER): value is number {
 	return Number.isSafeInteger(value) && (value as number) >= min && (value as number) <= max;
 }
 
 /** Returns the column if it is an integer in range, otherwise NaN, which fails every comparison. */
 export function integer(row: Row, column: string, min: number, max?: number): number {
 	const value = row[column];
-	return whole(value, min, max) ? value : Number.NaN;
+	return isIntegerInRange(value, min, max) ? value : Number.NaN;
 }
 
 export function isHash(value: unknown): value is Uint8Array {
@@ -46,7 +46,7 @@ export function branchRow(database: Database, run: number, branch: number): Bran
 	const stored = storedBranch(run, branch);
 	const size = database.prepare("SELECT octet_length(verdicts) AS verdicts, octet_length(name) AS name FROM branches WHERE branch = ?").get(stored);
 	if (size === undefined) return undefined;
-	if (!whole(size.verdicts, 0, sessionLimits.verdictBytes) || !whole(size.name, 0, sessionLimits.nameBytes))
+	if (!isIntegerInRange(size.verdicts, 0, sessionLimits.verdictBytes) || !isIntegerInRange(size.name, 0, sessionLimits.nameBytes))
 		return `branch ${branch} has texts with an invalid size`;
 	const row = database.prepare(`SELECT ${branchColumns} FROM branches WHERE branch = ?`).get(stored);
 	if (row === undefined) return undefined;
@@ -76,13 +76,13 @@ export function branchRow(database: Database, run: number, branch: number): Bran
 export function branchCount(database: Database, run: number): number | string {
 	const sql = "SELECT count(*) AS count FROM branches WHERE branch >= ? AND branch < ?";
 	const count = database.prepare(sql).get(storedBranch(run, 0), storedBranch(run + 1, 0))?.count;
-	return whole(count, 1, sessionLimits.branches) ? count : "it has no branches, or too many";
+	return isIntegerInRange(count, 1, sessionLimits.branches) ? count : "it has no branches, or too many";
 }
 
 /** @returns the file's run count, or a message if it is out of range or the runs are not numbered from 0 */
 export function runCount(database: Database): number | string {
 	const row = database.prepare("SELECT count(*) AS count, min(id) AS first, max(id) AS last FROM session").get();
-	const isValid = whole(row?.count, 1, sessionLimits.runs) && row.first === 0 && row.last === row.count - 1;
+	const isValid = isIntegerInRange(row?.count, 1, sessionLimits.runs) && row.first === 0 && row.last === row.count - 1;
 	return isValid ? (row.count as number) : "it has no runs, or too many";
 }
 
@@ -183,7 +183,7 @@ function partRow(database: Database, branch: number, block: number, part: number
 export function partRecords(database: Database, branch: number, block: number, part: number): Uint8Array | undefined {
 	const where = "FROM parts WHERE branch = ? AND block = ? AND part = ?";
 	const bytes = database.prepare(`SELECT octet_length(records) AS bytes ${where}`).get(branch, block, part)?.bytes;
-	if (!whole(bytes, 1, sessionLimits.partBytes * 2)) return undefined;
+	if (!isIntegerInRange(bytes, 1, sessionLimits.partBytes * 2)) return undefined;
 	const records = database.prepare(`SELECT records ${where}`).get(branch, block, part)?.records;
 	return records instanceof Uint8Array ? records : undefined;
 }
@@ -223,7 +223,7 @@ export function commandRow(database: Database, branch: number, after: number): C
 	const where = "FROM commands WHERE branch = ? AND sequence > ? ORDER BY sequence LIMIT 1";
 	const size = database.prepare(`SELECT octet_length(line) AS line ${where}`).get(branch, after);
 	if (size === undefined) return undefined;
-	if (!whole(size.line, 0, sessionLimits.lineBytes)) return `the command after number ${after} has an invalid size`;
+	if (!isIntegerInRange(size.line, 0, sessionLimits.lineBytes)) return `the command after number ${after} has an invalid size`;
 	const row = database.prepare(`SELECT sequence, at_us, origin, line, seal ${where}`).get(branch, after);
 	if (row === undefined) return undefined;
 	const sequence = integer(row, "sequence", after + 1);

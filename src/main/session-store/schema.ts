@@ -89,9 +89,9 @@ function isAutoIndex({ type, name, tbl_name: table, sql }: SchemaRow): boolean {
 }
 
 /** Tables of each readable format. Format 1 is fixed; format 2 may be extended. */
-const formats: ReadonlyMap<unknown, { readonly created: Tables; readonly mayHaveMore: boolean }> = new Map([
-	[1, { created: tablesOfFormat1, mayHaveMore: false }],
-	[schemaVersion, { created: tables, mayHaveMore: true }],
+const formats: ReadonlyMap<unknown, { readonly created: Tables; readonly isExtensible: boolean }> = new Map([
+	[1, { created: tablesOfFormat1, isExtensible: false }],
+	[schemaVersion, { created: tables, isExtensible: true }],
 ]);
 
 export function isKnownFormat(version: unknown): version is number {
@@ -99,8 +99,8 @@ export function isKnownFormat(version: unknown): version is number {
 }
 
 /** Whether a file has the tables of its format and nothing executable, such as triggers, views or expressions. */
-export function fitsFormat(rows: readonly SchemaRow[], version: number): boolean {
-	const { created = [], mayHaveMore = false } = formats.get(version) ?? {};
+export function matchesFormat(rows: readonly SchemaRow[], version: number): boolean {
+	const { created = [], isExtensible = false } = formats.get(version) ?? {};
 	const expected = new Map(created);
 	const declared = rows.filter((row) => !isAutoIndex(row));
 	return (
@@ -108,7 +108,7 @@ export function fitsFormat(rows: readonly SchemaRow[], version: number): boolean
 		declared.every(({ type, name, tbl_name: table, sql }) => {
 			if (type !== "table" || typeof sql !== "string" || name !== table) return false;
 			const expectedSql = expected.get(String(name));
-			if (!mayHaveMore) return sql === expectedSql;
+			if (!isExtensible) return sql === expectedSql;
 			return expectedSql === undefined ? laterTable.test(sql) : matchesKnownTable(sql, expectedSql);
 		})
 	);

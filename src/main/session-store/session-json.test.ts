@@ -3,7 +3,7 @@ import { syntheticPlan, syntheticSession } from "../../../test/support/synthetic
 import { canonicalJson } from "../../shared/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan.ts";
-import { type ReadJson, readHeader, readPlan, readVerdicts } from "./session-json.ts";
+import { type ParsedJson, readHeader, readPlan, readVerdicts } from "./session-json.ts";
 
 const currentFormat = 2;
 
@@ -43,7 +43,7 @@ describe("session JSON", () => {
 	it("strips and lists plan fields of a later version", () => {
 		const [, ...others] = syntheticPlan().nodes;
 		const nodes = [{ ...node, colour: "red", disk: { ...node.disk, brand: "best" } }, ...others];
-		const { value, laterFields } = readPlan(canonicalJson({ ...syntheticPlan(), nodes, mood: 1 }), currentFormat) as ReadJson<Plan>;
+		const { value, laterFields } = readPlan(canonicalJson({ ...syntheticPlan(), nodes, mood: 1 }), currentFormat) as ParsedJson<Plan>;
 		expect(value).toEqual(syntheticPlan());
 		expect([...laterFields].sort()).toEqual(["mood", "nodes.0.colour", "nodes.0.disk.brand"]);
 	});

@@ -5,8 +5,8 @@
 import { z } from "zod";
 import { QuorateError } from "../../shared/errors.ts";
 import { nodesMax, type Plan } from "../../shared/plan.ts";
-import { type RecordedVerdict, type SessionHeader, sessionDetails } from "../../shared/session.ts";
-import { shownText } from "./database.ts";
+import { type RecordedCheckResult, type SessionHeader, sessionDetails } from "../../shared/session.ts";
+import { sanitiseText } from "./database.ts";
 
 const us = z.int();
 const spanUs = z.int().min(0);
@@ -124,10 +124,10 @@ const verdictsSchema = z.array(z.looseObject({ id: name, ok: z.boolean() })).max
 function firstProblem(error: z.ZodError): string {
 	const issue = error.issues[0];
 	if (issue === undefined) return "it is not what was expected";
-	return shownText(issue.path.length > 0 ? `${issue.path.map(String).join(".")}: ${issue.message}` : issue.message);
+	return sanitiseText(issue.path.length > 0 ? `${issue.path.map(String).join(".")}: ${issue.message}` : issue.message);
 }
 
-export interface ReadJson<Value> {
+export interface ParsedJson<Value> {
 	readonly value: Value;
 	/** Paths of fields from a later version. They are removed from `value` but stay in the file. */
 	readonly laterFields: readonly string[];
@@ -139,45 +139,45 @@ function stripLaterFields(value: unknown, issues: readonly z.core.$ZodIssue[]): 
 		if (issue.code !== "unrecognized_keys") return [];
 		const owner = issue.path.reduce<unknown>((inner, key) => (inner as { [key: PropertyKey]: unknown })[key], value);
 		for (const key of issue.keys) Reflect.deleteProperty(owner as object, key);
-		return issue.keys.map((key) => shownText([...issue.path, key].map(String).join(".")));
+		return issue.keys.map((key) => sanitiseText([...issue.path, key].map(String).join(".")));
 	});
 }
 
 interface ParseOptions {
 	readonly text: string;
 	readonly schema: z.ZodType<unknown>;
-	readonly what: string;
+	readonly subject: string;
 	/** False for format 1, which allows no fields of later versions. */
-	readonly mayHaveLater: boolean;
+	readonly allowsLaterFields: boolean;
 }
 
-function read<Value>({ text, schema, what, mayHaveLater }: ParseOptions): ReadJson<Value> | QuorateError {
+function read<Value>({ text, schema, subject, allowsLaterFields }: ParseOptions): ParsedJson<Value> | QuorateError {
 	try {
 		const value: unknown = JSON.parse(text);
 		const parsed = schema.safeParse(value);
 		if (parsed.success) return { value: parsed.data as Value, laterFields: [] };
-		const laterFields = mayHaveLater ? stripLaterFields(value, parsed.error.issues) : [];
+		const laterFields = allowsLaterFields ? stripLaterFields(value, parsed.error.issues) : [];
 		const reparsed = laterFields.length === 0 ? parsed : schema.safeParse(value);
 		if (reparsed.success) return { value: reparsed.data as Value, laterFields };
-		return new QuorateError("session-damaged", `the ${what} is not sound: ${firstProblem(reparsed.error)}`);
+		return new QuorateError("session-damaged", `the ${subject} is not sound: ${firstProblem(reparsed.error)}`);
 	} catch {
-		return new QuorateError("session-damaged", `the ${what} is no JSON`); // the parser's message would quote the file
+		return new QuorateError("session-damaged", `the ${subject} is no JSON`); // the parser's message would quote the file
 	}
 }
 
 /** The header as stored. Format 1 has no service versions. */
 export type StoredHeader = Omit<SessionHeader, "serviceVersions"> & Partial<Pick<SessionHeader, "serviceVersions">>;
 
-export function readHeader(text: string, formatVersion: number): ReadJson<StoredHeader> | QuorateError {
-	return read({ text, schema: headerSchema, what: "header", mayHaveLater: formatVersion > 1 });
+export function readHeader(text: string, formatVersion: number): ParsedJson<StoredHeader> | QuorateError {
+	return read({ text, schema: headerSchema, subject: "header", allowsLaterFields: formatVersion > 1 });
 }
 
-export function readPlan(text: string, formatVersion: number): ReadJson<Plan> | QuorateError {
-	return read({ text, schema: planSchema, what: "plan", mayHaveLater: formatVersion > 1 });
+export function readPlan(text: string, formatVersion: number): ParsedJson<Plan> | QuorateError {
+	return read({ text, schema: planSchema, subject: "plan", allowsLaterFields: formatVersion > 1 });
 }
 
-export function readVerdicts(text: string): readonly RecordedVerdict[] | QuorateError {
-	const verdicts = read<readonly RecordedVerdict[]>({ text, schema: verdictsSchema, what: "list of verdicts", mayHaveLater: false });
+export function readVerdicts(text: string): readonly RecordedCheckResult[] | QuorateError {
+	const verdicts = read<readonly RecordedCheckResult[]>({ text, schema: verdictsSchema, subject: "list of verdicts", allowsLaterFields: false });
 	return verdicts instanceof QuorateError ? verdicts : verdicts.value;
 }
 

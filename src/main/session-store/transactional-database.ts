@@ -76,7 +76,7 @@ export class TransactionalDatabase {
 	}
 
 	#query<Result>(database: Database, query: (database: Database) => Result): Result | undefined {
-		return database.reading(() => (this.#versionOf(database) === 0 ? undefined : query(database)));
+		return database.inReadTransaction(() => (this.#versionOf(database) === 0 ? undefined : query(database)));
 	}
 
 	#connected<Result>(mode: "create" | "write", use: (database: Database) => Result): Result {

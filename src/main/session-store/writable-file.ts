@@ -10,8 +10,8 @@ import { type Database, isBusy } from "./database.ts";
 import { identityOf } from "./identity.ts";
 import { leaveWal } from "./leave-wal.ts";
 import type { SessionLock } from "./lock.ts";
-import { limitSize, refuseExisting, withDatabase, withLock } from "./open-for-writing.ts";
-import { renameTo, requireSame } from "./rename-session.ts";
+import { limitSize, requireAbsent, withDatabase, withLock } from "./open-for-writing.ts";
+import { renameTo, requireSameFile } from "./rename-session.ts";
 
 export interface WritableFileDependencies {
 	readonly path: string;
@@ -89,9 +89,9 @@ export class WritableFile {
 	 * read); the old name then remains
 	 */
 	moveTo(path: string): void {
-		requireSame(this.#path, this.#identity);
+		requireSameFile(this.#path, this.#identity);
 		this.#lock = withLock(path, (lock) => {
-			refuseExisting(path);
+			requireAbsent(path);
 			this.#closeDatabase();
 			try {
 				renameTo(this.#path, path);
@@ -132,7 +132,7 @@ export class WritableFile {
 }
 
 function prepareToWrite(database: Database, bytesMax: number | undefined): void {
-	database.waitForOthers();
+	database.enableBusyTimeout();
 	leaveWal(database);
 	// Truncating the journal is cheaper than creating and deleting it for each commit.
 	database.pragma("journal_mode = TRUNCATE");

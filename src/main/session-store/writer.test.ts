@@ -3,7 +3,18 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
-import { errorOf, expectSame, numbered, type Played, play, read, readAll, record, textOf, verdicts } from "../../../test/support/recorded-run.ts";
+import {
+	catchQuorateError,
+	expectSameEvents,
+	type PlayedRun,
+	play,
+	read,
+	readAll,
+	record,
+	recordText,
+	verdicts,
+	withIndices,
+} from "../../../test/support/recorded-run.ts";
 import { logEvent, playSyntheticRun, syntheticLog, syntheticSession } from "../../../test/support/synthetic-run.ts";
 import { sessionDetails, storedKinds } from "../../shared/session.ts";
 import { Database } from "./database.ts";
@@ -24,9 +35,9 @@ describe("a session", () => {
 		const { events, log, commands } = record(path, detail, 5_000);
 		const stored = storedKinds(detail);
 		const session = openSession(path);
-		expectSame(
+		expectSameEvents(
 			read(session),
-			numbered(events).filter(([, text]) => stored[Number(text.split(" ")[0])] === 1),
+			withIndices(events).filter(([, text]) => stored[Number(text.split(" ")[0])] === 1),
 		);
 		expect(Buffer.from(session.head().digest).toString("hex")).toBe(log.digest());
 		expect(session.head()).toMatchObject({ eventCount: events.length, untilUs: log.lastUs + 5, finished: true, verdicts });
@@ -39,21 +50,21 @@ describe("a session", () => {
 
 	it("finds events by index and by time, with inclusive bounds", () => {
 		const { events, timesUs } = record(path, "full", 5_000);
-		const all = numbered(events);
-		expectSame(readAll(path, { fromIndex: 1_023, toIndex: 2_048 }), all.slice(1_023, 2_049));
+		const all = withIndices(events);
+		expectSameEvents(readAll(path, { fromIndex: 1_023, toIndex: 2_048 }), all.slice(1_023, 2_049));
 		const fromUs = timesUs[3_000] as number;
 		const toUs = timesUs[4_000] as number;
-		expectSame(
+		expectSameEvents(
 			readAll(path, { fromUs, toUs }),
 			all.filter(([index]) => (timesUs[index] as number) >= fromUs && (timesUs[index] as number) <= toUs),
 		);
 		const blockEndUs = timesUs[1_023] as number;
-		expectSame(
+		expectSameEvents(
 			readAll(path, { fromUs: blockEndUs, toUs: blockEndUs }),
 			all.filter(([index]) => timesUs[index] === blockEndUs),
 		);
-		expectSame(readAll(path, { fromUs: (timesUs.at(-1) as number) + 1 }), []);
-		expectSame(
+		expectSameEvents(readAll(path, { fromUs: (timesUs.at(-1) as number) + 1 }), []);
+		expectSameEvents(
 			readAll(path, { toUs: 0 }),
 			all.filter(([index]) => timesUs[index] === 0),
 		);
@@ -80,7 +91,7 @@ describe("a session", () => {
 			},
 		});
 		recorder.close();
-		expectSame(readAll(path), numbered(events));
+		expectSameEvents(readAll(path), withIndices(events));
 		const database = Database.open(path, "read");
 		expect(database.prepare("SELECT count(*) AS parts, max(raw_bytes) < 5000000 AS bounded FROM parts").get()).toEqual({ parts: 5, bounded: 1 }); // four messages per part
 		database.close();
@@ -107,7 +118,7 @@ describe("writing to a session", () => {
 		const { events, log, commands } = play(recorder, 6_000);
 		recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
 		expect(recorder.failure).toBeNull();
-		expectSame(readAll(path), numbered(events));
+		expectSameEvents(readAll(path), withIndices(events));
 		const session = openSession(path);
 		expect([...session.commands()]).toEqual(commands);
 		expect(session.head().verdicts).toEqual([]);
@@ -123,12 +134,12 @@ describe("writing to a session", () => {
 		const { log } = play(recorder, 6_000, { seed: 8 });
 		recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
 		expect(recorder.failure).toMatchObject({ code: "verify-differs", message: expect.stringContaining("events 0 to") });
-		expectSame(readAll(path), numbered(events));
+		expectSameEvents(readAll(path), withIndices(events));
 	});
 
 	it("stores branches without changing their parent", () => {
 		const main = record(path, "full", 5_000);
-		const fork = (parent: number, forkIndex: number, name: string, lines: number): Played => {
+		const fork = (parent: number, forkIndex: number, name: string, lines: number): PlayedRun => {
 			const recorder = new DirectRecorder({ kind: "fork", path, branch: { parent, forkIndex, forkUs: main.timesUs[forkIndex] as number, name } });
 			const played = play(recorder, forkIndex, {
 				afterwards: (log) => {
@@ -149,9 +160,9 @@ describe("writing to a session", () => {
 			[2, 0, 1_024, "or else"],
 			[3, 0, 1_024, "branch 3"],
 		]);
-		expectSame(read(session), numbered(main.events));
-		expectSame(read(session, { branch: 1 }), numbered(first.events));
-		expectSame(read(session, { branch: 2, fromIndex: 500 }), numbered(second.events).slice(500));
+		expectSameEvents(read(session), withIndices(main.events));
+		expectSameEvents(read(session, { branch: 1 }), withIndices(first.events));
+		expectSameEvents(read(session, { branch: 2, fromIndex: 500 }), withIndices(second.events).slice(500));
 		expect([...session.commands(1)]).toEqual(first.commands);
 		expect(Buffer.from(session.head(1).digest).toString("hex")).toBe(first.log.digest());
 		session.close();
@@ -164,12 +175,12 @@ describe("writing to a session", () => {
 		recorder.commit();
 		const late = openSession(path);
 		expect(read(early)).toEqual([]);
-		expectSame(read(late), numbered(events));
+		expectSameEvents(read(late), withIndices(events));
 		recorder.close({ untilUs: 1, finished: true, verdicts: [] });
-		expectSame(read(late), numbered(events));
+		expectSameEvents(read(late), withIndices(events));
 		early.close();
 		late.close();
-		expectSame(readAll(path), numbered(events));
+		expectSameEvents(readAll(path), withIndices(events));
 	});
 
 	it("gives a reader the snapshot from when it opened the file", () => {
@@ -181,7 +192,7 @@ describe("writing to a session", () => {
 		play(recorder, 4_000);
 		recorder.commit();
 		expect([session.branches, [...session.blocks()]]).toEqual(before);
-		expectSame(read(session), numbered(events));
+		expectSameEvents(read(session), withIndices(events));
 		session.close();
 		recorder.close();
 	});
@@ -207,8 +218,8 @@ describe("writing to a session", () => {
 	it("allows only one writer", () => {
 		record(path, "full", 100);
 		const writer = SessionWriter.open(path);
-		expect(errorOf(() => SessionWriter.open(path)).code).toBe("session-locked");
-		expect(errorOf(() => SessionWriter.create(path, syntheticSession())).code).toBe("session-locked");
+		expect(catchQuorateError(() => SessionWriter.open(path)).code).toBe("session-locked");
+		expect(catchQuorateError(() => SessionWriter.create(path, syntheticSession())).code).toBe("session-locked");
 		writer.close();
 		SessionWriter.open(path).close();
 	});
@@ -221,7 +232,7 @@ describe("a full disk", () => {
 		const log = syntheticLog(syntheticSession());
 		const events: string[] = [];
 		log.addSink(recorder);
-		log.observe({ onEvent: (words, start) => void events.push(textOf(words, start)) });
+		log.observe({ onEvent: (words, start) => void events.push(recordText(words, start)) });
 		playSyntheticRun(log, {
 			eventCount: 20_000,
 			onCommand: (command) => {
@@ -233,7 +244,7 @@ describe("a full disk", () => {
 		});
 		expect(recorder.failure).toMatchObject({ code: "disk-full" });
 		recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
-		expectSame(readAll(path), numbered(events.slice(0, committedEvents)));
+		expectSameEvents(readAll(path), withIndices(events.slice(0, committedEvents)));
 		expect(committedEvents).toBeGreaterThan(0);
 		expect(events.length).toBeGreaterThan(19_999);
 		expect(readdirSync(folder)).toEqual(["run.quorate"]);
@@ -241,7 +252,7 @@ describe("a full disk", () => {
 
 	it("during creation leaves no partial file", () => {
 		const target: RecordingTarget = { kind: "create", path, session: syntheticSession(), bytesMax: 8_192 };
-		expect(errorOf(() => new DirectRecorder(target)).code).toBe("disk-full");
+		expect(catchQuorateError(() => new DirectRecorder(target)).code).toBe("disk-full");
 		expect(readdirSync(folder)).toEqual([]);
 	});
 });

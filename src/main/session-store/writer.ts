@@ -8,20 +8,20 @@ import { existsSync } from "node:fs";
 import { blockEvents } from "../../core/log-sink.ts";
 import { canonicalJson } from "../../shared/canonical-json.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
-import type { RecordedCommand, RecordedVerdict, SessionHeader } from "../../shared/session.ts";
+import type { RecordedCheckResult, RecordedCommand, SessionHeader } from "../../shared/session.ts";
 import { sessionLimits } from "../../shared/session.ts";
 import { AnnotationWriter } from "./annotation-writer.ts";
 import { annotationsDigest, insertLabFile } from "./annotations.ts";
 import type { PackedBlock } from "./compression.ts";
 import { type Database, translateError } from "./database.ts";
 import type { SessionLock } from "./lock.ts";
-import { limitSize, makingFile, refuseExisting, requireWritable, withDatabase, withLock } from "./open-for-writing.ts";
+import { limitSize, requireAbsent, requireWritable, withDatabase, withLock, withNewDatabase } from "./open-for-writing.ts";
 import { checkedPath } from "./path.ts";
 import { openSession, type Session } from "./reader.ts";
 import type { NewBranch, NewSession } from "./recording.ts";
-import { isBeingRead, wasReadTooLong } from "./rename-session.ts";
-import { replaceSession } from "./replacing.ts";
-import { checkGoesOn, checkRepeats } from "./replay-check.ts";
+import { fileInUseError, finalCommitBlockedError } from "./rename-session.ts";
+import { replaceSession } from "./replace-session.ts";
+import { checkExtendedBlock, checkReplayedBlock } from "./replay-check.ts";
 import { allBranches, blockRow, insertBlock, insertBranch, insertCommand, storedBranch, updateBranch } from "./rows.ts";
 import { applicationId, pageBytes, schemaVersion, tables } from "./schema.ts";
 import { type BranchRow, type SealedRun, sealOfBlock, sealOfCommand, sealOfRoot, sealOfSession, sha256 } from "./seal.ts";
@@ -38,13 +38,13 @@ interface OpenBranch {
 	sealBefore: Uint8Array;
 	lastSequence: number;
 	/** Whether this writer wrote the partial last block, or has verified that the new data extends it. */
-	extends: boolean;
+	ownsTail: boolean;
 }
 
 const zeroHash = new Uint8Array(32);
 
 /** A branch that starts mid-block needs its own copy of that block, and is unreadable until it has one. */
-function lacksFirstBlock({ row, firstBlock, extends: ownsTail }: OpenBranch): boolean {
+function lacksFirstBlock({ row, firstBlock, ownsTail }: OpenBranch): boolean {
 	return ownsTail && row.blockCount === 0 && row.forkIndex > firstBlock * blockEvents;
 }
 
@@ -135,8 +135,8 @@ export class SessionWriter {
 		session: NewSession,
 		{ bytesMax, lock }: { readonly bytesMax: number | undefined; readonly lock: SessionLock },
 	): SessionWriter {
-		refuseExisting(path);
-		return makingFile(path, (database) => {
+		requireAbsent(path);
+		return withNewDatabase(path, (database) => {
 			initialiseFile(database, bytesMax);
 			const root = insertRun(database, 0, session);
 			const file = new WritableFile({ path, database, lock, bytesMax });
@@ -179,8 +179,8 @@ export class SessionWriter {
 	static createFrom(givenPath: string, from: Session): SessionWriter {
 		const path = checkedPath(givenPath);
 		return withLock(path, (lock) => {
-			refuseExisting(path);
-			return makingFile(path, (database) => {
+			requireAbsent(path);
+			return withNewDatabase(path, (database) => {
 				initialiseFile(database, undefined);
 				const file = new WritableFile({ path, database, lock, bytesMax: undefined });
 				const writer = SessionWriter.#withCopy(file, from, []);
@@ -260,7 +260,7 @@ export class SessionWriter {
 		const open = this.#branch(branch);
 		const nextBlock = open.firstBlock + open.completeBlocks;
 		if (block.block < nextBlock) {
-			checkRepeats(this.path, this.#storedBlock(branch, block.block), block);
+			checkReplayedBlock(this.path, this.#storedBlock(branch, block.block), block);
 			return;
 		}
 		assert(block.block === nextBlock, `block ${block.block} came when ${nextBlock} was due`);
@@ -268,8 +268,8 @@ export class SessionWriter {
 		assert(block.parts.length <= sessionLimits.partsPerBlock, "too many parts in a block");
 		const events = block.block * blockEvents + block.eventCount;
 		if (events < open.row.eventCount && !block.complete) return; // a continued run has not caught up yet
-		if (open.row.blockCount > open.completeBlocks && !open.extends) {
-			checkGoesOn({
+		if (open.row.blockCount > open.completeBlocks && !open.ownsTail) {
+			checkExtendedBlock({
 				path: this.path,
 				database: this.#database,
 				branch: storedBranch(this.#run, branch),
@@ -277,7 +277,7 @@ export class SessionWriter {
 				block,
 			});
 		}
-		open.extends = true;
+		open.ownsTail = true;
 		this.#transact(() => {
 			const seal = sealOfBlock(open.sealBefore, branch, block);
 			insertBlock(this.#database, storedBranch(this.#run, branch), block, seal);
@@ -314,7 +314,7 @@ export class SessionWriter {
 	}
 
 	/** Records a branch's end time, completion and check results. */
-	setHead(branch: number, head: { readonly untilUs: number; readonly finished: boolean; readonly verdicts: readonly RecordedVerdict[] }): void {
+	setHead(branch: number, head: { readonly untilUs: number; readonly finished: boolean; readonly verdicts: readonly RecordedCheckResult[] }): void {
 		const open = this.#branch(branch);
 		const verdicts = canonicalJson(head.verdicts);
 		assert(verdicts.length * 3 <= sessionLimits.verdictBytes, "The check results are too large for a session");
@@ -361,7 +361,7 @@ export class SessionWriter {
 	moveTo(givenPath: string): void {
 		const path = checkedPath(givenPath);
 		this.commit();
-		if (!this.isCommitted) throw isBeingRead(this.path);
+		if (!this.isCommitted) throw fileInUseError(this.path);
 		this.#file.moveTo(path);
 	}
 
@@ -372,7 +372,7 @@ export class SessionWriter {
 			if (this.isCommitted) return;
 			const isBranchIncomplete = this.#branches.some(lacksFirstBlock);
 			this.#database.execute("ROLLBACK");
-			if (!this.#isUnusable && !isBranchIncomplete) throw wasReadTooLong(this.path);
+			if (!this.#isUnusable && !isBranchIncomplete) throw finalCommitBlockedError(this.path);
 		} finally {
 			this.#file.close();
 		}
@@ -402,7 +402,7 @@ export class SessionWriter {
 			commandSeal: this.#root,
 		};
 		insertBranch(this.#database, this.#run, row);
-		this.#branches.push({ row, firstBlock: Math.floor(branch.forkIndex / blockEvents), completeBlocks: 0, sealBefore: seal, lastSequence: -1, extends: true });
+		this.#branches.push({ row, firstBlock: Math.floor(branch.forkIndex / blockEvents), completeBlocks: 0, sealBefore: seal, lastSequence: -1, ownsTail: true });
 		return number;
 	}
 
@@ -418,7 +418,7 @@ export class SessionWriter {
 		const lastSequence = typeof sequence === "number" ? sequence : -1;
 		const sealBefore = completeBlocks === 0 ? forkSeal : lastComplete?.seal;
 		assert(sealBefore !== undefined, "the last complete block is missing");
-		this.#branches.push({ row, firstBlock, completeBlocks, sealBefore, lastSequence, extends: false });
+		this.#branches.push({ row, firstBlock, completeBlocks, sealBefore, lastSequence, ownsTail: false });
 	}
 
 	/** Looks up a block in the branch, or in the ancestor that stores it. */

@@ -9,7 +9,7 @@ import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 import { eventWatch, leaderWatch } from "./breakpoints.ts";
 import type { Breakpoint } from "./cluster-protocol.ts";
 
-export interface GuardLimit {
+export interface AdvanceLimit {
 	readonly untilUs: number;
 	readonly windowsMax: number;
 	/** Polled after each window while checks are watched, because evaluating them makes windows slower. */
@@ -17,7 +17,7 @@ export interface GuardLimit {
 }
 
 export class BreakpointRunner {
-	isWanted = false;
+	isHit = false;
 	readonly #kernel: Kernel;
 	readonly #checks: CheckSet;
 	#unwatch: (() => void) | null = null;
@@ -37,14 +37,14 @@ export class BreakpointRunner {
 		if (predicate === null || predicate.kind === "checkFails") return;
 		const { plan, log } = this.#kernel;
 		const stop = (): void => {
-			this.isWanted = true;
+			this.isHit = true;
 			this.#kernel.requestStop();
 		};
 		const watch = predicate.kind === "event" ? eventWatch(plan, predicate, stop) : leaderWatch(plan, { known, afterUs: predicate.afterUs }, stop);
 		this.#unwatch = log.observe(watch);
 	}
 
-	advance({ untilUs, windowsMax, isTimeUp }: GuardLimit): ReturnType<Kernel["advance"]> {
+	advance({ untilUs, windowsMax, isTimeUp }: AdvanceLimit): ReturnType<Kernel["advance"]> {
 		if (this.#results === null) return this.#kernel.advance({ untilUs, windowsMax });
 		for (;;) {
 			const outcome = this.#kernel.advance({ untilUs, windowsMax: 1 });
@@ -52,8 +52,8 @@ export class BreakpointRunner {
 			const current = this.#currentResults();
 			// Hits once when a check becomes failed, or stops being passed.
 			this.#results = current;
-			this.isWanted = [...current].some(([id, result]) => result !== previous.get(id) && (result === "failed" || previous.get(id) === "passed"));
-			if (this.isWanted || outcome !== "windows" || isTimeUp()) return outcome;
+			this.isHit = [...current].some(([id, result]) => result !== previous.get(id) && (result === "failed" || previous.get(id) === "passed"));
+			if (this.isHit || outcome !== "windows" || isTimeUp()) return outcome;
 		}
 	}
 

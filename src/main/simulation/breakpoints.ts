@@ -3,18 +3,18 @@ import type { EventObserver } from "../../core/log-sink.ts";
 import { serviceStanding } from "../../os/standing.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
-import { hint } from "../../shared/nearest.ts";
+import { suggestionHint } from "../../shared/nearest.ts";
 import type { Plan } from "../../shared/plan.ts";
-import { indexOf } from "../../shared/plan-index.ts";
+import { planIndexOf } from "../../shared/plan-index.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 import { decodeOrNull } from "../../shared/projection/preview.ts";
 import type { Breakpoint } from "./cluster-protocol.ts";
 
 /** @returns an observer that calls `stop` for each matching event */
 export function eventWatch(plan: Plan, predicate: Breakpoint & { readonly kind: "event" }, stop: () => void): EventObserver {
-	const node = predicate.node === undefined ? -1 : indexOf(plan).nodeNames.indexOf(predicate.node);
+	const node = predicate.node === undefined ? -1 : planIndexOf(plan).nodeNames.indexOf(predicate.node);
 	if (predicate.node !== undefined && node < 0)
-		throw new QuorateError("usage", `Node not found: "${predicate.node}"${hint(predicate.node, indexOf(plan).nodeNames)}`);
+		throw new QuorateError("usage", `Node not found: "${predicate.node}"${suggestionHint(predicate.node, planIndexOf(plan).nodeNames)}`);
 	const afterUs = predicate.afterUs ?? -1;
 	return {
 		kindIds: new Set([kindId(predicate.event)]),

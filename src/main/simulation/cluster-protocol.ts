@@ -3,14 +3,14 @@
  * `postMessage`. Must not depend on threads, files or views.
  */
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
-import type { SetTimer } from "../../core/executor.ts";
+import type { PendingTimer } from "../../core/executor.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
 import type { InFlightSummary } from "../../core/network/network.ts";
 import type { Inspection, PlainValue } from "../../core/node-api.ts";
 import type { RecordedRun, Verification } from "../../core/verify.ts";
 import type { EventKind } from "../../shared/event-schema.ts";
 import type { Plan } from "../../shared/plan.ts";
-import type { LatestFactsPart } from "../../shared/projection/latest-facts.ts";
+import type { FactQueryResult } from "../../shared/projection/latest-facts.ts";
 import type { ProjectionSnapshot } from "../../shared/projection/snapshot.ts";
 import type { NoteChange } from "../../shared/session.ts";
 import type { PlainError } from "../session-store/recorder-protocol.ts";
@@ -76,12 +76,12 @@ export interface RunTask {
 	readonly linesFromIndex: number;
 	readonly fork: ForkPoint | null;
 	/** Submitted at the branch point, or at the start if there is none. A time in the past means immediately. */
-	readonly wishes: readonly { readonly atUs: number; readonly line: string }[];
+	readonly initialCommands: readonly { readonly atUs: number; readonly line: string }[];
 	readonly pauseWhen: Breakpoint | null;
 	readonly recording: RecordingTask | null;
 	/** Wall time between status reports. With 0, only the final outcome is reported. */
 	readonly statusEveryMs: number;
-	readonly tellLines: boolean;
+	readonly reportsLines: boolean;
 	/** Also track the state that only a window needs: latest facts and in-flight messages. Off by default. */
 	readonly forWindow?: boolean;
 }
@@ -108,7 +108,7 @@ export type ToCluster =
 	| { readonly kind: "board"; readonly id: number; readonly names: readonly number[] }
 	/** Renames the session file. */
 	| { readonly kind: "moveFile"; readonly id: number; readonly path: string }
-	/** Requests an `inFile` reply once all events so far are committed. */
+	/** Requests an `flush` reply once all events so far are committed. */
 	| { readonly kind: "untilInFile"; readonly id: number };
 
 export type RunMode = "running" | "paused" | "ended";
@@ -126,11 +126,11 @@ export interface RunStatus {
 	readonly checks: readonly CheckVerdict[];
 	readonly committedEvents: number;
 	/** Present only with `forWindow`. */
-	readonly drawn?: DrawnNow;
+	readonly renderState?: RenderState;
 }
 
 /** State that only a window draws. */
-export interface DrawnNow {
+export interface RenderState {
 	/** Each node's wall clock reading, in plan order. */
 	readonly wallsUs: readonly number[];
 	/** In-flight messages, in arrival order. */
@@ -174,7 +174,7 @@ export interface NodeContents {
 	/** Simulation time of the inspection. `wallUs` is the node's wall clock at that time. */
 	readonly atUs: number;
 	readonly wallUs: number;
-	readonly timers: readonly SetTimer[];
+	readonly timers: readonly PendingTimer[];
 	readonly timersOmitted: number;
 	/** In arrival order. */
 	readonly inbox: readonly WaitingMessage[];
@@ -199,14 +199,14 @@ export type FromCluster =
 	| { readonly kind: "commandTaken"; readonly id: number; readonly command: RecordedCommand }
 	| { readonly kind: "commandRefused"; readonly id: number; readonly error: PlainError }
 	/** Follows `commandTaken`. `rejectionReason` is empty if the command took effect or is scheduled for later. */
-	| { readonly kind: "commandDone"; readonly id: number; readonly refusal: string }
+	| { readonly kind: "commandDone"; readonly id: number; readonly rejectionReason: string }
 	/** Acknowledges `initialCommands`. `rejectionReasons` covers only those that were due immediately. */
-	| { readonly kind: "wishesTaken"; readonly commands: readonly RecordedCommand[]; readonly refusals: readonly string[] }
+	| { readonly kind: "wishesTaken"; readonly commands: readonly RecordedCommand[]; readonly rejectionReasons: readonly string[] }
 	| ({ readonly kind: "inspected"; readonly id: number } & NodeContents)
-	| ({ readonly kind: "board"; readonly id: number; readonly atUs: number } & LatestFactsPart)
+	| ({ readonly kind: "board"; readonly id: number; readonly atUs: number } & FactQueryResult)
 	/** `error` is set if the rename failed. */
 	| { readonly kind: "fileMoved"; readonly id: number; readonly path: string; readonly error: PlainError | null }
-	/** Reply to `untilInFile`: all events up to the request are committed, or the run is not recorded. */
+	/** Reply to `requestFlush`: all events up to the request are committed, or the run is not recorded. */
 	| { readonly kind: "inFile"; readonly id: number; readonly committedEvents: number }
 	| { readonly kind: "recording"; readonly path: string; readonly branch: number }
 	| { readonly kind: "verifyProgress"; readonly events: number }

@@ -14,7 +14,7 @@ const incarnationWord = 6;
 /** One cache line per thread. */
 const slotWords = 16;
 
-export interface HandlerPlace {
+export interface RunningHandler {
 	readonly node: number;
 	readonly incarnation: number;
 	readonly step: number;
@@ -53,7 +53,7 @@ export class HandlerProgress {
 	}
 
 	/** A handler that is running on any thread that shares this memory, or null. */
-	static readAny(memory: SharedArrayBuffer): HandlerPlace | null {
+	static readAny(memory: SharedArrayBuffer): RunningHandler | null {
 		for (let slot = 0; slot * slotWords * 4 < memory.byteLength; slot++) {
 			const handler = new HandlerProgress(memory, slot).read();
 			if (handler !== null) return handler;
@@ -62,7 +62,7 @@ export class HandlerProgress {
 	}
 
 	/** The running handler, or null. */
-	read(): HandlerPlace | null {
+	read(): RunningHandler | null {
 		const memory = this.#words;
 		const count = Atomics.load(memory, countWord);
 		if (Atomics.load(memory, insideWord) === 0) return null;

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { type HandlerPlace, HandlerProgress } from "./handler-progress.ts";
-import { type HandlerVerdict, type WatchLimits, watchInlineHandlers } from "./inline-watchdog.ts";
+import { HandlerProgress, type RunningHandler } from "./handler-progress.ts";
+import { type HandlerFailure, type WatchLimits, watchInlineHandlers } from "./inline-watchdog.ts";
 
 const limits: WatchLimits = { handlerMs: 5_000, memoryBytes: 500_000_000 };
 
@@ -9,10 +9,10 @@ describe("the inline watchdog", () => {
 	afterEach(() => void vi.useRealTimers());
 
 	function startWatchdog(bytes: () => number = () => 1_000_000) {
-		const board = new HandlerProgress();
-		const failures: [HandlerPlace, HandlerVerdict][] = [];
-		const end = watchInlineHandlers({ board, memoryBytes: async () => bytes() }, limits, (handler, failure) => failures.push([handler, failure]));
-		return { board, verdicts: failures, end };
+		const progress = new HandlerProgress();
+		const failures: [RunningHandler, HandlerFailure][] = [];
+		const end = watchInlineHandlers({ progress, memoryBytes: async () => bytes() }, limits, (handler, failure) => failures.push([handler, failure]));
+		return { board: progress, verdicts: failures, end };
 	}
 
 	test("reports a handler that exceeds the time limit, once", async () => {

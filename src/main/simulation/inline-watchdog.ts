@@ -3,17 +3,17 @@
  * of elapsed time, so a suspended or busy computer causes no false alarm.
  */
 import type { ExecutorOptions } from "./cluster-protocol.ts";
-import type { HandlerPlace } from "./handler-progress.ts";
+import type { RunningHandler } from "./handler-progress.ts";
 
 const pollsMin = 8;
 const periodMsMax = 250;
 /** A hung handler whose memory grew by this much is reported as out of memory. */
 const runawayGrowthBytes = 67_108_864;
 
-export type HandlerVerdict = "hung" | "outOfMemory";
+export type HandlerFailure = "hung" | "outOfMemory";
 
 export interface WatchedThread {
-	readonly board: { read(): HandlerPlace | null };
+	readonly progress: { read(): RunningHandler | null };
 	/** Heap plus external memory. Resolves even while a handler runs, and rejects if the thread has exited. */
 	memoryBytes(): Promise<number>;
 }
@@ -26,7 +26,7 @@ export interface WatchLimits {
 class Watchdog {
 	readonly #thread: WatchedThread;
 	readonly #limits: WatchLimits;
-	readonly #onFailure: (handler: HandlerPlace, failure: HandlerVerdict) => void;
+	readonly #onFailure: (handler: RunningHandler, failure: HandlerFailure) => void;
 	readonly #timer: NodeJS.Timeout;
 	readonly #pollsMax: number;
 	#polls = 0;
@@ -35,7 +35,7 @@ class Watchdog {
 	#bytes = 0;
 	#isStopped = false;
 
-	constructor(thread: WatchedThread, limits: WatchLimits, onFailure: (handler: HandlerPlace, failure: HandlerVerdict) => void) {
+	constructor(thread: WatchedThread, limits: WatchLimits, onFailure: (handler: RunningHandler, failure: HandlerFailure) => void) {
 		this.#thread = thread;
 		this.#limits = limits;
 		this.#onFailure = onFailure;
@@ -51,7 +51,7 @@ class Watchdog {
 	}
 
 	#poll(): void {
-		const handler = this.#thread.board.read();
+		const handler = this.#thread.progress.read();
 		if (handler === null || handler.count !== this.#lastCount) {
 			this.#lastCount = handler?.count ?? -1;
 			this.#polls = 0;
@@ -63,19 +63,19 @@ class Watchdog {
 		else this.#checkMemory(handler);
 	}
 
-	#checkMemory(handler: HandlerPlace): void {
+	#checkMemory(handler: RunningHandler): void {
 		this.#thread.memoryBytes().then(
 			(bytes) => {
 				if (this.#isStopped || this.#lastCount !== handler.count) return;
 				if (this.#firstBytes === 0) this.#firstBytes = bytes;
 				this.#bytes = bytes;
-				if (bytes > this.#limits.memoryBytes && this.#thread.board.read()?.count === handler.count) this.#report(handler, "outOfMemory");
+				if (bytes > this.#limits.memoryBytes && this.#thread.progress.read()?.count === handler.count) this.#report(handler, "outOfMemory");
 			},
 			() => {}, // the thread has exited, which is reported elsewhere
 		);
 	}
 
-	#report(handler: HandlerPlace, failure: HandlerVerdict): void {
+	#report(handler: RunningHandler, failure: HandlerFailure): void {
 		this.end();
 		this.#onFailure(handler, failure);
 	}
@@ -85,7 +85,7 @@ class Watchdog {
 export function watchInlineHandlers(
 	thread: WatchedThread,
 	limits: WatchLimits,
-	onFailure: (handler: HandlerPlace, failure: HandlerVerdict) => void,
+	onFailure: (handler: RunningHandler, failure: HandlerFailure) => void,
 ): () => void {
 	const watchdog = new Watchdog(thread, limits, onFailure);
 	return () => watchdog.end();

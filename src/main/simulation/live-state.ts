@@ -4,8 +4,8 @@
  */
 import type { Kernel } from "../../core/kernel.ts";
 import type { InFlightSummary } from "../../core/network/network.ts";
-import { LatestFacts, type LatestFactsPart } from "../../shared/projection/latest-facts.ts";
-import type { DrawnNow, NodeContents } from "./cluster-protocol.ts";
+import { type FactQueryResult, LatestFacts } from "../../shared/projection/latest-facts.ts";
+import type { NodeContents, RenderState } from "./cluster-protocol.ts";
 import { RecentLosses } from "./recent-losses.ts";
 
 const reportedFlightsMax = 2_000;
@@ -30,7 +30,7 @@ export class LiveState {
 	}
 
 	/** @param paceRatio simulated seconds per wall second */
-	drawn(paceRatio: number): DrawnNow {
+	renderState(paceRatio: number): RenderState {
 		const { nowUs, plan } = this.#kernel;
 		const lost = this.#losses.since(nowUs - lossShownMs * 1_000 * paceRatio, this.#flights);
 		this.#flights = this.#kernel.inFlight(reportedFlightsMax);
@@ -39,8 +39,8 @@ export class LiveState {
 	}
 
 	/** @param names indices into the plan's names */
-	board(names: readonly number[]): LatestFactsPart {
-		return this.#facts.part(new Set(names));
+	board(names: readonly number[]): FactQueryResult {
+		return this.#facts.query(new Set(names));
 	}
 }
 

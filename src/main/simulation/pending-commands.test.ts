@@ -1,15 +1,15 @@
 /** How the run driver accepts and acknowledges commands. */
 import { describe, expect, test } from "vitest";
-import { ask, drive, drivenPlan, past, paused, plainDigest, script } from "../../../test/support/driving.ts";
+import { driverPlan, past, paused, referenceDigest, runDriver, script, send } from "../../../test/support/driver-harness.ts";
 import type { RunTask, ToCluster } from "./cluster-protocol.ts";
 
 describe("commands", () => {
 	test("sent to a running run are acknowledged with their time, and replay to the same digest", async () => {
-		const { driving, outcome } = await drive({
+		const { driving, outcome } = await runDriver({
 			task: { speed: 10 },
-			at: script(
-				{ when: past(600_000), act: ask({ kind: "command", id: 7, line: "crash b", atUs: 0 }) },
-				{ when: past(700_000), act: ask({ kind: "command", id: 8, line: "restart b", atUs: 1_500_000 }) },
+			onSleep: script(
+				{ when: past(600_000), act: send({ kind: "command", id: 7, line: "crash b", atUs: 0 }) },
+				{ when: past(700_000), act: send({ kind: "command", id: 8, line: "restart b", atUs: 1_500_000 }) },
 			),
 		});
 		const taken = driving.of("commandTaken");
@@ -19,28 +19,28 @@ describe("commands", () => {
 		]);
 		expect(taken[1]?.command.atUs).toBe(1_500_000);
 		expect(outcome.commands).toEqual(taken.map(({ command }) => command));
-		expect(outcome.digest).toBe(plainDigest(outcome.commands));
-		expect(outcome.digest).not.toBe(plainDigest());
+		expect(outcome.digest).toBe(referenceDigest(outcome.commands));
+		expect(outcome.digest).not.toBe(referenceDigest());
 	});
 
 	test("that do not parse are rejected and change nothing", async () => {
-		const { driving, outcome } = await drive({ at: script({ when: past(-1), act: ask({ kind: "command", id: 1, line: "crash c", atUs: 0 }) }) });
+		const { driving, outcome } = await runDriver({ onSleep: script({ when: past(-1), act: send({ kind: "command", id: 1, line: "crash c", atUs: 0 }) }) });
 		expect(driving.of("commandRefused").map(({ id, error }) => [id, error.code])).toEqual([[1, "command-invalid"]]);
-		expect(outcome.digest).toBe(plainDigest());
+		expect(outcome.digest).toBe(referenceDigest());
 	});
 
 	test("after the end of the run are rejected", async () => {
-		const act = ask({ kind: "command", id: 1, line: "crash b", atUs: drivenPlan.untilUs });
-		const { driving, outcome } = await drive({ at: script({ when: past(-1), act }) });
+		const act = send({ kind: "command", id: 1, line: "crash b", atUs: driverPlan.untilUs });
+		const { driving, outcome } = await runDriver({ onSleep: script({ when: past(-1), act }) });
 		expect(driving.of("commandRefused").map(({ error }) => error.message)).toEqual([expect.stringContaining("The run ends at")]);
-		expect(outcome.digest).toBe(plainDigest());
+		expect(outcome.digest).toBe(referenceDigest());
 	});
 
 	test("are reported as lines, with their effects and warnings", async () => {
-		const { driving } = await drive({
+		const { driving } = await runDriver({
 			task: {
-				tellLines: true,
-				wishes: [
+				reportsLines: true,
+				initialCommands: [
 					{ atUs: 500_000, line: "pause b" },
 					{ atUs: 512_000, line: "resume b" },
 					{ atUs: 600_000, line: "resume b" },
@@ -57,9 +57,9 @@ describe("commands", () => {
 	});
 
 	test("can inspect a node", async () => {
-		const { driving } = await drive({
+		const { driving } = await runDriver({
 			task: { speed: 10 },
-			at: script({ when: past(100_000), act: ask({ kind: "inspect", id: 3, node: 1 }, { kind: "inspect", id: 4, node: 99 }) }),
+			onSleep: script({ when: past(100_000), act: send({ kind: "inspect", id: 3, node: 1 }, { kind: "inspect", id: 4, node: 99 }) }),
 		});
 		expect(driving.of("inspected").map(({ id, services }) => [id, services])).toEqual([
 			[3, { echo: { well: true } }],
@@ -74,20 +74,20 @@ describe("a command to a paused run", () => {
 
 	test("shows immediately in the status, lines and file, and gives the same run as without the pause", async () => {
 		let seen: { readonly status: unknown; readonly recorded: number; readonly events: number; readonly lines: readonly string[] } | null = null;
-		const { driving, outcome } = await drive({
-			task: { speed: 1, statusEveryMs: 10, tellLines: true, recording },
-			at: script(
-				{ when: past(333_333), act: ask({ kind: "pause" }) },
-				{ when: paused(1), act: ask(command(1, "crash b"), command(2, "crash b")) },
+		const { driving, outcome } = await runDriver({
+			task: { speed: 1, statusEveryMs: 10, reportsLines: true, recording },
+			onSleep: script(
+				{ when: past(333_333), act: send({ kind: "pause" }) },
+				{ when: paused(1), act: send(command(1, "crash b"), command(2, "crash b")) },
 				{
-					when: ({ told }) => told.some(({ kind }) => kind === "commandTaken") && told.at(-1)?.kind === "status",
+					when: ({ posted }) => posted.some(({ kind }) => kind === "commandTaken") && posted.at(-1)?.kind === "status",
 					act: (driving) => {
 						const { status } = driving.of("status").at(-1) as {
 							readonly status: { readonly view: { readonly nodes: readonly { readonly status: string }[]; readonly events: number } };
 						};
 						const lines = driving.of("lines").flatMap(({ lines: batch }) => batch.map(({ text }) => text));
 						seen = { status: status.view.nodes[1]?.status, recorded: driving.recorder?.committedEvents ?? 0, events: status.view.events, lines };
-						driving.ask({ kind: "resume" });
+						driving.send({ kind: "resume" });
 					},
 				},
 			),
@@ -96,29 +96,29 @@ describe("a command to a paused run", () => {
 		expect(taken[0]).toBe(taken[1]);
 		expect(seen).toMatchObject({ status: "down", lines: ["b crashed", "command without effect: crash b: b is already down (user)"] });
 		expect((seen as unknown as { recorded: number }).recorded).toBe((seen as unknown as { events: number }).events);
-		expect(outcome.digest).toBe(plainDigest(outcome.commands));
+		expect(outcome.digest).toBe(referenceDigest(outcome.commands));
 		expect(driving.of("paused")).toHaveLength(1);
 	});
 
 	test("between steps applies after all events of that time, and replays to the same digest", async () => {
-		const { driving, outcome } = await drive({
+		const { driving, outcome } = await runDriver({
 			task: { speed: "max" },
-			at: script(
-				{ when: ({ rests }) => rests === 1, act: ask({ kind: "pause" }) },
-				{ when: paused(1), act: ask({ kind: "step" }, { kind: "step" }, command(1, "pause b"), { kind: "step" }, command(2, "resume b")) },
-				{ when: paused(4), act: ask({ kind: "runUntil", untilUs: drivenPlan.untilUs - 1 }) },
-				{ when: paused(5), act: ask({ kind: "resume" }) },
+			onSleep: script(
+				{ when: ({ sleepCount }) => sleepCount === 1, act: send({ kind: "pause" }) },
+				{ when: paused(1), act: send({ kind: "step" }, { kind: "step" }, command(1, "pause b"), { kind: "step" }, command(2, "resume b")) },
+				{ when: paused(4), act: send({ kind: "runUntil", untilUs: driverPlan.untilUs - 1 }) },
+				{ when: paused(5), act: send({ kind: "resume" }) },
 			),
 		});
 		expect(driving.of("commandTaken")).toHaveLength(2);
 		expect(outcome.finished).toBe(true);
-		expect(outcome.digest).toBe(plainDigest(outcome.commands));
+		expect(outcome.digest).toBe(referenceDigest(outcome.commands));
 	});
 
 	test("is applied before the first status of a branch that starts paused", async () => {
-		const { driving } = await drive({
-			task: { statusEveryMs: 10, startPaused: true, fork: { atUs: 500_000, expected: null }, wishes: [{ atUs: 500_000, line: "crash b" }] },
-			at: script({ when: ({ rests }) => rests > 1_000, act: ask({ kind: "stop" }) }),
+		const { driving } = await runDriver({
+			task: { statusEveryMs: 10, startPaused: true, fork: { atUs: 500_000, expected: null }, initialCommands: [{ atUs: 500_000, line: "crash b" }] },
+			onSleep: script({ when: ({ sleepCount }) => sleepCount > 1_000, act: send({ kind: "stop" }) }),
 		});
 		expect(driving.of("status")[0]?.status).toMatchObject({ mode: "paused", virtualUs: 500_000, view: { nodes: [{ status: "up" }, { status: "down" }] } });
 	});
@@ -129,19 +129,19 @@ describe("a command to a paused run", () => {
 			{ atUs: 500_000, line: "crash b", origin: "user" },
 			{ atUs: 500_001, line: "restart b", origin: "user" },
 		] as const;
-		const { driving } = await drive({
+		const { driving } = await runDriver({
 			task: { statusEveryMs: 10, startPaused: true, commands, catchUpUs: 500_000 },
-			at: script({ when: ({ rests }) => rests > 1_000, act: ask({ kind: "stop" }) }),
+			onSleep: script({ when: ({ sleepCount }) => sleepCount > 1_000, act: send({ kind: "stop" }) }),
 		});
 		expect(driving.of("status")[0]?.status).toMatchObject({ mode: "paused", virtualUs: 500_000, view: { nodes: [{ status: "down" }, { status: "down" }] } });
 	});
 
 	test("for a later time waits and does not advance the run", async () => {
-		const { driving } = await drive({
+		const { driving } = await runDriver({
 			task: { statusEveryMs: 10, startPaused: true },
-			at: script(
-				{ when: ({ told }) => told.some(({ kind }) => kind === "status"), act: ask({ ...command(1, "crash b"), atUs: 1_000 } as ToCluster) },
-				{ when: ({ rests }) => rests > 100, act: ask({ kind: "stop" }) },
+			onSleep: script(
+				{ when: ({ posted }) => posted.some(({ kind }) => kind === "status"), act: send({ ...command(1, "crash b"), atUs: 1_000 } as ToCluster) },
+				{ when: ({ sleepCount }) => sleepCount > 100, act: send({ kind: "stop" }) },
 			),
 		});
 		expect(driving.of("status").at(-1)?.status).toMatchObject({ virtualUs: 0, view: { events: 0 } });

@@ -1,7 +1,7 @@
 /** Accepts users' commands for a run and reports each one's outcome when it is due. Runs on the cluster thread. */
 import type { Kernel, RecordedCommand } from "../../core/kernel.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { plainLine } from "../../shared/typed-text.ts";
+import { normaliseLine } from "../../shared/typed-text.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { toPlain } from "../session-store/recorder-protocol.ts";
 import type { FromCluster, RunTask } from "./cluster-protocol.ts";
@@ -23,15 +23,15 @@ export class PendingCommands {
 	}
 
 	/** @returns the scheduled command, or null if it was rejected */
-	take({ id, line, atUs }: { readonly id: number; readonly line: string; readonly atUs: number }): RecordedCommand | null {
+	submit({ id, line, atUs }: { readonly id: number; readonly line: string; readonly atUs: number }): RecordedCommand | null {
 		try {
 			if (atUs > this.#kernel.commandUs && atUs >= this.#untilUs)
 				throw new QuorateError("command-invalid", `The run ends at ${formatDurationUs(this.#untilUs)}, before this command`);
-			const command = this.#kernel.command(plainLine(line), atUs);
+			const command = this.#kernel.command(normaliseLine(line), atUs);
 			this.#post({ kind: "commandTaken", id, command });
 			const { commandUs } = this.#kernel;
-			if (command.atUs > commandUs) this.#post({ kind: "commandDone", id, refusal: "" });
-			else if (commandUs >= this.#untilUs) this.#post({ kind: "commandDone", id, refusal: "The run has ended" });
+			if (command.atUs > commandUs) this.#post({ kind: "commandDone", id, rejectionReason: "" });
+			else if (commandUs >= this.#untilUs) this.#post({ kind: "commandDone", id, rejectionReason: "The run has ended" });
 			else this.#pending.push({ id, ...command });
 			return command;
 		} catch (error) {
@@ -42,11 +42,11 @@ export class PendingCommands {
 	}
 
 	/** Submits the task's initial commands. @param applyDue applies those that are due now, if the run allows it */
-	takeWishes(initialCommands: RunTask["wishes"], applyDue: (commands: readonly RecordedCommand[]) => void): void {
+	submitInitial(initialCommands: RunTask["initialCommands"], applyDue: (commands: readonly RecordedCommand[]) => void): void {
 		const commands = initialCommands.map(({ atUs, line }) => this.#kernel.command(line, atUs));
 		this.#rejectionReasons = [];
 		applyDue(commands);
-		this.#post({ kind: "wishesTaken", commands, refusals: this.#rejectionReasons });
+		this.#post({ kind: "wishesTaken", commands, rejectionReasons: this.#rejectionReasons });
 		this.#rejectionReasons = null;
 	}
 
@@ -55,6 +55,6 @@ export class PendingCommands {
 		if (rejectionReason !== "") this.#rejectionReasons?.push(rejectionReason);
 		const index = this.#pending.findIndex((pending) => pending.atUs === atUs && pending.line === line);
 		const [done] = index < 0 ? [] : this.#pending.splice(index, 1);
-		if (done !== undefined) this.#post({ kind: "commandDone", id: done.id, refusal: rejectionReason });
+		if (done !== undefined) this.#post({ kind: "commandDone", id: done.id, rejectionReason });
 	}
 }

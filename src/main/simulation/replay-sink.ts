@@ -32,7 +32,7 @@ export class ReplaySink implements LogSink {
 	}
 
 	/** Forwards later blocks to `target`, including the whole of the currently open block. */
-	open(target: LogSink): void {
+	forwardTo(target: LogSink): void {
 		this.#target = target;
 	}
 }

@@ -1,43 +1,43 @@
 import { describe, expect, test } from "vitest";
-import { ask, type Driving, drive, paused, plainDigest, script } from "../../../test/support/driving.ts";
+import { type DriverHarness, paused, referenceDigest, runDriver, script, send } from "../../../test/support/driver-harness.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
 import type { ToCluster } from "./cluster-protocol.ts";
 
 describe("a driven run", () => {
 	test("has the same digest at any speed", async () => {
-		const digests = await Promise.all((["max", 0.5, 100] as const).map(async (speed) => (await drive({ task: { speed } })).outcome.digest));
-		expect(digests).toEqual([plainDigest(), plainDigest(), plainDigest()]);
+		const digests = await Promise.all((["max", 0.5, 100] as const).map(async (speed) => (await runDriver({ task: { speed } })).outcome.digest));
+		expect(digests).toEqual([referenceDigest(), referenceDigest(), referenceDigest()]);
 	});
 
 	test("takes the wall time that its speed implies", async () => {
-		const { outcome } = await drive({ task: { speed: 4 } });
+		const { outcome } = await runDriver({ task: { speed: 4 } });
 		expect(outcome.wallMs).toBeGreaterThan(490);
 		expect(outcome.wallMs).toBeLessThan(530);
 	});
 
 	test("does not wake up for every event, which would keep a core busy", async () => {
-		const { driving, outcome } = await drive({ task: { speed: 5 } }); // four events every two milliseconds
+		const { driving, outcome } = await runDriver({ task: { speed: 5 } }); // four events every two milliseconds
 		expect(outcome.wallMs).toBeLessThan(430);
-		expect(driving.rests).toBeLessThan(outcome.wallMs / 4);
+		expect(driving.sleepCount).toBeLessThan(outcome.wallMs / 4);
 	});
 
 	test("sleeps in proportion to its CPU share", async () => {
-		const alone = await drive();
-		const shared = await drive({ at: script({ when: () => true, act: ask({ kind: "share", ratio: 0.001 }) }) });
-		expect(shared.outcome.digest).toBe(plainDigest());
+		const alone = await runDriver();
+		const shared = await runDriver({ onSleep: script({ when: () => true, act: send({ kind: "share", ratio: 0.001 }) }) });
+		expect(shared.outcome.digest).toBe(referenceDigest());
 		expect(shared.outcome.wallMs).toBeGreaterThan(alone.outcome.wallMs * 20);
 	});
 
 	test("finishes with check results, view and digest", async () => {
-		const { outcome } = await drive();
-		expect(outcome).toMatchObject({ finished: true, virtualUs: 2_000_000, digest: plainDigest(), commands: [], recordingFailure: null });
+		const { outcome } = await runDriver();
+		expect(outcome).toMatchObject({ finished: true, virtualUs: 2_000_000, digest: referenceDigest(), commands: [], recordingFailure: null });
 		expect(outcome.verdicts.map(({ id, ok }) => [id, ok])).toEqual([["answered", true]]);
 		expect(outcome.view.events).toBe(outcome.events);
 		expect(outcome.view.messages.sent).toBe(outcome.view.messages.delivered);
 	});
 
 	test("reports its status at the requested interval and at the end", async () => {
-		const { driving } = await drive({ task: { speed: 1, statusEveryMs: 100 } });
+		const { driving } = await runDriver({ task: { speed: 1, statusEveryMs: 100 } });
 		const states = driving.of("status").map(({ status }) => status);
 		expect(states.length).toBeGreaterThan(17);
 		expect(states.length).toBeLessThan(24);
@@ -47,11 +47,11 @@ describe("a driven run", () => {
 
 	test("reports in-flight and lost messages only for a window", async () => {
 		const loss = { atUs: 1_000_000, line: "set link a b lossRatio 1" };
-		const { driving } = await drive({ task: { speed: 0.1, statusEveryMs: 1, forWindow: true, wishes: [loss] } });
+		const { driving } = await runDriver({ task: { speed: 0.1, statusEveryMs: 1, forWindow: true, initialCommands: [loss] } });
 		const states = driving.of("status").map(({ status }) => status);
-		const withFlights = states.filter(({ drawn: messages }) => (messages?.flights.length ?? 0) > 0);
+		const withFlights = states.filter(({ renderState: messages }) => (messages?.flights.length ?? 0) > 0);
 		expect(withFlights.length).toBeGreaterThan(10);
-		for (const { virtualUs, drawn: messages, view } of states) {
+		for (const { virtualUs, renderState: messages, view } of states) {
 			const { sent, delivered, dropped } = view.messages;
 			expect(messages?.wallsUs).toEqual([virtualUs, virtualUs]);
 			expect(messages?.flights).toHaveLength(sent - delivered - (dropped.loss ?? 0));
@@ -59,21 +59,21 @@ describe("a driven run", () => {
 			for (const { lostUs } of messages?.lost ?? []) expect([lostUs < virtualUs, lostUs >= virtualUs - 70_000]).toEqual([true, true]);
 			expect((messages?.lost.length ?? 0) > 0).toBe(virtualUs > loss.atUs);
 		}
-		const plain = await drive({ task: { speed: 0.1, statusEveryMs: 1 } });
-		expect(plain.driving.of("status").every(({ status }) => status.drawn === undefined)).toBe(true);
+		const plain = await runDriver({ task: { speed: 0.1, statusEveryMs: 1 } });
+		expect(plain.driving.of("status").every(({ status }) => status.renderState === undefined)).toBe(true);
 	});
 
 	test("stops on request with an unfinished outcome", async () => {
-		const { driving, outcome } = await drive({ task: { speed: 1 }, at: script({ when: ({ wallMs }) => wallMs > 500, act: ask({ kind: "stop" }) }) });
+		const { driving, outcome } = await runDriver({ task: { speed: 1 }, onSleep: script({ when: ({ wallMs }) => wallMs > 500, act: send({ kind: "stop" }) }) });
 		expect(outcome.finished).toBe(false);
 		expect(outcome.virtualUs).toBeGreaterThan(480_000);
 		expect(outcome.virtualUs).toBeLessThan(520_000);
-		expect(outcome.digest).toBe(plainDigest([], outcome.virtualUs));
+		expect(outcome.digest).toBe(referenceDigest([], outcome.virtualUs));
 		expect(driving.of("ended")).toEqual([]); // the cluster thread posts `ended`, not the driver
 	});
 
 	test("that continues a file does not stop before reaching the file's end", async () => {
-		const { outcome } = await drive({ task: { speed: 1, catchUpUs: 1_500_000 }, at: script({ when: () => true, act: ask({ kind: "stop" }) }) });
+		const { outcome } = await runDriver({ task: { speed: 1, catchUpUs: 1_500_000 }, onSleep: script({ when: () => true, act: send({ kind: "stop" }) }) });
 		expect(outcome).toMatchObject({ finished: false, virtualUs: 1_500_000 });
 	});
 });
@@ -81,14 +81,14 @@ describe("a driven run", () => {
 describe("pausing", () => {
 	test("allows single steps and resumes to the same digest", async () => {
 		const samples: number[] = [];
-		const sampleThenSend = (request: ToCluster) => (driving: Driving) => {
+		const sampleThenSend = (request: ToCluster) => (driving: DriverHarness) => {
 			samples.push(driving.driver.nowUs, driving.driver.events);
-			driving.ask(request);
+			driving.send(request);
 		};
-		const { outcome } = await drive({
+		const { outcome } = await runDriver({
 			task: { startPaused: true },
-			at: script(
-				{ when: ({ rests }) => rests >= 5, act: ask({ kind: "step" }) },
+			onSleep: script(
+				{ when: ({ sleepCount }) => sleepCount >= 5, act: send({ kind: "step" }) },
 				{ when: paused(1), act: sampleThenSend({ kind: "step" }) },
 				{ when: paused(2), act: sampleThenSend({ kind: "runUntil", untilUs: 1_000_000 }) },
 				{ when: paused(3), act: sampleThenSend({ kind: "resume" }) },
@@ -97,25 +97,25 @@ describe("pausing", () => {
 		expect(samples.slice(0, 2)).toEqual([0, 1]); // the first node boots
 		expect(samples.slice(2, 4)).toEqual([0, 2]); // the second
 		expect(samples[4]).toBe(1_000_000);
-		expect(outcome.digest).toBe(plainDigest());
+		expect(outcome.digest).toBe(referenceDigest());
 	});
 
 	test("happens at an event breakpoint", async () => {
-		const { driving, outcome } = await drive({
+		const { driving, outcome } = await runDriver({
 			task: { pauseWhen: { kind: "event", event: "messageDelivered", node: "b", afterUs: 700_000 } },
-			at: script({ when: paused(1), act: ask({ kind: "pauseWhen", predicate: null }, { kind: "resume" }) }),
+			onSleep: script({ when: paused(1), act: send({ kind: "pauseWhen", predicate: null }, { kind: "resume" }) }),
 		});
 		expect(driving.of("paused")[0]).toMatchObject({ reason: "predicate" });
 		const atUs = driving.of("paused")[0]?.virtualUs ?? 0;
 		expect(atUs).toBeGreaterThan(700_000);
 		expect(atUs).toBeLessThan(703_000);
-		expect(outcome.digest).toBe(plainDigest());
+		expect(outcome.digest).toBe(referenceDigest());
 	});
 
 	test("happens only when a check starts to fail", async () => {
-		const { driving } = await drive({
-			task: { pauseWhen: { kind: "checkFails" }, wishes: [{ atUs: 500_000, line: "crash b" }] },
-			at: script({ when: paused(1), act: ask({ kind: "resume" }) }),
+		const { driving } = await runDriver({
+			task: { pauseWhen: { kind: "checkFails" }, initialCommands: [{ atUs: 500_000, line: "crash b" }] },
+			onSleep: script({ when: paused(1), act: send({ kind: "resume" }) }),
 		});
 		expect(driving.of("paused").map(({ reason }) => reason)).toEqual(["predicate"]);
 		const atUs = driving.of("paused")[0]?.virtualUs ?? 0;
@@ -131,14 +131,14 @@ describe("a run that is replayed after a hang", () => {
 	];
 
 	test("catches up unpaced", async () => {
-		const { outcome } = await drive({ task: { speed: 1, catchUpUs: 1_500_000, commands } });
+		const { outcome } = await runDriver({ task: { speed: 1, catchUpUs: 1_500_000, commands } });
 		expect(outcome.wallMs).toBeLessThan(600);
 		expect(outcome.commands.map(({ origin }) => origin)).toEqual(["user", "watchdog"]);
 	});
 
 	test("reports no line twice", async () => {
 		const lines = async (linesFromIndex: number) => {
-			const { driving } = await drive({ task: { linesFromIndex, tellLines: true, commands } });
+			const { driving } = await runDriver({ task: { linesFromIndex, reportsLines: true, commands } });
 			return driving.of("lines").flatMap(({ lines: batch }) => batch);
 		};
 		const all = await lines(0);

@@ -9,11 +9,11 @@ import { Kernel, type RecordedCommand } from "../../core/kernel.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { serviceStanding } from "../../os/standing.ts";
 import { Projection } from "../../shared/projection/projection.ts";
-import type { RecordedCommand as FileCommand, RecordedVerdict } from "../../shared/session.ts";
+import type { RecordedCommand as FileCommand, RecordedCheckResult } from "../../shared/session.ts";
 import { type PlainError, toPlain } from "../session-store/recorder-protocol.ts";
 import type { RecordingTarget, SessionRecorder } from "../session-store/recording.ts";
 import { sha256 } from "../session-store/seal.ts";
-import { fromUnknown } from "../session-store/unknown-error.ts";
+import { toQuorateError } from "../session-store/unknown-error.ts";
 import { BreakpointRunner } from "./breakpoint-runner.ts";
 import type { Breakpoint, FromCluster, RunMode, RunOutcome, RunTask, ToCluster } from "./cluster-protocol.ts";
 import { CommandRecorder } from "./command-recorder.ts";
@@ -33,7 +33,7 @@ export interface RunDriverDependencies {
 	/** Wall time from an arbitrary origin. */
 	nowMs(): number;
 	/** Yields to the event loop and waits up to `ms`, or until a request arrives. */
-	rest(ms: number): Promise<void>;
+	sleep(ms: number): Promise<void>;
 }
 
 /** Target duration of a slice. Requests are handled between slices. */
@@ -93,7 +93,7 @@ export class RunDriver {
 		const { log } = this.#kernel;
 		log.observe({ onEvent: (words, start) => this.#view.apply(words, start) });
 		log.observe(new CommandRecorder(this.#kernel, (command, rejectionReason) => this.#onCommand(command, rejectionReason)));
-		if (task.tellLines) log.observe(this.#lines);
+		if (task.reportsLines) log.observe(this.#lines);
 		this.#checks = new CheckSet(task.plan, dependencies.services);
 		log.observe(this.#checks);
 		this.#liveState = task.forWindow === true ? new LiveState(this.#kernel) : null;
@@ -114,7 +114,7 @@ export class RunDriver {
 	}
 
 	/** Queues a request, which is handled before the next slice. */
-	ask(request: ToCluster): void {
+	enqueue(request: ToCluster): void {
 		this.#requests.push(request);
 	}
 
@@ -128,7 +128,7 @@ export class RunDriver {
 			this.#handleRequests();
 			if (this.#isOver()) break;
 			const sleepMs = this.#mode === "paused" ? this.#pausedSleepMs() : this.#runSlice();
-			await this.#dependencies.rest(this.#recording.isWaitedFor ? Math.min(commitPollMs, sleepMs) : sleepMs);
+			await this.#dependencies.sleep(this.#recording.hasFlushRequests ? Math.min(commitPollMs, sleepMs) : sleepMs);
 			this.#report();
 		}
 		return this.#end();
@@ -156,19 +156,20 @@ export class RunDriver {
 
 	/** Replays the recorded or already seen part unpaced, then submits the initial commands. */
 	async #replay(): Promise<void> {
-		const { fork, catchUpUs, wishes } = this.#task;
+		const { fork, catchUpUs, initialCommands } = this.#task;
 		const replayUntilUs = Math.min(this.#goalUs, Math.max(fork?.atUs ?? 0, catchUpUs));
 		while (this.#kernel.nowUs < replayUntilUs && !this.#isStopped) {
 			this.#advance(replayUntilUs);
-			await this.#dependencies.rest(0);
+			await this.#dependencies.sleep(0);
 			// Requests wait until the replay has caught up. Only a branch that has not started may stop early: a continued file would get
 			// an end before its stored events.
 			this.#isStopped = fork !== null && this.#requests.some(({ kind }) => kind === "stop");
 		}
-		if (fork !== null && !this.#isStopped) this.#recording.takeFork(this.#kernel, fork.atUs);
+		if (fork !== null && !this.#isStopped) this.#recording.startBranch(this.#kernel, fork.atUs);
 		// Commands given while the run was paused at this time are already in its file, so apply them.
 		if (fork === null) this.#applyDueCommands(this.#task.commands.filter(({ atUs }) => atUs === replayUntilUs));
-		if (wishes.length > 0) this.#pendingCommands.takeWishes(wishes, (commands) => this.#task.startPaused && this.#applyDueCommands(commands));
+		if (initialCommands.length > 0)
+			this.#pendingCommands.submitInitial(initialCommands, (commands) => this.#task.startPaused && this.#applyDueCommands(commands));
 		this.#pacer.anchor(this.#dependencies.nowMs(), this.#kernel.nowUs);
 		// Exclude the replay from the pace measurement.
 		if (replayUntilUs > 0) this.#pace = { fromMs: this.#dependencies.nowMs(), fromUs: this.#kernel.nowUs, ratio: 0 };
@@ -190,7 +191,7 @@ export class RunDriver {
 		const { nowUs } = this.#kernel;
 		const targetUs = Math.min(this.#goalUs, this.#pacer.targetUs(nowMs, nowUs));
 		if (targetUs > nowUs) this.#advance(targetUs);
-		if (this.#breakpoints.isWanted) this.#pause("predicate");
+		if (this.#breakpoints.isHit) this.#pause("predicate");
 		else if (this.#kernel.nowUs >= this.#goalUs && this.#goalUs < this.#task.untilUs) this.#pause("until");
 		const nextUs = Math.min(this.#goalUs, this.#kernel.nextUs);
 		const endMs = this.#dependencies.nowMs();
@@ -261,13 +262,13 @@ export class RunDriver {
 				this.#moveFile(request.id, request.path);
 				return;
 			case "untilInFile":
-				this.#recording.tellWhenIn(request.id, this.#kernel, this.#dependencies.nowMs());
+				this.#recording.requestFlush(request.id, this.#kernel, this.#dependencies.nowMs());
 				return;
 		}
 	}
 
 	#pause(reason: "asked" | "until" | "predicate" | "step"): void {
-		this.#breakpoints.isWanted = false;
+		this.#breakpoints.isHit = false;
 		this.#mode = "paused";
 		this.#syncState();
 		this.#dependencies.post({ kind: "paused", virtualUs: this.#kernel.nowUs, reason, move: this.#move });
@@ -277,8 +278,8 @@ export class RunDriver {
 	#applyDueCommands(commands: readonly RecordedCommand[]): void {
 		const { commandUs } = this.#kernel;
 		if (commandUs >= this.#task.untilUs || commands.every(({ atUs }) => atUs > commandUs)) return;
-		this.#kernel.settle();
-		this.#breakpoints.isWanted = false; // already paused
+		this.#kernel.applyDueCommands();
+		this.#breakpoints.isHit = false; // already paused
 	}
 
 	/** Makes a status report due and flushes the file, so that status, log and file agree while paused. */
@@ -306,7 +307,7 @@ export class RunDriver {
 	}
 
 	#submitCommand(request: ToCluster & { readonly kind: "command" }): void {
-		const command = this.#pendingCommands.take(request);
+		const command = this.#pendingCommands.submit(request);
 		if (command === null || this.#mode !== "paused") return;
 		this.#applyDueCommands([command]);
 		this.#syncState();
@@ -322,14 +323,14 @@ export class RunDriver {
 			this.#recording.moveTo(path);
 			this.#dependencies.post({ kind: "fileMoved", id, path, error: null });
 		} catch (error) {
-			this.#dependencies.post({ kind: "fileMoved", id, path, error: toPlain(fromUnknown(error)) });
+			this.#dependencies.post({ kind: "fileMoved", id, path, error: toPlain(toQuorateError(error)) });
 		}
 	}
 
 	/** Reports to the main thread and flushes the open block, when either is due. */
 	#report(): void {
 		const nowMs = this.#dependencies.nowMs();
-		this.#recording.serve(this.#kernel, nowMs);
+		this.#recording.serveFlushRequests(this.#kernel, nowMs);
 		this.#recording.flushIfDue(this.#kernel, nowMs);
 		const { statusEveryMs } = this.#task;
 		this.#reportLines();
@@ -362,7 +363,7 @@ export class RunDriver {
 				view: this.#view.snapshot(),
 				checks: this.#checks.verdicts(this.#kernel.nowUs),
 				committedEvents: this.#reportedCommittedEvents,
-				...(this.#liveState === null ? {} : { drawn: this.#liveState.drawn(this.#viewerPaceRatio) }),
+				...(this.#liveState === null ? {} : { renderState: this.#liveState.renderState(this.#viewerPaceRatio) }),
 			},
 		});
 	}
@@ -387,7 +388,7 @@ export class RunDriver {
 		const verdicts = this.#checks.verdicts(nowUs);
 		const wallMs = this.#dependencies.nowMs() - this.#startMs;
 		this.#kernel.flush();
-		this.#recording.close({ untilUs: nowUs, finished, verdicts: verdicts as unknown as readonly RecordedVerdict[] });
+		this.#recording.close({ untilUs: nowUs, finished, verdicts: verdicts as unknown as readonly RecordedCheckResult[] });
 		this.#reportLines();
 		if (this.#task.statusEveryMs > 0) this.#reportStatus(this.#dependencies.nowMs());
 		this.#kernel.close();

@@ -1,6 +1,16 @@
 /** How the run driver records to its file. */
 import { describe, expect, test } from "vitest";
-import { ask, type Driving, drive, drivenPlan, drivenRegistry, drivenTask, past, plainDigest, script } from "../../../test/support/driving.ts";
+import {
+	type DriverHarness,
+	driverPlan,
+	driverRegistry,
+	driverTask,
+	past,
+	referenceDigest,
+	runDriver,
+	script,
+	send,
+} from "../../../test/support/driver-harness.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../core/kernel.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -11,10 +21,10 @@ describe("recording", () => {
 	const recording: RunTask["recording"] = { kind: "at-once", target: { kind: "continue", path: "memory", branch: 0 } };
 
 	test("writes every block, every command in order, and the end", async () => {
-		const { driving, outcome } = await drive({
+		const { driving, outcome } = await runDriver({
 			task: {
 				recording,
-				wishes: [
+				initialCommands: [
 					{ atUs: 500_000, line: "pause b" },
 					{ atUs: 600_000, line: "pause b" },
 					{ atUs: 700_000, line: "resume b" },
@@ -29,19 +39,19 @@ describe("recording", () => {
 			{ sequence: 3, atUs: 700_000, origin: "user", line: "resume b" },
 		]);
 		expect(recorder?.end).toMatchObject({ untilUs: 2_000_000, finished: true });
-		expect(outcome.digest).toBe(plainDigest(outcome.commands));
+		expect(outcome.digest).toBe(referenceDigest(outcome.commands));
 	});
 
 	test("commits periodically, even when little happens", async () => {
-		const { driving } = await drive({ task: { recording, speed: 0.5 } });
+		const { driving } = await runDriver({ task: { recording, speed: 0.5 } });
 		expect(driving.recorder?.commits).toBeGreaterThanOrEqual(6);
 	});
 
 	test("that fails ends the run and reports the error", async () => {
-		const { outcome, driving } = await drive({ task: { recording, speed: 10 }, recorderFailsAt: 0 });
+		const { outcome, driving } = await runDriver({ task: { recording, speed: 10 }, recorderFailsAt: 0 });
 		expect(outcome.finished).toBe(false);
 		expect(outcome.recordingFailure).toMatchObject({ code: "disk-full" });
-		expect(outcome.virtualUs).toBeLessThan(drivenPlan.untilUs);
+		expect(outcome.virtualUs).toBeLessThan(driverPlan.untilUs);
 		expect(driving.recorder?.closed).toBe(true);
 	});
 
@@ -50,13 +60,13 @@ describe("recording", () => {
 			throw new QuorateError("session-exists", "there is one");
 		};
 		const dependencies = {
-			task: { ...drivenTask, recording },
-			executor: new InlineExecutor(drivenRegistry),
-			services: drivenRegistry,
+			task: { ...driverTask, recording },
+			executor: new InlineExecutor(driverRegistry),
+			services: driverRegistry,
 			openRecorder: failToOpen,
 			post: () => {},
 			nowMs: () => 0,
-			rest: async () => {},
+			sleep: async () => {},
 		};
 		expect(() => new RunDriver(dependencies)).toThrow("there is one");
 	});
@@ -71,15 +81,15 @@ describe("a flush request", () => {
 		const commits: number[] = [];
 		const requestFlush =
 			(...ids: readonly number[]) =>
-			(driving: Driving): void => {
+			(driving: DriverHarness): void => {
 				for (const id of ids) {
 					eventsAtRequest.set(id, driving.driver.events);
-					driving.ask(flushRequest(id));
+					driving.send(flushRequest(id));
 				}
 			};
-		const { driving } = await drive({
+		const { driving } = await runDriver({
 			task: { recording, speed: 0.1 },
-			at: script(
+			onSleep: script(
 				{
 					when: past(300_000),
 					act: (current) => {
@@ -96,7 +106,10 @@ describe("a flush request", () => {
 						commits.push(current.recorder?.commits ?? 0);
 					},
 				},
-				{ when: ({ told }) => told.filter(({ kind }) => kind === "inFile").length === 4, act: (current) => void commits.push(current.recorder?.commits ?? 0) },
+				{
+					when: ({ posted }) => posted.filter(({ kind }) => kind === "inFile").length === 4,
+					act: (current) => void commits.push(current.recorder?.commits ?? 0),
+				},
 			),
 		});
 		const replies = driving.of("inFile");
@@ -107,15 +120,15 @@ describe("a flush request", () => {
 
 	test("covers the effects of earlier requests, including steps", async () => {
 		let events = 0;
-		const { driving } = await drive({
+		const { driving } = await runDriver({
 			task: { recording, startPaused: true },
-			at: script(
-				{ when: ({ rests }) => rests >= 5, act: ask({ kind: "step" }, { kind: "step" }, { kind: "step" }, flushRequest(7)) },
+			onSleep: script(
+				{ when: ({ sleepCount }) => sleepCount >= 5, act: send({ kind: "step" }, { kind: "step" }, { kind: "step" }, flushRequest(7)) },
 				{
-					when: ({ told }) => told.some(({ kind }) => kind === "inFile"),
+					when: ({ posted }) => posted.some(({ kind }) => kind === "inFile"),
 					act: (current) => {
 						events = current.driver.events;
-						current.ask({ kind: "resume" });
+						current.send({ kind: "resume" });
 					},
 				},
 			),
@@ -125,7 +138,7 @@ describe("a flush request", () => {
 	});
 
 	test("is acknowledged immediately if the run is not recorded", async () => {
-		const { driving } = await drive({ task: { speed: 1 }, at: script({ when: past(300_000), act: ask(flushRequest(1)) }) });
+		const { driving } = await runDriver({ task: { speed: 1 }, onSleep: script({ when: past(300_000), act: send(flushRequest(1)) }) });
 		expect(driving.of("inFile")).toEqual([{ kind: "inFile", id: 1, committedEvents: 0 }]);
 	});
 });
@@ -135,22 +148,22 @@ describe("a branch", () => {
 	const fork: Partial<RunTask> = {
 		commands: earlier,
 		fork: { atUs: 1_000_000, expected: null },
-		wishes: [{ atUs: 1_200_000, line: "resume b" }],
+		initialCommands: [{ atUs: 1_200_000, line: "resume b" }],
 		recording: { kind: "from-fork", path: "memory", parent: 0, name: "mine" },
 	};
 
 	test("replays its parent unpaced, then diverges at the branch point", async () => {
-		const { outcome, driving } = await drive({ task: { ...fork, speed: 1 } });
-		expect(outcome.digest).toBe(plainDigest([...earlier, { atUs: 1_200_000, line: "resume b", origin: "user" }]));
+		const { outcome, driving } = await runDriver({ task: { ...fork, speed: 1 } });
+		expect(outcome.digest).toBe(referenceDigest([...earlier, { atUs: 1_200_000, line: "resume b", origin: "user" }]));
 		expect(outcome.wallMs).toBeGreaterThan(990);
 		expect(outcome.wallMs).toBeLessThan(1_100);
 		expect(driving.of("wishesTaken")[0]?.commands).toEqual([{ atUs: 1_200_000, line: "resume b", origin: "user" }]);
 	});
 
 	test("records from the branch point, including earlier commands", async () => {
-		const before = new Kernel({ plan: drivenPlan, seed: 1, executor: new InlineExecutor(drivenRegistry), commands: earlier });
+		const before = new Kernel({ plan: driverPlan, seed: 1, executor: new InlineExecutor(driverRegistry), commands: earlier });
 		before.advance({ untilUs: 1_000_000 });
-		const { driving } = await drive({ task: fork });
+		const { driving } = await runDriver({ task: fork });
 		expect(driving.recorder?.target).toEqual({
 			kind: "fork",
 			path: "memory",
@@ -161,6 +174,6 @@ describe("a branch", () => {
 
 	test("is rejected if its replay differs from the recording", async () => {
 		const expected = { block: 0, digest: new Uint8Array(32) };
-		await expect(drive({ task: { ...fork, fork: { atUs: 1_900_000, expected } } })).rejects.toThrow(/cannot be continued/);
+		await expect(runDriver({ task: { ...fork, fork: { atUs: 1_900_000, expected } } })).rejects.toThrow(/cannot be continued/);
 	});
 });

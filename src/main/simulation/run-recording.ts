@@ -44,7 +44,7 @@ export class RunRecording {
 	}
 
 	/** Starts recording the branch after the replay. @throws QuorateError `verify-differs` if the replay differs from the recording */
-	takeFork(kernel: Kernel, atUs: number): void {
+	startBranch(kernel: Kernel, atUs: number): void {
 		this.#replaySink?.check();
 		const { recording } = this.#dependencies.task;
 		if (recording?.kind !== "from-fork") return;
@@ -52,7 +52,7 @@ export class RunRecording {
 		const recorder = this.#openRecorder({ kind: "fork", path, branch: { parent, forkIndex: kernel.log.eventCount, forkUs: atUs, name } });
 		for (const command of this.#earlyCommands) recorder.onCommand(command);
 		this.#earlyCommands.length = 0;
-		this.#replaySink?.open(recorder);
+		this.#replaySink?.forwardTo(recorder);
 	}
 
 	onCommand(command: RecordedCommand): void {
@@ -86,23 +86,23 @@ export class RunRecording {
 		return this.#recorder !== null && this.committedEvents < log.eventCount;
 	}
 
-	get isWaitedFor(): boolean {
+	get hasFlushRequests(): boolean {
 		return this.#flushRequests.length > 0;
 	}
 
-	/** Posts `inFile` once all events so far are committed. */
-	tellWhenIn(id: number, kernel: Kernel, nowMs: number): void {
+	/** Posts `flush` once all events so far are committed. */
+	requestFlush(id: number, kernel: Kernel, nowMs: number): void {
 		this.#flushRequests.push({ id, events: kernel.log.eventCount });
-		this.serve(kernel, nowMs);
+		this.serveFlushRequests(kernel, nowMs);
 	}
 
 	/** Acknowledges satisfied flush requests and flushes for the rest, with at most one commit in progress. */
-	serve(kernel: Kernel, nowMs: number): void {
+	serveFlushRequests(kernel: Kernel, nowMs: number): void {
 		const { committedEvents } = this;
 		const isCommitted = ({ events }: { readonly events: number }): boolean => this.#recorder === null || events <= committedEvents;
 		for (const { id } of this.#flushRequests.filter(isCommitted)) this.#dependencies.post({ kind: "inFile", id, committedEvents });
 		this.#flushRequests = this.#flushRequests.filter((request) => !isCommitted(request));
-		if (this.isWaitedFor && committedEvents >= this.#flushedEvents) this.flush(kernel, nowMs);
+		if (this.hasFlushRequests && committedEvents >= this.#flushedEvents) this.flush(kernel, nowMs);
 	}
 
 	flushIfDue(kernel: Kernel, nowMs: number): void {

@@ -7,6 +7,6 @@ import { ThreadMemory } from "./nodes/thread-memory.ts";
 import { WindowBarrier } from "./nodes/window-barrier.ts";
 
 export function enterThread(services: ServiceSource): void {
-	const { boardMemory, slotCount, slot, memory, sizes, plan, seed } = workerData as NodeThreadData;
-	new NodeLoop({ plan, seed, services, board: new WindowBarrier(boardMemory, slotCount), slot, memory: new ThreadMemory(memory, sizes) }).live();
+	const { barrierMemory, slotCount, slot, memory, sizes, plan, seed } = workerData as NodeThreadData;
+	new NodeLoop({ plan, seed, services, barrier: new WindowBarrier(barrierMemory, slotCount), slot, memory: new ThreadMemory(memory, sizes) }).serve();
 }

@@ -24,7 +24,7 @@ function newSecret(): string {
 	return randomBytes(tokenBytes).toString("base64url");
 }
 
-export class Access {
+export class AccessControl {
 	readonly #cookieName: string;
 	readonly #hosts: ReadonlySet<string>;
 	readonly #origins: ReadonlySet<string>;
@@ -66,7 +66,7 @@ export class Access {
 		return [`${this.#cookieName}=${secret}; ${cookieAttributes}`, ...this.#excessCookies(request).map((name) => `${name}=; Max-Age=0; ${cookieAttributes}`)];
 	}
 
-	isKnown(request: IncomingMessage): boolean {
+	isAuthenticated(request: IncomingMessage): boolean {
 		const cookies = parseCookies(request).filter(([name]) => name === this.#cookieName);
 		// Compare with every secret, so that timing does not reveal which one matched.
 		return cookies.reduce((anyMatch, [, value]) => this.#secrets.reduce((matches, secret) => safeEqual(value, secret) || matches, false) || anyMatch, false);

@@ -4,7 +4,7 @@ import { accessSync, constants, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 
-export interface OpenBrowser {
+export interface BrowserHandle {
 	/** Closes the app window and resolves when its process has exited. Does nothing for the default browser. */
 	close(): Promise<void>;
 }
@@ -95,7 +95,7 @@ function killGroup({ pid }: ChildProcess, signal: NodeJS.Signals): boolean {
 }
 
 /** Uses a temporary profile, so that the window is a separate process that we can close and that leaves no data behind. */
-function openAppWindow(program: string, url: string, { onClosed, onFailed }: WindowListener): OpenBrowser | null {
+function openAppWindow(program: string, url: string, { onClosed, onFailed }: WindowListener): BrowserHandle | null {
 	const folder = mkdtempSync(join(tmpdir(), "quorate-window-"));
 	const removeProfile = (): void => {
 		try {
@@ -142,7 +142,7 @@ function openAppWindow(program: string, url: string, { onClosed, onFailed }: Win
 }
 
 /** Opens the default browser, which outlives us. The opener exits once it has passed the URL on. */
-function openDefaultBrowser(url: string, { onFailed }: WindowListener): OpenBrowser | null {
+function openDefaultBrowser(url: string, { onFailed }: WindowListener): BrowserHandle | null {
 	const [program, args] = desktopOpener(process.platform, url);
 	const opener = spawnDetached(program, args);
 	if (opener === null) return null;
@@ -152,7 +152,7 @@ function openDefaultBrowser(url: string, { onFailed }: WindowListener): OpenBrow
 }
 
 /** @returns null if there is no display or no browser */
-export function openBrowser(url: string, listener: WindowListener): OpenBrowser | null {
+export function openBrowser(url: string, listener: WindowListener): BrowserHandle | null {
 	if (!hasDisplay()) return null;
 	const chromium = findChromium();
 	const onFailed = (): void => {

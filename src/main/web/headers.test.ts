@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { pageHeaders, safeHeaders } from "./headers.ts";
+import { pageHeaders, securityHeaders } from "./headers.ts";
 
 /** Parses a Content Security Policy into its directives. */
 function parseDirectives(policy: string | undefined): { readonly [name: string]: string } {
@@ -21,7 +21,7 @@ const baseDirectives = {
 
 describe("Content Security Policy", () => {
 	test("in a browser allows only the page's own files and socket, and forbids framing", () => {
-		const headers = safeHeaders("127.0.0.1:8080");
+		const headers = securityHeaders("127.0.0.1:8080");
 		expect(parseDirectives(headers["Content-Security-Policy"])).toEqual({ ...baseDirectives, "connect-src": "'self' ws://127.0.0.1:8080" });
 		expect(headers).toMatchObject({
 			"Cross-Origin-Opener-Policy": "same-origin",

@@ -25,7 +25,7 @@ export function pageHeaders(): { readonly [header: string]: string } {
  * For every response of the web host. @param host such as `127.0.0.1:8080`; named explicitly because `'self'` does not cover
  * WebSockets in every browser
  */
-export function safeHeaders(host: string): { readonly [header: string]: string } {
+export function securityHeaders(host: string): { readonly [header: string]: string } {
 	return {
 		...pageHeaders(),
 		"Content-Security-Policy": [...policy, `connect-src 'self' ws://${host}`].join("; "),

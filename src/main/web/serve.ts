@@ -13,11 +13,11 @@ import { openWebLab, type WebLabOptions } from "./web-lab.ts";
 export interface ServeOptions extends WebLabOptions {
 	readonly open: boolean;
 	/** Whether to exit when the app window is closed. A tab in the default browser cannot be tracked. */
-	readonly endsWithWindow: boolean;
+	readonly exitsWithWindow: boolean;
 	/** Absolute paths of session and lab files to open. */
 	readonly files?: readonly string[];
 	/** Writes to stdout. */
-	say(line: string): void;
+	print(line: string): void;
 	/** Writes to stderr. */
 	note(line: string): void;
 }
@@ -70,26 +70,26 @@ function shutDownOnUncaughtError(log: ErrorLog, shutDown: () => void): () => unk
 /** Opens a file in all connected windows, or else in the first that connects. */
 async function openFile(service: LabService, path: string): Promise<void> {
 	try {
-		if (isLabFile(path)) service.tell("ownLab", { lab: await service.openLab(path), isOpened: true });
-		else service.tell("openSession", { session: await service.admit(path) });
+		if (isLabFile(path)) service.pushFromHost("ownLab", { lab: await service.openLab(path), isOpened: true });
+		else service.pushFromHost("openSession", { session: await service.importSession(path) });
 	} catch (error) {
-		service.tell("notice", { run: null, tone: "warning", text: `${path} could not be opened.`, error: service.errors.viewOf(error) });
+		service.pushFromHost("notice", { run: null, tone: "warning", text: `${path} could not be opened.`, error: service.errors.viewOf(error) });
 	}
 }
 
 /** @throws QuorateError `usage` if the port is unavailable; also rethrows an uncaught exception after the shutdown */
-export async function serve({ open, endsWithWindow, files = [], say, note, ...options }: ServeOptions): Promise<void> {
+export async function serve({ open, exitsWithWindow, files = [], print, note, ...options }: ServeOptions): Promise<void> {
 	const { promise: shutdownRequested, resolve: shutDown } = Promise.withResolvers<void>();
 	shutDownOnSignal(shutDown);
 	const failure = shutDownOnUncaughtError(new ErrorLog(options.libraryFolder ?? defaultLibraryFolder()), shutDown);
 	const lab = await openWebLab({
 		...options,
-		onEntered: () => (lab.host.isLocal ? undefined : note(`This address was used. Address for the next browser: ${lab.host.url}`)),
+		onLogin: () => (lab.host.isLocal ? undefined : note(`This address was used. Address for the next browser: ${lab.host.url}`)),
 	});
-	say(lab.host.url);
+	print(lab.host.url);
 	if (!lab.host.isLocal) note(remoteAccessWarning);
 	const listener = {
-		onClosed: () => (endsWithWindow ? shutDown() : undefined),
+		onClosed: () => (exitsWithWindow ? shutDown() : undefined),
 		onFailed: () => note("The browser did not start. Open the address above in a browser."),
 	};
 	const browser = open ? openBrowser(lab.host.url, listener) : null;

@@ -6,9 +6,9 @@ import type { Duplex } from "node:stream";
 import { pipeline } from "node:stream";
 import { QuorateError } from "../../shared/errors.ts";
 import type { LabService } from "../lab-service/lab-service.ts";
-import { Access } from "./access.ts";
-import { safeHeaders } from "./headers.ts";
-import { hostsOf, type Listening, listeningAt } from "./listening.ts";
+import { AccessControl } from "./access.ts";
+import { securityHeaders } from "./headers.ts";
+import { acceptedHosts, type ListenAddress, resolveListenAddress } from "./listen-address.ts";
 import { Sockets } from "./sockets.ts";
 import { type PageFile, pageFiles, readPageFile } from "./static-files.ts";
 
@@ -21,7 +21,7 @@ export interface WebHostOptions {
 	/** Address to bind; 127.0.0.1 unless the user chose another. */
 	readonly address: string;
 	/** A browser has used the token, so `url` has changed. */
-	readonly onEntered?: () => void;
+	readonly onLogin?: () => void;
 }
 
 /** Generous, because browsers also send the cookies of every other server on this computer. */
@@ -41,23 +41,23 @@ export class WebHost {
 	readonly #sockets: Sockets;
 	readonly #service: LabService;
 	readonly #files: ReadonlyMap<string, PageFile>;
-	readonly #access: Access;
+	readonly #access: AccessControl;
 	readonly #host: string;
 	readonly #onLogin: () => void;
 	/** True if bound to a loopback address. */
 	readonly isLocal: boolean;
 
-	private constructor(server: Server, listenAddress: Listening, { service, pageFolder, onEntered }: WebHostOptions) {
+	private constructor(server: Server, listenAddress: ListenAddress, { service, pageFolder, onLogin }: WebHostOptions) {
 		const { port } = server.address() as AddressInfo;
-		const hosts = hostsOf(listenAddress, port);
+		const hosts = acceptedHosts(listenAddress, port);
 		this.isLocal = listenAddress.isLocal;
-		this.#onLogin = onEntered ?? (() => {});
+		this.#onLogin = onLogin ?? (() => {});
 		this.#server = server;
 		this.#service = service;
 		this.#files = pageFiles(pageFolder);
 		this.#sockets = new Sockets(service);
 		this.#host = hosts[0] ?? "";
-		this.#access = new Access(hosts, port);
+		this.#access = new AccessControl(hosts, port);
 		server.on("request", (request, response) => this.#serve(request, response));
 		server.on("upgrade", (request, socket, head) => this.#upgrade(request, socket, head));
 	}
@@ -65,7 +65,7 @@ export class WebHost {
 	/** @throws QuorateError `usage` if the address or port is unavailable */
 	static async open(options: WebHostOptions): Promise<WebHost> {
 		pageFiles(options.pageFolder); // fail before listening if the page is not built
-		const listenAddress = await listeningAt(options.address);
+		const listenAddress = await resolveListenAddress(options.address);
 		const server = createServer({
 			maxHeaderSize: headerBytesMax,
 			requestTimeout: requestTimeoutMs,
@@ -104,7 +104,7 @@ export class WebHost {
 		if (request.method !== "GET" && request.method !== "HEAD") return 405;
 		if (!this.#access.isOurOrigin(request, { required: false })) return 403;
 		if (url === null) return 400;
-		return isLoginUrl(url) || this.#access.isKnown(request) ? null : 403;
+		return isLoginUrl(url) || this.#access.isAuthenticated(request) ? null : 403;
 	}
 
 	#route(request: IncomingMessage, response: ServerResponse, url: URL): void {
@@ -114,18 +114,18 @@ export class WebHost {
 		else if (ticket !== undefined) this.#download(request, response, ticket);
 		else if (file !== undefined) this.#servePageFile(request, response, file);
 		else if (url.pathname === "/favicon.ico")
-			response.writeHead(204, safeHeaders(this.#host)).end(); // browsers request it automatically
+			response.writeHead(204, securityHeaders(this.#host)).end(); // browsers request it automatically
 		else this.#sendError(response, 404);
 	}
 
 	/** A used token is accepted from a browser that has the cookie, because the URL stays in its history. */
 	#logIn(request: IncomingMessage, response: ServerResponse, token: string): void {
 		const cookies = request.method === "GET" ? this.#access.exchange(token, request) : null;
-		if (cookies === null && !this.#access.isKnown(request)) {
+		if (cookies === null && !this.#access.isAuthenticated(request)) {
 			this.#sendError(response, 403);
 			return;
 		}
-		response.writeHead(303, { ...safeHeaders(this.#host), "Set-Cookie": [...(cookies ?? [])], Location: "/", "Cache-Control": "no-store" });
+		response.writeHead(303, { ...securityHeaders(this.#host), "Set-Cookie": [...(cookies ?? [])], Location: "/", "Cache-Control": "no-store" });
 		response.end();
 		if (cookies !== null) this.#onLogin();
 	}
@@ -133,7 +133,7 @@ export class WebHost {
 	#servePageFile(request: IncomingMessage, response: ServerResponse, file: PageFile): void {
 		const body = readPageFile(file);
 		response.writeHead(200, {
-			...safeHeaders(String(request.headers.host)),
+			...securityHeaders(String(request.headers.host)),
 			"Content-Type": file.mediaType,
 			"Content-Length": body.length,
 			"Cache-Control": file.isHashed ? "private, max-age=31536000, immutable" : "no-store",
@@ -150,7 +150,7 @@ export class WebHost {
 			return;
 		}
 		response.writeHead(200, {
-			...safeHeaders(this.#host),
+			...securityHeaders(this.#host),
 			"Content-Type": "application/octet-stream",
 			"Content-Length": download.bytes,
 			"Content-Disposition": `attachment; filename*=UTF-8''${encodeURIComponent(download.name)}`,
@@ -176,14 +176,14 @@ export class WebHost {
 	#upgradeRejectionStatus(request: IncomingMessage): ErrorStatus | null {
 		if (!this.#access.isOurHost(request)) return 421;
 		if (!this.#access.isOurOrigin(request, { required: true })) return 403;
-		if (!this.#access.isKnown(request)) return 403;
+		if (!this.#access.isAuthenticated(request)) return 403;
 		if (parseRequestUrl(request)?.pathname !== "/lab") return 404;
 		return this.#sockets.isFull ? 503 : null;
 	}
 
 	#sendError(response: ServerResponse, status: ErrorStatus): void {
 		const text = userMessages[status] ?? statusTexts[status];
-		response.writeHead(status, { ...safeHeaders(this.#host), "Content-Type": "text/plain; charset=utf-8", "Cache-Control": "no-store" });
+		response.writeHead(status, { ...securityHeaders(this.#host), "Content-Type": "text/plain; charset=utf-8", "Cache-Control": "no-store" });
 		response.end(`${text}\n`);
 	}
 }

@@ -16,7 +16,7 @@ export interface WebLabOptions {
 	/** The built page; default `out/renderer`. */
 	readonly pageFolder?: string;
 	/** A browser has used the token; `host.url` is the URL for the next one. */
-	readonly onEntered?: () => void;
+	readonly onLogin?: () => void;
 }
 
 export interface WebLab {
@@ -38,7 +38,7 @@ export async function openWebLab(options: WebLabOptions = {}): Promise<WebLab> {
 		...(options.executor === undefined ? {} : { executor: options.executor }),
 	});
 	try {
-		const host = await WebHost.open({ service, pageFolder, port, address, ...(options.onEntered === undefined ? {} : { onEntered: options.onEntered }) });
+		const host = await WebHost.open({ service, pageFolder, port, address, ...(options.onLogin === undefined ? {} : { onLogin: options.onLogin }) });
 		return {
 			service,
 			host,

@@ -7,7 +7,7 @@ import { app, BrowserWindow, session as electronSession, shell } from "electron"
 import type { Push } from "../../shared/contract/pushes.ts";
 import { LabService } from "../lab-service/lab-service.ts";
 import { isLabFile } from "../lab-service/session-files.ts";
-import { askForFile, saveFile } from "./dialogs.ts";
+import { saveFile, showOpenDialog } from "./dialogs.ts";
 import { ElectronWindows } from "./electron-windows.ts";
 import { setMenu } from "./menu.ts";
 import { servePage } from "./page-scheme.ts";
@@ -27,7 +27,7 @@ export class Desktop {
 				appVersion: app.getVersion(),
 				platform: process.platform,
 				saveFile,
-				askForFile,
+				showOpenDialog,
 				trashFile: (path) => shell.trashItem(path),
 			},
 			libraryFolder,
@@ -40,7 +40,7 @@ export class Desktop {
 	newWindow(): void {
 		openWindow({
 			errors: this.#service.errors,
-			onMade: (window) => {
+			onCreated: (window) => {
 				window.on("focus", () => {
 					this.#lastFocused = window;
 				});
@@ -62,7 +62,7 @@ export class Desktop {
 		for (const path of paths) {
 			try {
 				if (isLabFile(path)) this.#pushToActiveWindow("ownLab", { lab: await this.#service.openLab(path), isOpened: true });
-				else this.#pushToActiveWindow("openSession", { session: await this.#service.admit(path) });
+				else this.#pushToActiveWindow("openSession", { session: await this.#service.importSession(path) });
 				app.addRecentDocument(path);
 				this.#recent.add(path);
 			} catch (error) {
@@ -82,7 +82,7 @@ export class Desktop {
 	/** Pushes to the active window only, so that an action is not executed by all windows. */
 	#pushToActiveWindow<Name extends "openSession" | "ownLab" | "menu" | "notice">(push: Name, content: Push<Name>): void {
 		const window = this.#activeWindow;
-		if (window === null || !this.#windows.tell(window.webContents, push, content)) this.#service.tell(push, content);
+		if (window === null || !this.#windows.push(window.webContents, push, content)) this.#service.pushFromHost(push, content);
 	}
 
 	#updateMenu(): void {
@@ -96,7 +96,7 @@ export class Desktop {
 				this.#recent.clear();
 				this.#updateMenu();
 			},
-			act: (action) => {
+			runAction: (action) => {
 				// On macOS the menu is available without a window.
 				if (BrowserWindow.getAllWindows().length === 0) this.newWindow();
 				this.#pushToActiveWindow("menu", { action });

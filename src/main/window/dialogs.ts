@@ -3,9 +3,9 @@ import { copyFile } from "node:fs/promises";
 import { basename, extname, join } from "node:path";
 import { app, BrowserWindow, dialog } from "electron";
 import type { CallReply } from "../../shared/contract/calls.ts";
-import type { KeptFile } from "../lab-service/file-transfers.ts";
+import type { Download } from "../lab-service/file-transfers.ts";
 
-export async function askForFile(): Promise<string | null> {
+export async function showOpenDialog(): Promise<string | null> {
 	const options = {
 		title: "Open File",
 		properties: ["openFile" as const],
@@ -16,7 +16,7 @@ export async function askForFile(): Promise<string | null> {
 	return canceled ? null : (filePaths[0] ?? null);
 }
 
-export async function saveFile({ path, name }: KeptFile): Promise<CallReply<"files.save">> {
+export async function saveFile({ path, name }: Download): Promise<CallReply<"files.save">> {
 	const extension = extname(name).slice(1);
 	const options = {
 		defaultPath: join(app.getPath("downloads"), name),

@@ -52,7 +52,7 @@ export class ElectronWindows {
 	}
 
 	/** Pushes to one window. @returns false if it has not completed the handshake */
-	tell<Name extends PushName>(contents: WebContents, push: Name, content: Push<Name>): boolean {
+	push<Name extends PushName>(contents: WebContents, push: Name, content: Push<Name>): boolean {
 		const connection = this.#pages.get(contents.id)?.connection;
 		if (connection?.isGreeted !== true) return false;
 		connection.push(push, content);

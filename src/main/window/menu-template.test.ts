@@ -6,7 +6,7 @@ import { menuTemplate } from "./menu-template.ts";
 const noop = (): void => {};
 
 function editMenu(isMac: boolean): readonly MenuItemConstructorOptions[] {
-	const menu = menuTemplate({ isMac, recent: [], newWindow: noop, openFile: noop, clearRecent: noop, act: noop });
+	const menu = menuTemplate({ isMac, recent: [], newWindow: noop, openFile: noop, clearRecent: noop, runAction: noop });
 	return menu.find(({ label }) => label === "Edit")?.submenu as MenuItemConstructorOptions[];
 }
 
@@ -27,7 +27,7 @@ test("other platforms have only the clipboard roles, and Ctrl+Shift+Z for our un
 
 test("each action with a menu entry is in one menu", () => {
 	const triggered: string[] = [];
-	const menus = menuTemplate({ isMac: false, recent: [], newWindow: noop, openFile: noop, clearRecent: noop, act: (id) => void triggered.push(id) });
+	const menus = menuTemplate({ isMac: false, recent: [], newWindow: noop, openFile: noop, clearRecent: noop, runAction: (id) => void triggered.push(id) });
 	for (const { submenu } of menus) for (const item of (submenu ?? []) as MenuItemConstructorOptions[]) (item.click as (() => void) | undefined)?.();
 	expect(triggered.sort()).toEqual([...menuActions].sort());
 });

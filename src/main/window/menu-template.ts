@@ -10,7 +10,7 @@ export interface MenuActions {
 	newWindow(): void;
 	openFile(path: string): void;
 	clearRecent(): void;
-	act(action: MenuActionId): void;
+	runAction(action: MenuActionId): void;
 }
 
 /** macOS maintains the list of recent files itself. */
@@ -45,12 +45,12 @@ function textEditingItems(isMac: boolean): MenuItemConstructorOptions[] {
 }
 
 export function menuTemplate(actions: MenuActions): MenuItemConstructorOptions[] {
-	const { isMac, newWindow, act } = actions;
+	const { isMac, newWindow, runAction } = actions;
 	const item = (actionId: MenuActionId): MenuItemConstructorOptions => {
 		const { menu } = menuEntries.find(({ id }) => id === actionId) as (typeof menuEntries)[number];
 		const { title, accelerator, macAccelerator = accelerator }: MenuEntry = menu;
 		const key = isMac ? macAccelerator : accelerator;
-		return { label: title, click: () => act(actionId), ...(key === undefined ? {} : { accelerator: key }) };
+		return { label: title, click: () => runAction(actionId), ...(key === undefined ? {} : { accelerator: key }) };
 	};
 	return [
 		...(isMac ? [{ role: "appMenu" as const }] : []),

@@ -41,10 +41,10 @@ function reloadAfterCrash({ webContents }: BrowserWindow, errors: ErrorLog): voi
 export interface WindowOptions {
 	readonly errors: ErrorLog;
 	/** Called before anything is loaded. */
-	onMade(window: BrowserWindow): void;
+	onCreated(window: BrowserWindow): void;
 }
 
-export function openWindow({ errors, onMade }: WindowOptions): BrowserWindow {
+export function openWindow({ errors, onCreated }: WindowOptions): BrowserWindow {
 	const window = new BrowserWindow({
 		width: 1280,
 		height: 800,
@@ -72,7 +72,7 @@ export function openWindow({ errors, onMade }: WindowOptions): BrowserWindow {
 	restrictPermissions(webContents.session);
 	reloadAfterCrash(window, errors);
 	window.once("ready-to-show", () => window.show());
-	onMade(window);
+	onCreated(window);
 	window.loadURL(developmentUrl() ?? pageUrl).catch(errors.logUnexpected);
 	return window;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type FrontDoor, type FrontDoorRun, runFrontDoor, serverNames } from "../../../test/support/front-door.ts";
+import { type FrontDoorOptions, type FrontDoorRun, runFrontDoor, serverNames } from "../../../test/support/front-door.ts";
 import type { PlainValue } from "../../core/node-api.ts";
 import { algorithms } from "./strategies/index.ts";
 
@@ -7,7 +7,7 @@ const second = 1_000_000;
 const servers = serverNames();
 
 /** web-3 crashes at 2 s. */
-const crashing: FrontDoor = {
+const crashing: FrontDoorOptions = {
 	crowd: { visitors: 2_000, ratePerSecond: 400, timeout: "2s" },
 	balancer: { healthPeriod: "200ms", healthTimeout: "100ms", healthFailures: 2, tryTimeout: "300ms", slowStart: "3s" },
 	story: [[2 * second, "crash web-3"]],
@@ -15,7 +15,7 @@ const crashing: FrontDoor = {
 };
 const detectionUs = 2 * 200_000 + 100_000;
 
-const overloaded: FrontDoor = { crowd: { visitors: 9_000, ratePerSecond: 1_500 }, untilUs: 8 * second };
+const overloaded: FrontDoorOptions = { crowd: { visitors: 9_000, ratePerSecond: 1_500 }, untilUs: 8 * second };
 
 function badVisits(run: FrontDoorRun): string[] {
 	return run.visits.filter(({ ok }) => !ok).map(({ outcome, status, method }) => `${method} ${status} ${outcome}`);
@@ -65,9 +65,9 @@ describe("a healthy cluster", () => {
 	});
 
 	test("is not changed by the inspector", () => {
-		const door: FrontDoor = { ...crashing, untilUs: 4 * second };
-		const look: FrontDoor["look"] = (kernel) => kernel.plan.nodes.forEach((_, node) => void kernel.inspect(node));
-		expect(runFrontDoor({ ...door, look }).kernel.log.digest()).toBe(runFrontDoor(door).kernel.log.digest());
+		const door: FrontDoorOptions = { ...crashing, untilUs: 4 * second };
+		const onSample: FrontDoorOptions["onSample"] = (kernel) => kernel.plan.nodes.forEach((_, node) => void kernel.inspect(node));
+		expect(runFrontDoor({ ...door, onSample }).kernel.log.digest()).toBe(runFrontDoor(door).kernel.log.digest());
 	});
 
 	test("answers the commands of a user", () => {

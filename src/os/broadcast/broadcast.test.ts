@@ -65,21 +65,21 @@ test("with reordered and duplicated messages, all members deliver everything onc
 	for (const seed of seeds) {
 		const result = run({ seed, physics: { jitter: { kind: "exponential", meanUs: 20_000 }, duplicateRatio: 0.1 } });
 		expect(result.exceptions).toEqual([]);
-		expect(result.broken("broadcast.causalOrder")).toBeNull();
-		expect(result.broken("broadcast.everyoneIsTold")).toBeNull();
+		expect(result.violationOf("broadcast.causalOrder")).toBeNull();
+		expect(result.violationOf("broadcast.everyoneIsTold")).toBeNull();
 		expect(Math.max(...result.measured("broadcast.heldBack"))).toBeGreaterThan(0);
 	}
 });
 
 test.each(["fifo", "plain"])("with %s broadcast, some member delivers an answer before its question", (order) => {
-	for (const seed of seeds) expect(run({ seed, config: { order } }).broken("broadcast.causalOrder")).not.toBeNull();
+	for (const seed of seeds) expect(run({ seed, config: { order } }).violationOf("broadcast.causalOrder")).not.toBeNull();
 });
 
 test("after a lost message, all its effects wait", () => {
 	for (const seed of seeds) {
 		const result = run({ seed, physics: { lossRatio: 0.05 } });
-		expect(result.broken("broadcast.causalOrder")).toBeNull();
-		expect(result.broken("broadcast.everyoneIsTold")).not.toBeNull();
+		expect(result.violationOf("broadcast.causalOrder")).toBeNull();
+		expect(result.violationOf("broadcast.everyoneIsTold")).not.toBeNull();
 	}
 });
 
@@ -94,7 +94,7 @@ test("a member that has lost its memory leaves the group and reports this", () =
 		[1_500_000, "ask n4 hello"],
 	];
 	const result = run({ story });
-	expect(result.broken("broadcast.causalOrder")).toBeNull();
+	expect(result.violationOf("broadcast.causalOrder")).toBeNull();
 	expect(result.list.of("answered").map(({ body }) => body)).toEqual(["not posted: this node lost its vector clock in a crash and is no longer in the group"]);
 });
 

@@ -50,7 +50,7 @@ function run(options: Partial<ServiceRunOptions>): ServiceRun {
 
 function hold(result: ServiceRun): void {
 	expect(result.exceptions).toEqual([]);
-	for (const name of ["commit.atomic", "commit.votesCount", "commit.allDecide"]) expect(`${name}: ${result.broken(name)}`).toBe(`${name}: null`);
+	for (const name of ["commit.atomic", "commit.votesCount", "commit.allDecide"]) expect(`${name}: ${result.violationOf(name)}`).toBe(`${name}: null`);
 }
 
 describe.each(["two-phase", "three-phase", "paxos"] as const)("%s", (protocol) => {
@@ -156,7 +156,7 @@ describe("paxos", () => {
 		const slow = { n1: { disk: { ...plainDisk, syncUs: 20_000 } } };
 		const broken = (mistake: string) =>
 			seeds.filter((seed) =>
-				runPaxos({ seed, story, nodes: slow, config: { mistake, timeout: "60ms", period: "20ms", transactions: 100 } }).broken("commit.atomic"),
+				runPaxos({ seed, story, nodes: slow, config: { mistake, timeout: "60ms", period: "20ms", transactions: 100 } }).violationOf("commit.atomic"),
 			);
 		expect(broken("none")).toEqual([]);
 		expect(broken("hasty-leader")).toEqual(seeds);
@@ -235,13 +235,13 @@ describe("each rule is needed", () => {
 		for (const seed of seeds) {
 			const config = { yesRatio: 1, transactions: 30 };
 			const nodes = { ...tearing, ...slowCoordinator };
-			expect(run({ seed, story: crashes, nodes, config: { ...config, mistake: "unsynced-vote" } }).broken("commit.atomic")).not.toBeNull();
+			expect(run({ seed, story: crashes, nodes, config: { ...config, mistake: "unsynced-vote" } }).violationOf("commit.atomic")).not.toBeNull();
 			hold(run({ seed, story: crashes, nodes, config }));
 		}
 	});
 
 	test("without counting votes, a transaction is committed although a participant voted no", () => {
-		for (const seed of seeds) expect(run({ seed, config: { mistake: "ignore-votes" } }).broken("commit.votesCount")).not.toBeNull();
+		for (const seed of seeds) expect(run({ seed, config: { mistake: "ignore-votes" } }).violationOf("commit.votesCount")).not.toBeNull();
 	});
 
 	test("three-phase during a partition: one side commits, the other aborts", () => {
@@ -256,7 +256,7 @@ describe("each rule is needed", () => {
 			[4_000_000 + index * 4_070_000, "heal all"],
 		]).flat();
 		const broken = (protocol: string, seed: number) =>
-			run({ seed, links, story, config: { protocol, yesRatio: 1, transactions: 80 }, untilUs: 40_000_000 }).broken("commit.atomic");
+			run({ seed, links, story, config: { protocol, yesRatio: 1, transactions: 80 }, untilUs: 40_000_000 }).violationOf("commit.atomic");
 		for (const seed of seeds) {
 			expect(broken("three-phase", seed)).not.toBeNull();
 			expect(broken("two-phase", seed)).toBeNull();

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { runWithInvariants } from "../../../test/support/checked-run.ts";
 import { EventList } from "../../../test/support/event-list.ts";
-import { judgedRun } from "../../../test/support/judged-run.ts";
 import { registryOf, type TinyNode, tinyPlan } from "../../../test/support/tiny-plan.ts";
-import type { InvariantVerdict } from "../../core/invariants.ts";
+import type { InvariantResult } from "../../core/invariants.ts";
 import type { PlainValue } from "../../core/node-api.ts";
 import type { FactName, FactValue } from "../../shared/fact.ts";
 import { boxDefinition } from "./box.ts";
@@ -40,10 +40,10 @@ function run(where: "box" | number, { box = {}, lead = {}, cores = 4, lossRatio 
 		registry,
 	);
 	const list = new EventList(plan);
-	const { watch } = judgedRun({ plan, registry, seed }, list);
+	const { invariants } = runWithInvariants({ plan, registry, seed }, list);
 	const stated = <Value extends PlainValue>(name: FactName<Value>): Value[] =>
 		list.of("factStated").flatMap(({ fields, body }) => (fields.name === name ? [body as Value] : []));
-	const broken = watch.verdicts().flatMap(({ name, breach }: InvariantVerdict) => (breach === null ? [] : [name]));
+	const broken = invariants.verdicts().flatMap(({ name, violation }: InvariantResult) => (violation === null ? [] : [name]));
 	return { results: stated(workDone), parts: stated(partDone), broken, list };
 }
 

@@ -97,7 +97,7 @@ test.each([2, 3])("members that need %i resources get into deadlocks, detect the
 		const result = run({ seed, config: { resources, patience: "60ms" } });
 		expect(result.exceptions).toEqual([]);
 		expect(result.facts(deadlockFound).length).toBeGreaterThan(0);
-		for (const name of ["noneImagined", "noneLeft", "probesAsInTheBook"]) expect(`${name}: ${result.broken(`deadlock.${name}`)}`).toBe(`${name}: null`);
+		for (const name of ["noneImagined", "noneLeft", "probesAsInTheBook"]) expect(`${name}: ${result.violationOf(`deadlock.${name}`)}`).toBe(`${name}: null`);
 		expect(done(result)).toBe(100);
 	}
 });
@@ -105,25 +105,25 @@ test.each([2, 3])("members that need %i resources get into deadlocks, detect the
 test("no deadlock is reported wrongly in 40 busy runs", () => {
 	for (let seed = 1; seed <= 40; seed++) {
 		const result = run({ seed, config: { think: "0us", hold: "5ms", patience: "20ms", resources: 3 }, untilUs: 2_000_000 });
-		expect(`seed ${seed}: ${result.broken("deadlock.noneImagined")}`).toBe(`seed ${seed}: null`);
+		expect(`seed ${seed}: ${result.violationOf("deadlock.noneImagined")}`).toBe(`seed ${seed}: null`);
 	}
 });
 
 test("locking resources in ascending order prevents deadlocks (Havender 1968)", () => {
 	for (const seed of seeds) {
 		const result = run({ seed, config: { lockOrder: "ascending", detector: "off" } });
-		expect(result.broken("deadlock.noneLeft")).toBeNull();
+		expect(result.violationOf("deadlock.noneLeft")).toBeNull();
 		expect(done(result)).toBe(100);
 	}
 });
 
 describe("each rule is needed", () => {
 	test("without detection, deadlocks remain", () => {
-		for (const seed of seeds) expect(run({ seed, config: { detector: "off" } }).broken("deadlock.noneLeft")).not.toBeNull();
+		for (const seed of seeds) expect(run({ seed, config: { detector: "off" } }).violationOf("deadlock.noneLeft")).not.toBeNull();
 	});
 
 	test("with `detector: timeout`, some deadlocks are reported wrongly", () => {
-		for (const seed of seeds) expect(run({ seed, config: { detector: "timeout", patience: "30ms" } }).broken("deadlock.noneImagined")).not.toBeNull();
+		for (const seed of seeds) expect(run({ seed, config: { detector: "timeout", patience: "30ms" } }).violationOf("deadlock.noneImagined")).not.toBeNull();
 	});
 });
 

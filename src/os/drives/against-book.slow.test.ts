@@ -39,7 +39,7 @@ function lossesIn({ copies, heartbeatDays, seeds }: { copies: "2" | "3" | "6+3";
 			coordinator: { unitsPerDrive: 1, patience: `${heartbeatDays * 3}d`, sample: "30d" },
 			node: { heartbeat: `${heartbeatDays}d`, report: "1000d", unitGigabytes: 1, repairMegabytesPerSecond: 1_000 },
 		});
-		lost += run.truth().lost;
+		lost += run.actualCounts().lost;
 		stripes += run.view.stripes as number;
 	}
 	const chance = lossProbability({ ...codes[copies], failuresPerYear: 1, repairsPerYear: 365 / (heartbeatDays / 2) }, years);
@@ -67,7 +67,7 @@ test("6+3 without repair: the loss agrees with the probability for nine drives, 
 			coordinator: { unitsPerDrive: 1, repair: "off", sample: "30d" },
 			node: { heartbeat: "10d", report: "1000d" },
 		});
-		lost += run.truth().lost;
+		lost += run.actualCounts().lost;
 		stripes += run.view.stripes as number;
 	}
 	const expected = expectedLostTogether({ stripes, ...codes["6+3"], part: 1 - Math.exp(-0.25) });
@@ -93,8 +93,8 @@ function powerCut({ copies, placement, part, seeds }: { copies: CodeName; placem
 			...{ copies, machines: 18, drives: 10, startFailureRatio: part, untilUs: 6 * dayUs, seed: seed + 1, story },
 			coordinator: { unitsPerDrive: 4, placement, permutations: 1, repair: "off" },
 		});
-		expect(run.view.stripesLost, `seed ${seed + 1}`).toBe(run.truth().lost);
-		return { lost: run.truth().lost, stripes: run.view.stripes as number, sets: run.view.sets as number };
+		expect(run.view.stripesLost, `seed ${seed + 1}`).toBe(run.actualCounts().lost);
+		return { lost: run.actualCounts().lost, stripes: run.view.stripes as number, sets: run.view.sets as number };
 	});
 	const { stripes, sets } = lost[0] as (typeof lost)[number];
 	return { mean: lost.reduce((sum, run) => sum + run.lost, 0) / seeds, often: lost.filter((run) => run.lost > 0).length / seeds, stripes, sets };

@@ -1,6 +1,6 @@
 /** Nodes with drives on the real kernel. The reported failures, repairs and losses are compared with the real content of the drives. */
 import { describe, expect, test } from "vitest";
-import { DriveRun, dayUs, type Year } from "../../../test/support/drive-run.ts";
+import { DriveRun, type DriveRunOptions, dayUs } from "../../../test/support/drive-run.ts";
 import type { PlainValue } from "../../core/node-api.ts";
 import { encode } from "../../shared/codec.ts";
 import { readCoordinatorConfig, readDriveNodeConfig } from "./config.ts";
@@ -9,12 +9,12 @@ import { type CodeName, codes } from "./redundancy.ts";
 
 const hourUs = dayUs / 24;
 
-const whole = { lost: 0, missing: 0, twice: 0 };
+const whole = { lost: 0, missing: 0, duplicated: 0 };
 
 describe("a cluster of drives", () => {
 	test.each(["1", "2", "3", "6+3"] as const)("has all units at the start, %s", (copies) => {
 		const run = new DriveRun({ copies, machines: 9, untilUs: dayUs });
-		expect(run.truth()).toEqual(whole);
+		expect(run.actualCounts()).toEqual(whole);
 		expect(run.view).toMatchObject({ stripes: Math.floor((9 * 4 * 6) / codes[copies].units), stripesMissingUnits: 0, stripesLost: 0 });
 		const held = run.catalogues();
 		expect(held.length).toBe(36);
@@ -22,16 +22,16 @@ describe("a cluster of drives", () => {
 	});
 
 	test.each(["2", "3", "6+3"] as const)("restores the units of a failed drive on other drives, %s", (copies) => {
-		const run = new DriveRun({ copies, machines: 10, story: [[2 * dayUs, "fail drive m2 1"]], listed: true });
+		const run = new DriveRun({ copies, machines: 10, story: [[2 * dayUs, "fail drive m2 1"]], collectEvents: true });
 		expect(run.exceptions).toEqual([]);
-		expect(run.truth()).toEqual(whole);
+		expect(run.actualCounts()).toEqual(whole);
 		expect(run.view).toMatchObject({ dead: 1, stripesMissingUnits: 0, stripesLost: 0 });
 		expect(run.catalogues().some(({ machine, drive }) => machine === "m2" && drive === 1)).toBe(false);
-		expect(run.holds).toBe(true);
+		expect(run.invariantsHold).toBe(true);
 	});
 
 	test("detects a failure with the next heartbeat", () => {
-		const run = new DriveRun({ story: [[2 * dayUs, "fail drive m2 1"]], listed: true });
+		const run = new DriveRun({ story: [[2 * dayUs, "fail drive m2 1"]], collectEvents: true });
 		const beat = run.list.of("messageSent", "m2").find(({ atUs, fields }) => fields.name === "drives.heartbeat" && atUs >= 2 * dayUs);
 		const orders = run.list.of("messageSent", "boss").filter(({ fields }) => fields.name === "drives.rebuild");
 		expect(beat?.body).toEqual({ dead: [1], fitted: [], making: [] });
@@ -40,7 +40,7 @@ describe("a cluster of drives", () => {
 	});
 
 	test("limits the repair bandwidth of a node: 36 GB at 10 MB/s take an hour", () => {
-		const run = new DriveRun({ story: [[2 * dayUs, "fail drive m2 1"]], listed: true });
+		const run = new DriveRun({ story: [[2 * dayUs, "fail drive m2 1"]], collectEvents: true });
 		for (const machine of ["m1", "m3", "m4", "m5"]) {
 			const replies = run.list.of("messageSent", machine).filter(({ fields }) => fields.name === "drives.fetch" && fields.inReplyTo !== 0);
 			for (const [index, { atUs }] of replies.entries()) if (index > 0) expect(atUs - (replies[index - 1]?.atUs as number)).toBeGreaterThanOrEqual(hourUs);
@@ -58,7 +58,7 @@ describe("a cluster of drives", () => {
 			[4.5 * dayUs, "fail drive m2 0"],
 		];
 		const run = new DriveRun({ machines: 6, drives: 8, story, untilUs: 30 * dayUs, coordinator: { patience: "2d" }, node: { repairMegabytesPerSecond: 4 } });
-		expect(run.truth()).toMatchObject({ lost: 0, missing: 0 });
+		expect(run.actualCounts()).toMatchObject({ lost: 0, missing: 0 });
 	});
 });
 
@@ -66,9 +66,9 @@ describe("a cluster of drives", () => {
 describe("the transfer of a unit", () => {
 	const gigabit = 20; // bits per second, if a byte stands for 50 MB
 
-	function repairOf({ bitsPerSecond = 0, queueBytes = 1_000_000, node = {}, ...more }: Year & { bitsPerSecond?: number; queueBytes?: number }) {
+	function repairOf({ bitsPerSecond = 0, queueBytes = 1_000_000, node = {}, ...more }: DriveRunOptions & { bitsPerSecond?: number; queueBytes?: number }) {
 		const run = new DriveRun({
-			...{ machines: 6, drives: 4, listed: true, untilUs: 60 * dayUs, story: [[2 * dayUs, "fail drive m2 1"]], ...more },
+			...{ machines: 6, drives: 4, collectEvents: true, untilUs: 60 * dayUs, story: [[2 * dayUs, "fail drive m2 1"]], ...more },
 			node: { unitGigabytes: 200, pieces: 4, repairMegabytesPerSecond: 1_000, megabytesPerByte: 50, ...node },
 			physics: { bitsPerSecond, queueBytes },
 		});
@@ -89,7 +89,7 @@ describe("the transfer of a unit", () => {
 	test("depends on the bandwidth of the links", () => {
 		const took = [0, 8 * gigabit, gigabit, gigabit / 2].map((bitsPerSecond) => repairOf({ bitsPerSecond }));
 		for (const { run, units } of took) {
-			expect(run.truth()).toEqual(whole);
+			expect(run.actualCounts()).toEqual(whole);
 			expect(units).toBe(took[0]?.units);
 		}
 		const [free, wide, one, half] = took.map(({ tookUs }) => tookUs) as [number, number, number, number];
@@ -112,7 +112,7 @@ describe("the transfer of a unit", () => {
 	test("is repeated after a loss on a full link, and finally all units are restored", () => {
 		const { run } = repairOf({ bitsPerSecond: gigabit, queueBytes: 2_500, machines: 3, coordinator: { streams: 8 }, node: { streams: 8 } });
 		expect(run.list.of("messageDropped").some(({ fields }) => fields.reason === "queueFull")).toBe(true);
-		expect(run.truth()).toEqual(whole);
+		expect(run.actualCounts()).toEqual(whole);
 		expect(run.exceptions).toEqual([]);
 	});
 
@@ -122,14 +122,14 @@ describe("the transfer of a unit", () => {
 			.of("messageSent", "boss")
 			.flatMap(({ fields, body }) => (fields.name === "drives.rebuild" ? (body as { orders: { unit: number }[] }).orders : []));
 		// A unit needs more than a day at this rate.
-		expect(run.truth()).toEqual(whole);
+		expect(run.actualCounts()).toEqual(whole);
 		expect(orders.length).toBe(units);
 		expect(new Set(orders.map(({ unit }) => unit)).size).toBe(orders.length);
 	});
 });
 
 describe("spares", () => {
-	const shelf = { machines: 6, drives: 6, node: { spares: 2, replaceAfter: "3d" }, listed: true } as const;
+	const shelf = { machines: 6, drives: 6, node: { spares: 2, replaceAfter: "3d" }, collectEvents: true } as const;
 
 	test("have no units until they replace a failed drive", () => {
 		const early = new DriveRun({ ...shelf, untilUs: 4.9 * dayUs, story: [[2 * dayUs, "fail drive m2 1"]] });
@@ -144,7 +144,7 @@ describe("spares", () => {
 		const story = [0, 1, 2, 3].map((drive): [number, string] => [(2 + drive) * dayUs, `fail drive m2 ${drive}`]);
 		const run = new DriveRun({ ...shelf, untilUs: 60 * dayUs, story });
 		expect(run.view).toMatchObject({ dead: 4, replaced: 2, stripesMissingUnits: 0, stripesLost: 0 });
-		expect(run.truth()).toEqual(whole);
+		expect(run.actualCounts()).toEqual(whole);
 	});
 
 	test("that failed before their use are skipped, and not counted", () => {
@@ -166,7 +166,7 @@ describe("spares", () => {
 		];
 		const run = new DriveRun({ ...shelf, untilUs: 60 * dayUs, story });
 		expect(run.view).toMatchObject({ dead: 3, replaced: 3, stripesMissingUnits: 0 });
-		expect(run.truth()).toEqual(whole);
+		expect(run.actualCounts()).toEqual(whole);
 		expect(run.exceptions).toEqual([]);
 	});
 
@@ -186,8 +186,8 @@ describe("a node with drives", () => {
 			[2 * dayUs, "crash m3"],
 			[3 * dayUs, "restart m3"],
 		];
-		const run = new DriveRun({ story, listed: true });
-		expect(run.truth()).toEqual(whole);
+		const run = new DriveRun({ story, collectEvents: true });
+		expect(run.actualCounts()).toEqual(whole);
 		expect(run.list.of("messageSent", "boss").filter(({ fields }) => fields.name === "drives.rebuild")).toEqual([]);
 	});
 
@@ -197,13 +197,13 @@ describe("a node with drives", () => {
 			[12 * dayUs, "restart m3"],
 		];
 		const run = new DriveRun({ story, untilUs: 40 * dayUs });
-		expect(run.truth()).toEqual(whole);
+		expect(run.actualCounts()).toEqual(whole);
 		expect(run.view).toMatchObject({ silentMachines: 0, stripesMissingUnits: 0 });
-		const single = new DriveRun({ copies: "1", story, untilUs: 40 * dayUs, listed: true });
+		const single = new DriveRun({ copies: "1", story, untilUs: 40 * dayUs, collectEvents: true });
 		expect(single.list.of("factStated").some(({ fields }) => fields.name === stripesLost)).toBe(true);
-		expect(single.truth()).toEqual(whole);
+		expect(single.actualCounts()).toEqual(whole);
 		expect(single.view).toMatchObject({ stripesLost: 0 });
-		expect(single.holds).toBe(true);
+		expect(single.invariantsHold).toBe(true);
 	});
 
 	test("that is destroyed is restored from the others; with one copy its data is reported as lost", () => {
@@ -212,22 +212,22 @@ describe("a node with drives", () => {
 			[2 * dayUs, "wipe m3"],
 		];
 		const run = new DriveRun({ story, untilUs: 40 * dayUs });
-		expect(run.truth()).toEqual(whole);
+		expect(run.actualCounts()).toEqual(whole);
 		const single = new DriveRun({ copies: "1", story, untilUs: 40 * dayUs });
-		expect(single.truth().lost).toBeGreaterThan(15);
-		expect(single.view.stripesLost).toBe(single.truth().lost);
-		expect(single.holds).toBe(false);
+		expect(single.actualCounts().lost).toBeGreaterThan(15);
+		expect(single.view.stripesLost).toBe(single.actualCounts().lost);
+		expect(single.invariantsHold).toBe(false);
 	});
 
 	test("that crashes during repairs gets its orders again after the restart", () => {
-		const beats = new DriveRun({ listed: true }).list.of("messageSent", "m2").filter(({ fields }) => fields.name === "drives.heartbeat");
+		const beats = new DriveRun({ collectEvents: true }).list.of("messageSent", "m2").filter(({ fields }) => fields.name === "drives.heartbeat");
 		const newsUs = beats.find(({ atUs }) => atUs > 2 * dayUs)?.atUs as number;
 		const story: [number, string][] = [
 			[newsUs - hourUs, "fail drive m2 1"],
 			[newsUs + hourUs / 2, "restart m1 m3 m4 m5"],
 		];
-		const run = new DriveRun({ story, listed: true });
-		expect(run.truth()).toEqual(whole);
+		const run = new DriveRun({ story, collectEvents: true });
+		expect(run.actualCounts()).toEqual(whole);
 		const hours = run.list.of("measured").filter(({ fields }) => fields.name === "drives.healedAfterHours");
 		expect(hours.length).toBeGreaterThan(0);
 		// Long before the order would be repeated after a week.
@@ -236,7 +236,7 @@ describe("a node with drives", () => {
 
 	test("that returns with empty drives has its units restored", () => {
 		const run = new DriveRun({ story: [[2 * dayUs, "wipe m3"]], node: { report: "3d" } });
-		expect(run.truth()).toEqual(whole);
+		expect(run.actualCounts()).toEqual(whole);
 	});
 });
 
@@ -248,11 +248,11 @@ describe("the coordinator", () => {
 			[3 * dayUs, "fail drive m4 0"],
 			[4 * dayUs, "restart boss"],
 		];
-		const run = new DriveRun({ story, untilUs: 30 * dayUs, listed: true });
+		const run = new DriveRun({ story, untilUs: 30 * dayUs, collectEvents: true });
 		expect(run.exceptions).toEqual([]);
-		expect(run.truth()).toEqual(whole);
+		expect(run.actualCounts()).toEqual(whole);
 		expect(run.view).toMatchObject({ state: "running", dead: 2, stripesMissingUnits: 0, stripesLost: 0 });
-		expect(run.holds).toBe(true);
+		expect(run.invariantsHold).toBe(true);
 	});
 
 	test("waits at most `patience` for nodes that do not return", () => {
@@ -262,12 +262,12 @@ describe("the coordinator", () => {
 			[3 * dayUs, "restart boss"],
 		];
 		const run = new DriveRun({ story, untilUs: 40 * dayUs });
-		expect(run.truth()).toEqual(whole);
+		expect(run.actualCounts()).toEqual(whole);
 		expect(run.view).toMatchObject({ silentMachines: 1, stripesLost: 0 });
 	});
 
 	test("answers a command with a sentence", () => {
-		const run = new DriveRun({ story: [[10 * dayUs, 'ask boss "how is it?"']], listed: true });
+		const run = new DriveRun({ story: [[10 * dayUs, 'ask boss "how is it?"']], collectEvents: true });
 		expect(run.list.of("answered").map(({ body }) => body)).toEqual(["0 of 20 drives failed; 0 nodes do not answer; 0 of 40 stripes miss units, 0 are lost"]);
 	});
 
@@ -287,15 +287,15 @@ describe("the coordinator", () => {
 				[14.2 * dayUs, "resume boss"],
 			];
 			const run = new DriveRun({
-				...{ copies, machines: 10, startFailureRatio: 0.1, seed, untilUs: 90 * dayUs, physics: { lossRatio: seed > 12 ? 0.03 : 0 }, listed: true },
+				...{ copies, machines: 10, startFailureRatio: 0.1, seed, untilUs: 90 * dayUs, physics: { lossRatio: seed > 12 ? 0.03 : 0 }, collectEvents: true },
 				...{ story: [...deaths, ...story].sort((a, b) => a[0] - b[0]), node: { report: "7d" } },
 			});
-			const { lost, missing } = run.truth();
+			const { lost, missing } = run.actualCounts();
 			lostInAll += lost;
 			expect(run.exceptions, `seed ${seed}`).toEqual([]);
 			expect(run.view, `seed ${seed}`).toMatchObject({ stripesLost: lost, stripesMissingUnits: missing });
 			expect(missing, `seed ${seed}: what is not lost is whole`).toBe(lost);
-			expect(run.holds, `seed ${seed}`).toBe(lost === 0);
+			expect(run.invariantsHold, `seed ${seed}`).toBe(lost === 0);
 		}
 		expect(lostInAll).toBeGreaterThan(0);
 	});

@@ -191,8 +191,8 @@ describe.each(["bully", "ring"])("%s, on nodes that crash", (algorithm) => {
 			const after = run({ config: { algorithm }, seed, story });
 			expect(leaders(after)).toEqual(Array(5).fill("n5"));
 			expect(after.exceptions).toEqual([]);
-			expect(after.broken("election.oneLeaderARound")).toBeNull();
-			expect(after.broken("election.messagesAsInTheBook")).toBeNull();
+			expect(after.violationOf("election.oneLeaderARound")).toBeNull();
+			expect(after.violationOf("election.messagesAsInTheBook")).toBeNull();
 		}
 	});
 
@@ -204,7 +204,7 @@ describe.each(["bully", "ring"])("%s, on nodes that crash", (algorithm) => {
 			]);
 			const result = run({ config: { algorithm }, seed, story: storm });
 			expect(result.exceptions).toEqual([]);
-			expect(result.broken("election.oneLeaderARound")).toBeNull();
+			expect(result.violationOf("election.oneLeaderARound")).toBeNull();
 			expect(new Set(leaders(result)).size).toBe(1);
 		}
 	});
@@ -223,7 +223,7 @@ test("a round is on disk before it has a winner: even if all crash, no round is 
 	]);
 	for (const seed of seeds) {
 		const result = run({ story: all, seed });
-		expect(result.broken("election.oneLeaderARound")).toBeNull();
+		expect(result.violationOf("election.oneLeaderARound")).toBeNull();
 		expect(result.inspect("n1").round).toBeGreaterThan(1);
 	}
 });
@@ -268,16 +268,17 @@ test("a write that a crash interrupts does not damage the previous round", () =>
 
 describe("each rule is needed", () => {
 	test("the bully algorithm elects several leaders if members do not wait for answers", () => {
-		for (const seed of seeds) expect(run({ config: { mistake: "impatient" }, seed }).broken("election.oneLeaderARound")).not.toBeNull();
+		for (const seed of seeds) expect(run({ config: { mistake: "impatient" }, seed }).violationOf("election.oneLeaderARound")).not.toBeNull();
 	});
 
 	test("the bully algorithm elects several leaders if answers take longer than the timeout", () => {
 		const slow = { floorUs: 80_000 };
-		for (const seed of seeds) expect(run({ physics: slow, seed }).broken("election.oneLeaderARound")).not.toBeNull();
+		for (const seed of seeds) expect(run({ physics: slow, seed }).violationOf("election.oneLeaderARound")).not.toBeNull();
 	});
 
 	test("the ring algorithm elects two leaders if an identity occurs twice", () => {
-		for (const seed of seeds) expect(run({ config: { algorithm: "ring", mistake: "same-identity" }, seed }).broken("election.oneLeaderARound")).not.toBeNull();
+		for (const seed of seeds)
+			expect(run({ config: { algorithm: "ring", mistake: "same-identity" }, seed }).violationOf("election.oneLeaderARound")).not.toBeNull();
 	});
 });
 

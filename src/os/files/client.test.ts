@@ -1,7 +1,7 @@
 /** The client library for other services: with concurrent clients and crashes of nodes. */
 import { expect, test } from "vitest";
 import { EventList } from "../../../test/support/event-list.ts";
-import { brokenIn, type FilesLab, runFiles } from "../../../test/support/files-run.ts";
+import { type FilesLab, runFiles, violationsOf } from "../../../test/support/files-run.ts";
 import { service } from "../../../test/support/tiny-plan.ts";
 import type { NodeContext, Task } from "../../core/node-api.ts";
 import { FilesClient, filesClientNames } from "./client.ts";
@@ -20,7 +20,7 @@ function run(program: (a: FilesClient, b: FilesClient, ctx: NodeContext) => Task
 		return list;
 	});
 	const said = (list as EventList).of("logLine", "user").map(({ body }) => JSON.parse(String(body)) as unknown);
-	expect(brokenIn(done)).toEqual([]);
+	expect(violationsOf(done)).toEqual([]);
 	return { said, list: list as EventList };
 }
 

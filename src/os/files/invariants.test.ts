@@ -1,6 +1,6 @@
 /** Violates each guarantee on purpose and checks that it is detected, and that correct behaviour is not reported. */
 import { describe, expect, test } from "vitest";
-import { brokenIn, type FilesLab, runFiles, type Story } from "../../../test/support/files-run.ts";
+import { type FilesLab, runFiles, type Scenario, violationsOf } from "../../../test/support/files-run.ts";
 import type { PlainValue } from "../../core/node-api.ts";
 import { blockStated, changeBegun, changeEnded, copiesFound, copyHarmed, copyHeld, openingBegun, openingEnded } from "./fact-names.ts";
 import { filesInvariants } from "./invariants.ts";
@@ -108,26 +108,26 @@ describe("files.namesHold", () => {
 });
 
 const second = 1_000_000;
-const used: Story = [
+const used: Scenario = [
 	[2 * second, 'ask user "save a 24KB"'],
 	[6 * second, 'ask user "open a"'],
 ];
 
 /** @returns the guarantees that a run of the whole system violates */
-function brokenBy(lab: FilesLab, story: Story): readonly string[] {
+function brokenBy(lab: FilesLab, story: Scenario): readonly string[] {
 	const run = runFiles({ untilUs: 8 * second, ...lab, story: [...used, ...story].sort(([a], [b]) => a - b) }, 3);
-	return brokenIn(run).map((text) => text.split(":")[0] as string);
+	return violationsOf(run).map((text) => text.split(":")[0] as string);
 }
 
 describe("without one of the rules, the same run", () => {
 	const machines = ["m1", "m2", "m3", "m4", "m5", "m6"];
-	const power: Story = machines.flatMap(
-		(machine): Story => [
+	const power: Scenario = machines.flatMap(
+		(machine): Scenario => [
 			[3 * second, `crash ${machine}`],
 			[3.2 * second, `restart ${machine}`],
 		],
 	);
-	const rot: Story = machines.map((machine) => [3 * second, `ask ${machine} "rot 100"`]);
+	const rot: Scenario = machines.map((machine) => [3 * second, `ask ${machine} "rot 100"`]);
 
 	test("loses files in a power failure without sync", () => {
 		expect(brokenBy({ tornRatio: 1 }, power)).toEqual([]);

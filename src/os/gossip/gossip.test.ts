@@ -238,7 +238,7 @@ describe.each(["push", "pull", "push-pull"])("%s, on nodes", (mode) => {
 		for (const seed of seeds) {
 			const result = run({ seed, config: { mode }, physics: { lossRatio: 0.1 }, story });
 			expect(result.exceptions).toEqual([]);
-			expect(result.broken("gossip.everyoneLearns")).toBeNull();
+			expect(result.violationOf("gossip.everyoneLearns")).toBeNull();
 		}
 	});
 });
@@ -262,7 +262,7 @@ test("push-pull on nodes is not faster than its model", () => {
 });
 
 test("if members stop too soon, some do not learn the rumour", () => {
-	for (const seed of seeds) expect(run({ seed, config: { mode: "push", interest: 1 } }).broken("gossip.everyoneLearns")).not.toBeNull();
+	for (const seed of seeds) expect(run({ seed, config: { mode: "push", interest: 1 } }).violationOf("gossip.everyoneLearns")).not.toBeNull();
 });
 
 test("an invalid configuration is refused with what was expected", () => {

@@ -26,18 +26,18 @@ describe("a program", () => {
 
 describe("a job", () => {
 	test("gets an answer, and each step takes effect once", () => {
-		const { answers, facts, broken } = runJobs(job({}));
+		const { answers, facts, violations } = runJobs(job({}));
 		expect(answers).toEqual([answer]);
 		expect(facts(effectApplied).map(({ value }) => value.step)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
-		expect(broken).toEqual([]);
+		expect(violations).toEqual([]);
 	});
 
 	test("survives a crash of its node: another one continues from the last checkpoint, and the user gets an answer", () => {
 		const undisturbed = runJobs(job({}));
 		const owner = undisturbed.facts(effectApplied)[0]?.node ?? "";
-		const { answers, facts, broken } = runJobs(job({ story: [[1_400_000, `crash ${owner}`]], jobs: { checkpointSteps: 2, stragglerFactor: 0 } }));
+		const { answers, facts, violations } = runJobs(job({ story: [[1_400_000, `crash ${owner}`]], jobs: { checkpointSteps: 2, stragglerFactor: 0 } }));
 		expect(answers).toEqual([answer]);
-		expect(broken).toEqual([]);
+		expect(violations).toEqual([]);
 		const effects = facts(effectApplied);
 		expect(new Set(effects.map(({ node }) => node)).size).toBe(2);
 		expect(new Set(effects.map(({ value }) => value.step)).size).toBe(11);
@@ -47,7 +47,7 @@ describe("a job", () => {
 	});
 
 	test("survives the crashes of all nodes except one, one after the other", () => {
-		const { answers, broken } = runJobs(
+		const { answers, violations } = runJobs(
 			job({
 				story: [
 					[1_300_000, "crash w1"],
@@ -57,12 +57,12 @@ describe("a job", () => {
 			}),
 		);
 		expect(answers).toEqual([answer]);
-		expect(broken).toEqual([]);
+		expect(violations).toEqual([]);
 	});
 
 	test("is taken over from a paused node, whose late steps have no effect", () => {
 		const owner = runJobs(job({})).facts(effectApplied)[0]?.node ?? "";
-		const { answers, facts, broken } = runJobs(
+		const { answers, facts, violations } = runJobs(
 			job({
 				story: [
 					[1_400_000, `pause ${owner}`],
@@ -71,7 +71,7 @@ describe("a job", () => {
 			}),
 		);
 		expect(answers).toEqual([answer]);
-		expect(broken).toEqual([]);
+		expect(violations).toEqual([]);
 		expect(facts(jobTakenOver).length).toBe(1);
 	});
 
@@ -81,7 +81,7 @@ describe("a job", () => {
 		const alone = runJobs(job({ story, jobs: { checkpointSteps: 2, stragglerFactor: 0 }, untilUs: 60 * second }));
 		const helped = runJobs(job({ story, untilUs: 60 * second }));
 		expect(helped.answers).toEqual([answer]);
-		expect(helped.broken).toEqual([]);
+		expect(helped.violations).toEqual([]);
 		expect(new Set(helped.facts(effectApplied).map(({ node }) => node)).size).toBe(2);
 		const endOf = (run: typeof alone): number => run.list.of("answered", "laptop")[0]?.atUs ?? Number.POSITIVE_INFINITY;
 		expect(endOf(helped)).toBeLessThan(endOf(alone) / 2);
@@ -90,7 +90,7 @@ describe("a job", () => {
 	test("moves with a command and continues where it was", () => {
 		const owner = runJobs(job({})).facts(effectApplied)[0]?.node ?? "";
 		const target = owner === "w2" ? "w3" : "w2";
-		const { answers, facts, broken } = runJobs(
+		const { answers, facts, violations } = runJobs(
 			job({
 				lines: [
 					[second, "run primes 500000"],
@@ -99,14 +99,14 @@ describe("a job", () => {
 			}),
 		);
 		expect(answers).toEqual([`job 1 continues on ${target}`, answer]);
-		expect(broken).toEqual([]);
+		expect(violations).toEqual([]);
 		expect(facts(effectApplied).at(-1)?.node).toBe(target);
 		expect(facts(effectApplied).map(({ value }) => value.step)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
 	});
 
 	test("continues even if it is moved to a node that never sent a heartbeat", () => {
 		const owner = runJobs(job({ story: [[0, "crash w3"]] })).facts(effectApplied)[0]?.node ?? "";
-		const { answers, broken } = runJobs(
+		const { answers, violations } = runJobs(
 			job({
 				lines: [
 					[second, "run primes 500000"],
@@ -117,11 +117,11 @@ describe("a job", () => {
 		);
 		expect(owner).not.toBe("w3");
 		expect(answers).toEqual(["job 1 continues on w3", answer]);
-		expect(broken).toEqual([]);
+		expect(violations).toEqual([]);
 	});
 
 	test("stays on its node if it should move to a crashed one", () => {
-		const { answers, list, broken } = runJobs(
+		const { answers, list, violations } = runJobs(
 			job({
 				lines: [
 					[3 * second, "run primes 500000"],
@@ -132,22 +132,22 @@ describe("a job", () => {
 		);
 		expect(answers[1]).toBe(answer);
 		expect(list.of("logLine").map(({ body }) => body)).toContain("job 1 stays here: w3 sends no heartbeats");
-		expect(broken).toEqual([]);
+		expect(violations).toEqual([]);
 	});
 
 	test("keeps the order of its steps if a user changes its record while a step is recorded", () => {
 		for (let i = 0; i < 12; i++) {
 			const move = [3_200_000 + i * 5_000, "move 1 w3"] as const;
-			const { answers, facts, broken } = runJobs(job({ lines: [[3 * second, "run primes 500000"], move], story: [[1_500_000, "crash w3"]] }));
+			const { answers, facts, violations } = runJobs(job({ lines: [[3 * second, "run primes 500000"], move], story: [[1_500_000, "crash w3"]] }));
 			expect(answers.at(-1)).toBe(answer);
 			expect(facts(effectApplied).map(({ value }) => value.count)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
-			expect(broken).toEqual([]);
+			expect(violations).toEqual([]);
 		}
 	});
 
 	test("moves from a busy node to an idle one", () => {
 		const lines = [1, 2, 3, 4].map((number) => [second + number, `run primes ${1_000_000 + number}`] as const);
-		const { facts, broken } = runJobs({
+		const { facts, violations } = runJobs({
 			lines,
 			story: [
 				[500_000, "crash w2"],
@@ -156,7 +156,7 @@ describe("a job", () => {
 			workers: 2,
 			cores: 4,
 		});
-		expect(broken).toEqual([]);
+		expect(violations).toEqual([]);
 		expect(facts(effectApplied).some(({ node }) => node === "w2")).toBe(true);
 		expect(facts(jobRecorded).some(({ value }) => value.wanted === "w2")).toBe(true);
 	});
@@ -240,7 +240,7 @@ describe("without the rule", () => {
 		const owner = runJobs(job({})).facts(effectApplied)[0]?.node ?? "";
 		const found = firstBroken(10, (index) => {
 			const lab = { ...job({ jobs: { checkpointSteps: 2, fencing: "off", silence: "600ms" }, story: pauses(owner) }), seed: index + 1 };
-			return runJobs({ ...lab, lines: [[second, "run primes 2500000"]] }).broken;
+			return runJobs({ ...lab, lines: [[second, "run primes 2500000"]] }).violations;
 		});
 		expect(found).toMatch(/took effect at w\d .* and again at w\d/);
 	});
@@ -248,7 +248,7 @@ describe("without the rule", () => {
 	test("that the effect and its record are one transaction, a crash in between repeats a step", () => {
 		const owner = runJobs(job({})).facts(effectApplied)[0]?.node ?? "";
 		const crashed = (index: number) => job({ jobs: { checkpointSteps: 2, atomicEffects: "off" }, story: [[1_350_000 + index * 2_000, `crash ${owner}`]] });
-		expect(firstBroken(30, (index) => runJobs(crashed(index)).broken)).toMatch(/took effect/);
+		expect(firstBroken(30, (index) => runJobs(crashed(index)).violations)).toMatch(/took effect/);
 	});
 
 	test("of takeovers, a job ends with its node", () => {

@@ -113,16 +113,16 @@ describe.each(["wall", "lamport", "hybrid"])("timestamps of the clock %s", (stam
 		for (const seed of seeds) {
 			const result = run({ config: { stamp }, seed });
 			expect(result.exceptions).toEqual([]);
-			expect(result.broken("clock.stampsFollowCauses") !== null).toBe(breaks);
-			expect(result.broken("clock.noUpdateLost") !== null).toBe(breaks);
+			expect(result.violationOf("clock.stampsFollowCauses") !== null).toBe(breaks);
+			expect(result.violationOf("clock.noUpdateLost") !== null).toBe(breaks);
 		}
 	});
 
 	test("Lamport times and vectors are correct, whichever clock decides", () => {
 		for (const seed of seeds) {
 			const result = run({ config: { stamp }, seed, physics: { duplicateRatio: 0.1, reorderRatio: 0.2, reorderUs: 200_000, lossRatio: 0.05 } });
-			expect(result.broken("clock.lamportCondition")).toBeNull();
-			expect(result.broken("clock.vectorsExact")).toBeNull();
+			expect(result.violationOf("clock.lamportCondition")).toBeNull();
+			expect(result.violationOf("clock.vectorsExact")).toBeNull();
 		}
 	});
 
@@ -161,7 +161,7 @@ test("writes after a restart are not confused with earlier ones", () => {
 		[2_500_000, "restart n1"],
 	];
 	const result = run({ story });
-	expect(result.broken("clock.vectorsExact")).toBeNull();
+	expect(result.violationOf("clock.vectorsExact")).toBeNull();
 	expect(result.exceptions).toEqual([]);
 });
 
@@ -179,8 +179,8 @@ test("a member that restarts has not seen its earlier writes, even if they arriv
 		[2_000_000, "ask n3 write last"],
 	];
 	const result = run({ story, config: { writes: 0 }, physics: { fifo: false } });
-	expect(result.broken("clock.vectorsExact")).toBeNull();
-	expect(result.broken("clock.noUpdateLost")).toBeNull();
+	expect(result.violationOf("clock.vectorsExact")).toBeNull();
+	expect(result.violationOf("clock.noUpdateLost")).toBeNull();
 });
 
 test("the answer to an unknown command lists the known ones", () => {

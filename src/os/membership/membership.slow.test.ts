@@ -185,7 +185,7 @@ function run(options: Partial<ServiceRunOptions>): ServiceRun {
 function hold(result: ServiceRun, ...names: readonly string[]): void {
 	expect(result.exceptions).toEqual([]);
 	const promised = names.length > 0 ? names : ["noFalseDeath", "ownWord", "agreement"];
-	for (const name of promised) expect(`${name}: ${result.broken(`membership.${name}`)}`).toBe(`${name}: null`);
+	for (const name of promised) expect(`${name}: ${result.violationOf(`membership.${name}`)}`).toBe(`${name}: null`);
 }
 
 /** The last opinions of all members about each other, as "n1 n2 alive". */
@@ -239,7 +239,7 @@ describe.each(detectors)("%s", (detector, config) => {
 			];
 			const result = run({ seed, config, story, untilUs: 16_000_000 });
 			hold(result, "ownWord", "agreement");
-			expect(result.broken("membership.noFalseDeath")).not.toBeNull();
+			expect(result.violationOf("membership.noFalseDeath")).not.toBeNull();
 			expect(new Set(opinions(result).values())).toEqual(new Set(["alive"]));
 		}
 	});
@@ -303,7 +303,7 @@ describe("each rule is needed", () => {
 		];
 		for (const seed of seeds) {
 			hold(run({ seed, config: { suspicionFactor: 3 }, story }));
-			expect(run({ seed, config: { suspicionFactor: 0 }, story }).broken("membership.noFalseDeath")).not.toBeNull();
+			expect(run({ seed, config: { suspicionFactor: 0 }, story }).violationOf("membership.noFalseDeath")).not.toBeNull();
 		}
 	});
 
@@ -315,7 +315,7 @@ describe("each rule is needed", () => {
 		const buries = (count: number, periods: number): number =>
 			seeds.filter((seed) => {
 				const suspicionFactor = periods / logOf(count);
-				return run({ count, seed, config: { suspicionFactor }, story, untilUs: 6_000_000 }).broken("membership.noFalseDeath") !== null;
+				return run({ count, seed, config: { suspicionFactor }, story, untilUs: 6_000_000 }).violationOf("membership.noFalseDeath") !== null;
 			}).length;
 		expect([buries(8, 4), buries(8, 12), buries(64, 21)]).toEqual([0, 0, 0]);
 		expect(buries(64, 4)).toBeGreaterThan(2);
@@ -340,7 +340,7 @@ describe("each rule is needed", () => {
 		const physics = { floorUs: 5_000, jitter: { kind: "exponential", meanUs: 30_000 } } as const;
 		for (const seed of seeds) {
 			const config = { detector: "fixed", suspicion: "0us" };
-			expect(run({ seed, physics, config: { ...config, timeout: "230ms" } }).broken("membership.noFalseDeath")).not.toBeNull();
+			expect(run({ seed, physics, config: { ...config, timeout: "230ms" } }).violationOf("membership.noFalseDeath")).not.toBeNull();
 			hold(run({ seed, physics, config: { ...config, timeout: "1s" } }));
 			// Phi adapts to the jitter.
 			hold(run({ seed, physics, config: { detector: "phi", threshold: 12, suspicion: "1s" } }));
@@ -351,7 +351,7 @@ describe("each rule is needed", () => {
 		const story: [number, string][] = [[300_000, "crash n3"]];
 		let broken = 0;
 		for (const seed of seeds) {
-			if (run({ seed, config: { mistake: "hearsay" }, story }).broken("membership.ownWord") !== null) broken++;
+			if (run({ seed, config: { mistake: "hearsay" }, story }).violationOf("membership.ownWord") !== null) broken++;
 			hold(run({ seed, story }));
 		}
 		expect(broken).toBeGreaterThan(0);

@@ -39,7 +39,7 @@ describe.each(mutexAlgorithms)("%s", (algorithm) => {
 		for (const seed of seeds) {
 			const result = run(count, { ...busy, algorithm }, { seed });
 			expect(result.exceptions).toEqual([]);
-			for (const name of invariants) expect(`${name}: ${result.broken(name)}`).toBe(`${name}: null`);
+			for (const name of invariants) expect(`${name}: ${result.violationOf(name)}`).toBe(`${name}: null`);
 			expect(result.facts(sectionEntered)).toHaveLength(10 * count);
 		}
 	});
@@ -126,33 +126,36 @@ describe("the permissions that a member publishes", () => {
 describe("each rule is needed", () => {
 	test("Ricart-Agrawala admits two members if none defers its answer", () => {
 		for (const seed of seeds)
-			expect(run(5, { ...busy, algorithm: "ricart-agrawala", mistake: "never-defer" }, { seed }).broken("mutex.oneAtATime")).not.toBeNull();
+			expect(run(5, { ...busy, algorithm: "ricart-agrawala", mistake: "never-defer" }, { seed }).violationOf("mutex.oneAtATime")).not.toBeNull();
 	});
 
 	test("Maekawa admits two members if quorums do not share a member", () => {
-		for (const seed of seeds) expect(run(7, { ...busy, algorithm: "maekawa", mistake: "split-quorums" }, { seed }).broken("mutex.oneAtATime")).not.toBeNull();
+		for (const seed of seeds)
+			expect(run(7, { ...busy, algorithm: "maekawa", mistake: "split-quorums" }, { seed }).violationOf("mutex.oneAtATime")).not.toBeNull();
 	});
 
 	test("Maekawa has a deadlock without inquiries", () => {
-		for (const seed of seeds) expect(run(7, { ...busy, algorithm: "maekawa", mistake: "no-inquiry" }, { seed }).broken("mutex.everyoneEnters")).not.toBeNull();
+		for (const seed of seeds)
+			expect(run(7, { ...busy, algorithm: "maekawa", mistake: "no-inquiry" }, { seed }).violationOf("mutex.everyoneEnters")).not.toBeNull();
 	});
 
 	test("two tokens admit two members", () => {
-		for (const seed of seeds) expect(run(5, { ...busy, algorithm: "token-ring", mistake: "two-tokens" }, { seed }).broken("mutex.oneAtATime")).not.toBeNull();
+		for (const seed of seeds)
+			expect(run(5, { ...busy, algorithm: "token-ring", mistake: "two-tokens" }, { seed }).violationOf("mutex.oneAtATime")).not.toBeNull();
 	});
 
 	test("a link that duplicates messages creates a second token, unless tokens are numbered", () => {
 		// The number of tokens grows quickly, so the run is short.
 		const options = { physics: { ...jitter, duplicateRatio: 0.05 }, untilUs: 800_000 };
 		const broken = (seed: number, mistake: string): string | null =>
-			run(5, { algorithm: "token-ring", entries: 1_000, think: "20ms", hold: "5ms", mistake }, { ...options, seed }).broken("mutex.oneAtATime");
+			run(5, { algorithm: "token-ring", entries: 1_000, think: "20ms", hold: "5ms", mistake }, { ...options, seed }).violationOf("mutex.oneAtATime");
 		expect(seeds.filter((seed) => broken(seed, "none") !== null)).toEqual([]);
 		expect(seeds.filter((seed) => broken(seed, "unnumbered-token") !== null).length).toBeGreaterThanOrEqual(2);
 	});
 
 	test.each(["central", "ricart-agrawala", "maekawa"])("%s: duplicated messages do not admit a second member", (algorithm) => {
 		for (const seed of seeds)
-			expect(run(5, { ...busy, algorithm }, { physics: { ...jitter, duplicateRatio: 0.2 }, seed }).broken("mutex.oneAtATime")).toBeNull();
+			expect(run(5, { ...busy, algorithm }, { physics: { ...jitter, duplicateRatio: 0.2 }, seed }).violationOf("mutex.oneAtATime")).toBeNull();
 	});
 });
 

@@ -12,7 +12,7 @@ const cutCable: [number, string][] = [
 ];
 
 function hold(result: PairRun): void {
-	expect([...result.failures, ...result.broken]).toEqual([]);
+	expect([...result.failures, ...result.violations]).toEqual([]);
 }
 
 /** Servers that were active at a time, according to their facts. */
@@ -38,7 +38,7 @@ describe("without the link between the servers", () => {
 		for (const seed of seeds) {
 			const result = runPair({ seed, database: { tokens: "ignored" }, story: cutCable });
 			expect(activeAt(result, healUs)).toEqual(["s1", "s2"]);
-			expect(result.broken.join()).toContain("pair.noLostOrder: record-");
+			expect(result.violations.join()).toContain("pair.noLostOrder: record-");
 			const overwritten = result.facts(recordWritten).filter(({ body }) => body.was !== null);
 			expect(overwritten.length).toBeGreaterThan(5);
 			for (const { body } of overwritten) expect(body.was?.by).not.toBe(body.by);
@@ -101,7 +101,7 @@ describe("the power switch", () => {
 		const story: [number, string][] = [[cutUs, "cut pw b1"], ...cutCable];
 		for (const seed of seeds) {
 			const lab = { seed, story, pair: { guard: "stonith" }, database: { tokens: "ignored" } };
-			expect(runPair({ ...lab, power: { noAnswer: "off" } }).broken).not.toEqual([]);
+			expect(runPair({ ...lab, power: { noAnswer: "off" } }).violations).not.toEqual([]);
 			hold(runPair(lab));
 			hold(runPair({ ...lab, power: { noAnswer: "off" }, database: { tokens: "checked" } }));
 		}
@@ -111,7 +111,7 @@ describe("the power switch", () => {
 		const story: [number, string][] = [[cutUs - 60_000, "clog s1 -> db"], ...cutCable];
 		for (const seed of seeds) {
 			const lab = { seed, story, pair: { guard: "stonith" }, customer: { think: "5ms" } };
-			expect(runPair({ ...lab, database: { tokens: "ignored" } }).broken).not.toEqual([]);
+			expect(runPair({ ...lab, database: { tokens: "ignored" } }).violations).not.toEqual([]);
 			hold(runPair({ ...lab, database: { tokens: "checked" } }));
 		}
 	});
@@ -125,7 +125,7 @@ describe("the lease", () => {
 			// 10 % of 400 ms is less than 50 ms; 40 % is more.
 			const lab = { seed, pair: { guard: "lease", timeout: "100ms" }, database: { tokens: "ignored" }, customer: { think: "5ms" } };
 			hold(runPair({ ...lab, story: [[100_000, "drift s1 -100000ppm"], ...cut] }));
-			expect(runPair({ ...lab, story: [[100_000, "drift s1 -500000ppm"], ...cut] }).broken).not.toEqual([]);
+			expect(runPair({ ...lab, story: [[100_000, "drift s1 -500000ppm"], ...cut] }).violations).not.toEqual([]);
 			hold(runPair({ ...lab, story: [[100_000, "drift s1 -500000ppm"], ...cut], database: { tokens: "checked" } }));
 		}
 	});
@@ -134,7 +134,7 @@ describe("the lease", () => {
 		const drift: [number, string] = [100_000, "drift s1 -100000ppm"];
 		const broken = seeds.filter((seed) => {
 			const lab = { seed, pair: { guard: "lease", margin: "0us", timeout: "150ms" }, database: { tokens: "ignored" }, customer: { think: "2ms" } };
-			return runPair({ ...lab, story: [drift, ...cut] }).broken.length > 0;
+			return runPair({ ...lab, story: [drift, ...cut] }).violations.length > 0;
 		});
 		expect(broken.length).toBeGreaterThan(0);
 	});
@@ -150,7 +150,7 @@ describe("the lease", () => {
 		const lab = { pair: { guard: "lease", timeout: "100ms" }, witness: { lease: "2s" }, database: { tokens: "ignored" }, customer: { think: "5ms" }, story };
 		for (const seed of seeds) {
 			hold(runPair({ ...lab, seed }));
-			expect(runPair({ ...lab, seed, witness: { lease: "2s", mistake: "forgets" } }).broken).not.toEqual([]);
+			expect(runPair({ ...lab, seed, witness: { lease: "2s", mistake: "forgets" } }).violations).not.toEqual([]);
 		}
 	});
 });
@@ -193,15 +193,15 @@ describe("votes", () => {
 		];
 		for (const seed of seeds) {
 			const lab = { seed, story, pair: { guard: "quorum" }, database: { tokens: "ignored" } };
-			expect(runPair({ ...lab, witness: { mistake: "forgets" } }).broken.join()).toContain("pair.oneLeader");
+			expect(runPair({ ...lab, witness: { mistake: "forgets" } }).violations.join()).toContain("pair.oneLeader");
 			const result = runPair(lab);
-			expect(result.broken.filter((sentence) => sentence.startsWith("pair.oneLeader"))).toEqual([]);
+			expect(result.violations.filter((sentence) => sentence.startsWith("pair.oneLeader"))).toEqual([]);
 		}
 	});
 
 	test("one vote is not enough (thesis 3.4)", () => {
 		for (const seed of seeds) {
-			expect(runPair({ seed, story: cutCable, pair: { guard: "quorum", votes: 1 }, database: { tokens: "ignored" } }).broken).not.toEqual([]);
+			expect(runPair({ seed, story: cutCable, pair: { guard: "quorum", votes: 1 }, database: { tokens: "ignored" } }).violations).not.toEqual([]);
 		}
 	});
 
@@ -212,7 +212,7 @@ describe("votes", () => {
 		];
 		for (const seed of seeds) {
 			const lab = { seed, story, pair: { guard: "quorum" }, customer: { think: "5ms" } };
-			expect(runPair({ ...lab, database: { tokens: "ignored" } }).broken).not.toEqual([]);
+			expect(runPair({ ...lab, database: { tokens: "ignored" } }).violations).not.toEqual([]);
 			hold(runPair({ ...lab, database: { tokens: "checked" } }));
 		}
 	});

@@ -96,7 +96,7 @@ const seeds = [1, 2, 3, 4, 5];
 
 function hold(result: QuorumRun, except: readonly string[] = []): void {
 	expect(result.exceptions).toEqual([]);
-	expect(result.broken.filter((sentence) => !except.some((name) => sentence.startsWith(name)))).toEqual([]);
+	expect(result.violations.filter((sentence) => !except.some((name) => sentence.startsWith(name)))).toEqual([]);
 }
 
 const halves: [number, string][] = [
@@ -129,7 +129,7 @@ describe("R + W > N", () => {
 		};
 		const broken = seeds.filter((seed) =>
 			runQuorum({ ...lab, seed })
-				.broken.join()
+				.violations.join()
 				.includes("quorum.readsSeeWrites"),
 		);
 		expect(broken.length).toBeGreaterThan(1);
@@ -166,7 +166,7 @@ describe("during a partition", () => {
 		for (const seed of seeds) {
 			const result = runQuorum({ seed, store: { sloppy: "on" }, story: halves });
 			hold(result, ["quorum.readsSeeWrites"]);
-			expect(result.broken.join()).toContain("quorum.readsSeeWrites");
+			expect(result.violations.join()).toContain("quorum.readsSeeWrites");
 			expect(result.facts(hintStored).length).toBeGreaterThan(0);
 			for (const store of quorumStores) expect(result.inspect(store, "quorum-store").keptForOthers).toEqual([]);
 		}
@@ -192,7 +192,7 @@ describe("which version is kept", () => {
 	test("with clocks, one of two; the facts name the lost items and the remaining writer", () => {
 		for (const seed of seeds) {
 			const result = runQuorum({ seed, store: { versions: "clock" }, client: { carts: 1, think: "10ms", adds: 25 } });
-			expect(result.broken.join()).toContain("quorum.nothingLost");
+			expect(result.violations.join()).toContain("quorum.nothingLost");
 			for (const { body } of result.facts(itemsDropped)) expect(body.items.length).toBeGreaterThan(0);
 		}
 	});
@@ -207,7 +207,7 @@ describe("which version is kept", () => {
 			hold(runQuorum(lab));
 			if (
 				runQuorum({ ...lab, store: { versions: "clock" } })
-					.broken.join()
+					.violations.join()
 					.includes("quorum.nothingLost")
 			)
 				lost++;
@@ -226,7 +226,7 @@ describe("how copies become equal", () => {
 	const off = { readRepair: "off", antiEntropy: "0us", handoff: "0us" };
 
 	test("not without one of these mechanisms", () => {
-		for (const seed of seeds) expect(runQuorum({ seed, story, store: off }).broken.join()).toContain("quorum.converges");
+		for (const seed of seeds) expect(runQuorum({ seed, story, store: off }).violations.join()).toContain("quorum.converges");
 	});
 
 	test("by comparing copies (Dynamo 4.7)", () => {
@@ -244,7 +244,7 @@ describe("how copies become equal", () => {
 		const lab = (readRepair: string): QuorumLab => ({ story, store: { ...off, readRepair }, client, second: look, untilUs: 7_000_000 });
 		for (const seed of seeds) {
 			hold(runQuorum({ seed, ...lab("on") }));
-			expect(runQuorum({ seed, ...lab("off") }).broken.join()).toContain("quorum.converges");
+			expect(runQuorum({ seed, ...lab("off") }).violations.join()).toContain("quorum.converges");
 		}
 	});
 });
@@ -257,7 +257,7 @@ test("without sync, a power failure can delete acknowledged writes", () => {
 	];
 	for (const seed of seeds) {
 		hold(runQuorum({ seed, story, disk: { tornRatio: 1 } }));
-		expect(runQuorum({ seed, story, store: { sync: "off" }, disk: { tornRatio: 1 } }).broken.join()).toContain("quorum.nothingLost");
+		expect(runQuorum({ seed, story, store: { sync: "off" }, disk: { tornRatio: 1 } }).violations.join()).toContain("quorum.nothingLost");
 	}
 });
 

@@ -16,7 +16,7 @@ const vote = (term: number, own: { lastIndex?: number; lastTerm?: number; transf
 
 /** Answers of a server, oldest first. */
 function answersOf(cluster: RaftCluster, from: string): readonly (readonly [to: string, granted: boolean, term: number])[] {
-	return cluster.mail.flatMap((letter) => {
+	return cluster.inFlight.flatMap((letter) => {
 		const { message } = letter;
 		return letter.from === from && (message.kind === "voteReply" || message.kind === "preVoteReply")
 			? [[letter.to, message.granted, message.term] as const]
@@ -34,11 +34,11 @@ describe("running for leader", () => {
 		const { raft } = cluster.server("a");
 		raft.tick(99);
 		cluster.flush("a");
-		expect([raft.role, cluster.mail]).toEqual(["follower", []]);
+		expect([raft.role, cluster.inFlight]).toEqual(["follower", []]);
 		raft.tick(100);
 		cluster.flush("a");
 		expect([raft.role, raft.hardState]).toEqual(["candidate", { term: 1, vote: "a", disk: 1 }]);
-		expect(cluster.mail).toEqual(["b", "c"].map((to) => ({ from: "a", to, message: vote(1) })));
+		expect(cluster.inFlight).toEqual(["b", "c"].map((to) => ({ from: "a", to, message: vote(1) })));
 	});
 
 	test("a message from the leader and a granted vote restart the election timeout (thesis 3.4)", () => {
@@ -86,7 +86,7 @@ describe("voting", () => {
 	});
 
 	test("a server with a leader ignores requests for votes and their term, unless the leader asked for the election (thesis 4.2.3)", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		const { nowUs } = cluster;
 		cluster.nowUs = nowUs + 99;
 		cluster.deliver({ from: "c", to: "b", message: vote(7, { lastIndex: 9, lastTerm: 6 }) });
@@ -103,14 +103,14 @@ describe("winning", () => {
 	test("a majority of votes makes a leader, and its first entry tells all others (thesis 3.4)", () => {
 		const cluster = new RaftCluster(["a", "b", "c", "d", "e"], { preVote: false });
 		cluster.timeOut("a");
-		cluster.mail = [];
+		cluster.inFlight = [];
 		const elects = (from: string) => cluster.deliver({ from, to: "a", message: { kind: "voteReply", term: 1, granted: true } });
 		elects("b");
 		elects("b");
 		expect(cluster.server("a").raft.role, "two votes of five, one of them received twice").toBe("candidate");
 		elects("c");
 		expect(cluster.server("a").raft.role).toBe("leader");
-		expect(cluster.mail.map(({ to, message }) => [to, message.kind, message.kind === "append" && message.entries.map(({ body }) => body.kind)])).toEqual(
+		expect(cluster.inFlight.map(({ to, message }) => [to, message.kind, message.kind === "append" && message.entries.map(({ body }) => body.kind)])).toEqual(
 			["b", "c", "d", "e"].map((to) => [to, "append", ["noop"]]),
 		);
 	});
@@ -131,17 +131,17 @@ describe("winning", () => {
 	});
 
 	test("a leader sends messages at least once per heartbeat interval (thesis 3.4)", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		const { raft } = cluster.server("a");
 		cluster.deliverAll();
 		const dueUs = raft.wakeUs;
 		raft.tick(dueUs - 1);
 		cluster.flush("a");
-		expect(cluster.mail).toEqual([]);
+		expect(cluster.inFlight).toEqual([]);
 		cluster.nowUs = dueUs;
 		raft.tick(dueUs);
 		cluster.flush("a");
-		expect(cluster.mail.map(({ to, message }) => [to, message.kind])).toEqual([
+		expect(cluster.inFlight.map(({ to, message }) => [to, message.kind])).toEqual([
 			["b", "append"],
 			["c", "append"],
 		]);
@@ -149,12 +149,12 @@ describe("winning", () => {
 	});
 
 	test("a leader without answers from a quorum steps down and refuses new commands (thesis 6.2)", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		const { raft } = cluster.server("a");
 		const { nowUs } = cluster;
 		for (let beats = 0; raft.role === "leader" && beats < 100; beats++) {
 			cluster.timeOut("a");
-			cluster.mail = [];
+			cluster.inFlight = [];
 		}
 		expect(raft.role).toBe("follower");
 		expect(cluster.nowUs - nowUs).toBe(cluster.options.electionUs);
@@ -175,7 +175,7 @@ describe("terms", () => {
 	test.each(newer.map((message) => [message.kind, message] as const))(
 		"a server that receives a newer term becomes a follower in it (thesis 3.3): %s",
 		(_, message) => {
-			const leader = RaftCluster.led(three);
+			const leader = RaftCluster.withLeader(three);
 			const candidate = new RaftCluster(three, { preVote: false });
 			candidate.timeOut("a");
 			for (const cluster of [leader, candidate]) {
@@ -195,7 +195,7 @@ describe("terms", () => {
 			const before = cluster.server("b").raft.wakeUs;
 			cluster.nowUs = 50;
 			cluster.deliver({ from: "c", to: "b", message });
-			expect(cluster.mail.map(({ to, message: { term } }) => [to, term])).toEqual([["c", 3]]);
+			expect(cluster.inFlight.map(({ to, message: { term } }) => [to, term])).toEqual([["c", 3]]);
 			expect(cluster.server("b").raft).toMatchObject({ term: 3, leader: null, vote: null, wakeUs: before });
 			cluster.deliverAll();
 			expect(cluster.server("c").raft.term).toBe(3);
@@ -229,7 +229,7 @@ describe("pre-vote", () => {
 	});
 
 	test("a server refuses a pre-vote if it has a leader, or if its log is more complete (thesis 9.6)", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		const { nowUs } = cluster;
 		const ask = (atUs: number, lastIndex: number) => {
 			cluster.nowUs = nowUs + atUs;

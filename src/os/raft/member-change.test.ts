@@ -7,7 +7,7 @@ const three = ["a", "b", "c"];
 const four = [...three, "d"];
 
 /** `d` runs, but is no member. */
-const withStranger = (): RaftCluster => RaftCluster.led(four, {}, three);
+const withStranger = (): RaftCluster => RaftCluster.withLeader(four, {}, three);
 
 describe("one server at a time", () => {
 	test("a change is valid as soon as it is in the log, even before it is committed (thesis 4.1)", () => {
@@ -42,7 +42,7 @@ describe("one server at a time", () => {
 	test("a change that is removed from the log is undone (thesis 4.1)", () => {
 		const cluster = withStranger();
 		cluster.change("a", { kind: "remove", node: "c" });
-		cluster.mail = [];
+		cluster.inFlight = [];
 		expect(cluster.server("a").raft.members.voters).toEqual(["a", "b"]);
 		cluster.elect("b", ["c"]);
 		cluster.deliverAll();
@@ -52,7 +52,7 @@ describe("one server at a time", () => {
 	});
 
 	test("only the leader changes members, and the last voter cannot be removed", () => {
-		const cluster = RaftCluster.led(["a"]);
+		const cluster = RaftCluster.withLeader(["a"]);
 		expect(cluster.change("a", { kind: "remove", node: "a" })).toBe("the last voter cannot be removed");
 		expect(cluster.change("a", { kind: "voter", node: "a" })).toBe("this would change nothing");
 		expect(withStranger().change("b", { kind: "voter", node: "d" })).toBe("this server is not the leader");
@@ -65,19 +65,19 @@ test("a learner receives the log, but does not count for elections and commits (
 	cluster.deliverAll();
 	cluster.timeOut("a");
 	cluster.deliverAll();
-	expect(cluster.logOf("d")).toBe(cluster.logOf("a"));
+	expect(cluster.formatLog("d")).toBe(cluster.formatLog("a"));
 	expect([cluster.server("a").raft.quorum, cluster.server("d").raft.wakeUs]).toEqual([2, Number.POSITIVE_INFINITY]);
 	cluster.propose("a", "x");
 	cluster.deliverAmong(["a", "d"]);
 	expect(cluster.server("a").raft.commit, "a copy at the learner does not count").toBe(2);
 	cluster.nowUs += 100;
 	cluster.timeOut("b");
-	expect(cluster.mail.some(({ to }) => to === "d")).toBe(false);
+	expect(cluster.inFlight.some(({ to }) => to === "d")).toBe(false);
 });
 
 describe("a leader that is removed", () => {
 	test("continues without counting itself until its removal is committed, then steps down (thesis 4.2.2)", () => {
-		const cluster = RaftCluster.led(four);
+		const cluster = RaftCluster.withLeader(four);
 		const { raft } = cluster.server("a");
 		expect(cluster.change("a", { kind: "remove", node: "a" })).toBeNull();
 		cluster.deliverBetween("a", "b");
@@ -89,9 +89,9 @@ describe("a leader that is removed", () => {
 	});
 
 	test("can still win an election until its removal is committed, and may be the only one that can (thesis 4.2.2)", () => {
-		const cluster = RaftCluster.led(["a", "b"]);
+		const cluster = RaftCluster.withLeader(["a", "b"]);
 		cluster.change("a", { kind: "remove", node: "a" });
-		cluster.mail = [];
+		cluster.inFlight = [];
 		cluster.restart("a");
 		expect(cluster.server("a").raft.wakeUs).toBeLessThan(Number.POSITIVE_INFINITY);
 		cluster.elect("a");
@@ -103,7 +103,7 @@ describe("a leader that is removed", () => {
 
 test("a removed server that does not know it cannot disturb the others (thesis 4.2.3)", () => {
 	for (const preVote of [true, false]) {
-		const cluster = RaftCluster.led(three, { preVote });
+		const cluster = RaftCluster.withLeader(three, { preVote });
 		cluster.change("a", { kind: "remove", node: "c" });
 		cluster.deliverAmong(["a", "b"]);
 		for (let times = 0; times < 5; times++) {
@@ -129,12 +129,12 @@ describe("a server whose disk was wiped", () => {
 	};
 
 	test("has no vote until it is added with its present disk", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		change(cluster, { kind: "remove", node: "c" }, { kind: "voter", node: "c" });
 		cluster.wipe("c");
 		cluster.timeOut("a");
 		cluster.deliverAll();
-		expect(cluster.logOf("c"), "its log says that it was added with its first disk").toBe(cluster.logOf("a"));
+		expect(cluster.formatLog("c"), "its log says that it was added with its first disk").toBe(cluster.formatLog("a"));
 		expect(cluster.server("c").raft).toMatchObject({ hasLostDisk: true, wakeUs: Number.POSITIVE_INFINITY });
 		change(cluster, { kind: "remove", node: "c" }, { kind: "voter", node: "c", disk: 2 });
 		expect(cluster.server("c").raft.hasLostDisk).toBe(false);
@@ -147,14 +147,14 @@ describe("a server whose disk was wiped", () => {
 	test("does not help a leader of an earlier term to commit", () => {
 		const cluster = new RaftCluster(three);
 		cluster.elect("a", ["b"]);
-		const late = cluster.mail.filter(({ from, to }) => from === "a" && to === "c");
-		cluster.mail = [];
+		const late = cluster.inFlight.filter(({ from, to }) => from === "a" && to === "c");
+		cluster.inFlight = [];
 		cluster.elect("b", ["c"]);
 		cluster.deliverAmong(["b", "c"]);
-		expect([cluster.server("b").raft.commit, cluster.logOf("c")]).toEqual([1, "2:noop"]);
+		expect([cluster.server("b").raft.commit, cluster.formatLog("c")]).toEqual([1, "2:noop"]);
 		cluster.wipe("c");
 		for (const letter of late) cluster.deliver(letter);
 		cluster.deliverAmong(["a", "c"]);
-		expect([cluster.server("a").raft.commit, cluster.logOf("c")], "c has lost term 2").toEqual([0, "1:noop"]);
+		expect([cluster.server("a").raft.commit, cluster.formatLog("c")], "c has lost term 2").toEqual([0, "1:noop"]);
 	});
 });

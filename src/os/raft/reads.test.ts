@@ -19,11 +19,11 @@ function ask(cluster: RaftCluster, name: string, id: number, byLease = false): v
 
 describe("by a round of heartbeats", () => {
 	test("a read waits until a majority has acknowledged a later broadcast, and sees at least what was committed when it arrived (thesis 6.4)", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		const permits = noted(cluster);
 		ask(cluster, "a", 1);
 		expect(
-			cluster.mail.map(({ to, message }) => [to, message.kind]),
+			cluster.inFlight.map(({ to, message }) => [to, message.kind]),
 			"at once, not at the next heartbeat",
 		).toEqual([
 			["b", "append"],
@@ -36,12 +36,12 @@ describe("by a round of heartbeats", () => {
 	});
 
 	test("acknowledgements of earlier broadcasts do not count for a read (thesis 6.4)", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		const permits = noted(cluster);
 		cluster.timeOut("a");
 		ask(cluster, "a", 1);
-		const [early, late] = cluster.mail.filter(({ to }) => to === "b");
-		cluster.mail = [];
+		const [early, late] = cluster.inFlight.filter(({ to }) => to === "b");
+		cluster.inFlight = [];
 		cluster.deliver(early as NonNullable<typeof early>);
 		cluster.deliverBetween("b", "a");
 		expect(permits).toEqual([]);
@@ -51,7 +51,7 @@ describe("by a round of heartbeats", () => {
 	});
 
 	test("a leader answers no read before it has committed an entry of its own term (thesis 6.4)", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		cluster.propose("a", "x");
 		cluster.deliverAll();
 		cluster.elect("b", ["c"]);
@@ -66,11 +66,11 @@ describe("by a round of heartbeats", () => {
 	});
 
 	test("a follower and a leader that was replaced refuse the read (thesis 6.4)", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		const permits = noted(cluster);
 		ask(cluster, "b", 1);
 		ask(cluster, "a", 2);
-		cluster.mail = [];
+		cluster.inFlight = [];
 		cluster.elect("b", ["c"]);
 		cluster.deliverAll();
 		expect(permits).toEqual([
@@ -83,7 +83,7 @@ describe("by a round of heartbeats", () => {
 describe("by the lease", () => {
 	/** The leader's last broadcast was acknowledged now. Can it answer alone after this time? */
 	function answersAlone(driftBoundRatio: number, afterUs: number): boolean {
-		const cluster = RaftCluster.led(three, { driftBoundRatio });
+		const cluster = RaftCluster.withLeader(three, { driftBoundRatio });
 		cluster.timeOut("a");
 		cluster.deliverAll();
 		const permits = noted(cluster);
@@ -98,14 +98,14 @@ describe("by the lease", () => {
 	});
 
 	test("it ends for good when leadership is handed over, because the successor can receive that message much later (thesis 6.4.1)", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		const { raft } = cluster.server("a");
 		raft.transfer("b");
 		cluster.flush("a");
 		const permits = noted(cluster);
 		ask(cluster, "a", 1, true);
 		expect(permits).toEqual([]);
-		const word = cluster.mail.find(({ message }) => message.kind === "timeoutNow");
+		const word = cluster.inFlight.find(({ message }) => message.kind === "timeoutNow");
 		const untilUs = cluster.nowUs + 150;
 		while (cluster.nowUs < untilUs) {
 			cluster.timeOut("a");

@@ -24,20 +24,20 @@ function follower(terms: readonly number[]): { cluster: RaftCluster; hear(messag
 		cluster,
 		hear(message) {
 			cluster.deliver({ from: "a", to: "b", message });
-			return cluster.mail.pop()?.message as MessageOf<"appendReply">;
+			return cluster.inFlight.pop()?.message as MessageOf<"appendReply">;
 		},
 	};
 }
 
 describe("the leader", () => {
 	test("a command is sent to all and committed when a majority has it; the next message tells the followers (thesis 3.5)", () => {
-		const cluster = RaftCluster.led(["a", "b", "c", "d", "e"]);
+		const cluster = RaftCluster.withLeader(["a", "b", "c", "d", "e"]);
 		const commits = () => three.map((name) => cluster.server(name).raft.commit);
 		cluster.timeOut("a");
 		cluster.deliverAll();
 		expect(commits()).toEqual([1, 1, 1]);
 		cluster.propose("a", "x");
-		expect(cluster.mail.map(({ to, message }) => [to, message.kind === "append" && message.entries.map(({ index }) => index)])).toEqual(
+		expect(cluster.inFlight.map(({ to, message }) => [to, message.kind === "append" && message.entries.map(({ index }) => index)])).toEqual(
 			["b", "c", "d", "e"].map((to) => [to, [2]]),
 		);
 		cluster.deliverBetween("a", "b");
@@ -53,7 +53,7 @@ describe("the leader", () => {
 	});
 
 	test("committed entries are applied once, in the order of the log (thesis 3.5)", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		for (const text of ["x", "y", "z"]) cluster.propose("a", text);
 		cluster.deliverAll();
 		cluster.timeOut("a");
@@ -73,9 +73,9 @@ describe("the leader", () => {
 	});
 
 	test("a lost message is repeated with the next heartbeat (thesis 3.7)", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		cluster.propose("a", "x");
-		cluster.mail = [];
+		cluster.inFlight = [];
 		for (let beats = 0; beats < 3; beats++) {
 			cluster.timeOut("a");
 			cluster.deliverAll();
@@ -92,35 +92,37 @@ describe("the leader", () => {
 			return true;
 		});
 		expect(refusals.length).toBeLessThanOrEqual(2);
-		expect(cluster.logOf("b")).toBe(cluster.logOf("a"));
+		expect(cluster.formatLog("b")).toBe(cluster.formatLog("a"));
 	});
 
 	test("entries are sent before earlier ones are acknowledged (thesis 10.2.1)", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		for (const text of ["x", "y", "z"]) cluster.propose("a", text);
-		const sent = cluster.mail.filter(({ to }) => to === "b").map(({ message }) => (message.kind === "append" ? message.entries.map(({ index }) => index) : []));
+		const sent = cluster.inFlight
+			.filter(({ to }) => to === "b")
+			.map(({ message }) => (message.kind === "append" ? message.entries.map(({ index }) => index) : []));
 		expect(sent).toEqual([[2], [3], [4]]);
 	});
 
 	test("missing entries are sent in messages of limited size (thesis 10.2.2)", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		for (let i = 0; i < 600; i++) cluster.server("a").raft.propose("x", 1_000);
 		cluster.flush("a");
-		const appends = cluster.mail.filter(({ to }) => to === "b").map(({ message }) => (message.kind === "append" ? message.entries.length : -1));
+		const appends = cluster.inFlight.filter(({ to }) => to === "b").map(({ message }) => (message.kind === "append" ? message.entries.length : -1));
 		expect(appends).toEqual([256, 256, 88]);
 		cluster.deliverAll();
 		expect(cluster.server("b").raft.log.lastIndex).toBe(601);
 	});
 
 	test("a leader with too many uncommitted entries refuses new commands", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		let taken = 0;
 		while (taken < 10_000 && cluster.server("a").raft.propose("x", 1) !== null) taken++;
 		expect(taken).toBe(4_096);
 	});
 
 	test("a follower that lost its disk receives all entries again, and only those count", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		for (const text of ["x", "y", "z"]) cluster.propose("a", text);
 		cluster.deliverAll();
 		cluster.wipe("c");
@@ -128,7 +130,7 @@ describe("the leader", () => {
 			cluster.timeOut("a");
 			cluster.deliverAll();
 		}
-		expect(cluster.logOf("c")).toBe(cluster.logOf("a"));
+		expect(cluster.formatLog("c")).toBe(cluster.formatLog("a"));
 		expect(cluster.server("c").raft.wakeUs).toBe(Number.POSITIVE_INFINITY);
 	});
 });
@@ -171,15 +173,15 @@ describe("a follower", () => {
 	});
 
 	test("accepts entries that a snapshot has replaced, because they are committed", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		for (const text of ["x", "y", "z"]) cluster.propose("a", text);
 		cluster.deliverAll();
 		cluster.timeOut("a");
 		cluster.deliverAll();
 		cluster.compact("b");
 		cluster.deliver({ from: "a", to: "b", message: append(1, [1, 1], entries(2, 1, 1)) });
-		expect(cluster.mail.pop()?.message).toMatchObject({ kind: "appendReply", ok: true, index: 4 });
-		expect(cluster.logOf("b")).toBe("[..4]");
+		expect(cluster.inFlight.pop()?.message).toMatchObject({ kind: "appendReply", ok: true, index: 4 });
+		expect(cluster.formatLog("b")).toBe("[..4]");
 	});
 
 	test("commits only entries that it received from the leader (thesis 3.5)", () => {

@@ -1,13 +1,13 @@
 /** Servers on nodes: members that are added and removed with commands, a wiped disk, a compacted log. */
 import { describe, expect, test } from "vitest";
 import { EventList } from "../../../test/support/event-list.ts";
-import { broken, runStore, type StoreLab, storePlan } from "../../../test/support/store-run.ts";
+import { runStore, type StoreLab, storePlan, violationsOf } from "../../../test/support/store-run.ts";
 import type { RaftMessage } from "./types.ts";
 
 function run(lab: StoreLab) {
 	const list = new EventList(storePlan(lab));
 	const outcome = runStore(lab, 9, list);
-	expect(broken(outcome)).toEqual([]);
+	expect(violationsOf(outcome)).toEqual([]);
 	return { ...outcome, list, answers: list.of("answered").map(({ node, body }) => `${node}: ${body}`) };
 }
 
@@ -18,7 +18,7 @@ const load = { clients: 2, think: "30ms", lasts: "9s", patience: "3s", requests:
 
 describe("members", () => {
 	test("a fourth server becomes a learner, then a voter, and replaces one that is removed", () => {
-		const { view, list } = run({
+		const { inspect, list } = run({
 			servers: 4,
 			store: { voters: ["s1", "s2", "s3"], compactEntries: 40 },
 			load,
@@ -31,16 +31,16 @@ describe("members", () => {
 				[6 * second, "crash s2"],
 			],
 		});
-		expect(view("s3").members).toEqual({ voters: ["s2", "s3", "s4"], learners: [] });
-		expect(view("s4")).toMatchObject({ members: view("s3").members, version: view("s3").version });
+		expect(inspect("s3").members).toEqual({ voters: ["s2", "s3", "s4"], learners: [] });
+		expect(inspect("s4")).toMatchObject({ members: inspect("s3").members, version: inspect("s3").version });
 		const late = list.of("spanFinished", "c1").filter(({ fields, atUs }) => fields.name === "store-load.request" && atUs > 7 * second);
 		expect(late.length).toBeGreaterThan(20);
 		expect(late.every(({ fields }) => fields.status === "ok")).toBe(true);
 	});
 
 	test("leadership moves to the server that the command names", () => {
-		const { view, answers } = run({ load, untilUs: 10 * second, story: [...askAll(2 * second, 3, "transfer s2"), ...askAll(4 * second, 3, "transfer s3")] });
-		expect(view("s3").role).toBe("leader");
+		const { inspect, answers } = run({ load, untilUs: 10 * second, story: [...askAll(2 * second, 3, "transfer s2"), ...askAll(4 * second, 3, "transfer s3")] });
+		expect(inspect("s3").role).toBe("leader");
 		expect(answers.filter((answer) => answer.endsWith("handed over to s3"))).toEqual(["s2: leadership is being handed over to s3"]);
 	});
 
@@ -59,17 +59,17 @@ describe("a wiped disk", () => {
 			[2 * second + 2, "restart s1"],
 		] as const;
 		const wiped = run({ load, untilUs: 5 * second, story });
-		expect(wiped.view("s1")).toMatchObject({ role: "follower", hasLostDisk: true, version: wiped.view("s2").version });
+		expect(wiped.inspect("s1")).toMatchObject({ role: "follower", hasLostDisk: true, version: wiped.inspect("s2").version });
 		// The wiped server does not count, so there is no majority.
 		const alone = run({ load, untilUs: 8 * second, story: [...story, [4 * second, "crash s2"], [4 * second, "crash s3"], [6 * second, "restart s3"]] });
-		expect([alone.view("s1").role, alone.view("s3").role]).not.toContain("leader");
+		expect([alone.inspect("s1").role, alone.inspect("s3").role]).not.toContain("leader");
 		const anew = run({
 			load,
 			untilUs: 10 * second,
 			story: [...story, ...askAll(4 * second, 3, "remove s1"), ...askAll(5 * second, 3, "voter s1"), [7 * second, "crash s2"]],
 		});
-		expect(anew.view("s1")).toMatchObject({ hasLostDisk: false, members: { voters: ["s1", "s2", "s3"], learners: [] } });
-		expect([anew.view("s1").role, anew.view("s3").role]).toContain("leader");
+		expect(anew.inspect("s1")).toMatchObject({ hasLostDisk: false, members: { voters: ["s1", "s2", "s3"], learners: [] } });
+		expect([anew.inspect("s1").role, anew.inspect("s3").role]).toContain("leader");
 	});
 });
 
@@ -84,7 +84,7 @@ test("a leader with an overloaded processor loses its role", () => {
 });
 
 test("the log is compacted when it grows, and a server that was down for long receives a snapshot in pieces", () => {
-	const { view, list } = run({
+	const { inspect, list } = run({
 		store: { compactEntries: 20 },
 		load: { ...load, clients: 1, think: "60ms", valueBytes: 90_000, keys: 4, readRatio: 0 },
 		untilUs: 10 * second,
@@ -95,8 +95,8 @@ test("the log is compacted when it grows, and a server that was down for long re
 	});
 	const pieces = list.of("messageSent").filter(({ fields }) => fields.name === "raft.snapshot");
 	expect(pieces.length).toBeGreaterThan(1);
-	expect(view("s3")).toMatchObject({ version: view("s1").version, commit: view("s1").commit });
-	for (const name of ["s1", "s2", "s3"]) expect(Number(view(name).lastIndex) - Number(view(name).snapshotIndex)).toBeLessThanOrEqual(21);
+	expect(inspect("s3")).toMatchObject({ version: inspect("s1").version, commit: inspect("s1").commit });
+	for (const name of ["s1", "s2", "s3"]) expect(Number(inspect(name).lastIndex) - Number(inspect(name).snapshotIndex)).toBeLessThanOrEqual(21);
 });
 
 test("a vote or an entry is on the disk before any message depends on it (thesis 3.8)", () => {

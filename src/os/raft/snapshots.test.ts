@@ -13,11 +13,11 @@ function piece(own: Partial<MessageOf<"snapshot">> = {}): MessageOf<"snapshot"> 
 
 function hear(cluster: RaftCluster, message: MessageOf<"snapshot">): unknown {
 	cluster.deliver({ from: "a", to: "b", message });
-	return cluster.mail.pop()?.message;
+	return cluster.inFlight.pop()?.message;
 }
 
 test("a snapshot replaces the entries before it and contains the members at that index; later entries stay (thesis 5.1)", () => {
-	const cluster = RaftCluster.led([...three, "d"], {}, three);
+	const cluster = RaftCluster.withLeader([...three, "d"], {}, three);
 	cluster.change("a", { kind: "learner", node: "d" });
 	cluster.deliverAll();
 	const { raft } = cluster.server("a");
@@ -26,14 +26,14 @@ test("a snapshot replaces the entries before it and contains the members at that
 	cluster.change("a", { kind: "voter", node: "d" });
 	const snapshot = raft.compact(3, bytes(9));
 	expect(snapshot).toMatchObject({ index: 3, term: 1, members: { voters: three, learners: ["d"] } });
-	expect(cluster.logOf("a")).toBe("[..3] 1:members");
+	expect(cluster.formatLog("a")).toBe("[..3] 1:members");
 	expect(raft.log.termAt(3), "the term of the last removed entry is still known").toBe(1);
 	expect(() => raft.compact(4, bytes(0)), "only applied entries can be compacted").toThrow("only applied entries");
 });
 
 describe("InstallSnapshot", () => {
 	test("a follower that needs a removed entry receives the snapshot, piece by piece (thesis 5.3)", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		cluster.propose("a", "x");
 		cluster.deliverAmong(["a", "b"]);
 		const a = cluster.server("a");
@@ -52,7 +52,7 @@ describe("InstallSnapshot", () => {
 	});
 
 	test("a lost piece is repeated with the next heartbeat (thesis 5.3)", () => {
-		const cluster = RaftCluster.led(three);
+		const cluster = RaftCluster.withLeader(three);
 		cluster.propose("a", "x");
 		cluster.deliverAmong(["a", "b"]);
 		cluster.server("a").raft.compact(2, bytes(200_000));
@@ -76,7 +76,7 @@ describe("InstallSnapshot", () => {
 	test("the snapshot replaces a log with different entries (thesis figure 5.3)", () => {
 		const cluster = new RaftCluster(three, {}, () => 0, three, { b: [1, 1, 1, 1, 1, 1] });
 		expect(hear(cluster, piece())).toMatchObject({ kind: "appendReply", ok: true, index: 4 });
-		expect([cluster.logOf("b"), cluster.server("b").raft.commit, cluster.server("b").stored.entries]).toEqual(["[..4]", 4, []]);
+		expect([cluster.formatLog("b"), cluster.server("b").raft.commit, cluster.server("b").stored.entries]).toEqual(["[..4]", 4, []]);
 	});
 
 	test("entries after the snapshot stay if the log contains its last entry (thesis figure 5.3)", () => {

@@ -3,17 +3,17 @@ import { expect, test } from "vitest";
 import { RaftCluster } from "../../../test/support/raft-cluster.ts";
 
 const three = ["a", "b", "c"];
-const isTold = (cluster: RaftCluster): boolean => cluster.mail.some(({ message }) => message.kind === "timeoutNow");
+const isTold = (cluster: RaftCluster): boolean => cluster.inFlight.some(({ message }) => message.kind === "timeoutNow");
 
 function handingOver(to = "b"): RaftCluster {
-	const cluster = RaftCluster.led(three);
+	const cluster = RaftCluster.withLeader(three);
 	expect(cluster.server("a").raft.transfer(to)).toBe(true);
 	cluster.flush("a");
 	return cluster;
 }
 
 test("the successor is told to start an election only when it has the complete log (thesis 3.10)", () => {
-	const cluster = RaftCluster.led(three);
+	const cluster = RaftCluster.withLeader(three);
 	cluster.propose("a", "x");
 	cluster.server("a").raft.transfer("b");
 	cluster.flush("a");
@@ -42,7 +42,7 @@ test("the successor starts an election without a pre-vote, and gets votes althou
 test("if the successor does not win within an election timeout, the leader continues (thesis 3.10)", () => {
 	const cluster = handingOver();
 	const untilUs = cluster.nowUs + 100;
-	cluster.mail = cluster.mail.filter(({ message }) => message.kind !== "timeoutNow");
+	cluster.inFlight = cluster.inFlight.filter(({ message }) => message.kind !== "timeoutNow");
 	while (cluster.nowUs < untilUs) {
 		expect(cluster.propose("a", "x")).toBe(false);
 		cluster.timeOut("a");
@@ -52,7 +52,7 @@ test("if the successor does not win within an election timeout, the leader conti
 });
 
 test("only a leader can hand over leadership, and only to another voter (thesis 3.10)", () => {
-	const cluster = RaftCluster.led([...three, "d"], {}, three);
+	const cluster = RaftCluster.withLeader([...three, "d"], {}, three);
 	cluster.change("a", { kind: "learner", node: "d" });
 	cluster.deliverAll();
 	expect(["a", "d", "b"].map((to) => cluster.server("a").raft.transfer(to))).toEqual([false, false, true]);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
 import { ValueFold } from "../../core/checks/value-fold.ts";
-import { readValueExpression } from "../../shared/check/value-expression.ts";
+import { parseValueExpression } from "../../shared/check/value-expression.ts";
 import { registry } from "../registry.ts";
 import { Durations } from "./durations.ts";
 import { slowQueries } from "./formulas.ts";
@@ -30,7 +30,7 @@ function runs(
 	};
 	const sums: Record<string, number> = {};
 	for (let seed = 1; seed <= seeds; seed++) {
-		const folds = Object.entries(expressions).map(([name, text]) => [name, new ValueFold(readValueExpression(text, plan), plan, registry)] as const);
+		const folds = Object.entries(expressions).map(([name, text]) => [name, new ValueFold(parseValueExpression(text, plan), plan, registry)] as const);
 		runPlan(plan, seed, { observers: folds.map(([, fold]) => fold) });
 		for (const [name, fold] of folds) sums[name] = (sums[name] ?? 0) + (fold.read(plan.untilUs).number ?? 0);
 	}

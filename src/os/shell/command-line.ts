@@ -1,5 +1,5 @@
 /** Parses a line that a user typed: command, arguments, quotes, options. Returns a message if the line has a mistake. Pure. */
-import { hint } from "../../shared/nearest.ts";
+import { suggestionHint } from "../../shared/nearest.ts";
 import { formatThousands } from "../../shared/units.ts";
 import type { Command, Option, Options } from "./command.ts";
 
@@ -48,7 +48,7 @@ export function parseLine(line: string, words: readonly Command[]): Parsed {
 	if (word === undefined) {
 		const shown = first.text.slice(0, shownMax);
 		const known = words.map((candidate) => candidate.word);
-		return refuse(`unknown command "${shown}"${hint(shown, known)}`);
+		return refuse(`unknown command "${shown}"${suggestionHint(shown, known)}`);
 	}
 	const taken = takeOptions(rest, word);
 	if (typeof taken === "string") return refuse(taken);
@@ -80,7 +80,7 @@ function takeOptions(tokens: readonly Token[], { word, options = [] }: Command):
 function whyNoOption(word: string, name: string, options: readonly Option[]): string {
 	const shown = `--${name.slice(0, shownMax)}`;
 	if (options.length === 0) return `${word} has no options; put a name that begins with -- in quotes`;
-	return `${word} has no option ${shown}${hint(
+	return `${word} has no option ${shown}${suggestionHint(
 		shown,
 		options.map((option) => `--${option.name}`),
 	)}`;

@@ -77,7 +77,7 @@ test.each([1, 2, 5, 8])("a bank of %i branches always shows the same total, with
 		expect(result.exceptions).toEqual([]);
 		expect(result.measured("snapshot.total")).toEqual(Array(5).fill(count * 1_000));
 		expect(result.sent("snapshot.marker")).toHaveLength(5 * count * (count - 1));
-		for (const name of ["totalConstant", "allFinish", "markersAsInTheBook"]) expect(result.broken(`snapshot.${name}`)).toBeNull();
+		for (const name of ["totalConstant", "allFinish", "markersAsInTheBook"]) expect(result.violationOf(`snapshot.${name}`)).toBeNull();
 	}
 });
 
@@ -91,16 +91,16 @@ test("money was in transit in these snapshots", () => {
 
 describe("each rule is needed", () => {
 	test.each(["no-markers", "forget-channels"])("%s: the total is wrong", (mistake) => {
-		for (const seed of seeds) expect(run({ seed, config: { mistake } }).broken("snapshot.totalConstant")).not.toBeNull();
+		for (const seed of seeds) expect(run({ seed, config: { mistake } }).violationOf("snapshot.totalConstant")).not.toBeNull();
 	});
 
 	test("channels that change the order of messages: the total is wrong", () => {
-		for (const seed of seeds) expect(run({ seed, physics: { ...slow, fifo: false } }).broken("snapshot.totalConstant")).not.toBeNull();
+		for (const seed of seeds) expect(run({ seed, physics: { ...slow, fifo: false } }).violationOf("snapshot.totalConstant")).not.toBeNull();
 	});
 
 	test("a lost marker: the snapshot is never finished", () => {
 		const story: [number, string][] = [[400_000, "cut n1 n2"]];
-		expect(run({ story }).broken("snapshot.allFinish")).not.toBeNull();
+		expect(run({ story }).violationOf("snapshot.allFinish")).not.toBeNull();
 	});
 });
 

@@ -19,7 +19,7 @@ describe("the clients of the load", () => {
 
 	test("read everything that they wrote, so that the store's guarantee is decided", () => {
 		expect(calls.length).toBeGreaterThan(100);
-		expect(run.verdicts.find(({ name }) => name === "store.linearizable")).toMatchObject({ breach: null, undecided: "" });
+		expect(run.verdicts.find(({ name }) => name === "store.linearizable")).toMatchObject({ violation: null, undecided: "" });
 		for (const key of ["key-0", "key-1", "key-2"]) expect(calls.findLast((call) => call.key === key)?.operation.kind).toBe("read");
 	});
 

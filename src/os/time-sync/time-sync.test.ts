@@ -104,14 +104,14 @@ describe("with varying latency", () => {
 			const result = run({ seed, config: { algorithm, minDelay: "5ms", limit: "200ms" } });
 			expect(result.exceptions).toEqual([]);
 			expect(result.facts(clockSet).length).toBeGreaterThan(10);
-			expect(result.broken("time.boundKept")).toBeNull();
-			expect(result.broken("time.skewLimited")).toBeNull();
+			expect(result.violationOf("time.boundKept")).toBeNull();
+			expect(result.violationOf("time.skewLimited")).toBeNull();
 		}
 	});
 
 	test("a wrong clock of the server is followed, within the bound", () => {
 		const result = run({ nodes: { ...nodes, n1: { clock: { kind: "perfect", offsetUs: 7_000_000 } } } });
-		expect(result.broken("time.boundKept")).toBeNull();
+		expect(result.violationOf("time.boundKept")).toBeNull();
 		expect(Math.abs(lastErrorUs(result, "n3") - 7_000_000)).toBeLessThan(100_000);
 	});
 
@@ -119,7 +119,7 @@ describe("with varying latency", () => {
 		for (const seed of seeds) {
 			const sane = { n2: offset(400_000, 50), n3: offset(-300_000, -100), n4: offset(3_600_000_000, 0) };
 			const result = run({ seed, nodes: sane, config: { algorithm: "berkeley", limit: "60ms" } });
-			expect(result.broken("time.skewLimited")).toBeNull();
+			expect(result.violationOf("time.skewLimited")).toBeNull();
 			expect(Math.abs(lastErrorUs(result, "n4"))).toBeLessThan(500_000);
 		}
 	});
@@ -134,18 +134,18 @@ describe("with varying latency", () => {
 
 describe("each rule is needed", () => {
 	test("ignoring the latency violates the bound", () => {
-		for (const seed of seeds) expect(run({ seed, config: { minDelay: "5ms", mistake: "ignore-travel" } }).broken("time.boundKept")).not.toBeNull();
+		for (const seed of seeds) expect(run({ seed, config: { minDelay: "5ms", mistake: "ignore-travel" } }).violationOf("time.boundKept")).not.toBeNull();
 	});
 
 	test("a wrong minimum latency violates the bound", () => {
-		for (const seed of seeds) expect(run({ seed, config: { minDelay: "14ms" } }).broken("time.boundKept")).not.toBeNull();
+		for (const seed of seeds) expect(run({ seed, config: { minDelay: "14ms" } }).violationOf("time.boundKept")).not.toBeNull();
 	});
 
 	test("without the filter, clocks change more", () => {
 		const limits = { algorithm: "ntp", limit: "25ms", settle: "10s" };
 		for (const seed of seeds) {
-			expect(run({ seed, config: { ...limits, mistake: "no-filter" } }).broken("time.skewLimited")).not.toBeNull();
-			expect(run({ seed, config: limits }).broken("time.skewLimited")).toBeNull();
+			expect(run({ seed, config: { ...limits, mistake: "no-filter" } }).violationOf("time.skewLimited")).not.toBeNull();
+			expect(run({ seed, config: limits }).violationOf("time.skewLimited")).toBeNull();
 		}
 	});
 

@@ -3,7 +3,7 @@ import { tinyPlan } from "../../../test/support/tiny-plan.ts";
 import { linkProperties } from "../../shared/command.ts";
 import { commandVerbs, parseCommand } from "../../shared/command-grammar.ts";
 import type { LinkView, NodeView } from "../../shared/projection/snapshot.ts";
-import { type Action, allActions, partitionLine } from "./actions.ts";
+import { type Action, flattenActions, partitionCommand } from "./actions.ts";
 import { groupActions } from "./group-actions.ts";
 import { linkActions } from "./link-actions.ts";
 import { messageActions } from "./message-actions.ts";
@@ -26,24 +26,24 @@ const menus: readonly (readonly Action[])[] = [
 	groupActions(plan, [0, 1], {}),
 	groupActions(plan, [0, 1, 2], [up, down, up]),
 ];
-const actions = menus.flatMap(allActions);
-const commands = actions.flatMap(({ line, stem }) => line ?? stem ?? []);
+const actions = menus.flatMap(flattenActions);
+const commands = actions.flatMap(({ line, commandPrefix }) => line ?? commandPrefix ?? []);
 
 test("every action is a valid command or a prefix of one", () => {
 	const lines = actions.flatMap(({ line }) => line ?? []);
 	expect(lines.length).toBeGreaterThan(60);
 	for (const line of lines) expect(() => parseCommand(line, plan), line).not.toThrow();
 	const suffixes = ["10%", "5ms", "200ppm", "2x", "10Mbit/s", "hello", "+2s", "0"];
-	for (const { stem } of actions) {
-		if (stem === undefined) continue;
+	for (const { commandPrefix } of actions) {
+		if (commandPrefix === undefined) continue;
 		const accepted = suffixes.filter((suffix) => {
 			try {
-				return parseCommand(`${stem}${suffix}`, plan) !== null;
+				return parseCommand(`${commandPrefix}${suffix}`, plan) !== null;
 			} catch {
 				return false;
 			}
 		});
-		expect(accepted, stem).not.toEqual([]);
+		expect(accepted, commandPrefix).not.toEqual([]);
 	}
 });
 
@@ -55,7 +55,7 @@ test("the menus cover every command verb and link property", () => {
 
 test("IDs, labels and shortcuts are unique within a menu", () => {
 	for (const menu of menus) {
-		const keys = allActions(menu).flatMap(({ key }) => key ?? []);
+		const keys = flattenActions(menu).flatMap(({ key }) => key ?? []);
 		expect(new Set(keys).size).toBe(keys.length);
 		for (const list of [menu, ...menu.flatMap(({ items }) => (items === undefined ? [] : [items]))]) {
 			expect(new Set(list.map(({ id }) => id)).size).toBe(list.length);
@@ -74,32 +74,33 @@ describe("default actions", () => {
 	test("a cut link offers heal, also per direction", () => {
 		const cut = linkActions(plan, 0, { ...healthy, forward: "cut" } as LinkView);
 		expect(cut[0]?.line).toBe("heal a b");
-		expect(allActions(cut).map(({ line }) => line)).toContain("heal a -> b");
-		expect(allActions(cut).map(({ line }) => line)).toContain("cut b -> a");
+		expect(flattenActions(cut).map(({ line }) => line)).toContain("heal a -> b");
+		expect(flattenActions(cut).map(({ line }) => line)).toContain("cut b -> a");
 	});
 
 	test("a changed link offers a reset to the lab's value", () => {
 		const { floorUs } = plan.links[0]?.forward ?? { floorUs: 0 };
-		expect(allActions(linkActions(plan, 0, changed)).map(({ line }) => line)).toContain(`set link a b floorUs ${floorUs / 1_000}ms`);
-		expect(allActions(linkActions(plan, 0, healthy)).map(({ id }) => id)).not.toContain("floorUsAsMade");
+		expect(flattenActions(linkActions(plan, 0, changed)).map(({ line }) => line)).toContain(`set link a b floorUs ${floorUs / 1_000}ms`);
+		expect(flattenActions(linkActions(plan, 0, healthy)).map(({ id }) => id)).not.toContain("floorUsAsMade");
 	});
 });
 
 test("a lost message offers no commands", () => {
-	expect(messageActions(plan, { from: 0, sequence: 42, fate: "lost" }).flatMap(({ line, stem }) => line ?? stem ?? [])).toEqual([]);
+	expect(messageActions(plan, { from: 0, sequence: 42, fate: "lost" }).flatMap(({ line, commandPrefix }) => line ?? commandPrefix ?? [])).toEqual([]);
 });
 
 test("a partition separates the selected nodes, unless all or none are selected", () => {
-	expect(partitionLine(plan, new Set([2, 0]))).toBe("partition {a c} {b}");
-	expect(partitionLine(plan, new Set())).toBeUndefined();
-	expect(partitionLine(plan, new Set([0, 1, 2]))).toBeUndefined();
+	expect(partitionCommand(plan, new Set([2, 0]))).toBe("partition {a c} {b}");
+	expect(partitionCommand(plan, new Set())).toBeUndefined();
+	expect(partitionCommand(plan, new Set([0, 1, 2]))).toBeUndefined();
 	expect(groupActions(plan, [0, 1, 2], {}).map(({ id }) => id)).not.toContain("partition");
 });
 
 describe("disabled actions give a reason", () => {
 	const starting = { ...up, status: "booting" } as NodeView;
 	const paused = { ...up, status: "paused" } as NodeView;
-	const reasons = (menu: readonly Action[]): readonly string[] => menu.flatMap(({ id, why }) => (why === undefined ? [] : [`${id}: ${why}`]));
+	const reasons = (menu: readonly Action[]): readonly string[] =>
+		menu.flatMap(({ id, disabledReason }) => (disabledReason === undefined ? [] : [`${id}: ${disabledReason}`]));
 
 	test("for a node", () => {
 		expect(reasons(nodeActions(plan, 0, up, false))).toEqual([]);

@@ -38,22 +38,22 @@ export interface Action {
 	/** The command to send; unset for the other kinds of action. */
 	readonly line?: string;
 	/** Why the action is not possible in the current state; unset if it is. */
-	readonly why?: string | undefined;
+	readonly disabledReason?: string | undefined;
 	/** Start of a command that the user completes in the palette. */
-	readonly stem?: string;
+	readonly commandPrefix?: string;
 	/** A submenu; the first item is its default. */
 	readonly items?: readonly Action[];
 	/** Draw a separator before this item. */
-	readonly isApart?: boolean;
+	readonly hasSeparator?: boolean;
 }
 
 /** Replaces each submenu by its items. */
-export function allActions(actions: readonly Action[]): readonly Action[] {
+export function flattenActions(actions: readonly Action[]): readonly Action[] {
 	return actions.flatMap((action) => (action.items === undefined ? [action] : action.items));
 }
 
 /** The command that partitions the selected nodes from the rest; undefined if either side is empty. */
-export function partitionLine(plan: Plan, picked: ReadonlySet<number>): string | undefined {
+export function partitionCommand(plan: Plan, picked: ReadonlySet<number>): string | undefined {
 	const inside = plan.nodes.map((_, node) => node).filter((node) => picked.has(node));
 	const outside = plan.nodes.map((_, node) => node).filter((node) => !picked.has(node));
 	if (inside.length === 0 || outside.length === 0) return undefined;

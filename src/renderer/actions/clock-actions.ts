@@ -13,11 +13,11 @@ export function clockActions(plan: Plan, nodes: readonly number[], targets: stri
 	return [
 		{ id: "clock", label: labels.clock, icon: "clock", line: step(2_000_000) },
 		{ id: "clockBack", label: labels.clockBack, icon: "clock", line: step(-2_000_000) },
-		{ id: "clockBy", label: labels.clockBy, icon: "command", stem: `clock ${targets} ` },
-		{ id: "drift", label: labels.drift, icon: "clock", line: drift(200), isApart: true },
+		{ id: "clockBy", label: labels.clockBy, icon: "command", commandPrefix: `clock ${targets} ` },
+		{ id: "drift", label: labels.drift, icon: "clock", line: drift(200), hasSeparator: true },
 		{ id: "driftBack", label: labels.driftBack, icon: "clock", line: drift(-200) },
-		{ id: "steady", label: labels.steady, icon: "clock", line: drift(0) },
-		{ id: "driftBy", label: labels.driftBy, icon: "command", stem: `drift ${targets} ` },
+		{ id: "steady", label: labels.noDrift, icon: "clock", line: drift(0) },
+		{ id: "driftBy", label: labels.driftBy, icon: "command", commandPrefix: `drift ${targets} ` },
 	];
 }
 
@@ -28,6 +28,6 @@ export function slowActions(plan: Plan, nodes: readonly number[], targets: strin
 		{ id: "slow", label: labels.slowBy("4×"), icon: "turtle", key: "s", line: slow(4_000) },
 		{ id: "slow2", label: labels.slowBy("2×"), icon: "turtle", line: slow(2_000) },
 		{ id: "slow10", label: labels.slowBy("10×"), icon: "turtle", line: slow(10_000) },
-		{ id: "slowBy", label: labels.slowMore, icon: "command", stem: `slow ${targets} ` },
+		{ id: "slowBy", label: labels.slowMore, icon: "command", commandPrefix: `slow ${targets} ` },
 	];
 }

@@ -15,11 +15,11 @@ export function messageActions(plan: Plan, { from, sequence, fate }: Pick<Flight
 		{ id: "drop", label: labels.drop, icon: "cut", key: "x", line: formatCommand({ kind: "drop", from, sequence }, plan) },
 		{ id: "delay", label: labels.delayOf("200 ms"), icon: "delay", key: "z", line: delay(200_000) },
 		{ id: "delay2s", label: labels.delayOf("2 s"), icon: "delay", line: delay(2_000_000) },
-		{ id: "delayBy", label: labels.delayBy, icon: "command", stem: `delay ${sender}#${sequence} ` },
+		{ id: "delayBy", label: labels.delayBy, icon: "command", commandPrefix: `delay ${sender}#${sequence} ` },
 	];
 	return [
 		...(fate === "lost" ? [] : commands),
-		{ id: "inspect", label: labels.inspect, icon: "inspect", key: "Enter", isApart: fate !== "lost" },
+		{ id: "inspect", label: labels.inspect, icon: "inspect", key: "Enter", hasSeparator: fate !== "lost" },
 		{ id: "trace", label: labels.traceMessage, icon: "events" },
 	];
 }

@@ -6,7 +6,7 @@ import type { NodeView } from "../../shared/projection/snapshot.ts";
 import { strings } from "../strings.ts";
 import type { Action } from "./actions.ts";
 import { clockActions, slowActions } from "./clock-actions.ts";
-import { type LifeAct, whyNotLife } from "./why-not.ts";
+import { type LifecycleVerb, lifecycleDisabledReason } from "./disabled-reason.ts";
 
 const labels = strings.actions;
 /** Further drives are reached through the palette. */
@@ -20,7 +20,8 @@ export function nodeActions(plan: Plan, node: number, view: NodeView | undefined
 	const isDown = view?.status === "down";
 	const isPaused = view?.status === "paused";
 	const isSlow = (view?.factorMilli ?? 1_000) !== 1_000;
-	const reasonFor = (verb: LifeAct): string | undefined => (view === undefined ? undefined : whyNotLife(verb, nodes, { plan, nodes: { [node]: view } }));
+	const reasonFor = (verb: LifecycleVerb): string | undefined =>
+		view === undefined ? undefined : lifecycleDisabledReason(verb, nodes, { plan, nodes: { [node]: view } });
 	const others = plan.nodes.map((_, other) => other).filter((other) => other !== node);
 	const isolate: Action = { id: "isolate", label: labels.isolate, icon: "isolate", line: line({ kind: "partition", groups: [nodes, others] }) };
 	return [
@@ -29,15 +30,15 @@ export function nodeActions(plan: Plan, node: number, view: NodeView | undefined
 			: { id: "crash", label: labels.crash, icon: "powerOff", key: "x", line: line({ kind: "crash", nodes }) },
 		isPaused
 			? { id: "resume", label: labels.resume, icon: "play", key: "z", line: line({ kind: "resume", nodes }) }
-			: { id: "pause", label: labels.pause, icon: "pause", key: "z", line: line({ kind: "pause", nodes }), why: reasonFor("pause") },
+			: { id: "pause", label: labels.pause, icon: "pause", key: "z", line: line({ kind: "pause", nodes }), disabledReason: reasonFor("pause") },
 		isSlow
 			? { id: "fast", label: labels.fast, icon: "turtle", key: "s", line: line({ kind: "slow", nodes, factorMilli: 1_000 }) }
 			: { id: "slowMenu", label: labels.slow, icon: "turtle", items: slowActions(plan, nodes, name) },
 		...(others.length === 0 ? [] : [isolate]),
-		{ id: "diskMenu", label: labels.disk, icon: "drive", items: driveActions(plan, node), isApart: true },
+		{ id: "diskMenu", label: labels.disk, icon: "drive", items: driveActions(plan, node), hasSeparator: true },
 		{ id: "clockMenu", label: labels.clocks, icon: "clock", items: clockActions(plan, nodes, name) },
-		{ id: "ask", label: labels.ask, icon: "ask", stem: `ask ${name} `, why: reasonFor("ask") },
-		{ id: "inspect", label: labels.inspect, icon: "inspect", key: "Enter", isApart: true },
+		{ id: "ask", label: labels.ask, icon: "ask", commandPrefix: `ask ${name} `, disabledReason: reasonFor("ask") },
+		{ id: "inspect", label: labels.inspect, icon: "inspect", key: "Enter", hasSeparator: true },
 		{ id: "trace", label: labels.trace, icon: "events" },
 		{ id: "pick", label: isPicked ? labels.unpick : labels.pick, icon: "pick", key: "p" },
 		{ id: "more", label: labels.more, icon: "command", key: "/" },
@@ -56,6 +57,8 @@ function driveActions(plan: Plan, node: number): readonly Action[] {
 	return [
 		{ id: "wipe", label: labels.wipe, icon: "wipe", line: formatCommand({ kind: "wipe", nodes: [node] }, plan) },
 		...Array.from({ length: Math.min(drives, drivesShownMax) }, (_, drive) => fail(drive)),
-		...(drives > drivesShownMax ? [{ id: "failDriveBy", label: labels.failDriveBy(drives), icon: "command" as const, stem: `fail drive ${name} ` }] : []),
+		...(drives > drivesShownMax
+			? [{ id: "failDriveBy", label: labels.failDriveBy(drives), icon: "command" as const, commandPrefix: `fail drive ${name} ` }]
+			: []),
 	];
 }

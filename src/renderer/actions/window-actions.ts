@@ -4,19 +4,19 @@ import { nextSpeed } from "../maths/speed-scale.ts";
 import { actionsOf } from "../parts/ActionMenu.tsx";
 import { focusPanel } from "../parts/focus.ts";
 import type { AppController } from "../state/app-controller.ts";
-import { stagesBeside } from "../state/app-state.ts";
-import { askForFile } from "../state/import-files.ts";
+import { comparisonStages } from "../state/app-state.ts";
+import { openFileDialog } from "../state/import-files.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { type Place, type SideTab, type StageView, shownUs, timeBases } from "../state/run-state.ts";
+import { type Point, type SideTab, type StageView, shownUs, timeBases } from "../state/run-state.ts";
 import { sentence } from "../strings/words.ts";
 import { strings } from "../strings.ts";
 import { viewsOf } from "../views/registry.ts";
-import { allActions, partitionLine } from "./actions.ts";
+import { flattenActions, partitionCommand } from "./actions.ts";
 
 type RunHandler = (run: RunController, app: AppController) => void;
 
 /** Position below the focused row or button, for showing a rejection. */
-function focusedPosition(): Place | undefined {
+function focusedPosition(): Point | undefined {
 	const focused = document.activeElement;
 	if (!(focused instanceof HTMLElement) || focused.closest("tr, button") === null) return undefined;
 	const { x, bottom } = focused.getBoundingClientRect();
@@ -29,20 +29,20 @@ const onSelection =
 	(run, app) => {
 		const { selection } = run.state;
 		if (selection?.kind !== "node" && selection?.kind !== "link" && selection?.kind !== "message") {
-			app.tell("note", strings.keys.nothingChosen);
+			app.notify("note", strings.keys.nothingSelected);
 			return;
 		}
-		const action = allActions(actionsOf(run, selection)).find((candidate) => candidate.key === key);
-		if (action?.why !== undefined) app.refuse(sentence(action.why), focusedPosition());
+		const action = flattenActions(actionsOf(run, selection)).find((candidate) => candidate.key === key);
+		if (action?.disabledReason !== undefined) app.showRejection(sentence(action.disabledReason), focusedPosition());
 		else if (action?.line !== undefined) void run.command(action.line, focusedPosition());
-		else app.tell("note", selection.kind === "message" && selection.flight.fate === "lost" ? strings.keys.lostAlready : strings.keys.notForThis);
+		else app.notify("note", selection.kind === "message" && selection.flight.fate === "lost" ? strings.keys.lostAlready : strings.keys.noAction);
 	};
 
 const showStage =
 	(stage: StageView): RunHandler =>
 	(run, app) => {
-		if (stage === "services" && viewsOf(run.plan).length === 0) app.tell("note", strings.services.none);
-		else if (app.state.beside === null || stagesBeside.includes(stage)) run.setStage(stage);
+		if (stage === "services" && viewsOf(run.plan).length === 0) app.notify("note", strings.services.none);
+		else if (app.state.beside === null || comparisonStages.includes(stage)) run.setStage(stage);
 	};
 
 const showSide =
@@ -61,7 +61,7 @@ const selectMessage =
 	};
 
 function partition(run: RunController): void {
-	const line = partitionLine(run.plan, run.state.picked);
+	const line = partitionCommand(run.plan, run.state.picked);
 	if (line === undefined) return;
 	void run.command(line);
 	run.pick([]);
@@ -79,8 +79,8 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	faster: (run) => void run.setSpeed(nextSpeed(run.state.speed, 1)),
 	slower: (run) => void run.setSpeed(nextSpeed(run.state.speed, -1)),
 	newBranch: (run) => void run.fork(shownUs(run.state)),
-	undo: (run) => void run.acts.undo(),
-	endRun: (run) => void run.acts.end(),
+	undo: (run) => void run.commands.undo(),
+	endRun: (run) => void run.commands.end(),
 	firstAction: onSelection("x"),
 	secondAction: onSelection("z"),
 	thirdAction: onSelection("s"),
@@ -123,13 +123,13 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 const appHandlers: { readonly [id in Exclude<WindowActionId, RunActionId>]: (app: AppController) => void } = {
 	toggleTheme: (app) => app.cycleTheme(),
 	shortcuts: (app) => app.openDialog({ kind: "keys" }),
-	newRun: (app) => app.home("labs"),
-	open: (app) => void askForFile(app),
-	about: (app) => void app.about(),
+	newRun: (app) => app.goHome("labs"),
+	open: (app) => void openFileDialog(app),
+	about: (app) => void app.showAbout(),
 };
 
 /** @returns false if the action needs a run and none is open */
-export function doWindowAction(app: AppController, id: WindowActionId): boolean {
+export function runWindowAction(app: AppController, id: WindowActionId): boolean {
 	if (Object.hasOwn(appHandlers, id)) {
 		appHandlers[id as keyof typeof appHandlers](app);
 		return true;

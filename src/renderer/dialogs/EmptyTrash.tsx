@@ -11,7 +11,7 @@ export function EmptyTrash({ sessions, bytes }: { readonly sessions: number; rea
 	const close = (): void => app.openDialog(null);
 	const empty = async (): Promise<void> => {
 		close();
-		if ((await app.attempt(app.client.call("sessions.emptyTrash", {}))) !== undefined) app.tell("note", says.emptied);
+		if ((await app.attempt(app.client.call("sessions.emptyTrash", {}))) !== undefined) app.notify("note", says.emptied);
 	};
 	return (
 		<Dialog title={says.confirmTitle} onClose={close}>

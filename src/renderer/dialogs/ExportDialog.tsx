@@ -2,10 +2,10 @@
 import { type ReactElement, useMemo, useState } from "react";
 import { shortDuration } from "../../shared/drawing/time-scale.ts";
 import type { ExportFormat } from "../../shared/export-formats.ts";
+import { exportRequest } from "../export/export-request.ts";
 import { timelinePicture, topologyPicture } from "../export/pictures.ts";
-import { pngOf } from "../export/png.ts";
-import { everything, type Scope, shownScope } from "../export/scope.ts";
-import { exportRequest } from "../export/wishes.ts";
+import { svgToPng } from "../export/png.ts";
+import { fullScope, type Scope, visibleScope } from "../export/scope.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
 import type { AppController } from "../state/app-controller.ts";
@@ -43,9 +43,9 @@ function isPicture(choice: Choice): choice is Picture {
 /** Saves the current on-screen drawing as PNG. */
 async function savePicture(app: AppController, run: RunController, choice: Picture): Promise<void> {
 	const svg = choice === "png-topology" ? topologyPicture(run) : timelinePicture(run);
-	const bytes = svg === null ? null : await pngOf(svg).catch(() => null);
+	const bytes = svg === null ? null : await svgToPng(svg).catch(() => null);
 	if (bytes === null) {
-		app.tell("warning", svg === null ? labels.notShown : labels.notDrawn);
+		app.notify("warning", svg === null ? labels.notShown : labels.notDrawn);
 		return;
 	}
 	const name = `${run.state.run.session}.${choice.slice("png-".length)}.png`;
@@ -65,7 +65,7 @@ export function ExportDialog(): ReactElement {
 	const [choice, setChoice] = useState<Choice>("html");
 	const [isVisibleOnly, setVisibleOnly] = useState(false);
 	const author = useRunState((state) => state.handedInBy);
-	const visiblePart = useMemo(() => shownScope(run), [run]);
+	const visiblePart = useMemo(() => visibleScope(run), [run]);
 	const renderOption = (format: Choice): ReactElement => (
 		<label key={format} className="choice">
 			<input type="radio" name="format" value={format} checked={choice === format} onChange={() => setChoice(format)} />
@@ -79,7 +79,7 @@ export function ExportDialog(): ReactElement {
 					event.preventDefault();
 					app.openDialog(null);
 					if (isPicture(choice)) void savePicture(app, run, choice);
-					else void app.jobs.export(exportRequest(run, choice, { scope: isVisibleOnly ? visiblePart : everything, by: author }));
+					else void app.jobs.export(exportRequest(run, choice, { scope: isVisibleOnly ? visiblePart : fullScope, author }));
 				}}
 			>
 				{groups.map((group) => (
@@ -97,7 +97,7 @@ export function ExportDialog(): ReactElement {
 									spellCheck={false}
 									maxLength={nameCharsMax}
 									value={author}
-									onChange={(event) => run.handInAs(event.target.value)}
+									onChange={(event) => run.setReportAuthor(event.target.value)}
 									aria-describedby="export-name-hint"
 								/>
 								<small id="export-name-hint">{labels.nameHint}</small>

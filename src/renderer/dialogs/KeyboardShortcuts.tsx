@@ -40,7 +40,7 @@ const keyGroups: readonly KeyGroup[] = actionGroups.map((id) => ({
 /** Chosen so that the columns have similar heights. */
 const columns: readonly (readonly ActionGroup[])[] = [["time"], ["selection", "sessions"], ["views", "lists"]];
 
-export function Keys(): ReactElement {
+export function KeyboardShortcuts(): ReactElement {
 	const app = useApp();
 	return (
 		<Dialog title={strings.keys.title} onClose={() => app.openDialog(null)}>

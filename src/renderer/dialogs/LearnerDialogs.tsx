@@ -170,7 +170,7 @@ export function FinishDialog(): ReactElement | null {
 	const remove = async (): Promise<void> => {
 		await app.attempt(app.learners.remove(current.id));
 		app.openDialog(null);
-		if (app.learners.current === null) app.tell("note", says.removed);
+		if (app.learners.current === null) app.notify("note", says.removed);
 	};
 	const save = async (): Promise<void> => {
 		const saved = await saveLearnerFile(app, current);

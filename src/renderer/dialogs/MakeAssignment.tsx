@@ -47,7 +47,7 @@ export function MakeAssignment(): ReactElement {
 		const read = await Promise.all(files.map(async (file) => ({ fileName: file.name, text: await readFileText(file, 4 * lessonLimits.fileChars) })));
 		let next = own;
 		for (const { fileName, text } of read) {
-			if (text.length > lessonLimits.fileChars) app.tell("fault", says.tooLong(fileName, lessonLimits.fileChars), { isOfDialog: true });
+			if (text.length > lessonLimits.fileChars) app.notify("fault", says.tooLong(fileName, lessonLimits.fileChars), { isOfDialog: true });
 			else if (/\.ya?ml$/i.test(fileName)) setLabFiles((before) => ({ ...before, [fileName]: text }));
 			else {
 				// Many lessons are called lesson.md, so only the title tells a corrected file from another lesson.

@@ -4,12 +4,12 @@ import { type ReactElement, useEffect, useState } from "react";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import type { RunOptions } from "../../shared/lab/run-flags.ts";
 import { formatDurationUs } from "../../shared/units.ts";
-import { firstSpeed } from "../maths/speed-scale.ts";
+import { initialSpeed } from "../maths/speed-scale.ts";
 import { useApp } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
 import { strings } from "../strings.ts";
 import { ParameterField } from "./ParameterField.tsx";
-import { type Changes, changesToSend, shownParameters } from "./parameter-values.ts";
+import { changesToSend, type ParameterChanges, resolveParameters } from "./parameter-values.ts";
 
 const labels = strings.newRun;
 const defaultSeed = 42;
@@ -26,15 +26,15 @@ export function NewRun({ lab, like, ...initial }: { readonly lab: string; readon
 	const [described, setDescribed] = useState<CallReply<"labs.describe"> | null>(null);
 	const [variant, setVariant] = useState(initial.variant ?? "");
 	const [seed, setSeed] = useState(String(initial.seed ?? defaultSeed));
-	const [changed, setChanged] = useState<Changes>(initial.parameters ?? {});
+	const [changed, setChanged] = useState<ParameterChanges>(initial.parameters ?? {});
 	const [scenario, setScenario] = useState((initial.story ?? []).join("\n"));
-	const [validation, setValidation] = useState<{ readonly of: string; readonly remarks: readonly string[] } | null>(null);
+	const [validation, setValidation] = useState<{ readonly optionsKey: string; readonly remarks: readonly string[] } | null>(null);
 	useEffect(() => {
 		void app.attempt(app.client.call("labs.describe", { lab, ...(like === undefined ? {} : { like }) })).then((reply) => reply && setDescribed(reply));
 	}, [app, lab, like]);
 	const description = described?.lab;
 	const failingCheck = description?.variants.find(({ id }) => id === variant)?.breaks;
-	const fields = description === undefined ? [] : shownParameters(description, variant, changed);
+	const fields = description === undefined ? [] : resolveParameters(description, variant, changed);
 	const change = (name: string, text: string | null): void => {
 		const { [name]: _, ...others } = changed;
 		setChanged(text === null ? others : { ...others, [name]: text });
@@ -49,11 +49,11 @@ export function NewRun({ lab, like, ...initial }: { readonly lab: string; readon
 		story: scenario.split("\n").filter((line) => line.trim() !== ""),
 	};
 	const optionsKey = JSON.stringify(options);
-	const remarks = validation?.of === optionsKey ? validation.remarks : [];
+	const remarks = validation?.optionsKey === optionsKey ? validation.remarks : [];
 	const start = async (startPaused: boolean): Promise<void> => {
-		if (validation?.of !== optionsKey) {
+		if (validation?.optionsKey !== optionsKey) {
 			const reply = await app.client.call("labs.remarks", options).catch(() => null); // `app.start` reports invalid options
-			setValidation({ of: optionsKey, remarks: reply?.remarks ?? [] });
+			setValidation({ optionsKey, remarks: reply?.remarks ?? [] });
 			if (reply !== null && reply.remarks.length > 0) return;
 		}
 		const parsedSeed = Number.parseInt(seed, 10);
@@ -61,7 +61,7 @@ export function NewRun({ lab, like, ...initial }: { readonly lab: string; readon
 			...options,
 			seed: Number.isSafeInteger(parsedSeed) && parsedSeed >= 0 ? parsedSeed : "random",
 			detail: "full",
-			speed: firstSpeed(initial.untilUs ?? description?.durationUs ?? 0),
+			speed: initialSpeed(initial.untilUs ?? description?.durationUs ?? 0),
 			startPaused,
 			exploreRaces: false,
 			session: null,
@@ -80,7 +80,7 @@ export function NewRun({ lab, like, ...initial }: { readonly lab: string; readon
 				<div className="field wide">
 					<label htmlFor="variant">{labels.variant}</label>
 					<select id="variant" className="select" value={variant} aria-describedby="variant-breaks" onChange={(event) => setVariant(event.target.value)}>
-						<option value="">{labels.usual}</option>
+						<option value="">{labels.noVariant}</option>
 						{description?.variants.map(({ id, title }) => (
 							<option key={id} value={id}>
 								{title}
@@ -114,15 +114,15 @@ export function NewRun({ lab, like, ...initial }: { readonly lab: string; readon
 					</small>
 				</div>
 				{fields.map((field) => (
-					<ParameterField key={field.parameter.name} shown={field} onChange={(text) => change(field.parameter.name, text)} />
+					<ParameterField key={field.parameter.name} field={field} onChange={(text) => change(field.parameter.name, text)} />
 				))}
 				<details className="wide" open={(initial.story ?? []).length > 0}>
-					<summary>{labels.besides}</summary>
+					<summary>{labels.extraCommands}</summary>
 					<textarea
 						className="input mono"
 						rows={3}
-						aria-label={labels.besides}
-						placeholder={labels.besidesHint}
+						aria-label={labels.extraCommands}
+						placeholder={labels.extraCommandsHint}
 						value={scenario}
 						onChange={(event) => setScenario(event.target.value)}
 					/>

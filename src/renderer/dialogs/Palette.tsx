@@ -4,10 +4,10 @@ import { completeCommand } from "../../shared/command-completion.ts";
 import { commandUsage, parseCommand } from "../../shared/command-grammar.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { NodeView } from "../../shared/projection/snapshot.ts";
-import { plainLine } from "../../shared/typed-text.ts";
+import { normaliseLine } from "../../shared/typed-text.ts";
 import type { WindowActionId } from "../../shared/window-actions.ts";
-import { whyNot } from "../actions/why-not.ts";
-import { doWindowAction, findWindowActions } from "../actions/window-actions.ts";
+import { commandDisabledReason } from "../actions/disabled-reason.ts";
+import { findWindowActions, runWindowAction } from "../actions/window-actions.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
 import { sentence } from "../strings/words.ts";
@@ -35,7 +35,7 @@ export function Palette({ line: initial }: { readonly line: string }): ReactElem
 	/** Why a complete command is not possible in the current state; empty if it is, or if it does not parse. */
 	const disabledReasonOf = (text: string): string => {
 		try {
-			return whyNot(parseCommand(plainLine(text).trim(), run.plan), { plan: run.plan, nodes }) ?? "";
+			return commandDisabledReason(parseCommand(normaliseLine(text).trim(), run.plan), { plan: run.plan, nodes }) ?? "";
 		} catch {
 			return "";
 		}
@@ -56,28 +56,28 @@ export function Palette({ line: initial }: { readonly line: string }): ReactElem
 		if (option.action === undefined) complete(option);
 		else {
 			app.openDialog(null);
-			doWindowAction(app, option.action);
+			runWindowAction(app, option.action);
 		}
 	};
 	const submit = async (): Promise<void> => {
 		try {
-			parseCommand(plainLine(line).trim(), run.plan);
+			parseCommand(normaliseLine(line).trim(), run.plan);
 		} catch (error) {
 			setErrorText(error instanceof QuorateError ? error.message : strings.errors.unknown);
 			return;
 		}
-		const { refusal } = await run.acts.give(line.trim());
+		const { rejection } = await run.commands.submit(line.trim());
 		// Show the rejection in the palette, unless the command switched to a new branch.
-		if (refusal !== "" && app.state.current === run) {
-			setErrorText(refusal);
+		if (rejection !== "" && app.state.current === run) {
+			setErrorText(rejection);
 			return;
 		}
 		if (app.state.current === run) app.openDialog(null);
-		if (refusal !== "") app.refuse(refusal);
+		if (rejection !== "") app.showRejection(rejection);
 	};
 	const isComplete = (): boolean => {
 		try {
-			parseCommand(plainLine(line).trim(), run.plan);
+			parseCommand(normaliseLine(line).trim(), run.plan);
 			return true;
 		} catch {
 			return false;

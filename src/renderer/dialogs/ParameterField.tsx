@@ -2,20 +2,20 @@
 import { RotateCcw } from "lucide-react";
 import type { ReactElement } from "react";
 import { strings } from "../strings.ts";
-import type { ShownParameter } from "./parameter-values.ts";
+import type { ResolvedParameter } from "./parameter-values.ts";
 
 const labels = strings.parameters;
 
-export function ParameterField({ shown, onChange }: { readonly shown: ShownParameter; readonly onChange: (text: string | null) => void }): ReactElement {
-	const { parameter, text, usual, by } = shown;
+export function ParameterField({ field, onChange }: { readonly field: ResolvedParameter; readonly onChange: (text: string | null) => void }): ReactElement {
+	const { parameter, text, defaultText, source } = field;
 	const id = `parameter-${parameter.name}`;
 	const choices = parameter.type === "choice" ? parameter.choices : parameter.type === "boolean" ? ["true", "false"] : null;
-	const common = { id, value: text, disabled: by === "unused", "aria-describedby": `${id}-note` };
+	const common = { id, value: text, disabled: source === "unused", "aria-describedby": `${id}-note` };
 	return (
-		<div className={`field parameter by-${by}`}>
+		<div className={`field parameter by-${source}`}>
 			<label htmlFor={id}>{parameter.title}</label>
-			{choices === null || by === "unused" ? (
-				<input {...common} className="input mono" placeholder={by === "unused" ? labels.unused : ""} onChange={(event) => onChange(event.target.value)} />
+			{choices === null || source === "unused" ? (
+				<input {...common} className="input mono" placeholder={source === "unused" ? labels.unused : ""} onChange={(event) => onChange(event.target.value)} />
 			) : (
 				<select {...common} className="select" onChange={(event) => onChange(event.target.value)}>
 					{/* Include a value preset by a guide, even if the lab will reject it. */}
@@ -25,9 +25,9 @@ export function ParameterField({ shown, onChange }: { readonly shown: ShownParam
 				</select>
 			)}
 			<small id={`${id}-note`} className="parameter-note">
-				{by === "user" && (
+				{source === "user" && (
 					<>
-						{labels.changed(usual)}
+						{labels.changed(defaultText)}
 						<button
 							type="button"
 							className="button quiet icon"
@@ -39,8 +39,8 @@ export function ParameterField({ shown, onChange }: { readonly shown: ShownParam
 						</button>
 					</>
 				)}
-				{by === "variant" && labels.byVariant(usual)}
-				{by === "lab" && "min" in parameter && labels.range(parameter.min, parameter.max)}
+				{source === "variant" && labels.byVariant(defaultText)}
+				{source === "lab" && "min" in parameter && labels.range(parameter.min, parameter.max)}
 			</small>
 		</div>
 	);

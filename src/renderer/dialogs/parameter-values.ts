@@ -3,36 +3,36 @@ import type { CallReply } from "../../shared/contract/calls.ts";
 
 type LabDescription = CallReply<"labs.describe">["lab"];
 
-export interface ShownParameter {
+export interface ResolvedParameter {
 	readonly parameter: LabDescription["parameters"][number];
 	/** The effective value as text. */
 	readonly text: string;
 	/** The value that `text` overrides: the variant's for a user's change, otherwise the lab's. */
-	readonly usual: string;
+	readonly defaultText: string;
 	/** `unused`: the variant replaces everything that refers to the parameter, so its value has no effect. */
-	readonly by: "lab" | "variant" | "user" | "unused";
+	readonly source: "lab" | "variant" | "user" | "unused";
 }
 
-export type Changes = { readonly [name: string]: string };
+export type ParameterChanges = { readonly [name: string]: string };
 
 /**
  * @param variant variant ID; empty for none
  * @param changes the user's input by parameter name
  */
-export function shownParameters(lab: LabDescription, variant: string, changes: Changes): readonly ShownParameter[] {
+export function resolveParameters(lab: LabDescription, variant: string, changes: ParameterChanges): readonly ResolvedParameter[] {
 	const chosen = lab.variants.find(({ id }) => id === variant);
-	return lab.parameters.map((parameter): ShownParameter => {
+	return lab.parameters.map((parameter): ResolvedParameter => {
 		const { name } = parameter;
 		const labValue = String(parameter.default);
 		const variantValue = String(chosen?.values[name] ?? parameter.default);
 		const typed = changes[name];
-		if (chosen?.unused.includes(name)) return { parameter, text: "", usual: labValue, by: "unused" };
-		if (typed !== undefined && typed !== variantValue) return { parameter, text: typed, usual: variantValue, by: "user" };
-		return { parameter, text: variantValue, usual: labValue, by: variantValue === labValue ? "lab" : "variant" };
+		if (chosen?.unused.includes(name)) return { parameter, text: "", defaultText: labValue, source: "unused" };
+		if (typed !== undefined && typed !== variantValue) return { parameter, text: typed, defaultText: variantValue, source: "user" };
+		return { parameter, text: variantValue, defaultText: labValue, source: variantValue === labValue ? "lab" : "variant" };
 	});
 }
 
 /** Only the values that the user overrode. */
-export function changesToSend(resolved: readonly ShownParameter[]): Changes {
-	return Object.fromEntries(resolved.flatMap(({ parameter, text, by }) => (by === "user" ? [[parameter.name, text]] : [])));
+export function changesToSend(resolved: readonly ResolvedParameter[]): ParameterChanges {
+	return Object.fromEntries(resolved.flatMap(({ parameter, text, source }) => (source === "user" ? [[parameter.name, text]] : [])));
 }

@@ -5,14 +5,14 @@ import type { Band } from "../../shared/drawing/bands.ts";
 import { palettes } from "../../shared/drawing/palette.ts";
 import { textWidth } from "../../shared/drawing/svg.ts";
 import { SvgSurface } from "../../shared/drawing/svg-surface.ts";
-import { emptyStrip, stripOf } from "../../shared/drawing/timeline/band-strip.ts";
+import { emptyStrip, layOutStrip } from "../../shared/drawing/timeline/band-strip.ts";
 import { layOutLanes } from "../../shared/drawing/timeline/lanes.ts";
 import { LocalClocks } from "../../shared/drawing/timeline/local-clocks.ts";
 import { drawTimeline } from "../../shared/drawing/timeline/timeline-drawing.ts";
-import type { PictureArrow, PictureEvent } from "../../shared/drawing/timeline/timeline-picture.ts";
-import { TimelineLayout } from "../../shared/drawing/timeline/timeline-places.ts";
-import { axisPx, isByOrder, namesPx, type TimelineScene } from "../../shared/drawing/timeline/timeline-scene.ts";
-import { CanvasSurface, type Pen } from "./canvas-surface.ts";
+import { TimelineLayout } from "../../shared/drawing/timeline/timeline-layout.ts";
+import { axisPx, isLogicalTimeBase, nameColumnPx, type TimelineScene } from "../../shared/drawing/timeline/timeline-scene.ts";
+import type { DiagramArrow, DiagramEvent } from "../../shared/drawing/timeline/timeline-types.ts";
+import { type CanvasContext, CanvasSurface } from "./canvas-surface.ts";
 
 /** Uses the SVG surface's width estimate, so that text measurement causes no differences. */
 const widthOf = (text: string, font: string): number => textWidth(text, sizeOf(font));
@@ -22,15 +22,15 @@ const describeShape = (kind: string, numbers: readonly number[], style: readonly
 	[kind, ...numbers.map(round), ...style].join(" ");
 
 /** A fake canvas context that records every shape. */
-class RecordingContext implements Pen {
-	readonly marks: string[] = [];
+class RecordingContext implements CanvasContext {
+	readonly shapes: string[] = [];
 	fillStyle = "";
 	strokeStyle = "";
 	textBaseline = "";
 	globalAlpha = 1;
 	lineWidth = 1;
 	font = "";
-	textAlign: Pen["textAlign"] = "start";
+	textAlign: CanvasContext["textAlign"] = "start";
 	#path: number[] = [];
 	#dash = "";
 	#kind = "path";
@@ -64,14 +64,14 @@ class RecordingContext implements Pen {
 		this.#dash = dash.join(" ");
 	}
 	fill(): void {
-		this.marks.push(describeShape(`${this.#kind} fill`, this.#path, [this.fillStyle, round(this.globalAlpha)]));
+		this.shapes.push(describeShape(`${this.#kind} fill`, this.#path, [this.fillStyle, round(this.globalAlpha)]));
 	}
 	stroke(): void {
-		this.marks.push(describeShape(`${this.#kind} stroke`, this.#path, [this.strokeStyle, round(this.globalAlpha), this.lineWidth, this.#dash]));
+		this.shapes.push(describeShape(`${this.#kind} stroke`, this.#path, [this.strokeStyle, round(this.globalAlpha), this.lineWidth, this.#dash]));
 	}
 	fillText(text: string, x: number, y: number): void {
 		const anchor = { left: "start", center: "middle", right: "end", start: "", end: "" }[this.textAlign];
-		this.marks.push(describeShape("text", [x, y], [this.fillStyle, sizeOf(this.font), anchor, text]));
+		this.shapes.push(describeShape("text", [x, y], [this.fillStyle, sizeOf(this.font), anchor, text]));
 	}
 }
 
@@ -119,7 +119,7 @@ function shapesInSvg(text: string): readonly string[] {
 	return shapes;
 }
 
-const event = (index: number, node: number, kind: PictureEvent["kind"], lamport = index): PictureEvent => ({ index, node, kind, lamport, atUs: index * 100 });
+const event = (index: number, node: number, kind: DiagramEvent["kind"], lamport = index): DiagramEvent => ({ index, node, kind, lamport, atUs: index * 100 });
 const events = [
 	event(1, 0, "messageSent"),
 	event(2, 1, "timerFired"),
@@ -131,7 +131,7 @@ const events = [
 	event(8, 2, "nodeBooted", 0),
 	event(9, 2, "timerFired"),
 ];
-const arrows: readonly PictureArrow[] = [
+const arrows: readonly DiagramArrow[] = [
 	{ from: 0, to: 1, name: 0, sentIndex: 1, sentUs: 100, endIndex: 3, endUs: 300, fate: "delivered" },
 	{ from: 0, to: 2, name: 0, sentIndex: 7, sentUs: 700, endIndex: -1, endUs: 760, fate: "lost" },
 ];
@@ -148,7 +148,7 @@ const plan = {
 } as unknown as TimelineScene["plan"];
 
 function sceneFor(timeBase: TimelineScene["timeBase"], isDense: boolean): TimelineScene {
-	const strip = isByOrder(timeBase) ? emptyStrip : stripOf(bands, 3);
+	const strip = isLogicalTimeBase(timeBase) ? emptyStrip : layOutStrip(bands, 3);
 	const counts = [1, 0, 3, 9, 0, 0, 2, 2, 1];
 	return {
 		plan,
@@ -172,7 +172,7 @@ function sceneFor(timeBase: TimelineScene["timeBase"], isDense: boolean): Timeli
 		matched: null,
 		divergence: { index: 7, atUs: 700 },
 		topPx: 0,
-		widthPx: 700 + namesPx,
+		widthPx: 700 + nameColumnPx,
 		bottomPx: 300,
 	};
 }
@@ -191,6 +191,6 @@ test.each([
 	const svg = new SvgSurface("test");
 	const hitAreas = drawTimeline(new CanvasSurface(context, widthOf), scene, new TimelineLayout(scene));
 	expect(drawTimeline(svg, scene, new TimelineLayout(scene))).toEqual(hitAreas);
-	expect(context.marks.length).toBeGreaterThan(20);
-	expect(shapesInSvg(svg.take())).toEqual(context.marks);
+	expect(context.shapes.length).toBeGreaterThan(20);
+	expect(shapesInSvg(svg.take())).toEqual(context.shapes);
 });

@@ -1,8 +1,8 @@
 /** Canvas implementation of `Surface`. Unlike the SVG one, it measures text instead of estimating it. Does not depend on the DOM. */
-import type { Area, Look, Stroke, Surface, TextLook } from "../../shared/drawing/surface.ts";
+import type { Area, ShapeStyle, Stroke, Surface, TextStyle } from "../../shared/drawing/surface.ts";
 import { monoFont, sansFont } from "./fonts.ts";
 
-type FontStyle = Pick<TextLook, "sizePx" | "weight" | "isMono">;
+type FontStyle = Pick<TextStyle, "sizePx" | "weight" | "isMono">;
 
 function fontOf({ sizePx, weight = 400, isMono = false }: FontStyle): string {
 	return `${weight} ${sizePx}px ${isMono ? monoFont : sansFont}`;
@@ -12,7 +12,7 @@ const alignments = { start: "left", middle: "center", end: "right" } as const;
 const noDash: readonly number[] = [];
 
 /** The subset of `CanvasRenderingContext2D` that is used. */
-export interface Pen {
+export interface CanvasContext {
 	fillStyle: unknown;
 	strokeStyle: unknown;
 	globalAlpha: number;
@@ -37,37 +37,37 @@ export interface Pen {
 }
 
 export class CanvasSurface implements Surface {
-	readonly #context: Pen;
+	readonly #context: CanvasContext;
 	readonly #widthOf: (text: string, font: string) => number;
 
-	constructor(context: Pen, widthOf: (text: string, font: string) => number) {
+	constructor(context: CanvasContext, widthOf: (text: string, font: string) => number) {
 		this.#context = context;
 		this.#widthOf = widthOf;
 		context.textBaseline = "alphabetic";
 	}
 
-	rect({ x, y, width, height, roundPx }: Area, style: Look): void {
+	rect({ x, y, width, height, cornerRadiusPx }: Area, style: ShapeStyle): void {
 		if (width <= 0 || height <= 0) return;
 		this.#context.beginPath();
-		if (roundPx === undefined) this.#context.rect(x, y, width, height);
-		else this.#context.roundRect(x, y, width, height, roundPx);
+		if (cornerRadiusPx === undefined) this.#context.rect(x, y, width, height);
+		else this.#context.roundRect(x, y, width, height, cornerRadiusPx);
 		this.#paintPath(style);
 	}
 
-	bars(areas: Stroke, style: Look): void {
+	bars(areas: Stroke, style: ShapeStyle): void {
 		this.#context.beginPath();
 		for (let i = 0; i + 3 < areas.length; i += 4)
 			this.#context.rect(areas[i] as number, areas[i + 1] as number, areas[i + 2] as number, areas[i + 3] as number);
 		this.#paintPath(style);
 	}
 
-	circle(x: number, y: number, radiusPx: number, style: Look): void {
+	circle(x: number, y: number, radiusPx: number, style: ShapeStyle): void {
 		this.#context.beginPath();
 		this.#context.arc(x, y, radiusPx, 0, Math.PI * 2);
 		this.#paintPath(style);
 	}
 
-	lines(strokes: readonly Stroke[], style: Look, isClosed = false): void {
+	lines(strokes: readonly Stroke[], style: ShapeStyle, isClosed = false): void {
 		const context = this.#context;
 		context.beginPath();
 		for (const stroke of strokes) {
@@ -78,7 +78,7 @@ export class CanvasSurface implements Surface {
 		this.#paintPath(style);
 	}
 
-	text(text: string, style: TextLook): void {
+	text(text: string, style: TextStyle): void {
 		const context = this.#context;
 		context.font = fontOf(style);
 		context.textAlign = alignments[style.anchor ?? "start"];
@@ -101,12 +101,12 @@ export class CanvasSurface implements Surface {
 	}
 
 	/** A canvas has no accessible names; the page provides the text separately. */
-	named(_label: string, draw: () => void): void {
+	withTitle(_label: string, draw: () => void): void {
 		draw();
 	}
 
 	/** Fills and strokes the current path. */
-	#paintPath({ fill, fillOpacity = 1, stroke, strokeOpacity = 1, widthPx = 1, dash = noDash }: Look): void {
+	#paintPath({ fill, fillOpacity = 1, stroke, strokeOpacity = 1, widthPx = 1, dash = noDash }: ShapeStyle): void {
 		const context = this.#context;
 		if (fill !== undefined) {
 			context.fillStyle = fill;

@@ -15,7 +15,7 @@ export function scaledSizeOf({ clientWidth, clientHeight }: HTMLCanvasElement): 
 }
 
 /** Resizes and clears the canvas. @returns its context, scaled to drawing units; null if unavailable */
-export function prepare(canvas: HTMLCanvasElement, size: CanvasSize): CanvasRenderingContext2D | null {
+export function prepareCanvas(canvas: HTMLCanvasElement, size: CanvasSize): CanvasRenderingContext2D | null {
 	const ratio = window.devicePixelRatio * (size.scale ?? 1);
 	const [width, height] = [Math.round(size.width * ratio), Math.round(size.height * ratio)];
 	if (canvas.width !== width || canvas.height !== height) {

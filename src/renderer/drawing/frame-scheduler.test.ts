@@ -13,70 +13,70 @@ function manualScheduler() {
 			step = null;
 		},
 	};
-	return { turns: new FrameScheduler(frames), draw: () => step?.(0), isRunning: () => step !== null };
+	return { scheduler: new FrameScheduler(frames), runFrame: () => step?.(0), isRunning: () => step !== null };
 }
 
 class FakeDrawing implements Drawing {
-	isFresh = false;
-	wants: "now" | "soon" | false = false;
-	moved = 0;
-	painted = 0;
+	hasNewState = false;
+	urgency: "now" | "soon" | false = false;
+	updates = 0;
+	paints = 0;
 	move(): boolean {
-		this.moved++;
-		return this.isFresh;
+		this.updates++;
+		return this.hasNewState;
 	}
 	due() {
-		return this.wants;
+		return this.urgency;
 	}
 	paint(): void {
-		this.painted++;
-		this.wants = false;
+		this.paints++;
+		this.urgency = false;
 	}
 }
 
 describe("FrameScheduler", () => {
 	test("updates all drawings every frame and paints one per frame, round-robin", () => {
-		const { turns, draw } = manualScheduler();
+		const { scheduler, runFrame } = manualScheduler();
 		const [a, b] = [new FakeDrawing(), new FakeDrawing()];
-		turns.join(a);
-		turns.join(b);
+		scheduler.register(a);
+		scheduler.register(b);
 		for (let frame = 0; frame < 4; frame++) {
-			a.wants = "soon";
-			b.wants = "soon";
-			draw();
-			expect([a.painted + b.painted, a.moved, b.moved]).toEqual([frame + 1, frame + 1, frame + 1]);
+			a.urgency = "soon";
+			b.urgency = "soon";
+			runFrame();
+			expect([a.paints + b.paints, a.updates, b.updates]).toEqual([frame + 1, frame + 1, frame + 1]);
 		}
-		expect([a.painted, b.painted]).toEqual([2, 2]);
+		expect([a.paints, b.paints]).toEqual([2, 2]);
 	});
 
 	test("skips painting in a frame with new run state, but never twice in a row", () => {
-		const { turns, draw } = manualScheduler();
+		const { scheduler, runFrame } = manualScheduler();
 		const drawing = new FakeDrawing();
-		turns.join(drawing);
-		drawing.isFresh = true;
-		drawing.wants = "soon";
-		draw();
-		expect(drawing.painted).toBe(0);
-		draw();
-		expect(drawing.painted).toBe(1);
+		scheduler.register(drawing);
+		drawing.hasNewState = true;
+		drawing.urgency = "soon";
+		runFrame();
+		expect(drawing.paints).toBe(0);
+		runFrame();
+		expect(drawing.paints).toBe(1);
 	});
 
 	test("paints urgent drawings immediately", () => {
-		const { turns, draw } = manualScheduler();
+		const { scheduler, runFrame } = manualScheduler();
 		const [a, b] = [new FakeDrawing(), new FakeDrawing()];
-		turns.join(a);
-		turns.join(b);
-		a.isFresh = true;
-		a.wants = "now";
-		b.wants = "now";
-		draw();
-		expect([a.painted, b.painted]).toEqual([1, 1]);
+		scheduler.register(a);
+		scheduler.register(b);
+		a.hasNewState = true;
+		a.urgency = "now";
+		b.urgency = "now";
+		runFrame();
+		expect([a.paints, b.paints]).toEqual([1, 1]);
 	});
 
 	test("stops when the last drawing unregisters", () => {
-		const { turns, isRunning } = manualScheduler();
-		const unregisterFirst = turns.join(new FakeDrawing());
-		const unregisterSecond = turns.join(new FakeDrawing());
+		const { scheduler, isRunning } = manualScheduler();
+		const unregisterFirst = scheduler.register(new FakeDrawing());
+		const unregisterSecond = scheduler.register(new FakeDrawing());
 		unregisterFirst();
 		expect(isRunning()).toBe(true);
 		unregisterSecond();

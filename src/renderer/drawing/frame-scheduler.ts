@@ -13,24 +13,24 @@ export interface Drawing {
 }
 
 /** Abstraction of `requestAnimationFrame`. */
-export interface Frames {
+export interface FrameSource {
 	request(step: (nowMs: number) => void): number;
 	cancel(id: number): void;
 }
 
 export class FrameScheduler {
-	readonly #frames: Frames;
+	readonly #frames: FrameSource;
 	readonly #drawings: Drawing[] = [];
 	#requestId: number | null = null;
 	#nextIndex = 0;
 	#hasSkipped = false;
 
-	constructor(frames: Frames) {
+	constructor(frames: FrameSource) {
 		this.#frames = frames;
 	}
 
 	/** @returns a function that unregisters the drawing */
-	join(drawing: Drawing): () => void {
+	register(drawing: Drawing): () => void {
 		this.#drawings.push(drawing);
 		if (this.#requestId === null) this.#requestId = this.#frames.request(this.#step);
 		return () => {

@@ -1,8 +1,8 @@
 /** Hook for the active theme, so that canvases repaint when it changes. */
 import { useSyncExternalStore } from "react";
 import type { DrawingTheme } from "../../shared/drawing/palette.ts";
-import { onTheme, themeNow } from "../state/theme.ts";
+import { currentTheme, onThemeChange } from "../state/theme.ts";
 
-export function useThemeNow(): DrawingTheme {
-	return useSyncExternalStore(onTheme, themeNow);
+export function useActiveTheme(): DrawingTheme {
+	return useSyncExternalStore(onThemeChange, currentTheme);
 }

@@ -8,7 +8,7 @@ const sidePxMax = 8_192;
 const pngBytesMax = 4_000_000;
 
 /** @returns null if the browser cannot render it within the size limit */
-export async function pngOf(svg: string): Promise<Uint8Array | null> {
+export async function svgToPng(svg: string): Promise<Uint8Array | null> {
 	const image = new Image();
 	// The page's content security policy allows data URLs for images.
 	image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;

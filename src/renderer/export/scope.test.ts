@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { syntheticPlan } from "../../../test/support/synthetic-run.ts";
-import { type ScopedRun, shownScope } from "./scope.ts";
-import { shownPlaces, shownTimeline } from "./shown.ts";
+import { type ScopedRun, visibleScope } from "./scope.ts";
+import { positionRegistry, timelineRegistry } from "./view-registry.ts";
 
 const plan = syntheticPlan();
 /** A stub with the fields that `visibleScope` reads. */
@@ -11,30 +11,30 @@ function runWith(state: { readonly search: string; readonly hidden: readonly num
 }
 
 test("the visible scope is unbounded without filters or a mounted timeline", () => {
-	expect(shownScope(runWith({ search: "  ", hidden: [] }))).toEqual({ fromUs: null, toUs: null, nodes: null, search: null });
+	expect(visibleScope(runWith({ search: "  ", hidden: [] }))).toEqual({ fromUs: null, toUs: null, nodes: null, search: null });
 });
 
 test("the visible scope is the timeline's range in whole microseconds, without hidden lanes", () => {
-	const unregister = shownTimeline.offer("r1", () => ({ scale: { fromUs: -20.5, toUs: 99.2, widthPx: 100 }, inSight: null }));
-	expect(shownScope(runWith({ search: "kind=message", hidden: [0] }))).toEqual({
+	const unregister = timelineRegistry.register("r1", () => ({ scale: { fromUs: -20.5, toUs: 99.2, widthPx: 100 }, visible: null }));
+	expect(visibleScope(runWith({ search: "kind=message", hidden: [0] }))).toEqual({
 		fromUs: 0,
 		toUs: 100,
 		nodes: plan.nodes.map((_, node) => node).slice(1),
 		search: "kind=message",
 	});
 	unregister();
-	expect(shownScope(runWith({ search: "", hidden: [] })).toUs).toBeNull();
+	expect(visibleScope(runWith({ search: "", hidden: [] })).toUs).toBeNull();
 });
 
 test("an invalid search filters nothing, as on screen", () => {
-	expect(shownScope(runWith({ search: "node=nobody-at-all", hidden: [] })).search).toBeNull();
+	expect(visibleScope(runWith({ search: "node=nobody-at-all", hidden: [] })).search).toBeNull();
 });
 
 test("unregistering a replaced provider keeps the new one", () => {
-	const first = shownPlaces.offer("r9", () => new Map([[0, { x: 1, y: 1 }]]));
-	const second = shownPlaces.offer("r9", () => new Map([[0, { x: 2, y: 2 }]]));
+	const first = positionRegistry.register("r9", () => new Map([[0, { x: 1, y: 1 }]]));
+	const second = positionRegistry.register("r9", () => new Map([[0, { x: 2, y: 2 }]]));
 	first();
-	expect(shownPlaces.look("r9")?.get(0)).toEqual({ x: 2, y: 2 });
+	expect(positionRegistry.read("r9")?.get(0)).toEqual({ x: 2, y: 2 });
 	second();
-	expect(shownPlaces.look("r9")).toBeNull();
+	expect(positionRegistry.read("r9")).toBeNull();
 });

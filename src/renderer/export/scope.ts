@@ -1,8 +1,8 @@
 /** The scope of an export: the whole run or its visible part. No DOM access. */
 import type { Plan } from "../../shared/plan.ts";
-import { isMistake, parseSearch } from "../../shared/search-query.ts";
+import { isSearchError, parseSearch } from "../../shared/search-query.ts";
 import type { RunState } from "../state/run-state.ts";
-import { shownTimeline } from "./shown.ts";
+import { timelineRegistry } from "./view-registry.ts";
 
 /** The part of `RunController` that determines the scope. */
 export interface ScopedRun {
@@ -21,18 +21,18 @@ export interface Scope {
 	readonly search: string | null;
 }
 
-export const everything: Scope = { fromUs: null, toUs: null, nodes: null, search: null };
+export const fullScope: Scope = { fromUs: null, toUs: null, nodes: null, search: null };
 
 /** The timeline's visible range, lanes and search. The time range is unbounded if no timeline is mounted. */
-export function shownScope(run: ScopedRun): Scope {
+export function visibleScope(run: ScopedRun): Scope {
 	const { lanes, search } = run.state;
-	const scale = shownTimeline.look(run.id)?.scale;
+	const scale = timelineRegistry.read(run.id)?.scale;
 	const query = search.trim() === "" ? null : parseSearch(search, run.plan);
 	return {
 		fromUs: scale === undefined ? null : Math.max(0, Math.floor(scale.fromUs)),
 		toUs: scale === undefined ? null : Math.max(0, Math.ceil(scale.toUs)),
 		nodes: lanes.hidden.size === 0 ? null : lanes.order.filter((node) => !lanes.hidden.has(node)).sort((a, b) => a - b),
 		// An invalid search filters nothing on screen either.
-		search: query === null || isMistake(query) ? null : search.trim(),
+		search: query === null || isSearchError(query) ? null : search.trim(),
 	};
 }

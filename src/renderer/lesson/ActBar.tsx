@@ -4,7 +4,7 @@ import { Hourglass } from "lucide-react";
 import type { ReactElement } from "react";
 import type { Action } from "../actions/actions.ts";
 import { actionsOf, nameOf } from "../parts/ActionMenu.tsx";
-import { ActIcon } from "../parts/Icons.tsx";
+import { ActionGlyph } from "../parts/Icons.tsx";
 import type { RunController } from "../state/run-controller.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
@@ -22,16 +22,16 @@ export function ActBar({ run }: { readonly run: RunController }): ReactElement {
 	return (
 		<p className="lesson-acts" role="status">
 			{target === null ? <span className="soft">{strings.lesson.selectToAct}</span> : <strong>{strings.lesson.drawing.selected(nameOf(run, target))}</strong>}
-			{actions.map(({ id, label, icon, line, why }) => (
+			{actions.map(({ id, label, icon, line, disabledReason }) => (
 				<button
 					key={id}
 					type="button"
 					className="button"
-					aria-disabled={why !== undefined}
-					title={why}
-					onClick={singleClick(() => line !== undefined && why === undefined && lesson.command(line))}
+					aria-disabled={disabledReason !== undefined}
+					title={disabledReason}
+					onClick={singleClick(() => line !== undefined && disabledReason === undefined && lesson.command(line))}
 				>
-					<ActIcon icon={icon} /> {label}
+					<ActionGlyph icon={icon} /> {label}
 				</button>
 			))}
 			<button type="button" className="button lesson-wait" onClick={() => void lesson.command()}>

@@ -3,9 +3,9 @@ import * as Menu from "@radix-ui/react-dropdown-menu";
 import { Ellipsis, Presentation, Wrench } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useState } from "react";
 import glossary from "../../../docs/glossary.md?raw";
-import { QuorateError, sentencesOf } from "../../shared/errors.ts";
+import { errorSentences, QuorateError } from "../../shared/errors.ts";
 import { useApp } from "../parts/context.ts";
-import { ToldRows } from "../parts/Notices.tsx";
+import { NoticeRows } from "../parts/Notices.tsx";
 import { TopBar } from "../parts/TopBar.tsx";
 import { placeOnPath } from "../state/lesson-path.ts";
 import { useStore } from "../state/store.ts";
@@ -66,7 +66,7 @@ function Page(): ReactElement {
 	const title = place === 0 ? lesson.title : `${place}. ${lesson.title}`;
 	return (
 		<div className="lesson-screen">
-			<TopBar back={{ label: isAssigned ? strings.assignment.back : says.all, act: () => app.lessons.leave() }} title={title}>
+			<TopBar back={{ label: isAssigned ? strings.assignment.back : says.all, onClick: () => app.lessons.leave() }} title={title}>
 				{classPage !== null && !isOnSummary && <PageButton />}
 				{canExplore && (
 					<button type="button" className="button" onClick={() => void app.lessons.explore()}>
@@ -76,7 +76,7 @@ function Page(): ReactElement {
 				<MoreMenu />
 			</TopBar>
 			<div>
-				<ToldRows />
+				<NoticeRows />
 				<SaveWarning />
 			</div>
 			{isOnSummary ? (
@@ -97,7 +97,7 @@ function SaveWarning(): ReactElement | null {
 	if (error === null) return null;
 	return (
 		<p className="lesson-unsaved" role="alert">
-			<strong>{says.unsaved}</strong> {error instanceof QuorateError ? sentencesOf(error).join(" ") : error.message}
+			<strong>{says.unsaved}</strong> {error instanceof QuorateError ? errorSentences(error).join(" ") : error.message}
 		</p>
 	);
 }

@@ -14,11 +14,11 @@ import { viewsOf } from "../views/registry.ts";
 import { ActBar } from "./ActBar.tsx";
 import { useLessonState } from "./context.ts";
 import { BarChart } from "./drawing/BarChart.tsx";
+import { CaptionedDrawing } from "./drawing/CaptionedDrawing.tsx";
 import { ChartScale } from "./drawing/ChartScale.tsx";
-import { ClusterDrawing, MessageSign } from "./drawing/ClusterDrawing.tsx";
+import { ClusterDrawing, MessageIcon } from "./drawing/ClusterDrawing.tsx";
+import { captionSourceFor } from "./drawing/caption-sources.ts";
 import { needsRows, RowChart } from "./drawing/RowChart.tsx";
-import { SaidDrawing } from "./drawing/SaidDrawing.tsx";
-import { saidSourceOf } from "./drawing/said.ts";
 import { serviceDrawings } from "./drawing/service-drawings.ts";
 import { LessonText } from "./LessonText.tsx";
 import { isFree } from "./lesson-state.ts";
@@ -28,12 +28,12 @@ import { timeText } from "./time-text.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
 
 const says = strings.lesson;
-const ServiceFacts = lazy(async () => ({ default: (await import("../views/ServicesStage.tsx")).ServiceFacts }));
+const ServiceFacts = lazy(async () => ({ default: (await import("../views/ServicesStage.tsx")).ServiceViewHost }));
 
 /** What is shown is told by the lesson; without a word of it, the cluster. */
 const usual: BlockOf<"show"> = { kind: "show", view: "topology", heading: says.cluster, series: [], highlight: [], hide: [] };
 /** Whether it draws the nodes and links of the lab. */
-const isCluster = (view: string): boolean => view === "topology" || saidSourceOf(view) !== null;
+const isCluster = (view: string): boolean => view === "topology" || captionSourceFor(view) !== null;
 const added: ShownBlock = { block: usual, index: -1, isOld: false };
 
 const roundedUs = (state: RunState): number => Math.round(shownUs(state) / 100_000) * 100_000;
@@ -162,8 +162,8 @@ function View({
 	if (view === "chart") return <BarChart run={run} series={series} heading={heading} />;
 	const Drawing = serviceDrawings.get(view);
 	if (Drawing !== undefined) return <Drawing {...drawn} />;
-	const source = saidSourceOf(view);
-	if (source !== null) return <SaidDrawing {...drawn} source={source} />;
+	const source = captionSourceFor(view);
+	if (source !== null) return <CaptionedDrawing {...drawn} source={source} />;
 	const service = viewsOf(run.plan).find(({ services }) => services.includes(view));
 	return (
 		<RunContext value={run}>
@@ -207,7 +207,7 @@ function DrawingLegend({ run }: { readonly run: RunController }): ReactElement {
 			{(["request", "answer"] as const).map((form) => (
 				<li key={form}>
 					<svg viewBox="-14 -10 28 20" className="lesson-drawing" aria-hidden="true">
-						<MessageSign form={form} />
+						<MessageIcon form={form} />
 					</svg>
 					{words[form]}
 				</li>

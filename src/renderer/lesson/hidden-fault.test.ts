@@ -32,14 +32,14 @@ test("without its hidden fault, a run has no marks, and its nodes and links look
 		marksOmitted: 1,
 		lines: [{}],
 		selection: null,
-		standing: { leaders: new Set([1]) },
+		nodeRoles: { leaders: new Set([1]) },
 	};
 	const store = new Store(state);
 	const controller = { store, select: () => store.set({ selection: null }) } as unknown as Parameters<typeof withoutHiddenFault>[0];
 	const drawn = withoutHiddenFault(controller);
 	expect(drawn).toBe(withoutHiddenFault(controller));
 	expect(drawn.state).toBe(drawn.store.get());
-	expect(drawn.state).toMatchObject({ marks: [], marksOmitted: 0, lines: [], standing: { leaders: new Set([1]), suspectedBy: new Map() } });
+	expect(drawn.state).toMatchObject({ marks: [], marksOmitted: 0, lines: [], nodeRoles: { leaders: new Set([1]), suspectedBy: new Map() } });
 	expect(drawn.state.shown?.view).toMatchObject({ virtualUs: 9, partition: null, faults: [] });
 	expect(drawn.state.shown?.view.nodes[0]).toMatchObject({ status: "up", factorMilli: 1_000, crashes: 0, lastError: "", utilisationRatio: 0.3 });
 	expect(drawn.state.shown?.view.links[0]).toMatchObject({ forward: "up", backward: "up", changes: [], dropped: 3 });

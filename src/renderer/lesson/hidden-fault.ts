@@ -50,7 +50,7 @@ export function withoutHiddenFault(controller: RunController): RunController {
 			present: present(state.present),
 			shown: shown(state.shown),
 			listed: listed(state.listed),
-			standing: { ...state.standing, suspectedBy: new Map() },
+			nodeRoles: { ...state.nodeRoles, suspectedBy: new Map() },
 			marks: [],
 			marksOmitted: 0,
 			lines: [],

@@ -10,7 +10,7 @@ import { type BlockProgress, isTaskBlock, type LessonCase, type LessonProgress, 
 import { readSelected, selectionText } from "../../shared/lesson/selection.ts";
 import { nextActions, restartActions, turnActions } from "../../shared/lesson/student-actions.ts";
 import type { RunView } from "../state/contract-types.ts";
-import { ignoreRefusal } from "../state/ignore-refusal.ts";
+import { ignoreRejection } from "../state/ignore-rejection.ts";
 import type { RunHost } from "../state/run-host.ts";
 import { Store } from "../state/store.ts";
 import { strings } from "../strings.ts";
@@ -114,7 +114,7 @@ export class LessonController {
 		this.#hints.stop();
 		this.#unwatchSelection();
 		this.player.close();
-		for (const { run } of this.#explored.values()) this.#host.client.call("runs.stop", { run }).catch(ignoreRefusal);
+		for (const { run } of this.#explored.values()) this.#host.client.call("runs.stop", { run }).catch(ignoreRejection);
 	}
 
 	/** Picks up what other tabs have done. The shown step stays. */
@@ -184,7 +184,7 @@ export class LessonController {
 			if (target.before === null) return;
 			for (const line of lines) {
 				const { ok, text } = await this.#host.client.call("lessons.simulate", { query: { kind: "validate", setup: target.before.setup, line }, watch: [] });
-				if (!ok) return this.#host.refuse(strings.run.refused(line, text));
+				if (!ok) return this.#host.showRejection(strings.run.rejected(line, text));
 			}
 			await this.#apply(turnActions(target, lines), target);
 		});

@@ -1,7 +1,7 @@
 /** A scratch run that draws the engine's run points. It decides nothing: a reload rebuilds it from the log. */
 import { leadsTo, type RunPoint } from "../../shared/lesson/simulation.ts";
 import type { Speed } from "../maths/speed-scale.ts";
-import { ignoreRefusal } from "../state/ignore-refusal.ts";
+import { ignoreRejection } from "../state/ignore-rejection.ts";
 import { RunController } from "../state/run-controller.ts";
 import type { RunHost } from "../state/run-host.ts";
 
@@ -53,7 +53,7 @@ export class LessonRun {
 	}
 
 	canReach(point: RunPoint): boolean {
-		return this.controller.canGoOn && leadsTo(this.#point, point);
+		return this.controller.canAdvance && leadsTo(this.#point, point);
 	}
 
 	/** Gives the commands of a point that this run can reach. @returns those that the cluster refused at once */
@@ -77,7 +77,7 @@ export class LessonRun {
 		await new Promise<void>((resolve) => {
 			const check = (): void => {
 				const { mode, virtualUs } = this.controller.state.run;
-				if (!this.#isClosed && this.controller.canGoOn && (mode === "running" || virtualUs < atUs)) return;
+				if (!this.#isClosed && this.controller.canAdvance && (mode === "running" || virtualUs < atUs)) return;
 				unsubscribe();
 				resolve();
 			};
@@ -104,6 +104,6 @@ export class LessonRun {
 		this.#cancelWait();
 		for (const unsubscribe of this.#unsubscribe) unsubscribe();
 		this.controller.close();
-		this.#host.client.call("runs.stop", { run: this.controller.id }).catch(ignoreRefusal);
+		this.#host.client.call("runs.stop", { run: this.controller.id }).catch(ignoreRejection);
 	}
 }

@@ -1,7 +1,7 @@
 /** Brings the drawing to a run point, at once or at a pace, and offers play, slider and speed. None of this changes an outcome. */
 import { leadsTo, type RunPoint } from "../../shared/lesson/simulation.ts";
 import type { Speed } from "../maths/speed-scale.ts";
-import { ignoreRefusal } from "../state/ignore-refusal.ts";
+import { ignoreRejection } from "../state/ignore-rejection.ts";
 import type { RunHost } from "../state/run-host.ts";
 import { isPlaying } from "../state/run-state.ts";
 import type { Store } from "../state/store.ts";
@@ -69,7 +69,7 @@ export class RunPlayer {
 		const run = this.#store.get()[slot];
 		if (run === null || this.#isClosed) return;
 		const [refused] = await run.schedule(to);
-		if (kind === "turn" && refused !== undefined) this.#host.refuse(strings.run.refused(refused.line, refused.refusal));
+		if (kind === "turn" && refused !== undefined) this.#host.showRejection(strings.run.rejected(refused.line, refused.refusal));
 		this.#fit(to.atUs - start.atUs, kind);
 		const arrival = run.advance(to.atUs, isHurried() ? "max" : this.#speed);
 		this.#store.set({ activity: "running" });
@@ -107,7 +107,7 @@ export class RunPlayer {
 
 	/** Ends the animation as fast as possible. */
 	skip(): void {
-		for (const run of this.#runs) run.resume("max").catch(ignoreRefusal);
+		for (const run of this.#runs) run.resume("max").catch(ignoreRejection);
 	}
 
 	close(): void {

@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { aroundWithin, closerStretch, movedUs, orderedEvents, partAround, sideOf } from "./causal-order-window.ts";
+import { pannedUs, windowAround, windowCentreUs, windowPosition, windowSizeFor, zoomedRange } from "./causal-order-window.ts";
 
 describe("causal order window", () => {
 	test("takes as many events as allowed, and no more than each side has", () => {
 		const sizes = fc.record({ before: fc.nat(5_000), after: fc.nat(5_000) });
 		fc.assert(
 			fc.property(sizes, fc.boolean(), fc.integer({ min: 1, max: 3_000 }), (available, isPlaying, countMax) => {
-				const { before, after } = partAround(available, { countMax, isPlaying });
+				const { before, after } = windowAround(available, { countMax, isPlaying });
 				expect(before + after).toBe(Math.min(countMax, available.before + available.after));
 				expect(before >= 0 && after >= 0 && before <= available.before && after <= available.after).toBe(true);
 			}),
@@ -16,40 +16,40 @@ describe("causal order window", () => {
 	});
 
 	test("grows with the width in steps, within bounds", () => {
-		expect([50, 780, 793, 820, 1_240, 9_000].map(orderedEvents)).toEqual([400, 800, 800, 800, 1_250, 1_500]);
+		expect([50, 780, 793, 820, 1_240, 9_000].map(windowSizeFor)).toEqual([400, 800, 800, 800, 1_250, 1_500]);
 	});
 
 	test("is centred on the cursor when paused and mostly before it when playing", () => {
 		const available = { before: 9_000, after: 9_000 };
-		expect(partAround(available, { countMax: 1_000, isPlaying: false })).toEqual({ before: 500, after: 500 });
-		expect(partAround(available, { countMax: 1_000, isPlaying: true })).toEqual({ before: 800, after: 200 });
+		expect(windowAround(available, { countMax: 1_000, isPlaying: false })).toEqual({ before: 500, after: 500 });
+		expect(windowAround(available, { countMax: 1_000, isPlaying: true })).toEqual({ before: 800, after: 200 });
 	});
 
 	test("extends to the other side at either end of the log", () => {
-		expect(partAround({ before: 9_000, after: 0 }, { countMax: 1_000, isPlaying: true })).toEqual({ before: 1_000, after: 0 });
-		expect(partAround({ before: 10, after: 9_000 }, { countMax: 1_000, isPlaying: false })).toEqual({ before: 10, after: 990 });
+		expect(windowAround({ before: 9_000, after: 0 }, { countMax: 1_000, isPlaying: true })).toEqual({ before: 1_000, after: 0 });
+		expect(windowAround({ before: 10, after: 9_000 }, { countMax: 1_000, isPlaying: false })).toEqual({ before: 10, after: 990 });
 	});
 
 	test("reports its position in the visible range", () => {
-		expect(sideOf({ before: 1_000, after: 0 }, { before: 9_000, after: 0 })).toBe("last");
-		expect(sideOf({ before: 10, after: 990 }, { before: 10, after: 9_000 })).toBe("first");
-		expect(sideOf({ before: 500, after: 500 }, { before: 9_000, after: 9_000 })).toBe("between");
+		expect(windowPosition({ before: 1_000, after: 0 }, { before: 9_000, after: 0 })).toBe("last");
+		expect(windowPosition({ before: 10, after: 990 }, { before: 10, after: 9_000 })).toBe("first");
+		expect(windowPosition({ before: 500, after: 500 }, { before: 9_000, after: 9_000 })).toBe("between");
 	});
 
 	test("centres on the visible range if the cursor is outside it", () => {
-		expect(aroundWithin(30, { fromUs: 10, toUs: 50 })).toBe(30);
-		expect(aroundWithin(90, { fromUs: 10, toUs: 51 })).toBe(30);
+		expect(windowCentreUs(30, { fromUs: 10, toUs: 50 })).toBe(30);
+		expect(windowCentreUs(90, { fromUs: 10, toUs: 51 })).toBe(30);
 	});
 
 	test("panning by the full width moves it by its own duration", () => {
 		const range = { firstUs: 2_000, lastUs: 3_000 };
-		expect([movedUs(2_500, 800, range, 800), movedUs(2_500, -400, range, 800)]).toEqual([3_500, 2_000]);
+		expect([pannedUs(2_500, 800, range, 800), pannedUs(2_500, -400, range, 800)]).toEqual([3_500, 2_000]);
 	});
 
 	test("zooms around the cursor without leaving the window", () => {
 		const range = { firstUs: 2_000, lastUs: 3_000 };
-		expect(closerStretch(range, { atUs: 2_500, factor: 2 })).toEqual({ fromUs: 2_250, toUs: 2_750 });
-		expect(closerStretch(range, { atUs: 3_000, factor: 2 })).toEqual({ fromUs: 2_500, toUs: 3_000 });
-		expect(closerStretch(range, { atUs: 1_000, factor: 2 })).toEqual({ fromUs: 2_000, toUs: 2_500 });
+		expect(zoomedRange(range, { atUs: 2_500, factor: 2 })).toEqual({ fromUs: 2_250, toUs: 2_750 });
+		expect(zoomedRange(range, { atUs: 3_000, factor: 2 })).toEqual({ fromUs: 2_500, toUs: 3_000 });
+		expect(zoomedRange(range, { atUs: 1_000, factor: 2 })).toEqual({ fromUs: 2_000, toUs: 2_500 });
 	});
 });

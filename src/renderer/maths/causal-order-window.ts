@@ -8,47 +8,47 @@ const orderedEventsMin = 400;
 export const orderedEventsMax = 1_500;
 
 /** Window size: about one event per pixel, since events spread over the lanes. */
-export function orderedEvents(widthPx: number): number {
+export function windowSizeFor(widthPx: number): number {
 	return Math.min(orderedEventsMax, Math.max(orderedEventsMin, Math.round(widthPx / 50) * 50));
 }
 
 /** Preferred share of the window after the cursor. */
-const aheadRatio = { playing: 0.2, standing: 0.5 } as const;
+const aheadRatio = { playing: 0.2, paused: 0.5 } as const;
 
-export interface Around {
+export interface EventCounts {
 	/** Number of events up to the cursor. */
 	readonly before: number;
 	readonly after: number;
 }
 
 /** How many events to take on each side of the cursor. */
-export function partAround(available: Around, { countMax, isPlaying }: { readonly countMax: number; readonly isPlaying: boolean }): Around {
-	const wantedAfter = Math.floor(countMax * (isPlaying ? aheadRatio.playing : aheadRatio.standing));
+export function windowAround(available: EventCounts, { countMax, isPlaying }: { readonly countMax: number; readonly isPlaying: boolean }): EventCounts {
+	const wantedAfter = Math.floor(countMax * (isPlaying ? aheadRatio.playing : aheadRatio.paused));
 	// If one side has too few events, the other fills the window.
 	const after = Math.min(available.after, Math.max(wantedAfter, countMax - available.before));
 	return { before: Math.min(available.before, countMax - after), after };
 }
 
 /** The window's centre: `atUs` if visible, else the middle of the visible range. */
-export function aroundWithin(atUs: number, { fromUs, toUs }: { readonly fromUs: number; readonly toUs: number }): number {
+export function windowCentreUs(atUs: number, { fromUs, toUs }: { readonly fromUs: number; readonly toUs: number }): number {
 	return atUs >= fromUs && atUs <= toUs ? atUs : Math.floor((fromUs + toUs) / 2);
 }
 
 /** Position of the window within the visible range. */
-export type PartSide = "first" | "last" | "between";
+export type WindowPosition = "first" | "last" | "between";
 
-export function sideOf(taken: Around, available: Around): PartSide {
+export function windowPosition(taken: EventCounts, available: EventCounts): WindowPosition {
 	if (taken.after >= available.after) return "last";
 	return taken.before >= available.before ? "first" : "between";
 }
 
 /** The centre after panning. The axis has no time scale, so a full width corresponds to the window's duration. */
-export function movedUs(atUs: number, deltaPx: number, range: { readonly firstUs: number; readonly lastUs: number }, widthPx: number): number {
+export function pannedUs(atUs: number, deltaPx: number, range: { readonly firstUs: number; readonly lastUs: number }, widthPx: number): number {
 	return atUs + (deltaPx / Math.max(1, widthPx)) * (range.lastUs - range.firstUs);
 }
 
 /** The visible time range after zooming in by `factor` around `atUs`, clamped to the window. */
-export function closerStretch(
+export function zoomedRange(
 	range: { readonly firstUs: number; readonly lastUs: number },
 	{ atUs, factor }: { readonly atUs: number; readonly factor: number },
 ): { readonly fromUs: number; readonly toUs: number } {

@@ -18,7 +18,7 @@ export function chartEndUs(virtualUs: number, hasEnded: boolean): number {
 }
 
 /** Number of points whose interval is complete. @param reachUs last recorded time, inclusive */
-export function wholePoints({ fromUs, stepUs, points }: Grid, reachUs: number): number {
+export function completePoints({ fromUs, stepUs, points }: Grid, reachUs: number): number {
 	// Interval ends are usually fractional, so allow for rounding errors.
 	const epsilon = 1e-6;
 	return Math.max(0, Math.min(points, Math.floor((reachUs + 1 - fromUs) / stepUs + epsilon)));

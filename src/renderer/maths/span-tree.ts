@@ -33,7 +33,7 @@ export interface SpanRow<Span extends SpanLike> extends Extent {
 /** A message in flight, or a stay: a node's time between receiving a message and sending the next (queueing, working or waiting). */
 export type StepRow<Message extends MessageLike> = Extent & { readonly fromUs: number; readonly toUs: number } & (
 		| { readonly kind: "message"; readonly message: Message }
-		| { readonly kind: "stay"; readonly node: number; readonly came: Message }
+		| { readonly kind: "stay"; readonly node: number; readonly received: Message }
 	);
 
 export interface Waterfall<Span extends SpanLike, Message extends MessageLike> {
@@ -84,7 +84,7 @@ function stepsOf<Message extends MessageLike>(messages: readonly Message[], toUs
 			received.fate === "delivered" ? ordered.find((sent) => sent.from === received.to && sent.sentUs >= received.endUs && !matchedSends.has(sent)) : undefined;
 		if (next === undefined) return [];
 		matchedSends.add(next);
-		return next.sentUs === received.endUs ? [] : [{ kind: "stay" as const, node: received.to, came: received, fromUs: received.endUs, toUs: next.sentUs }];
+		return next.sentUs === received.endUs ? [] : [{ kind: "stay" as const, node: received.to, received, fromUs: received.endUs, toUs: next.sentUs }];
 	});
 	const transits = ordered.map((message) => ({ kind: "message" as const, message, fromUs: message.sentUs, toUs: message.endUs < 0 ? toUs : message.endUs }));
 	return [...transits, ...stays].sort((a, b) => a.fromUs - b.fromUs || a.toUs - b.toUs);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { firstSpeed, nextSpeed, positionMax, positionOf, speedAt, speedOfRun, speedText } from "./speed-scale.ts";
+import { initialSpeed, nextSpeed, positionMax, positionOf, speedAt, speedOfRun, speedText } from "./speed-scale.ts";
 
 test("the slider runs from 0.01x through 1x in the middle to max", () => {
 	expect(speedAt(0)).toBe(0.01);
@@ -37,5 +37,5 @@ test("speeds are written with a multiplication sign", () => {
 
 test("short labs start in real time and long ones faster", () => {
 	const hourUs = 3_600_000_000;
-	expect([20_000_000, hourUs, 24 * hourUs, 365 * 24 * hourUs].map(firstSpeed)).toEqual([1, 60, "max", "max"]);
+	expect([20_000_000, hourUs, 24 * hourUs, 365 * 24 * hourUs].map(initialSpeed)).toEqual([1, 60, "max", "max"]);
 });

@@ -33,7 +33,7 @@ const realTimeSecondsMax = 600;
 const targetPlaybackSeconds = 60;
 
 /** Initial speed for a run of this length. Long runs are scaled to play in about a minute. */
-export function firstSpeed(durationUs: number): Speed {
+export function initialSpeed(durationUs: number): Speed {
 	const seconds = durationUs / 1_000_000;
 	if (seconds <= realTimeSecondsMax) return 1;
 	const speed = rounded(seconds / targetPlaybackSeconds);

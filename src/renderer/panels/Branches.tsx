@@ -42,7 +42,7 @@ export function Branches(): ReactElement {
 			) : (
 				<BranchTree
 					branches={branches}
-					here={currentBranch}
+					currentBranch={currentBranch}
 					onShow={(branch) => void app.openSession(session, branch)}
 					onCompare={(branch) => void app.beside.open(session, branch)}
 				/>
@@ -54,12 +54,12 @@ export function Branches(): ReactElement {
 
 interface BranchTreeProps {
 	readonly branches: readonly BranchView[];
-	readonly here: number;
+	readonly currentBranch: number;
 	readonly onShow: (branch: number) => void;
 	readonly onCompare: (branch: number) => void;
 }
 
-function BranchTree({ branches, here: currentBranch, onShow, onCompare }: BranchTreeProps): ReactElement {
+function BranchTree({ branches, currentBranch, onShow, onCompare }: BranchTreeProps): ReactElement {
 	const rows = layOutBranches(branches);
 	const endUs = branches.reduce((maxUs, { untilUs }) => Math.max(maxUs, untilUs), 1);
 	const x = (us: number): number => leftPx + (us / endUs) * (widthPx - leftPx - rightPx);

@@ -1,18 +1,18 @@
 /** Charts of request duration, load and message rate over the run. Each is drawn by uPlot and has a table alternative. */
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import { clockText, shortDuration } from "../../shared/drawing/time-scale.ts";
-import { formatInstant } from "../../shared/projection/event-text.ts";
+import { formatTime } from "../../shared/projection/event-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
-import { chartEndUs, wholePoints } from "../maths/chart-span.ts";
+import { chartEndUs, completePoints } from "../maths/chart-span.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { drawLineChart, type LineChart } from "../parts/line-chart.ts";
 import { Scroll } from "../parts/Scroll.tsx";
 import type { SeriesView } from "../state/contract-types.ts";
-import { canGoOn } from "../state/run-commands.ts";
+import { canAdvance } from "../state/run-commands.ts";
 import { SeriesFeed, type SeriesRequest } from "../state/series-feed.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
-import { CurveKeys } from "../views/parts/MiniChart.tsx";
+import { CurveLegend } from "../views/parts/MiniChart.tsx";
 
 const labels = strings.charts;
 const pointCount = 120;
@@ -38,20 +38,20 @@ function knownLoad(loads: readonly number[], hasEnded: boolean): readonly number
 /** Reloads the series as the run advances, and again when all events are committed. */
 function useSeries(): LoadedSeries | null {
 	const run = useRun();
-	const hasEnded = useRunState((state) => !canGoOn(state.run));
-	const toUs = useRunState((state) => chartEndUs(state.run.virtualUs, !canGoOn(state.run)));
+	const hasEnded = useRunState((state) => !canAdvance(state.run));
+	const toUs = useRunState((state) => chartEndUs(state.run.virtualUs, !canAdvance(state.run)));
 	const isCommitted = useRunState((state) => state.run.committedEvents >= state.run.events);
 	const [loaded, setLoaded] = useState<LoadedSeries | null>(null);
 	const feed = useRef<SeriesFeed | null>(null);
 	useEffect(() => {
 		const created = new SeriesFeed({
-			look: (endUs) => run.look("log.series", { fromUs: 0, toUs: endUs, points: pointCount, nodes: null }),
-			take: (series, request) => setLoaded({ series, ...request }),
+			load: (endUs) => run.queryLog("log.series", { fromUs: 0, toUs: endUs, points: pointCount, nodes: null }),
+			onSeries: (series, request) => setLoaded({ series, ...request }),
 		});
 		feed.current = created;
 		return () => created.close();
 	}, [run]);
-	useEffect(() => feed.current?.want({ toUs, isAllInFile: isCommitted, isOver: hasEnded }), [toUs, isCommitted, hasEnded]);
+	useEffect(() => feed.current?.request({ toUs, isCommitted, hasEnded }), [toUs, isCommitted, hasEnded]);
 	return loaded;
 }
 
@@ -63,9 +63,9 @@ export function Charts(): ReactElement {
 	const selectedUs = useRunState((state) => state.detail?.event.atUs ?? -1);
 	const loaded = useSeries();
 	if (loaded === null) return <p className="empty">{labels.empty}</p>;
-	const { series, toUs, isAllInFile: isCommitted, isOver: hasEnded } = loaded;
+	const { series, toUs, isCommitted, hasEnded } = loaded;
 	const { fromUs, stepUs } = series;
-	const points = wholePoints(series, isCommitted ? Math.max(toUs, series.reachUs) : series.reachUs);
+	const points = completePoints(series, isCommitted ? Math.max(toUs, series.reachUs) : series.reachUs);
 	if (points === 0) return <p className="empty">{labels.empty}</p>;
 	const seconds = Array.from({ length: points }, (_, i) => (fromUs + (i + 0.5) * stepUs) / usPerSecond);
 	const alignToPoints = (values: readonly (number | null)[]): readonly (number | null)[] => seconds.map((_, i) => values[i] ?? null);
@@ -83,7 +83,7 @@ export function Charts(): ReactElement {
 					<span className="cone-sign self" aria-hidden="true">
 						●
 					</span>{" "}
-					{labels.selected(formatInstant(selectedUs))}
+					{labels.selected(formatTime(selectedUs))}
 				</p>
 			)}
 			<Chart
@@ -143,7 +143,7 @@ function Chart(props: ChartProps): ReactElement {
 		<article className="chart">
 			<h3>
 				{title}
-				<CurveKeys curves={curves} />
+				<CurveLegend curves={curves} />
 			</h3>
 			<div ref={containerRef} aria-hidden="true" />
 			<details>

@@ -1,14 +1,14 @@
 /** Shows a check's observed value, or why it is undecided. */
 import type { ReactElement } from "react";
-import type { Standing } from "../../shared/check/result.ts";
+import type { CheckStatus } from "../../shared/check/result.ts";
 import type { VerdictView } from "../state/contract-types.ts";
 import { strings } from "../strings.ts";
 
 const labels = strings.checks;
 
-export function CheckFinding({ check, standing }: { readonly check: VerdictView; readonly standing: Standing }): ReactElement | null {
+export function CheckFinding({ check, status }: { readonly check: VerdictView; readonly status: CheckStatus }): ReactElement | null {
 	const { observed, reason, evidence } = check;
-	if (standing === "undecided") return <p>{`${labels.undecidedBecause}: ${reason}`}</p>;
+	if (status === "undecided") return <p>{`${labels.undecidedBecause}: ${reason}`}</p>;
 	// Do not repeat the evidence.
 	if (evidence[0]?.text === observed) return null;
 	return <p className="soft">{`${labels.observed}: ${observed}`}</p>;

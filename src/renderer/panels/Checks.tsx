@@ -1,13 +1,13 @@
 /** The checks panel: each check's status and first piece of evidence. The inspector lists the rest. */
 import type { ReactElement } from "react";
-import { meaningOf } from "../../shared/check/check.ts";
-import { formatInstant } from "../../shared/projection/event-text.ts";
+import { checkDescription } from "../../shared/check/check.ts";
+import { formatTime } from "../../shared/projection/event-text.ts";
 import { useRun, useRunState } from "../parts/context.ts";
 import { Scroll } from "../parts/Scroll.tsx";
 import { isAtEnd } from "../state/run-state.ts";
 import { strings } from "../strings.ts";
 import { CheckFinding } from "./CheckFinding.tsx";
-import { checkStanding } from "./check-standing.ts";
+import { checkBadge } from "./check-badge.ts";
 
 const labels = strings.checks;
 
@@ -20,7 +20,7 @@ export function Checks(): ReactElement {
 		<Scroll label={labels.label}>
 			<ul className="panel-body">
 				{checks.map((check) => {
-					const { standing, tone, Icon, text } = checkStanding(check, hasEnded);
+					const { status, tone, Icon, text } = checkBadge(check, hasEnded);
 					const [first, ...others] = check.evidence;
 					const inspect = (): void => run.inspect({ kind: "check", id: check.id });
 					return (
@@ -30,10 +30,10 @@ export function Checks(): ReactElement {
 							</span>
 							<h3>
 								<button type="button" className="row-name" title={strings.actions.inspect} onClick={inspect}>
-									{meaningOf(check.id, run.plan.checks)}
+									{checkDescription(check.id, run.plan.checks)}
 								</button>
 							</h3>
-							<CheckFinding check={check} standing={standing} />
+							<CheckFinding check={check} status={status} />
 							{first !== undefined && (
 								<button
 									type="button"
@@ -43,7 +43,7 @@ export function Checks(): ReactElement {
 										run.inspect({ kind: "event", index: first.index });
 									}}
 								>
-									<small className="mono">{formatInstant(first.atUs)}</small>
+									<small className="mono">{formatTime(first.atUs)}</small>
 									{first.text}
 								</button>
 							)}

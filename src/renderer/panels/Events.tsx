@@ -2,13 +2,13 @@
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { type KeyboardEvent, type ReactElement, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { eventSchema } from "../../shared/event-schema.ts";
-import { formatInstant } from "../../shared/projection/event-text.ts";
-import { completeSearch, isMistake, parseSearch } from "../../shared/search-query.ts";
+import { formatTime } from "../../shared/projection/event-text.ts";
+import { completeSearch, isSearchError, parseSearch } from "../../shared/search-query.ts";
 import { useRun, useRunState } from "../parts/context.ts";
 import { isPlaying, shownUs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
-import { EventFeed, type EventRow, type FeedPlace, lastAtOrBefore, lastUpTo } from "./event-feed.ts";
+import { EventFeed, type EventRow, type FeedTarget, lastAtOrBefore, lastUpTo } from "./event-feed.ts";
 
 const labels = strings.events;
 const rowHeightPx = 27;
@@ -25,10 +25,10 @@ export function Events(): ReactElement {
 		return () => clearTimeout(timer);
 	}, [search]);
 	const query = useMemo(() => parseSearch(debounced, run.plan), [debounced, run]);
-	const searchError = isMistake(query) ? query.said : "";
+	const searchError = isSearchError(query) ? query.message : "";
 	const feed = useMemo(() => {
-		const usable = isMistake(query) ? parseSearch("", run.plan) : query;
-		return isMistake(usable) ? null : new EventFeed(run, usable);
+		const usable = isSearchError(query) ? parseSearch("", run.plan) : query;
+		return isSearchError(usable) ? null : new EventFeed(run, usable);
 	}, [query, run]);
 	const options = completeSearch(search, run.plan);
 	return (
@@ -96,7 +96,7 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 	});
 	const currentRow = lastAtOrBefore(rows, atUs);
 	const selectedIndex = selection?.kind === "event" ? selection.index : -1;
-	const stopFollowing = useAutoScroll({ feed, rows, box: listRef, selectedIndex, scrollToRow: (row, align) => virtual.scrollToIndex(row, { align }) });
+	const stopFollowing = useAutoScroll({ feed, rows, listRef, selectedIndex, scrollToRow: (row, align) => virtual.scrollToIndex(row, { align }) });
 	const selected = selectedIndex < 0 ? -1 : rows.findIndex(({ event }) => event.index === selectedIndex);
 	const select = (row: number): void => {
 		const target = rows[row];
@@ -116,7 +116,9 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 		<>
 			<div className="events-bar">
 				<span>
-					{isLoading && rows.length === 0 ? labels.loading : labels.count({ listed: rows.length, total, isAll: isFirst && isLast, isSearch: !feed.isWhole })}
+					{isLoading && rows.length === 0
+						? labels.loading
+						: labels.count({ listed: rows.length, total, isAll: isFirst && isLast, isSearch: !feed.isUnfiltered })}
 				</span>
 				{detail !== "full" && <span>{labels.notShown(detail)}</span>}
 			</div>
@@ -133,8 +135,8 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 				onPointerDown={(event) => event.target === listRef.current && stopFollowing()}
 				onScroll={(event) => {
 					const { scrollTop, scrollHeight, clientHeight } = event.currentTarget;
-					if (scrollTop < 200 && !isFirst) void feed.earlier();
-					if (scrollHeight - scrollTop - clientHeight < 60 && !isLast) void feed.later();
+					if (scrollTop < 200 && !isFirst) void feed.loadEarlier();
+					if (scrollHeight - scrollTop - clientHeight < 60 && !isLast) void feed.loadLater();
 				}}
 			>
 				{rows.length === 0 && !isLoading && <p className="empty">{labels.empty}</p>}
@@ -157,7 +159,7 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 								onClick={() => select(index)}
 								onDoubleClick={() => run.inspect({ kind: "event", index: event.index })}
 							>
-								<time>{formatInstant(event.atUs)}</time>
+								<time>{formatTime(event.atUs)}</time>
 								<span title={text}>{text}</span>
 							</div>
 						);
@@ -178,7 +180,7 @@ function isFarOffScreen(listRef: HTMLDivElement | null, row: number): boolean {
 interface AutoScrollOptions {
 	readonly feed: EventFeed;
 	readonly rows: readonly EventRow[];
-	readonly box: { readonly current: HTMLDivElement | null };
+	readonly listRef: { readonly current: HTMLDivElement | null };
 	/** -1 if no event is selected. */
 	readonly selectedIndex: number;
 	scrollToRow(row: number, align: "end" | "auto" | "center"): void;
@@ -189,13 +191,13 @@ interface AutoScrollOptions {
  * moves the cursor.
  * @returns a callback to call when the user scrolls
  */
-function useAutoScroll({ feed, rows, box: listRef, selectedIndex, scrollToRow }: AutoScrollOptions): () => void {
+function useAutoScroll({ feed, rows, listRef, selectedIndex, scrollToRow }: AutoScrollOptions): () => void {
 	const run = useRun();
 	const playing = useRunState(isPlaying);
 	const atUs = useRunState((state) => Math.floor(shownUs(state)));
 	// Ignored during play, when the timer below refreshes the list.
 	const committed = useRunState((state) => (isPlaying(state) ? -1 : state.run.committedEvents));
-	const targetRef = useRef<FeedPlace | null>(null);
+	const targetRef = useRef<FeedTarget | null>(null);
 	const previousRows = useRef<readonly EventRow[]>([]);
 	const scroll = useRef(scrollToRow);
 	scroll.current = scrollToRow;
@@ -210,14 +212,14 @@ function useAutoScroll({ feed, rows, box: listRef, selectedIndex, scrollToRow }:
 		} else scroll.current(Math.max(0, lastAtOrBefore(currentRows, target.atUs)), "end");
 	}, [feed, listRef]);
 	const goTo = useCallback(
-		(target: FeedPlace) => {
+		(target: FeedTarget) => {
 			targetRef.current = target;
 			scrollToTarget();
 			void feed.show(target);
 		},
 		[feed, scrollToTarget],
 	);
-	useEffect(() => () => feed.end(), [feed]);
+	useEffect(() => () => feed.close(), [feed]);
 
 	// Resume following when the user seeks, steps or starts playback.
 	const last = useRef({ atUs: Number.NaN, playing: false });
@@ -242,7 +244,7 @@ function useAutoScroll({ feed, rows, box: listRef, selectedIndex, scrollToRow }:
 	// Load the events that are committed while the run is paused.
 	useEffect(() => {
 		if (committed < 0) return;
-		const refresh = (): void => void (targetRef.current === null ? feed.later() : feed.show(targetRef.current));
+		const refresh = (): void => void (targetRef.current === null ? feed.loadLater() : feed.show(targetRef.current));
 		if (committed > 0) refresh();
 		// Retry, in case a page was in flight during the commit.
 		const timer = setTimeout(refresh, commitDelayMs);

@@ -44,7 +44,7 @@ export function Requests(): ReactElement {
 	useEffect(() => {
 		const request = new AbortController();
 		void run
-			.look("log.traces", { fromUs: Math.max(0, endUs - windowUs), toUs: endUs, order, limit: tracesMax }, request.signal)
+			.queryLog("log.traces", { fromUs: Math.max(0, endUs - windowUs), toUs: endUs, order, limit: tracesMax }, request.signal)
 			.then((reply) => reply !== undefined && !request.signal.aborted && setList({ order, ...reply }));
 		return () => request.abort();
 	}, [run, endUs, order]);
@@ -115,10 +115,10 @@ function Waterfall({ spans, messages }: TraceDetail): ReactElement {
 						key={`${span.node} ${span.sequence}`}
 						{...extent}
 						depth={depth}
-						who={nameOf(span.node)}
-						what={name}
-						took={span.finishedUs < 0 ? labels.open : shortDuration(span.finishedUs - span.startedUs)}
-						form={span.status}
+						nodeLabel={nameOf(span.node)}
+						name={name}
+						durationText={span.finishedUs < 0 ? labels.open : shortDuration(span.finishedUs - span.startedUs)}
+						variant={span.status}
 						isDim={causality !== null}
 						side={coneSideOfWork(causality, span)}
 						onPress={() => inspect(span.finishIndex >= 0 ? span.finishIndex : Math.max(0, span.startIndex))}
@@ -131,15 +131,15 @@ function Waterfall({ spans, messages }: TraceDetail): ReactElement {
 				if (step.kind === "stay")
 					return (
 						<Bar
-							key={`stay ${step.came.sentIndex}`}
+							key={`stay ${step.received.sentIndex}`}
 							{...step}
-							who={nameOf(step.node)}
-							what={labels.stay}
-							took={durationText}
-							form="stay"
+							nodeLabel={nameOf(step.node)}
+							name={labels.stay}
+							durationText={durationText}
+							variant="stay"
 							isDim={causality !== null}
-							side={coneSideOfWork(causality, { startIndex: step.came.endIndex, finishIndex: step.came.endIndex })}
-							onPress={() => inspect(step.came.endIndex)}
+							side={coneSideOfWork(causality, { startIndex: step.received.endIndex, finishIndex: step.received.endIndex })}
+							onPress={() => inspect(step.received.endIndex)}
 						/>
 					);
 				const { message } = step;
@@ -147,10 +147,10 @@ function Waterfall({ spans, messages }: TraceDetail): ReactElement {
 					<Bar
 						key={`message ${message.sentIndex}`}
 						{...step}
-						who={`${nameOf(message.from)} \u2192 ${nameOf(message.to)}`}
-						what={plan.names[message.name] ?? ""}
-						took={message.fate === "delivered" ? durationText : labels.fates[message.fate]}
-						form={message.fate}
+						nodeLabel={`${nameOf(message.from)} \u2192 ${nameOf(message.to)}`}
+						name={plan.names[message.name] ?? ""}
+						durationText={message.fate === "delivered" ? durationText : labels.fates[message.fate]}
+						variant={message.fate}
 						isDim={causality !== null}
 						side={coneSideOfWork(causality, { startIndex: message.sentIndex, finishIndex: message.endIndex })}
 						onPress={() => inspect(message.endIndex >= 0 ? message.endIndex : message.sentIndex)}
@@ -167,10 +167,10 @@ function usePlanAndInspect() {
 }
 
 interface BarProps extends Extent {
-	readonly who: string;
-	readonly what: string;
-	readonly took: string;
-	readonly form: SpanView["status"] | ArrowView["fate"] | "stay";
+	readonly nodeLabel: string;
+	readonly name: string;
+	readonly durationText: string;
+	readonly variant: SpanView["status"] | ArrowView["fate"] | "stay";
 	readonly depth?: number;
 	/** An event is selected, so bars outside its causal cone are dimmed. */
 	readonly isDim: boolean;
@@ -178,24 +178,24 @@ interface BarProps extends Extent {
 	onPress(): void;
 }
 
-function Bar({ who, what, took, form, depth = 0, isDim, side, leftRatio, widthRatio, onPress }: BarProps): ReactElement {
+function Bar({ nodeLabel, name, durationText, variant, depth = 0, isDim, side, leftRatio, widthRatio, onPress }: BarProps): ReactElement {
 	const isLabelOnLeft = leftRatio + widthRatio > 0.75;
 	return (
 		<div className={isDim && side === undefined ? "span dim" : "span"}>
 			<span style={{ paddingInlineStart: `${depth * 0.9}rem` }}>
-				<strong>{who}</strong> <span className="soft">{what}</span>
+				<strong>{nodeLabel}</strong> <span className="soft">{name}</span>
 				{side !== undefined && <ConeSign side={side} />}
 			</span>
 			<span className="span-track">
 				<button
 					type="button"
-					className={`span-bar ${form}`}
+					className={`span-bar ${variant}`}
 					style={{ left: `${leftRatio * 100}%`, width: `${widthRatio * 100}%` }}
-					aria-label={`${who} ${what}, ${labels.forms[form]}, ${took}`}
+					aria-label={`${nodeLabel} ${name}, ${labels.forms[variant]}, ${durationText}`}
 					onClick={onPress}
 				/>
 				<span className="span-time" style={isLabelOnLeft ? { right: `${(1 - leftRatio) * 100}%` } : { left: `${(leftRatio + widthRatio) * 100}%` }}>
-					{took}
+					{durationText}
 				</span>
 			</span>
 		</div>

@@ -20,7 +20,7 @@ interface PageRequest {
 /** A growable fake log with an event every 10 us that serves `log.events`. */
 class FakeLog {
 	readonly #log = new LogBuilder();
-	questions = 0;
+	requestCount = 0;
 
 	constructor(events: number) {
 		this.grow(events);
@@ -32,11 +32,11 @@ class FakeLog {
 	}
 
 	get run(): FeedRun {
-		return { plan, look: (async (_name: string, request: PageRequest) => this.#respond(request)) as unknown as FeedRun["look"] };
+		return { plan, queryLog: (async (_name: string, request: PageRequest) => this.#respond(request)) as unknown as FeedRun["queryLog"] };
 	}
 
 	#respond({ fromIndex, toIndex, fromUs, limit, backwards }: PageRequest) {
-		this.questions++;
+		this.requestCount++;
 		const { starts, buffer } = this.#log;
 		const all = starts
 			.map((_, index) => index)
@@ -81,9 +81,9 @@ test("of several targets requested during a load, only the last is loaded", asyn
 	const log = new FakeLog(20_000);
 	const feed = feedOf(log);
 	await Promise.all([19_000, 15_000, 9_000, 5_000].map((event) => feed.show({ atUs: event * intervalUs })));
-	await feed.later();
+	await feed.loadLater();
 	expect(indexes(feed)).toContain(5_000);
-	expect(log.questions).toBeLessThanOrEqual(7);
+	expect(log.requestCount).toBeLessThanOrEqual(7);
 });
 
 test("follows a growing log, even if it grows by more than a page", async () => {
@@ -103,11 +103,11 @@ test("follows a growing log, even if it grows by more than a page", async () => 
 test("rows evicted at one end are reloaded without a gap", async () => {
 	const feed = feedOf(new FakeLog(30_000));
 	await feed.show({ atUs: 299_990 });
-	for (let page = 0; page < 55; page++) await feed.earlier();
+	for (let page = 0; page < 55; page++) await feed.loadEarlier();
 	expect(feed.store.get().isLast).toBe(false);
-	await feed.later();
+	await feed.loadLater();
 	expect(hasNoGap(feed)).toBe(true);
-	for (let page = 0; page < 25; page++) await feed.later();
-	await feed.earlier();
+	for (let page = 0; page < 25; page++) await feed.loadLater();
+	await feed.loadEarlier();
 	expect(hasNoGap(feed)).toBe(true);
 });

@@ -6,8 +6,8 @@ import type { CallRequest } from "../../shared/contract/calls.ts";
 import { type EventPage, type PagedEvent, readEventPage } from "../../shared/contract/event-page.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
-import { matches, type SearchQuery } from "../../shared/search-query.ts";
-import { ignoreRefusal } from "../state/ignore-refusal.ts";
+import { matchesSearch, type SearchQuery } from "../../shared/search-query.ts";
+import { ignoreRejection } from "../state/ignore-rejection.ts";
 import { Store } from "../state/store.ts";
 
 export interface EventRow {
@@ -16,7 +16,7 @@ export interface EventRow {
 }
 
 /** The time or event that the list should show. */
-export type FeedPlace = { readonly atUs: number } | { readonly index: number };
+export type FeedTarget = { readonly atUs: number } | { readonly index: number };
 
 interface FeedState {
 	readonly rows: readonly EventRow[];
@@ -31,7 +31,7 @@ interface FeedState {
 /** The part of `RunController` that the feed uses. */
 export interface FeedRun {
 	readonly plan: Plan;
-	look(name: "log.events", request: Omit<CallRequest<"log.events">, "run">): Promise<EventPage | undefined>;
+	queryLog(name: "log.events", request: Omit<CallRequest<"log.events">, "run">): Promise<EventPage | undefined>;
 }
 
 interface PageRange {
@@ -85,14 +85,14 @@ function lastWhere(rows: readonly EventRow[], isBefore: (row: EventRow) => boole
 
 export class EventFeed {
 	readonly store = new Store<FeedState>({ rows: [], isLoading: false, isFirst: false, isLast: false, total: 0 });
-	readonly isWhole: boolean;
+	readonly isUnfiltered: boolean;
 	readonly #run: FeedRun;
 	readonly #query: SearchQuery;
 	/** Event index from which to load earlier rows. */
 	#earlierIndex: number | null = null;
 	/** Event index from which to load later rows; -1 before the first load. */
 	#laterIndex = -1;
-	#pendingTarget: FeedPlace | null = null;
+	#pendingTarget: FeedTarget | null = null;
 	#isSeeking = false;
 	/** Tail of the request queue, which runs one request at a time. */
 	#queue: Promise<void> = Promise.resolve();
@@ -101,32 +101,32 @@ export class EventFeed {
 	constructor(run: FeedRun, query: SearchQuery) {
 		this.#run = run;
 		this.#query = query;
-		this.isWhole = query.isEmpty;
+		this.isUnfiltered = query.isEmpty;
 	}
 
-	end(): void {
+	close(): void {
 		this.#isClosed = true;
 	}
 
 	/** Loads the rows around `target`. Of the calls made during a load, only the last takes effect. */
-	async show(target: FeedPlace): Promise<void> {
+	async show(target: FeedTarget): Promise<void> {
 		this.#pendingTarget = target;
 		if (this.#isSeeking) return;
 		this.#isSeeking = true;
 		while (this.#pendingTarget !== null && !this.#isClosed) {
-			const next: FeedPlace = this.#pendingTarget;
+			const next: FeedTarget = this.#pendingTarget;
 			this.#pendingTarget = null;
 			await this.#enqueue(() => this.#cover(next));
 		}
 		this.#isSeeking = false;
 	}
 
-	async earlier(): Promise<void> {
+	async loadEarlier(): Promise<void> {
 		if (this.store.get().isLoading) return;
 		await this.#enqueue(() => this.#addEarlier());
 	}
 
-	async later(): Promise<void> {
+	async loadLater(): Promise<void> {
 		if (this.store.get().isLoading) return;
 		await this.#enqueue(() => this.#addLater());
 	}
@@ -136,20 +136,20 @@ export class EventFeed {
 			if (this.#isClosed) return;
 			this.store.set({ isLoading: true });
 			// The lab service has already reported the reason; keep the current rows.
-			await task().catch(ignoreRefusal);
+			await task().catch(ignoreRejection);
 			this.store.set({ isLoading: false });
 		});
 		return this.#queue;
 	}
 
-	async #cover(target: FeedPlace): Promise<void> {
+	async #cover(target: FeedTarget): Promise<void> {
 		if (this.#laterIndex < 0) return this.#reload(target);
 		// Try the next page first: the target may be just ahead, or the log may have grown.
 		if (this.#isAfter(target)) await this.#addLater();
 		if (!this.#covers(target)) await this.#reload(target);
 	}
 
-	#covers(target: FeedPlace): boolean {
+	#covers(target: FeedTarget): boolean {
 		const { rows, isFirst, isLast } = this.store.get();
 		const [first, last] = [rows[0], rows.at(-1)];
 		if (first === undefined || last === undefined) return isFirst && isLast;
@@ -157,13 +157,13 @@ export class EventFeed {
 		return (isFirst || first.event.atUs <= target.atUs) && (isLast || target.atUs < last.event.atUs);
 	}
 
-	#isAfter(target: FeedPlace): boolean {
+	#isAfter(target: FeedTarget): boolean {
 		const last = this.store.get().rows.at(-1);
 		return last === undefined || ("index" in target ? target.index > last.event.index : target.atUs >= last.event.atUs);
 	}
 
 	/** Replaces the rows with one page before and one after `target`. */
-	async #reload(target: FeedPlace): Promise<void> {
+	async #reload(target: FeedTarget): Promise<void> {
 		const toIndex = "index" in target ? target.index : await this.#lastIndexAt(target.atUs);
 		const before = await this.#findMatches({ backwards: true, fromIndex: null, toIndex });
 		if (before === undefined) return;
@@ -178,7 +178,7 @@ export class EventFeed {
 	/** Index of the last event at or before `atUs`; null if no event is later. */
 	async #lastIndexAt(atUs: number): Promise<number | null> {
 		const all = { fromIndex: null, toIndex: null, toUs: null, kinds: null, nodes: null, text: null };
-		const page = await this.#run.look("log.events", { ...all, fromUs: Math.max(0, Math.floor(atUs)) + 1, limit: 1, backwards: false });
+		const page = await this.#run.queryLog("log.events", { ...all, fromUs: Math.max(0, Math.floor(atUs)) + 1, limit: 1, backwards: false });
 		const next = page?.indexes[0];
 		return next === undefined ? null : Math.max(0, next - 1);
 	}
@@ -223,7 +223,7 @@ export class EventFeed {
 			const events = [...readEventPage(page)].sort((a, b) => a.index - b.index);
 			const rows = events
 				.map((event) => rowOf(event, this.#run.plan))
-				.filter(({ event, text }) => matches(this.#query, { ...event, peer: peerOf(event), text }));
+				.filter(({ event, text }) => matchesSearch(this.#query, { ...event, peer: peerOf(event), text }));
 			lastIndex = Math.max(lastIndex, events.at(-1)?.index ?? -1);
 			({ nextIndex: next, eventCount: total } = page);
 			if (rows.length > 0 || next === null) return { rows, next, lastIndex, total };
@@ -235,7 +235,7 @@ export class EventFeed {
 
 	#fetchPage({ backwards, fromIndex, toIndex }: PageRange): Promise<EventPage | undefined> {
 		const { nodes, kinds, texts, words, fromUs, toUs } = this.#query;
-		return this.#run.look("log.events", {
+		return this.#run.queryLog("log.events", {
 			fromIndex,
 			toIndex,
 			fromUs: fromUs ?? null,

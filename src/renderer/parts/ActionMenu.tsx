@@ -3,7 +3,7 @@ import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronRight } from "lucide-react";
 import { Fragment, type ReactElement } from "react";
 import { createPortal } from "react-dom";
-import { indexOf } from "../../shared/plan-index.ts";
+import { planIndexOf } from "../../shared/plan-index.ts";
 import type { Action } from "../actions/actions.ts";
 import { groupActions } from "../actions/group-actions.ts";
 import { linkActions } from "../actions/link-actions.ts";
@@ -11,12 +11,12 @@ import { messageActions } from "../actions/message-actions.ts";
 import { nodeActions } from "../actions/node-actions.ts";
 import type { AppController } from "../state/app-controller.ts";
 import type { RunController } from "../state/run-controller.ts";
-import type { Place, Target } from "../state/run-state.ts";
+import type { Point, Target } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { sentence } from "../strings/words.ts";
 import { strings } from "../strings.ts";
 import { returnFocus } from "./focus.ts";
-import { ActIcon } from "./Icons.tsx";
+import { ActionGlyph } from "./Icons.tsx";
 
 export interface GroupTarget {
 	readonly kind: "group";
@@ -24,10 +24,10 @@ export interface GroupTarget {
 	readonly nodes: readonly number[];
 }
 
-export type ActTarget = Target | GroupTarget;
+export type ActionTarget = Target | GroupTarget;
 
 export interface MenuTarget {
-	readonly target: ActTarget;
+	readonly target: ActionTarget;
 	readonly x: number;
 	readonly y: number;
 }
@@ -37,7 +37,7 @@ export function regionTarget({ plan }: RunController, region: number): GroupTarg
 	return { kind: "group", name: strings.groups.region(plan.regions[region] ?? ""), nodes };
 }
 
-export function actionsOf(run: RunController, target: ActTarget): readonly Action[] {
+export function actionsOf(run: RunController, target: ActionTarget): readonly Action[] {
 	const { shown, picked } = run.state;
 	switch (target.kind) {
 		case "node":
@@ -51,14 +51,14 @@ export function actionsOf(run: RunController, target: ActTarget): readonly Actio
 	}
 }
 
-export function nameOf(run: RunController, target: ActTarget): string {
+export function nameOf(run: RunController, target: ActionTarget): string {
 	const { plan } = run;
 	switch (target.kind) {
 		case "node":
 			return plan.nodes[target.node]?.name ?? "";
 		case "link": {
 			const link = plan.links[target.link];
-			const names = indexOf(plan).vertexNames;
+			const names = planIndexOf(plan).vertexNames;
 			return link === undefined ? "" : `${names[link.a]} — ${names[link.b]}`;
 		}
 		case "message": {
@@ -72,16 +72,16 @@ export function nameOf(run: RunController, target: ActTarget): string {
 }
 
 /** Search query for the target's events. */
-function searchQueryFor(run: RunController, target: ActTarget): string {
+function searchQueryFor(run: RunController, target: ActionTarget): string {
 	if (target.kind !== "message") return `node=${nameOf(run, target)} `;
 	const message = `${run.plan.nodes[target.flight.from]?.name}#${target.flight.sequence}`;
 	return `${message} text~/${message}\\b/`;
 }
 
 /** Sends the action's command, or performs its UI effect. @param at screen position for a rejection */
-export function doAction(app: AppController, run: RunController, target: ActTarget, action: Action, at?: Place): void {
-	if (action.why !== undefined) {
-		app.refuse(sentence(action.why), at);
+export function performAction(app: AppController, run: RunController, target: ActionTarget, action: Action, at?: Point): void {
+	if (action.disabledReason !== undefined) {
+		app.showRejection(sentence(action.disabledReason), at);
 		return;
 	}
 	if (action.line !== undefined) {
@@ -103,7 +103,7 @@ export function doAction(app: AppController, run: RunController, target: ActTarg
 			if (target.kind === "group") run.pick(target.nodes);
 			return;
 		default:
-			app.openDialog({ kind: "palette", line: action.stem ?? "" });
+			app.openDialog({ kind: "palette", line: action.commandPrefix ?? "" });
 	}
 }
 
@@ -135,7 +135,7 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 				<Menu.Portal>
 					<Menu.Content className="menu" side="right" align="start" collisionPadding={8} aria-label={nameOf(run, menu.target)} onCloseAutoFocus={onClosed}>
 						<Menu.Label className="menu-label label">{nameOf(run, menu.target)}</Menu.Label>
-						<Items actions={actionsOf(run, menu.target)} onChoose={(action) => doAction(app, run, menu.target, action, menu)} />
+						<Items actions={actionsOf(run, menu.target)} onChoose={(action) => performAction(app, run, menu.target, action, menu)} />
 					</Menu.Content>
 				</Menu.Portal>
 			)}
@@ -145,19 +145,19 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 
 /** A disabled action stays focusable and shows its reason; selecting it does nothing. */
 function Item({ action, onChoose }: { readonly action: Action; readonly onChoose: (action: Action) => void }): ReactElement {
-	const { icon, label, key, why } = action;
+	const { icon, label, key, disabledReason } = action;
 	const onSelect = (event: Event): void => {
-		if (why === undefined) onChoose(action);
+		if (disabledReason === undefined) onChoose(action);
 		else event.preventDefault();
 	};
 	return (
-		<Menu.Item className="menu-item" aria-disabled={why !== undefined} onSelect={onSelect}>
-			<ActIcon icon={icon} />
+		<Menu.Item className="menu-item" aria-disabled={disabledReason !== undefined} onSelect={onSelect}>
+			<ActionGlyph icon={icon} />
 			<span>
 				{label}
-				{why !== undefined && <small className="menu-why">{why}</small>}
+				{disabledReason !== undefined && <small className="menu-why">{disabledReason}</small>}
 			</span>
-			{key && why === undefined && <kbd>{key}</kbd>}
+			{key && disabledReason === undefined && <kbd>{key}</kbd>}
 		</Menu.Item>
 	);
 }
@@ -167,13 +167,13 @@ function Items({ actions, onChoose }: { readonly actions: readonly Action[]; rea
 		<>
 			{actions.map((action) => (
 				<Fragment key={action.id}>
-					{action.isApart && <Menu.Separator className="menu-line" />}
+					{action.hasSeparator && <Menu.Separator className="menu-line" />}
 					{action.items === undefined ? (
 						<Item action={action} onChoose={onChoose} />
 					) : (
 						<Menu.Sub>
 							<Menu.SubTrigger className="menu-item">
-								<ActIcon icon={action.icon} />
+								<ActionGlyph icon={action.icon} />
 								{action.label}
 								<ChevronRight className="menu-more" size={16} aria-hidden="true" />
 							</Menu.SubTrigger>

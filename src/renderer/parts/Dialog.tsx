@@ -4,7 +4,7 @@ import { X } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
 import { strings } from "../strings.ts";
 import { returnFocus } from "./focus.ts";
-import { ToldInDialog } from "./Notices.tsx";
+import { DialogNotices } from "./Notices.tsx";
 
 /** Focuses the first field instead of the close button. */
 function focusFirstField(event: Event): void {
@@ -43,7 +43,7 @@ export function Dialog({
 								<X size={18} aria-hidden="true" />
 							</Radix.Close>
 						</div>
-						<ToldInDialog />
+						<DialogNotices />
 						{children}
 					</Radix.Content>
 				</div>

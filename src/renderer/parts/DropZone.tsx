@@ -1,7 +1,7 @@
 /** Opens files dropped anywhere on the window, on any screen. */
 import { FileDown } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
-import { takeFiles } from "../state/import-files.ts";
+import { importFiles } from "../state/import-files.ts";
 import type { FileHandle } from "../state/own-labs.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
@@ -38,7 +38,7 @@ export function DropZone(): ReactElement | null {
 			setDragging(false);
 			if (!hasFiles(event)) return;
 			event.preventDefault();
-			void takeFiles(app, [...(event.dataTransfer?.files ?? [])], handlesOf(event.dataTransfer));
+			void importFiles(app, [...(event.dataTransfer?.files ?? [])], handlesOf(event.dataTransfer));
 		};
 		window.addEventListener("dragover", onDragOver);
 		window.addEventListener("dragleave", onLeave);

@@ -6,7 +6,7 @@ import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
 import { TextSizeButton } from "./TextSizeButton.tsx";
 
-export function HeadButtons({ isLong = false }: { readonly isLong?: boolean }): ReactElement {
+export function HeadButtons({ hasHelpLabel = false }: { readonly hasHelpLabel?: boolean }): ReactElement {
 	const app = useApp();
 	const theme = useStore(app.store, (state) => state.theme);
 	const themeLabel = strings.app.themeButton(strings.app.theme[theme]);
@@ -19,12 +19,12 @@ export function HeadButtons({ isLong = false }: { readonly isLong?: boolean }): 
 			</button>
 			<button
 				type="button"
-				className={isLong ? "button quiet" : "button quiet icon"}
+				className={hasHelpLabel ? "button quiet" : "button quiet icon"}
 				title={strings.app.help}
-				{...(isLong ? {} : { "aria-label": strings.app.help })}
+				{...(hasHelpLabel ? {} : { "aria-label": strings.app.help })}
 				onClick={() => app.openDialog({ kind: "keys" })}
 			>
-				{isLong && strings.app.help} <kbd>?</kbd>
+				{hasHelpLabel && strings.app.help} <kbd>?</kbd>
 			</button>
 		</>
 	);

@@ -98,7 +98,7 @@ export function LinkStateText({ state }: { readonly state: LinkState }): ReactEl
 	);
 }
 
-export function ActIcon({ icon }: { readonly icon: ActionIcon }): ReactElement {
+export function ActionGlyph({ icon }: { readonly icon: ActionIcon }): ReactElement {
 	const Icon = actionIcons[icon];
 	return <Icon size={16} aria-hidden="true" />;
 }

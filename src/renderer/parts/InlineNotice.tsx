@@ -9,9 +9,9 @@ const marginPx = 8;
 /** Input within this time does not dismiss the notice. */
 const readMsMin = 1_500;
 
-export function SaidHere(): ReactElement {
+export function InlineNotice(): ReactElement {
 	const app = useApp();
-	const rejection = useStore(app.store, (state) => state.said);
+	const rejection = useStore(app.store, (state) => state.rejection);
 	const noticeRef = useRef<HTMLDivElement>(null);
 	useLayoutEffect(() => {
 		const element = noticeRef.current;
@@ -26,7 +26,7 @@ export function SaidHere(): ReactElement {
 		// Ignore input that was already in progress when the notice appeared.
 		const onInput = (event: Event): void => {
 			const isEscape = event instanceof KeyboardEvent && event.key === "Escape";
-			if (isEscape || performance.now() - shownAtMs > readMsMin) app.messages.unsay();
+			if (isEscape || performance.now() - shownAtMs > readMsMin) app.messages.clearRejection();
 		};
 		window.addEventListener("keydown", onInput);
 		window.addEventListener("pointerdown", onInput);
@@ -40,7 +40,7 @@ export function SaidHere(): ReactElement {
 			{rejection !== null && (
 				<div ref={noticeRef} className="notice warning">
 					<p>{rejection.text}</p>
-					<button type="button" className="button quiet icon" aria-label={strings.app.dismiss} onClick={() => app.messages.unsay()}>
+					<button type="button" className="button quiet icon" aria-label={strings.app.dismiss} onClick={() => app.messages.clearRejection()}>
 						<X size={15} aria-hidden="true" />
 					</button>
 				</div>

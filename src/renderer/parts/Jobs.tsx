@@ -41,7 +41,7 @@ export function Jobs(): ReactElement {
 							type="button"
 							className="button quiet icon"
 							aria-label={state === "running" ? strings.app.cancel : strings.app.dismiss}
-							onClick={() => app.jobs.forget(job.job)}
+							onClick={() => app.jobs.dismiss(job.job)}
 						>
 							<X size={15} aria-hidden="true" />
 						</button>

@@ -20,11 +20,11 @@ export function LearnerButton(): ReactElement {
 		);
 	const people = current.people.length === 0 ? labels.nameless : labels.names(current.people);
 	const actions = [
-		{ label: labels.change, act: () => app.openDialog({ kind: "learner", isChange: true }) },
-		{ label: labels.other, act: () => app.openDialog({ kind: "learner" }) },
-		{ label: labels.saveFile, act: () => void saveLearnerFile(app, current) },
-		{ label: labels.reset, act: () => app.openDialog({ kind: "resetProgress" }) },
-		{ label: labels.finish, act: () => app.openDialog({ kind: "finish" }) },
+		{ label: labels.change, perform: () => app.openDialog({ kind: "learner", isChange: true }) },
+		{ label: labels.other, perform: () => app.openDialog({ kind: "learner" }) },
+		{ label: labels.saveFile, perform: () => void saveLearnerFile(app, current) },
+		{ label: labels.reset, perform: () => app.openDialog({ kind: "resetProgress" }) },
+		{ label: labels.finish, perform: () => app.openDialog({ kind: "finish" }) },
 	];
 	return (
 		<Menu.Root modal={false}>
@@ -33,8 +33,8 @@ export function LearnerButton(): ReactElement {
 			</Menu.Trigger>
 			<Menu.Portal>
 				<Menu.Content className="menu" align="end" collisionPadding={8}>
-					{actions.map(({ label, act }) => (
-						<Menu.Item key={label} className="menu-item" onSelect={act}>
+					{actions.map(({ label, perform }) => (
+						<Menu.Item key={label} className="menu-item" onSelect={perform}>
 							{label}
 						</Menu.Item>
 					))}

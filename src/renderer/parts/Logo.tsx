@@ -1,7 +1,7 @@
 /** The logo: five servers around a load balancer, one of them down. */
 import type { ReactElement } from "react";
 
-export function Mark(): ReactElement {
+export function Logo(): ReactElement {
 	return (
 		<svg className="mark" viewBox="0 0 120 120" aria-hidden="true">
 			<g className="mark-links">

@@ -1,11 +1,11 @@
 /** Prevents line breaks between a number and its unit, without changing the text. */
 import { Fragment, type ReactElement } from "react";
-import { quantitiesIn } from "./quantities.ts";
+import { splitAtQuantities } from "./quantities.ts";
 
-export function Unbroken({ text }: { readonly text: string }): ReactElement {
+export function NoWrapUnits({ text }: { readonly text: string }): ReactElement {
 	return (
 		<>
-			{quantitiesIn(text).map((part, index) =>
+			{splitAtQuantities(text).map((part, index) =>
 				index % 2 === 1 ? (
 					// biome-ignore lint/suspicious/noArrayIndexKey: the parts have no other identity
 					<span key={index} className="unbroken">

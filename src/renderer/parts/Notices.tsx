@@ -4,7 +4,7 @@
  */
 import { X } from "lucide-react";
 import { type KeyboardEvent, type ReactElement, useRef } from "react";
-import { isBrief, type Notice, withoutDialog } from "../state/notices.ts";
+import { isBrief, type Notice, withoutDialogNotices } from "../state/notices.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
@@ -29,7 +29,7 @@ export function NoteLine(): ReactElement {
 					aria-expanded={isOpen}
 					aria-label={moreLabel}
 					title={moreLabel}
-					onClick={() => app.messages.openNotes(!isOpen)}
+					onClick={() => app.messages.setNotesOpen(!isOpen)}
 				>
 					+{notes.length - 1}
 				</button>
@@ -42,7 +42,7 @@ export function NoteLine(): ReactElement {
 }
 
 /** Persistent notices, user lab banners and jobs. Takes no space when empty. */
-export function ToldRows(): ReactElement {
+export function NoticeRows(): ReactElement {
 	const app = useApp();
 	const notices = useStore(app.store, (state) => state.notices);
 	const isOpen = useStore(app.store, (state) => state.areNotesOpen);
@@ -50,7 +50,9 @@ export function ToldRows(): ReactElement {
 	return (
 		<div className="told-rows">
 			<div className="notices" role="status">
-				{withoutDialog(notices).map((notice) => (isBrief(notice) && (!isOpen || notice === last) ? null : <NoticeRow key={notice.id} notice={notice} />))}
+				{withoutDialogNotices(notices).map((notice) =>
+					isBrief(notice) && (!isOpen || notice === last) ? null : <NoticeRow key={notice.id} notice={notice} />,
+				)}
 			</div>
 			<OwnLabRows />
 			<Jobs />
@@ -59,7 +61,7 @@ export function ToldRows(): ReactElement {
 }
 
 /** Notices raised since the dialog opened, because the page behind it is inert. */
-export function ToldInDialog(): ReactElement {
+export function DialogNotices(): ReactElement {
 	const notices = useStore(useApp().store, (state) => state.notices);
 	const lastIdAtOpen = useRef(notices.at(-1)?.id ?? 0);
 	const newNotices = notices.filter(({ id }) => id > lastIdAtOpen.current);

@@ -1,7 +1,7 @@
 /** Opens a file through the native dialog in Electron, or a file input in the browser. */
 import { FolderOpen } from "lucide-react";
 import { type ReactElement, useRef } from "react";
-import { askForFile, fileEndings, takeFiles } from "../state/import-files.ts";
+import { fileExtensions, importFiles, openFileDialog } from "../state/import-files.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
@@ -12,16 +12,16 @@ export function OpenFileButton({ className = "button" }: { readonly className?: 
 	const picker = useRef<HTMLInputElement>(null);
 	return (
 		<>
-			<button type="button" className={className} onClick={() => (hasOpenDialog ? void askForFile(app) : picker.current?.click())}>
+			<button type="button" className={className} onClick={() => (hasOpenDialog ? void openFileDialog(app) : picker.current?.click())}>
 				<FolderOpen aria-hidden="true" /> {strings.start.openFile}
 			</button>
 			<input
 				ref={picker}
 				type="file"
-				accept={fileEndings.join(",")}
+				accept={fileExtensions.join(",")}
 				hidden
 				onChange={(event) => {
-					void takeFiles(app, [...(event.target.files ?? [])]);
+					void importFiles(app, [...(event.target.files ?? [])]);
 					event.target.value = "";
 				}}
 			/>

@@ -2,13 +2,13 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ALargeSmall, Check } from "lucide-react";
 import { type ReactElement, useState } from "react";
-import { applyTextSize, keptTextSize, type TextSize, textSizes } from "../state/text-size.ts";
+import { applyTextSize, savedTextSize, type TextSize, textSizes } from "../state/text-size.ts";
 import { strings } from "../strings.ts";
 
 const labels = strings.textSize;
 
 export function TextSizeButton(): ReactElement {
-	const [size, setSize] = useState(keptTextSize);
+	const [size, setSize] = useState(savedTextSize);
 	const choose = (name: string): void => {
 		applyTextSize(name as TextSize);
 		setSize(name as TextSize);

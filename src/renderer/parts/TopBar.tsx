@@ -3,12 +3,12 @@ import { ArrowLeft } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
 import { strings } from "../strings.ts";
 import { HeadButtons } from "./HeadButtons.tsx";
-import { Mark } from "./Logo.tsx";
+import { Logo } from "./Logo.tsx";
 import { NoteLine } from "./Notices.tsx";
 
 interface TopBarProps {
 	/** Omitted on the start page. */
-	readonly back?: { readonly label: string; readonly act: () => void };
+	readonly back?: { readonly label: string; readonly onClick: () => void };
 	/** Defaults to the app's logo and name. */
 	readonly title?: string;
 	/** Screen-specific buttons. */
@@ -19,13 +19,13 @@ export function TopBar({ back, title, children }: TopBarProps): ReactElement {
 	return (
 		<header className="top-bar">
 			{back !== undefined && (
-				<button type="button" className="button quiet home" onClick={back.act}>
+				<button type="button" className="button quiet home" onClick={back.onClick}>
 					<ArrowLeft aria-hidden="true" /> {back.label}
 				</button>
 			)}
 			{title === undefined ? (
 				<span className="brand">
-					<Mark /> {strings.app.name}
+					<Logo /> {strings.app.name}
 				</span>
 			) : (
 				<h1>{title}</h1>

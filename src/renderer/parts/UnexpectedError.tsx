@@ -2,7 +2,7 @@
 import { Component, type ReactNode, useEffect, useState } from "react";
 import type { AppController } from "../state/app-controller.ts";
 import { strings } from "../strings.ts";
-import { Mark } from "./Logo.tsx";
+import { Logo } from "./Logo.tsx";
 
 interface Props {
 	readonly app: AppController;
@@ -29,7 +29,7 @@ function ErrorScreen({ app, error }: { readonly app: AppController; readonly err
 	}, [app, error]);
 	return (
 		<main className="splash" role="alert">
-			<Mark />
+			<Logo />
 			<h1>{strings.errors.unknown}</h1>
 			<p>{strings.errors.runsKept}</p>
 			<p>{advice}</p>

@@ -54,7 +54,7 @@ const transientFocusRegions = ".lab-head, .stage, .rail, .lab > .told-rows, .tra
  * After a mouse click on a button, moves the focus to the stage, so that Space toggles playback. Does nothing for keyboard
  * activation or if the button opens a menu or moved the focus itself.
  */
-export function giveBackToStage({ target, detail }: { readonly target: EventTarget; readonly detail: number }): void {
+export function refocusStageAfterClick({ target, detail }: { readonly target: EventTarget; readonly detail: number }): void {
 	const button = target instanceof Element ? target.closest("button") : null;
 	// `detail` is 0 for keyboard activation.
 	if (button === null || detail === 0 || document.activeElement !== button) return;

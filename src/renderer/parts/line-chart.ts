@@ -2,7 +2,7 @@
 import "./language.ts";
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
-import { type ColourName, faded, readPalette } from "../state/theme.ts";
+import { type ColourName, readPalette, withOpacity } from "../state/theme.ts";
 
 export interface Curve {
 	readonly name: string;
@@ -37,7 +37,7 @@ function plotOptions({ curves, text, xText, heightPx, limit, yMax, markX, xRange
 	const palette = readPalette();
 	const axis = {
 		stroke: palette.soft,
-		grid: { stroke: faded(palette.line, 0.7), width: 1 },
+		grid: { stroke: withOpacity(palette.line, 0.7), width: 1 },
 		ticks: { stroke: palette.line, width: 1 },
 		font: "12px system-ui, sans-serif",
 	};
@@ -95,7 +95,7 @@ function plotOptions({ curves, text, xText, heightPx, limit, yMax, markX, xRange
 function seriesOf({ name, dash, isFilled, isStepped }: Curve, stroke: string): uPlot.Series {
 	const line: uPlot.Series = { label: name, stroke, width: 2.2, points: { show: false }, spanGaps: true };
 	if (dash !== undefined) line.dash = [...dash];
-	if (isFilled) line.fill = faded(stroke, 0.16);
+	if (isFilled) line.fill = withOpacity(stroke, 0.16);
 	const stepped = uPlot.paths.stepped;
 	if (isStepped && stepped !== undefined) line.paths = stepped({ align: 1 });
 	return line;

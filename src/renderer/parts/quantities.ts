@@ -4,6 +4,6 @@ const units = ["µs", "ms", "s", "min", "h", "d", "%", "bit/s", "kbit/s", "Mbit/
 const quantity = new RegExp(`([-−+]?\\d[\\d.,]* ?(?:${units.join("|")}))(?![\\p{L}/])`, "u");
 
 /** @returns the parts in order; those at odd indexes are quantities */
-export function quantitiesIn(text: string): readonly string[] {
+export function splitAtQuantities(text: string): readonly string[] {
 	return text.split(quantity);
 }

@@ -5,7 +5,7 @@ import type { Assignment } from "../../shared/assignment/assignment.ts";
 import { casesOf } from "../../shared/assignment/student.ts";
 import { useApp } from "../parts/context.ts";
 import { LearnerButton } from "../parts/LearnerButton.tsx";
-import { ToldRows } from "../parts/Notices.tsx";
+import { NoticeRows } from "../parts/Notices.tsx";
 import { PlainText } from "../parts/PlainText.tsx";
 import { TopBar } from "../parts/TopBar.tsx";
 import { type HandInContent, loadHandIn } from "../state/hand-in-content.ts";
@@ -24,11 +24,11 @@ export function AssignmentScreen(): ReactElement | null {
 	const work = app.learners.assignedWork(assignment.id);
 	return (
 		<div className="screen">
-			<TopBar back={{ label: says.toStart, act: () => app.home() }} title={assignment.title}>
+			<TopBar back={{ label: says.toStart, onClick: () => app.goHome() }} title={assignment.title}>
 				<LearnerButton />
 			</TopBar>
 			<main className="assignment" tabIndex={-1}>
-				<ToldRows />
+				<NoticeRows />
 				{work === null ? <StudentForm key={app.learners.current?.id} assignment={assignment} /> : <Work key={work.work} assignment={assignment} work={work} />}
 			</main>
 		</div>
@@ -105,7 +105,7 @@ function Content({ assignment, work, content }: WorkProps & { readonly content: 
 		setMaking(true);
 		// Read again: another tab may have added answers.
 		const made = await app.attempt(loadHandIn(app, assignment, work).then(({ request }) => app.client.call("assignments.handIn", request)));
-		if (made !== undefined && made.missingSessions > 0) app.tell("warning", says.notesMissing);
+		if (made !== undefined && made.missingSessions > 0) app.notify("warning", says.notesMissing);
 		if (made !== undefined) await app.save(made.file.ticket);
 		setMaking(false);
 	};

@@ -8,9 +8,9 @@ import { Inspector } from "../panels/inspect/Inspector.tsx";
 import { Notes } from "../panels/Notes.tsx";
 import { Workspace } from "../panels/workspace/Workspace.tsx";
 import { RunContext, useApp, useRun, useRunState } from "../parts/context.ts";
-import { focusPanel, giveBackToStage, isFocusLost } from "../parts/focus.ts";
+import { focusPanel, isFocusLost, refocusStageAfterClick } from "../parts/focus.ts";
 import { HeadButtons } from "../parts/HeadButtons.tsx";
-import { NoteLine, ToldRows } from "../parts/Notices.tsx";
+import { NoteLine, NoticeRows } from "../parts/Notices.tsx";
 import type { VerdictView } from "../state/contract-types.ts";
 import { canBeResumed } from "../state/run-commands.ts";
 import type { RunController } from "../state/run-controller.ts";
@@ -19,7 +19,7 @@ import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { Timeline } from "../timeline/Timeline.tsx";
 import { Topology } from "../topology/Topology.tsx";
-import { Transport } from "./PlaybackControls.tsx";
+import { PlaybackControls } from "./PlaybackControls.tsx";
 import { SideBySide } from "./SideBySide.tsx";
 import { ToolList } from "./ToolList.tsx";
 
@@ -41,9 +41,9 @@ export function ExploreScreen({ run }: { readonly run: RunController }): ReactEl
 				<Header />
 				<ToolList />
 				<Stage />
-				<ToldRows />
+				<NoticeRows />
 				<SidePanel />
-				<Transport />
+				<PlaybackControls />
 			</Frame>
 		</RunContext>
 	);
@@ -60,7 +60,7 @@ function Frame({ children }: { readonly children: ReactNode }): ReactElement {
 			onValueChange={(tab) => run.setSide(tab as SideTab)}
 			orientation="vertical"
 			activationMode="manual"
-			onClick={giveBackToStage}
+			onClick={refocusStageAfterClick}
 		>
 			{children}
 		</Tabs.Root>
@@ -77,8 +77,8 @@ function Header(): ReactElement {
 	const isMarking = useStore(app.store, (state) => state.page === "marking");
 	const copySeed = (): void => {
 		navigator.clipboard.writeText(String(seed)).then(
-			() => app.tell("note", strings.run.seedCopied),
-			() => app.tell("warning", `${strings.run.seed} ${seed}`),
+			() => app.notify("note", strings.run.seedCopied),
+			() => app.notify("warning", `${strings.run.seed} ${seed}`),
 		);
 	};
 	/** Opens the new-run dialog with this run's settings and the next seed. */
@@ -95,11 +95,11 @@ function Header(): ReactElement {
 					<ArrowLeft aria-hidden="true" /> {strings.explore.toLesson}
 				</button>
 			) : isMarking ? (
-				<button type="button" className="button quiet home" onClick={() => app.home("marking")}>
+				<button type="button" className="button quiet home" onClick={() => app.goHome("marking")}>
 					<ArrowLeft aria-hidden="true" /> {strings.marking.title}
 				</button>
 			) : (
-				<button type="button" className="button quiet home" aria-label={strings.app.home} title={strings.app.home} onClick={() => app.home("labs")}>
+				<button type="button" className="button quiet home" aria-label={strings.app.home} title={strings.app.home} onClick={() => app.goHome("labs")}>
 					<ArrowLeft aria-hidden="true" /> {strings.explore.toLabs}
 				</button>
 			)}
@@ -118,7 +118,7 @@ function Header(): ReactElement {
 			<ModeChip />
 			<span className="spread" />
 			<CheckPill />
-			<button type="button" className="button quiet" title={strings.run.undoHint} onClick={() => void run.acts.undo()}>
+			<button type="button" className="button quiet" title={strings.run.undoHint} onClick={() => void run.commands.undo()}>
 				<Undo2 size={17} aria-hidden="true" /> <span className="word">{strings.run.undo}</span> <kbd>u</kbd>
 			</button>
 			<button type="button" className="button" onClick={() => app.openDialog({ kind: "palette", line: "" })}>
@@ -147,7 +147,7 @@ function ModeChip(): ReactElement {
 	const problem = useRunState(({ run }) => (run.mode === "ended" ? (run.error?.message ?? null) : null));
 	const executor = useRunState((state) => state.run.executor);
 	const busy = useRunState((state) => state.busy ?? (state.readRatio === null ? null : "reading"));
-	if (busy !== null) return <BusyChip at={busy} />;
+	if (busy !== null) return <BusyChip operation={busy} />;
 	if (mode === "failed") return <span className="chip bad">{strings.run.failed}</span>;
 	if (problem !== null)
 		return (
@@ -163,12 +163,12 @@ function ModeChip(): ReactElement {
 	);
 }
 
-function BusyChip({ at }: { readonly at: "forking" | "reading" }): ReactElement {
+function BusyChip({ operation }: { readonly operation: "forking" | "reading" }): ReactElement {
 	const percent = useRunState(({ readRatio }) => (readRatio === null ? null : Math.floor(readRatio * 100)));
 	return (
 		<span className="chip warning">
-			<LoaderCircle size={14} className="turning" aria-hidden="true" /> <span role="status">{strings.run[at]}</span>
-			{at === "reading" && percent !== null && <span className="number">{`${percent} %`}</span>}
+			<LoaderCircle size={14} className="turning" aria-hidden="true" /> <span role="status">{strings.run[operation]}</span>
+			{operation === "reading" && percent !== null && <span className="number">{`${percent} %`}</span>}
 		</span>
 	);
 }
@@ -210,7 +210,7 @@ function Stage(): ReactElement {
 					))}
 				</div>
 			) : (
-				<SideBySide beside={beside}>
+				<SideBySide comparison={beside}>
 					<div className={visibleViews.length > 1 ? "stage-body has-two" : "stage-body"}>
 						{visibleViews.map((view) => (
 							<View key={view} view={view} />

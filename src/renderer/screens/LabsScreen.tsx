@@ -1,7 +1,7 @@
 /** The labs screen: labs by topic, live runs and the session library. */
 import type { ReactElement } from "react";
 import { useApp } from "../parts/context.ts";
-import { ToldRows } from "../parts/Notices.tsx";
+import { NoticeRows } from "../parts/Notices.tsx";
 import { TopBar } from "../parts/TopBar.tsx";
 import { strings } from "../strings.ts";
 import { Labs } from "./start/Labs.tsx";
@@ -12,9 +12,9 @@ export function LabsScreen(): ReactElement {
 	const app = useApp();
 	return (
 		<div className="screen">
-			<TopBar back={{ label: strings.startPage.toStart, act: () => app.home() }} title={strings.startPage.labsAndSessions} />
+			<TopBar back={{ label: strings.startPage.toStart, onClick: () => app.goHome() }} title={strings.startPage.labsAndSessions} />
 			<main className="labs-page" tabIndex={-1}>
-				<ToldRows />
+				<NoticeRows />
 				<div className="labs-body">
 					<Labs />
 					<div className="sessions-column">

@@ -4,7 +4,7 @@ import { type ReactElement, useEffect, useState } from "react";
 import { assignmentLimits } from "../../shared/assignment/assignment.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { useApp } from "../parts/context.ts";
-import { ToldRows } from "../parts/Notices.tsx";
+import { NoticeRows } from "../parts/Notices.tsx";
 import { PickButton } from "../parts/PickButton.tsx";
 import { Scroll } from "../parts/Scroll.tsx";
 import { TopBar } from "../parts/TopBar.tsx";
@@ -44,11 +44,11 @@ export function MarkingScreen(): ReactElement {
 	const add = (files: readonly File[]): void => void app.attempt(marking.add(files));
 	const leave = (): void => {
 		marking.close();
-		app.home("teacher");
+		app.goHome("teacher");
 	};
 	return (
 		<div className="screen">
-			<TopBar back={{ label: strings.teacher.title, act: leave }} title={says.title}>
+			<TopBar back={{ label: strings.teacher.title, onClick: leave }} title={says.title}>
 				{state !== null && (
 					<>
 						<PickButton label={says.openFiles} pick={add} />
@@ -58,7 +58,7 @@ export function MarkingScreen(): ReactElement {
 			</TopBar>
 			<main className={state === null || state.records.files.length === 0 ? "marking is-empty" : "marking"} tabIndex={-1}>
 				<div>
-					<ToldRows />
+					<NoticeRows />
 					{state !== null && <Warnings warnings={state.warnings} dismiss={() => marking.setWarnings([])} />}
 					{state?.progress != null && (
 						<p className="marking-progress" role="status">

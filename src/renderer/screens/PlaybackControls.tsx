@@ -14,7 +14,7 @@ import { Scrubber } from "./Scrubber.tsx";
 
 const labels = strings.transport;
 
-export function Transport(): ReactElement {
+export function PlaybackControls(): ReactElement {
 	const run = useRun();
 	const playing = useRunState(isPlaying);
 	const isPast = useRunState((state) => state.cursorUs !== null);
@@ -42,7 +42,7 @@ export function Transport(): ReactElement {
 				{button(labels.stepEvent, ".", <StepForward size={19} aria-hidden="true" />, () => void run.stepEvent())}
 				{button(labels.stepMessage, "m", <MailCheck size={19} aria-hidden="true" />, () => void run.stepMessage())}
 				{button(toEndLabel, "End", <ChevronLast size={21} aria-hidden="true" />, () => void run.toEnd())}
-				{isLive && button(strings.run.end, "Q", <Square size={16} fill="currentColor" aria-hidden="true" />, () => void run.acts.end())}
+				{isLive && button(strings.run.end, "Q", <Square size={16} fill="currentColor" aria-hidden="true" />, () => void run.commands.end())}
 				<Clock />
 				<Speed />
 				<span style={{ marginInlineStart: "auto" }} />
@@ -50,8 +50,8 @@ export function Transport(): ReactElement {
 					<GitFork size={17} aria-hidden="true" /> {labels.forkHere} <kbd>f</kbd>
 				</button>
 				{hasEndedEarly && (
-					<button type="button" className="button" title={strings.run.goOnHint} onClick={() => void run.acts.goOn()}>
-						<SkipForward size={17} aria-hidden="true" /> {strings.run.goOn}
+					<button type="button" className="button" title={strings.run.continueHint} onClick={() => void run.commands.resume()}>
+						<SkipForward size={17} aria-hidden="true" /> {strings.run.continue}
 					</button>
 				)}
 				{isLive && <RunUntil />}

@@ -1,7 +1,7 @@
 /** The scrubber: a slider over the whole run, drawn on a canvas and backed by a native range input. */
 import { type ReactElement, useEffect, useRef } from "react";
 import { clockText } from "../../shared/drawing/time-scale.ts";
-import { frameTurns } from "../drawing/page-frames.ts";
+import { frameScheduler } from "../drawing/page-frames.ts";
 import { useRun, useRunState } from "../parts/context.ts";
 import { listedUs } from "../state/run-state.ts";
 import { strings } from "../strings.ts";
@@ -19,7 +19,7 @@ export function Scrubber(): ReactElement {
 		const painter = new ScrubberPainter(run.store, canvas.current);
 		const resizeObserver = new ResizeObserver(() => painter.resize());
 		resizeObserver.observe(canvas.current);
-		const unregister = frameTurns.join(painter);
+		const unregister = frameScheduler.register(painter);
 		return () => {
 			unregister();
 			resizeObserver.disconnect();

@@ -3,7 +3,7 @@ import { ArrowRightLeft, Eye, Locate, X } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
 import { clockText } from "../../shared/drawing/time-scale.ts";
 import { RunContext, useApp, useRunState } from "../parts/context.ts";
-import { canGoOn } from "../state/run-commands.ts";
+import { canAdvance } from "../state/run-commands.ts";
 import type { RunComparison } from "../state/run-comparison.ts";
 import { listedUs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
@@ -11,16 +11,16 @@ import { strings } from "../strings.ts";
 
 const labels = strings.beside;
 
-export function SideBySide({ beside, children }: { readonly beside: RunComparison; readonly children: ReactNode }): ReactElement {
+export function SideBySide({ comparison, children }: { readonly comparison: RunComparison; readonly children: ReactNode }): ReactElement {
 	const app = useApp();
 	return (
 		<div className="side-by-side">
-			<DivergenceSummary beside={beside} />
-			<Pane beside={beside} isHere>
+			<DivergenceSummary comparison={comparison} />
+			<Pane comparison={comparison} isCurrent>
 				{children}
 			</Pane>
-			<RunContext value={beside.there}>
-				<Pane beside={beside} isHere={false}>
+			<RunContext value={comparison.other}>
+				<Pane comparison={comparison} isCurrent={false}>
 					{children}
 				</Pane>
 			</RunContext>
@@ -37,15 +37,15 @@ export function SideBySide({ beside, children }: { readonly beside: RunCompariso
 }
 
 /** States whether and where the runs diverge. */
-function DivergenceSummary({ beside }: { readonly beside: RunComparison }): ReactElement {
-	const result = useStore(beside.store, (state) => state.found);
+function DivergenceSummary({ comparison }: { readonly comparison: RunComparison }): ReactElement {
+	const result = useStore(comparison.store, (state) => state.result);
 	const isSame = result !== null && result.here === null && result.there === null;
 	return (
 		<p className="beside-verdict" role="status">
 			<span>{result === null ? labels.comparing : isSame ? strings.branches.same : strings.branches.sameUntil(result.sameEvents)}</span>
 			{result !== null && !isSame && (
-				<button type="button" className="button" onClick={() => beside.goToDivergence()}>
-					<Locate size={16} aria-hidden="true" /> {labels.goThere}
+				<button type="button" className="button" onClick={() => comparison.goToDivergence()}>
+					<Locate size={16} aria-hidden="true" /> {labels.goToDifference}
 				</button>
 			)}
 		</p>
@@ -53,32 +53,40 @@ function DivergenceSummary({ beside }: { readonly beside: RunComparison }): Reac
 }
 
 /** Warns if the other run does not reach the displayed time and thus shows an earlier state. */
-function BehindWarning({ beside }: { readonly beside: RunComparison }): ReactElement {
-	const currentUs = useStore(beside.here.store, (state) => Math.floor(listedUs(state)));
+function BehindWarning({ comparison }: { readonly comparison: RunComparison }): ReactElement {
+	const currentUs = useStore(comparison.current.store, (state) => Math.floor(listedUs(state)));
 	const run = useRunState((state) => state.run);
 	const { main } = clockText(run.virtualUs);
 	const isBehind = currentUs > run.virtualUs;
 	return (
 		<span className="beside-behind" role="status">
-			{isBehind && <span className="chip warning">{canGoOn(run) ? labels.notThere(main) : labels.ended(main)}</span>}
+			{isBehind && <span className="chip warning">{canAdvance(run) ? labels.recordedUntil(main) : labels.ended(main)}</span>}
 		</span>
 	);
 }
 
-function Pane({ beside, isHere, children }: { readonly beside: RunComparison; readonly isHere: boolean; readonly children: ReactNode }): ReactElement {
+function Pane({
+	comparison,
+	isCurrent,
+	children,
+}: {
+	readonly comparison: RunComparison;
+	readonly isCurrent: boolean;
+	readonly children: ReactNode;
+}): ReactElement {
 	const run = useRunState((state) => state.run);
-	const result = useStore(beside.store, (state) => state.found);
-	const divergent = isHere ? result?.here : result?.there;
+	const result = useStore(comparison.store, (state) => state.result);
+	const divergent = isCurrent ? result?.here : result?.there;
 	const name = [strings.run.branch(run.branch), ...(run.variant === "" ? [] : [run.variant]), strings.start.seed(run.seed)].join(" · ");
 	return (
-		<section className={`beside-pane ${isHere ? "is-here" : ""}`} aria-label={`${isHere ? strings.branches.this : strings.branches.other}: ${name}`}>
+		<section className={`beside-pane ${isCurrent ? "is-here" : ""}`} aria-label={`${isCurrent ? strings.branches.this : strings.branches.other}: ${name}`}>
 			<header>
 				<Eye size={15} aria-hidden="true" />
-				<strong>{isHere ? strings.branches.this : strings.branches.other}</strong>
+				<strong>{isCurrent ? strings.branches.this : strings.branches.other}</strong>
 				<span className="soft beside-name">
 					{name} · {run.session}
 				</span>
-				{!isHere && <BehindWarning beside={beside} />}
+				{!isCurrent && <BehindWarning comparison={comparison} />}
 			</header>
 			<p className="beside-event">
 				{divergent ? (

@@ -3,7 +3,7 @@ import { ChevronRight, FlaskConical, GraduationCap } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../parts/context.ts";
 import { LearnerButton } from "../parts/LearnerButton.tsx";
-import { ToldRows } from "../parts/Notices.tsx";
+import { NoticeRows } from "../parts/Notices.tsx";
 import { OpenFileButton } from "../parts/OpenFileButton.tsx";
 import { TopBar } from "../parts/TopBar.tsx";
 import { useStore } from "../state/store.ts";
@@ -21,7 +21,7 @@ export function StartScreen(): ReactElement {
 				<LearnerButton />
 			</TopBar>
 			<main className="start" tabIndex={-1}>
-				<ToldRows />
+				<NoticeRows />
 				<div className="start-body">
 					<Lessons />
 					<aside className="shelf">
@@ -49,7 +49,7 @@ function Recent(): ReactElement {
 					))}
 					{sessions.length > recentMax && (
 						<li>
-							<button type="button" className="shelf-row" onClick={() => app.home("labs")}>
+							<button type="button" className="shelf-row" onClick={() => app.goHome("labs")}>
 								<span>{says.allSessions(sessions.length)}</span>
 								<ChevronRight aria-hidden="true" />
 							</button>
@@ -71,7 +71,7 @@ function More(): ReactElement {
 			<h2 id="more-title">{says.more}</h2>
 			<ul className="rows">
 				<li>
-					<button type="button" className="shelf-row to-labs" onClick={() => app.home("labs")}>
+					<button type="button" className="shelf-row to-labs" onClick={() => app.goHome("labs")}>
 						<FlaskConical aria-hidden="true" />
 						<span>
 							<strong>{says.allLabs}</strong>
@@ -81,7 +81,7 @@ function More(): ReactElement {
 				</li>
 				{!areAnswersOff && (
 					<li>
-						<button type="button" className="shelf-row" onClick={() => app.home("teacher")}>
+						<button type="button" className="shelf-row" onClick={() => app.goHome("teacher")}>
 							<GraduationCap aria-hidden="true" />
 							<span>
 								<strong>{strings.teacher.title}</strong>

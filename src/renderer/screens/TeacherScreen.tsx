@@ -2,7 +2,7 @@
 import { ClipboardCheck, FilePlus2 } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../parts/context.ts";
-import { ToldRows } from "../parts/Notices.tsx";
+import { NoticeRows } from "../parts/Notices.tsx";
 import { TopBar } from "../parts/TopBar.tsx";
 import { strings } from "../strings.ts";
 import { LessonPages } from "./teacher/LessonPages.tsx";
@@ -11,16 +11,16 @@ export function TeacherScreen(): ReactElement {
 	const app = useApp();
 	return (
 		<div className="screen">
-			<TopBar back={{ label: strings.startPage.toStart, act: () => app.home() }} title={strings.teacher.title}>
+			<TopBar back={{ label: strings.startPage.toStart, onClick: () => app.goHome() }} title={strings.teacher.title}>
 				<button type="button" className="button" onClick={() => app.openDialog({ kind: "makeAssignment" })}>
 					<FilePlus2 aria-hidden="true" /> {strings.making.title}
 				</button>
-				<button type="button" className="button" onClick={() => app.home("marking")}>
+				<button type="button" className="button" onClick={() => app.goHome("marking")}>
 					<ClipboardCheck aria-hidden="true" /> {strings.marking.title}
 				</button>
 			</TopBar>
 			<main className="teacher-page" tabIndex={-1}>
-				<ToldRows />
+				<NoticeRows />
 				<LessonPages />
 			</main>
 		</div>

@@ -21,7 +21,7 @@ import {
 import { type ReactElement, useMemo } from "react";
 import { type WindowActionEntry, windowActions } from "../../shared/window-actions.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
-import { stagesBeside } from "../state/app-state.ts";
+import { comparisonStages } from "../state/app-state.ts";
 import { type RunState, type SideTab, type StageView, sideTabs, stageViews } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
@@ -56,13 +56,13 @@ export function ToolList(): ReactElement {
 	const run = useRun();
 	const beside = useStore(useApp().store, (state) => state.beside);
 	const hasServices = useMemo(() => viewsOf(run.plan).length > 0, [run]);
-	const views = stageViews.filter((view) => (beside === null || stagesBeside.includes(view)) && (view !== "services" || hasServices));
+	const views = stageViews.filter((view) => (beside === null || comparisonStages.includes(view)) && (view !== "services" || hasServices));
 	return (
 		<nav className="rail" aria-label={labels.tools}>
 			<h2 id="rail-views">{labels.inMiddle}</h2>
 			<ul aria-labelledby="rail-views">
 				{views.map((view) => (
-					<ViewButton key={view} view={view} isPair={beside !== null} />
+					<ViewButton key={view} view={view} isComparing={beside !== null} />
 				))}
 			</ul>
 			{beside === null && (
@@ -79,7 +79,7 @@ export function ToolList(): ReactElement {
 	);
 }
 
-function ViewButton({ view, isPair: isComparing }: { readonly view: StageView; readonly isPair: boolean }): ReactElement {
+function ViewButton({ view, isComparing }: { readonly view: StageView; readonly isComparing: boolean }): ReactElement {
 	const run = useRun();
 	const isAbove = useRunState((state) => state.stage === view);
 	const isBelow = useRunState((state) => state.below === view);

@@ -5,7 +5,7 @@
 
 import { ticksOf, xOf } from "../../shared/drawing/time-scale.ts";
 import { type RunMark, runMarkOf } from "../../shared/drawing/timeline/run-marks.ts";
-import { monoFont, prepare, scaledSizeOf } from "../drawing/canvas.ts";
+import { monoFont, prepareCanvas, scaledSizeOf } from "../drawing/canvas.ts";
 import type { Drawing } from "../drawing/frame-scheduler.ts";
 import { type RunState, shownUs } from "../state/run-state.ts";
 import type { Store } from "../state/store.ts";
@@ -54,7 +54,7 @@ export class ScrubberPainter implements Drawing {
 	}
 
 	paint(): void {
-		const context = prepare(this.#canvas, this.#size);
+		const context = prepareCanvas(this.#canvas, this.#size);
 		if (context === null) return;
 		const state = this.#store.get();
 		const { untilUs, virtualUs, forkUs } = state.run;

@@ -9,6 +9,7 @@ import { strings } from "../strings.ts";
 import type { AppHost } from "./app-host.ts";
 import { AppScreens } from "./app-screens.ts";
 import { type AppState, type Dialog, initialAppState } from "./app-state.ts";
+import { ComparisonController } from "./comparison-controller.ts";
 import type { RunView } from "./contract-types.ts";
 import { Jobs } from "./jobs.ts";
 import { Learners } from "./learner.ts";
@@ -17,14 +18,13 @@ import { Listings } from "./listings.ts";
 import { Marking } from "./marking.ts";
 import { Messages } from "./messages.ts";
 import { Navigation } from "./navigation.ts";
-import { whileShown, withoutDialog } from "./notices.ts";
+import { noticesForRun, withoutDialogNotices } from "./notices.ts";
 import { attemptToContinue } from "./outdated-session.ts";
-import { RunBeside } from "./run-beside.ts";
 import { RunController } from "./run-controller.ts";
 import type { StageView } from "./run-state.ts";
 import { Store } from "./store.ts";
 import { StoredRuns } from "./stored-runs.ts";
-import { applyTheme, keptTheme, nextTheme } from "./theme.ts";
+import { applyTheme, nextTheme, savedTheme } from "./theme.ts";
 
 export interface AppDependencies {
 	readonly client?: LabClient;
@@ -40,11 +40,11 @@ export class AppController implements AppHost {
 	readonly listings: Listings;
 	readonly lessons: Lessons;
 	/** The second run of a side-by-side comparison. */
-	readonly beside: RunBeside;
+	readonly beside: ComparisonController;
 	/** Learner profiles and their progress. */
 	readonly learners: Learners;
 	readonly marking: Marking;
-	readonly stored: StoredRuns;
+	readonly storedRuns: StoredRuns;
 	readonly #firstStage: AppDependencies["firstStage"];
 	readonly #menuListeners = new Set<(action: Push<"menu">["action"]) => void>();
 
@@ -53,27 +53,27 @@ export class AppController implements AppHost {
 		this.#firstStage = firstStage;
 		this.learners = new Learners({ client, fail: (error) => this.fail(error) });
 		this.marking = new Marking({ client, fail: (error) => this.fail(error) });
-		const theme = keptTheme();
+		const theme = savedTheme();
 		applyTheme(theme);
 		this.store = new Store(initialAppState(theme));
 		this.messages = new Messages(this.store, client);
 		this.jobs = new Jobs({ store: this.store, client, messages: this.messages });
 		this.listings = new Listings({ store: this.store, client, messages: this.messages });
-		this.stored = new StoredRuns({
+		this.storedRuns = new StoredRuns({
 			host: this,
 			learners: this.learners,
 			runs: () => this.state.runs,
 			isTeaching: () => this.state.page === "teacher" || this.state.page === "marking",
 		});
 		this.lessons = new Lessons(this);
-		this.beside = new RunBeside(this);
+		this.beside = new ComparisonController(this);
 		this.#listen();
 		client.welcome.then(
 			({ hasOpenDialog, areAnswersOff = false }) => {
 				this.store.set({ connection: "open", hasOpenDialog, areAnswersOff });
 				this.#startNavigation(this.listings.refreshAll(this.learners.load()));
 			},
-			(error: unknown) => this.store.set({ connection: "lost", lostBecause: error instanceof Error ? error.message : "" }),
+			(error: unknown) => this.store.set({ connection: "lost", disconnectReason: error instanceof Error ? error.message : "" }),
 		);
 	}
 
@@ -84,7 +84,7 @@ export class AppController implements AppHost {
 	// --- screens
 
 	show(run: RunView, message = ""): void {
-		if (message !== "") this.tell("note", message, { run: run.run });
+		if (message !== "") this.notify("note", message, { run: run.run });
 		void this.openRun(run);
 	}
 
@@ -105,7 +105,7 @@ export class AppController implements AppHost {
 				previous.close();
 			}
 			this.beside.close();
-			this.store.set({ current: opened, isExploring: true, notices: whileShown(this.state.notices, run.run) });
+			this.store.set({ current: opened, isExploring: true, notices: noticesForRun(this.state.notices, run.run) });
 			document.title = `${opened.plan.title} · ${strings.app.name}`;
 		} catch (error) {
 			this.fail(error);
@@ -113,7 +113,7 @@ export class AppController implements AppHost {
 		this.store.set({ isOpening: false });
 	}
 
-	home(page: AppState["page"] = "start"): void {
+	goHome(page: AppState["page"] = "start"): void {
 		this.leaveRun();
 		this.state.lesson?.close();
 		this.store.set({ lesson: null, page });
@@ -124,11 +124,11 @@ export class AppController implements AppHost {
 	leaveRun(): void {
 		this.beside.close();
 		this.state.current?.close();
-		this.store.set({ current: null, isExploring: false, dialog: null, notices: whileShown(this.state.notices, null) });
+		this.store.set({ current: null, isExploring: false, dialog: null, notices: noticesForRun(this.state.notices, null) });
 	}
 
 	openDialog(dialog: Dialog | null): void {
-		this.store.set({ dialog, notices: withoutDialog(this.state.notices) });
+		this.store.set({ dialog, notices: withoutDialogNotices(this.state.notices) });
 	}
 
 	cycleTheme(): void {
@@ -147,12 +147,12 @@ export class AppController implements AppHost {
 	}
 
 	async openSession(session: string, branch = 0): Promise<void> {
-		const run = await this.stored.open(session, branch);
+		const run = await this.storedRuns.open(session, branch);
 		if (run !== undefined) await this.openRun(run);
 	}
 
 	async continueSession(session: string): Promise<void> {
-		if ((await this.stored.open(session, 0)) === undefined) return;
+		if ((await this.storedRuns.open(session, 0)) === undefined) return;
 		const opened = await attemptToContinue(
 			this,
 			{ session, branch: 0 },
@@ -175,17 +175,17 @@ export class AppController implements AppHost {
 	/** Ends a run, whether or not a window shows it. */
 	async endRun({ run, session }: RunView): Promise<void> {
 		const ended = await this.attempt(this.client.call("runs.stop", { run }));
-		if (ended !== undefined && this.state.current?.id !== run) this.tell("note", strings.run.endedByHand(session));
+		if (ended !== undefined && this.state.current?.id !== run) this.notify("note", strings.run.endedByUser(session));
 	}
 
 	// --- host interface for runs and lessons
 
-	tell(...args: Parameters<Messages["tell"]>): void {
-		this.messages.tell(...args);
+	notify(...args: Parameters<Messages["notify"]>): void {
+		this.messages.notify(...args);
 	}
 
-	refuse(...args: Parameters<Messages["refuse"]>): void {
-		this.messages.refuse(...args);
+	showRejection(...args: Parameters<Messages["showRejection"]>): void {
+		this.messages.showRejection(...args);
 	}
 
 	fail(...args: Parameters<Messages["fail"]>): void {
@@ -207,9 +207,9 @@ export class AppController implements AppHost {
 	}
 
 	/** Shows the app and engine versions. */
-	async about(): Promise<void> {
+	async showAbout(): Promise<void> {
 		const { appVersion, engineVersion } = await this.client.welcome;
-		this.tell("note", strings.app.about(appVersion, engineVersion));
+		this.notify("note", strings.app.about(appVersion, engineVersion));
 	}
 
 	#startNavigation(loaded: Promise<unknown>): void {
@@ -220,9 +220,9 @@ export class AppController implements AppHost {
 
 	#listen(): void {
 		const { client } = this;
-		client.onClose((error) => this.store.set({ connection: "lost", lostBecause: error.message }));
+		client.onClose((error) => this.store.set({ connection: "lost", disconnectReason: error.message }));
 		const controllerOf = (run: string): RunController | undefined =>
-			[this.state.current, this.state.beside?.there].find((controller) => controller?.id === run) ?? undefined;
+			[this.state.current, this.state.beside?.other].find((controller) => controller?.id === run) ?? undefined;
 		client.on("status", (status) => controllerOf(status.run.run)?.onStatus(status));
 		client.on("reading", ({ run, done, total }) => controllerOf(run)?.onReading(done, total));
 		client.on("paused", (paused) => controllerOf(paused.run)?.onPaused(paused));
@@ -232,7 +232,7 @@ export class AppController implements AppHost {
 			controllerOf(run.run)?.onRun(run);
 		});
 		client.on("runClosed", ({ run }) => this.store.set({ runs: this.state.runs.filter((other) => other.run !== run) }));
-		client.on("notice", ({ tone, text, error }) => this.tell(tone, text, error ?? {}));
+		client.on("notice", ({ tone, text, error }) => this.notify(tone, text, error ?? {}));
 		client.on("openSession", ({ session }) => void this.openSession(session));
 		client.on("ownLab", ({ lab, isOpened }) => this.showOwnLab(lab, { isOpened }));
 		client.on("menu", ({ action }) => {

@@ -10,9 +10,9 @@ export interface AppHost extends RunHost {
 	readonly store: Store<AppState>;
 	readonly state: AppState;
 	readonly learners: Learners;
-	readonly stored: StoredRuns;
+	readonly storedRuns: StoredRuns;
 	openDialog(dialog: Dialog | null): void;
 	openRun(run: RunView): Promise<void>;
 	leaveRun(): void;
-	home(page?: AppState["page"]): void;
+	goHome(page?: AppState["page"]): void;
 }

@@ -64,12 +64,12 @@ export class AppScreens implements Screens {
 		if (page === "assignment") {
 			await this.#loaded; // otherwise the page would ask a known student for their name
 			if (assignment !== null && app.lessons.reopenAssignment(assignment)) return true;
-			app.home();
-			app.tell("note", strings.app.reopenAssignment);
+			app.goHome();
+			app.notify("note", strings.app.reopenAssignment);
 			return false;
 		}
 		const isAllowed = !app.state.areAnswersOff || (page !== "teacher" && page !== "marking");
-		app.home(isAllowed ? page : "start");
+		app.goHome(isAllowed ? page : "start");
 		if (isAllowed && assignment !== null) await this.#resumeMarking(assignment);
 		return isAllowed;
 	}

@@ -10,7 +10,7 @@ import type { Notice } from "./notices.ts";
 import type { Route } from "./route.ts";
 import type { RunComparison } from "./run-comparison.ts";
 import type { RunController } from "./run-controller.ts";
-import type { Place, StageView } from "./run-state.ts";
+import type { Point, StageView } from "./run-state.ts";
 import type { Theme } from "./theme.ts";
 
 export type Dialog =
@@ -28,15 +28,15 @@ export type Dialog =
 	| { readonly kind: "learner"; readonly lesson?: string; readonly isChange?: boolean }
 	| { readonly kind: "resetProgress" | "finish" };
 
-export interface Said {
+export interface InlineRejection {
 	readonly id: number;
 	readonly text: string;
-	readonly at: Place;
+	readonly at: Point;
 }
 
 export interface AppState {
 	readonly connection: "connecting" | "open" | "lost";
-	readonly lostBecause: string;
+	readonly disconnectReason: string;
 	readonly hasOpenDialog: boolean;
 	/** The teacher's tools are turned off on this computer. */
 	readonly areAnswersOff: boolean;
@@ -67,18 +67,18 @@ export interface AppState {
 	/** The list of brief notices is expanded; otherwise only the latest is shown. */
 	readonly areNotesOpen: boolean;
 	/** Why the user's last action was rejected, shown where they acted. */
-	readonly said: Said | null;
+	readonly rejection: InlineRejection | null;
 	readonly jobs: readonly JobView[];
 	readonly theme: Theme;
 }
 
 /** The views available in a side-by-side comparison. */
-export const stagesBeside: readonly StageView[] = ["split", "topology", "timeline", "services", "charts"];
+export const comparisonStages: readonly StageView[] = ["split", "topology", "timeline", "services", "charts"];
 
 export function initialAppState(theme: Theme): AppState {
 	return {
 		connection: "connecting",
-		lostBecause: "",
+		disconnectReason: "",
 		hasOpenDialog: false,
 		areAnswersOff: false,
 		labs: [],
@@ -98,7 +98,7 @@ export function initialAppState(theme: Theme): AppState {
 		dialog: null,
 		notices: [],
 		areNotesOpen: false,
-		said: null,
+		rejection: null,
 		jobs: [],
 		theme,
 	};

@@ -2,8 +2,8 @@
 import type { LabClient } from "../../shared/contract/client.ts";
 import { moveLane, placeLane, toggleLane } from "../../shared/drawing/timeline/lanes.ts";
 import type { Plan } from "../../shared/plan.ts";
-import { readLayout, writeLayout } from "./kept-layout.ts";
-import type { Place, RunState } from "./run-state.ts";
+import type { Point, RunState } from "./run-state.ts";
+import { readLayout, writeLayout } from "./saved-layout.ts";
 import type { Store } from "./store.ts";
 
 const saveDelayMs = 600;
@@ -28,12 +28,12 @@ export class Arrangement {
 		if (layout !== undefined) this.#store.set(layout);
 	}
 
-	movePlace(node: number, position: Place): void {
-		this.resetPlaces(new Map(this.#store.get().places).set(node, position));
+	moveNode(node: number, position: Point): void {
+		this.setPositions(new Map(this.#store.get().positions).set(node, position));
 	}
 
-	resetPlaces(positions: ReadonlyMap<number, Place>): void {
-		this.#store.set({ places: positions });
+	setPositions(positions: ReadonlyMap<number, Point>): void {
+		this.#store.set({ positions });
 		this.#scheduleSave();
 	}
 
@@ -61,8 +61,8 @@ export class Arrangement {
 	#scheduleSave(): void {
 		clearTimeout(this.#timer);
 		this.#timer = setTimeout(() => {
-			const { run, places: positions, lanes } = this.#store.get();
-			const text = writeLayout({ places: positions, lanes }, this.#plan);
+			const { run, positions, lanes } = this.#store.get();
+			const text = writeLayout({ positions, lanes }, this.#plan);
 			// A failed layout save is not worth a notice.
 			this.#client.call("sessions.writeLayout", { session: run.session, text }).catch(() => {});
 		}, saveDelayMs);

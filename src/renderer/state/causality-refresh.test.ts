@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { CausalityRefresh, type LookedAtEvent } from "./causality-refresh.ts";
+import { CausalityRefresh, type LoadedEvent } from "./causality-refresh.ts";
 import { causalityMax } from "./event-detail.ts";
 import type { RunState } from "./run-state.ts";
 import { Store } from "./store.ts";
@@ -16,12 +16,12 @@ function setUp() {
 		run: { mode: "running", committedEvents: 10 },
 	} as unknown as RunState);
 	const requested: number[] = [];
-	const resolvers: ((result: LookedAtEvent | undefined) => void)[] = [];
+	const resolvers: ((result: LoadedEvent | undefined) => void)[] = [];
 	let nowMs = 0;
 	const refresher = new CausalityRefresh({
 		store,
 		nowMs: () => nowMs,
-		look: (index) => {
+		load: (index) => {
 			requested.push(index);
 			return new Promise((resolve) => resolvers.push(resolve));
 		},
@@ -31,16 +31,16 @@ function setUp() {
 		return refresher.onRun();
 	};
 	refresher.onSelected();
-	return { store, asked: requested, answers: resolvers, keeper: refresher, run, pass: (ms: number) => (nowMs += ms) };
+	return { store, requested, resolvers, refresher, run, advance: (ms: number) => (nowMs += ms) };
 }
 
 test("refreshes the selected event's effects while the run advances, one request at a time", async () => {
-	const { store, asked: requested, answers: resolvers, run, pass } = setUp();
+	const { store, requested, resolvers, run, advance } = setUp();
 	void run("running", 20);
 	expect(requested).toEqual([]);
-	pass(1_000);
+	advance(1_000);
 	const first = run("running", 30);
-	pass(5_000);
+	advance(5_000);
 	void run("running", 40);
 	expect(requested).toEqual([5]);
 	resolvers[0]?.({ causality: causalityOf(5, [22]), detail: detail(1) });
@@ -55,7 +55,7 @@ test("refreshes the selected event's effects while the run advances, one request
 });
 
 test("refreshes a paused run at once, and again only after new events", async () => {
-	const { asked: requested, answers: resolvers, run, store } = setUp();
+	const { requested, resolvers, run, store } = setUp();
 	const before = store.get().detail;
 	const done = run("paused", 11);
 	resolvers[0]?.({ causality: causalityOf(5, [10]), detail: detail(1) });
@@ -70,7 +70,7 @@ test("refreshes a paused run at once, and again only after new events", async ()
 });
 
 test("ignores a response for a deselected event and stops refreshing a full future cone", async () => {
-	const { asked: requested, answers: resolvers, run, store } = setUp();
+	const { requested, resolvers, run, store } = setUp();
 	const late = run("paused", 11);
 	store.set({ selection: { kind: "event", index: 7 }, causality: causalityOf(7, []) });
 	resolvers[0]?.({ causality: causalityOf(5, [10]), detail: detail(1) });

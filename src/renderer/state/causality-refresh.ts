@@ -6,14 +6,14 @@ import { causalityMax } from "./event-detail.ts";
 import type { RunState } from "./run-state.ts";
 import type { Store } from "./store.ts";
 
-export type LookedAtEvent = Pick<RunState, "detail" | "causality">;
+export type LoadedEvent = Pick<RunState, "detail" | "causality">;
 
 const intervalMs = 1_000;
 
 export interface CausalityRefreshDependencies {
 	readonly store: Store<RunState>;
 	/** Resolves to undefined on failure. */
-	look(index: number): Promise<LookedAtEvent | undefined>;
+	load(index: number): Promise<LoadedEvent | undefined>;
 	nowMs?(): number;
 }
 
@@ -36,13 +36,13 @@ export class CausalityRefresh {
 
 	/** Call on every update of the run. */
 	async onRun(): Promise<void> {
-		const { store, look } = this.#dependencies;
+		const { store, load } = this.#dependencies;
 		const { selection, causality, run } = store.get();
 		if (this.#isBusy || selection?.kind !== "event" || causality?.index !== selection.index || causality.future.size >= causalityMax) return;
 		if (run.committedEvents <= this.#seenEvents || (run.mode === "running" && this.#now() < this.#requestedAtMs + intervalMs)) return;
 		this.#isBusy = true;
 		this.onSelected();
-		const loaded = await look(selection.index);
+		const loaded = await load(selection.index);
 		this.#isBusy = false;
 		const latest = store.get();
 		if (loaded?.causality == null || latest.selection?.kind !== "event" || latest.selection.index !== selection.index) return;

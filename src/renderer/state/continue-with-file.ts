@@ -10,8 +10,8 @@ export interface ProgressHost {
 	readonly learners: Learners;
 	readonly state: Pick<Route, "page">;
 	/** Closes the open lesson. */
-	home(page: Route["page"]): void;
-	tell(tone: "note" | "warning", text: string, more?: { readonly advice: string }): void;
+	goHome(page: Route["page"]): void;
+	notify(tone: "note" | "warning", text: string, more?: { readonly advice: string }): void;
 	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined>;
 }
 
@@ -19,13 +19,13 @@ export interface ProgressHost {
 export async function continueWithFile(app: ProgressHost, file: File): Promise<boolean> {
 	if (file.size === 0 || file.size > progressLimits.fileBytes) {
 		const problem = file.size === 0 ? says.emptyFile(file.name) : says.largeFile(file.name, progressLimits.fileBytes / 1e6);
-		app.tell("warning", problem, { advice: says.noProgressAdvice });
+		app.notify("warning", problem, { advice: says.noProgressAdvice });
 		return false;
 	}
 	const learner = await app.attempt(app.learners.importFile(file));
 	if (learner === undefined) return false;
 	// An open lesson is bound to the previous learner.
-	app.home(app.state.page === "assignment" ? "assignment" : "start");
-	app.tell("note", says.continued(says.names(learner.people)));
+	app.goHome(app.state.page === "assignment" ? "assignment" : "start");
+	app.notify("note", says.continued(says.names(learner.people)));
 	return true;
 }

@@ -9,7 +9,7 @@ import type { RunState } from "./run-state.ts";
 /** Maximum number of events fetched for each side of the causal cone. */
 export const causalityMax = 5_000;
 
-export async function lookAtEvent(
+export async function loadEventDetail(
 	client: LabClient,
 	{ run, plan }: { readonly run: string; readonly plan: Plan },
 	index: number,

@@ -11,10 +11,10 @@ const labels = strings.start;
 const sessionExtension = ".quorate";
 const progressExtension = ".json";
 const labExtensions = [".yaml", ".yml"] as const;
-export const fileEndings = [sessionExtension, ...labExtensions, progressExtension] as const;
+export const fileExtensions = [sessionExtension, ...labExtensions, progressExtension] as const;
 
 /** @param handles file system handles in the order of `files`, if the browser provides them */
-export async function takeFiles(
+export async function importFiles(
 	app: AppController,
 	files: readonly File[],
 	handles: Promise<readonly (FileHandle | null)[]> = Promise.resolve([]),
@@ -24,22 +24,22 @@ export async function takeFiles(
 	const progress = findByExtension(progressExtension);
 	const lab = labExtensions.map(findByExtension).find((file) => file !== undefined);
 	const [first] = files;
-	if (first === undefined) app.tell("warning", labels.noFileDropped, { advice: labels.noSessionAdvice });
+	if (first === undefined) app.notify("warning", labels.noFileDropped, { advice: labels.noSessionAdvice });
 	else if (session === undefined && lab !== undefined) await openOwnLab(app, lab, (await handles)[files.indexOf(lab)] ?? null);
 	else if (session === undefined && progress !== undefined) await importJson(app, progress);
-	else if (session === undefined) app.tell("warning", labels.noSessionFile(first.name), { advice: labels.noSessionAdvice });
+	else if (session === undefined) app.notify("warning", labels.noSessionFile(first.name), { advice: labels.noSessionAdvice });
 	else {
-		if (files.length > 1) app.tell("note", labels.oneFileOnly(session.name));
+		if (files.length > 1) app.notify("note", labels.oneFileOnly(session.name));
 		await importSession(app, session);
 	}
 }
 
 /** Opens a file chosen in the native file dialog. */
-export async function askForFile(app: AppController): Promise<void> {
+export async function openFileDialog(app: AppController): Promise<void> {
 	const opened = await app.attempt(app.client.call("files.open", {}));
 	if (opened?.session) await app.openSession(opened.session);
 	if (opened?.lab) app.showOwnLab(opened.lab, { isOpened: true });
-	if (opened?.text !== undefined) await takeFiles(app, [new File([opened.text.content], opened.text.name)]);
+	if (opened?.text !== undefined) await importFiles(app, [new File([opened.text.content], opened.text.name)]);
 }
 
 /** Imports an assignment or a learner's progress file. */

@@ -4,7 +4,7 @@ import type { LabClient } from "../../shared/contract/client.ts";
 import { strings } from "../strings.ts";
 import type { AppState } from "./app-state.ts";
 import type { JobView } from "./contract-types.ts";
-import { type Messages, noteMs } from "./messages.ts";
+import { type Messages, noteDurationMs } from "./messages.ts";
 import type { Store } from "./store.ts";
 
 export interface JobsDependencies {
@@ -47,7 +47,7 @@ export class Jobs {
 	}
 
 	/** Cancels a running job, which stays listed as cancelled, or removes a finished one. */
-	forget(job: string): void {
+	dismiss(job: string): void {
 		const { jobs } = this.#store.get();
 		const known = jobs.find((other) => other.job === job);
 		if (known?.state === "running") void this.#messages.attempt(this.#client.call("jobs.cancel", { job }));
@@ -57,7 +57,7 @@ export class Jobs {
 	/** @returns the outcome, or undefined after a failure, which has been reported */
 	async save(ticket: string): Promise<CallReply<"files.save">["kind"] | undefined> {
 		const saved = await this.#messages.attempt(this.#client.call("files.save", { ticket }));
-		if (saved?.kind === "saved") this.#messages.tell("note", strings.export.saved(saved.name));
+		if (saved?.kind === "saved") this.#messages.notify("note", strings.export.saved(saved.name));
 		if (saved?.kind === "download") {
 			const link = document.createElement("a");
 			link.href = saved.url;
@@ -72,7 +72,7 @@ export class Jobs {
 		const file = this.#store.get().jobs.find((other) => other.job === job)?.file;
 		if (file == null || !this.#exports.delete(job)) return;
 		void this.save(file.ticket).then((outcome) => {
-			if (outcome === "saved" || outcome === "download") setTimeout(() => this.forget(job), noteMs);
+			if (outcome === "saved" || outcome === "download") setTimeout(() => this.dismiss(job), noteDurationMs);
 		});
 	}
 

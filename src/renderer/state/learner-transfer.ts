@@ -13,6 +13,6 @@ export async function saveLearnerFile(app: AppController, learner: Learner): Pro
 	if (ticket === undefined) return undefined;
 	const outcome = await app.save(ticket);
 	if (isComplete) return outcome;
-	app.tell("warning", says.incompleteFile);
+	app.notify("warning", says.incompleteFile);
 	return undefined;
 }

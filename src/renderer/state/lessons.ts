@@ -35,14 +35,14 @@ export class Lessons {
 
 	async #open(page: "start" | "assignment", load: () => Promise<LessonController>): Promise<void> {
 		if (this.#app.state.isOpening) return;
-		this.#app.home(page);
+		this.#app.goHome(page);
 		this.#app.store.set({ isOpening: true });
 		const lesson = await this.#app.attempt(load());
 		this.#app.store.set({ isOpening: false, lesson: lesson ?? null });
 	}
 
 	openAssignment(assignment: Assignment): void {
-		this.#app.home("assignment");
+		this.#app.goHome("assignment");
 		this.#app.store.set({ assignment });
 		this.#assignments.add(assignment);
 	}
@@ -64,7 +64,7 @@ export class Lessons {
 
 	/** To where the lesson was chosen. */
 	leave(): void {
-		this.#app.home(this.#app.state.lesson?.state.isAssigned === true ? "assignment" : "start");
+		this.#app.goHome(this.#app.state.lesson?.state.isAssigned === true ? "assignment" : "start");
 	}
 
 	/** Shows the run of the lesson with all tools, at the same time. */

@@ -14,11 +14,11 @@ function setUp() {
 		pending.shift()?.(faults);
 		for (let turns = 0; turns < 5; turns++) await Promise.resolve();
 	};
-	return { feed: new MarksFeed(client, store, lifetime.signal), store, left: lifetime, waiting: pending, answer: respond };
+	return { feed: new MarksFeed(client, store, lifetime.signal), store, lifetime, pending, respond };
 }
 
 test("a forced refresh during a request is repeated after it", async () => {
-	const { feed, store, waiting: pending, answer: respond } = setUp();
+	const { feed, store, pending, respond } = setUp();
 	feed.refresh(true);
 	feed.refresh(true);
 	feed.refresh(true);
@@ -32,7 +32,7 @@ test("a forced refresh during a request is repeated after it", async () => {
 });
 
 test("unforced refreshes are throttled, and a closed run is not refreshed", async () => {
-	const { feed, left: lifetime, waiting: pending, answer: respond } = setUp();
+	const { feed, lifetime, pending, respond } = setUp();
 	feed.refresh(true);
 	await respond();
 	feed.refresh();

@@ -5,11 +5,11 @@ import { isUnloggedBug, QuorateError } from "../../shared/errors.ts";
 import { strings } from "../strings.ts";
 import type { AppState } from "./app-state.ts";
 import { isBrief, type Notice, withNotice } from "./notices.ts";
-import type { Place } from "./run-state.ts";
+import type { Point } from "./run-state.ts";
 import type { Store } from "./store.ts";
 
 /** Display time of a note: long enough that slow readers on a busy computer do not miss it. */
-export const noteMs = 15_000;
+export const noteDurationMs = 15_000;
 const rejectionDurationMs = 9_000;
 
 export class Messages {
@@ -22,7 +22,7 @@ export class Messages {
 		this.#client = client;
 	}
 
-	tell(tone: Notice["tone"], text: string, details: Partial<Notice> = {}): void {
+	notify(tone: Notice["tone"], text: string, details: Partial<Notice> = {}): void {
 		const id = ++this.#lastId;
 		const { kept = "", advice = "", run, isOfDialog, action } = details;
 		const notice: Notice = { id, tone, text, kept, advice, run, isOfDialog, action };
@@ -32,21 +32,21 @@ export class Messages {
 
 	/** Dismissal is postponed while the list of notes is expanded. */
 	#dismissLater(id: number): void {
-		setTimeout(() => (this.#store.get().areNotesOpen ? this.#dismissLater(id) : this.dismiss(id)), noteMs);
+		setTimeout(() => (this.#store.get().areNotesOpen ? this.#dismissLater(id) : this.dismiss(id)), noteDurationMs);
 	}
 
-	refuse(text: string, at?: Place): void {
+	showRejection(text: string, at?: Point): void {
 		if (at === undefined) {
-			this.tell("warning", text);
+			this.notify("warning", text);
 			return;
 		}
 		const id = ++this.#lastId;
-		this.#store.set({ said: { id, text, at } });
-		setTimeout(() => this.unsay(id), rejectionDurationMs);
+		this.#store.set({ rejection: { id, text, at } });
+		setTimeout(() => this.clearRejection(id), rejectionDurationMs);
 	}
 
-	unsay(id = this.#store.get().said?.id): void {
-		if (this.#store.get().said?.id === id) this.#store.set({ said: null });
+	clearRejection(id = this.#store.get().rejection?.id): void {
+		if (this.#store.get().rejection?.id === id) this.#store.set({ rejection: null });
 	}
 
 	dismiss(id: number): void {
@@ -56,15 +56,15 @@ export class Messages {
 	}
 
 	/** Expands or collapses the list of earlier notes. */
-	openNotes(areNotesOpen: boolean): void {
+	setNotesOpen(areNotesOpen: boolean): void {
 		this.#store.set({ areNotesOpen });
 	}
 
 	fail(error: unknown, { isOfDialog = false }: { readonly isOfDialog?: boolean } = {}): void {
 		if (error instanceof QuorateError && !isUnloggedBug(error)) {
 			const { code, message, kept, advice } = error;
-			if (code !== "cancelled") this.tell("fault", message, { kept, advice, isOfDialog });
-		} else void this.report(error).then((advice) => this.tell("fault", strings.errors.unknown, { advice, isOfDialog }));
+			if (code !== "cancelled") this.notify("fault", message, { kept, advice, isOfDialog });
+		} else void this.report(error).then((advice) => this.notify("fault", strings.errors.unknown, { advice, isOfDialog }));
 	}
 
 	/** Writes an unexpected error to the service's log. @returns advice that names the log; empty if the connection is lost */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { isBrief, type Notice, type Telling, whileShown, withNotice } from "./notices.ts";
+import { isBrief, type Notice, type NoticeContent, noticesForRun, withNotice } from "./notices.ts";
 
-const note: Telling = { tone: "note", text: "crash web-3", kept: "", advice: "" };
+const note: NoticeContent = { tone: "note", text: "crash web-3", kept: "", advice: "" };
 
 test("a short confirmation is brief", () => {
 	expect(isBrief(note)).toBe(true);
@@ -37,7 +37,7 @@ describe("notice retention", () => {
 test("a run's notices are removed when it is no longer shown, and global notices stay", () => {
 	const runNotice: Notice = { ...note, id: 1, run: "r1" };
 	const globalNotice: Notice = { ...note, id: 2 };
-	expect(whileShown([runNotice, globalNotice], "r1")).toEqual([runNotice, globalNotice]);
-	expect(whileShown([runNotice, globalNotice], "r2")).toEqual([globalNotice]);
-	expect(whileShown([runNotice, globalNotice], null)).toEqual([globalNotice]);
+	expect(noticesForRun([runNotice, globalNotice], "r1")).toEqual([runNotice, globalNotice]);
+	expect(noticesForRun([runNotice, globalNotice], "r2")).toEqual([globalNotice]);
+	expect(noticesForRun([runNotice, globalNotice], null)).toEqual([globalNotice]);
 });

@@ -1,6 +1,6 @@
 /** Notice types and the rules for retaining and removing notices. Pure. */
 
-export interface Telling {
+export interface NoticeContent {
 	readonly tone: "note" | "warning" | "fault";
 	readonly text: string;
 	/** Tells the user which data is safe despite the error; may be empty. */
@@ -8,7 +8,7 @@ export interface Telling {
 	readonly advice: string;
 }
 
-export interface Notice extends Telling {
+export interface Notice extends NoticeContent {
 	readonly id: number;
 	/** A button that resolves the problem and dismisses the notice. */
 	readonly action?: { readonly label: string; perform(): void } | undefined;
@@ -24,11 +24,11 @@ const briefCharsMax = 84;
 const retainedMax = 4;
 
 /** A brief notice is a short confirmation that disappears by itself; the others are shown in full. */
-export function isBrief({ tone, text, kept, advice }: Telling): boolean {
+export function isBrief({ tone, text, kept, advice }: NoticeContent): boolean {
 	return tone === "note" && kept === "" && advice === "" && text.length <= briefCharsMax;
 }
 
-function isSame(a: Telling, b: Telling): boolean {
+function isSame(a: NoticeContent, b: NoticeContent): boolean {
 	return a.tone === b.tone && a.text === b.text && a.kept === b.kept && a.advice === b.advice;
 }
 
@@ -38,13 +38,13 @@ export function withNotice(notices: readonly Notice[], notice: Notice): readonly
 	return all.filter((other) => !surplus.includes(other));
 }
 
-export function withoutDialog(notices: readonly Notice[]): readonly Notice[] {
+export function withoutDialogNotices(notices: readonly Notice[]): readonly Notice[] {
 	const remaining = notices.filter(({ isOfDialog }) => isOfDialog !== true);
 	return remaining.length === notices.length ? notices : remaining;
 }
 
 /** Removes the notices that belong to a run other than `run`. */
-export function whileShown(notices: readonly Notice[], run: string | null): readonly Notice[] {
+export function noticesForRun(notices: readonly Notice[], run: string | null): readonly Notice[] {
 	const remaining = notices.filter((notice) => notice.run === undefined || notice.run === run);
 	return remaining.length === notices.length ? notices : remaining;
 }

@@ -13,7 +13,7 @@ export interface FileHandle {
 
 async function upload(app: AppController, file: File, own: string | null): Promise<OwnLabView | undefined> {
 	if (file.size > ownLabBytesMax) {
-		app.tell("warning", labels.tooLarge(file.name));
+		app.notify("warning", labels.tooLarge(file.name));
 		return undefined;
 	}
 	const bytes = new Uint8Array(await file.arrayBuffer());

@@ -48,9 +48,9 @@ function startPlayback(speed: PlaybackState["speed"], cursorUs = 0) {
 	const store = new modules.Store({ cursorUs, isReplaying: false, speed, run: { virtualUs: 20_000_000 } });
 	const requestedTimes: number[] = [];
 	let ends = 0;
-	const playback = new modules.Playback(store, { wantView: (atUs: number) => void requestedTimes.push(atUs), onEnd: () => void ends++ });
+	const playback = new modules.Playback(store, { requestSnapshot: (atUs: number) => void requestedTimes.push(atUs), onEnd: () => void ends++ });
 	playback.start();
-	return { store, wanted: requestedTimes, playback, ends: () => ends };
+	return { store, requestedTimes, playback, ends: () => ends };
 }
 
 test.each([
@@ -59,7 +59,7 @@ test.each([
 	[4, 400_000],
 	["max", 10_000_000],
 ] as const)("at speed %s, 100 ms of playback advances %i us", (speed, us) => {
-	const { store, wanted: requestedTimes } = startPlayback(speed);
+	const { store, requestedTimes } = startPlayback(speed);
 	for (let i = 0; i < 5; i++) frame(20);
 	expect(store.get().cursorUs).toBeCloseTo(us, 3);
 	expect(requestedTimes).toEqual([...requestedTimes].sort((a, b) => a - b));

@@ -5,7 +5,7 @@ import type { Store } from "./store.ts";
 const maxRatio = 100;
 
 export interface PlaybackHost {
-	wantView(atUs: number): void;
+	requestSnapshot(atUs: number): void;
 	/** Called when the cursor reaches the end of the recording. */
 	onEnd(): void;
 }
@@ -28,13 +28,13 @@ export class Playback {
 	}
 
 	stop(): void {
-		this.end();
+		this.cancelFrame();
 		const { isReplaying, cursorUs } = this.#store.get();
 		if (isReplaying) this.#store.set({ isReplaying: false, cursorUs: Math.round(cursorUs ?? 0) });
 	}
 
 	/** Cancels the pending frame without changing the state. */
-	end(): void {
+	cancelFrame(): void {
 		cancelAnimationFrame(this.#frame);
 	}
 
@@ -50,7 +50,7 @@ export class Playback {
 			return;
 		}
 		this.#store.set({ cursorUs: nextUs, paceRatio: ratio });
-		this.#host.wantView(Math.floor(nextUs));
+		this.#host.requestSnapshot(Math.floor(nextUs));
 		this.#frame = requestAnimationFrame(this.#step);
 	};
 }

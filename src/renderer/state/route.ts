@@ -1,5 +1,5 @@
 /** A place in the window, as stored in an entry of the browser's history. Pure. */
-import { branchNumber, type Of, sessionId, text, z } from "../../shared/contract/schema.ts";
+import { branchNumber, type Infer, sessionId, text, z } from "../../shared/contract/schema.ts";
 
 /** A run covers a lesson, and a lesson covers a page. */
 const routeSchema = z.object({
@@ -10,7 +10,7 @@ const routeSchema = z.object({
 	run: z.object({ session: sessionId, branch: branchNumber }).nullable(),
 });
 
-export type Route = Of<typeof routeSchema>;
+export type Route = Infer<typeof routeSchema>;
 
 export const startRoute: Route = { page: "start", assignment: null, lesson: null, run: null };
 

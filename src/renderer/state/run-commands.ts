@@ -9,21 +9,21 @@ import { strings } from "../strings.ts";
 import type { RunView } from "./contract-types.ts";
 import { attemptToContinue } from "./outdated-session.ts";
 import type { RunHost } from "./run-host.ts";
-import { type Place, type RunState, shownUs } from "./run-state.ts";
+import { type Point, type RunState, shownUs } from "./run-state.ts";
 import type { Store } from "./store.ts";
 
-export interface Given {
+export interface CommandResult {
 	/** The lab service parsed and accepted the command. */
-	readonly isTaken: boolean;
+	readonly isAccepted: boolean;
 	/** Why an accepted command had no effect; empty if it had one. */
-	readonly refusal: string;
+	readonly rejection: string;
 }
 
 export interface RunCommandsDependencies {
 	readonly host: RunHost;
 	readonly store: Store<RunState>;
 	/** The run is live and can advance. */
-	canGoOn(): boolean;
+	canAdvance(): boolean;
 	stopReplay(): void;
 }
 
@@ -50,46 +50,46 @@ export class RunCommands {
 	}
 
 	/** Sends a command to the live run. At a past time or in an ended run, starts a branch with the command instead. */
-	async give(line: string): Promise<Given> {
+	async submit(line: string): Promise<CommandResult> {
 		const { cursorUs, run } = this.#state;
 		const { host } = this.#dependencies;
-		if (cursorUs !== null || !this.#dependencies.canGoOn()) return this.#forkWith(cursorUs ?? run.virtualUs, [line], labels.forkedWith(line));
+		if (cursorUs !== null || !this.#dependencies.canAdvance()) return this.#forkWith(cursorUs ?? run.virtualUs, [line], labels.forkedWith(line));
 		const request = host.attempt(host.client.call("runs.command", { run: this.#id, line, atUs: null }));
 		this.#lastRequest = request;
 		const reply = await request;
-		if (reply === undefined) return { isTaken: false, refusal: "" };
-		if (reply.refusal !== "") return { isTaken: true, refusal: labels.refused(reply.line, reply.refusal) };
+		if (reply === undefined) return { isAccepted: false, rejection: "" };
+		if (reply.refusal !== "") return { isAccepted: true, rejection: labels.rejected(reply.line, reply.refusal) };
 		this.#history = [...this.#history, reply].slice(-undoHistoryMax);
-		host.tell("note", reply.line, { run: this.#id });
-		return { isTaken: true, refusal: "" };
+		host.notify("note", reply.line, { run: this.#id });
+		return { isAccepted: true, rejection: "" };
 	}
 
 	/** Like `submit`, but shows a rejection to the user. @param at screen position for the rejection */
-	async command(line: string, at?: Place): Promise<boolean> {
-		const { isTaken, refusal } = await this.give(line);
-		if (refusal !== "") this.#dependencies.host.refuse(refusal, at);
-		return isTaken && refusal === "";
+	async command(line: string, at?: Point): Promise<boolean> {
+		const { isAccepted, rejection } = await this.submit(line);
+		if (rejection !== "") this.#dependencies.host.showRejection(rejection, at);
+		return isAccepted && rejection === "";
 	}
 
 	/** Starts a new branch at `atUs`. The current branch is kept. */
 	async fork(atUs: number): Promise<boolean> {
-		return (await this.#forkWith(atUs, [], labels.forked)).isTaken;
+		return (await this.#forkWith(atUs, [], labels.forked)).isAccepted;
 	}
 
-	async #forkWith(atUs: number, commands: readonly string[], message: string): Promise<Given> {
+	async #forkWith(atUs: number, commands: readonly string[], message: string): Promise<CommandResult> {
 		const { host } = this.#dependencies;
 		// Ignore a second click while a branch is being created.
-		if (this.#state.busy === "forking") return { isTaken: false, refusal: "" };
+		if (this.#state.busy === "forking") return { isAccepted: false, rejection: "" };
 		this.#dependencies.stopReplay();
 		const request = { run: this.#id, atUs: Math.round(atUs), commands, untilUs: null, separate: false, speed: this.#state.speed, startPaused: true };
 		const { store } = this.#dependencies;
 		store.set({ busy: "forking" });
 		const forked = await attemptToContinue(host, this.#state.run, host.client.call("runs.fork", request));
 		store.set({ busy: null });
-		if (forked === undefined) return { isTaken: false, refusal: "" };
+		if (forked === undefined) return { isAccepted: false, rejection: "" };
 		host.show(forked.run, message);
 		const [refusal] = forked.refusals;
-		return { isTaken: true, refusal: refusal === undefined ? "" : labels.refused(commands.join("; "), refusal) };
+		return { isAccepted: true, rejection: refusal === undefined ? "" : labels.rejected(commands.join("; "), refusal) };
 	}
 
 	/** Undoes the last user command by branching before it and repeating the other commands of the same time. */
@@ -107,19 +107,19 @@ export class RunCommands {
 			.map(({ atUs, body }) => ({ atUs, line: String(decodeOrNull(body) ?? "") }));
 		const { cursorUs } = this.#state;
 		const own = this.#history.filter(({ atUs }) => cursorUs === null || atUs <= cursorUs);
-		const remaining = actsBeforeLast(logged, own);
-		if (remaining === null) host.tell("warning", labels.nothingToUndo);
+		const remaining = commandsBeforeLast(logged, own);
+		if (remaining === null) host.notify("warning", labels.nothingToUndo);
 		else await this.#forkWith(remaining.atUs, remaining.lines, labels.undone);
 	}
 
 	/** Ends the run. Its session file is kept. */
 	async end(): Promise<void> {
 		const { host } = this.#dependencies;
-		if (this.#dependencies.canGoOn()) await host.attempt(host.client.call("runs.stop", { run: this.#id }));
+		if (this.#dependencies.canAdvance()) await host.attempt(host.client.call("runs.stop", { run: this.#id }));
 	}
 
 	/** Continues a run that was stopped early. */
-	async goOn(): Promise<void> {
+	async resume(): Promise<void> {
 		const { host } = this.#dependencies;
 		const { session, branch } = this.#state.run;
 		const continued = await attemptToContinue(
@@ -127,7 +127,7 @@ export class RunCommands {
 			this.#state.run,
 			host.client.call("runs.continue", { session, branch, speed: this.#state.speed, startPaused: true }),
 		);
-		if (continued !== undefined) host.show(continued.run, labels.wentOn);
+		if (continued !== undefined) host.show(continued.run, labels.continued);
 	}
 }
 
@@ -141,7 +141,7 @@ interface AppliedCommand {
  * @param logged commands in the session file, in order
  * @param own commands sent by this window, which may not be in the file yet
  */
-export function actsBeforeLast(
+export function commandsBeforeLast(
 	logged: readonly AppliedCommand[],
 	own: readonly AppliedCommand[],
 ): { readonly atUs: number; readonly lines: readonly string[] } | null {
@@ -152,7 +152,7 @@ export function actsBeforeLast(
 }
 
 /** Whether the run is live and has not ended. */
-export function canGoOn({ kind, mode }: RunView): boolean {
+export function canAdvance({ kind, mode }: RunView): boolean {
 	return kind === "live" && (mode === "running" || mode === "paused");
 }
 

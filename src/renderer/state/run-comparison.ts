@@ -9,15 +9,15 @@ import { Store } from "./store.ts";
 
 const compareIntervalMs = 1_500;
 
-export interface BesideState {
+export interface ComparisonState {
 	/** Null until the first comparison. */
-	readonly found: CompareView | null;
+	readonly result: CompareView | null;
 }
 
 export class RunComparison {
-	readonly store = new Store<BesideState>({ found: null });
-	readonly here: RunController;
-	readonly there: RunController;
+	readonly store = new Store<ComparisonState>({ result: null });
+	readonly current: RunController;
+	readonly other: RunController;
 	readonly #unsubscribe: () => void;
 	#atUs = -1;
 	#comparedVersion = "";
@@ -26,8 +26,8 @@ export class RunComparison {
 	#isClosed = false;
 
 	constructor(current: RunController, other: RunController) {
-		this.here = current;
-		this.there = other;
+		this.current = current;
+		this.other = other;
 		this.#unsubscribe = current.store.subscribe(() => this.#syncTime());
 		this.#syncTime();
 		void this.#compare();
@@ -37,25 +37,25 @@ export class RunComparison {
 		this.#isClosed = true;
 		this.#unsubscribe();
 		clearTimeout(this.#timer);
-		this.here.setDivergence(null);
-		this.there.close();
+		this.current.setDivergence(null);
+		this.other.close();
 	}
 
 	/** Selects the first differing event in both runs. */
 	goToDivergence(): void {
-		const { found } = this.store.get();
-		const first = found?.here ?? found?.there;
+		const { result } = this.store.get();
+		const first = result?.here ?? result?.there;
 		if (!first) return;
-		this.here.seek(first.atUs);
-		if (found?.here) void this.here.select({ kind: "event", index: found.here.index });
-		if (found?.there) void this.there.select({ kind: "event", index: found.there.index });
+		this.current.seek(first.atUs);
+		if (result?.here) void this.current.select({ kind: "event", index: result.here.index });
+		if (result?.there) void this.other.select({ kind: "event", index: result.there.index });
 	}
 
 	#syncTime(): void {
-		const atUs = Math.floor(shownUs(this.here.state));
+		const atUs = Math.floor(shownUs(this.current.state));
 		if (atUs === this.#atUs) return;
 		this.#atUs = atUs;
-		this.there.seek(atUs);
+		this.other.seek(atUs);
 		this.#scheduleCompare();
 	}
 
@@ -69,16 +69,16 @@ export class RunComparison {
 
 	/** A divergence is final once found; until then, compare again whenever either run has new events. */
 	async #compare(): Promise<void> {
-		const version = `${this.here.state.run.committedEvents} ${this.there.state.run.committedEvents}`;
-		const known = this.store.get().found;
+		const version = `${this.current.state.run.committedEvents} ${this.other.state.run.committedEvents}`;
+		const known = this.store.get().result;
 		if (version === this.#comparedVersion || (known !== null && known.here !== null && known.there !== null)) return;
 		this.#comparedVersion = version;
 		this.#isBusy = true;
-		const found = await this.here.look("log.compare", { other: this.there.id });
+		const result = await this.current.queryLog("log.compare", { other: this.other.id });
 		this.#isBusy = false;
-		if (found === undefined || this.#isClosed) return;
-		this.store.set({ found });
-		this.here.setDivergence(found.here);
-		this.there.setDivergence(found.there);
+		if (result === undefined || this.#isClosed) return;
+		this.store.set({ result });
+		this.current.setDivergence(result.here);
+		this.other.setDivergence(result.there);
 	}
 }

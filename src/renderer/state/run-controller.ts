@@ -13,19 +13,18 @@ import { strings } from "../strings.ts";
 import { Arrangement } from "./arrangement.ts";
 import { CausalityRefresh } from "./causality-refresh.ts";
 import type { LineView, PausedPush, RunView, StatusPush, WaitFor } from "./contract-types.ts";
-import { lookAtEvent } from "./event-detail.ts";
-import { ignoreRefusal } from "./ignore-refusal.ts";
-import { InstantFeed } from "./instant-feed.ts";
+import { loadEventDetail } from "./event-detail.ts";
+import { ignoreRejection } from "./ignore-rejection.ts";
 import { MarksFeed } from "./marks-feed.ts";
 import { Playback } from "./playback.ts";
-import { canGoOn, RunCommands } from "./run-commands.ts";
+import { canAdvance, RunCommands } from "./run-commands.ts";
 import type { RunHost } from "./run-host.ts";
 import { RunNotes } from "./run-notes.ts";
 import {
 	initialRunState,
 	isPlaying,
 	isSameFlight,
-	type Place,
+	type Point,
 	type RunState,
 	type Selection,
 	type SideTab,
@@ -33,6 +32,7 @@ import {
 	shownUs,
 	type TimeBase,
 } from "./run-state.ts";
+import { SnapshotFeed } from "./snapshot-feed.ts";
 import { Store } from "./store.ts";
 
 const linesMax = 500;
@@ -49,12 +49,12 @@ export class RunController {
 	/** Field names of the services' message bodies. */
 	readonly bodies: MessageShapes;
 	readonly arrangement: Arrangement;
-	readonly acts: RunCommands;
+	readonly commands: RunCommands;
 	readonly notes: RunNotes;
 	readonly #host: RunHost;
 	readonly #playback: Playback;
 	readonly #causalityRefresh: CausalityRefresh;
-	readonly #snapshots: InstantFeed;
+	readonly #snapshots: SnapshotFeed;
 	readonly #marks: MarksFeed;
 	#isClosed = false;
 	/** Label of the pending "run until" condition; empty if there is none. */
@@ -72,17 +72,17 @@ export class RunController {
 		this.store = new Store(initialRunState(run, plan));
 		this.#causalityRefresh = new CausalityRefresh({
 			store: this.store,
-			look: (index) => lookAtEvent(host.client, { run: run.run, plan }, index).catch(ignoreRefusal),
+			load: (index) => loadEventDetail(host.client, { run: run.run, plan }, index).catch(ignoreRejection),
 		});
 		this.arrangement = new Arrangement(host.client, plan, this.store);
-		this.#snapshots = new InstantFeed({ client: host.client, store: this.store, fail: (error) => host.fail(error) });
+		this.#snapshots = new SnapshotFeed({ client: host.client, store: this.store, fail: (error) => host.fail(error) });
 		this.#marks = new MarksFeed(host.client, this.store, this.#lifetime.signal);
 		this.#playback = new Playback(this.store, {
-			wantView: (atUs) => this.#snapshots.want(atUs),
-			onEnd: () => (this.canGoOn ? this.#toPresent() : this.seek(this.state.run.virtualUs)),
+			requestSnapshot: (atUs) => this.#snapshots.request(atUs),
+			onEnd: () => (this.canAdvance ? this.#toPresent() : this.seek(this.state.run.virtualUs)),
 		});
 		this.notes = new RunNotes({ client: host.client, store: this.store, attempt: (reply) => this.#try(reply) });
-		this.acts = new RunCommands({ host, store: this.store, canGoOn: () => this.canGoOn, stopReplay: () => this.#playback.stop() });
+		this.commands = new RunCommands({ host, store: this.store, canAdvance: () => this.canAdvance, stopReplay: () => this.#playback.stop() });
 	}
 
 	static async open(host: RunHost, run: RunView): Promise<RunController> {
@@ -109,7 +109,7 @@ export class RunController {
 		this.#isClosed = true;
 		this.#lifetime.abort();
 		this.#selectionAbort.abort();
-		this.#playback.end();
+		this.#playback.cancelFrame();
 		this.#snapshots.close();
 		// Fails harmlessly if the run is already gone.
 		this.client.call("runs.unwatch", { run: this.id }).catch(() => {});
@@ -139,12 +139,12 @@ export class RunController {
 	/** Notifies the user when the run ends, unless branching ended it. */
 	#notifyIfEnded({ mode, finished, session }: RunView): void {
 		if (this.state.run.mode === mode || mode !== "ended" || this.state.busy === "forking") return;
-		this.#host.tell("note", finished ? strings.run.ended : strings.run.endedByHand(session), { run: this.id });
+		this.#host.notify("note", finished ? strings.run.ended : strings.run.endedByUser(session), { run: this.id });
 	}
 
 	/** Reports that the "run until" condition was met, which can happen too fast to see. */
 	onPaused({ reason, virtualUs }: PausedPush): void {
-		if (this.#waitLabel !== "" && reason === "predicate") this.#host.tell("note", strings.run.cameTo(this.#waitLabel, virtualUs), { run: this.id });
+		if (this.#waitLabel !== "" && reason === "predicate") this.#host.notify("note", strings.run.conditionMet(this.#waitLabel, virtualUs), { run: this.id });
 		this.#waitLabel = "";
 	}
 
@@ -170,13 +170,13 @@ export class RunController {
 		const { cursorUs, run } = this.state;
 		if (cursorUs === null) {
 			if (run.mode === "paused") await this.#try(this.client.call("runs.play", { run: this.id }));
-			if (this.canGoOn) return;
+			if (this.canAdvance) return;
 			// The run has ended: replay it.
 			this.seek(0);
 			this.#playback.start();
 			return;
 		}
-		if (cursorUs >= run.virtualUs && !this.canGoOn) this.seek(0);
+		if (cursorUs >= run.virtualUs && !this.canAdvance) this.seek(0);
 		this.#playback.start();
 	}
 
@@ -186,13 +186,13 @@ export class RunController {
 	}
 
 	/** Whether the run is live and has not ended. */
-	get canGoOn(): boolean {
-		return canGoOn(this.state.run);
+	get canAdvance(): boolean {
+		return canAdvance(this.state.run);
 	}
 
 	async setSpeed(speed: Speed): Promise<void> {
 		this.store.set({ speed });
-		if (this.canGoOn) await this.#try(this.client.call("runs.setSpeed", { run: this.id, speed: speedOfRun(speed) }));
+		if (this.canAdvance) await this.#try(this.client.call("runs.setSpeed", { run: this.id, speed: speedOfRun(speed) }));
 	}
 
 	/** Moves the cursor to `atUs` and pauses a live run, so that the user misses nothing. */
@@ -201,7 +201,7 @@ export class RunController {
 		const boundedUs = Math.min(Math.max(0, Math.round(atUs)), run.virtualUs);
 		if (cursorUs === null && run.mode === "running") void this.#try(this.client.call("runs.pause", { run: this.id }));
 		this.store.set({ cursorUs: boundedUs });
-		this.#snapshots.want(boundedUs);
+		this.#snapshots.request(boundedUs);
 	}
 
 	toStart(): void {
@@ -217,7 +217,7 @@ export class RunController {
 			await this.#try(this.client.call("runs.toEnd", { run: this.id }));
 			return;
 		}
-		if (this.canGoOn) this.#toPresent();
+		if (this.canAdvance) this.#toPresent();
 		else this.seek(run.virtualUs);
 	}
 
@@ -246,9 +246,9 @@ export class RunController {
 
 	/** @param label describes the condition in the notice shown when it is met */
 	async runUntil(until: { readonly untilUs: number | null; readonly waitFor: WaitFor | null }, label = ""): Promise<void> {
-		if (!this.canGoOn) {
+		if (!this.canAdvance) {
 			if (until.untilUs !== null) this.seek(until.untilUs);
-			else this.#host.tell("warning", strings.run.notLive);
+			else this.#host.notify("warning", strings.run.notLive);
 			return;
 		}
 		this.#toPresent();
@@ -270,19 +270,19 @@ export class RunController {
 			const { selection, side } = this.state;
 			if (selection?.kind !== "node" || side !== "inspect") void this.select({ kind: "event", index: event.index });
 		} else if (backwards) this.seek(0);
-		else if (this.canGoOn) this.#toPresent();
+		else if (this.canAdvance) this.#toPresent();
 	}
 
 	// --- commands
 
 	/** See `RunCommands.command`. */
-	command(line: string, position?: Place): Promise<boolean> {
-		return this.acts.command(line, position);
+	command(line: string, position?: Point): Promise<boolean> {
+		return this.commands.command(line, position);
 	}
 
 	/** Starts a new branch at `atUs`. */
 	fork(atUs: number): Promise<boolean> {
-		return this.acts.fork(atUs);
+		return this.commands.fork(atUs);
 	}
 
 	// --- selection and layout
@@ -296,7 +296,7 @@ export class RunController {
 		if (selection?.kind !== "event") return;
 		const { index } = selection;
 		this.#causalityRefresh.onSelected();
-		const loaded = await this.#try(lookAtEvent(this.client, { run: this.id, plan: this.plan }, index, signal), signal);
+		const loaded = await this.#try(loadEventDetail(this.client, { run: this.id, plan: this.plan }, index, signal), signal);
 		if (!signal.aborted) this.store.set(loaded ?? { detail: null, causality: null });
 	}
 
@@ -366,19 +366,19 @@ export class RunController {
 	}
 
 	/** Sets the author name for this run's report. It is not persisted. */
-	handInAs(handedInBy: string): void {
+	setReportAuthor(handedInBy: string): void {
 		this.store.set({ handedInBy });
 	}
 
 	async #initialise(): Promise<void> {
 		const { run } = this.state;
 		// Requested first because it is the slowest.
-		void this.look("log.view", { atUs: run.kind === "live" ? run.virtualUs : 0 }).then((view) => {
+		void this.queryLog("log.view", { atUs: run.kind === "live" ? run.virtualUs : 0 }).then((view) => {
 			if (view !== undefined && this.state.shown === null) this.#snapshots.show(view);
 		});
 		await this.arrangement.restore();
 		await this.#try(this.client.call("runs.watch", { run: this.id }));
-		if (run.kind === "live" && !this.canGoOn) this.store.set({ cursorUs: run.virtualUs });
+		if (run.kind === "live" && !this.canAdvance) this.store.set({ cursorUs: run.virtualUs });
 		this.#marks.refresh(true);
 	}
 
@@ -387,7 +387,7 @@ export class RunController {
 	 * @param cancelSignal cancels the query, as does closing the run
 	 * @returns undefined if cancelled or if every attempt failed
 	 */
-	async look<Name extends LogCall>(name: Name, request: Omit<CallRequest<Name>, "run">, cancelSignal?: AbortSignal): Promise<CallReply<Name> | undefined> {
+	async queryLog<Name extends LogCall>(name: Name, request: Omit<CallRequest<Name>, "run">, cancelSignal?: AbortSignal): Promise<CallReply<Name> | undefined> {
 		const signal = cancelSignal === undefined ? this.#lifetime.signal : AbortSignal.any([this.#lifetime.signal, cancelSignal]);
 		for (let attempt = 0; attempt < queryAttemptsMax && !signal.aborted; attempt++) {
 			try {

@@ -2,16 +2,16 @@
 import type { LabClient } from "../../shared/contract/client.ts";
 import type { RunView } from "./contract-types.ts";
 import type { Notice } from "./notices.ts";
-import type { Place } from "./run-state.ts";
+import type { Point } from "./run-state.ts";
 
 export interface RunHost {
 	readonly client: LabClient;
 	/** Switches to another run, such as a new branch, and shows `message` as a notice. */
 	show(run: RunView, message: string): void;
 	/** Shows a notice. With `details.run`, it is removed when that run is no longer shown. */
-	tell(tone: "note" | "warning" | "fault", text: string, details?: Partial<Pick<Notice, "run" | "kept" | "advice" | "action">>): void;
+	notify(tone: "note" | "warning" | "fault", text: string, details?: Partial<Pick<Notice, "run" | "kept" | "advice" | "action">>): void;
 	/** Shows why an action was rejected: at screen position `at`, or else as a notice. */
-	refuse(text: string, at?: Place): void;
+	showRejection(text: string, at?: Point): void;
 	fail(error: unknown): void;
 	/** Awaits `reply`. On failure, reports the error and returns undefined. */
 	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined>;

@@ -4,7 +4,7 @@ import { initialOrder, type LaneOrder } from "../../shared/drawing/timeline/lane
 import type { Plan } from "../../shared/plan.ts";
 import type { CausalCone, ConeMessageSide, ConeSide } from "../../shared/projection/causal-cone.ts";
 import type { ConeRings } from "../../shared/projection/cone-rings.ts";
-import { noStanding, type ReportedStatus } from "../../shared/projection/reported-status.ts";
+import { type NodeRoles, noNodeRoles } from "../../shared/projection/node-roles.ts";
 import type { Speed } from "../maths/speed-scale.ts";
 import type { BranchView, EventNeighbour, FlightView, InstantView, LineView, NoteView, RunView } from "./contract-types.ts";
 
@@ -47,7 +47,7 @@ export interface Causality {
 	readonly truncated: boolean;
 }
 
-export interface Place {
+export interface Point {
 	readonly x: number;
 	readonly y: number;
 }
@@ -76,7 +76,7 @@ export interface RunState {
 	readonly picked: ReadonlySet<number>;
 	readonly detail: EventDetail | null;
 	readonly causality: Causality | null;
-	readonly places: ReadonlyMap<number, Place>;
+	readonly positions: ReadonlyMap<number, Point>;
 	readonly lanes: LaneOrder;
 	readonly stage: StageView;
 	/** A second view below `stage`; null in the split view, which already has two. */
@@ -95,7 +95,7 @@ export interface RunState {
 	readonly branches: readonly BranchView[];
 	readonly notes: readonly NoteView[];
 	/** Leaders and suspected nodes, as published by the services. */
-	readonly standing: ReportedStatus;
+	readonly nodeRoles: NodeRoles;
 	/** The slow operation in progress, for the busy indicator. */
 	readonly busy: "forking" | "reading" | null;
 	/** Progress (0 to 1) of the first read of the log. */
@@ -129,7 +129,7 @@ export function initialRunState(run: RunView, plan: Plan): RunState {
 		picked: new Set(),
 		detail: null,
 		causality: null,
-		places: new Map(),
+		positions: new Map(),
 		lanes: initialOrder(plan.nodes.length),
 		stage: "split",
 		below: null,
@@ -142,7 +142,7 @@ export function initialRunState(run: RunView, plan: Plan): RunState {
 		marksOmitted: 0,
 		branches: [],
 		notes: [],
-		standing: noStanding,
+		nodeRoles: noNodeRoles,
 		busy: null,
 		readRatio: null,
 		divergence: null,

@@ -7,17 +7,17 @@ import type { SeriesView } from "./contract-types.ts";
 export interface SeriesRequest {
 	readonly toUs: number;
 	/** All events up to `toUs` were committed when the request was made. */
-	readonly isAllInFile: boolean;
+	readonly isCommitted: boolean;
 	/** The run has ended. */
-	readonly isOver: boolean;
+	readonly hasEnded: boolean;
 }
 
 export interface SeriesFeedDependencies {
-	look(toUs: number): Promise<SeriesView | undefined>;
-	take(series: SeriesView, request: SeriesRequest): void;
+	load(toUs: number): Promise<SeriesView | undefined>;
+	onSeries(series: SeriesView, request: SeriesRequest): void;
 }
 
-export const restMs = 700;
+export const cooldownMs = 700;
 
 export class SeriesFeed {
 	readonly #dependencies: SeriesFeedDependencies;
@@ -30,7 +30,7 @@ export class SeriesFeed {
 		this.#dependencies = dependencies;
 	}
 
-	want(request: SeriesRequest): void {
+	request(request: SeriesRequest): void {
 		this.#pending = request;
 		if (!this.#isBusy) void this.#fetch();
 	}
@@ -45,9 +45,9 @@ export class SeriesFeed {
 		this.#pending = null;
 		this.#isBusy = request !== null && !this.#isClosed;
 		if (request === null || this.#isClosed) return;
-		const series = await this.#dependencies.look(request.toUs);
+		const series = await this.#dependencies.load(request.toUs);
 		if (this.#isClosed) return;
-		if (series !== undefined) this.#dependencies.take(series, request);
-		this.#cooldownTimer = setTimeout(() => void this.#fetch(), restMs);
+		if (series !== undefined) this.#dependencies.onSeries(series, request);
+		this.#cooldownTimer = setTimeout(() => void this.#fetch(), cooldownMs);
 	}
 }

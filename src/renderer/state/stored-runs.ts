@@ -11,7 +11,7 @@ import type { RunHost } from "./run-host.ts";
 import { userLanguage } from "./user-language.ts";
 
 export interface StoredRunsDependencies {
-	readonly host: Pick<RunHost, "client" | "attempt" | "tell">;
+	readonly host: Pick<RunHost, "client" | "attempt" | "notify">;
 	readonly learners: Learners;
 	/** The runs that the lab service has open. */
 	runs(): readonly RunView[];
@@ -48,7 +48,7 @@ export class StoredRuns {
 				),
 			readLog: async (key) => (await host.attempt(learners.readLog(key))) ?? [],
 		});
-		if (lockingLesson !== null) host.tell("warning", strings.lesson.faultAsked(lockingLesson.title), { run: run.run });
+		if (lockingLesson !== null) host.notify("warning", strings.lesson.faultAsked(lockingLesson.title), { run: run.run });
 		return lockingLesson !== null;
 	}
 }

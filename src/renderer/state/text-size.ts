@@ -5,7 +5,7 @@ export type TextSize = (typeof textSizes)[number];
 const storageKey = "quorate.textSize";
 const baseFontPx = 16;
 
-export function keptTextSize(): TextSize {
+export function savedTextSize(): TextSize {
 	try {
 		const saved = localStorage.getItem(storageKey);
 		return textSizes.find((size) => size === saved) ?? "normal";

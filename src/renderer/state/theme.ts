@@ -4,7 +4,7 @@
  */
 import { type DrawingColour, type DrawingPalette, type DrawingTheme, palettes } from "../../shared/drawing/palette.ts";
 
-export { faded } from "../../shared/drawing/palette.ts";
+export { withOpacity } from "../../shared/drawing/palette.ts";
 export type ColourName = DrawingColour;
 export type Palette = DrawingPalette;
 
@@ -13,7 +13,7 @@ export type Theme = (typeof themes)[number];
 
 const storageKey = "quorate.theme";
 
-export function keptTheme(): Theme {
+export function savedTheme(): Theme {
 	try {
 		const saved = localStorage.getItem(storageKey);
 		return themes.find((theme) => theme === saved) ?? "system";
@@ -26,7 +26,7 @@ const darkSchemeQuery = matchMedia("(prefers-color-scheme: dark)");
 const reducedMotionQuery = matchMedia("(prefers-reduced-motion: reduce)");
 
 /** The effective theme, with "system" resolved. */
-export function themeNow(): DrawingTheme {
+export function currentTheme(): DrawingTheme {
 	const chosen = document.documentElement.dataset.theme;
 	if (chosen === "light" || chosen === "dark") return chosen;
 	return darkSchemeQuery.matches ? "dark" : "light";
@@ -48,7 +48,7 @@ export function applyTheme(theme: Theme): void {
 }
 
 /** The active palette. Its identity is stable until the theme changes. */
-export const readPalette = (): Palette => palettes[themeNow()];
+export const readPalette = (): Palette => palettes[currentTheme()];
 
 const listeners = new Set<() => void>();
 const notifyListeners = (): void => {
@@ -57,9 +57,9 @@ const notifyListeners = (): void => {
 darkSchemeQuery.addEventListener("change", notifyListeners);
 
 /** Subscribes to theme changes by the user or the system. @returns a function that unsubscribes */
-export function onTheme(listener: () => void): () => void {
+export function onThemeChange(listener: () => void): () => void {
 	listeners.add(listener);
 	return () => listeners.delete(listener);
 }
 
-export const reducesMotion = (): boolean => reducedMotionQuery.matches;
+export const prefersReducedMotion = (): boolean => reducedMotionQuery.matches;

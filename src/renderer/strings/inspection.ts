@@ -1,10 +1,10 @@
 /** Texts of the panels and views: events, inspector, checks, timeline, branches, charts, requests, notes. */
-import { forkWords } from "../../shared/common-labels.ts";
+import { branchOriginLabel } from "../../shared/common-labels.ts";
 import { plural } from "./words.ts";
 
 const sides = { first: "the first ", last: "the last ", between: "" } as const;
 
-export const lookingStrings = {
+export const inspectionStrings = {
 	events: {
 		label: "Events",
 		search: "Search events",
@@ -31,9 +31,9 @@ export const lookingStrings = {
 		changed: "changed",
 		gone: "removed",
 		changes: (count: number) => `${plural(count, "change")} since you last looked`,
-		looking: "Loading. For a past time, Quorate repeats the run up to here.",
-		nothingInIt: "empty",
-		nothingWritten: "This drive is empty.",
+		loading: "Loading. For a past time, Quorate repeats the run up to here.",
+		emptyValue: "empty",
+		emptyDrive: "This drive is empty.",
 		more: (count: number) => `and ${count.toLocaleString("en")} more`,
 		drive: (index: number) => `Drive ${index}`,
 		driveDead: "failed",
@@ -62,20 +62,20 @@ export const lookingStrings = {
 		since: (time: string, ago: string) => `${time}, ${ago} ago`,
 		till: (time: string, left: string) => `${time}, in ${left}`,
 		unknown: "not known",
-		noLonger: "no longer in transit",
+		notInTransit: "no longer in transit",
 		noBody: "Empty",
 		notArrived: "It has not arrived.",
-		became: "Result",
-		wholeCard: "Show all its events",
-		sentThere: "Go to sending",
-		arrivedThere: "Go to delivery",
-		cameIn: "Received",
-		did: "Processed",
-		wentOut: "Sent",
+		result: "Result",
+		showAllEvents: "Show all its events",
+		goToSending: "Go to sending",
+		goToDelivery: "Go to delivery",
+		received: "Received",
+		processed: "Processed",
+		sent: "Sent",
 		past: (count: number, more: boolean) => `${plural(count, "cause")}${more ? " or more" : ""}`,
 		future: (count: number, more: boolean) => `${plural(count, "effect")}${more ? " or more" : ""}`,
-		brokeIt: "Event that caused the failure",
-		showsIt: "Evidence",
+		failureCause: "Event that caused the failure",
+		evidence: "Evidence",
 		noEvent: "The check failed because an expected event did not happen.",
 		facts: {
 			floor: "Minimum latency",
@@ -104,7 +104,7 @@ export const lookingStrings = {
 		nothingLost: "nothing",
 		bothWays: "Both directions",
 		oneWay: (a: string, b: string) => `${a} → ${b}`,
-		goThere: "Go to this time",
+		goToTime: "Go to this time",
 		forkBefore: "New branch before this",
 		noteHere: "Add note",
 		lamport: "Lamport",
@@ -181,7 +181,7 @@ export const lookingStrings = {
 			indirect: "through hidden lanes",
 			differs: "different in the other run",
 		},
-		faultsInSight: "Lasting faults",
+		lastingFaults: "Lasting faults",
 		bandsOmitted: (count: number) => `${plural(count, "fault")} not drawn`,
 		bandsOmittedHint: "Only the longest faults are drawn. Zoom in to see the others.",
 		moreFaults: (count: number) => `${plural(count, "more fault")}`,
@@ -201,7 +201,7 @@ export const lookingStrings = {
 		noSession: "No other session of this lab.",
 		here: "shown here",
 		notFinished: "not finished",
-		forkedFrom: forkWords,
+		forkedFrom: branchOriginLabel,
 		openOf: (branch: string) => `Show ${branch}`,
 		compareOf: (branch: string) => `Compare ${branch} with this`,
 		same: "No differences",

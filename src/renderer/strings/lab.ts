@@ -1,6 +1,6 @@
 /** Texts of a run's screen: head, stage, panels, playback controls, command palette, keyboard shortcuts. */
 
-import { branchWord } from "../../shared/common-labels.ts";
+import { branchLabel } from "../../shared/common-labels.ts";
 import { shortDuration } from "../../shared/drawing/time-scale.ts";
 import type { StageView } from "../state/run-state.ts";
 import { plural } from "./words.ts";
@@ -8,22 +8,22 @@ import { plural } from "./words.ts";
 export const labStrings = {
 	run: {
 		ended: "Run finished. Step back, or create a branch.",
-		endedByHand: (session: string) => `Run ended. It is saved in “${session}”. Step back, create a branch, or continue the run.`,
-		refused: (line: string, reason: string) => `“${line}” had no effect: ${reason}.`,
+		endedByUser: (session: string) => `Run ended. It is saved in “${session}”. Step back, create a branch, or continue the run.`,
+		rejected: (line: string, reason: string) => `“${line}” had no effect: ${reason}.`,
 		runAgain: "Run again with this version",
 		ranAgain: "This is a new session with the same lab, seed and commands.",
-		wentOn: "The run continues.",
+		continued: "The run continues.",
 		undo: "Undo",
 		undoHint: "Undo your last command in a new branch",
 		forking: "Creating branch…",
 		reading: "Reading events…",
 		opening: "Opening…",
 		end: "End run",
-		goOn: "Continue",
-		goOnHint: "Continue the run from its end",
+		continue: "Continue",
+		continueHint: "Continue the run from its end",
 		notLive: "This run is not live. Create a branch to continue.",
 		nothingToUndo: "There is no command to undo.",
-		cameTo: (condition: string, atUs: number) => `At ${shortDuration(atUs)}, ${condition}.`,
+		conditionMet: (condition: string, atUs: number) => `At ${shortDuration(atUs)}, ${condition}.`,
 		undone: "Undone in a new branch. The old branch is kept.",
 		forked: "New branch created. The old branch is kept.",
 		forkedWith: (line: string) => `New branch created with “${line}”. The old branch is kept.`,
@@ -31,7 +31,7 @@ export const labStrings = {
 		copySeed: "Copy seed",
 		seedCopied: "Seed copied",
 		changeSeed: "Run again with another seed…",
-		branch: branchWord,
+		branch: branchLabel,
 		past: "Viewing the past",
 		present: "Live",
 		recorded: "Replay",
@@ -62,11 +62,11 @@ export const labStrings = {
 	},
 	beside: {
 		comparing: "Comparing events…",
-		goThere: "Go to first difference",
+		goToDifference: "Go to first difference",
 		swap: "Swap sides",
 		close: "Close comparison",
 		ended: (at: string) => `ended at ${at}`,
-		notThere: (at: string) => `only recorded up to ${at}`,
+		recordedUntil: (at: string) => `only recorded up to ${at}`,
 	},
 	services: {
 		label: "Views of services",
@@ -82,7 +82,7 @@ export const labStrings = {
 		openLesson: "Open lesson",
 		variants: "Variants of this lab",
 		setUp: "Set up this run",
-		does: { run: "set up this run", check: "show this check", node: "show this node" },
+		linkActions: { run: "set up this run", check: "show this check", node: "show this node" },
 	},
 	transport: {
 		label: "Playback controls",
@@ -130,9 +130,9 @@ export const labStrings = {
 			lists: "Lists and drawings",
 			sessions: "Sessions",
 		},
-		nothingChosen: "Select a node, link or message first.",
+		nothingSelected: "Select a node, link or message first.",
 		lostAlready: "This message is already lost. You can only inspect it.",
-		notForThis: "This key has no action for the selected item. Press Shift+F10 to list its actions.",
+		noAction: "This key has no action for the selected item. Press Shift+F10 to list its actions.",
 		lines: {
 			stage: "Split view, topology, timeline, services, branches, charts, requests",
 			side: "Panels: nodes, events, inspect, checks, notes, guide",

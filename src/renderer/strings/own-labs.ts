@@ -5,7 +5,7 @@ const listedFilesMax = 3;
 
 export const ownLabStrings = {
 	ownLabs: {
-		guideOfProgram: "This session has no guide of its own. You see the guide of the same lab in Quorate.",
+		fallbackGuide: "This session has no guide of its own. You see the guide of the same lab in Quorate.",
 		invalid: (files: readonly string[]) => {
 			const others = files.length > listedFilesMax ? ` and ${files.length - listedFilesMax} more` : "";
 			return `${plural(files.length, "lab file")} cannot be used: ${files.slice(0, listedFilesMax).join(", ")}${others}`;

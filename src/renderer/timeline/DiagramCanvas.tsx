@@ -1,8 +1,8 @@
 /** The timeline's canvas and its pointer and keyboard handling. */
 import { ChevronDown, ChevronUp } from "lucide-react";
 import { type CSSProperties, type KeyboardEvent, type MouseEvent, type PointerEvent, type ReactElement, useRef, useState } from "react";
-import { bandSentence } from "../../shared/drawing/timeline/band-words.ts";
-import { axisPx, namesPx } from "../../shared/drawing/timeline/timeline-scene.ts";
+import { bandSentence } from "../../shared/drawing/timeline/band-labels.ts";
+import { axisPx, nameColumnPx } from "../../shared/drawing/timeline/timeline-scene.ts";
 import { useRun } from "../parts/context.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { textScale } from "../state/text-size.ts";
@@ -53,7 +53,7 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 		if (from.lane !== undefined) dragLane(from.lane, at, diagram, run, (canvas.current?.clientHeight ?? 0) / textScale());
 		else if (from.y < axisPx) seekAt(at.x, diagram, run);
 		else {
-			diagram.lanes.by(from.y - at.y);
+			diagram.lanes.scrollBy(from.y - at.y);
 			diagram.pan(from.x - at.x);
 			drag.current = { ...at, moved, lane: undefined };
 		}
@@ -62,7 +62,7 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 		if (diagram === null || diagram.draggedLane === null) return;
 		announce(laneMovedText(run, diagram.draggedLane));
 		diagram.draggedLane = null;
-		diagram.touch();
+		diagram.invalidate();
 	};
 	const onClick = (event: MouseEvent): void => {
 		const moved = drag.current?.moved ?? false;
@@ -71,9 +71,9 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 	};
 	const onDoubleClick = (event: MouseEvent): void => {
 		const at = pointerPosition(event);
-		const node = diagram?.lanes.at(at.y);
+		const node = diagram?.lanes.nodeAtY(at.y);
 		const spot = diagram?.spotAt(at.x, at.y);
-		if (at.x < namesPx && node !== undefined) run.arrangement.toggleLane(node);
+		if (at.x < nameColumnPx && node !== undefined) run.arrangement.toggleLane(node);
 		else if (spot !== undefined) run.inspect({ kind: "event", index: spot.index });
 	};
 	return (
@@ -89,7 +89,7 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 				aria-label={`${labels.label}. ${labels.keys}`}
 				onPointerDown={(event) => {
 					const at = pointerPosition(event);
-					drag.current = { ...at, moved: false, lane: at.x < namesPx ? diagram?.lanes.at(at.y) : undefined };
+					drag.current = { ...at, moved: false, lane: at.x < nameColumnPx ? diagram?.lanes.nodeAtY(at.y) : undefined };
 					event.currentTarget.setPointerCapture(event.pointerId);
 				}}
 				onPointerMove={onPointerMove}
@@ -110,7 +110,7 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 /** Buttons that count the lanes scrolled out of view and page to them. */
 function OffscreenLanes({ diagram }: { readonly diagram: Diagram | null }): ReactElement | null {
 	if (diagram === null) return null;
-	const { above, below } = diagram.lanes.beyond;
+	const { above, below } = diagram.lanes.offscreen;
 	return (
 		<>
 			{above > 0 && (
@@ -149,7 +149,7 @@ function laneMovedText(run: RunController, node: number): string {
 function hoverInfoAt({ x, y }: Point, diagram: Diagram, run: RunController): { readonly cursor: string; readonly hint: string } {
 	const { timeBase } = run.state;
 	if (y < axisPx) return { cursor: "ew-resize", hint: timeBase === "causal" || timeBase === "vector" ? labels.rank[timeBase] : "" };
-	const lane = x < namesPx ? diagram.lanes.at(y) : undefined;
+	const lane = x < nameColumnPx ? diagram.lanes.nodeAtY(y) : undefined;
 	if (lane !== undefined) return { cursor: "grab", hint: run.plan.nodes[lane]?.name ?? "" };
 	const band = diagram.bandAt(x, y);
 	if (band !== undefined) return { cursor: "pointer", hint: bandSentence(band, run.plan, run.state.run.virtualUs) };
@@ -158,28 +158,28 @@ function hoverInfoAt({ x, y }: Point, diagram: Diagram, run: RunController): { r
 
 function dragLane(lane: number, { y }: Point, diagram: Diagram, run: RunController, heightPx: number): void {
 	diagram.draggedLane = lane;
-	if (y > heightPx - autoScrollEdgePx) diagram.lanes.by(autoScrollEdgePx / 2);
-	else if (y < axisPx + autoScrollEdgePx) diagram.lanes.by(-autoScrollEdgePx / 2);
-	const laneUnderPointer = diagram.lanes.at(y);
+	if (y > heightPx - autoScrollEdgePx) diagram.lanes.scrollBy(autoScrollEdgePx / 2);
+	else if (y < axisPx + autoScrollEdgePx) diagram.lanes.scrollBy(-autoScrollEdgePx / 2);
+	const laneUnderPointer = diagram.lanes.nodeAtY(y);
 	if (laneUnderPointer !== undefined && laneUnderPointer !== lane) run.arrangement.placeLane(lane, laneUnderPointer);
-	diagram.touch();
+	diagram.invalidate();
 }
 
 function seekAt(x: number, diagram: Diagram, run: RunController): void {
-	const atUs = diagram.instantAt(x);
+	const atUs = diagram.timeAt(x);
 	if (atUs !== undefined) run.seek(atUs);
 }
 
 function clickAt({ x, y }: Point, diagram: Diagram, run: RunController): void {
-	if (y < axisPx && x > namesPx) {
+	if (y < axisPx && x > nameColumnPx) {
 		seekAt(x, diagram, run);
 		return;
 	}
 	const band = diagram.bandAt(x, y);
 	const spot = diagram.spotAt(x, y);
-	const node = x < namesPx ? diagram.lanes.at(y) : undefined;
+	const node = x < nameColumnPx ? diagram.lanes.nodeAtY(y) : undefined;
 	if (band !== undefined) void run.select(band.link >= 0 ? { kind: "link", link: band.link } : { kind: "event", index: band.index });
-	else if (x < namesPx) void run.select(node === undefined ? null : { kind: "node", node });
+	else if (x < nameColumnPx) void run.select(node === undefined ? null : { kind: "node", node });
 	else void run.select(spot === undefined ? null : { kind: "event", index: spot.index });
 }
 
@@ -190,7 +190,7 @@ function onDiagramKey(event: KeyboardEvent, diagram: Diagram, run: RunController
 		case "ArrowLeft":
 		case "ArrowRight": {
 			const direction = event.key === "ArrowRight" ? 1 : -1;
-			const laneEvents = diagram.model.inSight?.events.filter(({ node }) => node === detail?.event.node) ?? [];
+			const laneEvents = diagram.model.visible?.events.filter(({ node }) => node === detail?.event.node) ?? [];
 			const next = selection?.kind === "event" ? laneEvents[laneEvents.findIndex(({ index }) => index === selection.index) + direction] : undefined;
 			if (next !== undefined && !event.shiftKey) void run.select({ kind: "event", index: next.index });
 			else diagram.pan(direction * stepPx);
@@ -218,10 +218,10 @@ function onDiagramKey(event: KeyboardEvent, diagram: Diagram, run: RunController
 		}
 		case "+":
 		case "=":
-			diagram.zoomHere(1.5);
+			diagram.zoomAtCursor(1.5);
 			break;
 		case "-":
-			diagram.zoomHere(1 / 1.5);
+			diagram.zoomAtCursor(1 / 1.5);
 			break;
 		case "Enter":
 			if (selection !== null) run.inspect(selection);

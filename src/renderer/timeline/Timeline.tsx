@@ -6,9 +6,9 @@ import { Maximize, ZoomIn, ZoomOut } from "lucide-react";
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import type { Band } from "../../shared/drawing/bands.ts";
 import { isCopy } from "../../shared/drawing/flights.ts";
-import { bandSentence } from "../../shared/drawing/timeline/band-words.ts";
-import { namesPx } from "../../shared/drawing/timeline/timeline-scene.ts";
-import { useThemeNow } from "../drawing/use-theme.ts";
+import { bandSentence } from "../../shared/drawing/timeline/band-labels.ts";
+import { nameColumnPx } from "../../shared/drawing/timeline/timeline-scene.ts";
+import { useActiveTheme } from "../drawing/use-theme.ts";
 import { useRun, useRunState } from "../parts/context.ts";
 import { isPlaying, type TimeBase, timeBases } from "../state/run-state.ts";
 import { strings } from "../strings.ts";
@@ -16,7 +16,7 @@ import { DiagramCanvas } from "./DiagramCanvas.tsx";
 import { Diagram } from "./diagram.ts";
 import { LaneList } from "./LaneList.tsx";
 import { TimelineLegend } from "./TimelineLegend.tsx";
-import type { InSight, OrderPart } from "./timeline-model.ts";
+import type { OrderPart, VisibleData } from "./timeline-model.ts";
 
 const labels = strings.timeline;
 const listedBandsMax = 60;
@@ -29,7 +29,7 @@ export function Timeline(): ReactElement {
 	const timeBase = useRunState((state) => state.timeBase);
 	const lanes = useRunState((state) => state.lanes);
 	const playing = useRunState(isPlaying);
-	const theme = useThemeNow();
+	const theme = useActiveTheme();
 	const committed = useRunState((state) => (isPlaying(state) ? -1 : state.run.committedEvents));
 
 	useEffect(() => {
@@ -37,20 +37,20 @@ export function Timeline(): ReactElement {
 		if (element === null) return;
 		const created = new Diagram(run, element);
 		created.onChange = () => setVersion((version) => version + 1);
-		const unsubscribe = run.store.subscribe(created.touch);
+		const unsubscribe = run.store.subscribe(created.invalidate);
 		const resizeObserver = new ResizeObserver(() => created.resize());
 		resizeObserver.observe(element);
 		const onWheel = (event: WheelEvent): void => {
 			event.preventDefault();
 			const box = element.getBoundingClientRect();
-			if (event.clientX - box.x < namesPx) created.lanes.by(event.deltaY);
+			if (event.clientX - box.x < nameColumnPx) created.lanes.scrollBy(event.deltaY);
 			else if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) created.pan(event.deltaX + event.deltaY);
-			else created.zoom(Math.exp(-event.deltaY / 300), event.clientX - box.x - namesPx);
+			else created.zoom(Math.exp(-event.deltaY / 300), event.clientX - box.x - nameColumnPx);
 		};
 		element.addEventListener("wheel", onWheel, { passive: false });
 		setDiagram(created);
 		return () => {
-			created.end();
+			created.dispose();
 			unsubscribe();
 			resizeObserver.disconnect();
 			element.removeEventListener("wheel", onWheel);
@@ -58,17 +58,17 @@ export function Timeline(): ReactElement {
 	}, [run]);
 
 	useEffect(() => {
-		if (timeBase && lanes && theme) diagram?.ask();
-		diagram?.touch();
+		if (timeBase && lanes && theme) diagram?.requestData();
+		diagram?.invalidate();
 	}, [diagram, timeBase, lanes, theme]);
 
 	// Refetch on commit: a paused run's last events reach the file later, much later on a slow disk.
 	useEffect(() => {
-		if (committed >= 0) diagram?.ask();
+		if (committed >= 0) diagram?.requestData();
 	}, [diagram, committed]);
 
-	const zoom = (factor: number): void => diagram?.zoomHere(factor);
-	const visible = diagram?.model.inSight;
+	const zoom = (factor: number): void => diagram?.zoomAtCursor(factor);
+	const visible = diagram?.model.visible;
 	return (
 		<section className="timeline-box" aria-label={strings.stage.names.timeline}>
 			<div className="timeline-bar">
@@ -100,7 +100,7 @@ export function Timeline(): ReactElement {
 				</button>
 			</div>
 			<DiagramCanvas canvas={canvas} diagram={diagram} />
-			<p className="hidden-visually">{diagram?.cutWords}</p>
+			<p className="hidden-visually">{diagram?.cutDescription}</p>
 			<FaultList bands={visible?.bands ?? []} omitted={visible?.bandsOmitted ?? 0} />
 			<TimelineLegend hasCopies={visible?.arrows.some(isCopy) ?? false} />
 		</section>
@@ -108,7 +108,7 @@ export function Timeline(): ReactElement {
 }
 
 /** Status text: how many events are in range and how they are drawn. */
-function eventCountText({ level, eventCount }: InSight, part: OrderPart | null, playing: boolean): string {
+function eventCountText({ level, eventCount }: VisibleData, part: OrderPart | null, playing: boolean): string {
 	if (part !== null) return labels.part({ side: part.side, count: part.eventCount, total: Math.max(part.eventCount, eventCount), isPlaying: playing });
 	return level === "density" ? labels.density(eventCount) : labels.exact(eventCount);
 }
@@ -120,7 +120,7 @@ function FaultList({ bands, omitted }: { readonly bands: readonly Band[]; readon
 	if (bands.length === 0) return null;
 	const more = omitted + Math.max(0, bands.length - listedBandsMax);
 	return (
-		<ul className="hidden-visually" aria-label={labels.faultsInSight}>
+		<ul className="hidden-visually" aria-label={labels.lastingFaults}>
 			{bands.slice(0, listedBandsMax).map((band) => (
 				<li key={`${band.index} ${band.kind} ${band.direction}`}>{bandSentence(band, run.plan, headUs)}</li>
 			))}

@@ -2,23 +2,23 @@
 import type { PagedEvent } from "../../shared/contract/event-page.ts";
 import type { Band } from "../../shared/drawing/bands.ts";
 import { clampScale, panBy, reveal, type TimeBounds, type TimeScale, usAt, xOf, zoomAt } from "../../shared/drawing/time-scale.ts";
-import { type BandStrip, emptyStrip, stripByOrder, stripHeightPx, stripOf, stripRowPx } from "../../shared/drawing/timeline/band-strip.ts";
+import { type BandStrip, emptyStrip, layOutStrip, logicalTimeStrip, stripHeightPx, stripRowPx } from "../../shared/drawing/timeline/band-strip.ts";
 import type { LocalClocks } from "../../shared/drawing/timeline/local-clocks.ts";
 import { cutSentence } from "../../shared/drawing/timeline/timeline-cut.ts";
 import { drawTimeline } from "../../shared/drawing/timeline/timeline-drawing.ts";
-import { TimelineLayout } from "../../shared/drawing/timeline/timeline-places.ts";
-import { axisPx, isByOrder, namesPx, type Spot, type TimelineScene } from "../../shared/drawing/timeline/timeline-scene.ts";
-import { prepare, scaledSizeOf, widthOf } from "../drawing/canvas.ts";
+import { TimelineLayout } from "../../shared/drawing/timeline/timeline-layout.ts";
+import { axisPx, type EventMark, isLogicalTimeBase, nameColumnPx, type TimelineScene } from "../../shared/drawing/timeline/timeline-scene.ts";
+import { prepareCanvas, scaledSizeOf, widthOf } from "../drawing/canvas.ts";
 import { CanvasSurface } from "../drawing/canvas-surface.ts";
 import type { Drawing } from "../drawing/frame-scheduler.ts";
-import { frameTurns } from "../drawing/page-frames.ts";
-import { shownTimeline } from "../export/shown.ts";
-import { closerStretch, movedUs, orderedEventsMax } from "../maths/causal-order-window.ts";
+import { frameScheduler } from "../drawing/page-frames.ts";
+import { timelineRegistry } from "../export/view-registry.ts";
+import { orderedEventsMax, pannedUs, zoomedRange } from "../maths/causal-order-window.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, shownUs, type TimeBase } from "../state/run-state.ts";
 import { readPalette } from "../state/theme.ts";
-import { FoundEvents } from "./found-events.ts";
-import { type LaneRoom, LaneScroll } from "./lane-scroll.ts";
+import { LaneScroll, type LaneViewport } from "./lane-scroll.ts";
+import { SearchMatches } from "./search-matches.ts";
 import { type OrderPart, TimelineModel } from "./timeline-model.ts";
 
 const initialSpanUs = 600_000;
@@ -41,7 +41,7 @@ const noEvents: readonly PagedEvent[] = [];
 
 export class Diagram implements Drawing {
 	scale: TimeScale;
-	spots: readonly Spot[] = [];
+	spots: readonly EventMark[] = [];
 	readonly lanes: LaneScroll;
 	/** The lane being dragged. */
 	draggedLane: number | null = null;
@@ -55,7 +55,7 @@ export class Diagram implements Drawing {
 	#isUserDriven = false;
 	#size = { width: 0, height: 0, scale: 1 };
 	/** The diagram chooses the zoom until the user zooms. */
-	isOwnChoice = true;
+	isAutoZoom = true;
 	#last = { shownUs: -1, headUs: -1, isPlaying: false };
 	/** Auto zoom has zoomed in at this cursor time, so it must not zoom out again. */
 	#hasZoomedIn = false;
@@ -63,19 +63,19 @@ export class Diagram implements Drawing {
 	/** On a logical time axis with too many events: the time that the user panned to. Null to follow the cursor. */
 	#aroundUs: number | null = null;
 	#partScale: { readonly part: OrderPart; readonly scale: TimeScale } | null = null;
-	readonly #searchMatches: FoundEvents;
+	readonly #searchMatches: SearchMatches;
 	#strip: BandStrip = emptyStrip;
 	#stripInputs: { readonly bands: readonly Band[] | undefined; readonly ordered: boolean } | undefined;
-	#layoutCache: { readonly events: unknown; readonly scale: unknown; readonly timeBase: TimeBase; readonly places: TimelineLayout } | null = null;
+	#layoutCache: { readonly events: unknown; readonly scale: unknown; readonly timeBase: TimeBase; readonly layout: TimelineLayout } | null = null;
 	/** Screen reader text for the cursor's position on each lane; empty if the run's clock already gives it. */
-	cutWords = "";
+	cutDescription = "";
 	onChange: () => void = () => {};
 
 	constructor(run: RunController, canvas: HTMLCanvasElement) {
 		this.#run = run;
 		this.#canvas = canvas;
 		this.#size = scaledSizeOf(canvas);
-		const widthPx = Math.max(50, this.#size.width - namesPx);
+		const widthPx = Math.max(50, this.#size.width - nameColumnPx);
 		const atUs = shownUs(run.state);
 		this.scale = clampScale(
 			{ fromUs: atUs - initialSpanUs * cursorRatio, toUs: atUs + initialSpanUs * (1 - cursorRatio), widthPx },
@@ -87,29 +87,29 @@ export class Diagram implements Drawing {
 			this.#revealLocalCursors();
 			this.onChange();
 		});
-		this.#searchMatches = new FoundEvents(run.plan);
-		const viewport = (): LaneRoom => ({ heightPx: this.#size.height, topPx: axisPx + stripHeightPx(this.strip) });
+		this.#searchMatches = new SearchMatches(run.plan);
+		const viewport = (): LaneViewport => ({ heightPx: this.#size.height, topPx: axisPx + stripHeightPx(this.strip) });
 		this.lanes = new LaneScroll(run, viewport, () => {
 			this.#isDirty = true;
 			this.#isUserDriven = true;
 			this.onChange();
 		});
-		this.#leaveFrameLoop = frameTurns.join(this);
-		this.#unregisterViewport = shownTimeline.offer(run.id, () => ({ scale: this.scale, inSight: this.model.inSight }));
-		this.ask();
+		this.#leaveFrameLoop = frameScheduler.register(this);
+		this.#unregisterViewport = timelineRegistry.register(run.id, () => ({ scale: this.scale, visible: this.model.visible }));
+		this.requestData();
 	}
 
-	end(): void {
+	dispose(): void {
 		this.#leaveFrameLoop();
-		this.model.end();
+		this.model.dispose();
 		this.#unregisterViewport();
 	}
 
 	/** Zooms in on a crowded range and out of a sparse one. */
 	#autoZoom(): void {
 		const { scale, bounds } = this;
-		const eventCount = this.model.inSight?.eventCount ?? 0;
-		if (!this.isOwnChoice || this.#last.isPlaying) return;
+		const eventCount = this.model.visible?.eventCount ?? 0;
+		if (!this.isAutoZoom || this.#last.isPlaying) return;
 		// The whole recorded range is visible, so zooming out would add nothing.
 		const showsEverything = scale.fromUs <= bounds.startUs && scale.toUs >= this.#axisBounds({ startUs: 0, endUs: this.#run.state.run.virtualUs }).endUs;
 		const isSparse = eventCount < sparseEvents && !this.#hasZoomedIn && !showsEverything;
@@ -120,7 +120,7 @@ export class Diagram implements Drawing {
 	}
 
 	/** Zooms around the time cursor if it is visible, otherwise around the centre. */
-	zoomHere(factor: number): void {
+	zoomAtCursor(factor: number): void {
 		const { part } = this;
 		if (part !== null && factor > 1) {
 			this.#zoomIntoPart(part, factor, this.#aroundUs ?? shownUs(this.#run.state));
@@ -135,7 +135,7 @@ export class Diagram implements Drawing {
 		const clocks = this.#localClocks;
 		const isNew = clocks !== null && !this.#hasLocalClocks;
 		this.#hasLocalClocks = clocks !== null;
-		if (!isNew || !this.isOwnChoice || this.#last.isPlaying) return;
+		if (!isNew || !this.isAutoZoom || this.#last.isPlaying) return;
 		const { fromUs, toUs } = clocks.spreadUs(shownUs(this.#run.state));
 		const currentSpanUs = this.scale.toUs - this.scale.fromUs;
 		if ((fromUs >= this.scale.fromUs && toUs <= this.scale.toUs) || toUs - fromUs > currentSpanUs * spreadRatioMax) return;
@@ -147,17 +147,17 @@ export class Diagram implements Drawing {
 	zoom(factor: number, anchorPx: number): void {
 		const { part } = this;
 		if (part !== null && factor > 1) {
-			this.#zoomIntoPart(part, factor, this.instantAt(anchorPx + namesPx) ?? part.lastUs);
+			this.#zoomIntoPart(part, factor, this.timeAt(anchorPx + nameColumnPx) ?? part.lastUs);
 			return;
 		}
-		this.isOwnChoice = false;
+		this.isAutoZoom = false;
 		this.moveTo(zoomAt(this.scale, { factor, anchorPx }, this.bounds));
 	}
 
 	/** Zooms into the drawn subset of events, rather than into the whole visible range. */
 	#zoomIntoPart(part: OrderPart, factor: number, atUs: number): void {
-		this.isOwnChoice = false;
-		this.moveTo({ ...this.scale, ...closerStretch(part, { atUs, factor }) });
+		this.isAutoZoom = false;
+		this.moveTo({ ...this.scale, ...zoomedRange(part, { atUs, factor }) });
 	}
 
 	/** Manual pan. If only a subset of the events is drawn, moves that subset. */
@@ -169,15 +169,15 @@ export class Diagram implements Drawing {
 			return;
 		}
 		const middleUs = events[events.length >> 1]?.atUs ?? part.firstUs;
-		const atUs = movedUs(this.#aroundUs ?? middleUs, deltaPx, part, this.scale.widthPx);
+		const atUs = pannedUs(this.#aroundUs ?? middleUs, deltaPx, part, this.scale.widthPx);
 		this.#aroundUs = Math.min(Math.max(0, atUs), this.#run.state.run.virtualUs);
-		this.isOwnChoice = false;
+		this.isAutoZoom = false;
 		this.moveTo(reveal(this.scale, this.#aroundUs, bounds));
 	}
 
 	/** The drawn subset on a logical time axis with too many events; otherwise null. */
 	get part(): OrderPart | null {
-		return isByOrder(this.#run.state.timeBase) ? (this.model.inSight?.part ?? null) : null;
+		return isLogicalTimeBase(this.#run.state.timeBase) ? (this.model.visible?.part ?? null) : null;
 	}
 
 	/** Sets the scale in response to user input and paints in the next frame. */
@@ -193,7 +193,7 @@ export class Diagram implements Drawing {
 
 	/** Fits the whole recorded range. */
 	showAll(): void {
-		this.isOwnChoice = false;
+		this.isAutoZoom = false;
 		this.#aroundUs = null;
 		const { startUs, endUs } = this.#axisBounds({ startUs: 0, endUs: this.#run.state.run.virtualUs });
 		this.moveTo({ ...this.scale, fromUs: startUs, toUs: endUs + (endUs - startUs) * 0.02 });
@@ -210,40 +210,40 @@ export class Diagram implements Drawing {
 
 	/** Maps a simulation time to a single axis position; with node clocks, the middle of their readings. */
 	#axisUs(atUs: number): number {
-		return this.#localClocks?.middleUs(atUs) ?? atUs;
+		return this.#localClocks?.medianUs(atUs) ?? atUs;
 	}
 
 	/** Simulation time at `x`. On a logical time axis, the time of the latest event drawn there. */
-	instantAt(x: number): number | undefined {
-		if (isByOrder(this.#run.state.timeBase)) {
+	timeAt(x: number): number | undefined {
+		if (isLogicalTimeBase(this.#run.state.timeBase)) {
 			const latest = this.spots.reduce((maxIndex, spot) => (Math.abs(spot.x - x) <= hitRadiusPx ? Math.max(maxIndex, spot.index) : maxIndex), -1);
-			return this.model.inSight?.events.find(({ index }) => index === latest)?.atUs;
+			return this.model.visible?.events.find(({ index }) => index === latest)?.atUs;
 		}
-		const us = usAt(this.scale, x - namesPx);
-		return this.#localClocks?.instantUs(us) ?? us;
+		const us = usAt(this.scale, x - nameColumnPx);
+		return this.#localClocks?.simulationUs(us) ?? us;
 	}
 
-	touch = (): void => {
+	invalidate = (): void => {
 		this.#isDirty = true;
 	};
 
 	resize(): void {
 		this.#size = scaledSizeOf(this.#canvas);
-		this.moveTo({ ...this.scale, widthPx: Math.max(50, this.#size.width - namesPx) });
+		this.moveTo({ ...this.scale, widthPx: Math.max(50, this.#size.width - nameColumnPx) });
 	}
 
 	setScale(scale: TimeScale): void {
 		this.scale = clampScale(scale, this.bounds);
 		this.#isDirty = true;
-		this.ask();
+		this.requestData();
 	}
 
-	ask(): void {
+	requestData(): void {
 		const { state } = this.#run;
 		const { lanes, timeBase, run } = state;
 		const nodes = lanes.order.filter((node) => !lanes.hidden.has(node));
 		const aroundUs = this.#aroundUs ?? shownUs(state);
-		this.model.want({ scale: this.scale, nodes, timeBase, headUs: run.virtualUs, aroundUs, isPlaying: isPlaying(state) });
+		this.model.request({ scale: this.scale, nodes, timeBase, headUs: run.virtualUs, aroundUs, isPlaying: isPlaying(state) });
 	}
 
 	/** During play, the cursor keeps its position and the diagram scrolls under it. */
@@ -278,7 +278,7 @@ export class Diagram implements Drawing {
 	/** The span to show next. With auto zoom, it follows the speed during play and shrinks again on pause. */
 	#spanUs(playing: boolean): number {
 		const currentSpanUs = this.scale.toUs - this.scale.fromUs;
-		if (!this.isOwnChoice || (!playing && !this.#last.isPlaying)) return currentSpanUs;
+		if (!this.isAutoZoom || (!playing && !this.#last.isPlaying)) return currentSpanUs;
 		if (!playing) return Math.min(currentSpanUs, initialSpanUs);
 		const { speed, paceRatio } = this.#run.state;
 		// At full speed the pace fluctuates, so round it to a power of two.
@@ -288,19 +288,19 @@ export class Diagram implements Drawing {
 
 	/** Rows of network faults above the lanes. A logical time axis cannot position them and shows a note instead. */
 	get strip(): BandStrip {
-		const bands = this.model.inSight?.bands;
-		const ordered = isByOrder(this.#run.state.timeBase);
+		const bands = this.model.visible?.bands;
+		const ordered = isLogicalTimeBase(this.#run.state.timeBase);
 		if (bands === this.#stripInputs?.bands && ordered === this.#stripInputs?.ordered) return this.#strip;
 		this.#stripInputs = { bands, ordered };
-		this.#strip = bands === undefined ? emptyStrip : ordered ? stripByOrder(bands) : stripOf(bands, stripRowsMax);
+		this.#strip = bands === undefined ? emptyStrip : ordered ? logicalTimeStrip(bands) : layOutStrip(bands, stripRowsMax);
 		return this.#strip;
 	}
 
 	/** The network fault whose bar is at this point. */
 	bandAt(x: number, y: number): Band | undefined {
 		const row = Math.floor((y - axisPx - 2) / stripRowPx);
-		if (y < axisPx + 2 || x < namesPx) return undefined;
-		const atUs = usAt(this.scale, x - namesPx);
+		if (y < axisPx + 2 || x < nameColumnPx) return undefined;
+		const atUs = usAt(this.scale, x - nameColumnPx);
 		const slackUs = (this.scale.toUs - this.scale.fromUs) * (3 / this.scale.widthPx);
 		for (const [band, bandRow] of this.strip.rows)
 			if (bandRow === row && atUs >= band.fromUs - slackUs && atUs <= (band.toUs ?? Number.POSITIVE_INFINITY) + slackUs) return band;
@@ -308,17 +308,17 @@ export class Diagram implements Drawing {
 	}
 
 	paint(): void {
-		const context = prepare(this.#canvas, this.#size);
+		const context = prepareCanvas(this.#canvas, this.#size);
 		if (context === null) return;
 		this.lanes.revealSelected();
-		this.lanes.by(0);
+		this.lanes.scrollBy(0);
 		[this.#isDirty, this.#isUserDriven] = [false, false];
 		const scene = this.#scene();
 		const layout = this.#layoutOf(scene);
 		this.spots = drawTimeline(new CanvasSurface(context, widthOf), scene, layout);
 		const cut = isPlaying(this.#run.state) ? "" : cutSentence(scene, layout);
-		if (cut === this.cutWords) return;
-		this.cutWords = cut;
+		if (cut === this.cutDescription) return;
+		this.cutDescription = cut;
 		this.onChange();
 	}
 
@@ -333,33 +333,33 @@ export class Diagram implements Drawing {
 
 	/** Empty while the data is left over from a clock axis and too large to order; the next response has a subset. */
 	get #drawnEvents(): readonly PagedEvent[] {
-		const events = this.model.inSight?.events ?? noEvents;
-		return this.part === null && isByOrder(this.#run.state.timeBase) && events.length > 2 * orderedEventsMax ? noEvents : events;
+		const events = this.model.visible?.events ?? noEvents;
+		return this.part === null && isLogicalTimeBase(this.#run.state.timeBase) && events.length > 2 * orderedEventsMax ? noEvents : events;
 	}
 
 	#scene(): TimelineScene {
 		const { state, plan } = this.#run;
-		const { inSight } = this.model;
+		const { visible } = this.model;
 		return {
 			plan,
 			palette: readPalette(),
 			scale: this.#drawnScale,
 			timeBase: state.timeBase,
-			clocks: inSight?.clocks ?? null,
+			clocks: visible?.clocks ?? null,
 			lanes: this.lanes.layout,
 			events: this.#drawnEvents,
-			arrows: inSight?.arrows ?? [],
-			density: inSight?.level === "density" ? inSight.density : null,
-			bands: inSight?.bands ?? [],
+			arrows: visible?.arrows ?? [],
+			density: visible?.level === "density" ? visible.density : null,
+			bands: visible?.bands ?? [],
 			strip: this.strip,
-			faults: inSight?.faults ?? [],
+			faults: visible?.faults ?? [],
 			pins: [],
 			headUs: state.run.virtualUs,
 			shownUs: shownUs(state),
 			selected: state.selection?.kind === "event" ? state.selection.index : null,
 			selectedNode: this.draggedLane ?? (state.selection?.kind === "node" ? state.selection.node : null),
 			cone: state.causality,
-			matched: this.#searchMatches.among(inSight?.events, state.search),
+			matched: this.#searchMatches.find(visible?.events, state.search),
 			divergence: state.divergence,
 			topPx: 0,
 			widthPx: this.#size.width,
@@ -371,13 +371,13 @@ export class Diagram implements Drawing {
 	#layoutOf(scene: TimelineScene): TimelineLayout {
 		const { events, scale, timeBase } = scene;
 		const cached = this.#layoutCache;
-		if (cached?.events === events && cached.scale === scale && cached.timeBase === timeBase) return cached.places;
-		this.#layoutCache = { events, scale, timeBase, places: new TimelineLayout(scene) };
-		return this.#layoutCache.places;
+		if (cached?.events === events && cached.scale === scale && cached.timeBase === timeBase) return cached.layout;
+		this.#layoutCache = { events, scale, timeBase, layout: new TimelineLayout(scene) };
+		return this.#layoutCache.layout;
 	}
 
-	spotAt(x: number, y: number): Spot | undefined {
-		let best: Spot | undefined;
+	spotAt(x: number, y: number): EventMark | undefined {
+		let best: EventMark | undefined;
 		let bestPx = hitRadiusPx;
 		for (const spot of this.spots) {
 			const px = Math.hypot(spot.x - x, spot.y - y);

@@ -1,8 +1,8 @@
 /** Vertical scrolling of the timeline's lanes: offset, hit testing and counts of off-screen lanes. No canvas access. */
-import { type LaneLayout, lanesBeyond, layOutLanes } from "../../shared/drawing/timeline/lanes.ts";
+import { countOffscreenLanes, type LaneLayout, layOutLanes } from "../../shared/drawing/timeline/lanes.ts";
 import type { RunController } from "../state/run-controller.ts";
 
-export interface LaneRoom {
+export interface LaneViewport {
 	/** Height of the whole diagram. */
 	readonly heightPx: number;
 	/** Top of the first lane. */
@@ -13,12 +13,12 @@ const pageRatio = 0.8;
 
 export class LaneScroll {
 	readonly #run: RunController;
-	readonly #viewport: () => LaneRoom;
+	readonly #viewport: () => LaneViewport;
 	readonly #onScroll: () => void;
 	#scrollPx = 0;
 	#revealedNode: number | undefined;
 
-	constructor(run: RunController, viewport: () => LaneRoom, onScroll: () => void) {
+	constructor(run: RunController, viewport: () => LaneViewport, onScroll: () => void) {
 		this.#run = run;
 		this.#viewport = viewport;
 		this.#onScroll = onScroll;
@@ -52,12 +52,12 @@ export class LaneScroll {
 		return Math.max(0, heightPx - topPx);
 	}
 
-	get beyond(): { readonly above: number; readonly below: number } {
-		return lanesBeyond(this.#unscrolled, { scrollPx: this.#scrollPx, viewPx: this.#visibleHeightPx });
+	get offscreen(): { readonly above: number; readonly below: number } {
+		return countOffscreenLanes(this.#unscrolled, { scrollPx: this.#scrollPx, viewPx: this.#visibleHeightPx });
 	}
 
 	/** @param deltaPx 0 only clamps the offset to the current lanes */
-	by(deltaPx: number): void {
+	scrollBy(deltaPx: number): void {
 		const overflowPx = Math.max(0, this.#unscrolled.heightPx - this.#viewport().heightPx);
 		const scrollPx = Math.min(overflowPx, Math.max(0, this.#scrollPx + deltaPx));
 		if (scrollPx === this.#scrollPx) return;
@@ -66,11 +66,11 @@ export class LaneScroll {
 	}
 
 	page(direction: 1 | -1): void {
-		this.by(direction * Math.max(this.#unscrolled.laneHeightPx, this.#visibleHeightPx * pageRatio));
+		this.scrollBy(direction * Math.max(this.#unscrolled.laneHeightPx, this.#visibleHeightPx * pageRatio));
 	}
 
 	/** The node whose lane is at `y`. */
-	at(y: number): number | undefined {
+	nodeAtY(y: number): number | undefined {
 		return y < this.topPx ? undefined : this.layout.nodeAt(y);
 	}
 
@@ -83,6 +83,6 @@ export class LaneScroll {
 		const { yOf, laneHeightPx } = this.layout;
 		const y = node === undefined ? undefined : yOf(node);
 		if (y === undefined) return;
-		this.by(Math.min(0, y - laneHeightPx / 2 - this.topPx) + Math.max(0, y + laneHeightPx / 2 - this.#viewport().heightPx));
+		this.scrollBy(Math.min(0, y - laneHeightPx / 2 - this.topPx) + Math.max(0, y + laneHeightPx / 2 - this.#viewport().heightPx));
 	}
 }

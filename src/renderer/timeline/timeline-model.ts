@@ -7,12 +7,12 @@ import { type EventPage, type PagedEvent, readEventPage } from "../../shared/con
 import type { Band } from "../../shared/drawing/bands.ts";
 import type { TimeScale } from "../../shared/drawing/time-scale.ts";
 import { LocalClocks } from "../../shared/drawing/timeline/local-clocks.ts";
-import { isByOrder } from "../../shared/drawing/timeline/timeline-scene.ts";
+import { isLogicalTimeBase } from "../../shared/drawing/timeline/timeline-scene.ts";
 import type { Plan } from "../../shared/plan.ts";
-import { aroundWithin, orderedEvents, type PartSide, partAround, sideOf } from "../maths/causal-order-window.ts";
+import { type WindowPosition, windowAround, windowCentreUs, windowPosition, windowSizeFor } from "../maths/causal-order-window.ts";
 import { bucketCount, type DetailLevel, detailLevel, eventsDrawnMax } from "../maths/detail-level.ts";
 import type { ArrowView } from "../state/contract-types.ts";
-import { ignoreRefusal } from "../state/ignore-refusal.ts";
+import { ignoreRejection } from "../state/ignore-rejection.ts";
 import type { FaultMark, TimeBase } from "../state/run-state.ts";
 
 export interface Density {
@@ -27,7 +27,7 @@ export interface Density {
 
 /** The subset drawn on a logical time axis when the range has too many events to order. */
 export interface OrderPart {
-	readonly side: PartSide;
+	readonly side: WindowPosition;
 	readonly eventCount: number;
 	/** Times of its first and last event. */
 	readonly firstUs: number;
@@ -37,7 +37,7 @@ export interface OrderPart {
 	readonly toUs: number;
 }
 
-export interface InSight {
+export interface VisibleData {
 	readonly fromUs: number;
 	readonly toUs: number;
 	readonly level: DetailLevel;
@@ -85,7 +85,7 @@ function toUint32Array(bytes: Uint8Array): Uint32Array {
 }
 
 export class TimelineModel {
-	inSight: InSight | null = null;
+	visible: VisibleData | null = null;
 	/** Clock data for the whole run; loaded when the axis first shows node clocks. */
 	clocks: LocalClocks | null = null;
 	#clocksUntilUs = -1;
@@ -109,12 +109,12 @@ export class TimelineModel {
 		return { signal: this.#lifetime.signal };
 	}
 
-	end(): void {
+	dispose(): void {
 		this.#lifetime.abort();
 	}
 
 	/** One request is in flight at a time; the latest pending one follows it. */
-	want(request: TimelineRequest): void {
+	request(request: TimelineRequest): void {
 		this.#pending = request;
 		if (!this.#isBusy) void this.#drain();
 	}
@@ -125,22 +125,22 @@ export class TimelineModel {
 			const request = this.#pending;
 			this.#pending = null;
 			try {
-				this.inSight = await this.#fetchVisible(request);
+				this.visible = await this.#fetchVisible(request);
 				this.#onChange();
 			} catch (error) {
-				ignoreRefusal(error); // keep the old data; the next change retries
+				ignoreRejection(error); // keep the old data; the next change retries
 			}
 			await new Promise((resolve) => setTimeout(resolve, cooldownMs));
 		}
 		this.#isBusy = false;
 	}
 
-	async #fetchVisible(request: TimelineRequest): Promise<InSight> {
+	async #fetchVisible(request: TimelineRequest): Promise<VisibleData> {
 		const { scale, nodes, timeBase, headUs } = request;
 		const marginUs = (scale.toUs - scale.fromUs) * marginRatio;
 		const axisRange = { fromUs: scale.fromUs - marginUs, toUs: scale.toUs + marginUs };
 		// A range of node clock readings maps to a different range of simulation time.
-		const trueRange = timeBase === "local" ? (await this.#runClocks(headUs)).trueStretch(axisRange.fromUs, axisRange.toUs) : axisRange;
+		const trueRange = timeBase === "local" ? (await this.#runClocks(headUs)).simulationRange(axisRange.fromUs, axisRange.toUs) : axisRange;
 		const fromUs = Math.min(Math.max(0, Math.floor(trueRange.fromUs)), Math.max(0, headUs - 1));
 		const toUs = Math.max(fromUs + 1, Math.min(Math.ceil(trueRange.toUs), headUs));
 		const range = { run: this.#run, fromUs, toUs };
@@ -149,9 +149,9 @@ export class TimelineModel {
 		const eventCount = counts.reduce((sum, count) => sum + count, 0);
 		const density: Density = { ...reply, counts, lost: toUint32Array(reply.lost), countMax: counts.reduce((max, count) => Math.max(max, count), 1) };
 		const common = { fromUs, toUs, eventCount, density, faults: reply.faults, bands: reply.bands, bandsOmitted: reply.bandsOmitted };
-		if (isByOrder(timeBase) && eventCount > orderedEvents(scale.widthPx))
+		if (isLogicalTimeBase(timeBase) && eventCount > windowSizeFor(scale.widthPx))
 			return { ...common, ...(await this.#fetchPart(range, request)), level: "events", clocks: null };
-		const level = isByOrder(timeBase) ? "events" : detailLevel(eventCount, this.inSight?.level);
+		const level = isLogicalTimeBase(timeBase) ? "events" : detailLevel(eventCount, this.visible?.level);
 		const isExact = level === "events";
 		const [events, arrows, clocks] = await Promise.all([
 			isExact ? this.#fetchEvents(range, nodes) : [],
@@ -162,17 +162,17 @@ export class TimelineModel {
 	}
 
 	/** Fetches the events nearest to `aroundUs`, for a logical time axis. */
-	async #fetchPart(range: Range, { scale, nodes, aroundUs, isPlaying }: TimelineRequest): Promise<Pick<InSight, "part" | "events" | "arrows">> {
-		const atUs = aroundWithin(Math.floor(aroundUs), range);
-		const countMax = orderedEvents(scale.widthPx);
+	async #fetchPart(range: Range, { scale, nodes, aroundUs, isPlaying }: TimelineRequest): Promise<Pick<VisibleData, "part" | "events" | "arrows">> {
+		const atUs = windowCentreUs(Math.floor(aroundUs), range);
+		const countMax = windowSizeFor(scale.widthPx);
 		const [before, after] = await Promise.all([
 			this.#fetchNearest({ ...range, toUs: atUs }, nodes, { limit: countMax, backwards: true }),
 			atUs < range.toUs ? this.#fetchNearest({ ...range, fromUs: atUs + 1 }, nodes, { limit: countMax, backwards: false }) : { events: [], omitted: 0 },
 		]);
 		const available = { before: before.events.length, after: after.events.length };
-		const taken = partAround(available, { countMax, isPlaying });
+		const taken = windowAround(available, { countMax, isPlaying });
 		const events = [...before.events.slice(available.before - taken.before), ...after.events.slice(0, taken.after)];
-		const side = sideOf(taken, { before: available.before + before.omitted, after: available.after + after.omitted });
+		const side = windowPosition(taken, { before: available.before + before.omitted, after: available.after + after.omitted });
 		const [firstUs, lastUs] = [events[0]?.atUs ?? range.fromUs, events.at(-1)?.atUs ?? range.fromUs];
 		const part: OrderPart = {
 			side,

@@ -8,7 +8,7 @@ import type { Point } from "../../shared/drawing/message-path.ts";
 import { useRun } from "../parts/context.ts";
 import { strings } from "../strings.ts";
 import { nodeId, nodeRadius } from "./graph.ts";
-import { isInside } from "./pointing.ts";
+import { isInside } from "./hit-testing.ts";
 
 /** Less movement counts as a click. */
 const dragPxMin = 8;

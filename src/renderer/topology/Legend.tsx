@@ -1,7 +1,7 @@
 /** The topology's legend, with entries for the symbols currently in use. */
 import { type ReactElement, useMemo } from "react";
 import { isCopy } from "../../shared/drawing/flights.ts";
-import { loadLimitRatio, queueOf } from "../../shared/drawing/node-state.ts";
+import { estimateQueueLength, loadLimitRatio } from "../../shared/drawing/node-state.ts";
 import { commonDelay } from "../../shared/drawing/topology/link-labels.ts";
 import { skewText } from "../../shared/drawing/topology/node-labels.ts";
 import { useRun, useRunState } from "../parts/context.ts";
@@ -25,7 +25,7 @@ export function Legend(): ReactElement {
 	const hasHighlight = useRunState((state) => state.causality !== null);
 	const isNarrowed = useRunState((state) => state.causality?.rings.isNarrowed ?? false);
 	const isPartitioned = useRunState((state) => (state.listed?.view.partition ?? null) !== null);
-	const hasQueues = useRunState((state) => state.listed?.view.nodes.some((node) => queueOf(node) > 0) ?? false);
+	const hasQueues = useRunState((state) => state.listed?.view.nodes.some((node) => estimateQueueLength(node) > 0) ?? false);
 	const hasOverload = useRunState(
 		(state) => state.listed?.view.nodes.some(({ status, utilisationRatio }) => status === "up" && utilisationRatio > loadLimitRatio) ?? false,
 	);

@@ -7,19 +7,19 @@ import { Lasso, Maximize, Network, Unplug, X, ZoomIn, ZoomOut } from "lucide-rea
 import { type KeyboardEvent, type ReactElement, type MouseEvent as ReactMouseEvent, useEffect, useRef, useState } from "react";
 import type { Box } from "../../shared/drawing/boxes.ts";
 import type { Point } from "../../shared/drawing/message-path.ts";
-import { partitionLine } from "../actions/actions.ts";
-import { frameTurns } from "../drawing/page-frames.ts";
-import { shownPlaces } from "../export/shown.ts";
+import { partitionCommand } from "../actions/actions.ts";
+import { frameScheduler } from "../drawing/page-frames.ts";
+import { positionRegistry } from "../export/view-registry.ts";
 import { ActionMenu, type MenuTarget, regionTarget } from "../parts/ActionMenu.tsx";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { isSameFlight, type Selection, type Target } from "../state/run-state.ts";
 import { strings } from "../strings.ts";
-import { arrange, Fitting, linkId, makeGraph, nodeId, placesOf, vertexOf } from "./graph.ts";
-import { keepView, keptView } from "./kept-views.ts";
+import { arrange, createGraph, linkId, nodeId, positionsOf, ViewportFitter, vertexOf } from "./graph.ts";
+import { nearestInDirection } from "./hit-testing.ts";
 import { LassoLayer } from "./Lasso.tsx";
 import { Legend } from "./Legend.tsx";
-import { nearestInDirection } from "./pointing.ts";
 import { Scene } from "./scene.ts";
+import { savedViewport, saveViewport } from "./viewport-cache.ts";
 
 const labels = strings.topology;
 /** Hit radius for messages. */
@@ -48,13 +48,13 @@ export function Topology(): ReactElement {
 	const [menu, setMenu] = useState<MenuTarget | null>(null);
 	const [lasso, setLasso] = useState<{ readonly from: Point | null } | null>(null);
 
-	const fitterRef = useRef<Fitting | null>(null);
+	const fitterRef = useRef<ViewportFitter | null>(null);
 
 	useEffect(() => {
 		if (containerRef.current === null || staticCanvas.current === null || messageCanvas.current === null) return;
-		const core = makeGraph(containerRef.current, run.plan, run.state.places);
-		const unregister = shownPlaces.offer(run.id, () => placesOf(core));
-		const painter = new Scene(run, core, { standing: staticCanvas.current, moving: messageCanvas.current });
+		const core = createGraph(containerRef.current, run.plan, run.state.positions);
+		const unregister = positionRegistry.register(run.id, () => positionsOf(core));
+		const painter = new Scene(run, core, { staticLayer: staticCanvas.current, messageLayer: messageCanvas.current });
 		graph.current = core;
 		scene.current = painter;
 		const openMenu = (target: Target, event: MouseEvent): void => {
@@ -92,27 +92,27 @@ export function Topology(): ReactElement {
 			painter.hovered = type === "mouseover" ? vertexOf(target.id()) : -1;
 		});
 		core.on("dragfree", "node", ({ target }) => {
-			if (target.isParent()) run.arrangement.resetPlaces(placesOf(core));
-			else run.arrangement.movePlace(vertexOf(target.id()), { ...target.position() });
+			if (target.isParent()) run.arrangement.setPositions(positionsOf(core));
+			else run.arrangement.moveNode(vertexOf(target.id()), { ...target.position() });
 		});
-		const leaveFrameLoop = frameTurns.join(painter);
+		const leaveFrameLoop = frameScheduler.register(painter);
 		const stage = containerRef.current;
 		const overlays = [...(stage.parentElement?.querySelectorAll<HTMLElement>(".floating") ?? [])];
-		const fitter = new Fitting(core, stage.parentElement?.querySelector<HTMLElement>(".legend") ?? null);
+		const fitter = new ViewportFitter(core, stage.parentElement?.querySelector<HTMLElement>(".legend") ?? null);
 		fitterRef.current = fitter;
-		const saved = keptView(run.state.run.session);
+		const saved = savedViewport(run.state.run.session);
 		if (saved === undefined) fitter.fit();
-		else fitter.show(saved);
+		else fitter.restore(saved);
 		const resizeObserver = new ResizeObserver((entries) => {
-			fitter.follow();
+			fitter.onResize();
 			if (entries.some(({ target }) => target === stage)) painter.resize();
-			painter.cover(overlays.flatMap((overlay) => boxIn(stage, overlay)));
+			painter.setOverlays(overlays.flatMap((overlay) => boxIn(stage, overlay)));
 		});
 		for (const observed of [stage, ...overlays]) resizeObserver.observe(observed);
 		return () => {
 			leaveFrameLoop();
 			resizeObserver.disconnect();
-			keepView(run.state.run.session, fitter.kept);
+			saveViewport(run.state.run.session, fitter.userViewport);
 			unregister();
 			core.destroy();
 		};
@@ -128,7 +128,7 @@ export function Topology(): ReactElement {
 		const direction = directions[event.key];
 		const { selection } = run.state;
 		if (direction !== undefined && graph.current !== null) {
-			const node = nearestInDirection(placesOf(graph.current), selection?.kind === "node" ? selection.node : undefined, direction, run.plan.nodes.length);
+			const node = nearestInDirection(positionsOf(graph.current), selection?.kind === "node" ? selection.node : undefined, direction, run.plan.nodes.length);
 			if (node !== undefined) void run.select({ kind: "node", node });
 		} else if (event.key === "Enter" && selection !== null) run.inspect(selection);
 		else if ((event.key === "ContextMenu" || (event.key === "F10" && event.shiftKey)) && selection !== null && isTarget(selection)) {
@@ -194,7 +194,7 @@ export function Topology(): ReactElement {
 						if (graph.current === null) return;
 						arrange(graph.current, run.plan, new Map());
 						fitterRef.current?.fit();
-						run.arrangement.resetPlaces(new Map());
+						run.arrangement.setPositions(new Map());
 					}}
 				>
 					<Network size={18} aria-hidden="true" />
@@ -224,7 +224,7 @@ export function Topology(): ReactElement {
 
 function PickedBar({ picked }: { readonly picked: ReadonlySet<number> }): ReactElement {
 	const run = useRun();
-	const line = partitionLine(run.plan, picked);
+	const line = partitionCommand(run.plan, picked);
 	return (
 		<>
 			<button

@@ -4,12 +4,12 @@
  */
 import cytoscape, { type Core, type ElementDefinition, type StylesheetJson } from "cytoscape";
 import fcose from "cytoscape-fcose";
-import { shapeOf } from "../../shared/drawing/node-state.ts";
-import { wantedPlaces } from "../../shared/drawing/topology/arrange-places.ts";
-import { labelTypeOf } from "../../shared/drawing/topology/node-labels.ts";
+import { shapeForRole } from "../../shared/drawing/node-state.ts";
+import { initialPositions } from "../../shared/drawing/topology/initial-positions.ts";
+import { labelTypography } from "../../shared/drawing/topology/node-labels.ts";
 import { nodeRadius } from "../../shared/drawing/topology/node-radius.ts";
 import type { Plan } from "../../shared/plan.ts";
-import type { Place } from "../state/run-state.ts";
+import type { Point } from "../state/run-state.ts";
 import { textScale } from "../state/text-size.ts";
 
 cytoscape.use(fcose);
@@ -45,7 +45,7 @@ function suppressCytoscapeStylesheet(): void {
 }
 
 /** A distinct initial position, because a link between coincident nodes has zero length. */
-function initialPosition(vertex: number): Place {
+function initialPosition(vertex: number): Point {
 	return { x: (vertex % 16) * 100, y: Math.floor(vertex / 16) * 100 };
 }
 
@@ -56,7 +56,7 @@ function elementsOf(plan: Plan): ElementDefinition[] {
 		...plan.nodes.map(
 			(node, index): ElementDefinition => ({
 				data: { id: nodeId(index), ...parent(node.region) },
-				classes: `node ${shapeOf(node.role)}`,
+				classes: `node ${shapeForRole(node.role)}`,
 				position: initialPosition(index),
 			}),
 		),
@@ -90,7 +90,7 @@ const hitTestStyles = [
 ] as unknown as StylesheetJson;
 
 /** Creates the graph and lays out the nodes that have no saved position. */
-export function makeGraph(container: HTMLElement, plan: Plan, positions: ReadonlyMap<number, Place>): Core {
+export function createGraph(container: HTMLElement, plan: Plan, positions: ReadonlyMap<number, Point>): Core {
 	suppressCytoscapeStylesheet();
 	const graph = cytoscape({
 		container,
@@ -107,8 +107,8 @@ export function makeGraph(container: HTMLElement, plan: Plan, positions: Readonl
 }
 
 /** Positions each node by its saved position, else the lab's, else the automatic layout. */
-export function arrange(graph: Core, plan: Plan, positions: ReadonlyMap<number, Place>): void {
-	const known = wantedPlaces(plan);
+export function arrange(graph: Core, plan: Plan, positions: ReadonlyMap<number, Point>): void {
+	const known = initialPositions(plan);
 	for (const [vertex, position] of positions) known.set(vertex, position);
 	graph.batch(() => {
 		for (const [vertex, position] of known) graph.getElementById(nodeId(vertex)).position({ ...position });
@@ -117,7 +117,7 @@ export function arrange(graph: Core, plan: Plan, positions: ReadonlyMap<number, 
 	if (known.size < vertexCount) layOut(graph, known);
 }
 
-function layOut(graph: Core, known: ReadonlyMap<number, Place>): void {
+function layOut(graph: Core, known: ReadonlyMap<number, Point>): void {
 	const fixed = [...known].map(([vertex, position]) => ({ nodeId: nodeId(vertex), position }));
 	const random = Math.random;
 	let state = layoutSeed;
@@ -144,18 +144,18 @@ function layOut(graph: Core, known: ReadonlyMap<number, Place>): void {
 }
 
 /** A viewport that the user has set. */
-export interface KeptView {
+export interface SavedViewport {
 	readonly zoom: number;
 	/** The graph coordinates at the centre of the stage. */
-	readonly middle: Readonly<Place>;
+	readonly centre: Readonly<Point>;
 }
 
 /** Keeps the graph fitted to the stage until the user pans or zooms, then preserves their viewport. */
-export class Fitting {
+export class ViewportFitter {
 	readonly #graph: Core;
 	readonly #legend: HTMLElement | null;
 	#fittedZoom = 0;
-	#fittedPan: Readonly<Place> = { x: 0, y: 0 };
+	#fittedPan: Readonly<Point> = { x: 0, y: 0 };
 	/** The stage's size when it was last visible. */
 	#size = { width: 0, height: 0 };
 
@@ -179,48 +179,49 @@ export class Fitting {
 	#viewWithin(
 		margins: typeof marginsPx,
 		box: { readonly x1: number; readonly y1: number; readonly w: number; readonly h: number },
-	): { zoom: number; pan: Place } {
+	): { zoom: number; pan: Point } {
 		const graph = this.#graph;
 		const width = graph.width() - margins.left - margins.right;
 		const zoomFor = (heightPx: number): number => Math.min(width / box.w, heightPx / box.h, fitZoomMax * textScale());
 		const legendPx = this.#legend?.offsetHeight ? graph.height() - this.#legend.offsetTop + legendGapPx : 0;
 		const free = graph.height() - margins.top - Math.max(margins.bottom, legendPx);
 		// The label size depends on the zoom, so estimate it from the zoom without labels.
-		const height = free - labelTypeOf(nodeRadius * zoomFor(free), topologyTextScale()).lineHeight * (free < shortStagePx ? labelLines.low : labelLines.high);
+		const height =
+			free - labelTypography(nodeRadius * zoomFor(free), topologyTextScale()).lineHeight * (free < shortStagePx ? labelLines.low : labelLines.high);
 		if (box.w <= 0 || width <= 0 || height <= 0) return { zoom: 0, pan: { x: 0, y: 0 } };
 		const zoom = zoomFor(height);
 		return { zoom, pan: { x: margins.left + (width - box.w * zoom) / 2 - box.x1 * zoom, y: margins.top + (height - box.h * zoom) / 2 - box.y1 * zoom } };
 	}
 
 	/** Restores a saved viewport on a stage of any size. */
-	show({ zoom, middle }: KeptView): void {
+	restore({ zoom, centre }: SavedViewport): void {
 		const [width, height] = [this.#graph.width(), this.#graph.height()];
-		this.#graph.viewport({ zoom, pan: { x: width / 2 - middle.x * zoom, y: height / 2 - middle.y * zoom } });
+		this.#graph.viewport({ zoom, pan: { x: width / 2 - centre.x * zoom, y: height / 2 - centre.y * zoom } });
 		this.#size = { width, height };
 	}
 
 	/** Call when the stage or an overlay resizes. Refits, or keeps the user's centre and zoom. */
-	follow(): void {
+	onResize(): void {
 		this.#graph.resize();
 		// A hidden stage has no usable size.
 		if (this.#graph.width() <= 0 || this.#graph.height() <= 0) return;
-		const saved = this.kept;
+		const saved = this.userViewport;
 		if (saved === null) this.fit();
-		else this.show(saved);
+		else this.restore(saved);
 	}
 
 	/** The user's viewport; null if it is still the fitted one. */
-	get kept(): KeptView | null {
+	get userViewport(): SavedViewport | null {
 		const { x, y } = this.#graph.pan();
 		const zoom = this.#graph.zoom();
 		if (zoom === this.#fittedZoom && x === this.#fittedPan.x && y === this.#fittedPan.y) return null;
-		return { zoom, middle: { x: (this.#size.width / 2 - x) / zoom, y: (this.#size.height / 2 - y) / zoom } };
+		return { zoom, centre: { x: (this.#size.width / 2 - x) / zoom, y: (this.#size.height / 2 - y) / zoom } };
 	}
 }
 
 /** The current position of every vertex. */
-export function placesOf(graph: Core): Map<number, Place> {
-	const positions = new Map<number, Place>();
+export function positionsOf(graph: Core): Map<number, Point> {
+	const positions = new Map<number, Point>();
 	graph.nodes(".node, .switch").forEach((node) => {
 		positions.set(vertexOf(node.id()), { ...node.position() });
 	});

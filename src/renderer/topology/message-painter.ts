@@ -2,8 +2,8 @@
  * Paints messages in flight. Shape as well as colour shows the kind: envelope for a message, ring for a reply, cross for lost, two
  * bars for held, and a second sheet behind a duplicate. Each shape is cached as a sprite.
  */
-import { sheetBehind, sheetEdge } from "../../shared/drawing/duplicate-icon.ts";
-import type { MessageForm, MessageLook } from "../../shared/drawing/flights.ts";
+import { duplicateSheetOutline, duplicateSheetStroke } from "../../shared/drawing/duplicate-icon.ts";
+import type { MessageForm, MessageStyle } from "../../shared/drawing/flights.ts";
 import type { Point } from "../../shared/drawing/message-path.ts";
 import type { Palette } from "../state/theme.ts";
 
@@ -64,24 +64,24 @@ function drawSheet(context: CanvasRenderingContext2D, s: number, palette: Palett
 	context.lineJoin = "round";
 	context.fillStyle = palette.paper;
 	context.strokeStyle = palette.warning;
-	context.lineWidth = Math.max(sheetEdge.px, s * sheetEdge.ratio);
+	context.lineWidth = Math.max(duplicateSheetStroke.px, s * duplicateSheetStroke.ratio);
 	context.beginPath();
-	for (const { x, y } of sheetBehind) context.lineTo(x * s, y * s);
+	for (const { x, y } of duplicateSheetOutline) context.lineTo(x * s, y * s);
 	context.fill();
 	context.stroke();
 }
 
 /** Sprite cache for one size, palette and pixel ratio. */
-export class MessageStamps {
+export class MessageSprites {
 	readonly #sprites = new Map<string, HTMLCanvasElement>();
 	#cacheInputs: readonly unknown[] = [];
 
-	paint(context: CanvasRenderingContext2D, { x, y }: Point, look: MessageLook, sizePx: number, palette: Palette): void {
+	paint(context: CanvasRenderingContext2D, { x, y }: Point, look: MessageStyle, sizePx: number, palette: Palette): void {
 		const half = sizePx * 1.6 + 2;
 		context.drawImage(this.#spriteOf(look, sizePx, half, palette), x - half, y - half, half * 2, half * 2);
 	}
 
-	#spriteOf({ form, isCopy }: MessageLook, sizePx: number, half: number, palette: Palette): HTMLCanvasElement {
+	#spriteOf({ form, isCopy }: MessageStyle, sizePx: number, half: number, palette: Palette): HTMLCanvasElement {
 		const ratio = window.devicePixelRatio;
 		if (this.#cacheInputs[0] !== sizePx || this.#cacheInputs[1] !== palette || this.#cacheInputs[2] !== ratio) {
 			this.#sprites.clear();

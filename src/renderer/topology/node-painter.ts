@@ -5,24 +5,24 @@
 import type { Box } from "../../shared/drawing/boxes.ts";
 import { nodeIcons } from "../../shared/drawing/node-icons.ts";
 import { loadLimitRatio, loadTone, type NodeShape, type NodeState, nodeTones } from "../../shared/drawing/node-state.ts";
-import type { PlacedLabel } from "../../shared/drawing/topology/label-places.ts";
+import type { PlacedLabel } from "../../shared/drawing/topology/label-placement.ts";
 import { barRadiusPx, loadBar } from "../../shared/drawing/topology/load-bar.ts";
 import {
 	type LabelLevel,
-	type LabelType,
-	type NodeSaying,
+	type LabelLine,
+	type LabelTypography,
+	type NodeLabelData,
 	nodeLines,
 	runGapRatio,
 	skewText,
-	type WordLine,
 } from "../../shared/drawing/topology/node-labels.ts";
 import { type SkewTag, skewTagCorners, skewTipPx } from "../../shared/drawing/topology/skew-tags.ts";
 import type { InsideNumber } from "../../shared/drawing/topology/topology-layout.ts";
 import type { ConeSide } from "../../shared/projection/causal-cone.ts";
 import { monoFont, sansFont, widthOf } from "../drawing/canvas.ts";
-import { faded, type Palette } from "../state/theme.ts";
+import { type Palette, withOpacity } from "../state/theme.ts";
 
-export interface NodeFace extends NodeSaying {
+export interface NodeViewModel extends NodeLabelData {
 	readonly x: number;
 	readonly y: number;
 	/** In screen pixels. */
@@ -31,12 +31,12 @@ export interface NodeFace extends NodeSaying {
 	readonly utilisationRatio: number;
 	readonly isSelected: boolean;
 	/** Show the full label even if it overlaps others. */
-	readonly isNamed: boolean;
+	readonly isFocused: boolean;
 	readonly isPicked: boolean;
 	readonly isSuspected: boolean;
 	readonly isInRegion: boolean;
 	/** Side of the selected event's causal cone; "dim" if outside it, null if no event is selected. */
-	readonly lit: ConeSide | "dim" | null;
+	readonly highlight: ConeSide | "dim" | null;
 }
 
 const paths = new Map<NodeState, Path2D>();
@@ -91,26 +91,26 @@ const barSteps = 40;
 const dimRatio = 0.42;
 
 /** Cache key over the node's appearance: equal keys need no repaint. */
-export function faceKey(node: NodeFace, level: LabelLevel): string {
-	const { state, queue, suspectedBy, clockText, skewUs, utilisationRatio, isSelected, isNamed, isPicked, lit: highlight } = node;
+export function appearanceKey(node: NodeViewModel, level: LabelLevel): string {
+	const { state, queue, suspectedBy, clockText, skewUs, utilisationRatio, isSelected, isFocused, isPicked, highlight } = node;
 	const bar = node.radiusPx < barRadiusPx ? loadTone(utilisationRatio) : Math.round(Math.min(1, utilisationRatio) * barSteps);
-	const clock = level >= 3 || isNamed ? clockText : "";
+	const clock = level >= 3 || isFocused ? clockText : "";
 	const skew = skewText(skewUs);
-	return [state, queue, suspectedBy, clock, skew, bar, level, isSelected, isNamed, isPicked, highlight].join("|");
+	return [state, queue, suspectedBy, clock, skew, bar, level, isSelected, isFocused, isPicked, highlight].join("|");
 }
 
 /** @param inside a number that replaces the icon of a running node */
-export function paintNode(context: CanvasRenderingContext2D, node: NodeFace, palette: Palette, inside?: InsideNumber): void {
+export function paintNode(context: CanvasRenderingContext2D, node: NodeViewModel, palette: Palette, inside?: InsideNumber): void {
 	const { x, y, radiusPx: r, state } = node;
 	const colour = palette[nodeTones[state]];
 	const isOffline = state === "down" || state === "booting";
-	context.globalAlpha = node.lit === "dim" && !node.isSelected ? dimRatio : 1;
+	context.globalAlpha = node.highlight === "dim" && !node.isSelected ? dimRatio : 1;
 	if (node.isSelected || node.isPicked) paintSelectionHalo(context, node, palette);
-	if (node.lit !== null && node.lit !== "dim") paintConeHalo(context, node, node.lit, palette);
+	if (node.highlight !== null && node.highlight !== "dim") paintConeHalo(context, node, node.highlight, palette);
 	traceOutline(context, node.shape, node);
 	context.fillStyle = palette.raised;
 	context.fill();
-	context.fillStyle = faded(colour, state === "up" ? 0.1 : isOffline ? 0.06 : 0.2);
+	context.fillStyle = withOpacity(colour, state === "up" ? 0.1 : isOffline ? 0.06 : 0.2);
 	context.fill();
 	context.strokeStyle = colour;
 	context.lineWidth = Math.max(1.6, r * 0.085);
@@ -131,7 +131,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: NodeFace, pal
 	context.globalAlpha = 1;
 }
 
-function paintSelectionHalo(context: CanvasRenderingContext2D, node: NodeFace, palette: Palette): void {
+function paintSelectionHalo(context: CanvasRenderingContext2D, node: NodeViewModel, palette: Palette): void {
 	traceOutline(context, node.shape, { ...node, radiusPx: node.radiusPx + 5 });
 	context.strokeStyle = palette.select;
 	context.lineWidth = 4;
@@ -146,7 +146,7 @@ function coneRings(radiusPx: number): { readonly gap: number; readonly width: nu
 }
 
 /** Dashed ring for causes, solid ring for effects. */
-function paintConeHalo(context: CanvasRenderingContext2D, node: NodeFace, side: ConeSide, palette: Palette): void {
+function paintConeHalo(context: CanvasRenderingContext2D, node: NodeViewModel, side: ConeSide, palette: Palette): void {
 	const rings = coneRings(node.radiusPx);
 	const ring = (gapPx: number, colour: string, dash: readonly number[]): void => {
 		traceOutline(context, node.shape, { ...node, radiusPx: node.radiusPx + gapPx });
@@ -177,7 +177,7 @@ function paintIcon(
 	context.restore();
 }
 
-function paintBar(context: CanvasRenderingContext2D, node: NodeFace, palette: Palette): void {
+function paintBar(context: CanvasRenderingContext2D, node: NodeViewModel, palette: Palette): void {
 	const { frame, filled, over, line } = loadBar(node, node.radiusPx, node.utilisationRatio);
 	const fill = ({ left, top, right, bottom }: Box, colour: string): void => {
 		context.fillStyle = colour;
@@ -204,7 +204,7 @@ function paintBar(context: CanvasRenderingContext2D, node: NodeFace, palette: Pa
 }
 
 /** Marks an overloaded node that is too small for a bar, by filling its lower part. */
-function paintOverload(context: CanvasRenderingContext2D, node: NodeFace, palette: Palette): void {
+function paintOverload(context: CanvasRenderingContext2D, node: NodeViewModel, palette: Palette): void {
 	const { x, y, radiusPx: r } = node;
 	context.save();
 	traceOutline(context, node.shape, node);
@@ -237,7 +237,7 @@ export function paintSkewTag(context: CanvasRenderingContext2D, tag: SkewTag, pa
 }
 
 /** Paints the queue length as a corner badge, legible even when labels are not. */
-function paintQueue(context: CanvasRenderingContext2D, { x, y, radiusPx: r, queue }: NodeFace, palette: Palette): void {
+function paintQueue(context: CanvasRenderingContext2D, { x, y, radiusPx: r, queue }: NodeViewModel, palette: Palette): void {
 	const sizePx = Math.max(10, Math.min(13, r * 0.44));
 	const font = `700 ${sizePx}px ${sansFont}`;
 	const text = queue > 999 ? "999+" : String(queue);
@@ -257,26 +257,26 @@ function paintQueue(context: CanvasRenderingContext2D, { x, y, radiusPx: r, queu
 }
 
 /** How far the halos extend beyond the node; the label is offset by this. */
-function haloPx({ isSelected, isPicked, lit: highlight, radiusPx }: NodeFace): number {
+function haloPx({ isSelected, isPicked, highlight, radiusPx }: NodeViewModel): number {
 	const selectionPx = isSelected || isPicked ? 6 : 0;
 	const { gap } = coneRings(radiusPx);
 	return selectionPx + (highlight === null || highlight === "dim" ? 0 : highlight === "both" ? gap * 2 + 1 : gap + 1);
 }
 
-function fontOf({ face }: WordLine, type: LabelType): string {
+function fontOf({ face }: LabelLine, type: LabelTypography): string {
 	if (face === "name") return `650 ${type.name}px ${sansFont}`;
 	return face === "word" ? `650 ${type.word}px ${sansFont}` : `500 ${type.digits}px ${monoFont}`;
 }
 
 /** Paints a node's label, with a backdrop if links or other labels cross it. */
-export function paintNodeWords(
+export function paintNodeLabel(
 	context: CanvasRenderingContext2D,
-	node: NodeFace,
-	{ side, box, clash, crossed }: PlacedLabel,
-	{ type, level, hasSpare }: { readonly type: LabelType; readonly level: LabelLevel; readonly hasSpare: boolean },
+	node: NodeViewModel,
+	{ side, box, overlap, crossedLength }: PlacedLabel,
+	{ type, level, hasSpare }: { readonly type: LabelTypography; readonly level: LabelLevel; readonly hasSpare: boolean },
 	palette: Palette,
 ): void {
-	const lines = nodeLines(node, node.isNamed ? 3 : level, node.isNamed || hasSpare).map((line) => {
+	const lines = nodeLines(node, node.isFocused ? 3 : level, node.isFocused || hasSpare).map((line) => {
 		const font = fontOf(line, type);
 		const gap = type[line.face] * runGapRatio;
 		const widths = line.runs.map(({ text }) => widthOf(text, font));
@@ -288,9 +288,9 @@ export function paintNodeWords(
 	const offsetPx = haloPx(node);
 	const left = side === "right" ? box.left + offsetPx : side === "left" ? box.right - width - offsetPx : centre - width / 2;
 	const top = side === "below" ? box.top + offsetPx : side === "above" ? box.bottom - height - offsetPx : (box.top + box.bottom - height) / 2;
-	context.globalAlpha = node.lit === "dim" && !node.isSelected ? dimRatio + 0.2 : 1;
-	if (crossed > 0 || clash > 0) {
-		context.fillStyle = faded(node.isInRegion ? palette.surface : palette.paper, 0.85);
+	context.globalAlpha = node.highlight === "dim" && !node.isSelected ? dimRatio + 0.2 : 1;
+	if (crossedLength > 0 || overlap > 0) {
+		context.fillStyle = withOpacity(node.isInRegion ? palette.surface : palette.paper, 0.85);
 		context.beginPath();
 		context.roundRect(left - 4, top - 1, width + 8, height + 2, 5);
 		context.fill();

@@ -21,7 +21,7 @@ afterAll(() => vi.unstubAllGlobals());
 
 const plan = { nodes: [], links: [], switches: [], regions: [], names: [] };
 const canvas = { clientWidth: 100, clientHeight: 100 };
-const sceneOf = () => new module.Scene({ plan, state: {} }, { on: () => {} }, { standing: canvas, moving: canvas });
+const sceneOf = () => new module.Scene({ plan, state: {} }, { on: () => {} }, { staticLayer: canvas, messageLayer: canvas });
 const running = {
 	cursorUs: null,
 	isReplaying: false,

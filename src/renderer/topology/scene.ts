@@ -6,26 +6,26 @@ import type { Core } from "cytoscape";
 import type { Box } from "../../shared/drawing/boxes.ts";
 import { InFlightPositions } from "../../shared/drawing/flights.ts";
 import type { Point } from "../../shared/drawing/message-path.ts";
-import { type LinkState, linkStateOf, linkTones, nodeStateOf, queueOf, shapeOf } from "../../shared/drawing/node-state.ts";
+import { estimateQueueLength, type LinkState, linkStateOf, linkTones, nodeStateOf, shapeForRole } from "../../shared/drawing/node-state.ts";
 import { clockText } from "../../shared/drawing/time-scale.ts";
-import { bringForward, notableNodes } from "../../shared/drawing/topology/label-priority.ts";
+import { notableNodes, prioritiseLabels } from "../../shared/drawing/topology/label-priority.ts";
 import { linkTexts } from "../../shared/drawing/topology/link-labels.ts";
-import { partShapes } from "../../shared/drawing/topology/partition-shapes.ts";
-import { skewTags, untoldSkew } from "../../shared/drawing/topology/skew-tags.ts";
-import { layOutTopology, placeLinkWords, type Sight, type TopologyLayout } from "../../shared/drawing/topology/topology-layout.ts";
-import { indexOf } from "../../shared/plan-index.ts";
+import { groupOutlines } from "../../shared/drawing/topology/partition-shapes.ts";
+import { skewTags, skewTagText } from "../../shared/drawing/topology/skew-tags.ts";
+import { layOutTopology, placeLinkLabels, type TopologyLayout, type Viewport } from "../../shared/drawing/topology/topology-layout.ts";
+import { planIndexOf } from "../../shared/plan-index.ts";
 import { coneSideOfMessage } from "../../shared/projection/causal-cone.ts";
 import type { LinkView } from "../../shared/projection/snapshot.ts";
-import { monoFont, prepare, sansFont, widthOf } from "../drawing/canvas.ts";
+import { monoFont, prepareCanvas, sansFont, widthOf } from "../drawing/canvas.ts";
 import type { Drawing } from "../drawing/frame-scheduler.ts";
 import type { FlightView } from "../state/contract-types.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, isSameFlight, type RunState, shownUs } from "../state/run-state.ts";
-import { type Palette, readPalette, reducesMotion } from "../state/theme.ts";
+import { type Palette, prefersReducedMotion, readPalette } from "../state/theme.ts";
+import { type LinkViewModel, paintBoundary, paintHeading, paintLink, paintLinkLabel, paintLinkSign, paintRegion, signPosition } from "./background-painter.ts";
 import { nodeId, nodeRadius, topologyTextScale } from "./graph.ts";
-import { type LinkFace, paintBoundary, paintHeading, paintLink, paintLinkSign, paintLinkWords, paintRegion, signOf } from "./ground-painter.ts";
-import { MessageStamps, paintMessageHalo } from "./message-painter.ts";
-import { faceKey, type NodeFace, paintNode, paintNodeWords, paintSkewTag } from "./node-painter.ts";
+import { MessageSprites, paintMessageHalo } from "./message-painter.ts";
+import { appearanceKey, type NodeViewModel, paintNode, paintNodeLabel, paintSkewTag } from "./node-painter.ts";
 
 /** Limit for extrapolating past the last snapshot; the next one is due much sooner. */
 const extrapolationMsMax = 250;
@@ -42,8 +42,8 @@ export interface DrawnMessage {
 
 /** Two stacked canvases above the graph. */
 export interface SceneCanvases {
-	readonly standing: HTMLCanvasElement;
-	readonly moving: HTMLCanvasElement;
+	readonly staticLayer: HTMLCanvasElement;
+	readonly messageLayer: HTMLCanvasElement;
 }
 
 interface LinkLabel extends Point {
@@ -52,7 +52,7 @@ interface LinkLabel extends Point {
 }
 
 interface Geometry extends TopologyLayout {
-	readonly places: readonly Point[];
+	readonly positions: readonly Point[];
 	readonly radiusPx: number;
 }
 
@@ -65,7 +65,7 @@ export class Scene implements Drawing {
 	readonly #graph: Core;
 	readonly #canvases: SceneCanvases;
 	readonly #flights: InFlightPositions;
-	readonly #sprites = new MessageStamps();
+	readonly #sprites = new MessageSprites();
 	/** The stage's size, cached and updated by `resize`. */
 	#size = { width: 0, height: 0 };
 	#covered: readonly Box[] = [];
@@ -99,14 +99,14 @@ export class Scene implements Drawing {
 	}
 
 	resize(): void {
-		this.#size = { width: this.#canvases.standing.clientWidth, height: this.#canvases.standing.clientHeight };
+		this.#size = { width: this.#canvases.staticLayer.clientWidth, height: this.#canvases.staticLayer.clientHeight };
 		this.#version++;
 	}
 
 	/** The time to draw, extrapolated from the last snapshot while a live run plays. */
 	drawnUs(state: RunState, nowMs: number): number {
 		const us = shownUs(state);
-		if (state.cursorUs !== null || !isPlaying(state) || reducesMotion()) return us;
+		if (state.cursorUs !== null || !isPlaying(state) || prefersReducedMotion()) return us;
 		return us + Math.min(extrapolationMsMax, Math.max(0, nowMs - state.shownMs)) * 1_000 * state.paceRatio;
 	}
 
@@ -120,15 +120,15 @@ export class Scene implements Drawing {
 		// Nothing moved: keep the last frame.
 		if (isSame(inputs, this.#messageInputs)) return isFresh;
 		this.#messageInputs = inputs;
-		const context = prepare(this.#canvases.moving, this.#size);
+		const context = prepareCanvas(this.#canvases.messageLayer, this.#size);
 		if (context !== null) this.#paintMessages(context, state, atUs);
 		return isFresh;
 	}
 
 	due(): "now" | "soon" | false {
 		if (this.#version !== this.#paintedVersion) return "now";
-		const { shown, selection, picked, causality, standing } = this.#run.state;
-		const inputs = [shown, selection, picked, causality, standing, this.hovered, readPalette()];
+		const { shown, selection, picked, causality, nodeRoles } = this.#run.state;
+		const inputs = [shown, selection, picked, causality, nodeRoles, this.hovered, readPalette()];
 		if (isSame(inputs, this.#staticInputs)) return this.#isRepaintDue ? "soon" : false;
 		this.#staticInputs = inputs;
 		const key = this.#appearanceKeyOf(this.#run.state);
@@ -145,7 +145,7 @@ export class Scene implements Drawing {
 			this.#messageInputs = [];
 		}
 		this.#staticKey = this.#appearanceKeyOf(state);
-		const context = prepare(this.#canvases.standing, this.#size);
+		const context = prepareCanvas(this.#canvases.staticLayer, this.#size);
 		if (context === null) return;
 		const palette = readPalette();
 		const nodes = this.#nodeModels(state);
@@ -170,28 +170,28 @@ export class Scene implements Drawing {
 			return { x: x * zoom + pan.x, y: y * zoom + pan.y };
 		});
 		const radiusPx = nodeRadius * zoom;
-		this.#geometry = { ...layOutTopology(plan, positions, radiusPx, indexOf(plan).vertexNames, measure, this.#visibleArea()), places: positions, radiusPx };
+		this.#geometry = { ...layOutTopology(plan, positions, radiusPx, planIndexOf(plan).vertexNames, measure, this.#visibleArea()), positions, radiusPx };
 		return this.#geometry;
 	}
 
 	/** The visible area and the overlays that cover it. */
-	#visibleArea(): Sight {
-		return { left: 0, top: 0, right: this.#size.width, bottom: this.#size.height, covered: this.#covered, textScale: topologyTextScale() };
+	#visibleArea(): Viewport {
+		return { left: 0, top: 0, right: this.#size.width, bottom: this.#size.height, overlays: this.#covered, textScale: topologyTextScale() };
 	}
 
 	/** @param boxes the areas covered by buttons and the legend */
-	cover(boxes: readonly Box[]): void {
+	setOverlays(boxes: readonly Box[]): void {
 		this.#covered = boxes;
 		this.#version++;
 	}
 
 	/** Geometry with the labels of notable nodes placed first. Recomputed only when those nodes change. */
-	#withLabels(nodes: readonly NodeFace[]): Geometry {
+	#withLabels(nodes: readonly NodeViewModel[]): Geometry {
 		const geometry = this.#layOut();
 		const notable = notableNodes(nodes);
-		const key = notable.map(({ node, isNamed }) => (isNamed ? -1 - node : node)).join();
+		const key = notable.map(({ node, isFocused }) => (isFocused ? -1 - node : node)).join();
 		if (this.#labelCache?.key === key && this.#labelCache.geometry === geometry) return this.#labelCache.layout;
-		const layout = { ...geometry, ...bringForward(geometry, indexOf(this.#run.plan).vertexNames, notable, measure, this.#visibleArea()) };
+		const layout = { ...geometry, ...prioritiseLabels(geometry, planIndexOf(this.#run.plan).vertexNames, notable, measure, this.#visibleArea()) };
 		this.#labelCache = { key, geometry, layout };
 		return layout;
 	}
@@ -205,17 +205,22 @@ export class Scene implements Drawing {
 		const { partition } = shown?.view ?? {};
 		const cone = state.causality?.index ?? -1;
 		const selectedLink = selection?.kind === "link" ? selection.link : -1;
-		return [...nodes.map((model, node) => faceKey(model, levels[node] ?? 0)), links, JSON.stringify(partition), cone, selectedLink, readPalette().paper].join(
-			";",
-		);
+		return [
+			...nodes.map((model, node) => appearanceKey(model, levels[node] ?? 0)),
+			links,
+			JSON.stringify(partition),
+			cone,
+			selectedLink,
+			readPalette().paper,
+		].join(";");
 	}
 
-	#nodeModels(state: RunState): readonly NodeFace[] {
-		const { shown, selection, picked, causality, detail, standing } = state;
-		const { places, radiusPx } = this.#layOut();
+	#nodeModels(state: RunState): readonly NodeViewModel[] {
+		const { shown, selection, picked, causality, detail, nodeRoles } = state;
+		const { positions, radiusPx } = this.#layOut();
 		const isMoving = isPlaying(state);
-		return (shown?.view.nodes ?? []).flatMap((view, node): NodeFace[] => {
-			const position = places[node];
+		return (shown?.view.nodes ?? []).flatMap((view, node): NodeViewModel[] => {
+			const position = positions[node];
 			const clock = shown?.clocks[node];
 			if (position === undefined) return [];
 			const isSelected = (selection?.kind === "node" && selection.node === node) || (causality !== null && detail?.event.node === node);
@@ -225,55 +230,55 @@ export class Scene implements Drawing {
 					...position,
 					radiusPx,
 					name: view.name,
-					shape: shapeOf(view.role),
-					state: nodeStateOf(view, { isLeader: standing.leaders.has(node), isSuspected: standing.suspectedBy.has(node) }),
-					isSuspected: standing.suspectedBy.has(node),
-					suspectedBy: standing.suspectedBy.get(node) ?? 0,
+					shape: shapeForRole(view.role),
+					state: nodeStateOf(view, { isLeader: nodeRoles.leaders.has(node), isSuspected: nodeRoles.suspectedBy.has(node) }),
+					isSuspected: nodeRoles.suspectedBy.has(node),
+					suspectedBy: nodeRoles.suspectedBy.get(node) ?? 0,
 					utilisationRatio: view.utilisationRatio,
-					queue: queueOf(view),
+					queue: estimateQueueLength(view),
 					// Drop the digits that change too fast to read.
 					clockText: isMoving ? text.slice(0, -2) : text,
 					skewUs: clock?.skewUs ?? 0,
 					isSelected,
-					isNamed: isSelected || node === this.hovered,
+					isFocused: isSelected || node === this.hovered,
 					isPicked: picked.has(node),
 					isInRegion: (this.#run.plan.nodes[node]?.region ?? -1) >= 0,
-					lit: causality === null ? null : causality.rings.ofNode(node),
+					highlight: causality === null ? null : causality.rings.ofNode(node),
 				},
 			];
 		});
 	}
 
-	#paintPartition(context: CanvasRenderingContext2D, { shown }: RunState, { spots, labels }: Geometry, palette: Palette): void {
-		for (const shape of partShapes(shown?.view.partition ?? [], spots, labels)) paintBoundary(context, shape, palette);
+	#paintPartition(context: CanvasRenderingContext2D, { shown }: RunState, { circles, labels }: Geometry, palette: Palette): void {
+		for (const shape of groupOutlines(shown?.view.partition ?? [], circles, labels)) paintBoundary(context, shape, palette);
 	}
 
 	#paintLinks(context: CanvasRenderingContext2D, { shown, selection, causality }: RunState, geometry: Geometry, palette: Palette): void {
 		const { plan } = this.#run;
-		const links = geometry.lines.flatMap((line, link): LinkFace[] => {
+		const links = geometry.lines.flatMap((line, link): LinkViewModel[] => {
 			const view = shown?.view.links[link];
 			if (line === undefined) return [];
 			const isSelected = selection?.kind === "link" && selection.link === link;
 			const highlight = causality === null ? null : causality.rings.ofLink(link);
-			return [{ line, view, state: stateOf(view), isSelected, lit: highlight, isFine: plan.links.length >= thinLinksMin }];
+			return [{ line, view, state: stateOf(view), isSelected, highlight, isThin: plan.links.length >= thinLinksMin }];
 		});
 		for (const link of links) paintLink(context, link, palette);
 		const texts = linkTexts(plan, shown?.view.links);
-		const signs = links.flatMap((link) => signOf(link) ?? []);
+		const signs = links.flatMap((link) => signPosition(link) ?? []);
 		for (const link of links) paintLinkSign(context, link, palette);
-		const labelPositions = placeLinkWords(geometry, texts, signs, linkLabelPx, measure);
+		const labelPositions = placeLinkLabels(geometry, texts, signs, linkLabelPx, measure);
 		const linkLabels = labelPositions.flatMap((at, link) =>
 			at === undefined ? [] : [{ ...at, text: texts[link] ?? "", state: stateOf(shown?.view.links[link]) }],
 		);
 		if (JSON.stringify(linkLabels) !== JSON.stringify(this.#linkLabels)) this.#linkLabels = linkLabels;
 	}
 
-	#paintSwitches(context: CanvasRenderingContext2D, { spots, labels, type }: Geometry, palette: Palette): void {
+	#paintSwitches(context: CanvasRenderingContext2D, { circles, labels, typography }: Geometry, palette: Palette): void {
 		const { plan } = this.#run;
-		const names = indexOf(plan).vertexNames;
+		const names = planIndexOf(plan).vertexNames;
 		plan.switches.forEach((_, index) => {
 			const vertex = plan.nodes.length + index;
-			const [spot, label] = [spots[vertex], labels[vertex]];
+			const [spot, label] = [circles[vertex], labels[vertex]];
 			if (spot === undefined) return;
 			context.beginPath();
 			for (let i = 0; i < 8; i++) {
@@ -286,34 +291,34 @@ export class Scene implements Drawing {
 			context.strokeStyle = palette.soft;
 			context.lineWidth = 2;
 			context.stroke();
-			if (label === undefined || label.clash > 0) return;
-			context.font = `600 ${type.digits}px ${sansFont}`;
+			if (label === undefined || label.overlap > 0) return;
+			context.font = `600 ${typography.digits}px ${sansFont}`;
 			context.textAlign = "center";
 			context.fillStyle = palette.soft;
-			context.fillText(names[vertex] ?? "", (label.box.left + label.box.right) / 2, label.box.top + type.lineHeight * 0.8);
+			context.fillText(names[vertex] ?? "", (label.box.left + label.box.right) / 2, label.box.top + typography.lineHeight * 0.8);
 		});
 	}
 
-	#paintNodes(context: CanvasRenderingContext2D, nodes: readonly NodeFace[], geometry: Geometry, palette: Palette): void {
-		const { labels, levels, texts, insides, headings, hasSpare, type } = geometry;
+	#paintNodes(context: CanvasRenderingContext2D, nodes: readonly NodeViewModel[], geometry: Geometry, palette: Palette): void {
+		const { labels, levels, texts, insideNumbers, headings, hasSpareLine, typography } = geometry;
 		nodes.forEach((model, node) => {
-			paintNode(context, model, palette, levels[node] === 0 && !model.isNamed ? insides[node] : undefined);
+			paintNode(context, model, palette, levels[node] === 0 && !model.isFocused ? insideNumbers[node] : undefined);
 		});
 		for (const heading of headings) paintHeading(context, heading, palette);
-		const isSpare = (model: NodeFace, node: number): boolean => model.isNamed || (levels[node] ?? 0) > 1 || hasSpare[node] === true;
+		const isSpare = (model: NodeViewModel, node: number): boolean => model.isFocused || (levels[node] ?? 0) > 1 || hasSpareLine[node] === true;
 		const skews = nodes.map((model, node) =>
-			untoldSkew({ ...model, name: texts[node] ?? model.name }, model.isNamed ? 3 : (levels[node] ?? 0), isSpare(model, node)),
+			skewTagText({ ...model, name: texts[node] ?? model.name }, model.isFocused ? 3 : (levels[node] ?? 0), isSpare(model, node)),
 		);
 		const queues = new Set(nodes.flatMap(({ queue }, node) => (queue > 0 ? [node] : [])));
-		for (const tag of skewTags(geometry, skews, queues, measure, this.#covered)) paintSkewTag(context, tag, palette, nodes[tag.node]?.lit === "dim");
+		for (const tag of skewTags(geometry, skews, queues, measure, this.#covered)) paintSkewTag(context, tag, palette, nodes[tag.node]?.highlight === "dim");
 		// Paint selected and hovered labels last, on top of whatever they overlap.
 		for (const isTopPass of [false, true])
 			nodes.forEach((model, node) => {
 				const label = labels[node];
-				if (label === undefined || model.isNamed !== isTopPass) return;
+				if (label === undefined || model.isFocused !== isTopPass) return;
 				const level = levels[node] ?? 0;
-				if (model.isNamed || level > 0)
-					paintNodeWords(context, { ...model, name: texts[node] ?? model.name }, label, { type, level, hasSpare: isSpare(model, node) }, palette);
+				if (model.isFocused || level > 0)
+					paintNodeLabel(context, { ...model, name: texts[node] ?? model.name }, label, { type: typography, level, hasSpare: isSpare(model, node) }, palette);
 			});
 	}
 
@@ -322,11 +327,11 @@ export class Scene implements Drawing {
 		const { shown } = state;
 		if (shown === null || this.#geometry === null) return;
 		const palette = readPalette();
-		const { places, radiusPx } = this.#geometry;
+		const { positions, radiusPx } = this.#geometry;
 		const sizePx = Math.min(11, Math.max(5, Math.round(radiusPx * 0.5) / 2));
 		const lost: DrawnMessage[] = [];
 		for (const flight of shown.flights) {
-			const at = this.#flights.at(flight, places, radiusPx, atUs);
+			const at = this.#flights.at(flight, positions, radiusPx, atUs);
 			if (at === undefined) continue;
 			const drawn = { flight, at };
 			this.messages.push(drawn);
@@ -335,7 +340,7 @@ export class Scene implements Drawing {
 		}
 		for (const { text, state: linkState, ...at } of this.#linkLabels) {
 			const colour = linkState === "up" ? palette.soft : palette[linkTones[linkState]];
-			paintLinkWords(context, at, { text, sizePx: linkLabelPx, colour }, palette);
+			paintLinkLabel(context, at, { text, sizePx: linkLabelPx, colour }, palette);
 		}
 		for (const drawn of lost) this.#paintMessage(context, drawn, state, sizePx, palette);
 	}
@@ -346,7 +351,7 @@ export class Scene implements Drawing {
 		if (selection?.kind === "message" && isSameFlight(selection.flight, flight))
 			paintMessageHalo(context, at, sizePx, { colour: palette.select, isDashed: false });
 		else if (side !== undefined) paintMessageHalo(context, at, sizePx, { colour: palette[side], isDashed: side === "past" });
-		this.#sprites.paint(context, at, this.#flights.lookOf(flight), sizePx, palette);
+		this.#sprites.paint(context, at, this.#flights.styleOf(flight), sizePx, palette);
 		context.globalAlpha = 1;
 	}
 

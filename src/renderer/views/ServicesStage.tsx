@@ -7,7 +7,7 @@ import { Columns2, Maximize2 } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useState } from "react";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
-import { isSameWish, LatestFactsFeed, type LatestFactsRequest } from "../state/board-feed.ts";
+import { isSameRequest, LatestFactsFeed, type LatestFactsRequest } from "../state/latest-facts-feed.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { type RunState, shownUs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
@@ -15,7 +15,7 @@ import { strings } from "../strings.ts";
 import { Topology } from "../topology/Topology.tsx";
 import { ConeLine } from "./parts/ConeLine.tsx";
 import { EmptyView } from "./parts/EmptyView.tsx";
-import { type Selected, SelectedContext } from "./parts/FactLink.tsx";
+import { type EventSelection, SelectionContext } from "./parts/FactLink.tsx";
 import { viewsOf } from "./registry.ts";
 import { Throttle } from "./throttle.ts";
 import type { ServiceView, ViewProps } from "./view.ts";
@@ -68,8 +68,8 @@ export function ServicesStage(): ReactElement {
 				</div>
 				{views.map((view) => (
 					<Tabs.Content key={view.title} value={idOf(view)} className="service-view scroll" tabIndex={0}>
-						<p className="view-explains">{view.explains}</p>
-						<ServiceFacts view={view} />
+						<p className="view-explains">{view.description}</p>
+						<ServiceViewHost view={view} />
 					</Tabs.Content>
 				))}
 			</Tabs.Root>
@@ -88,26 +88,26 @@ const noFacts: readonly FactEntry[] = [];
 const afterPaint = (callback: () => void): void => void requestAnimationFrame(() => setTimeout(callback));
 
 /** Renders a service view at the displayed time. */
-export function ServiceFacts({ view }: { readonly view: ServiceView }): ReactElement {
+export function ServiceViewHost({ view }: { readonly view: ServiceView }): ReactElement {
 	const run = useRun();
 	const { plan } = run;
-	const { state, board: facts, answers: answeredRequest } = useViewData(run, view);
-	const isStale = useRunState((runState) => answeredRequest === null || !isSameWish(requestFor(runState), answeredRequest));
+	const { state, facts, answeredRequest } = useViewData(run, view);
+	const isStale = useRunState((runState) => answeredRequest === null || !isSameRequest(requestFor(runState), answeredRequest));
 	const nodes = state.shown?.view.nodes;
 	const causality = useRunState(({ causality: value }) => value);
 	const { Component } = view;
-	const selection = useMemo<Selected>(() => ({ causality, show: (index) => run.inspect({ kind: "event", index }) }), [run, causality]);
+	const selection = useMemo<EventSelection>(() => ({ causality, select: (index) => run.inspect({ kind: "event", index }) }), [run, causality]);
 	const callbacks = useMemo<Pick<ViewProps, "nameOf" | "command">>(
 		() => ({ nameOf: ({ name }) => plan.names[name] ?? "", command: (line) => void run.command(line) }),
 		[run, plan],
 	);
 	return (
-		<SelectedContext value={selection}>
+		<SelectionContext value={selection}>
 			<div className="view-body" aria-busy={isStale}>
-				<Component plan={plan} atUs={Math.floor(shownUs(state))} board={facts} statusOf={(node) => nodes?.[node]?.status ?? "down"} {...callbacks} />
-				{causality !== null && <ConeLine board={facts} causality={causality} />}
+				<Component plan={plan} atUs={Math.floor(shownUs(state))} facts={facts} statusOf={(node) => nodes?.[node]?.status ?? "down"} {...callbacks} />
+				{causality !== null && <ConeLine facts={facts} causality={causality} />}
 			</div>
-		</SelectedContext>
+		</SelectionContext>
 	);
 }
 
@@ -118,37 +118,37 @@ function requestFor({ cursorUs, run }: RunState): LatestFactsRequest {
 
 interface ViewData {
 	readonly state: RunState;
-	readonly board: readonly FactEntry[];
+	readonly facts: readonly FactEntry[];
 	/** The request that produced `facts`; null before the first response. */
-	readonly answers: LatestFactsRequest | null;
+	readonly answeredRequest: LatestFactsRequest | null;
 }
 
 /** Subscribes to the run state and the view's facts, throttled to a readable rate. */
 function useViewData(run: RunController, view: ServiceView): ViewData {
 	const { plan } = run;
-	const [data, setData] = useState<ViewData>(() => ({ state: run.state, board: noFacts, answers: null }));
+	const [data, setData] = useState<ViewData>(() => ({ state: run.state, facts: noFacts, answeredRequest: null }));
 	useEffect(() => {
 		let [facts, answeredRequest]: [readonly FactEntry[], LatestFactsRequest | null] = [noFacts, null];
 		const throttle = new Throttle({
-			act: () => setData({ state: run.state, board: facts, answers: answeredRequest }),
-			everyMs: renderIntervalMs,
-			whenOver: afterPaint,
+			action: () => setData({ state: run.state, facts, answeredRequest }),
+			intervalMs: renderIntervalMs,
+			whenSettled: afterPaint,
 		});
-		const names = view.facts.map((name) => plan.names.indexOf(name)).filter((name) => name >= 0);
+		const names = view.factNames.map((name) => plan.names.indexOf(name)).filter((name) => name >= 0);
 		const feed = new LatestFactsFeed({
 			client: run.client,
 			run: run.id,
 			names,
-			onBoard: (entries, request) => {
+			onFacts: (entries, request) => {
 				[facts, answeredRequest] = [entries, request];
-				throttle.poke();
+				throttle.trigger();
 			},
 		});
 		const refresh = (): void => {
 			const request = requestFor(run.state);
 			if (names.length === 0) answeredRequest = request; // nothing to request
-			feed.want(request);
-			throttle.poke();
+			feed.request(request);
+			throttle.trigger();
 		};
 		const unsubscribe = run.store.subscribe(refresh);
 		refresh();

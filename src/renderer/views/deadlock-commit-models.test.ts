@@ -1,13 +1,13 @@
 /** Tests the view models of deadlock and atomic commit. */
 import { describe, expect, test } from "vitest";
-import { boardOf } from "../../../test/support/board-of.ts";
+import { factTableBuilder } from "../../../test/support/fact-table.ts";
 import { transactionBegun, transactionDecided, transactionDone, transactionPrecommitted, transactionVoted } from "../../os/commit/fact-names.ts";
 import { deadlockFound, resourceHeld, resourceWanted } from "../../os/deadlock/fact-names.ts";
 import { commitFacts, commitSummary, readCommit } from "./commit/model.ts";
-import { deadlockFacts, foundRings, ringsIn, waitersOf } from "./deadlock/model.ts";
+import { deadlockFacts, detectedCycles, findCycles, waitersOf } from "./deadlock/model.ts";
 
 describe("deadlock", () => {
-	const propsFor = boardOf({ a: ["deadlock"], b: ["deadlock"], c: ["deadlock"], d: ["deadlock"] });
+	const propsFor = factTableBuilder({ a: ["deadlock"], b: ["deadlock"], c: ["deadlock"], d: ["deadlock"] });
 	const held = (resource: number, holder: number | null) => ({ resource, holder });
 
 	test("distinguishes members in a cycle from members waiting on it; a pending grant is not an edge", () => {
@@ -20,7 +20,7 @@ describe("deadlock", () => {
 			["c", resourceWanted, { member: 2, resource: 0 }],
 			["d", resourceWanted, { member: 3, resource: 3 }],
 		]);
-		expect(waitersOf(props).map(({ waitsFor, holds, isInRing }) => [waitsFor, holds, isInRing])).toEqual([
+		expect(waitersOf(props).map(({ waitsFor, holds, isInCycle }) => [waitsFor, holds, isInCycle])).toEqual([
 			[1, [1], true],
 			[0, [0], true],
 			[1, [2], false],
@@ -35,28 +35,28 @@ describe("deadlock", () => {
 				["a", resourceWanted, { member: 0, resource: 1 }],
 			]),
 		);
-		expect(a).toMatchObject({ wants: 1, waitsFor: null, isInRing: false });
+		expect(a).toMatchObject({ wants: 1, waitsFor: null, isInCycle: false });
 	});
 
 	test("finds each cycle once, regardless of the starting node", () => {
-		expect(ringsIn([1, 2, 0, 0, null])).toEqual([[0, 1, 2]]);
-		expect(ringsIn([3, 0, 1, 1])).toEqual([[0, 3, 1]]);
-		expect(ringsIn([1, 0, 3, 2])).toEqual([
+		expect(findCycles([1, 2, 0, 0, null])).toEqual([[0, 1, 2]]);
+		expect(findCycles([3, 0, 1, 1])).toEqual([[0, 3, 1]]);
+		expect(findCycles([1, 0, 3, 2])).toEqual([
 			[0, 1],
 			[2, 3],
 		]);
-		expect(ringsIn([1, 2, 1])).toEqual([[1, 2]]);
-		expect(ringsIn([1, null, 0])).toEqual([]);
+		expect(findCycles([1, 2, 1])).toEqual([[1, 2]]);
+		expect(findCycles([1, null, 0])).toEqual([]);
 	});
 
 	test("lists the latest detection first and counts all detections", () => {
-		const { rings, count } = foundRings(
+		const { cycles, count } = detectedCycles(
 			propsFor([
 				["d", deadlockFound, { member: 3, length: 3, hops: 3, expected: 3, count: 4 }, 10],
 				["b", deadlockFound, { member: 1, length: 2, hops: 2, expected: 2, count: 1 }, 20],
 			]),
 		);
-		expect([rings.map(({ by, length }) => [by, length]), count]).toEqual([
+		expect([cycles.map(({ by, length }) => [by, length]), count]).toEqual([
 			[
 				["b", 2],
 				["d", 3],
@@ -67,7 +67,7 @@ describe("deadlock", () => {
 });
 
 describe("commit", () => {
-	const propsFor = boardOf({ boss: ["commit"], a: ["commit"], b: ["commit"] });
+	const propsFor = factTableBuilder({ boss: ["commit"], a: ["commit"], b: ["commit"] });
 	const forTransaction = (transaction: number, rest: object = {}) => ({ key: String(transaction), transaction, ...rest });
 	const facts = [
 		["boss", transactionBegun, forTransaction(1, { protocol: "two-phase" }), 0],
@@ -104,10 +104,10 @@ describe("commit", () => {
 });
 
 test("malformed fact values are ignored without throwing", () => {
-	const propsFor = boardOf({ a: ["deadlock", "commit"] });
+	const propsFor = factTableBuilder({ a: ["deadlock", "commit"] });
 	for (const value of [null, "x", [1], { holder: 7, resource: 9, transaction: "?", outcome: 3 }]) {
 		const props = propsFor([...deadlockFacts, ...commitFacts].map((name) => ["a", name, value] as const));
-		expect(waitersOf(props)[0]).toMatchObject({ wants: null, isInRing: false });
+		expect(waitersOf(props)[0]).toMatchObject({ wants: null, isInCycle: false });
 		expect(readCommit(props).transactions).toEqual([]);
 	}
 });

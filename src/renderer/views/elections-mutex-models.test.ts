@@ -1,12 +1,12 @@
 /** Tests the view models of elections and mutual exclusion. */
 import { describe, expect, test } from "vitest";
-import { boardOf } from "../../../test/support/board-of.ts";
+import { factTableBuilder } from "../../../test/support/fact-table.ts";
 import { electionSettled, electionWon, leaderFollowed } from "../../os/elections/fact-names.ts";
 import { electionFacts, electorsOf, leadersOf, roundsOf } from "./elections/model.ts";
 import { contendersOf, costOf, mutexFacts, queueOf, shortName } from "./mutual-exclusion/model.ts";
 
 describe("elections", () => {
-	const propsFor = boardOf({ a: ["elections"], b: ["elections"], c: ["elections"] });
+	const propsFor = factTableBuilder({ a: ["elections"], b: ["elections"], c: ["elections"] });
 	const settled = (round: number, sent: number, leader: string) => ({ key: String(round), round, sent, leader, algorithm: "bully", expected: 5, most: 8 });
 	const facts = [
 		["a", leaderFollowed, { round: 1, isElecting: false, leader: "c" }],
@@ -19,13 +19,13 @@ describe("elections", () => {
 	] as const;
 
 	test("each member shows its latest leader, and a crashed member shows none", () => {
-		expect(electorsOf(propsFor(facts)).map(({ leader, isElecting, leads }) => [leader, isElecting, leads])).toEqual([
+		expect(electorsOf(propsFor(facts)).map(({ leader, isElecting, isLeader }) => [leader, isElecting, isLeader])).toEqual([
 			["c", false, false],
 			["", true, false],
 			["c", false, true],
 		]);
 		const electors = electorsOf(propsFor(facts, { down: ["c"] }));
-		expect(electors[2]).toMatchObject({ leader: "", leads: false, index: -1 });
+		expect(electors[2]).toMatchObject({ leader: "", isLeader: false, index: -1 });
 		expect(leadersOf(electors)).toEqual([{ name: "c", followers: 1 }]);
 	});
 
@@ -38,7 +38,7 @@ describe("elections", () => {
 });
 
 test("two members that claim victory both count, even if known by the same name", () => {
-	const propsFor = boardOf({ a: ["elections"], b: ["elections"] });
+	const propsFor = factTableBuilder({ a: ["elections"], b: ["elections"] });
 	const settled = { key: "1", round: 1, sent: 2, leader: "a", algorithm: "ring", expected: 5, most: 8 };
 	const won = [
 		["a", electionWon, 1],
@@ -49,7 +49,7 @@ test("two members that claim victory both count, even if known by the same name"
 });
 
 describe("mutual exclusion", () => {
-	const propsFor = boardOf({ a: ["mutual-exclusion"], b: ["mutual-exclusion"], c: ["mutual-exclusion"] });
+	const propsFor = factTableBuilder({ a: ["mutual-exclusion"], b: ["mutual-exclusion"], c: ["mutual-exclusion"] });
 	const wanted = { algorithm: "ricart-agrawala", asks: ["x", "y"] };
 	const left = (entries: number, messagesInAll: number) => ({ algorithm: "ricart-agrawala", messages: 4, entries, messagesInAll, least: 4, most: 4 });
 	const facts = [
@@ -112,7 +112,7 @@ describe("mutual exclusion", () => {
 });
 
 test("malformed fact values are ignored without throwing", () => {
-	const propsFor = boardOf({ a: ["elections", "mutual-exclusion"] });
+	const propsFor = factTableBuilder({ a: ["elections", "mutual-exclusion"] });
 	for (const value of [null, "x", [1], { round: "?", leader: 3, asks: [4], most: "x" }]) {
 		const props = propsFor([...electionFacts, ...mutexFacts].map((name) => ["a", name, value] as const));
 		expect(electorsOf(props)).toHaveLength(1);

@@ -18,7 +18,7 @@ const fact = (node: number, name: string, value: FactEntry["value"]): FactEntry 
 const propsFor = (facts: readonly FactEntry[], down = -1) => ({
 	plan,
 	atUs: 0,
-	board: facts,
+	facts,
 	statusOf: (node: number) => (node === down ? ("down" as const) : ("up" as const)),
 	nameOf: ({ name }: FactEntry) => names[name] ?? "",
 });
@@ -38,8 +38,8 @@ describe("membership", () => {
 	});
 
 	test("ignores opinions of crashed members and reports undetected crashes and false positives", () => {
-		expect(summaryOf(readMembers(propsFor(facts, 2)))).toEqual({ suspicions: 1, buried: [], unnoticed: [{ name: "c", by: 1 }] });
-		expect(summaryOf(readMembers(propsFor(facts))).buried).toEqual(["a", "c"]);
+		expect(summaryOf(readMembers(propsFor(facts, 2)))).toEqual({ suspicions: 1, falselyDead: [], undetected: [{ name: "c", by: 1 }] });
+		expect(summaryOf(readMembers(propsFor(facts))).falselyDead).toEqual(["a", "c"]);
 	});
 });
 
@@ -62,7 +62,7 @@ describe("the pair", () => {
 			["record-2", true],
 			["record-10", true],
 		]);
-		expect(records[1]?.promised).toEqual(["ann#7"]);
+		expect(records[1]?.lostOrders).toEqual(["ann#7"]);
 		expect(fenced).toMatchObject({ by: "a", token: 1, newest: 2 });
 	});
 
@@ -93,9 +93,9 @@ describe("the quorum store", () => {
 	});
 
 	test("an item is lost if it was dropped and no replica has it", () => {
-		const { losses, standIns } = readQuorum(propsFor(facts));
+		const { losses, hints } = readQuorum(propsFor(facts));
 		expect(losses).toMatchObject([{ item: "eggs", of: "cart", winner: "bob", wasAcknowledged: true }]);
-		expect(standIns).toMatchObject([{ node: "b", key: "cart", owner: "c", items: 1 }]);
+		expect(hints).toMatchObject([{ node: "b", key: "cart", owner: "c", items: 1 }]);
 	});
 });
 

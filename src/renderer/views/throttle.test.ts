@@ -11,10 +11,10 @@ afterEach(() => {
 test("triggering on every frame runs once per interval, including the last trigger", () => {
 	let triggers = 0;
 	const seen: number[] = [];
-	const throttle = new Throttle({ act: () => seen.push(triggers), everyMs: 100 });
+	const throttle = new Throttle({ action: () => seen.push(triggers), intervalMs: 100 });
 	for (let frame = 0; frame < 60; frame++) {
 		triggers++;
-		throttle.poke();
+		throttle.trigger();
 		vi.advanceTimersByTime(16);
 	}
 	vi.advanceTimersByTime(100);
@@ -26,12 +26,12 @@ test("triggering on every frame runs once per interval, including the last trigg
 
 test("runs immediately after an idle period and never after close", () => {
 	let count = 0;
-	const throttle = new Throttle({ act: () => count++, everyMs: 100 });
-	throttle.poke();
+	const throttle = new Throttle({ action: () => count++, intervalMs: 100 });
+	throttle.trigger();
 	vi.advanceTimersByTime(500);
-	throttle.poke();
+	throttle.trigger();
 	expect(count).toBe(2);
-	throttle.poke();
+	throttle.trigger();
 	throttle.close();
 	vi.advanceTimersByTime(500);
 	expect(count).toBe(2);
@@ -40,11 +40,11 @@ test("runs immediately after an idle period and never after close", () => {
 test("backs off while the action is slow and recovers when it is fast again", () => {
 	let count = 0;
 	let costMs = 80;
-	const throttle = new Throttle({ act: () => count++, everyMs: 100, whenOver: (callback) => setTimeout(callback, costMs) });
+	const throttle = new Throttle({ action: () => count++, intervalMs: 100, whenSettled: (callback) => setTimeout(callback, costMs) });
 	const runsInOneSecond = (): number => {
 		const before = count;
 		for (let i = 0; i < 100; i++) {
-			throttle.poke();
+			throttle.trigger();
 			vi.advanceTimersByTime(10);
 		}
 		return count - before;

@@ -5,10 +5,10 @@
 const backoffFactor = 5;
 
 export interface ThrottleDependencies {
-	act(): void;
-	readonly everyMs: number;
+	action(): void;
+	readonly intervalMs: number;
 	/** Calls back when the action's effects, including painting, are complete. Used to measure its cost. */
-	whenOver?(callback: () => void): void;
+	whenSettled?(callback: () => void): void;
 }
 
 export class Throttle {
@@ -21,9 +21,9 @@ export class Throttle {
 		this.#dependencies = dependencies;
 	}
 
-	poke(): void {
+	trigger(): void {
 		if (this.#timer !== undefined) return;
-		const waitMs = this.#lastRunMs + Math.max(this.#dependencies.everyMs, this.#costMs * backoffFactor) - performance.now();
+		const waitMs = this.#lastRunMs + Math.max(this.#dependencies.intervalMs, this.#costMs * backoffFactor) - performance.now();
 		if (waitMs <= 0) this.#run();
 		else this.#timer = setTimeout(() => this.#run(), waitMs);
 	}
@@ -33,12 +33,12 @@ export class Throttle {
 	}
 
 	#run(): void {
-		const { act, whenOver } = this.#dependencies;
+		const { action, whenSettled } = this.#dependencies;
 		const startMs = performance.now();
 		this.#timer = undefined;
 		this.#lastRunMs = startMs;
-		act();
-		whenOver?.(() => {
+		action();
+		whenSettled?.(() => {
 			this.#costMs = performance.now() - startMs;
 		});
 	}

@@ -18,7 +18,7 @@ export interface ViewProps {
 	/** Displayed simulation time. */
 	readonly atUs: number;
 	/** The latest entry per node, fact name and key, oldest first. Limited to the view's `factNames`. */
-	readonly board: readonly FactEntry[];
+	readonly facts: readonly FactEntry[];
 	/** Node status at `atUs`. */
 	statusOf(node: number): "down" | "booting" | "up" | "paused";
 	nameOf(entry: FactEntry): string;
@@ -31,8 +31,8 @@ export interface ServiceView {
 	readonly services: readonly string[];
 	readonly title: string;
 	/** One line shown above the view, even while it is empty. */
-	readonly explains: string;
+	readonly description: string;
 	/** Full names of the facts to subscribe to. */
-	readonly facts: readonly string[];
+	readonly factNames: readonly string[];
 	readonly Component: ComponentType<ViewProps>;
 }

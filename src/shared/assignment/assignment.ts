@@ -2,7 +2,7 @@
  * The two files of an assignment: what students get, without answers, and the key of their teacher. Both are JSON.
  * docs/assignments.md describes them. Pure.
  */
-import { list, type Of, text, z } from "../contract/schema.ts";
+import { type Infer, list, text, z } from "../contract/schema.ts";
 import { QuorateError } from "../errors.ts";
 import { exceededJsonLimit } from "../json-limits.ts";
 import { lesson } from "../lesson/lesson.ts";
@@ -29,7 +29,7 @@ const assignmentSchema = z.strictObject({
 	quorate: programVersion,
 	parts: list(z.strictObject({ cases: list(assignedCase, assignmentLimits.cases).min(1) }), assignmentLimits.parts).min(1),
 });
-export type Assignment = Of<typeof assignmentSchema>;
+export type Assignment = Infer<typeof assignmentSchema>;
 
 const keySchema = z.strictObject({
 	format: z.literal("quorate-key"),
@@ -47,7 +47,7 @@ const keySchema = z.strictObject({
 	/** By `lesson/question`; what is not in it has the usual number of points. */
 	points: z.record(text(200), z.number().min(0).max(assignmentLimits.pointsMax)),
 });
-export type AssignmentKey = Of<typeof keySchema>;
+export type AssignmentKey = Infer<typeof keySchema>;
 
 const kinds = {
 	"quorate-assignment": "an assignment for students",
@@ -61,7 +61,7 @@ interface Wanted<Schema extends z.ZodType> {
 	readonly fileName: string;
 }
 
-function read<Schema extends z.ZodType>(written: string, { format, schema, fileName }: Wanted<Schema>): Of<Schema> {
+function read<Schema extends z.ZodType>(written: string, { format, schema, fileName }: Wanted<Schema>): Infer<Schema> {
 	const limit = exceededJsonLimit(written, assignmentLimits.fileValues);
 	if (limit !== null) throw new QuorateError("usage", `${fileName} ${limit}`);
 	const value = parsed(written);
@@ -76,7 +76,7 @@ function read<Schema extends z.ZodType>(written: string, { format, schema, fileN
 		throw new QuorateError("usage", `${fileName} was made with a newer version of Quorate`, { advice: "Open it with that version." });
 	try {
 		const result = schema.safeParse(value);
-		if (result.success) return result.data as Of<Schema>;
+		if (result.success) return result.data as Infer<Schema>;
 		const [problem] = result.error.issues;
 		throw damaged(fileName, `${problem?.message ?? "unreadable"} at ${problem?.path.join(".") ?? ""}`);
 	} catch (error) {

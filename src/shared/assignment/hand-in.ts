@@ -1,5 +1,5 @@
 /** What a student hands in besides runs: who it is, and the action logs. It is stored in a field of the session file. Pure. */
-import { instantUs, list, type Of, text, z } from "../contract/schema.ts";
+import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
 import { actionLog } from "../lesson/action-log.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
 import type { FieldName } from "../session.ts";
@@ -24,7 +24,7 @@ const format1Answer = z.strictObject({
 	run: runIndex.nullable(),
 	branch: z.int().min(0).max(4_095),
 	/** Where this run was then. */
-	atUs: instantUs,
+	atUs: timeUs,
 });
 
 export const handInHeader = z.strictObject({
@@ -36,7 +36,7 @@ export const handInHeader = z.strictObject({
 	/** Drawn when the student began: who copies a file copies it, too. */
 	work: z.string().regex(/^[0-9a-f]{16}$/),
 });
-export type HandInHeader = Of<typeof handInHeader>;
+export type HandInHeader = Infer<typeof handInHeader>;
 
 const handInLesson = z.strictObject({
 	lesson: lessonId,
@@ -52,7 +52,7 @@ export const handInSchema = z.discriminatedUnion("version", [
 	handInHeader.extend({ version: z.literal(1), answers: list(format1Answer, assignmentLimits.parts * 100) }),
 	handInHeader.extend({ version: z.literal(handInVersion), lessons: list(handInLesson, assignmentLimits.parts) }),
 ]);
-export type HandIn = Of<typeof handInSchema>;
+export type HandIn = Infer<typeof handInSchema>;
 
 /** `Load balancing - Ada Lovelace.quorate`, as every file system takes it. */
 export function handInFileName({ title, student }: Pick<HandIn, "title" | "student">): string {

@@ -1,5 +1,5 @@
 /** The automatic marks of one hand-in, before the teacher adds any. Pure. */
-import { list, type Of, text, z } from "../contract/schema.ts";
+import { type Infer, list, text, z } from "../contract/schema.ts";
 import { assignmentId } from "./assignment.ts";
 import { studentSchema } from "./hand-in.ts";
 import { markStates } from "./points.ts";
@@ -8,7 +8,7 @@ import { markStates } from "./points.ts";
 const flagKinds = ["events", "seal", "commands", "incomplete", "student", "assignment", "version", "failed"] as const;
 
 const flag = z.strictObject({ kind: z.enum(flagKinds), reason: text(2_000) });
-export type Flag = Of<typeof flag>;
+export type Flag = Infer<typeof flag>;
 
 const markdown = text(20_000);
 
@@ -45,7 +45,7 @@ export const markedHandIn = z.strictObject({
 	flags: list(flag, 20),
 	questions: list(questionMark, 2_000),
 });
-export type MarkedHandIn = Of<typeof markedHandIn>;
+export type MarkedHandIn = Infer<typeof markedHandIn>;
 
 export interface Total {
 	/** Null: it is not marked. */

@@ -37,8 +37,8 @@ import {
 	type Unit,
 	type ValueExpression,
 } from "./check.ts";
-import { matching, takeNodes, takeNodesAfter, timeWords } from "./check-nodes.ts";
-import { takeWhen, wholeRun } from "./check-times.ts";
+import { selectNodes, takeNodes, takeNodesAfter, timeWords } from "./check-nodes.ts";
+import { takeInterval, wholeRun } from "./check-times.ts";
 
 interface ParsedSubject {
 	readonly subject: Subject;
@@ -143,7 +143,7 @@ const subjects: { readonly [word: string]: SubjectRule } = {
 	noClientErrors: {
 		usage: "noClientErrors after 2s",
 		parse(cursor: Cursor, plan: Plan): ParsedSubject {
-			const nodes = matching(plan, "role:client");
+			const nodes = selectNodes(plan, "role:client");
 			if (nodes.length === 0) cursor.failAt(0, "noClientErrors needs nodes with the role client; this lab has none");
 			return { subject: { kind: "errors", name: -1, nodes }, unit: "count", comparison: equalsZero };
 		},
@@ -292,7 +292,7 @@ function takeExpression(cursor: Cursor, plan: Plan, takeLimit: (unit: Unit) => V
 	const subject = takeOverClause(cursor, parsed.subject);
 	const whenAt = cursor.peek().at;
 	// An invariant depends on all earlier events, so it is always evaluated over the whole run.
-	const when = subject.kind === "invariant" ? wholeRun : takeWhen(cursor, plan);
+	const when = subject.kind === "invariant" ? wholeRun : takeInterval(cursor, plan);
 	const countsEvents = parsed.unit === "count" && subject.kind !== "nodes";
 	if (when.isLastOnly && !countsEvents) cursor.failAt(whenAt, "after last needs a count of events, such as errors or facts");
 	cursor.end();

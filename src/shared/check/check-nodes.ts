@@ -1,6 +1,6 @@
 /** Node selectors in checks: `web-3`, `web-* @east role:client`. */
 import type { Plan } from "../plan.ts";
-import { indexOf } from "../plan-index.ts";
+import { planIndexOf } from "../plan-index.ts";
 import { Cursor, type Token } from "../scanner.ts";
 import type { NodeFilter } from "./check.ts";
 
@@ -12,11 +12,11 @@ const stopWords: readonly string[] = [...timeWords, "over", "and", "to", "from",
 /** Whether the token continues a list of nodes. */
 function isTarget(plan: Plan, token: Token): boolean {
 	if (token.kind !== "word") return false;
-	return indexOf(plan).vertexOf(token.text) !== undefined || !(stopWords.includes(token.text) || /^[+-]/.test(token.text));
+	return planIndexOf(plan).vertexOf(token.text) !== undefined || !(stopWords.includes(token.text) || /^[+-]/.test(token.text));
 }
 
-export function matching(plan: Plan, text: string): readonly number[] {
-	if (!text.startsWith("role:")) return indexOf(plan).nodesMatching(text);
+export function selectNodes(plan: Plan, text: string): readonly number[] {
+	if (!text.startsWith("role:")) return planIndexOf(plan).nodesMatching(text);
 	const role = text.slice("role:".length);
 	return plan.nodes.flatMap((node, index) => (node.role === role ? [index] : []));
 }
@@ -26,8 +26,8 @@ export function takeNodes(cursor: Cursor, plan: Plan): readonly number[] {
 	const expected = "a node, a pattern such as web-*, a @region or a role such as role:web";
 	const nodes = new Set<number>();
 	do {
-		const token = cursor.word(expected, indexOf(plan).nodeNames);
-		const selected = matching(plan, token.text);
+		const token = cursor.word(expected, planIndexOf(plan).nodeNames);
+		const selected = selectNodes(plan, token.text);
 		if (selected.length === 0) cursor.fail(token, expected, candidatesFor(plan, token.text));
 		for (const node of selected) nodes.add(node);
 	} while (isTarget(plan, cursor.peek()));
@@ -36,7 +36,7 @@ export function takeNodes(cursor: Cursor, plan: Plan): readonly number[] {
 
 function candidatesFor(plan: Plan, text: string): readonly string[] {
 	if (text.startsWith("role:")) return [...new Set(plan.nodes.map(({ role }) => `role:${role}`))];
-	return text.startsWith("@") ? plan.regions.map((region) => `@${region}`) : indexOf(plan).nodeNames;
+	return text.startsWith("@") ? plan.regions.map((region) => `@${region}`) : planIndexOf(plan).nodeNames;
 }
 
 /** Parses `KEYWORD NODES`. Returns null (all nodes) if the keyword is absent. */

@@ -2,7 +2,7 @@
 import type { Plan } from "../plan.ts";
 import type { Cursor } from "../scanner.ts";
 import { tryParseDurationUs, usMax } from "../units.ts";
-import { type Moment, type MomentWord, momentEvents, type When } from "./check.ts";
+import { type AnchorKeyword, anchorEvents, type CheckInterval, type TimePoint } from "./check.ts";
 import { takeNodes, timeWords } from "./check-nodes.ts";
 
 /** Parses the optional offset after an event: `+ 600ms` or `+600ms`. */
@@ -17,8 +17,8 @@ function takeOffset(cursor: Cursor): number {
 	return us;
 }
 
-function takeTimePoint(cursor: Cursor, plan: Plan): Moment {
-	const words = Object.keys(momentEvents) as readonly MomentWord[];
+function takeTimePoint(cursor: Cursor, plan: Plan): TimePoint {
+	const words = Object.keys(anchorEvents) as readonly AnchorKeyword[];
 	const expected = "a time such as 6s, end, or crash web-3 + 600ms";
 	const token = cursor.word(expected);
 	if (token.text === "end") return { kind: "end" };
@@ -35,12 +35,12 @@ function takeTimePoint(cursor: Cursor, plan: Plan): Moment {
 	return { kind: "event", word, nodes, offsetUs: takeOffset(cursor) };
 }
 
-const start: Moment = { kind: "at", us: 0 };
-const end: Moment = { kind: "end" };
+const start: TimePoint = { kind: "at", us: 0 };
+const end: TimePoint = { kind: "end" };
 
-export const wholeRun: When = { from: start, to: end };
+export const wholeRun: CheckInterval = { from: start, to: end };
 
-function takeAfter(cursor: Cursor, plan: Plan): When {
+function takeAfter(cursor: Cursor, plan: Plan): CheckInterval {
 	if (!cursor.takeWord("last")) return { from: takeTimePoint(cursor, plan), to: end };
 	const token = cursor.peek();
 	const from = takeTimePoint(cursor, plan);
@@ -48,7 +48,7 @@ function takeAfter(cursor: Cursor, plan: Plan): When {
 	return { from, to: end, isLastOnly: true };
 }
 
-export function takeWhen(cursor: Cursor, plan: Plan): When {
+export function takeInterval(cursor: Cursor, plan: Plan): CheckInterval {
 	if (cursor.takeWord("after")) return takeAfter(cursor, plan);
 	if (cursor.takeWord("before")) return { from: start, to: takeTimePoint(cursor, plan) };
 	if (!cursor.takeWord("between")) {

@@ -57,7 +57,7 @@ export const operators = ["<=", ">=", "==", "!=", "<", ">"] as const;
 export type Operator = (typeof operators)[number];
 
 /** The events that a time point can be relative to, by keyword. */
-export const momentEvents = {
+export const anchorEvents = {
 	crash: "nodeCrashed",
 	restart: "nodeRestarting",
 	boot: "nodeBooted",
@@ -67,18 +67,18 @@ export const momentEvents = {
 	partition: "networkPartitioned",
 	heal: "networkHealed",
 } as const satisfies { readonly [word: string]: EventKind };
-export type MomentWord = keyof typeof momentEvents;
+export type AnchorKeyword = keyof typeof anchorEvents;
 
-export type Moment =
+export type TimePoint =
 	| { readonly kind: "at"; readonly us: number }
 	| { readonly kind: "end" }
 	/** `offsetUs` after an event of this kind at one of the nodes. */
-	| { readonly kind: "event"; readonly word: MomentWord; readonly nodes: NodeFilter; readonly offsetUs: number };
+	| { readonly kind: "event"; readonly word: AnchorKeyword; readonly nodes: NodeFilter; readonly offsetUs: number };
 
 /** A closed interval. If it is relative to events, it recurs with each occurrence. */
-export interface When {
-	readonly from: Moment;
-	readonly to: Moment;
+export interface CheckInterval {
+	readonly from: TimePoint;
+	readonly to: TimePoint;
 	/** `after last crash web-*`: each `from` event resets the count. */
 	readonly isLastOnly?: true;
 }
@@ -92,14 +92,14 @@ export interface Check {
 	/** In the unit of the subject: microseconds, 0..1, ... */
 	readonly value: number;
 	readonly unit: Unit;
-	readonly when: When;
+	readonly when: CheckInterval;
 }
 
 /** Implicit check of every run whose lab has no `programErrors` check. Its id is not valid in a lab file. */
 export const programErrorsCheck: CheckPlan = { id: "program errors", expression: "programErrors == 0", shows: "No program fails by itself." };
 
 /** The user-facing description of a check. */
-export function meaningOf(id: string, checks: readonly CheckPlan[]): string {
+export function checkDescription(id: string, checks: readonly CheckPlan[]): string {
 	return [...checks, programErrorsCheck].find((check) => check.id === id)?.shows ?? "";
 }
 
@@ -107,7 +107,7 @@ export function meaningOf(id: string, checks: readonly CheckPlan[]): string {
 export interface ValueExpression {
 	readonly subject: Subject;
 	readonly unit: Unit;
-	readonly when: When;
+	readonly when: CheckInterval;
 	readonly comparison: { readonly operator: Operator; readonly value: number } | null;
 }
 

@@ -12,7 +12,7 @@ export function fieldOf(value: PlainValue, path: string): PlainValue | undefined
 	return current;
 }
 
-export function fitsFields(value: PlainValue, fields: readonly FieldTest[]): boolean {
+export function matchesFields(value: PlainValue, fields: readonly FieldTest[]): boolean {
 	return fields.every(({ field, value: expected }) => {
 		const actual = fieldOf(value, field);
 		return expected === null ? isSet(actual) : actual !== undefined && String(actual) === expected;

@@ -1,18 +1,18 @@
 import { describe, expect, test } from "vitest";
-import { differingResults, resultOf, standingOf } from "./result.ts";
+import { checkStatusOf, differingResults, storedResultOf } from "./result.ts";
 
 describe("check results", () => {
 	test("are derived from ok in older sessions", () => {
-		expect(resultOf({ ok: true }, true)).toBe("passed");
-		expect(resultOf({ ok: false }, true)).toBe("failed");
-		expect(resultOf({ ok: false, final: false }, false)).toBe("undecided");
-		expect(resultOf({ ok: false, result: "undecided" }, true)).toBe("undecided");
+		expect(storedResultOf({ ok: true }, true)).toBe("passed");
+		expect(storedResultOf({ ok: false }, true)).toBe("failed");
+		expect(storedResultOf({ ok: false, final: false }, false)).toBe("undecided");
+		expect(storedResultOf({ ok: false, result: "undecided" }, true)).toBe("undecided");
 	});
 
 	test("are final at the end of the run, or when they can no longer change", () => {
-		expect([false, true].map((isOver) => standingOf({ result: "passed", final: false }, isOver))).toEqual(["soFar", "passed"]);
-		expect([false, true].map((isOver) => standingOf({ result: "undecided", final: false }, isOver))).toEqual(["open", "undecided"]);
-		expect(standingOf({ result: "failed", final: true }, false)).toBe("failed");
+		expect([false, true].map((isOver) => checkStatusOf({ result: "passed", final: false }, isOver))).toEqual(["soFar", "passed"]);
+		expect([false, true].map((isOver) => checkStatusOf({ result: "undecided", final: false }, isOver))).toEqual(["open", "undecided"]);
+		expect(checkStatusOf({ result: "failed", final: true }, false)).toBe("failed");
 	});
 });
 

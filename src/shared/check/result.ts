@@ -5,17 +5,17 @@ export const checkResults = ["passed", "failed", "undecided"] as const;
 export type CheckResult = (typeof checkResults)[number];
 
 /** `soFar` and `open` are the provisional forms of `passed` and `undecided` while the run is in progress. */
-export const standingWords = { passed: "passed", failed: "failed", undecided: "not decided", soFar: "OK so far", open: "open" } as const;
-export type Standing = keyof typeof standingWords;
+export const checkStatusLabels = { passed: "passed", failed: "failed", undecided: "not decided", soFar: "OK so far", open: "open" } as const;
+export type CheckStatus = keyof typeof checkStatusLabels;
 
 /** @param isOver whether the run has ended */
-export function standingOf({ result, final }: { readonly result: CheckResult; readonly final: boolean }, isOver: boolean): Standing {
+export function checkStatusOf({ result, final }: { readonly result: CheckResult; readonly final: boolean }, isOver: boolean): CheckStatus {
 	if (result === "failed" || final || isOver) return result;
 	return result === "passed" ? "soFar" : "open";
 }
 
 /** A result as stored in sessions and `--json` output. Older sessions have only `ok`. */
-export interface WrittenResult {
+export interface StoredResult {
 	readonly ok: boolean;
 	readonly result?: unknown;
 	readonly final?: unknown;
@@ -25,7 +25,7 @@ export interface WrittenResult {
  * Reads a stored result, falling back to `ok` for older sessions.
  * @param isOver whether the run had ended
  */
-export function resultOf({ ok, result, final }: WrittenResult, isOver: boolean): CheckResult {
+export function storedResultOf({ ok, result, final }: StoredResult, isOver: boolean): CheckResult {
 	const parsed = checkResults.find((candidate) => candidate === result);
 	if (parsed !== undefined) return parsed;
 	if (ok) return "passed";
@@ -37,14 +37,14 @@ export function resultOf({ ok, result, final }: WrittenResult, isOver: boolean):
  * undecided results nor the program errors check.
  */
 export function differingResults(
-	recorded: readonly (WrittenResult & { readonly id: string })[],
+	recorded: readonly (StoredResult & { readonly id: string })[],
 	repeated: readonly { readonly id: string; readonly result: CheckResult }[],
 ): readonly string[] {
 	const repeatedById = new Map(repeated.map(({ id, result }) => [id, result]));
 	const differing = recorded.flatMap((stored) => {
 		const result = repeatedById.get(stored.id);
 		const isLegacy = stored.result === undefined;
-		const isSame = result === resultOf(stored, true) || (isLegacy && result === "undecided");
+		const isSame = result === storedResultOf(stored, true) || (isLegacy && result === "undecided");
 		return isSame ? [] : [stored.id];
 	});
 	const knownIds = new Set([...recorded.map(({ id }) => id), programErrorsCheck.id]);

@@ -13,7 +13,7 @@ export interface ParsedValue extends ValueExpression {
 }
 
 /** @throws GrammarError `check-invalid` */
-export function readValueExpression(expression: string, plan: Plan): ParsedValue {
+export function parseValueExpression(expression: string, plan: Plan): ParsedValue {
 	const notPrefix = /^\s*not\s+/.exec(expression)?.[0] ?? "";
 	const value = parseValue(expression.slice(notPrefix.length), plan);
 	if (notPrefix !== "" && value.comparison === null)

@@ -6,7 +6,7 @@ import { lesson } from "../lesson/lesson.ts";
 import { gradebookNames } from "../marking/gradebooks.ts";
 import { keyCorrection, keyQuestion } from "../marking/key-correction.ts";
 import { decision, markEdit, markingRecords, totalChange } from "../marking/records.ts";
-import { count, list, nothing, sessionId, text, ticket, uploadId, z } from "./schema.ts";
+import { count, emptyObject, list, sessionId, text, ticket, uploadId, z } from "./schema.ts";
 
 const name = text(255);
 const file = z.strictObject({ ticket, name, bytes: count });
@@ -67,11 +67,14 @@ export const assignmentCalls = {
 	/** With the key. Hand-ins that were added before are there again. */
 	"marking.open": { request: z.strictObject({ key: fileText }), reply: openedMarking },
 	/** Assignments whose keys were opened on this computer, the last one first. */
-	"marking.list": { request: nothing, reply: z.strictObject({ assignments: list(z.strictObject({ assignment: assignmentId, title: text(200) }), 10_000) }) },
+	"marking.list": {
+		request: emptyObject,
+		reply: z.strictObject({ assignments: list(z.strictObject({ assignment: assignmentId, title: text(200) }), 10_000) }),
+	},
 	/** Opens one of them again. */
 	"marking.continue": { request: z.strictObject({ assignment: assignmentId }), reply: openedMarking },
 	/** Takes in a file that was uploaded. */
-	"marking.add": { request: z.strictObject({ assignment: assignmentId, upload: uploadId, path }), reply: nothing },
+	"marking.add": { request: z.strictObject({ assignment: assignmentId, upload: uploadId, path }), reply: emptyObject },
 	/** Marks what is new; `making` tells how far it is. */
 	"marking.run": { request: z.strictObject({ assignment: assignmentId }), reply: openedMarking },
 	/** Stores the teacher's input in one transaction. The reply includes the input of other windows. */
@@ -80,9 +83,9 @@ export const assignmentCalls = {
 		reply: markingRecords.pick({ marks: true, decisions: true }).extend({ conflicts: messages }),
 	},
 	/** Replaces the roster with the students of a CSV table. */
-	"marking.roster": { request: z.strictObject({ assignment: assignmentId, table: fileText }), reply: nothing },
+	"marking.roster": { request: z.strictObject({ assignment: assignmentId, table: fileText }), reply: emptyObject },
 	/** Corrects the stored key; null undoes the last correction. */
-	"marking.correct": { request: z.strictObject({ assignment: assignmentId, correction: keyCorrection.nullable() }), reply: nothing },
+	"marking.correct": { request: z.strictObject({ assignment: assignmentId, correction: keyCorrection.nullable() }), reply: emptyObject },
 	/** The table or gradebook. `fill` is a downloaded one; if its grade column is not certain, the reply asks for `column`. */
 	"marking.table": {
 		request: z.strictObject({
@@ -108,5 +111,5 @@ export const assignmentCalls = {
 		reply: z.strictObject({ session: sessionId }),
 	},
 	/** Removes all hand-ins and marks of an assignment from this computer. */
-	"marking.remove": { request: z.strictObject({ assignment: assignmentId }), reply: nothing },
+	"marking.remove": { request: z.strictObject({ assignment: assignmentId }), reply: emptyObject },
 } as const;

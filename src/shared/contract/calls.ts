@@ -14,19 +14,19 @@ import {
 	branchNumber,
 	bytes,
 	count,
+	emptyObject,
+	type Infer,
 	index,
-	instantUs,
 	jobId,
 	labId,
 	list,
 	nodeIndex,
-	nothing,
-	type Of,
 	runId,
 	sessionId,
 	signedUs,
 	text,
 	ticket,
+	timeUs,
 	uploadId,
 	z,
 } from "./schema.ts";
@@ -56,7 +56,7 @@ export const calls = {
 	// --- labs
 	/** `invalid` lists the lab files that cannot be used, with the reason. */
 	"labs.list": {
-		request: nothing,
+		request: emptyObject,
 		reply: z.strictObject({ labs: list(labSummary, 10_000), invalid: list(z.strictObject({ file: text(1_024), problem: text(4_096) }), 100) }),
 	},
 	/**
@@ -74,7 +74,7 @@ export const calls = {
 			like: labSource.optional(),
 			variant: text(63).nullable(),
 			parameters: z.record(text(63), text(1_024)),
-			untilUs: instantUs.nullable(),
+			untilUs: timeUs.nullable(),
 			story: list(line, 1_000),
 		}),
 		reply: z.strictObject({ remarks: list(text(4_096), 1_000) }),
@@ -91,7 +91,7 @@ export const calls = {
 			seed: z.union([z.int().min(0), z.literal("random")]).nullable(),
 			/** Unparsed values, such as `servers: "7"`. */
 			parameters: z.record(text(63), text(1_024)),
-			untilUs: instantUs.nullable(),
+			untilUs: timeUs.nullable(),
 			detail,
 			/** Scheduled commands: `6s crash web-3`. */
 			story: list(line, 1_000),
@@ -112,7 +112,7 @@ export const calls = {
 		}),
 		reply: runReply,
 	},
-	"runs.list": { request: nothing, reply: z.strictObject({ runs: list(runView, 256) }) },
+	"runs.list": { request: emptyObject, reply: z.strictObject({ runs: list(runView, 256) }) },
 	/** Opens a recorded branch for viewing. `salvage` opens the provably intact part of a damaged file. */
 	"runs.open": { request: z.strictObject({ session: sessionId, branch: branchNumber, salvage: z.boolean() }), reply: runReply },
 	/** The plan (topology, names, checks) and the shapes of message bodies. Both are constant for a run. */
@@ -123,7 +123,7 @@ export const calls = {
 		reply: z.strictObject({
 			variant: text(63),
 			parameters: z.record(text(63), text(1_024)),
-			untilUs: instantUs.nullable(),
+			untilUs: timeUs.nullable(),
 			story: list(line, 100_000),
 		}),
 	},
@@ -141,10 +141,10 @@ export const calls = {
 	"runs.fork": {
 		request: z.strictObject({
 			run: runId,
-			atUs: instantUs,
+			atUs: timeUs,
 			/** Command lines without a time, applied at `atUs`. */
 			commands: list(line, 100),
-			untilUs: instantUs.nullable(),
+			untilUs: timeUs.nullable(),
 			separate: z.boolean(),
 			speed,
 			startPaused: z.boolean(),
@@ -155,27 +155,27 @@ export const calls = {
 	/** Ends a live run. It remains viewable, unless it is a scratch run. */
 	"runs.stop": { request: runRequest, reply: runReply },
 	/** Subscribes this window to the run's `status`, `lines` and `paused` pushes. Reference-counted with `runs.unwatch`. */
-	"runs.watch": { request: runRequest, reply: nothing },
-	"runs.unwatch": { request: runRequest, reply: nothing },
+	"runs.watch": { request: runRequest, reply: emptyObject },
+	"runs.unwatch": { request: runRequest, reply: emptyObject },
 
 	// --- runs: time
-	"runs.play": { request: runRequest, reply: nothing },
-	"runs.pause": { request: runRequest, reply: nothing },
+	"runs.play": { request: runRequest, reply: emptyObject },
+	"runs.pause": { request: runRequest, reply: emptyObject },
 	/** Advances by one handler, command or network event. */
-	"runs.stepEvent": { request: runRequest, reply: nothing },
+	"runs.stepEvent": { request: runRequest, reply: emptyObject },
 	/** Advances until a message is delivered. */
-	"runs.stepMessage": { request: runRequest, reply: nothing },
-	"runs.setSpeed": { request: z.strictObject({ run: runId, speed }), reply: nothing },
+	"runs.stepMessage": { request: runRequest, reply: emptyObject },
+	"runs.setSpeed": { request: z.strictObject({ run: runId, speed }), reply: emptyObject },
 	/** Plays until `untilUs` or `waitFor`, whichever comes first, and pauses. */
-	"runs.runUntil": { request: z.strictObject({ run: runId, untilUs: instantUs.nullable(), waitFor: waitFor.nullable() }), reply: nothing },
-	"runs.toEnd": { request: runRequest, reply: nothing },
+	"runs.runUntil": { request: z.strictObject({ run: runId, untilUs: timeUs.nullable(), waitFor: waitFor.nullable() }), reply: emptyObject },
+	"runs.toEnd": { request: runRequest, reply: emptyObject },
 	/**
 	 * Issues one command line. Replies once it has taken effect, or immediately if it is scheduled for later.
 	 * @returns its time, its canonical form, and the reason if it was rejected (otherwise empty)
 	 */
 	"runs.command": {
-		request: z.strictObject({ run: runId, line, atUs: instantUs.nullable() }),
-		reply: z.strictObject({ atUs: instantUs, line: text(65_536), refusal: text(65_536) }),
+		request: z.strictObject({ run: runId, line, atUs: timeUs.nullable() }),
+		reply: z.strictObject({ atUs: timeUs, line: text(65_536), refusal: text(65_536) }),
 	},
 
 	...logCalls,
@@ -190,9 +190,9 @@ export const calls = {
 	 * run.
 	 */
 	"nodes.inspect": {
-		request: z.strictObject({ run: runId, node: nodeIndex, atUs: instantUs.nullable() }),
+		request: z.strictObject({ run: runId, node: nodeIndex, atUs: timeUs.nullable() }),
 		reply: z.strictObject({
-			atUs: instantUs,
+			atUs: timeUs,
 			/** Memory by service, as plain data; null if the node is down. */
 			services: z.record(z.string(), z.unknown()).nullable(),
 			/** The drives, distinguishing synced from unsynced data. */
@@ -200,19 +200,19 @@ export const calls = {
 			wallUs: signedUs,
 			skewUs: signedUs,
 			/** Pending timers, earliest first. `dueUs` assumes the node's current clock rate. Null if the lab service does not report them. */
-			timers: list(z.strictObject({ name: text(1_024), dueUs: instantUs }), 10_000).nullable(),
+			timers: list(z.strictObject({ name: text(1_024), dueUs: timeUs }), 10_000).nullable(),
 			timersOmitted: count,
 			/**
 			 * Messages queued for the node because it is paused, or the run stopped between simultaneous events. `atUs` is the arrival
 			 * time.
 			 */
-			inbox: list(z.strictObject({ from: z.int(), sequence: z.int(), name: z.int(), atUs: instantUs }), 10_000).nullable(),
+			inbox: list(z.strictObject({ from: z.int(), sequence: z.int(), name: z.int(), atUs: timeUs }), 10_000).nullable(),
 			inboxOmitted: count,
 		}),
 	},
 
 	// --- the library
-	"sessions.list": { request: nothing, reply: z.strictObject({ folder: text(4_096), sessions: list(sessionView, 10_000) }) },
+	"sessions.list": { request: emptyObject, reply: z.strictObject({ folder: text(4_096), sessions: list(sessionView, 10_000) }) },
 	"sessions.describe": {
 		request: z.strictObject({ session: sessionId }),
 		reply: z.strictObject({
@@ -224,18 +224,18 @@ export const calls = {
 		}),
 	},
 	/** A session that is being recorded continues under the new name. */
-	"sessions.rename": { request: z.strictObject({ session: sessionId, to: sessionId }), reply: nothing },
+	"sessions.rename": { request: z.strictObject({ session: sessionId, to: sessionId }), reply: emptyObject },
 	/** A session that is being recorded is copied up to its current position. */
 	"sessions.duplicate": { request: z.strictObject({ session: sessionId }), reply: z.strictObject({ session: sessionId }) },
 	/** Moves the session to the trash. Its recording must have ended. */
-	"sessions.trash": { request: z.strictObject({ session: sessionId }), reply: nothing },
+	"sessions.trash": { request: z.strictObject({ session: sessionId }), reply: emptyObject },
 	/** Disk usage. `markingBytes`: hand-ins that a teacher has added. The trash is the library's own, not the system's. */
-	"sessions.usage": { request: nothing, reply: z.strictObject({ sessionBytes: count, markingBytes: count, trashBytes: count, trashedSessions: count }) },
+	"sessions.usage": { request: emptyObject, reply: z.strictObject({ sessionBytes: count, markingBytes: count, trashBytes: count, trashedSessions: count }) },
 	/** Permanently deletes the sessions in the library's own trash. */
-	"sessions.emptyTrash": { request: nothing, reply: nothing },
+	"sessions.emptyTrash": { request: emptyObject, reply: emptyObject },
 	/** Window state saved next to a session: node positions, hidden lanes. Opaque to the lab service. */
 	"sessions.readLayout": { request: z.strictObject({ session: sessionId }), reply: z.strictObject({ text: text(1_048_576).nullable() }) },
-	"sessions.writeLayout": { request: z.strictObject({ session: sessionId, text: text(1_048_576) }), reply: nothing },
+	"sessions.writeLayout": { request: z.strictObject({ session: sessionId, text: text(1_048_576) }), reply: emptyObject },
 	"notes.list": { request: z.strictObject({ session: sessionId }), reply: z.strictObject({ notes: list(noteView, 100_000) }) },
 	/** `eventIndex` is -1 for a general note. While the session is being recorded, the note gets a temporary negative id. */
 	"notes.add": {
@@ -245,7 +245,7 @@ export const calls = {
 	/** Identifies the note by content, because a note added to a live run has no id yet. A null `newText` removes it. */
 	"notes.change": {
 		request: z.strictObject({ session: sessionId, note: noteView.omit({ id: true }), newText: z.string().min(1).max(16_384).nullable() }),
-		reply: nothing,
+		reply: emptyObject,
 	},
 
 	// --- long-running jobs; `job` pushes report their progress
@@ -256,8 +256,8 @@ export const calls = {
 		request: z.strictObject({
 			run: runId,
 			format: z.enum(exportFormats),
-			fromUs: instantUs.nullable(),
-			toUs: instantUs.nullable(),
+			fromUs: timeUs.nullable(),
+			toUs: timeUs.nullable(),
 			kinds: kindFilter,
 			nodes: nodeFilter,
 			/** A search query; only matching events are exported. */
@@ -265,7 +265,7 @@ export const calls = {
 			/** Options for drawings: the time of the topology (null: the end) and the vertex positions in the window. */
 			drawing: z
 				.strictObject({
-					atUs: instantUs.nullable(),
+					atUs: timeUs.nullable(),
 					theme: z.enum(["light", "dark"]),
 					/** Author of a report; if empty, taken from the notes. Stored only in the report. */
 					by: text(200),
@@ -301,7 +301,7 @@ export const calls = {
 	},
 	/** Shows the native open dialog. The results are null if the user cancels. */
 	"files.open": {
-		request: nothing,
+		request: emptyObject,
 		reply: z.strictObject({
 			session: sessionId.nullable(),
 			lab: ownLabView.nullable(),
@@ -314,10 +314,10 @@ export const calls = {
 	"uploads.part": { request: z.strictObject({ upload: uploadId, part: bytes(uploadPartBytesMax) }), reply: z.strictObject({ received: count }) },
 	/** Validates the file and adds it to the library. */
 	"uploads.end": { request: z.strictObject({ upload: uploadId }), reply: z.strictObject({ session: sessionId }) },
-	"uploads.abort": { request: z.strictObject({ upload: uploadId }), reply: nothing },
+	"uploads.abort": { request: z.strictObject({ upload: uploadId }), reply: emptyObject },
 } as const satisfies { readonly [call: string]: { readonly request: z.ZodType; readonly reply: z.ZodType } };
 
 export type CallName = keyof typeof calls;
-export type CallRequest<Name extends CallName> = Of<(typeof calls)[Name]["request"]>;
-export type CallReply<Name extends CallName> = Of<(typeof calls)[Name]["reply"]>;
+export type CallRequest<Name extends CallName> = Infer<(typeof calls)[Name]["request"]>;
+export type CallReply<Name extends CallName> = Infer<(typeof calls)[Name]["reply"]>;
 export const callNames = Object.keys(calls) as readonly CallName[];

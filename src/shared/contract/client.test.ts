@@ -39,15 +39,15 @@ class FakeTransport implements ByteTransport {
 		this.isClosed = true;
 	}
 
-	tell(frame: LabFrame): void {
+	receive(frame: LabFrame): void {
 		this.#frameListener(writeFrame(frame));
 	}
 
-	tellBytes(bytes: Uint8Array): void {
+	receiveBytes(bytes: Uint8Array): void {
 		this.#frameListener(bytes);
 	}
 
-	end(): void {
+	disconnect(): void {
 		this.#closeListener("the lab has gone");
 	}
 }
@@ -70,7 +70,7 @@ describe("LabClient", () => {
 	test("sends hello with its version and resolves the welcome", async () => {
 		const { wire, client } = connect();
 		expect(wire.sent).toEqual([{ kind: "hello", contractVersion }]);
-		wire.tell(welcome);
+		wire.receive(welcome);
 		expect(await client.welcome).toEqual(welcome);
 	});
 
@@ -78,15 +78,15 @@ describe("LabClient", () => {
 		const { wire, client } = connect();
 		const first = client.call("runs.list", {});
 		const second = client.call("labs.list", {});
-		wire.tell({ kind: "reply", id: 2, reply: { labs: [], invalid: [] } });
-		wire.tell({ kind: "reply", id: 1, reply: { runs: [] } });
+		wire.receive({ kind: "reply", id: 2, reply: { labs: [], invalid: [] } });
+		wire.receive({ kind: "reply", id: 1, reply: { runs: [] } });
 		expect([await first, await second]).toEqual([{ runs: [] }, { labs: [], invalid: [] }]);
 	});
 
 	test("a rejected call preserves the error's code and details", async () => {
 		const { wire, client } = connect();
 		const call = client.call("runs.play", { run: "r1" });
-		wire.tell({ kind: "refusal", id: 1, error: { code: "run-not-found", message: "no run", kept: "all", advice: "look" } });
+		wire.receive({ kind: "refusal", id: 1, error: { code: "run-not-found", message: "no run", kept: "all", advice: "look" } });
 		expect(await rejectionOf(call)).toMatchObject({ code: "run-not-found", kept: "all", advice: "look" });
 	});
 
@@ -98,8 +98,8 @@ describe("LabClient", () => {
 		first.abort();
 		expect(await rejectionOf(aborted)).toMatchObject({ code: "cancelled" });
 		expect(wire.sent.slice(3)).toEqual([{ kind: "cancel", id: 1 }]);
-		wire.tell({ kind: "refusal", id: 1, error: { code: "cancelled", message: "", kept: "", advice: "" } });
-		wire.tell({ kind: "reply", id: 2, reply: { runs: [] } });
+		wire.receive({ kind: "refusal", id: 1, error: { code: "cancelled", message: "", kept: "", advice: "" } });
+		wire.receive({ kind: "reply", id: 2, reply: { runs: [] } });
 		expect(await other).toEqual({ runs: [] });
 		// Aborting a completed call sends nothing, nor does a call whose signal is already aborted.
 		second.abort();
@@ -112,14 +112,14 @@ describe("LabClient", () => {
 		expect(await rejectionOf(client.call("runs.play", { run: "../r1" }))).toMatchObject({ code: "request-invalid" });
 		expect(wire.sent).toHaveLength(1);
 		const call = client.call("runs.list", {});
-		wire.tell({ kind: "reply", id: 1, reply: { runs: [{ run: "r1" }] } });
+		wire.receive({ kind: "reply", id: 1, reply: { runs: [{ run: "r1" }] } });
 		expect(await rejectionOf(call)).toMatchObject({ code: "internal" });
 	});
 
 	test("an undecodable frame closes the connection and rejects pending calls", async () => {
 		const { wire, client } = connect();
 		const call = client.call("runs.list", {});
-		wire.tellBytes(new Uint8Array([0xc1, 0xc1]));
+		wire.receiveBytes(new Uint8Array([0xc1, 0xc1]));
 		expect(await rejectionOf(call)).toMatchObject({ code: "request-invalid" });
 		expect(wire.isClosed).toBe(true);
 	});
@@ -127,7 +127,7 @@ describe("LabClient", () => {
 	test("a closed connection rejects pending and later calls", async () => {
 		const { wire, client } = connect();
 		const pending = client.call("runs.list", {});
-		wire.end();
+		wire.disconnect();
 		expect(await rejectionOf(pending)).toMatchObject({ code: "cancelled" });
 		expect(await rejectionOf(client.call("runs.list", {}))).toMatchObject({ code: "cancelled" });
 	});
@@ -136,11 +136,11 @@ describe("LabClient", () => {
 		const { wire, client } = connect();
 		const received: string[] = [];
 		const unsubscribe = client.on("runClosed", ({ run }) => received.push(run));
-		wire.tell({ kind: "push", push: "runClosed", content: { run: "r1" } });
-		wire.tell({ kind: "push", push: "runClosed", content: { run: "?" } });
-		wire.tell({ kind: "push", push: "__proto__", content: {} });
+		wire.receive({ kind: "push", push: "runClosed", content: { run: "r1" } });
+		wire.receive({ kind: "push", push: "runClosed", content: { run: "?" } });
+		wire.receive({ kind: "push", push: "__proto__", content: {} });
 		unsubscribe();
-		wire.tell({ kind: "push", push: "runClosed", content: { run: "r2" } });
+		wire.receive({ kind: "push", push: "runClosed", content: { run: "r2" } });
 		expect(received).toEqual(["r1"]);
 	});
 });

@@ -5,7 +5,7 @@
 import { QuorateError } from "../errors.ts";
 import { type CallName, type CallReply, type CallRequest, calls, contractVersion } from "./calls.ts";
 import { errorFromView } from "./errors.ts";
-import { type LabFrame, problemOf, readLabFrame, type Welcome, writeFrame } from "./frames.ts";
+import { describeZodError, type LabFrame, readLabFrame, type Welcome, writeFrame } from "./frames.ts";
 import { type Push, type PushName, pushes } from "./pushes.ts";
 
 /** Transport between window and lab service. Frames arrive complete and in order. */
@@ -63,7 +63,7 @@ export class LabClient {
 		if (this.#closeError !== null) throw this.#closeError;
 		if (signal?.aborted === true) throw cancelledError(name);
 		const parsed = calls[name].request.safeParse(request);
-		if (!parsed.success) throw new QuorateError("request-invalid", `${name}: ${problemOf(parsed.error)}`);
+		if (!parsed.success) throw new QuorateError("request-invalid", `${name}: ${describeZodError(parsed.error)}`);
 		const id = ++this.#lastCallId;
 		const onAbort = (): void => this.#cancel(id);
 		signal?.addEventListener("abort", onAbort);
@@ -137,7 +137,7 @@ export class LabClient {
 		this.#pending.delete(id);
 		const parsed = calls[pending.call].reply.safeParse(reply);
 		if (parsed.success) pending.resolve(parsed.data as never);
-		else pending.reject(new QuorateError("internal", `Unreadable answer to ${pending.call}: ${problemOf(parsed.error)}`));
+		else pending.reject(new QuorateError("internal", `Unreadable answer to ${pending.call}: ${describeZodError(parsed.error)}`));
 	}
 
 	#handleRejection(id: number, error: QuorateError): void {

@@ -1,10 +1,10 @@
 /** Decodes a page of event records. Pure. */
 import { QuorateError } from "../errors.ts";
 import { type DecodedEvent, decodeRecord, recordLengthWord } from "../event-record.ts";
-import type { Of } from "./schema.ts";
+import type { Infer } from "./schema.ts";
 import type { eventPage } from "./views.ts";
 
-export type EventPage = Of<typeof eventPage>;
+export type EventPage = Infer<typeof eventPage>;
 
 export interface PagedEvent extends DecodedEvent {
 	readonly index: number;

@@ -6,7 +6,7 @@
 import { decode, encode, type PlainValue } from "../codec.ts";
 import { QuorateError } from "../errors.ts";
 import { labFrameBytesMax, windowFrameBytesMax } from "./limits.ts";
-import { count, type Of, text, z } from "./schema.ts";
+import { count, type Infer, text, z } from "./schema.ts";
 import { errorView } from "./views.ts";
 
 const hostNames = ["electron", "web"] as const;
@@ -19,7 +19,7 @@ const windowFrame = z.discriminatedUnion("kind", [
 	/** Cancels a call. A query is dropped; an action may still be carried out. */
 	z.strictObject({ kind: z.literal("cancel"), id: z.int().min(1) }),
 ]);
-export type WindowFrame = Of<typeof windowFrame>;
+export type WindowFrame = Infer<typeof windowFrame>;
 
 const welcome = z.strictObject({
 	kind: z.literal("welcome"),
@@ -35,7 +35,7 @@ const welcome = z.strictObject({
 	areAnswersOff: z.boolean().optional(),
 	windows: count,
 });
-export type Welcome = Of<typeof welcome>;
+export type Welcome = Infer<typeof welcome>;
 
 const labFrame = z.discriminatedUnion("kind", [
 	welcome,
@@ -44,10 +44,10 @@ const labFrame = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("refusal"), id: z.int().min(0), error: errorView }),
 	z.strictObject({ kind: z.literal("push"), push: text(64), content: z.unknown() }),
 ]);
-export type LabFrame = Of<typeof labFrame>;
+export type LabFrame = Infer<typeof labFrame>;
 
 /** Describes the first validation issue without quoting the input. */
-export function problemOf(error: z.ZodError): string {
+export function describeZodError(error: z.ZodError): string {
 	const issue = error.issues[0];
 	if (issue === undefined) return "it is not what was expected";
 	const path = issue.path.slice(0, 8).map((part) => String(part).slice(0, 40));
@@ -64,7 +64,7 @@ function readFrame<Schema extends z.ZodType>(bytes: Uint8Array, schema: Schema, 
 	}
 	const parsed = schema.safeParse(value);
 	if (parsed.success) return parsed.data;
-	throw new QuorateError("request-invalid", `a frame that is no message of the contract: ${problemOf(parsed.error)}`);
+	throw new QuorateError("request-invalid", `a frame that is no message of the contract: ${describeZodError(parsed.error)}`);
 }
 
 /** @throws QuorateError `request-invalid` */

@@ -2,7 +2,7 @@
 import { lesson, lessonSummary } from "../lesson/lesson.ts";
 import { lessonFormats } from "../lesson/lesson-formats.ts";
 import { simulationRequest, simulationResult } from "../lesson/simulation.ts";
-import { instantUs, list, runId, text, z } from "./schema.ts";
+import { list, runId, text, timeUs, z } from "./schema.ts";
 
 const lessonId = z.string().regex(/^[a-z][a-z0-9-]{0,62}$/);
 const language = text(35);
@@ -28,10 +28,10 @@ export const lessonCalls = {
 	 * counted in each period; null where there is nothing yet. The last period may not be complete: the log ends at `reachUs`.
 	 */
 	"log.chart": {
-		request: z.strictObject({ run: runId, fromUs: instantUs, toUs: instantUs, points: z.int().min(1).max(200), expressions: list(text(4_096), 6) }),
+		request: z.strictObject({ run: runId, fromUs: timeUs, toUs: timeUs, points: z.int().min(1).max(200), expressions: list(text(4_096), 6) }),
 		reply: z.strictObject({
 			stepUs: z.number().min(0),
-			reachUs: instantUs,
+			reachUs: timeUs,
 			series: list(
 				z.strictObject({ unit: z.enum(["count", "ratio", "us", "perSecond", "number"]), numbers: list(z.number().nullable(), 200), problem: text(4_096) }),
 				6,

@@ -3,7 +3,7 @@ import { checkResults } from "../check/result.ts";
 import type { LabDescription } from "../lab/describe.ts";
 import { labTopics } from "../lab/topics.ts";
 import { couplingReport } from "./coupling.ts";
-import { branchNumber, count, durationUs, index, instantUs, jobId, labId, list, sessionId, text, ticket, z } from "./schema.ts";
+import { branchNumber, count, durationUs, index, jobId, labId, list, sessionId, text, ticket, timeUs, z } from "./schema.ts";
 import { detail, errorView } from "./views.ts";
 
 export const thumbnailNodesMax = 100;
@@ -43,9 +43,9 @@ export const branchView = z.strictObject({
 	parent: z.int().min(-1),
 	name: text(1_024),
 	forkIndex: index,
-	forkUs: instantUs,
+	forkUs: timeUs,
 	eventCount: count,
-	untilUs: instantUs,
+	untilUs: timeUs,
 	finished: z.boolean(),
 	checks: list(z.strictObject({ id: text(1_024), result: z.enum(checkResults) }), 65_536),
 });
@@ -57,10 +57,10 @@ export const thumbnailMarksMax = 60;
 export const thumbnailView = z.strictObject({
 	...clusterView,
 	/** `counts` divides the time up to `untilUs` into `thumbnailBuckets` equal buckets of event counts. */
-	untilUs: instantUs,
+	untilUs: timeUs,
 	counts: list(count, thumbnailBuckets),
 	/** The time and verb of each command. */
-	marks: list(z.strictObject({ atUs: instantUs, verb: text(16) }), thumbnailMarksMax),
+	marks: list(z.strictObject({ atUs: timeUs, verb: text(16) }), thumbnailMarksMax),
 	marksOmitted: count,
 });
 
@@ -82,7 +82,7 @@ export const sessionView = z.strictObject({
 			detail,
 			createdMs: count,
 			events: count,
-			untilUs: instantUs,
+			untilUs: timeUs,
 			branches: count,
 			/** False if the recording was interrupted; such a run can be continued. */
 			finished: z.boolean(),

@@ -4,15 +4,15 @@
  */
 import { bandKinds } from "../drawing/bands.ts";
 import { coneMessageSides, coneSides } from "../projection/causal-cone.ts";
-import { toldEntriesMax } from "../projection/latest-facts.ts";
-import { bytes, count, index, instantUs, list, nodeIndex, runId, text, z } from "./schema.ts";
-import { arrowView, boardEntry, eventPage, instantView, kind, nodesMax, spanView, traceSummary } from "./views.ts";
+import { queryEntriesMax } from "../projection/latest-facts.ts";
+import { bytes, count, index, list, nodeIndex, runId, text, timeUs, z } from "./schema.ts";
+import { arrowView, eventPage, factEntryView, kind, nodesMax, spanView, stateView, traceSummary } from "./views.ts";
 
 /** Sort orders of `log.traces`. */
 export const traceOrders = ["latest", "slowest", "failed"] as const;
 
 /** Inclusive. */
-const range = { fromUs: instantUs, toUs: instantUs };
+const range = { fromUs: timeUs, toUs: timeUs };
 export const nodeFilter = list(nodeIndex, nodesMax).nullable();
 export const kindFilter = list(kind, 256).nullable();
 
@@ -30,8 +30,8 @@ const bandView = z.strictObject({
 	direction: z.enum(["both", "forward", "backward"]),
 	detail: text(100),
 	groups: list(list(nodeIndex, nodesMax), nodesMax),
-	fromUs: instantUs,
-	toUs: instantUs.nullable(),
+	fromUs: timeUs,
+	toUs: timeUs.nullable(),
 	index,
 });
 
@@ -45,8 +45,8 @@ export const logCalls = {
 			run: runId,
 			fromIndex: index.nullable(),
 			toIndex: index.nullable(),
-			fromUs: instantUs.nullable(),
-			toUs: instantUs.nullable(),
+			fromUs: timeUs.nullable(),
+			toUs: timeUs.nullable(),
 			kinds: kindFilter,
 			nodes: nodeFilter,
 			text: text(200).nullable(),
@@ -63,7 +63,7 @@ export const logCalls = {
 			neighbours: list(
 				z.strictObject({
 					index,
-					atUs: instantUs,
+					atUs: timeUs,
 					/** Relation to the requested event. */
 					relation: z.enum(["before", "after", "sending", "delivery", "loss", "request", "reply", "command"]),
 					text: text(1_024),
@@ -92,7 +92,7 @@ export const logCalls = {
 	"log.density": {
 		request: z.strictObject({ run: runId, ...range, buckets: z.int().min(1).max(bucketsMax), nodes: nodeFilter }),
 		reply: z.strictObject({
-			fromUs: instantUs,
+			fromUs: timeUs,
 			/** May be a fraction. */
 			bucketUs: z.number().min(0),
 			buckets: count,
@@ -101,7 +101,7 @@ export const logCalls = {
 			/** Lost messages of all nodes: one 32-bit integer per bucket. */
 			lost: bytes(65_536),
 			/** Faults and commands, for markers; the most recent if there are too many. */
-			faults: list(z.strictObject({ index, atUs: instantUs, kind, node: z.int(), text: text(1_024) }), 1_000),
+			faults: list(z.strictObject({ index, atUs: timeUs, kind, node: z.int(), text: text(1_024) }), 1_000),
 			faultsOmitted: count,
 			/** Fault intervals that overlap the range (see drawing/bands.ts); the longest if there are too many. */
 			bands: list(bandView, bandsMax),
@@ -114,14 +114,14 @@ export const logCalls = {
 		reply: z.strictObject({ messages: list(arrowView, 5_000), truncated: z.boolean() }),
 	},
 	/** The state after all events up to and including `atUs`. */
-	"log.view": { request: z.strictObject({ run: runId, atUs: instantUs }), reply: instantView },
+	"log.view": { request: z.strictObject({ run: runId, atUs: timeUs }), reply: stateView },
 	/**
 	 * The fact table at `atUs`: the latest value per name, node and key, oldest first. Null means the end of the log, or the present
 	 * of a live run.
 	 */
 	"log.board": {
-		request: z.strictObject({ run: runId, atUs: instantUs.nullable(), names: list(index, 256) }),
-		reply: z.strictObject({ atUs: instantUs, entries: list(boardEntry, toldEntriesMax), omitted: count }),
+		request: z.strictObject({ run: runId, atUs: timeUs.nullable(), names: list(index, 256) }),
+		reply: z.strictObject({ atUs: timeUs, entries: list(factEntryView, queryEntriesMax), omitted: count }),
 	},
 	"log.traces": {
 		/** Selects requests that started in the range. `order` sorts them or restricts them to failed ones. */
@@ -142,8 +142,8 @@ export const logCalls = {
 			machines: list(
 				z.strictObject({
 					node: nodeIndex,
-					firstUs: instantUs,
-					lastUs: instantUs,
+					firstUs: timeUs,
+					lastUs: timeUs,
 					received: count,
 					sent: count,
 					/** CPU time. */
@@ -163,11 +163,11 @@ export const logCalls = {
 	"log.series": {
 		request: z.strictObject({ run: runId, ...range, points: z.int().min(1).max(pointsMax), nodes: nodeFilter }),
 		reply: z.strictObject({
-			fromUs: instantUs,
+			fromUs: timeUs,
 			stepUs: z.number().min(0),
 			points: count,
 			/** The end of the log. A sample that extends beyond it is incomplete. */
-			reachUs: instantUs,
+			reachUs: timeUs,
 			nodes: list(nodeIndex, nodesMax),
 			/** 0..1 as 32-bit floats, one row per node. */
 			utilisation: bytes(33_554_432),
@@ -183,7 +183,7 @@ export const logCalls = {
 	/** Each node's wall clock at the times `fromUs + i * stepUs`: 64-bit floats, one row per node. */
 	"log.clocks": {
 		request: z.strictObject({ run: runId, ...range, points: z.int().min(2).max(512), nodes: nodeFilter }),
-		reply: z.strictObject({ fromUs: instantUs, stepUs: z.number().min(0), points: count, nodes: list(nodeIndex, nodesMax), wallUs: bytes(8_388_608) }),
+		reply: z.strictObject({ fromUs: timeUs, stepUs: z.number().min(0), points: count, nodes: list(nodeIndex, nodesMax), wallUs: bytes(8_388_608) }),
 	},
 	/** Finds the first event in which two runs differ. */
 	"log.compare": {
@@ -192,8 +192,8 @@ export const logCalls = {
 			/** Length of the common prefix. */
 			sameEvents: count,
 			/** The differing event of `run` (`here`) and of `other` (`there`); null if that run has no more events. */
-			here: z.strictObject({ index, atUs: instantUs, text: text(1_024) }).nullable(),
-			there: z.strictObject({ index, atUs: instantUs, text: text(1_024) }).nullable(),
+			here: z.strictObject({ index, atUs: timeUs, text: text(1_024) }).nullable(),
+			there: z.strictObject({ index, atUs: timeUs, text: text(1_024) }).nullable(),
 		}),
 	},
 } as const;

@@ -1,5 +1,5 @@
 /** Calls for user-supplied lab files, which are opened like sessions and may change while open. Pure. */
-import { bytes, count, labId, type Of, text, z } from "./schema.ts";
+import { bytes, count, type Infer, labId, text, z } from "./schema.ts";
 
 /** Assigned by the lab service and valid until it exits. */
 export const ownLabId = z.string().regex(/^o[1-9]\d{0,9}$/);
@@ -18,7 +18,7 @@ export const ownLabView = z.strictObject({
 	problem: text(4_096),
 });
 
-export type OwnLabView = Of<typeof ownLabView>;
+export type OwnLabView = Infer<typeof ownLabView>;
 
 export const ownLabCalls = {
 	/** Opens a file that was dropped on the window or selected in a browser. With `own`, it replaces that lab. */

@@ -3,7 +3,7 @@ import { assignmentId } from "../assignment/assignment.ts";
 import { studentSchema } from "../assignment/hand-in.ts";
 import { actionLog } from "../lesson/action-log.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
-import { count, list, nothing, type Of, text, ticket, uploadId, z } from "./schema.ts";
+import { count, emptyObject, type Infer, list, text, ticket, uploadId, z } from "./schema.ts";
 
 export const progressLimits = {
 	learners: 10_000,
@@ -26,7 +26,7 @@ export const lessonKey = text(100);
 export const people = list(text(progressLimits.nameChars).min(1), lessonLimits.people);
 
 const lessonProgress = z.strictObject({ lesson: lessonKey, step: z.int(), isDone: z.boolean() });
-export type LessonProgress = Of<typeof lessonProgress>;
+export type LessonProgress = Infer<typeof lessonProgress>;
 
 /** One student's work on an assignment. A learner can have several, because the name or number decides the seed. */
 export const assignedWorkView = z.strictObject({
@@ -47,14 +47,14 @@ export const learnerView = z.strictObject({
 	lessons: list(lessonProgress, progressLimits.lessons),
 	works: list(assignedWorkView, progressLimits.works),
 });
-export type LearnerView = Of<typeof learnerView>;
+export type LearnerView = Infer<typeof learnerView>;
 
 /** `work` is null in practice. */
 const logKey = z.strictObject({ learner: learnerId, work: hexId.nullable(), lesson: lessonKey });
-export type LogKey = Of<typeof logKey>;
+export type LogKey = Infer<typeof logKey>;
 
 const unreadableFile = z.strictObject({ file: text(1_024), problem: text(4_096) });
-export type UnreadableFile = Of<typeof unreadableFile>;
+export type UnreadableFile = Infer<typeof unreadableFile>;
 
 const oneLearner = z.strictObject({ learner: learnerId });
 const updated = z.strictObject({ learner: learnerView });
@@ -62,7 +62,7 @@ const updated = z.strictObject({ learner: learnerView });
 export const progressCalls = {
 	/** Most recently saved first. `unreadable`: format 1 files in the library that could not be migrated. */
 	"progress.list": {
-		request: nothing,
+		request: emptyObject,
 		reply: z.strictObject({ learners: list(learnerView, progressLimits.learners), unreadable: list(unreadableFile, progressLimits.unreadableFiles) }),
 	},
 	/** Changes nothing if the learner exists. */
@@ -70,7 +70,7 @@ export const progressCalls = {
 	"progress.rename": { request: oneLearner.extend({ people }), reply: updated },
 	/** Deletes the practice logs. */
 	"progress.reset": { request: oneLearner, reply: updated },
-	"progress.remove": { request: oneLearner, reply: nothing },
+	"progress.remove": { request: oneLearner, reply: emptyObject },
 	/** Activates this student's work, and creates it if necessary. Null leaves no work active. Never deletes a log. */
 	"progress.selectWork": { request: oneLearner.extend({ assignment: assignmentId, student: studentSchema.nullable() }), reply: updated },
 	"progress.read": { request: logKey, reply: z.strictObject({ log: actionLog }) },

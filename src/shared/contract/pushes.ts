@@ -2,11 +2,11 @@
 import { menuEntries } from "../window-actions.ts";
 import { jobView } from "./library-views.ts";
 import { ownLabView } from "./own-lab-calls.ts";
-import { count, instantUs, list, nothing, type Of, runId, sessionId, text, z } from "./schema.ts";
-import { errorView, instantView, lineView, runView, speed } from "./views.ts";
+import { count, emptyObject, type Infer, list, runId, sessionId, text, timeUs, z } from "./schema.ts";
+import { errorView, lineView, runView, speed, stateView } from "./views.ts";
 
 /** Minimum interval between two status pushes of a run. */
-export const statusEveryMs = 50;
+export const statusIntervalMs = 50;
 
 /** Action ids of the desktop menus. */
 export const menuActions = menuEntries.map(({ id }) => id);
@@ -19,11 +19,11 @@ export const pushes = {
 		wallMs: z.number(),
 		/** Recent simulated seconds per wall second. */
 		paceRatio: z.number(),
-		now: instantView,
+		now: stateView,
 	}),
 	/** Descriptions of notable events of a watched run. */
 	lines: z.strictObject({ run: runId, lines: list(lineView, 1_000), omitted: count }),
-	paused: z.strictObject({ run: runId, virtualUs: instantUs, reason: z.enum(["asked", "until", "predicate", "step"]) }),
+	paused: z.strictObject({ run: runId, virtualUs: timeUs, reason: z.enum(["asked", "until", "predicate", "step"]) }),
 	/** A run was created, ended, failed or committed more events. Sent to every window. */
 	run: z.strictObject({ run: runView }),
 	runClosed: z.strictObject({ run: runId }),
@@ -33,7 +33,7 @@ export const pushes = {
 	/** Progress of the seeds or hand-ins that this window is waiting for. */
 	making: z.strictObject({ done: count, total: count }),
 	/** The library changed and should be listed again. */
-	library: nothing,
+	library: emptyObject,
 	/** An unsolicited message for the user, such as a watchdog intervention or a full disk. */
 	notice: z.strictObject({ run: runId.nullable(), tone: z.enum(["note", "warning", "fault"]), text: text(4_096), error: errorView.nullable() }),
 	/** The desktop opened a session file, which the window should show. */
@@ -44,4 +44,4 @@ export const pushes = {
 } as const satisfies { readonly [push: string]: z.ZodType };
 
 export type PushName = keyof typeof pushes;
-export type Push<Name extends PushName> = Of<(typeof pushes)[Name]>;
+export type Push<Name extends PushName> = Infer<(typeof pushes)[Name]>;

@@ -19,10 +19,10 @@ export type Frozen<Value> = Value extends Uint8Array
 			: Value;
 
 /** The readonly type of a schema's output. */
-export type Of<Schema extends z.ZodType> = Frozen<z.output<Schema>>;
+export type Infer<Schema extends z.ZodType> = Frozen<z.output<Schema>>;
 
 /** Simulation time since the start of the run. */
-export const instantUs = z.int().min(0).max(usMax);
+export const timeUs = z.int().min(0).max(usMax);
 export const durationUs = z.int().min(0).max(usMax);
 /** May be negative: a node's clock reading, or a difference. */
 export const signedUs = z.int();
@@ -49,4 +49,4 @@ export const branchNumber = z.int().min(0).max(4_095);
 export const nodeIndex = z.int().min(0).max(1_023);
 /** Never a path: the page cannot name files, the host opens them. */
 export const labId = z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/);
-export const nothing = z.strictObject({});
+export const emptyObject = z.strictObject({});

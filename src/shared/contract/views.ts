@@ -8,7 +8,7 @@ import type { Plan } from "../plan.ts";
 import type { FactEntry } from "../projection/latest-facts.ts";
 import type { ProjectionSnapshot } from "../projection/snapshot.ts";
 import { sessionDetails } from "../session.ts";
-import { branchNumber, bytes, count, durationUs, index, instantUs, list, nodeIndex, runId, sessionId, signedUs, text, z } from "./schema.ts";
+import { branchNumber, bytes, count, durationUs, index, list, nodeIndex, runId, sessionId, signedUs, text, timeUs, z } from "./schema.ts";
 
 export const nodesMax = 1_024;
 /** Maximum size of the records in one event page. */
@@ -73,7 +73,7 @@ export const runView = z.strictObject({
 	/** The run that this one was forked from, while the service still tracks it. */
 	parent: runId.nullable(),
 	/** 0 for the main branch. */
-	forkUs: instantUs,
+	forkUs: timeUs,
 	labId: text(1_024),
 	title: text(65_536),
 	variant: text(1_024),
@@ -83,11 +83,11 @@ export const runView = z.strictObject({
 	detail,
 	executor: z.enum(["threads", "inline", "groups"]),
 	/** The simulation time reached so far. */
-	virtualUs: instantUs,
+	virtualUs: timeUs,
 	/** See `scratch` of `runs.start`. */
 	isScratch: z.literal(true).optional(),
 	/** The planned end. A scratch run has none, and reports the later of the lab's duration and `virtualUs`. */
-	untilUs: instantUs,
+	untilUs: timeUs,
 	events: count,
 	/** Events that are in the file and so visible to queries. */
 	committedEvents: count,
@@ -117,13 +117,13 @@ const linkView = z.looseObject({ name: z.string(), forward: linkStatus, backward
 
 /** The fold over the log; see projection/snapshot.ts. */
 const snapshot = z.looseObject({
-	virtualUs: instantUs,
+	virtualUs: timeUs,
 	events: count,
 	messages: z.looseObject({ sent: count, delivered: count, dropped: z.record(z.string(), count), duplicated: count }),
 	nodes: z.array(nodeView).max(nodesMax),
 	links: z.array(linkView),
 	partition: z.array(z.array(z.int())).nullable(),
-	faults: z.array(z.looseObject({ index, atUs: instantUs, kind, text: z.string() })),
+	faults: z.array(z.looseObject({ index, atUs: timeUs, kind, text: z.string() })),
 	commandsApplied: count,
 	commandsRefused: count,
 }) as unknown as z.ZodType<ProjectionSnapshot>;
@@ -144,7 +144,7 @@ export const flightView = z.strictObject({
 	link: z.int(),
 	/** True when it crosses its link from b to a. */
 	backward: z.boolean(),
-	enteredUs: instantUs,
+	enteredUs: timeUs,
 	/** -1 if unknown, or held until a clogged link is healed. */
 	arrivesUs: z.int().min(-1),
 	/** From the log: whether it will arrive. Live, the outcome is `unknown`, or `lost` if it was just dropped. */
@@ -153,7 +153,7 @@ export const flightView = z.strictObject({
 	 * For a live message that was just lost: the time of the loss, between `enteredUs` and `arrivesUs`. All three are equal if its
 	 * progress is unknown. Otherwise null.
 	 */
-	lostUs: instantUs.nullable(),
+	lostUs: timeUs.nullable(),
 });
 export const flightsMax = 2_000;
 
@@ -164,7 +164,7 @@ export const clockView = z.strictObject({
 	skewUs: signedUs,
 });
 
-export const verdictView = z.strictObject({
+export const checkResultView = z.strictObject({
 	id: text(1_024),
 	/** True only for `passed`. */
 	ok: z.boolean(),
@@ -176,34 +176,34 @@ export const verdictView = z.strictObject({
 	final: z.boolean(),
 	expression: text(65_536),
 	observed: text(65_536),
-	evidence: list(z.strictObject({ index, atUs: instantUs, text: text(65_536) }), 16),
+	evidence: list(z.strictObject({ index, atUs: timeUs, text: text(65_536) }), 16),
 });
 
 /** All state that is displayed for one point in time. */
-export const instantView = z.strictObject({
+export const stateView = z.strictObject({
 	view: snapshot,
 	flights: list(flightView, flightsMax),
 	/** Number of in-flight messages beyond `flightsMax`. */
 	flightsOmitted: count,
 	/** In the plan's order of nodes. */
 	clocks: list(clockView, nodesMax),
-	checks: list(verdictView, 65_536),
+	checks: list(checkResultView, 65_536),
 });
 
 /** The latest fact per node, name and key; see projection/latest-facts.ts. */
-export const boardEntry = z.strictObject({
+export const factEntryView = z.strictObject({
 	node: nodeIndex,
 	/** Index into the plan's names. */
 	name: count,
 	/** Empty for a fact about the whole node. */
 	key: text(256),
 	index,
-	atUs: instantUs,
+	atUs: timeUs,
 	/** Plain data. */
 	value: z.unknown(),
 }) as unknown as z.ZodType<FactEntry>;
 
-export const lineView = z.strictObject({ index, atUs: instantUs, tone: z.enum(["fault", "warning", "note"]), text: text(4_096) });
+export const lineView = z.strictObject({ index, atUs: timeUs, tone: z.enum(["fault", "warning", "note"]), text: text(4_096) });
 
 /** Consecutive raw records; decode them with `readEventPage`. */
 export const eventPage = z.strictObject({
@@ -228,7 +228,7 @@ export const arrowView = z.strictObject({
 	/** It answers another message; see `flightView`. */
 	isReply: z.boolean(),
 	sentIndex: index,
-	sentUs: instantUs,
+	sentUs: timeUs,
 	/** -1 if still in flight at the end of the log. */
 	endIndex: z.int().min(-1),
 	endUs: z.int().min(-1),
@@ -243,7 +243,7 @@ export const spanView = z.strictObject({
 	parentNode: z.int(),
 	parentSequence: z.int(),
 	name: z.int(),
-	startedUs: instantUs,
+	startedUs: timeUs,
 	/** -1 if unfinished at the end of the log. */
 	finishedUs: z.int().min(-1),
 	status: z.enum(["ok", "error", "open"]),
@@ -256,7 +256,7 @@ export const traceSummary = z.strictObject({
 	traceNode: z.int(),
 	traceSequence: z.int(),
 	name: z.int(),
-	startedUs: instantUs,
+	startedUs: timeUs,
 	finishedUs: z.int().min(-1),
 	status: z.enum(["ok", "error", "open"]),
 	spans: count,

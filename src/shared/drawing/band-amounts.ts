@@ -21,7 +21,7 @@ export function linkPropertyOf(name: unknown): LinkProperty | undefined {
 }
 
 /** Whether `value` is the link's planned value; setting it ends a `changed` band. */
-export function isAsPlanned(model: LinkModel, property: LinkProperty, value: number): boolean {
+export function isPlannedValue(model: LinkModel, property: LinkProperty, value: number): boolean {
 	if (property !== "jitterUs") return model[property] === value;
 	const { jitter } = model;
 	return (jitter.kind === "uniform" && jitter.maxUs === value) || (jitter.kind === "constant" && jitter.us === 0 && value === 0);

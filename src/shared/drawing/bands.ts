@@ -8,7 +8,7 @@ import type { DecodedEvent } from "../event-record.ts";
 import type { EventKind } from "../event-schema.ts";
 import type { Plan } from "../plan.ts";
 import { decodeOrNull } from "../projection/preview.ts";
-import { changeText, driftText, factorText, isAsPlanned, linkPropertyOf } from "./band-amounts.ts";
+import { changeText, driftText, factorText, isPlannedValue, linkPropertyOf } from "./band-amounts.ts";
 
 export const bandKinds = ["down", "paused", "slow", "drift", "partition", "cut", "clogged", "changed"] as const;
 export type BandKind = (typeof bandKinds)[number];
@@ -32,17 +32,17 @@ export interface Band {
 }
 
 /** Node bands are drawn on the node's lane; the others in the strip above the lanes. */
-export function isOfNode({ node }: Pick<Band, "node">): boolean {
+export function isNodeBand({ node }: Pick<Band, "node">): boolean {
 	return node >= 0;
 }
 
 /** Whether the fault is a complete outage rather than a degradation. */
-export function isStopped({ kind }: Pick<Band, "kind">): boolean {
+export function isOutage({ kind }: Pick<Band, "kind">): boolean {
 	return kind === "down" || kind === "paused" || kind === "partition" || kind === "cut" || kind === "clogged";
 }
 
 /** Whether an event kind is a one-off fault without an end event, and so has no band. */
-export function isPassing(kind: string): boolean {
+export function isMomentaryFault(kind: string): boolean {
 	return /^clock|^disk/.test(kind) && kind !== "clockDriftChanged";
 }
 
@@ -149,7 +149,7 @@ export class BandFold {
 			if (property === undefined) states[direction] = kind === "linkCut" ? "cut" : kind === "linkClogged" ? "clogged" : "";
 			else
 				states[direction] =
-					change?.restored === true || isAsPlanned(planned[direction], property, Number(change?.value)) ? "" : changeText(property, Number(change?.value));
+					change?.restored === true || isPlannedValue(planned[direction], property, Number(change?.value)) ? "" : changeText(property, Number(change?.value));
 		}
 		this.#updateLinkBands(slot, link, now);
 	}

@@ -18,7 +18,7 @@ export function boxAround({ x, y }: Point, { width, height }: Size): Box {
 }
 
 /** Area of the intersection; 0 if the boxes only touch. */
-export function overlapOf(a: Box, b: Box): number {
+export function overlapArea(a: Box, b: Box): number {
 	const width = Math.min(a.right, b.right) - Math.max(a.left, b.left);
 	const height = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
 	return width > 0 && height > 0 ? width * height : 0;
@@ -43,7 +43,7 @@ export function lengthWithin(from: Point, to: Point, box: Box): number {
 }
 
 /** Undefined for an empty list. */
-export function boxOf(boxes: readonly Box[]): Box | undefined {
+export function boundingBox(boxes: readonly Box[]): Box | undefined {
 	const [first, ...others] = boxes;
 	if (first === undefined) return undefined;
 	return others.reduce(

@@ -1,6 +1,6 @@
 /** Renders a time series chart as inline SVG. Lines are distinguished by dash pattern and label as well as by colour. Pure. */
 import type { DrawingColour, DrawingPalette } from "./palette.ts";
-import { clipText, element, lettering, number, picture } from "./svg.ts";
+import { clipText, element, svgDocument, svgNumber, svgText } from "./svg.ts";
 import { ticksOf, xOf } from "./time-scale.ts";
 
 export interface ChartLine {
@@ -9,7 +9,7 @@ export interface ChartLine {
 	readonly values: ArrayLike<number>;
 }
 
-export interface ChartPicture {
+export interface ChartOptions {
 	readonly id: string;
 	readonly title: string;
 	readonly description: string;
@@ -38,7 +38,7 @@ function roundUp(value: number): number {
 	return unit * 10;
 }
 
-export function chartSvg({ id, title, description, fromUs, toUs, lines, valueMin, valueText, limit, palette }: ChartPicture): string {
+export function chartSvg({ id, title, description, fromUs, toUs, lines, valueMin, valueText, limit, palette }: ChartOptions): string {
 	const shown = lines.slice(0, chartLinesMax);
 	let valueMax = valueMin;
 	for (const { values } of shown) for (let i = 0; i < values.length; i++) if ((values[i] as number) > valueMax) valueMax = values[i] as number;
@@ -48,12 +48,12 @@ export function chartSvg({ id, title, description, fromUs, toUs, lines, valueMin
 	const grid = [0, 0.25, 0.5, 0.75, 1].map((ratio) => {
 		const y = yOf(axisMax * ratio);
 		return (
-			element("path", { d: `M${left} ${number(y)}H${widthPx - right}`, stroke: palette.line }) +
-			lettering(valueText(axisMax * ratio), { x: left - 8, y: y + 4, size: 11.5, anchor: "end", fill: palette.soft })
+			element("path", { d: `M${left} ${svgNumber(y)}H${widthPx - right}`, stroke: palette.line }) +
+			svgText(valueText(axisMax * ratio), { x: left - 8, y: y + 4, size: 11.5, anchor: "end", fill: palette.soft })
 		);
 	});
 	const ticks = ticksOf(scale, 90).map(({ label, xPx }) =>
-		lettering(label, { x: left + xPx, y: heightPx - bottom + 18, size: 11.5, anchor: "middle", fill: palette.soft }),
+		svgText(label, { x: left + xPx, y: heightPx - bottom + 18, size: 11.5, anchor: "middle", fill: palette.soft }),
 	);
 	const paths = shown.map(({ values }, line) =>
 		element("path", {
@@ -68,8 +68,12 @@ export function chartSvg({ id, title, description, fromUs, toUs, lines, valueMin
 	const limitLine =
 		limit === undefined
 			? ""
-			: element("path", { d: `M${left} ${number(yOf(limit.value))}H${widthPx - right}`, stroke: palette.bad, "stroke-width": 1.6, "stroke-dasharray": "3 3" }) +
-				lettering(limit.name, { x: left + 6, y: yOf(limit.value) - 5, size: 11.5, weight: 600, fill: palette.bad });
+			: element("path", {
+					d: `M${left} ${svgNumber(yOf(limit.value))}H${widthPx - right}`,
+					stroke: palette.bad,
+					"stroke-width": 1.6,
+					"stroke-dasharray": "3 3",
+				}) + svgText(limit.name, { x: left + 6, y: yOf(limit.value) - 5, size: 11.5, weight: 600, fill: palette.bad });
 	const legend = shown.map(({ name }, line) => {
 		const y = top + 12 + line * 19;
 		return (
@@ -78,11 +82,11 @@ export function chartSvg({ id, title, description, fromUs, toUs, lines, valueMin
 				stroke: palette[colours[line] ?? "ink"],
 				"stroke-width": 2.4,
 				"stroke-dasharray": dashes[line],
-			}) + lettering(clipText(name, 12, right - 52), { x: widthPx - right + 46, y, size: 12, fill: palette.ink })
+			}) + svgText(clipText(name, 12, right - 52), { x: widthPx - right + 46, y, size: 12, fill: palette.ink })
 		);
 	});
 	const content = [...grid, ...ticks, ...paths, limitLine, ...legend].join("");
-	return picture({ widthPx, heightPx, title, description, background: palette.surface, id }, content, true);
+	return svgDocument({ widthPx, heightPx, title, description, background: palette.surface, id }, content, true);
 }
 
 function linePath(values: ArrayLike<number>, xAt: (index: number) => number, yOf: (value: number) => number): string {
@@ -95,7 +99,7 @@ function linePath(values: ArrayLike<number>, xAt: (index: number) => number, yOf
 			continue;
 		}
 		const next = values[i + 1];
-		d += `${isPenDown ? "L" : "M"}${number(xAt(i))} ${number(yOf(value))}`;
+		d += `${isPenDown ? "L" : "M"}${svgNumber(xAt(i))} ${svgNumber(yOf(value))}`;
 		// An isolated point would be invisible, so draw a short dash.
 		if (!isPenDown && !(next !== undefined && Number.isFinite(next))) d += "h1.5";
 		isPenDown = true;

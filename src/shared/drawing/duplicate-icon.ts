@@ -5,7 +5,7 @@
 import type { Point } from "./message-path.ts";
 
 /** The visible part of the second sheet, relative to the icon's centre; y points down. */
-export const sheetBehind: readonly Point[] = [
+export const duplicateSheetOutline: readonly Point[] = [
 	{ x: -0.42, y: -0.6 },
 	{ x: -0.42, y: -1.3 },
 	{ x: 1.6, y: -1.3 },
@@ -14,7 +14,7 @@ export const sheetBehind: readonly Point[] = [
 ];
 
 /** Stroke width in icon units, and its minimum in pixels. */
-export const sheetEdge = { ratio: 0.26, px: 1.7 };
+export const duplicateSheetStroke = { ratio: 0.26, px: 1.7 };
 
 /** On the timeline a duplicate is a double arrow; this is each line's offset from the centre. */
-export const twinPx = 2;
+export const doubleLineOffsetPx = 2;

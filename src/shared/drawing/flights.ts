@@ -1,10 +1,10 @@
 /** Positions and icons of in-flight messages on the topology, shared by the window and SVG exports. Pure; routes are cached. */
 import type { Plan } from "../plan.ts";
-import { indexOf } from "../plan-index.ts";
-import { besideLine, distance, type Point, pointAlong, progressOf, Routes } from "./message-path.ts";
+import { planIndexOf } from "../plan-index.ts";
+import { distance, offsetFromLine, type Point, pointAlong, progressOf, Routes } from "./message-path.ts";
 
 /** An in-flight message, as reported by the lab service. */
-export interface MessagePosition {
+export interface FlightInfo {
 	readonly from: number;
 	readonly to: number;
 	readonly name: number;
@@ -26,7 +26,7 @@ export interface MessagePosition {
 /** Selects the icon, so that the state of a message is not conveyed by colour alone. */
 export type MessageForm = "message" | "reply" | "lost" | "held";
 
-export interface MessageLook {
+export interface MessageStyle {
 	readonly form: MessageForm;
 	/** A duplicate made by a link. */
 	readonly isCopy: boolean;
@@ -53,13 +53,13 @@ export class InFlightPositions {
 		this.#expectedUs = links.map(({ forward }) => forward.floorUs * 1.2 + 1);
 	}
 
-	formOf(flight: MessagePosition): MessageForm {
+	formOf(flight: FlightInfo): MessageForm {
 		if (flight.fate === "lost") return "lost";
 		if (flight.arrivesUs < 0 && flight.link >= 0) return "held";
 		return flight.isReply === true || replyNamePattern.test(this.#plan.names[flight.name] ?? "") ? "reply" : "message";
 	}
 
-	lookOf(flight: MessagePosition): MessageLook {
+	styleOf(flight: FlightInfo): MessageStyle {
 		return { form: this.formOf(flight), isCopy: isCopy(flight) };
 	}
 
@@ -67,17 +67,17 @@ export class InFlightPositions {
 	 * The message's position at `atUs`, or undefined if it is not visible.
 	 * @param radius node radius, in the units of `positions`
 	 */
-	at(flight: MessagePosition, positions: readonly (Point | undefined)[], radius: number, atUs: number): Point | undefined {
+	at(flight: FlightInfo, positions: readonly (Point | undefined)[], radius: number, atUs: number): Point | undefined {
 		const vertices = this.#routeOf(flight);
 		const points = vertices.flatMap((vertex) => positions[vertex] ?? []);
 		const [first, last] = [points[0], points.at(-1)];
 		if (first === undefined || last === undefined || points.length < 2) return undefined;
 		const ratio = this.#ratioOf(flight, vertices, atUs);
-		return ratio === undefined ? undefined : besideLine(first, last, pointAlong(points, insetRatio(ratio, points, radius)), lineOffsetPx);
+		return ratio === undefined ? undefined : offsetFromLine(first, last, pointAlong(points, insetRatio(ratio, points, radius)), lineOffsetPx);
 	}
 
 	/** Fraction of the route to show as covered. */
-	#ratioOf({ enteredUs, arrivesUs, lostUs, fate, link }: MessagePosition, vertices: readonly number[], atUs: number): number | undefined {
+	#ratioOf({ enteredUs, arrivesUs, lostUs, fate, link }: FlightInfo, vertices: readonly number[], atUs: number): number | undefined {
 		if (lostUs !== undefined && lostUs !== null) {
 			// Live: show where it was lost, or half-way if unknown.
 			const ratio = arrivesUs > enteredUs ? (lostUs - enteredUs) / (arrivesUs - enteredUs) : 0.5;
@@ -91,11 +91,11 @@ export class InFlightPositions {
 
 	/** Expected end-to-end latency. */
 	#expectedRouteUs(vertices: readonly number[]): number {
-		const { linkBetween } = indexOf(this.#plan);
+		const { linkBetween } = planIndexOf(this.#plan);
 		return vertices.slice(1).reduce((sum, vertex, i) => sum + (this.#expectedUs[linkBetween(vertices[i] as number, vertex) ?? -1] ?? 1_000), 1);
 	}
 
-	#routeOf({ link, backward, from, to }: MessagePosition): readonly number[] {
+	#routeOf({ link, backward, from, to }: FlightInfo): readonly number[] {
 		const crossed = link < 0 ? undefined : this.#plan.links[link];
 		if (crossed === undefined) return this.#routes.between(from, to);
 		return backward ? [crossed.b, crossed.a] : [crossed.a, crossed.b];

@@ -2,7 +2,7 @@
 import type { Point } from "./message-path.ts";
 
 /** Returns the hull's vertices counter-clockwise (Andrew's monotone chain). */
-export function hullOf(points: readonly Point[]): readonly Point[] {
+export function convexHull(points: readonly Point[]): readonly Point[] {
 	const sorted = [...points].sort((a, b) => a.x - b.x || a.y - b.y);
 	if (sorted.length < 3) return sorted;
 	const halfHull = (ordered: readonly Point[]): Point[] => {

@@ -1,10 +1,10 @@
 /** All user-facing text of the drawings. */
-import { nodeStatusWords } from "../common-labels.ts";
+import { nodeStatusLabels } from "../common-labels.ts";
 import type { BandKind } from "./bands.ts";
 import type { LinkState, NodeState } from "./node-state.ts";
 
-export const drawingWords = {
-	nodeStates: { ...nodeStatusWords, leader: "leader", slow: "slow", suspected: "suspected" } satisfies {
+export const drawingLabels = {
+	nodeStates: { ...nodeStatusLabels, leader: "leader", slow: "slow", suspected: "suspected" } satisfies {
 		readonly [state in NodeState]: string;
 	},
 	linkStates: { up: "up", changed: "changed", oneWay: "cut one way", clogged: "holds messages", cut: "cut" } satisfies {
@@ -15,7 +15,7 @@ export const drawingWords = {
 	lost: "lost",
 	held: "held",
 	copy: "duplicate",
-	underWay: "in transit",
+	inFlight: "in transit",
 	indirect: "through hidden lanes",
 	differs: "different in the other run",
 	delivered: "delivered",
@@ -39,19 +39,19 @@ export const drawingWords = {
 	} satisfies {
 		readonly [kind in BandKind]: string;
 	},
-	bandLasts: (title: string, from: string, length: string) => `${title} since ${from}, for ${length} so far`,
-	bandLasted: (title: string, from: string, length: string) => `${title} from ${from} for ${length}`,
-	partOf: (count: number) => `${count} nodes`,
+	bandActive: (title: string, from: string, length: string) => `${title} since ${from}, for ${length} so far`,
+	bandEnded: (title: string, from: string, length: string) => `${title} from ${from} for ${length}`,
+	groupSize: (count: number) => `${count} nodes`,
 	network: "network",
 	moreBands: (count: number) => `${count} more`,
 	/** Explains why network faults are missing when the axis shows logical time. */
-	noPlaceByOrder: (count: number) => (count === 1 ? "1 network fault is not shown in this order" : `${count} network faults are not shown in this order`),
-	noPlaceShort: (count: number) => `${count} not shown in this order`,
+	faultsNotShown: (count: number) => (count === 1 ? "1 network fault is not shown in this order" : `${count} network faults are not shown in this order`),
+	faultsNotShownShort: (count: number) => `${count} not shown in this order`,
 	/** Label of the time axis. */
 	axes: { true: "simulation time", local: "node clocks", causal: "L  Lamport time", vector: "Σ  sum of vector clock" },
-	trueInstant: (time: string) => `simulation time ${time}`,
-	cutByOrder: (time: string, lanes: string) => `Consistent cut at ${time}: ${lanes}. All causes of an event before the cut are before it, too.`,
-	cutByClocks: (time: string, lanes: string) => `Clocks at simulation time ${time}: ${lanes}.`,
+	simulationTime: (time: string) => `simulation time ${time}`,
+	consistentCut: (time: string, lanes: string) => `Consistent cut at ${time}: ${lanes}. All causes of an event before the cut are before it, too.`,
+	clockReadings: (time: string, lanes: string) => `Clocks at simulation time ${time}: ${lanes}.`,
 	cutAfter: (name: string, event: string) => `${name} after ${event}`,
 	cutBefore: (name: string) => `${name} before its first event here`,
 	cutReading: (name: string, reading: string) => `${name} ${reading}`,

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { besideLine, distance, pointAlong, progressOf, Routes } from "./message-path.ts";
+import { distance, offsetFromLine, pointAlong, progressOf, Routes } from "./message-path.ts";
 
 const line = [
 	{ x: 0, y: 0 },
@@ -41,8 +41,8 @@ describe("an in-flight message", () => {
 
 	test("is offset from the link, on opposite sides for opposite directions", () => {
 		const [a, b] = [line[0]!, line[1]!];
-		expect(besideLine(a, b, { x: 50, y: 0 }, 5)).toEqual({ x: 50, y: 5 });
-		expect(besideLine(b, a, { x: 50, y: 0 }, 5)).toEqual({ x: 50, y: -5 });
+		expect(offsetFromLine(a, b, { x: 50, y: 0 }, 5)).toEqual({ x: 50, y: 5 });
+		expect(offsetFromLine(b, a, { x: 50, y: 0 }, 5)).toEqual({ x: 50, y: -5 });
 	});
 });
 

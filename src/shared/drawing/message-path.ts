@@ -36,13 +36,13 @@ export function pointAlong(path: readonly Point[], ratio: number, shares?: reado
 	for (let i = 0; i < path.length - 1; i++) {
 		const weight = weights[i] ?? 0;
 		const [from, to] = [path[i] as Point, path[i + 1] as Point];
-		if (remaining <= weight || i === path.length - 2) return between(from, to, weight > 0 ? Math.min(1, remaining / weight) : 0);
+		if (remaining <= weight || i === path.length - 2) return interpolate(from, to, weight > 0 ? Math.min(1, remaining / weight) : 0);
 		remaining -= weight;
 	}
 	return path.at(-1) as Point;
 }
 
-export function between(from: Point, to: Point, ratio: number): Point {
+export function interpolate(from: Point, to: Point, ratio: number): Point {
 	return { x: from.x + (to.x - from.x) * ratio, y: from.y + (to.y - from.y) * ratio };
 }
 
@@ -51,7 +51,7 @@ export function distance(a: Point, b: Point): number {
 }
 
 /** Offsets `at` perpendicular to the line, so that messages in opposite directions do not overlap. */
-export function besideLine(from: Point, to: Point, at: Point, offsetPx: number): Point {
+export function offsetFromLine(from: Point, to: Point, at: Point, offsetPx: number): Point {
 	const length = distance(from, to) || 1;
 	return { x: at.x - ((to.y - from.y) / length) * offsetPx, y: at.y + ((to.x - from.x) / length) * offsetPx };
 }

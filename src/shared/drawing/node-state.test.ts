@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { LinkView, NodeView } from "../projection/snapshot.ts";
-import { linkStateOf, loadTone, nodeStateOf, shapeOf } from "./node-state.ts";
+import { linkStateOf, loadTone, nodeStateOf, shapeForRole } from "./node-state.ts";
 
 const up = { status: "up", factorMilli: 1_000 } as NodeView;
 const noRoles = { isLeader: false, isSuspected: false };
@@ -28,5 +28,5 @@ test("load is red above 80 percent, but not at 80 percent", () => {
 });
 
 test("a node's role selects its shape", () => {
-	expect(["client", "balancer", "web", "storage", "whatever"].map(shapeOf)).toEqual(["circle", "diamond", "square", "square", "square"]);
+	expect(["client", "balancer", "web", "storage", "whatever"].map(shapeForRole)).toEqual(["circle", "diamond", "square", "square", "square"]);
 });

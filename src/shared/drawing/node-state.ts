@@ -63,14 +63,14 @@ export function loadTone(utilisationRatio: number): Tone {
 const queueWaitUsMin = 1_000;
 
 /** Estimates the queue length as arrival rate times waiting time. @source Little (1961) */
-export function queueOf({ cpuWaitUs, messagesInPerSecond }: NodeView): number {
+export function estimateQueueLength({ cpuWaitUs, messagesInPerSecond }: NodeView): number {
 	return cpuWaitUs < queueWaitUsMin ? 0 : Math.max(1, Math.round((messagesInPerSecond * cpuWaitUs) / 1_000_000));
 }
 
 export type NodeShape = "circle" | "diamond" | "square" | "hexagon" | "cylinder" | "octagon";
 
 /** Unknown roles are drawn as squares, like servers. */
-export function shapeOf(role: string): NodeShape {
+export function shapeForRole(role: string): NodeShape {
 	if (/client|crowd|user|load/.test(role)) return "circle";
 	if (/balancer|proxy|gateway|front/.test(role)) return "diamond";
 	if (/store|disk|database|replica|raft|voter/.test(role)) return "cylinder";

@@ -1,7 +1,7 @@
 /** Both themes must be distinguishable with colour vision deficiencies and have sufficient text contrast. */
 import { describe, expect, test } from "vitest";
 import { type NodeState, nodeStates, nodeTones } from "./node-state.ts";
-import { type DrawingColour, type DrawingTheme, drawingThemes, faded, palettes } from "./palette.ts";
+import { type DrawingColour, type DrawingTheme, drawingThemes, palettes, withOpacity } from "./palette.ts";
 
 type Rgb = readonly [number, number, number];
 
@@ -94,9 +94,9 @@ describe.each(drawingThemes)("in the %s theme", (theme: DrawingTheme) => {
 
 	test.each(Object.keys(visionMatrices))("contrasting colours are distinguishable with %s", (vision) => {
 		const tooSimilar = pairs
-			.map(([a, b]) => ({ a, b, far: difference(palette[a], palette[b], visionMatrices[vision] as readonly Rgb[]) }))
-			.filter(({ far }) => far < differenceMin)
-			.map(({ a, b, far }) => `${a} ${b}: ${far.toFixed(1)}`);
+			.map(([a, b]) => ({ a, b, distance: difference(palette[a], palette[b], visionMatrices[vision] as readonly Rgb[]) }))
+			.filter(({ distance }) => distance < differenceMin)
+			.map(({ a, b, distance }) => `${a} ${b}: ${distance.toFixed(1)}`);
 		expect(tooSimilar).toEqual([]);
 	});
 
@@ -114,6 +114,6 @@ describe.each(drawingThemes)("in the %s theme", (theme: DrawingTheme) => {
 });
 
 test("withOpacity appends an alpha channel to hex colours only", () => {
-	expect([faded("#102030", 0.5), faded("#102030", 0), faded("#102030", 7)]).toEqual(["#10203080", "#10203000", "#102030ff"]);
-	expect(faded("var(--ink)", 0.5)).toBe("var(--ink)");
+	expect([withOpacity("#102030", 0.5), withOpacity("#102030", 0), withOpacity("#102030", 7)]).toEqual(["#10203080", "#10203000", "#102030ff"]);
+	expect(withOpacity("var(--ink)", 0.5)).toBe("var(--ink)");
 });

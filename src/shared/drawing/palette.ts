@@ -73,7 +73,7 @@ export const palettes: { readonly [theme in DrawingTheme]: DrawingPalette } = {
 export const pagePalette = Object.fromEntries(colourNames.map((name) => [name, `var(--${name})`])) as DrawingPalette;
 
 /** Appends an alpha channel to a `#rrggbb` colour; other formats are returned unchanged. @param opacity 0..1 */
-export function faded(colour: string, opacity: number): string {
+export function withOpacity(colour: string, opacity: number): string {
 	if (!/^#[0-9a-f]{6}$/i.test(colour)) return colour;
 	return `${colour}${Math.round(Math.min(1, Math.max(0, opacity)) * 255)
 		.toString(16)

@@ -3,7 +3,7 @@
  * composite shapes. Pure.
  */
 
-export interface Look {
+export interface ShapeStyle {
 	readonly fill?: string;
 	/** 0..1, like all opacities. */
 	readonly fillOpacity?: number;
@@ -19,13 +19,13 @@ export interface Area {
 	readonly width: number;
 	readonly height: number;
 	/** Corner radius. */
-	readonly roundPx?: number;
+	readonly cornerRadiusPx?: number;
 }
 
 /** A polyline as flat coordinates: x0, y0, x1, y1, ... */
 export type Stroke = readonly number[];
 
-export interface TextLook {
+export interface TextStyle {
 	readonly x: number;
 	readonly y: number;
 	readonly sizePx: number;
@@ -36,23 +36,23 @@ export interface TextLook {
 }
 
 export interface Surface {
-	rect(area: Area, style: Look): void;
+	rect(area: Area, style: ShapeStyle): void;
 	/** Draws many rectangles in one call. `areas` is flat: x, y, width and height of each. */
-	bars(areas: Stroke, style: Look): void;
-	circle(x: number, y: number, radiusPx: number, style: Look): void;
-	lines(strokes: readonly Stroke[], style: Look, isClosed?: boolean): void;
-	text(text: string, style: TextLook): void;
-	widthOf(text: string, style: Pick<TextLook, "sizePx" | "weight" | "isMono">): number;
+	bars(areas: Stroke, style: ShapeStyle): void;
+	circle(x: number, y: number, radiusPx: number, style: ShapeStyle): void;
+	lines(strokes: readonly Stroke[], style: ShapeStyle, isClosed?: boolean): void;
+	text(text: string, style: TextStyle): void;
+	widthOf(text: string, style: Pick<TextStyle, "sizePx" | "weight" | "isMono">): number;
 	clipped(area: Area, draw: () => void): void;
 	/** Attaches a title (tooltip) to everything that `draw` draws, if the surface supports it. */
-	named(title: string, draw: () => void): void;
+	withTitle(title: string, draw: () => void): void;
 }
 
-export function triangle(surface: Surface, x: number, y: number, style: Look, direction: 1 | -1): void {
+export function triangle(surface: Surface, x: number, y: number, style: ShapeStyle, direction: 1 | -1): void {
 	surface.lines([[x, y - 7 * direction, x + 7, y + 6 * direction, x - 7, y + 6 * direction]], style, true);
 }
 
-export function diamond(surface: Surface, x: number, y: number, radiusPx: number, style: Look): void {
+export function diamond(surface: Surface, x: number, y: number, radiusPx: number, style: ShapeStyle): void {
 	surface.lines([[x, y - radiusPx, x + radiusPx, y, x, y + radiusPx, x - radiusPx, y]], style, true);
 }
 
@@ -67,7 +67,7 @@ const arrowheadPx = 8.5;
 const arrowheadSpread = 0.45;
 
 /** The polyline of an arrowhead, or undefined if the line is too short for one. */
-export function headStroke(fromX: number, fromY: number, toX: number, toY: number): Stroke | undefined {
+export function arrowheadStroke(fromX: number, fromY: number, toX: number, toY: number): Stroke | undefined {
 	const length = Math.sqrt((toX - fromX) * (toX - fromX) + (toY - fromY) * (toY - fromY));
 	if (length < 6) return undefined;
 	const [alongX, alongY] = [((toX - fromX) / length) * arrowheadPx, ((toY - fromY) / length) * arrowheadPx];
@@ -82,7 +82,7 @@ export function headStroke(fromX: number, fromY: number, toX: number, toY: numbe
 }
 
 /** Draws text on a background rectangle, so that it stays legible over lines. */
-export function plate(surface: Surface, text: string, style: TextLook, background: string, opacity = 1): void {
+export function textWithBackground(surface: Surface, text: string, style: TextStyle, background: string, opacity = 1): void {
 	const width = surface.widthOf(text, style);
 	const left = style.x - (style.anchor === "middle" ? width / 2 : style.anchor === "end" ? width : 0);
 	surface.rect({ x: left - 2, y: style.y - style.sizePx * 0.88, width: width + 4, height: style.sizePx * 1.14 }, { fill: background, fillOpacity: opacity });
@@ -90,7 +90,7 @@ export function plate(surface: Surface, text: string, style: TextLook, backgroun
 }
 
 /** Truncates the text with an ellipsis to fit `widthPx`. */
-export function fitText(surface: Surface, text: string, style: Pick<TextLook, "sizePx" | "weight" | "isMono">, widthPx: number): string {
+export function fitText(surface: Surface, text: string, style: Pick<TextStyle, "sizePx" | "weight" | "isMono">, widthPx: number): string {
 	const width = surface.widthOf(text, style);
 	if (width <= widthPx) return text;
 	const characters = [...text];

@@ -1,8 +1,8 @@
 /** A `Surface` that renders to SVG elements. Pure. */
-import type { Area, Look, Stroke, Surface, TextLook } from "./surface.ts";
-import { type Attributes, element, escapeXml, lettering, number, textWidth } from "./svg.ts";
+import type { Area, ShapeStyle, Stroke, Surface, TextStyle } from "./surface.ts";
+import { type Attributes, element, escapeXml, svgNumber, svgText, textWidth } from "./svg.ts";
 
-function attributes({ fill, fillOpacity, stroke, strokeOpacity, widthPx, dash }: Look): Attributes {
+function attributes({ fill, fillOpacity, stroke, strokeOpacity, widthPx, dash }: ShapeStyle): Attributes {
 	return {
 		fill: fill ?? "none",
 		"fill-opacity": fill === undefined || fillOpacity === 1 ? undefined : fillOpacity,
@@ -30,35 +30,35 @@ export class SvgSurface implements Surface {
 		return text;
 	}
 
-	rect({ x, y, width, height, roundPx }: Area, style: Look): void {
-		if (width > 0 && height > 0) this.#parts.push(element("rect", { x, y, width, height, rx: roundPx, ...attributes(style) }));
+	rect({ x, y, width, height, cornerRadiusPx }: Area, style: ShapeStyle): void {
+		if (width > 0 && height > 0) this.#parts.push(element("rect", { x, y, width, height, rx: cornerRadiusPx, ...attributes(style) }));
 	}
 
-	bars(areas: Stroke, style: Look): void {
+	bars(areas: Stroke, style: ShapeStyle): void {
 		let d = "";
 		for (let i = 0; i + 3 < areas.length; i += 4) {
 			const width = areas[i + 2] as number;
-			d += `M${number(areas[i] as number)} ${number(areas[i + 1] as number)}h${number(width)}v${number(areas[i + 3] as number)}h${number(-width)}Z`;
+			d += `M${svgNumber(areas[i] as number)} ${svgNumber(areas[i + 1] as number)}h${svgNumber(width)}v${svgNumber(areas[i + 3] as number)}h${svgNumber(-width)}Z`;
 		}
 		if (d !== "") this.#parts.push(element("path", { d, ...attributes(style) }));
 	}
 
-	circle(x: number, y: number, radiusPx: number, style: Look): void {
+	circle(x: number, y: number, radiusPx: number, style: ShapeStyle): void {
 		this.#parts.push(element("circle", { cx: x, cy: y, r: radiusPx, ...attributes(style) }));
 	}
 
-	lines(strokes: readonly Stroke[], style: Look, isClosed = false): void {
+	lines(strokes: readonly Stroke[], style: ShapeStyle, isClosed = false): void {
 		let d = "";
 		for (const stroke of strokes) {
-			for (let i = 0; i + 1 < stroke.length; i += 2) d += `${i === 0 ? "M" : "L"}${number(stroke[i] as number)} ${number(stroke[i + 1] as number)}`;
+			for (let i = 0; i + 1 < stroke.length; i += 2) d += `${i === 0 ? "M" : "L"}${svgNumber(stroke[i] as number)} ${svgNumber(stroke[i + 1] as number)}`;
 			if (isClosed) d += "Z";
 		}
 		if (d !== "") this.#parts.push(element("path", { d, ...attributes(style) }));
 	}
 
-	text(text: string, { x, y, sizePx, fill, weight, anchor, isMono }: TextLook): void {
+	text(text: string, { x, y, sizePx, fill, weight, anchor, isMono }: TextStyle): void {
 		this.#parts.push(
-			lettering(text, {
+			svgText(text, {
 				x,
 				y,
 				size: sizePx,
@@ -70,7 +70,7 @@ export class SvgSurface implements Surface {
 		);
 	}
 
-	widthOf(text: string, { sizePx }: Pick<TextLook, "sizePx">): number {
+	widthOf(text: string, { sizePx }: Pick<TextStyle, "sizePx">): number {
 		return textWidth(text, sizePx);
 	}
 
@@ -87,7 +87,7 @@ export class SvgSurface implements Surface {
 		);
 	}
 
-	named(title: string, draw: () => void): void {
+	withTitle(title: string, draw: () => void): void {
 		const outerParts = this.#parts;
 		this.#parts = [];
 		draw();

@@ -10,15 +10,15 @@ const forbiddenCharacters = /[^\t\n\r\P{Cc}]|[\p{Cs}\ufffe\uffff]/gu;
 const escapes: { readonly [character: string]: string } = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "'": "&#39;" };
 
 /** Replaces characters that XML forbids. */
-export function writableText(text: string): string {
+export function sanitiseXmlText(text: string): string {
 	return text.replace(forbiddenCharacters, "□");
 }
 
 export function escapeXml(text: string): string {
-	return writableText(text).replace(/[&<>"']/g, (character) => escapes[character] ?? character);
+	return sanitiseXmlText(text).replace(/[&<>"']/g, (character) => escapes[character] ?? character);
 }
 
-export function number(value: number): string {
+export function svgNumber(value: number): string {
 	return String(Math.round(value * 100) / 100 + 0);
 }
 
@@ -26,15 +26,15 @@ export function number(value: number): string {
 export function element(name: string, attributes: Attributes, ...children: readonly string[]): string {
 	let text = `<${name}`;
 	for (const [key, value] of Object.entries(attributes)) {
-		if (value !== undefined) text += ` ${key}="${typeof value === "number" ? number(value) : escapeXml(value)}"`;
+		if (value !== undefined) text += ` ${key}="${typeof value === "number" ? svgNumber(value) : escapeXml(value)}"`;
 	}
 	return children.length === 0 ? `${text}/>` : `${text}>${children.join("")}</${name}>`;
 }
 
 const sansFontFamily = "system-ui, 'Segoe UI', 'Noto Sans', 'DejaVu Sans', sans-serif";
-export const mono = "ui-monospace, 'Cascadia Mono', 'DejaVu Sans Mono', Menlo, monospace";
+export const monoFontFamily = "ui-monospace, 'Cascadia Mono', 'DejaVu Sans Mono', Menlo, monospace";
 
-export interface Lettering {
+export interface SvgTextOptions {
 	readonly x: number;
 	readonly y: number;
 	readonly size: number;
@@ -44,8 +44,8 @@ export interface Lettering {
 	readonly isMono?: boolean;
 }
 
-export function lettering(text: string, { x, y, size, fill, weight, anchor, isMono }: Lettering): string {
-	const family = isMono === true ? mono : undefined;
+export function svgText(text: string, { x, y, size, fill, weight, anchor, isMono }: SvgTextOptions): string {
+	const family = isMono === true ? monoFontFamily : undefined;
 	return element("text", { x, y, "font-size": size, fill, "font-weight": weight, "text-anchor": anchor, "font-family": family }, escapeXml(text));
 }
 
@@ -62,11 +62,11 @@ export function clipText(text: string, size: number, widthPx: number): string {
 }
 
 /** Path data of a polyline. */
-export function pathOf(points: readonly { readonly x: number; readonly y: number }[], isClosed = false): string {
-	return `M${points.map(({ x, y }) => `${number(x)} ${number(y)}`).join("L")}${isClosed ? "Z" : ""}`;
+export function polylinePath(points: readonly { readonly x: number; readonly y: number }[], isClosed = false): string {
+	return `M${points.map(({ x, y }) => `${svgNumber(x)} ${svgNumber(y)}`).join("L")}${isClosed ? "Z" : ""}`;
 }
 
-export interface Picture {
+export interface SvgDocumentOptions {
 	readonly widthPx: number;
 	readonly heightPx: number;
 	/** Accessible name. */
@@ -78,13 +78,17 @@ export interface Picture {
 }
 
 /** Wraps content in a standalone SVG document or, with `isInline`, in an element for an HTML page. */
-export function picture({ widthPx, heightPx, title, description, background, id = "picture" }: Picture, content: string, isInline = false): string {
+export function svgDocument(
+	{ widthPx, heightPx, title, description, background, id = "picture" }: SvgDocumentOptions,
+	content: string,
+	isInline = false,
+): string {
 	const [titleId, descriptionId] = [`${id}-title`, `${id}-text`];
 	const svg = element(
 		"svg",
 		{
 			...(isInline ? {} : { xmlns: "http://www.w3.org/2000/svg" }),
-			viewBox: `0 0 ${number(widthPx)} ${number(heightPx)}`,
+			viewBox: `0 0 ${svgNumber(widthPx)} ${svgNumber(heightPx)}`,
 			width: widthPx,
 			height: heightPx,
 			role: "img",
@@ -110,14 +114,14 @@ export function withMetadata(svg: string, metadata: string): string {
 export interface Heading {
 	readonly title: string;
 	/** Parts of the subtitle: lab, seed, time and so on. */
-	readonly facts: readonly string[];
+	readonly details: readonly string[];
 }
 
 export const headingPx = 58;
 
-export function headingOf({ title, facts }: Heading, colours: { readonly ink: string; readonly soft: string }, widthPx: number): string {
+export function headingSvg({ title, details }: Heading, colours: { readonly ink: string; readonly soft: string }, widthPx: number): string {
 	return (
-		lettering(clipText(title, 18, widthPx - 40), { x: 20, y: 28, size: 18, weight: 700, fill: colours.ink }) +
-		lettering(clipText(facts.join("  ·  "), 12.5, widthPx - 40), { x: 20, y: 47, size: 12.5, fill: colours.soft })
+		svgText(clipText(title, 18, widthPx - 40), { x: 20, y: 28, size: 18, weight: 700, fill: colours.ink }) +
+		svgText(clipText(details.join("  ·  "), 12.5, widthPx - 40), { x: 20, y: 47, size: 12.5, fill: colours.soft })
 	);
 }

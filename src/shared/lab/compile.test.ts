@@ -1,13 +1,13 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: lab files use this syntax for parameters
 import { describe, expect, test } from "vitest";
-import { compile, head, pair, refusal, withParameters } from "../../../test/support/lab-text.ts";
+import { basicLab, compile, compileError, labHeader, labWithParameters } from "../../../test/support/lab-text.ts";
 import { QuorateError } from "../errors.ts";
 import type { Plan } from "../plan.ts";
 import { describeLab } from "./compile.ts";
 
 describe("a plan", () => {
 	test("has the nodes, links and defaults that the file describes", () => {
-		const plan = compile(pair);
+		const plan = compile(basicLab);
 		expect(plan.nodes.map(({ name }) => name)).toEqual(["crowd", "web-1", "web-2", "web-3"]);
 		expect(plan.nodes[2]).toEqual({
 			name: "web-2",
@@ -30,17 +30,17 @@ describe("a plan", () => {
 	});
 
 	test("lists the names of the services it uses, sorted by code unit", () => {
-		expect(compile(pair).names).toEqual(["Zulu", "crowd.arrival", "http.request", "visit"]);
+		expect(compile(basicLab).names).toEqual(["Zulu", "crowd.arrival", "http.request", "visit"]);
 	});
 
 	test("is deterministic for the same text and options", () => {
 		const options = { story: ["2s crash web-*", "1s pause crowd"], untilUs: 5_000_000 };
-		expect(compile(pair, options)).toEqual(compile(pair, options));
-		expect(JSON.stringify(compile(pair, options))).toBe(JSON.stringify(compile(pair, options)));
+		expect(compile(basicLab, options)).toEqual(compile(basicLab, options));
+		expect(JSON.stringify(compile(basicLab, options))).toBe(JSON.stringify(compile(basicLab, options)));
 	});
 
 	test("has every link property, per direction", () => {
-		const text = `${pair}    jitter: { lognormal: { median: 2ms, sigma: 0.5 } }
+		const text = `${basicLab}    jitter: { lognormal: { median: 2ms, sigma: 0.5 } }
     loss: 100%
     duplicate: 0.01
     corrupt: 1e-3
@@ -73,7 +73,7 @@ describe("a plan", () => {
 		["{ normal: { mean: 1ms, deviation: 2ms } }", { kind: "normal", meanUs: 1_000, deviationUs: 2_000 }],
 		["{ empirical: [0us, 1ms, 1ms, 9ms] }", { kind: "empirical", quantilesUs: [0, 1_000, 1_000, 9_000] }],
 	])("jitter %s", (yaml, jitter) => {
-		expect(compile(`${pair}    jitter: ${yaml}\n`).links[0]?.forward.jitter).toEqual(jitter);
+		expect(compile(`${basicLab}    jitter: ${yaml}\n`).links[0]?.forward.jitter).toEqual(jitter);
 	});
 
 	test.each([
@@ -84,11 +84,11 @@ describe("a plan", () => {
 		["{ walk: { step: 5ppm, limit: 90ppm, every: 1s } }", { kind: "randomWalk", offsetUs: 0, stepPpm: 5, limitPpm: 90, periodUs: 1_000_000 }],
 		["{ offset: 1us, strobe: { amplitude: 20ms, every: 1s } }", { kind: "strobe", offsetUs: 1, amplitudeUs: 20_000, periodUs: 1_000_000 }],
 	])("clock %s", (yaml, clock) => {
-		expect(compile(pair.replace("role: client", `clock: ${yaml}`)).nodes[0]?.clock).toEqual(clock);
+		expect(compile(basicLab.replace("role: client", `clock: ${yaml}`)).nodes[0]?.clock).toEqual(clock);
 	});
 
 	test("has a switch per region, linked to its nodes with the region's or the node's latency", () => {
-		const plan = compile(`${head}regions:
+		const plan = compile(`${labHeader}regions:
   - { name: east, latency: 2ms, loss: 1% }
   - { name: west }
 switches:
@@ -117,7 +117,7 @@ links:
 	});
 
 	test("links every pair of a mesh once", () => {
-		const plan = compile(`${head}nodes:\n  - { name: "n-{n}", count: 4 }\nlinks:\n  - { between: [n-*, n-*], latency: 1ms }\n`);
+		const plan = compile(`${labHeader}nodes:\n  - { name: "n-{n}", count: 4 }\nlinks:\n  - { between: [n-*, n-*], latency: 1ms }\n`);
 		expect(plan.links.map(({ a, b }) => [a, b])).toEqual([
 			[0, 1],
 			[0, 2],
@@ -129,7 +129,7 @@ links:
 	});
 
 	test("has a canonical scenario sorted by time, with extra commands after the lab's own", () => {
-		const plan = compile(`${pair}story:\n  - 6s restart  web-3\n  - 2s crash web-3, web-1\n`, { story: ["6s heal all"] });
+		const plan = compile(`${basicLab}story:\n  - 6s restart  web-3\n  - 2s crash web-3, web-1\n`, { story: ["6s heal all"] });
 		expect(plan.story).toEqual([
 			{ atUs: 2_000_000, line: "crash web-1 web-3" },
 			{ atUs: 6_000_000, line: "restart web-3" },
@@ -140,7 +140,7 @@ links:
 
 describe("parameters and variants", () => {
 	test("parameters are substituted as whole values and inside strings", () => {
-		const plan = compile(withParameters);
+		const plan = compile(labWithParameters);
 		expect(plan.parameters).toEqual({ servers: 2, latency: "10ms", loss: 0, shape: "round", loud: false });
 		expect(plan.nodes).toHaveLength(3);
 		expect(plan.links[0]?.forward.floorUs).toBe(10_000);
@@ -149,13 +149,13 @@ describe("parameters and variants", () => {
 	});
 
 	test("user values are parsed by parameter type and override the variant", () => {
-		const plan = compile(withParameters, { variant: "many", parameters: { servers: "5", latency: "0.5s", loud: "true", loss: "0.25" } });
+		const plan = compile(labWithParameters, { variant: "many", parameters: { servers: "5", latency: "0.5s", loud: "true", loss: "0.25" } });
 		expect(plan.variant).toBe("many");
 		expect(plan.parameters).toEqual({ servers: 5, latency: "500ms", loss: 0.25, shape: "square", loud: true });
 	});
 
 	test("a variant overrides service options, links and the scenario", () => {
-		const plan = compile(withParameters, { variant: "broken" });
+		const plan = compile(labWithParameters, { variant: "broken" });
 		expect(plan.nodes[1]?.services[0]?.config).toEqual({ port: 80, self: "web-1" });
 		expect(plan.nodes[2]?.services[0]?.config).toEqual({ self: "web-2", extra: { deep: 1 } });
 		expect(plan.links.map(({ forward, backward }) => [forward.lossRatio, backward.lossRatio])).toEqual([
@@ -163,33 +163,33 @@ describe("parameters and variants", () => {
 			[1, 0],
 		]);
 		expect(plan.story.map(({ line }) => line)).toEqual(['ask crowd "round and false"', "crash web-1"]);
-		expect(compile(withParameters, { variant: "silent" }).story).toEqual([]);
+		expect(compile(labWithParameters, { variant: "silent" }).story).toEqual([]);
 	});
 
 	test("invalid options are reported as user errors, not lab errors", () => {
-		expect(refusal(withParameters, { parameters: { servers: "6" } })).toMatchObject({
+		expect(compileError(labWithParameters, { parameters: { servers: "6" } })).toMatchObject({
 			code: "usage",
 			message: 'expected a whole number from 1 to 5 for servers (Servers); found "6"',
 		});
-		expect(refusal(withParameters, { parameters: { servers: "2.5" } }).code).toBe("usage");
-		expect(refusal(withParameters, { parameters: { latency: "5" } }).message).toContain("a duration from 1ms to 1s");
-		expect(refusal(withParameters, { parameters: { shape: "oval" } }).message).toContain("one of round, square");
-		expect(refusal(withParameters, { parameters: { loud: "yes" } }).message).toContain("true or false");
-		expect(refusal(withParameters, { parameters: { server: "2" } }).message).toContain("did you mean servers?");
-		expect(refusal(withParameters, { variant: "brokn" })).toMatchObject({
+		expect(compileError(labWithParameters, { parameters: { servers: "2.5" } }).code).toBe("usage");
+		expect(compileError(labWithParameters, { parameters: { latency: "5" } }).message).toContain("a duration from 1ms to 1s");
+		expect(compileError(labWithParameters, { parameters: { shape: "oval" } }).message).toContain("one of round, square");
+		expect(compileError(labWithParameters, { parameters: { loud: "yes" } }).message).toContain("true or false");
+		expect(compileError(labWithParameters, { parameters: { server: "2" } }).message).toContain("did you mean servers?");
+		expect(compileError(labWithParameters, { variant: "brokn" })).toMatchObject({
 			code: "usage",
 			message: "unknown variant: brokn; did you mean broken?",
 		});
-		expect(refusal(pair, { variant: "x" }).message).toContain("this lab has no variants");
-		expect(refusal(pair, { story: ["6s crahs web-3"] })).toMatchObject({
+		expect(compileError(basicLab, { variant: "x" }).message).toContain("this lab has no variants");
+		expect(compileError(basicLab, { story: ["6s crahs web-3"] })).toMatchObject({
 			code: "command-invalid",
 			message: 'in "6s crahs web-3": expected a command, but "crahs" is written; did you mean crash? (at character 4)',
 		});
-		expect(refusal(pair, { parameters: { __proto__: "1", constructor: "1" } }).message).toContain("unknown parameter: constructor");
+		expect(compileError(basicLab, { parameters: { __proto__: "1", constructor: "1" } }).message).toContain("unknown parameter: constructor");
 	});
 
 	test("describeLab needs no service catalogue", () => {
-		const description = describeLab(withParameters.replaceAll("service: web-server", "service: whatever"));
+		const description = describeLab(labWithParameters.replaceAll("service: web-server", "service: whatever"));
 		expect(description).toMatchObject({ id: "small", title: "Small", shows: "A little.", durationUs: 10_000_000 });
 		expect(description.parameters[0]).toEqual({ name: "servers", title: "Servers", type: "integer", min: 1, max: 5, default: 2 });
 		expect(description.variants[0]).toMatchObject({ id: "many", title: "Many", breaks: "quick", values: { servers: 4, shape: "square" } });

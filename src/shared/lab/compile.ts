@@ -8,14 +8,14 @@ import type { PlainValue } from "../codec.ts";
 import { parseScheduled } from "../command-grammar.ts";
 import { QuorateError } from "../errors.ts";
 import { formatHiddenFault, isHiddenFault, parseHiddenFault } from "../hidden-fault.ts";
-import { hint } from "../nearest.ts";
+import { suggestionHint } from "../nearest.ts";
 import type { CheckPlan, HiddenFault, NodePlan, Plan, ScheduledCommand } from "../plan.ts";
 import { GrammarError } from "../scanner.ts";
-import { listedLines } from "../typed-text.ts";
+import { contentLines } from "../typed-text.ts";
 import { formatDurationUs } from "../units.ts";
 import { describeSections, type LabDescription } from "./describe.ts";
 import { overrideValues, type ParameterValue, type ParameterValues, referencePattern, substitute, variantValues } from "./parameters.ts";
-import { entriesWithin, isData, type LabHead, type LabSections, readHead, readSections, storyOf } from "./sections.ts";
+import { entriesWithin, isMapValue, type LabHead, type LabSections, readHead, readSections, scenarioOf } from "./sections.ts";
 import { ServiceBinder, type ServiceInfo } from "./services.ts";
 import { type Entry, valueAt } from "./shape.ts";
 import { type LabSource, readSource } from "./source.ts";
@@ -46,7 +46,7 @@ export interface CompiledLab {
 	readonly plan: Plan;
 	readonly description: LabDescription;
 	/** Warnings to show before the run, about commands or settings that will have no effect. */
-	readonly remarks: readonly string[];
+	readonly warnings: readonly string[];
 }
 
 /**
@@ -59,19 +59,19 @@ export function compileLab({ text, fileName, services, overrides = {} }: LabInpu
 	const head = readHead(source);
 	const values = resolveParameters(source, head, overrides);
 	const sections = readSections(source, substituteAll(source, values));
-	if (head.unread.length > 0) source.problems.throwIfAny();
+	if (head.invalidParameters.length > 0) source.problems.throwIfAny();
 	const variant = sections.variants.entries.find(({ value }) => value.id === overrides.variant);
 	const topology = buildTopology(source, { ...sections, overlays: entriesWithin(variant?.value.links, [...(variant?.path ?? []), "links"]) });
 	const overlays = entriesWithin(variant?.value.services, [...(variant?.path ?? []), "services"]);
 	const binder = new ServiceBinder(source, services, overlays, (path) => usesDefaultParameters(valueAt(source.data, path), overrides));
 	const nodes = binder.bind(topology, overrides.untilUs ?? sections.head.duration);
 	const draft = draftPlan({ sections, topology, nodes, names: binder.namesOf(nodes), values, overrides });
-	const story = topology.complete ? parseScenario(source, storyOf(sections, variant), draft) : [];
+	const story = topology.complete ? parseScenario(source, scenarioOf(sections, variant), draft) : [];
 	const checks = topology.complete ? readChecks(source, sections, draft) : [];
 	source.problems.throwIfAny();
-	const added = (overrides.story ?? []).flatMap(listedLines).map((line) => parseAddedLine(line, draft));
+	const added = (overrides.story ?? []).flatMap(contentLines).map((line) => parseAddedLine(line, draft));
 	const plan = { ...draft, ...splitScenario([...story, ...added]), checks };
-	return { plan, description: describe(source, sections, head), remarks: [...lateCommands(plan), ...binder.remarks] };
+	return { plan, description: describe(source, sections, head), warnings: [...lateCommandWarnings(plan), ...binder.warnings] };
 }
 
 /** Whether a raw value refers to parameters, such as `${visitors}`, none of which the user has set. */
@@ -83,7 +83,7 @@ function usesDefaultParameters(raw: unknown, { parameters = {} }: LabOverrides):
 const lateShownMax = 5;
 
 /** Warnings about commands that are scheduled after the end of the run. */
-export function lateCommands({ story, hiddenFaults = [], untilUs }: Pick<Plan, "story" | "hiddenFaults" | "untilUs">): readonly string[] {
+export function lateCommandWarnings({ story, hiddenFaults = [], untilUs }: Pick<Plan, "story" | "hiddenFaults" | "untilUs">): readonly string[] {
 	const late = [
 		...story.filter(({ atUs }) => atUs >= untilUs).map(({ atUs, line }) => `"${formatDurationUs(atUs)} ${line}" has no effect`),
 		...hiddenFaults.filter(({ toUs }) => toUs >= untilUs).map((fault) => `"${formatHiddenFault(fault)}" may have no effect`),
@@ -110,24 +110,28 @@ function describe(source: LabSource, sections: LabSections, { parameters, varian
 	return describeSections(sections, parameters.entries, ({ value: { id } }) => {
 		const raw = variants.find((variant) => variant.id === id);
 		const values = variantValues(source, parameters.entries, (raw?.parameters ?? {}) as ParameterValues, []);
-		return { values: Object.fromEntries(values), unused: unusedParameters(source.data, raw?.written, names) };
+		return { values: Object.fromEntries(values), unused: unusedParameters(source.data, raw?.raw, names) };
 	});
 }
 
 /** Resolves parameter values: defaults, then the variant's, then the user's. Validates the values of every variant, selected or not. */
-function resolveParameters(source: LabSource, { parameters, unread, variants }: LabHead, overrides: LabOverrides): ReadonlyMap<string, ParameterValue> {
+function resolveParameters(
+	source: LabSource,
+	{ parameters, invalidParameters, variants }: LabHead,
+	overrides: LabOverrides,
+): ReadonlyMap<string, ParameterValue> {
 	let values = variantValues(source, parameters.entries, {}, []);
 	const selectedId = overrides.variant ?? "";
 	let isFound = selectedId === "";
 	for (const variant of variants) {
-		const given = Object.fromEntries(Object.entries(variant.parameters as ParameterValues).filter(([name]) => !unread.includes(name)));
+		const given = Object.fromEntries(Object.entries(variant.parameters as ParameterValues).filter(([name]) => !invalidParameters.includes(name)));
 		const resolved = variantValues(source, parameters.entries, given, [...variant.path, "parameters"]);
 		if (variant.id !== selectedId) continue;
 		values = resolved;
 		isFound = true;
 	}
 	// Report invalid overrides only if the file itself is valid.
-	if (source.problems.count > 0) return new Map([...unread.map((name) => [name, `\${${name}}`] as const), ...values]);
+	if (source.problems.count > 0) return new Map([...invalidParameters.map((name) => [name, `\${${name}}`] as const), ...values]);
 	if (!isFound)
 		throw unknownVariant(
 			selectedId,
@@ -138,13 +142,13 @@ function resolveParameters(source: LabSource, { parameters, unread, variants }: 
 }
 
 function unknownVariant(requested: string, known: readonly string[]): QuorateError {
-	return new QuorateError("usage", `unknown variant: ${requested}${known.length === 0 ? "; this lab has no variants" : hint(requested, known)}`);
+	return new QuorateError("usage", `unknown variant: ${requested}${known.length === 0 ? "; this lab has no variants" : suggestionHint(requested, known)}`);
 }
 
 /** The file's data with every `${name}` substituted, except in the `parameters` section. */
 function substituteAll(source: LabSource, values: ReadonlyMap<string, ParameterValue>): PlainValue {
 	const { data } = source;
-	if (!isData(data)) return data;
+	if (!isMapValue(data)) return data;
 	const entries = Object.entries(data as { readonly [key: string]: PlainValue });
 	return Object.fromEntries(entries.map(([key, value]) => [key, key === "parameters" ? value : substitute(source, value, [key], values)]));
 }

@@ -1,9 +1,9 @@
 /** Converts the validated link, clock and disk settings of a lab file to their plan models, filling in defaults. Pure. */
 import type { ClockModel, DiskPlan, JitterModel, LinkModel } from "../plan.ts";
 import { parseDurationUs } from "../units.ts";
-import type { ClockFile, DiskFile, PhysicsFile } from "./schema.ts";
+import type { ClockFile, DiskFile, LinkSettingsFile } from "./schema.ts";
 
-type JitterFile = Exclude<PhysicsFile["jitter"], undefined>;
+type JitterFile = Exclude<LinkSettingsFile["jitter"], undefined>;
 
 function jitterOf(file: JitterFile): JitterModel {
 	if (typeof file === "string") {
@@ -24,7 +24,7 @@ function jitterOf(file: JitterFile): JitterModel {
 const queueBytesDefault = 262_144;
 
 /** Finds a conflict between link properties that are individually valid. */
-export function physicsConflict(file: PhysicsFile): { readonly key: keyof PhysicsFile; readonly message: string } | undefined {
+export function linkSettingsConflict(file: LinkSettingsFile): { readonly key: keyof LinkSettingsFile; readonly message: string } | undefined {
 	if (file.fifo === true && file.reorder !== undefined) return { key: "fifo", message: "a link cannot have both fifo and reorder" };
 	if (file.jitter !== undefined && typeof file.jitter === "object" && "empirical" in file.jitter) {
 		const { empirical } = file.jitter;
@@ -35,7 +35,7 @@ export function physicsConflict(file: PhysicsFile): { readonly key: keyof Physic
 }
 
 /** The model of one link direction; undefined if no latency is given. */
-export function physicsOf(file: PhysicsFile): LinkModel | undefined {
+export function linkModelOf(file: LinkSettingsFile): LinkModel | undefined {
 	if (file.latency === undefined) return undefined;
 	return {
 		floorUs: file.latency,
@@ -52,7 +52,7 @@ export function physicsOf(file: PhysicsFile): LinkModel | undefined {
 }
 
 /** Overrides an existing link model with the properties in `file`. */
-export function overlayPhysics(base: LinkModel, file: PhysicsFile): LinkModel {
+export function overrideLinkModel(base: LinkModel, file: LinkSettingsFile): LinkModel {
 	return {
 		floorUs: file.latency ?? base.floorUs,
 		jitter: file.jitter === undefined ? base.jitter : jitterOf(file.jitter),

@@ -4,13 +4,13 @@
  */
 import type { PlainValue } from "../codec.ts";
 import { QuorateError } from "../errors.ts";
-import { hint } from "../nearest.ts";
+import { suggestionHint } from "../nearest.ts";
 import { tryParseRatio } from "../quantities.ts";
-import { digitsHint, isAmbiguousNumber, plainLine, slipHint } from "../typed-text.ts";
+import { digitsHint, isAmbiguousNumber, normaliseLine, typoHint } from "../typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
 import type { Path } from "./problems.ts";
 import type { ParameterFile } from "./schema.ts";
-import { type Entry, show } from "./shape.ts";
+import { describeValue, type Entry } from "./shape.ts";
 import type { LabSource } from "./source.ts";
 
 export type ParameterValue = number | string | boolean;
@@ -64,7 +64,7 @@ export function checkParameters(source: LabSource, parameters: readonly Entry<Pa
 		if (seen.has(parameter.name)) source.report([...path, "name"], `duplicate parameter: ${parameter.name}`);
 		seen.add(parameter.name);
 		const validated = validateValue(parameter, parameter.default);
-		if (typeof validated === "string") source.report([...path, "default"], `${validated}; found ${show(parameter.default)}`);
+		if (typeof validated === "string") source.report([...path, "default"], `${validated}; found ${describeValue(parameter.default)}`);
 	}
 }
 
@@ -83,11 +83,11 @@ export function variantValues(
 	for (const [name, value] of Object.entries(overrides)) {
 		const parameter = parameters.find((entry) => entry.value.name === name)?.value;
 		if (parameter === undefined) {
-			source.reportKey(path, name, `unknown parameter: ${name}${hint(name, [...values.keys()])}`);
+			source.reportKey(path, name, `unknown parameter: ${name}${suggestionHint(name, [...values.keys()])}`);
 			continue;
 		}
 		const validated = validateValue(parameter, value);
-		if (typeof validated === "string") source.report([...path, name], `${validated} for ${name}; found ${show(value)}`);
+		if (typeof validated === "string") source.report([...path, name], `${validated} for ${name}; found ${describeValue(value)}`);
 		else values.set(name, validated.value);
 	}
 	return values;
@@ -103,13 +103,13 @@ export function overrideValues(
 	overrides: { readonly [name: string]: string },
 ): void {
 	for (const [name, input] of Object.entries(overrides)) {
-		const text = plainLine(input).trim();
+		const text = normaliseLine(input).trim();
 		const parameter = parameters.find((entry) => entry.value.name === name)?.value;
-		if (parameter === undefined) throw new QuorateError("usage", `unknown parameter: ${name}${hint(name, [...values.keys()])}`);
+		if (parameter === undefined) throw new QuorateError("usage", `unknown parameter: ${name}${suggestionHint(name, [...values.keys()])}`);
 		const validated = validateValue(parameter, fromText(parameter, text));
 		if (typeof validated === "string") {
-			const advice = isAmbiguousNumber(text) ? `; type ${text.replaceAll(".", "")} or ${Number.parseInt(text, 10)}` : digitsHint(text) || slipHint(text);
-			throw new QuorateError("usage", `${validated} for ${name} (${parameter.title}); found ${show(text)}${advice}`);
+			const advice = isAmbiguousNumber(text) ? `; type ${text.replaceAll(".", "")} or ${Number.parseInt(text, 10)}` : digitsHint(text) || typoHint(text);
+			throw new QuorateError("usage", `${validated} for ${name} (${parameter.title}); found ${describeValue(text)}${advice}`);
 		}
 		values.set(name, validated.value);
 	}
@@ -135,7 +135,7 @@ function substituteText(source: LabSource, text: string, path: Path, values: Rea
 	return text.replace(referencePattern, (reference, name: string) => {
 		const value = values.get(name);
 		if (value !== undefined) return String(value);
-		source.report(path, `unknown parameter: "${name}"${hint(name, [...values.keys()])}`);
+		source.report(path, `unknown parameter: "${name}"${suggestionHint(name, [...values.keys()])}`);
 		return reference;
 	});
 }

@@ -13,7 +13,7 @@ export interface Problem {
 }
 
 /** One-based line and column; columns count characters. */
-export interface Place {
+export interface SourceLocation {
 	readonly line: number;
 	readonly column: number;
 }
@@ -21,9 +21,9 @@ export interface Place {
 export class Problems {
 	readonly #problems = new Map<string, Problem>();
 	readonly #fileName: string;
-	readonly #locate: (offset: number) => Place;
+	readonly #locate: (offset: number) => SourceLocation;
 
-	constructor(fileName: string, locate: (offset: number) => Place) {
+	constructor(fileName: string, locate: (offset: number) => SourceLocation) {
 		this.#fileName = fileName;
 		this.#locate = locate;
 	}

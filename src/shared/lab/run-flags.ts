@@ -2,7 +2,7 @@
  * Parses the `quorate run` flags that appear in guides (`--variant no-sync --at "9s crash web-4"`), so that the window can set up
  * that run. Pure.
  */
-import { plainLine } from "../typed-text.ts";
+import { normaliseLine } from "../typed-text.ts";
 import { parseDurationUs } from "../units.ts";
 
 /** Overrides of the lab's default run. */
@@ -21,7 +21,7 @@ const flagsMax = 50;
 
 /** Splits at whitespace like a shell, respecting straight and curly quotes. */
 function splitWords(text: string): readonly string[] {
-	const words = plainLine(text).matchAll(/["“”„]([^"“”]*)["“”]|['‘’]([^'‘’]*)['‘’]|(\S+)/g);
+	const words = normaliseLine(text).matchAll(/["“”„]([^"“”]*)["“”]|['‘’]([^'‘’]*)['‘’]|(\S+)/g);
 	// Word processors turn two hyphens into a dash.
 	return [...words].map(([, double, single, plain]) => double ?? single ?? plain?.replace(/^[–—]/, "--") ?? "");
 }

@@ -4,7 +4,7 @@
  */
 import { z } from "zod";
 import { drivesMax, nodesMax } from "../plan.ts";
-import { tidyQuantity } from "../typed-text.ts";
+import { normaliseQuantity } from "../typed-text.ts";
 import { labTopics } from "./topics.ts";
 import {
 	bitsPerSecond,
@@ -27,7 +27,7 @@ import {
 
 /** Maximum number of entries per section. */
 export const entriesMax = { parameters: 50, regions: 100, switches: 1_000, nodes: nodesMax, links: 5_000, checks: 100, variants: 50 } as const;
-export const storyLinesMax = 1_000;
+export const scenarioLinesMax = 1_000;
 
 const yearUs = 365 * 86_400_000_000;
 const atMost = (count: number): { readonly error: string } => ({ error: `expected at most ${count} entries` });
@@ -38,7 +38,7 @@ const jitterExpected = "expected a jitter such as uniform 2ms, exponential 2ms, 
 /** Normalises `Uniform 2 MS` to `uniform 2ms`. */
 function normaliseJitter(text: string): string {
 	const [, kind = "", amount = ""] = /^\s*([a-z]+)\s*(.*?)\s*$/i.exec(text) ?? [];
-	return `${kind.toLowerCase()} ${tidyQuantity(amount)}`.trim();
+	return `${kind.toLowerCase()} ${normaliseQuantity(amount)}`.trim();
 }
 
 const jitterSchema = z
@@ -75,7 +75,7 @@ const linkSettingsShape = {
 };
 
 const linkSettingsSchema = fields(linkSettingsShape).meta({ id: "physics" });
-export type PhysicsFile = z.output<typeof linkSettingsSchema>;
+export type LinkSettingsFile = z.output<typeof linkSettingsSchema>;
 
 export const regionSchema = fields({ name, ...linkSettingsShape }).describe(
 	"A region, and its switch of the same name. With a latency, every node of the region has a link to the switch.",
@@ -156,10 +156,10 @@ const linkShape = {
 export const linkSchema = fields(linkShape).meta({ id: "link" });
 export type LinkFile = z.output<typeof linkSchema>;
 
-export const storyLine = z
+export const scenarioLine = z
 	.string({ error: "expected a line such as 6s crash web-3" })
 	.describe("A time and a command: 6s crash web-3. Or a hidden fault: 6s to 10s crash one of web-*.");
-const story = z.array(storyLine, { error: "expected a list of lines such as 6s crash web-3" }).max(storyLinesMax, atMost(storyLinesMax));
+const story = z.array(scenarioLine, { error: "expected a list of lines such as 6s crash web-3" }).max(scenarioLinesMax, atMost(scenarioLinesMax));
 
 export const checkSchema = fields({
 	id,
@@ -177,7 +177,7 @@ const anyNumber = z
 			z.number(),
 			z
 				.string()
-				.overwrite(tidyQuantity)
+				.overwrite(normaliseQuantity)
 				.regex(/^\d+(\.\d+)?%$/, numberExpected),
 		],
 		numberExpected,
@@ -187,7 +187,7 @@ const anyInteger = z.int({ error: "expected a whole number" });
 /** Duration parameters stay strings, because they are substituted into the file. */
 const durationText = z
 	.string({ error: "expected a duration with its unit, such as 5ms or 2s" })
-	.overwrite(tidyQuantity)
+	.overwrite(normaliseQuantity)
 	.regex(/^\d+(\.\d+)?(us|µs|ms|s|min|h|d)$/, { error: "expected a duration with its unit, such as 5ms or 2s" });
 
 export const parameterSchema = z.discriminatedUnion(

@@ -4,7 +4,7 @@
  */
 import type { z } from "zod";
 import type { PlainValue } from "../codec.ts";
-import { hint, unknownKey } from "../nearest.ts";
+import { suggestionHint, unknownKeyHint } from "../nearest.ts";
 import { checkParameters } from "./parameters.ts";
 import type { Path } from "./problems.ts";
 import {
@@ -18,9 +18,9 @@ import {
 	type ParameterFile,
 	parameterSchema,
 	regionSchema,
+	scenarioLine,
+	scenarioLinesMax,
 	sectionKeys,
-	storyLine,
-	storyLinesMax,
 	switchSchema,
 	type VariantFile,
 	variantSchema,
@@ -35,9 +35,9 @@ type EntriesOf<Schema extends z.ZodType> = Entries<z.output<Schema>>;
 export interface LabHead {
 	readonly parameters: Entries<ParameterFile>;
 	/** Names of the parameters whose declarations are invalid. */
-	readonly unread: readonly string[];
+	readonly invalidParameters: readonly string[];
 	/** Unvalidated variants; their schema is checked after substitution. */
-	readonly variants: readonly { readonly id: PlainValue | undefined; readonly parameters: Data; readonly path: Path; readonly written: PlainValue }[];
+	readonly variants: readonly { readonly id: PlainValue | undefined; readonly parameters: Data; readonly path: Path; readonly raw: PlainValue }[];
 }
 
 /** The validated sections after parameter substitution. */
@@ -52,13 +52,13 @@ export interface LabSections {
 	readonly story: readonly Entry<string>[];
 }
 
-export function isData(value: PlainValue | undefined): value is Data & PlainValue {
+export function isMapValue(value: PlainValue | undefined): value is Data & PlainValue {
 	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
 }
 
 /** Corrects the case of top-level keys: `Nodes:` is reported elsewhere, but its contents are still validated. */
 function withCanonicalKeys(data: PlainValue | undefined): Data {
-	if (!isData(data)) return {};
+	if (!isMapValue(data)) return {};
 	const known = [...headKeys, ...sectionKeys];
 	return Object.fromEntries(
 		Object.entries(data).map(([key, value]) => {
@@ -75,13 +75,13 @@ export function readHead(source: LabSource): LabHead {
 	checkParameters(source, parameters.entries);
 	const list = Array.isArray(data.variants) ? (data.variants as readonly PlainValue[]) : [];
 	const variants = list.slice(0, entriesMax.variants).map((item, index): LabHead["variants"][number] => {
-		const fields: Data = isData(item) ? item : {};
-		return { id: fields.id, parameters: isData(fields.parameters) ? fields.parameters : {}, path: ["variants", index], written: item };
+		const fields: Data = isMapValue(item) ? item : {};
+		return { id: fields.id, parameters: isMapValue(fields.parameters) ? fields.parameters : {}, path: ["variants", index], raw: item };
 	});
 	const validIndices = new Set(parameters.entries.map(({ path }) => path.at(-1)));
 	const raw = Array.isArray(data.parameters) ? (data.parameters as readonly PlainValue[]) : [];
-	const unread = raw.flatMap((item, index) => (!validIndices.has(index) && isData(item) && typeof item.name === "string" ? [item.name] : []));
-	return { parameters, unread, variants };
+	const invalidParameters = raw.flatMap((item, index) => (!validIndices.has(index) && isMapValue(item) && typeof item.name === "string" ? [item.name] : []));
+	return { parameters, invalidParameters, variants };
 }
 
 /** Placeholder for an invalid head, so that validation can continue. */
@@ -90,7 +90,7 @@ const placeholderHead: HeadFile = { id: "lab", title: "", shows: "", duration: 1
 function readTopLevelKeys(source: LabSource, raw: Data, data: Data): HeadFile {
 	for (const key of Object.keys(raw)) {
 		if (headKeys.includes(key) || sectionKeys.includes(key)) continue;
-		source.reportKey([], key, `unknown key "${key}"${unknownKey(key, [...headKeys, ...sectionKeys])}`);
+		source.reportKey([], key, `unknown key "${key}"${unknownKeyHint(key, [...headKeys, ...sectionKeys])}`);
 	}
 	const head = Object.fromEntries(headKeys.filter((key) => Object.hasOwn(data, key)).map((key) => [key, data[key]]));
 	return readShape(source, headSchema, head, []) ?? placeholderHead;
@@ -98,11 +98,11 @@ function readTopLevelKeys(source: LabSource, raw: Data, data: Data): HeadFile {
 
 /** Reads all sections except the parameters; reports schema errors and invalid check and variant ids. */
 export function readSections(source: LabSource, data: PlainValue): LabSections {
-	if (!isData(data)) {
+	if (!isMapValue(data)) {
 		source.report([], "expected a map that begins with id, title and shows");
 		data = {};
 	}
-	const raw: Data = isData(data) ? data : {};
+	const raw: Data = isMapValue(data) ? data : {};
 	const fields = withCanonicalKeys(data);
 	const read = <Schema extends z.ZodType>(schema: Schema, name: keyof typeof entriesMax): EntriesOf<Schema> =>
 		readEntries(source, schema, fields[name], [name], entriesMax[name]);
@@ -114,7 +114,7 @@ export function readSections(source: LabSource, data: PlainValue): LabSections {
 		links: read(linkSchema, "links"),
 		checks: read(checkSchema, "checks"),
 		variants: read(variantSchema, "variants"),
-		story: readEntries(source, storyLine, fields.story, ["story"], storyLinesMax).entries,
+		story: readEntries(source, scenarioLine, fields.story, ["story"], scenarioLinesMax).entries,
 	};
 	if (fields.nodes === undefined || (Array.isArray(fields.nodes) && fields.nodes.length === 0))
 		source.report(["nodes"], '"nodes" is missing; expected at least one node');
@@ -134,7 +134,7 @@ function validateIds(source: LabSource, { checks, variants }: LabSections): void
 		variantIds.add(value.id);
 		const { breaks } = value;
 		const isKnown = breaks === undefined || checkIds.has(breaks) || !checks.complete;
-		if (!isKnown) source.report([...path, "breaks"], `unknown check id: ${breaks}${hint(breaks, [...checkIds])}`);
+		if (!isKnown) source.report([...path, "breaks"], `unknown check id: ${breaks}${suggestionHint(breaks, [...checkIds])}`);
 	}
 }
 
@@ -144,7 +144,7 @@ export function entriesWithin<Value>(list: readonly Value[] | undefined, path: P
 }
 
 /** The effective scenario: the lab's or the variant's replacement, plus the variant's additions. */
-export function storyOf(sections: LabSections, variant: Entry<VariantFile> | undefined): readonly Entry<string>[] {
+export function scenarioOf(sections: LabSections, variant: Entry<VariantFile> | undefined): readonly Entry<string>[] {
 	if (variant === undefined) return sections.story;
 	const { story, addStory } = variant.value;
 	const base = story === undefined ? sections.story : entriesWithin(story, [...variant.path, "story"]);

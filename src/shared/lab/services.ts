@@ -3,7 +3,7 @@
  * the caller supplies. Pure.
  */
 import type { PlainValue } from "../codec.ts";
-import { hint } from "../nearest.ts";
+import { suggestionHint } from "../nearest.ts";
 import type { NodePlan, ServicePlan } from "../plan.ts";
 import { globMatches } from "../plan-index.ts";
 import { type LabContext, SettingError } from "./lab-context.ts";
@@ -11,7 +11,7 @@ import type { Path } from "./problems.ts";
 import type { VariantFile } from "./schema.ts";
 import type { Entry } from "./shape.ts";
 import type { LabSource } from "./source.ts";
-import { type DraftNode, numbered, type Topology } from "./topology.ts";
+import { type DraftNode, substituteNumber, type Topology } from "./topology.ts";
 
 /** The part of a service definition that the compiler needs. */
 export interface ServiceInfo {
@@ -55,7 +55,7 @@ function layerOf(layers: ServiceUse["layers"], key: string | number | undefined)
 
 export class ServiceBinder {
 	/** Warnings to show the user before the run. */
-	readonly remarks = new Set<string>();
+	readonly warnings = new Set<string>();
 	readonly #source: LabSource;
 	readonly #services: ReadonlyMap<string, ServiceInfo>;
 	readonly #overlays: readonly Entry<Overlay>[];
@@ -93,11 +93,13 @@ export class ServiceBinder {
 		for (const [index, use] of (entry.value.services ?? []).entries()) {
 			const path = [...entry.path, "services", index];
 			if (services.some((other) => other.service === use.service)) this.#source.report([...path, "service"], `the node has the service ${use.service} twice`);
-			const layers = [{ config: numbered((use.config ?? {}) as Fields, number) as Fields, path: use.config === undefined ? path : [...path, "config"] }];
+			const layers = [
+				{ config: substituteNumber((use.config ?? {}) as Fields, number) as Fields, path: use.config === undefined ? path : [...path, "config"] },
+			];
 			for (const overlay of this.#overlays) {
 				if (overlay.value.service !== use.service || !matchesTarget(overlay.value.nodes, plan, regions)) continue;
 				this.#usedOverlays.add(overlay);
-				layers.push({ config: numbered(overlay.value.config as Fields, number) as Fields, path: [...overlay.path, "config"] });
+				layers.push({ config: substituteNumber(overlay.value.config as Fields, number) as Fields, path: [...overlay.path, "config"] });
 			}
 			const config = layers.slice(1).reduce((base, override) => mergeOptions(base, override.config), (layers[0] as (typeof layers)[0]).config);
 			services.push({ service: use.service, config });
@@ -109,7 +111,7 @@ export class ServiceBinder {
 	#check({ plan: { service: name, config }, namePath, layers }: ServiceUse, lab: LabContext | undefined): void {
 		const service = this.#services.get(name);
 		if (service === undefined) {
-			this.#source.report(namePath, `unknown service: "${name}"${hint(name, [...this.#services.keys()])}`);
+			this.#source.report(namePath, `unknown service: "${name}"${suggestionHint(name, [...this.#services.keys()])}`);
 			return;
 		}
 		try {
@@ -128,7 +130,7 @@ export class ServiceBinder {
 	/** Records a warning, unless the value is a parameter default, which the lab's author chose deliberately. */
 	#warn({ node, layers }: ServiceUse, key: string, text: string): void {
 		const layer = layerOf(layers, key);
-		if (layer !== undefined && !this.#usesDefault([...layer.path, key])) this.remarks.add(`${node}: ${text}`);
+		if (layer !== undefined && !this.#usesDefault([...layer.path, key])) this.warnings.add(`${node}: ${text}`);
 	}
 
 	/** All names that the services of these nodes may use, sorted by code unit. */

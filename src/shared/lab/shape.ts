@@ -7,7 +7,7 @@ import type { LabSource } from "./source.ts";
 const shownCharsMax = 40;
 
 /** Short description of a value for an error message. */
-export function show(value: unknown): string {
+export function describeValue(value: unknown): string {
 	if (value === undefined) return "nothing";
 	if (value === null) return "nothing";
 	if (Array.isArray(value)) return "a list";
@@ -76,7 +76,7 @@ export function readShape<Schema extends z.ZodType>(source: LabSource, schema: S
 			continue; // the parameter's own problem is already reported
 		else if (value === undefined && hasKeyInOtherCase(valueAt(data, innerPath.slice(0, -1)), innerPath.at(-1))) continue;
 		else if (value === undefined && innerPath.length > 0) source.report(fullPath, `"${innerPath.at(-1)}" is missing; ${issue.message}`);
-		else source.report(fullPath, `${issue.message}; found ${show(value)}${/number/.test(issue.message) ? numberHint(value) : ""}`);
+		else source.report(fullPath, `${issue.message}; found ${describeValue(value)}${/number/.test(issue.message) ? numberHint(value) : ""}`);
 	}
 	return undefined;
 }
@@ -103,7 +103,7 @@ export function readEntries<Schema extends z.ZodType>(
 ): Entries<z.output<Schema>> {
 	if (list === undefined) return { entries: [], complete: true };
 	if (!Array.isArray(list)) {
-		source.report(path, `expected a list; found ${show(list)}`);
+		source.report(path, `expected a list; found ${describeValue(list)}`);
 		return { entries: [], complete: false };
 	}
 	if (list.length > entriesMax) source.report([...path, entriesMax], `expected at most ${entriesMax} entries; found ${list.length}`);

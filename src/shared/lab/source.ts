@@ -4,9 +4,9 @@
  */
 import { isAlias, isMap, isScalar, isSeq, Lexer, type Node, type Pair, parseDocument, type Scalar } from "yaml";
 import type { PlainValue } from "../codec.ts";
-import { isAmbiguousNumber, plainLineEnds, plainText, type Slip, slipIn } from "../typed-text.ts";
-import { type Path, type Place, Problems } from "./problems.ts";
-import { commaBefore, slipInLine, yamlAdvice } from "./yaml-mistakes.ts";
+import { findTypo, isAmbiguousNumber, normaliseLineEnds, normaliseText, type Typo } from "../typed-text.ts";
+import { type Path, Problems, type SourceLocation } from "./problems.ts";
+import { findDecimalComma, findTypoInLine, yamlAdvice } from "./yaml-hints.ts";
 
 const labCharsMax = 1_048_576;
 const depthMax = 32;
@@ -58,13 +58,13 @@ function findExceededLimit(text: string): { readonly at: number; readonly messag
 const typoCheckCharsMax = 200;
 
 /** Finds a probably mistyped character in a rejected value. */
-function findTypoInValue(text: string, node: Node | null, isInMap: boolean): Slip | undefined {
+function findTypoInValue(text: string, node: Node | null, isInMap: boolean): Typo | undefined {
 	if (!isScalar(node) || !node.range) return undefined;
 	const [start, end] = node.range;
 	if (end - start > typoCheckCharsMax) return undefined;
 	// Within { } a comma ends the value: `{ latency: 1,5ms }` has a latency of 1.
 	const after = isInMap ? /^,\d\w*/.exec(text.slice(end, end + typoCheckCharsMax)) : null;
-	const typo = slipIn(text.slice(start, end) + (after?.[0] ?? ""));
+	const typo = findTypo(text.slice(start, end) + (after?.[0] ?? ""));
 	return typo && { at: start + typo.at, message: typo.message };
 }
 
@@ -104,7 +104,7 @@ class Reader {
 		const fields: Fields = {};
 		for (const { key, value } of pairs) {
 			const offset = key?.range?.[0] ?? at;
-			const comma = value === null ? commaBefore(this.#text, offset) : undefined;
+			const comma = value === null ? findDecimalComma(this.#text, offset) : undefined;
 			if (comma !== undefined) this.#reject(comma.at, comma.message);
 			else if (!isScalar(key) || typeof key.value !== "string" || key.tag !== undefined || key.anchor !== undefined)
 				this.#reject(offset, "expected a word as key");
@@ -143,8 +143,8 @@ function offsetAt(root: Node | null, path: Path): { readonly offset: number; rea
 }
 
 /** Line and column of an offset in the original text. */
-function locationOf(original: string, offset: number): Place {
-	const before = plainLineEnds(original.slice(0, offset));
+function locationOf(original: string, offset: number): SourceLocation {
+	const before = normaliseLineEnds(original.slice(0, offset));
 	return { line: before.split("\n").length, column: offset - before.lastIndexOf("\n") };
 }
 
@@ -164,7 +164,7 @@ const parserOptions = {
  * @param fileName for messages only
  */
 export function readSource(original: string, fileName: string): LabSource {
-	const { text, originalOffset } = plainText(original);
+	const { text, originalOffset } = normaliseText(original);
 	const problems = new Problems(fileName, (offset) => locationOf(original, originalOffset(offset)));
 	const reject = (offset: number, message: string): LabSource => {
 		problems.add(offset, message);
@@ -175,13 +175,13 @@ export function readSource(original: string, fileName: string): LabSource {
 	const excess = findExceededLimit(text);
 	if (excess !== undefined) return reject(excess.at, excess.message);
 	const document = parseDocument(text, parserOptions);
-	const addAt = (offset: number, message: string, typo: Slip | undefined): void =>
+	const addAt = (offset: number, message: string, typo: Typo | undefined): void =>
 		typo === undefined ? problems.add(offset, message) : problems.add(typo.at, `${message} (${typo.message})`);
 	// Report only the first error; later ones are usually follow-on errors.
 	const [firstError] = [...document.errors, ...document.warnings];
 	if (firstError !== undefined) {
 		const [at] = firstError.pos;
-		const typo = slipInLine(text, at);
+		const typo = findTypoInLine(text, at);
 		if (typo !== undefined) problems.add(typo.at, typo.message);
 		else problems.add(at, `the YAML cannot be read: ${firstError.message}${yamlAdvice(text, at)}`);
 	}

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { byTopic, type LabTopic, labTopics } from "./topics.ts";
+import { groupByTopic, type LabTopic, labTopics } from "./topics.ts";
 
 const lab = (id: string, topic: LabTopic | null = null, place: number | null = null) => ({ id, topic, place });
-const summarise = (labs: readonly ReturnType<typeof lab>[]) => byTopic(labs).map(({ topic, labs: group }) => [topic, ...group.map(({ id }) => id)]);
+const summarise = (labs: readonly ReturnType<typeof lab>[]) => groupByTopic(labs).map(({ topic, labs: group }) => [topic, ...group.map(({ id }) => id)]);
 
 describe("labs by topic", () => {
 	test("topics are in teaching order, and labs without a topic come last", () => {
@@ -19,6 +19,6 @@ describe("labs by topic", () => {
 	});
 
 	test("an empty list has no topics", () => {
-		expect(byTopic([])).toEqual([]);
+		expect(groupByTopic([])).toEqual([]);
 	});
 });

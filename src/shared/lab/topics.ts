@@ -11,7 +11,7 @@ interface SortableLab {
 }
 
 /** Groups labs by topic. Labs without a topic come last, under null; empty topics are omitted. */
-export function byTopic<Lab extends SortableLab>(labs: readonly Lab[]): readonly { readonly topic: LabTopic | null; readonly labs: readonly Lab[] }[] {
+export function groupByTopic<Lab extends SortableLab>(labs: readonly Lab[]): readonly { readonly topic: LabTopic | null; readonly labs: readonly Lab[] }[] {
 	return [...labTopics, null]
 		.map((topic) => ({ topic, labs: labs.filter((lab) => lab.topic === topic).sort(compareLabs) }))
 		.filter((group) => group.labs.length > 0);

@@ -5,12 +5,12 @@
 
 import type { z } from "zod";
 import type { PlainValue } from "../codec.ts";
-import { hint } from "../nearest.ts";
-import { drivesInAllMax, type LinkModel, type LinkPlan, type NodePlan, nodesMax, type SwitchPlan } from "../plan.ts";
+import { suggestionHint } from "../nearest.ts";
+import { type LinkModel, type LinkPlan, type NodePlan, nodesMax, type SwitchPlan, totalDrivesMax } from "../plan.ts";
 import { globMatches } from "../plan-index.ts";
-import { clockOf, diskOf, overlayPhysics, physicsConflict, physicsOf } from "./hardware-settings.ts";
+import { clockOf, diskOf, linkModelOf, linkSettingsConflict, overrideLinkModel } from "./hardware-settings.ts";
 import type { Path } from "./problems.ts";
-import type { LinkFile, NodeFile, PhysicsFile, regionSchema, switchSchema } from "./schema.ts";
+import type { LinkFile, LinkSettingsFile, NodeFile, regionSchema, switchSchema } from "./schema.ts";
 import type { Entries, Entry } from "./shape.ts";
 import type { LabSource } from "./source.ts";
 
@@ -47,11 +47,11 @@ export interface Topology {
 }
 
 /** Replaces `{n}` in all strings of a value. */
-export function numbered(value: PlainValue, number: number): PlainValue {
+export function substituteNumber(value: PlainValue, number: number): PlainValue {
 	if (typeof value === "string") return value.replaceAll("{n}", String(number));
 	if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
-	if (Array.isArray(value)) return value.map((item: PlainValue) => numbered(item, number));
-	return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, numbered(item as PlainValue, number)]));
+	if (Array.isArray(value)) return value.map((item: PlainValue) => substituteNumber(item, number));
+	return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, substituteNumber(item as PlainValue, number)]));
 }
 
 function positionOf(file: NodeFile, number: number): readonly [number, number] | undefined {
@@ -114,7 +114,7 @@ class TopologyBuilder {
 	#regionIndex(name: string | undefined, path: Path): number {
 		if (name === undefined) return -1;
 		const region = this.#regions.indexOf(name);
-		if (region < 0 && this.#input.regions.complete) this.#source.report([...path, "region"], `unknown region: ${name}${hint(name, this.#regions)}`);
+		if (region < 0 && this.#input.regions.complete) this.#source.report([...path, "region"], `unknown region: ${name}${suggestionHint(name, this.#regions)}`);
 		return region;
 	}
 
@@ -134,8 +134,8 @@ class TopologyBuilder {
 				return;
 			}
 			const disk = diskOf(file.disk);
-			if (this.#drives + disk.drives > drivesInAllMax) {
-				this.#source.report([...path, "disk"], `a cluster has at most ${drivesInAllMax} drives`);
+			if (this.#drives + disk.drives > totalDrivesMax) {
+				this.#source.report([...path, "disk"], `a cluster has at most ${totalDrivesMax} drives`);
 				return;
 			}
 			this.#drives += disk.drives;
@@ -185,10 +185,10 @@ class TopologyBuilder {
 		}
 	}
 
-	#linkModel(file: PhysicsFile, path: Path): LinkModel | undefined {
-		const conflict = physicsConflict(file);
+	#linkModel(file: LinkSettingsFile, path: Path): LinkModel | undefined {
+		const conflict = linkSettingsConflict(file);
 		if (conflict !== undefined) this.#source.report([...path, conflict.key], conflict.message);
-		return physicsOf(file);
+		return linkModelOf(file);
 	}
 
 	#pairKey(a: number, b: number): number {
@@ -215,7 +215,7 @@ class TopologyBuilder {
 			for (const vertex of vertices) matched.add(vertex);
 			if (vertices.length > 0 || !this.#complete) continue;
 			const candidates = target.startsWith("@") ? this.#regions.map((name) => `@${name}`) : this.#vertexNames;
-			this.#source.report(at, `unknown name "${target}"${hint(target, candidates)}`);
+			this.#source.report(at, `unknown name "${target}"${suggestionHint(target, candidates)}`);
 		}
 		return [...matched];
 	}
@@ -277,7 +277,7 @@ class TopologyBuilder {
 				continue;
 			}
 			const [toB, toA] = link.a === a ? [forwardSettings, backwardSettings] : [backwardSettings, forwardSettings];
-			this.#links[index] = { ...link, forward: overlayPhysics(link.forward, toB), backward: overlayPhysics(link.backward, toA) };
+			this.#links[index] = { ...link, forward: overrideLinkModel(link.forward, toB), backward: overrideLinkModel(link.backward, toA) };
 		}
 	}
 

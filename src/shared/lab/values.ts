@@ -3,10 +3,10 @@
  * what was expected; the caller appends what was found. Pure.
  */
 import { z } from "zod";
-import { unknownKey } from "../nearest.ts";
+import { unknownKeyHint } from "../nearest.ts";
 import { namePattern } from "../plan-index.ts";
 import { driftPpmMax, driftPpmMin, tryParseBitsPerSecond, tryParseBytes, tryParseBytesPerSecond, tryParsePpm, tryParseRatio } from "../quantities.ts";
-import { tidyQuantity } from "../typed-text.ts";
+import { normaliseQuantity } from "../typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
 
 /** A strict object schema that suggests the closest key for an unknown one. */
@@ -15,7 +15,7 @@ export function fields<Shape extends z.core.$ZodLooseShape>(shape: Shape) {
 		error: (issue) => {
 			if (issue.code === "unrecognized_keys") {
 				const [key = ""] = issue.keys;
-				return `unknown key "${key}"${unknownKey(key, Object.keys(shape))}`;
+				return `unknown key "${key}"${unknownKeyHint(key, Object.keys(shape))}`;
 			}
 			return "expected a map of keys and values";
 		},
@@ -26,22 +26,22 @@ interface Quantity {
 	/** Completes the message "expected ...". */
 	readonly expected: string;
 	readonly pattern: RegExp;
-	readonly read: (text: string) => number | undefined;
+	readonly parse: (text: string) => number | undefined;
 	readonly min: number;
 	readonly max: number;
 	/** Describes the range in the error message. */
-	readonly shown: string;
+	readonly rangeText: string;
 }
 
-function quantity({ expected, pattern, read, min, max, shown }: Quantity) {
+function quantity({ expected, pattern, parse, min, max, rangeText }: Quantity) {
 	return z
 		.string({ error: `expected ${expected}` })
-		.overwrite(tidyQuantity)
+		.overwrite(normaliseQuantity)
 		.regex(pattern, { error: `expected ${expected}` })
 		.transform((text, context) => {
-			const value = read(text);
+			const value = parse(text);
 			if (value !== undefined && value >= min && value <= max) return value;
-			context.addIssue({ code: "custom", message: `expected ${shown}` });
+			context.addIssue({ code: "custom", message: `expected ${rangeText}` });
 			return z.NEVER;
 		});
 }
@@ -58,10 +58,10 @@ export function duration({ minUs = 0, maxUs = dayUs }: { readonly minUs?: number
 	return quantity({
 		expected: "a duration with its unit, such as 5ms or 2s",
 		pattern: /^[+-]?\d+(\.\d+)?(us|µs|ms|s|min|h|d)$/,
-		read: tryParseDurationUs,
+		parse: tryParseDurationUs,
 		min: minUs,
 		max: maxUs,
-		shown: minUs === -maxUs ? `at most ${durationText(maxUs)} either way` : `at least ${durationText(minUs)} and at most ${durationText(maxUs)}`,
+		rangeText: minUs === -maxUs ? `at most ${durationText(maxUs)} either way` : `at least ${durationText(minUs)} and at most ${durationText(maxUs)}`,
 	});
 }
 
@@ -74,7 +74,7 @@ export const ratio = z
 			z.number(),
 			z
 				.string()
-				.overwrite(tidyQuantity)
+				.overwrite(normaliseQuantity)
 				.regex(/^\d+(\.\d+)?(e[+-]?\d+)?%?$/, ratioExpected),
 		],
 		ratioExpected,
@@ -91,29 +91,29 @@ const ppmPattern = /^[+-]?\d+ppm$/;
 export const driftPpm = quantity({
 	expected: "a drift in parts per million, such as 200ppm or -50ppm",
 	pattern: ppmPattern,
-	read: tryParsePpm,
+	parse: tryParsePpm,
 	min: driftPpmMin,
 	max: driftPpmMax,
-	shown: "a drift above -1000000ppm, at which a clock stops, and at most 1000000ppm",
+	rangeText: "a drift above -1000000ppm, at which a clock stops, and at most 1000000ppm",
 });
 
 /** Amplitude of a varying drift: non-negative, and too small to stop the clock. */
 export const swingPpm = quantity({
 	expected: "parts per million, such as 50ppm",
 	pattern: ppmPattern,
-	read: tryParsePpm,
+	parse: tryParsePpm,
 	min: 0,
 	max: -driftPpmMin,
-	shown: "0ppm to 999999ppm",
+	rangeText: "0ppm to 999999ppm",
 });
 
 export const bitsPerSecond = quantity({
 	expected: "a rate such as 100Mbit/s, or unlimited",
 	pattern: /^(\d+(\.\d+)?(bit|kbit|Mbit|Gbit)\/s|unlimited)$/,
-	read: tryParseBitsPerSecond,
+	parse: tryParseBitsPerSecond,
 	min: 0,
 	max: 1_000_000_000_000,
-	shown: "at most 1000Gbit/s",
+	rangeText: "at most 1000Gbit/s",
 });
 
 const byteUnits = "(B|kB|MB|GB|KiB|MiB|GiB)";
@@ -121,19 +121,19 @@ const byteUnits = "(B|kB|MB|GB|KiB|MiB|GiB)";
 export const bytes = quantity({
 	expected: "a size such as 64KiB or 10MB",
 	pattern: new RegExp(`^\\d+(\\.\\d+)?${byteUnits}$`),
-	read: tryParseBytes,
+	parse: tryParseBytes,
 	min: 0,
 	max: 1_099_511_627_776,
-	shown: "at most 1024GiB",
+	rangeText: "at most 1024GiB",
 });
 
 export const bytesPerSecond = quantity({
 	expected: "a rate such as 200MB/s, or unlimited",
 	pattern: new RegExp(`^(\\d+(\\.\\d+)?${byteUnits}/s|unlimited)$`),
-	read: tryParseBytesPerSecond,
+	parse: tryParseBytesPerSecond,
 	min: 0,
 	max: 1_099_511_627_776,
-	shown: "at most 1024GiB/s",
+	rangeText: "at most 1024GiB/s",
 });
 
 export function wholeNumber(min: number, max: number) {

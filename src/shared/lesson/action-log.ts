@@ -2,7 +2,7 @@
  * A student's work on one lesson is an ordered log of actions. This is the stored format of progress files and hand-ins.
  * Every action names its target, so it keeps its meaning when another tab appends in between. Pure.
  */
-import { instantUs, list, type Of, sessionId, text, z } from "../contract/schema.ts";
+import { type Infer, list, sessionId, text, timeUs, z } from "../contract/schema.ts";
 import { lessonLimits } from "./lesson.ts";
 
 export const logLimits = { actions: 20_000, commands: 2_000, lineChars: 4_096, hands: 10_000 } as const;
@@ -19,17 +19,17 @@ const answerInput = z.strictObject({
 	/** A text, a number as typed, or a selection: `node web-3`, `link web-3 balancer`, `event 812`. */
 	text: text(lessonLimits.textChars),
 });
-export type AnswerInput = Of<typeof answerInput>;
+export type AnswerInput = Infer<typeof answerInput>;
 
 /** Hands per option, before and after the class discussed the question. */
 export const votes = list(list(z.int().min(0).max(logLimits.hands), lessonLimits.options), 2);
-export type Votes = Of<typeof votes>;
+export type Votes = Infer<typeof votes>;
 
-export const timedCommands = list(z.strictObject({ atUs: instantUs, line }), logLimits.commands);
+export const timedCommands = list(z.strictObject({ atUs: timeUs, line }), logLimits.commands);
 
 /** The run that a format 1 answer refers to, recovered from its session file. */
-const recoveredRun = z.strictObject({ seed: z.int().min(0), commands: timedCommands, atUs: instantUs });
-export type RecoveredRun = Of<typeof recoveredRun>;
+const recoveredRun = z.strictObject({ seed: z.int().min(0), commands: timedCommands, atUs: timeUs });
+export type RecoveredRun = Infer<typeof recoveredRun>;
 
 const restoredAnswer = z.strictObject({ ...answerInput.shape, isGiven: z.boolean(), wasShown: z.boolean(), run: recoveredRun.nullable() });
 
@@ -42,9 +42,9 @@ export const lessonAction = z.discriminatedUnion("kind", [
 	/** Presses the button of a `run`, `continue` or `compare` block. */
 	z.strictObject({ kind: z.literal("run"), block }),
 	/** `offsetUs` is simulation time since the task began. */
-	z.strictObject({ kind: z.literal("command"), block, line, offsetUs: instantUs }),
+	z.strictObject({ kind: z.literal("command"), block, line, offsetUs: timeUs }),
 	/** Runs a task's simulation for this long, or until its goal is reached. */
-	z.strictObject({ kind: z.literal("advance"), block, durationUs: instantUs }),
+	z.strictObject({ kind: z.literal("advance"), block, durationUs: timeUs }),
 	/** Discards the attempts at the tasks of one step. */
 	z.strictObject({ kind: z.literal("restart"), blocks: list(block, lessonLimits.blocks) }),
 	z.strictObject({ kind: z.literal("skip"), block }),
@@ -67,7 +67,7 @@ export const lessonAction = z.discriminatedUnion("kind", [
 		hands: z.record(block, votes),
 	}),
 ]);
-export type LessonAction = Of<typeof lessonAction>;
+export type LessonAction = Infer<typeof lessonAction>;
 export type ActionOf<Kind extends LessonAction["kind"]> = Extract<LessonAction, { readonly kind: Kind }>;
 
 export const actionLog = list(lessonAction, logLimits.actions);

@@ -4,7 +4,7 @@
  */
 import type { EventKind } from "../event-schema.ts";
 import { readShape } from "../lab/shape.ts";
-import { hint } from "../nearest.ts";
+import { suggestionHint } from "../nearest.ts";
 import { delayOf } from "./delay.ts";
 import { type AttributesOf, type ContainerName, containerNames, containers, type LeafName, type LessonHead, leafNames, leaves } from "./directives.ts";
 import { conditionParts } from "./expressions.ts";
@@ -69,7 +69,7 @@ export class BlockReader {
 				at,
 				isContainer ? `type ::${name} with two colons; it has no text below it` : `type :::${name} with three colons, then its text, then a line with :::`,
 			);
-		else if (!(wanted as readonly string[]).includes(name)) report(at, `unknown directive "${name}"${hint(name, [...leafNames, ...containerNames])}`);
+		else if (!(wanted as readonly string[]).includes(name)) report(at, `unknown directive "${name}"${suggestionHint(name, [...leafNames, ...containerNames])}`);
 		else if (isContainer && !/(^|\n)[ \t]*:::+[ \t]*$/.test(text.slice(at, directive.end))) report(at, "expected a line with ::: where this ends");
 		else if (isContainer) return this.#containerBlock(name as ContainerName, directive);
 		else return this.#leafBlock(name as LeafName, directive);
@@ -173,7 +173,7 @@ export class BlockReader {
 				const attributes = this.#attributes("show", directive);
 				if (attributes === undefined) return undefined;
 				const { view = "topology", highlight = [], hide = [] } = attributes;
-				if (!lessonViews.includes(view)) this.#within(directive, "view")(0, `unknown view "${view}"${hint(view, lessonViews)}`);
+				if (!lessonViews.includes(view)) this.#within(directive, "view")(0, `unknown view "${view}"${suggestionHint(view, lessonViews)}`);
 				for (const part of highlight) this.#names.part(part, this.#within(directive, "highlight", part));
 				for (const part of hide) this.#names.part(part, this.#within(directive, "hide", part));
 				return { kind: "show", view, heading, series: [], highlight, hide };
@@ -211,7 +211,8 @@ export class BlockReader {
 		if (name === "result") {
 			const { of = "" } = this.#attributes(name, directive) ?? {};
 			const predictions = [...this.#questions].flatMap(([id, kind]) => (kind === "predict" ? [id] : []));
-			if (of !== "" && !predictions.includes(of)) this.#within(directive, "of")(0, `no prediction before this is called ${of}${hint(of, predictions)}`);
+			if (of !== "" && !predictions.includes(of))
+				this.#within(directive, "of")(0, `no prediction before this is called ${of}${suggestionHint(of, predictions)}`);
 			this.#shown.add(of);
 			const expected = this.#expected.get(of);
 			if (expected !== undefined) this.#claim(expected, at);

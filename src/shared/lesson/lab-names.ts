@@ -3,7 +3,7 @@
  * point. Without a plan nothing is checked. Pure.
  */
 import { parseNodes } from "../check/check-nodes.ts";
-import { readValueExpression } from "../check/value-expression.ts";
+import { parseValueExpression } from "../check/value-expression.ts";
 import { parseCommand } from "../command-grammar.ts";
 import { QuorateError } from "../errors.ts";
 import type { Plan } from "../plan.ts";
@@ -122,13 +122,13 @@ export class LabNames {
 	}
 
 	value(expression: string, report: Report): void {
-		this.#read((plan) => readValueExpression(expression, plan), report);
+		this.#read((plan) => parseValueExpression(expression, plan), report);
 	}
 
 	/** It must be true or false. */
 	condition(expression: string, report: Report): void {
 		this.#read((plan) => {
-			const { comparison } = readValueExpression(expression, plan);
+			const { comparison } = parseValueExpression(expression, plan);
 			if (comparison === null) throw new GrammarError("check-invalid", "expected a comparison at the end, such as >= 1", expression.length, "");
 		}, report);
 	}

@@ -10,8 +10,8 @@ import type { PlainValue } from "../codec.ts";
 import { QuorateError } from "../errors.ts";
 import type { Path } from "../lab/problems.ts";
 import { type LabSource, readSource } from "../lab/source.ts";
-import { hint } from "../nearest.ts";
-import { plainLine, plainLineEnds, plainText } from "../typed-text.ts";
+import { suggestionHint } from "../nearest.ts";
+import { normaliseLine, normaliseLineEnds, normaliseText } from "../typed-text.ts";
 import { lessonLimits } from "./lesson.ts";
 
 export type Markdown = ReturnType<typeof fromMarkdown>;
@@ -75,7 +75,7 @@ function excessIn(text: string, headLines: number): { readonly line: number; rea
 
 /** Every character that is seen becomes a space, so that what stands before keeps its place. */
 function blank(text: string): string {
-	return text.replace(/[^\t\n\r ]/g, (character) => (plainLine(character) === "" || plainLineEnds(character) === "\n" ? character : " "));
+	return text.replace(/[^\t\n\r ]/g, (character) => (normaliseLine(character) === "" || normaliseLineEnds(character) === "\n" ? character : " "));
 }
 
 /** Moves no line or column. Two spaces before more text stay: in Markdown they are a line break. */
@@ -100,7 +100,7 @@ export function readLessonSource(written: string, fileName: string): LessonSourc
 	};
 	if (written.length > lessonLimits.fileChars) refuse(`1:1: the file is longer than ${lessonLimits.fileChars} characters`);
 	const original = withoutTrailingSpaces(written);
-	const text = plainQuotes(plainText(original).text);
+	const text = plainQuotes(normaliseText(original).text);
 	if (text.split("\n").length > lessonLimits.fileLines) refuse(`1:1: the file has more than ${lessonLimits.fileLines} lines`);
 	const match = headPattern.exec(text);
 	if (match === null) refuse(`1:1: expected the head of the lesson: a line with ---, then lines such as title: Split-brain, and another line with ---`);
@@ -110,7 +110,7 @@ export function readLessonSource(written: string, fileName: string): LessonSourc
 	if (excess !== undefined) refuse(`${excess.line}:1: ${excess.message}`);
 
 	// Line ends and invisible characters stay, so that both texts have the same places.
-	const { originalOffset } = plainText(original);
+	const { originalOffset } = normaliseText(original);
 	const head = readSource(original.slice(0, originalOffset(endAt)) + blank(original.slice(originalOffset(endAt))), fileName);
 	const body = " ".repeat(whole.length - 1) + text.slice(whole.length - 1);
 	const tree = fromMarkdown(body, { extensions: [blocksOnly], mdastExtensions: [directiveFromMarkdown()] });
@@ -206,6 +206,6 @@ export function missedDirective(written: string, names: readonly string[]): { re
 	if (name === "") return /^[ \t]*$/.test(before + rest + bracket) ? { at, message: `"${colons}" closes nothing here` } : undefined;
 	if (before !== "") return { at, message: `type ${colons}${name} without a space` };
 	if (between !== "" && bracket !== "") return { at, message: `type ${colons}${name}${bracket} without a space` };
-	if (!names.includes(name)) return { at, message: `unknown directive "${name}"${hint(name, names)}` };
+	if (!names.includes(name)) return { at, message: `unknown directive "${name}"${suggestionHint(name, names)}` };
 	return { at, message: `expected a line such as ${colons}${name}[Text]{name=value other="two words"}; a bracket or quotation mark may be missing` };
 }

@@ -6,7 +6,7 @@
  * - `{errors of visit}` stands for a value of the run, evaluated at the time that the run has reached before the text;
  * - a link to `#6s` goes to that time of the run: `[6 s](#6s) web-3 crashes.`
  */
-import { instantUs, list, type Of, text, z } from "../contract/schema.ts";
+import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
 import { kind } from "../contract/views.ts";
 
 export const lessonLimits = { fileChars: 65_536, fileLines: 2_000, steps: 40, blocks: 40, options: 12, textChars: 8_192, people: 3 } as const;
@@ -20,7 +20,7 @@ const label = text(200);
 export const eventBreakpoint = z.strictObject({ kind: z.literal("event"), event: kind, node: text(63).nullable() });
 
 /** How far the run goes: up to a time, or to an event if it comes earlier. */
-const until = { untilUs: instantUs, waitFor: eventBreakpoint.nullable() };
+const until = { untilUs: timeUs, waitFor: eventBreakpoint.nullable() };
 
 export const labSetup = {
 	lab: id,
@@ -52,7 +52,7 @@ const goal = {
 	 */
 	solution: list(line, 20),
 	/** Simulation time that passes after each command of the student. Default: a tenth of the lab's duration. */
-	turnUs: instantUs.optional(),
+	turnUs: timeUs.optional(),
 };
 
 const question = { id, text: markdown };
@@ -174,9 +174,9 @@ export const lesson = z.strictObject({
 	labs: z.record(id, text(lessonLimits.fileChars)).optional(),
 });
 
-export type Lesson = Of<typeof lesson>;
-export type LessonSummary = Of<typeof lessonSummary>;
+export type Lesson = Infer<typeof lesson>;
+export type LessonSummary = Infer<typeof lessonSummary>;
 export type LessonStep = Lesson["steps"][number];
 export type LessonBlock = LessonStep["blocks"][number];
 export type BlockOf<Kind extends LessonBlock["kind"]> = Extract<LessonBlock, { readonly kind: Kind }>;
-export type EarlierQuestion = Of<typeof earlierQuestion>;
+export type EarlierQuestion = Infer<typeof earlierQuestion>;

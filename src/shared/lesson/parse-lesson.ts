@@ -4,7 +4,7 @@
  * lab that runs at this point of the lesson. Runs nothing. Pure.
  */
 import { readShape } from "../lab/shape.ts";
-import { hint } from "../nearest.ts";
+import { suggestionHint } from "../nearest.ts";
 import { BlockReader } from "./block-reader.ts";
 import { containerNames, headSchema, type LessonHead, leafNames } from "./directives.ts";
 import { type LabFiles, LabNames, type PlanOf } from "./lab-names.ts";
@@ -102,7 +102,7 @@ function checkLimits(source: LessonSource, written: Lesson, lines: readonly (rea
 function checkDiscussed({ head }: LessonSource, teacher: TeacherNotes | undefined, steps: readonly LessonStep[]): void {
 	const questions = steps.flatMap(({ blocks }) => blocks.flatMap((block) => ("id" in block ? [block.id] : [])));
 	for (const name of Object.keys(teacher?.discuss ?? {}))
-		if (!questions.includes(name)) head.report(["teacher", "discuss", name], `no question is called ${name}${hint(name, questions)}`);
+		if (!questions.includes(name)) head.report(["teacher", "discuss", name], `no question is called ${name}${suggestionHint(name, questions)}`);
 }
 
 type Draft = { heading: string; isOptional: boolean; blocks: LessonBlock[]; lines: number[] };

@@ -12,11 +12,11 @@
 import type { Subject } from "../check/check.ts";
 import { parseValue } from "../check/check-grammar.ts";
 import { parseNodes } from "../check/check-nodes.ts";
-import { fitsFields } from "../check/fact-fields.ts";
+import { matchesFields } from "../check/fact-fields.ts";
 import type { DecodedEvent } from "../event-record.ts";
 import { nodesOfHiddenFault } from "../hidden-fault.ts";
 import type { Plan } from "../plan.ts";
-import { indexOf } from "../plan-index.ts";
+import { planIndexOf } from "../plan-index.ts";
 import { decodeOrNull } from "../projection/preview.ts";
 import { GrammarError } from "../scanner.ts";
 import type { LessonBlock } from "./lesson.ts";
@@ -79,8 +79,8 @@ export function asksForHiddenFault(question: LessonBlock): boolean {
 
 function linkOf(text: string, plan: Plan): number {
 	const names = text.trim().split(/[\s,]+/);
-	const [a, b] = names.map((name) => indexOf(plan).vertexOf(name));
-	const link = names.length === 2 && a !== undefined && b !== undefined ? indexOf(plan).linkBetween(a, b) : undefined;
+	const [a, b] = names.map((name) => planIndexOf(plan).vertexOf(name));
+	const link = names.length === 2 && a !== undefined && b !== undefined ? planIndexOf(plan).linkBetween(a, b) : undefined;
 	if (link === undefined) throw new GrammarError("check-invalid", "expected the two ends of a link, such as server-1 server-2", 1, usage);
 	return link;
 }
@@ -96,7 +96,7 @@ function eventsOf(word: "count" | "facts", text: string, plan: Plan): EventSubje
 
 /** A selection as logs and answer sheets store it. */
 export function selectionText(selected: Selected, plan: Plan): string {
-	const { vertexNames } = indexOf(plan);
+	const { vertexNames } = planIndexOf(plan);
 	if (selected.kind === "event") return `event ${selected.index}`;
 	if (selected.kind === "node") return `node ${vertexNames[selected.node]}`;
 	const { a = 0, b = 0 } = plan.links[selected.link] ?? {};
@@ -107,15 +107,15 @@ export function selectionText(selected: Selected, plan: Plan): string {
 export function readSelected(text: string, plan: Plan): Selected | null {
 	const [kind, ...names] = text.trim().split(/[\s,]+/);
 	if (kind === "event") return /^\d{1,15}$/.test(names.join(" ")) ? { kind, index: Number(names[0]) } : null;
-	const [a, b] = names.map((name) => indexOf(plan).vertexOf(name));
+	const [a, b] = names.map((name) => planIndexOf(plan).vertexOf(name));
 	if (a === undefined) return null;
 	if (kind === "node") return names.length === 1 ? { kind, node: a } : null;
-	const link = kind === "link" && names.length === 2 && b !== undefined ? indexOf(plan).linkBetween(a, b) : undefined;
+	const link = kind === "link" && names.length === 2 && b !== undefined ? planIndexOf(plan).linkBetween(a, b) : undefined;
 	return link === undefined ? null : { kind: "link", link };
 }
 
 export function fitsEvent({ subject }: Extract<Selection, { kind: "event" }>, event: DecodedEvent): boolean {
 	if (subject.nodes !== null && !subject.nodes.includes(event.node)) return false;
 	if (subject.kind === "count") return event.kind === subject.event;
-	return event.kind === "factStated" && event.fields.name === subject.name && fitsFields(decodeOrNull(event.body), subject.fields);
+	return event.kind === "factStated" && event.fields.name === subject.name && matchesFields(decodeOrNull(event.body), subject.fields);
 }

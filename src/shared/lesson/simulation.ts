@@ -2,7 +2,7 @@
  * The lesson engine's interface to a simulator. Runs are deterministic, so a query is plain data and its result can be cached.
  * Engine functions are generators that yield queries: the command line answers them in place, the page over the contract. Pure.
  */
-import { instantUs, list, type Of, text, z } from "../contract/schema.ts";
+import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
 import { timedCommands } from "./action-log.ts";
 import { expressionsInTexts } from "./expressions.ts";
 import { eventBreakpoint, labSetup, lessonLimits } from "./lesson.ts";
@@ -19,39 +19,39 @@ const runPoint = z.strictObject({
 	seed: z.int().min(0),
 	/** In the order given. They may be scheduled for after `atUs`. */
 	commands: timedCommands,
-	atUs: instantUs,
+	atUs: timeUs,
 });
-export type RunPoint = Of<typeof runPoint>;
+export type RunPoint = Infer<typeof runPoint>;
 
 const simulationQuery = z.discriminatedUnion("kind", [
 	/** Compiles the lab and parses a command, without running. `atUs` of the result is the lab's duration. */
 	z.strictObject({ kind: z.literal("validate"), setup: runPoint.shape.setup, line: text(4_096).nullable() }),
 	z.strictObject({ kind: z.literal("values"), point: runPoint, expressions }),
 	/** Runs until the condition is true, or until `untilUs`. */
-	z.strictObject({ kind: z.literal("goal"), point: runPoint, condition: expression, untilUs: instantUs }),
-	z.strictObject({ kind: z.literal("event"), point: runPoint, waitFor: eventBreakpoint, untilUs: instantUs }),
+	z.strictObject({ kind: z.literal("goal"), point: runPoint, condition: expression, untilUs: timeUs }),
+	z.strictObject({ kind: z.literal("event"), point: runPoint, waitFor: eventBreakpoint, untilUs: timeUs }),
 	/** Whether `selected` fits the condition; if null, finds the first thing that does. `text` of the result names it. */
 	z.strictObject({ kind: z.literal("selection"), point: runPoint, condition: expression, selected: text(lessonLimits.textChars).nullable() }),
 ]);
-export type SimulationQuery = Of<typeof simulationQuery>;
+export type SimulationQuery = Infer<typeof simulationQuery>;
 
 /** `watch` lists what later queries will read, so that they can continue the same run instead of repeating it. */
 export const simulationRequest = z.strictObject({ query: simulationQuery, watch: expressions });
-export type SimulationRequest = Of<typeof simulationRequest>;
+export type SimulationRequest = Infer<typeof simulationRequest>;
 
 /** `text` has a unit ("81%", "250 ms"), and is empty if there is nothing to measure. `number` is in microseconds, 0 to 1, or as it is. */
 const runValue = z.strictObject({ text: text(4_096), number: z.number().nullable() });
-export type RunValue = Of<typeof runValue>;
+export type RunValue = Infer<typeof runValue>;
 
 export const simulationResult = z.strictObject({
 	ok: z.boolean(),
-	atUs: instantUs,
+	atUs: timeUs,
 	/** The selection that was found, or why validation failed. */
 	text: text(4_096),
 	/** Null for an expression that is not valid in this lab. */
 	values: list(runValue.nullable(), 2_000),
 });
-export type SimulationResult = Of<typeof simulationResult>;
+export type SimulationResult = Infer<typeof simulationResult>;
 
 export type Simulated<Result> = Generator<SimulationQuery, Result, SimulationResult>;
 

@@ -3,7 +3,7 @@
  * expression. Reports what is wrong with a value where it is written. Pure.
  */
 
-import { hint } from "../nearest.ts";
+import { suggestionHint } from "../nearest.ts";
 import type { LessonHead } from "./directives.ts";
 import type { LabNames } from "./lab-names.ts";
 import { lessonLimits } from "./lesson.ts";
@@ -47,7 +47,7 @@ export class TextReader {
 			this.#names.value(written, (position, message) =>
 				report(
 					at + position,
-					Object.keys(values).length === 0 ? message : `${message} (or one of the values in the head${hint(written, Object.keys(values))})`,
+					Object.keys(values).length === 0 ? message : `${message} (or one of the values in the head${suggestionHint(written, Object.keys(values))})`,
 				),
 			);
 	}

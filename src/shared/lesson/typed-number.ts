@@ -1,5 +1,5 @@
 /** Reads numbers as students type them: `0,125`, `.125`, `1/8`, `two`, `10 000`, `0.5 s`. Refuses what it would have to guess. Pure. */
-import { plainLine } from "../typed-text.ts";
+import { normaliseLine } from "../typed-text.ts";
 
 export interface TypedNumber {
 	readonly value: number;
@@ -35,7 +35,7 @@ const quantityWord =
 const unreadable: NumberProblem = { problem: "Type one number, such as 12 or 0.5." };
 
 const normalise = (text: string): string =>
-	plainLine(text)
+	normaliseLine(text)
 		.replace(/(\d)(?=[¼-¾⅐-⅞])/u, "$1 ")
 		.normalize("NFKC")
 		.toLowerCase()

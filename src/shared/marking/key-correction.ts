@@ -2,10 +2,10 @@
 import { type AssignmentKey, assignmentLimits } from "../assignment/assignment.ts";
 import { pointsUsual } from "../assignment/points.ts";
 import { isMarked, type MarkedBlock, questionName, questionsOf } from "../assignment/questions.ts";
-import { type Of, text, z } from "../contract/schema.ts";
+import { type Infer, text, z } from "../contract/schema.ts";
 import { QuorateError } from "../errors.ts";
 import type { Lesson, LessonBlock } from "../lesson/lesson.ts";
-import { hint } from "../nearest.ts";
+import { suggestionHint } from "../nearest.ts";
 import { parsePoints } from "./records.ts";
 
 /** Values are as the teacher typed them. `case` counts the lesson's sets of numbers from 1. */
@@ -17,15 +17,15 @@ export const keyCorrection = z.strictObject({
 	points: text(100).optional(),
 	drop: z.boolean().optional(),
 });
-export type KeyCorrection = Of<typeof keyCorrection>;
+export type KeyCorrection = Infer<typeof keyCorrection>;
 
 /** A null field cannot be corrected for this kind of question. */
 const questionCase = z.strictObject({ text: z.string(), options: z.array(z.string()), answer: z.string().nullable(), tolerance: z.string().nullable() });
 /** `cases` has one entry if all students get the same question. */
 export const keyQuestion = z.strictObject({ name: text(200), points: z.number(), cases: z.array(questionCase) });
-export type KeyQuestion = Of<typeof keyQuestion>;
+export type KeyQuestion = Infer<typeof keyQuestion>;
 
-function describe(block: MarkedBlock): Of<typeof questionCase> {
+function describe(block: MarkedBlock): Infer<typeof questionCase> {
 	const plain = { text: block.text, options: [], answer: null, tolerance: null };
 	switch (block.kind) {
 		case "choice":
@@ -110,7 +110,7 @@ export function correctKey(key: AssignmentKey, correction: KeyCorrection): Assig
 	const { cases } =
 		questions.find((one) => one.name === name) ??
 		refuse(
-			`There is no question "${name}"${hint(
+			`There is no question "${name}"${suggestionHint(
 				name,
 				questions.map((one) => one.name),
 			)}`,

@@ -1,6 +1,6 @@
 /** The stored facts of marking: received files, automatic results, the roster and the teacher's input. Everything else is derived. Pure. */
 import { markedHandIn } from "../assignment/marked-hand-in.ts";
-import { list, type Of, text, z } from "../contract/schema.ts";
+import { type Infer, list, text, z } from "../contract/schema.ts";
 
 export const markingLimits = {
 	files: 20_000,
@@ -22,12 +22,12 @@ const name = text(markingLimits.nameChars);
 const points = z.number().min(0).max(markingLimits.points).nullable();
 
 const account = z.strictObject({ platform: z.enum(platforms), id: text(60) });
-export type Account = Of<typeof account>;
+export type Account = Infer<typeof account>;
 export const accountKey = ({ platform, id }: Account): string => `${platform}-${id}`;
 
 /** Taken from a file name. In Moodle it can be a group, whose id is unrelated to participant ids. */
 const uploader = account.extend({ name });
-export type Uploader = Of<typeof uploader>;
+export type Uploader = Infer<typeof uploader>;
 
 export const receivedFile = z.strictObject({
 	/** Unique display path, through archives. It identifies neither a student nor a mark. */
@@ -40,10 +40,10 @@ export const receivedFile = z.strictObject({
 		z.strictObject({ kind: z.enum(["skipped", "unreadable"]), reason: text(2_000) }),
 	]),
 });
-export type ReceivedFile = Of<typeof receivedFile>;
+export type ReceivedFile = Infer<typeof receivedFile>;
 
 const student = z.strictObject({ id, name, number: name, account: account.nullable() });
-export type Student = Of<typeof student>;
+export type Student = Infer<typeof student>;
 
 const rosterEntry = z.strictObject({
 	student,
@@ -52,32 +52,32 @@ const rosterEntry = z.strictObject({
 	/** Cells whose columns have translated headings: group, ID number, email address. */
 	labels: list(name, 50),
 });
-export type RosterEntry = Of<typeof rosterEntry>;
+export type RosterEntry = Infer<typeof rosterEntry>;
 export const roster = list(rosterEntry, markingLimits.students);
-export type Roster = Of<typeof roster>;
+export type Roster = Infer<typeof roster>;
 
 /** `extra` has the teacher's own columns of texts.csv, as pairs of heading and cell. */
 export const markValue = z.strictObject({ points, comment: z.string(), extra: z.array(z.strictObject({ column: z.string(), cell: z.string() })) });
-export type MarkValue = Of<typeof markValue>;
+export type MarkValue = Infer<typeof markValue>;
 export const emptyMark: MarkValue = { points: null, comment: "", extra: [] };
 
 /** `question` is `lesson/question`; `answer` is a digest of the answer that the teacher saw. */
 const markTarget = z.strictObject({ attempt: id, question: id, answer: id });
-export type MarkTarget = Of<typeof markTarget>;
+export type MarkTarget = Infer<typeof markTarget>;
 
 export const teacherMark = z.strictObject({ target: markTarget, value: markValue, revision: id });
-export type TeacherMark = Of<typeof teacherMark>;
+export type TeacherMark = Infer<typeof teacherMark>;
 
 /** Only the fields that differ between `before` and `after` are written, so concurrent edits merge. */
 export const markEdit = z.strictObject({ target: markTarget, before: markValue, after: markValue });
-export type MarkEdit = Of<typeof markEdit>;
+export type MarkEdit = Infer<typeof markEdit>;
 
 /** Null withdraws a decision. An empty list of students excludes the attempt. */
 export const decision = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("total"), student, points }),
 	z.strictObject({ kind: z.literal("authors"), attempt: id, students: list(student, markingLimits.groupSize).nullable() }),
 ]);
-export type Decision = Of<typeof decision>;
+export type Decision = Infer<typeof decision>;
 
 export const markingRecords = z.strictObject({
 	files: z.array(receivedFile),
@@ -88,11 +88,11 @@ export const markingRecords = z.strictObject({
 	marks: z.array(teacherMark),
 	decisions: z.array(decision),
 });
-export type MarkingRecords = Of<typeof markingRecords>;
+export type MarkingRecords = Infer<typeof markingRecords>;
 
 /** The effect of a corrected key on one student's total. */
 export const totalChange = z.strictObject({ student: text(500), before: points, after: points });
-export type TotalChange = Of<typeof totalChange>;
+export type TotalChange = Infer<typeof totalChange>;
 
 /** Reads `1.5` and `1,5`. Undefined if the text is no number of points. */
 export function parsePoints(typed: string): number | undefined {

@@ -4,7 +4,7 @@
  * @source Lamport: Time, Clocks, and the Ordering of Events in a Distributed System (CACM 1978)
  */
 import type { Plan } from "../plan.ts";
-import { indexOf } from "../plan-index.ts";
+import { planIndexOf } from "../plan-index.ts";
 
 /** `both`: the node or link is involved in both the past and the future. */
 export const coneSides = ["past", "future", "both"] as const;
@@ -14,7 +14,7 @@ export const coneMessageSides = ["past", "future"] as const;
 export type ConeMessageSide = (typeof coneMessageSides)[number];
 
 /** The serialisable form of a `CausalCone`. */
-export interface ReportedCausality {
+export interface SerialisedCone {
 	readonly nodes: readonly { readonly node: number; readonly side: ConeSide }[];
 	readonly links: readonly { readonly link: number; readonly side: ConeSide }[];
 	readonly messages: readonly { readonly from: number; readonly sequence: number; readonly side: ConeMessageSide }[];
@@ -38,7 +38,7 @@ export function messageKey(from: number, sequence: number): string {
 	return `${from}:${sequence}`;
 }
 
-export function causalCone({ nodes, links, messages, nearest }: ReportedCausality): CausalCone {
+export function causalCone({ nodes, links, messages, nearest }: SerialisedCone): CausalCone {
 	return {
 		nodes: new Map(nodes.map(({ node, side }) => [node, side])),
 		links: new Map(links.map(({ link, side }) => [link, side])),
@@ -64,7 +64,7 @@ export class ConeBuilder {
 	readonly #plan: Plan;
 	readonly #nodes = new Map<number, ConeSide>();
 	readonly #links = new Map<number, ConeSide>();
-	readonly #messages = new Map<string, ReportedCausality["messages"][number]>();
+	readonly #messages = new Map<string, SerialisedCone["messages"][number]>();
 	readonly #nearest = { past: new Set<number>(), future: new Set<number>() };
 	#ownNode = -1;
 	readonly #messagesMax: number;
@@ -75,30 +75,30 @@ export class ConeBuilder {
 	}
 
 	/** Whether all nodes and links are already on this side, so that walking further would add none. */
-	isWhole(side: ConeMessageSide): boolean {
+	isSaturated(side: ConeMessageSide): boolean {
 		const { nodes, links } = this.#plan;
 		return coversAll(this.#nodes, nodes.length, side) && coversAll(this.#links, links.length, side);
 	}
 
 	/** @param side `both` marks the event's own node */
-	node(node: number, side: ConeSide): void {
+	addNode(node: number, side: ConeSide): void {
 		if (node < 0 || node >= this.#plan.nodes.length) return;
 		if (side === "both") this.#ownNode = node;
 		else if (node !== this.#ownNode) this.#nearest[side].add(node);
 		mergeSide(this.#nodes, node, side);
 	}
 
-	link(link: number, side: ConeSide): void {
+	addLink(link: number, side: ConeSide): void {
 		if (link >= 0 && link < this.#plan.links.length) mergeSide(this.#links, link, side);
 	}
 
-	message({ from, sequence, side }: ReportedCausality["messages"][number]): void {
+	addMessage({ from, sequence, side }: SerialisedCone["messages"][number]): void {
 		if (this.#messages.size < this.#messagesMax) this.#messages.set(messageKey(from, sequence), { from, sequence, side });
 	}
 
 	/** Adds the links that a delivered message crossed. */
-	crossed({ from, to, via }: MessageRoute, side: ConeMessageSide): void {
-		const { linkBetween } = indexOf(this.#plan);
+	addRoute({ from, to, via }: MessageRoute, side: ConeMessageSide): void {
+		const { linkBetween } = planIndexOf(this.#plan);
 		const route = to < 0 ? [from, ...via] : [from, ...via, to];
 		for (let i = 1; i < route.length; i++) {
 			const link = linkBetween(route[i - 1] as number, route[i] as number);
@@ -106,7 +106,7 @@ export class ConeBuilder {
 		}
 	}
 
-	told(): ReportedCausality {
+	build(): SerialisedCone {
 		return {
 			nodes: [...this.#nodes].map(([node, side]) => ({ node, side })),
 			links: [...this.#links].map(([link, side]) => ({ link, side })),

@@ -4,7 +4,7 @@ import { LogBuilder } from "../../../test/support/records.ts";
 import { encode, type PlainValue } from "../codec.ts";
 import { type DecodedEvent, decodeRecord } from "../event-record.ts";
 import { type EventKind, eventKinds, eventSchema, type FieldType } from "../event-schema.ts";
-import { eventText, formatInstant } from "./event-text.ts";
+import { eventText, formatTime } from "./event-text.ts";
 import { decodeOrNull, oneLine, preview } from "./preview.ts";
 
 const plan = frontPlan();
@@ -87,7 +87,7 @@ describe("the text of an event", () => {
 
 describe("times", () => {
 	test("always have six decimals, so that columns line up", () => {
-		expect([0, 1, 6_000_000, 12_345_678].map(formatInstant)).toEqual(["0.000000s", "0.000001s", "6.000000s", "12.345678s"]);
+		expect([0, 1, 6_000_000, 12_345_678].map(formatTime)).toEqual(["0.000000s", "0.000001s", "6.000000s", "12.345678s"]);
 	});
 });
 

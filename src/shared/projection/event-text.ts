@@ -7,7 +7,7 @@ import type { PlainValue } from "../codec.ts";
 import type { DecodedEvent } from "../event-record.ts";
 import type { DropReason, EventKind } from "../event-schema.ts";
 import type { Plan } from "../plan.ts";
-import { indexOf } from "../plan-index.ts";
+import { planIndexOf } from "../plan-index.ts";
 import { formatFactorMilli } from "../quantities.ts";
 import { formatCount, formatDurationText } from "../units.ts";
 import { decodeOrNull, oneLine, preview } from "./preview.ts";
@@ -16,7 +16,7 @@ import { decodeOrNull, oneLine, preview } from "./preview.ts";
 const shownMax = 64;
 
 /** Formats a time with six decimals, so that columns line up: `6.000000s`. */
-export function formatInstant(us: number): string {
+export function formatTime(us: number): string {
 	const seconds = Math.floor(us / 1_000_000);
 	return `${seconds}.${String(us - seconds * 1_000_000).padStart(6, "0")}s`;
 }
@@ -55,7 +55,7 @@ class EventFieldTexts {
 	}
 
 	vertex(field: string): string {
-		return indexOf(this.#plan).vertexNames[this.number(field)] ?? `vertex ${this.number(field)}`;
+		return planIndexOf(this.#plan).vertexNames[this.number(field)] ?? `vertex ${this.number(field)}`;
 	}
 
 	get origin(): string {
@@ -71,7 +71,7 @@ class EventFieldTexts {
 	link(): string {
 		const link = this.#plan.links[this.number("link")];
 		if (link === undefined) return `link ${this.number("link")}`;
-		const vertices = indexOf(this.#plan).vertexNames;
+		const vertices = planIndexOf(this.#plan).vertexNames;
 		const [a, b] = [vertices[link.a] ?? "?", vertices[link.b] ?? "?"];
 		switch (this.text("direction")) {
 			case "forward":
@@ -90,7 +90,7 @@ class EventFieldTexts {
 	}
 
 	body(): string {
-		return preview(carriedBy(this.#event, this.#plan, this.#bodies));
+		return preview(decodeEventBody(this.#event, this.#plan, this.#bodies));
 	}
 
 	line(charsMax = 200): string {
@@ -154,7 +154,7 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 	commandRefused: (fields) => `command without effect: ${fields.line()} (${fields.origin})`,
 	nodeBooted: (fields) => `${fields.self} started, incarnation ${fields.number("incarnation")}`,
 	nodeCrashed: (fields) => `${fields.self} ${crashTexts[fields.text("reason")] ?? "crashed"}${clause(fields.line() !== "", `: ${fields.line()}`)}`,
-	nodeRestarting: (fields) => `${fields.self} is starting and will be up at ${formatInstant(fields.number("readyUs"))}`,
+	nodeRestarting: (fields) => `${fields.self} is starting and will be up at ${formatTime(fields.number("readyUs"))}`,
 	nodePaused: (fields) => `${fields.self} paused`,
 	nodeResumed: (fields) => `${fields.self} resumed`,
 	nodeSlowed: (fields) =>
@@ -218,7 +218,7 @@ export function eventText(event: DecodedEvent, plan: Plan, bodies: MessageShapes
 }
 
 /** Decodes the body of an event. Message bodies are labelled with their service's field names. */
-export function carriedBy({ kind, fields, body }: DecodedEvent, { names }: Pick<Plan, "names">, bodies: MessageShapes): PlainValue {
+export function decodeEventBody({ kind, fields, body }: DecodedEvent, { names }: Pick<Plan, "names">, bodies: MessageShapes): PlainValue {
 	const value = decodeOrNull(body);
 	const name = kind === "messageSent" ? names[Number(fields.name)] : undefined;
 	if (name === undefined || !Object.hasOwn(bodies, name)) return value;

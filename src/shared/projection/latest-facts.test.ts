@@ -55,13 +55,13 @@ describe("the fact table", () => {
 
 	test("returns the newest matching entries and the number omitted", () => {
 		const table = tableOf(Array.from({ length: 20 }, (_, i) => ({ node: 0, name: i % 2, value: { key: `k${i}`, text: "x".repeat(100) } })));
-		const odd = table.part(new Set([1]), { entriesMax: 4 });
+		const odd = table.query(new Set([1]), { entriesMax: 4 });
 		expect(odd.entries.map(({ key }) => key)).toEqual(["k13", "k15", "k17", "k19"]);
 		expect(odd.omitted).toBe(6);
-		const small = table.part(new Set([1]), { bytesMax: 300 });
+		const small = table.query(new Set([1]), { bytesMax: 300 });
 		expect(small.entries.map(({ key }) => key)).toEqual(["k17", "k19"]);
 		expect(small.omitted).toBe(8);
-		expect(table.part(new Set(), {})).toEqual({ entries: [], omitted: 0 });
+		expect(table.query(new Set(), {})).toEqual({ entries: [], omitted: 0 });
 	});
 
 	test("evicts the oldest entries beyond the count or size limit", () => {
@@ -70,7 +70,7 @@ describe("the fact table", () => {
 		expect([retained.length, retained[0]?.key, retained.at(-1)?.key]).toEqual([latestFactsMax, "2", String(latestFactsMax + 1)]);
 		const large = new Uint8Array(latestFactsBytesMax / 4);
 		const big = tableOf(Array.from({ length: 6 }, (_, i) => ({ node: i, name: 1, value: large })));
-		expect(big.part(all, { bytesMax: latestFactsBytesMax }).entries.map(({ node }) => node)).toEqual([3, 4, 5]);
+		expect(big.query(all, { bytesMax: latestFactsBytesMax }).entries.map(({ node }) => node)).toEqual([3, 4, 5]);
 	});
 
 	test("truncates long keys, ignores non-string keys and accepts any value", () => {
@@ -102,19 +102,19 @@ describe("the fact table", () => {
 				const log = new LogBuilder();
 				for (const { node, name, value } of facts) log.add("factStated", { atUs: 1, node }, { name }, value);
 				let table = new LatestFacts();
-				let old: { readonly board: LatestFacts; readonly told: unknown[] } | null = null;
+				let old: { readonly table: LatestFacts; readonly rows: unknown[] } | null = null;
 				log.feed({
 					onEvent(words, start, index) {
 						if (index === cloneAt) {
-							old = { board: table, told: toRows(table.entries(all, 1_000)) };
+							old = { table, rows: toRows(table.entries(all, 1_000)) };
 							table = table.clone();
 						}
 						table.onEvent(words, start, index);
 					},
 				});
 				expect(toRows(table.entries(all, 1_000))).toEqual([...latest.values()]);
-				const before = old as { readonly board: LatestFacts; readonly told: unknown[] } | null;
-				if (before !== null) expect(toRows(before.board.entries(all, 1_000))).toEqual(before.told);
+				const before = old as { readonly table: LatestFacts; readonly rows: unknown[] } | null;
+				if (before !== null) expect(toRows(before.table.entries(all, 1_000))).toEqual(before.rows);
 			}),
 			{ seed: 3, numRuns: 200 },
 		);

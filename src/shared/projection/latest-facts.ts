@@ -24,7 +24,7 @@ export const latestFactsMax = 20_000;
 /** Total encoded size of all values. */
 export const latestFactsBytesMax = 16_777_216;
 /** Limits of one query result. */
-export const toldEntriesMax = 4_000;
+export const queryEntriesMax = 4_000;
 const queryBytesMax = 8_388_608;
 const keyCharsMax = 256;
 const factId = kindId("factStated");
@@ -37,7 +37,7 @@ interface StoredFact {
 }
 
 /** A query result: the newest entries that fit the limits, oldest first. */
-export interface LatestFactsPart {
+export interface FactQueryResult {
 	readonly entries: readonly FactEntry[];
 	/** Number of matching entries that did not fit. */
 	readonly omitted: number;
@@ -65,10 +65,10 @@ export class LatestFacts {
 
 	/** The newest `entriesMax` entries with these names, oldest first. */
 	entries(names: ReadonlySet<number>, entriesMax: number): readonly FactEntry[] {
-		return this.part(names, { entriesMax }).entries;
+		return this.query(names, { entriesMax }).entries;
 	}
 
-	part(names: ReadonlySet<number>, { entriesMax = toldEntriesMax, bytesMax = queryBytesMax } = {}): LatestFactsPart {
+	query(names: ReadonlySet<number>, { entriesMax = queryEntriesMax, bytesMax = queryBytesMax } = {}): FactQueryResult {
 		const matching = [...this.#stored.values()].filter(({ entry }) => names.has(entry.name));
 		let first = matching.length;
 		let bytes = 0;

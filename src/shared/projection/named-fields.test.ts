@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { DecodedEvent } from "../event-record.ts";
 import type { Plan } from "../plan.ts";
-import { Names } from "./named-fields.ts";
+import { NameResolver } from "./named-fields.ts";
 
 const plan = {
 	nodes: [{ name: "laptop" }, { name: "web-1" }],
@@ -16,7 +16,7 @@ test("indices resolve to plan names, unknown ones to #index, and -1 to null", ()
 		node: 0,
 		fields: { sequence: 7, to: 1, name: 0, expects: "reply", inReplyTo: 0, traceNode: -1, traceSequence: 0, spanNode: 9, spanSequence: 0 },
 	};
-	expect(new Names(plan).fields(event as unknown as DecodedEvent)).toMatchObject({
+	expect(new NameResolver(plan).fields(event as unknown as DecodedEvent)).toMatchObject({
 		sequence: 7,
 		to: "web-1",
 		name: "shell.save",
@@ -24,6 +24,6 @@ test("indices resolve to plan names, unknown ones to #index, and -1 to null", ()
 		traceNode: null,
 		spanNode: "#9",
 	});
-	const names = new Names(plan);
+	const names = new NameResolver(plan);
 	expect([names.field("vertex", 2), names.field("link", 0), names.field("us", 2)]).toEqual(["hall", "cable", 2]);
 });

@@ -2,18 +2,18 @@
 import type { DecodedEvent } from "../event-record.ts";
 import { eventSchema, type FieldType } from "../event-schema.ts";
 import type { Plan } from "../plan.ts";
-import { indexOf } from "../plan-index.ts";
+import { planIndexOf } from "../plan-index.ts";
 
 /** A resolved field value; null for the index -1. */
 export type NamedValue = string | number | null;
 
-export class Names {
+export class NameResolver {
 	readonly #plan: Plan;
 	readonly #vertices: readonly string[];
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
-		this.#vertices = indexOf(plan).vertexNames;
+		this.#vertices = planIndexOf(plan).vertexNames;
 	}
 
 	node(index: number): string | null {

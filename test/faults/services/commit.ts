@@ -32,7 +32,7 @@ export function commitUnderFaults(seed: number, overrides: Config = {}): Cluster
 		kinds: kindsByProtocol[protocol],
 		wipesMax: 1,
 		wipeable: protocol === "two-phase" && !mayWaitForever ? names.slice(1) : names,
-		notPromised: mayWaitForever ? ["commit.allDecide"] : [],
+		waivedInvariants: mayWaitForever ? ["commit.allDecide"] : [],
 		fromUs: 50_000,
 		healUs: 1_200_000,
 	};

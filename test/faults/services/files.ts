@@ -5,9 +5,9 @@
  */
 
 import type { Config } from "../../support/cluster-run.ts";
+import { findInconsistencies, metadataPrefixes } from "../../support/files-consistency.ts";
 import { filesPlan } from "../../support/files-run.ts";
-import { tidyPrefixes, untidy } from "../../support/files-tidy.ts";
-import { probed } from "../../support/probe.ts";
+import { parseProbeAnswer } from "../../support/probe.ts";
 import { type ClusterUnderTest, type EndedRun, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 
 const healUs = 1_500_000;
@@ -38,7 +38,7 @@ function problemsIn(run: EndedRun, machines: readonly string[]): readonly string
 	const opened = run.facts.questionsAt("user").map(({ line, answer }) => `${line}: ${answer ?? "no answer"}`);
 	return [
 		...replicaProblems(run, machines),
-		...untidy(probed(table?.answer ?? "")),
+		...findInconsistencies(parseProbeAnswer(table?.answer ?? "")),
 		...opened.filter((answer) => !/exactly as it was saved|: file not found|blocks are lost/.test(answer)),
 	];
 }
@@ -67,7 +67,7 @@ export function filesUnderFaults(seed: number, blocks: Config = {}): ClusterUnde
 		steward: { copies: 2 + (seed % 2), writeLease: "900ms" },
 		story: [
 			...metadataNodes.map((node) => [healUs, `set link probe ${node} lossRatio 0`] as const),
-			[untilUs - 450_000, `ask probe "${tidyPrefixes.join(" ")}"`],
+			[untilUs - 450_000, `ask probe "${metadataPrefixes.join(" ")}"`],
 			...[0, 1, 2].map((file) => [untilUs - 400_000, `ask user "open folder/file-${file}"`] as const),
 		],
 	});

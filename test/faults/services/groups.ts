@@ -14,8 +14,8 @@ export const electionsService: ServiceUnderTest = {
 		const parameters = { members: String(5 + (seed % 3)), algorithm: pickBy(seed, ["bully", "ring"]), latency: "1ms" };
 		const { plan, registry } = fromLab({ lab: "elections", parameters, untilUs: 4_000_000 });
 		const kinds: readonly FaultKind[] = ["crash", "powerCut", "clock"];
-		const notPromised = ["election.messagesAsInTheBook"];
-		return { plan, registry, nodes: withRole(plan, "member"), kinds, notPromised, fromUs: 20_000, healUs: 2_500_000 };
+		const waivedInvariants = ["election.messagesAsInTheBook"];
+		return { plan, registry, nodes: withRole(plan, "member"), kinds, waivedInvariants, fromUs: 20_000, healUs: 2_500_000 };
 	},
 };
 
@@ -26,8 +26,8 @@ export const mutexService: ServiceUnderTest = {
 		const algorithm = pickBy(seed, ["ricart-agrawala", "central", "token-ring", "maekawa"]);
 		const parameters = { members: String(3 + (seed % 5)), algorithm, think: "20ms", entries: "20" };
 		const { plan, registry } = fromLab({ lab: "mutual-exclusion", parameters, untilUs: 2_000_000 });
-		const notPromised = ["mutex.everyoneEnters", "mutex.messagesAsInTheBook"];
-		return { plan, registry, nodes: withRole(plan, "member"), kinds: faultKinds, wipesMax: 3, notPromised, fromUs: 20_000, healUs: 1_500_000 };
+		const waivedInvariants = ["mutex.everyoneEnters", "mutex.messagesAsInTheBook"];
+		return { plan, registry, nodes: withRole(plan, "member"), kinds: faultKinds, wipesMax: 3, waivedInvariants, fromUs: 20_000, healUs: 1_500_000 };
 	},
 };
 
@@ -47,8 +47,8 @@ export const broadcastService: ServiceUnderTest = {
 		const isLossless = seed % 3 === 0;
 		const { plan, registry } = fromLab({ lab: "causal-broadcast", parameters: { members: String(3 + (seed % 4)) }, untilUs: 12_000_000 });
 		const kinds: readonly FaultKind[] = isLossless ? delays : faultKinds;
-		const notPromised = isLossless ? [] : ["broadcast.everyoneIsTold"];
-		return { plan, registry, nodes: withRole(plan, "member"), kinds, notPromised, fromUs: 20_000, healUs: 4_000_000, faultDurationUsMax: 1_000_000 };
+		const waivedInvariants = isLossless ? [] : ["broadcast.everyoneIsTold"];
+		return { plan, registry, nodes: withRole(plan, "member"), kinds, waivedInvariants, fromUs: 20_000, healUs: 4_000_000, faultDurationUsMax: 1_000_000 };
 	},
 };
 
@@ -90,13 +90,13 @@ export const timeService: ServiceUnderTest = {
 		const parameters = { algorithm: pickBy(seed, ["cristian", "ntp", "berkeley"]), period: "200ms" };
 		const { plan, registry } = fromLab({ lab: "clock-sync", parameters, untilUs: 12_000_000 });
 		const kinds = faultKinds.filter((kind) => kind !== "clock" && kind !== "drift");
-		const notPromised = ["time.skewLimited"];
+		const waivedInvariants = ["time.skewLimited"];
 		return {
 			plan,
 			registry,
 			nodes: plan.nodes.map(({ name }) => name),
 			kinds,
-			notPromised,
+			waivedInvariants,
 			fromUs: 100_000,
 			healUs: 10_000_000,
 			faultDurationUsMax: 1_500_000,

@@ -5,7 +5,7 @@
  * result,
  * no step may have taken effect twice, and no checkpoint may remain.
  */
-import { jobsBoundUs, jobsPlan, jobsRegistry, machines, wrongAnswers, wrongIn } from "../../support/jobs-faults.ts";
+import { checkFinalState, jobsBoundUs, jobsPlan, jobsRegistry, machines, wrongAnswers } from "../../support/jobs-faults.ts";
 import { type ClusterUnderTest, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 
 const healUs = 1_900_000;
@@ -51,7 +51,7 @@ function cluster(seed: number): ClusterUnderTest {
 		fromUs: 350_000,
 		healUs,
 		faultDurationUsMax: 900_000,
-		problemsIn: ({ facts }) => [...wrongIn(facts.questionsAt("probe")[0]?.answer ?? ""), ...wrongAnswers(facts.questionsAt("user"))],
+		problemsIn: ({ facts }) => [...checkFinalState(facts.questionsAt("probe")[0]?.answer ?? ""), ...wrongAnswers(facts.questionsAt("user"))],
 	};
 }
 

@@ -28,7 +28,7 @@ function cluster(seed: number): ClusterUnderTest {
 		nodes: names,
 		kinds: faultKinds,
 		wipesMax: names.length,
-		notPromised: ["membership.noFalseDeath"],
+		waivedInvariants: ["membership.noFalseDeath"],
 		fromUs: 200_000,
 		healUs: 1_500_000,
 		problemsIn,

@@ -29,7 +29,7 @@ export function quorumUnderFaults(seed: number, overrides: Config = {}): Cluster
 		nodes: quorumStores,
 		kinds: faultKinds,
 		wipesMax: isSloppy || write === 1 ? 0 : 1,
-		notPromised: isSloppy ? ["quorum.readsSeeWrites"] : [],
+		waivedInvariants: isSloppy ? ["quorum.readsSeeWrites"] : [],
 		fromUs: 100_000,
 		healUs: 1_500_000,
 		problemsIn: ({ facts }) => (isQuietAtEnd || facts.count(itemAdded, 1_550_000) > 0 ? [] : ["nobody is served in the end"]),

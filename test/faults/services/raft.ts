@@ -2,7 +2,7 @@
 import { answerReceived, requestSent } from "../../../src/os/store/fact-names.ts";
 import { type StoreLab, serverNames, storePlan, storeRegistry } from "../../support/store-run.ts";
 import { type ClusterUnderTest, type EndedRun, faultKinds, type ServiceUnderTest } from "../cluster.ts";
-import type { StatedFact } from "../fact-list.ts";
+import type { PublishedFact } from "../fact-list.ts";
 
 const healUs = 900_000;
 /** From this time on, every request must be answered promptly. */
@@ -16,7 +16,7 @@ function readmit(name: string, names: readonly string[]): readonly (readonly [nu
 
 /** At the end every request must be answered, exactly one server must lead, and all servers must have the same data. */
 function problemsIn({ facts, inspect }: EndedRun, names: readonly string[]): readonly string[] {
-	const idOf = ({ node, value }: StatedFact<typeof answerReceived | typeof requestSent>): string => `${node} ${value.id}`;
+	const idOf = ({ node, value }: PublishedFact<typeof answerReceived | typeof requestSent>): string => `${node} ${value.id}`;
 	const answered = new Set(facts.of(answerReceived).map(idOf));
 	const late = facts.of(requestSent).filter(({ atUs }) => atUs > settledUs);
 	const unanswered = late.filter((call) => !answered.has(idOf(call)));

@@ -2,8 +2,8 @@
 import { EventEmitter } from "node:events";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { beforeReady, folder, life, preventable, tell } from "./channel.ts";
-import { BrowserWindow, whenWindowComes, whenWindowGoes } from "./windows.ts";
+import { assertNotReady, dataFolder, lifecycle, preventable, sendToTest } from "./channel.ts";
+import { BrowserWindow, onWindowClosed, onWindowCreated } from "./windows.ts";
 
 class App extends EventEmitter {
 	isPackaged = true;
@@ -18,17 +18,21 @@ class App extends EventEmitter {
 	requestSingleInstanceLock(): boolean {
 		if (process.env.QUORATE_DOUBLE_SECOND === undefined) return true;
 		const [program = "", ...args] = process.argv;
-		tell({ kind: "secondInstance", args: [program, "--allow-file-access-from-files", ...args, "--original-process-start-time=1"], folder: process.cwd() });
+		sendToTest({
+			kind: "secondInstance",
+			args: [program, "--allow-file-access-from-files", ...args, "--original-process-start-time=1"],
+			folder: process.cwd(),
+		});
 		return false;
 	}
 
 	enableSandbox(): void {
-		beforeReady("app.enableSandbox()");
-		life.isSandboxed = true;
+		assertNotReady("app.enableSandbox()");
+		lifecycle.isSandboxed = true;
 	}
 
 	isReady(): boolean {
-		return life.isReady;
+		return lifecycle.isReady;
 	}
 
 	whenReady(): Promise<void> {
@@ -58,7 +62,7 @@ class App extends EventEmitter {
 
 	becomeReady(): void {
 		this.#replaceSignals();
-		life.isReady = true;
+		lifecycle.isReady = true;
 		this.#ready.resolve();
 		this.emit("ready");
 	}
@@ -68,7 +72,7 @@ class App extends EventEmitter {
 	}
 
 	getPath(name: string): string {
-		const path = join(folder, name);
+		const path = join(dataFolder, name);
 		mkdirSync(path, { recursive: true });
 		return path;
 	}
@@ -117,12 +121,12 @@ class App extends EventEmitter {
 		return isPrevented();
 	}
 
-	windowGone(): void {
+	onWindowClosed(): void {
 		if (!this.#isQuitting && BrowserWindow.getAllWindows().length === 0) this.emit("window-all-closed");
 	}
 }
 
 export const powerMonitor = new EventEmitter();
 export const app = new App();
-whenWindowComes((window) => app.emit("browser-window-created", {}, window));
-whenWindowGoes(() => app.windowGone());
+onWindowCreated((window) => app.emit("browser-window-created", {}, window));
+onWindowClosed(() => app.onWindowClosed());

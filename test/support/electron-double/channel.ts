@@ -2,9 +2,9 @@
 import type { FromApp } from "./messages.ts";
 
 /** Root of the directories that `app.getPath` returns. */
-export const folder = process.env.QUORATE_DOUBLE_FOLDER ?? "";
+export const dataFolder = process.env.QUORATE_DOUBLE_FOLDER ?? "";
 
-export function tell(message: FromApp): void {
+export function sendToTest(message: FromApp): void {
 	process.send?.(message);
 }
 
@@ -12,15 +12,15 @@ let lastRequestId = 0;
 const pending = new Map<number, (value: unknown) => void>();
 
 /** Sends a request to the test and waits for the response. */
-export function ask<Reply>(createMessage: (requestId: number) => FromApp): Promise<Reply> {
+export function requestFromTest<Reply>(createMessage: (requestId: number) => FromApp): Promise<Reply> {
 	const requestId = ++lastRequestId;
 	return new Promise<Reply>((resolve) => {
 		pending.set(requestId, (value) => resolve(value as Reply));
-		tell(createMessage(requestId));
+		sendToTest(createMessage(requestId));
 	});
 }
 
-export function onAnswer(requestId: number, value: unknown): void {
+export function resolveRequest(requestId: number, value: unknown): void {
 	pending.get(requestId)?.(value);
 	pending.delete(requestId);
 }
@@ -38,12 +38,12 @@ export function preventable(): { readonly event: { preventDefault(): void }; isP
 }
 
 /** Application lifecycle state. Some Electron APIs must be called before `ready`, most after it. */
-export const life = { isReady: false, isSandboxed: false };
+export const lifecycle = { isReady: false, isSandboxed: false };
 
-export function afterReady(operation: string): void {
-	if (!life.isReady) throw new Error(`${operation} before the application was ready`);
+export function assertReady(operation: string): void {
+	if (!lifecycle.isReady) throw new Error(`${operation} before the application was ready`);
 }
 
-export function beforeReady(operation: string): void {
-	if (life.isReady) throw new Error(`${operation} after the application was ready`);
+export function assertNotReady(operation: string): void {
+	if (lifecycle.isReady) throw new Error(`${operation} after the application was ready`);
 }

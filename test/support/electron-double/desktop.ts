@@ -6,11 +6,11 @@ import { type ChildProcess, fork } from "node:child_process";
 import { join } from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { rootDirectory } from "../../architecture/files.ts";
-import type { AppWords, FrameWords, FromApp, PermissionWords, Questions, Served, ToApp, WindowEvent } from "./messages.ts";
+import type { AppRequests, AppState, FrameInfo, FromApp, PermissionResults, ProtocolResponse, ToApp, WindowEvent } from "./messages.ts";
 import { type PageOwner, WindowPage } from "./pages.ts";
 
 const register = join(import.meta.dirname, "register.mjs");
-const throwOnSignal = join(import.meta.dirname, "../fail-when-told.mjs");
+const throwOnSignal = join(import.meta.dirname, "../throw-on-signal.mjs");
 
 export interface DesktopOptions {
 	readonly browser: Browser;
@@ -18,15 +18,15 @@ export interface DesktopOptions {
 	readonly folder: string;
 	readonly libraryFolder: string;
 	/** Command-line arguments, without the program name. */
-	readonly words?: readonly string[];
+	readonly args?: readonly string[];
 	readonly colours?: "light" | "dark";
 	/** A file that the OS delivers before `ready`, as when opening the file launched the application. */
-	readonly openedFirst?: string;
+	readonly launchFile?: string;
 	/** The application's folder; the repository root by default. */
 	readonly root?: string;
 }
 
-export class DesktopDouble {
+export class DesktopStandIn {
 	readonly #child: ChildProcess;
 	readonly #context: BrowserContext;
 	readonly #options: DesktopOptions;
@@ -68,11 +68,11 @@ export class DesktopDouble {
 		});
 	}
 
-	static async open(options: DesktopOptions): Promise<DesktopDouble> {
+	static async open(options: DesktopOptions): Promise<DesktopStandIn> {
 		const { browser, colours = "light" } = options;
 		const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, colorScheme: colours, reducedMotion: "reduce" });
-		const desktop = new DesktopDouble(context, DesktopDouble.#start(options, {}), options);
-		if (options.openedFirst !== undefined) desktop.#send({ kind: "openFile", path: options.openedFirst });
+		const desktop = new DesktopStandIn(context, DesktopStandIn.#start(options, {}), options);
+		if (options.launchFile !== undefined) desktop.#send({ kind: "openFile", path: options.launchFile });
 		desktop.#send({ kind: "ready" });
 		return desktop;
 	}
@@ -97,7 +97,7 @@ export class DesktopDouble {
 	}
 
 	/** Waits until the window at this index has focus, and returns its page. */
-	async frontPage(index: number): Promise<Page> {
+	async focusedPage(index: number): Promise<Page> {
 		await this.#waitUntil(() => this.#windows.size > index && this.#focusedId === this.#idAt(index));
 		return this.page(index);
 	}
@@ -127,16 +127,16 @@ export class DesktopDouble {
 		if (!(await this.#request("clickMenu", { labels }))) throw new Error(`nothing to click at ${labels.join(" > ")}`);
 	}
 
-	state(): Promise<AppWords> {
+	state(): Promise<AppState> {
 		return this.#request("state", {});
 	}
 
 	/** Sends a request to the application's protocol handler without normalising the URL. */
-	request(url: string, method = "GET"): Promise<Served> {
+	request(url: string, method = "GET"): Promise<ProtocolResponse> {
 		return this.#request("request", { url, method });
 	}
 
-	permission(name: string, url = "app://quorate/", index = 0): Promise<PermissionWords> {
+	permission(name: string, url = "app://quorate/", index = 0): Promise<PermissionResults> {
 		return this.#request("permission", { window: this.#idAt(index), name, url });
 	}
 
@@ -145,7 +145,7 @@ export class DesktopDouble {
 	}
 
 	/** Sends an IPC message with a forged sender frame; null means a destroyed frame. */
-	forge(channel: string, values: readonly unknown[], frame: FrameWords | null, index = 0): void {
+	forge(channel: string, values: readonly unknown[], frame: FrameInfo | null, index = 0): void {
 		this.#send({ kind: "message", window: this.#idAt(index), channel, values, frame });
 	}
 
@@ -164,8 +164,8 @@ export class DesktopDouble {
 	}
 
 	/** Starts a second instance and returns its exit code. */
-	async startAgain(args: readonly string[], folder: string): Promise<number | null> {
-		const second = DesktopDouble.#start({ ...this.#options, words: args }, { QUORATE_DOUBLE_SECOND: "1" }, folder);
+	async startSecondInstance(args: readonly string[], folder: string): Promise<number | null> {
+		const second = DesktopStandIn.#start({ ...this.#options, args }, { QUORATE_DOUBLE_SECOND: "1" }, folder);
 		second.on("message", (message: FromApp) => {
 			if (message.kind === "secondInstance") this.#send({ kind: "secondInstance", args: message.args, folder: message.folder });
 		});
@@ -209,7 +209,7 @@ export class DesktopDouble {
 		this.#child.kill(signal);
 	}
 
-	static #start({ folder, libraryFolder, words: args = [], root = rootDirectory }: DesktopOptions, env: NodeJS.ProcessEnv, cwd = root): ChildProcess {
+	static #start({ folder, libraryFolder, args = [], root = rootDirectory }: DesktopOptions, env: NodeJS.ProcessEnv, cwd = root): ChildProcess {
 		const { NODE_OPTIONS: _, VITEST: __, ...parentEnv } = process.env;
 		return fork(join(root, "out", "main", "electron.js"), [...args], {
 			execArgv: ["--disable-warning=ExperimentalWarning", "--import", register, "--import", throwOnSignal],
@@ -233,7 +233,7 @@ export class DesktopDouble {
 		if (this.#child.connected) this.#child.send(message, () => {});
 	}
 
-	#request<Name extends keyof Questions>(method: Name, params: Questions[Name]["params"]): Promise<Questions[Name]["reply"]> {
+	#request<Name extends keyof AppRequests>(method: Name, params: AppRequests[Name]["params"]): Promise<AppRequests[Name]["reply"]> {
 		const requestId = ++this.#lastRequestId;
 		return new Promise((resolve, reject) => {
 			this.#pending.set(requestId, { resolve: resolve as (value: unknown) => void, reject });

@@ -3,40 +3,42 @@
  * test at the other end of the IPC channel. Only the APIs that the application uses exist; using any other fails.
  */
 import { app, powerMonitor } from "./app.ts";
-import { life, onAnswer, preventable, tell } from "./channel.ts";
+import { lifecycle, preventable, resolveRequest, sendToTest } from "./channel.ts";
 import { clickMenu, dialog, Menu, menuLines, shell } from "./menus-and-dialogs.ts";
-import type { AppWords, Questions, ToApp } from "./messages.ts";
-import { permissionWords, protocol, schemes, serve, session } from "./session.ts";
-import { BrowserWindow, ipcMain, onWindow, type WebContents, windowOf } from "./windows.ts";
+import type { AppRequests, AppState, ToApp } from "./messages.ts";
+import { protocol, queryPermission, schemes, serve, session } from "./session.ts";
+import { BrowserWindow, findWindow, handleWindowEvent, ipcMain, type WebContents } from "./windows.ts";
 
 export { app, BrowserWindow, dialog, ipcMain, Menu, powerMonitor, protocol, session, shell };
 
 function contentsOf(window: number): WebContents {
-	const contents = windowOf(window)?.webContents;
+	const contents = findWindow(window)?.webContents;
 	if (contents === undefined) throw new Error(`there is no window ${window}`);
 	return contents;
 }
 
-const handlers: { readonly [Name in keyof Questions]: (params: Questions[Name]["params"]) => Questions[Name]["reply"] | Promise<Questions[Name]["reply"]> } = {
+const handlers: {
+	readonly [Name in keyof AppRequests]: (params: AppRequests[Name]["params"]) => AppRequests[Name]["reply"] | Promise<AppRequests[Name]["reply"]>;
+} = {
 	request: serve,
-	permission: ({ window, name, url }) => permissionWords(contentsOf(window), name, url),
+	permission: ({ window, name, url }) => queryPermission(contentsOf(window), name, url),
 	isPrevented: ({ window, event, url }) => {
 		const attempt = preventable();
-		windowOf(window)?.webContents.emit(event, { ...attempt.event, url, isMainFrame: true }, url);
+		findWindow(window)?.webContents.emit(event, { ...attempt.event, url, isMainFrame: true }, url);
 		return attempt.isPrevented();
 	},
-	mayOpen: ({ window, url }) => windowOf(window)?.webContents.openHandler({ url }).action !== "deny",
+	mayOpen: ({ window, url }) => findWindow(window)?.webContents.openHandler({ url }).action !== "deny",
 	clickMenu: ({ labels }) => clickMenu(labels),
 	shutDown: () => app.shutDown(),
-	state: (): AppWords => ({ isSandboxed: life.isSandboxed, schemes, recent: app.recent, menu: menuLines() }),
+	state: (): AppState => ({ isSandboxed: lifecycle.isSandboxed, schemes, recent: app.recent, menu: menuLines() }),
 };
 
 async function handleRequest(message: Extract<ToApp, { readonly kind: "request" }>): Promise<void> {
 	try {
 		const handler = handlers[message.method] as (params: unknown) => unknown;
-		tell({ kind: "answer", requestId: message.requestId, value: await handler(message.params) });
+		sendToTest({ kind: "answer", requestId: message.requestId, value: await handler(message.params) });
 	} catch (error) {
-		tell({ kind: "answer", requestId: message.requestId, error: String(error) });
+		sendToTest({ kind: "answer", requestId: message.requestId, error: String(error) });
 	}
 }
 
@@ -46,10 +48,10 @@ process.on("message", (message: ToApp) => {
 			app.becomeReady();
 			return;
 		case "window":
-			onWindow(message);
+			handleWindowEvent(message);
 			return;
 		case "message":
-			windowOf(message.window)?.webContents.receive(message.channel, message.values, message.frame);
+			findWindow(message.window)?.webContents.receive(message.channel, message.values, message.frame);
 			return;
 		case "secondInstance":
 			app.emit("second-instance", {}, message.args, message.folder);
@@ -67,7 +69,7 @@ process.on("message", (message: ToApp) => {
 			void handleRequest(message);
 			return;
 		case "answer":
-			onAnswer(message.requestId, message.value);
+			resolveRequest(message.requestId, message.value);
 	}
 });
 // The test process is gone.

@@ -1,7 +1,7 @@
 /** Stand-ins for Electron's `Menu`, `dialog` and `shell.trashItem`. */
 import { mkdirSync, renameSync } from "node:fs";
 import { basename, join } from "node:path";
-import { afterReady, ask, folder } from "./channel.ts";
+import { assertReady, dataFolder, requestFromTest } from "./channel.ts";
 import { BrowserWindow } from "./windows.ts";
 
 interface MenuItem {
@@ -62,12 +62,12 @@ interface DialogOptions {
 
 /** @param args the options, optionally preceded by the parent window */
 function showDialog(dialog: "open" | "save", args: readonly unknown[]): Promise<unknown> {
-	afterReady("a dialog");
+	assertReady("a dialog");
 	const options = args.at(-1) as DialogOptions;
 	if (args.length > 1 && !(args[0] instanceof BrowserWindow && !args[0].isDestroyed())) throw new TypeError("the dialog's parent is not a live window");
 	for (const { extensions } of options.filters ?? [])
 		if (!extensions.every((extension) => /^(\w+|\*)$/.test(extension))) throw new TypeError(`extensions must not contain dots or patterns: ${extensions}`);
-	return ask((requestId) => ({ kind: "dialog", requestId, dialog, options }));
+	return requestFromTest((requestId) => ({ kind: "dialog", requestId, dialog, options }));
 }
 
 export const dialog = {
@@ -78,7 +78,7 @@ export const dialog = {
 
 export const shell = {
 	trashItem: async (path: string) => {
-		mkdirSync(join(folder, "trash"), { recursive: true });
-		renameSync(path, join(folder, "trash", basename(path)));
+		mkdirSync(join(dataFolder, "trash"), { recursive: true });
+		renameSync(path, join(dataFolder, "trash", basename(path)));
 	},
 };

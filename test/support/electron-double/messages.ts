@@ -1,7 +1,7 @@
 /** IPC messages between the Electron stand-in and the test process. Plain data only. */
 
 /** The sender frame of an IPC message. */
-export interface FrameWords {
+export interface FrameInfo {
 	readonly url: string;
 	readonly isMain: boolean;
 }
@@ -26,35 +26,35 @@ export type FromApp =
 export type WindowEvent = "navigating" | "shown" | "minimized" | "gone" | "crashed";
 
 /** Requests from the test to the application, by method. */
-export interface Questions {
+export interface AppRequests {
 	/** Fetches a URL from the application's protocol handler, without normalising it. */
-	readonly request: { readonly params: { readonly url: string; readonly method: string }; readonly reply: Served };
+	readonly request: { readonly params: { readonly url: string; readonly method: string }; readonly reply: ProtocolResponse };
 	/** Emits a cancellable `webContents` event. Replies whether the application prevented it. */
 	readonly isPrevented: { readonly params: { readonly window: number; readonly event: string; readonly url: string }; readonly reply: boolean };
 	/** Replies whether the page may open a new window. */
 	readonly mayOpen: { readonly params: { readonly window: number; readonly url: string }; readonly reply: boolean };
-	readonly permission: { readonly params: { readonly window: number; readonly name: string; readonly url: string }; readonly reply: PermissionWords };
+	readonly permission: { readonly params: { readonly window: number; readonly name: string; readonly url: string }; readonly reply: PermissionResults };
 	/** Takes the path from the menu bar to an item. Replies whether the item was clicked. */
 	readonly clickMenu: { readonly params: { readonly labels: readonly string[] }; readonly reply: boolean };
 	/** Simulates an OS shutdown. Replies whether the application asked to delay it. */
 	readonly shutDown: { readonly params: Record<string, never>; readonly reply: boolean };
-	readonly state: { readonly params: Record<string, never>; readonly reply: AppWords };
+	readonly state: { readonly params: Record<string, never>; readonly reply: AppState };
 }
 
-export interface Served {
+export interface ProtocolResponse {
 	readonly status: number;
 	readonly headers: { readonly [name: string]: string };
 	readonly body: Uint8Array;
 }
 
-export interface PermissionWords {
+export interface PermissionResults {
 	readonly requested: boolean;
 	readonly checked: boolean;
 	readonly device: boolean;
 }
 
 /** What the application has configured in Electron so far. */
-export interface AppWords {
+export interface AppState {
 	readonly isSandboxed: boolean;
 	readonly schemes: readonly unknown[];
 	readonly recent: readonly string[];
@@ -66,15 +66,20 @@ export interface AppWords {
 export type ToApp =
 	| { readonly kind: "ready" }
 	| { readonly kind: "window"; readonly window: number; readonly event: WindowEvent; readonly url: string }
-	| { readonly kind: "message"; readonly window: number; readonly channel: string; readonly values: readonly unknown[]; readonly frame: FrameWords | null }
+	| { readonly kind: "message"; readonly window: number; readonly channel: string; readonly values: readonly unknown[]; readonly frame: FrameInfo | null }
 	| { readonly kind: "secondInstance"; readonly args: readonly string[]; readonly folder: string }
 	| { readonly kind: "openFile"; readonly path: string }
 	| { readonly kind: "activate" }
 	| { readonly kind: "quit" }
 	| { readonly kind: "answer"; readonly requestId: number; readonly value: unknown }
 	| {
-			[Name in keyof Questions]: { readonly kind: "request"; readonly requestId: number; readonly method: Name; readonly params: Questions[Name]["params"] };
-	  }[keyof Questions];
+			[Name in keyof AppRequests]: {
+				readonly kind: "request";
+				readonly requestId: number;
+				readonly method: Name;
+				readonly params: AppRequests[Name]["params"];
+			};
+	  }[keyof AppRequests];
 
 /** Electron can transfer more types, but the application sends only these, and JSON would lose the others. */
 function assertPlain(value: unknown): void {

@@ -8,7 +8,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { BrowserContext, CDPSession, Page, Request, Route } from "playwright-core";
-import { decode, encode, type FrameWords, type WindowPreferences } from "./messages.ts";
+import { decode, encode, type FrameInfo, type WindowPreferences } from "./messages.ts";
 
 const joinWorlds = readFileSync(join(import.meta.dirname, "join-worlds.mjs"), "utf8");
 const worldName = "preload";
@@ -29,7 +29,7 @@ export interface PageOwner {
 	serve(url: string, method: string): Promise<{ readonly status: number; readonly headers: { readonly [name: string]: string }; readonly body: Uint8Array }>;
 	isPrevented(event: string, url: string): Promise<boolean>;
 	onNavigating(url: string): void;
-	onMessage(channel: string, values: readonly unknown[], frame: FrameWords): void;
+	onMessage(channel: string, values: readonly unknown[], frame: FrameInfo): void;
 	onShown(): void;
 	onGone(): void;
 	onCrashed(): void;

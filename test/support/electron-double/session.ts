@@ -1,11 +1,11 @@
 /** Stand-ins for Electron's `session` and `protocol`: custom schemes and permission handlers. */
-import { afterReady, beforeReady } from "./channel.ts";
-import type { PermissionWords, Served } from "./messages.ts";
+import { assertNotReady, assertReady } from "./channel.ts";
+import type { PermissionResults, ProtocolResponse } from "./messages.ts";
 
 export const schemes: unknown[] = [];
 export const protocol = {
 	registerSchemesAsPrivileged: (newSchemes: readonly unknown[]) => {
-		beforeReady("protocol.registerSchemesAsPrivileged()");
+		assertNotReady("protocol.registerSchemesAsPrivileged()");
 		schemes.push(...newSchemes);
 	},
 };
@@ -48,12 +48,12 @@ class Session {
 const sharedSession = new Session();
 export const session = {
 	get defaultSession(): Session {
-		afterReady("session.defaultSession");
+		assertReady("session.defaultSession");
 		return sharedSession;
 	},
 };
 
-export async function serve({ url, method }: { readonly url: string; readonly method: string }): Promise<Served> {
+export async function serve({ url, method }: { readonly url: string; readonly method: string }): Promise<ProtocolResponse> {
 	const handler = sharedSession.handlers.get(url.split(":")[0] ?? "");
 	if (handler === undefined) return { status: -1, headers: {}, body: new Uint8Array() };
 	// A real `Request` would normalise the URL before the handler sees it.
@@ -66,7 +66,7 @@ function originOf(url: string): string {
 	return /^\w+:\/\/[^/]*/.exec(url)?.[0].concat("/") ?? url;
 }
 
-export async function permissionWords(contents: Contents, name: string, url: string): Promise<PermissionWords> {
+export async function queryPermission(contents: Contents, name: string, url: string): Promise<PermissionResults> {
 	const details = { requestingUrl: url, isMainFrame: true };
 	return {
 		requested: await new Promise<boolean>((resolve) => sharedSession.permissionRequest(contents, name, resolve, details)),

@@ -1,7 +1,7 @@
 /** Stand-ins for `BrowserWindow`, `WebContents` and `ipcMain`. Each window is backed by a Chromium page in the test process. */
 import { EventEmitter } from "node:events";
-import { afterReady, ask, tell } from "./channel.ts";
-import type { FrameWords, ToApp, WindowPreferences } from "./messages.ts";
+import { assertReady, requestFromTest, sendToTest } from "./channel.ts";
+import type { FrameInfo, ToApp, WindowPreferences } from "./messages.ts";
 import { session } from "./session.ts";
 
 export const ipcMain = new EventEmitter();
@@ -39,15 +39,15 @@ export class WebContents extends EventEmitter {
 
 	send(channel: string, ...values: unknown[]): void {
 		this.#assertNotDestroyed();
-		tell({ kind: "send", window: this.id, channel, values: structuredClone(values) });
+		sendToTest({ kind: "send", window: this.id, channel, values: structuredClone(values) });
 	}
 
 	reload(): void {
 		this.#assertNotDestroyed();
-		tell({ kind: "reload", window: this.id });
+		sendToTest({ kind: "reload", window: this.id });
 	}
 
-	receive(channel: string, values: readonly unknown[], frame: FrameWords | null): void {
+	receive(channel: string, values: readonly unknown[], frame: FrameInfo | null): void {
 		if (frame?.isMain === true) this.mainFrame.url = frame.url;
 		const senderFrame = frame === null ? null : frame.isMain ? this.mainFrame : { url: frame.url, parent: this.mainFrame };
 		ipcMain.emit(channel, { sender: this, senderFrame }, ...values);
@@ -73,11 +73,11 @@ export class BrowserWindow extends EventEmitter {
 
 	constructor({ webPreferences = {} }: WindowOptions = {}) {
 		super();
-		afterReady("a window");
+		assertReady("a window");
 		this.webContents = new WebContents(this.id);
 		windows.set(this.id, this);
 		createdListener(this);
-		tell({ kind: "window", window: this.id, preferences: webPreferences });
+		sendToTest({ kind: "window", window: this.id, preferences: webPreferences });
 	}
 
 	static getAllWindows(): readonly BrowserWindow[] {
@@ -94,7 +94,7 @@ export class BrowserWindow extends EventEmitter {
 
 	loadURL(url: string): Promise<void> {
 		this.#assertNotDestroyed();
-		return ask((requestId) => ({ kind: "load", window: this.id, url, requestId }));
+		return requestFromTest((requestId) => ({ kind: "load", window: this.id, url, requestId }));
 	}
 
 	isDestroyed(): boolean {
@@ -122,7 +122,7 @@ export class BrowserWindow extends EventEmitter {
 		this.#assertNotDestroyed();
 		if (this.#isMinimized) return;
 		focusedId = this.id;
-		tell({ kind: "focused", window: this.id });
+		sendToTest({ kind: "focused", window: this.id });
 		this.emit("focus");
 	}
 
@@ -132,11 +132,11 @@ export class BrowserWindow extends EventEmitter {
 
 	close(): void {
 		this.#assertNotDestroyed();
-		tell({ kind: "close", window: this.id });
-		this.gone();
+		sendToTest({ kind: "close", window: this.id });
+		this.markClosed();
 	}
 
-	gone(): void {
+	markClosed(): void {
 		if (!windows.delete(this.id)) return;
 		this.webContents.destroy();
 		this.emit("closed");
@@ -151,20 +151,20 @@ export class BrowserWindow extends EventEmitter {
 let closedListener: () => void = () => {};
 let createdListener: (window: BrowserWindow) => void = () => {};
 
-export function whenWindowComes(listener: (window: BrowserWindow) => void): void {
+export function onWindowCreated(listener: (window: BrowserWindow) => void): void {
 	createdListener = listener;
 }
 
-export function whenWindowGoes(listener: () => void): void {
+export function onWindowClosed(listener: () => void): void {
 	closedListener = listener;
 }
 
-export function windowOf(id: number): BrowserWindow | undefined {
+export function findWindow(id: number): BrowserWindow | undefined {
 	return windows.get(id);
 }
 
 /** Applies a window event that the OS or the page caused. */
-export function onWindow({ window: id, event, url }: Extract<ToApp, { readonly kind: "window" }>): void {
+export function handleWindowEvent({ window: id, event, url }: Extract<ToApp, { readonly kind: "window" }>): void {
 	const window = windows.get(id);
 	if (window === undefined) return;
 	const { webContents } = window;
@@ -183,6 +183,6 @@ export function onWindow({ window: id, event, url }: Extract<ToApp, { readonly k
 			webContents.emit("render-process-gone", {}, { reason: "crashed", exitCode: 1 });
 			return;
 		case "gone":
-			window.gone();
+			window.markClosed();
 	}
 }

@@ -5,7 +5,7 @@
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
 import { type ClusterJob, type ExecutorName, type FromCluster, sharesThreads, type ToCluster } from "../../simulation/cluster-protocol.ts";
-import { type HandlerPlace, HandlerProgress } from "../../simulation/handler-progress.ts";
+import { HandlerProgress, type RunningHandler } from "../../simulation/handler-progress.ts";
 import { threadEntry } from "../thread-entry.ts";
 import type { ClusterThreadData } from "./cluster-thread.ts";
 
@@ -24,7 +24,7 @@ const shutdownTimeoutMs = 10_000;
 
 export class ClusterClient {
 	/** Identifies the running handler when nodes share threads. */
-	readonly board: { read(): HandlerPlace | null };
+	readonly progress: { read(): RunningHandler | null };
 	readonly #executor: ExecutorName;
 	readonly #worker: Worker;
 	readonly #exited: Promise<void>;
@@ -32,9 +32,9 @@ export class ClusterClient {
 
 	constructor(job: ClusterJob, listener: ClusterListener) {
 		const { name, heapMb } = job.kind === "run" ? job.task.executor : job.executor;
-		const board = HandlerProgress.memoryFor(name === "groups" ? availableParallelism() : 1);
-		const data: ClusterThreadData = { job, board };
-		this.board = { read: () => HandlerProgress.readAny(board) };
+		const progressMemory = HandlerProgress.memoryFor(name === "groups" ? availableParallelism() : 1);
+		const data: ClusterThreadData = { job, progressMemory };
+		this.progress = { read: () => HandlerProgress.readAny(progressMemory) };
 		this.#executor = name;
 		const limits = sharesThreads({ name }) ? { resourceLimits: { maxOldGenerationSizeMb: heapMb, maxYoungGenerationSizeMb: youngHeapMb } } : {};
 		this.#worker = new Worker(threadEntry("cluster-thread"), { workerData: data, name: "cluster", ...limits });

@@ -10,7 +10,7 @@ import { registry } from "../../../os/registry.ts";
 import { assert } from "../../../shared/errors.ts";
 import { toPlain } from "../../session-store/recorder-protocol.ts";
 import { sha256 } from "../../session-store/seal.ts";
-import { fromUnknown } from "../../session-store/unknown-error.ts";
+import { toQuorateError } from "../../session-store/unknown-error.ts";
 import type { ClusterJob, ExecutorOptions, FromCluster, RunTask, ToCluster } from "../../simulation/cluster-protocol.ts";
 import { HandlerProgress } from "../../simulation/handler-progress.ts";
 import { RunDriver } from "../../simulation/run-driver.ts";
@@ -23,7 +23,7 @@ import { nodeThreadFiles, threadEntry } from "../thread-entry.ts";
 export interface ClusterThreadData {
 	readonly job: ClusterJob;
 	/** Shared memory for `HandlerProgress`, which the main thread's watchdog reads. */
-	readonly board: SharedArrayBuffer;
+	readonly progressMemory: SharedArrayBuffer;
 }
 
 function makeExecutor({ name, ringBytes, watchdogMs, heapMb }: ExecutorOptions, progressMemory: SharedArrayBuffer): Executor {
@@ -31,10 +31,10 @@ function makeExecutor({ name, ringBytes, watchdogMs, heapMb }: ExecutorOptions, 
 	if (name === "inline") return localExecutor;
 	if (name === "groups")
 		return new GroupsExecutor({
-			own: localExecutor,
+			localExecutor,
 			groupsMax: availableParallelism(),
 			thread: threadEntry("group-thread"),
-			board: progressMemory,
+			progressMemory,
 			heapMb,
 			ringBytes,
 		});
@@ -50,7 +50,7 @@ class InterruptibleSleep {
 		this.#wake?.();
 	}
 
-	for(ms: number): Promise<void> {
+	sleep(ms: number): Promise<void> {
 		return new Promise((resolve) => {
 			if (ms < 1) {
 				setImmediate(resolve);
@@ -68,19 +68,19 @@ class InterruptibleSleep {
 
 interface ThreadContext {
 	readonly port: MessagePort;
-	readonly board: SharedArrayBuffer;
+	readonly progressMemory: SharedArrayBuffer;
 	post(message: FromCluster): void;
 }
 
 function reportFailure(error: unknown, driver: RunDriver | undefined, post: (message: FromCluster) => void): void {
 	driver?.abandon();
 	const stack = error instanceof Error ? (error.stack ?? "") : "";
-	post({ kind: "failed", error: toPlain(fromUnknown(error)), virtualUs: driver?.nowUs ?? 0, events: driver?.events ?? 0, stack });
+	post({ kind: "failed", error: toPlain(toQuorateError(error)), virtualUs: driver?.nowUs ?? 0, events: driver?.events ?? 0, stack });
 }
 
-async function run(task: RunTask, { port, board, post }: ThreadContext): Promise<void> {
+async function run(task: RunTask, { port, progressMemory, post }: ThreadContext): Promise<void> {
 	const sleeper = new InterruptibleSleep();
-	const executor = makeExecutor(task.executor, board);
+	const executor = makeExecutor(task.executor, progressMemory);
 	let driver: RunDriver | undefined;
 	try {
 		const activeDriver = new RunDriver({
@@ -90,11 +90,11 @@ async function run(task: RunTask, { port, board, post }: ThreadContext): Promise
 			openRecorder: (target) => new RecorderClient(target),
 			post,
 			nowMs: () => performance.now(),
-			rest: (ms) => sleeper.for(ms),
+			sleep: (ms) => sleeper.sleep(ms),
 		});
 		driver = activeDriver;
 		port.on("message", (request: ToCluster) => {
-			activeDriver.ask(request);
+			activeDriver.enqueue(request);
 			sleeper.wake();
 		});
 		post({ kind: "ended", outcome: await activeDriver.run() });
@@ -108,8 +108,8 @@ async function run(task: RunTask, { port, board, post }: ThreadContext): Promise
 const verifySliceWindows = 256;
 const progressIntervalMs = 100;
 
-function verify({ recorded, executor: options }: ClusterJob & { readonly kind: "verify" }, { board, post }: ThreadContext): void {
-	const executor = makeExecutor(options, board);
+function verify({ recorded, executor: options }: ClusterJob & { readonly kind: "verify" }, { progressMemory, post }: ThreadContext): void {
+	const executor = makeExecutor(options, progressMemory);
 	try {
 		const verifier = new Verifier(recorded, executor, registry, sha256);
 		let lastReportMs = 0;
@@ -134,8 +134,8 @@ function verify({ recorded, executor: options }: ClusterJob & { readonly kind: "
 async function main(): Promise<void> {
 	const port = parentPort;
 	assert(port !== null, "the cluster runs on a thread of its own");
-	const { job, board } = workerData as ClusterThreadData;
-	const context: ThreadContext = { port, board, post: (message) => port.postMessage(message) };
+	const { job, progressMemory } = workerData as ClusterThreadData;
+	const context: ThreadContext = { port, progressMemory, post: (message) => port.postMessage(message) };
 	if (job.kind === "run") await run(job.task, context);
 	else verify(job, context);
 	port.close();

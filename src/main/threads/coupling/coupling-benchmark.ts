@@ -13,10 +13,10 @@ import { type CouplingOptions, measureCoupling } from "./coupling-measure.ts";
 const workload = { times: 4_000_000, roundTrips: 5_000, items: 4_000_000, order: 256, lockMs: 200 } as const;
 
 /** One thread per core, at most 8, and at least 2 so that there is contention. */
-export function threadsHere(): number {
+export function defaultThreadCount(): number {
 	return Math.max(2, Math.min(8, availableParallelism()));
 }
 
-export function runCouplingBenchmark({ threads = threadsHere(), ...overrides }: Partial<CouplingOptions> = {}): Promise<CouplingReport> {
+export function runCouplingBenchmark({ threads = defaultThreadCount(), ...overrides }: Partial<CouplingOptions> = {}): Promise<CouplingReport> {
 	return measureCoupling({ entry: threadEntry("coupling-thread"), threads, ...workload, ...overrides });
 }

@@ -8,7 +8,7 @@ import { once } from "node:events";
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
 import type { CouplingReport } from "../../../shared/contract/coupling.ts";
-import { type CouplingOrder, multiplyRows, words } from "./coupling-thread.ts";
+import { type CouplingTask, multiplyRows, wordOffsets } from "./coupling-thread.ts";
 
 export interface CouplingOptions {
 	/** Entry file of the workers. */
@@ -48,20 +48,20 @@ class WorkerGroup {
 	}
 
 	/** Runs a task on all workers at once over shared memory. Returns the elapsed time and the final shared counter. */
-	together(createTask: (index: number, memory: SharedArrayBuffer) => CouplingOrder): { readonly ms: number; readonly number: number } {
-		const memory = new SharedArrayBuffer(words.length * 4);
+	runShared(createTask: (index: number, memory: SharedArrayBuffer) => CouplingTask): { readonly ms: number; readonly number: number } {
+		const memory = new SharedArrayBuffer(wordOffsets.length * 4);
 		const shared = new Int32Array(memory);
 		for (const [index, worker] of this.workers.entries()) worker.postMessage(createTask(index, memory));
-		waitUntil(shared, words.ready, this.workers.length);
+		waitUntil(shared, wordOffsets.ready, this.workers.length);
 		const startedMs = performance.now();
-		Atomics.store(shared, words.start, 1);
-		Atomics.notify(shared, words.start);
-		waitUntil(shared, words.done, this.workers.length);
-		return { ms: performance.now() - startedMs, number: Atomics.load(shared, words.number) };
+		Atomics.store(shared, wordOffsets.start, 1);
+		Atomics.notify(shared, wordOffsets.start);
+		waitUntil(shared, wordOffsets.done, this.workers.length);
+		return { ms: performance.now() - startedMs, number: Atomics.load(shared, wordOffsets.number) };
 	}
 
 	/** Sends each worker a task and collects the replies. Returns them with the elapsed time. */
-	async send<Reply>(createTask: (index: number) => CouplingOrder): Promise<{ readonly ms: number; readonly answers: readonly Reply[] }> {
+	async send<Reply>(createTask: (index: number) => CouplingTask): Promise<{ readonly ms: number; readonly answers: readonly Reply[] }> {
 		const startedMs = performance.now();
 		const answers = await Promise.all(this.workers.map((worker, index) => request<Reply>(worker, createTask(index))));
 		return { ms: performance.now() - startedMs, answers };
@@ -72,7 +72,7 @@ class WorkerGroup {
 	}
 }
 
-async function request<Reply>(worker: Worker, task: CouplingOrder): Promise<Reply> {
+async function request<Reply>(worker: Worker, task: CouplingTask): Promise<Reply> {
 	const reply = once(worker, "message");
 	worker.postMessage(task);
 	return ((await reply) as [Reply])[0];
@@ -84,7 +84,7 @@ async function measureCounter(group: WorkerGroup, { times, roundTrips }: Couplin
 	const count = (atomic: boolean, length: number) => {
 		const results = Array.from({ length }, () => {
 			tick();
-			return group.together((_, memory) => ({ kind: "count", memory, times, atomic }));
+			return group.runShared((_, memory) => ({ kind: "count", memory, times, atomic }));
 		});
 		return { ms: results.reduce((sum, { ms }) => sum + ms, 0), number: results.reduce((sum, { number }) => sum + number, 0) };
 	};
@@ -116,7 +116,7 @@ async function measureSum(group: WorkerGroup, { items }: CouplingOptions): Promi
 	for (let i = 0; i < items; i++) values[i] = (i * 31 + 7) % 1_009;
 	const expected = values.reduce((sum, number) => (sum + number) | 0, 0);
 	const range = (index: number) => ({ from: splitPoint(items, threads, index), to: splitPoint(items, threads, index + 1) });
-	const runShared = () => group.together((index, memory) => ({ kind: "sumShared", memory, numbers, ...range(index) }));
+	const runShared = () => group.runShared((index, memory) => ({ kind: "sumShared", memory, numbers, ...range(index) }));
 	const runWithMessages = () => group.send<number>((index) => ({ kind: "sumSent", numbers: values.slice(range(index).from, range(index).to) }));
 	runShared();
 	await runWithMessages();
@@ -135,7 +135,7 @@ async function measureMatrix(group: WorkerGroup, { order }: CouplingOptions): Pr
 	const expected = new Float64Array(cells);
 	multiplyRows(a, b, order, expected);
 	const range = (index: number) => ({ from: splitPoint(order, threads, index), to: splitPoint(order, threads, index + 1) });
-	const runShared = () => group.together((index, memory) => ({ kind: "rowsShared", memory, matrices, order, ...range(index) }));
+	const runShared = () => group.runShared((index, memory) => ({ kind: "rowsShared", memory, matrices, order, ...range(index) }));
 	const runWithMessages = () =>
 		group.send<Float64Array>((index) => ({ kind: "rowsSent", rows: a.slice(range(index).from * order, range(index).to * order), by: b.slice(), order }));
 	runShared();
@@ -149,14 +149,14 @@ async function measureMatrix(group: WorkerGroup, { order }: CouplingOptions): Pr
 
 /** Kills one worker that holds a shared lock and one that shares nothing, then tests whether the survivors can proceed. */
 async function measureDeath({ entry, lockMs }: CouplingOptions): Promise<CouplingReport["death"]> {
-	const memory = new SharedArrayBuffer(words.length * 4);
+	const memory = new SharedArrayBuffer(wordOffsets.length * 4);
 	const [holder, isolated, survivor] = [new Worker(entry), new Worker(entry), new Worker(entry)];
 	const deaths = [once(holder, "error"), once(isolated, "error")];
-	holder.postMessage({ kind: "dieWithLock", memory } satisfies CouplingOrder);
-	isolated.postMessage({ kind: "die" } satisfies CouplingOrder);
+	holder.postMessage({ kind: "dieWithLock", memory } satisfies CouplingTask);
+	isolated.postMessage({ kind: "die" } satisfies CouplingTask);
 	await Promise.all(deaths);
 	const startedMs = performance.now();
-	const isLockFree = Atomics.wait(new Int32Array(memory), words.lock, 1, lockMs) !== "timed-out";
+	const isLockFree = Atomics.wait(new Int32Array(memory), wordOffsets.lock, 1, lockMs) !== "timed-out";
 	const waitedMs = performance.now() - startedMs;
 	const isAnswered = (await request<number>(survivor, { kind: "echo", value: 7 })) === 7;
 	await survivor.terminate();

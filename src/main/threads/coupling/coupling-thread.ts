@@ -1,7 +1,7 @@
 /** Worker thread of the coupling benchmark: executes tasks on shared memory or on data received in messages. */
 import { parentPort } from "node:worker_threads";
 
-export type CouplingOrder =
+export type CouplingTask =
 	/** Increments a shared counter, atomically or as a separate read and write. */
 	| { readonly kind: "count"; readonly memory: SharedArrayBuffer; readonly times: number; readonly atomic: boolean }
 	/** Sums a range of a shared array. */
@@ -27,7 +27,7 @@ export type CouplingOrder =
  * Word offsets in shared memory, one cache line each: the shared counter, the ready count, the start flag, the done count, a lock
  * and the awake count.
  */
-export const words = { number: 0, ready: 16, start: 32, done: 48, lock: 64, awake: 80, length: 96 } as const;
+export const wordOffsets = { number: 0, ready: 16, start: 32, done: 48, lock: 64, awake: 80, length: 96 } as const;
 
 const rendezvousMsMax = 20;
 
@@ -45,27 +45,27 @@ export function multiplyRows(rows: Float64Array, by: Float64Array, order: number
 
 /** Threads wake one after another, so spin briefly until all are awake. Bounded, in case there are too few cores. */
 function rendezvous(shared: Int32Array): void {
-	const workerCount = Atomics.load(shared, words.ready);
-	Atomics.add(shared, words.awake, 1);
+	const workerCount = Atomics.load(shared, wordOffsets.ready);
+	Atomics.add(shared, wordOffsets.awake, 1);
 	const untilMs = performance.now() + rendezvousMsMax;
-	while (Atomics.load(shared, words.awake) < workerCount && performance.now() < untilMs);
+	while (Atomics.load(shared, wordOffsets.awake) < workerCount && performance.now() < untilMs);
 }
 
 /** Runs `work` after the start signal, then reports completion. */
 function runSynchronised(memory: SharedArrayBuffer, work: (shared: Int32Array) => void): void {
 	const shared = new Int32Array(memory);
-	Atomics.add(shared, words.ready, 1);
-	Atomics.notify(shared, words.ready);
-	Atomics.wait(shared, words.start, 0);
+	Atomics.add(shared, wordOffsets.ready, 1);
+	Atomics.notify(shared, wordOffsets.ready);
+	Atomics.wait(shared, wordOffsets.start, 0);
 	rendezvous(shared);
 	work(shared);
-	Atomics.add(shared, words.done, 1);
-	Atomics.notify(shared, words.done);
+	Atomics.add(shared, wordOffsets.done, 1);
+	Atomics.notify(shared, wordOffsets.done);
 }
 
 function count(shared: Int32Array, times: number, atomic: boolean): void {
-	if (atomic) for (let i = 0; i < times; i++) Atomics.add(shared, words.number, 1);
-	else for (let i = 0; i < times; i++) shared[words.number] = (shared[words.number] as number) + 1;
+	if (atomic) for (let i = 0; i < times; i++) Atomics.add(shared, wordOffsets.number, 1);
+	else for (let i = 0; i < times; i++) shared[wordOffsets.number] = (shared[wordOffsets.number] as number) + 1;
 }
 
 function sumOf(numbers: Int32Array, from: number, to: number): number {
@@ -74,13 +74,13 @@ function sumOf(numbers: Int32Array, from: number, to: number): number {
 	return sum;
 }
 
-function handleTask(task: CouplingOrder): void {
+function handleTask(task: CouplingTask): void {
 	switch (task.kind) {
 		case "count":
 			runSynchronised(task.memory, (shared) => count(shared, task.times, task.atomic));
 			return;
 		case "sumShared":
-			runSynchronised(task.memory, (shared) => void Atomics.add(shared, words.number, sumOf(new Int32Array(task.numbers), task.from, task.to)));
+			runSynchronised(task.memory, (shared) => void Atomics.add(shared, wordOffsets.number, sumOf(new Int32Array(task.numbers), task.from, task.to)));
 			return;
 		case "rowsShared":
 			runSynchronised(task.memory, () => {
@@ -103,7 +103,7 @@ function handleTask(task: CouplingOrder): void {
 			return;
 		}
 		case "dieWithLock":
-			Atomics.store(new Int32Array(task.memory), words.lock, 1);
+			Atomics.store(new Int32Array(task.memory), wordOffsets.lock, 1);
 			throw new Error("died while holding the lock");
 		case "die":
 			throw new Error("died");

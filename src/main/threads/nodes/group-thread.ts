@@ -4,7 +4,7 @@
  */
 import { workerData } from "node:worker_threads";
 import type { Executor } from "../../../core/executor.ts";
-import type { RingPlace } from "../../../core/ring-buffer.ts";
+import type { RingRegion } from "../../../core/ring-buffer.ts";
 import { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
 import { registry } from "../../../os/registry.ts";
 import { ByteArena } from "../../../shared/byte-range.ts";
@@ -17,23 +17,23 @@ import {
 	encodeNode,
 	encodeRecords,
 	encodeResult,
-	encodeWord,
-	type InspectionAnswer,
+	encodeTag,
+	type InspectionResponse,
+	messageTags,
 	readBoot,
 	readControl,
 	readDeliver,
 	readNode,
 	readRun,
-	says,
 } from "./node-protocol.ts";
 
 export interface GroupThreadData {
 	readonly plan: Plan;
 	readonly seed: number;
-	readonly inbox: RingPlace;
-	readonly outbox: RingPlace;
+	readonly inbox: RingRegion;
+	readonly outbox: RingRegion;
 	/** Shared memory for `HandlerProgress`. */
-	readonly board: SharedArrayBuffer;
+	readonly progressMemory: SharedArrayBuffer;
 	readonly slot: number;
 }
 
@@ -46,10 +46,10 @@ class GroupLoop {
 	readonly #executor: Executor;
 	readonly #bodies = new ByteArena();
 
-	constructor({ plan, seed, inbox, outbox, board, slot }: GroupThreadData) {
+	constructor({ plan, seed, inbox, outbox, progressMemory, slot }: GroupThreadData) {
 		this.#inbox = new RingReceiver(inbox);
 		this.#outbox = new RingSender(outbox);
-		this.#executor = new WatchedExecutor(registry, new HandlerProgress(board, slot));
+		this.#executor = new WatchedExecutor(registry, new HandlerProgress(progressMemory, slot));
 		this.#executor.open(plan, seed);
 	}
 
@@ -57,7 +57,7 @@ class GroupLoop {
 	run(): void {
 		for (let node = -1; ; ) {
 			while (!this.#inbox.receive()) this.#inbox.waitForFrame(spins, Number.POSITIVE_INFINITY);
-			if (this.#inbox.words[this.#inbox.start] === says.node) node = readNode(this.#inbox);
+			if (this.#inbox.words[this.#inbox.start] === messageTags.node) node = readNode(this.#inbox);
 			else this.#handleMessage(node);
 		}
 	}
@@ -65,26 +65,26 @@ class GroupLoop {
 	#handleMessage(node: number): void {
 		const inbox = this.#inbox;
 		switch (inbox.words[inbox.start]) {
-			case says.deliver:
+			case messageTags.deliver:
 				this.#executor.deliver(node, readDeliver(inbox, this.#bodies));
 				return;
-			case says.control:
+			case messageTags.control:
 				this.#executor.control(node, readControl(inbox));
 				return;
-			case says.boot:
+			case messageTags.boot:
 				this.#executor.boot(readBoot(inbox));
 				return;
-			case says.stop:
+			case messageTags.stop:
 				this.#executor.stop(node);
 				return;
-			case says.run:
+			case messageTags.run:
 				this.#runNode(node);
 				return;
-			case says.inspect:
+			case messageTags.inspect:
 				encodeInspection(this.#outbox, this.#inspect(node));
 				return;
-			case says.end:
-				encodeWord(this.#outbox, says.end);
+			case messageTags.end:
+				encodeTag(this.#outbox, messageTags.end);
 				this.#flush();
 				return;
 			default:
@@ -100,7 +100,7 @@ class GroupLoop {
 		encodeResult(this.#outbox, this.#executor.result(node));
 	}
 
-	#inspect(node: number): InspectionAnswer {
+	#inspect(node: number): InspectionResponse {
 		try {
 			return this.#executor.inspect(node) ?? { thrown: "it is not running" };
 		} catch (error) {
@@ -111,7 +111,7 @@ class GroupLoop {
 	/** Publishes the outbox, blocking until its backlog is empty. */
 	#flush(): void {
 		this.#outbox.flush();
-		while (this.#outbox.deferred) {
+		while (this.#outbox.hasBacklog) {
 			this.#outbox.waitForRoom(spins, Number.POSITIVE_INFINITY);
 			this.#outbox.flush();
 		}

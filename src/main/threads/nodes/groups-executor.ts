@@ -5,7 +5,7 @@
  */
 import { Worker } from "node:worker_threads";
 import type { BootInput, Delivery, Executor, NodeControl, NodeInspection, WindowResult } from "../../../core/executor.ts";
-import { type RingPlace, ringFootprintBytes } from "../../../core/ring-buffer.ts";
+import { type RingRegion, ringFootprintBytes } from "../../../core/ring-buffer.ts";
 import { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { RecordBuffer } from "../../../shared/event-record.ts";
@@ -20,23 +20,23 @@ import {
 	encodeInspect,
 	encodeNode,
 	encodeRun,
-	encodeWord,
-	type KeptResult,
+	encodeTag,
+	messageTags,
+	type ReusableResult,
 	readInspection,
 	readNode,
 	readResult,
-	says,
 } from "./node-protocol.ts";
 
 export interface GroupsExecutorOptions {
 	/** Executor for the group on the kernel's thread. */
-	readonly own: Executor;
+	readonly localExecutor: Executor;
 	/** Usually the number of cores. */
 	readonly groupsMax: number;
 	/** Entry file of a group's thread. */
 	readonly thread: URL;
 	/** Shared memory for `HandlerProgress`, with one slot per group. */
-	readonly board: SharedArrayBuffer;
+	readonly progressMemory: SharedArrayBuffer;
 	readonly heapMb: number;
 	/** Size of each ring, a power of two. Affects only speed. */
 	readonly ringBytes?: number | undefined;
@@ -56,7 +56,7 @@ const backlogPollMs = 1;
 /** The last window's output of a node on another thread. */
 class NodeOutput {
 	readonly records = new RecordBuffer();
-	readonly result: KeptResult = {
+	readonly result: ReusableResult = {
 		nextUs: Number.POSITIVE_INFINITY,
 		handlers: 0,
 		failure: null,
@@ -82,9 +82,9 @@ class RemoteGroup {
 		{ thread, heapMb, ringBytes = ringBytesDefault, silentMsMax = silentMsDefault }: GroupsExecutorOptions,
 		data: Omit<GroupThreadData, "inbox" | "outbox">,
 	) {
-		this.#progress = new HandlerProgress(data.board, data.slot);
+		this.#progress = new HandlerProgress(data.progressMemory, data.slot);
 		this.#silentMsMax = silentMsMax;
-		const createRegion = (): RingPlace => ({ memory: new SharedArrayBuffer(ringFootprintBytes(ringBytes)), offsetBytes: 0, dataBytes: ringBytes });
+		const createRegion = (): RingRegion => ({ memory: new SharedArrayBuffer(ringFootprintBytes(ringBytes)), offsetBytes: 0, dataBytes: ringBytes });
 		const rings = { inbox: createRegion(), outbox: createRegion() };
 		this.#inbox = new RingSender(rings.inbox);
 		this.#outbox = new RingReceiver(rings.outbox);
@@ -96,7 +96,7 @@ class RemoteGroup {
 		this.#worker.unref();
 	}
 
-	newsOf(node: number): NodeOutput {
+	outputOf(node: number): NodeOutput {
 		const existing = this.#outputs.get(node);
 		if (existing !== undefined) return existing;
 		const output = new NodeOutput();
@@ -112,7 +112,7 @@ class RemoteGroup {
 	}
 
 	run(node: number, endUs: number, handlersMax: number): void {
-		this.newsOf(node).records.clear();
+		this.outputOf(node).records.clear();
 		encodeRun(this.inboxOf(node), endUs, handlersMax);
 		this.#hasPendingRequest = true;
 	}
@@ -120,7 +120,7 @@ class RemoteGroup {
 	/** Ends the batch of requests and publishes it. */
 	start(): void {
 		if (!this.#hasPendingRequest) return;
-		encodeWord(this.#inbox, says.end);
+		encodeTag(this.#inbox, messageTags.end);
 		this.#inbox.flush();
 	}
 
@@ -131,16 +131,16 @@ class RemoteGroup {
 		for (let output: NodeOutput | null = null; this.#hasPendingRequest; ) {
 			if (!outbox.receive()) {
 				this.#inbox.flush();
-				if (this.#inbox.deferred) outbox.waitForFrame(spins, backlogPollMs);
+				if (this.#inbox.hasBacklog) outbox.waitForFrame(spins, backlogPollMs);
 				else if (!outbox.waitForFrame(spins, this.#silentMsMax) && this.#progress.read() === null)
 					throw new QuorateError("internal", "A thread of the simulation has ended", { advice: "Run with --executor inline." });
 				continue;
 			}
 			const tag = outbox.words[outbox.start];
-			if (tag === says.node) output = this.newsOf(readNode(outbox));
-			else if (tag === says.records) appendRecords(outbox, (output as NodeOutput).records);
-			else if (tag === says.result) readResult(outbox, (output as NodeOutput).result);
-			else if (tag === says.inspection) this.#readInspection();
+			if (tag === messageTags.node) output = this.outputOf(readNode(outbox));
+			else if (tag === messageTags.records) appendRecords(outbox, (output as NodeOutput).records);
+			else if (tag === messageTags.result) readResult(outbox, (output as NodeOutput).result);
+			else if (tag === messageTags.inspection) this.#readInspection();
 			else this.#hasPendingRequest = false;
 		}
 	}
@@ -153,7 +153,7 @@ class RemoteGroup {
 		return this.#inspection;
 	}
 
-	end(): void {
+	terminate(): void {
 		void this.#worker.terminate();
 	}
 
@@ -174,35 +174,35 @@ export class GroupsExecutor implements Executor {
 	}
 
 	open(plan: Plan, seed: number): void {
-		const { own, groupsMax, board } = this.#options;
+		const { localExecutor, groupsMax, progressMemory } = this.#options;
 		const count = Math.min(groupsMax, plan.nodes.length);
-		this.#groups = Array.from({ length: count - 1 }, (_, index) => new RemoteGroup(this.#options, { plan, seed, board, slot: index + 1 }));
-		own.open(plan, seed);
+		this.#groups = Array.from({ length: count - 1 }, (_, index) => new RemoteGroup(this.#options, { plan, seed, progressMemory, slot: index + 1 }));
+		localExecutor.open(plan, seed);
 	}
 
 	boot(input: BootInput): void {
 		this.#running.add(input.node);
 		const group = this.#groupOf(input.node);
-		if (group === null) this.#options.own.boot(input);
+		if (group === null) this.#options.localExecutor.boot(input);
 		else encodeBoot(group.inboxOf(input.node), input);
 	}
 
 	stop(node: number): void {
 		this.#running.delete(node);
 		const group = this.#groupOf(node);
-		if (group === null) this.#options.own.stop(node);
-		else encodeWord(group.inboxOf(node), says.stop);
+		if (group === null) this.#options.localExecutor.stop(node);
+		else encodeTag(group.inboxOf(node), messageTags.stop);
 	}
 
 	deliver(node: number, delivery: Delivery): void {
 		const group = this.#groupOf(node);
-		if (group === null) this.#options.own.deliver(node, delivery);
+		if (group === null) this.#options.localExecutor.deliver(node, delivery);
 		else encodeDeliver(group.inboxOf(node), delivery);
 	}
 
 	control(node: number, control: NodeControl): void {
 		const group = this.#groupOf(node);
-		if (group === null) this.#options.own.control(node, control);
+		if (group === null) this.#options.localExecutor.control(node, control);
 		else encodeControl(group.inboxOf(node), control);
 	}
 
@@ -214,27 +214,27 @@ export class GroupsExecutor implements Executor {
 			else group.run(node, endUs, handlersMax);
 		}
 		for (const group of this.#groups) group.start();
-		if (localNodes.length > 0) this.#options.own.runWindow(localNodes, endUs, handlersMax);
+		if (localNodes.length > 0) this.#options.localExecutor.runWindow(localNodes, endUs, handlersMax);
 		for (const group of this.#groups) group.finish();
 	}
 
 	records(node: number): RecordBuffer {
-		return this.#groupOf(node)?.newsOf(node).records ?? this.#options.own.records(node);
+		return this.#groupOf(node)?.outputOf(node).records ?? this.#options.localExecutor.records(node);
 	}
 
 	result(node: number): WindowResult {
-		return this.#groupOf(node)?.newsOf(node).result ?? this.#options.own.result(node);
+		return this.#groupOf(node)?.outputOf(node).result ?? this.#options.localExecutor.result(node);
 	}
 
 	inspect(node: number): NodeInspection | null {
 		if (!this.#running.has(node)) return null;
 		const group = this.#groupOf(node);
-		return group === null ? this.#options.own.inspect(node) : group.inspect(node);
+		return group === null ? this.#options.localExecutor.inspect(node) : group.inspect(node);
 	}
 
 	close(): void {
-		this.#options.own.close();
-		for (const group of this.#groups) group.end();
+		this.#options.localExecutor.close();
+		for (const group of this.#groups) group.terminate();
 	}
 
 	/** Null for the local group. Assigned round-robin, because adjacent nodes in a plan often have similar load. */

@@ -12,8 +12,8 @@ import { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
 import { ByteArena } from "../../../shared/byte-range.ts";
 import { assert } from "../../../shared/errors.ts";
 import type { ProgramPlan } from "../../../shared/plan.ts";
-import { encodeInspection, encodeRecords, encodeResult, readBoot, readControl, readDeliver, readRun, says } from "./node-protocol.ts";
-import { idle, inspecting, lives, reporting, type ThreadMemory } from "./thread-memory.ts";
+import { encodeInspection, encodeRecords, encodeResult, messageTags, readBoot, readControl, readDeliver, readRun } from "./node-protocol.ts";
+import { idle, inspecting, reporting, type ThreadMemory, threadStates } from "./thread-memory.ts";
 import type { WindowBarrier } from "./window-barrier.ts";
 
 /** Spin iterations before sleeping on a ring. Few, because the kernel either responds at once or is busy for long. */
@@ -23,7 +23,7 @@ export interface NodeLoopOptions {
 	readonly plan: ProgramPlan;
 	readonly seed: number;
 	readonly services: ServiceSource;
-	readonly board: WindowBarrier;
+	readonly barrier: WindowBarrier;
 	readonly slot: number;
 	readonly memory: ThreadMemory;
 }
@@ -46,25 +46,25 @@ export class NodeLoop {
 	}
 
 	/** Returns when the thread is asked to exit. */
-	live(): void {
-		const { board, slot, memory } = this.#options;
-		memory.life = lives.ready;
+	serve(): void {
+		const { barrier, slot, memory } = this.#options;
+		memory.state = threadStates.ready;
 		for (;;) {
-			const wakeCount = board.wakesOf(slot);
-			if (memory.dismissed) return;
-			if (memory.requests > 0) this.#serveRequest();
-			else board.sleep(slot, wakeCount);
+			const wakeCount = barrier.wakeCount(slot);
+			if (memory.isExitRequested) return;
+			if (memory.pendingRequests > 0) this.#serveRequest();
+			else barrier.sleep(slot, wakeCount);
 		}
 	}
 
 	/** Processes messages up to and including the next request. */
 	#serveRequest(): void {
-		const { board, memory } = this.#options;
+		const { barrier, memory } = this.#options;
 		while (!this.#processMessage()) {}
 		this.#setProgress(idle);
-		board.handOn();
-		memory.meet();
-		board.finish();
+		barrier.wakeNext();
+		memory.completeRequest();
+		barrier.finish();
 	}
 
 	/** Processes one message. Returns whether it was a request (run or inspect). */
@@ -72,23 +72,23 @@ export class NodeLoop {
 		const inbox = this.#inbox;
 		while (!inbox.receive()) {
 			// The kernel has a backlog that did not fit into the ring; wake it to send more.
-			this.#options.board.callKernel();
+			this.#options.barrier.signalKernel();
 			inbox.waitForFrame(ringSpins, Number.POSITIVE_INFINITY);
 		}
 		switch (inbox.words[inbox.start]) {
-			case says.deliver:
+			case messageTags.deliver:
 				this.#requireRuntime().deliver(readDeliver(inbox, this.#bodies));
 				return false;
-			case says.control:
+			case messageTags.control:
 				this.#requireRuntime().control(readControl(inbox));
 				return false;
-			case says.boot:
+			case messageTags.boot:
 				this.#boot();
 				return false;
-			case says.run:
+			case messageTags.run:
 				this.#run();
 				return true;
-			case says.inspect:
+			case messageTags.inspect:
 				this.#inspect();
 				return true;
 			default:
@@ -122,7 +122,7 @@ export class NodeLoop {
 
 	#startHandler(runtime: NodeRuntime, step: number, atUs: number): void {
 		this.#sendRecords(runtime);
-		this.#options.memory.mark(step, atUs, runtime.result.sequences);
+		this.#options.memory.saveCheckpoint(step, atUs, runtime.result.sequences);
 		this.#setProgress(step);
 		this.#unsentStep = step;
 	}
@@ -132,7 +132,7 @@ export class NodeLoop {
 		if (runtime.out.length > 0) {
 			encodeRecords(this.#outbox, this.#unsentStep, runtime.out);
 			runtime.out.clear();
-			if (this.#outbox.deferred) this.#setProgress(reporting(this.#unsentStep));
+			if (this.#outbox.hasBacklog) this.#setProgress(reporting(this.#unsentStep));
 			this.#flush();
 		}
 		this.#unsentStep = 0;
@@ -153,8 +153,8 @@ export class NodeLoop {
 	/** Publishes the outbox, blocking until its backlog is empty. */
 	#flush(): void {
 		this.#outbox.flush();
-		while (this.#outbox.deferred) {
-			this.#options.board.callKernel();
+		while (this.#outbox.hasBacklog) {
+			this.#options.barrier.signalKernel();
 			this.#outbox.waitForRoom(ringSpins, Number.POSITIVE_INFINITY);
 			this.#outbox.flush();
 		}

@@ -7,7 +7,7 @@ import { Worker, type WorkerOptions } from "node:worker_threads";
 import { assert } from "../../../shared/errors.ts";
 
 /** The contents of parts.json. */
-export interface PartsOfProgram {
+export interface PartsManifest {
 	/** The dependencies of each part, by file name. */
 	readonly needs: { readonly [part: string]: readonly string[] };
 	/** The part that contains each service, and its export name. */
@@ -66,7 +66,7 @@ export class NodeProgram {
 /** Generates the script: a function that takes `require` and returns the main part and a service lookup. */
 export function programText(location: URL, services: readonly string[]): string {
 	const { readFileSync } = process.getBuiltinModule("node:fs");
-	const parts = JSON.parse(readFileSync(location, "utf8")) as PartsOfProgram;
+	const parts = JSON.parse(readFileSync(location, "utf8")) as PartsManifest;
 	const used = services.map((service) => {
 		const entry = parts.services[service];
 		assert(entry !== undefined, `the service ${service} is part of the program`);
@@ -84,7 +84,7 @@ export function programText(location: URL, services: readonly string[]): string 
 }
 
 /** The given parts and their transitive dependencies. */
-function dependencyClosure(roots: readonly string[], needs: PartsOfProgram["needs"]): readonly string[] {
+function dependencyClosure(roots: readonly string[], needs: PartsManifest["needs"]): readonly string[] {
 	const closure = new Set(roots);
 	for (const part of closure) for (const needed of needs[part] ?? []) closure.add(needed);
 	return [...closure];

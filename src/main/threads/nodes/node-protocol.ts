@@ -11,7 +11,7 @@ import { assert } from "../../../shared/errors.ts";
 import { type RecordBuffer, readUs, writeUs } from "../../../shared/event-record.ts";
 
 /** Message type, stored in the first word. */
-export const says = {
+export const messageTags = {
 	deliver: 1,
 	control: 2,
 	boot: 3,
@@ -47,7 +47,7 @@ function readValue({ bytes, words, start }: RingReceiver): PlainValue {
 }
 
 export function encodeControl(sender: RingSender, control: NodeControl): void {
-	sendBytes(sender, says.control, encode({ ...control }));
+	sendBytes(sender, messageTags.control, encode({ ...control }));
 }
 
 export function readControl(receiver: RingReceiver): NodeControl {
@@ -55,7 +55,7 @@ export function readControl(receiver: RingReceiver): NodeControl {
 }
 
 export function encodeBoot(sender: RingSender, boot: BootInput): void {
-	sendBytes(sender, says.boot, encode(boot as unknown as PlainValue));
+	sendBytes(sender, messageTags.boot, encode(boot as unknown as PlainValue));
 }
 
 export function readBoot(receiver: RingReceiver): BootInput {
@@ -63,14 +63,14 @@ export function readBoot(receiver: RingReceiver): BootInput {
 }
 
 /** A node's state, or the error that one of its services threw. */
-export type InspectionAnswer = NodeInspection | { readonly thrown: string };
+export type InspectionResponse = NodeInspection | { readonly thrown: string };
 
-export function encodeInspection(sender: RingSender, response: InspectionAnswer): void {
-	sendBytes(sender, says.inspection, encode(response as unknown as PlainValue));
+export function encodeInspection(sender: RingSender, response: InspectionResponse): void {
+	sendBytes(sender, messageTags.inspection, encode(response as unknown as PlainValue));
 }
 
-export function readInspection(receiver: RingReceiver): InspectionAnswer {
-	return readValue(receiver) as unknown as InspectionAnswer;
+export function readInspection(receiver: RingReceiver): InspectionResponse {
+	return readValue(receiver) as unknown as InspectionResponse;
 }
 
 // --- deliveries
@@ -99,7 +99,7 @@ export function encodeDeliver(sender: RingSender, delivery: Delivery): void {
 	const bodyBytes = lengthOf(body);
 	const start = sender.open(deliverOffsets.body + ((bodyBytes + 3) >>> 2));
 	const { words, bytes } = sender;
-	words[start] = says.deliver;
+	words[start] = messageTags.deliver;
 	words[start + deliverOffsets.from] = delivery.from;
 	words[start + deliverOffsets.sequence] = delivery.sequence;
 	words[start + deliverOffsets.copy] = delivery.copy;
@@ -137,7 +137,7 @@ export function readDeliver({ words, bytes, start }: RingReceiver, bodies: ByteA
 		traceSequence: words[start + deliverOffsets.traceSequence] as number,
 		spanNode: words[start + deliverOffsets.spanNode] as number,
 		spanSequence: words[start + deliverOffsets.spanSequence] as number,
-		body: bodies.keep(bytes, bodyFrom, bodyFrom + (words[start + deliverOffsets.bodyBytes] as number)),
+		body: bodies.store(bytes, bodyFrom, bodyFrom + (words[start + deliverOffsets.bodyBytes] as number)),
 	};
 }
 
@@ -149,7 +149,7 @@ const unlimited = -1;
 
 export function encodeRun(sender: RingSender, endUs: number, handlersMax: number): void {
 	const start = sender.open(runOffsets.length);
-	sender.words[start] = says.run;
+	sender.words[start] = messageTags.run;
 	writeUs(sender.words, start + runOffsets.endUs, endUs);
 	sender.words[start + runOffsets.handlersMax] = handlersMax > 0x7fffffff ? unlimited : handlersMax;
 	sender.close();
@@ -161,7 +161,7 @@ export function readRun({ words, start }: RingReceiver): { readonly endUs: numbe
 }
 
 export function encodeInspect(sender: RingSender): void {
-	sender.words[sender.open(1)] = says.inspect;
+	sender.words[sender.open(1)] = messageTags.inspect;
 	sender.close();
 }
 
@@ -169,7 +169,7 @@ export function encodeInspect(sender: RingSender): void {
 
 export function encodeNode(sender: RingSender, node: number): void {
 	const start = sender.open(2);
-	sender.words[start] = says.node;
+	sender.words[start] = messageTags.node;
 	sender.words[start + 1] = node;
 	sender.close();
 }
@@ -179,7 +179,7 @@ export function readNode({ words, start }: RingReceiver): number {
 }
 
 /** Sends a message that consists of its tag only. */
-export function encodeWord(sender: RingSender, tag: typeof says.stop | typeof says.end): void {
+export function encodeTag(sender: RingSender, tag: typeof messageTags.stop | typeof messageTags.end): void {
 	sender.words[sender.open(1)] = tag;
 	sender.close();
 }
@@ -191,7 +191,7 @@ const recordsOffsets = { step: 1, records: 2 } as const;
 /** The records of one handler. */
 export function encodeRecords(sender: RingSender, step: number, records: RecordBuffer): void {
 	const start = sender.open(recordsOffsets.records + records.length);
-	sender.words[start] = says.records;
+	sender.words[start] = messageTags.records;
 	sender.words[start + recordsOffsets.step] = step;
 	copyWords(records.words, 0, sender.words, start + recordsOffsets.records, records.length);
 	sender.close();
@@ -211,7 +211,7 @@ const resultOffsets = { handlers: 1, lamport: 2, pending: 3, nextUs: 4, sequence
 const sequenceNames = ["message", "timer", "span", "disk", "draw", "step"] as const;
 
 /** A window result that the kernel's side reuses between windows. */
-export interface KeptResult extends WindowResult {
+export interface ReusableResult extends WindowResult {
 	sequences: Mutable<NodeSequences>;
 }
 
@@ -219,7 +219,7 @@ export function encodeResult(sender: RingSender, result: WindowResult): void {
 	const failure = result.failure === null ? null : encode({ ...result.failure });
 	const start = sender.open(resultOffsets.failure + 1 + (failure === null ? 0 : (failure.length + 3) >>> 2));
 	const { words } = sender;
-	words[start] = says.result;
+	words[start] = messageTags.result;
 	words[start + resultOffsets.handlers] = result.handlers;
 	words[start + resultOffsets.lamport] = result.lamport;
 	const hasNextEvent = result.nextUs !== Number.POSITIVE_INFINITY;
@@ -233,7 +233,7 @@ export function encodeResult(sender: RingSender, result: WindowResult): void {
 	sender.close();
 }
 
-export function readResult({ words, bytes, start }: RingReceiver, result: KeptResult): void {
+export function readResult({ words, bytes, start }: RingReceiver, result: ReusableResult): void {
 	result.handlers = words[start + resultOffsets.handlers] as number;
 	result.lamport = words[start + resultOffsets.lamport] as number;
 	result.nextUs = words[start + resultOffsets.pending] === 1 ? readUs(words, start + resultOffsets.nextUs) : Number.POSITIVE_INFINITY;

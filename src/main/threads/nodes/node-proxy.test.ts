@@ -26,12 +26,12 @@ const boot: BootInput = {
 
 /** A proxy in the middle of a window, with helpers that play the node's thread. */
 function inWindow() {
-	const memory = ThreadMemory.make({ inboxBytes: 1_024, outboxBytes: 4_096 });
+	const memory = ThreadMemory.create({ inboxBytes: 1_024, outboxBytes: 4_096 });
 	const proxy = new NodeProxy(0);
-	proxy.occupy(new NodeThread(1, 0, memory), boot);
+	proxy.attach(new NodeThread(1, 0, memory), boot);
 	proxy.startWindow();
-	proxy.answered = false;
-	memory.ask();
+	proxy.isAnswered = false;
+	memory.addRequest();
 	const outbox = new RingSender(memory.outbox);
 	let progress: number = idle;
 	const moveTo = (next: number): boolean => {
@@ -40,20 +40,20 @@ function inWindow() {
 		return moved;
 	};
 	return {
-		seat: proxy,
+		proxy,
 		memory,
 		moveTo,
 		start(step: number, atUs: number): boolean {
-			memory.mark(step, atUs, { ...sequences, message: 100 + step });
+			memory.saveCheckpoint(step, atUs, { ...sequences, message: 100 + step });
 			return moveTo(step);
 		},
-		say(step: number, ...lamports: number[]): void {
+		sendRecords(step: number, ...lamports: number[]): void {
 			const records = new RecordBuffer();
 			for (const lamport of lamports) records.begin(layoutOf("nodePaused"), 0, 0, lamport);
 			encodeRecords(outbox, step, records);
 			outbox.flush();
 		},
-		result(): void {
+		sendResult(): void {
 			encodeResult(outbox, { nextUs: 900, handlers: 1, failure: null, sequences: { ...sequences, step: 11 }, lamport: 77 });
 			outbox.flush();
 		},
@@ -73,11 +73,11 @@ describe("abandoning a node", () => {
 	test("keeps the records of completed handlers and reports the failed one", () => {
 		const node = inWindow();
 		node.start(11, 600);
-		node.say(11, 41, 42);
+		node.sendRecords(11, 41, 42);
 		node.start(12, 700);
-		expect(node.seat.giveUp("hung")).toBe(true);
-		expect(lamportsOf(node.seat.records)).toEqual([41, 42]);
-		expect(node.seat.result).toEqual({
+		expect(node.proxy.abandon("hung")).toBe(true);
+		expect(lamportsOf(node.proxy.records)).toEqual([41, 42]);
+		expect(node.proxy.result).toEqual({
 			nextUs: Number.POSITIVE_INFINITY,
 			handlers: 2,
 			failure: { reason: "hung", atUs: 700, step: 12, detail: "" },
@@ -89,48 +89,48 @@ describe("abandoning a node", () => {
 	test("discards the records of a handler whose thread died while sending them", () => {
 		const node = inWindow();
 		node.start(11, 600);
-		node.say(11, 41);
+		node.sendRecords(11, 41);
 		node.start(12, 700);
 		node.moveTo(reporting(12));
-		node.say(12, 43);
-		expect(node.seat.giveUp("outOfMemory")).toBe(true);
-		expect(lamportsOf(node.seat.records)).toEqual([41]);
-		expect(node.seat.result.failure).toEqual({ reason: "outOfMemory", atUs: 700, step: 12, detail: "" });
-		expect(node.seat.result.lamport).toBe(41);
+		node.sendRecords(12, 43);
+		expect(node.proxy.abandon("outOfMemory")).toBe(true);
+		expect(lamportsOf(node.proxy.records)).toEqual([41]);
+		expect(node.proxy.result.failure).toEqual({ reason: "outOfMemory", atUs: 700, step: 12, detail: "" });
+		expect(node.proxy.result.lamport).toBe(41);
 	});
 
 	test("seals the progress word, so that the thread cannot continue", () => {
 		const node = inWindow();
 		node.start(11, 600);
-		node.seat.giveUp("hung");
+		node.proxy.abandon("hung");
 		expect(node.memory.progress).toBe(sealed);
 		expect(node.moveTo(reporting(11))).toBe(false);
 	});
 
 	test("between handlers fails the next step at the time of the earliest staged input", () => {
 		const node = inWindow();
-		node.seat.expect(480);
-		node.seat.expect(520);
-		node.seat.giveUp("outOfMemory");
-		expect(node.seat.result.failure).toEqual({ reason: "outOfMemory", atUs: 480, step: 11, detail: "" });
-		expect(node.seat.result.sequences).toEqual({ ...sequences, step: 11 });
-		expect(node.seat.result.lamport).toBe(40);
+		node.proxy.noteInput(480);
+		node.proxy.noteInput(520);
+		node.proxy.abandon("outOfMemory");
+		expect(node.proxy.result.failure).toEqual({ reason: "outOfMemory", atUs: 480, step: 11, detail: "" });
+		expect(node.proxy.result.sequences).toEqual({ ...sequences, step: 11 });
+		expect(node.proxy.result.lamport).toBe(40);
 	});
 });
 
 test("a node that dies after a resume fails no earlier than the resume", () => {
 	const node = inWindow();
-	node.seat.resume(800);
-	node.seat.expect(520);
-	node.seat.giveUp("outOfMemory");
-	expect(node.seat.result.failure).toEqual({ reason: "outOfMemory", atUs: 800, step: 11, detail: "" });
+	node.proxy.resume(800);
+	node.proxy.noteInput(520);
+	node.proxy.abandon("outOfMemory");
+	expect(node.proxy.result.failure).toEqual({ reason: "outOfMemory", atUs: 800, step: 11, detail: "" });
 });
 
 test("a request is complete only when the node has sent its result and marked it as done", () => {
 	const node = inWindow();
-	node.result();
-	expect(node.seat.exchange()).toBe(false);
-	expect(node.seat.result).toMatchObject({ nextUs: 900, handlers: 1, lamport: 77 });
-	node.memory.meet();
-	expect(node.seat.exchange()).toBe(true);
+	node.sendResult();
+	expect(node.proxy.exchange()).toBe(false);
+	expect(node.proxy.result).toMatchObject({ nextUs: 900, handlers: 1, lamport: 77 });
+	node.memory.completeRequest();
+	expect(node.proxy.exchange()).toBe(true);
 });

@@ -5,7 +5,7 @@
 import type { BootInput, NodeFailure, NodeInspection } from "../../../core/executor.ts";
 import { assert } from "../../../shared/errors.ts";
 import { RecordBuffer, recordLamportWord, recordLengthWord } from "../../../shared/event-record.ts";
-import { appendRecords, type KeptResult, readInspection, readResult, says, stepOfRecords } from "./node-protocol.ts";
+import { appendRecords, messageTags, type ReusableResult, readInspection, readResult, stepOfRecords } from "./node-protocol.ts";
 import { reportedStep, sealed } from "./thread-memory.ts";
 import type { NodeThread } from "./thread-pool.ts";
 
@@ -16,7 +16,7 @@ export class NodeProxy {
 	/** Records of the last window. */
 	readonly records = new RecordBuffer();
 	/** Result of the last window; the object is reused. */
-	readonly result: KeptResult = {
+	readonly result: ReusableResult = {
 		nextUs: Number.POSITIVE_INFINITY,
 		handlers: 0,
 		failure: null,
@@ -24,9 +24,9 @@ export class NodeProxy {
 		lamport: 0,
 	};
 	/** True once the current request has been answered or abandoned. */
-	answered = true;
+	isAnswered = true;
 	/** Why the thread was abandoned; null while it is usable. */
-	failed: ThreadFailureReason | null = null;
+	failureReason: ThreadFailureReason | null = null;
 	#thread: NodeThread | null = null;
 	/** Time of the earliest input staged since the last window. */
 	#stagedUs = Number.POSITIVE_INFINITY;
@@ -42,7 +42,7 @@ export class NodeProxy {
 		this.node = node;
 	}
 
-	get occupied(): boolean {
+	get hasThread(): boolean {
 		return this.#thread !== null;
 	}
 
@@ -51,10 +51,10 @@ export class NodeProxy {
 		return this.#thread;
 	}
 
-	occupy(thread: NodeThread, boot: BootInput): NodeThread {
+	attach(thread: NodeThread, boot: BootInput): NodeThread {
 		assert(this.#thread === null, "a node is stopped before it boots again");
 		this.#thread = thread;
-		this.failed = null;
+		this.failureReason = null;
 		this.records.clear();
 		this.result.nextUs = boot.atUs;
 		this.result.handlers = 0;
@@ -67,22 +67,22 @@ export class NodeProxy {
 	}
 
 	/** Returns the thread for the caller to shut down; null if there is none or it was already abandoned. */
-	leave(): NodeThread | null {
-		const thread = this.failed === null ? this.#thread : null;
+	detach(): NodeThread | null {
+		const thread = this.failureReason === null ? this.#thread : null;
 		this.#thread = null;
-		this.failed = null;
+		this.failureReason = null;
 		return thread;
 	}
 
 	/** Notes the time of a staged input. */
-	expect(atUs: number): void {
+	noteInput(atUs: number): void {
 		if (atUs < this.#stagedUs) this.#stagedUs = atUs;
 	}
 
 	/** Notes a resume. Inputs that arrived during the pause are due from `atUs`. */
 	resume(atUs: number): void {
 		this.#resumedAtUs = atUs;
-		this.expect(atUs);
+		this.noteInput(atUs);
 	}
 
 	startWindow(): void {
@@ -101,9 +101,9 @@ export class NodeProxy {
 	 */
 	exchange(): boolean {
 		const { inbox, outbox, memory } = this.thread;
-		if (inbox.deferred) inbox.flush();
-		while (!this.answered && outbox.receive()) this.#handleMessage();
-		return this.answered && memory.requests === 0;
+		if (inbox.hasBacklog) inbox.flush();
+		while (!this.isAnswered && outbox.receive()) this.#handleMessage();
+		return this.isAnswered && memory.pendingRequests === 0;
 	}
 
 	startInspection(): void {
@@ -121,16 +121,16 @@ export class NodeProxy {
 	 * Abandons the thread and fails the node at its current handler. Records of earlier handlers remain.
 	 * @returns false if the thread made progress in the meantime
 	 */
-	giveUp(reason: ThreadFailureReason): boolean {
+	abandon(reason: ThreadFailureReason): boolean {
 		const { memory } = this.thread;
 		const progress = memory.progress;
 		if (!memory.moveProgress(progress, sealed)) return false;
 		this.exchange();
-		this.failed = reason;
+		this.failureReason = reason;
 		const step = progress > 0 ? progress : reportedStep(progress);
 		if (step > 0) this.#failInHandler(reason, step);
-		else if (!this.answered && !this.#isInspecting) this.failBeforeHandlers(reason);
-		this.answered = true;
+		else if (!this.isAnswered && !this.#isInspecting) this.failBeforeHandlers(reason);
+		this.isAnswered = true;
 		return true;
 	}
 
@@ -146,7 +146,7 @@ export class NodeProxy {
 
 	#failInHandler(reason: ThreadFailureReason, step: number): void {
 		const { result, records } = this;
-		const { atUs, sequences } = this.thread.memory.markOf(step);
+		const { atUs, sequences } = this.thread.memory.readCheckpoint(step);
 		// Discard any records of the failed handler.
 		if (this.#lastStep >= step) records.length = this.#lengthBeforeLast;
 		result.handlers = step - result.sequences.step;
@@ -159,19 +159,19 @@ export class NodeProxy {
 	#handleMessage(): void {
 		const { outbox } = this.thread;
 		switch (outbox.words[outbox.start]) {
-			case says.records:
+			case messageTags.records:
 				this.#lastStep = stepOfRecords(outbox);
 				this.#lengthBeforeLast = this.records.length;
 				appendRecords(outbox, this.records);
 				return;
-			case says.result:
+			case messageTags.result:
 				readResult(outbox, this.result);
-				this.answered = true;
+				this.isAnswered = true;
 				return;
-			case says.inspection: {
+			case messageTags.inspection: {
 				const response = readInspection(outbox);
 				this.#inspection = "thrown" in response ? { services: { error: { thrown: response.thrown } }, timers: [], timersOmitted: 0 } : response;
-				this.answered = true;
+				this.isAnswered = true;
 				return;
 			}
 			default:

@@ -27,8 +27,8 @@ test.each([
 				hash = Math.imul(hash ^ word, 16_777_619);
 			}
 			sender.close();
-			if (message % 16 === 15 || sender.deferred) sender.flush();
-			while (sender.deferred) {
+			if (message % 16 === 15 || sender.hasBacklog) sender.flush();
+			while (sender.hasBacklog) {
 				sender.waitForRoom(message % 2 === 0 ? 0 : 100, Number.POSITIVE_INFINITY);
 				sender.flush();
 			}

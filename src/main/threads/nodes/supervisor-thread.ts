@@ -1,15 +1,15 @@
 /** Entry of the supervisor thread. Built as a small separate bundle, because no node can start until it has loaded. */
 import { parentPort, workerData } from "node:worker_threads";
 import { assert } from "../../../shared/errors.ts";
-import { type KeeperData, type KeeperOrder, ThreadSupervisor } from "./supervisor.ts";
+import { type SupervisorCommand, type SupervisorData, ThreadSupervisor } from "./supervisor.ts";
 import { WindowBarrier } from "./window-barrier.ts";
 
-const data = workerData as KeeperData;
-const supervisor = new ThreadSupervisor(data, new WindowBarrier(data.boardMemory, data.slotCount));
+const data = workerData as SupervisorData;
+const supervisor = new ThreadSupervisor(data, new WindowBarrier(data.barrierMemory, data.slotCount));
 const port = parentPort;
 assert(port !== null, "the supervisor is a thread");
-port.on("message", (command: KeeperOrder) => {
-	supervisor.obey(command);
+port.on("message", (command: SupervisorCommand) => {
+	supervisor.handle(command);
 	// With its port closed, the supervisor exits when its last worker does.
 	if (command.order === "close") port.close();
 });

@@ -7,12 +7,12 @@
 import { type MessagePort, SHARE_ENV, type Worker } from "node:worker_threads";
 import type { ProgramPlan } from "../../../shared/plan.ts";
 import { NodeProgram } from "./node-program.ts";
-import { lives, type RingSizes, ThreadMemory } from "./thread-memory.ts";
+import { type RingSizes, ThreadMemory, threadStates } from "./thread-memory.ts";
 import type { WindowBarrier } from "./window-barrier.ts";
 
 /** The `workerData` of a node thread. */
 export interface NodeThreadData {
-	readonly boardMemory: SharedArrayBuffer;
+	readonly barrierMemory: SharedArrayBuffer;
 	readonly slotCount: number;
 	readonly slot: number;
 	readonly memory: SharedArrayBuffer;
@@ -21,10 +21,10 @@ export interface NodeThreadData {
 	readonly seed: number;
 }
 
-export interface KeeperData {
+export interface SupervisorData {
 	/** URL passed to `NodeProgram`. */
 	readonly program: string;
-	readonly boardMemory: SharedArrayBuffer;
+	readonly barrierMemory: SharedArrayBuffer;
 	readonly slotCount: number;
 	readonly sizes: RingSizes;
 	readonly plan: ProgramPlan;
@@ -34,14 +34,14 @@ export interface KeeperData {
 	readonly reports: MessagePort;
 }
 
-export type KeeperOrder =
+export type SupervisorCommand =
 	| { readonly order: "start"; readonly id: number; readonly slot: number; readonly memory: SharedArrayBuffer }
 	/** `release`: the thread has been asked to exit; terminate it after a grace period. `terminate`: do so now. */
 	| { readonly order: "release" | "terminate"; readonly id: number }
 	/** All threads have been asked to exit; exit after them. */
 	| { readonly order: "close" };
 
-export interface KeeperReport {
+export interface ThreadErrorReport {
 	readonly id: number;
 	readonly text: string;
 }
@@ -65,18 +65,18 @@ interface SupervisedThread {
 }
 
 export class ThreadSupervisor {
-	readonly #data: KeeperData;
+	readonly #data: SupervisorData;
 	readonly #barrier: WindowBarrier;
 	readonly #program: NodeProgram;
 	readonly #threads = new Map<number, SupervisedThread>();
 
-	constructor(data: KeeperData, barrier: WindowBarrier) {
+	constructor(data: SupervisorData, barrier: WindowBarrier) {
 		this.#data = data;
 		this.#barrier = barrier;
 		this.#program = new NodeProgram(new URL(data.program), servicesOf(data.plan));
 	}
 
-	obey(command: KeeperOrder): void {
+	handle(command: SupervisorCommand): void {
 		switch (command.order) {
 			case "start":
 				this.#start(command);
@@ -93,9 +93,9 @@ export class ThreadSupervisor {
 		}
 	}
 
-	#start({ id, slot, memory }: KeeperOrder & { readonly order: "start" }): void {
-		const { boardMemory, slotCount, sizes, plan, seed, heapMbMax } = this.#data;
-		const workerData: NodeThreadData = { boardMemory, slotCount, slot, memory, sizes, plan, seed };
+	#start({ id, slot, memory }: SupervisorCommand & { readonly order: "start" }): void {
+		const { barrierMemory, slotCount, sizes, plan, seed, heapMbMax } = this.#data;
+		const workerData: NodeThreadData = { barrierMemory, slotCount, slot, memory, sizes, plan, seed };
 		const worker = this.#program.start({
 			workerData,
 			name: `node-${slot}`,
@@ -106,15 +106,15 @@ export class ThreadSupervisor {
 		});
 		const thread: SupervisedThread = { worker, memory: new ThreadMemory(memory, sizes) };
 		this.#threads.set(id, thread);
-		let exitState: number = lives.exited;
+		let exitState: number = threadStates.exited;
 		worker.on("error", (error: Error & { readonly code?: string }) => {
-			exitState = error.code === "ERR_WORKER_OUT_OF_MEMORY" ? lives.outOfMemory : lives.failed;
-			if (exitState === lives.failed) this.#data.reports.postMessage({ id, text: error.stack ?? error.message } satisfies KeeperReport);
+			exitState = error.code === "ERR_WORKER_OUT_OF_MEMORY" ? threadStates.outOfMemory : threadStates.failed;
+			if (exitState === threadStates.failed) this.#data.reports.postMessage({ id, text: error.stack ?? error.message } satisfies ThreadErrorReport);
 		});
 		worker.on("exit", () => {
 			this.#threads.delete(id);
-			thread.memory.life = exitState;
-			this.#barrier.callKernel();
+			thread.memory.state = exitState;
+			this.#barrier.signalKernel();
 		});
 	}
 

@@ -7,7 +7,7 @@
  */
 
 import type { NodeSequences } from "../../../core/executor.ts";
-import { type RingPlace, ringFootprintBytes } from "../../../core/ring-buffer.ts";
+import { type RingRegion, ringFootprintBytes } from "../../../core/ring-buffer.ts";
 import { readUs, writeUs } from "../../../shared/event-record.ts";
 
 const progressWord = 0;
@@ -39,9 +39,9 @@ export function reportedStep(progress: number): number {
 }
 
 /** Lifecycle of a thread. The thread itself sets `ready`; the supervisor sets the exit states. */
-export const lives = { starting: 0, ready: 1, exited: 2, outOfMemory: 3, failed: 4 } as const;
+export const threadStates = { starting: 0, ready: 1, exited: 2, outOfMemory: 3, failed: 4 } as const;
 
-export interface HandlerMark {
+export interface HandlerCheckpoint {
 	readonly atUs: number;
 	/** Counters before the handler ran, except `step`, which is the handler's own. */
 	readonly sequences: NodeSequences;
@@ -56,8 +56,8 @@ export interface RingSizes {
 export class ThreadMemory {
 	readonly memory: SharedArrayBuffer;
 	readonly sizes: RingSizes;
-	readonly inbox: RingPlace;
-	readonly outbox: RingPlace;
+	readonly inbox: RingRegion;
+	readonly outbox: RingRegion;
 	readonly #words: Int32Array;
 
 	constructor(memory: SharedArrayBuffer, sizes: RingSizes) {
@@ -69,7 +69,7 @@ export class ThreadMemory {
 	}
 
 	/** Allocates zeroed memory. The OS commits pages only when they are touched. */
-	static make(sizes: RingSizes): ThreadMemory {
+	static create(sizes: RingSizes): ThreadMemory {
 		return new ThreadMemory(new SharedArrayBuffer(headerBytes + ringFootprintBytes(sizes.inboxBytes) + ringFootprintBytes(sizes.outboxBytes)), sizes);
 	}
 
@@ -83,39 +83,39 @@ export class ThreadMemory {
 	}
 
 	/** Number of requests that the node has not completed. */
-	get requests(): number {
+	get pendingRequests(): number {
 		return Atomics.load(this.#words, issuedWord) - Atomics.load(this.#words, completedWord);
 	}
 
 	/** Kernel side: announces a request in the inbox. */
-	ask(): void {
+	addRequest(): void {
 		Atomics.add(this.#words, issuedWord, 1);
 	}
 
 	/** Node side: marks the oldest request as complete, after its response is in the outbox. */
-	meet(): void {
+	completeRequest(): void {
 		Atomics.add(this.#words, completedWord, 1);
 	}
 
-	get life(): number {
+	get state(): number {
 		return Atomics.load(this.#words, stateWord);
 	}
 
-	set life(state: number) {
+	set state(state: number) {
 		Atomics.store(this.#words, stateWord, state);
 	}
 
 	/** True once the thread has been asked to exit. */
-	get dismissed(): boolean {
+	get isExitRequested(): boolean {
 		return Atomics.load(this.#words, exitRequestWord) !== 0;
 	}
 
-	dismiss(): void {
+	requestExit(): void {
 		Atomics.store(this.#words, exitRequestWord, 1);
 	}
 
 	/** Node side: saves what the kernel needs if the handler never returns. Call before setting the progress to `step`. */
-	mark(step: number, atUs: number, sequences: NodeSequences): void {
+	saveCheckpoint(step: number, atUs: number, sequences: NodeSequences): void {
 		const words = this.#words;
 		const offset = checkpointsWord + (step & 1) * checkpointWords;
 		writeUs(words, offset, atUs);
@@ -127,7 +127,7 @@ export class ThreadMemory {
 	}
 
 	/** Kernel side: reads the checkpoint of the step at which progress stopped. */
-	markOf(step: number): HandlerMark {
+	readCheckpoint(step: number): HandlerCheckpoint {
 		const words = this.#words;
 		const offset = checkpointsWord + (step & 1) * checkpointWords;
 		return {

@@ -6,8 +6,8 @@ import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "
 import { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
 import { assert } from "../../../shared/errors.ts";
 import { type Plan, programPlanOf } from "../../../shared/plan.ts";
-import type { KeeperData, KeeperOrder, KeeperReport } from "./supervisor.ts";
-import { lives, type RingSizes, ThreadMemory } from "./thread-memory.ts";
+import type { SupervisorCommand, SupervisorData, ThreadErrorReport } from "./supervisor.ts";
+import { type RingSizes, ThreadMemory, threadStates } from "./thread-memory.ts";
 import type { WindowBarrier } from "./window-barrier.ts";
 
 /** The kernel's handle for one node thread. */
@@ -27,8 +27,8 @@ export class NodeThread {
 	}
 
 	/** Whether the thread has exited, for any reason. */
-	get dead(): boolean {
-		return this.memory.life >= lives.exited;
+	get hasExited(): boolean {
+		return this.memory.state >= threadStates.exited;
 	}
 }
 
@@ -43,7 +43,7 @@ export interface ThreadPoolOptions {
 	readonly files: ThreadFiles;
 	readonly plan: Plan;
 	readonly seed: number;
-	readonly board: WindowBarrier;
+	readonly barrier: WindowBarrier;
 	readonly sizes: RingSizes;
 	readonly heapMbMax: number;
 }
@@ -62,20 +62,20 @@ export class ThreadPool {
 
 	constructor(options: ThreadPoolOptions) {
 		this.#options = options;
-		const { files, plan, seed, board, sizes, heapMbMax } = options;
+		const { files, plan, seed, barrier, sizes, heapMbMax } = options;
 		const reports = new MessageChannel();
 		this.#reports = reports.port1;
-		const data: KeeperData = {
+		const data: SupervisorData = {
 			program: files.program.href,
-			boardMemory: board.memory,
-			slotCount: board.slotCount,
+			barrierMemory: barrier.memory,
+			slotCount: barrier.slotCount,
 			sizes,
 			plan: programPlanOf(plan),
 			seed,
 			heapMbMax,
 			reports: reports.port2,
 		};
-		this.#freeSlots = Array.from({ length: board.slotCount }, (_, index) => board.slotCount - 1 - index);
+		this.#freeSlots = Array.from({ length: barrier.slotCount }, (_, index) => barrier.slotCount - 1 - index);
 		this.#supervisor = new Worker(files.supervisor, { workerData: data, transferList: [reports.port2], name: "supervisor" });
 		this.closed = new Promise((resolve, reject) => {
 			this.#supervisor.on("error", reject);
@@ -86,22 +86,22 @@ export class ThreadPool {
 	}
 
 	/** Starts a spare thread. */
-	stock(): void {
+	addSpare(): void {
 		const slot = this.#freeSlots.pop();
 		assert(slot !== undefined, "the barrier has a slot for every thread");
-		const memory = ThreadMemory.make(this.#options.sizes);
+		const memory = ThreadMemory.create(this.#options.sizes);
 		const thread = new NodeThread(++this.#lastId, slot, memory);
 		this.#send({ order: "start", id: thread.id, slot, memory: memory.memory });
 		this.#spares.push(thread);
 	}
 
-	get stocked(): number {
+	get spareCount(): number {
 		return this.#spares.length;
 	}
 
 	/** Returns an unused thread, starting one if there is no spare. */
 	take(): NodeThread {
-		if (this.#spares.length === 0) this.stock();
+		if (this.#spares.length === 0) this.addSpare();
 		const thread = this.#spares.shift() as NodeThread;
 		this.#used.add(thread);
 		return thread;
@@ -110,22 +110,22 @@ export class ThreadPool {
 	/** Asks an idle or exited thread to exit. */
 	dismiss(thread: NodeThread): void {
 		this.#release(thread);
-		thread.memory.dismiss();
-		this.#options.board.wake(thread.slot);
+		thread.memory.requestExit();
+		this.#options.barrier.wake(thread.slot);
 		this.#send({ order: "release", id: thread.id });
 	}
 
 	/** Terminates a thread that may be unresponsive. */
 	terminate(thread: NodeThread): void {
 		this.#release(thread);
-		thread.memory.dismiss();
+		thread.memory.requestExit();
 		this.#send({ order: "terminate", id: thread.id });
 	}
 
 	/** The error that the supervisor reported for a crashed thread. */
-	reportOn(thread: NodeThread): string {
+	errorReport(thread: NodeThread): string {
 		for (;;) {
-			const received = receiveMessageOnPort(this.#reports) as { readonly message: KeeperReport } | undefined;
+			const received = receiveMessageOnPort(this.#reports) as { readonly message: ThreadErrorReport } | undefined;
 			if (received === undefined) return "no report";
 			if (received.message.id === thread.id) return received.message.text;
 		}
@@ -133,8 +133,8 @@ export class ThreadPool {
 
 	close(): void {
 		for (const thread of [...this.#used, ...this.#spares]) {
-			thread.memory.dismiss();
-			this.#options.board.wake(thread.slot);
+			thread.memory.requestExit();
+			this.#options.barrier.wake(thread.slot);
 		}
 		this.#used.clear();
 		this.#spares.length = 0;
@@ -147,7 +147,7 @@ export class ThreadPool {
 		this.#freeSlots.push(thread.slot);
 	}
 
-	#send(command: KeeperOrder): void {
+	#send(command: SupervisorCommand): void {
 		this.#supervisor.postMessage(command);
 	}
 }

@@ -2,10 +2,10 @@ import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { threadsOf } from "../../../../test/support/built-threads.ts";
+import { threadFilesFor } from "../../../../test/support/built-threads.ts";
 import { type BundledThread, bundleThread } from "../../../../test/support/bundle-thread.ts";
 import { EventList } from "../../../../test/support/event-list.ts";
-import { hardRegistry } from "../../../../test/support/faulty-services.ts";
+import { faultyRegistry } from "../../../../test/support/faulty-services.ts";
 import { type TinyPlan, tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import { InlineExecutor } from "../../../core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../../core/kernel.ts";
@@ -31,13 +31,13 @@ afterEach(async () => {
 });
 
 function threads(options: Partial<ThreadsExecutorOptions> = {}): ThreadsExecutor {
-	const executor = new ThreadsExecutor({ files: threadsOf(bundle.entry), ...longTimeout, ...options });
+	const executor = new ThreadsExecutor({ files: threadFilesFor(bundle.entry), ...longTimeout, ...options });
 	opened.push(executor);
 	return executor;
 }
 
 function run(tiny: TinyPlan, executor: ThreadsExecutor | InlineExecutor, commands: readonly RecordedCommand[] = []) {
-	const plan = tinyPlan(tiny, hardRegistry);
+	const plan = tinyPlan(tiny, faultyRegistry);
 	const kernel = new Kernel({ plan, seed: 5, executor, commands });
 	const list = new EventList(plan);
 	kernel.log.observe(list);
@@ -55,7 +55,7 @@ function lines(list: EventList, node: string): unknown[] {
 	return list.of("logLine", node).flatMap(({ body, fields }) => (fields.level === "debug" ? [] : [body]));
 }
 
-const inline = (): InlineExecutor => new InlineExecutor(hardRegistry);
+const inline = (): InlineExecutor => new InlineExecutor(faultyRegistry);
 const node = (service: string, config: number | string = 0) => ({ services: [{ service, config }] });
 
 describe("one thread per node", () => {
@@ -184,7 +184,7 @@ describe("the executor", () => {
 	});
 
 	test("throws if a thread's entry file is missing", () => {
-		const executor = new ThreadsExecutor({ files: threadsOf(new URL("./no-such-thread.js", bundle.entry)) });
+		const executor = new ThreadsExecutor({ files: threadFilesFor(new URL("./no-such-thread.js", bundle.entry)) });
 		expect(() => run({ nodes: { a: node("ticker") } }, executor)).toThrow(/no-such-thread.js/);
 	});
 

@@ -13,9 +13,9 @@ import type { RecordBuffer } from "../../../shared/event-record.ts";
 import type { Plan } from "../../../shared/plan.ts";
 import { encodeBoot, encodeControl, encodeDeliver, encodeInspect, encodeRun } from "./node-protocol.ts";
 import { NodeProxy } from "./node-proxy.ts";
-import { idle, lives, type RingSizes } from "./thread-memory.ts";
+import { idle, type RingSizes, threadStates } from "./thread-memory.ts";
 import { type ThreadFiles, ThreadPool } from "./thread-pool.ts";
-import { runsProgram, Watchdog } from "./watchdog.ts";
+import { isInServiceCode, Watchdog } from "./watchdog.ts";
 import { WindowBarrier } from "./window-barrier.ts";
 
 export interface ThreadsExecutorOptions {
@@ -58,38 +58,38 @@ export class ThreadsExecutor implements Executor {
 			if (!existsSync(file)) throw new QuorateError("internal", `a program of the threads, ${file.pathname}, does not exist`);
 		}
 		const sizes: RingSizes = { inboxBytes, outboxBytes };
-		this.#barrier = WindowBarrier.make(plan.nodes.length + spareThreads);
-		this.#pool = new ThreadPool({ files, plan, seed, board: this.#barrier, sizes, heapMbMax });
+		this.#barrier = WindowBarrier.create(plan.nodes.length + spareThreads);
+		this.#pool = new ThreadPool({ files, plan, seed, barrier: this.#barrier, sizes, heapMbMax });
 		this.#proxies = plan.nodes.map((_, node) => new NodeProxy(node));
-		for (let node = 0; node < plan.nodes.length; node++) this.#pool.stock();
+		for (let node = 0; node < plan.nodes.length; node++) this.#pool.addSpare();
 	}
 
 	boot(input: BootInput): void {
-		encodeBoot(this.#proxy(input.node).occupy(this.#requireOpen().pool.take(), input).inbox, input);
+		encodeBoot(this.#proxy(input.node).attach(this.#requireOpen().pool.take(), input).inbox, input);
 	}
 
 	stop(node: number): void {
 		const { pool } = this.#requireOpen();
-		const thread = this.#proxy(node).leave();
+		const thread = this.#proxy(node).detach();
 		if (thread !== null) {
 			if (thread.memory.progress === idle) pool.dismiss(thread);
 			else pool.terminate(thread);
 		}
 		// Start a spare, so that the restart need not wait for a thread to load.
-		if (pool.stocked < spareThreads) pool.stock();
+		if (pool.spareCount < spareThreads) pool.addSpare();
 	}
 
 	deliver(node: number, delivery: Delivery): void {
 		const proxy = this.#proxy(node);
-		proxy.expect(delivery.atUs);
-		if (proxy.failed === null) encodeDeliver(proxy.thread.inbox, delivery);
+		proxy.noteInput(delivery.atUs);
+		if (proxy.failureReason === null) encodeDeliver(proxy.thread.inbox, delivery);
 	}
 
 	control(node: number, control: NodeControl): void {
 		const proxy = this.#proxy(node);
-		if (control.kind === "ask") proxy.expect(control.atUs);
+		if (control.kind === "ask") proxy.noteInput(control.atUs);
 		if (control.kind === "resume") proxy.resume(control.atUs);
-		if (proxy.failed === null) encodeControl(proxy.thread.inbox, control);
+		if (proxy.failureReason === null) encodeControl(proxy.thread.inbox, control);
 	}
 
 	runWindow(nodes: readonly number[], endUs: number, handlersMax: number): void {
@@ -97,8 +97,8 @@ export class ThreadsExecutor implements Executor {
 		for (const node of nodes) {
 			const proxy = this.#proxy(node);
 			proxy.startWindow();
-			if (proxy.failed !== null) {
-				proxy.failBeforeHandlers(proxy.failed);
+			if (proxy.failureReason !== null) {
+				proxy.failBeforeHandlers(proxy.failureReason);
 				continue;
 			}
 			encodeRun(proxy.thread.inbox, endUs, handlersMax);
@@ -118,7 +118,7 @@ export class ThreadsExecutor implements Executor {
 
 	inspect(node: number): NodeInspection | null {
 		const proxy = this.#proxy(node);
-		if (!proxy.occupied || proxy.failed !== null) return null;
+		if (!proxy.hasThread || proxy.failureReason !== null) return null;
 		proxy.startInspection();
 		encodeInspect(proxy.thread.inbox);
 		this.#request([proxy]);
@@ -151,14 +151,14 @@ export class ThreadsExecutor implements Executor {
 	#request(proxies: readonly NodeProxy[]): void {
 		const { board } = this.#requireOpen();
 		const seen = board.gate;
-		board.arrange(
+		board.prepareWindow(
 			proxies.map(({ thread }) => thread.slot),
 			Math.min(proxies.length, this.#cores + 1),
 		);
 		for (const proxy of proxies) {
-			proxy.answered = false;
+			proxy.isAnswered = false;
 			proxy.thread.inbox.flush();
-			proxy.thread.memory.ask();
+			proxy.thread.memory.addRequest();
 		}
 		board.wakeFirst();
 		this.#await(proxies, seen);
@@ -169,32 +169,32 @@ export class ThreadsExecutor implements Executor {
 		const { board } = this.#requireOpen();
 		const spins = proxies.length < this.#cores ? gateSpins : 0;
 		for (let waiting = proxies; ; ) {
-			const wasSignalled = board.waitForCall(seen, spins, this.#watchdog.sliceMs);
+			const wasSignalled = board.waitForSignal(seen, spins, this.#watchdog.sliceMs);
 			seen = board.gate; // read before polling, so that no later signal is missed
 			waiting = waiting.filter((proxy) => !proxy.exchange());
 			if (waiting.length === 0) break;
-			if (wasSignalled) this.#watchdog.stir();
+			if (wasSignalled) this.#watchdog.reset();
 			// After a timeout, wake all waiting nodes: a spurious wake-up is harmless, a lost one would deadlock.
 			else for (const { thread } of waiting) board.wake(thread.slot);
-			if (!wasSignalled && this.#watchdog.patrol(waiting.map(({ thread }) => thread.memory))) this.#abandonHung(waiting);
+			if (!wasSignalled && this.#watchdog.poll(waiting.map(({ thread }) => thread.memory))) this.#abandonHung(waiting);
 			this.#reapExited(waiting);
-			waiting = waiting.filter(({ failed }) => failed === null);
+			waiting = waiting.filter(({ failureReason }) => failureReason === null);
 			if (waiting.length === 0) break;
 		}
-		this.#watchdog.stir();
+		this.#watchdog.reset();
 	}
 
 	#abandonHung(waiting: readonly NodeProxy[]): void {
-		for (const proxy of waiting) if (runsProgram(proxy.thread.memory) && proxy.giveUp("hung")) this.#remove(proxy, waiting);
+		for (const proxy of waiting) if (isInServiceCode(proxy.thread.memory) && proxy.abandon("hung")) this.#remove(proxy, waiting);
 	}
 
 	/** Handles threads that have exited; only heap exhaustion is expected. */
 	#reapExited(waiting: readonly NodeProxy[]): void {
 		for (const proxy of waiting) {
-			if (proxy.failed !== null || !proxy.thread.dead) continue;
+			if (proxy.failureReason !== null || !proxy.thread.hasExited) continue;
 			const { memory } = proxy.thread;
-			assert(memory.life === lives.outOfMemory, `the thread of node ${proxy.node} failed: ${this.#requireOpen().pool.reportOn(proxy.thread)}`);
-			if (proxy.giveUp("outOfMemory")) this.#remove(proxy, waiting);
+			assert(memory.state === threadStates.outOfMemory, `the thread of node ${proxy.node} failed: ${this.#requireOpen().pool.errorReport(proxy.thread)}`);
+			if (proxy.abandon("outOfMemory")) this.#remove(proxy, waiting);
 		}
 	}
 
@@ -204,6 +204,6 @@ export class ThreadsExecutor implements Executor {
 		pool.terminate(proxy.thread);
 		board.finish();
 		// It will never pass its turn on, so wake all remaining nodes.
-		for (const other of waiting) if (other.failed === null) board.wake(other.thread.slot);
+		for (const other of waiting) if (other.failureReason === null) board.wake(other.thread.slot);
 	}
 }

@@ -1,15 +1,15 @@
 import { describe, expect, test } from "vitest";
 import { QuorateError } from "../../../shared/errors.ts";
-import { idle, inspecting, lives, reporting, ThreadMemory } from "./thread-memory.ts";
+import { idle, inspecting, reporting, ThreadMemory, threadStates } from "./thread-memory.ts";
 import { Watchdog } from "./watchdog.ts";
 
 const sizes = { inboxBytes: 128, outboxBytes: 128 };
 const timeouts = { handlerMsMax: 100, startMsMax: 1_000 };
 
-function memoryAt(progress: number, state: number = lives.ready): ThreadMemory {
-	const memory = ThreadMemory.make(sizes);
+function memoryAt(progress: number, state: number = threadStates.ready): ThreadMemory {
+	const memory = ThreadMemory.create(sizes);
 	memory.moveProgress(idle, progress);
-	memory.life = state;
+	memory.state = state;
 	return memory;
 }
 
@@ -17,7 +17,7 @@ function memoryAt(progress: number, state: number = lives.ready): ThreadMemory {
 function slicesUntilHang(watchdog: Watchdog, waiting: readonly ThreadMemory[], beforeEach: (slice: number) => void = () => undefined): number {
 	for (let slice = 1; slice <= 20; slice++) {
 		beforeEach(slice);
-		if (watchdog.patrol(waiting)) return slice;
+		if (watchdog.poll(waiting)) return slice;
 	}
 	return 0;
 }
@@ -41,7 +41,7 @@ describe("the watchdog", () => {
 
 	test("restarts its timeout on reset", () => {
 		const watchdog = new Watchdog(timeouts);
-		expect(slicesUntilHang(watchdog, [memoryAt(7)], (slice) => slice === 5 && watchdog.stir())).toBe(9);
+		expect(slicesUntilHang(watchdog, [memoryAt(7)], (slice) => slice === 5 && watchdog.reset())).toBe(9);
 	});
 
 	test("does not report a node that is idle or sending output", () => {
@@ -50,10 +50,10 @@ describe("the watchdog", () => {
 
 	test("throws if threads never start", () => {
 		const watchdog = new Watchdog({ handlerMsMax: 100, startMsMax: 200 });
-		expect(() => slicesUntilHang(watchdog, [memoryAt(idle, lives.starting), memoryAt(idle)])).toThrow(QuorateError);
+		expect(() => slicesUntilHang(watchdog, [memoryAt(idle, threadStates.starting), memoryAt(idle)])).toThrow(QuorateError);
 	});
 
 	test("reports a hang even while other threads are still starting", () => {
-		expect(slicesUntilHang(new Watchdog(timeouts), [memoryAt(7), memoryAt(idle, lives.starting)])).toBe(6);
+		expect(slicesUntilHang(new Watchdog(timeouts), [memoryAt(7), memoryAt(idle, threadStates.starting)])).toBe(6);
 	});
 });

@@ -5,9 +5,9 @@
  * a run. Each slice counts with its nominal length, so a system suspend causes no false positive.
  */
 import { QuorateError } from "../../../shared/errors.ts";
-import { inspecting, lives, type ThreadMemory } from "./thread-memory.ts";
+import { inspecting, type ThreadMemory, threadStates } from "./thread-memory.ts";
 
-export interface Patience {
+export interface WatchdogTimeouts {
 	readonly handlerMsMax: number;
 	readonly startMsMax: number;
 }
@@ -18,18 +18,18 @@ const sliceMsMax = 250;
 export class Watchdog {
 	/** How long the kernel sleeps between polls. */
 	readonly sliceMs: number;
-	readonly #timeouts: Patience;
+	readonly #timeouts: WatchdogTimeouts;
 	#stalledMs = 0;
 	/** The nodes' status words at the last poll. */
 	#snapshot = "";
 
-	constructor(timeouts: Patience) {
+	constructor(timeouts: WatchdogTimeouts) {
 		this.#timeouts = timeouts;
 		this.sliceMs = Math.max(1, Math.min(sliceMsMax, timeouts.handlerMsMax / slicesPerTimeout));
 	}
 
 	/** Restarts the timeout. */
-	stir(): void {
+	reset(): void {
 		this.#stalledMs = 0;
 	}
 
@@ -39,22 +39,22 @@ export class Watchdog {
 	 * @returns whether those that are running service code should be abandoned
 	 * @throws QuorateError `internal` if no service code is running and nothing has progressed for `startMsMax`
 	 */
-	patrol(waiting: readonly ThreadMemory[]): boolean {
-		const snapshot = waiting.map(({ progress, life, requests }) => `${progress}/${life}/${requests}`).join();
+	poll(waiting: readonly ThreadMemory[]): boolean {
+		const snapshot = waiting.map(({ progress, state, pendingRequests }) => `${progress}/${state}/${pendingRequests}`).join();
 		if (snapshot !== this.#snapshot) {
 			this.#snapshot = snapshot;
 			this.#stalledMs = 0;
 			return false;
 		}
 		this.#stalledMs += this.sliceMs;
-		if (waiting.some(runsProgram)) return this.#stalledMs >= this.#timeouts.handlerMsMax;
+		if (waiting.some(isInServiceCode)) return this.#stalledMs >= this.#timeouts.handlerMsMax;
 		if (this.#stalledMs < this.#timeouts.startMsMax) return false;
-		const starting = waiting.filter(({ life }) => life === lives.starting).length;
+		const starting = waiting.filter(({ state }) => state === threadStates.starting).length;
 		throw new QuorateError("internal", `${waiting.length} node threads do not answer, ${starting} of them have never started`);
 	}
 }
 
 /** Whether the thread is in a handler or an inspection, as opposed to runtime code. */
-export function runsProgram({ progress }: ThreadMemory): boolean {
+export function isInServiceCode({ progress }: ThreadMemory): boolean {
 	return progress > 0 || progress === inspecting;
 }

@@ -38,7 +38,7 @@ export class WindowBarrier {
 		this.#slotsWord = WindowBarrier.#slotsOffset(slotCount);
 	}
 
-	static make(slotCount: number): WindowBarrier {
+	static create(slotCount: number): WindowBarrier {
 		return new WindowBarrier(new SharedArrayBuffer((WindowBarrier.#slotsOffset(slotCount) + slotCount * cacheLineWords) * 4), slotCount);
 	}
 
@@ -52,7 +52,7 @@ export class WindowBarrier {
 	 * Prepares a window for these slots. Call before publishing any of their requests.
 	 * @param firstCount number of slots that `wakeFirst` wakes
 	 */
-	arrange(slots: readonly number[], firstCount: number): void {
+	prepareWindow(slots: readonly number[], firstCount: number): void {
 		const words = this.#words;
 		for (let index = 0; index < slots.length; index++) words[listWord + index] = slots[index] as number;
 		words[countWord] = slots.length;
@@ -75,7 +75,7 @@ export class WindowBarrier {
 	}
 
 	/** Blocks until the gate differs from `seen`. Returns false on timeout. */
-	waitForCall(seen: number, spins: number, timeoutMs: number): boolean {
+	waitForSignal(seen: number, spins: number, timeoutMs: number): boolean {
 		const words = this.#words;
 		for (let spin = 0; spin < spins; spin++) {
 			if (Atomics.load(words, gateWord) !== seen) return true;
@@ -89,7 +89,7 @@ export class WindowBarrier {
 
 	// --- any thread
 
-	callKernel(): void {
+	signalKernel(): void {
 		Atomics.add(this.#words, gateWord, 1);
 		if (Atomics.load(this.#words, kernelSleepsWord) !== 0) Atomics.notify(this.#words, gateWord);
 	}
@@ -103,7 +103,7 @@ export class WindowBarrier {
 	// --- node side
 
 	/** Read before checking for work and pass to `sleep`, so that no wake-up is lost. */
-	wakesOf(slot: number): number {
+	wakeCount(slot: number): number {
 		return Atomics.load(this.#words, this.#slotsWord + slot * cacheLineWords + wakeOffset);
 	}
 
@@ -122,7 +122,7 @@ export class WindowBarrier {
 	 * Wakes the next node in the list. Call before completing the request: afterwards the kernel may write a new list, and a turn
 	 * taken from that one would be lost.
 	 */
-	handOn(): void {
+	wakeNext(): void {
 		const words = this.#words;
 		const turn = Atomics.add(words, nextWord, 1);
 		if (turn < (words[countWord] as number)) this.wake(words[listWord + turn] as number);
@@ -131,7 +131,7 @@ export class WindowBarrier {
 	/** Counts a node as finished, and signals the kernel if it was the last. Safe to call late, because the counter is cumulative. */
 	finish(): void {
 		const finished = Atomics.add(this.#words, finishedWord, 1) + 1;
-		if (((finished - Atomics.load(this.#words, targetWord)) | 0) >= 0) this.callKernel();
+		if (((finished - Atomics.load(this.#words, targetWord)) | 0) >= 0) this.signalKernel();
 	}
 }
 

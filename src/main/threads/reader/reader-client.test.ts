@@ -1,9 +1,9 @@
 import { afterAll, afterEach, beforeEach, expect, it } from "vitest";
-import { Folder, quorate } from "../../../../test/support/command-line.ts";
+import { quorate, TempFolder } from "../../../../test/support/command-line.ts";
 import { record } from "../../../../test/support/recorded-run.ts";
 import { ReaderClient } from "./reader-client.ts";
 
-const folder = new Folder();
+const folder = new TempFolder();
 let reader: ReaderClient;
 beforeEach(() => {
 	reader = new ReaderClient();
@@ -18,19 +18,19 @@ it("cancels queued queries, and a running one at its next yield", async () => {
 	const range = { fromUs: 0, toUs: 12_000_000 };
 	const controllers = Array.from({ length: 12 }, () => new AbortController());
 	const results = controllers.map(({ signal }, i) =>
-		reader.ask("log.series", { place, request: { ...range, points: 100 + i, nodes: null } }, { signal }).then(
+		reader.query("log.series", { place, request: { ...range, points: 100 + i, nodes: null } }, { signal }).then(
 			(result) => result.points,
 			(error: { readonly code: string }) => error.code,
 		),
 	);
 	for (const controller of controllers.slice(0, -1)) controller.abort();
 	// A later query and the one that was not cancelled are still answered.
-	const { past } = await reader.ask("log.causality", { place, request: { index: 0, limit: 10 } });
+	const { past } = await reader.query("log.causality", { place, request: { index: 0, limit: 10 } });
 	expect(past).toEqual([]);
 	expect(await Promise.all(results)).toEqual([...controllers.slice(0, -1).map(() => "cancelled"), 111]);
 	const aborted = new AbortController();
 	aborted.abort();
-	await expect(reader.ask("labs", null, { signal: aborted.signal })).rejects.toMatchObject({ code: "cancelled" });
+	await expect(reader.query("labs", null, { signal: aborted.signal })).rejects.toMatchObject({ code: "cancelled" });
 });
 
 it("defers queries about a file during exclusive access and resumes them afterwards", async () => {
@@ -38,11 +38,11 @@ it("defers queries about a file during exclusive access and resumes them afterwa
 	await quorate(["run", "ping", "--until", "1s", "--executor", "inline", "--save", path]);
 	const order: string[] = [];
 	let deferredQuery: Promise<unknown> = Promise.resolve();
-	const earlierQuery = reader.ask("summary", { path }).then(() => order.push("earlier query"));
-	const exclusive = reader.without(path, async () => {
-		deferredQuery = reader.ask("summary", { path }).then(() => order.push("deferred query"));
+	const earlierQuery = reader.query("summary", { path }).then(() => order.push("earlier query"));
+	const exclusive = reader.withExclusiveAccess(path, async () => {
+		deferredQuery = reader.query("summary", { path }).then(() => order.push("deferred query"));
 		// The reader responds in order, so the deferred query would finish first if it had been sent.
-		await reader.ask("labs", null);
+		await reader.query("labs", null);
 		order.push("exclusive work");
 	});
 	await Promise.all([earlierQuery, exclusive]);

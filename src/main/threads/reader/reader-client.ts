@@ -6,17 +6,17 @@
 import { Worker } from "node:worker_threads";
 import { errorFromView } from "../../../shared/contract/errors.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import type { Answer, Asked, FromReader, Progress, QuestionName, ToReader } from "../../log-queries/reader-protocol.ts";
+import type { FromReader, ProgressListener, QueryName, QueryParams, QueryResult, ToReader } from "../../log-queries/reader-protocol.ts";
 import { threadEntry } from "../thread-entry.ts";
 
 interface PendingQuery {
 	resolve(result: never): void;
 	reject(error: QuorateError): void;
-	readonly onProgress: Progress | undefined;
+	readonly onProgress: ProgressListener | undefined;
 	/** The file that the query reads, if any. */
 	readonly path: string | undefined;
 	/** Resolves when the query has succeeded or failed. */
-	readonly over: Promise<unknown>;
+	readonly settled: Promise<unknown>;
 }
 
 function pathOf(params: unknown): string | undefined {
@@ -25,7 +25,7 @@ function pathOf(params: unknown): string | undefined {
 }
 
 export interface RequestOptions {
-	readonly onProgress?: Progress;
+	readonly onProgress?: ProgressListener;
 	/** Cancels the query, whether queued or running. */
 	readonly signal?: AbortSignal;
 }
@@ -43,26 +43,26 @@ export class ReaderClient {
 	#closing: Promise<unknown> | null = null;
 
 	/** Number of pending queries and locked files. */
-	get underWay(): number {
+	get pendingCount(): number {
 		return this.#pending.size + this.#locks.size;
 	}
 
 	/** @throws QuorateError the reader's own error; `cancelled` on abort or close; `too-busy` */
-	ask<Name extends QuestionName>(name: Name, params: Asked<Name>, options: RequestOptions = {}): Promise<Answer<Name>> {
+	query<Name extends QueryName>(name: Name, params: QueryParams<Name>, options: RequestOptions = {}): Promise<QueryResult<Name>> {
 		const { onProgress, signal } = options;
 		if (signal?.aborted === true) return Promise.reject(new QuorateError("cancelled", "Cancelled"));
 		if (this.#closing !== null) return Promise.reject(new QuorateError("cancelled", "Quorate is closing"));
 		const path = pathOf(params);
 		const lock = path === undefined || name === "forget" ? undefined : this.#locks.get(path);
-		if (lock !== undefined) return lock.then(() => this.ask(name, params, options));
+		if (lock !== undefined) return lock.then(() => this.query(name, params, options));
 		if (this.#pending.size >= pendingMax)
 			return Promise.reject(new QuorateError("too-busy", "Too many requests are waiting", { advice: "Try again in a moment." }));
 		const id = ++this.#lastId;
-		const { promise, resolve, reject } = Promise.withResolvers<Answer<Name>>();
+		const { promise, resolve, reject } = Promise.withResolvers<QueryResult<Name>>();
 		const cancel = (): void => this.#worker?.postMessage({ kind: "callOff", id } satisfies ToReader);
-		const over = promise.catch(() => {}).finally(() => signal?.removeEventListener("abort", cancel));
-		this.#pending.set(id, { resolve: resolve as PendingQuery["resolve"], reject, onProgress, path, over });
-		this.#ensureWorker().postMessage({ kind: "question", id, question: name, asked: params } satisfies ToReader);
+		const settled = promise.catch(() => {}).finally(() => signal?.removeEventListener("abort", cancel));
+		this.#pending.set(id, { resolve: resolve as PendingQuery["resolve"], reject, onProgress, path, settled });
+		this.#ensureWorker().postMessage({ kind: "question", id, query: name, params } satisfies ToReader);
 		signal?.addEventListener("abort", cancel);
 		return promise;
 	}
@@ -71,13 +71,13 @@ export class ReaderClient {
 	 * Runs `work` while the reader has the file closed, because a writer that opens it changes its journal mode. Waits for pending
 	 * queries about the file and defers new ones. `work` must not query that file through this reader.
 	 */
-	async without<Result>(path: string, work: () => Promise<Result>): Promise<Result> {
+	async withExclusiveAccess<Result>(path: string, work: () => Promise<Result>): Promise<Result> {
 		for (let lock = this.#locks.get(path); lock !== undefined; lock = this.#locks.get(path)) await lock;
 		const { promise, resolve } = Promise.withResolvers<void>();
 		this.#locks.set(path, promise);
 		try {
-			await Promise.all([...this.#pending.values()].flatMap((pending) => (pending.path === path ? [pending.over] : [])));
-			await this.ask("forget", { path });
+			await Promise.all([...this.#pending.values()].flatMap((pending) => (pending.path === path ? [pending.settled] : [])));
+			await this.query("forget", { path });
 			return await work();
 		} finally {
 			this.#locks.delete(path);

@@ -7,9 +7,9 @@ import { registry } from "../../../os/registry.ts";
 import { errorViewOf } from "../../../shared/contract/errors.ts";
 import { assert } from "../../../shared/errors.ts";
 import { LogReader } from "../../log-queries/log-reader.ts";
-import type { AskedReader, FromReader, ToReader } from "../../log-queries/reader-protocol.ts";
-import { calledOff, RequestScheduler } from "../../log-queries/request-scheduler.ts";
-import { placeErrorOf } from "../../session-store/file-errors.ts";
+import type { FromReader, ReaderRequest, ToReader } from "../../log-queries/reader-protocol.ts";
+import { cancelledError, RequestScheduler } from "../../log-queries/request-scheduler.ts";
+import { fileSystemErrorOf } from "../../session-store/file-errors.ts";
 
 const port = parentPort;
 assert(port !== null, "the reader is a thread");
@@ -19,9 +19,9 @@ let lastProgressMs = 0;
 
 const post = (message: FromReader): void => port.postMessage(message);
 const postError = (id: number, error: unknown): void =>
-	post({ kind: "refusal", id, error: errorViewOf(placeErrorOf(error) ?? error), stack: error instanceof Error ? (error.stack ?? "") : String(error) });
+	post({ kind: "refusal", id, error: errorViewOf(fileSystemErrorOf(error) ?? error), stack: error instanceof Error ? (error.stack ?? "") : String(error) });
 
-async function runQuery({ id, question, asked }: AskedReader, rest: () => Promise<void>): Promise<void> {
+async function runQuery({ id, query, params }: ReaderRequest, yieldControl: () => Promise<void>): Promise<void> {
 	try {
 		const reportProgress = (done: number, total: number): void => {
 			const nowMs = performance.now();
@@ -29,15 +29,15 @@ async function runQuery({ id, question, asked }: AskedReader, rest: () => Promis
 			lastProgressMs = nowMs;
 			post({ kind: "progress", id, done, total });
 		};
-		post({ kind: "answer", id, answer: await reader.answer(question, asked as never, { tell: reportProgress, rest }) });
+		post({ kind: "answer", id, answer: await reader.handle(query, params as never, { onProgress: reportProgress, yieldControl }) });
 	} catch (error) {
 		postError(id, error);
 	}
 }
 
 const scheduler = new RequestScheduler({
-	answer: runQuery,
-	drop: ({ id }) => postError(id, calledOff()),
-	breathe: () => new Promise(setImmediate),
+	handle: runQuery,
+	drop: ({ id }) => postError(id, cancelledError()),
+	pollMessages: () => new Promise(setImmediate),
 });
-port.on("message", (message: ToReader) => (message.kind === "callOff" ? scheduler.callOff(message.id) : scheduler.take(message)));
+port.on("message", (message: ToReader) => (message.kind === "callOff" ? scheduler.cancel(message.id) : scheduler.enqueue(message)));

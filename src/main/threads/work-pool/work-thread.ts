@@ -2,7 +2,7 @@
 import workerpool from "workerpool";
 import { work } from "../../assignment/work.ts";
 import { type PlainError, toPlain } from "../../session-store/recorder-protocol.ts";
-import { fromUnknown } from "../../session-store/unknown-error.ts";
+import { toQuorateError } from "../../session-store/unknown-error.ts";
 
 /** An error that is sent as it is loses its code on the way. */
 export type Told<Output> = { readonly output: Output } | { readonly error: PlainError };
@@ -12,7 +12,7 @@ function telling<Input, Output>(act: (input: Input) => Output): (input: Input) =
 		try {
 			return { output: act(input) };
 		} catch (error) {
-			return { error: toPlain(fromUnknown(error)) };
+			return { error: toPlain(toQuorateError(error)) };
 		}
 	};
 }

@@ -10,7 +10,7 @@
 import type { PlainValue } from "../../../shared/codec.ts";
 import { type LabContext, SettingError } from "../../../shared/lab/lab-context.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
-import { hint, nearest } from "../../../shared/nearest.ts";
+import { nearest, suggestionHint } from "../../../shared/nearest.ts";
 import { globMatches } from "../../../shared/plan-index.ts";
 import { tryParseRatio } from "../../../shared/quantities.ts";
 import { numberHint } from "../../../shared/typed-text.ts";
@@ -220,7 +220,7 @@ export class ConfigReader {
 
 	#checkNode(path: Path, name: string, expected: string, known: readonly string[] | undefined, isKey = false): void {
 		if (known === undefined || known.includes(name)) return;
-		throw new SettingError(`${this.#service}: ${path[0]} must be ${expected}; got ${shown(name)}${hint(name, known)}`, path, isKey);
+		throw new SettingError(`${this.#service}: ${path[0]} must be ${expected}; got ${shown(name)}${suggestionHint(name, known)}`, path, isKey);
 	}
 
 	#checkServers(path: Path, pattern: string): void {
@@ -231,7 +231,7 @@ export class ConfigReader {
 		if (others.some((node) => (role === undefined ? globMatches(pattern, node.name) : node.role === role))) return;
 		const known = role === undefined ? others.map(({ name }) => name) : [...new Set(others.map((node) => `role:${node.role}`))];
 		const expected = "another node's name, a pattern such as web-* or a role such as role:web";
-		throw new SettingError(`${this.#service}: ${path[0]} must be ${expected}; no other node fits ${shown(pattern)}${hint(pattern, known)}`, path);
+		throw new SettingError(`${this.#service}: ${path[0]} must be ${expected}; no other node fits ${shown(pattern)}${suggestionHint(pattern, known)}`, path);
 	}
 
 	#error(key: string, expected: string, value: PlainValue, near?: string): SettingError {

@@ -7,7 +7,7 @@
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../../core/node-api.ts";
 import type { MessageShapes } from "../../../shared/body-shape.ts";
 import type { FactValue } from "../../../shared/fact.ts";
-import { hint } from "../../../shared/nearest.ts";
+import { suggestionHint } from "../../../shared/nearest.ts";
 import { type BlocksConfig, readBlocksConfig } from "../config.ts";
 import { allFilesFacts, copyMoving, drivesStated } from "../fact-names.ts";
 import {
@@ -295,7 +295,7 @@ class BlockServer {
 				return `${parts.length} copies: ${parts.slice(0, 40).join(", ")}`;
 			}
 			default:
-				return `unknown command ${JSON.stringify(word.slice(0, 40))}${hint(word.slice(0, 40), askWords)}`;
+				return `unknown command ${JSON.stringify(word.slice(0, 40))}${suggestionHint(word.slice(0, 40), askWords)}`;
 		}
 	}
 

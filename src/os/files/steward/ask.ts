@@ -1,6 +1,6 @@
 /** Commands for users. Any steward can execute them, because they only change the store. */
 import type { Task } from "../../../core/node-api.ts";
-import { hint } from "../../../shared/nearest.ts";
+import { suggestionHint } from "../../../shared/nearest.ts";
 import { notASize, parseSize, sizeText } from "../../common/sizes.ts";
 import type { StoreClient, StoreResult } from "../../store/client.ts";
 import { afterPrefix, keys } from "../records.ts";
@@ -40,7 +40,8 @@ export function* askSteward(line: string, host: AskHost): Task<string> {
 	switch (word) {
 		case "drain":
 		case "undrain": {
-			if (!machines.has(first)) return `no node with blocks has the name ${JSON.stringify(first.slice(0, 40))}${hint(first.slice(0, 40), [...machines])}`;
+			if (!machines.has(first))
+				return `no node with blocks has the name ${JSON.stringify(first.slice(0, 40))}${suggestionHint(first.slice(0, 40), [...machines])}`;
 			if (word === "undrain") return told(yield* store.delete(keys.drains + first), `${first} can get copies again`);
 			return told(yield* store.put(keys.drains + first, { asked: true }), `${first} is being emptied; use drains to see the progress`);
 		}
@@ -55,6 +56,6 @@ export function* askSteward(line: string, host: AskHost): Task<string> {
 		case "chair":
 			return term > 0 ? `this steward is active, term ${term}` : "another steward is active";
 		default:
-			return `unknown command ${JSON.stringify(word.slice(0, 40))}${hint(word.slice(0, 40), words)}`;
+			return `unknown command ${JSON.stringify(word.slice(0, 40))}${suggestionHint(word.slice(0, 40), words)}`;
 	}
 }

@@ -12,8 +12,8 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { wordMarks } from "../fault-marks.ts";
 import { timeText } from "../time-text.ts";
-import { useScaleTop } from "./ChartScale.tsx";
-import { type ChartSpan, spanOf, stack, topOf, withOneUnit } from "./chart-bars.ts";
+import { useSharedAxisMax } from "./ChartScale.tsx";
+import { axisMax, type ChartSpan, spanOf, stack, withCommonUnit } from "./chart-bars.ts";
 import { useUnits } from "./use-units.ts";
 
 const labels = strings.lesson.chart;
@@ -43,7 +43,7 @@ interface ChartData {
 	readonly reply: Reply;
 }
 
-export function useChart(run: RunController, series: Series): ChartData | null {
+export function useChartData(run: RunController, series: Series): ChartData | null {
 	const [data, setData] = useState<ChartData | null>(null);
 	useEffect(() => {
 		const controller = new AbortController();
@@ -55,8 +55,8 @@ export function useChart(run: RunController, series: Series): ChartData | null {
 			requestedUs = virtualUs;
 			const span = spanOf(virtualUs);
 			const query = { fromUs: 0, toUs: span.toUs, points: span.points, expressions: series.map(({ expression }) => expression) };
-			const reply = await run.look("log.chart", query, controller.signal);
-			if (reply !== undefined) setData({ span, reply: { ...reply, series: [...withOneUnit(reply.series, reply.stepUs)] } });
+			const reply = await run.queryLog("log.chart", query, controller.signal);
+			if (reply !== undefined) setData({ span, reply: { ...reply, series: [...withCommonUnit(reply.series, reply.stepUs)] } });
 			timer = setTimeout(
 				() => {
 					isBusy = false;
@@ -79,7 +79,7 @@ export function useChart(run: RunController, series: Series): ChartData | null {
 export function BarChart({ run, series, heading }: { readonly run: RunController; readonly series: Series; readonly heading: string }): ReactElement {
 	const containerRef = useRef<HTMLDivElement>(null);
 	const size = useUnits(containerRef);
-	const data = useChart(run, series);
+	const data = useChartData(run, series);
 	const seriesNames = series.map(({ label }) => label);
 	return (
 		<div ref={containerRef} className="lesson-figure">
@@ -91,29 +91,29 @@ export function BarChart({ run, series, heading }: { readonly run: RunController
 					role="img"
 					aria-label={labels.label(plainLineOf(heading), seriesNames.join(", "))}
 				>
-					<Bars run={run} shown={data} width={size.width} height={size.height} unitName={seriesNames.length === 1 ? (seriesNames[0] ?? "") : ""} />
+					<Bars run={run} data={data} width={size.width} height={size.height} unitName={seriesNames.length === 1 ? (seriesNames[0] ?? "") : ""} />
 				</svg>
 			)}
-			{data !== null && <ChartNumbers shown={data} labels={seriesNames} />}
+			{data !== null && <ChartTable data={data} seriesNames={seriesNames} />}
 		</div>
 	);
 }
 
 interface BarsProps {
 	readonly run: RunController;
-	readonly shown: ChartData;
+	readonly data: ChartData;
 	readonly width: number;
 	readonly height: number;
 	readonly unitName: string;
 }
 
-function Bars({ run, shown: { span, reply }, width, height, unitName }: BarsProps): ReactElement {
+function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps): ReactElement {
 	const marks = useStore(run.store, (state) => state.marks);
 	const unit = reply.series[0]?.unit ?? "count";
 	const isStacked = unit === "count" || unit === "perSecond";
 	const numbers = reply.series.map((item) => item.numbers);
 	const bars = isStacked ? stack(numbers) : numbers.map((row) => row.map((number) => ({ from: 0, to: number ?? 0 })));
-	const yMax = useScaleTop(topOf(Math.max(unit === "ratio" ? 0.1 : 1, ...bars.flatMap((row) => row.map(({ to }) => to)))));
+	const yMax = useSharedAxisMax(axisMax(Math.max(unit === "ratio" ? 0.1 : 1, ...bars.flatMap((row) => row.map(({ to }) => to)))));
 	const plotWidth = width - margin.left - margin.right;
 	const xOf = (atUs: number): number => margin.left + (atUs / span.toUs) * plotWidth;
 	const faultLabels = useMemo(() => {
@@ -197,7 +197,7 @@ function Bars({ run, shown: { span, reply }, width, height, unitName }: BarsProp
 }
 
 /** The chart's data as a table for screen readers. */
-export function ChartNumbers({ shown: { span, reply }, labels: seriesNames }: { readonly shown: ChartData; readonly labels: readonly string[] }): ReactElement {
+export function ChartTable({ data: { span, reply }, seriesNames }: { readonly data: ChartData; readonly seriesNames: readonly string[] }): ReactElement {
 	return (
 		<table className="hidden-visually">
 			<caption>{labels.table}</caption>

@@ -5,7 +5,7 @@ import { useStore } from "../../state/store.ts";
 import { lessonCartsStrings as labels } from "../../strings/views/lesson-carts.ts";
 import { cartFacts } from "../../views/carts/model.ts";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
-import { type CartPicture, shopPicture } from "./carts-picture.ts";
+import { buildShopModel, type CartModel } from "./carts-model.ts";
 import { NodeButton } from "./NodeButton.tsx";
 import { useRunFacts } from "./use-run-facts.ts";
 import "./service-drawings.css";
@@ -14,15 +14,15 @@ export function CartsDrawing({ run, isActive }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, cartFacts);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const { plan } = run;
-	const { servers, database, lostItems, losers } = useMemo(() => shopPicture({ plan, board: facts, view }), [plan, facts, view]);
+	const { servers, database, lostItems, affectedCustomers } = useMemo(() => buildShopModel({ plan, facts, view }), [plan, facts, view]);
 	// Shown only after a fault, because it would give away the lesson's answer.
-	const hasSummary = losers > 0 || servers.some(({ status }) => status !== "up");
+	const hasSummary = affectedCustomers > 0 || servers.some(({ status }) => status !== "up");
 	return (
 		<section className="shop" aria-label={labels.label}>
 			<div className="shop-servers">
 				{servers.map(({ carts, ...server }) => (
 					<article key={server.name} className={server.status === "up" ? "shop-box" : "shop-box is-down"}>
-						<NodeButton of={server} run={run} isActive={isActive} />
+						<NodeButton model={server} run={run} isActive={isActive} />
 						{carts.length === 0 ? <p className="soft">{labels.noCarts}</p> : <Carts carts={carts} run={run} isActive={isActive} />}
 					</article>
 				))}
@@ -32,7 +32,7 @@ export function CartsDrawing({ run, isActive }: DrawingProps): ReactElement {
 					<strong className="shop-title">{labels.database}</strong>
 					<div className="shop-nodes">
 						{database.nodes.map((node) => (
-							<NodeButton key={node.name} of={node} run={run} nodeRole="database" isActive={isActive} />
+							<NodeButton key={node.name} model={node} run={run} nodeRole="database" isActive={isActive} />
 						))}
 					</div>
 					<Carts carts={database.carts} run={run} isActive={isActive} />
@@ -40,10 +40,12 @@ export function CartsDrawing({ run, isActive }: DrawingProps): ReactElement {
 			)}
 			{hasSummary && (
 				<p className="shop-sum">
-					<strong className={losers > 0 ? "tone-bad" : "tone-good"}>{losers > 0 ? labels.lost(lostItems, losers) : labels.nothingLost}</strong>
+					<strong className={affectedCustomers > 0 ? "tone-bad" : "tone-good"}>
+						{affectedCustomers > 0 ? labels.lost(lostItems, affectedCustomers) : labels.nothingLost}
+					</strong>
 					<span className="shop-legend soft">
 						<i className="shop-item" /> {labels.item}
-						{losers > 0 && (
+						{affectedCustomers > 0 && (
 							<>
 								<i className="shop-item is-lost" /> {labels.lostItem}
 							</>
@@ -56,7 +58,7 @@ export function CartsDrawing({ run, isActive }: DrawingProps): ReactElement {
 }
 
 interface CartsProps {
-	readonly carts: readonly CartPicture[];
+	readonly carts: readonly CartModel[];
 	readonly run: RunController;
 	readonly isActive: boolean;
 }
@@ -87,7 +89,7 @@ function Carts({ carts, run, isActive }: CartsProps): ReactElement {
 	);
 }
 
-function CartRow({ cart: { number, items, lost, isGone } }: { readonly cart: CartPicture }): ReactElement {
+function CartRow({ cart: { number, items, lost, isGone } }: { readonly cart: CartModel }): ReactElement {
 	return (
 		<>
 			<span className="shop-cart-name">{labels.cart(number)}</span>

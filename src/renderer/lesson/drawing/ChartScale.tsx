@@ -3,8 +3,8 @@ import { createContext, type ReactElement, type ReactNode, useCallback, useConte
 
 interface Scale {
 	/** The largest maximum that any chart has reported. */
-	readonly top: number;
-	need(chartId: string, max: number): void;
+	readonly max: number;
+	report(chartId: string, max: number): void;
 }
 
 const ScaleContext = createContext<Scale | null>(null);
@@ -16,15 +16,15 @@ export function ChartScale({ children }: { readonly children: ReactNode }): Reac
 		[],
 	);
 	const max = Math.max(0, ...maxByChart.values());
-	const scale = useMemo(() => ({ top: max, need: report }), [max, report]);
+	const scale = useMemo(() => ({ max, report }), [max, report]);
 	return <ScaleContext value={scale}>{children}</ScaleContext>;
 }
 
 /** Reports this chart's maximum and returns the shared one. */
-export function useScaleTop(ownMax: number): number {
+export function useSharedAxisMax(ownMax: number): number {
 	const scale = useContext(ScaleContext);
 	const chartId = useId();
-	const report = scale?.need;
+	const report = scale?.report;
 	useEffect(() => report?.(chartId, ownMax), [report, chartId, ownMax]);
-	return Math.max(ownMax, scale?.top ?? 0);
+	return Math.max(ownMax, scale?.max ?? 0);
 }

@@ -3,7 +3,7 @@ import { type ReactElement, useMemo } from "react";
 import { useStore } from "../../state/store.ts";
 import { lessonChatStrings as labels } from "../../strings/views/lesson-drawings.ts";
 import { strings } from "../../strings.ts";
-import { broadcastFacts, type Given, type Reader, talkOf } from "../../views/broadcast/model.ts";
+import { broadcastFacts, type Delivery, type Receiver, readBroadcast } from "../../views/broadcast/model.ts";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
 import { useRunFacts } from "./use-run-facts.ts";
 import "./chat-drawing.css";
@@ -14,36 +14,36 @@ const messagesMax = 5;
 export function ChatDrawing({ run }: Pick<DrawingProps, "run">): ReactElement {
 	const facts = useRunFacts(run, broadcastFacts);
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
-	const { readers } = useMemo(() => {
+	const { receivers } = useMemo(() => {
 		const { plan } = run;
 		const statusOf = (node: number) => nodes?.[node]?.status ?? "up";
-		return talkOf({ plan, board: facts, statusOf, nameOf: ({ name }) => plan.names[name] ?? "" });
+		return readBroadcast({ plan, facts, statusOf, nameOf: ({ name }) => plan.names[name] ?? "" });
 	}, [run, facts, nodes]);
 	return (
 		<ul className="chat-drawing" aria-label={labels.label}>
-			{readers.map((reader) => (
-				<Phone key={reader.node} reader={reader} />
+			{receivers.map((reader) => (
+				<Phone key={reader.node} receiver={reader} />
 			))}
 		</ul>
 	);
 }
 
-function Phone({ reader: { name, status, given } }: { readonly reader: Reader }): ReactElement {
+function Phone({ receiver: { name, status, deliveries } }: { readonly receiver: Receiver }): ReactElement {
 	return (
 		<li className="chat-phone">
 			<strong className="chat-name">{name}</strong>
 			{status === "down" && <span className="tone-bad">{strings.nodeStates[status]}</span>}
-			{given.length === 0 && <p className="soft">{labels.nothing}</p>}
+			{deliveries.length === 0 && <p className="soft">{labels.nothing}</p>}
 			<ol>
-				{given.slice(-messagesMax).map((delivery) => (
-					<Message key={delivery.id} given={delivery} />
+				{deliveries.slice(-messagesMax).map((delivery) => (
+					<Message key={delivery.id} delivery={delivery} />
 				))}
 			</ol>
 		</li>
 	);
 }
 
-function Message({ given: { sender, text, isOwn, tooEarlyFor } }: { readonly given: Given }): ReactElement {
+function Message({ delivery: { sender, text, isOwn, tooEarlyFor } }: { readonly delivery: Delivery }): ReactElement {
 	return (
 		<li className={`chat-message ${isOwn ? "is-own" : ""} ${tooEarlyFor === null ? "" : "is-early"}`}>
 			<span className="chat-by">{isOwn ? labels.own : sender}</span>

@@ -1,16 +1,16 @@
 /** Lesson drawing of each node's clock and writes; the write with the latest timestamp wins. */
 import { Check, Clock, X } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
-import { indexOf } from "../../../shared/plan-index.ts";
+import { planIndexOf } from "../../../shared/plan-index.ts";
 import { shownUs } from "../../state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import { lessonClocksStrings as labels } from "../../strings/views/lesson-clocks.ts";
 import { timeOfDay } from "../../views/clocks/model.ts";
 import { timeText } from "../time-text.ts";
+import { CaptionedDrawing } from "./CaptionedDrawing.tsx";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
-import { type ClockPicture, clocksPicture, clocksPictureFacts, type WrittenText } from "./clocks-picture.ts";
-import { SaidDrawing } from "./SaidDrawing.tsx";
-import { clocksSaid } from "./said/clocks.ts";
+import { buildClocksModel, type ClockModel, clocksModelFacts, type WrittenText } from "./clocks-model.ts";
+import { clockCaptions } from "./said/clocks.ts";
 import { useRunFacts } from "./use-run-facts.ts";
 import "./clocks-drawing.css";
 
@@ -19,15 +19,15 @@ const tickUs = 100_000;
 export function ClocksDrawing(props: DrawingProps): ReactElement {
 	// Clock synchronisation is drawn as a cluster, because the links to the time server matter.
 	const hasTimeSync = props.run.plan.nodes.some(({ services }) => services.some(({ service }) => service === "time-sync"));
-	return hasTimeSync ? <SaidDrawing {...props} source={clocksSaid} /> : <ClocksWithTexts {...props} />;
+	return hasTimeSync ? <CaptionedDrawing {...props} source={clockCaptions} /> : <ClocksWithTexts {...props} />;
 }
 
 function ClocksWithTexts({ run, hide }: DrawingProps): ReactElement {
-	const facts = useRunFacts(run, clocksPictureFacts);
+	const facts = useRunFacts(run, clocksModelFacts);
 	const { clocks, texts } = useMemo(() => {
 		const { plan } = run;
-		const hidden = new Set(hide.flatMap((pattern) => indexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name ?? ""));
-		return clocksPicture({ plan, board: facts, isHidden: (name) => hidden.has(name) });
+		const hidden = new Set(hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name ?? ""));
+		return buildClocksModel({ plan, facts, isHidden: (name) => hidden.has(name) });
 	}, [run, facts, hide]);
 	return (
 		<div className="clocks-drawing">
@@ -49,7 +49,7 @@ function ClocksWithTexts({ run, hide }: DrawingProps): ReactElement {
 /** Keeps millisecond precision, which can decide the winner. */
 const errorText = (us: number): string => (us < 1_000_000 ? `${Math.round(us / 1_000)} ms` : timeText(us, 2));
 
-function NodeClock({ clock: { name, errorUs }, run }: { readonly clock: ClockPicture } & Pick<DrawingProps, "run">): ReactElement {
+function NodeClock({ clock: { name, errorUs }, run }: { readonly clock: ClockModel } & Pick<DrawingProps, "run">): ReactElement {
 	const atUs = useStore(run.store, (state) => Math.floor(shownUs(state) / tickUs) * tickUs);
 	const error = errorText(Math.abs(errorUs));
 	return (

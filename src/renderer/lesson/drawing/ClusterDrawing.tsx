@@ -6,20 +6,20 @@ import { type KeyboardEvent, type ReactElement, useMemo, useRef } from "react";
 import type { Box } from "../../../shared/drawing/boxes.ts";
 import { type Point, pointAlong } from "../../../shared/drawing/message-path.ts";
 import { type LinkState, linkStateOf, loadLimitRatio, loadTone, type NodeState, nodeStateOf } from "../../../shared/drawing/node-state.ts";
-import { pathOf } from "../../../shared/drawing/svg.ts";
-import { partDashes, partLetter, partShapes } from "../../../shared/drawing/topology/partition-shapes.ts";
-import { indexOf } from "../../../shared/plan-index.ts";
+import { polylinePath } from "../../../shared/drawing/svg.ts";
+import { groupDashes, groupLetter, groupOutlines } from "../../../shared/drawing/topology/partition-shapes.ts";
+import { planIndexOf } from "../../../shared/plan-index.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import { sansFont, widthOf } from "../../drawing/canvas.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { isPlaying, type Selection } from "../../state/run-state.ts";
 import { useStore } from "../../state/store.ts";
-import { reducesMotion } from "../../state/theme.ts";
+import { prefersReducedMotion } from "../../state/theme.ts";
 import { strings } from "../../strings.ts";
-import { type LinkPlace, layoutCluster, type NodePlace, smallRadius, wordsBox } from "./cluster-layout.ts";
-import { NodeFace } from "./NodeFace.tsx";
+import { type Caption, type Captions, noCaptions } from "./caption-types.ts";
+import { labelBox, layoutCluster, type PlacedLink, type PlacedNode, smallRadius } from "./cluster-layout.ts";
+import { NodeIcon } from "./NodeIcon.tsx";
 import { ServersDrawing } from "./ServersDrawing.tsx";
-import { nothingSaid, type Said, type SaidLine } from "./said-types.ts";
 import { hasManyServers } from "./server-loads.ts";
 import type { LinkTraffic } from "./traffic.ts";
 import { useTraffic } from "./use-traffic.ts";
@@ -43,34 +43,34 @@ export interface DrawingProps {
 
 interface ClusterDrawingProps extends DrawingProps {
 	/** Text to show under the node names. */
-	readonly said?: Said;
+	readonly captions?: Captions;
 }
 
 export function ClusterDrawing(props: ClusterDrawingProps): ReactElement {
 	return hasManyServers(props.run.plan) ? <ServersDrawing run={props.run} /> : <NodesAndLinks {...props} />;
 }
 
-function NodesAndLinks({ run, highlight, hide, isActive, said: captions = nothingSaid }: ClusterDrawingProps): ReactElement {
+function NodesAndLinks({ run, highlight, hide, isActive, captions = noCaptions }: ClusterDrawingProps): ReactElement {
 	const containerRef = useRef<HTMLDivElement>(null);
 	const size = useUnits(containerRef);
 	const { plan } = run;
 	const shown = useStore(run.store, (state) => state.shown);
-	const roles = useStore(run.store, (state) => state.standing);
+	const roles = useStore(run.store, (state) => state.nodeRoles);
 	const selection = useStore(run.store, (state) => state.selection);
-	const isMoving = useStore(run.store, isPlaying) && !reducesMotion();
+	const isMoving = useStore(run.store, isPlaying) && !prefersReducedMotion();
 	const traffic = useTraffic(run);
 	const wasBusy = useRef(false);
 	wasBusy.current ||= shown?.view.nodes.some(({ utilisationRatio }) => utilisationRatio >= busyRatio) ?? false;
 	const hasBars = wasBusy.current;
-	const hasCaptions = captions !== nothingSaid;
+	const hasCaptions = captions !== noCaptions;
 	const layout = useMemo(() => {
-		const hidden = new Set(hide.flatMap((pattern) => indexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name));
+		const hidden = new Set(hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name));
 		return size === null ? null : layoutCluster(plan, size, (name) => hidden.has(name), hasBars, hasCaptions);
 	}, [plan, size, hide, hasBars, hasCaptions]);
-	const highlighted = useMemo(() => new Set(highlight.flatMap((pattern) => indexOf(plan).nodesMatching(pattern))), [plan, highlight]);
-	const names = indexOf(plan).vertexNames;
+	const highlighted = useMemo(() => new Set(highlight.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern))), [plan, highlight]);
+	const names = planIndexOf(plan).vertexNames;
 	/** Label width, including the state, load bar, caption or rate. */
-	const labelWidth = ({ vertex, label }: NodePlace): number => {
+	const labelWidth = ({ vertex, label }: PlacedNode): number => {
 		const name = widthOf(names[vertex] ?? "", nameFont);
 		const captionWidth = widthOf(captions.lines.get(vertex)?.text ?? "", captionFont);
 		return label === "right" || label === "left"
@@ -96,38 +96,38 @@ function NodesAndLinks({ run, highlight, hide, isActive, said: captions = nothin
 			{size !== null && layout !== null && (
 				// biome-ignore lint/a11y/useSemanticElements: SVG has no semantic group element
 				<svg viewBox={`0 0 ${size.width} ${size.height}`} className="lesson-drawing" role="group" aria-label={labels.label}>
-					{partition !== null && <Partition parts={partition} nodes={layout.nodes} wordsWidth={labelWidth} />}
+					{partition !== null && <Partition parts={partition} nodes={layout.nodes} labelWidth={labelWidth} />}
 					{layout.links.map((placement) => {
 						const { a, b } = plan.links[placement.link] as (typeof plan.links)[number];
 						return (
 							<LinkLine
 								key={placement.link}
-								place={placement}
+								placement={placement}
 								ends={[names[a] ?? "", names[b] ?? ""]}
 								run={run}
-								isMarked={isLinkHighlighted(a, b)}
+								isHighlighted={isLinkHighlighted(a, b)}
 								isSelected={selection?.kind === "link" && selection.link === placement.link}
 								isActive={isActive}
 							/>
 						);
 					})}
 					{faultyLinks.length <= labelledLinksMax &&
-						faultyLinks.map(({ placement, stateText }) => <LinkLabel key={placement.link} place={placement} word={stateText} />)}
+						faultyLinks.map(({ placement, stateText }) => <LinkLabel key={placement.link} placement={placement} stateText={stateText} />)}
 					{(layout.links.length <= animatedLinksMax ? layout.links : []).map((placement) => (
-						<LinkMessages key={placement.link} place={placement} nodes={layout.nodes} plan={run.plan} traffic={traffic} isMoving={isMoving} />
+						<LinkMessages key={placement.link} placement={placement} nodes={layout.nodes} plan={run.plan} traffic={traffic} isMoving={isMoving} />
 					))}
 					{layout.nodes.map((placement) => (
 						<ClusterNode
 							key={placement.vertex}
-							place={placement}
+							placement={placement}
 							run={run}
 							state={stateOf(placement.vertex)}
 							hasBar={hasBars && !isAtStart}
-							isMarked={highlighted.has(placement.vertex)}
+							isHighlighted={highlighted.has(placement.vertex)}
 							isSelected={selection?.kind === "node" && selection.node === placement.vertex}
 							isActive={isActive}
-							line={captions.lines.get(placement.vertex)}
-							isPale={captions.pale?.has(placement.vertex) ?? false}
+							caption={captions.lines.get(placement.vertex)}
+							isDimmed={captions.dimmed?.has(placement.vertex) ?? false}
 						/>
 					))}
 				</svg>
@@ -138,25 +138,25 @@ function NodesAndLinks({ run, highlight, hide, isActive, said: captions = nothin
 
 interface PartitionProps {
 	readonly parts: readonly (readonly number[])[];
-	readonly nodes: readonly NodePlace[];
-	wordsWidth(placement: NodePlace): number;
+	readonly nodes: readonly PlacedNode[];
+	labelWidth(placement: PlacedNode): number;
 }
 
 /** An outline and a letter for each group of a partition. */
-function Partition({ parts, nodes, wordsWidth: labelWidth }: PartitionProps): ReactElement {
-	const [byVertex, labelBoxes]: [NodePlace[], { readonly box: Box }[]] = [[], []];
+function Partition({ parts, nodes, labelWidth }: PartitionProps): ReactElement {
+	const [byVertex, labelBoxes]: [PlacedNode[], { readonly box: Box }[]] = [[], []];
 	for (const placement of nodes) {
 		byVertex[placement.vertex] = placement;
-		labelBoxes[placement.vertex] = { box: wordsBox(placement, labelWidth(placement)) };
+		labelBoxes[placement.vertex] = { box: labelBox(placement, labelWidth(placement)) };
 	}
 	return (
 		<>
-			{partShapes(parts, byVertex, labelBoxes).map(({ part, corners, letter }) => (
-				<g key={`${part} ${letter.x} ${letter.y}`} className="part">
-					<path className="part-boundary" d={pathOf(corners, true)} strokeDasharray={partDashes(part).join(" ")} />
-					<circle cx={letter.x} cy={letter.y} r={14} />
-					<text x={letter.x} y={letter.y + 6} textAnchor="middle">
-						{partLetter(part)}
+			{groupOutlines(parts, byVertex, labelBoxes).map(({ groupIndex, corners, letterPosition }) => (
+				<g key={`${groupIndex} ${letterPosition.x} ${letterPosition.y}`} className="part">
+					<path className="part-boundary" d={polylinePath(corners, true)} strokeDasharray={groupDashes(groupIndex).join(" ")} />
+					<circle cx={letterPosition.x} cy={letterPosition.y} r={14} />
+					<text x={letterPosition.x} y={letterPosition.y + 6} textAnchor="middle">
+						{groupLetter(groupIndex)}
 					</text>
 				</g>
 			))}
@@ -182,10 +182,10 @@ function selectableProps(run: RunController, selection: Selection, isSelected: b
 }
 
 interface LinkLineProps {
-	readonly place: LinkPlace;
+	readonly placement: PlacedLink;
 	readonly ends: readonly [string, string];
 	readonly run: RunController;
-	readonly isMarked: boolean;
+	readonly isHighlighted: boolean;
 	readonly isSelected: boolean;
 	readonly isActive: boolean;
 }
@@ -194,7 +194,7 @@ const linkStateLabels: { readonly [state in LinkState]?: string } = { cut: label
 /** With more faulty links the labels would overlap, so only the crosses are drawn. */
 const labelledLinksMax = 3;
 
-function LinkLine({ place: { link, from, to }, ends, run, isMarked, isSelected, isActive }: LinkLineProps): ReactElement {
+function LinkLine({ placement: { link, from, to }, ends, run, isHighlighted, isSelected, isActive }: LinkLineProps): ReactElement {
 	const state = useStore(run.store, ({ shown }) => {
 		const view = shown?.view.links[link];
 		return view === undefined ? "up" : linkStateOf(view);
@@ -204,7 +204,7 @@ function LinkLine({ place: { link, from, to }, ends, run, isMarked, isSelected, 
 	const label = labels.link(...ends, strings.linkStates[state]);
 	return (
 		<g className="spot" {...(isActive ? {} : { role: "img", "aria-label": label })}>
-			{isMarked && <path className="link-halo" d={d} />}
+			{isHighlighted && <path className="link-halo" d={d} />}
 			<path className={`link is-${state}`} d={d} />
 			{isSelected && <path className="link-chosen" d={d} />}
 			{linkStateLabels[state] !== undefined && <path className="link-cross" d={`M${middle.x - 11} ${middle.y - 11}l22 22m0 -22l-22 22`} />}
@@ -214,7 +214,7 @@ function LinkLine({ place: { link, from, to }, ends, run, isMarked, isSelected, 
 }
 
 /** Drawn after all links, so that none covers it. */
-function LinkLabel({ place: { from, to }, word: stateText }: { readonly place: LinkPlace; readonly word: string }): ReactElement {
+function LinkLabel({ placement: { from, to }, stateText }: { readonly placement: PlacedLink; readonly stateText: string }): ReactElement {
 	const isSteep = Math.abs(to.y - from.y) > Math.abs(to.x - from.x);
 	const [x, y] = [(from.x + to.x) / 2 + (isSteep ? 22 : 0), (from.y + to.y) / 2 + (isSteep ? 6 : 36)];
 	return (
@@ -225,8 +225,8 @@ function LinkLabel({ place: { from, to }, word: stateText }: { readonly place: L
 }
 
 interface LinkMessagesProps {
-	readonly place: LinkPlace;
-	readonly nodes: readonly NodePlace[];
+	readonly placement: PlacedLink;
+	readonly nodes: readonly PlacedNode[];
 	readonly plan: RunController["plan"];
 	readonly traffic: readonly LinkTraffic[];
 	readonly isMoving: boolean;
@@ -242,7 +242,7 @@ const animatedLinksMax = 20;
 const crossingSeconds = 1.8;
 
 /** Message icons on one link. Requests and replies are staggered so that they do not overlap. */
-function LinkMessages({ place: placement, nodes, plan, traffic, isMoving }: LinkMessagesProps): ReactElement {
+function LinkMessages({ placement, nodes, plan, traffic, isMoving }: LinkMessagesProps): ReactElement {
 	const { a, b } = plan.links[placement.link] as (typeof plan.links)[number];
 	const radiusOf = (vertex: number): number => nodes.find((node) => node.vertex === vertex)?.radius ?? 0;
 	const length = Math.hypot(placement.to.x - placement.from.x, placement.to.y - placement.from.y) || 1;
@@ -261,21 +261,21 @@ function LinkMessages({ place: placement, nodes, plan, traffic, isMoving }: Link
 					form,
 					ratio,
 					path: `M${from.x} ${from.y}L${to.x} ${to.y}`,
-					still: pointAt(form === "answer" || !backward ? ratio : 1 - ratio),
+					staticPosition: pointAt(form === "answer" || !backward ? ratio : 1 - ratio),
 				};
 			});
 		});
 	return (
 		<>
-			{icons.map(({ key, form, ratio, path, still }) =>
+			{icons.map(({ key, form, ratio, path, staticPosition }) =>
 				isMoving && form !== "lost" ? (
 					<g key={key}>
 						<animateMotion dur={`${crossingSeconds}s`} begin={`${-crossingSeconds * ratio}s`} repeatCount="indefinite" path={path} />
-						<MessageSign form={form} />
+						<MessageIcon form={form} />
 					</g>
 				) : (
-					<g key={`${key} still`} transform={`translate(${still.x} ${still.y})`}>
-						<MessageSign form={form} />
+					<g key={`${key} still`} transform={`translate(${staticPosition.x} ${staticPosition.y})`}>
+						<MessageIcon form={form} />
 					</g>
 				),
 			)}
@@ -283,7 +283,7 @@ function LinkMessages({ place: placement, nodes, plan, traffic, isMoving }: Link
 	);
 }
 
-export function MessageSign({ form }: { readonly form: LinkTraffic["form"] }): ReactElement {
+export function MessageIcon({ form }: { readonly form: LinkTraffic["form"] }): ReactElement {
 	if (form === "answer") return <circle className="sign-answer" r={6.5} />;
 	if (form === "lost") return <path className="sign-lost" d="M-7 -7l14 14m0 -14l-14 14" />;
 	return (
@@ -295,18 +295,18 @@ export function MessageSign({ form }: { readonly form: LinkTraffic["form"] }): R
 }
 
 interface ClusterNodeProps {
-	readonly place: NodePlace;
+	readonly placement: PlacedNode;
 	readonly run: RunController;
 	readonly state: NodeState;
 	readonly hasBar: boolean;
-	readonly isMarked: boolean;
+	readonly isHighlighted: boolean;
 	readonly isSelected: boolean;
 	readonly isActive: boolean;
-	readonly line: SaidLine | undefined;
-	readonly isPale: boolean;
+	readonly caption: Caption | undefined;
+	readonly isDimmed: boolean;
 }
 
-function ClusterNode({ place: placement, run, state, hasBar, isMarked, isSelected, isActive, line: caption, isPale }: ClusterNodeProps): ReactElement {
+function ClusterNode({ placement, run, state, hasBar, isHighlighted, isSelected, isActive, caption, isDimmed }: ClusterNodeProps): ReactElement {
 	const { vertex, x, y, radius, shape, label } = placement;
 	const node = run.plan.nodes[vertex];
 	const name = node?.name ?? run.plan.switches[vertex - run.plan.nodes.length]?.name ?? "";
@@ -336,12 +336,12 @@ function ClusterNode({ place: placement, run, state, hasBar, isMarked, isSelecte
 	};
 	return (
 		<g className="spot" {...(isActive ? {} : { role: "img", "aria-label": ariaLabel })}>
-			{(isMarked || isSelected) && (
+			{(isHighlighted || isSelected) && (
 				<rect className={isSelected ? "ring" : "halo"} x={x - edge - 8} y={y - edge - 8} width={2 * edge + 16} height={2 * edge + 16} rx={12} />
 			)}
 			<rect className="focus-ring" x={x - edge - 8} y={y - edge - 8} width={2 * edge + 16} height={2 * edge + 16} rx={12} />
-			<g opacity={isPale ? dimmedOpacity : 1}>
-				<NodeFace x={x} y={y} radius={radius} shape={shape} nodeRole={node?.role ?? "switch"} state={state} />
+			<g opacity={isDimmed ? dimmedOpacity : 1}>
+				<NodeIcon x={x} y={y} radius={radius} shape={shape} nodeRole={node?.role ?? "switch"} state={state} />
 			</g>
 			<text className="name" x={labelAt.x} y={labelAt.y} textAnchor={labelAt.anchor}>
 				{name}

@@ -3,14 +3,14 @@ import { type CSSProperties, type ReactElement, useMemo } from "react";
 import { lessonCouplingStrings as labels } from "../../strings/views/lesson-coupling.ts";
 import { couplingFacts } from "../../views/coupling/model.ts";
 import { timeText } from "../time-text.ts";
-import { type DrawingProps, MessageSign } from "./ClusterDrawing.tsx";
-import { couplingPicture, type WorkTimes } from "./coupling-picture.ts";
+import { type DrawingProps, MessageIcon } from "./ClusterDrawing.tsx";
+import { buildCouplingModel, type WorkTimes } from "./coupling-model.ts";
 import { useRunFacts } from "./use-run-facts.ts";
 import "./coupling-drawing.css";
 
 export function CouplingDrawing({ run }: Pick<DrawingProps, "run">): ReactElement {
 	const facts = useRunFacts(run, couplingFacts);
-	const { workers, works } = useMemo(() => couplingPicture({ plan: run.plan, board: facts }), [run, facts]);
+	const { workers, workloads } = useMemo(() => buildCouplingModel({ plan: run.plan, facts }), [run, facts]);
 	return (
 		<div className="coupling-drawing">
 			<ul className="coupling-teams" aria-label={labels.teams}>
@@ -22,7 +22,7 @@ export function CouplingDrawing({ run }: Pick<DrawingProps, "run">): ReactElemen
 				))}
 			</ul>
 			<dl className="coupling-works" aria-label={labels.times}>
-				{works.map((workload) => (
+				{workloads.map((workload) => (
 					<Work key={workload.work} {...workload} />
 				))}
 			</dl>
@@ -30,11 +30,11 @@ export function CouplingDrawing({ run }: Pick<DrawingProps, "run">): ReactElemen
 	);
 }
 
-function Work({ work, rows, longer }: WorkTimes): ReactElement {
+function Work({ work, rows, slowdown }: WorkTimes): ReactElement {
 	return (
 		<div className="coupling-work">
 			<dt>
-				{labels.work[work]} {longer !== null && <span className="tone-bad">{labels.longer(longer)}</span>}
+				{labels.work[work]} {slowdown !== null && <span className="tone-bad">{labels.longer(slowdown)}</span>}
 			</dt>
 			{rows.map(({ team, state, tookUs, ratio, touches }) => (
 				<dd key={team} className={`team-${team}`}>
@@ -97,7 +97,7 @@ function SeparateMemories({ workers }: { readonly workers: number }): ReactEleme
 					<rect className="coupling-memory" x={x - computerWidth * 0.36} y={64} width={computerWidth * 0.72} height={28} rx={5} />
 					{index > 0 && (
 						<g transform={`translate(${x - slotWidth / 2} 50) scale(${Math.min(1, slotWidth / 56)})`}>
-							<MessageSign form="request" />
+							<MessageIcon form="request" />
 						</g>
 					)}
 				</g>

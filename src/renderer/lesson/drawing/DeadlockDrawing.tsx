@@ -5,8 +5,8 @@ import { useStore } from "../../state/store.ts";
 import { lessonDeadlockStrings as labels } from "../../strings/views/lesson-deadlock.ts";
 import { deadlockFacts, waitersOf } from "../../views/deadlock/model.ts";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
-import { layoutCluster, type NodePlace } from "./cluster-layout.ts";
-import { NodeFace } from "./NodeFace.tsx";
+import { layoutCluster, type PlacedNode } from "./cluster-layout.ts";
+import { NodeIcon } from "./NodeIcon.tsx";
 import { useRunFacts } from "./use-run-facts.ts";
 import { useUnits } from "./use-units.ts";
 import "./deadlock-drawing.css";
@@ -18,24 +18,24 @@ export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, deadlockFacts);
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
 	const waiters = useMemo(
-		() => waitersOf({ plan, board: facts, statusOf: (node) => nodes?.[node]?.status ?? "down", nameOf: ({ name }) => plan.names[name] ?? "" }),
+		() => waitersOf({ plan, facts, statusOf: (node) => nodes?.[node]?.status ?? "down", nameOf: ({ name }) => plan.names[name] ?? "" }),
 		[plan, facts, nodes],
 	);
 	const layout = useMemo(() => (size === null ? null : layoutCluster(plan, size, () => false, false, true)), [plan, size]);
-	const placementOf = (member: number): NodePlace | undefined => layout?.nodes.find(({ vertex }) => vertex === waiters[member]?.node);
+	const placementOf = (member: number): PlacedNode | undefined => layout?.nodes.find(({ vertex }) => vertex === waiters[member]?.node);
 	const isAtStart = facts.length === 0;
 	return (
 		<div ref={containerRef} className="lesson-figure">
 			{size !== null && layout !== null && (
 				<svg viewBox={`0 0 ${size.width} ${size.height}`} className="lesson-drawing" role="img" aria-label={labels.label}>
-					{waiters.map(({ name, waitsFor, isInRing }, member) => {
+					{waiters.map(({ name, waitsFor, isInCycle }, member) => {
 						const [from, to] = [placementOf(member), waitsFor === null ? undefined : placementOf(waitsFor)];
-						return from === undefined || to === undefined ? null : <Arrow key={name} from={from} to={to} isInRing={isInRing} />;
+						return from === undefined || to === undefined ? null : <Arrow key={name} from={from} to={to} isInCycle={isInCycle} />;
 					})}
-					{waiters.map(({ name, waitsFor, isInRing }, member) => {
+					{waiters.map(({ name, waitsFor, isInCycle }, member) => {
 						const placement = placementOf(member);
 						const caption = isAtStart ? "" : waitsFor === null ? labels.works : labels.waits(waiters[waitsFor]?.name ?? "");
-						return placement === undefined ? null : <Member key={name} place={placement} name={name} line={caption} isInRing={isInRing} />;
+						return placement === undefined ? null : <Member key={name} placement={placement} name={name} caption={caption} isInCycle={isInCycle} />;
 					})}
 				</svg>
 			)}
@@ -43,7 +43,7 @@ export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
 	);
 }
 
-function Arrow({ from, to, isInRing }: { readonly from: NodePlace; readonly to: NodePlace; readonly isInRing: boolean }): ReactElement {
+function Arrow({ from, to, isInCycle }: { readonly from: PlacedNode; readonly to: PlacedNode; readonly isInCycle: boolean }): ReactElement {
 	const markerId = useId();
 	const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
 	const pointAt = (distance: number): Point => ({ x: from.x + ((to.x - from.x) * distance) / length, y: from.y + ((to.y - from.y) * distance) / length });
@@ -51,7 +51,7 @@ function Arrow({ from, to, isInRing }: { readonly from: NodePlace; readonly to: 
 	const offset = { x: (-(to.y - from.y) * offsetPx) / length, y: ((to.x - from.x) * offsetPx) / length };
 	const [start, end] = [pointAt(from.radius * 1.2), pointAt(length - to.radius * 1.35 - 8)];
 	return (
-		<g className={isInRing ? "wait is-ring" : "wait"}>
+		<g className={isInCycle ? "wait is-ring" : "wait"}>
 			<marker id={markerId} viewBox="0 0 10 10" refX={5} refY={5} markerWidth={4} markerHeight={4} orient="auto">
 				<path className="wait-head" d="M0 0L10 5L0 10z" />
 			</marker>
@@ -63,13 +63,13 @@ function Arrow({ from, to, isInRing }: { readonly from: NodePlace; readonly to: 
 const offsetPx = 12;
 
 interface MemberProps {
-	readonly place: NodePlace;
+	readonly placement: PlacedNode;
 	readonly name: string;
-	readonly line: string;
-	readonly isInRing: boolean;
+	readonly caption: string;
+	readonly isInCycle: boolean;
 }
 
-function Member({ place: { x, y, radius, shape, label }, name, line: caption, isInRing }: MemberProps): ReactElement {
+function Member({ placement: { x, y, radius, shape, label }, name, caption, isInCycle }: MemberProps): ReactElement {
 	const labelAt = {
 		right: { x: x + radius + 18, y: y - 8, anchor: "start" },
 		left: { x: x - radius - 14, y: y - 8, anchor: "end" },
@@ -78,11 +78,11 @@ function Member({ place: { x, y, radius, shape, label }, name, line: caption, is
 	}[label] as Point & { readonly anchor: "start" | "end" | "middle" };
 	return (
 		<g>
-			<NodeFace x={x} y={y} radius={radius} shape={shape} nodeRole="member" state="up" />
+			<NodeIcon x={x} y={y} radius={radius} shape={shape} nodeRole="member" state="up" />
 			<text className="name" x={labelAt.x} y={labelAt.y} textAnchor={labelAt.anchor}>
 				{name}
 			</text>
-			<text className={isInRing ? "fact is-bad" : "fact"} x={labelAt.x} y={labelAt.y + 23} textAnchor={labelAt.anchor}>
+			<text className={isInCycle ? "fact is-bad" : "fact"} x={labelAt.x} y={labelAt.y + 23} textAnchor={labelAt.anchor}>
 				{caption}
 			</text>
 		</g>

@@ -7,7 +7,7 @@ import { lessonDrivesStrings as labels } from "../../strings/views/lesson-drives
 import { useLesson, useLessonState } from "../context.ts";
 import { isFree } from "../lesson-state.ts";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
-import { driveRacks, type RackPicture } from "./drive-racks.ts";
+import { buildDriveRacks, type RackModel } from "./drive-racks.ts";
 import { useRunFacts } from "./use-run-facts.ts";
 import "./service-drawings.css";
 
@@ -17,7 +17,7 @@ export function DrivesDrawing({ run, isActive }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, factNames);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const { plan } = run;
-	const { regions, data } = useMemo(() => driveRacks({ plan, board: facts, view }), [plan, facts, view]);
+	const { regions, data } = useMemo(() => buildDriveRacks({ plan, facts, view }), [plan, facts, view]);
 	const canAct = useLessonState(isFree) && isActive;
 	return (
 		<section className="places" aria-label={labels.label}>
@@ -51,7 +51,7 @@ export function DrivesDrawing({ run, isActive }: DrawingProps): ReactElement {
 	);
 }
 
-function Rack({ rack: { region, name, nodes, drives, working }, canAct }: { readonly rack: RackPicture; readonly canAct: boolean }): ReactElement {
+function Rack({ rack: { region, name, nodes, drives, working }, canAct }: { readonly rack: RackModel; readonly canAct: boolean }): ReactElement {
 	const lesson = useLesson();
 	const isDown = working === 0;
 	const destroy = async (): Promise<void> => {

@@ -9,20 +9,20 @@ import { lessonFilesStrings as labels } from "../../strings/views/lesson-files.t
 import { useLesson, useLessonState } from "../context.ts";
 import { isFree } from "../lesson-state.ts";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
-import { type FilePlaces, filePlaces, filePlacesFacts, type RegionPicture } from "./file-places.ts";
+import { buildFileLocations, type FileLocations, fileLocationFacts, type RegionModel } from "./file-locations.ts";
 import { NodeButton } from "./NodeButton.tsx";
 import { useRunFacts } from "./use-run-facts.ts";
 import "./service-drawings.css";
 
 export function FilesDrawing({ run, isActive }: DrawingProps): ReactElement {
-	const facts = useRunFacts(run, filePlacesFacts);
+	const facts = useRunFacts(run, fileLocationFacts);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const canAct = useLessonState(isFree) && isActive;
 	const lesson = useLesson();
 	const { plan } = run;
-	const { regions, user } = useMemo(() => filePlaces({ plan, board: facts, view }), [plan, facts, view]);
+	const { regions, user } = useMemo(() => buildFileLocations({ plan, facts, view }), [plan, facts, view]);
 	/** Simulates a fire: the servers restart with empty drives. */
-	const destroy = async ({ servers }: RegionPicture): Promise<void> => {
+	const destroy = async ({ servers }: RegionModel): Promise<void> => {
 		const names = servers.map(({ name }) => name).join(" ");
 		await lesson.command(...["crash", "wipe", "restart"].map((command) => `${command} ${names}`));
 	};
@@ -40,7 +40,7 @@ export function FilesDrawing({ run, isActive }: DrawingProps): ReactElement {
 							<ul className="place-servers">
 								{region.servers.map(({ hasCopy, ...server }) => (
 									<li key={server.name} className="place-server">
-										<NodeButton of={server} run={run} isActive={canAct} />
+										<NodeButton model={server} run={run} isActive={canAct} />
 										{hasCopy && <Image className="place-copy" role="img" aria-label={labels.copy} />}
 									</li>
 								))}
@@ -58,7 +58,7 @@ export function FilesDrawing({ run, isActive }: DrawingProps): ReactElement {
 	);
 }
 
-function User({ user: { laptop, file, state, save }, canAct }: { readonly user: NonNullable<FilePlaces["user"]>; readonly canAct: boolean }): ReactElement {
+function User({ user: { laptop, file, state, save }, canAct }: { readonly user: NonNullable<FileLocations["user"]>; readonly canAct: boolean }): ReactElement {
 	const lesson = useLesson();
 	const ask = (line: string): void => void lesson.command(`ask ${laptop} ${JSON.stringify(line)}`);
 	const isBad = state === "lost" || state === "notSaved" || state === "unavailable";

@@ -6,8 +6,8 @@ import { useStore } from "../../state/store.ts";
 import { streamingStrings } from "../../strings/views/streaming.ts";
 import { playersOf, streamingFacts } from "../../views/streaming/model.ts";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
-import { type FilmCity, type FilmPart, type FilmPicture, filmPicture } from "./film-picture.ts";
-import { NodeFace } from "./NodeFace.tsx";
+import { buildFilmModel, type FilmCity, type FilmModel, type FilmPart } from "./film-model.ts";
+import { NodeIcon } from "./NodeIcon.tsx";
 import { useRunFacts } from "./use-run-facts.ts";
 import "./film.css";
 
@@ -23,21 +23,21 @@ export function FilmDrawing({ run }: DrawingProps): ReactElement {
 	const nowUs = useStore(run.store, (state) => Math.floor(shownUs(state) / 100_000) * 100_000);
 	const { plan } = run;
 	const model = useMemo(() => {
-		const [player] = playersOf({ plan, board: facts, statusOf: () => "up", nameOf: ({ name }) => plan.names[name] ?? "" });
+		const [player] = playersOf({ plan, facts, statusOf: () => "up", nameOf: ({ name }) => plan.names[name] ?? "" });
 		const publishedAtUs = facts.find(({ index }) => index === player?.index)?.atUs ?? nowUs;
-		return filmPicture({ plan, view, player, sinceUs: Math.max(0, nowUs - publishedAtUs) });
+		return buildFilmModel({ plan, view, player, sinceUs: Math.max(0, nowUs - publishedAtUs) });
 	}, [plan, facts, view, nowUs]);
 	return (
 		<section className="film-drawing" aria-label={labels.label}>
 			<div className="film-scene">
 				<ul className="film-cities" aria-label={labels.cities}>
 					{model.cities.map((city, position) => (
-						<City key={city.name} city={city} place={position} />
+						<City key={city.name} city={city} position={position} />
 					))}
 				</ul>
-				<Screen picture={model} />
+				<Screen model={model} />
 			</div>
-			<Timeline picture={model} />
+			<Timeline model={model} />
 		</section>
 	);
 }
@@ -45,11 +45,11 @@ export function FilmDrawing({ run }: DrawingProps): ReactElement {
 /** Cities differ by name and pattern as well as colour. */
 const cityClass = (position: number): string => `film-look-${position % 2}`;
 
-function City({ city: { name, isDown, isSource }, place: position }: { readonly city: FilmCity; readonly place: number }): ReactElement {
+function City({ city: { name, isDown, isSource }, position }: { readonly city: FilmCity; readonly position: number }): ReactElement {
 	return (
 		<li className={`film-city ${cityClass(position)} ${isDown ? "is-down" : ""} ${isSource && !isDown ? "is-source" : ""}`}>
 			<svg viewBox="0 0 64 64" className="lesson-drawing film-face" aria-hidden="true">
-				<NodeFace x={29} y={35} radius={25} shape="square" nodeRole="edge" state={isDown ? "down" : "up"} />
+				<NodeIcon x={29} y={35} radius={25} shape="square" nodeRole="edge" state={isDown ? "down" : "up"} />
 			</svg>
 			<span>
 				<strong className="film-name">{name}</strong>
@@ -62,19 +62,19 @@ function City({ city: { name, isDown, isSource }, place: position }: { readonly 
 
 const icons = { starting: Pause, playing: Play, stopped: X, finished: Pause } as const;
 
-function Screen({ picture: { screen, positionUs, withoutPictureUs } }: { readonly picture: FilmPicture }): ReactElement {
+function Screen({ model: { screen, positionUs, stalledUs } }: { readonly model: FilmModel }): ReactElement {
 	const Icon = icons[screen];
 	return (
 		<div className={`film-screen is-${screen}`}>
 			<Icon className="film-sign" aria-hidden="true" />
 			<strong>{labels.screens[screen]}</strong>
 			<span className="number soft">{labels.position(positionUs)}</span>
-			{withoutPictureUs > 0 && <span className="film-lost tone-bad">{labels.withoutPicture(withoutPictureUs)}</span>}
+			{stalledUs > 0 && <span className="film-lost tone-bad">{labels.withoutPicture(stalledUs)}</span>}
 		</div>
 	);
 }
 
-function Timeline({ picture: { parts, nowUs, bufferedUs, cities } }: { readonly picture: FilmPicture }): ReactElement {
+function Timeline({ model: { parts, nowUs, bufferedUs, cities } }: { readonly model: FilmModel }): ReactElement {
 	const fromUs = Math.max(0, nowUs - beforeUs);
 	const lengthUs = beforeUs + afterUs;
 	const ratioAt = (us: number): number => Math.min(1, Math.max(0, (us - fromUs) / lengthUs));
@@ -89,7 +89,7 @@ function Timeline({ picture: { parts, nowUs, bufferedUs, cities } }: { readonly 
 					<Part
 						key={part.fromUs}
 						part={part}
-						look={cityClass(cities.findIndex(({ name }) => name === part.city))}
+						className={cityClass(cities.findIndex(({ name }) => name === part.city))}
 						from={ratioAt(part.fromUs)}
 						to={ratioAt(part.toUs)}
 						lengthUs={lengthUs}
@@ -103,19 +103,19 @@ function Timeline({ picture: { parts, nowUs, bufferedUs, cities } }: { readonly 
 
 interface PartProps {
 	readonly part: FilmPart;
-	readonly look: string;
+	readonly className: string;
 	/** Fractions of the timeline's width. */
 	readonly from: number;
 	readonly to: number;
 	readonly lengthUs: number;
 }
 
-function Part({ part: { fromUs, toUs, city, isSeen }, look, from, to, lengthUs }: PartProps): ReactElement {
-	const text = city === null ? labels.gap(toUs - fromUs) : labels.part(city, isSeen);
+function Part({ part: { fromUs, toUs, city, isPlayed }, className, from, to, lengthUs }: PartProps): ReactElement {
+	const text = city === null ? labels.gap(toUs - fromUs) : labels.part(city, isPlayed);
 	const hasRoom = (to - from) * lengthUs >= labelledPartUsMin;
 	return (
 		<li
-			className={`film-part ${city === null ? "is-gap" : look} ${isSeen ? "is-seen" : ""}`}
+			className={`film-part ${city === null ? "is-gap" : className} ${isPlayed ? "is-seen" : ""}`}
 			style={{ "--from": from, "--to": to } as CSSProperties}
 			title={text}
 		>

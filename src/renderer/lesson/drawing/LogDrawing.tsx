@@ -5,8 +5,8 @@ import { useStore } from "../../state/store.ts";
 import { lessonLogStrings as labels } from "../../strings/views/lesson-log.ts";
 import { strings } from "../../strings.ts";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
-import { type EntryState, type LogRow, logFacts, logPicture } from "./log-picture.ts";
-import { NodeFace } from "./NodeFace.tsx";
+import { buildLogModel, type EntryState, type LogRow, logFacts } from "./log-model.ts";
+import { NodeIcon } from "./NodeIcon.tsx";
 import { useRunFacts } from "./use-run-facts.ts";
 import "./log-drawing.css";
 
@@ -18,11 +18,11 @@ export function LogDrawing({ run, isActive }: DrawingProps): ReactElement {
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
 	const model = useMemo(
 		() =>
-			logPicture(
+			buildLogModel(
 				{
 					plan: run.plan,
 					atUs: 0,
-					board: facts,
+					facts,
 					statusOf: (node) => nodes?.[node]?.status ?? "down",
 					nameOf: ({ name }) => run.plan.names[name] ?? "",
 				},
@@ -55,14 +55,14 @@ interface ServerProps {
 	readonly isActive: boolean;
 }
 
-function Server({ row: { node, name, status, leads, entries, missingCount }, numbers, run, isActive }: ServerProps): ReactElement {
+function Server({ row: { node, name, status, isLeader, entries, missingCount }, numbers, run, isActive }: ServerProps): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
-	const state = status === "up" && leads ? "leader" : status;
-	const role = [leads ? labels.leader : "", status === "up" ? "" : strings.nodeStates[status]].filter((part) => part !== "").join(", ");
+	const state = status === "up" && isLeader ? "leader" : status;
+	const role = [isLeader ? labels.leader : "", status === "up" ? "" : strings.nodeStates[status]].filter((part) => part !== "").join(", ");
 	const head = (
 		<>
 			<svg viewBox="0 0 64 64" className="lesson-drawing log-face" aria-hidden="true">
-				<NodeFace x={29} y={35} radius={25} shape="square" nodeRole="server" state={state} />
+				<NodeIcon x={29} y={35} radius={25} shape="square" nodeRole="server" state={state} />
 			</svg>
 			<span>
 				<strong>{name}</strong>

@@ -3,22 +3,22 @@ import type { ReactElement } from "react";
 import type { RunController } from "../../state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { NodeFace } from "./NodeFace.tsx";
-import type { NodePicture } from "./node-pictures.ts";
+import { NodeIcon } from "./NodeIcon.tsx";
+import type { NodeModel } from "./node-models.ts";
 
 interface NodeButtonProps {
-	readonly of: NodePicture;
+	readonly model: NodeModel;
 	readonly run: RunController;
 	readonly nodeRole?: string;
 	readonly isActive: boolean;
 }
 
-export function NodeButton({ of: { node, name, status }, run, nodeRole = "server", isActive }: NodeButtonProps): ReactElement {
+export function NodeButton({ model: { node, name, status }, run, nodeRole = "server", isActive }: NodeButtonProps): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
 	const content = (
 		<>
 			<svg viewBox="0 0 64 64" className="lesson-drawing node-button-face" aria-hidden="true">
-				<NodeFace x={29} y={35} radius={25} shape={nodeRole === "database" ? "cylinder" : "square"} nodeRole={nodeRole} state={status} />
+				<NodeIcon x={29} y={35} radius={25} shape={nodeRole === "database" ? "cylinder" : "square"} nodeRole={nodeRole} state={status} />
 			</svg>
 			<span>
 				<strong>{name}</strong>

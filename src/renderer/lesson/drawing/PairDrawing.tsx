@@ -1,15 +1,15 @@
 /** Lesson drawing of two servers that share a database: which one writes, and what happens to a record that both write. */
 import { Check, X } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
-import { indexOf } from "../../../shared/plan-index.ts";
+import { planIndexOf } from "../../../shared/plan-index.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { pairFacts } from "../../views/pair/model.ts";
 import { timeText } from "../time-text.ts";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
-import { NodeFace } from "./NodeFace.tsx";
-import { type PairPicture, type PairRecordPicture, type PairServerPicture, pairPicture, type Written } from "./pair-picture.ts";
+import { NodeIcon } from "./NodeIcon.tsx";
+import { buildPairModel, type PairDrawingModel, type PairRecordModel, type PairServerModel, type RecordWrite } from "./pair-model.ts";
 import { useRunFacts } from "./use-run-facts.ts";
 
 const labels = strings.lesson.pair;
@@ -22,52 +22,52 @@ export function PairDrawing({ run, hide, isActive }: DrawingProps): ReactElement
 	const selected = useStore(run.store, ({ selection }) => (selection?.kind === "event" ? selection.index : null));
 	const { plan } = run;
 	const model = useMemo(() => {
-		const hidden = new Set(hide.flatMap((pattern) => indexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name));
-		return pairPicture({ plan, board: facts, view, selected, isHidden: (name) => hidden.has(name) });
+		const hidden = new Set(hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name));
+		return buildPairModel({ plan, facts, view, selected, isHidden: (name) => hidden.has(name) });
 	}, [plan, facts, view, selected, hide]);
 	const { servers, record } = model;
 	return (
 		<section className="pair-drawing" aria-label={labels.label}>
 			{servers.map((server, index) => (
-				<ServerCard key={server.name} server={server} side={sides[index] ?? "two"} picture={model} run={run} isActive={isActive} />
+				<ServerCard key={server.name} server={server} side={sides[index] ?? "two"} model={model} run={run} isActive={isActive} />
 			))}
-			<LinkAndWitness picture={model} run={run} isActive={isActive} />
+			<LinkAndWitness model={model} run={run} isActive={isActive} />
 			{servers.map(({ name, status, role }, index) => (
 				<Arrow
 					key={name}
 					side={sides[index] ?? "two"}
 					written={writtenBy(record, name)}
 					isFirst={record?.lost?.by === name}
-					hasOther={record?.lost !== null}
+					hasConflict={record?.lost !== null}
 					isActive={status === "up" && role === "active"}
 				/>
 			))}
-			<DatabaseBox picture={model} run={run} isActive={isActive} />
+			<DatabaseBox model={model} run={run} isActive={isActive} />
 		</section>
 	);
 }
 
-function writtenBy(record: PairRecordPicture | null, name: string): Written | null {
+function writtenBy(record: PairRecordModel | null, name: string): RecordWrite | null {
 	if (record === null) return null;
-	return record.now.by === name ? record.now : record.lost?.by === name ? record.lost : null;
+	return record.current.by === name ? record.current : record.lost?.by === name ? record.lost : null;
 }
 
 interface CardProps {
-	readonly server: PairServerPicture;
+	readonly server: PairServerModel;
 	readonly side: Side;
-	readonly picture: PairPicture;
+	readonly model: PairDrawingModel;
 	readonly run: RunController;
 	readonly isActive: boolean;
 }
 
-function ServerCard({ server: { node, name, status, role, votes }, side, picture: { record, voters }, run, isActive }: CardProps): ReactElement {
+function ServerCard({ server: { node, name, status, role, votes }, side, model: { record, voters }, run, isActive }: CardProps): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
 	const written = writtenBy(record, name);
 	const state = status === "up" ? (role === "active" ? "leader" : "up") : status;
 	const head = (
 		<>
 			<svg viewBox="0 0 64 64" className="lesson-drawing pair-face" aria-hidden="true">
-				<NodeFace x={29} y={35} radius={25} shape="square" nodeRole="server" state={state} />
+				<NodeIcon x={29} y={35} radius={25} shape="square" nodeRole="server" state={state} />
 			</svg>
 			<span>
 				<strong className="pair-name">{name}</strong>
@@ -118,7 +118,7 @@ function Letter({ customer, side }: { readonly customer: string; readonly side: 
 	);
 }
 
-function LinkAndWitness({ picture: { link, linkStatus, witness }, run, isActive }: Omit<CardProps, "server" | "side">): ReactElement {
+function LinkAndWitness({ model: { link, linkStatus, witness }, run, isActive }: Omit<CardProps, "server" | "side">): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "link" && selection.link === link);
 	const isWitnessSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === witness);
 	const status = useStore(run.store, ({ shown }) => (witness === null ? "up" : (shown?.view.nodes[witness]?.status ?? "up")));
@@ -137,7 +137,7 @@ function LinkAndWitness({ picture: { link, linkStatus, witness }, run, isActive 
 	const voter = (
 		<>
 			<svg viewBox="0 0 64 64" className="lesson-drawing pair-face" aria-hidden="true">
-				<NodeFace x={29} y={35} radius={25} shape="square" nodeRole="witness" state={status} />
+				<NodeIcon x={29} y={35} radius={25} shape="square" nodeRole="witness" state={status} />
 			</svg>
 			<strong>{name}</strong>
 			{status !== "up" && <span className="tone-bad">{strings.nodeStates[status]}</span>}
@@ -171,24 +171,24 @@ function LinkAndWitness({ picture: { link, linkStatus, witness }, run, isActive 
 }
 
 function linkLabel({ plan }: RunController, link: number, state: string): string {
-	const names = indexOf(plan).vertexNames;
+	const names = planIndexOf(plan).vertexNames;
 	const { a, b } = plan.links[link] as (typeof plan.links)[number];
 	return strings.lesson.drawing.link(names[a] ?? "", names[b] ?? "", state);
 }
 
 interface ArrowProps {
 	readonly side: Side;
-	readonly written: Written | null;
+	readonly written: RecordWrite | null;
 	readonly isFirst: boolean;
 	/** The other server wrote the same record. */
-	readonly hasOther: boolean;
+	readonly hasConflict: boolean;
 	readonly isActive: boolean;
 }
 
-function Arrow({ side, written, isFirst, hasOther, isActive }: ArrowProps): ReactElement {
+function Arrow({ side, written, isFirst, hasConflict, isActive }: ArrowProps): ReactElement {
 	const time = written?.atUs === null || written === null ? null : timeText(written.atUs, 2);
 	const caption =
-		time === null ? labels.writes : isFirst ? labels.confirmed(time) : hasOther ? labels.after(time) : isActive ? labels.writes : labels.wrote(time);
+		time === null ? labels.writes : isFirst ? labels.confirmed(time) : hasConflict ? labels.after(time) : isActive ? labels.writes : labels.wrote(time);
 	return (
 		<p className={`pair-arrow side-${side}`}>
 			{written !== null && (
@@ -201,7 +201,7 @@ function Arrow({ side, written, isFirst, hasOther, isActive }: ArrowProps): Reac
 	);
 }
 
-function DatabaseBox({ picture: { record, records, servers, lostCount }, run, isActive }: Omit<CardProps, "server" | "side">): ReactElement {
+function DatabaseBox({ model: { record, records, servers, lostCount }, run, isActive }: Omit<CardProps, "server" | "side">): ReactElement {
 	const sideOf = (by: string): Side => (servers[0]?.name === by ? "one" : "two");
 	return (
 		<article className="pair-database">
@@ -217,7 +217,7 @@ function DatabaseBox({ picture: { record, records, servers, lostCount }, run, is
 						</span>
 					)}
 					<span className="pair-customer">
-						<Letter customer={record.now.customer} side={sideOf(record.now.by)} /> {record.now.customer}
+						<Letter customer={record.current.customer} side={sideOf(record.current.by)} /> {record.current.customer}
 					</span>
 				</p>
 			)}
@@ -236,13 +236,13 @@ function DatabaseBox({ picture: { record, records, servers, lostCount }, run, is
 }
 
 interface ChipProps {
-	readonly record: PairRecordPicture;
+	readonly record: PairRecordModel;
 	readonly run: RunController;
 	readonly isActive: boolean;
 	readonly isShown: boolean;
 }
 
-function RecordChip({ record: { number, index, now, lost }, run, isActive, isShown }: ChipProps): ReactElement {
+function RecordChip({ record: { number, index, current, lost }, run, isActive, isShown }: ChipProps): ReactElement {
 	const Icon = lost === null ? Check : X;
 	const className = `pair-chip ${lost === null ? "" : "is-lost"} ${isShown ? "is-shown" : ""}`;
 	const content = (
@@ -250,7 +250,7 @@ function RecordChip({ record: { number, index, now, lost }, run, isActive, isSho
 			<Icon size={15} strokeWidth={3} aria-hidden="true" /> {number}
 		</>
 	);
-	const label = labels.recordLabel(number, now.customer, lost?.customer ?? "");
+	const label = labels.recordLabel(number, current.customer, lost?.customer ?? "");
 	if (!isActive)
 		return (
 			<span className={className} title={label}>

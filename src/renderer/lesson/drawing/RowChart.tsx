@@ -4,12 +4,12 @@
  */
 import type { CSSProperties, ReactElement } from "react";
 import type { BlockOf } from "../../../shared/lesson/lesson.ts";
-import { indexOf } from "../../../shared/plan-index.ts";
+import { planIndexOf } from "../../../shared/plan-index.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { timeText } from "../time-text.ts";
-import { ChartNumbers, useChart } from "./BarChart.tsx";
+import { ChartTable, useChartData } from "./BarChart.tsx";
 import "./row-chart.css";
 
 type Series = BlockOf<"show">["series"];
@@ -26,7 +26,7 @@ interface RowChartProps {
 }
 
 export function RowChart({ run, series, isActive }: RowChartProps): ReactElement {
-	const data = useChart(run, series);
+	const data = useChartData(run, series);
 	if (data === null) return <p className="soft">{strings.lesson.chart.none}</p>;
 	const { span, reply } = data;
 	const numbers = reply.series.map((item) => item.numbers.map((number) => number ?? 0));
@@ -53,13 +53,13 @@ export function RowChart({ run, series, isActive }: RowChartProps): ReactElement
 					))}
 				</div>
 			</div>
-			<ChartNumbers shown={data} labels={series.map(({ label }) => label)} />
+			<ChartTable data={data} seriesNames={series.map(({ label }) => label)} />
 		</div>
 	);
 }
 
 function RowName({ run, label, isActive }: { readonly run: RunController; readonly label: string; readonly isActive: boolean }): ReactElement {
-	const node = indexOf(run.plan).nodeNames.indexOf(label);
+	const node = planIndexOf(run.plan).nodeNames.indexOf(label);
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
 	if (!isActive || node < 0) return <strong className="row-chart-name">{label}</strong>;
 	return (

@@ -10,7 +10,7 @@ import { useLesson, useLessonState } from "../context.ts";
 import { isFree } from "../lesson-state.ts";
 import { clockText, timeText } from "../time-text.ts";
 import { ClusterDrawing, type DrawingProps } from "./ClusterDrawing.tsx";
-import { shellPicture, shellPictureFacts } from "./shell-picture.ts";
+import { buildShellModel, shellModelFacts } from "./shell-model.ts";
 import { useRunFacts } from "./use-run-facts.ts";
 import "./shell-drawing.css";
 
@@ -22,13 +22,13 @@ export function ShellDrawing(props: DrawingProps): ReactElement {
 	const { run } = props;
 	const lesson = useLesson();
 	const canType = useLessonState(isFree);
-	const facts = useRunFacts(run, shellPictureFacts);
+	const facts = useRunFacts(run, shellModelFacts);
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
-	const { laptop, lines } = useMemo(() => shellPicture({ plan: run.plan, board: facts, isUp: (node) => nodes?.[node]?.status === "up" }), [run, facts, nodes]);
+	const { laptop, lines } = useMemo(() => buildShellModel({ plan: run.plan, facts, isUp: (node) => nodes?.[node]?.status === "up" }), [run, facts, nodes]);
 	return (
 		<div className="shell-drawing">
 			<div className="shell-cluster">
-				<ClusterDrawing {...props} said={{ lines, leaders }} />
+				<ClusterDrawing {...props} captions={{ lines, leaders }} />
 			</div>
 			{laptop !== undefined && (
 				<section className="shell-terminal" aria-label={labels.terminal(laptop.name)}>
@@ -37,8 +37,8 @@ export function ShellDrawing(props: DrawingProps): ReactElement {
 						<Prompt
 							laptop={laptop.name}
 							words={laptop.words}
-							past={laptop.lines.map(({ line }) => line)}
-							onLine={(typed) => void lesson.command(`ask ${laptop.name} ${JSON.stringify(typed.replace(/\s+/, " "))}`)}
+							history={laptop.lines.map(({ line }) => line)}
+							onSubmit={(typed) => void lesson.command(`ask ${laptop.name} ${JSON.stringify(typed.replace(/\s+/, " "))}`)}
 						/>
 					)}
 				</section>

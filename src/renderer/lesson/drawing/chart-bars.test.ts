@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { spanOf, stack, topOf, withOneUnit } from "./chart-bars.ts";
+import { axisMax, spanOf, stack, withCommonUnit } from "./chart-bars.ts";
 
 test("converts counts to rates when mixed with rates", () => {
 	const [rate, count] = [
 		{ unit: "perSecond", numbers: [250, null] },
 		{ unit: "count", numbers: [10, null] },
 	];
-	expect(withOneUnit([rate, count], 500_000)).toEqual([rate, { unit: "perSecond", numbers: [20, null] }]);
-	expect(withOneUnit([count], 500_000)).toEqual([count]);
+	expect(withCommonUnit([rate, count], 500_000)).toEqual([rate, { unit: "perSecond", numbers: [20, null] }]);
+	expect(withCommonUnit([count], 500_000)).toEqual([count]);
 });
 
 test("uses few bars with a round interval", () => {
@@ -16,7 +16,7 @@ test("uses few bars with a round interval", () => {
 	expect(spanOf(24_000_000).points).toBe(12);
 });
 
-test("rounds the axis maximum up", () => expect([487, 0.73, 12, 1_000].map(topOf)).toEqual([500, 0.8, 20, 1_000]));
+test("rounds the axis maximum up", () => expect([487, 0.73, 12, 1_000].map(axisMax)).toEqual([500, 0.8, 20, 1_000]));
 
 test("stacks series", () => {
 	expect(

@@ -22,7 +22,7 @@ interface Series {
 }
 
 /** Converts counts to rates if any series is a rate, so that they can be stacked. */
-export function withOneUnit<Item extends Series>(series: readonly Item[], stepUs: number): readonly Item[] {
+export function withCommonUnit<Item extends Series>(series: readonly Item[], stepUs: number): readonly Item[] {
 	if (!series.some(({ unit }) => unit === "perSecond")) return series;
 	const perSecond = 1_000_000 / stepUs;
 	return series.map((item) =>
@@ -31,7 +31,7 @@ export function withOneUnit<Item extends Series>(series: readonly Item[], stepUs
 }
 
 /** Rounds up to a round axis maximum. */
-export function topOf(value: number): number {
+export function axisMax(value: number): number {
 	const unit = 10 ** Math.floor(Math.log10(Math.max(value, 1e-6)));
 	return [1, 2, 2.5, 4, 5, 6, 8, 10].map((step) => step * unit).find((top) => top >= value - 1e-9) ?? value;
 }

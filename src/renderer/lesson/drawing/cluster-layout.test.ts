@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { partShapes } from "../../../shared/drawing/topology/partition-shapes.ts";
+import { groupOutlines } from "../../../shared/drawing/topology/partition-shapes.ts";
 import type { Plan } from "../../../shared/plan.ts";
-import { layoutCluster, type NodePlace, smallRadius, wordsBox } from "./cluster-layout.ts";
+import { labelBox, layoutCluster, type PlacedNode, smallRadius } from "./cluster-layout.ts";
 
 const node = (name: string, role: string, x: number, y: number) => ({ name, role, region: -1, position: [x, y] });
 const plan = {
@@ -52,8 +52,8 @@ test("a row of nodes with non-adjacent links is laid out on a circle, labels out
 });
 
 /** Gap between the bounding squares of two nodes. */
-const gapOf = (a: NodePlace, b: NodePlace): number => Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y)) - a.radius - b.radius;
-const gapsOf = (nodes: readonly NodePlace[]): readonly number[] => nodes.flatMap((a, index) => nodes.slice(index + 1).map((b) => gapOf(a, b)));
+const gapOf = (a: PlacedNode, b: PlacedNode): number => Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y)) - a.radius - b.radius;
+const gapsOf = (nodes: readonly PlacedNode[]): readonly number[] => nodes.flatMap((a, index) => nodes.slice(index + 1).map((b) => gapOf(a, b)));
 
 test.each([5, 7, 8, 10])("%i nodes on a circle do not touch", (count) => {
 	const members = Array.from({ length: count }, (_, n) => node(`node-${n}`, "member", n / count, 0.5));
@@ -74,8 +74,8 @@ test("nodes on a single switch are laid out in rows without the switch, leaving 
 
 test("a partition boundary encloses its group's nodes and labels, and no other node", () => {
 	const { nodes } = layoutCluster(plan, { width: 880, height: 500 }, () => false, true);
-	const labels = nodes.map((placed) => ({ box: wordsBox(placed, 160) }));
-	const shapes = partShapes(
+	const labels = nodes.map((placed) => ({ box: labelBox(placed, 160) }));
+	const shapes = groupOutlines(
 		[
 			[5, 6],
 			[0, 1, 2, 3, 4],
@@ -83,7 +83,7 @@ test("a partition boundary encloses its group's nodes and labels, and no other n
 		nodes,
 		labels,
 	);
-	expect(shapes.map(({ part }) => part)).toEqual([0, 1]);
+	expect(shapes.map(({ groupIndex }) => groupIndex)).toEqual([0, 1]);
 	const [xs, ys] = [shapes[0]?.corners.map(({ x }) => x) ?? [], shapes[0]?.corners.map(({ y }) => y) ?? []];
 	for (const vertex of [5, 6]) {
 		expect(Math.max(...xs)).toBeGreaterThan(labels[vertex]?.box.right ?? Infinity);

@@ -6,29 +6,29 @@
  */
 import type { Box } from "../../../shared/drawing/boxes.ts";
 import type { Point } from "../../../shared/drawing/message-path.ts";
-import { type NodeShape, shapeOf } from "../../../shared/drawing/node-state.ts";
+import { type NodeShape, shapeForRole } from "../../../shared/drawing/node-state.ts";
 import type { Plan } from "../../../shared/plan.ts";
-import { indexOf } from "../../../shared/plan-index.ts";
+import { planIndexOf } from "../../../shared/plan-index.ts";
 
 /** Position of the label relative to its node. */
 export type LabelSide = "right" | "left" | "below" | "above";
 
-export interface NodePlace extends Point {
+export interface PlacedNode extends Point {
 	readonly vertex: number;
 	readonly radius: number;
 	readonly shape: NodeShape;
 	readonly label: LabelSide;
 }
 
-export interface LinkPlace {
+export interface PlacedLink {
 	readonly link: number;
 	readonly from: Point;
 	readonly to: Point;
 }
 
 export interface ClusterLayout {
-	readonly nodes: readonly NodePlace[];
-	readonly links: readonly LinkPlace[];
+	readonly nodes: readonly PlacedNode[];
+	readonly links: readonly PlacedLink[];
 }
 
 export interface Size {
@@ -40,7 +40,7 @@ export interface Size {
  * Space reserved for labels, in drawing units. Widths: name with load bar, name alone, name with state, name with caption. Height:
  * two text lines.
  */
-const labelSpace = { bar: 190, smallBar: 205, name: 140, word: 175, line: 225, lines: 58 };
+const labelSpace = { bar: 190, smallBar: 205, name: 140, withState: 175, withCaption: 225, twoLines: 58 };
 const radii = { max: 46, min: 15 };
 /** Below this radius, the load bar goes next to the name instead of under it. */
 export const smallRadius = 24;
@@ -52,7 +52,7 @@ const radiusRatio = 0.34;
 /** Positions from the lab, in 0..1. Nodes without one are arranged in columns by role. */
 function initialPositions(plan: Plan, vertices: readonly number[]): readonly Point[] {
 	const columns = ["circle", "diamond", "square", "hexagon", "octagon", "cylinder"] as const;
-	const shapes = vertices.map((vertex) => shapeOf(plan.nodes[vertex]?.role ?? "switch"));
+	const shapes = vertices.map((vertex) => shapeForRole(plan.nodes[vertex]?.role ?? "switch"));
 	return vertices.map((vertex, index) => {
 		const position = plan.nodes[vertex]?.position;
 		if (position !== undefined) return { x: position[0], y: position[1] };
@@ -73,7 +73,7 @@ function rescale(values: readonly number[], from: number, to: number): readonly 
  * @param hasCaptions reserves space for captions
  */
 export function layoutCluster(plan: Plan, { width, height }: Size, isHidden: (name: string) => boolean, hasBars: boolean, hasCaptions = false): ClusterLayout {
-	const names = indexOf(plan).vertexNames;
+	const names = planIndexOf(plan).vertexNames;
 	const linked = new Set(plan.links.flatMap(({ a, b }) => [a, b]));
 	const isNode = (vertex: number): boolean => vertex < plan.nodes.length;
 	const vertices = names.flatMap((name, vertex) => (isHidden(name) || !(isNode(vertex) || linked.has(vertex)) ? [] : [vertex]));
@@ -98,9 +98,9 @@ export function layoutCluster(plan: Plan, { width, height }: Size, isHidden: (na
 	const hasLabelOn = (side: LabelSide): boolean => sides.includes(side);
 	const defaultRadius = Math.min(radii.max, height / 5, width / 14);
 	const isSmall = (height / tallest) * radiusRatio < smallRadius;
-	const top = hasLabelOn("above") ? labelSpace.lines + defaultRadius : Math.min(defaultRadius + 10, height / (2 * tallest));
-	const bottom = height - (tallest > 1 && !hasLabelOn("above") ? Math.min(defaultRadius + 10, height / (2 * tallest)) : labelSpace.lines + defaultRadius);
-	const nameWidth = hasCaptions ? labelSpace.line : labelSpace.name;
+	const top = hasLabelOn("above") ? labelSpace.twoLines + defaultRadius : Math.min(defaultRadius + 10, height / (2 * tallest));
+	const bottom = height - (tallest > 1 && !hasLabelOn("above") ? Math.min(defaultRadius + 10, height / (2 * tallest)) : labelSpace.twoLines + defaultRadius);
+	const nameWidth = hasCaptions ? labelSpace.withCaption : labelSpace.name;
 	const left = hasLabelOn("left") ? nameWidth + defaultRadius : Math.max(defaultRadius, labelSpace.name / 2) + 12;
 	const right =
 		width -
@@ -119,18 +119,18 @@ export function layoutCluster(plan: Plan, { width, height }: Size, isHidden: (na
 			bottom,
 		),
 	];
-	const nodes = vertices.map((vertex, index): NodePlace => {
+	const nodes = vertices.map((vertex, index): PlacedNode => {
 		const neighbours = columnOf(index).filter((other) => other !== index);
 		const gap = Math.min(...neighbours.map((other) => Math.abs((ys[other] as number) - (ys[index] as number))), height);
 		const radius = Math.max(radii.min, Math.min(defaultRadius, neighbours.length === 0 ? radii.max : gap * radiusRatio));
-		const shape = shapeOf(plan.nodes[vertex]?.role ?? "switch");
+		const shape = shapeForRole(plan.nodes[vertex]?.role ?? "switch");
 		return { vertex, x: xs[index] as number, y: ys[index] as number, radius, shape, label: sides[index] as LabelSide };
 	});
 	return { nodes, links: linksBetween(plan, nodes) };
 }
 
 /** Bounding box of a node's two-line label. @param width width of the longer line */
-export function wordsBox({ x, y, radius, shape, label }: NodePlace, width: number): Box {
+export function labelBox({ x, y, radius, shape, label }: PlacedNode, width: number): Box {
 	const edge = radius * (shape === "diamond" ? 1.18 : 1);
 	switch (label) {
 		case "right":
@@ -144,7 +144,7 @@ export function wordsBox({ x, y, radius, shape, label }: NodePlace, width: numbe
 	}
 }
 
-function linksBetween(plan: Plan, nodes: readonly NodePlace[]): readonly LinkPlace[] {
+function linksBetween(plan: Plan, nodes: readonly PlacedNode[]): readonly PlacedLink[] {
 	const nodeByVertex = new Map(nodes.map((node) => [node.vertex, node]));
 	return plan.links.flatMap(({ a, b }, link) => {
 		const [from, to] = [nodeByVertex.get(a), nodeByVertex.get(b)];
@@ -163,15 +163,15 @@ function isCrossedRow(plan: Plan, vertices: readonly number[], positions: readon
 /** Clockwise from the top, with labels outside. */
 function layoutCircle(plan: Plan, vertices: readonly number[], { width, height }: Size): ClusterLayout {
 	// With an even count, the bottom node needs space for its label.
-	const bottom = vertices.length % 2 === 0 ? height - labelSpace.lines : height;
-	const placeNodes = (radius: number): readonly NodePlace[] => {
-		const semiAxes = { x: Math.max(0, width / 2 - radius - labelSpace.word), y: Math.max(0, (bottom - labelSpace.lines) / 2 - radius - 6) };
-		return vertices.map((vertex, index): NodePlace => {
+	const bottom = vertices.length % 2 === 0 ? height - labelSpace.twoLines : height;
+	const placeNodes = (radius: number): readonly PlacedNode[] => {
+		const semiAxes = { x: Math.max(0, width / 2 - radius - labelSpace.withState), y: Math.max(0, (bottom - labelSpace.twoLines) / 2 - radius - 6) };
+		return vertices.map((vertex, index): PlacedNode => {
 			const angle = (2 * Math.PI * index) / vertices.length - Math.PI / 2;
 			const [right, down] = [Math.cos(angle), Math.sin(angle)];
 			const label = right > 0.2 ? "right" : right < -0.2 ? "left" : down < 0 ? "above" : "below";
-			const shape = shapeOf(plan.nodes[vertex]?.role ?? "switch");
-			return { vertex, x: width / 2 + right * semiAxes.x, y: (bottom + labelSpace.lines) / 2 + down * semiAxes.y, radius, shape, label };
+			const shape = shapeForRole(plan.nodes[vertex]?.role ?? "switch");
+			return { vertex, x: width / 2 + right * semiAxes.x, y: (bottom + labelSpace.twoLines) / 2 + down * semiAxes.y, radius, shape, label };
 		});
 	};
 	const largest = Math.max(radii.min, Math.min(radii.max, height / 9));
@@ -191,17 +191,17 @@ function isJoinedBySwitch(plan: Plan, vertices: readonly number[]): boolean {
 
 /** A grid of nodes as large as possible, each with a name and caption below. */
 function layoutRows(plan: Plan, vertices: readonly number[], { width, height }: Size): ClusterLayout {
-	const radiusWith = (columns: number): number => Math.min(width / columns / 3.2, (height / Math.ceil(vertices.length / columns) - labelSpace.lines) / 2.3);
+	const radiusWith = (columns: number): number => Math.min(width / columns / 3.2, (height / Math.ceil(vertices.length / columns) - labelSpace.twoLines) / 2.3);
 	// Prefer slightly smaller nodes to a partly empty last row.
 	const filledRatio = (columns: number): number => vertices.length / (columns * Math.ceil(vertices.length / columns));
 	const score = (columns: number): number => radiusWith(columns) * filledRatio(columns);
 	const columns = vertices.map((_, index) => index + 1).reduce((best, count) => (score(count) > score(best) ? count : best), 1);
 	const rows = Math.ceil(vertices.length / columns);
 	const radius = Math.max(radii.min, Math.min(radii.max, radiusWith(columns)));
-	const nodes = vertices.map((vertex, index): NodePlace => {
+	const nodes = vertices.map((vertex, index): PlacedNode => {
 		const [row, column] = [Math.floor(index / columns), index % columns];
-		const y = ((row + 0.5) * height) / rows - labelSpace.lines / 2;
-		return { vertex, x: ((column + 0.5) * width) / columns, y, radius, shape: shapeOf(plan.nodes[vertex]?.role ?? ""), label: "below" };
+		const y = ((row + 0.5) * height) / rows - labelSpace.twoLines / 2;
+		return { vertex, x: ((column + 0.5) * width) / columns, y, radius, shape: shapeForRole(plan.nodes[vertex]?.role ?? ""), label: "below" };
 	});
 	return { nodes, links: [] };
 }

@@ -5,9 +5,9 @@ import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 import { entriesOf } from "../../views/parts/members.ts";
 import { numberIn, textIn } from "../../views/parts/values.ts";
-import { nodesWith } from "./node-pictures.ts";
+import { nodesRunning } from "./node-models.ts";
 
-export interface RackPicture {
+export interface RackModel {
 	readonly region: string;
 	readonly name: string;
 	readonly nodes: readonly string[];
@@ -18,20 +18,20 @@ export interface RackPicture {
 }
 
 export interface DriveRacks {
-	readonly regions: readonly { readonly name: string; readonly racks: readonly RackPicture[] }[];
+	readonly regions: readonly { readonly name: string; readonly racks: readonly RackModel[] }[];
 	/** From the coordinator's latest sample; null before the first. */
 	readonly data: { readonly blocks: number; readonly missing: number; readonly lost: number } | null;
 }
 
 interface DriveRacksInput {
 	readonly plan: Plan;
-	readonly board: readonly FactEntry[];
+	readonly facts: readonly FactEntry[];
 	readonly view: ProjectionSnapshot | undefined;
 }
 
-export function driveRacks({ plan, board: facts, view }: DriveRacksInput): DriveRacks {
-	const racks = new Map<string, RackPicture>();
-	for (const { node, name, status } of nodesWith("drives", plan, view)) {
+export function buildDriveRacks({ plan, facts, view }: DriveRacksInput): DriveRacks {
+	const racks = new Map<string, RackModel>();
+	for (const { node, name, status } of nodesRunning("drives", plan, view)) {
 		const { region, services, disk } = plan.nodes[node] as Plan["nodes"][number];
 		const config = services.find(({ service }) => service === "drives")?.config;
 		const location = { region: plan.regions[region] ?? "", name: textIn(config, "rack", name) };
@@ -44,7 +44,7 @@ export function driveRacks({ plan, board: facts, view }: DriveRacksInput): Drive
 			working: rack.working + (status === "down" ? 0 : 1),
 		});
 	}
-	const sample = entriesOf({ board: facts, nameOf: ({ name }) => plan.names[name] ?? "" }, stateSampled).at(-1)?.value;
+	const sample = entriesOf({ facts, nameOf: ({ name }) => plan.names[name] ?? "" }, stateSampled).at(-1)?.value;
 	return {
 		regions: [...Map.groupBy(racks.values(), ({ region }) => region)].map(([name, regionRacks]) => ({ name, racks: regionRacks })),
 		data: sample === undefined ? null : { blocks: numberIn(sample, "stripes"), missing: numberIn(sample, "missing"), lost: numberIn(sample, "lost") },

@@ -1,9 +1,9 @@
 /** Aggregates recent messages into counts per link, direction and kind. Individual messages are too fast to see. Pure. */
 import { Routes } from "../../../shared/drawing/message-path.ts";
 import type { Plan } from "../../../shared/plan.ts";
-import { indexOf } from "../../../shared/plan-index.ts";
+import { planIndexOf } from "../../../shared/plan-index.ts";
 
-export interface CrossedBy {
+export interface TrafficMessage {
 	readonly from: number;
 	readonly to: number;
 	readonly name: number;
@@ -22,12 +22,12 @@ export interface LinkTraffic {
 /** Recognises replies that programs send as plain messages. */
 const replyNamePattern = /respon|reply|ack|pong|answer|voted|result|granted/i;
 
-export function trafficOf(plan: Plan, messages: readonly CrossedBy[]): readonly LinkTraffic[] {
+export function trafficOf(plan: Plan, messages: readonly TrafficMessage[]): readonly LinkTraffic[] {
 	const routes = new Routes(
 		plan.nodes.length + plan.switches.length,
 		plan.links.map(({ a, b, forward }) => ({ a, b, costUs: forward.floorUs })),
 	);
-	const { linkBetween } = indexOf(plan);
+	const { linkBetween } = planIndexOf(plan);
 	const counts = new Map<string, LinkTraffic>();
 	for (const { from, to, name, isReply, fate } of messages) {
 		const form = fate === "lost" ? "lost" : isReply || replyNamePattern.test(plan.names[name] ?? "") ? "answer" : "request";

@@ -1,7 +1,7 @@
 /** Hook for the latest published facts at a run's displayed time. */
 import { useEffect, useState } from "react";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { LatestFactsFeed } from "../../state/board-feed.ts";
+import { LatestFactsFeed } from "../../state/latest-facts-feed.ts";
 import type { RunController } from "../../state/run-controller.ts";
 
 const noFacts: readonly FactEntry[] = [];
@@ -10,10 +10,10 @@ export function useRunFacts(run: RunController, factNames: readonly string[]): r
 	const [entries, setEntries] = useState(noFacts);
 	useEffect(() => {
 		const names = factNames.map((name) => run.plan.names.indexOf(name)).filter((name) => name >= 0);
-		const feed = new LatestFactsFeed({ client: run.client, run: run.id, names, onBoard: (latest) => setEntries(latest) });
+		const feed = new LatestFactsFeed({ client: run.client, run: run.id, names, onFacts: (latest) => setEntries(latest) });
 		const refresh = (): void => {
 			const { cursorUs, run: view } = run.state;
-			feed.want({ atUs: cursorUs, version: cursorUs === null ? view.events + view.committedEvents : 0 });
+			feed.request({ atUs: cursorUs, version: cursorUs === null ? view.events + view.committedEvents : 0 });
 		};
 		refresh();
 		const unsubscribe = run.store.subscribe(refresh);

@@ -20,7 +20,7 @@ export function useTraffic(run: RunController): readonly LinkTraffic[] {
 			isBusy = true;
 			requestedUs = toUs;
 			const range = { fromUs: Math.max(0, toUs - windowUs), toUs };
-			const reply = await run.look("log.messages", { ...range, nodes: null, limit: messagesMax }, controller.signal);
+			const reply = await run.queryLog("log.messages", { ...range, nodes: null, limit: messagesMax }, controller.signal);
 			if (reply !== undefined) setTraffic(trafficOf(run.plan, reply.messages));
 			timer = setTimeout(
 				() => {

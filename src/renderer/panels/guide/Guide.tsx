@@ -30,7 +30,7 @@ export function Guide(): ReactElement | null {
 	return (
 		<Scroll label={labels.label}>
 			<div className="panel-body guide">
-				{described.guideFrom === "program" && <p className="soft">{strings.ownLabs.guideOfProgram}</p>}
+				{described.guideFrom === "program" && <p className="soft">{strings.ownLabs.fallbackGuide}</p>}
 				{described.guide === "" ? <LabIntro lab={described.lab} /> : <Markdown text={described.guide} code={code} headingLevel={2} />}
 			</div>
 		</Scroll>
@@ -49,11 +49,11 @@ function Code({ text, isBlock, mention }: CodeProps): ReactElement {
 	const plain = <code>{text}</code>;
 	if (mention === null) return isBlock ? <pre>{plain}</pre> : plain;
 	const onClick = (): void => {
-		if (mention.kind === "run") app.openDialog({ kind: "newRun", lab: run.plan.labId, like: run.id, ...mention.wishes });
+		if (mention.kind === "run") app.openDialog({ kind: "newRun", lab: run.plan.labId, like: run.id, ...mention.options });
 		else if (mention.kind === "check") run.setSide("checks");
 		else run.inspect({ kind: "node", node: mention.node });
 	};
-	const hint = labels.does[mention.kind];
+	const hint = labels.linkActions[mention.kind];
 	return isBlock ? (
 		<button type="button" className="button guide-run" title={text} onClick={onClick}>
 			<Play size={16} aria-hidden="true" /> {labels.setUp}

@@ -7,9 +7,9 @@ const resolve = (code: string) => mentionOf(code, { plan, variants: ["no-retries
 const defaults = { parameters: {}, story: [] };
 
 test("flags, command lines and variant IDs refer to a new run", () => {
-	expect(resolve("--set servers=3")).toEqual({ kind: "run", wishes: { parameters: { servers: "3" }, story: [] } });
-	expect(resolve("npm run -s quorate -- run front-door --seed 3\n")).toEqual({ kind: "run", wishes: { ...defaults, seed: 3 } });
-	expect(resolve("no-retries")).toEqual({ kind: "run", wishes: { ...defaults, variant: "no-retries" } });
+	expect(resolve("--set servers=3")).toEqual({ kind: "run", options: { parameters: { servers: "3" }, story: [] } });
+	expect(resolve("npm run -s quorate -- run front-door --seed 3\n")).toEqual({ kind: "run", options: { ...defaults, seed: 3 } });
+	expect(resolve("no-retries")).toEqual({ kind: "run", options: { ...defaults, variant: "no-retries" } });
 });
 
 test("check IDs and node names refer to the check or node", () => {

@@ -1,13 +1,13 @@
 /** Inspector for a check: its result, its evidence and the event that caused a failure. */
 import { GitFork, Locate } from "lucide-react";
 import type { ReactElement } from "react";
-import { meaningOf } from "../../../shared/check/check.ts";
+import { checkDescription } from "../../../shared/check/check.ts";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { isAtEnd } from "../../state/run-state.ts";
 import { strings } from "../../strings.ts";
 import { CheckFinding } from "../CheckFinding.tsx";
-import { checkStanding } from "../check-standing.ts";
+import { checkBadge } from "../check-badge.ts";
 import { Neighbours } from "./Neighbours.tsx";
 
 const labels = strings.inspect;
@@ -17,7 +17,7 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 	const check = useRunState((state) => state.listed?.checks.find((candidate) => candidate.id === id));
 	const hasEnded = useRunState(isAtEnd);
 	if (check === undefined) return null;
-	const { standing, tone, Icon, text } = checkStanding(check, hasEnded);
+	const { status, tone, Icon, text } = checkBadge(check, hasEnded);
 	const hasFailed = tone === "bad";
 	const [first] = check.evidence;
 	return (
@@ -29,9 +29,9 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 						<Icon size={17} aria-hidden="true" /> {text}
 					</span>
 				</div>
-				<p>{meaningOf(id, run.plan.checks)}</p>
+				<p>{checkDescription(id, run.plan.checks)}</p>
 				<code className="check-expression">{check.expression}</code>
-				<CheckFinding check={check} standing={standing} />
+				<CheckFinding check={check} status={status} />
 				{hasFailed && first !== undefined && (
 					<div className="inspect-actions">
 						<button
@@ -42,7 +42,7 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 								run.inspect({ kind: "event", index: first.index });
 							}}
 						>
-							<Locate size={16} aria-hidden="true" /> {labels.goThere}
+							<Locate size={16} aria-hidden="true" /> {labels.goToTime}
 						</button>
 						<button type="button" className="button" onClick={() => void run.fork(first.atUs)}>
 							<GitFork size={16} aria-hidden="true" /> {labels.forkBefore}
@@ -50,8 +50,8 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 					</div>
 				)}
 				{first === undefined && hasFailed && <p className="soft">{labels.noEvent}</p>}
-				{first !== undefined && hasFailed && <Neighbours title={labels.brokeIt} items={[first]} />}
-				{check.evidence.length > (hasFailed ? 1 : 0) && <Neighbours title={labels.showsIt} items={hasFailed ? check.evidence.slice(1) : check.evidence} />}
+				{first !== undefined && hasFailed && <Neighbours title={labels.failureCause} items={[first]} />}
+				{check.evidence.length > (hasFailed ? 1 : 0) && <Neighbours title={labels.evidence} items={hasFailed ? check.evidence.slice(1) : check.evidence} />}
 			</div>
 		</Scroll>
 	);

@@ -1,24 +1,24 @@
 /** Renders plain data as a tree and marks the differences from `before`. */
 import type { ReactElement } from "react";
 import { strings } from "../../strings.ts";
-import { type DataRow, dataRows, isBranch, leafText } from "./data-rows.ts";
+import { type DataRow, dataRows, isContainer, leafText } from "./data-rows.ts";
 
 const labels = strings.inspect;
 
 export function DataTree({ value, before }: { readonly value: unknown; readonly before?: unknown }): ReactElement {
-	if (!isBranch(value)) return <p className="tree">{leafText(value)}</p>;
+	if (!isContainer(value)) return <p className="tree">{leafText(value)}</p>;
 	const { rows, hidden } = dataRows(value, before);
-	if (rows.length === 0) return <p className="tree soft">{labels.nothingInIt}</p>;
+	if (rows.length === 0) return <p className="tree soft">{labels.emptyValue}</p>;
 	return <Rows rows={rows} hidden={hidden} />;
 }
 
 function Rows({ rows, hidden }: { readonly rows: readonly DataRow[]; readonly hidden: number }): ReactElement {
 	return (
 		<div className="tree">
-			{rows.map(({ name, text, rows: childRows, hidden: hiddenChildren, change, isPlace }) => (
+			{rows.map(({ name, text, rows: childRows, hidden: hiddenChildren, change, isIndex }) => (
 				<div key={`${name} ${change === "gone"}`}>
 					<div className={`tree-row ${change ?? ""}`}>
-						<span className={isPlace ? "tree-place" : "soft"}>{name}</span>
+						<span className={isIndex ? "tree-place" : "soft"}>{name}</span>
 						{text !== null && <span className="tree-value">{text}</span>}
 						{change !== null && <span className="tree-mark">{change === "gone" ? labels.gone : labels.changed}</span>}
 					</div>

@@ -22,20 +22,20 @@ export interface DrivesProps {
 export function Drives({ disks, before }: DrivesProps): ReactElement {
 	const drives = Array.isArray(disks) ? (disks as readonly Plain[]) : [];
 	const previousDrives = Array.isArray(before) ? (before as readonly Plain[]) : null;
-	if (drives.length === 0) return <p className="soft">{labels.nothingWritten}</p>;
+	if (drives.length === 0) return <p className="soft">{labels.emptyDrive}</p>;
 	return (
 		<>
 			{drives.map((drive) => {
 				const index = numberIn(drive, "drive");
 				const previous = previousDrives?.find((other) => numberIn(other, "drive") === index);
-				return <Drive key={index} drive={drive} index={index} was={previousDrives === null ? null : previous} />;
+				return <Drive key={index} drive={drive} index={index} previous={previousDrives === null ? null : previous} />;
 			})}
 		</>
 	);
 }
 
 /** @param previous the drive at the previous inspection; null for no diff */
-function Drive({ drive, index, was: previous }: { readonly drive: Plain; readonly index: number; readonly was: Plain | null }): ReactElement {
+function Drive({ drive, index, previous }: { readonly drive: Plain; readonly index: number; readonly previous: Plain | null }): ReactElement {
 	const files = listIn(drive, "files");
 	const unsynced = textsIn(drive, "unsynced");
 	const isDead = flagIn(drive, "dead");

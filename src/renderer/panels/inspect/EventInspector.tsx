@@ -2,8 +2,8 @@
 import { GitFork, Locate, StickyNote } from "lucide-react";
 import type { ReactElement } from "react";
 import type { PagedEvent } from "../../../shared/contract/event-page.ts";
-import { carriedBy, formatInstant } from "../../../shared/projection/event-text.ts";
-import { Names } from "../../../shared/projection/named-fields.ts";
+import { decodeEventBody, formatTime } from "../../../shared/projection/event-text.ts";
+import { NameResolver } from "../../../shared/projection/named-fields.ts";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import type { EventNeighbour } from "../../state/contract-types.ts";
@@ -32,13 +32,13 @@ export function EventInspector(): ReactElement | null {
 			<div className="panel-body">
 				<div>
 					<p className="mono soft inspect-event">
-						{formatInstant(event.atUs)} · #{event.index} · {labels.lamport} {event.lamport}
+						{formatTime(event.atUs)} · #{event.index} · {labels.lamport} {event.lamport}
 					</p>
 					<h2 className="event-title">{eventTitle(event, run.plan)}</h2>
 				</div>
 				<div className="inspect-actions">
 					<button type="button" className="button" onClick={() => run.seek(event.atUs)}>
-						<Locate size={16} aria-hidden="true" /> {labels.goThere}
+						<Locate size={16} aria-hidden="true" /> {labels.goToTime}
 					</button>
 					<button type="button" className="button" onClick={() => void run.fork(event.atUs)}>
 						<GitFork size={16} aria-hidden="true" /> {labels.forkBefore}
@@ -55,9 +55,9 @@ export function EventInspector(): ReactElement | null {
 				)}
 				{card === null ? (
 					<>
-						{causes.length > 0 && <Neighbours title={labels.cameIn} items={causes} />}
+						{causes.length > 0 && <Neighbours title={labels.received} items={causes} />}
 						<Contents event={event} />
-						{effects.length > 0 && <Neighbours title={labels.wentOut} items={effects} />}
+						{effects.length > 0 && <Neighbours title={labels.sent} items={effects} />}
 					</>
 				) : (
 					<MessageCard event={event} card={card} neighbours={neighbours} />
@@ -70,8 +70,8 @@ export function EventInspector(): ReactElement | null {
 /** The event's fields and body. */
 function Contents({ event }: { readonly event: PagedEvent }): ReactElement {
 	const run = useRun();
-	const fields = Object.entries(new Names(run.plan).fields(event)).filter(([, value]) => value !== null);
-	const body = carriedBy(event, run.plan, run.bodies);
+	const fields = Object.entries(new NameResolver(run.plan).fields(event)).filter(([, value]) => value !== null);
+	const body = decodeEventBody(event, run.plan, run.bodies);
 	return (
 		<section className="block">
 			<header>

@@ -3,7 +3,7 @@ import type { ReactElement } from "react";
 import { linkStateOf } from "../../../shared/drawing/node-state.ts";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
 import type { JitterModel, LinkModel } from "../../../shared/plan.ts";
-import { indexOf } from "../../../shared/plan-index.ts";
+import { planIndexOf } from "../../../shared/plan-index.ts";
 import { formatBitsPerSecond, formatRatio } from "../../../shared/quantities.ts";
 import { nameOf } from "../../parts/ActionMenu.tsx";
 import { useRun, useRunState } from "../../parts/context.ts";
@@ -11,7 +11,7 @@ import { LinkStateText } from "../../parts/Icons.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";
 import { KeyValue, type KeyValueItem } from "../../views/parts/KeyValue.tsx";
-import { ActButtons } from "./ActButtons.tsx";
+import { ActionButtons } from "./ActionButtons.tsx";
 
 const labels = strings.inspect;
 
@@ -56,7 +56,7 @@ export function LinkInspector({ link }: { readonly link: number }): ReactElement
 	const plan = run.plan.links[link];
 	if (view === undefined || plan === undefined) return null;
 	const { forward, backward } = plan;
-	const names = indexOf(run.plan).vertexNames;
+	const names = planIndexOf(run.plan).vertexNames;
 	const [a, b] = [names[plan.a] ?? "?", names[plan.b] ?? "?"];
 	const isSymmetric = JSON.stringify(forward) === JSON.stringify(backward);
 	return (
@@ -66,11 +66,11 @@ export function LinkInspector({ link }: { readonly link: number }): ReactElement
 					<h2>{nameOf(run, { kind: "link", link })}</h2>
 					<LinkStateText state={linkStateOf(view)} />
 				</div>
-				<ActButtons target={{ kind: "link", link }} />
+				<ActionButtons target={{ kind: "link", link }} />
 				<KeyValue
 					items={[
-						{ key: labels.oneWay(a, b), value: strings.linkWays[view.forward] },
-						{ key: labels.oneWay(b, a), value: strings.linkWays[view.backward] },
+						{ key: labels.oneWay(a, b), value: strings.linkDirectionStates[view.forward] },
+						{ key: labels.oneWay(b, a), value: strings.linkDirectionStates[view.backward] },
 						{ key: labels.facts.dropped, value: view.dropped.toLocaleString("en") },
 					]}
 				/>

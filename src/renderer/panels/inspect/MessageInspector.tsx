@@ -3,7 +3,7 @@ import { type ReactElement, useEffect, useState } from "react";
 import { type PagedEvent, readEventPage } from "../../../shared/contract/event-page.ts";
 import { isCopy } from "../../../shared/drawing/flights.ts";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
-import { carriedBy, formatInstant } from "../../../shared/projection/event-text.ts";
+import { decodeEventBody, formatTime } from "../../../shared/projection/event-text.ts";
 import { nameOf } from "../../parts/ActionMenu.tsx";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
@@ -12,7 +12,7 @@ import type { RunController } from "../../state/run-controller.ts";
 import { isSameFlight } from "../../state/run-state.ts";
 import { strings } from "../../strings.ts";
 import { KeyValue, type KeyValueItem } from "../../views/parts/KeyValue.tsx";
-import { ActButtons } from "./ActButtons.tsx";
+import { ActionButtons } from "./ActionButtons.tsx";
 import { DataTree } from "./DataTree.tsx";
 
 const labels = strings.inspect;
@@ -21,15 +21,14 @@ const searchMax = 2_000;
 /** Searches backwards for the send event, from the time the message entered its current link. */
 async function findSendEvent(run: RunController, { from, sequence, enteredUs }: FlightView): Promise<PagedEvent | undefined> {
 	const filter = { fromIndex: null, toIndex: null, fromUs: null, toUs: enteredUs, text: null, limit: searchMax, backwards: true };
-	const page = await run.look("log.events", { ...filter, kinds: ["messageSent"], nodes: [from] });
+	const page = await run.queryLog("log.events", { ...filter, kinds: ["messageSent"], nodes: [from] });
 	return page === undefined ? undefined : readEventPage(page).find(({ fields }) => fields.sequence === sequence);
 }
 
 /** @param nowUs null if the message is no longer in flight, which omits the relative times */
 function timeItems({ enteredUs, arrivesUs, fate, lostUs }: FlightView, nowUs: number | null): readonly KeyValueItem[] {
-	const since = (atUs: number): string =>
-		nowUs === null || nowUs < atUs ? formatInstant(atUs) : labels.since(formatInstant(atUs), shortDuration(nowUs - atUs));
-	const till = (atUs: number): string => (nowUs === null || nowUs > atUs ? formatInstant(atUs) : labels.till(formatInstant(atUs), shortDuration(atUs - nowUs)));
+	const since = (atUs: number): string => (nowUs === null || nowUs < atUs ? formatTime(atUs) : labels.since(formatTime(atUs), shortDuration(nowUs - atUs)));
+	const till = (atUs: number): string => (nowUs === null || nowUs > atUs ? formatTime(atUs) : labels.till(formatTime(atUs), shortDuration(atUs - nowUs)));
 	const entered = { key: labels.entered, value: since(enteredUs) };
 	if (lostUs !== null) return [entered, { key: labels.lostAt, value: since(lostUs) }];
 	return [entered, { key: fate === "lost" ? labels.lostAt : labels.arrives, value: arrivesUs < 0 ? labels.unknown : till(arrivesUs) }];
@@ -49,8 +48,8 @@ export function MessageInspector({ picked }: { readonly picked: FlightView }): R
 	const flight = current ?? picked;
 	const nowUs = useRunState(({ listed }) => listed?.view.virtualUs ?? 0);
 	const name = (node: number): string => run.plan.nodes[node]?.name ?? "?";
-	const body = sent === null ? null : carriedBy(sent, run.plan, run.bodies);
-	const state = current === undefined ? labels.noLonger : current.fate === "lost" ? strings.topology.lost : strings.topology.underWay;
+	const body = sent === null ? null : decodeEventBody(sent, run.plan, run.bodies);
+	const state = current === undefined ? labels.notInTransit : current.fate === "lost" ? strings.topology.lost : strings.topology.inTransit;
 	return (
 		<Scroll label={strings.side.inspect}>
 			<div className="panel-body">
@@ -59,7 +58,7 @@ export function MessageInspector({ picked }: { readonly picked: FlightView }): R
 					<span className="chip">{state}</span>
 					{isCopy(flight) && <span className="chip warning">{strings.topology.copy}</span>}
 				</div>
-				{current !== undefined && <ActButtons target={{ kind: "message", flight: current }} />}
+				{current !== undefined && <ActionButtons target={{ kind: "message", flight: current }} />}
 				<KeyValue
 					items={[
 						{ key: labels.from, value: name(flight.from) },
@@ -80,7 +79,7 @@ export function MessageInspector({ picked }: { readonly picked: FlightView }): R
 				{sent !== null && (
 					<div className="inspect-actions">
 						<button type="button" className="button" onClick={() => run.inspect({ kind: "event", index: sent.index })}>
-							{labels.wholeCard}
+							{labels.showAllEvents}
 						</button>
 					</div>
 				)}

@@ -1,6 +1,6 @@
 /** A list of related events, each a button that selects it. */
 import type { ReactElement } from "react";
-import { formatInstant } from "../../../shared/projection/event-text.ts";
+import { formatTime } from "../../../shared/projection/event-text.ts";
 import { useRun } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 
@@ -23,7 +23,7 @@ export function Neighbours({ title, items }: { readonly title: string; readonly 
 				{items.map(({ index, atUs, relation, text }) => (
 					<button key={index} type="button" className="neighbour" onClick={() => void run.select({ kind: "event", index })}>
 						<small className="mono">
-							{formatInstant(atUs)}
+							{formatTime(atUs)}
 							{relation !== undefined && ` · ${strings.inspect.relations[relation]}`}
 						</small>
 						{text}

@@ -11,17 +11,17 @@ import type { RunController } from "../../state/run-controller.ts";
 import { isPlaying, shownUs } from "../../state/run-state.ts";
 import { strings } from "../../strings.ts";
 import { KeyValue, type KeyValueItem } from "../../views/parts/KeyValue.tsx";
-import { ActButtons } from "./ActButtons.tsx";
+import { ActionButtons } from "./ActionButtons.tsx";
 import { DataTree } from "./DataTree.tsx";
 import { Drives } from "./Drives.tsx";
-import { changesIn, dataRows } from "./data-rows.ts";
+import { countChanges, dataRows } from "./data-rows.ts";
 
 const labels = strings.inspect;
 const refreshIntervalMs = 500;
 const rowsMax = 50;
 
 interface InspectionPair {
-	readonly now: NodeInspection;
+	readonly current: NodeInspection;
 	readonly before: NodeInspection | undefined;
 }
 
@@ -37,7 +37,7 @@ function swapLastInspection(run: RunController, node: number, current: NodeInspe
 }
 
 /** Inspects the node again when the displayed state changes, at most twice a second. */
-function useInspection(node: number): { readonly looked: InspectionPair | null; readonly isFailed: boolean } {
+function useInspection(node: number): { readonly inspections: InspectionPair | null; readonly isFailed: boolean } {
 	const run = useRun();
 	const [inspections, setInspections] = useState<InspectionPair | null>(null);
 	const [isFailed, setFailed] = useState(false);
@@ -55,7 +55,7 @@ function useInspection(node: number): { readonly looked: InspectionPair | null; 
 				(current) => {
 					if (isCancelled) return;
 					setFailed(false);
-					setInspections({ now: current, before: swapLastInspection(run, node, current) });
+					setInspections({ current, before: swapLastInspection(run, node, current) });
 				},
 				// Keep showing the last result.
 				() => {
@@ -68,16 +68,16 @@ function useInspection(node: number): { readonly looked: InspectionPair | null; 
 			clearTimeout(timer);
 		};
 	}, [run, node, atUs, isPresent, events]);
-	return { looked: inspections, isFailed };
+	return { inspections, isFailed };
 }
 
 export function NodeInspector({ node }: { readonly node: number }): ReactElement | null {
 	const view = useRunState((state) => state.listed?.view.nodes[node]);
-	const isLeader = useRunState((state) => state.standing.leaders.has(node));
-	const suspectedBy = useRunState((state) => state.standing.suspectedBy.get(node) ?? 0);
+	const isLeader = useRunState((state) => state.nodeRoles.leaders.has(node));
+	const suspectedBy = useRunState((state) => state.nodeRoles.suspectedBy.get(node) ?? 0);
 	const clock = useRunState((state) => state.listed?.clocks[node]);
 	const playing = useRunState(isPlaying);
-	const { looked: inspections, isFailed } = useInspection(node);
+	const { inspections, isFailed } = useInspection(node);
 	if (view === undefined) return null;
 	const localTime = clock === undefined ? "" : clockText(clock.wallUs).main;
 	const crash = `${formatDurationText(view.lastErrorUs)}, ${view.lastError === "command" ? labels.byCommand : view.lastError}`;
@@ -89,10 +89,10 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 		{ key: labels.boots, value: `${view.incarnation}` },
 		...(view.lastError === "" ? [] : [{ key: labels.lastError, value: crash }]),
 	];
-	const services = inspections?.now.services;
+	const services = inspections?.current.services;
 	// No diff during play, when nearly everything changes.
 	const before = playing ? undefined : inspections?.before;
-	const changes = before === undefined || services == null ? 0 : changesIn(dataRows(services, before.services ?? {}).rows);
+	const changes = before === undefined || services == null ? 0 : countChanges(dataRows(services, before.services ?? {}).rows);
 	return (
 		<Scroll label={strings.side.inspect}>
 			<div className="panel-body">
@@ -102,7 +102,7 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 					{suspectedBy > 0 && <span className="chip warning">{strings.topology.suspectedBy(suspectedBy)}</span>}
 					<span className="chip">{view.role}</span>
 				</div>
-				<ActButtons target={{ kind: "node", node }} />
+				<ActionButtons target={{ kind: "node", node }} />
 				<KeyValue items={facts} />
 				<section className="block ram">
 					<header>
@@ -115,7 +115,7 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 							<p className="soft">{labels.down}</p>
 						) : services === undefined ? (
 							<p className="soft" role="status">
-								{isFailed ? labels.failed : labels.looking}
+								{isFailed ? labels.failed : labels.loading}
 							</p>
 						) : (
 							Object.entries(services ?? {}).map(([service, value]) => (
@@ -132,9 +132,9 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 						<h3>{labels.disk}</h3>
 						<span className="soft">{labels.diskHint}</span>
 					</header>
-					<div>{inspections !== null && <Drives disks={inspections.now.disks} before={before?.disks} />}</div>
+					<div>{inspections !== null && <Drives disks={inspections.current.disks} before={before?.disks} />}</div>
 				</section>
-				{inspections !== null && <TimersAndInbox inspection={inspections.now} />}
+				{inspections !== null && <TimersAndInbox inspection={inspections.current} />}
 			</div>
 		</Scroll>
 	);

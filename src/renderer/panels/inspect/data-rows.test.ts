@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { changesIn, type DataRow, dataRows } from "./data-rows.ts";
+import { countChanges, type DataRow, dataRows } from "./data-rows.ts";
 
 const render = (rows: readonly DataRow[]): readonly string[] =>
 	rows.flatMap(({ name, text, rows: children, change }) => [
@@ -33,9 +33,9 @@ test("marks changed, added and removed entries at the deepest level", () => {
 		"term=1 changed",
 		"vote=a gone",
 	]);
-	expect(changesIn(rows)).toBe(4);
-	expect(changesIn(dataRows(now, now).rows)).toBe(0);
-	expect(changesIn(dataRows(now).rows)).toBe(0);
+	expect(countChanges(rows)).toBe(4);
+	expect(countChanges(dataRows(now, now).rows)).toBe(0);
+	expect(countChanges(dataRows(now).rows)).toBe(0);
 });
 
 test("limits length and depth, and counts the omitted entries", () => {

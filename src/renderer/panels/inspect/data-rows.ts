@@ -12,10 +12,10 @@ export interface DataRow {
 	readonly hidden: number;
 	readonly change: "changed" | "gone" | null;
 	/** `name` is an array index. */
-	readonly isPlace: boolean;
+	readonly isIndex: boolean;
 }
 
-export interface Told {
+export interface DataRows {
 	readonly rows: readonly DataRow[];
 	readonly hidden: number;
 }
@@ -27,7 +27,7 @@ const lineCharsMax = 38;
 /** Limit for an array of primitives, which may wrap. */
 const listCharsMax = 120;
 
-export function isBranch(value: unknown): value is object {
+export function isContainer(value: unknown): value is object {
 	return typeof value === "object" && value !== null && !(value instanceof Uint8Array);
 }
 
@@ -38,17 +38,17 @@ export function leafText(value: unknown): string {
 
 /** Formats a value on one line; null if it is too long or too deep. */
 function inlineText(value: unknown, depth = 0): string | null {
-	if (!isBranch(value)) return leafText(value);
+	if (!isContainer(value)) return leafText(value);
 	const entries = Object.entries(value);
 	if (entries.length === 0) return Array.isArray(value) ? "[]" : "{}";
 	if (depth > 1) return null;
-	const charsMax = Array.isArray(value) && !value.some(isBranch) ? listCharsMax : lineCharsMax;
+	const charsMax = Array.isArray(value) && !value.some(isContainer) ? listCharsMax : lineCharsMax;
 	const parts: string[] = [];
 	let length = 0;
 	for (const [name, item] of entries) {
 		const text = inlineText(item, depth + 1);
 		if (text === null) return null;
-		const inner = isBranch(item) ? `[${text}]` : text;
+		const inner = isContainer(item) ? `[${text}]` : text;
 		parts.push(Array.isArray(value) ? inner : `${name} ${inner}`);
 		length += inner.length + 2 + (Array.isArray(value) ? 0 : name.length + 1);
 		if (length - 2 > charsMax) return null;
@@ -59,35 +59,35 @@ function inlineText(value: unknown, depth = 0): string | null {
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /** @param before the earlier value to diff against; undefined for no diff */
-export function dataRows(value: object, before?: unknown, depth = 0): Told {
+export function dataRows(value: object, before?: unknown, depth = 0): DataRows {
 	const isCompared = before !== undefined;
-	const old = isBranch(before) ? (before as { readonly [name: string]: unknown }) : {};
+	const old = isContainer(before) ? (before as { readonly [name: string]: unknown }) : {};
 	const entries = Object.entries(value);
-	const rows = entries.slice(0, rowsMax).map(([name, item]) => rowOf(name, item, { was: old[name], isCompared, isPlace: Array.isArray(value), depth }));
+	const rows = entries.slice(0, rowsMax).map(([name, item]) => rowOf(name, item, { previous: old[name], isCompared, isIndex: Array.isArray(value), depth }));
 	const removedNames = isCompared ? Object.keys(old).filter((name) => !Object.hasOwn(value, name)) : [];
 	const removedRows = removedNames.map(
-		(name): DataRow => ({ name, text: inlineText(old[name]) ?? "…", rows: [], hidden: 0, change: "gone", isPlace: Array.isArray(value) }),
+		(name): DataRow => ({ name, text: inlineText(old[name]) ?? "…", rows: [], hidden: 0, change: "gone", isIndex: Array.isArray(value) }),
 	);
 	return { rows: [...rows, ...removedRows.slice(0, rowsMax)], hidden: Math.max(0, entries.length - rowsMax) };
 }
 
 interface RowContext {
-	readonly was: unknown;
+	readonly previous: unknown;
 	readonly isCompared: boolean;
-	readonly isPlace: boolean;
+	readonly isIndex: boolean;
 	readonly depth: number;
 }
 
-function rowOf(name: string, item: unknown, { was: previous, isCompared, isPlace: isIndex, depth }: RowContext): DataRow {
+function rowOf(name: string, item: unknown, { previous, isCompared, isIndex, depth }: RowContext): DataRow {
 	const line = inlineText(item);
 	const change = isCompared && !isSame(item, previous) ? "changed" : null;
-	if (line !== null || !isBranch(item)) return { name, text: line, rows: [], hidden: 0, change, isPlace: isIndex };
-	if (depth >= depthMax) return { name, text: "…", rows: [], hidden: 0, change, isPlace: isIndex };
+	if (line !== null || !isContainer(item)) return { name, text: line, rows: [], hidden: 0, change, isIndex };
+	if (depth >= depthMax) return { name, text: "…", rows: [], hidden: 0, change, isIndex };
 	const { rows, hidden } = dataRows(item, isCompared ? (previous ?? {}) : undefined, depth + 1);
-	return { name, text: null, rows, hidden, change: null, isPlace: isIndex };
+	return { name, text: null, rows, hidden, change: null, isIndex };
 }
 
 /** Counts the changed and removed rows, recursively. */
-export function changesIn(rows: readonly DataRow[]): number {
-	return rows.reduce((sum, { change, rows: children }) => sum + (change === null ? 0 : 1) + changesIn(children), 0);
+export function countChanges(rows: readonly DataRow[]): number {
+	return rows.reduce((sum, { change, rows: children }) => sum + (change === null ? 0 : 1) + countChanges(children), 0);
 }

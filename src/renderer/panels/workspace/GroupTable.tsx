@@ -22,7 +22,7 @@ export function GroupTable({ filter, onMenu }: TableProps): ReactElement | null 
 	return (
 		<TargetTable
 			title={labels.title}
-			columns={[{ title: labels.group }, { title: labels.size, isRight: true }]}
+			columns={[{ title: labels.group }, { title: labels.size, isRightAligned: true }]}
 			count={groups.length}
 			row={(rowIndex) => {
 				const group = groups[rowIndex];

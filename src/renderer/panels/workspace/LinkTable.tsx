@@ -2,7 +2,7 @@
 import { memo, type ReactElement } from "react";
 import { type LinkState, linkStateOf } from "../../../shared/drawing/node-state.ts";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
-import { indexOf } from "../../../shared/plan-index.ts";
+import { planIndexOf } from "../../../shared/plan-index.ts";
 import type { LinkView } from "../../../shared/projection/snapshot.ts";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { LinkStateText } from "../../parts/Icons.tsx";
@@ -21,7 +21,7 @@ export function LinkTable({ filter, onMenu }: TableProps): ReactElement {
 	const run = useRun();
 	const links = useRunState((state) => state.listed?.view.links);
 	const selection = useRunState((state) => state.selection);
-	const names = indexOf(run.plan).vertexNames;
+	const names = planIndexOf(run.plan).vertexNames;
 	const matches = (links ?? []).flatMap((view, index) => {
 		const link = run.plan.links[index];
 		if (link === undefined) return [];
@@ -31,7 +31,7 @@ export function LinkTable({ filter, onMenu }: TableProps): ReactElement {
 	return (
 		<TargetTable
 			title={labels.links}
-			columns={[{ title: labels.link }, { title: labels.state }, { title: labels.delay, isRight: true }]}
+			columns={[{ title: labels.link }, { title: labels.state }, { title: labels.delay, isRightAligned: true }]}
 			count={matches.length}
 			row={(rowIndex) => {
 				const match = matches[rowIndex];
@@ -40,7 +40,7 @@ export function LinkTable({ filter, onMenu }: TableProps): ReactElement {
 				return (
 					<LinkRow
 						key={view.name}
-						place={rowIndex}
+						rowIndex={rowIndex}
 						link={index}
 						name={name}
 						state={linkStateOf(view)}
@@ -55,7 +55,7 @@ export function LinkTable({ filter, onMenu }: TableProps): ReactElement {
 }
 
 interface LinkRowProps extends Pick<TableProps, "onMenu"> {
-	readonly place: number;
+	readonly rowIndex: number;
 	readonly link: number;
 	readonly name: string;
 	readonly state: LinkState;
@@ -64,9 +64,9 @@ interface LinkRowProps extends Pick<TableProps, "onMenu"> {
 }
 
 /** Memoised, because most snapshots change no link. */
-const LinkRow = memo(function LinkRow({ place, link, name, state, delay, isSelected, onMenu }: LinkRowProps): ReactElement {
+const LinkRow = memo(function LinkRow({ rowIndex, link, name, state, delay, isSelected, onMenu }: LinkRowProps): ReactElement {
 	return (
-		<TargetRow place={place} target={{ kind: "link", link }} name={name} isSelected={isSelected} onMenu={onMenu}>
+		<TargetRow rowIndex={rowIndex} target={{ kind: "link", link }} name={name} isSelected={isSelected} onMenu={onMenu}>
 			<td>
 				<LinkStateText state={state} />
 			</td>

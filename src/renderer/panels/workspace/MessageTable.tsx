@@ -31,7 +31,7 @@ function Rows({ filter, onMenu }: TableProps): ReactElement {
 		<>
 			<TargetTable
 				title={labels.message}
-				columns={[{ title: labels.message }, { title: labels.way }, { title: labels.state }]}
+				columns={[{ title: labels.message }, { title: labels.route }, { title: labels.state }]}
 				count={Math.min(rowsMax, matches.length)}
 				row={(rowIndex) => {
 					const flight = matches[rowIndex];
@@ -39,7 +39,7 @@ function Rows({ filter, onMenu }: TableProps): ReactElement {
 					return (
 						<TargetRow
 							key={`${flight.from} ${flight.to} ${flight.sequence} ${flight.copy} ${flight.link}`}
-							place={rowIndex}
+							rowIndex={rowIndex}
 							target={{ kind: "message", flight }}
 							name={strings.topology.messageNumber(plan.names[flight.name] ?? "?", flight.sequence, flight.copy)}
 							isSelected={selection?.kind === "message" && isSameFlight(selection.flight, flight)}
@@ -60,5 +60,5 @@ function Rows({ filter, onMenu }: TableProps): ReactElement {
 
 function stateOf({ fate, arrivesUs, link }: FlightView): string {
 	if (fate === "lost") return `✕ ${strings.topology.lost}`;
-	return arrivesUs < 0 && link >= 0 ? `‖ ${strings.topology.held}` : `→ ${strings.topology.underWay}`;
+	return arrivesUs < 0 && link >= 0 ? `‖ ${strings.topology.held}` : `→ ${strings.topology.inTransit}`;
 }

@@ -14,13 +14,13 @@ export function NodeTable({ filter, onMenu }: TableProps): ReactElement {
 	const nodes = useRunState((state) => state.listed?.view.nodes);
 	const selection = useRunState((state) => state.selection);
 	const picked = useRunState((state) => state.picked);
-	const { leaders, suspectedBy } = useRunState((state) => state.standing);
+	const { leaders, suspectedBy } = useRunState((state) => state.nodeRoles);
 	const columns = [
 		{ title: strings.actions.pick, isHidden: true },
 		{ title: labels.node },
 		{ title: labels.state },
 		{ title: labels.load },
-		{ title: labels.perSecond, isRight: true },
+		{ title: labels.perSecond, isRightAligned: true },
 	];
 	const matches = (nodes ?? []).flatMap((node, index) => (node.name.includes(filter) ? [{ node, index }] : []));
 	return (
@@ -35,7 +35,7 @@ export function NodeTable({ filter, onMenu }: TableProps): ReactElement {
 				return (
 					<NodeRow
 						key={node.name}
-						place={rowIndex}
+						rowIndex={rowIndex}
 						node={node}
 						index={index}
 						isSelected={selection?.kind === "node" && selection.node === index}
@@ -51,7 +51,7 @@ export function NodeTable({ filter, onMenu }: TableProps): ReactElement {
 }
 
 interface NodeRowProps extends Pick<TableProps, "onMenu"> {
-	readonly place: number;
+	readonly rowIndex: number;
 	readonly node: NodeView;
 	readonly index: number;
 	readonly isSelected: boolean;
@@ -61,7 +61,7 @@ interface NodeRowProps extends Pick<TableProps, "onMenu"> {
 }
 
 const NodeRow = memo(
-	function NodeRow({ place, node, index, isSelected, isPicked, isLeader, suspectedBy, onMenu }: NodeRowProps): ReactElement {
+	function NodeRow({ rowIndex, node, index, isSelected, isPicked, isLeader, suspectedBy, onMenu }: NodeRowProps): ReactElement {
 		const run = useRun();
 		const percent = Math.round(node.utilisationRatio * 100);
 		const lead = (
@@ -70,7 +70,7 @@ const NodeRow = memo(
 			</td>
 		);
 		return (
-			<TargetRow place={place} target={{ kind: "node", node: index }} name={node.name} isSelected={isSelected} lead={lead} onMenu={onMenu}>
+			<TargetRow rowIndex={rowIndex} target={{ kind: "node", node: index }} name={node.name} isSelected={isSelected} leadingCell={lead} onMenu={onMenu}>
 				<td>
 					<NodeStateText state={nodeStateOf(node, { isLeader, isSuspected: suspectedBy > 0 })} />
 					{suspectedBy > 0 && <small className="tone-warning suspicion">{strings.topology.suspectedBy(suspectedBy)}</small>}

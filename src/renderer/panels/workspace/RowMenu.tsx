@@ -1,11 +1,11 @@
 /** Handlers that open a row's context menu: right click, the menu key or Shift+F10, and a button. */
 import { MoreHorizontal } from "lucide-react";
 import type { KeyboardEvent, MouseEvent, ReactElement } from "react";
-import type { ActTarget } from "../../parts/ActionMenu.tsx";
-import type { Place } from "../../state/run-state.ts";
+import type { ActionTarget } from "../../parts/ActionMenu.tsx";
+import type { Point } from "../../state/run-state.ts";
 import { strings } from "../../strings.ts";
 
-export type OpenMenu = (target: ActTarget, at: Place) => void;
+export type OpenMenu = (target: ActionTarget, at: Point) => void;
 
 interface RowMenu {
 	onContextMenu(event: MouseEvent): void;
@@ -14,7 +14,7 @@ interface RowMenu {
 }
 
 /** @param name the target's name, for the button's accessible label */
-export function rowMenu(target: ActTarget, name: string, onMenu: OpenMenu): RowMenu {
+export function rowMenu(target: ActionTarget, name: string, onMenu: OpenMenu): RowMenu {
 	const openUnder = ({ currentTarget }: { readonly currentTarget: Element }): void => {
 		const { x, bottom } = currentTarget.getBoundingClientRect();
 		onMenu(target, { x, y: bottom });

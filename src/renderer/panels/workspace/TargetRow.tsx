@@ -14,12 +14,12 @@ export interface TableProps {
 
 export interface TargetRowProps {
 	/** Zero-based. Needed for `aria-rowindex`, because long tables are virtualised. */
-	readonly place: number;
+	readonly rowIndex: number;
 	readonly target: Target;
 	readonly name: string;
 	readonly isSelected: boolean;
 	/** Cell before the name. */
-	readonly lead?: ReactNode;
+	readonly leadingCell?: ReactNode;
 	readonly children: ReactNode;
 	readonly onMenu: OpenMenu;
 }
@@ -37,7 +37,7 @@ function sideOf(cone: CausalCone | undefined, target: Target): ConeSide | undefi
 	}
 }
 
-export function TargetRow({ place, target, name, isSelected, lead, children, onMenu }: TargetRowProps): ReactElement {
+export function TargetRow({ rowIndex, target, name, isSelected, leadingCell, children, onMenu }: TargetRowProps): ReactElement {
 	const run = useRun();
 	const select = (): void => void run.select(target);
 	// Moving the focus within the list selects; entering the list keeps the current selection.
@@ -48,8 +48,8 @@ export function TargetRow({ place, target, name, isSelected, lead, children, onM
 	const onKey = (event: KeyboardEvent<HTMLElement>): void => (event.key === "Enter" ? run.inspect(target) : menu.onKeyDown(event));
 	const side = useRunState(({ causality }) => sideOf(causality?.cone, target));
 	return (
-		<tr aria-rowindex={place + 2} aria-selected={isSelected} className={side === undefined ? undefined : `cone-${side}`} onContextMenu={menu.onContextMenu}>
-			{lead}
+		<tr aria-rowindex={rowIndex + 2} aria-selected={isSelected} className={side === undefined ? undefined : `cone-${side}`} onContextMenu={menu.onContextMenu}>
+			{leadingCell}
 			<td>
 				<button type="button" className="row-name" onClick={select} onFocus={onFocus} onDoubleClick={() => run.inspect(target)} onKeyDown={onKey}>
 					{name}

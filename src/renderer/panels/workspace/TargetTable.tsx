@@ -10,7 +10,7 @@ const overscanRows = 12;
 
 export interface Column {
 	readonly title: string;
-	readonly isRight?: boolean;
+	readonly isRightAligned?: boolean;
 	/** The title is for screen readers only. */
 	readonly isHidden?: boolean;
 }
@@ -29,8 +29,8 @@ export function TargetTable({ title, columns, count, row }: TargetTableProps): R
 			<caption className="hidden-visually">{title}</caption>
 			<thead>
 				<tr>
-					{[...columns, { title: strings.workspace.act, isHidden: true }].map(({ title: head, isRight, isHidden }: Column) => (
-						<th key={head} scope="col" className={isRight ? "label right" : "label"}>
+					{[...columns, { title: strings.workspace.openActions, isHidden: true }].map(({ title: head, isRightAligned, isHidden }: Column) => (
+						<th key={head} scope="col" className={isRightAligned ? "label right" : "label"}>
 							{isHidden ? <span className="hidden-visually">{head}</span> : head}
 						</th>
 					))}

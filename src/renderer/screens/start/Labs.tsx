@@ -2,12 +2,12 @@
 import { ArrowRight, TriangleAlert } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
-import { byTopic } from "../../../shared/lab/topics.ts";
+import { groupByTopic } from "../../../shared/lab/topics.ts";
 import { useApp } from "../../parts/context.ts";
 import type { LabSummary } from "../../state/contract-types.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { ClusterPicture } from "./Thumbnail.tsx";
+import { ClusterThumbnail } from "./Thumbnail.tsx";
 
 const labels = strings.start;
 /** Path prefix of the bundled lab files. */
@@ -51,14 +51,14 @@ export function Labs(): ReactElement {
 					</dl>
 				</details>
 			)}
-			{byTopic(matches).map(({ topic, labs: group }) => {
-				const { title, asks } = labels.topics[topic ?? "others"];
+			{groupByTopic(matches).map(({ topic, labs: group }) => {
+				const { title, question } = labels.topics[topic ?? "others"];
 				const key = topic ?? "others";
 				return (
 					<section key={key} className="topic" aria-labelledby={`topic-${key}`}>
 						<div className="topic-head">
 							<h3 id={`topic-${key}`}>{title}</h3>
-							<p>{asks}</p>
+							<p>{question}</p>
 						</div>
 						<ul className="cards">
 							{group.map((lab) => (
@@ -80,7 +80,7 @@ function LabCard({ lab: { id, title, shows, durationUs, cluster } }: { readonly 
 	return (
 		<button type="button" className="card" onClick={() => app.openDialog({ kind: "newRun", lab: id })}>
 			<span className="card-head">
-				<ClusterPicture cluster={cluster} />
+				<ClusterThumbnail cluster={cluster} />
 				<h4>{title}</h4>
 			</span>
 			<p>{shows}</p>

@@ -2,12 +2,12 @@
 import { ArrowRight, Check, TriangleAlert } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
-import { Mark } from "../../parts/Logo.tsx";
+import { Logo } from "../../parts/Logo.tsx";
 import type { AppState } from "../../state/app-state.ts";
 import { lessonPath } from "../../state/lesson-path.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { ClusterPicture } from "./Thumbnail.tsx";
+import { ClusterThumbnail } from "./Thumbnail.tsx";
 
 const says = strings.startPage;
 type ListedLesson = AppState["lessons"][number];
@@ -94,11 +94,11 @@ function Next({ lesson, place }: { readonly lesson: ListedLesson | undefined; re
 				<div>
 					<h2>{says.allDone}</h2>
 					<p>{says.allDoneNext}</p>
-					<button type="button" className="button primary go" onClick={() => app.home("labs")}>
+					<button type="button" className="button primary go" onClick={() => app.goHome("labs")}>
 						{says.allLabs} <ArrowRight aria-hidden="true" />
 					</button>
 				</div>
-				<Mark />
+				<Logo />
 			</div>
 		);
 	return (
@@ -111,7 +111,7 @@ function Next({ lesson, place }: { readonly lesson: ListedLesson | undefined; re
 					{step === 0 ? says.start : says.continue} <ArrowRight aria-hidden="true" />
 				</button>
 			</div>
-			{lab === undefined ? <Mark /> : <ClusterPicture cluster={lab.cluster} />}
+			{lab === undefined ? <Logo /> : <ClusterThumbnail cluster={lab.cluster} />}
 		</div>
 	);
 }

@@ -4,7 +4,7 @@ import { type ReactElement, useEffect } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
 import { useApp } from "../../parts/context.ts";
 import type { RunView } from "../../state/contract-types.ts";
-import { canGoOn } from "../../state/run-commands.ts";
+import { canAdvance } from "../../state/run-commands.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 
@@ -14,7 +14,7 @@ const pollIntervalMs = 2_000;
 export function Running(): ReactElement | null {
 	const app = useApp();
 	const runs = useStore(app.store, (state) => state.runs);
-	const liveRuns = runs.filter(canGoOn);
+	const liveRuns = runs.filter(canAdvance);
 	const hasLiveRuns = liveRuns.length > 0;
 	useEffect(() => {
 		if (!hasLiveRuns) return;
@@ -47,7 +47,7 @@ function RunRow({ run }: { readonly run: RunView }): ReactElement {
 				<span className="session-name">{run.session}</span>
 				<span className="session-facts">
 					<span className={isPaused ? "state" : "state tone-good"}>
-						<Icon size={15} aria-hidden="true" /> {isPaused ? labels.standsStill : labels.goesOn}
+						<Icon size={15} aria-hidden="true" /> {isPaused ? labels.paused : labels.running}
 					</span>
 					<span>{labels.at(shortDuration(run.virtualUs))}</span>
 					{run.branch > 0 && <span>{strings.run.branch(run.branch)}</span>}

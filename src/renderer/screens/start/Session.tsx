@@ -6,7 +6,7 @@ import { shortDuration } from "../../../shared/drawing/time-scale.ts";
 import { useApp } from "../../parts/context.ts";
 import type { AppController } from "../../state/app-controller.ts";
 import type { SessionView } from "../../state/contract-types.ts";
-import { canGoOn } from "../../state/run-commands.ts";
+import { canAdvance } from "../../state/run-commands.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { Thumbnail } from "./Thumbnail.tsx";
@@ -16,24 +16,24 @@ const labels = strings.start;
 interface SessionAction {
 	readonly label: string;
 	readonly key?: string;
-	readonly act: () => void;
+	readonly perform: () => void;
 }
 
 function sessionActions(app: AppController, { session, content, problem }: SessionView): readonly SessionAction[] {
-	const run = app.state.runs.find((candidate) => candidate.session === session && canGoOn(candidate));
+	const run = app.state.runs.find((candidate) => candidate.session === session && canAdvance(candidate));
 	const canContinue = content !== null && problem === null && !content.finished && run === undefined;
 	const refreshAfter = (done: Promise<unknown>): void => void app.attempt(done).then(() => app.listings.refreshSessions());
 	return [
-		...(canContinue ? [{ label: labels.continue, act: () => void app.continueSession(session) }] : []),
-		...(run === undefined ? [] : [{ label: labels.endIt, act: () => void app.endRun(run).then(() => app.listings.refreshRuns()) }]),
-		{ label: labels.verify, act: () => void app.jobs.verify(session) },
-		{ label: labels.download, act: () => void app.attempt(app.client.call("files.session", { session })).then((file) => file && app.save(file.ticket)) },
-		{ label: labels.rename, key: "F2", act: () => app.openDialog({ kind: "rename", session }) },
-		{ label: labels.duplicate, key: "Ctrl D", act: () => refreshAfter(app.client.call("sessions.duplicate", { session })) },
+		...(canContinue ? [{ label: labels.continue, perform: () => void app.continueSession(session) }] : []),
+		...(run === undefined ? [] : [{ label: labels.endRunAction, perform: () => void app.endRun(run).then(() => app.listings.refreshRuns()) }]),
+		{ label: labels.verify, perform: () => void app.jobs.verify(session) },
+		{ label: labels.download, perform: () => void app.attempt(app.client.call("files.session", { session })).then((file) => file && app.save(file.ticket)) },
+		{ label: labels.rename, key: "F2", perform: () => app.openDialog({ kind: "rename", session }) },
+		{ label: labels.duplicate, key: "Ctrl D", perform: () => refreshAfter(app.client.call("sessions.duplicate", { session })) },
 		{
 			label: labels.trash,
 			key: "Delete",
-			act: () => refreshAfter(app.client.call("sessions.trash", { session }).then(() => app.tell("note", labels.trashed(session)))),
+			perform: () => refreshAfter(app.client.call("sessions.trash", { session }).then(() => app.notify("note", labels.trashed(session)))),
 		},
 	];
 }
@@ -47,7 +47,7 @@ function formatDate(ms: number): string {
 export function Session({ view, isShort = false }: { readonly view: SessionView; readonly isShort?: boolean }): ReactElement {
 	const app = useApp();
 	const { session, content, problem } = view;
-	const mode = useStore(app.store, ({ runs }) => runs.find((run) => run.session === session && canGoOn(run))?.mode);
+	const mode = useStore(app.store, ({ runs }) => runs.find((run) => run.session === session && canAdvance(run))?.mode);
 	const actions = sessionActions(app, view);
 	const onKey = (event: KeyboardEvent): void => {
 		const key = event.ctrlKey ? `Ctrl ${event.key.toUpperCase()}` : event.key;
@@ -55,7 +55,7 @@ export function Session({ view, isShort = false }: { readonly view: SessionView;
 		if (action === undefined) return;
 		event.preventDefault();
 		event.stopPropagation();
-		action.act();
+		action.perform();
 	};
 	const { checksFailed: failed = 0, checksUndecided: undecided = 0 } = content ?? {};
 	const StatusIcon = failed > 0 ? TriangleAlert : undecided > 0 ? CircleQuestionMark : Check;
@@ -80,7 +80,7 @@ export function Session({ view, isShort = false }: { readonly view: SessionView;
 									{labels.incomplete}
 								</span>
 							) : (
-								!content.finished && mode === undefined && <span className="chip warning">{labels.brokenOff}</span>
+								!content.finished && mode === undefined && <span className="chip warning">{labels.unfinished}</span>
 							)}
 							<span>{formatDate(view.changedMs)}</span>
 							<span>{labels.events(content.events)}</span>
@@ -96,7 +96,7 @@ export function Session({ view, isShort = false }: { readonly view: SessionView;
 					)}
 				</span>
 			</button>
-			<SessionMenu session={session} acts={actions} />
+			<SessionMenu session={session} actions={actions} />
 		</li>
 	);
 }
@@ -106,12 +106,12 @@ function LiveChip({ isPaused }: { readonly isPaused: boolean }): ReactElement {
 	const Icon = isPaused ? CirclePause : CirclePlay;
 	return (
 		<span className="chip accent">
-			<Icon size={13} aria-hidden="true" /> {isPaused ? labels.standsStill : labels.goesOn}
+			<Icon size={13} aria-hidden="true" /> {isPaused ? labels.paused : labels.running}
 		</span>
 	);
 }
 
-function SessionMenu({ session, acts: actions }: { readonly session: string; readonly acts: readonly SessionAction[] }): ReactElement {
+function SessionMenu({ session, actions }: { readonly session: string; readonly actions: readonly SessionAction[] }): ReactElement {
 	return (
 		<Menu.Root modal={false}>
 			<Menu.Trigger className="button quiet icon" aria-label={labels.actions(session)}>
@@ -119,8 +119,8 @@ function SessionMenu({ session, acts: actions }: { readonly session: string; rea
 			</Menu.Trigger>
 			<Menu.Portal>
 				<Menu.Content className="menu" align="end">
-					{actions.map(({ label, key, act }) => (
-						<Menu.Item key={label} className="menu-item" onSelect={act}>
+					{actions.map(({ label, key, perform }) => (
+						<Menu.Item key={label} className="menu-item" onSelect={perform}>
 							{label}
 							{key !== undefined && <kbd>{key}</kbd>}
 						</Menu.Item>

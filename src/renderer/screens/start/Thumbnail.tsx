@@ -1,6 +1,6 @@
 /** Session thumbnail: the cluster as a ring of nodes shaped by role, next to a graph of event density with command markers. */
 import type { ReactElement } from "react";
-import { type NodeShape, shapeOf } from "../../../shared/drawing/node-state.ts";
+import { type NodeShape, shapeForRole } from "../../../shared/drawing/node-state.ts";
 import type { LabSummary, SessionView } from "../../state/contract-types.ts";
 import { strings } from "../../strings.ts";
 
@@ -24,7 +24,7 @@ export function Thumbnail({ content }: { readonly content: Content | null }): Re
 }
 
 /** A lab's initial cluster. */
-export function ClusterPicture({ cluster }: { readonly cluster: LabSummary["cluster"] }): ReactElement {
+export function ClusterThumbnail({ cluster }: { readonly cluster: LabSummary["cluster"] }): ReactElement {
 	return (
 		<svg className="cluster-picture" viewBox="2 0 46 46" aria-hidden="true">
 			<Cluster {...cluster} />
@@ -47,7 +47,7 @@ function Cluster({ nodes, links }: LabSummary["cluster"]): ReactElement {
 			<path d={path} stroke="var(--faint)" strokeWidth="0.7" fill="none" />
 			{nodes.map(({ role }, node) => {
 				const { x, y } = positionOf(node);
-				return <NodeMarker key={`${x} ${y}`} shape={shapeOf(role)} x={x} y={y} size={markerSize} />;
+				return <NodeMarker key={`${x} ${y}`} shape={shapeForRole(role)} x={x} y={y} size={markerSize} />;
 			})}
 		</>
 	);

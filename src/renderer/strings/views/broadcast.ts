@@ -3,7 +3,7 @@ import { plural } from "../words.ts";
 
 export const broadcastStrings = {
 	title: "Broadcast",
-	explains: "Each column shows the messages of one node, in their order of delivery.",
+	description: "Each column shows the messages of one node, in their order of delivery.",
 	inOrder: "Every message came after its cause",
 	tooEarly: (count: number) => `${plural(count, "message")} delivered before ${count === 1 ? "its cause" : "their causes"}`,
 	counts: (delivered: number, due: number) => `${delivered} of ${plural(due, "delivery", "deliveries")}`,

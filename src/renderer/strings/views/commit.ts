@@ -3,11 +3,11 @@ import { plural } from "../words.ts";
 
 export const commitStrings = {
 	title: "Commit",
-	explains: "Each row is a transaction. All nodes must commit it, or all must abort it.",
+	description: "Each row is a transaction. All nodes must commit it, or all must abort it.",
 	protocols: { "two-phase": "two-phase commit", "three-phase": "three-phase commit", paxos: "Paxos Commit" } as { readonly [protocol: string]: string },
 	blocked: (count: number, coordinator: string, duration: string) => `${plural(count, "vote")} blocked for ${duration}: ${coordinator} is down`,
-	torn: (numbers: readonly number[]) => `Not atomic: some nodes committed ${numbers.map((number) => `T${number}`).join(", ")}, others aborted`,
-	fine: "All transactions are atomic so far",
+	notAtomic: (numbers: readonly number[]) => `Not atomic: some nodes committed ${numbers.map((number) => `T${number}`).join(", ")}, others aborted`,
+	allAtomic: "All transactions are atomic so far",
 	counts: (committed: number, aborted: number) => `${committed} committed, ${aborted} aborted`,
 	transactions: "Transactions, latest first",
 	transaction: "No.",
@@ -21,7 +21,7 @@ export const commitStrings = {
 		commit: "committed",
 		abort: "aborted",
 	},
-	doubt: (state: string, duration: string) => `${state}, no decision for ${duration}`,
+	inDoubt: (state: string, duration: string) => `${state}, no decision for ${duration}`,
 	blockedNow: "blocked",
 	messages: (number: number) => `Messages of T${number}`,
 	formulas: { "two-phase": "4 (N − 1)", "three-phase": "6 (N − 1)", paxos: "N (F+3) − 2 + N − 1" } as { readonly [protocol: string]: string },

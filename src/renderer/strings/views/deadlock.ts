@@ -3,9 +3,9 @@ import { plural } from "../words.ts";
 
 export const deadlockStrings = {
 	title: "Deadlock",
-	explains: "Arrows lead from waiting nodes to lock holders. A cycle is a deadlock.",
-	ring: (names: readonly string[]) => `Deadlock: ${[...names, names[0] ?? ""].join(" → ")}`,
-	noRing: "No deadlock",
+	description: "Arrows lead from waiting nodes to lock holders. A cycle is a deadlock.",
+	cycle: (names: readonly string[]) => `Deadlock: ${[...names, names[0] ?? ""].join(" → ")}`,
+	noCycle: "No deadlock",
 	waiting: (count: number) => `${plural(count, "node")} waiting`,
 	graph: "Wait-for graph",
 	graphText: (edges: readonly string[]) => (edges.length === 0 ? "No node waits" : edges.join("; ")),
@@ -20,7 +20,7 @@ export const deadlockStrings = {
 	found: "Detected deadlocks",
 	foundCount: (count: number) => `${count} in total`,
 	by: "Detected by",
-	foundColumns: { length: "nodes", probes: "probe messages", book: "expected", at: "time" },
-	guessed: "none: only a timeout",
+	foundColumns: { length: "nodes", probes: "probe messages", expected: "expected", at: "time" },
+	timeoutOnly: "none: only a timeout",
 	nothingFound: "None yet",
 } as const;

@@ -3,20 +3,20 @@ import { plural } from "../words.ts";
 
 export const drivesStrings = {
 	title: "Drives",
-	explains: "Shows which drives failed, what data was lost, and the repair traffic.",
+	description: "Shows which drives failed, what data was lost, and the repair traffic.",
 	year: "Progress",
 	day: (day: number, days: number) => `day ${day} of ${days}`,
-	allWhole: "All stripes are complete",
-	short: (stripes: number) => `${plural(stripes, "stripe")} incomplete`,
+	allComplete: "All stripes are complete",
+	incomplete: (stripes: number) => `${plural(stripes, "stripe")} incomplete`,
 	lost: (stripes: number) => `${plural(stripes, "stripe")} lost`,
-	found: (stripes: number) => `${plural(stripes, "stripe")} available again`,
-	kept: (units: number, needed: number, sets: number) =>
+	recovered: (stripes: number) => `${plural(stripes, "stripe")} available again`,
+	layout: (units: number, needed: number, sets: number) =>
 		`${needed === 1 ? plural(units, "replica") : `${plural(units, "unit")}, any ${needed} restore the data`}, ${sets === 0 ? "on random drives" : `in ${plural(sets, "set")} of drives`}`,
 	drives: "Drives",
 	dead: "Failed now",
 	replaced: "Replaced",
-	stop: "Pause on this day",
-	goOn: "Continue to the end",
+	pause: "Pause on this day",
+	resume: "Continue to the end",
 	silent: "Nodes not responding",
 	stripes: "Stripes",
 	moved: "Total repair traffic",

@@ -3,11 +3,11 @@ import { plural } from "../words.ts";
 
 export const electionStrings = {
 	title: "Election",
-	explains: "Shows the leader that each node follows, and the messages of each election.",
+	description: "Shows the leader that each node follows, and the messages of each election.",
 	leads: (name: string, followers: number, of: number) => `${name} is the leader for ${followers} of ${plural(of, "running node")}`,
-	several: (names: readonly string[]) => `${names.join(" and ")} are leaders at the same time`,
+	multipleLeaders: (names: readonly string[]) => `${names.join(" and ")} are leaders at the same time`,
 	bothWon: (names: readonly string[], round: number) => `${names.join(" and ")} both won round ${round}`,
-	nobody: "No leader",
+	noLeader: "No leader",
 	electing: (count: number) => `${plural(count, "node")} in an election`,
 	deadLeader: (name: string) => `Leader ${name} is down, not detected yet`,
 	opinions: "Leader of each node",
@@ -19,7 +19,7 @@ export const electionStrings = {
 	messages: (round: number) => `Messages of round ${round}`,
 	formulas: { bully: "n² − n − 1", ring: "n·Hₙ + n" } as { readonly [algorithm: string]: string },
 	round: "Round",
-	roundColumns: { winner: "winner", messages: "messages", book: "expected", most: "maximum" },
+	roundColumns: { winner: "winner", messages: "messages", expected: "expected", worstCase: "maximum" },
 	noWinner: "none yet",
 	twoWinners: (names: readonly string[]) => `${names.join(" and ")}`,
 } as const;

@@ -3,7 +3,7 @@ import { plural } from "../words.ts";
 
 export const filesStrings = {
 	title: "Files",
-	explains: "Each square is a replica of a block, on the drive that stores it.",
+	description: "Each square is a replica of a block, on the drive that stores it.",
 	map: "Regions, nodes and drives",
 	files: "Files and their blocks",
 	noFiles: "No files yet",
@@ -14,14 +14,14 @@ export const filesStrings = {
 	more: (count: number) => `${count} more`,
 	unnoticed: (count: number) => `${plural(count, "replica")} missing, not detected yet`,
 	empty: "empty",
-	whole: (count: number) => `${plural(count, "block")}, all replicas available`,
-	thin: (count: number) => `${plural(count, "block")} with missing replicas`,
+	allReplicated: (count: number) => `${plural(count, "block")}, all replicas available`,
+	underReplicated: (count: number) => `${plural(count, "block")} with missing replicas`,
 	lost: (count: number) => `${plural(count, "block")} lost`,
 	moves: (count: number) => `${plural(count, "replica")} being copied`,
 	move: (path: string, label: string, from: string, to: string) => `${path || "unknown file"}, block ${label}: ${from} to ${to}`,
-	comes: (label: string, from: string) => `→ ${label} from ${from}`,
+	incoming: (label: string, from: string) => `→ ${label} from ${from}`,
 	copy: (path: string, label: string, isCorrupted: boolean) => `${path || "unknown file"}, block ${label}${isCorrupted ? ", corrupted, not detected yet" : ""}`,
-	standing: (available: number, wanted: number) => `${available} of ${wanted}`,
+	availability: (available: number, wanted: number) => `${available} of ${wanted}`,
 	block: (number: number, available: number, wanted: number) => `Block ${number}: ${available} of ${plural(wanted, "replica")} available`,
 	blockLost: (number: number) => `Block ${number} is lost`,
 } as const;

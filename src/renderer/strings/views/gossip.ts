@@ -3,14 +3,14 @@ import { plural } from "../words.ts";
 
 export const gossipStrings = {
 	title: "Gossip",
-	explains: "Each square is a node, with the round in which it received the news.",
+	description: "Each square is a node, with the round in which it received the news.",
 	modes: { push: "push", pull: "pull", "push-pull": "push and pull" } as { readonly [mode: string]: string },
 	allKnow: (count: number, round: number) => `${count === 1 ? "1 node has" : `All ${count} nodes have`} the news since round ${round}`,
 	someKnow: (count: number, of: number) => `${count} of ${plural(of, "node")} have the news`,
 	round: (round: number) => `round ${round}`,
 	who: "Nodes that have the news",
 	knows: (name: string, round: number) => `${name} received it in round ${round}`,
-	knowsNot: (name: string) => `${name} has not received it`,
+	uninformed: (name: string) => `${name} has not received it`,
 	down: (name: string) => `${name} is down`,
 	legend: { knows: "received in this round", not: "not received", down: "down" },
 	chart: "Nodes that have the news, by round",

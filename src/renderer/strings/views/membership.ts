@@ -3,7 +3,7 @@ import { plural } from "../words.ts";
 
 export const membershipStrings = {
 	title: "Membership",
-	explains: "Each row shows what one node thinks of the others. The first row is the truth.",
+	description: "Each row shows what one node thinks of the others. The first row is the truth.",
 	matrix: "State of each node, as other nodes see it",
 	head: "seen by",
 	truth: "truth",
@@ -14,7 +14,7 @@ export const membershipStrings = {
 	wrong: (text: string) => `${text}; it is up`,
 	allAgree: "All running nodes consider each other alive",
 	suspected: (count: number) => plural(count, "suspicion"),
-	buried: (names: readonly string[]) => `Considered dead, but up: ${names.join(", ")}`,
-	unnoticed: (name: string, observer: number) => `${name} is down, but ${observer === 1 ? "1 node considers" : `${observer} nodes consider`} it alive`,
+	falselyDead: (names: readonly string[]) => `Considered dead, but up: ${names.join(", ")}`,
+	undetected: (name: string, observer: number) => `${name} is down, but ${observer === 1 ? "1 node considers" : `${observer} nodes consider`} it alive`,
 	legend: { alive: "alive", suspected: "suspected", dead: "considered dead", wrong: "considered dead, but up" },
 } as const;

@@ -3,7 +3,7 @@ import { plural } from "../words.ts";
 
 export const mutexStrings = {
 	title: "Mutual exclusion",
-	explains: "Only one node at a time may be in the critical section. The others wait.",
+	description: "Only one node at a time may be in the critical section. The others wait.",
 	algorithms: {
 		central: "a coordinator decides",
 		"token-ring": "the node with the token may enter",
@@ -11,9 +11,9 @@ export const mutexStrings = {
 		maekawa: "a quorum must agree",
 	} as { readonly [algorithm: string]: string },
 	inside: (name: string) => `${name} is inside`,
-	several: (names: readonly string[]) => `${names.join(" and ")} are inside at the same time`,
+	multipleInside: (names: readonly string[]) => `${names.join(" and ")} are inside at the same time`,
 	nobody: "Empty",
-	door: "Critical section",
+	criticalSection: "Critical section",
 	queue: "waiting, longest first",
 	nobodyWaits: "no node waits",
 	members: "Nodes",

@@ -1,11 +1,11 @@
 /** Texts that several views share. */
-import { drawingWords } from "../../../shared/drawing/labels.ts";
+import { drawingLabels } from "../../../shared/drawing/labels.ts";
 import { plural } from "../words.ts";
 
-export const viewParts = {
+export const viewStrings = {
 	waiting: "No data yet",
 	waitingHint: "Play or step the run. Programs publish data while they run.",
-	status: drawingWords.nodeStates,
+	status: drawingLabels.nodeStates,
 	node: "Node",
 	/** How the data in this view relates to the selected event. */
 	cone: {
@@ -21,14 +21,14 @@ export const viewParts = {
 } as const;
 
 /** Texts that compare a measured number with the expected one. */
-export const viewBook = {
-	counted: "measured",
-	book: "expected:",
+export const comparisonStrings = {
+	measured: "measured",
+	expected: "expected:",
 	none: "none yet",
 	noNumber: "no fixed number",
 	range: (least: string, most: string) => `${least} to ${most}`,
 	within: "as expected",
 	beyond: "more than expected",
 	below: "fewer than expected",
-	most: (count: string) => `The line shows the maximum, ${count}.`,
+	worstCase: (count: string) => `The line shows the maximum, ${count}.`,
 } as const;

@@ -3,7 +3,7 @@ import { plural } from "../words.ts";
 
 export const quorumStrings = {
 	title: "Quorum",
-	explains: "Several nodes store each key. Each box is a version that a node stores.",
+	description: "Several nodes store each key. Each box is a version that a node stores.",
 	copies: (key: string) => `Replicas of ${key}`,
 	columns: { node: "Node", versions: "Versions", items: "Items", state: "State" },
 	version: (by: string, items: number) => `${by} · ${items}`,
@@ -12,7 +12,7 @@ export const quorumStrings = {
 	behind: (missing: number) => (missing === 0 ? "other versions" : `${plural(missing, "item")} missing`),
 	siblings: (count: number) => `${count} concurrent`,
 	hint: (key: string, owner: string, items: number) => `${key} for ${owner}: ${plural(items, "item")}`,
-	standIns: "Stored for nodes that are not reachable",
+	hints: "Stored for nodes that are not reachable",
 	equal: "All replicas are equal",
 	different: (keys: number) => `${plural(keys, "key")} with different replicas`,
 	lost: (items: number) => `${plural(items, "item")} lost in ${items === 1 ? "a conflict" : "conflicts"}`,

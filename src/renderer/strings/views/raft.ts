@@ -3,7 +3,7 @@ import { plural } from "../words.ts";
 
 export const raftStrings = {
 	title: "Raft",
-	explains: "Each row is a server's log. Entries on the disks of a majority are committed.",
+	description: "Each row is a server's log. Entries on the disks of a majority are committed.",
 	roles: { leader: "leader", follower: "follower", candidate: "candidate", preCandidate: "pre-vote", starting: "starting" } as {
 		readonly [role: string]: string;
 	},
@@ -14,8 +14,8 @@ export const raftStrings = {
 	votes: (granted: number, quorum: number) => `${granted} of ${plural(quorum, "vote")}`,
 	electionIn: (text: string) => `election in ${text}`,
 	electionNow: "election due",
-	hears: (leader: string) => `follows ${leader}`,
-	hearsNobody: "no leader",
+	follows: (leader: string) => `follows ${leader}`,
+	noKnownLeader: "no leader",
 	commit: (index: number) => `commit ${index}`,
 	last: (index: number) => `last ${index}`,
 	match: "match",

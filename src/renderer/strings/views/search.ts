@@ -3,7 +3,7 @@ import { formatCount } from "../../../shared/units.ts";
 
 export const searchStrings = {
 	title: "Search",
-	explains: "The latest search. Servers that delayed it have an hourglass.",
+	description: "The latest search. Servers that delayed it have an hourglass.",
 	took: (duration: string) => `The latest search took ${duration}`,
 	slow: (slow: number, queries: number) => `${slow} of ${formatCount(queries, "search", "searches")} were slow`,
 	repeated: (percent: number) => `${percent}% of the requests were sent again`,

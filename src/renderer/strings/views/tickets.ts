@@ -1,7 +1,7 @@
 /** Texts of the view of tickets. */
 export const ticketsStrings = {
 	title: "Tickets",
-	explains: "The latest tickets of each client. A ticket that was given more than once is red.",
+	description: "The latest tickets of each client. A ticket that was given more than once is red.",
 	allDifferent: (tickets: number) => `${tickets} tickets, all different`,
 	repeated: (tickets: number) => (tickets === 1 ? "1 ticket was given more than once" : `${tickets} tickets were given more than once`),
 	client: "Client",

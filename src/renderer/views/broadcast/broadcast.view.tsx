@@ -4,61 +4,66 @@ import { broadcastStrings as labels } from "../../strings/views/broadcast.ts";
 import "./broadcast.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { Stated } from "../parts/FactLink.tsx";
-import { AgainstBook } from "../parts/FormulaComparison.tsx";
+import { FactLink } from "../parts/FactLink.tsx";
+import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { broadcastFacts, type Given, type Reader, type Talk, talkOf } from "./model.ts";
+import { type BroadcastModel, broadcastFacts, type Delivery, type Receiver, readBroadcast } from "./model.ts";
 
 const deliveriesMax = 6;
 const receiversMax = 6;
 const hueCount = 6;
 
 function BroadcastView(props: ViewProps): ReactElement {
-	const model = talkOf(props);
+	const model = readBroadcast(props);
 	if (model.posted === 0) return <EmptyView />;
 	return (
 		<div className="view">
-			<StatusSummary talk={model} />
+			<StatusSummary model={model} />
 			<Section title={labels.order}>
 				<div className="broadcast-columns">
-					{model.readers.slice(0, receiversMax).map((receiver) => (
-						<Column key={receiver.node} reader={receiver} />
+					{model.receivers.slice(0, receiversMax).map((receiver) => (
+						<Column key={receiver.node} receiver={receiver} />
 					))}
 				</div>
 				<Legend items={legend} />
 			</Section>
-			<AgainstBook title={labels.cost} counted={model.delivered / model.posted} formula={labels.formula} expected={Math.max(0, model.readers.length - 1)} />
+			<FormulaComparison
+				title={labels.cost}
+				measured={model.delivered / model.posted}
+				formula={labels.formula}
+				expected={Math.max(0, model.receivers.length - 1)}
+			/>
 		</div>
 	);
 }
 
-function StatusSummary({ talk: { readers, delivered, deliveriesDue } }: { readonly talk: Talk }): ReactElement {
-	const tooEarly = readers.reduce((sum, receiver) => sum + receiver.tooEarly, 0);
+function StatusSummary({ model: { receivers, delivered, expectedDeliveries } }: { readonly model: BroadcastModel }): ReactElement {
+	const tooEarly = receivers.reduce((sum, receiver) => sum + receiver.tooEarly, 0);
 	return (
-		<Verdicts>
+		<StatusLine>
 			{tooEarly > 0 ? <Badge tone="bad" icon="warning" text={labels.tooEarly(tooEarly)} /> : <Badge tone="good" icon="check" text={labels.inOrder} />}
-			<span className="soft">{labels.counts(delivered, deliveriesDue)}</span>
-		</Verdicts>
+			<span className="soft">{labels.counts(delivered, expectedDeliveries)}</span>
+		</StatusLine>
 	);
 }
 
-const Column = memoRow(function Column({ reader: { name, status, given } }: { readonly reader: Reader }): ReactElement {
-	const shown = given.slice(-deliveriesMax);
-	const hidden = given.length - shown.length;
+const Column = memoRow(function Column({ receiver: { name, status, deliveries } }: { readonly receiver: Receiver }): ReactElement {
+	const shown = deliveries.slice(-deliveriesMax);
+	const hidden = deliveries.length - shown.length;
 	return (
 		<section className="broadcast-column" aria-label={name}>
 			<h4>
 				{name} {status !== "up" && <StatusBadge status={status} />}
 			</h4>
-			<p className="soft">{given.length === 0 ? labels.nothing : hidden > 0 ? labels.earlier(hidden) : " "}</p>
+			<p className="soft">{deliveries.length === 0 ? labels.nothing : hidden > 0 ? labels.earlier(hidden) : " "}</p>
 			<ol>
 				{shown.map((delivery) => (
 					<li key={delivery.id}>
-						<Message given={delivery} />
+						<Message delivery={delivery} />
 					</li>
 				))}
 			</ol>
@@ -66,20 +71,20 @@ const Column = memoRow(function Column({ reader: { name, status, given } }: { re
 	);
 });
 
-function Message({ given: delivery }: { readonly given: Given }): ReactElement {
-	const { sender, place, isOwn, isAnswer, tooEarlyFor, index } = delivery;
+function Message({ delivery }: { readonly delivery: Delivery }): ReactElement {
+	const { sender, senderIndex, isOwn, isAnswer, tooEarlyFor, index } = delivery;
 	return (
-		<Stated by={index} className={`broadcast-message hue-${place % hueCount} ${isOwn ? "is-own" : ""} ${tooEarlyFor === null ? "" : "is-early"}`}>
+		<FactLink by={index} className={`broadcast-message hue-${senderIndex % hueCount} ${isOwn ? "is-own" : ""} ${tooEarlyFor === null ? "" : "is-early"}`}>
 			<span>{shortText(delivery)}</span>
 			{isAnswer && <span className="broadcast-by">{labels.by(sender)}</span>}
 			{isOwn && <span className="hidden-visually">{labels.own}</span>}
 			{tooEarlyFor !== null && <span className="broadcast-early">⚠ {labels.early(shortText(tooEarlyFor))}</span>}
-		</Stated>
+		</FactLink>
 	);
 }
 
 /** Abbreviates `node-2 asks 3` to `? node-2 #3`, and its reply to `↳ node-2 #3`. */
-function shortText({ text, isAnswer }: Pick<Given, "text" | "isAnswer">): string {
+function shortText({ text, isAnswer }: Pick<Delivery, "text" | "isAnswer">): string {
 	return `${isAnswer ? labels.answer : labels.question} ${text.replace(/^re: /, "").replace(/ asks (\d+)$/, " #$1")}`;
 }
 
@@ -90,4 +95,10 @@ const legend: readonly LegendItem[] = [
 	{ id: "early", sign: <span className="broadcast-message is-early">⚠</span>, text: labels.legend.early },
 ];
 
-export const view: ServiceView = { services: ["broadcast"], title: labels.title, explains: labels.explains, facts: broadcastFacts, Component: BroadcastView };
+export const view: ServiceView = {
+	services: ["broadcast"],
+	title: labels.title,
+	description: labels.description,
+	factNames: broadcastFacts,
+	Component: BroadcastView,
+};

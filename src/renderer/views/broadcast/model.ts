@@ -7,63 +7,63 @@ import type { ViewProps } from "../view.ts";
 
 export const broadcastFacts = [messagePosted, messageDelivered];
 
-type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
-export interface Given {
+export interface Delivery {
 	/** Sender and sequence number. */
 	readonly id: string;
 	readonly sender: string;
 	/** The sender's index among the members; selects the hue. */
-	readonly place: number;
+	readonly senderIndex: number;
 	readonly text: string;
 	readonly isAnswer: boolean;
 	readonly isOwn: boolean;
 	/** A causal predecessor that this member had not yet received; null if none. */
-	readonly tooEarlyFor: Pick<Given, "sender" | "text" | "isAnswer"> | null;
+	readonly tooEarlyFor: Pick<Delivery, "sender" | "text" | "isAnswer"> | null;
 	readonly index: number;
 }
 
-export interface Reader extends Member {
+export interface Receiver extends Member {
 	/** In delivery order, including the member's own posts. */
-	readonly given: readonly Given[];
+	readonly deliveries: readonly Delivery[];
 	readonly tooEarly: number;
 }
 
-export interface Talk {
-	readonly readers: readonly Reader[];
+export interface BroadcastModel {
+	readonly receivers: readonly Receiver[];
 	readonly posted: number;
 	/** Total over all posts, excluding delivery to the sender. */
 	readonly delivered: number;
-	readonly deliveriesDue: number;
+	readonly expectedDeliveries: number;
 }
 
 const answerPrefix = "re: ";
 
-export function talkOf(props: ModelInput): Talk {
+export function readBroadcast(props: ModelInput): BroadcastModel {
 	const members = membersOf(props, "broadcast");
 	const memberIndexOf = new Map(members.map(({ node }, memberIndex) => [node, memberIndex]));
 	const posted = entriesOf(props, messagePosted);
 	const delivered = entriesOf(props, messageDelivered);
 	const posts = new Map(posted.map((entry) => [entry.key, entry]));
 	const checked = checkCausalOrder(posted, delivered);
-	const describe = (key: string): Pick<Given, "sender" | "place" | "text" | "isAnswer"> => {
+	const describe = (key: string): Pick<Delivery, "sender" | "senderIndex" | "text" | "isAnswer"> => {
 		const post = posts.get(key);
-		const place = memberIndexOf.get(post?.node ?? -1) ?? 0;
+		const senderIndex = memberIndexOf.get(post?.node ?? -1) ?? 0;
 		const text = textIn(post?.value, "text");
-		return { sender: members[place]?.name ?? "", place, text, isAnswer: text.startsWith(answerPrefix) };
+		return { sender: members[senderIndex]?.name ?? "", senderIndex, text, isAnswer: text.startsWith(answerPrefix) };
 	};
-	const readers = members.map((member): Reader => {
+	const receivers = members.map((member): Receiver => {
 		const own = checked.filter(({ entry }) => entry.node === member.node);
-		const given = own.map(({ entry, missing }) => ({
+		const deliveries = own.map(({ entry, missing }) => ({
 			id: entry.key,
 			...describe(entry.key),
 			isOwn: posts.get(entry.key)?.node === entry.node,
 			tooEarlyFor: missing === null ? null : describe(missing),
 			index: entry.index,
 		}));
-		return { ...member, given, tooEarly: given.filter(({ tooEarlyFor }) => tooEarlyFor !== null).length };
+		return { ...member, deliveries, tooEarly: deliveries.filter(({ tooEarlyFor }) => tooEarlyFor !== null).length };
 	});
-	return { readers, posted: posted.length, delivered: delivered.length, deliveriesDue: posted.length * Math.max(0, members.length - 1) };
+	return { receivers, posted: posted.length, delivered: delivered.length, expectedDeliveries: posted.length * Math.max(0, members.length - 1) };
 }
 
 interface CheckedDelivery {

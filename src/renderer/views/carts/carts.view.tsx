@@ -4,15 +4,15 @@
  */
 import type { ReactElement } from "react";
 import { cartsStrings as labels } from "../../strings/views/carts.ts";
-import { type CartRow, cartFacts, type KeptCart, readCarts, type Shelf } from "./model.ts";
+import { type CartRow, cartFacts, readCarts, type Shelf, type StoredCart } from "./model.ts";
 import "./carts.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { litClass, Stated, useLit } from "../parts/FactLink.tsx";
+import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 
 /** Rows are padded to this many cells so that they line up. */
@@ -27,7 +27,7 @@ function CartsView(props: ViewProps): ReactElement {
 	const lostItems = rowsWithLoss.reduce((sum, { lost }) => sum + lost.length, 0);
 	return (
 		<div className="view carts">
-			<Verdicts>
+			<StatusLine>
 				{rows.length === 0 ? (
 					<Badge tone="quiet" icon="empty" text={labels.noneYet} />
 				) : rowsWithLoss.length === 0 ? (
@@ -35,7 +35,7 @@ function CartsView(props: ViewProps): ReactElement {
 				) : (
 					<Badge tone="bad" icon="cross" text={labels.lost(lostItems, rowsWithLoss.length)} />
 				)}
-			</Verdicts>
+			</StatusLine>
 			<Section title={labels.shelves} aside={<span className="soft">{labels.shelvesHint}</span>}>
 				<ul className="carts-shelves">
 					{servers.map((shelf) => (
@@ -61,24 +61,24 @@ const ServerShelf = memoRow(function ServerShelf({ shelf: { name, status, where,
 	return (
 		<li className={`carts-shelf ${status === "up" ? "" : "is-down"}`}>
 			<p className="carts-shelf-head">
-				<Stated by={index} className="view-link">
+				<FactLink by={index} className="view-link">
 					<strong>{name}</strong>
-				</Stated>
+				</FactLink>
 				<StatusBadge status={status} />
-				<span className="soft">{where === "memory" ? (isEmpty ? labels.noneHere : labels.memory) : labels.passesOn}</span>
+				<span className="soft">{where === "memory" ? (isEmpty ? labels.noneHere : labels.memory) : labels.stateless}</span>
 			</p>
 			<Chips carts={carts} />
 			{gone.length > 0 && (
 				<p className="carts-gone">
-					<Badge tone="bad" icon="fire" text={labels.goneWith(gone.length)} />
+					<Badge tone="bad" icon="fire" text={labels.cartsLost(gone.length)} />
 				</p>
 			)}
-			<Chips carts={gone} look="is-gone" />
+			<Chips carts={gone} modifier="is-gone" />
 		</li>
 	);
 });
 
-const DatabaseShelf = memoRow(function DatabaseShelf({ carts }: { readonly carts: readonly KeptCart[] }): ReactElement {
+const DatabaseShelf = memoRow(function DatabaseShelf({ carts }: { readonly carts: readonly StoredCart[] }): ReactElement {
 	return (
 		<li className="carts-shelf is-database">
 			<p className="carts-shelf-head">
@@ -90,19 +90,19 @@ const DatabaseShelf = memoRow(function DatabaseShelf({ carts }: { readonly carts
 	);
 });
 
-function Chips({ carts, look: modifier = "" }: { readonly carts: readonly KeptCart[]; readonly look?: string }): ReactElement | null {
+function Chips({ carts, modifier = "" }: { readonly carts: readonly StoredCart[]; readonly modifier?: string }): ReactElement | null {
 	if (carts.length === 0) return null;
 	return (
 		<ul className={`carts-chips ${modifier}`}>
-			{carts.slice(0, rowsMax).map(({ cart, things, index }) => (
+			{carts.slice(0, rowsMax).map(({ cart, itemCount, index }) => (
 				<li key={cart}>
-					<Stated by={index} className="carts-chip number" title={labels.cartChip(cart, things)}>
-						<span className="hidden-visually">{labels.cartChip(cart, things)}</span>
+					<FactLink by={index} className="carts-chip number" title={labels.cartChip(cart, itemCount)}>
+						<span className="hidden-visually">{labels.cartChip(cart, itemCount)}</span>
 						<span aria-hidden="true">
 							{shortName(cart)}
-							<b>{things}</b>
+							<b>{itemCount}</b>
 						</span>
-					</Stated>
+					</FactLink>
 				</li>
 			))}
 		</ul>
@@ -118,15 +118,15 @@ const Shopper = memoRow(function Shopper({ row }: { readonly row: CartRow }): Re
 	const { cart, items, lost, by, index } = row;
 	const emptyCells = Math.max(0, cellsMin - items.length - lost.length);
 	return (
-		<li className={`carts-row ${lost.length > 0 ? "has-lost" : ""} ${litClass(useLit(index))}`}>
-			<Stated by={index} className="view-link carts-name of-box" title={cart}>
+		<li className={`carts-row ${lost.length > 0 ? "has-lost" : ""} ${highlightClass(useHighlight(index))}`}>
+			<FactLink by={index} className="view-link carts-name of-box" title={cart}>
 				{labels.cart(shortName(cart))}
 				<span className="hidden-visually">, {cart}</span>
-			</Stated>
+			</FactLink>
 			<ol className="carts-cells" aria-label={labels.cellsOf(cart)}>
 				{items.map((item) => (
-					<li key={item} className="carts-cell is-there" title={labels.cellThere(item)}>
-						<span className="hidden-visually">{labels.cellThere(item)}</span>
+					<li key={item} className="carts-cell is-there" title={labels.cellPresent(item)}>
+						<span className="hidden-visually">{labels.cellPresent(item)}</span>
 					</li>
 				))}
 				{lost.map((item) => (
@@ -140,11 +140,11 @@ const Shopper = memoRow(function Shopper({ row }: { readonly row: CartRow }): Re
 				))}
 			</ol>
 			{lost.length > 0 ? (
-				<span className="carts-lost">{labels.lostThings(lost.join(", "))}</span>
+				<span className="carts-lost">{labels.lostItems(lost.join(", "))}</span>
 			) : (
 				<span className="soft number" title={labels.from(by)}>
 					{items.length}
-					<span className="hidden-visually"> {labels.thingsFrom(by)}</span>
+					<span className="hidden-visually"> {labels.itemsFrom(by)}</span>
 				</span>
 			)}
 		</li>
@@ -152,14 +152,14 @@ const Shopper = memoRow(function Shopper({ row }: { readonly row: CartRow }): Re
 });
 
 const legend: readonly LegendItem[] = [
-	{ id: "there", sign: <span className="carts-cell is-there" />, text: labels.legend.there },
+	{ id: "there", sign: <span className="carts-cell is-there" />, text: labels.legend.present },
 	{ id: "lost", sign: <span className="carts-cell is-lost">✕</span>, text: labels.legend.lost },
 ];
 
 export const view: ServiceView = {
 	services: ["cart-server", "shoppers"],
 	title: labels.title,
-	explains: labels.explains,
-	facts: cartFacts,
+	description: labels.description,
+	factNames: cartFacts,
 	Component: CartsView,
 };

@@ -20,13 +20,15 @@ const fact = (node: number, name: (typeof cartFacts)[number], value: FactEntry["
 	value,
 });
 const read = (facts: readonly FactEntry[], down = -1) =>
-	readCarts({ plan, board: facts, statusOf: (node) => (node === down ? "down" : "up"), nameOf: ({ name }) => plan.names[name] ?? "" });
+	readCarts({ plan, facts, statusOf: (node) => (node === down ? "down" : "up"), nameOf: ({ name }) => plan.names[name] ?? "" });
 
 test("a server's memory holds the carts stored since its last start, and none while it is down", () => {
 	const early = fact(0, cartKept, { items: ["lamp"] }, "s-1");
 	const started = fact(0, cartShelf, { where: "memory" });
 	const late = fact(0, cartKept, { items: ["lamp", "kite"] }, "s-2");
-	expect(read([early, started, late]).servers).toMatchObject([{ name: "web-1", carts: [{ cart: "s-2", things: 2 }], gone: [{ cart: "s-1", things: 1 }] }]);
+	expect(read([early, started, late]).servers).toMatchObject([
+		{ name: "web-1", carts: [{ cart: "s-2", itemCount: 2 }], gone: [{ cart: "s-1", itemCount: 1 }] },
+	]);
 	expect(read([early, started, late], 0).servers).toMatchObject([{ carts: [], gone: [{ cart: "s-1" }, { cart: "s-2" }] }]);
 	expect(read([started]).database).toBeNull();
 });
@@ -40,8 +42,8 @@ test("in database mode the last write wins and servers hold no carts", () => {
 	] as const;
 	const { servers, database } = read([...shelves, ...latest]);
 	expect(database).toEqual([
-		{ cart: "s-2", things: 0, index: latest[2].index },
-		{ cart: "s-10", things: 2, index: latest[1].index },
+		{ cart: "s-2", itemCount: 0, index: latest[2].index },
+		{ cart: "s-10", itemCount: 2, index: latest[1].index },
 	]);
 	expect(servers.map(({ carts, gone }) => [...carts, ...gone])).toEqual([[], []]);
 });

@@ -17,9 +17,9 @@ export interface CartRow {
 	readonly index: number;
 }
 
-export interface KeptCart {
+export interface StoredCart {
 	readonly cart: string;
-	readonly things: number;
+	readonly itemCount: number;
 	/** Index of the source event. */
 	readonly index: number;
 }
@@ -31,22 +31,22 @@ export interface Shelf {
 	readonly where: "memory" | "database";
 	/** Index of the event that published `where`. */
 	readonly index: number;
-	readonly carts: readonly KeptCart[];
+	readonly carts: readonly StoredCart[];
 	/** Carts lost in a crash or restart. */
-	readonly gone: readonly KeptCart[];
+	readonly gone: readonly StoredCart[];
 }
 
-export interface Carts {
+export interface CartsModel {
 	readonly rows: readonly CartRow[];
 	readonly servers: readonly Shelf[];
 	/** Carts in the shared database; null if no server uses it. */
-	readonly database: readonly KeptCart[] | null;
+	readonly database: readonly StoredCart[] | null;
 }
 
-type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 type StoredEntry = TypedEntry<typeof cartKept>;
 
-export function readCarts(props: ModelInput): Carts {
+export function readCarts(props: ModelInput): CartsModel {
 	const { plan, statusOf } = props;
 	const shelves = entriesOf(props, cartShelf);
 	const stored = entriesOf(props, cartKept);
@@ -85,12 +85,12 @@ function rowsOf(answered: readonly TypedEntry<typeof cartAnswered>[]): readonly 
 }
 
 /** The last write of each cart. Relies on entries being oldest first. */
-function latestOf(stored: readonly StoredEntry[]): readonly KeptCart[] {
+function latestOf(stored: readonly StoredEntry[]): readonly StoredCart[] {
 	return [...new Map(stored.map((entry) => [entry.key, toStoredCart(entry)])).values()].sort(byCart);
 }
 
-function toStoredCart({ key, value, index }: StoredEntry): KeptCart {
-	return { cart: key, things: textsIn(value, "items").length, index };
+function toStoredCart({ key, value, index }: StoredEntry): StoredCart {
+	return { cart: key, itemCount: textsIn(value, "items").length, index };
 }
 
 /** Sorts `shoppers-2` before `shoppers-10`. */

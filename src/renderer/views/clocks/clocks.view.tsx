@@ -8,34 +8,34 @@ import { clockStrings as labels } from "../../strings/views/clocks.ts";
 import "./clocks.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { litClass, Stated, useLit } from "../parts/FactLink.tsx";
+import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Grid } from "../parts/Grid.tsx";
-import type { StatedBy } from "../parts/highlight.ts";
+import type { SourceEvents } from "../parts/highlight.ts";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { Section } from "../parts/Section.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import {
 	clockFacts,
 	handDegrees,
 	isWithinBound,
 	type LogicalClock,
-	logicalClocks,
-	type SetClock,
-	setClocks,
+	readLogicalClocks,
+	readNotes,
+	readSyncedClocks,
+	type SyncedClock,
 	timeOfDay,
 	turnUsFor,
 	type WrittenNote,
-	writtenNotes,
 } from "./model.ts";
 
 const writesMax = 6;
 const facesMax = 8;
 
 function ClocksView(props: ViewProps): ReactElement {
-	const synced = setClocks(props);
-	const notes = writtenNotes(props);
-	const logical = logicalClocks(props, notes);
+	const synced = readSyncedClocks(props);
+	const notes = readNotes(props);
+	const logical = readLogicalClocks(props, notes);
 	if (synced.every(({ errorUs }) => errorUs === null) && notes.length === 0) return <EmptyView />;
 	return (
 		<div className="view clocks">
@@ -48,7 +48,7 @@ function ClocksView(props: ViewProps): ReactElement {
 // --- synchronised clocks
 
 interface SyncedClocksProps {
-	readonly clocks: readonly SetClock[];
+	readonly clocks: readonly SyncedClock[];
 	readonly atUs: number;
 }
 
@@ -58,17 +58,17 @@ function SyncedClocks({ clocks, atUs }: SyncedClocksProps): ReactElement {
 	const isAnySynced = clocks.some(({ isServer, errorUs }) => !isServer && errorUs !== null);
 	return (
 		<>
-			<Verdicts>
+			<StatusLine>
 				{!isAnySynced && <Badge tone="quiet" icon="wait" text={labels.notSet} />}
-				{isAnySynced && outOfBound.length === 0 && <Badge tone="good" icon="check" text={labels.allKept} />}
-				{outOfBound.length > 0 && <Badge tone="bad" icon="cross" text={labels.brokenBy(outOfBound.map(({ name }) => name))} />}
-			</Verdicts>
+				{isAnySynced && outOfBound.length === 0 && <Badge tone="good" icon="check" text={labels.allWithinBound} />}
+				{outOfBound.length > 0 && <Badge tone="bad" icon="cross" text={labels.outOfBoundNodes(outOfBound.map(({ name }) => name))} />}
+			</StatusLine>
 			<Section title={labels.faces} aside={<span className="soft">{labels.turn(shortDuration(turnUs))}</span>}>
 				<ul className="clocks-faces">
 					{clocks.slice(0, facesMax).map((clock) => (
 						<LabelledClock key={clock.node} name={clock.name} by={clock.index}>
 							<ClockFace atUs={atUs} turnUs={turnUs} wallErrorUs={clock.wallErrorUs} otherErrorUs={clock.isServer ? null : clock.errorUs} />
-							{clock.isThere ? <Reading clock={clock} atUs={atUs} /> : <StatusBadge status={clock.status} />}
+							{clock.isAlive ? <Reading clock={clock} atUs={atUs} /> : <StatusBadge status={clock.status} />}
 						</LabelledClock>
 					))}
 				</ul>
@@ -79,10 +79,10 @@ function SyncedClocks({ clocks, atUs }: SyncedClocksProps): ReactElement {
 					label={labels.bounds}
 					head=""
 					columns={[
-						{ id: "verdict", title: labels.columns.verdict },
-						{ id: "off", title: labels.columns.off, isNumber: true },
+						{ id: "verdict", title: labels.columns.result },
+						{ id: "off", title: labels.columns.error, isNumber: true },
 						{ id: "bound", title: labels.columns.bound, isNumber: true },
-						{ id: "why", title: labels.columns.why, isNumber: true },
+						{ id: "why", title: labels.columns.calculation, isNumber: true },
 					]}
 					rows={clocks
 						.filter(({ isServer }) => !isServer)
@@ -99,19 +99,19 @@ function SyncedClocks({ clocks, atUs }: SyncedClocksProps): ReactElement {
 	);
 }
 
-function boundCells(clock: SetClock): { readonly [column: string]: ReactElement | string } {
+function boundCells(clock: SyncedClock): { readonly [column: string]: ReactElement | string } {
 	const { fromServerUs, boundUs, roundTripUs, minDelayUs } = clock;
 	return {
 		off: fromServerUs === null ? "" : shortDuration(Math.abs(fromServerUs)),
 		bound: boundUs === null ? labels.unknown : `± ${shortDuration(boundUs)}`,
-		why: boundUs === null ? "" : labels.whyText(shortDuration(roundTripUs), shortDuration(minDelayUs)),
+		why: boundUs === null ? "" : labels.calculation(shortDuration(roundTripUs), shortDuration(minDelayUs)),
 		verdict:
 			boundUs === null ? (
 				""
 			) : isWithinBound(clock) ? (
-				<Badge tone="good" icon="check" text={labels.kept} />
+				<Badge tone="good" icon="check" text={labels.withinBound} />
 			) : (
-				<Badge tone="bad" icon="cross" text={labels.broken} />
+				<Badge tone="bad" icon="cross" text={labels.outOfBound} />
 			),
 	};
 }
@@ -121,8 +121,8 @@ function errorText(errorUs: number): string {
 	return errorUs > 0 ? labels.fast(shortDuration(errorUs)) : labels.slow(shortDuration(-errorUs));
 }
 
-function Reading({ clock: { errorUs, isServer }, atUs }: { readonly clock: SetClock; readonly atUs: number }): ReactElement {
-	if (errorUs === null) return <span className="soft">{labels.notTold}</span>;
+function Reading({ clock: { errorUs, isServer }, atUs }: { readonly clock: SyncedClock; readonly atUs: number }): ReactElement {
+	if (errorUs === null) return <span className="soft">{labels.noData}</span>;
 	return (
 		<>
 			<span className="number">{timeOfDay(atUs + errorUs)}</span>
@@ -140,22 +140,22 @@ interface LogicalClocksProps {
 }
 
 function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElement {
-	const lost = notes.filter(({ lostFor }) => lostFor.length > 0);
+	const lost = notes.filter(({ lostTo }) => lostTo.length > 0);
 	const turnUs = turnUsFor(clocks.flatMap(({ last }) => (last === null ? [] : [last.wallUs - last.atUs, last.hybridUs - last.atUs])));
 	// The latest lost writes stay visible regardless of later writes.
 	const shown = notes.length <= writesMax ? notes : notes.filter((note, position) => position >= notes.length - writesMax || lost.slice(-3).includes(note));
 	return (
 		<>
-			<Verdicts>
+			<StatusLine>
 				{lost.length > 0 ? (
 					<Badge tone="bad" icon="cross" text={labels.lostCount(lost.length)} />
 				) : (
 					<Badge tone="good" icon="check" text={labels.nothingLost} />
 				)}
-			</Verdicts>
+			</StatusLine>
 			<Section title={labels.faces} aside={<span className="soft">{labels.turn(shortDuration(turnUs))}</span>}>
 				<ul className="clocks-faces">
-					{clocks.slice(0, facesMax).map(({ node, name, status, isThere, last }) => (
+					{clocks.slice(0, facesMax).map(({ node, name, status, isAlive, last }) => (
 						<LabelledClock key={node} name={name} by={last?.index ?? -1}>
 							<ClockFace
 								atUs={atUs}
@@ -164,9 +164,9 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 								otherErrorUs={last === null ? null : last.hybridUs - last.atUs}
 								count={last?.lamport ?? 0}
 							/>
-							{!isThere && <StatusBadge status={status} />}
-							{isThere && last === null && <span className="soft">{labels.notTold}</span>}
-							{isThere && last !== null && (
+							{!isAlive && <StatusBadge status={status} />}
+							{isAlive && last === null && <span className="soft">{labels.noData}</span>}
+							{isAlive && last !== null && (
 								<>
 									<span className="number">{timeOfDay(atUs + last.wallUs - last.atUs)}</span>
 									<span className="soft">{errorText(last.wallUs - last.atUs)}</span>
@@ -183,7 +183,7 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 						label={labels.writes}
 						head={labels.write}
 						columns={[
-							{ id: "fate", title: labels.writeColumns.fate },
+							{ id: "fate", title: labels.writeColumns.result },
 							{ id: "true", title: labels.writeColumns.true, isNumber: true },
 							{ id: "wall", title: labels.writeColumns.wall, isNumber: true },
 							{ id: "lamport", title: labels.writeColumns.lamport, isNumber: true },
@@ -195,7 +195,7 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 							title: note.text.startsWith(note.by) ? note.text : labels.writeOf(note.by, note.text),
 							cells: writeCells(note),
 							by: [note.index, ...note.lostIndexes],
-							...(note.lostFor.length > 0 ? { look: "bad" as const } : {}),
+							...(note.lostTo.length > 0 ? { look: "bad" as const } : {}),
 						}))}
 					/>
 				</div>
@@ -207,14 +207,14 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 /** Omits the hour, which never changes, and the minutes while they are zero. */
 const shortTime = (timeUs: number): string => timeOfDay(timeUs).slice(3).replace(/^00:/, "");
 
-function writeCells({ atUs, wallUs, lamport, hybridUs, hybridCount, vector, lostFor }: WrittenNote): { readonly [column: string]: ReactElement | string } {
+function writeCells({ atUs, wallUs, lamport, hybridUs, hybridCount, vector, lostTo }: WrittenNote): { readonly [column: string]: ReactElement | string } {
 	return {
 		true: shortTime(atUs),
 		wall: shortTime(wallUs),
 		lamport: String(lamport),
 		hybrid: labels.hybridTime(shortTime(hybridUs), hybridCount),
 		vector: vector.join(" "),
-		fate: lostFor.length === 0 ? <Badge tone="good" icon="check" text={labels.fine} /> : <Badge tone="bad" icon="cross" text={labels.lost(lostFor)} />,
+		fate: lostTo.length === 0 ? <Badge tone="good" icon="check" text={labels.fine} /> : <Badge tone="bad" icon="cross" text={labels.lost(lostTo)} />,
 	};
 }
 
@@ -227,15 +227,15 @@ function LabelledClock({
 	children: [face, ...reading],
 }: {
 	readonly name: string;
-	readonly by: StatedBy;
+	readonly by: SourceEvents;
 	readonly children: readonly ReactNode[];
 }): ReactElement {
 	return (
-		<li className={litClass(useLit(by))}>
+		<li className={highlightClass(useHighlight(by))}>
 			{face}
-			<Stated by={by} className="view-link of-box">
+			<FactLink by={by} className="view-link of-box">
 				<strong>{name}</strong>
-			</Stated>
+			</FactLink>
 			{reading}
 		</li>
 	);
@@ -279,15 +279,15 @@ function ClockFace({ atUs, turnUs, wallErrorUs, otherErrorUs, count }: ClockFace
 }
 
 const hands = {
-	true: <Hand look="clocks-true" path="M2 8h30" />,
-	wall: <Hand look="clocks-wall" path="M2 8h30" />,
-	other: <Hand look="clocks-other" path="M2 8h30l-9 -5v10l9-5" />,
+	true: <Hand className="clocks-true" path="M2 8h30" />,
+	wall: <Hand className="clocks-wall" path="M2 8h30" />,
+	other: <Hand className="clocks-other" path="M2 8h30l-9 -5v10l9-5" />,
 } as const;
 
-function Hand({ look, path }: { readonly look: string; readonly path: string }): ReactElement {
+function Hand({ className, path }: { readonly className: string; readonly path: string }): ReactElement {
 	return (
 		<svg width="36" height="16" aria-hidden="true">
-			<path className={look} d={path} />
+			<path className={className} d={path} />
 		</svg>
 	);
 }
@@ -312,7 +312,7 @@ function legendOf(secondClockLabel: string): readonly LegendItem[] {
 export const view: ServiceView = {
 	services: ["time-sync", "logical-clocks"],
 	title: labels.title,
-	explains: labels.explains,
-	facts: clockFacts,
+	description: labels.description,
+	factNames: clockFacts,
 	Component: ClocksView,
 };

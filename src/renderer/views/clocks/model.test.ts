@@ -1,18 +1,18 @@
 /** Tests the clocks view model. */
 import { expect, test } from "vitest";
-import { boardOf } from "../../../../test/support/board-of.ts";
+import { factTableBuilder } from "../../../../test/support/fact-table.ts";
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
-import { clockFacts, handDegrees, isWithinBound, logicalClocks, setClocks, timeOfDay, turnUsFor, writtenNotes } from "./model.ts";
+import { clockFacts, handDegrees, isWithinBound, readLogicalClocks, readNotes, readSyncedClocks, timeOfDay, turnUsFor } from "./model.ts";
 
-const syncProps = boardOf({ a: ["time-sync"], b: ["time-sync"], c: ["time-sync"] });
-const logicalProps = boardOf({ a: ["logical-clocks"], b: ["logical-clocks"] });
+const syncProps = factTableBuilder({ a: ["time-sync"], b: ["time-sync"], c: ["time-sync"] });
+const logicalProps = factTableBuilder({ a: ["logical-clocks"], b: ["logical-clocks"] });
 
 test("errors are relative to simulation time, and offsets to the server", () => {
 	const props = syncProps([
 		["a", "time.served", 1_000_300, 1_000_000],
 		["b", "time.set", { timeUs: 2_000_700, boundUs: 500, correctionUs: -400_000, roundTripUs: 11_000, minDelayUs: 5_000 }, 2_000_000],
 	]);
-	const [a, b, c] = setClocks(props);
+	const [a, b, c] = readSyncedClocks(props);
 	expect(a).toMatchObject({ isServer: true, errorUs: 300, fromServerUs: null });
 	expect(b).toMatchObject({ errorUs: 700, wallErrorUs: 400_700, fromServerUs: 400, boundUs: 500, roundTripUs: 11_000 });
 	expect(c).toMatchObject({ errorUs: null, boundUs: null, index: -1 });
@@ -42,13 +42,13 @@ test("a write is lost if discarded for a causally earlier write, but not for a c
 		["a", noteKept, { key: "0 1", winner: [1, 1], loser: [0, 1] }, 900],
 		["a", noteKept, { key: "1 2", winner: [0, 1], loser: [1, 2] }, 990],
 	]);
-	const notes = writtenNotes(props);
-	expect(notes.map(({ text, lostFor }) => [text, lostFor])).toEqual([
+	const notes = readNotes(props);
+	expect(notes.map(({ text, lostTo }) => [text, lostTo])).toEqual([
 		["question", []],
 		["answer", ["question"]],
 		["aside", []],
 	]);
-	expect(logicalClocks(props, notes).map(({ name, last }) => [name, last?.text])).toEqual([
+	expect(readLogicalClocks(props, notes).map(({ name, last }) => [name, last?.text])).toEqual([
 		["a", "answer"],
 		["b", "aside"],
 	]);
@@ -66,7 +66,7 @@ test("runs begin at noon", () => {
 test("malformed fact values are ignored without throwing", () => {
 	for (const value of [null, "x", [1], { id: 3, vector: "?", winner: [1], hybrid: [null] }]) {
 		const facts = clockFacts.map((name) => ["a", name, value, 1] as const);
-		expect(setClocks(syncProps(facts))).toHaveLength(3);
-		expect(writtenNotes(logicalProps(facts))).toEqual([]);
+		expect(readSyncedClocks(syncProps(facts))).toHaveLength(3);
+		expect(readNotes(logicalProps(facts))).toEqual([]);
 	}
 });

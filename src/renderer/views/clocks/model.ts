@@ -11,10 +11,10 @@ import type { ViewProps } from "../view.ts";
 
 export const clockFacts = [clockSet, timeServed, noteWritten, noteKept];
 
-type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
 /** A clock synchronised with a time server. Errors are relative to simulation time; positive means ahead. */
-export interface SetClock extends Member {
+export interface SyncedClock extends Member {
 	readonly isServer: boolean;
 	/** Error of the uncorrected wall clock; null until published. */
 	readonly wallErrorUs: number | null;
@@ -30,7 +30,7 @@ export interface SetClock extends Member {
 	readonly index: number;
 }
 
-export function setClocks(props: ModelInput): readonly SetClock[] {
+export function readSyncedClocks(props: ModelInput): readonly SyncedClock[] {
 	const synced = latestByNode(entriesOf(props, clockSet));
 	const served = latestByNode(entriesOf(props, timeServed));
 	const members = membersOf(props, "time-sync");
@@ -60,7 +60,7 @@ function errorOf({ value, atUs }: TypedEntry<typeof clockSet> | TypedEntry<typeo
 }
 
 /** Mirrors the invariant `time.boundKept`: allows for rounding to microseconds and 500 ppm of drift during the round trip. */
-export function isWithinBound({ fromServerUs, boundUs, roundTripUs }: Pick<SetClock, "fromServerUs" | "boundUs" | "roundTripUs">): boolean {
+export function isWithinBound({ fromServerUs, boundUs, roundTripUs }: Pick<SyncedClock, "fromServerUs" | "boundUs" | "roundTripUs">): boolean {
 	return fromServerUs === null || boundUs === null || Math.abs(fromServerUs) <= boundUs + 2 + Math.ceil(roundTripUs / 2_000);
 }
 
@@ -76,14 +76,14 @@ export interface WrittenNote {
 	readonly hybridCount: number;
 	readonly vector: readonly number[];
 	/** Texts of causally earlier writes that wrongly won over this one. */
-	readonly lostFor: readonly string[];
+	readonly lostTo: readonly string[];
 	readonly index: number;
 	/** Indexes of the events that discarded this write. */
 	readonly lostIndexes: readonly number[];
 }
 
 /** Oldest first, by simulation time. */
-export function writtenNotes(props: ModelInput): readonly WrittenNote[] {
+export function readNotes(props: ModelInput): readonly WrittenNote[] {
 	const entries = entriesOf(props, noteWritten);
 	const writes = new Map(entries.flatMap((entry) => (idOf(entry) === null ? [] : [[String(idOf(entry)), entry] as const])));
 	const lostFor = new Map<string, Map<string, number>>();
@@ -105,7 +105,7 @@ export function writtenNotes(props: ModelInput): readonly WrittenNote[] {
 			hybridUs,
 			hybridCount,
 			vector: numbersIn(value, "vector"),
-			lostFor: [...(lostFor.get(id)?.keys() ?? [])],
+			lostTo: [...(lostFor.get(id)?.keys() ?? [])],
 			index,
 			lostIndexes: [...(lostFor.get(id)?.values() ?? [])],
 		};
@@ -134,7 +134,7 @@ export interface LogicalClock extends Member {
 	readonly last: WrittenNote | null;
 }
 
-export function logicalClocks(props: ModelInput, notes: readonly WrittenNote[]): readonly LogicalClock[] {
+export function readLogicalClocks(props: ModelInput, notes: readonly WrittenNote[]): readonly LogicalClock[] {
 	return membersOf(props, "logical-clocks").map((member) => ({ ...member, last: notes.findLast(({ by }) => by === member.name) ?? null }));
 }
 

@@ -5,11 +5,11 @@ import { commitStrings as labels } from "../../strings/views/commit.ts";
 import "./commit.css";
 import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { Stated } from "../parts/FactLink.tsx";
-import { AgainstBook } from "../parts/FormulaComparison.tsx";
+import { FactLink } from "../parts/FactLink.tsx";
+import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { type CommitCell, type CommitModel, type CommitState, commitFacts, commitSummary, readCommit } from "./model.ts";
 
@@ -22,17 +22,17 @@ function CommitView(props: ViewProps): ReactElement {
 	const done = model.transactions.find(({ messages }) => messages !== null);
 	return (
 		<div className="view">
-			<StatusSummary board={model} />
+			<StatusSummary model={model} />
 			<Section title={labels.transactions} aside={<span className="soft">{labels.protocols[model.protocol] ?? ""}</span>}>
 				<div className="commit-scroll">
-					<Table board={model} />
+					<Table model={model} />
 				</div>
 			</Section>
 			{done !== undefined && (
-				<AgainstBook
+				<FormulaComparison
 					title={labels.messages(done.number)}
 					by={done.doneIndex}
-					counted={done.messages}
+					measured={done.messages}
 					formula={labels.formulas[model.protocol] ?? ""}
 					expected={done.expected}
 				/>
@@ -41,19 +41,19 @@ function CommitView(props: ViewProps): ReactElement {
 	);
 }
 
-function StatusSummary({ board: model }: { readonly board: CommitModel }): ReactElement {
+function StatusSummary({ model }: { readonly model: CommitModel }): ReactElement {
 	const { blocked, blockedUs, torn, committed, aborted } = commitSummary(model);
 	return (
-		<Verdicts>
-			{torn.length > 0 && <Badge tone="bad" icon="warning" text={labels.torn(torn)} />}
+		<StatusLine>
+			{torn.length > 0 && <Badge tone="bad" icon="warning" text={labels.notAtomic(torn)} />}
 			{blocked > 0 && <Badge tone="warning" icon="lock" text={labels.blocked(blocked, model.members[0]?.name ?? "", shortDuration(blockedUs))} />}
-			{torn.length === 0 && blocked === 0 && <Badge tone="good" icon="check" text={labels.fine} />}
+			{torn.length === 0 && blocked === 0 && <Badge tone="good" icon="check" text={labels.allAtomic} />}
 			<span className="soft">{labels.counts(committed, aborted)}</span>
-		</Verdicts>
+		</StatusLine>
 	);
 }
 
-function Table({ board: { members, transactions } }: { readonly board: CommitModel }): ReactElement {
+function Table({ model: { members, transactions } }: { readonly model: CommitModel }): ReactElement {
 	const shown = members.slice(0, membersMax);
 	return (
 		<table className="commit-table" aria-label={labels.transactions}>
@@ -96,27 +96,27 @@ const stateBadges: { readonly [state in CommitState]: Pick<BadgeProps, "tone" | 
 
 interface CellProps extends Pick<CommitCell, "state" | "isBlocked" | "index"> {
 	/** Time in doubt, preformatted so that the cell re-renders only when the text changes. Null if not in doubt. */
-	readonly doubt: string | null;
+	readonly inDoubtText: string | null;
 }
 
-const emptyCell: CellProps = { state: "none", isBlocked: false, index: -1, doubt: null };
+const emptyCell: CellProps = { state: "none", isBlocked: false, index: -1, inDoubtText: null };
 
 function toCellProps(cell: CommitCell | undefined): CellProps {
 	if (cell === undefined) return emptyCell;
 	const { state, isBlocked, index, inDoubtUs } = cell;
-	return { state, isBlocked, index, doubt: inDoubtUs === null ? null : shortDuration(inDoubtUs) };
+	return { state, isBlocked, index, inDoubtText: inDoubtUs === null ? null : shortDuration(inDoubtUs) };
 }
 
-const Cell = memoRow(function Cell({ state, isBlocked, index, doubt }: CellProps): ReactElement {
+const Cell = memoRow(function Cell({ state, isBlocked, index, inDoubtText }: CellProps): ReactElement {
 	if (state === "none") return <span className="commit-cell is-none">{labels.states.none}</span>;
 	const text = isBlocked ? labels.blockedNow : labels.states[state];
 	const badge = isBlocked ? { tone: "warning" as const, icon: "lock" as const } : stateBadges[state];
-	const hint = doubt === null ? labels.states[state] : labels.doubt(labels.states[state], doubt);
+	const hint = inDoubtText === null ? labels.states[state] : labels.inDoubt(labels.states[state], inDoubtText);
 	return (
-		<Stated by={index} className={`commit-cell is-${state} ${isBlocked ? "is-blocked" : ""}`} title={hint}>
+		<FactLink by={index} className={`commit-cell is-${state} ${isBlocked ? "is-blocked" : ""}`} title={hint}>
 			<Badge {...badge} text={text} />
-		</Stated>
+		</FactLink>
 	);
 });
 
-export const view: ServiceView = { services: ["commit"], title: labels.title, explains: labels.explains, facts: commitFacts, Component: CommitView };
+export const view: ServiceView = { services: ["commit"], title: labels.title, description: labels.description, factNames: commitFacts, Component: CommitView };

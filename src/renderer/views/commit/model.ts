@@ -6,7 +6,7 @@ import type { ViewProps } from "../view.ts";
 
 export const commitFacts = [transactionBegun, transactionVoted, transactionPrecommitted, transactionDecided, transactionDone];
 
-type ModelInput = Pick<ViewProps, "plan" | "atUs" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "atUs" | "facts" | "statusOf" | "nameOf">;
 
 export type CommitState = "none" | "asking" | "votedYes" | "votedNo" | "precommitted" | "commit" | "abort";
 
@@ -48,7 +48,7 @@ interface Row {
 	expected: number;
 	doneIndex: number;
 	/** Time of the vote, by member index. */
-	readonly promisedUs: Map<number, number>;
+	readonly votedAtUs: Map<number, number>;
 }
 
 interface Step {
@@ -70,15 +70,15 @@ export function readCommit(props: ModelInput): CommitModel {
 	const memberIndexOf = new Map(members.map(({ node }, memberIndex) => [node, memberIndex]));
 	const rows = new Map<number, Row>();
 	const rowOf = (number: number): Row => {
-		const row = rows.get(number) ?? { cells: members.map(() => emptyCell), messages: null, expected: 0, doneIndex: -1, promisedUs: new Map() };
+		const row = rows.get(number) ?? { cells: members.map(() => emptyCell), messages: null, expected: 0, doneIndex: -1, votedAtUs: new Map() };
 		rows.set(number, row);
 		return row;
 	};
 	for (const { state, node, transaction, atUs, index } of stepsOf(props)) {
 		const memberIndex = memberIndexOf.get(node);
 		if (memberIndex === undefined || transaction < 0) continue;
-		const { cells, promisedUs } = rowOf(transaction);
-		if (state === "votedYes" || state === "votedNo") promisedUs.set(memberIndex, atUs);
+		const { cells, votedAtUs } = rowOf(transaction);
+		if (state === "votedYes" || state === "votedNo") votedAtUs.set(memberIndex, atUs);
 		// A decision is final.
 		if (!decided.has(cells[memberIndex]?.state ?? "none")) cells[memberIndex] = { state, inDoubtUs: null, isBlocked: false, index };
 	}
@@ -90,11 +90,11 @@ export function readCommit(props: ModelInput): CommitModel {
 		row.expected = numberIn(value, "expected");
 		row.doneIndex = index;
 	}
-	const isCoordinatorDown = members[0] !== undefined && !members[0].isThere;
-	const transactions = [...rows].map(([number, { cells, promisedUs, ...row }]) => ({
+	const isCoordinatorDown = members[0] !== undefined && !members[0].isAlive;
+	const transactions = [...rows].map(([number, { cells, votedAtUs, ...row }]) => ({
 		...row,
 		number,
-		cells: cells.map((cell, memberIndex) => withDoubt(cell, { sinceUs: promisedUs.get(memberIndex), atUs: props.atUs, isLeaderless: isCoordinatorDown })),
+		cells: cells.map((cell, memberIndex) => withDoubt(cell, { sinceUs: votedAtUs.get(memberIndex), atUs: props.atUs, isCoordinatorDown })),
 		isTorn: cells.some(({ state }) => state === "commit") && cells.some(({ state }) => state === "abort"),
 	}));
 	const begun = entriesOf(props, transactionBegun).at(-1);
@@ -120,7 +120,7 @@ function stepsOf(props: ModelInput): readonly Step[] {
 
 function withDoubt(
 	cell: CommitCell,
-	{ sinceUs, atUs, isLeaderless: isCoordinatorDown }: { readonly sinceUs: number | undefined; readonly atUs: number; readonly isLeaderless: boolean },
+	{ sinceUs, atUs, isCoordinatorDown }: { readonly sinceUs: number | undefined; readonly atUs: number; readonly isCoordinatorDown: boolean },
 ): CommitCell {
 	if (!inDoubt.has(cell.state)) return cell;
 	return { ...cell, inDoubtUs: Math.max(0, atUs - (sinceUs ?? atUs)), isBlocked: isCoordinatorDown };

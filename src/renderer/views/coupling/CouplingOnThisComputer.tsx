@@ -17,7 +17,7 @@ const scale = { fromNs: 1, toNs: 2e9 };
 
 type Report = NonNullable<JobView["coupling"]>;
 
-export function CouplingHere(): ReactElement {
+export function CouplingOnThisComputer(): ReactElement {
 	const app = useApp();
 	const job = useStore(app.store, (state) => state.jobs.findLast(({ kind }) => kind === "coupling"));
 	const isRunning = job?.state === "running";
@@ -32,8 +32,8 @@ export function CouplingHere(): ReactElement {
 				)
 			}
 		>
-			<p className="soft">{labels.is}</p>
-			{isRunning && <Progress job={job} onCancel={() => app.jobs.forget(job.job)} />}
+			<p className="soft">{labels.description}</p>
+			{isRunning && <Progress job={job} onCancel={() => app.jobs.dismiss(job.job)} />}
 			{job?.state === "failed" && <Badge tone="bad" icon="cross" text={job.error?.message ?? ""} />}
 			{job?.state === "cancelled" && <p role="status">{labels.cancelled}</p>}
 			{job?.coupling != null && <Results report={job.coupling} />}
@@ -44,7 +44,7 @@ export function CouplingHere(): ReactElement {
 function Progress({ job: { done, total }, onCancel }: { readonly job: JobView; readonly onCancel: () => void }): ReactElement {
 	return (
 		<div className="coupling-going">
-			<progress max={Math.max(1, total)} value={done} aria-label={labels.going(done, total)} />
+			<progress max={Math.max(1, total)} value={done} aria-label={labels.progress(done, total)} />
 			<button type="button" className="button" onClick={onCancel}>
 				{labels.cancel}
 			</button>
@@ -79,17 +79,22 @@ function Results({ report: { threads, cores, counter, sum, matrix, death } }: { 
 				scale={scale}
 				axis={couplingStrings.axis}
 				groups={[
-					groupOf("touch", labels.touch, [atomic.nanosecondsEach, roundTrip.nanosecondsEach], true),
+					groupOf("touch", labels.access, [atomic.nanosecondsEach, roundTrip.nanosecondsEach], true),
 					groupOf("sum", labels.sum(sum.items), [sum.sharedMs * 1e6, sum.sentMs * 1e6], sum.isRight),
 					groupOf("matrix", labels.matrix(matrix.order), [matrix.sharedMs * 1e6, matrix.sentMs * 1e6], matrix.isRight),
 				]}
 			/>
-			<Section title={labels.race} aside={<span className="soft number">{labels.by(threads, cores)}</span>}>
+			<Section title={labels.race} aside={<span className="soft number">{labels.hardware(threads, cores)}</span>}>
 				<div className="coupling-race">
 					<span>{labels.withAtomics}</span>
 					<Bar label={labels.withAtomics} ratio={countedRatio(atomic.counted)} text={labels.counted(1 - countedRatio(atomic.counted))} />
-					<span>{labels.without}</span>
-					<Bar label={labels.without} ratio={countedRatio(plain.counted)} text={labels.counted(plain.lostRatio)} tone={plain.lostRatio > 0 ? "bad" : "quiet"} />
+					<span>{labels.withoutAtomics}</span>
+					<Bar
+						label={labels.withoutAtomics}
+						ratio={countedRatio(plain.counted)}
+						text={labels.counted(plain.lostRatio)}
+						tone={plain.lostRatio > 0 ? "bad" : "quiet"}
+					/>
 				</div>
 				{plain.lostRatio === 0 && <p className="soft">{labels.noneLost}</p>}
 			</Section>

@@ -7,20 +7,20 @@ import { couplingStrings as labels } from "../../strings/views/coupling.ts";
 import "./coupling.css";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { Stated } from "../parts/FactLink.tsx";
+import { FactLink } from "../parts/FactLink.tsx";
 import { LogBars, type LogGroup, type LogRow } from "../parts/LogBars.tsx";
 import { Section } from "../parts/Section.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { CouplingHere } from "./CouplingOnThisComputer.tsx";
-import { couplingFacts, type WorkCell, workCells, works, worlds } from "./model.ts";
+import { CouplingOnThisComputer } from "./CouplingOnThisComputer.tsx";
+import { couplingFacts, type WorkCell, workCells, workloads, worlds } from "./model.ts";
 
 /** Simulation time has microsecond resolution. */
 const scale = { fromNs: 1e3, toNs: 2e10 };
 
 type Cells = readonly (readonly [world: string, cell: WorkCell])[];
 
-function CouplingView({ board: facts, nameOf }: ViewProps): ReactElement {
+function CouplingView({ facts, nameOf }: ViewProps): ReactElement {
 	const cells = worlds.flatMap((world) => workCells(facts, nameOf, world).map((cell) => [world, cell] as const));
 	return (
 		<div className="view">
@@ -30,11 +30,11 @@ function CouplingView({ board: facts, nameOf }: ViewProps): ReactElement {
 				<>
 					<StatusSummary cells={cells.map(([, cell]) => cell)} />
 					<Section title={labels.inRun}>
-						<LogBars label={labels.inRun} scale={scale} axis={labels.axis} groups={works.map((work) => groupOf(work, cells))} />
+						<LogBars label={labels.inRun} scale={scale} axis={labels.axis} groups={workloads.map((work) => groupOf(work, cells))} />
 					</Section>
 				</>
 			)}
-			<CouplingHere />
+			<CouplingOnThisComputer />
 		</div>
 	);
 }
@@ -43,11 +43,11 @@ function StatusSummary({ cells }: { readonly cells: readonly WorkCell[] }): Reac
 	const wrong = cells.filter(({ state }) => state === "wrong").length;
 	const right = cells.filter(({ state }) => state === "right").length;
 	return (
-		<Verdicts>
+		<StatusLine>
 			{wrong > 0 && <Badge tone="bad" icon="cross" text={labels.someWrong(wrong)} />}
 			{wrong === 0 && right > 0 && <Badge tone="good" icon="check" text={labels.allRight(right, cells.length)} />}
 			{wrong + right === 0 && <Badge tone="quiet" icon="wait" text={labels.noneYet} />}
-		</Verdicts>
+		</StatusLine>
 	);
 }
 
@@ -81,9 +81,9 @@ function rowOf(world: string, cell: WorkCell): LogRow {
 		note: (
 			<>
 				{cell.state === "right" && <span className="soft">{labels.touches[world]?.(cell.touches)}</span>}
-				<Stated by={cell.index} className="view-link">
+				<FactLink by={cell.index} className="view-link">
 					<WorkState cell={cell} />
-				</Stated>
+				</FactLink>
 			</>
 		),
 	};
@@ -105,7 +105,7 @@ function WorkState({ cell: { state, got, expected } }: { readonly cell: WorkCell
 export const view: ServiceView = {
 	services: ["coupling-box", "coupling-lead"],
 	title: labels.title,
-	explains: labels.explains,
-	facts: couplingFacts,
+	description: labels.description,
+	factNames: couplingFacts,
 	Component: CouplingView,
 };

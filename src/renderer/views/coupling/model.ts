@@ -6,7 +6,7 @@ import { numberIn, textIn } from "../parts/values.ts";
 
 export const couplingFacts = [workBegun, workDone];
 export const worlds = ["box", "many"] as const;
-export const works = ["counter", "sum", "matrix"] as const;
+export const workloads = ["counter", "sum", "matrix"] as const;
 
 export interface WorkCell {
 	readonly work: string;
@@ -21,9 +21,9 @@ export interface WorkCell {
 
 /** A workload restarted after its result counts as working again. */
 export function workCells(facts: readonly FactEntry[], nameOf: (entry: FactEntry) => string, world: string): readonly WorkCell[] {
-	return works.map((work) => {
-		const begun = entriesOf({ board: facts, nameOf }, workBegun).findLast(({ value }) => textIn(value, "world") === world && textIn(value, "work") === work);
-		const result = entriesOf({ board: facts, nameOf }, workDone).findLast(({ value }) => textIn(value, "world") === world && textIn(value, "work") === work);
+	return workloads.map((work) => {
+		const begun = entriesOf({ facts, nameOf }, workBegun).findLast(({ value }) => textIn(value, "world") === world && textIn(value, "work") === work);
+		const result = entriesOf({ facts, nameOf }, workDone).findLast(({ value }) => textIn(value, "world") === world && textIn(value, "work") === work);
 		const isDone = result !== undefined && (begun === undefined || result.index > begun.index);
 		const [got, expected] = [numberIn(result?.value, "got"), numberIn(result?.value, "expected")];
 		const state = isDone ? (got === expected ? "right" : "wrong") : begun === undefined ? "notBegun" : "working";

@@ -5,12 +5,12 @@ import { deadlockStrings as labels } from "../../strings/views/deadlock.ts";
 import "./deadlock.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { StatedShape } from "../parts/FactLink.tsx";
+import { SvgFactLink } from "../parts/FactLink.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { deadlockFacts, type FoundRing, foundRings, ringsIn, type Waiter, waitersOf } from "./model.ts";
+import { type DetectedCycle, deadlockFacts, detectedCycles, findCycles, type Waiter, waitersOf } from "./model.ts";
 
 const detectionsMax = 4;
 /** With more nodes, names would overlap. */
@@ -18,19 +18,19 @@ const graphNodesMax = 16;
 
 function DeadlockView(props: ViewProps): ReactElement {
 	const waiters = waitersOf(props);
-	const detections = foundRings(props);
+	const detections = detectedCycles(props);
 	if (waiters.every(({ indexes }) => indexes.length === 0)) return <EmptyView />;
-	const cycles = ringsIn(waiters.map(({ waitsFor }) => waitsFor));
+	const cycles = findCycles(waiters.map(({ waitsFor }) => waitsFor));
 	const nameOf = (memberIndex: number): string => waiters[memberIndex]?.name ?? "";
 	return (
 		<div className="view">
-			<Verdicts>
-				{cycles.length === 0 && <Badge tone="good" icon="check" text={labels.noRing} />}
+			<StatusLine>
+				{cycles.length === 0 && <Badge tone="good" icon="check" text={labels.noCycle} />}
 				{cycles.map((cycle) => (
-					<Badge key={cycle[0]} tone="bad" icon="lock" text={labels.ring(cycle.map(nameOf))} />
+					<Badge key={cycle[0]} tone="bad" icon="lock" text={labels.cycle(cycle.map(nameOf))} />
 				))}
 				<span className="soft">{labels.waiting(waiters.filter(({ wants }) => wants !== null).length)}</span>
-			</Verdicts>
+			</StatusLine>
 			{waiters.length <= graphNodesMax && (
 				<Section title={labels.graph}>
 					<Graph waiters={waiters} />
@@ -40,7 +40,7 @@ function DeadlockView(props: ViewProps): ReactElement {
 				<Members waiters={waiters} atUs={props.atUs} />
 			</Section>
 			<Section title={labels.found} aside={<span className="soft">{labels.foundCount(detections.count)}</span>}>
-				{detections.rings.length === 0 ? <p className="soft">{labels.nothingFound}</p> : <Detections rings={detections.rings.slice(0, detectionsMax)} />}
+				{detections.cycles.length === 0 ? <p className="soft">{labels.nothingFound}</p> : <Detections cycles={detections.cycles.slice(0, detectionsMax)} />}
 			</Section>
 		</div>
 	);
@@ -62,35 +62,35 @@ function nodePosition(memberIndex: number, count: number): Point {
 
 function Graph({ waiters }: { readonly waiters: readonly Waiter[] }): ReactElement {
 	const positions = waiters.map((_, memberIndex) => nodePosition(memberIndex, waiters.length));
-	const edges = waiters.flatMap(({ name, waitsFor, isInRing }, memberIndex) => (waitsFor === null ? [] : [{ name, memberIndex, waitsFor, isInRing }]));
+	const edges = waiters.flatMap(({ name, waitsFor, isInCycle }, memberIndex) => (waitsFor === null ? [] : [{ name, memberIndex, waitsFor, isInCycle }]));
 	const text = labels.graphText(edges.map(({ name, waitsFor }) => labels.edge(name, waiters[waitsFor]?.name ?? "")));
 	return (
 		// biome-ignore lint/a11y/useSemanticElements: fieldset is not available in SVG
 		<svg className="deadlock-graph" viewBox="0 0 440 216" role="group" aria-label={text}>
-			{edges.map(({ memberIndex, waitsFor, isInRing }) => (
-				<Arrow key={memberIndex} from={positions[memberIndex] ?? centre} to={positions[waitsFor] ?? centre} isInRing={isInRing} />
+			{edges.map(({ memberIndex, waitsFor, isInCycle }) => (
+				<Arrow key={memberIndex} from={positions[memberIndex] ?? centre} to={positions[waitsFor] ?? centre} isInCycle={isInCycle} />
 			))}
-			{waiters.map(({ node, name, isInRing, isThere, indexes }, memberIndex) => (
-				<StatedShape
+			{waiters.map(({ node, name, isInCycle, isAlive, indexes }, memberIndex) => (
+				<SvgFactLink
 					key={node}
 					by={indexes}
 					label={name}
-					className={`deadlock-node ${isInRing ? "is-ring" : ""} ${isThere ? "" : "is-out"}`}
-					signAt={{ x: -box.widthPx / 2, y: 5 - box.heightPx / 2 }}
+					className={`deadlock-node ${isInCycle ? "is-ring" : ""} ${isAlive ? "" : "is-out"}`}
+					markerAt={{ x: -box.widthPx / 2, y: 5 - box.heightPx / 2 }}
 					transform={`translate(${positions[memberIndex]?.x ?? 0} ${positions[memberIndex]?.y ?? 0})`}
 				>
 					<rect x={-box.widthPx / 2} y={-box.heightPx / 2} width={box.widthPx} height={box.heightPx} rx="7" />
 					<text y="5" textAnchor="middle">
 						{name}
 					</text>
-				</StatedShape>
+				</SvgFactLink>
 			))}
 		</svg>
 	);
 }
 
 /** An arrow between the borders of two boxes. */
-function Arrow({ from, to, isInRing }: { readonly from: Point; readonly to: Point; readonly isInRing: boolean }): ReactElement {
+function Arrow({ from, to, isInCycle }: { readonly from: Point; readonly to: Point; readonly isInCycle: boolean }): ReactElement {
 	const [dx, dy] = [to.x - from.x, to.y - from.y];
 	const length = Math.max(1, Math.hypot(dx, dy));
 	const [ux, uy] = [dx / length, dy / length];
@@ -103,14 +103,14 @@ function Arrow({ from, to, isInRing }: { readonly from: Point; readonly to: Poin
 	const back = { x: end.x - ux * 10, y: end.y - uy * 10 };
 	const head = `M${end.x} ${end.y}L${back.x - uy * 5.5} ${back.y + ux * 5.5}L${back.x + uy * 5.5} ${back.y - ux * 5.5}Z`;
 	return (
-		<g className={`deadlock-edge ${isInRing ? "is-ring" : ""}`}>
+		<g className={`deadlock-edge ${isInCycle ? "is-ring" : ""}`}>
 			<path d={`M${start.x} ${start.y}L${back.x} ${back.y}`} />
 			<path className="deadlock-head" d={head} />
 		</g>
 	);
 }
 
-function Detections({ rings }: { readonly rings: readonly FoundRing[] }): ReactElement {
+function Detections({ cycles }: { readonly cycles: readonly DetectedCycle[] }): ReactElement {
 	return (
 		<Grid
 			label={labels.found}
@@ -119,14 +119,14 @@ function Detections({ rings }: { readonly rings: readonly FoundRing[] }): ReactE
 				{ id: "at", title: labels.foundColumns.at, isNumber: true },
 				{ id: "length", title: labels.foundColumns.length, isNumber: true },
 				{ id: "probes", title: labels.foundColumns.probes, isNumber: true },
-				{ id: "book", title: labels.foundColumns.book, isNumber: true },
+				{ id: "book", title: labels.foundColumns.expected, isNumber: true },
 			]}
-			rows={rings.map(({ by, length, probes, expected, atUs, index }) => ({
+			rows={cycles.map(({ by, length, probes, expected, atUs, index }) => ({
 				id: by,
 				title: by,
 				cells: {
 					at: shortDuration(atUs),
-					length: length === 0 ? labels.guessed : length,
+					length: length === 0 ? labels.timeoutOnly : length,
 					probes: length === 0 ? "" : probes,
 					book: length === 0 ? "" : expected,
 				},
@@ -157,7 +157,7 @@ function Members({ waiters, atUs }: { readonly waiters: readonly Waiter[]; reado
 					held: waiter.wants === null ? "" : waiter.waitsFor === null ? labels.free : nameOf(waiter.waitsFor),
 					state: <StateBadge waiter={waiter} waited={waiter.wants === null ? "" : shortDuration(Math.max(0, atUs - waiter.sinceUs))} />,
 				},
-				...(waiter.isInRing ? { look: "bad" as const } : waiter.isThere ? {} : { look: "dim" as const }),
+				...(waiter.isInCycle ? { look: "bad" as const } : waiter.isAlive ? {} : { look: "dim" as const }),
 				by: waiter.indexes,
 			}))}
 		/>
@@ -165,11 +165,17 @@ function Members({ waiters, atUs }: { readonly waiters: readonly Waiter[]; reado
 }
 
 /** @param waited preformatted, so that the row re-renders only when the text changes */
-function StateBadge({ waiter: { status, wants, isInRing }, waited }: { readonly waiter: Waiter; readonly waited: string }): ReactElement {
+function StateBadge({ waiter: { status, wants, isInCycle }, waited }: { readonly waiter: Waiter; readonly waited: string }): ReactElement {
 	if (status !== "up") return <StatusBadge status={status} />;
-	if (isInRing) return <Badge tone="bad" icon="lock" text={labels.stuck(waited)} />;
+	if (isInCycle) return <Badge tone="bad" icon="lock" text={labels.stuck(waited)} />;
 	if (wants !== null) return <Badge tone="warning" icon="wait" text={labels.waits(waited)} />;
 	return <Badge tone="good" icon="check" text={labels.runs} />;
 }
 
-export const view: ServiceView = { services: ["deadlock"], title: labels.title, explains: labels.explains, facts: deadlockFacts, Component: DeadlockView };
+export const view: ServiceView = {
+	services: ["deadlock"],
+	title: labels.title,
+	description: labels.description,
+	factNames: deadlockFacts,
+	Component: DeadlockView,
+};

@@ -6,7 +6,7 @@ import type { ViewProps } from "../view.ts";
 
 export const deadlockFacts = [resourceHeld, resourceWanted, deadlockFound];
 
-type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
 export interface Waiter extends Member {
 	/** Held resources, identified by their owner's member index. */
@@ -15,7 +15,7 @@ export interface Waiter extends Member {
 	readonly wants: number | null;
 	/** Member index of that resource's holder; null while the grant is in flight. */
 	readonly waitsFor: number | null;
-	readonly isInRing: boolean;
+	readonly isInCycle: boolean;
 	/** Simulation time of the request. */
 	readonly sinceUs: number;
 	/** Indexes of the events that published its request and the holder of its own resource. */
@@ -34,14 +34,14 @@ export function waitersOf(props: ModelInput): readonly Waiter[] {
 		const holder = wanted === null ? null : (holders[wanted] ?? null);
 		return { wanted, waitsFor: holder === memberIndex ? null : holder };
 	});
-	const inCycle = new Set(ringsIn(edges.map(({ waitsFor }) => waitsFor)).flat());
+	const inCycle = new Set(findCycles(edges.map(({ waitsFor }) => waitsFor)).flat());
 	return members.map(
 		(member, memberIndex): Waiter => ({
 			...member,
 			holds: holders.flatMap((holder, resource) => (holder === memberIndex ? [resource] : [])),
 			wants: edges[memberIndex]?.wanted ?? null,
 			waitsFor: edges[memberIndex]?.waitsFor ?? null,
-			isInRing: inCycle.has(memberIndex),
+			isInCycle: inCycle.has(memberIndex),
 			sinceUs: wants.get(member.node)?.atUs ?? 0,
 			indexes: [wants.get(member.node), held.get(member.node)].flatMap((entry) => entry?.index ?? []),
 		}),
@@ -52,7 +52,7 @@ export function waitersOf(props: ModelInput): readonly Waiter[] {
  * Finds the cycles of a wait-for graph. Each node has at most one outgoing edge, so cycles are disjoint. Members are listed in edge
  * order.
  */
-export function ringsIn(waitsFor: readonly (number | null)[]): readonly (readonly number[])[] {
+export function findCycles(waitsFor: readonly (number | null)[]): readonly (readonly number[])[] {
 	const cycles: (readonly number[])[] = [];
 	const seen = new Set<number>();
 	for (const [start] of waitsFor.entries()) {
@@ -69,7 +69,7 @@ export function ringsIn(waitsFor: readonly (number | null)[]): readonly (readonl
 	return cycles;
 }
 
-export interface FoundRing {
+export interface DetectedCycle {
 	readonly by: string;
 	/** Cycle length; 0 if the deadlock was only suspected after a timeout. */
 	readonly length: number;
@@ -80,7 +80,7 @@ export interface FoundRing {
 }
 
 /** Each member's last detection, latest first, and the total number of detections. */
-export function foundRings(props: ModelInput): { readonly rings: readonly FoundRing[]; readonly count: number } {
+export function detectedCycles(props: ModelInput): { readonly cycles: readonly DetectedCycle[]; readonly count: number } {
 	const entries = entriesOf(props, deadlockFound);
 	const rings = entries.map(({ node, value, atUs, index }) => ({
 		by: props.plan.nodes[node]?.name ?? "",
@@ -90,5 +90,5 @@ export function foundRings(props: ModelInput): { readonly rings: readonly FoundR
 		atUs,
 		index,
 	}));
-	return { rings: rings.toReversed(), count: entries.reduce((sum, { value }) => sum + numberIn(value, "count"), 0) };
+	return { cycles: rings.toReversed(), count: entries.reduce((sum, { value }) => sum + numberIn(value, "count"), 0) };
 }

@@ -5,39 +5,39 @@ import { drivesStrings as labels } from "../../strings/views/drives.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { Bar } from "../parts/Bar.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { Stated } from "../parts/FactLink.tsx";
+import { FactLink } from "../parts/FactLink.tsx";
 import { KeyValue } from "../parts/KeyValue.tsx";
 import { MiniChart } from "../parts/MiniChart.tsx";
 import { Section } from "../parts/Section.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
-import { type DriveDay, type DriveYear, drivesFacts, driveYear } from "./model.ts";
+import { StatusLine } from "../parts/StatusLine.tsx";
+import { type DriveDay, type DriveYear, drivesFacts, readDriveYear } from "./model.ts";
 import "./drives.css";
 import type { ServiceView, ViewProps } from "../view.ts";
 
 const dayUs = 86_400_000_000;
 const lossesMax = 6;
 
-function DrivesView({ plan, atUs, board: facts, nameOf }: ViewProps): ReactElement {
-	const year = driveYear(facts, nameOf);
+function DrivesView({ plan, atUs, facts, nameOf }: ViewProps): ReactElement {
+	const year = readDriveYear(facts, nameOf);
 	const days = Math.max(1, Math.round(plan.untilUs / dayUs));
 	const latest = year?.days.at(-1);
 	if (year === null || latest === undefined) return <EmptyView />;
 	const movedTotalGigabytes = year.days.reduce((sum, { movedGigabytes }) => sum + movedGigabytes, 0);
 	return (
 		<div className="view">
-			<Verdicts>
-				<Stated by={latest.index} className="view-link">
+			<StatusLine>
+				<FactLink by={latest.index} className="view-link">
 					<StateBadge latest={latest} />
-				</Stated>
-				<Stated by={year.laidOutIndex} className="view-link soft">
-					{labels.kept(year.units, year.needed, year.sets)}
-				</Stated>
-				{year.found !== null && (
-					<Stated by={year.found.index} className="view-link">
-						<Badge tone="good" icon="check" text={labels.found(year.found.count)} />
-					</Stated>
+				</FactLink>
+				<FactLink by={year.layoutIndex} className="view-link soft">
+					{labels.layout(year.units, year.needed, year.sets)}
+				</FactLink>
+				{year.recovered !== null && (
+					<FactLink by={year.recovered.index} className="view-link">
+						<Badge tone="good" icon="check" text={labels.recovered(year.recovered.count)} />
+					</FactLink>
 				)}
-			</Verdicts>
+			</StatusLine>
 			<div className="drives-year">
 				<Bar label={labels.year} ratio={atUs / plan.untilUs} text={labels.day(Math.floor(atUs / dayUs), days)} tone="accent" />
 				<YearControl />
@@ -58,9 +58,9 @@ function DrivesView({ plan, atUs, board: facts, nameOf }: ViewProps): ReactEleme
 					<ul>
 						{year.losses.slice(0, lossesMax).map(({ index, why, count }) => (
 							<li key={index}>
-								<Stated by={index} className="view-link">
+								<FactLink by={index} className="view-link">
 									{labels.loss(count, why)}
-								</Stated>
+								</FactLink>
 							</li>
 						))}
 					</ul>
@@ -72,7 +72,7 @@ function DrivesView({ plan, atUs, board: facts, nameOf }: ViewProps): ReactEleme
 
 function StateBadge({ latest: { missing, lost } }: { readonly latest: DriveDay }): ReactElement {
 	if (lost > 0) return <Badge tone="bad" icon="cross" text={labels.lost(lost)} />;
-	return missing > 0 ? <Badge tone="warning" icon="copy" text={labels.short(missing)} /> : <Badge tone="good" icon="check" text={labels.allWhole} />;
+	return missing > 0 ? <Badge tone="warning" icon="copy" text={labels.incomplete(missing)} /> : <Badge tone="good" icon="check" text={labels.allComplete} />;
 }
 
 function Curves({ year, days }: { readonly year: DriveYear; readonly days: number }): ReactElement {
@@ -102,7 +102,7 @@ function Curves({ year, days }: { readonly year: DriveYear; readonly days: numbe
 						xRange={[0, days]}
 						yMax={1}
 						heightPx={118}
-						hasKeys={false}
+						hasLegend={false}
 					/>
 				);
 			})}
@@ -120,12 +120,12 @@ function YearControl(): ReactElement | null {
 	if (mode === "running")
 		return (
 			<button type="button" className="button" onClick={() => void run.pause()}>
-				{labels.stop}
+				{labels.pause}
 			</button>
 		);
 	return (
 		<button type="button" className="button" onClick={() => void run.toEnd()}>
-			{labels.goOn}
+			{labels.resume}
 		</button>
 	);
 }
@@ -133,7 +133,7 @@ function YearControl(): ReactElement | null {
 export const view: ServiceView = {
 	services: ["drives-coordinator"],
 	title: labels.title,
-	explains: labels.explains,
-	facts: drivesFacts,
+	description: labels.description,
+	factNames: drivesFacts,
 	Component: DrivesView,
 };

@@ -32,15 +32,15 @@ export interface DriveYear {
 	readonly needed: number;
 	readonly sets: number;
 	/** Index of the event that published the stripe layout, or -1. */
-	readonly laidOutIndex: number;
+	readonly layoutIndex: number;
 	readonly days: readonly DriveDay[];
 	readonly losses: readonly DriveLoss[];
 	/** Latest count of stripes that were presumed lost and reappeared; null if none. */
-	readonly found: { readonly count: number; readonly index: number } | null;
+	readonly recovered: { readonly count: number; readonly index: number } | null;
 }
 
-export function driveYear(facts: readonly FactEntry[], nameOf: (entry: FactEntry) => string): DriveYear | null {
-	const props = { board: facts, nameOf };
+export function readDriveYear(facts: readonly FactEntry[], nameOf: (entry: FactEntry) => string): DriveYear | null {
+	const props = { facts, nameOf };
 	const samples = [...entriesOf(props, stateSampled)].sort((a, b) => (a.key < b.key ? -1 : 1));
 	const latest = samples.at(-1)?.value;
 	if (latest === undefined) return null;
@@ -53,7 +53,7 @@ export function driveYear(facts: readonly FactEntry[], nameOf: (entry: FactEntry
 		units: numberIn(layout?.value, "units"),
 		needed: numberIn(layout?.value, "needed"),
 		sets: numberIn(layout?.value, "sets"),
-		laidOutIndex: layout?.index ?? -1,
+		layoutIndex: layout?.index ?? -1,
 		days: samples.map(({ value, index }) => ({
 			day: numberIn(value, "day"),
 			dead: numberIn(value, "dead"),
@@ -64,7 +64,7 @@ export function driveYear(facts: readonly FactEntry[], nameOf: (entry: FactEntry
 			movedGigabytes: numberIn(value, "movedGigabytes"),
 			index,
 		})),
-		found: found === undefined ? null : { count: numberIn(found.value, "count"), index: found.index },
+		recovered: found === undefined ? null : { count: numberIn(found.value, "count"), index: found.index },
 		losses: losses.sort((a, b) => b.count - a.count),
 	};
 }

@@ -3,10 +3,10 @@ import type { ReactElement } from "react";
 import { electionStrings as labels } from "../../strings/views/elections.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { AgainstBook } from "../parts/FormulaComparison.tsx";
+import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { type Elector, electionFacts, electorsOf, leadersOf, type Round, roundsOf } from "./model.ts";
 
@@ -25,13 +25,13 @@ function ElectionsView(props: ViewProps): ReactElement {
 			</Section>
 			{latest !== undefined && (
 				<Section title={labels.rounds}>
-					<AgainstBook
+					<FormulaComparison
 						title={labels.messages(latest.round)}
 						by={latest.indexes}
-						counted={latest.messages}
+						measured={latest.messages}
 						formula={labels.formulas[latest.algorithm] ?? ""}
 						expected={latest.expected}
-						most={latest.most}
+						worstCase={latest.most}
 					/>
 					<Rounds rounds={rounds.slice(0, roundsMax)} />
 				</Section>
@@ -41,22 +41,22 @@ function ElectionsView(props: ViewProps): ReactElement {
 }
 
 function StatusSummary({ electors, latest }: { readonly electors: readonly Elector[]; readonly latest: Round | undefined }): ReactElement {
-	const up = electors.filter(({ isThere }) => isThere);
+	const up = electors.filter(({ isAlive }) => isAlive);
 	const electing = up.filter(({ isElecting }) => isElecting).length;
-	const leaderNames = up.filter(({ leads }) => leads).map(({ name }) => name);
+	const leaderNames = up.filter(({ isLeader }) => isLeader).map(({ name }) => name);
 	const [followed] = leadersOf(electors);
 	const isLeaderDown = followed !== undefined && electors.some(({ name, status }) => name === followed.name && status === "down");
 	return (
-		<Verdicts>
+		<StatusLine>
 			{latest !== undefined && latest.winners.length > 1 && <Badge tone="bad" icon="warning" text={labels.bothWon(latest.winners, latest.round)} />}
-			{leaderNames.length > 1 && <Badge tone="bad" icon="warning" text={labels.several(leaderNames)} />}
+			{leaderNames.length > 1 && <Badge tone="bad" icon="warning" text={labels.multipleLeaders(leaderNames)} />}
 			{leaderNames.length <= 1 && followed !== undefined && !isLeaderDown && (
 				<Badge tone="accent" icon="crown" text={labels.leads(followed.name, followed.followers, up.length)} />
 			)}
 			{isLeaderDown && <Badge tone="warning" icon="warning" text={labels.deadLeader(followed.name)} />}
-			{followed === undefined && <Badge tone="warning" icon="question" text={labels.nobody} />}
+			{followed === undefined && <Badge tone="warning" icon="question" text={labels.noLeader} />}
 			{electing > 0 && <Badge tone="warning" icon="vote" text={labels.electing(electing)} />}
-		</Verdicts>
+		</StatusLine>
 	);
 }
 
@@ -78,17 +78,17 @@ function Opinions({ electors }: { readonly electors: readonly Elector[] }): Reac
 					leader: elector.leader === "" ? labels.noOne : elector.leader,
 					round: elector.index < 0 ? "" : elector.round,
 				},
-				...(elector.leads ? { look: "lit" as const } : elector.isThere ? {} : { look: "dim" as const }),
+				...(elector.isLeader ? { look: "lit" as const } : elector.isAlive ? {} : { look: "dim" as const }),
 				by: elector.index,
 			}))}
 		/>
 	);
 }
 
-function StateBadge({ elector: { status, isElecting, leads, leader } }: { readonly elector: Elector }): ReactElement {
+function StateBadge({ elector: { status, isElecting, isLeader, leader } }: { readonly elector: Elector }): ReactElement {
 	if (status !== "up") return <StatusBadge status={status} />;
 	if (isElecting) return <Badge tone="warning" icon="vote" text={labels.states.electing} />;
-	if (leads) return <Badge tone="accent" icon="crown" text={labels.states.leads} />;
+	if (isLeader) return <Badge tone="accent" icon="crown" text={labels.states.leads} />;
 	if (leader !== "") return <Badge tone="good" icon="person" text={labels.states.follows} />;
 	return <Badge tone="quiet" icon="question" text={labels.states.none} />;
 }
@@ -101,8 +101,8 @@ function Rounds({ rounds }: { readonly rounds: readonly Round[] }): ReactElement
 			columns={[
 				{ id: "winner", title: labels.roundColumns.winner, isWide: true },
 				{ id: "messages", title: labels.roundColumns.messages, isNumber: true },
-				{ id: "book", title: labels.roundColumns.book, isNumber: true },
-				{ id: "most", title: labels.roundColumns.most, isNumber: true },
+				{ id: "book", title: labels.roundColumns.expected, isNumber: true },
+				{ id: "most", title: labels.roundColumns.worstCase, isNumber: true },
 			]}
 			rows={rounds.map(({ round, winners, messages, expected, most, indexes }) => ({
 				id: String(round),
@@ -120,4 +120,10 @@ function Rounds({ rounds }: { readonly rounds: readonly Round[] }): ReactElement
 	);
 }
 
-export const view: ServiceView = { services: ["elections"], title: labels.title, explains: labels.explains, facts: electionFacts, Component: ElectionsView };
+export const view: ServiceView = {
+	services: ["elections"],
+	title: labels.title,
+	description: labels.description,
+	factNames: electionFacts,
+	Component: ElectionsView,
+};

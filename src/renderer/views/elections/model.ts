@@ -6,7 +6,7 @@ import type { ViewProps } from "../view.ts";
 
 export const electionFacts = [leaderFollowed, electionSettled, electionWon];
 
-type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
 export interface Elector extends Member {
 	readonly round: number;
@@ -14,7 +14,7 @@ export interface Elector extends Member {
 	/** Empty if none. */
 	readonly leader: string;
 	/** Whether the member considers itself the leader. */
-	readonly leads: boolean;
+	readonly isLeader: boolean;
 	/** Index of the source event, or -1. */
 	readonly index: number;
 }
@@ -23,14 +23,14 @@ export interface Elector extends Member {
 export function electorsOf(props: ModelInput): readonly Elector[] {
 	const followed = latestByNode(entriesOf(props, leaderFollowed));
 	return membersOf(props, "elections").map((member): Elector => {
-		const entry = member.isThere ? followed.get(member.node) : undefined;
+		const entry = member.isAlive ? followed.get(member.node) : undefined;
 		const leader = textIn(entry?.value, "leader");
 		return {
 			...member,
 			round: numberIn(entry?.value, "round"),
 			isElecting: flagIn(entry?.value, "isElecting"),
 			leader,
-			leads: leader === member.name,
+			isLeader: leader === member.name,
 			index: entry?.index ?? -1,
 		};
 	});

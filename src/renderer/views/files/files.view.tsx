@@ -8,13 +8,23 @@ import { filesStrings as labels } from "../../strings/views/files.ts";
 import "./files.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { litClass, Stated, useLit } from "../parts/FactLink.tsx";
+import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { type BlockRow, type CopyChip, type DriveBox, type FileRow, type FilesMap, filesFacts, filesMap, type MachineBox, type RegionBox } from "./model.ts";
+import {
+	type BlockRow,
+	type CopyChip,
+	type DriveBox,
+	type FileRow,
+	type FilesMap,
+	filesFacts,
+	type MachineBox,
+	type RegionBox,
+	readFilesMap,
+} from "./model.ts";
 
 /** Display limits; the rest is shown as a count. */
 const chipsMax = 40;
@@ -26,7 +36,7 @@ function hueClass(hue: number): string {
 }
 
 function FilesView(props: ViewProps): ReactElement {
-	const map = filesMap(props);
+	const map = readFilesMap(props);
 	if (map.regions.length === 0) return <EmptyView />;
 	const hidden = map.files.length - filesMax;
 	return (
@@ -62,14 +72,14 @@ function StatusSummary({ map }: { readonly map: FilesMap }): ReactElement {
 	const lost = blocks.filter(({ state }) => state === "lost").length;
 	const underReplicated = blocks.filter(({ state }) => state === "thin").length;
 	return (
-		<Verdicts>
+		<StatusLine>
 			{lost > 0 && <Badge tone="bad" icon="cross" text={labels.lost(lost)} />}
-			{underReplicated > 0 && <Badge tone="warning" icon="warning" text={labels.thin(underReplicated)} />}
+			{underReplicated > 0 && <Badge tone="warning" icon="warning" text={labels.underReplicated(underReplicated)} />}
 			{map.unnoticed > 0 && <Badge tone="warning" icon="clock" text={labels.unnoticed(map.unnoticed)} />}
-			{lost + underReplicated + map.unnoticed === 0 && blocks.length > 0 && <Badge tone="good" icon="check" text={labels.whole(blocks.length)} />}
+			{lost + underReplicated + map.unnoticed === 0 && blocks.length > 0 && <Badge tone="good" icon="check" text={labels.allReplicated(blocks.length)} />}
 			{blocks.length === 0 && <Badge tone="quiet" icon="empty" text={labels.noFiles} />}
 			{map.moves.length > 0 && <Badge tone="accent" icon="copy" text={labels.moves(map.moves.length)} />}
-		</Verdicts>
+		</StatusLine>
 	);
 }
 
@@ -88,11 +98,11 @@ function Region({ region }: { readonly region: RegionBox }): ReactElement {
 
 const Machine = memoRow(function Machine({ machine }: { readonly machine: MachineBox }): ReactElement {
 	return (
-		<div className={`files-machine ${machine.status === "down" ? "is-down" : ""} ${litClass(useLit(machine.indexes))}`}>
+		<div className={`files-machine ${machine.status === "down" ? "is-down" : ""} ${highlightClass(useHighlight(machine.indexes))}`}>
 			<div className="files-machine-head">
-				<Stated by={machine.indexes} className="view-link of-box">
+				<FactLink by={machine.indexes} className="view-link of-box">
 					{machine.name}
-				</Stated>
+				</FactLink>
 				<StatusBadge status={machine.status} />
 			</div>
 			{machine.drives.map((drive, index) => (
@@ -115,9 +125,9 @@ const Machine = memoRow(function Machine({ machine }: { readonly machine: Machin
 			{machine.moves.length > 0 && (
 				<span className="files-chips">
 					{machine.moves.slice(0, movesMax).map(({ part, hue, label, from, index }) => (
-						<Stated by={index} className={`files-chip is-coming ${hueClass(hue)}`} key={part}>
-							{labels.comes(label, from[0] ?? "?")}
-						</Stated>
+						<FactLink by={index} className={`files-chip is-coming ${hueClass(hue)}`} key={part}>
+							{labels.incoming(label, from[0] ?? "?")}
+						</FactLink>
 					))}
 				</span>
 			)}
@@ -130,12 +140,12 @@ function driveHint(index: number, { isDead, usedRatio }: DriveBox): string {
 }
 
 function Chip({ copy }: { readonly copy: CopyChip }): ReactElement {
-	const title = labels.copy(copy.path, copy.label, copy.isHarmed);
+	const title = labels.copy(copy.path, copy.label, copy.isCorrupted);
 	return (
-		<Stated by={copy.indexes} className={`files-chip ${hueClass(copy.hue)} ${copy.isHarmed ? "is-harmed" : ""}`} title={title} label={title}>
+		<FactLink by={copy.indexes} className={`files-chip ${hueClass(copy.hue)} ${copy.isCorrupted ? "is-harmed" : ""}`} title={title} label={title}>
 			{copy.label}
-			{copy.isHarmed && "!"}
-		</Stated>
+			{copy.isCorrupted && "!"}
+		</FactLink>
 	);
 }
 
@@ -144,9 +154,9 @@ function Moves({ map }: { readonly map: FilesMap }): ReactElement {
 		<ul className="files-moves">
 			{map.moves.slice(0, movesMax).map(({ part, path, label, from, to, index }) => (
 				<li key={`${part} ${to}`}>
-					<Stated by={index} className="view-link">
+					<FactLink by={index} className="view-link">
 						{labels.move(path, label, from.join(", "), to)}
-					</Stated>
+					</FactLink>
 				</li>
 			))}
 		</ul>
@@ -161,7 +171,7 @@ const File = memoRow(function File({ file }: { readonly file: FileRow }): ReactE
 			</span>
 			<span className="files-chips">
 				{file.blocks.slice(0, chipsMax).map((block, index) => (
-					<Block key={block.block} block={block} number={index + 1} isOnly={file.blocks.length === 1} />
+					<Block key={block.block} block={block} number={index + 1} isOnlyBlock={file.blocks.length === 1} />
 				))}
 			</span>
 		</li>
@@ -171,18 +181,24 @@ const File = memoRow(function File({ file }: { readonly file: FileRow }): ReactE
 interface BlockProps {
 	readonly block: BlockRow;
 	readonly number: number;
-	readonly isOnly: boolean;
+	readonly isOnlyBlock: boolean;
 }
 
-function Block({ block, number, isOnly: isOnlyBlock }: BlockProps): ReactElement {
+function Block({ block, number, isOnlyBlock }: BlockProps): ReactElement {
 	const isLost = block.state === "lost";
-	const text = isLost ? labels.blockLost(number) : labels.block(number, block.standing, block.wanted);
+	const text = isLost ? labels.blockLost(number) : labels.block(number, block.available, block.wanted);
 	return (
-		<Stated by={block.shownIndex} className={`files-block is-${block.state}`} title={[text, ...block.why].join("\n")} label={text}>
+		<FactLink by={block.eventIndex} className={`files-block is-${block.state}`} title={[text, ...block.reasons].join("\n")} label={text}>
 			{isOnlyBlock ? "" : `${number}: `}
-			{labels.standing(block.standing, block.wanted)}
-		</Stated>
+			{labels.availability(block.available, block.wanted)}
+		</FactLink>
 	);
 }
 
-export const view: ServiceView = { services: ["files-blocks"], title: labels.title, explains: labels.explains, facts: filesFacts, Component: FilesView };
+export const view: ServiceView = {
+	services: ["files-blocks"],
+	title: labels.title,
+	description: labels.description,
+	factNames: filesFacts,
+	Component: FilesView,
+};

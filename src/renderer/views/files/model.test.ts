@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import { blockStated, copiesFound, copyHarmed, copyHeld, copyMoving, drivesStated } from "../../../os/files/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { filesFacts, filesMap } from "./model.ts";
+import { filesFacts, readFilesMap } from "./model.ts";
 
 const machine = (region: number) => ({ region, services: ["files-blocks"] });
 const plan = {
@@ -23,7 +23,7 @@ const fact = (node: number, name: (typeof filesFacts)[number], value: { readonly
 	value,
 });
 const mapOf = (facts: readonly FactEntry[], down = -1) =>
-	filesMap({ plan, board: facts, statusOf: (node) => (node === down ? "down" : "up"), nameOf: ({ name }) => plan.names[name] ?? "" });
+	readFilesMap({ plan, facts, statusOf: (node) => (node === down ? "down" : "up"), nameOf: ({ name }) => plan.names[name] ?? "" });
 const held = (node: number, part: string) => fact(node, copyHeld, { key: part, copy: 3, drive: 0, bytes: 9 });
 const health = (node: number, state: string, standing: number) =>
 	fact(node, blockStated, { key: "1-1/00", path: "a", needed: 1, wanted: 2, standing, state, shards: 1, why: [] });
@@ -31,8 +31,8 @@ const health = (node: number, state: string, standing: number) =>
 test("groups replicas by region and drive and colours them by file", () => {
 	const { regions, files } = mapOf([held(0, "1-1/00/0"), held(1, "1-1/00/0"), health(2, "whole", 2)]);
 	expect(regions.map(({ name }) => name)).toEqual(["texas", "tokyo"]);
-	expect(regions[0]?.machines[0]?.drives[0]?.copies).toMatchObject([{ part: "1-1/00/0", label: "A1", path: "a", hue: 0, isHarmed: false }]);
-	expect(files).toMatchObject([{ path: "a", blocks: [{ state: "whole", standing: 2, wanted: 2 }] }]);
+	expect(regions[0]?.machines[0]?.drives[0]?.copies).toMatchObject([{ part: "1-1/00/0", label: "A1", path: "a", hue: 0, isCorrupted: false }]);
+	expect(files).toMatchObject([{ path: "a", blocks: [{ state: "whole", available: 2, wanted: 2 }] }]);
 });
 
 test("omits replicas that a restart did not find", () => {
@@ -44,9 +44,9 @@ test("omits replicas that a restart did not find", () => {
 
 test("a corrupted replica stays marked until it is replaced", () => {
 	const corrupted = fact(0, copyHarmed, { key: "1-1/00/0", copy: 3 });
-	expect(mapOf([held(0, "1-1/00/0"), corrupted]).regions[0]?.machines[0]?.drives[0]?.copies[0]?.isHarmed).toBe(true);
+	expect(mapOf([held(0, "1-1/00/0"), corrupted]).regions[0]?.machines[0]?.drives[0]?.copies[0]?.isCorrupted).toBe(true);
 	const replaced = fact(0, copyHeld, { key: "1-1/00/0", copy: 4, drive: 0, bytes: 9 });
-	expect(mapOf([corrupted, replaced]).regions[0]?.machines[0]?.drives[0]?.copies[0]?.isHarmed).toBe(false);
+	expect(mapOf([corrupted, replaced]).regions[0]?.machines[0]?.drives[0]?.copies[0]?.isCorrupted).toBe(false);
 });
 
 test("lists transfers with their sources, unless the target is down", () => {

@@ -18,7 +18,7 @@ export interface CopyChip {
 	/** -1 if the file is unknown. */
 	readonly hue: number;
 	/** A bit was flipped and no program has detected it. */
-	readonly isHarmed: boolean;
+	readonly isCorrupted: boolean;
 	/** Indexes of the events that stored and corrupted the replica. */
 	readonly indexes: readonly number[];
 }
@@ -58,11 +58,11 @@ export interface RegionBox {
 
 export interface BlockRow {
 	readonly block: string;
-	readonly standing: number;
+	readonly available: number;
 	readonly wanted: number;
 	readonly state: string;
-	readonly why: readonly string[];
-	readonly shownIndex: number;
+	readonly reasons: readonly string[];
+	readonly eventIndex: number;
 }
 
 export interface FileRow {
@@ -87,10 +87,10 @@ interface HeldCopy {
 	readonly index: number;
 }
 
-type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 type HealthEntry = TypedEntry<typeof blockStated>;
 
-export function filesMap(props: ModelInput): FilesMap {
+export function readFilesMap(props: ModelInput): FilesMap {
 	const healthEntries = entriesOf(props, blockStated);
 	const files = filesOf(healthEntries);
 	const fileByBlock = new Map(files.flatMap(({ hue, path, letter, blocks }) => blocks.map(({ block }) => [block, { hue, path, letter }] as const)));
@@ -133,11 +133,11 @@ function filesOf(healthEntries: readonly HealthEntry[]): readonly FileRow[] {
 		if (node !== last?.node || key === "") continue;
 		const row: BlockRow = {
 			block: key,
-			standing: numberIn(value, "standing"),
+			available: numberIn(value, "standing"),
 			wanted: numberIn(value, "wanted"),
 			state: textIn(value, "state"),
-			why: textsIn(value, "why"),
-			shownIndex: index,
+			reasons: textsIn(value, "why"),
+			eventIndex: index,
 		};
 		const path = textIn(value, "path");
 		byPath.set(path, [...(byPath.get(path) ?? []), row]);
@@ -194,8 +194,8 @@ function machinesOf(props: ModelInput, healthEntries: readonly HealthEntry[], fi
 				copies: copies
 					.map(([part, { copy, index }]): CopyChip => {
 						const corruption = corrupted.get(part);
-						const isHarmed = corruption?.copy === copy;
-						return { part, ...appearanceOf(part), isHarmed, indexes: isHarmed ? [index, corruption.index] : [index] };
+						const isCorrupted = corruption?.copy === copy;
+						return { part, ...appearanceOf(part), isCorrupted, indexes: isCorrupted ? [index, corruption.index] : [index] };
 					})
 					.sort((a, b) => a.hue - b.hue || (a.part < b.part ? -1 : 1)),
 			};

@@ -4,13 +4,13 @@ import { gossipStrings as labels } from "../../strings/views/gossip.ts";
 import "./gossip.css";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { Stated } from "../parts/FactLink.tsx";
-import { AgainstBook } from "../parts/FormulaComparison.tsx";
+import { FactLink } from "../parts/FactLink.tsx";
+import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { MiniChart } from "../parts/MiniChart.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { gossipFacts, type Listener, type Rumour, rumourOf } from "./model.ts";
 
@@ -20,20 +20,20 @@ const hueCount = 6;
 function GossipView(props: ViewProps): ReactElement {
 	const rumour = rumourOf(props);
 	if (rumour === null) return <EmptyView />;
-	const { listeners, allKnowRound, mode, round, pushRounds, expected } = rumour;
+	const { listeners, allInformedRound, mode, round, pushRounds, expected } = rumour;
 	const informedCount = listeners.filter((listener) => listener.round !== null).length;
 	return (
 		<div className="view">
-			<Verdicts>
-				{allKnowRound === null ? (
+			<StatusLine>
+				{allInformedRound === null ? (
 					<Badge tone="accent" icon="working" text={labels.someKnow(informedCount, listeners.length)} />
 				) : (
-					<Badge tone="good" icon="check" text={labels.allKnow(listeners.length, allKnowRound)} />
+					<Badge tone="good" icon="check" text={labels.allKnow(listeners.length, allInformedRound)} />
 				)}
 				<span className="soft">
 					{labels.modes[mode] ?? ""} · {labels.round(round)}
 				</span>
-			</Verdicts>
+			</StatusLine>
 			<Curve rumour={rumour} />
 			<Section title={labels.who}>
 				<ul className="gossip-members">
@@ -45,30 +45,30 @@ function GossipView(props: ViewProps): ReactElement {
 				</ul>
 				<Legend items={legend} />
 			</Section>
-			<AgainstBook
+			<FormulaComparison
 				title={labels.rounds}
 				by={rumour.index}
-				counted={allKnowRound}
+				measured={allInformedRound}
 				formula={mode === "push" ? labels.formula : labels.formulaOther}
 				expected={mode === "push" ? pushRounds : Math.max(0, expected.length - 1)}
-				most={null}
+				worstCase={null}
 				isBound={false}
 			/>
 		</div>
 	);
 }
 
-function Curve({ rumour: { knowing, expected, listeners } }: { readonly rumour: Rumour }): ReactElement {
-	const count = Math.max(knowing.length, expected.length);
+function Curve({ rumour: { informed, expected, listeners } }: { readonly rumour: Rumour }): ReactElement {
+	const count = Math.max(informed.length, expected.length);
 	const xs = Array.from({ length: count }, (_, round) => round);
-	const last = knowing.length - 1;
+	const last = informed.length - 1;
 	return (
 		<MiniChart
 			label={labels.chart}
-			summary={labels.summary(knowing[last] ?? 0, Math.round(expected[Math.min(last, expected.length - 1)] ?? 0), last)}
+			summary={labels.summary(informed[last] ?? 0, Math.round(expected[Math.min(last, expected.length - 1)] ?? 0), last)}
 			xs={xs}
 			curves={[
-				{ name: labels.counted, values: xs.map((round) => knowing[round] ?? null), colour: "accent", isFilled: true },
+				{ name: labels.counted, values: xs.map((round) => informed[round] ?? null), colour: "accent", isFilled: true },
 				{ name: labels.expected, values: xs.map((round) => expected[round] ?? listeners.length), colour: "soft", dash: [6, 4] },
 			]}
 			text={(value) => String(value)}
@@ -81,12 +81,12 @@ function Curve({ rumour: { knowing, expected, listeners } }: { readonly rumour: 
 
 const Cell = memoRow(function Cell({ listener: { name, status, round, index } }: { readonly listener: Listener }): ReactElement {
 	const isDown = status === "down";
-	const text = `${round === null ? labels.knowsNot(name) : labels.knows(name, round)}${isDown ? `; ${labels.down(name)}` : ""}`;
+	const text = `${round === null ? labels.uninformed(name) : labels.knows(name, round)}${isDown ? `; ${labels.down(name)}` : ""}`;
 	const modifiers = `${isDown ? "is-down" : ""} ${round === null ? "is-none" : `hue-${round % hueCount}`}`;
 	return (
-		<Stated by={index} className={`gossip-cell ${modifiers}`} label={text} title={text}>
+		<FactLink by={index} className={`gossip-cell ${modifiers}`} label={text} title={text}>
 			{isDown ? "✕" : round}
-		</Stated>
+		</FactLink>
 	);
 });
 
@@ -96,4 +96,4 @@ const legend: readonly LegendItem[] = [
 	{ id: "down", sign: <span className="gossip-cell is-none is-down">✕</span>, text: labels.legend.down },
 ];
 
-export const view: ServiceView = { services: ["gossip"], title: labels.title, explains: labels.explains, facts: gossipFacts, Component: GossipView };
+export const view: ServiceView = { services: ["gossip"], title: labels.title, description: labels.description, factNames: gossipFacts, Component: GossipView };

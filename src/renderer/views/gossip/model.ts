@@ -6,7 +6,7 @@ import type { ViewProps } from "../view.ts";
 
 export const gossipFacts = [spreadExpected, rumourLearned];
 
-type ModelInput = Pick<ViewProps, "plan" | "atUs" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "atUs" | "facts" | "statusOf" | "nameOf">;
 
 export interface Listener extends Member {
 	/** Round in which the member learned the rumour; null if it has not. */
@@ -21,13 +21,13 @@ export interface Rumour {
 	/** Current round. */
 	readonly round: number;
 	/** Cumulative number of informed members per round so far. */
-	readonly knowing: readonly number[];
+	readonly informed: readonly number[];
 	/** The same numbers as predicted by theory. */
 	readonly expected: readonly number[];
 	/** Predicted rounds until push gossip has informed all members. */
 	readonly pushRounds: number;
 	/** Round in which the last member was informed; null until then. */
-	readonly allKnowRound: number | null;
+	readonly allInformedRound: number | null;
 	/** Index of the event that published the prediction. */
 	readonly index: number;
 }
@@ -56,10 +56,10 @@ export function rumourOf(props: ModelInput): Rumour | null {
 		mode: textIn(begun.value, "mode"),
 		listeners,
 		round,
-		knowing: Array.from({ length: lastShownRound + 1 }, (_, upTo) => rounds.filter((learnedRound) => learnedRound <= upTo).length),
+		informed: Array.from({ length: lastShownRound + 1 }, (_, upTo) => rounds.filter((learnedRound) => learnedRound <= upTo).length),
 		expected,
 		pushRounds: numberIn(begun.value, "pushRounds"),
-		allKnowRound: isAllInformed ? last : null,
+		allInformedRound: isAllInformed ? last : null,
 		index: begun.index,
 	};
 }

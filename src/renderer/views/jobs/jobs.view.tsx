@@ -9,10 +9,10 @@ import type { Plan } from "../../../shared/plan.ts";
 import { jobsStrings as labels } from "../../strings/views/jobs.ts";
 import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { litClass, Stated, useLit } from "../parts/FactLink.tsx";
+import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { Section } from "../parts/Section.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import { type JobRow, jobFacts, readJobs, type Takeover, takeoversOf } from "./model.ts";
 import "./jobs.css";
 import { memoRow } from "../parts/memo-row.ts";
@@ -63,13 +63,13 @@ function StatusSummary({ jobs, takeovers }: { readonly jobs: readonly JobRow[]; 
 	const count = (state: string): number => jobs.filter((job) => job.state === state).length;
 	const [running, done, failed] = [count("running"), count("done"), count("failed")];
 	return (
-		<Verdicts>
+		<StatusLine>
 			{running > 0 && <Badge tone="accent" icon="play" text={labels.running(running)} />}
 			{done > 0 && <Badge tone="good" icon="check" text={labels.done(done)} />}
 			{failed > 0 && <Badge tone="bad" icon="cross" text={labels.failed(failed)} />}
 			{running + done + failed === 0 && <Badge tone="quiet" icon="wait" text={labels.waiting(count("queued"))} />}
 			{takeovers > 0 && <Badge tone="warning" icon="fire" text={labels.takenOver(takeovers)} />}
-		</Verdicts>
+		</StatusLine>
 	);
 }
 
@@ -89,11 +89,11 @@ function statusOfOwner({ owner }: JobRow, { plan, statusOf }: ViewProps): Status
 const Job = memoRow(function Job({ job, plan, ownerStatus }: JobProps): ReactElement {
 	const badge = stateBadges[job.state] ?? { tone: "quiet", icon: "question" };
 	return (
-		<li className={`jobs-row ${litClass(useLit(job.index))}`}>
+		<li className={`jobs-row ${highlightClass(useHighlight(job.index))}`}>
 			<p className="jobs-head">
-				<Stated by={job.index} className="view-link jobs-name of-box">
+				<FactLink by={job.index} className="view-link jobs-name of-box">
 					{labels.name(job.id, job.program, job.argument)}
-				</Stated>
+				</FactLink>
 				<Badge {...badge} text={labels.states[job.state] ?? job.state} />
 				<span className="jobs-steps number">{labels.steps(job.done, job.steps)}</span>
 			</p>
@@ -103,9 +103,9 @@ const Job = memoRow(function Job({ job, plan, ownerStatus }: JobProps): ReactEle
 			</p>
 			{job.answer !== null && (
 				<p>
-					<Stated by={job.answerIndex} className="view-link">
-						<Badge tone="good" icon="person" text={labels.told(job.answer)} />
-					</Stated>
+					<FactLink by={job.answerIndex} className="view-link">
+						<Badge tone="good" icon="person" text={labels.answer(job.answer)} />
+					</FactLink>
 				</p>
 			)}
 		</li>
@@ -116,12 +116,12 @@ const progressRatio = (job: JobRow, step: number): number => Math.min(1, Math.ma
 
 /** One segment per machine, a flame at each takeover and a line at the last checkpoint. */
 function Track({ job, plan }: Pick<JobProps, "job" | "plan">): ReactElement {
-	const { stretches, takeovers, saved } = job;
-	const text = labels.track(stretches.map(({ machine, fromStep, toStep }) => labels.stretch(machine, fromStep, toStep)));
+	const { segments, takeovers, saved } = job;
+	const text = labels.track(segments.map(({ machine, fromStep, toStep }) => labels.segment(machine, fromStep, toStep)));
 	const styleAt = (ratio: number): CSSProperties => ({ "--at": ratio }) as CSSProperties;
 	return (
 		<div className="jobs-track" role="img" aria-label={text}>
-			{stretches.map(({ machine, fromStep, toStep }) => (
+			{segments.map(({ machine, fromStep, toStep }) => (
 				<span
 					key={fromStep}
 					className={`jobs-stretch hue-${
@@ -136,7 +136,7 @@ function Track({ job, plan }: Pick<JobProps, "job" | "plan">): ReactElement {
 				</span>
 			))}
 			{takeovers.map(({ step, index }) => (
-				<TakeoverMarker key={index} index={index} place={styleAt(progressRatio(job, step))} />
+				<TakeoverMarker key={index} index={index} style={styleAt(progressRatio(job, step))} />
 			))}
 			{saved !== null && <span className="jobs-saved" style={styleAt(progressRatio(job, saved))} />}
 		</div>
@@ -144,43 +144,43 @@ function Track({ job, plan }: Pick<JobProps, "job" | "plan">): ReactElement {
 }
 
 /** Highlighted like its entry in the takeover list, which holds the link to the event. */
-function TakeoverMarker({ index, place }: { readonly index: number; readonly place: CSSProperties }): ReactElement {
+function TakeoverMarker({ index, style }: { readonly index: number; readonly style: CSSProperties }): ReactElement {
 	return (
-		<span className={`jobs-flame ${litClass(useLit(index))}`} style={place}>
+		<span className={`jobs-flame ${highlightClass(useHighlight(index))}`} style={style}>
 			<Flame size={17} strokeWidth={2.6} aria-hidden="true" />
 		</span>
 	);
 }
 
 const legend: readonly LegendItem[] = [
-	{ id: "stretch", sign: <span className="jobs-stretch is-key hue-0" />, text: labels.legend.stretch },
+	{ id: "stretch", sign: <span className="jobs-stretch is-key hue-0" />, text: labels.legend.segment },
 	{ id: "saved", sign: <span className="jobs-saved is-key" />, text: labels.legend.saved },
 	{ id: "flame", sign: <Flame className="tone-bad" size={16} strokeWidth={2.6} />, text: labels.legend.flame },
 ];
 
 /** The job's owner and its status, the checkpoint, the helper and the migration target. */
 function Placement({ job: { owner, state, helper, saved, wanted }, status }: { readonly job: JobRow; readonly status: Status }): ReactElement {
-	if (owner === "") return <span className="soft">{labels.nobody}</span>;
+	if (owner === "") return <span className="soft">{labels.unassigned}</span>;
 	return (
 		<>
 			<span>{labels.on(owner)}</span>
 			{status !== "up" && state === "running" && <StatusBadge status={status} />}
-			{saved !== null && <Badge tone="quiet" icon="disk" text={labels.at(saved)} />}
+			{saved !== null && <Badge tone="quiet" icon="disk" text={labels.checkpointAt(saved)} />}
 			{helper !== "" && <Badge tone="warning" icon="copy" text={labels.helper(helper)} />}
 			{wanted !== "" && <Badge tone="accent" icon="play" text={labels.moving(wanted)} />}
 		</>
 	);
 }
 
-function TakeoverItem({ takeover: { job, from, to, step, why, atUs, index } }: { readonly takeover: Takeover }): ReactElement {
+function TakeoverItem({ takeover: { job, from, to, step, reason, atUs, index } }: { readonly takeover: Takeover }): ReactElement {
 	return (
 		<>
-			<Badge tone="bad" icon="fire" text={clockText(atUs).main} hint={why} />
-			<Stated by={index} className="view-link">
+			<Badge tone="bad" icon="fire" text={clockText(atUs).main} hint={reason} />
+			<FactLink by={index} className="view-link">
 				{labels.takeover(job, from, to, step)}
-			</Stated>
+			</FactLink>
 		</>
 	);
 }
 
-export const view: ServiceView = { services: ["jobs"], title: labels.title, explains: labels.explains, facts: jobFacts, Component: JobsView };
+export const view: ServiceView = { services: ["jobs"], title: labels.title, description: labels.description, factNames: jobFacts, Component: JobsView };

@@ -8,7 +8,7 @@ import type { ViewProps } from "../view.ts";
 export const jobFacts = [jobRecorded, jobTakenOver, answerReceived];
 
 /** A range of steps run by one machine, excluding work lost in a crash. */
-export interface Stretch {
+export interface Segment {
 	readonly machine: string;
 	readonly fromStep: number;
 	readonly toStep: number;
@@ -20,7 +20,7 @@ export interface Takeover {
 	readonly to: string;
 	/** The checkpoint from which the new owner resumed. */
 	readonly step: number;
-	readonly why: string;
+	readonly reason: string;
 	readonly atUs: number;
 	readonly index: number;
 }
@@ -39,7 +39,7 @@ export interface JobRow {
 	readonly helper: string;
 	/** Machine to which the job should migrate; empty if none. */
 	readonly wanted: string;
-	readonly stretches: readonly Stretch[];
+	readonly segments: readonly Segment[];
 	/** Oldest first. */
 	readonly takeovers: readonly Takeover[];
 	/** The result that the client received; null until then. */
@@ -49,7 +49,7 @@ export interface JobRow {
 	readonly index: number;
 }
 
-type ModelInput = Pick<ViewProps, "board" | "nameOf">;
+type ModelInput = Pick<ViewProps, "facts" | "nameOf">;
 
 /** The latest entry per key across all nodes, because any node that changes a job publishes it. */
 function latestByKey<Entry extends FactEntry>(entries: readonly Entry[]): readonly Entry[] {
@@ -77,7 +77,7 @@ export function readJobs(props: ModelInput): readonly JobRow[] {
 			owner,
 			helper: textIn(value, "helper"),
 			wanted: textIn(value, "wanted"),
-			stretches: segmentsOf(jobTakeovers, owner, done),
+			segments: segmentsOf(jobTakeovers, owner, done),
 			takeovers: jobTakeovers,
 			answer: answer === undefined ? null : textIn(answer.value, "answer"),
 			answerIndex: answer?.index ?? -1,
@@ -95,7 +95,7 @@ export function takeoversOf(props: ModelInput): readonly Takeover[] {
 				from: textIn(value, "from"),
 				to: textIn(value, "to"),
 				step: numberIn(value, "step"),
-				why: textIn(value, "why"),
+				reason: textIn(value, "why"),
 				atUs,
 				index,
 			}),
@@ -104,7 +104,7 @@ export function takeoversOf(props: ModelInput): readonly Takeover[] {
 }
 
 /** Each segment ends at the checkpoint from which the next owner resumed; the last one ends at `done`. */
-function segmentsOf(takeovers: readonly Takeover[], owner: string, done: number): readonly Stretch[] {
+function segmentsOf(takeovers: readonly Takeover[], owner: string, done: number): readonly Segment[] {
 	let fromStep = 0;
 	const earlier = takeovers.map(({ from, step }) => {
 		const segment = { machine: from, fromStep, toStep: Math.max(fromStep, step) };

@@ -4,16 +4,16 @@
  */
 import type { ReactElement } from "react";
 import { membershipStrings as labels } from "../../strings/views/membership.ts";
-import { viewParts } from "../../strings/views/parts.ts";
+import { viewStrings } from "../../strings/views/parts.ts";
 import { membershipFacts, type Opinion, readMembers, type Summary, summaryOf } from "./model.ts";
 import "./membership.css";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { Stated } from "../parts/FactLink.tsx";
+import { FactLink } from "../parts/FactLink.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 
 /** A larger matrix is unreadable. */
@@ -44,9 +44,9 @@ function MembershipView(props: ViewProps): ReactElement {
 							<tr className="members-truth">
 								<th scope="row">{labels.truth}</th>
 								{members.map(({ node, status }) => (
-									<td key={node} title={viewParts.status[status]}>
+									<td key={node} title={viewStrings.status[status]}>
 										<span aria-hidden="true">{statusSymbols[status]}</span>
-										<span className="hidden-visually">{viewParts.status[status]}</span>
+										<span className="hidden-visually">{viewStrings.status[status]}</span>
 									</td>
 								))}
 							</tr>
@@ -56,8 +56,8 @@ function MembershipView(props: ViewProps): ReactElement {
 									{members.map((subject) => (
 										<td key={subject.node}>
 											<Cell
-												by={observer.name}
-												of={subject.name}
+												observer={observer.name}
+												subject={subject.name}
 												isUp={subject.status === "up"}
 												isSelf={observer.node === subject.node}
 												opinion={observer.opinions.get(subject.node)}
@@ -75,46 +75,46 @@ function MembershipView(props: ViewProps): ReactElement {
 	);
 }
 
-function StatusSummary({ summary: { suspicions, buried, unnoticed } }: { readonly summary: Summary }): ReactElement {
-	const isAccurate = suspicions === 0 && buried.length === 0 && unnoticed.length === 0;
+function StatusSummary({ summary: { suspicions, falselyDead, undetected } }: { readonly summary: Summary }): ReactElement {
+	const isAccurate = suspicions === 0 && falselyDead.length === 0 && undetected.length === 0;
 	return (
-		<Verdicts>
+		<StatusLine>
 			{isAccurate && <Badge tone="good" icon="check" text={labels.allAgree} />}
-			{buried.length > 0 && <Badge tone="bad" icon="cross" text={labels.buried(buried)} />}
-			{unnoticed.map(({ name, by }) => (
-				<Badge key={name} tone="warning" icon="clock" text={labels.unnoticed(name, by)} />
+			{falselyDead.length > 0 && <Badge tone="bad" icon="cross" text={labels.falselyDead(falselyDead)} />}
+			{undetected.map(({ name, by }) => (
+				<Badge key={name} tone="warning" icon="clock" text={labels.undetected(name, by)} />
 			))}
 			{suspicions > 0 && <Badge tone="warning" icon="question" text={labels.suspected(suspicions)} />}
-		</Verdicts>
+		</StatusLine>
 	);
 }
 
 interface CellProps {
-	readonly by: string;
-	readonly of: string;
+	readonly observer: string;
+	readonly subject: string;
 	/** Whether the subject is actually up. */
 	readonly isUp: boolean;
 	readonly isSelf: boolean;
 	readonly opinion: Opinion | undefined;
 }
 
-const Cell = memoRow(function Cell({ by, of, isUp, isSelf, opinion }: CellProps): ReactElement {
-	if (isSelf) return <Blank look="is-self" text={labels.self} sign="·" />;
-	if (opinion === undefined) return <Blank look="is-none" text="" sign="" />;
+const Cell = memoRow(function Cell({ observer, subject, isUp, isSelf, opinion }: CellProps): ReactElement {
+	if (isSelf) return <Blank className="is-self" text={labels.self} sign="·" />;
+	if (opinion === undefined) return <Blank className="is-none" text="" sign="" />;
 	const { state, life, incarnation, index } = opinion;
 	const isFalsePositive = state === "dead" && isUp;
-	const text = labels.opinion(by, of, labels.states[state] ?? state, life, incarnation);
+	const text = labels.opinion(observer, subject, labels.states[state] ?? state, life, incarnation);
 	const label = isFalsePositive ? labels.wrong(text) : text;
 	return (
-		<Stated by={index} className={`members-cell is-${state} ${isFalsePositive ? "is-wrong" : ""}`} label={label} title={label}>
+		<FactLink by={index} className={`members-cell is-${state} ${isFalsePositive ? "is-wrong" : ""}`} label={label} title={label}>
 			{stateSymbols[state] ?? "?"}
-		</Stated>
+		</FactLink>
 	);
 });
 
-function Blank({ look, text, sign }: { readonly look: string; readonly text: string; readonly sign: string }): ReactElement {
+function Blank({ className, text, sign }: { readonly className: string; readonly text: string; readonly sign: string }): ReactElement {
 	return (
-		<span className={`members-cell ${look}`}>
+		<span className={`members-cell ${className}`}>
 			<span aria-hidden="true">{sign}</span>
 			<span className="hidden-visually">{text}</span>
 		</span>
@@ -131,7 +131,7 @@ const legend: readonly LegendItem[] = [
 export const view: ServiceView = {
 	services: ["membership"],
 	title: labels.title,
-	explains: labels.explains,
-	facts: membershipFacts,
+	description: labels.description,
+	factNames: membershipFacts,
 	Component: MembershipView,
 };

@@ -23,7 +23,7 @@ export interface Member {
 	readonly opinions: ReadonlyMap<number, Opinion>;
 }
 
-type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
 /** In plan order. */
 export function readMembers(props: ModelInput): readonly Member[] {
@@ -49,9 +49,9 @@ export interface Summary {
 	/** Number of suspicions held by members that are up. */
 	readonly suspicions: number;
 	/** Members that are up but considered dead by another. */
-	readonly buried: readonly string[];
+	readonly falselyDead: readonly string[];
 	/** Crashed members, with the number of live members that still consider them alive. */
-	readonly unnoticed: readonly { readonly name: string; readonly by: number }[];
+	readonly undetected: readonly { readonly name: string; readonly by: number }[];
 }
 
 export function summaryOf(members: readonly Member[]): Summary {
@@ -60,7 +60,7 @@ export function summaryOf(members: readonly Member[]): Summary {
 	const down = members.filter(({ status }) => status === "down").map((member) => ({ name: member.name, by: countOpinions(member, "alive") }));
 	return {
 		suspicions: members.reduce((sum, member) => sum + countOpinions(member, "suspected"), 0),
-		buried: observers.filter((member) => countOpinions(member, "dead") > 0).map(({ name }) => name),
-		unnoticed: down.filter(({ by }) => by > 0),
+		falselyDead: observers.filter((member) => countOpinions(member, "dead") > 0).map(({ name }) => name),
+		undetected: down.filter(({ by }) => by > 0),
 	};
 }

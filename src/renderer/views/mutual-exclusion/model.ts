@@ -10,21 +10,21 @@ const consents: readonly StatedConsent[] = ["given", "refused", "asked-back", "g
 /** `none`: no reply to the current request yet. */
 export type Consent = StatedConsent | "none";
 
-export interface Asked {
+export interface AskedMember {
 	readonly name: string;
 	readonly consent: Consent;
 	/** Index of the source event, or -1. */
 	readonly index: number;
 }
 
-type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
 export interface Contender extends Member {
 	readonly state: "outside" | "waiting" | "inside";
 	/** Simulation time at which the member entered `state`. */
 	readonly sinceUs: number;
 	/** Members whose consent the latest request needs. Empty for token algorithms. */
-	readonly asks: readonly Asked[];
+	readonly asks: readonly AskedMember[];
 	readonly entries: number;
 	readonly lastMessages: number;
 	readonly messagesInAll: number;
@@ -58,7 +58,7 @@ export function contendersOf(props: ModelInput): readonly Contender[] {
 }
 
 /** The members asked by the latest request, with their replies. Replies to earlier requests are ignored. */
-function askedMembers(wanted: TypedEntry<typeof entryWanted> | undefined, replies: readonly TypedEntry<typeof consentChanged>[]): readonly Asked[] {
+function askedMembers(wanted: TypedEntry<typeof entryWanted> | undefined, replies: readonly TypedEntry<typeof consentChanged>[]): readonly AskedMember[] {
 	const request = numberIn(wanted?.value, "request");
 	const replyByName = new Map(replies.filter(({ value }) => numberIn(value, "request") === request).map((entry) => [entry.key, entry]));
 	return textsIn(wanted?.value, "asks").map((name) => {
@@ -102,5 +102,5 @@ export function costOf(props: ModelInput, contenders: readonly Contender[]): Cos
 
 /** Waiting members, longest wait first. */
 export function queueOf(contenders: readonly Contender[]): readonly Contender[] {
-	return contenders.filter(({ state, isThere }) => state === "waiting" && isThere).sort((a, b) => a.sinceUs - b.sinceUs || a.node - b.node);
+	return contenders.filter(({ state, isAlive }) => state === "waiting" && isAlive).sort((a, b) => a.sinceUs - b.sinceUs || a.node - b.node);
 }

@@ -5,8 +5,8 @@ import { mutexStrings as labels } from "../../strings/views/mutual-exclusion.ts"
 import "./mutual-exclusion.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { Stated } from "../parts/FactLink.tsx";
-import { AgainstBook } from "../parts/FormulaComparison.tsx";
+import { FactLink } from "../parts/FactLink.tsx";
+import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
@@ -23,13 +23,13 @@ function MutexView(props: ViewProps): ReactElement {
 	const cost = costOf(props, contenders);
 	return (
 		<div className="view mutex">
-			<Section title={labels.door} aside={<span className="soft">{labels.algorithms[cost.algorithm] ?? ""}</span>}>
+			<Section title={labels.criticalSection} aside={<span className="soft">{labels.algorithms[cost.algorithm] ?? ""}</span>}>
 				<CriticalSection contenders={contenders} />
 			</Section>
-			<AgainstBook
+			<FormulaComparison
 				title={labels.messages}
 				by={cost.indexes}
-				counted={cost.meanMessages}
+				measured={cost.meanMessages}
 				formula={labels.formulas[cost.algorithm] ?? ""}
 				expected={cost.expected}
 			/>
@@ -41,7 +41,7 @@ function MutexView(props: ViewProps): ReactElement {
 }
 
 function CriticalSection({ contenders }: { readonly contenders: readonly Contender[] }): ReactElement {
-	const inside = contenders.filter(({ state, isThere }) => state === "inside" && isThere);
+	const inside = contenders.filter(({ state, isAlive }) => state === "inside" && isAlive);
 	const queue = queueOf(contenders).slice(0, queueMax);
 	const isViolated = inside.length > 1;
 	const names = inside.map(({ name }) => name);
@@ -51,7 +51,7 @@ function CriticalSection({ contenders }: { readonly contenders: readonly Contend
 			<ol className="mutex-queue" aria-label={labels.queue}>
 				{queue.toReversed().map(({ node, name, index }) => (
 					<li key={node}>
-						<Stated by={index}>{name}</Stated>
+						<FactLink by={index}>{name}</FactLink>
 					</li>
 				))}
 				{queue.length === 0 && <li className="is-none">{labels.nobodyWaits}</li>}
@@ -61,14 +61,14 @@ function CriticalSection({ contenders }: { readonly contenders: readonly Contend
 			</span>
 			<p className={`mutex-room ${isViolated ? "is-broken" : names.length === 1 ? "is-taken" : ""}`} role="status">
 				{isViolated && (
-					<Stated by={indexes} className="view-link">
-						<Badge tone="bad" icon="warning" text={labels.several(names)} />
-					</Stated>
+					<FactLink by={indexes} className="view-link">
+						<Badge tone="bad" icon="warning" text={labels.multipleInside(names)} />
+					</FactLink>
 				)}
 				{names.length === 1 && (
-					<Stated by={indexes} className="view-link">
+					<FactLink by={indexes} className="view-link">
 						<Badge tone="accent" icon="lock" text={labels.inside(names[0] ?? "")} />
-					</Stated>
+					</FactLink>
 				)}
 				{names.length === 0 && <Badge tone="quiet" icon="empty" text={labels.nobody} />}
 			</p>
@@ -84,7 +84,7 @@ interface MembersProps {
 
 function Members({ contenders, algorithm, atUs }: MembersProps): ReactElement {
 	const names = contenders.map(({ name }) => name);
-	const down = new Set(contenders.filter(({ isThere }) => !isThere).map(({ name }) => name));
+	const down = new Set(contenders.filter(({ isAlive }) => !isAlive).map(({ name }) => name));
 	return (
 		<Grid
 			label={labels.members}
@@ -110,7 +110,7 @@ function Members({ contenders, algorithm, atUs }: MembersProps): ReactElement {
 					entries: contender.entries,
 					last: contender.entries === 0 ? "" : contender.lastMessages,
 				},
-				...(contender.isThere ? (contender.state === "inside" ? { look: "lit" as const } : {}) : { look: "dim" as const }),
+				...(contender.isAlive ? (contender.state === "inside" ? { look: "lit" as const } : {}) : { look: "dim" as const }),
 				by: contender.indexes,
 			}))}
 		/>
@@ -157,10 +157,10 @@ interface ChipProps {
 function Chip({ name, short, look, index }: ChipProps): ReactElement {
 	return (
 		<li>
-			<Stated by={index} className={`mutex-chip is-${look}`} title={labels.consents[look](name)} label={labels.consents[look](name)}>
+			<FactLink by={index} className={`mutex-chip is-${look}`} title={labels.consents[look](name)} label={labels.consents[look](name)}>
 				{marks[look]}
 				{short}
-			</Stated>
+			</FactLink>
 		</li>
 	);
 }
@@ -173,4 +173,10 @@ function StateBadge({ status, state, waited }: Pick<Contender, "status" | "state
 	return <Badge tone="quiet" icon="empty" text={labels.states.outside} />;
 }
 
-export const view: ServiceView = { services: ["mutual-exclusion"], title: labels.title, explains: labels.explains, facts: mutexFacts, Component: MutexView };
+export const view: ServiceView = {
+	services: ["mutual-exclusion"],
+	title: labels.title,
+	description: labels.description,
+	factNames: mutexFacts,
+	Component: MutexView,
+};

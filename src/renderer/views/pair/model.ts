@@ -23,9 +23,9 @@ export interface PairRecord extends Content {
 	/** The content that was overwritten. */
 	readonly was: Content | null;
 	/** Orders that were acknowledged for this record but are not stored in it. */
-	readonly promised: readonly string[];
+	readonly lostOrders: readonly string[];
 	/** Indexes of all acknowledgement events for this record. */
-	readonly promisedIndexes: readonly number[];
+	readonly ackIndexes: readonly number[];
 	readonly index: number;
 }
 
@@ -37,7 +37,7 @@ export interface PairModel {
 	readonly fenced: { readonly by: string; readonly token: number; readonly newest: number; readonly index: number } | null;
 }
 
-type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
 function contentOf(value: Unchecked<Content>): Content {
 	return { order: textIn(value, "order"), by: textIn(value, "by"), token: numberIn(value, "token") };
@@ -72,7 +72,7 @@ export function readPair(props: ModelInput): PairModel {
 	const checked = [...records.values()].map((record): PairRecord => {
 		const acks = acksByRecord.get(record.name) ?? [];
 		const lost = acks.filter(({ order }) => order !== record.order).map(({ order }) => order);
-		return { ...record, promised: lost, promisedIndexes: acks.map(({ index }) => index) };
+		return { ...record, lostOrders: lost, ackIndexes: acks.map(({ index }) => index) };
 	});
 	const fenced =
 		rejected === undefined
@@ -82,6 +82,6 @@ export function readPair(props: ModelInput): PairModel {
 }
 
 /** Whether two orders claim the record: one overwrote the other, or an acknowledged order is missing. */
-export function isConflict({ was, promised }: PairRecord): boolean {
-	return was !== null || promised.length > 0;
+export function isConflict({ was, lostOrders }: PairRecord): boolean {
+	return was !== null || lostOrders.length > 0;
 }

@@ -8,11 +8,11 @@ import { isConflict, type PairModel, type PairRecord, type PairServer, pairFacts
 import "./pair.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { litClass, Stated, useLit } from "../parts/FactLink.tsx";
+import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 
 /** Display limits for conflicting and for recent records. */
@@ -24,7 +24,7 @@ function PairView(props: ViewProps): ReactElement {
 	if (model.servers.every(({ role, status }) => role === "" && status === "booting")) return <EmptyView />;
 	return (
 		<div className="view pair">
-			<StatusSummary board={model} />
+			<StatusSummary model={model} />
 			<Section title={labels.servers}>
 				<ul className="pair-servers">
 					{model.servers.map((server) => (
@@ -32,38 +32,38 @@ function PairView(props: ViewProps): ReactElement {
 					))}
 				</ul>
 			</Section>
-			<Records board={model} />
+			<Records model={model} />
 		</div>
 	);
 }
 
-function StatusSummary({ board: { servers, records, fenced } }: { readonly board: PairModel }): ReactElement {
+function StatusSummary({ model: { servers, records, fenced } }: { readonly model: PairModel }): ReactElement {
 	const active = servers.filter(({ role }) => role === "active");
 	const conflicts = records.filter(isConflict).length;
 	return (
-		<Verdicts>
+		<StatusLine>
 			{active.length > 1 && <Badge tone="bad" icon="warning" text={labels.bothServe} />}
 			{active.length === 1 && <Badge tone="accent" icon="crown" text={labels.oneServes(active[0]?.name ?? "")} />}
 			{active.length === 0 && <Badge tone="warning" icon="question" text={labels.nobodyServes} />}
 			{conflicts > 0 && <Badge tone="bad" icon="cross" text={labels.corrupt(conflicts)} />}
 			{conflicts === 0 && records.length > 0 && <Badge tone="good" icon="check" text={labels.intact(records.length)} />}
 			{fenced !== null && (
-				<Stated by={fenced.index} className="view-link">
-					<Badge tone="good" icon="guarded" text={labels.refused(fenced.by, fenced.token, fenced.newest)} />
-				</Stated>
+				<FactLink by={fenced.index} className="view-link">
+					<Badge tone="good" icon="guarded" text={labels.fenced(fenced.by, fenced.token, fenced.newest)} />
+				</FactLink>
 			)}
-		</Verdicts>
+		</StatusLine>
 	);
 }
 
 const Server = memoRow(function Server({ server }: { readonly server: PairServer }): ReactElement {
 	const { name, status, role, token, term, index } = server;
 	return (
-		<li className={`pair-server ${role === "active" ? "is-active" : ""} ${status === "down" ? "is-down" : ""} ${litClass(useLit(index))}`}>
+		<li className={`pair-server ${role === "active" ? "is-active" : ""} ${status === "down" ? "is-down" : ""} ${highlightClass(useHighlight(index))}`}>
 			<p>
-				<Stated by={index} className="view-link pair-name of-box">
+				<FactLink by={index} className="view-link pair-name of-box">
 					{name}
-				</Stated>
+				</FactLink>
 				{status === "up" ? <RoleBadge role={role} /> : <StatusBadge status={status} />}
 				{status === "paused" && <RoleBadge role={role} />}
 			</p>
@@ -77,12 +77,12 @@ const Server = memoRow(function Server({ server }: { readonly server: PairServer
 });
 
 function RoleBadge({ role }: { readonly role: string }): ReactElement {
-	const text = labels.roles[role] ?? labels.notYet;
+	const text = labels.roles[role] ?? labels.noData;
 	if (role === "active") return <Badge tone="accent" icon="write" text={text} />;
 	return <Badge tone="quiet" icon={role === "taking-over" ? "working" : "wait"} text={text} />;
 }
 
-function Records({ board: model }: { readonly board: PairModel }): ReactElement {
+function Records({ model }: { readonly model: PairModel }): ReactElement {
 	const conflicts = model.records.filter(isConflict);
 	const shown = conflicts.slice(-conflictsMax);
 	const newest = model.records.filter((record) => !isConflict(record)).slice(-newestMax);
@@ -133,13 +133,13 @@ function RecordGrid({ label, records, servers }: RecordGridProps): ReactElement 
 			head={columns.record}
 			columns={[
 				...servers.map(({ name }) => ({ id: name, title: columns.by(name), isWide: true })),
-				{ id: "fate", title: columns.fate, isWide: !records.some((record) => names.has(record.by)) },
+				{ id: "fate", title: columns.outcome, isWide: !records.some((record) => names.has(record.by)) },
 			]}
 			rows={[...records].reverse().map((record) => ({
 				id: record.name,
 				title: record.name,
 				...(isConflict(record) ? { look: "bad" as const } : {}),
-				by: [record.index, ...record.promisedIndexes],
+				by: [record.index, ...record.ackIndexes],
 				cells: {
 					...Object.fromEntries(servers.map(({ name }) => [name, <ServerWrite key={name} record={record} by={name} />])),
 					fate: <Outcome record={record} />,
@@ -168,21 +168,21 @@ function ServerWrite({ record: { order, by: lastWriter, token, was }, by }: { re
 }
 
 function Outcome({ record }: { readonly record: PairRecord }): ReactElement {
-	const { was, promised } = record;
+	const { was, lostOrders } = record;
 	if (!isConflict(record)) return <Badge tone="good" icon="check" text={labels.fine} />;
-	const wasAcknowledged = was !== null && promised.includes(was.order);
+	const wasAcknowledged = was !== null && lostOrders.includes(was.order);
 	return (
 		<>
-			{was !== null && <Badge tone="bad" icon="cross" text={wasAcknowledged ? labels.lostPromised : labels.lost} />}
-			{promised
+			{was !== null && <Badge tone="bad" icon="cross" text={wasAcknowledged ? labels.lostAcknowledged : labels.lost} />}
+			{lostOrders
 				.filter((order) => order !== was?.order)
 				.map((order) => (
 					<span key={order} className="pair-promised">
-						{labels.promised(order)}
+						{labels.acknowledged(order)}
 					</span>
 				))}
 		</>
 	);
 }
 
-export const view: ServiceView = { services: ["pair"], title: labels.title, explains: labels.explains, facts: pairFacts, Component: PairView };
+export const view: ServiceView = { services: ["pair"], title: labels.title, description: labels.description, factNames: pairFacts, Component: PairView };

@@ -26,7 +26,7 @@ import {
 } from "lucide-react";
 import type { ReactElement } from "react";
 import type { Tone } from "../../../shared/drawing/node-state.ts";
-import { viewParts } from "../../strings/views/parts.ts";
+import { viewStrings } from "../../strings/views/parts.ts";
 import type { ViewProps } from "../view.ts";
 
 const icons = {
@@ -85,5 +85,5 @@ const statuses: { readonly [status in Status]: Pick<BadgeProps, "tone" | "icon">
 
 /** Badge for a node's status. */
 export function StatusBadge({ status }: { readonly status: Status }): ReactElement {
-	return <Badge {...statuses[status]} text={viewParts.status[status]} />;
+	return <Badge {...statuses[status]} text={viewStrings.status[status]} />;
 }

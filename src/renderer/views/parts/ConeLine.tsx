@@ -3,11 +3,11 @@ import type { ReactElement } from "react";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { coneSigns } from "../../parts/ConeSign.tsx";
 import { type Causality, coneSideOfEvent } from "../../state/run-state.ts";
-import { viewParts } from "../../strings/views/parts.ts";
+import { viewStrings } from "../../strings/views/parts.ts";
 
-const labels = viewParts.cone;
+const labels = viewStrings.cone;
 
-export function ConeLine({ board: facts, causality }: { readonly board: readonly FactEntry[]; readonly causality: Causality }): ReactElement {
+export function ConeLine({ facts, causality }: { readonly facts: readonly FactEntry[]; readonly causality: Causality }): ReactElement {
 	const counts = { self: 0, past: 0, future: 0 };
 	for (const { index } of facts) {
 		const side = coneSideOfEvent(causality, index);

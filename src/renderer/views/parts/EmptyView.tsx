@@ -1,8 +1,8 @@
 /** Placeholder for a view that has no data yet. */
 import type { ReactElement } from "react";
-import { viewParts } from "../../strings/views/parts.ts";
+import { viewStrings } from "../../strings/views/parts.ts";
 
-export function EmptyView({ title = viewParts.waiting, hint = viewParts.waitingHint }: { readonly title?: string; readonly hint?: string }): ReactElement {
+export function EmptyView({ title = viewStrings.waiting, hint = viewStrings.waitingHint }: { readonly title?: string; readonly hint?: string }): ReactElement {
 	return (
 		<div className="empty">
 			<p className="empty-title">{title}</p>

@@ -7,36 +7,36 @@ import { createContext, type KeyboardEvent, type ReactElement, type ReactNode, u
 import { ConeSign, coneSigns } from "../../parts/ConeSign.tsx";
 import type { Causality } from "../../state/run-state.ts";
 import { strings } from "../../strings.ts";
-import { type Lit, litOf, type StatedBy, statedBy } from "./highlight.ts";
+import { eventIndexes, type Highlight, highlightOf, type SourceEvents } from "./highlight.ts";
 
-export interface Selected {
+export interface EventSelection {
 	/** Null if no event is selected. */
 	readonly causality: Causality | null;
 	/** Selects an event and opens it in the inspector. */
-	show(index: number): void;
+	select(index: number): void;
 }
 
-export const SelectedContext = createContext<Selected | null>(null);
+export const SelectionContext = createContext<EventSelection | null>(null);
 
-function useSelection(): Selected {
-	const selection = useContext(SelectedContext);
+function useSelection(): EventSelection {
+	const selection = useContext(SelectionContext);
 	if (selection === null) throw new Error("fact link rendered outside a service view");
 	return selection;
 }
 
 /** Highlight for a container such as a row or card. Style it with `highlightClass`; a `FactLink` inside provides the accessible text. */
-export function useLit(by: StatedBy): Lit | undefined {
-	return litOf(useSelection().causality, by);
+export function useHighlight(by: SourceEvents): Highlight | undefined {
+	return highlightOf(useSelection().causality, by);
 }
 
-export const litClass = (highlight: Lit | undefined): string => (highlight === undefined ? "" : `cone-${highlight}`);
+export const highlightClass = (highlight: Highlight | undefined): string => (highlight === undefined ? "" : `cone-${highlight}`);
 
 /** Suffix for an accessible name. */
-const highlightSuffix = (highlight: Lit | undefined): string => (highlight === undefined ? "" : `, ${strings.workspace.causal[highlight]}`);
+const highlightSuffix = (highlight: Highlight | undefined): string => (highlight === undefined ? "" : `, ${strings.workspace.causal[highlight]}`);
 
-export interface StatedProps {
+export interface FactLinkProps {
 	/** The source events. A click selects the latest. */
-	readonly by: StatedBy;
+	readonly by: SourceEvents;
 	readonly className?: string;
 	/** Accessible name; replaces the children for screen readers. */
 	readonly label?: string;
@@ -49,10 +49,10 @@ export interface StatedProps {
 }
 
 /** A button that selects the source event, or plain text if there is none. */
-export function Stated({ by, className = "", label, title, onPress, isPressed, children }: StatedProps): ReactElement {
-	const { show, causality } = useSelection();
-	const events = statedBy(by);
-	const highlight = litOf(causality, events);
+export function FactLink({ by, className = "", label, title, onPress, isPressed, children }: FactLinkProps): ReactElement {
+	const { select, causality } = useSelection();
+	const events = eventIndexes(by);
+	const highlight = highlightOf(causality, events);
 	if (events.length === 0)
 		return (
 			<span className={className} title={title}>
@@ -61,12 +61,12 @@ export function Stated({ by, className = "", label, title, onPress, isPressed, c
 		);
 	const press = (): void => {
 		onPress?.();
-		show(Math.max(...events));
+		select(Math.max(...events));
 	};
 	return (
 		<button
 			type="button"
-			className={`stated ${className} ${litClass(highlight)}`}
+			className={`stated ${className} ${highlightClass(highlight)}`}
 			title={title}
 			aria-label={label === undefined ? undefined : label + highlightSuffix(highlight)}
 			aria-pressed={isPressed}
@@ -88,28 +88,28 @@ function LabelledText({ label, children }: { readonly label: string; readonly ch
 	);
 }
 
-export interface StatedShapeProps {
-	readonly by: StatedBy;
+export interface SvgFactLinkProps {
+	readonly by: SourceEvents;
 	readonly className?: string;
 	readonly label: string;
 	readonly transform?: string;
 	/** Marker position in local coordinates. */
-	readonly signAt: { readonly x: number; readonly y: number };
+	readonly markerAt: { readonly x: number; readonly y: number };
 	readonly children: ReactNode;
 }
 
 /** SVG counterpart of `FactLink`. */
-export function StatedShape({ by, className = "", label, transform, signAt, children }: StatedShapeProps): ReactElement {
-	const { show, causality } = useSelection();
-	const events = statedBy(by);
-	const highlight = litOf(causality, events);
+export function SvgFactLink({ by, className = "", label, transform, markerAt, children }: SvgFactLinkProps): ReactElement {
+	const { select, causality } = useSelection();
+	const events = eventIndexes(by);
+	const highlight = highlightOf(causality, events);
 	if (events.length === 0)
 		return (
 			<g className={className} transform={transform}>
 				{children}
 			</g>
 		);
-	const press = (): void => show(Math.max(...events));
+	const press = (): void => select(Math.max(...events));
 	const onKey = (event: KeyboardEvent): void => {
 		if (event.key !== "Enter" && event.key !== " ") return;
 		press();
@@ -119,7 +119,7 @@ export function StatedShape({ by, className = "", label, transform, signAt, chil
 	return (
 		// biome-ignore lint/a11y/useSemanticElements: SVG has no button element
 		<g
-			className={`stated ${className} ${litClass(highlight)}`}
+			className={`stated ${className} ${highlightClass(highlight)}`}
 			transform={transform}
 			role="button"
 			tabIndex={0}
@@ -130,7 +130,7 @@ export function StatedShape({ by, className = "", label, transform, signAt, chil
 		>
 			{children}
 			{highlight !== undefined && (
-				<text className={`cone-sign ${highlight}`} x={signAt.x} y={signAt.y} textAnchor="middle">
+				<text className={`cone-sign ${highlight}`} x={markerAt.x} y={markerAt.y} textAnchor="middle">
 					{coneSigns[highlight]}
 				</text>
 			)}

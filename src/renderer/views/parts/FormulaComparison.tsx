@@ -1,25 +1,25 @@
 /** Compares a measured count with a textbook formula: two bars on one scale and a result badge. */
 import type { ReactElement } from "react";
-import { viewBook as labels } from "../../strings/views/parts.ts";
+import { comparisonStrings as labels } from "../../strings/views/parts.ts";
 import { Badge } from "./Badge.tsx";
 import { Bar } from "./Bar.tsx";
 import "./against-book.css";
-import { Stated } from "./FactLink.tsx";
-import type { StatedBy } from "./highlight.ts";
+import { FactLink } from "./FactLink.tsx";
+import type { SourceEvents } from "./highlight.ts";
 
-export interface AgainstBookProps {
+export interface FormulaComparisonProps {
 	/** Name of the measured quantity. */
 	readonly title: string;
 	/** Source events of the count. */
-	readonly by?: StatedBy;
+	readonly by?: SourceEvents;
 	/** Null before the first measurement. */
-	readonly counted: number | null;
+	readonly measured: number | null;
 	/** Display text of the formula. */
 	readonly formula: string;
 	/** Predicted value or range; null if theory gives none. */
 	readonly expected: number | readonly [least: number, most: number] | null;
 	/** Worst case. Defaults to the upper end of `expected`. */
-	readonly most?: number | null;
+	readonly worstCase?: number | null;
 	/** Whether the prediction is an upper bound. If false it is a mean, and no badge is shown. */
 	readonly isBound?: boolean;
 }
@@ -29,38 +29,44 @@ const tolerance = 0.001;
 
 const rounded = (count: number): string => String(Math.round(count * 10) / 10);
 
-export function AgainstBook({ title, by = [], counted, formula, expected, most = null, isBound = true }: AgainstBookProps): ReactElement {
+export function FormulaComparison({ title, by = [], measured, formula, expected, worstCase = null, isBound = true }: FormulaComparisonProps): ReactElement {
 	const [low, high] = expected === null ? [0, 0] : typeof expected === "number" ? [expected, expected] : expected;
-	const scale = Math.max(counted ?? 0, high, most ?? 0, 1) * 1.05;
-	const limit = most ?? high;
-	const isWithin = !isBound || counted === null || expected === null || counted <= limit + tolerance;
+	const scale = Math.max(measured ?? 0, high, worstCase ?? 0, 1) * 1.05;
+	const limit = worstCase ?? high;
+	const isWithin = !isBound || measured === null || expected === null || measured <= limit + tolerance;
 	const expectedText = expected === null ? labels.noNumber : low === high ? rounded(high) : labels.range(rounded(low), rounded(high));
 	return (
 		<div className="book">
 			<p className="book-title">
-				<Stated by={by} className="view-link">
+				<FactLink by={by} className="view-link">
 					{title}
-				</Stated>
-				{isBound && counted !== null && expected !== null && <ResultBadge isWithin={isWithin} isBelow={counted < low - tolerance} />}
+				</FactLink>
+				{isBound && measured !== null && expected !== null && <ResultBadge isWithin={isWithin} isBelow={measured < low - tolerance} />}
 			</p>
 			<dl>
-				<dt>{labels.counted}</dt>
+				<dt>{labels.measured}</dt>
 				<dd>
 					<Bar
-						label={labels.counted}
+						label={labels.measured}
 						tone={isWithin ? "accent" : "bad"}
-						ratio={(counted ?? 0) / scale}
-						text={counted === null ? labels.none : rounded(counted)}
+						ratio={(measured ?? 0) / scale}
+						text={measured === null ? labels.none : rounded(measured)}
 					/>
 				</dd>
 				<dt>
-					{labels.book} <span className="book-formula">{formula}</span>
+					{labels.expected} <span className="book-formula">{formula}</span>
 				</dt>
 				<dd>
-					<Bar label={labels.book} tone="quiet" ratio={high / scale} text={expectedText} {...(most === null ? {} : { limitRatio: most / scale })} />
+					<Bar
+						label={labels.expected}
+						tone="quiet"
+						ratio={high / scale}
+						text={expectedText}
+						{...(worstCase === null ? {} : { limitRatio: worstCase / scale })}
+					/>
 				</dd>
 			</dl>
-			{most !== null && <p className="book-most">{labels.most(rounded(most))}</p>}
+			{worstCase !== null && <p className="book-most">{labels.worstCase(rounded(worstCase))}</p>}
 		</div>
 	);
 }

@@ -3,8 +3,8 @@
  * by the selection.
  */
 import type { ReactElement, ReactNode } from "react";
-import { litClass, Stated, useLit } from "./FactLink.tsx";
-import type { StatedBy } from "./highlight.ts";
+import { FactLink, highlightClass, useHighlight } from "./FactLink.tsx";
+import type { SourceEvents } from "./highlight.ts";
 import { memoRow } from "./memo-row.ts";
 
 export interface GridColumn {
@@ -24,7 +24,7 @@ export interface GridRow {
 	/** Sets the class `is-<look>`: emphasised, dimmed or marked as an error. */
 	readonly look?: "lit" | "dim" | "bad";
 	/** Source events of the row. */
-	readonly by?: StatedBy;
+	readonly by?: SourceEvents;
 }
 
 export interface GridProps {
@@ -60,7 +60,7 @@ export function Grid({ label, head, columns, rows }: GridProps): ReactElement {
 	);
 }
 
-const noEvents: StatedBy = [];
+const noEvents: SourceEvents = [];
 
 const Row = memoRow(function Row({
 	row: { title, cells, look, by = noEvents },
@@ -69,13 +69,13 @@ const Row = memoRow(function Row({
 	readonly row: GridRow;
 	readonly columns: readonly GridColumn[];
 }): ReactElement {
-	const highlight = useLit(by);
+	const highlight = useHighlight(by);
 	return (
-		<tr className={`${look === undefined ? "" : `is-${look}`} ${litClass(highlight)}`.trim()}>
+		<tr className={`${look === undefined ? "" : `is-${look}`} ${highlightClass(highlight)}`.trim()}>
 			<th scope="row">
-				<Stated by={by} className="row-button">
+				<FactLink by={by} className="row-button">
 					{title}
-				</Stated>
+				</FactLink>
 			</th>
 			{columns.map((column) => (
 				<td key={column.id} className={classOf(column)}>

@@ -1,6 +1,6 @@
 /** A list of labels and values. */
 import type { ReactElement, ReactNode } from "react";
-import { Unbroken } from "../../parts/NoWrapUnits.tsx";
+import { NoWrapUnits } from "../../parts/NoWrapUnits.tsx";
 
 export interface KeyValueItem {
 	readonly key: string;
@@ -15,7 +15,7 @@ export function KeyValue({ items }: { readonly items: readonly KeyValueItem[] })
 			{items.map(({ key, value, isChanged }) => (
 				<div key={key} className={isChanged ? "is-changed" : ""}>
 					<dt>{key}</dt>
-					<dd>{typeof value === "string" ? <Unbroken text={value} /> : value}</dd>
+					<dd>{typeof value === "string" ? <NoWrapUnits text={value} /> : value}</dd>
 				</div>
 			))}
 		</dl>

@@ -2,8 +2,8 @@
 import { type CSSProperties, Fragment, type ReactElement, type ReactNode } from "react";
 import type { Tone } from "../../../shared/drawing/node-state.ts";
 import "./log-bars.css";
-import { litClass, useLit } from "./FactLink.tsx";
-import type { StatedBy } from "./highlight.ts";
+import { highlightClass, useHighlight } from "./FactLink.tsx";
+import type { SourceEvents } from "./highlight.ts";
 import { type LogScale, nanosText, ratioOn, ticksOn } from "./log-scale.ts";
 import { memoRow } from "./memo-row.ts";
 
@@ -15,7 +15,7 @@ export interface LogRow {
 	readonly tone: Tone;
 	readonly isHatched?: boolean;
 	/** Source events of the row. */
-	readonly by?: StatedBy;
+	readonly by?: SourceEvents;
 	/** Shown next to the duration. */
 	readonly note?: ReactNode;
 }
@@ -70,7 +70,7 @@ const Row = memoRow(function Row({
 	readonly scale: LogScale;
 }): ReactElement {
 	return (
-		<li className={litClass(useLit(by))}>
+		<li className={highlightClass(useHighlight(by))}>
 			<span className="log-name">{name}</span>
 			<span className={`log-track tone-${tone}`} aria-hidden="true">
 				{ns !== null && <span className={`log-fill ${isHatched ? "is-hatched" : ""}`} style={cssVariable("--share", ratioOn(scale, ns))} />}

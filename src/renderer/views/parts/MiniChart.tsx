@@ -10,7 +10,7 @@ export interface MiniChartProps extends Omit<LineChart, "heightPx" | "xText"> {
 	readonly summary: string;
 	readonly heightPx?: number;
 	/** Whether to show a legend; a single curve needs none. */
-	readonly hasKeys?: boolean;
+	readonly hasLegend?: boolean;
 	/** Formats x values. Defaults to seconds. */
 	readonly xText?: (x: number) => string;
 }
@@ -25,7 +25,7 @@ function subscribeToColourScheme(listener: () => void): () => void {
 
 const seconds = (x: number): string => `${x} s`;
 
-export function MiniChart({ label, summary, heightPx = 150, hasKeys = true, xText = seconds, ...chart }: MiniChartProps): ReactElement {
+export function MiniChart({ label, summary, heightPx = 150, hasLegend = true, xText = seconds, ...chart }: MiniChartProps): ReactElement {
 	const app = useApp();
 	const theme = useStore(app.store, (state) => state.theme);
 	const isDark = useSyncExternalStore(
@@ -48,7 +48,7 @@ export function MiniChart({ label, summary, heightPx = 150, hasKeys = true, xTex
 		<figure className="view-chart" aria-label={`${label}: ${summary}`}>
 			<figcaption>
 				{label}
-				{hasKeys && <CurveKeys curves={curves} />}
+				{hasLegend && <CurveLegend curves={curves} />}
 			</figcaption>
 			<div ref={containerRef} aria-hidden="true" />
 		</figure>
@@ -56,7 +56,7 @@ export function MiniChart({ label, summary, heightPx = 150, hasKeys = true, xTex
 }
 
 /** Legend: a line sample and name for each curve. */
-export function CurveKeys({ curves }: { readonly curves: readonly Curve[] }): ReactElement {
+export function CurveLegend({ curves }: { readonly curves: readonly Curve[] }): ReactElement {
 	return (
 		<>
 			{curves.map(({ name, colour, dash }) => (

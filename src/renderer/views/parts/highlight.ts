@@ -3,21 +3,21 @@ import type { ConeSide } from "../../../shared/projection/causal-cone.ts";
 import { type Causality, coneSideOfEvent } from "../../state/run-state.ts";
 
 /** `self`: the selected event is one of the source events. */
-export type Lit = ConeSide | "self";
+export type Highlight = ConeSide | "self";
 
 /** Indexes of the events that published an element's facts. Negative means not published yet. */
-export type StatedBy = number | readonly number[];
+export type SourceEvents = number | readonly number[];
 
 /** Normalises to an array without negative placeholders. */
-export function statedBy(sources: StatedBy): readonly number[] {
+export function eventIndexes(sources: SourceEvents): readonly number[] {
 	return (typeof sources === "number" ? [sources] : sources).filter((index) => index >= 0);
 }
 
 /** Combined relation of all source events; undefined if all are concurrent or nothing is selected. */
-export function litOf(causality: Causality | null, sources: StatedBy): Lit | undefined {
+export function highlightOf(causality: Causality | null, sources: SourceEvents): Highlight | undefined {
 	if (causality === null) return undefined;
-	let highlight: Lit | undefined;
-	for (const index of statedBy(sources)) {
+	let highlight: Highlight | undefined;
+	for (const index of eventIndexes(sources)) {
 		const side = coneSideOfEvent(causality, index);
 		if (side === "self") return "self";
 		if (side !== undefined) highlight = highlight === undefined || highlight === side ? side : "both";

@@ -8,7 +8,7 @@ export interface Member {
 	readonly name: string;
 	readonly status: ReturnType<ViewProps["statusOf"]>;
 	/** Up or paused, so its in-memory state exists. */
-	readonly isThere: boolean;
+	readonly isAlive: boolean;
 }
 
 /** In plan order, which also defines the member indexes that algorithms use. */
@@ -16,12 +16,12 @@ export function membersOf({ plan, statusOf }: Pick<ViewProps, "plan" | "statusOf
 	return plan.nodes.flatMap(({ name, services }, node) => {
 		if (!services.some((used) => used.service === service)) return [];
 		const status = statusOf(node);
-		return [{ node, name, status, isThere: status === "up" || status === "paused" }];
+		return [{ node, name, status, isAlive: status === "up" || status === "paused" }];
 	});
 }
 
 /** The latest facts with this name, oldest first. The name gives the type that `values.ts` checks fields against. */
-export function entriesOf<Name extends string>({ board: facts, nameOf }: Pick<ViewProps, "board" | "nameOf">, fact: Name): readonly TypedEntry<Name>[] {
+export function entriesOf<Name extends string>({ facts, nameOf }: Pick<ViewProps, "facts" | "nameOf">, fact: Name): readonly TypedEntry<Name>[] {
 	return facts.filter((entry): entry is TypedEntry<Name> => nameOf(entry) === fact);
 }
 

@@ -6,30 +6,30 @@ import type { ViewProps } from "../view.ts";
 
 export const quorumFacts: readonly string[] = [versionsStored, hintStored, itemsDropped, itemAdded];
 
-export interface ShownVersion {
+export interface VersionView {
 	readonly by: string;
 	readonly items: readonly string[];
 	/** Version vector as sorted "writer: count" pairs. */
 	readonly vector: string;
 }
 
-export interface Copy {
+export interface Replica {
 	readonly node: number;
 	readonly name: string;
 	readonly status: ReturnType<ViewProps["statusOf"]>;
-	readonly versions: readonly ShownVersion[];
+	readonly versions: readonly VersionView[];
 	/** Number of items that only other replicas of this key have. */
 	readonly missing: number;
 	readonly isLikeOthers: boolean;
 	readonly index: number;
 }
 
-export interface Key {
+export interface KeyReplicas {
 	readonly key: string;
-	readonly copies: readonly Copy[];
+	readonly copies: readonly Replica[];
 }
 
-export interface StandIn {
+export interface Hint {
 	readonly node: string;
 	readonly key: string;
 	readonly owner: string;
@@ -48,16 +48,16 @@ export interface Loss {
 }
 
 export interface QuorumModel {
-	readonly keys: readonly Key[];
-	readonly standIns: readonly StandIn[];
+	readonly keys: readonly KeyReplicas[];
+	readonly hints: readonly Hint[];
 	/** Dropped items that no replica has. */
 	readonly losses: readonly Loss[];
 }
 
 type Dropped = Omit<Loss, "wasAcknowledged" | "indexes"> & { readonly index: number };
-type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
-function versionOf(value: Unchecked<Version>): ShownVersion {
+function versionOf(value: Unchecked<Version>): VersionView {
 	const vector = fieldOf(value, "vector");
 	const counts = typeof vector === "object" && vector !== null && !Array.isArray(vector) && !(vector instanceof Uint8Array) ? Object.entries(vector) : [];
 	const text = counts
@@ -67,18 +67,18 @@ function versionOf(value: Unchecked<Version>): ShownVersion {
 	return { by: textIn(value, "by"), items: textsIn(value, "items"), vector: text };
 }
 
-const fingerprint = (versions: readonly ShownVersion[]): string => versions.map(({ vector }) => vector).join("; ");
+const fingerprint = (versions: readonly VersionView[]): string => versions.map(({ vector }) => vector).join("; ");
 
 export function readQuorum(props: ModelInput): QuorumModel {
 	const { plan, statusOf } = props;
 	const nodeName = (node: number): string => plan.nodes[node]?.name ?? "";
-	const byKey = new Map<string, Omit<Copy, "missing" | "isLikeOthers">[]>();
+	const byKey = new Map<string, Omit<Replica, "missing" | "isLikeOthers">[]>();
 	for (const { node, key, value, index } of entriesOf(props, versionsStored)) {
 		const replica = { node, name: nodeName(node), status: statusOf(node), versions: listIn(value, "versions").map(versionOf), index };
 		byKey.set(key, [...(byKey.get(key) ?? []), replica]);
 	}
-	const standIns = entriesOf(props, hintStored).map(
-		({ node, value, index }): StandIn => ({
+	const hints = entriesOf(props, hintStored).map(
+		({ node, value, index }): Hint => ({
 			node: nodeName(node),
 			key: textIn(value, "of"),
 			owner: textIn(value, "owner"),
@@ -90,12 +90,12 @@ export function readQuorum(props: ModelInput): QuorumModel {
 		textsIn(value, "items").map((item): Dropped => ({ item, of: textIn(value, "of"), winner: textIn(value, "winner"), index })),
 	);
 	const added = new Map(entriesOf(props, itemAdded).map(({ key, index }) => [key, index]));
-	const keys = [...byKey.keys()].sort().map((key): Key => ({ key, copies: compareReplicas(byKey.get(key) ?? []) }));
-	return { keys, standIns, losses: lossesOf(keys, dropped, added) };
+	const keys = [...byKey.keys()].sort().map((key): KeyReplicas => ({ key, copies: compareReplicas(byKey.get(key) ?? []) }));
+	return { keys, hints, losses: lossesOf(keys, dropped, added) };
 }
 
 /** Compares each replica with the most common version set. */
-function compareReplicas(copies: readonly Omit<Copy, "missing" | "isLikeOthers">[]): readonly Copy[] {
+function compareReplicas(copies: readonly Omit<Replica, "missing" | "isLikeOthers">[]): readonly Replica[] {
 	const counts = new Map<string, number>();
 	for (const { versions } of copies) counts.set(fingerprint(versions), (counts.get(fingerprint(versions)) ?? 0) + 1);
 	const [[mostCommon] = [""]] = [...counts].sort(([, a], [, b]) => b - a);
@@ -108,7 +108,7 @@ function compareReplicas(copies: readonly Omit<Copy, "missing" | "isLikeOthers">
 		});
 }
 
-function lossesOf(keys: readonly Key[], dropped: readonly Dropped[], added: ReadonlyMap<string, number>): readonly Loss[] {
+function lossesOf(keys: readonly KeyReplicas[], dropped: readonly Dropped[], added: ReadonlyMap<string, number>): readonly Loss[] {
 	const stored = new Set(
 		keys.flatMap(({ key, copies }) => copies.flatMap(({ versions }) => versions.flatMap(({ items }) => items.map((item) => `${key} ${item}`)))),
 	);

@@ -6,13 +6,13 @@ import type { ReactElement } from "react";
 import { quorumStrings as labels } from "../../strings/views/quorum-store.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { Stated } from "../parts/FactLink.tsx";
+import { FactLink } from "../parts/FactLink.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import "./quorum-store.css";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { type Copy, type Key, type Loss, type QuorumModel, quorumFacts, readQuorum, type StandIn } from "./model.ts";
+import { type Hint, type KeyReplicas, type Loss, type QuorumModel, quorumFacts, type Replica, readQuorum } from "./model.ts";
 
 /** Display limits; a store can hold thousands of keys. */
 const keysMax = 12;
@@ -24,31 +24,31 @@ function QuorumView(props: ViewProps): ReactElement {
 	if (model.keys.length === 0) return <EmptyView />;
 	return (
 		<div className="view quorum">
-			<StatusSummary board={model} />
+			<StatusSummary model={model} />
 			{model.keys.slice(0, keysMax).map((key) => (
-				<Replicas key={key.key} of={key} />
+				<Replicas key={key.key} entry={key} />
 			))}
-			{model.standIns.length > 0 && <Hints standIns={model.standIns.slice(-hintsMax)} />}
+			{model.hints.length > 0 && <Hints hints={model.hints.slice(-hintsMax)} />}
 			{model.losses.length > 0 && <Losses losses={model.losses.slice(-lossesMax)} />}
 		</div>
 	);
 }
 
-function StatusSummary({ board: { keys, losses } }: { readonly board: QuorumModel }): ReactElement {
+function StatusSummary({ model: { keys, losses } }: { readonly model: QuorumModel }): ReactElement {
 	const divergentKeys = keys.filter(({ copies }) => copies.some(({ isLikeOthers }) => !isLikeOthers)).length;
 	return (
-		<Verdicts>
+		<StatusLine>
 			{divergentKeys === 0 ? (
 				<Badge tone="good" icon="check" text={labels.equal} />
 			) : (
 				<Badge tone="warning" icon="copy" text={labels.different(divergentKeys)} />
 			)}
 			{losses.length > 0 && <Badge tone="bad" icon="cross" text={labels.lost(losses.length)} />}
-		</Verdicts>
+		</StatusLine>
 	);
 }
 
-function Replicas({ of: { key, copies } }: { readonly of: Key }): ReactElement {
+function Replicas({ entry: { key, copies } }: { readonly entry: KeyReplicas }): ReactElement {
 	const { columns } = labels;
 	return (
 		<Section title={labels.copies(key)}>
@@ -66,9 +66,9 @@ function Replicas({ of: { key, copies } }: { readonly of: Key }): ReactElement {
 					...(copy.status === "down" ? { look: "dim" as const } : {}),
 					by: copy.index,
 					cells: {
-						versions: <Versions copy={copy} />,
+						versions: <Versions replica={copy} />,
 						items: new Set(copy.versions.flatMap(({ items }) => items)).size,
-						state: <StateBadge copy={copy} />,
+						state: <StateBadge replica={copy} />,
 					},
 				}))}
 			/>
@@ -76,7 +76,7 @@ function Replicas({ of: { key, copies } }: { readonly of: Key }): ReactElement {
 	);
 }
 
-function Versions({ copy: { versions } }: { readonly copy: Copy }): ReactElement {
+function Versions({ replica: { versions } }: { readonly replica: Replica }): ReactElement {
 	return (
 		<span className={`quorum-versions ${versions.length > 1 ? "are-many" : ""}`}>
 			{versions.map(({ by, items, vector }) => (
@@ -88,22 +88,22 @@ function Versions({ copy: { versions } }: { readonly copy: Copy }): ReactElement
 	);
 }
 
-function StateBadge({ copy }: { readonly copy: Copy }): ReactElement {
-	if (copy.status !== "up") return <StatusBadge status={copy.status} />;
-	if (!copy.isLikeOthers) return <Badge tone="warning" icon="clock" text={labels.behind(copy.missing)} />;
-	if (copy.versions.length > 1) return <Badge tone="accent" icon="copy" text={labels.siblings(copy.versions.length)} />;
+function StateBadge({ replica }: { readonly replica: Replica }): ReactElement {
+	if (replica.status !== "up") return <StatusBadge status={replica.status} />;
+	if (!replica.isLikeOthers) return <Badge tone="warning" icon="clock" text={labels.behind(replica.missing)} />;
+	if (replica.versions.length > 1) return <Badge tone="accent" icon="copy" text={labels.siblings(replica.versions.length)} />;
 	return <Badge tone="good" icon="check" text={labels.same} />;
 }
 
-function Hints({ standIns }: { readonly standIns: readonly StandIn[] }): ReactElement {
+function Hints({ hints }: { readonly hints: readonly Hint[] }): ReactElement {
 	return (
-		<Section title={labels.standIns}>
+		<Section title={labels.hints}>
 			<ul className="quorum-list">
-				{standIns.map(({ node, key, owner, items, index }) => (
+				{hints.map(({ node, key, owner, items, index }) => (
 					<li key={`${node} ${owner} ${key}`}>
-						<Stated by={index} className="view-link">
+						<FactLink by={index} className="view-link">
 							{node}
-						</Stated>
+						</FactLink>
 						<Badge tone="accent" icon="disk" text={labels.hint(key, owner, items)} />
 					</li>
 				))}
@@ -118,9 +118,9 @@ function Losses({ losses }: { readonly losses: readonly Loss[] }): ReactElement 
 			<ul className="quorum-list">
 				{losses.map(({ item, of, winner, wasAcknowledged, indexes }) => (
 					<li key={`${of} ${item}`}>
-						<Stated by={indexes} className="view-link quorum-lost">
+						<FactLink by={indexes} className="view-link quorum-lost">
 							{item}
-						</Stated>
+						</FactLink>
 						<span>{labels.loss(of, winner)}</span>
 						{wasAcknowledged && <Badge tone="bad" icon="warning" text={labels.acknowledged} />}
 					</li>
@@ -130,4 +130,10 @@ function Losses({ losses }: { readonly losses: readonly Loss[] }): ReactElement 
 	);
 }
 
-export const view: ServiceView = { services: ["quorum-store"], title: labels.title, explains: labels.explains, facts: quorumFacts, Component: QuorumView };
+export const view: ServiceView = {
+	services: ["quorum-store"],
+	title: labels.title,
+	description: labels.description,
+	factNames: quorumFacts,
+	Component: QuorumView,
+};

@@ -17,7 +17,7 @@ const fact = (node: number, name: string, value: FactEntry["value"], atUs = 0): 
 	value,
 });
 const rowsOf = (facts: readonly FactEntry[], { atUs = 0, down = -1 } = {}) =>
-	serverRows({ plan, atUs, board: facts, statusOf: (node) => (node === down ? "down" : "up"), nameOf: ({ name }) => plan.names[name] ?? "" });
+	serverRows({ plan, atUs, facts, statusOf: (node) => (node === down ? "down" : "up"), nameOf: ({ name }) => plan.names[name] ?? "" });
 
 const facts = [
 	fact(0, "raft.recovered", { index: 0, chain: 0, links: [] }),
@@ -53,9 +53,9 @@ test("measures lag against the longest log, not the visible range", () => {
 });
 
 test("a follower shows its match and next index and counts down to its election", () => {
-	expect(rowsOf(facts, { atUs: 31_000 })[1]).toMatchObject({ marks: { match: 6, next: 7 }, electionInUs: 60_000 });
+	expect(rowsOf(facts, { atUs: 31_000 })[1]).toMatchObject({ progress: { match: 6, next: 7 }, electionInUs: 60_000 });
 	expect(rowsOf(facts, { atUs: 500_000 })[1]?.electionInUs).toBe(0);
-	expect(rowsOf(facts)[0]?.marks).toBeNull();
+	expect(rowsOf(facts)[0]?.progress).toBeNull();
 });
 
 test("a crashed server keeps its log but loses its role and commit index", () => {

@@ -16,7 +16,7 @@ import type { ViewProps } from "../view.ts";
 export const raftFacts = [serverState, followersProgress, leaderSilent, logRecovered, entriesAppended, snapshotInstalled, entriesCommitted] as const;
 
 /** The leader's matchIndex and nextIndex for a follower. */
-export interface Marks {
+export interface FollowerProgress {
 	readonly match: number;
 	readonly next: number;
 	/** Index of the source event. */
@@ -45,9 +45,9 @@ export interface ServerRow {
 	/** Time until the election timeout; null for a leader or while heartbeats arrive. */
 	readonly electionInUs: number | null;
 	/** Full length of the election timeout. */
-	readonly electionAfterUs: number;
+	readonly electionTimeoutUs: number;
 	/** The leader's progress for this server; null if no leader tracks it. */
-	readonly marks: Marks | null;
+	readonly progress: FollowerProgress | null;
 	/** Indexes of the source events, or -1. `silence` is the event that reported missing heartbeats. */
 	readonly index: { readonly role: number; readonly log: number; readonly commit: number; readonly silence: number };
 }
@@ -63,7 +63,7 @@ interface ServerFacts {
 	readonly committed: TypedEntry<typeof entriesCommitted> | undefined;
 }
 
-interface ModelInput extends Pick<ViewProps, "plan" | "atUs" | "board" | "statusOf" | "nameOf"> {}
+interface ModelInput extends Pick<ViewProps, "plan" | "atUs" | "facts" | "statusOf" | "nameOf"> {}
 
 /** One row per server, in plan order. */
 export function serverRows(props: ModelInput): readonly ServerRow[] {
@@ -72,7 +72,7 @@ export function serverRows(props: ModelInput): readonly ServerRow[] {
 	const rows = [...serverFacts].map(([node, facts]) => rowOf(plan, node, facts, { atUs, status: statusOf(node) }));
 	const progress = progressByFollower(rows, serverFacts);
 	const longest = Math.max(0, ...rows.map(({ last }) => last));
-	return rows.map((row): ServerRow => ({ ...row, behind: longest - row.last, marks: progress.get(row.name) ?? null }));
+	return rows.map((row): ServerRow => ({ ...row, behind: longest - row.last, progress: progress.get(row.name) ?? null }));
 }
 
 function factsByNode(props: ModelInput): ReadonlyMap<number, ServerFacts> {
@@ -83,7 +83,7 @@ function factsByNode(props: ModelInput): ReadonlyMap<number, ServerFacts> {
 	const appended = latestByNode(entriesOf(props, entriesAppended));
 	const installed = latestByNode(entriesOf(props, snapshotInstalled));
 	const committed = latestByNode(entriesOf(props, entriesCommitted));
-	const nodes = [...new Set(props.board.map(({ node }) => node))].sort((a, b) => a - b);
+	const nodes = [...new Set(props.facts.map(({ node }) => node))].sort((a, b) => a - b);
 	return new Map(
 		nodes.map((node) => [
 			node,
@@ -121,8 +121,8 @@ function rowOf(plan: Plan, node: number, facts: ServerFacts, { atUs, status }: {
 		terms,
 		commit: isUp ? Math.max(applied, installed === undefined ? 0 : numberIn(installed.value, "index")) : 0,
 		electionInUs: status === "up" ? timeUntilElectionUs(silence, recoveredIndex, atUs) : null,
-		electionAfterUs: numberIn(silence?.value, "inUs"),
-		marks: null,
+		electionTimeoutUs: numberIn(silence?.value, "inUs"),
+		progress: null,
 		index: {
 			role: state?.index ?? -1,
 			log: sinceIndex,
@@ -148,7 +148,7 @@ function logOf({ recovered, appended, installed }: ServerFacts): { readonly last
 }
 
 /** The current leader's progress per follower name. */
-function progressByFollower(rows: readonly ServerRow[], serverFacts: ReadonlyMap<number, ServerFacts>): ReadonlyMap<string, Marks> {
+function progressByFollower(rows: readonly ServerRow[], serverFacts: ReadonlyMap<number, ServerFacts>): ReadonlyMap<string, FollowerProgress> {
 	const leader = leaderOf(rows);
 	const progress = leader === undefined ? undefined : serverFacts.get(leader.node)?.progress;
 	const followers = listIn(progress?.value, "followers");

@@ -9,9 +9,9 @@ import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import "./raft.css";
-import { litClass, Stated, useLit } from "../parts/FactLink.tsx";
+import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { memoRow } from "../parts/memo-row.ts";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { leaderOf, raftFacts, type ServerRow, serverRows } from "./model.ts";
 
@@ -29,14 +29,14 @@ function RaftView(props: ViewProps): ReactElement {
 	const indexes = Array.from({ length: Math.min(cellsMax, Math.max(last, 8)) }, (_, i) => from + i);
 	return (
 		<div className="view raft">
-			<Verdicts>
+			<StatusLine>
 				{leader === undefined ? (
 					<Badge tone="warning" icon="question" text={labels.noLeader} />
 				) : (
 					<Badge tone="accent" icon="crown" text={labels.leads(leader.name, leader.term)} />
 				)}
 				<span className="soft">{labels.servers(rows.filter(({ status }) => status === "up").length, rows.length)}</span>
-			</Verdicts>
+			</StatusLine>
 			<ol className="raft-rows">
 				{rows.map((row) => (
 					<Server key={row.node} row={row} indexes={indexes} />
@@ -49,11 +49,13 @@ function RaftView(props: ViewProps): ReactElement {
 
 const Server = memoRow(function Server({ row, indexes }: { readonly row: ServerRow; readonly indexes: readonly number[] }): ReactElement {
 	return (
-		<li className={`raft-server ${row.role === "leader" ? "leads" : ""} ${row.status === "down" ? "is-down" : ""} ${litClass(useLit(row.index.role))}`}>
+		<li
+			className={`raft-server ${row.role === "leader" ? "leads" : ""} ${row.status === "down" ? "is-down" : ""} ${highlightClass(useHighlight(row.index.role))}`}
+		>
 			<div className="raft-line">
-				<Stated by={row.index.role} className="view-link raft-name of-box">
+				<FactLink by={row.index.role} className="view-link raft-name of-box">
 					{row.name}
-				</Stated>
+				</FactLink>
 				<RoleBadge row={row} />
 				{row.role !== "" && <span className={`raft-term hue-${row.term % hueCount}`}>{labels.term(row.term)}</span>}
 				<span className="raft-doing">
@@ -88,7 +90,7 @@ function Activity({ row }: { readonly row: ServerRow }): ReactElement | string {
 	if (row.electionInUs !== null) return <ElectionCountdown row={row} leftUs={row.electionInUs} />;
 	const vote = row.vote === "" ? labels.noVote : row.vote === row.name ? labels.votedSelf : labels.votedFor(row.vote);
 	if (row.role === "leader") return vote;
-	return `${row.leader === "" ? labels.hearsNobody : labels.hears(row.leader)} · ${vote}`;
+	return `${row.leader === "" ? labels.noKnownLeader : labels.follows(row.leader)} · ${vote}`;
 }
 
 /** One dot per required vote, filled once granted. */
@@ -104,15 +106,15 @@ function Votes({ row: { votes, quorum } }: { readonly row: ServerRow }): ReactEl
 }
 
 /** Time until the election timeout, as a shrinking bar. */
-function ElectionCountdown({ row: { electionAfterUs, index }, leftUs }: { readonly row: ServerRow; readonly leftUs: number }): ReactElement {
+function ElectionCountdown({ row: { electionTimeoutUs, index }, leftUs }: { readonly row: ServerRow; readonly leftUs: number }): ReactElement {
 	return (
 		<span className="raft-silence">
-			<Stated by={index.silence} className="view-link">
+			<FactLink by={index.silence} className="view-link">
 				<Badge tone="warning" icon="clock" text={leftUs > 0 ? labels.electionIn(shortDuration(leftUs)) : labels.electionNow} />
-			</Stated>
+			</FactLink>
 			<span
 				className="raft-left"
-				style={{ "--share": electionAfterUs === 0 ? 0 : Math.min(1, leftUs / electionAfterUs) } as CSSProperties}
+				style={{ "--share": electionTimeoutUs === 0 ? 0 : Math.min(1, leftUs / electionTimeoutUs) } as CSSProperties}
 				aria-hidden="true"
 			/>
 		</span>
@@ -134,12 +136,12 @@ function Log({ row, indexes }: { readonly row: ServerRow; readonly indexes: read
 				</ol>
 			)}
 			<span className="raft-counts number">
-				<Stated by={row.index.commit} className="view-link">
+				<FactLink by={row.index.commit} className="view-link">
 					{labels.commit(row.commit)}
-				</Stated>
-				<Stated by={row.index.log} className="view-link">
+				</FactLink>
+				<FactLink by={row.index.log} className="view-link">
 					{labels.last(row.last)}
-				</Stated>
+				</FactLink>
 			</span>
 		</div>
 	);
@@ -147,7 +149,7 @@ function Log({ row, indexes }: { readonly row: ServerRow; readonly indexes: read
 
 function Cell({ index, term, row }: { readonly index: number; readonly term: number | undefined; readonly row: ServerRow }): ReactElement {
 	const isCommitted = index <= row.commit;
-	const marks = [...(row.marks?.match === index ? [labels.match] : []), ...(row.marks?.next === index ? [labels.next] : [])];
+	const marks = [...(row.progress?.match === index ? [labels.match] : []), ...(row.progress?.next === index ? [labels.next] : [])];
 	const modifiers = term === undefined ? "is-empty" : `hue-${term % hueCount} ${isCommitted ? "is-committed" : ""}`;
 	return (
 		<li
@@ -161,11 +163,11 @@ function Cell({ index, term, row }: { readonly index: number; readonly term: num
 }
 
 /** Marker for the leader's matchIndex or nextIndex. */
-function ProgressMarker({ row: { name, marks }, mark }: { readonly row: ServerRow; readonly mark: string }): ReactElement {
+function ProgressMarker({ row: { name, progress }, mark }: { readonly row: ServerRow; readonly mark: string }): ReactElement {
 	return (
-		<Stated by={marks?.index ?? -1} className={`raft-mark ${mark}`} label={labels.markOf(name, mark === labels.match)}>
+		<FactLink by={progress?.index ?? -1} className={`raft-mark ${mark}`} label={labels.markOf(name, mark === labels.match)}>
 			{mark === labels.match ? "▲" : "△"}
-		</Stated>
+		</FactLink>
 	);
 }
 
@@ -184,4 +186,4 @@ function LegendCell({ isCommitted }: { readonly isCommitted: boolean }): ReactEl
 	);
 }
 
-export const view: ServiceView = { services: ["store"], title: labels.title, explains: labels.explains, facts: raftFacts, Component: RaftView };
+export const view: ServiceView = { services: ["store"], title: labels.title, description: labels.description, factNames: raftFacts, Component: RaftView };

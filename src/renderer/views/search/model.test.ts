@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { boardOf } from "../../../../test/support/board-of.ts";
+import { factTableBuilder } from "../../../../test/support/fact-table.ts";
 import { queriesCounted, queryAnswered } from "../../../os/search/fact-names.ts";
-import { searchOf } from "./model.ts";
+import { readSearch } from "./model.ts";
 
-const propsFor = boardOf({ search: ["search"], "server-1": ["search-server"], "server-2": ["search-server"] });
+const propsFor = factTableBuilder({ search: ["search"], "server-1": ["search-server"], "server-2": ["search-server"] });
 
 test("servers that delayed the latest query are marked", () => {
-	const search = searchOf(
+	const search = readSearch(
 		propsFor([
 			["search", queryAnswered, { query: 3, pages: 12, parts: 2, durationUs: 1_000_500, isSlow: true, late: ["server-2"] }],
 			["search", queriesCounted, { queries: 3, slow: 1, slowPercent: 33, repeated: 0, repeatedPercent: 0 }],
@@ -20,6 +20,6 @@ test("servers that delayed the latest query are marked", () => {
 });
 
 test("returns null before the first answer and tolerates malformed values", () => {
-	expect(searchOf(propsFor([]))).toBeNull();
-	for (const value of [null, "x", [1], { late: 3 }]) expect(searchOf(propsFor([["search", queryAnswered, value]]))?.durationUs).toBe(0);
+	expect(readSearch(propsFor([]))).toBeNull();
+	for (const value of [null, "x", [1], { late: 3 }]) expect(readSearch(propsFor([["search", queryAnswered, value]]))?.durationUs).toBe(0);
 });

@@ -6,7 +6,7 @@ import type { ServerCell } from "../parts/server-cell.ts";
 import { flagIn, numberIn, textsIn } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
-export interface SearchPicture {
+export interface SearchModel {
 	readonly cells: readonly ServerCell[];
 	readonly durationUs: number;
 	readonly isSlow: boolean;
@@ -20,7 +20,7 @@ export interface SearchPicture {
 }
 
 /** Null until a query has been answered. */
-export function searchOf(props: Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">): SearchPicture | null {
+export function readSearch(props: Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">): SearchModel | null {
 	const latest = entriesOf(props, queryAnswered).at(-1);
 	const counted = entriesOf(props, queriesCounted).at(-1);
 	const total = counted?.value;
@@ -34,8 +34,8 @@ export function searchOf(props: Pick<ViewProps, "plan" | "board" | "statusOf" | 
 		queries: numberIn(total, "queries"),
 		slow: numberIn(total, "slow"),
 		repeatedPercent: numberIn(total, "repeatedPercent"),
-		cells: membersOf(props, "search-server").map(({ name, isThere }): ServerCell => {
-			if (!isThere) return { name, tone: "bad", fill: 0, sign: "down", text: labels.down };
+		cells: membersOf(props, "search-server").map(({ name, isAlive }): ServerCell => {
+			if (!isAlive) return { name, tone: "bad", fill: 0, sign: "down", text: labels.down };
 			const isLate = late.has(name);
 			return { name, tone: isLate ? "bad" : "good", fill: isLate ? 0 : 1, sign: isLate ? "late" : null, text: isLate ? labels.late : labels.answered };
 		}),

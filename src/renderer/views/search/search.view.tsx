@@ -5,29 +5,29 @@ import { timeText } from "../../lesson/time-text.ts";
 import { searchStrings as labels } from "../../strings/views/search.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { Stated } from "../parts/FactLink.tsx";
+import { FactLink } from "../parts/FactLink.tsx";
 import { ServerGrid } from "../parts/ServerGrid.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { searchOf } from "./model.ts";
+import { readSearch } from "./model.ts";
 
 function SearchView(props: ViewProps): ReactElement {
-	const search = searchOf(props);
+	const search = readSearch(props);
 	if (search === null) return <EmptyView />;
 	const { cells, durationUs, isSlow, index, countedIndex, queries, slow, repeatedPercent } = search;
 	return (
 		<div className="view">
-			<Verdicts>
-				<Stated by={index}>
+			<StatusLine>
+				<FactLink by={index}>
 					<Badge tone={isSlow ? "bad" : "good"} icon={isSlow ? "wait" : "check"} text={labels.took(timeText(durationUs, 2))} />
-				</Stated>
+				</FactLink>
 				{countedIndex !== null && (
-					<Stated by={countedIndex}>
+					<FactLink by={countedIndex}>
 						<span>{labels.slow(slow, queries)}</span>
-					</Stated>
+					</FactLink>
 				)}
 				{repeatedPercent > 0 && <span className="soft">{labels.repeated(repeatedPercent)}</span>}
-			</Verdicts>
+			</StatusLine>
 			<ServerGrid label={labels.title} cells={cells} />
 		</div>
 	);
@@ -36,7 +36,7 @@ function SearchView(props: ViewProps): ReactElement {
 export const view: ServiceView = {
 	services: ["search", "search-server"],
 	title: labels.title,
-	explains: labels.explains,
-	facts: [queryAnswered, queriesCounted],
+	description: labels.description,
+	factNames: [queryAnswered, queriesCounted],
 	Component: SearchView,
 };

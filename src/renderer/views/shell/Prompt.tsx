@@ -1,7 +1,7 @@
 /** The terminal's input line, with tab completion and history. */
 import { type KeyboardEvent, type ReactElement, type SyntheticEvent, useId, useState } from "react";
 import { shellStrings as labels } from "../../strings/views/shell.ts";
-import { linesThatFit, type ShellWord, sharedBeginning } from "./model.ts";
+import { commonPrefix, completions, type ShellCommand } from "./model.ts";
 import "./shell.css";
 
 /** Marks a key that an input method handled. Safari clears `isComposing` before the Enter that confirms the text. */
@@ -9,21 +9,21 @@ const imeKeyCode = 229;
 
 interface PromptProps {
 	readonly laptop: string;
-	readonly words: readonly ShellWord[];
+	readonly words: readonly ShellCommand[];
 	/** Previous commands, oldest first; browsed with the arrow keys. */
-	readonly past: readonly string[];
-	onLine(line: string): void;
+	readonly history: readonly string[];
+	onSubmit(line: string): void;
 }
 
-export function Prompt({ laptop, words, past, onLine }: PromptProps): ReactElement {
+export function Prompt({ laptop, words, history, onSubmit }: PromptProps): ReactElement {
 	const listId = useId();
 	const [text, setText] = useState("");
 	const [historyOffset, setHistoryOffset] = useState(0);
-	const suggestions = linesThatFit({ words, past }, text);
+	const suggestions = completions({ words, history }, text);
 	const submit = (event: SyntheticEvent): void => {
 		event.preventDefault();
 		if (text.trim() === "") return;
-		onLine(text.trim());
+		onSubmit(text.trim());
 		setText("");
 		setHistoryOffset(0);
 	};
@@ -32,12 +32,12 @@ export function Prompt({ laptop, words, past, onLine }: PromptProps): ReactEleme
 			// While the datalist is open, WebKit uses Enter to close it and does not submit the form.
 			submit(event);
 		} else if (event.key === "ArrowUp" || event.key === "ArrowDown") {
-			const next = Math.max(0, Math.min(past.length, historyOffset + (event.key === "ArrowUp" ? 1 : -1)));
+			const next = Math.max(0, Math.min(history.length, historyOffset + (event.key === "ArrowUp" ? 1 : -1)));
 			setHistoryOffset(next);
-			setText(next === 0 ? "" : (past[past.length - next] ?? ""));
+			setText(next === 0 ? "" : (history[history.length - next] ?? ""));
 			event.preventDefault();
 		} else if (event.key === "Tab" && !event.shiftKey && text !== "") {
-			const prefix = sharedBeginning(suggestions);
+			const prefix = commonPrefix(suggestions);
 			if (prefix.length <= text.length && !(suggestions.length === 1 && prefix === text)) return;
 			setText(suggestions.length === 1 ? `${prefix} ` : prefix);
 			event.preventDefault();

@@ -33,13 +33,13 @@ export function Xray({ plan, traceNode, line, atUs }: XrayProps): ReactElement {
 	useEffect(() => {
 		let isCancelled = false;
 		void run
-			.look("log.xray", { traceNode, traceSequence: span, fromUs, toUs: Math.max(fromUs, toUs) })
+			.queryLog("log.xray", { traceNode, traceSequence: span, fromUs, toUs: Math.max(fromUs, toUs) })
 			.then((reply) => !isCancelled && reply !== undefined && setTrace(reply));
 		return () => {
 			isCancelled = true;
 		};
 	}, [run, traceNode, span, fromUs, toUs]);
-	if (trace === null) return <p className="soft">{labels.looking}</p>;
+	if (trace === null) return <p className="soft">{labels.loading}</p>;
 	if (trace.machines.length === 0) return <p className="soft">{labels.noXray}</p>;
 	const firstUs = Math.min(...trace.machines.map((machine) => machine.firstUs));
 	const spanUs = Math.max(1, ...trace.machines.map((machine) => machine.lastUs - firstUs));

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Plan } from "../../../shared/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { linesThatFit, sharedBeginning, shellOf } from "./model.ts";
+import { commonPrefix, completions, readLaptops } from "./model.ts";
 
 const names = ["shell.line", "shell.words"];
 const plan = {
@@ -19,7 +19,7 @@ const entry = (name: string, key: string, value: FactEntry["value"], index = 0):
 	atUs: index,
 	value,
 });
-const shell = (facts: readonly FactEntry[]) => shellOf({ plan, board: facts, nameOf: ({ name }) => names[name] ?? "" });
+const shell = (facts: readonly FactEntry[]) => readLaptops({ plan, facts, nameOf: ({ name }) => names[name] ?? "" });
 
 test("lists a laptop's commands in input order with their output, and ignores other nodes", () => {
 	const [laptop, ...others] = shell([
@@ -57,7 +57,7 @@ describe("completion", () => {
 		},
 		{ word: "stop", options: [] },
 	];
-	const complete = (typed: string) => linesThatFit({ words, past: ["save a.pdf 3MB", "ls", "save b.jpg", "open a.pdf"] }, typed);
+	const complete = (typed: string) => completions({ words, history: ["save a.pdf 3MB", "ls", "save b.jpg", "open a.pdf"] }, typed);
 
 	test("completes commands, then known file names and options, then option values", () => {
 		expect(complete("s")).toEqual(["save", "stop"]);
@@ -73,8 +73,8 @@ describe("completion", () => {
 	});
 
 	test("finds the longest common prefix", () => {
-		expect(sharedBeginning(["save --copies", "save --colour"])).toBe("save --co");
-		expect(sharedBeginning(["save"])).toBe("save");
-		expect(sharedBeginning([])).toBe("");
+		expect(commonPrefix(["save --copies", "save --colour"])).toBe("save --co");
+		expect(commonPrefix(["save"])).toBe("save");
+		expect(commonPrefix([])).toBe("");
 	});
 });

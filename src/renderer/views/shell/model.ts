@@ -25,7 +25,7 @@ export interface Laptop {
 	/** Oldest first. */
 	readonly lines: readonly TypedLine[];
 	/** Available commands. */
-	readonly words: readonly ShellWord[];
+	readonly words: readonly ShellCommand[];
 	/** Index of the event that published `words`, or -1. */
 	readonly wordsIndex: number;
 }
@@ -34,7 +34,7 @@ const linesMax = 200;
 
 export const shellFacts: readonly string[] = [lineTyped, commandsKnown];
 
-export function shellOf(props: Pick<ViewProps, "plan" | "board" | "nameOf">): readonly Laptop[] {
+export function readLaptops(props: Pick<ViewProps, "plan" | "facts" | "nameOf">): readonly Laptop[] {
 	const [typed, known] = [entriesOf(props, lineTyped), entriesOf(props, commandsKnown)];
 	return props.plan.nodes.flatMap(({ name, services }, node) => {
 		if (!services.some(({ service }) => service === "shell")) return [];
@@ -60,9 +60,9 @@ export function shellOf(props: Pick<ViewProps, "plan" | "board" | "nameOf">): re
 }
 
 /** A command name and its options. */
-export type ShellWord = Pick<KnownCommand, "word" | "options">;
+export type ShellCommand = Pick<KnownCommand, "word" | "options">;
 
-function toCommand(value: Unchecked<KnownCommand>): ShellWord {
+function toCommand(value: Unchecked<KnownCommand>): ShellCommand {
 	const options = listIn(value, "options").map((option) => ({
 		name: textIn(option, "name"),
 		values: textsIn(option, "values"),
@@ -77,14 +77,17 @@ function fileNamesIn(history: readonly string[]): readonly string[] {
 }
 
 /** Candidates for a command's last argument. */
-function argumentCandidates({ options }: ShellWord, args: readonly string[], history: readonly string[]): readonly string[] {
+function argumentCandidates({ options }: ShellCommand, args: readonly string[], history: readonly string[]): readonly string[] {
 	const option = options.find(({ name }) => args.at(-2) === `--${name}`);
 	if (option !== undefined) return option.values;
 	return [...fileNamesIn(history), ...options.map(({ name }) => `--${name}`).filter((name) => !args.slice(0, -1).includes(name))];
 }
 
 /** Full-line completions of `typed`: command names, then options, option values and file names from the history. */
-export function linesThatFit({ words, past }: { readonly words: readonly ShellWord[]; readonly past: readonly string[] }, typed: string): readonly string[] {
+export function completions(
+	{ words, history }: { readonly words: readonly ShellCommand[]; readonly history: readonly string[] },
+	typed: string,
+): readonly string[] {
 	if (typed.trim() === "") return [];
 	const [first = "", ...args] = typed.trimStart().split(/\s+/);
 	if (args.length === 0) return words.map(({ word }) => word).filter((word) => word.startsWith(first));
@@ -92,12 +95,12 @@ export function linesThatFit({ words, past }: { readonly words: readonly ShellWo
 	if (command === undefined) return [];
 	const last = args.at(-1) ?? "";
 	const prefix = typed.slice(0, typed.length - last.length);
-	return argumentCandidates(command, args, past)
+	return argumentCandidates(command, args, history)
 		.filter((part) => part.startsWith(last))
 		.map((part) => prefix + part);
 }
 
-export function sharedBeginning(lines: readonly string[]): string {
+export function commonPrefix(lines: readonly string[]): string {
 	const [first = "", ...others] = lines;
 	let length = first.length;
 	for (const line of others) while (!line.startsWith(first.slice(0, length))) length--;

@@ -8,9 +8,9 @@ import { Scroll } from "../../parts/Scroll.tsx";
 import { shellStrings as labels } from "../../strings/views/shell.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { litClass, Stated, useLit } from "../parts/FactLink.tsx";
+import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Section } from "../parts/Section.tsx";
-import { shellFacts, shellOf, type TypedLine } from "./model.ts";
+import { readLaptops, shellFacts, type TypedLine } from "./model.ts";
 import "./shell.css";
 import { memoRow } from "../parts/memo-row.ts";
 import type { ServiceView, ViewProps } from "../view.ts";
@@ -18,7 +18,7 @@ import { Prompt } from "./Prompt.tsx";
 import { Xray } from "./Xray.tsx";
 
 function ShellView(props: ViewProps): ReactElement {
-	const laptops = shellOf(props);
+	const laptops = readLaptops(props);
 	const [laptopName, setLaptopName] = useState("");
 	const laptop = laptops.find(({ name }) => name === laptopName) ?? laptops[0];
 	const [selectedKey, setSelectedKey] = useState<string | null>(null);
@@ -39,17 +39,17 @@ function ShellView(props: ViewProps): ReactElement {
 			<Section
 				title={labels.terminal(laptop.name)}
 				aside={
-					<Stated by={laptop.wordsIndex} className="view-link soft">
-						{labels.knows(laptop.words.length)}
-					</Stated>
+					<FactLink by={laptop.wordsIndex} className="view-link soft">
+						{labels.commandCount(laptop.words.length)}
+					</FactLink>
 				}
 			>
-				<Lines lines={laptop.lines} picked={line?.key ?? null} onPick={setSelectedKey} />
+				<Lines lines={laptop.lines} selectedKey={line?.key ?? null} onSelect={setSelectedKey} />
 				<Prompt
 					laptop={laptop.name}
 					words={laptop.words}
-					past={laptop.lines.map((typed) => typed.line)}
-					onLine={(typed) => {
+					history={laptop.lines.map((typed) => typed.line)}
+					onSubmit={(typed) => {
 						setSelectedKey(null);
 						props.command(`ask ${laptop.name} ${JSON.stringify(typed)}`);
 					}}
@@ -57,7 +57,7 @@ function ShellView(props: ViewProps): ReactElement {
 			</Section>
 			<Section title={labels.xray}>
 				{line === undefined || line.span === 0 ? (
-					<p className="soft">{labels.pick}</p>
+					<p className="soft">{labels.selectHint}</p>
 				) : (
 					<Xray traceNode={laptop.node} line={line} atUs={props.atUs} plan={props.plan} />
 				)}
@@ -66,7 +66,15 @@ function ShellView(props: ViewProps): ReactElement {
 	);
 }
 
-function Lines({ lines, picked, onPick }: { readonly lines: readonly TypedLine[]; readonly picked: string | null; onPick(key: string): void }): ReactElement {
+function Lines({
+	lines,
+	selectedKey,
+	onSelect,
+}: {
+	readonly lines: readonly TypedLine[];
+	readonly selectedKey: string | null;
+	onSelect(key: string): void;
+}): ReactElement {
 	const endRef = useRef<HTMLLIElement>(null);
 	const newest = lines.at(-1);
 	const scrollKey = `${newest?.key} ${newest?.answer?.length}`;
@@ -78,7 +86,7 @@ function Lines({ lines, picked, onPick }: { readonly lines: readonly TypedLine[]
 			<ol>
 				{lines.length === 0 && <li className="soft">{labels.nothingTyped}</li>}
 				{lines.map((typed) => (
-					<Line key={typed.key} typed={typed} isPicked={typed.key === picked} onPick={onPick} />
+					<Line key={typed.key} typed={typed} isSelected={typed.key === selectedKey} onSelect={onSelect} />
 				))}
 				<li ref={endRef} aria-hidden="true" />
 			</ol>
@@ -89,24 +97,24 @@ function Lines({ lines, picked, onPick }: { readonly lines: readonly TypedLine[]
 /** A command and its output. Clicking it opens its x-ray and selects its latest event. */
 const Line = memoRow(function Line({
 	typed: { key, line, answer, ok, atUs, index },
-	isPicked,
-	onPick,
+	isSelected,
+	onSelect,
 }: {
 	readonly typed: TypedLine;
-	readonly isPicked: boolean;
-	onPick(key: string): void;
+	readonly isSelected: boolean;
+	onSelect(key: string): void;
 }): ReactElement {
 	return (
-		<li className={`${isPicked ? "is-picked" : ""} ${litClass(useLit(index))}`.trim()}>
-			<Stated by={index} className="shell-line of-box" isPressed={isPicked} title={clockText(atUs).main} onPress={() => onPick(key)}>
+		<li className={`${isSelected ? "is-picked" : ""} ${highlightClass(useHighlight(index))}`.trim()}>
+			<FactLink by={index} className="shell-line of-box" isPressed={isSelected} title={clockText(atUs).main} onPress={() => onSelect(key)}>
 				<span className="shell-prompt" aria-hidden="true">
 					{labels.prompt}
 				</span>{" "}
 				{line}
-			</Stated>
+			</FactLink>
 			{answer === null ? <Badge tone="quiet" icon="wait" text={labels.waiting} /> : <pre className={ok ? "" : "is-refused"}>{answer}</pre>}
 		</li>
 	);
 });
 
-export const view: ServiceView = { services: ["shell"], title: labels.title, explains: labels.explains, facts: shellFacts, Component: ShellView };
+export const view: ServiceView = { services: ["shell"], title: labels.title, description: labels.description, factNames: shellFacts, Component: ShellView };

@@ -1,10 +1,10 @@
 /** Tests the snapshot view model. */
 import { describe, expect, test } from "vitest";
-import { boardOf } from "../../../../test/support/board-of.ts";
-import { bankOf, snapshotFacts, snapshotsOf, verdictOf } from "./model.ts";
+import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { bankOf, checkSnapshot, snapshotFacts, snapshotsOf } from "./model.ts";
 
 describe("the bank", () => {
-	const propsFor = boardOf({ a: ["snapshot"], b: ["snapshot"] });
+	const propsFor = factTableBuilder({ a: ["snapshot"], b: ["snapshot"] });
 	const part = (snapshot: number, balance: number, underway: number) => ({
 		key: String(snapshot),
 		snapshot,
@@ -23,7 +23,7 @@ describe("the bank", () => {
 				["b", "snapshot.account", { balance: 105, sent: 10, received: 15, opening: 100 }],
 			]),
 		);
-		expect(bank).toMatchObject({ held: 175, underway: 25, opening: 200 });
+		expect(bank).toMatchObject({ held: 175, inFlight: 25, opening: 200 });
 		expect(bank.accounts.map(({ balance }) => balance)).toEqual([70, 105]);
 	});
 
@@ -37,7 +37,7 @@ describe("the bank", () => {
 				["b", "snapshot.part", part(3, 200, 0)],
 			]),
 		);
-		expect(rows.map((row) => [row.snapshot, verdictOf(row), row.markers])).toEqual([
+		expect(rows.map((row) => [row.snapshot, checkSnapshot(row), row.markers])).toEqual([
 			[3, "open", 1],
 			[2, "wrong", 2],
 			[1, "right", 2],
@@ -46,10 +46,10 @@ describe("the bank", () => {
 });
 
 test("malformed fact values are ignored without throwing", () => {
-	const propsFor = boardOf({ a: ["snapshot"] });
+	const propsFor = factTableBuilder({ a: ["snapshot"] });
 	for (const value of [null, "x", [1], { balance: "?", snapshot: null, members: [] }]) {
 		const props = propsFor(snapshotFacts.map((name) => ["a", name, value] as const));
-		expect(bankOf(props)).toMatchObject({ held: 0, underway: 0 });
+		expect(bankOf(props)).toMatchObject({ held: 0, inFlight: 0 });
 		expect(snapshotsOf(props)).toHaveLength(1);
 	}
 });

@@ -6,7 +6,7 @@ import type { ViewProps } from "../view.ts";
 
 export const snapshotFacts: readonly string[] = [accountChanged, snapshotBegun, partFinished];
 
-type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
 export interface Account extends Member {
 	readonly balance: number;
@@ -19,7 +19,7 @@ export interface Bank {
 	/** Sum of all balances. */
 	readonly held: number;
 	/** Money in flight: sent but not yet received. */
-	readonly underway: number;
+	readonly inFlight: number;
 	/** Sum of the opening balances. */
 	readonly opening: number;
 }
@@ -36,7 +36,7 @@ export function bankOf(props: ModelInput): Bank {
 			index: accountFacts.get(member.node)?.index ?? -1,
 		})),
 		held: sum("balance"),
-		underway: sum("sent") - sum("received"),
+		inFlight: sum("sent") - sum("received"),
 		opening: sum("opening"),
 	};
 }
@@ -47,7 +47,7 @@ export interface SnapshotRow {
 	readonly parts: number;
 	readonly members: number;
 	readonly balances: number;
-	readonly underway: number;
+	readonly inFlight: number;
 	readonly total: number;
 	readonly markers: number;
 	readonly markersExpected: number;
@@ -67,7 +67,7 @@ export function snapshotsOf(props: ModelInput): readonly SnapshotRow[] {
 			parts: (previous?.parts ?? 0) + 1,
 			members: numberIn(value, "members"),
 			balances: (previous?.balances ?? 0) + numberIn(value, "balance"),
-			underway: (previous?.underway ?? 0) + numberIn(value, "underway"),
+			inFlight: (previous?.inFlight ?? 0) + numberIn(value, "underway"),
 			total: numberIn(value, "total"),
 			markers: (previous?.markers ?? 0) + numberIn(value, "markersSent"),
 			markersExpected: numberIn(value, "markersExpected"),
@@ -78,7 +78,7 @@ export function snapshotsOf(props: ModelInput): readonly SnapshotRow[] {
 }
 
 /** "open" until every member has reported its part. */
-export function verdictOf({ parts, members, balances, underway, total }: SnapshotRow): "open" | "right" | "wrong" {
+export function checkSnapshot({ parts, members, balances, inFlight, total }: SnapshotRow): "open" | "right" | "wrong" {
 	if (parts < members) return "open";
-	return balances + underway === total ? "right" : "wrong";
+	return balances + inFlight === total ? "right" : "wrong";
 }

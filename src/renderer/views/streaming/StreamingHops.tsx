@@ -2,28 +2,28 @@
 import { ChevronRight } from "lucide-react";
 import { type CSSProperties, Fragment, type ReactElement } from "react";
 import { streamingStrings as labels } from "../../strings/views/streaming.ts";
-import { litClass, Stated, useLit } from "../parts/FactLink.tsx";
+import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Legend } from "../parts/Legend.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
-import { type Hop, hopsOf, type Piece, type PlayerState } from "./model.ts";
+import { type Hop, hopsOf, type LoadedSegment, type PlayerState } from "./model.ts";
 
 const latestMax = 3;
 const latencyParts = ["road", "here", "origin"] as const;
 
-export function Hops({ player: { name, pieces } }: { readonly player: PlayerState }): ReactElement {
-	const latest = [...pieces].sort((a, b) => b.index - a.index).slice(0, latestMax);
+export function Hops({ player: { name, segments } }: { readonly player: PlayerState }): ReactElement {
+	const latest = [...segments].sort((a, b) => b.index - a.index).slice(0, latestMax);
 	const longestUs = Math.max(1, ...latest.map(({ tryUs }) => tryUs));
 	const [newest] = latest;
 	return (
 		<Section
 			title={labels.hops}
-			aside={<Legend items={latencyParts.map((id) => ({ id, sign: <span className={`streaming-part is-${id} is-key`} />, text: labels.wayParts[id] }))} />}
+			aside={<Legend items={latencyParts.map((id) => ({ id, sign: <span className={`streaming-part is-${id} is-key`} />, text: labels.latencyParts[id] }))} />}
 		>
-			{newest !== undefined && <Route piece={newest} hops={hopsOf(newest, name)} />}
+			{newest !== undefined && <Route loaded={newest} hops={hopsOf(newest, name)} />}
 			<ol className="streaming-ways">
 				{latest.map((loaded) => (
-					<SegmentRow key={loaded.segment} piece={loaded} longestUs={longestUs} />
+					<SegmentRow key={loaded.segment} loaded={loaded} longestUs={longestUs} />
 				))}
 			</ol>
 		</Section>
@@ -31,29 +31,29 @@ export function Hops({ player: { name, pieces } }: { readonly player: PlayerStat
 }
 
 /** Source and latency of one segment. */
-const SegmentRow = memoRow(function SegmentRow({ piece, longestUs }: { readonly piece: Piece; readonly longestUs: number }): ReactElement {
-	const { segment, from, edge, did, tries, tryUs, kilobitsPerSecond, rendition, index } = piece;
+const SegmentRow = memoRow(function SegmentRow({ loaded, longestUs }: { readonly loaded: LoadedSegment; readonly longestUs: number }): ReactElement {
+	const { segment, from, edge, did, tries, tryUs, kilobitsPerSecond, rendition, index } = loaded;
 	return (
-		<li className={litClass(useLit(index))}>
-			<Stated by={index} className="view-link of-box">
-				{labels.piece(segment + 1)}
-			</Stated>
+		<li className={highlightClass(useHighlight(index))}>
+			<FactLink by={index} className="view-link of-box">
+				{labels.segment(segment + 1)}
+			</FactLink>
 			<span>
 				{edge === "" ? from : edge} {labels.did[did] ?? did}
-				{kilobitsPerSecond > 0 && <span className="soft number">{`, ${labels.picture(kilobitsPerSecond, rendition)}`}</span>}
+				{kilobitsPerSecond > 0 && <span className="soft number">{`, ${labels.bitRate(kilobitsPerSecond, rendition)}`}</span>}
 				{tries > 1 && <strong>{`, ${labels.tries(tries)}`}</strong>}
 			</span>
-			<LatencyBar piece={piece} longestUs={longestUs} />
+			<LatencyBar loaded={loaded} longestUs={longestUs} />
 			<span className="number">{labels.millis(tryUs)}</span>
 		</li>
 	);
 });
 
 /** The nodes on a segment's route, each with its self time. */
-function Route({ piece, hops }: { readonly piece: Piece; readonly hops: readonly Hop[] }): ReactElement {
+function Route({ loaded, hops }: { readonly loaded: LoadedSegment; readonly hops: readonly Hop[] }): ReactElement {
 	return (
-		<ol className="streaming-chain" aria-label={labels.chain(piece.segment + 1)}>
-			{hops.map(({ at, did, ownUs }, position) => (
+		<ol className="streaming-chain" aria-label={labels.route(loaded.segment + 1)}>
+			{hops.map(({ at, did, selfUs }, position) => (
 				<Fragment key={at}>
 					{position > 0 && (
 						<li className="streaming-arrow" aria-hidden="true">
@@ -61,11 +61,11 @@ function Route({ piece, hops }: { readonly piece: Piece; readonly hops: readonly
 						</li>
 					)}
 					<li className="streaming-hop">
-						<Stated by={piece.index} className="view-link">
+						<FactLink by={loaded.index} className="view-link">
 							{at}
-						</Stated>
+						</FactLink>
 						<span className="soft number">
-							{labels.hop[did] ?? did} {ownUs === null ? "" : labels.millis(ownUs)}
+							{labels.hop[did] ?? did} {selfUs === null ? "" : labels.millis(selfUs)}
 						</span>
 					</li>
 				</Fragment>
@@ -75,7 +75,7 @@ function Route({ piece, hops }: { readonly piece: Piece; readonly hops: readonly
 }
 
 /** A stacked bar of a segment's network, edge and origin time. */
-function LatencyBar({ piece: { tryUs, edgeUs, originUs }, longestUs }: { readonly piece: Piece; readonly longestUs: number }): ReactElement {
+function LatencyBar({ loaded: { tryUs, edgeUs, originUs }, longestUs }: { readonly loaded: LoadedSegment; readonly longestUs: number }): ReactElement {
 	const all = [
 		["road", Math.max(0, tryUs - edgeUs)],
 		["here", Math.max(0, edgeUs - originUs)],
@@ -89,9 +89,9 @@ function LatencyBar({ piece: { tryUs, edgeUs, originUs }, longestUs }: { readonl
 					key={id}
 					className={`streaming-part is-${id} number`}
 					style={{ "--share": us / longestUs } as CSSProperties}
-					title={`${labels.wayParts[id]} ${labels.millis(us)}`}
+					title={`${labels.latencyParts[id]} ${labels.millis(us)}`}
 				>
-					<span className="hidden-visually">{`${labels.wayParts[id]} ${labels.millis(us)}`}</span>
+					<span className="hidden-visually">{`${labels.latencyParts[id]} ${labels.millis(us)}`}</span>
 				</span>
 			))}
 		</span>

@@ -3,12 +3,12 @@ import type { CSSProperties, ReactElement } from "react";
 import { streamingStrings as labels } from "../../strings/views/streaming.ts";
 import { Badge, type BadgeProps } from "../parts/Badge.tsx";
 import { Bar } from "../parts/Bar.tsx";
-import { litClass, Stated, useLit } from "../parts/FactLink.tsx";
+import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Legend } from "../parts/Legend.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
-import type { Piece, PlayerState, Stall } from "./model.ts";
+import { StatusLine } from "../parts/StatusLine.tsx";
+import type { LoadedSegment, PlayerState, Stall } from "./model.ts";
 import { Hops } from "./StreamingHops.tsx";
 
 /** Longer films are grouped into this many cells. */
@@ -25,26 +25,26 @@ const phaseBadges: { readonly [phase: string]: Pick<BadgeProps, "tone" | "icon">
 };
 
 export function Player({ player }: { readonly player: PlayerState }): ReactElement {
-	const { name, film, phase, positionUs, lengthUs, bufferedUs, bufferMaxUs, stalls, stalledUs, server, index, pieces } = player;
-	const lowQualityCount = pieces.filter(({ rendition }) => rendition > 0).length;
+	const { name, film, phase, positionUs, lengthUs, bufferedUs, bufferMaxUs, stalls, stalledUs, server, index, segments } = player;
+	const lowQualityCount = segments.filter(({ rendition }) => rendition > 0).length;
 	const badge = phaseBadges[phase] ?? { tone: "quiet", icon: "pause" };
 	const isLow = phase === "stalled" || (phase === "playing" && bufferedUs < bufferMaxUs / 3 && positionUs + bufferedUs < lengthUs);
 	return (
 		<>
-			<Verdicts>
-				<Stated by={index} className="view-link">
+			<StatusLine>
+				<FactLink by={index} className="view-link">
 					<Badge {...badge} text={labels.phases[phase] ?? phase} />
-				</Stated>
+				</FactLink>
 				<span className="streaming-clock number">{labels.position(positionUs, lengthUs)}</span>
-				<Stated by={player.stallsAt.map((stall) => stall.index)} className="view-link">
+				<FactLink by={player.stallsAt.map((stall) => stall.index)} className="view-link">
 					<Badge
 						tone={stalls === 0 ? "good" : "warning"}
 						icon={stalls === 0 ? "check" : "warning"}
 						text={stalls === 0 ? labels.neverStalled : labels.stalled(stalledUs, stalls)}
 					/>
-				</Stated>
-				{lowQualityCount > 0 && <Badge tone="warning" icon="copy" text={labels.poorer(lowQualityCount)} />}
-			</Verdicts>
+				</FactLink>
+				{lowQualityCount > 0 && <Badge tone="warning" icon="copy" text={labels.lowQualityCount(lowQualityCount)} />}
+			</StatusLine>
 			<Section title={labels.filmOf(name, film)} aside={server !== "" && <span className="soft">{labels.from(server)}</span>}>
 				<div className="streaming-buffer">
 					<span>{labels.buffer}</span>
@@ -57,20 +57,20 @@ export function Player({ player }: { readonly player: PlayerState }): ReactEleme
 				</div>
 				<Strip player={player} />
 			</Section>
-			{pieces.length > 0 && <Hops player={player} />}
+			{segments.length > 0 && <Hops player={player} />}
 		</>
 	);
 }
 
 interface Cell {
 	readonly segment: number;
-	readonly piece: Piece | undefined;
-	readonly isSeen: boolean;
+	readonly loaded: LoadedSegment | undefined;
+	readonly isPlayed: boolean;
 	readonly stall: Stall | undefined;
 }
 
-function cellsOf({ pieces, positionUs, lengthUs, stallsAt }: PlayerState): readonly Cell[] {
-	const loadedCount = Math.max(1, ...pieces.map(({ segment }) => segment + 1));
+function cellsOf({ segments, positionUs, lengthUs, stallsAt }: PlayerState): readonly Cell[] {
+	const loadedCount = Math.max(1, ...segments.map(({ segment }) => segment + 1));
 	// Segments have equal length: one second by default, or shorter if more segments have been loaded than that implies.
 	const count = lengthUs === 0 ? loadedCount : Math.max(loadedCount, Math.round(lengthUs / 1_000_000));
 	const step = Math.max(1, Math.ceil(count / cellsMax));
@@ -80,15 +80,15 @@ function cellsOf({ pieces, positionUs, lengthUs, stallsAt }: PlayerState): reado
 		const [fromUs, toUs] = [segment * segmentUs, (segment + step) * segmentUs];
 		return {
 			segment,
-			piece: pieces.find((loaded) => loaded.segment >= segment && loaded.segment < segment + step),
-			isSeen: positionUs >= toUs,
+			loaded: segments.find((loaded) => loaded.segment >= segment && loaded.segment < segment + step),
+			isPlayed: positionUs >= toUs,
 			stall: stallsAt.find((stall) => stall.positionUs >= fromUs && stall.positionUs < toUs),
 		};
 	});
 }
 
 function Strip({ player }: { readonly player: PlayerState }): ReactElement {
-	const { servers, pieces, positionUs, lengthUs } = player;
+	const { servers, segments, positionUs, lengthUs } = player;
 	const style = { "--at": lengthUs === 0 ? 0 : Math.min(1, positionUs / lengthUs) } as CSSProperties;
 	return (
 		<div className="streaming-film">
@@ -102,13 +102,13 @@ function Strip({ player }: { readonly player: PlayerState }): ReactElement {
 					...servers.map((server) => ({
 						id: server,
 						sign: <span className={`streaming-cell is-seen ${serverClassOf(servers, server)}`} />,
-						text: labels.servedBy(server, pieces.filter(({ from }) => from === server).length),
+						text: labels.servedBy(server, segments.filter(({ from }) => from === server).length),
 					})),
 					{ id: "waiting", sign: <span className="streaming-cell look-0" />, text: labels.waiting },
-					...(pieces.some(({ rendition }) => rendition > 0)
-						? [{ id: "poorer", sign: <span className="streaming-cell is-seen is-poorer look-0" />, text: labels.poorerPicture }]
+					...(segments.some(({ rendition }) => rendition > 0)
+						? [{ id: "poorer", sign: <span className="streaming-cell is-seen is-poorer look-0" />, text: labels.lowQuality }]
 						: []),
-					{ id: "missing", sign: <span className="streaming-cell is-missing" />, text: labels.notYet },
+					{ id: "missing", sign: <span className="streaming-cell is-missing" />, text: labels.notLoaded },
 				]}
 			/>
 		</div>
@@ -119,19 +119,19 @@ const noEvents: readonly number[] = [];
 
 /** One segment, or a group of them in a long film. Drawn shorter at lower quality. */
 const FilmCell = memoRow(function FilmCell({
-	cell: { piece, isSeen, stall },
+	cell: { loaded, isPlayed, stall },
 	servers,
 }: {
 	readonly cell: Cell;
 	readonly servers: readonly string[];
 }): ReactElement {
-	const highlight = useLit(piece === undefined ? noEvents : stall === undefined ? piece.index : [piece.index, stall.index]);
-	const serverClass = piece === undefined ? "is-missing" : serverClassOf(servers, piece.from);
-	const qualityClass = (piece?.rendition ?? 0) > 0 ? "is-poorer" : "";
-	const text = piece === undefined ? labels.notYet : labels.cameFrom(piece.from, piece.kilobitsPerSecond, piece.rendition);
+	const highlight = useHighlight(loaded === undefined ? noEvents : stall === undefined ? loaded.index : [loaded.index, stall.index]);
+	const serverClass = loaded === undefined ? "is-missing" : serverClassOf(servers, loaded.from);
+	const qualityClass = (loaded?.rendition ?? 0) > 0 ? "is-poorer" : "";
+	const text = loaded === undefined ? labels.notLoaded : labels.source(loaded.from, loaded.kilobitsPerSecond, loaded.rendition);
 	return (
 		<li
-			className={`streaming-cell ${serverClass} ${qualityClass} ${isSeen ? "is-seen" : ""} ${stall === undefined ? "" : "has-stall"} ${litClass(highlight)}`}
+			className={`streaming-cell ${serverClass} ${qualityClass} ${isPlayed ? "is-seen" : ""} ${stall === undefined ? "" : "has-stall"} ${highlightClass(highlight)}`}
 			title={stall === undefined ? text : `${text}; ${labels.stallAt(stall.us)}`}
 		/>
 	);

@@ -2,32 +2,32 @@
 import type { CSSProperties, ReactElement } from "react";
 import { streamingStrings as labels } from "../../strings/views/streaming.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
-import { Stated } from "../parts/FactLink.tsx";
+import { FactLink } from "../parts/FactLink.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Legend } from "../parts/Legend.tsx";
 import { Section } from "../parts/Section.tsx";
-import type { AudienceState, CacheState, NamedServer } from "./model.ts";
+import type { AudienceState, CacheState, ServerHealth } from "./model.ts";
 
 const fullWidth = { "--share": 1 } as CSSProperties;
 
-export function Names({ servers }: { readonly servers: readonly NamedServer[] }): ReactElement {
+export function ServerHealthList({ servers }: { readonly servers: readonly ServerHealth[] }): ReactElement {
 	return (
-		<Section title={labels.names}>
+		<Section title={labels.health}>
 			<ul className="streaming-names">
-				{servers.map(({ server, well, notWell, wellIndexes, notWellIndexes }) => (
+				{servers.map(({ server, healthy, unhealthy, healthyIndexes, unhealthyIndexes }) => (
 					<li key={server}>
-						{well.length > 0 && (
-							<Stated by={wellIndexes} className="view-link">
-								<Badge tone="good" icon="check" text={labels.well(server)} />
-							</Stated>
+						{healthy.length > 0 && (
+							<FactLink by={healthyIndexes} className="view-link">
+								<Badge tone="good" icon="check" text={labels.healthy(server)} />
+							</FactLink>
 						)}
-						{well.length > 0 && <span className="soft">{labels.says(well.join(", "))}</span>}
-						{notWell.length > 0 && (
-							<Stated by={notWellIndexes} className="view-link">
-								<Badge tone="bad" icon="cross" text={labels.notWell(server)} />
-							</Stated>
+						{healthy.length > 0 && <span className="soft">{labels.reportedBy(healthy.join(", "))}</span>}
+						{unhealthy.length > 0 && (
+							<FactLink by={unhealthyIndexes} className="view-link">
+								<Badge tone="bad" icon="cross" text={labels.unhealthy(server)} />
+							</FactLink>
 						)}
-						{notWell.length > 0 && <span className="soft">{labels.says(notWell.join(", "))}</span>}
+						{unhealthy.length > 0 && <span className="soft">{labels.reportedBy(unhealthy.join(", "))}</span>}
 					</li>
 				))}
 			</ul>
@@ -100,11 +100,11 @@ export function Audiences({ audiences }: { readonly audiences: readonly Audience
 			<ul className="streaming-names">
 				{audiences.map(({ name, viewers, playing, stalled, finished, stalls, index }) => (
 					<li key={name}>
-						<Stated by={index} className="view-link">
+						<FactLink by={index} className="view-link">
 							<strong>{name}</strong>
-						</Stated>
+						</FactLink>
 						<span>{labels.watching(playing, viewers)}</span>
-						{stalled > 0 && <Badge tone="bad" icon="pause" text={labels.standing(stalled)} />}
+						{stalled > 0 && <Badge tone="bad" icon="pause" text={labels.stalledViewers(stalled)} />}
 						{finished > 0 && <Badge tone="good" icon="check" text={labels.finished(finished)} />}
 						<span className="soft">{labels.stallsOf(stalls)}</span>
 					</li>

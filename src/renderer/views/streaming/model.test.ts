@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import { audienceStated, cacheStated, filmStalled, playerStated, segmentLoaded, serverChecked } from "../../../os/edge/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { audiencesOf, cachesOf, hopsOf, namedServersOf, playersOf, streamingFacts } from "./model.ts";
+import { audiencesOf, cachesOf, hopsOf, playersOf, serverHealthOf, streamingFacts } from "./model.ts";
 
 const idle = { services: ["player"] };
 const plan = {
@@ -21,7 +21,7 @@ const fact = (node: number, name: (typeof streamingFacts)[number], value: FactEn
 });
 const propsFor = (facts: readonly FactEntry[], down = -1) => ({
 	plan,
-	board: facts,
+	facts,
 	statusOf: (node: number) => (node === down ? ("down" as const) : ("up" as const)),
 	nameOf: ({ name }: FactEntry) => plan.names[name] ?? "",
 });
@@ -38,7 +38,7 @@ test("a player shows only the current film's segments and stalls, in playback or
 	const segments = [loaded(1, "1.2", "b", [{ at: "edge", did: "hit", us: 500 }]), loaded(0, "1.2", "a", hops), loaded(7, "1.1", "z", [])];
 	const [player] = playersOf(propsFor([...stalls, ...segments, state]));
 	expect(player).toMatchObject({ name: "laptop", film: "movie", servers: ["a", "b"], stallsAt: [{ positionUs: 9, us: 7 }] });
-	expect(player?.pieces).toMatchObject([
+	expect(player?.segments).toMatchObject([
 		{ segment: 0, edge: "edge", did: "miss", edgeUs: 20_000, originUs: 12_000 },
 		{ segment: 1, edge: "edge", did: "hit", edgeUs: 500, originUs: 0 },
 	]);
@@ -51,7 +51,7 @@ test("a segment's route lists the front door, edge and origin, each with its sel
 		hopsOf({ ...common, from: "edge", edge: "edge", did: "hit", edgeUs: 500, originUs: 0, origin: "" }, "laptop"),
 		hopsOf({ ...common, from: "origin", edge: "", did: "", edgeUs: 0, originUs: 12_000, origin: "origin" }, "laptop"),
 	];
-	expect(routes.map((hops) => hops.map(({ at, ownUs }) => `${at} ${ownUs}`))).toEqual([
+	expect(routes.map((hops) => hops.map(({ at, selfUs }) => `${at} ${selfUs}`))).toEqual([
 		["laptop 145000", "door null", "edge 16000", "origin 12000"],
 		["laptop 172500", "edge 500"],
 		["laptop 161000", "origin 12000"],
@@ -66,7 +66,7 @@ test("the hit ratio counts coalesced requests as hits and is null before the fir
 test("a segment has its rendition and bit rate if they were published", () => {
 	const state = fact(0, playerStated, { film: "movie", play: "1" });
 	const lowQuality = fact(0, segmentLoaded, { segment: 0, play: "1", from: "a", rendition: 2, kilobitsPerSecond: 64 }, "0");
-	expect(playersOf(propsFor([lowQuality, loaded(1, "1", "a", []), state]))[0]?.pieces).toMatchObject([
+	expect(playersOf(propsFor([lowQuality, loaded(1, "1", "a", []), state]))[0]?.segments).toMatchObject([
 		{ rendition: 2, kilobitsPerSecond: 64 },
 		{ rendition: 0, kilobitsPerSecond: 0 },
 	]);
@@ -74,15 +74,15 @@ test("a segment has its rendition and bit rate if they were published", () => {
 
 test("name servers may disagree, and crashed ones are ignored", () => {
 	const facts = [fact(2, serverChecked, { state: "up" }, "door"), fact(3, serverChecked, { state: "down" }, "door")];
-	expect(namedServersOf(propsFor(facts))).toMatchObject([
-		{ server: "door", well: ["names-1"], wellIndexes: [facts[0]?.index], notWell: ["names-2"], notWellIndexes: [facts[1]?.index] },
+	expect(serverHealthOf(propsFor(facts))).toMatchObject([
+		{ server: "door", healthy: ["names-1"], healthyIndexes: [facts[0]?.index], unhealthy: ["names-2"], unhealthyIndexes: [facts[1]?.index] },
 	]);
-	expect(namedServersOf(propsFor(facts, 2))).toMatchObject([{ server: "door", well: [], notWell: ["names-2"] }]);
+	expect(serverHealthOf(propsFor(facts, 2))).toMatchObject([{ server: "door", healthy: [], unhealthy: ["names-2"] }]);
 });
 
 test("malformed fact values yield defaults", () => {
 	const facts = [fact(0, playerStated, 7), loaded(0, "", "", { not: "a list" }), fact(1, cacheStated, null), fact(0, audienceStated, [])];
-	expect(playersOf(propsFor(facts))[0]).toMatchObject({ film: "", pieces: [{ edge: "", did: "" }] });
+	expect(playersOf(propsFor(facts))[0]).toMatchObject({ film: "", segments: [{ edge: "", did: "" }] });
 	expect(cachesOf(propsFor(facts))[0]).toMatchObject({ hits: 0, ratio: null });
 	expect(audiencesOf(propsFor(facts))[0]).toMatchObject({ viewers: 0 });
 });

@@ -8,7 +8,7 @@ import type { ViewProps } from "../view.ts";
 
 export const streamingFacts = [playerStated, segmentLoaded, filmStalled, cacheStated, serverChecked, audienceStated];
 
-export interface Piece {
+export interface LoadedSegment {
 	readonly segment: number;
 	readonly from: string;
 	readonly tries: number;
@@ -33,7 +33,7 @@ export interface Hop {
 	readonly at: string;
 	readonly did: string;
 	/** Null for a forwarding node, whose time is counted as network time. */
-	readonly ownUs: number | null;
+	readonly selfUs: number | null;
 }
 
 export interface Stall {
@@ -57,7 +57,7 @@ export interface PlayerState {
 	readonly server: string;
 	readonly index: number;
 	/** In playback order. */
-	readonly pieces: readonly Piece[];
+	readonly segments: readonly LoadedSegment[];
 	readonly stallsAt: readonly Stall[];
 	/** In order of first use. */
 	readonly servers: readonly string[];
@@ -78,28 +78,28 @@ export interface CacheState {
 	readonly index: number;
 }
 
-export interface NamedServer {
+export interface ServerHealth {
 	readonly server: string;
 	/** Name servers that report the server as healthy or unhealthy. */
-	readonly well: readonly string[];
-	readonly notWell: readonly string[];
+	readonly healthy: readonly string[];
+	readonly unhealthy: readonly string[];
 	/** Indexes of the source events. */
-	readonly wellIndexes: readonly number[];
-	readonly notWellIndexes: readonly number[];
+	readonly healthyIndexes: readonly number[];
+	readonly unhealthyIndexes: readonly number[];
 }
 
-type ModelInput = Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
 export function playersOf(props: ModelInput): readonly PlayerState[] {
-	const pieces = entriesOf(props, segmentLoaded);
+	const segments = entriesOf(props, segmentLoaded);
 	const stalls = entriesOf(props, filmStalled);
 	return entriesOf(props, playerStated)
-		.map((state) => playerOf(state, { pieces, stalls, name: props.plan.nodes[state.node]?.name ?? "" }))
+		.map((state) => playerOf(state, { segments, stalls, name: props.plan.nodes[state.node]?.name ?? "" }))
 		.sort((a, b) => a.node - b.node);
 }
 
 interface PlayerFacts {
-	readonly pieces: readonly TypedEntry<typeof segmentLoaded>[];
+	readonly segments: readonly TypedEntry<typeof segmentLoaded>[];
 	readonly stalls: readonly TypedEntry<typeof filmStalled>[];
 	readonly name: string;
 }
@@ -108,7 +108,7 @@ function playerOf({ node, value, index }: TypedEntry<typeof playerStated>, facts
 	const play = textIn(value, "play");
 	const isOfCurrentPlay = (entry: TypedEntry<typeof segmentLoaded | typeof filmStalled>): boolean =>
 		entry.node === node && textIn(entry.value, "play") === play;
-	const pieces = facts.pieces
+	const segments = facts.segments
 		.filter(isOfCurrentPlay)
 		.map(toSegment)
 		.sort((a, b) => a.segment - b.segment);
@@ -125,15 +125,15 @@ function playerOf({ node, value, index }: TypedEntry<typeof playerStated>, facts
 		stalledUs: numberIn(value, "stalledUs"),
 		server: textIn(value, "server"),
 		index,
-		pieces,
+		segments,
 		stallsAt: facts.stalls
 			.filter(isOfCurrentPlay)
 			.map((stall) => ({ index: stall.index, positionUs: numberIn(stall.value, "positionUs"), us: numberIn(stall.value, "us") })),
-		servers: [...new Set(pieces.map(({ from }) => from))],
+		servers: [...new Set(segments.map(({ from }) => from))],
 	};
 }
 
-function toSegment({ value, index }: TypedEntry<typeof segmentLoaded>): Piece {
+function toSegment({ value, index }: TypedEntry<typeof segmentLoaded>): LoadedSegment {
 	const [edge, origin] = listIn(value, "hops");
 	const isOrigin = (hop: PlainValue | undefined): boolean => textIn(hop, "did") === "read";
 	return {
@@ -153,13 +153,13 @@ function toSegment({ value, index }: TypedEntry<typeof segmentLoaded>): Piece {
 }
 
 /** The published route from the player to the node that had the segment. */
-export function hopsOf({ from, edge, did, tryUs, edgeUs, originUs, origin }: Piece, player: string): readonly Hop[] {
-	const frontDoor: readonly Hop[] = from === edge || from === origin ? [] : [{ at: from, did: "passed", ownUs: null }];
+export function hopsOf({ from, edge, did, tryUs, edgeUs, originUs, origin }: LoadedSegment, player: string): readonly Hop[] {
+	const frontDoor: readonly Hop[] = from === edge || from === origin ? [] : [{ at: from, did: "passed", selfUs: null }];
 	return [
-		{ at: player, did: "road", ownUs: Math.max(0, tryUs - Math.max(edgeUs, originUs)) },
+		{ at: player, did: "road", selfUs: Math.max(0, tryUs - Math.max(edgeUs, originUs)) },
 		...frontDoor,
-		...(edge === "" ? [] : [{ at: edge, did, ownUs: Math.max(0, edgeUs - originUs) }]),
-		...(origin === "" ? [] : [{ at: origin, did: "read", ownUs: originUs }]),
+		...(edge === "" ? [] : [{ at: edge, did, selfUs: Math.max(0, edgeUs - originUs) }]),
+		...(origin === "" ? [] : [{ at: origin, did: "read", selfUs: originUs }]),
 	];
 }
 
@@ -175,16 +175,16 @@ export function cachesOf(props: ModelInput): readonly CacheState[] {
 		.sort((a, b) => a.node - b.node);
 }
 
-export function namedServersOf(props: ModelInput): readonly NamedServer[] {
+export function serverHealthOf(props: ModelInput): readonly ServerHealth[] {
 	const reports = entriesOf(props, serverChecked).filter(({ node }) => props.statusOf(node) === "up");
 	const servers = [...new Set(reports.map(({ key }) => key))].sort();
 	const reportsFor = (server: string, isHealthy: boolean): readonly FactEntry[] =>
 		reports.filter(({ key, value }) => key === server && (textIn(value, "state") === "up") === isHealthy);
 	const namesOf = (entries: readonly FactEntry[]): readonly string[] => entries.map(({ node }) => props.plan.nodes[node]?.name ?? "");
 	const indexesOf = (entries: readonly FactEntry[]): readonly number[] => entries.map(({ index }) => index);
-	return servers.map((server): NamedServer => {
+	return servers.map((server): ServerHealth => {
 		const [well, notWell] = [reportsFor(server, true), reportsFor(server, false)];
-		return { server, well: namesOf(well), notWell: namesOf(notWell), wellIndexes: indexesOf(well), notWellIndexes: indexesOf(notWell) };
+		return { server, healthy: namesOf(well), unhealthy: namesOf(notWell), healthyIndexes: indexesOf(well), unhealthyIndexes: indexesOf(notWell) };
 	});
 }
 

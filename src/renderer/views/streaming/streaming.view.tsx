@@ -3,15 +3,15 @@ import type { ReactElement } from "react";
 import { streamingStrings as labels } from "../../strings/views/streaming.ts";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { Player } from "./StreamingPlayer.tsx";
-import { Audiences, Caches, Names } from "./StreamingServers.tsx";
+import { Audiences, Caches, ServerHealthList } from "./StreamingServers.tsx";
 import "./streaming.css";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { audiencesOf, cachesOf, namedServersOf, playersOf, streamingFacts } from "./model.ts";
+import { audiencesOf, cachesOf, playersOf, serverHealthOf, streamingFacts } from "./model.ts";
 
 function StreamingView(props: ViewProps): ReactElement {
 	const players = playersOf(props);
 	const caches = cachesOf(props);
-	const servers = namedServersOf(props);
+	const servers = serverHealthOf(props);
 	const audiences = audiencesOf(props);
 	if (players.length + caches.length + servers.length + audiences.length === 0) return <EmptyView />;
 	return (
@@ -22,7 +22,7 @@ function StreamingView(props: ViewProps): ReactElement {
 			))}
 			{caches.length > 0 && <Caches caches={caches} />}
 			<div className="streaming-others">
-				{servers.length > 0 && <Names servers={servers} />}
+				{servers.length > 0 && <ServerHealthList servers={servers} />}
 				{audiences.length > 0 && <Audiences audiences={audiences} />}
 			</div>
 		</div>
@@ -32,7 +32,7 @@ function StreamingView(props: ViewProps): ReactElement {
 export const view: ServiceView = {
 	services: ["player", "audience", "edge", "name-service"],
 	title: labels.title,
-	explains: labels.explains,
-	facts: streamingFacts,
+	description: labels.description,
+	factNames: streamingFacts,
 	Component: StreamingView,
 };

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { boardOf } from "../../../../test/support/board-of.ts";
+import { factTableBuilder } from "../../../../test/support/fact-table.ts";
 import { ticketReceived } from "../../../os/tickets/fact-names.ts";
 import { clientsOf } from "./model.ts";
 
-const propsFor = boardOf({ a: ["ticket-client"], b: ["ticket-client"], server: ["ticket-server"] });
+const propsFor = factTableBuilder({ a: ["ticket-client"], b: ["ticket-client"], server: ["ticket-server"] });
 
 test("lists each client's tickets and marks duplicates", () => {
 	const clients = clientsOf(

@@ -17,7 +17,7 @@ export interface Client extends Member {
 	readonly tickets: readonly Ticket[];
 }
 
-export function clientsOf(props: Pick<ViewProps, "plan" | "board" | "statusOf" | "nameOf">): readonly Client[] {
+export function clientsOf(props: Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">): readonly Client[] {
 	const received = entriesOf(props, ticketReceived).map(({ node, index, value }) => ({ node, index, text: textIn(value, "ticket") }));
 	const counts = new Map<string, number>();
 	for (const { text } of received) counts.set(text, (counts.get(text) ?? 0) + 1);

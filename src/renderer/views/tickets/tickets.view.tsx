@@ -4,9 +4,9 @@ import { ticketReceived } from "../../../os/tickets/fact-names.ts";
 import { ticketsStrings as labels } from "../../strings/views/tickets.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { Stated } from "../parts/FactLink.tsx";
+import { FactLink } from "../parts/FactLink.tsx";
 import { Grid, type GridColumn, type GridRow } from "../parts/Grid.tsx";
-import { Verdicts } from "../parts/Verdicts.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { type Client, clientsOf, type Ticket } from "./model.ts";
 import "./tickets.css";
@@ -25,22 +25,22 @@ function TicketsView(props: ViewProps): ReactElement {
 	const repeated = new Set(tickets.filter(({ isRepeated }) => isRepeated).map(({ text }) => text));
 	return (
 		<div className="view">
-			<Verdicts>
+			<StatusLine>
 				{repeated.size === 0 ? (
 					<Badge tone="good" icon="check" text={labels.allDifferent(tickets.length)} />
 				) : (
 					<Badge tone="bad" icon="cross" text={labels.repeated(repeated.size)} />
 				)}
-			</Verdicts>
+			</StatusLine>
 			<Grid label={labels.title} head={labels.client} columns={columns} rows={clients.map(rowOf)} />
 		</div>
 	);
 }
 
-const rowOf = ({ name, isThere, tickets }: Client): GridRow => ({
+const rowOf = ({ name, isAlive, tickets }: Client): GridRow => ({
 	id: name,
 	title: name,
-	...(!isThere && { look: "dim" }),
+	...(!isAlive && { look: "dim" }),
 	cells: { count: tickets.length, latest: <Tickets tickets={tickets.slice(-ticketsMax)} /> },
 });
 
@@ -49,9 +49,9 @@ function Tickets({ tickets }: { readonly tickets: readonly Ticket[] }): ReactEle
 		<ul className="tickets">
 			{tickets.map(({ text, index, isRepeated }) => (
 				<li key={index}>
-					<Stated by={index} className={`ticket ${isRepeated ? "is-repeated" : ""}`}>
+					<FactLink by={index} className={`ticket ${isRepeated ? "is-repeated" : ""}`}>
 						{text}
-					</Stated>
+					</FactLink>
 				</li>
 			))}
 		</ul>
@@ -61,7 +61,7 @@ function Tickets({ tickets }: { readonly tickets: readonly Ticket[] }): ReactEle
 export const view: ServiceView = {
 	services: ["ticket-client"],
 	title: labels.title,
-	explains: labels.explains,
-	facts: [ticketReceived],
+	description: labels.description,
+	factNames: [ticketReceived],
 	Component: TicketsView,
 };

@@ -2,7 +2,7 @@
  * Lays out the strip above the lanes, which shows link and network faults as bars. Bands in a row do not overlap, and a band keeps
  * its row when the timeline is panned. Pure.
  */
-import { type Band, isOfNode } from "../bands.ts";
+import { type Band, isNodeBand } from "../bands.ts";
 
 export interface BandStrip {
 	/** The row of each band, except overflow bands. */
@@ -10,7 +10,7 @@ export interface BandStrip {
 	/** Includes the overflow row. */
 	readonly rowCount: number;
 	/** Bands that got no row; shown only as a count. */
-	readonly heaped: readonly Band[];
+	readonly overflow: readonly Band[];
 }
 
 export const stripRowPx = 17;
@@ -20,24 +20,24 @@ export function stripHeightPx({ rowCount }: BandStrip): number {
 	return rowCount === 0 ? 0 : rowCount * stripRowPx + 4;
 }
 
-export const emptyStrip: BandStrip = { rows: new Map(), rowCount: 0, heaped: [] };
+export const emptyStrip: BandStrip = { rows: new Map(), rowCount: 0, overflow: [] };
 
 /**
  * @param bands sorted by start time
  * @param rowsMax if more rows are needed, the last one becomes the overflow row
  */
-export function stripOf(bands: readonly Band[], rowsMax: number): BandStrip {
-	const networkBands = bands.filter((band) => !isOfNode(band));
+export function layOutStrip(bands: readonly Band[], rowsMax: number): BandStrip {
+	const networkBands = bands.filter((band) => !isNodeBand(band));
 	const unlimited = pack(networkBands, networkBands.length);
-	if (unlimited.rowCount <= rowsMax) return { ...unlimited, heaped: [] };
+	if (unlimited.rowCount <= rowsMax) return { ...unlimited, overflow: [] };
 	const limited = pack(networkBands, Math.max(0, rowsMax - 1));
-	return { ...limited, rowCount: limited.rowCount + 1, heaped: networkBands.filter((band) => !limited.rows.has(band)) };
+	return { ...limited, rowCount: limited.rowCount + 1, overflow: networkBands.filter((band) => !limited.rows.has(band)) };
 }
 
 /** Network faults have no position in logical time, so a single row shows their count. */
-export function stripByOrder(bands: readonly Band[]): BandStrip {
-	const heaped = bands.filter((band) => !isOfNode(band));
-	return heaped.length === 0 ? emptyStrip : { rows: new Map(), rowCount: 1, heaped };
+export function logicalTimeStrip(bands: readonly Band[]): BandStrip {
+	const overflow = bands.filter((band) => !isNodeBand(band));
+	return overflow.length === 0 ? emptyStrip : { rows: new Map(), rowCount: 1, overflow };
 }
 
 function pack(bands: readonly Band[], rowsMax: number): { readonly rows: ReadonlyMap<Band, number>; readonly rowCount: number } {
@@ -54,7 +54,7 @@ function pack(bands: readonly Band[], rowsMax: number): { readonly rows: Readonl
 }
 
 /** Merges overlapping bands into intervals and counts the bands in each. */
-export function heapsOf(bands: readonly Band[]): readonly { readonly fromUs: number; readonly toUs: number | null; readonly count: number }[] {
+export function mergeBands(bands: readonly Band[]): readonly { readonly fromUs: number; readonly toUs: number | null; readonly count: number }[] {
 	const merged: { fromUs: number; toUs: number | null; count: number }[] = [];
 	for (const { fromUs, toUs } of bands) {
 		const last = merged.at(-1);

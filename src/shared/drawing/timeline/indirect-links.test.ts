@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { indirectLinks, type PassedMessage } from "./indirect-links.ts";
+import { indirectLinks, type PathMessage } from "./indirect-links.ts";
 
-const message = (from: number, to: number, sentIndex: number, endIndex: number): PassedMessage => ({
+const message = (from: number, to: number, sentIndex: number, endIndex: number): PathMessage => ({
 	from,
 	to,
 	sentIndex,
 	endIndex,
 	fate: endIndex < 0 ? "underWay" : "delivered",
 });
-const linksWithout = (hidden: readonly number[], messages: readonly PassedMessage[]): readonly string[] =>
+const linksWithout = (hidden: readonly number[], messages: readonly PathMessage[]): readonly string[] =>
 	indirectLinks(messages, (node) => !hidden.includes(node)).map(({ first, last }) => `${first.from}@${first.sentIndex} ${last.to}@${last.endIndex}`);
 
 describe("with a lane hidden", () => {

@@ -4,7 +4,7 @@
  */
 
 /** Only delivered messages form paths. */
-export interface PassedMessage {
+export interface PathMessage {
 	readonly fate: "delivered" | string;
 	readonly from: number;
 	readonly to: number;
@@ -27,10 +27,7 @@ const linksMax = 2_000;
  * @param isShown whether the node's lane is visible
  * @returns the links in order of arrival
  */
-export function indirectLinks<Message extends PassedMessage>(
-	messages: readonly Message[],
-	isShown: (node: number) => boolean,
-): readonly IndirectLink<Message>[] {
+export function indirectLinks<Message extends PathMessage>(messages: readonly Message[], isShown: (node: number) => boolean): readonly IndirectLink<Message>[] {
 	const steps: { readonly index: number; readonly message: Message; readonly isEnd: boolean }[] = [];
 	for (const message of messages) {
 		if (message.fate !== "delivered" || (isShown(message.from) && isShown(message.to))) continue;
@@ -65,7 +62,7 @@ export function indirectLinks<Message extends PassedMessage>(
 }
 
 /** Keeps only the first link from each originating message to each lane. */
-function deduplicate<Message extends PassedMessage>(links: readonly IndirectLink<Message>[]): readonly IndirectLink<Message>[] {
+function deduplicate<Message extends PathMessage>(links: readonly IndirectLink<Message>[]): readonly IndirectLink<Message>[] {
 	const seen = new Set<string>();
 	return links.filter(({ first, last }) => {
 		const key = `${first.sentIndex} ${last.to}`;

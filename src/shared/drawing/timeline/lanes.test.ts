@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { initialOrder, laneHeightPxMax, laneHeightPxMin, lanesBeyond, layOutLanes, moveLane, placeLane, toggleLane } from "./lanes.ts";
+import { countOffscreenLanes, initialOrder, laneHeightPxMax, laneHeightPxMin, layOutLanes, moveLane, placeLane, toggleLane } from "./lanes.ts";
 
 const viewport = { heightPx: 240, topPx: 40 };
 
@@ -43,7 +43,7 @@ test("a dragged lane takes the position of its target", () => {
 
 test("lanes that are mostly out of view are counted above and below", () => {
 	const lanes = layOutLanes(initialOrder(20), { heightPx: 140, topPx: 40 });
-	const offscreenAt = (scrollPx: number) => lanesBeyond(lanes, { scrollPx, viewPx: 100 });
+	const offscreenAt = (scrollPx: number) => countOffscreenLanes(lanes, { scrollPx, viewPx: 100 });
 	expect(lanes.laneHeightPx).toBe(18);
 	expect(offscreenAt(0)).toEqual({ above: 0, below: 14 });
 	expect(offscreenAt(90)).toEqual({ above: 5, below: 9 });

@@ -67,7 +67,7 @@ export function placeLane({ order, hidden }: LaneOrder, node: number, target: nu
  * Counts the lanes whose centre is scrolled out of view.
  * @param viewPx height of the visible lane area
  */
-export function lanesBeyond(
+export function countOffscreenLanes(
 	{ nodes, laneHeightPx }: Pick<LaneLayout, "nodes" | "laneHeightPx">,
 	{ scrollPx, viewPx }: { readonly scrollPx: number; readonly viewPx: number },
 ): { readonly above: number; readonly below: number } {

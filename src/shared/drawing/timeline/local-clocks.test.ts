@@ -39,8 +39,8 @@ test("the bounds extend before the start of the run for a clock that is behind",
 
 test("simulationUs inverts medianUs", () => {
 	const threeClocks = new LocalClocks({ fromUs: 0, stepUs: 1_000, points: 2, nodes: [0, 1, 2], wallUs: Float64Array.of(-700, 300, 50, 1_050, 9_000, 10_000) });
-	expect(threeClocks.middleUs(200)).toBe(250);
-	expect(threeClocks.instantUs(250)).toBe(200);
+	expect(threeClocks.medianUs(200)).toBe(250);
+	expect(threeClocks.simulationUs(250)).toBe(200);
 });
 
 test("with accurate clocks the bounds equal those of the run", () => {
@@ -51,11 +51,11 @@ test("with accurate clocks the bounds equal those of the run", () => {
 });
 
 test("a local time range maps to the simulation times at which any clock was in it", () => {
-	expect(skewed.trueStretch(-500_000, -300_000)).toEqual({ fromUs: 0, toUs: 200_000 });
-	expect(skewed.trueStretch(1_000_000, 2_000_000)).toEqual({ fromUs: 900_000, toUs: 2_500_000 });
+	expect(skewed.simulationRange(-500_000, -300_000)).toEqual({ fromUs: 0, toUs: 200_000 });
+	expect(skewed.simulationRange(1_000_000, 2_000_000)).toEqual({ fromUs: 900_000, toUs: 2_500_000 });
 	// Clocks are extrapolated past the last reading.
-	expect(skewed.trueStretch(12_000_000, 13_000_000)).toEqual({ fromUs: 11_900_000, toUs: 13_500_000 });
-	expect(skewed.trueStretch(-9_000_000, -8_000_000)).toEqual({ fromUs: -9_000_000, toUs: -8_000_000 });
+	expect(skewed.simulationRange(12_000_000, 13_000_000)).toEqual({ fromUs: 11_900_000, toUs: 13_500_000 });
+	expect(skewed.simulationRange(-9_000_000, -8_000_000)).toEqual({ fromUs: -9_000_000, toUs: -8_000_000 });
 });
 
 test("the simulation range covers every time whose reading is in the local range, for any clocks", () => {
@@ -68,7 +68,7 @@ test("the simulation range covers every time whose reading is in the local range
 			fc.integer({ min: 0, max: 2_000 }),
 			(wallUs, fromUs, spanUs, atUs) => {
 				const clocks = new LocalClocks({ fromUs: 0, stepUs: 1_000, points: 3, nodes: [0, 1], wallUs: Float64Array.from(wallUs) });
-				const range = clocks.trueStretch(fromUs, fromUs + spanUs);
+				const range = clocks.simulationRange(fromUs, fromUs + spanUs);
 				for (const node of [0, 1]) {
 					const us = clocks.localUs(node, atUs);
 					if (us < fromUs || us > fromUs + spanUs) continue;

@@ -32,7 +32,7 @@ export class LocalClocks {
 	}
 
 	/** The median reading of all clocks, for when a time needs a single position on the axis. */
-	middleUs(atUs: number): number {
+	medianUs(atUs: number): number {
 		const readings = this.#readings.nodes.map((node) => this.localUs(node, atUs)).sort((a, b) => a - b);
 		return readings[Math.floor(readings.length / 2)] ?? atUs;
 	}
@@ -44,8 +44,8 @@ export class LocalClocks {
 	}
 
 	/** Approximate inverse of `medianUs`. There is no exact one, because stepped clocks repeat or skip readings. */
-	instantUs(readingUs: number): number {
-		return readingUs - (this.middleUs(readingUs) - readingUs);
+	simulationUs(readingUs: number): number {
+		return readingUs - (this.medianUs(readingUs) - readingUs);
 	}
 
 	/** Widens the bounds of a run to include all clock readings. */
@@ -64,7 +64,7 @@ export class LocalClocks {
 	 * The simulation time range in which any clock read between `fromUs` and `toUs`. Clocks are extrapolated past their last reading.
 	 * @returns the given range if no clock did
 	 */
-	trueStretch(fromUs: number, toUs: number): { readonly fromUs: number; readonly toUs: number } {
+	simulationRange(fromUs: number, toUs: number): { readonly fromUs: number; readonly toUs: number } {
 		const { nodes, points, wallUs, stepUs } = this.#readings;
 		let [first, last] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
 		for (let row = 0; row < nodes.length && points >= 2 && stepUs > 0; row++) {

@@ -1,12 +1,12 @@
 /** Draws the timeline's messages as arrows styled by outcome, and indirect links through hidden lanes. Pure. */
-import { twinPx } from "../duplicate-icon.ts";
+import { doubleLineOffsetPx } from "../duplicate-icon.ts";
 import { isCopy } from "../flights.ts";
-import { crossStrokes, headStroke, type Look, plate, type Stroke, type Surface } from "../surface.ts";
+import { arrowheadStroke, crossStrokes, type ShapeStyle, type Stroke, type Surface, textWithBackground } from "../surface.ts";
 import { indirectLinks } from "./indirect-links.ts";
-import { type Highlight, litOfArrow, pastDash } from "./timeline-highlight.ts";
-import type { PictureArrow } from "./timeline-picture.ts";
-import type { TimelineLayout } from "./timeline-places.ts";
-import { namesPx, type TimelineScene } from "./timeline-scene.ts";
+import { arrowHighlight, type Highlight, pastDash } from "./timeline-highlight.ts";
+import type { TimelineLayout } from "./timeline-layout.ts";
+import { nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
+import type { DiagramArrow } from "./timeline-types.ts";
 
 const arrowheadsMax = 900;
 const namesMax = 80;
@@ -27,7 +27,7 @@ interface Ends {
 }
 
 /** The outcome of an in-flight message may just not be in the file yet, so its stub would mislead while no events are loaded. */
-function shouldDraw({ events }: TimelineScene, { fate }: PictureArrow): boolean {
+function shouldDraw({ events }: TimelineScene, { fate }: DiagramArrow): boolean {
 	return fate !== "underWay" || events.length > 0;
 }
 
@@ -39,11 +39,11 @@ export function drawArrows(surface: Surface, scene: TimelineScene, layout: Timel
 	for (const arrow of arrows) {
 		const ends = shouldDraw(scene, arrow) ? endsOf(scene, layout, arrow) : undefined;
 		if (ends === undefined || !isVisible(scene, ends)) continue;
-		const drawing = { arrow, ends, lit: litOfArrow(scene, arrow), hasHeads };
+		const drawing = { arrow, ends, highlight: arrowHighlight(scene, arrow), hasHeads };
 		// Highlighted arrows are drawn last, on top.
-		if (drawing.lit === "past" || drawing.lit === "future") highlighted.push(drawing);
+		if (drawing.highlight === "past" || drawing.highlight === "future") highlighted.push(drawing);
 		else drawArrow(surface, scene, drawing);
-		if (arrows.length <= namesMax && drawing.lit !== "dim" && arrow.fate !== "underWay") toLabel.push(drawing);
+		if (arrows.length <= namesMax && drawing.highlight !== "dim" && arrow.fate !== "underWay") toLabel.push(drawing);
 	}
 	for (const drawing of highlighted) drawArrow(surface, scene, { ...drawing, hasHeads: true });
 	drawNames(surface, scene, toLabel);
@@ -51,27 +51,27 @@ export function drawArrows(surface: Surface, scene: TimelineScene, layout: Timel
 
 /** Whether any part of the arrow may be visible. */
 function isVisible({ widthPx }: TimelineScene, { fromX, toX }: Ends): boolean {
-	return Math.max(fromX, toX) >= namesPx - overdrawPx && Math.min(fromX, toX) <= widthPx + overdrawPx;
+	return Math.max(fromX, toX) >= nameColumnPx - overdrawPx && Math.min(fromX, toX) <= widthPx + overdrawPx;
 }
 
-function endsOf({ lanes, headUs, events }: TimelineScene, layout: TimelineLayout, arrow: PictureArrow): Ends | undefined {
+function endsOf({ lanes, headUs, events }: TimelineScene, layout: TimelineLayout, arrow: DiagramArrow): Ends | undefined {
 	const { from, to, fate, sentIndex, sentUs, endIndex, endUs } = arrow;
 	const [fromY, toY] = [lanes.yOf(from), lanes.yOf(to)];
-	if (fromY === undefined || toY === undefined || !layout.hasPlace({ index: sentIndex })) return undefined;
-	const fromX = layout.isByOrder ? layout.xOfEvent({ index: sentIndex, node: from, atUs: sentUs }) : layout.xAt(from, sentUs);
+	if (fromY === undefined || toY === undefined || !layout.hasPosition({ index: sentIndex })) return undefined;
+	const fromX = layout.isLogicalTime ? layout.xOfEvent({ index: sentIndex, node: from, atUs: sentUs }) : layout.xAt(from, sentUs);
 	if (fate === "delivered") {
-		if (!layout.hasPlace({ index: endIndex })) return undefined;
+		if (!layout.hasPosition({ index: endIndex })) return undefined;
 		const toX = layout.xOfEvent({ index: endIndex, node: to, atUs: endUs });
 		return { fromX, fromY, ...shortenTip({ fromX, fromY, toX, toY }) };
 	}
 	if (fate === "lost") {
 		// A loss is a network event without a logical timestamp, so it is drawn just after the send.
-		const toX = layout.isByOrder ? layout.xOfRank((layout.rankOf(sentIndex) ?? 0) + 1) : layout.xAt(from, Math.max(sentUs, endUs));
+		const toX = layout.isLogicalTime ? layout.xOfRank((layout.rankOf(sentIndex) ?? 0) + 1) : layout.xAt(from, Math.max(sentUs, endUs));
 		return { fromX, fromY, toX, toY: fromY + (toY - fromY) * lostRatio };
 	}
 	// The progress of an in-flight message is unknown, so draw a stub. It ends at the last loaded event, because the file lags behind
 	// a live run.
-	const nowX = layout.isByOrder ? Number.POSITIVE_INFINITY : layout.xAt(from, Math.max(sentUs, Math.min(headUs, events.at(-1)?.atUs ?? headUs)));
+	const nowX = layout.isLogicalTime ? Number.POSITIVE_INFINITY : layout.xAt(from, Math.max(sentUs, Math.min(headUs, events.at(-1)?.atUs ?? headUs)));
 	const risePx = Math.min(Math.abs(toY - fromY) / 2, stubPx);
 	return { fromX, fromY, toX: Math.max(fromX, Math.min(fromX + stubPx, nowX)), toY: fromY + (toY < fromY ? -risePx : risePx) };
 }
@@ -85,17 +85,17 @@ function shortenTip({ fromX, fromY, toX, toY }: Ends): Pick<Ends, "toX" | "toY">
 }
 
 interface ArrowDrawing {
-	readonly arrow: PictureArrow;
+	readonly arrow: DiagramArrow;
 	readonly ends: Ends;
-	readonly lit: Highlight;
+	readonly highlight: Highlight;
 	readonly hasHeads: boolean;
 }
 
-function arrowStyle({ palette }: TimelineScene, { arrow: { fate }, lit, hasHeads }: ArrowDrawing): Look {
+function arrowStyle({ palette }: TimelineScene, { arrow: { fate }, highlight, hasHeads }: ArrowDrawing): ShapeStyle {
 	const isLost = fate === "lost";
 	const baseColour = isLost ? palette.bad : palette.message;
 	const dash = isLost ? [5, 4] : fate === "underWay" ? [2, 3] : undefined;
-	switch (lit) {
+	switch (highlight) {
 		case "past":
 			return { stroke: palette.past, widthPx: 3, dash: pastDash };
 		case "future":
@@ -103,7 +103,7 @@ function arrowStyle({ palette }: TimelineScene, { arrow: { fate }, lit, hasHeads
 		default:
 			return {
 				stroke: baseColour,
-				strokeOpacity: lit === "dim" ? 0.14 : hasHeads ? 0.78 : 0.4,
+				strokeOpacity: highlight === "dim" ? 0.14 : hasHeads ? 0.78 : 0.4,
 				widthPx: 1.5,
 				...(dash === undefined ? {} : { dash }),
 			};
@@ -115,20 +115,21 @@ function drawArrow(surface: Surface, scene: TimelineScene, drawing: ArrowDrawing
 	const style = arrowStyle(scene, drawing);
 	const { fate } = drawing.arrow;
 	const { dash, ...solid } = style;
-	const head = fate === "delivered" && drawing.hasHeads ? headStroke(fromX, fromY, toX, toY) : undefined;
+	const head = fate === "delivered" && drawing.hasHeads ? arrowheadStroke(fromX, fromY, toX, toY) : undefined;
 	const lines = isCopy(drawing.arrow) ? doubleLine(drawing.ends) : [[fromX, fromY, toX, toY]];
 	// The arrowhead is solid even if the line is dashed.
 	if (head === undefined || dash !== undefined) surface.lines(lines, style);
 	else surface.lines([...lines, head], style);
 	if (head !== undefined && dash !== undefined) surface.lines([head], solid);
-	if (fate === "lost") surface.lines(crossStrokes(toX, toY, drawing.lit === "dim" ? 2.5 : 5), { ...solid, widthPx: drawing.lit === "dim" ? 1.4 : 2.3 });
+	if (fate === "lost")
+		surface.lines(crossStrokes(toX, toY, drawing.highlight === "dim" ? 2.5 : 5), { ...solid, widthPx: drawing.highlight === "dim" ? 1.4 : 2.3 });
 }
 
 /** Two parallel lines, which mark a duplicate. */
 function doubleLine({ fromX, fromY, toX, toY }: Ends): readonly Stroke[] {
 	const [alongX, alongY] = [toX - fromX, toY - fromY];
 	const length = Math.max(1, Math.sqrt(alongX * alongX + alongY * alongY));
-	const [asideX, asideY] = [(-alongY / length) * twinPx, (alongX / length) * twinPx];
+	const [asideX, asideY] = [(-alongY / length) * doubleLineOffsetPx, (alongX / length) * doubleLineOffsetPx];
 	return [1, -1].map((side) => [fromX + side * asideX, fromY + side * asideY, toX + side * asideX, toY + side * asideY]);
 }
 
@@ -149,25 +150,25 @@ function drawNames(surface: Surface, { plan, palette, widthPx, lanes: { laneHeig
 		const style = { x, y: y + 3, sizePx: 11, weight: 550, anchor: "middle" as const, fill: palette.soft };
 		const text = plan.names[arrow.name] ?? "";
 		const halfWidth = surface.widthOf(text, style) / 2 + 4;
-		if (Math.abs(ends.toX - ends.fromX) < namedArrowWidthPxMin || x - halfWidth < namesPx || x + halfWidth > widthPx) continue;
+		if (Math.abs(ends.toX - ends.fromX) < namedArrowWidthPxMin || x - halfWidth < nameColumnPx || x + halfWidth > widthPx) continue;
 		if (placedLabels.some((other) => Math.abs(other.x - x) < other.half + halfWidth && Math.abs(other.y - y) < nameHeightPx)) continue;
 		placedLabels.push({ x, y, half: halfWidth });
-		plate(surface, text, style, palette.surface, 0.88);
+		textWithBackground(surface, text, style, palette.surface, 0.88);
 	}
 }
 
 /** Draws causal paths through hidden lanes as dashed arrows. */
-export function drawIndirect(surface: Surface, { arrows, lanes, plan, palette }: TimelineScene, layout: TimelineLayout): void {
+export function drawIndirectLinks(surface: Surface, { arrows, lanes, plan, palette }: TimelineScene, layout: TimelineLayout): void {
 	if (lanes.nodes.length === plan.nodes.length) return;
-	const style: Look = { stroke: palette.quiet, strokeOpacity: 0.85, widthPx: 1.4 };
+	const style: ShapeStyle = { stroke: palette.quiet, strokeOpacity: 0.85, widthPx: 1.4 };
 	for (const { first, last } of indirectLinks(arrows, (node) => lanes.yOf(node) !== undefined)) {
 		const [fromY, toY] = [lanes.yOf(first.from), lanes.yOf(last.to)];
-		const isPlaced = layout.hasPlace({ index: first.sentIndex }) && layout.hasPlace({ index: last.endIndex });
+		const isPlaced = layout.hasPosition({ index: first.sentIndex }) && layout.hasPosition({ index: last.endIndex });
 		if (fromY === undefined || toY === undefined || !isPlaced) continue;
 		const fromX = layout.xOfEvent({ node: first.from, atUs: first.sentUs, index: first.sentIndex });
 		const toX = layout.xOfEvent({ node: last.to, atUs: last.endUs, index: last.endIndex });
 		surface.lines([[fromX, fromY, toX, toY]], { ...style, dash: [7, 5] });
-		const head = headStroke(fromX, fromY, toX, toY);
+		const head = arrowheadStroke(fromX, fromY, toX, toY);
 		if (head !== undefined) surface.lines([head], style);
 	}
 }

@@ -3,13 +3,13 @@
  * for momentary faults. Pure.
  */
 
-import { type Band, isOfNode, isPassing, isStopped } from "../bands.ts";
-import { drawingWords } from "../labels.ts";
-import { type Area, hatchStrokes, plate, type Surface } from "../surface.ts";
-import { heapsOf, stripHeightPx, stripRowPx } from "./band-strip.ts";
-import { bandState, bandTitle } from "./band-words.ts";
-import type { Span, TimelineLayout } from "./timeline-places.ts";
-import { axisPx, isInSight, namesPx, type TimelineScene } from "./timeline-scene.ts";
+import { type Band, isMomentaryFault, isNodeBand, isOutage } from "../bands.ts";
+import { drawingLabels } from "../labels.ts";
+import { type Area, hatchStrokes, type Surface, textWithBackground } from "../surface.ts";
+import { bandState, bandTitle } from "./band-labels.ts";
+import { mergeBands, stripHeightPx, stripRowPx } from "./band-strip.ts";
+import type { Span, TimelineLayout } from "./timeline-layout.ts";
+import { axisPx, isLaneVisible, nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
 
 const laneBandPx = 22;
 const tagSizePx = 11.5;
@@ -28,17 +28,17 @@ export function drawLaneBands(surface: Surface, scene: TimelineScene, layout: Ti
 	const { lanes, headUs, topPx, bottomPx } = scene;
 	for (const band of scene.bands) {
 		const colour = colourOf(scene, band);
-		if (band.kind === "partition" && !layout.isByOrder) {
+		if (band.kind === "partition" && !layout.isLogicalTime) {
 			const area = clipSpan(scene, layout.spanOn(-1, band, headUs), topPx + axisPx, bottomPx - topPx - axisPx);
 			if (area !== undefined) surface.rect(area, { fill: colour, fillOpacity: 0.09 });
 		}
-		const y = isOfNode(band) ? lanes.yOf(band.node) : undefined;
-		if (y === undefined || !isInSight(scene, y)) continue;
+		const y = isNodeBand(band) ? lanes.yOf(band.node) : undefined;
+		if (y === undefined || !isLaneVisible(scene, y)) continue;
 		const height = Math.min(laneBandPx, lanes.laneHeightPx * 0.72);
 		const span = layout.spanOn(band.node, band, headUs);
 		const area = clipSpan(scene, span, y - height / 2, height);
 		if (span === undefined || area === undefined) continue;
-		drawBar(surface, area, colour, isStopped(band));
+		drawBar(surface, area, colour, isOutage(band));
 		// In a narrow lane, the label would cover the events of neighbouring lanes.
 		if (lanes.laneHeightPx >= tagSizePx * 1.3) drawTag(surface, scene, bandState(band), span, y + 4, colour);
 	}
@@ -49,29 +49,29 @@ export function drawStrip(surface: Surface, scene: TimelineScene, layout: Timeli
 	const { strip, plan, widthPx, headUs, topPx, palette } = scene;
 	if (strip.rowCount === 0) return;
 	const top = topPx + axisPx;
-	surface.rect({ x: namesPx, y: top, width: widthPx - namesPx, height: stripHeightPx(strip) }, { fill: palette.surface });
-	if (layout.isByOrder) {
-		const style = { x: namesPx + 6, y: top + 13, sizePx: tagSizePx, weight: 600, fill: palette.soft };
-		const count = strip.heaped.length;
-		const hasRoom = surface.widthOf(drawingWords.noPlaceByOrder(count), style) < widthPx - namesPx - 12;
-		surface.text(hasRoom ? drawingWords.noPlaceByOrder(count) : drawingWords.noPlaceShort(count), style);
+	surface.rect({ x: nameColumnPx, y: top, width: widthPx - nameColumnPx, height: stripHeightPx(strip) }, { fill: palette.surface });
+	if (layout.isLogicalTime) {
+		const style = { x: nameColumnPx + 6, y: top + 13, sizePx: tagSizePx, weight: 600, fill: palette.soft };
+		const count = strip.overflow.length;
+		const hasRoom = surface.widthOf(drawingLabels.faultsNotShown(count), style) < widthPx - nameColumnPx - 12;
+		surface.text(hasRoom ? drawingLabels.faultsNotShown(count) : drawingLabels.faultsNotShownShort(count), style);
 		return;
 	}
 	const draw = (span: Span | undefined, row: number, [text, short]: readonly [string, string], colour: string, isHatched: boolean): void => {
 		const area = clipSpan(scene, span, top + 2 + row * stripRowPx, stripRowPx - 3, 3);
 		if (span === undefined || area === undefined) return;
-		surface.named(text, () => {
+		surface.withTitle(text, () => {
 			drawBar(surface, area, colour, isHatched);
 			if (!drawTag(surface, scene, text, span, area.y + 11, colour)) drawTag(surface, scene, short, span, area.y + 11, colour);
 		});
 	};
 	for (const [band, row] of strip.rows)
-		draw(layout.spanOn(-1, band, headUs), row, [bandTitle(band, plan), bandState(band)], colourOf(scene, band), isStopped(band));
-	for (const group of heapsOf(strip.heaped))
+		draw(layout.spanOn(-1, band, headUs), row, [bandTitle(band, plan), bandState(band)], colourOf(scene, band), isOutage(band));
+	for (const group of mergeBands(strip.overflow))
 		draw(
 			layout.spanOn(-1, { ...group, index: -1 }, headUs),
 			strip.rowCount - 1,
-			[drawingWords.moreBands(group.count), String(group.count)],
+			[drawingLabels.moreBands(group.count), String(group.count)],
 			palette.soft,
 			false,
 		);
@@ -81,12 +81,12 @@ export function drawStrip(surface: Surface, scene: TimelineScene, layout: Timeli
 export function drawFlags(surface: Surface, scene: TimelineScene, layout: TimelineLayout): void {
 	const { faults, strip, topPx, bottomPx, palette } = scene;
 	const top = topPx + axisPx + stripHeightPx(strip);
-	const flags = faults.filter(({ kind }) => isPassing(kind));
+	const flags = faults.filter(({ kind }) => isMomentaryFault(kind));
 	const xs = flags.map(({ atUs }) => layout.xAt(-1, atUs));
 	flags.forEach(({ text = "" }, i) => {
 		const x = xs[i] as number;
 		const freeUntil = xs[i + 1] ?? Number.POSITIVE_INFINITY;
-		if (x < namesPx - 4 || x > scene.widthPx + 4) return;
+		if (x < nameColumnPx - 4 || x > scene.widthPx + 4) return;
 		surface.bars([x - 1, top, 2, bottomPx - top, x - 4, top, 8, 6], { fill: palette.warning });
 		if (text !== "" && freeUntil - x > flagLabelWidthPx) drawTag(surface, scene, text, { from: x, to: freeUntil }, top + 14, palette.warning);
 	});
@@ -95,7 +95,7 @@ export function drawFlags(surface: Surface, scene: TimelineScene, layout: Timeli
 /** The rectangle of a span, clipped horizontally; undefined if nothing is visible. */
 function clipSpan({ widthPx }: TimelineScene, span: Span | undefined, y: number, height: number, widthMin = 0): Area | undefined {
 	if (span === undefined) return undefined;
-	const from = Math.max(span.from, namesPx - overdrawPx);
+	const from = Math.max(span.from, nameColumnPx - overdrawPx);
 	const to = Math.min(Math.max(span.to, span.from + widthMin), widthPx + overdrawPx);
 	return to > from ? { x: from, y, width: to - from, height } : undefined;
 }
@@ -109,8 +109,8 @@ function drawBar(surface: Surface, area: Area, colour: string, isHatched: boolea
 /** @returns false if the label does not fit */
 function drawTag(surface: Surface, { palette, widthPx }: TimelineScene, text: string, { from, to }: Span, y: number, fill: string): boolean {
 	// Leave room for the fault's marker at the start of the band.
-	const style = { x: from < namesPx ? namesPx + 6 : from + 11, y, sizePx: tagSizePx, weight: 650, fill };
+	const style = { x: from < nameColumnPx ? nameColumnPx + 6 : from + 11, y, sizePx: tagSizePx, weight: 650, fill };
 	if (Math.min(to, widthPx) - style.x < surface.widthOf(text, style) + 4) return false;
-	plate(surface, text, style, palette.surface);
+	textWithBackground(surface, text, style, palette.surface);
 	return true;
 }

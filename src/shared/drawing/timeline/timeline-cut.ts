@@ -3,13 +3,13 @@
  * consistent cut in logical time. Pure.
  */
 
-import { drawingWords } from "../labels.ts";
+import { drawingLabels } from "../labels.ts";
 import { palettes } from "../palette.ts";
 import type { Surface } from "../surface.ts";
 import { clockText, shortDuration } from "../time-scale.ts";
 import { rankText } from "./timeline-frame.ts";
-import type { LaneCut, TimelineLayout } from "./timeline-places.ts";
-import { axisPx, namesPx, type TimelineScene } from "./timeline-scene.ts";
+import type { LaneCut, TimelineLayout } from "./timeline-layout.ts";
+import { axisPx, nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
 
 const describedLanesMax = 12;
 const lineStyle = { widthPx: 2.5 } as const;
@@ -31,17 +31,17 @@ export function cutLabel(surface: Surface, scene: TimelineScene, layout: Timelin
 	const { shownUs, timeBase, widthPx } = scene;
 	if (shownUs === null) return null;
 	const x = timeBase === "true" ? layout.xAt(-1, shownUs) : cutsOf(scene, layout)[0]?.x;
-	if (x === undefined || x < namesPx || x > widthPx) return null;
+	if (x === undefined || x < nameColumnPx || x > widthPx) return null;
 	const { main } = clockText(shownUs);
-	const text = timeBase === "true" ? main : drawingWords.trueInstant(main);
+	const text = timeBase === "true" ? main : drawingLabels.simulationTime(main);
 	const width = surface.widthOf(text, { sizePx: 11.5, weight: 700, isMono: true }) + 12;
-	const from = Math.min(Math.max(x - width / 2, namesPx - 8), widthPx - width - 2);
+	const from = Math.min(Math.max(x - width / 2, nameColumnPx - 8), widthPx - width - 2);
 	return { text, x, from, to: from + width };
 }
 
 export function drawCutLabel(surface: Surface, { palette, topPx }: TimelineScene, { text, x, from, to }: CutLabel): void {
 	const edge = topPx + axisPx;
-	surface.rect({ x: from, y: topPx + 2, width: to - from, height: axisPx - 7, roundPx: 5 }, { fill: palette.select });
+	surface.rect({ x: from, y: topPx + 2, width: to - from, height: axisPx - 7, cornerRadiusPx: 5 }, { fill: palette.select });
 	surface.lines([[x - 5, edge - 5, x + 5, edge - 5, x, edge + 1]], { fill: palette.select }, true);
 	// The label is yellow in both themes, so its text is always dark.
 	surface.text(text, { x: (from + to) / 2, y: topPx + 15.5, sizePx: 11.5, weight: 700, anchor: "middle", isMono: true, fill: palettes.light.ink });
@@ -61,11 +61,11 @@ export function drawCut(surface: Surface, scene: TimelineScene, layout: Timeline
 	const halfHeight = lanes.laneHeightPx * 0.36;
 	const ticks = cuts.map(({ node, x }) => [x, (lanes.yOf(node) ?? 0) - halfHeight, x, (lanes.yOf(node) ?? 0) + halfHeight]);
 	const connector = [[ticks[0]?.[0] ?? 0, topPx + axisPx - 4, ...ticks.flat()]];
-	surface.named(cutSentence(scene, layout), () => {
+	surface.withTitle(cutSentence(scene, layout), () => {
 		surface.lines(connector, { stroke: palette.surface, strokeOpacity: 0.8, widthPx: 5 });
 		// In local time the readings differ, so the connecting line is only a dashed guide.
-		surface.lines(connector, layout.isByOrder ? style : { ...style, widthPx: 1.4, dash: [3, 4] });
-		if (!layout.isByOrder) surface.lines(ticks, { ...style, widthPx: 3.5 });
+		surface.lines(connector, layout.isLogicalTime ? style : { ...style, widthPx: 1.4, dash: [3, 4] });
+		if (!layout.isLogicalTime) surface.lines(ticks, { ...style, widthPx: 3.5 });
 	});
 }
 
@@ -77,10 +77,10 @@ export function cutSentence(scene: TimelineScene, layout: TimelineLayout): strin
 	if (cuts.length === 0) return "";
 	const parts = cuts.slice(0, describedLanesMax).map(({ node, lastRank }) => {
 		const name = plan.nodes[node]?.name ?? `#${node}`;
-		if (timeBase === "local") return drawingWords.cutReading(name, shortDuration(clocks?.localUs(node, shownUs) ?? shownUs));
-		return lastRank === undefined ? drawingWords.cutBefore(name) : drawingWords.cutAfter(name, rankText(scene, lastRank));
+		if (timeBase === "local") return drawingLabels.cutReading(name, shortDuration(clocks?.localUs(node, shownUs) ?? shownUs));
+		return lastRank === undefined ? drawingLabels.cutBefore(name) : drawingLabels.cutAfter(name, rankText(scene, lastRank));
 	});
-	if (cuts.length > describedLanesMax) parts.push(drawingWords.cutMore(cuts.length - describedLanesMax));
+	if (cuts.length > describedLanesMax) parts.push(drawingLabels.cutMore(cuts.length - describedLanesMax));
 	const { main } = clockText(shownUs);
-	return timeBase === "local" ? drawingWords.cutByClocks(main, parts.join(", ")) : drawingWords.cutByOrder(main, parts.join(", "));
+	return timeBase === "local" ? drawingLabels.clockReadings(main, parts.join(", ")) : drawingLabels.consistentCut(main, parts.join(", "));
 }

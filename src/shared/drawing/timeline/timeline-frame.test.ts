@@ -1,19 +1,19 @@
 import { expect, test } from "vitest";
 import { palettes } from "../palette.ts";
-import type { Surface, TextLook } from "../surface.ts";
+import type { Surface, TextStyle } from "../surface.ts";
 import { layOutLanes } from "./lanes.ts";
 import { drawDivergence } from "./timeline-frame.ts";
-import { TimelineLayout } from "./timeline-places.ts";
-import { namesPx, type TimelineScene } from "./timeline-scene.ts";
+import { TimelineLayout } from "./timeline-layout.ts";
+import { nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
 
-const widthPx = namesPx + 1_000;
+const widthPx = nameColumnPx + 1_000;
 const charWidthPx = 7;
 
 function sceneOf(atUs: number, width = widthPx): TimelineScene {
 	return {
 		plan: { nodes: [{ name: "a" }], links: [], names: [] } as unknown as TimelineScene["plan"],
 		palette: palettes.light,
-		scale: { fromUs: 0, toUs: 1_000, widthPx: width - namesPx },
+		scale: { fromUs: 0, toUs: 1_000, widthPx: width - nameColumnPx },
 		timeBase: "true",
 		clocks: null,
 		lanes: layOutLanes({ order: [0], hidden: new Set() }, { heightPx: 100, topPx: 24 }),
@@ -21,7 +21,7 @@ function sceneOf(atUs: number, width = widthPx): TimelineScene {
 		arrows: [],
 		density: null,
 		bands: [],
-		strip: { rows: new Map(), rowCount: 0, heaped: [] },
+		strip: { rows: new Map(), rowCount: 0, overflow: [] },
 		faults: [],
 		pins: [],
 		headUs: 1_000,
@@ -44,7 +44,7 @@ function measureDivergence(scene: TimelineScene): { readonly from: number; reado
 		rect: () => {},
 		lines: () => void lines++,
 		widthOf: (text) => [...text].length * charWidthPx,
-		text: (text: string, { x, anchor = "start" }: TextLook) => {
+		text: (text: string, { x, anchor = "start" }: TextStyle) => {
 			const width = [...text].length * charWidthPx;
 			from = x - (anchor === "end" ? width : anchor === "middle" ? width / 2 : 0);
 			to = from + width;
@@ -57,15 +57,15 @@ function measureDivergence(scene: TimelineScene): { readonly from: number; reado
 test.each([0, 1, 300, 800, 830, 860, 900, 999, 1_000])("the label of a divergence at %i of 1,000 stays inside the diagram", (atUs) => {
 	const { from, to, lines } = measureDivergence(sceneOf(atUs));
 	expect(lines).toBe(1);
-	expect(from).toBeGreaterThanOrEqual(namesPx);
+	expect(from).toBeGreaterThanOrEqual(nameColumnPx);
 	expect(to).toBeLessThanOrEqual(widthPx);
 	// Beside the line, not over it.
-	const x = namesPx + atUs;
+	const x = nameColumnPx + atUs;
 	expect(to < x || from > x).toBe(true);
 });
 
 test("the label starts inside the diagram even if it fits on neither side", () => {
-	expect(measureDivergence(sceneOf(500, namesPx + 100)).from).toBeGreaterThanOrEqual(namesPx);
+	expect(measureDivergence(sceneOf(500, nameColumnPx + 100)).from).toBeGreaterThanOrEqual(nameColumnPx);
 });
 
 test("a divergence that is out of view is not drawn", () => {

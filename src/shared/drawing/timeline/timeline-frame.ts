@@ -1,11 +1,11 @@
 /** Draws the frame of the timeline: lanes, lane names, the time axis, the divergence from a compared run, and note pins. Pure. */
 
-import { drawingWords } from "../labels.ts";
-import { diamond, fitText, plate, type Surface } from "../surface.ts";
+import { drawingLabels } from "../labels.ts";
+import { diamond, fitText, type Surface, textWithBackground } from "../surface.ts";
 import { ticksOf } from "../time-scale.ts";
 import { stripHeightPx } from "./band-strip.ts";
-import type { TimelineLayout } from "./timeline-places.ts";
-import { axisPx, isInSight, namesPx, type TimelineScene } from "./timeline-scene.ts";
+import type { TimelineLayout } from "./timeline-layout.ts";
+import { axisPx, isLaneVisible, nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
 
 const tickGapPx = 96;
 const stampGapPx = 70;
@@ -16,11 +16,11 @@ export function drawLanes(surface: Surface, scene: TimelineScene): void {
 	const { lanes, palette, widthPx, selectedNode } = scene;
 	lanes.nodes.forEach((node, row) => {
 		const y = lanes.yOf(node) ?? 0;
-		if (!isInSight(scene, y)) return;
+		if (!isLaneVisible(scene, y)) return;
 		const area = { x: 0, y: y - lanes.laneHeightPx / 2, width: widthPx, height: lanes.laneHeightPx };
 		if (row % 2 === 1) surface.rect(area, { fill: palette.line, fillOpacity: 0.22 });
 		if (node === selectedNode) surface.rect(area, { fill: palette.select, fillOpacity: 0.16 });
-		surface.lines([[namesPx, y, widthPx, y]], { stroke: palette.line, widthPx: 1.5 });
+		surface.lines([[nameColumnPx, y, widthPx, y]], { stroke: palette.line, widthPx: 1.5 });
 	});
 }
 
@@ -35,12 +35,12 @@ export function drawAxis(
 	surface.rect({ x: 0, y: topPx, width: widthPx, height: axisPx }, { fill: palette.surface });
 	const edge = topPx + axisPx - 0.5;
 	surface.lines([[0, edge, widthPx, edge]], { stroke: palette.line, widthPx: 1 });
-	surface.text(drawingWords.axes[timeBase], { x: namesPx - 12, y: topPx + 15.5, sizePx: 11, weight: 600, anchor: "end", fill: palette.soft });
+	surface.text(drawingLabels.axes[timeBase], { x: nameColumnPx - 12, y: topPx + 15.5, sizePx: 11, weight: 600, anchor: "end", fill: palette.soft });
 	const label = (text: string, x: number): void => {
 		const style = { x, y: topPx + 15.5, sizePx: 11.5, weight: 500, anchor: "middle" as const, isMono: true, fill: palette.soft };
 		const halfWidth = surface.widthOf(text, style) / 2;
 		const isFree =
-			x - halfWidth >= namesPx - 4 && x + halfWidth <= widthPx - 2 && !takenXs.some(({ from, to }) => x + halfWidth + 4 > from && x - halfWidth - 4 < to);
+			x - halfWidth >= nameColumnPx - 4 && x + halfWidth <= widthPx - 2 && !takenXs.some(({ from, to }) => x + halfWidth + 4 > from && x - halfWidth - 4 < to);
 		if (isFree) surface.text(text, style);
 	};
 	if (layout.stamps !== null) {
@@ -53,9 +53,9 @@ export function drawAxis(
 	}
 	const ticks: number[][] = [];
 	for (const { label: text, xPx } of ticksOf(scale, tickGapPx)) {
-		const x = namesPx + xPx;
+		const x = nameColumnPx + xPx;
 		label(text, x);
-		if (x >= namesPx) ticks.push([x + 0.5, edge - 4.5, x + 0.5, edge]);
+		if (x >= nameColumnPx) ticks.push([x + 0.5, edge - 4.5, x + 0.5, edge]);
 	}
 	surface.lines(ticks, { stroke: palette.soft, widthPx: 1 });
 }
@@ -65,42 +65,54 @@ export function rankText({ timeBase }: Pick<TimelineScene, "timeBase">, rank: nu
 	return `${timeBase === "vector" ? "Σ" : "L"}${rank}`;
 }
 
-export function drawNames(surface: Surface, scene: TimelineScene): void {
+export function drawLaneNames(surface: Surface, scene: TimelineScene): void {
 	const { lanes, plan, palette, selectedNode, strip, topPx, bottomPx } = scene;
 	const top = topPx + axisPx + stripHeightPx(strip);
-	surface.rect({ x: 0, y: topPx + axisPx, width: namesPx - 2, height: bottomPx - topPx - axisPx }, { fill: palette.surface });
+	surface.rect({ x: 0, y: topPx + axisPx, width: nameColumnPx - 2, height: bottomPx - topPx - axisPx }, { fill: palette.surface });
 	const sizePx = Math.min(14, Math.max(11, lanes.laneHeightPx * 0.6));
-	surface.clipped({ x: 0, y: top, width: namesPx - 2, height: bottomPx - top }, () => {
+	surface.clipped({ x: 0, y: top, width: nameColumnPx - 2, height: bottomPx - top }, () => {
 		for (const node of lanes.nodes) {
 			const y = lanes.yOf(node) ?? 0;
-			if (!isInSight(scene, y)) continue;
-			const style = { x: namesPx - 12, y: y + sizePx * 0.35, sizePx, weight: node === selectedNode ? 750 : 600, anchor: "end" as const, fill: palette.ink };
-			surface.text(fitText(surface, plan.nodes[node]?.name ?? `#${node}`, style, namesPx - 18), style);
+			if (!isLaneVisible(scene, y)) continue;
+			const style = {
+				x: nameColumnPx - 12,
+				y: y + sizePx * 0.35,
+				sizePx,
+				weight: node === selectedNode ? 750 : 600,
+				anchor: "end" as const,
+				fill: palette.ink,
+			};
+			surface.text(fitText(surface, plan.nodes[node]?.name ?? `#${node}`, style, nameColumnPx - 18), style);
 		}
 	});
 	if (strip.rowCount === 0) return;
-	surface.text(drawingWords.network, { x: namesPx - 12, y: topPx + axisPx + 13, sizePx: 11.5, weight: 600, anchor: "end", fill: palette.soft });
+	surface.text(drawingLabels.network, { x: nameColumnPx - 12, y: topPx + axisPx + 13, sizePx: 11.5, weight: 600, anchor: "end", fill: palette.soft });
 }
 
 /** Marks the first event that differs from the compared run. */
 export function drawDivergence(surface: Surface, scene: TimelineScene, layout: TimelineLayout): void {
 	const { divergence, palette, topPx, bottomPx, widthPx } = scene;
-	if (divergence?.atUs === undefined || layout.isByOrder) return;
+	if (divergence?.atUs === undefined || layout.isLogicalTime) return;
 	const x = layout.xAt(-1, divergence.atUs);
-	if (x < namesPx || x > widthPx) return;
+	if (x < nameColumnPx || x > widthPx) return;
 	surface.lines([[x, topPx + axisPx, x, bottomPx]], { stroke: palette.bad, widthPx: 2, dash: [9, 4, 2, 4] });
-	const text = `◆ ${drawingWords.differs}`;
+	const text = `◆ ${drawingLabels.differs}`;
 	const style = { x: x + divergenceGapPx, y: bottomPx - 8, sizePx: 11.5, weight: 650, fill: palette.bad };
 	const labelWidth = surface.widthOf(text, style) + divergenceGapPx;
 	// Flip the label to the left of the line if it does not fit on the right, and keep it inside the diagram.
 	const fitsRight = style.x + labelWidth <= widthPx;
-	plate(surface, text, fitsRight ? style : { ...style, x: Math.max(x - divergenceGapPx, namesPx + labelWidth), anchor: "end" }, palette.surface);
+	textWithBackground(
+		surface,
+		text,
+		fitsRight ? style : { ...style, x: Math.max(x - divergenceGapPx, nameColumnPx + labelWidth), anchor: "end" },
+		palette.surface,
+	);
 }
 
 /** Draws a pin for each event with a note. */
 export function drawPins(surface: Surface, scene: TimelineScene, layout: TimelineLayout): void {
 	const { pins, palette, lanes, topPx } = scene;
-	if (layout.isByOrder) return;
+	if (layout.isLogicalTime) return;
 	for (const { atUs, node, label } of pins) {
 		const x = layout.xAt(node, atUs);
 		const y = (lanes.yOf(node) ?? topPx + axisPx + 12) - 13;
@@ -111,6 +123,6 @@ export function drawPins(surface: Surface, scene: TimelineScene, layout: Timelin
 }
 
 /** Draws the legend symbol for events that differ from the compared run. */
-export function differsSign(surface: Surface, x: number, y: number, fill: string): void {
+export function drawDivergenceSymbol(surface: Surface, x: number, y: number, fill: string): void {
 	diamond(surface, x, y, 5.5, { fill });
 }

@@ -3,7 +3,7 @@
  * dashed and the future solid, so that they differ by more than colour. Pure.
  */
 import type { DrawingPalette } from "../palette.ts";
-import type { Look, Surface } from "../surface.ts";
+import type { ShapeStyle, Surface } from "../surface.ts";
 import type { TimelineScene } from "./timeline-scene.ts";
 
 export type Highlight = "past" | "future" | "self" | "dim" | "plain";
@@ -17,14 +17,14 @@ const selfRingPx = 10.5;
 
 type HighlightScene = Pick<TimelineScene, "cone" | "selected" | "matched">;
 
-export function litOf({ cone, selected, matched }: HighlightScene, index: number): Highlight {
+export function eventHighlight({ cone, selected, matched }: HighlightScene, index: number): Highlight {
 	if (index === selected) return "self";
 	if (cone !== null) return cone.past.has(index) ? "past" : cone.future.has(index) ? "future" : "dim";
 	return matched !== null && !matched.has(index) ? "dim" : "plain";
 }
 
 /** A message is in the causal past if its delivery is, and in the future if its send is. */
-export function litOfArrow(
+export function arrowHighlight(
 	{ cone, selected, matched }: HighlightScene,
 	{ sentIndex, endIndex }: { readonly sentIndex: number; readonly endIndex: number },
 ): Highlight {
@@ -35,12 +35,12 @@ export function litOfArrow(
 }
 
 /** The strongest highlight among the events of a grouped mark. */
-export function litOfAll(scene: HighlightScene, indices: readonly number[]): Highlight {
-	const all = indices.map((index) => litOf(scene, index));
+export function groupHighlight(scene: HighlightScene, indices: readonly number[]): Highlight {
+	const all = indices.map((index) => eventHighlight(scene, index));
 	return (["self", "past", "future", "plain"] as const).find((highlight) => all.includes(highlight)) ?? all[0] ?? "plain";
 }
 
-export function toneOf(highlight: Highlight, baseColour: string, palette: DrawingPalette): { readonly colour: string; readonly opacity: number } {
+export function highlightColour(highlight: Highlight, baseColour: string, palette: DrawingPalette): { readonly colour: string; readonly opacity: number } {
 	switch (highlight) {
 		case "past":
 			return { colour: palette.past, opacity: 1 };
@@ -56,8 +56,8 @@ export function toneOf(highlight: Highlight, baseColour: string, palette: Drawin
 }
 
 /** Draws the ring around a highlighted mark: dashed for the past, solid for the future, thick for the selection. */
-export function ring(surface: Surface, x: number, y: number, highlight: Highlight, palette: DrawingPalette, radiusPx = 0): void {
-	const ringStyles: { readonly [kind in Highlight]?: Look } = {
+export function drawHighlightRing(surface: Surface, x: number, y: number, highlight: Highlight, palette: DrawingPalette, radiusPx = 0): void {
+	const ringStyles: { readonly [kind in Highlight]?: ShapeStyle } = {
 		past: { stroke: palette.past, widthPx: 1.8, dash: pastRingDash },
 		future: { stroke: palette.future, widthPx: 1.8 },
 		self: { stroke: palette.select, widthPx: 3 },

@@ -1,10 +1,10 @@
 /** Draws the one-line legend below an exported timeline. Pure. */
-import { twinPx } from "../duplicate-icon.ts";
+import { doubleLineOffsetPx } from "../duplicate-icon.ts";
 import { isCopy } from "../flights.ts";
-import { drawingWords } from "../labels.ts";
-import { crossStrokes, type Look, type Surface, triangle } from "../surface.ts";
-import { differsSign } from "./timeline-frame.ts";
-import type { TimelineLayout } from "./timeline-places.ts";
+import { drawingLabels } from "../labels.ts";
+import { crossStrokes, type ShapeStyle, type Surface, triangle } from "../surface.ts";
+import { drawDivergenceSymbol } from "./timeline-frame.ts";
+import type { TimelineLayout } from "./timeline-layout.ts";
 import type { TimelineScene } from "./timeline-scene.ts";
 
 export const legendPx = 40;
@@ -30,44 +30,44 @@ function legendEntries(surface: Surface, scene: TimelineScene, layout: TimelineL
 	const { palette, density } = scene;
 	return [
 		...(density !== null ? densityEntries(surface, scene, layout) : eventEntries(surface, scene)),
-		[drawingWords.fault, (x, y) => triangle(surface, x + 12, y, { fill: palette.bad }, 1)],
-		[drawingWords.repair, (x, y) => triangle(surface, x + 12, y, { fill: palette.good }, -1)],
+		[drawingLabels.fault, (x, y) => triangle(surface, x + 12, y, { fill: palette.bad }, 1)],
+		[drawingLabels.repair, (x, y) => triangle(surface, x + 12, y, { fill: palette.good }, -1)],
 		...(scene.shownUs === null
 			? []
-			: [[drawingWords.cut, (x: number, y: number) => surface.lines([[x + 12, y - 9, x + 12, y + 9]], { stroke: palette.select, widthPx: 2.5 })] as const]),
+			: [[drawingLabels.cut, (x: number, y: number) => surface.lines([[x + 12, y - 9, x + 12, y + 9]], { stroke: palette.select, widthPx: 2.5 })] as const]),
 	];
 }
 
 function densityEntries(surface: Surface, { palette }: TimelineScene, layout: TimelineLayout): readonly LegendEntry[] {
-	return layout.isByOrder ? [] : [[drawingWords.density, (x, y) => surface.bars([x, y - 3, 8, 6, x + 9, y - 6, 8, 12], { fill: palette.message })]];
+	return layout.isLogicalTime ? [] : [[drawingLabels.density, (x, y) => surface.bars([x, y - 3, 8, 6, x + 9, y - 6, 8, 12], { fill: palette.message })]];
 }
 
 function eventEntries(surface: Surface, { palette, lanes, plan, arrows, divergence }: TimelineScene): readonly LegendEntry[] {
-	const line = (x: number, y: number, style: Look): void => surface.lines([[x, y, x + 24, y]], { widthPx: 1.8, ...style });
+	const line = (x: number, y: number, style: ShapeStyle): void => surface.lines([[x, y, x + 24, y]], { widthPx: 1.8, ...style });
 	const head = (x: number, y: number, stroke: string): void => surface.lines([[x + 17, y - 4, x + 24, y, x + 17, y + 4]], { stroke, widthPx: 1.8 });
-	const arrow = (x: number, y: number, style: Look & { readonly stroke: string }): void => {
+	const arrow = (x: number, y: number, style: ShapeStyle & { readonly stroke: string }): void => {
 		line(x, y, style);
 		head(x, y, style.stroke);
 	};
 	const entries: LegendEntry[] = [
-		[drawingWords.delivered, (x, y) => arrow(x, y, { stroke: palette.message })],
+		[drawingLabels.delivered, (x, y) => arrow(x, y, { stroke: palette.message })],
 		[
-			drawingWords.lost,
+			drawingLabels.lost,
 			(x, y) => {
 				line(x, y, { stroke: palette.bad, dash: [5, 4] });
 				surface.lines(crossStrokes(x + 24, y, 4), { stroke: palette.bad, widthPx: 2 });
 			},
 		],
-		[drawingWords.underWay, (x, y) => line(x, y, { stroke: palette.message, dash: [2, 3] })],
-		[drawingWords.local, (x, y) => surface.circle(x + 12, y, 7, { fill: palette.surface, stroke: palette.soft, widthPx: 1.4 })],
+		[drawingLabels.inFlight, (x, y) => line(x, y, { stroke: palette.message, dash: [2, 3] })],
+		[drawingLabels.local, (x, y) => surface.circle(x + 12, y, 7, { fill: palette.surface, stroke: palette.soft, widthPx: 1.4 })],
 	];
-	if (arrows.some(isCopy)) entries.push([drawingWords.copy, (x, y) => drawDuplicateSymbol(surface, x, y, palette.message)]);
-	if (lanes.nodes.length < plan.nodes.length) entries.push([drawingWords.indirect, (x, y) => arrow(x, y, { stroke: palette.quiet, dash: [7, 5] })]);
-	if (divergence !== null) entries.push([drawingWords.differs, (x, y) => differsSign(surface, x + 12, y, palette.message)]);
+	if (arrows.some(isCopy)) entries.push([drawingLabels.copy, (x, y) => drawDuplicateSymbol(surface, x, y, palette.message)]);
+	if (lanes.nodes.length < plan.nodes.length) entries.push([drawingLabels.indirect, (x, y) => arrow(x, y, { stroke: palette.quiet, dash: [7, 5] })]);
+	if (divergence !== null) entries.push([drawingLabels.differs, (x, y) => drawDivergenceSymbol(surface, x + 12, y, palette.message)]);
 	return entries;
 }
 
 function drawDuplicateSymbol(surface: Surface, x: number, y: number, stroke: string): void {
-	for (const side of [twinPx, -twinPx]) surface.lines([[x, y + side, x + 22, y + side]], { stroke, widthPx: 1.5 });
+	for (const side of [doubleLineOffsetPx, -doubleLineOffsetPx]) surface.lines([[x, y + side, x + 22, y + side]], { stroke, widthPx: 1.5 });
 	surface.lines([[x + 17, y - 5, x + 24, y, x + 17, y + 5]], { stroke, widthPx: 1.8 });
 }

@@ -2,21 +2,21 @@ import { expect, test } from "vitest";
 import { palettes } from "../palette.ts";
 import { SvgSurface } from "../svg-surface.ts";
 import { layOutLanes } from "./lanes.ts";
-import { drawEvents, shadeRatio } from "./timeline-marks.ts";
-import type { PictureEvent } from "./timeline-picture.ts";
-import { TimelineLayout } from "./timeline-places.ts";
+import { TimelineLayout } from "./timeline-layout.ts";
+import { densityBarRatio, drawEvents } from "./timeline-marks.ts";
 import type { TimelineScene } from "./timeline-scene.ts";
+import type { DiagramEvent } from "./timeline-types.ts";
 
 test("density bars grow with the count, and a single event stays visible", () => {
-	expect(shadeRatio(0, 1_000)).toBe(0);
-	expect(shadeRatio(1, 100_000)).toBeGreaterThan(0.15);
-	expect(shadeRatio(10, 1_000)).toBeLessThan(shadeRatio(100, 1_000));
-	expect(shadeRatio(1_000, 1_000)).toBe(1);
+	expect(densityBarRatio(0, 1_000)).toBe(0);
+	expect(densityBarRatio(1, 100_000)).toBeGreaterThan(0.15);
+	expect(densityBarRatio(10, 1_000)).toBeLessThan(densityBarRatio(100, 1_000));
+	expect(densityBarRatio(1_000, 1_000)).toBe(1);
 });
 
-const locals = [0, 1, 2, 3, 4, 5].map((i): PictureEvent => ({ index: i, atUs: i * 10, node: 0, kind: "timerFired", lamport: i + 1 }));
+const locals = [0, 1, 2, 3, 4, 5].map((i): DiagramEvent => ({ index: i, atUs: i * 10, node: 0, kind: "timerFired", lamport: i + 1 }));
 
-function sceneOf(timeBase: TimelineScene["timeBase"], events: readonly PictureEvent[], widthPx: number): TimelineScene {
+function sceneOf(timeBase: TimelineScene["timeBase"], events: readonly DiagramEvent[], widthPx: number): TimelineScene {
 	return {
 		plan: { nodes: [{ name: "a" }], links: [], names: [] } as unknown as TimelineScene["plan"],
 		palette: palettes.light,
@@ -28,7 +28,7 @@ function sceneOf(timeBase: TimelineScene["timeBase"], events: readonly PictureEv
 		arrows: [],
 		density: null,
 		bands: [],
-		strip: { rows: new Map(), rowCount: 0, heaped: [] },
+		strip: { rows: new Map(), rowCount: 0, overflow: [] },
 		faults: [],
 		pins: [],
 		headUs: 100,
@@ -58,9 +58,9 @@ test("in logical time, a group of local events is split at the cut", () => {
 });
 
 test("local events are raised above the lane only if they would hide a message mark", () => {
-	const message: PictureEvent = { index: 6, atUs: 11, node: 0, kind: "messageDelivered", lamport: 7 };
+	const message: DiagramEvent = { index: 6, atUs: 11, node: 0, kind: "messageDelivered", lamport: 7 };
 	const [delivered, ...runs] = marksOf(sceneOf("true", [...locals, message], 2_000));
 	expect(runs.map(({ y }) => y === delivered?.y)).toEqual([true, true, true, true, true, true]);
-	const crowded = marksOf(sceneOf("true", [locals[1] as PictureEvent, message], 200));
+	const crowded = marksOf(sceneOf("true", [locals[1] as DiagramEvent, message], 200));
 	expect(crowded[1]?.y).toBeLessThan(crowded[0]?.y ?? 0);
 });

@@ -3,15 +3,15 @@
  * With too many events, draws a density histogram instead. Pure.
  */
 import { eventSchema } from "../../event-schema.ts";
-import { faded } from "../palette.ts";
-import { crossStrokes, diamond, plate, type Surface, triangle } from "../surface.ts";
+import { withOpacity } from "../palette.ts";
+import { crossStrokes, diamond, type Surface, textWithBackground, triangle } from "../surface.ts";
 import { stripHeightPx } from "./band-strip.ts";
 import { collapseRuns } from "./local-runs.ts";
-import { litOf, litOfAll, ring, toneOf } from "./timeline-highlight.ts";
-import type { PictureEvent } from "./timeline-picture.ts";
-import type { TimelineLayout } from "./timeline-places.ts";
-import { axisPx, isInSight, type Spot, type TimelineScene } from "./timeline-scene.ts";
-import { clockText, weightOf } from "./vector-order.ts";
+import { drawHighlightRing, eventHighlight, groupHighlight, highlightColour } from "./timeline-highlight.ts";
+import type { TimelineLayout } from "./timeline-layout.ts";
+import { axisPx, type EventMark, isLaneVisible, type TimelineScene } from "./timeline-scene.ts";
+import type { DiagramEvent } from "./timeline-types.ts";
+import { vectorClockText, vectorSum } from "./vector-order.ts";
 
 const runGapPx = 9;
 /** Radius of a message mark. */
@@ -29,12 +29,12 @@ const faultGapPx = 6;
 const repairs = /Booted|Restarting|Healed|Resumed/;
 
 /** Draws the event marks and returns their positions. */
-export function drawEvents(surface: Surface, scene: TimelineScene, layout: TimelineLayout): readonly Spot[] {
-	const marks: Spot[] = [];
+export function drawEvents(surface: Surface, scene: TimelineScene, layout: TimelineLayout): readonly EventMark[] {
+	const marks: EventMark[] = [];
 	for (const [node, events] of groupByLane(scene, layout)) {
 		const y = scene.lanes.yOf(node);
-		if (y === undefined || !isInSight(scene, y)) continue;
-		const locals: PictureEvent[] = [];
+		if (y === undefined || !isLaneVisible(scene, y)) continue;
+		const locals: DiagramEvent[] = [];
 		const takenXs: number[] = [];
 		for (const event of events) {
 			if (!event.kind.startsWith("message") && eventSchema[event.kind].class !== "control") {
@@ -52,15 +52,15 @@ export function drawEvents(surface: Surface, scene: TimelineScene, layout: Timel
 }
 
 /** In logical time, splits events at the selected time, so that no group spans the cut. */
-function splitAtCut({ shownUs }: TimelineScene, layout: TimelineLayout, events: readonly PictureEvent[]): readonly (readonly PictureEvent[])[] {
-	if (shownUs === null || !layout.isByOrder) return [events];
+function splitAtCut({ shownUs }: TimelineScene, layout: TimelineLayout, events: readonly DiagramEvent[]): readonly (readonly DiagramEvent[])[] {
+	if (shownUs === null || !layout.isLogicalTime) return [events];
 	return [events.filter(({ atUs }) => atUs <= shownUs), events.filter(({ atUs }) => atUs > shownUs)];
 }
 
-function groupByLane({ events }: TimelineScene, layout: TimelineLayout): ReadonlyMap<number, readonly PictureEvent[]> {
-	const lanes = new Map<number, PictureEvent[]>();
+function groupByLane({ events }: TimelineScene, layout: TimelineLayout): ReadonlyMap<number, readonly DiagramEvent[]> {
+	const lanes = new Map<number, DiagramEvent[]>();
 	for (const event of events) {
-		if (!layout.hasPlace(event)) continue;
+		if (!layout.hasPosition(event)) continue;
 		const lane = lanes.get(event.node);
 		if (lane === undefined) lanes.set(event.node, [event]);
 		else lane.push(event);
@@ -73,17 +73,17 @@ interface Position {
 	readonly y: number;
 }
 
-function drawEvent(surface: Surface, scene: TimelineScene, { kind, index }: PictureEvent, { x, y }: Position, marks: Spot[]): void {
+function drawEvent(surface: Surface, scene: TimelineScene, { kind, index }: DiagramEvent, { x, y }: Position, marks: EventMark[]): void {
 	const { palette, divergence } = scene;
-	const highlight = litOf(scene, index);
+	const highlight = eventHighlight(scene, index);
 	marks.push({ x, y, index, count: 1 });
 	if (eventSchema[kind].class === "control") {
 		// Faults point up and repairs down, so that they differ by more than colour.
 		const isRepair = repairs.test(kind);
-		const { colour, opacity } = toneOf(highlight, isRepair ? palette.good : palette.bad, palette);
+		const { colour, opacity } = highlightColour(highlight, isRepair ? palette.good : palette.bad, palette);
 		triangle(surface, x, y, { fill: colour, fillOpacity: opacity }, isRepair ? -1 : 1);
 	} else if (kind !== "messageDropped") {
-		const { colour, opacity } = toneOf(highlight, palette.message, palette);
+		const { colour, opacity } = highlightColour(highlight, palette.message, palette);
 		const isArrival = kind === "messageDelivered";
 		const style = isArrival ? { fill: palette.surface, stroke: colour, strokeOpacity: opacity, widthPx: 2 } : { fill: colour, fillOpacity: opacity };
 		const radiusPx = highlight === "self" ? 5 : 4;
@@ -91,26 +91,32 @@ function drawEvent(surface: Surface, scene: TimelineScene, { kind, index }: Pict
 		if (divergence !== null && index >= divergence.index) diamond(surface, x, y, radiusPx * 1.45, style);
 		else surface.circle(x, y, radiusPx, style);
 	}
-	ring(surface, x, y, highlight, palette);
+	drawHighlightRing(surface, x, y, highlight, palette);
 }
 
 interface LaneLocalEvents {
-	readonly events: readonly PictureEvent[];
+	readonly events: readonly DiagramEvent[];
 	readonly y: number;
 	/** Positions of the lane's other marks, ascending. */
 	readonly takenXs: readonly number[];
 }
 
-function drawLocalEvents(surface: Surface, scene: TimelineScene, layout: TimelineLayout, { events, y: laneY, takenXs }: LaneLocalEvents, marks: Spot[]): void {
+function drawLocalEvents(
+	surface: Surface,
+	scene: TimelineScene,
+	layout: TimelineLayout,
+	{ events, y: laneY, takenXs }: LaneLocalEvents,
+	marks: EventMark[],
+): void {
 	const { palette } = scene;
 	const raisePx = scene.lanes.laneHeightPx >= raiseLanePxMin ? localRaisePx : 0;
 	let takenIndex = 0;
 	const xs = events.map((event) => layout.xOfEvent(event));
 	for (const { from, to, xPx, count } of collapseRuns(xs, runGapPx)) {
-		const first = events[from] as PictureEvent;
+		const first = events[from] as DiagramEvent;
 		const indices = count === 1 ? [first.index] : events.slice(from, to + 1).map(({ index }) => index);
-		const highlight = litOfAll(scene, indices);
-		const { colour, opacity } = toneOf(highlight, palette.soft, palette);
+		const highlight = groupHighlight(scene, indices);
+		const { colour, opacity } = highlightColour(highlight, palette.soft, palette);
 		const radiusPx = count === 1 ? 3 : count < 10 ? 6.5 : count < 100 ? 8 : 10;
 		// Raise local events that would hide a message mark.
 		while (takenIndex < takenXs.length && (takenXs[takenIndex] as number) < xPx - radiusPx - markRadiusPx) takenIndex++;
@@ -131,15 +137,15 @@ function drawLocalEvents(surface: Surface, scene: TimelineScene, layout: Timelin
 				sizePx: 9.5,
 				weight: 650,
 				anchor: "middle",
-				fill: opacity < 1 ? faded(colour, opacity * 2) : colour,
+				fill: opacity < 1 ? withOpacity(colour, opacity * 2) : colour,
 			});
-		ring(surface, xPx, y, highlight, palette, radiusPx);
+		drawHighlightRing(surface, xPx, y, highlight, palette, radiusPx);
 		marks.push({ x: xPx, y, index, count });
 	}
 }
 
 /** Labels the selected event with its vector clock, and other events where there is room. */
-function drawVectors(surface: Surface, { lanes, palette, selected }: TimelineScene, { vectors }: TimelineLayout, marks: readonly Spot[]): void {
+function drawVectors(surface: Surface, { lanes, palette, selected }: TimelineScene, { vectors }: TimelineLayout, marks: readonly EventMark[]): void {
 	const isCrowded = marks.length > clocksMax;
 	const isAbbreviated = lanes.nodes.length > clockNodesMax;
 	const freeFrom = new Map<number, number>();
@@ -147,15 +153,15 @@ function drawVectors(surface: Surface, { lanes, palette, selected }: TimelineSce
 		const clock = vectors.get(index);
 		const isSelected = index === selected;
 		if (clock === undefined || (!isSelected && (isCrowded || x < (freeFrom.get(y) ?? 0)))) continue;
-		const text = isAbbreviated ? `Σ${weightOf(clock)}` : clockText(clock, lanes.nodes);
+		const text = isAbbreviated ? `Σ${vectorSum(clock)}` : vectorClockText(clock, lanes.nodes);
 		const style = { x: x + 2, y: y + 18, sizePx: 10.5, weight: isSelected ? 700 : 550, isMono: true, fill: isSelected ? palette.ink : palette.soft };
 		freeFrom.set(y, x + surface.widthOf(text, style) + clockGapPx);
-		plate(surface, text, style, palette.surface, 0.85);
+		textWithBackground(surface, text, style, palette.surface, 0.85);
 	}
 }
 
 /** Bar height, 0..1. The square-root scale and its minimum keep a single event visible. */
-export function shadeRatio(count: number, countMax: number): number {
+export function densityBarRatio(count: number, countMax: number): number {
 	return count <= 0 ? 0 : 0.18 + 0.82 * Math.sqrt(count / Math.max(count, countMax, 1));
 }
 
@@ -168,14 +174,14 @@ export function drawDensity(surface: Surface, scene: TimelineScene, layout: Time
 	for (let i = 0; i < counts.length; i++) countMax = Math.max(countMax, counts[i] as number);
 	nodes.forEach((node, lane) => {
 		const y = lanes.yOf(node);
-		if (y === undefined || !isInSight(scene, y)) return;
+		if (y === undefined || !isLaneVisible(scene, y)) return;
 		const bars: number[] = [];
 		for (let bucket = 0; bucket < buckets; bucket++) {
 			const count = counts[lane * buckets + bucket] as number;
 			if (!(count > 0)) continue;
 			const from = layout.xAt(node, fromUs + bucket * bucketUs);
 			const width = Math.max(0.8, layout.xAt(node, fromUs + (bucket + 1) * bucketUs) - from - 0.4);
-			const size = heightPx * shadeRatio(count, countMax);
+			const size = heightPx * densityBarRatio(count, countMax);
 			bars.push(from, y - size / 2, width, size);
 		}
 		surface.bars(bars, { fill: palette.message, fillOpacity: 0.7 });
@@ -195,7 +201,7 @@ function drawFaults(surface: Surface, scene: TimelineScene, layout: TimelineLayo
 	const lastXByRow = new Map<number, number>();
 	for (const { kind, node, atUs } of faults) {
 		const y = node < 0 || kind.startsWith("command") ? undefined : lanes.yOf(node);
-		if (y === undefined || !isInSight(scene, y)) continue;
+		if (y === undefined || !isLaneVisible(scene, y)) continue;
 		const x = layout.xAt(node, atUs);
 		const isRepair = repairs.test(kind);
 		const row = node * 2 + (isRepair ? 1 : 0);

@@ -6,10 +6,10 @@ import type { TimeScale } from "../time-scale.ts";
 import type { BandStrip } from "./band-strip.ts";
 import type { LaneLayout } from "./lanes.ts";
 import type { LocalClocks } from "./local-clocks.ts";
-import type { PictureArrow, PictureCausality, PictureDensity, PictureEvent, PictureFault, PicturePin, PictureTimeBase } from "./timeline-picture.ts";
+import type { DiagramArrow, DiagramCausality, DiagramDensity, DiagramEvent, DiagramFault, DiagramPin, TimelineTimeBase } from "./timeline-types.ts";
 
 /** In logical time, positions show causal order instead of time. */
-export function isByOrder(timeBase: PictureTimeBase): boolean {
+export function isLogicalTimeBase(timeBase: TimelineTimeBase): boolean {
 	return timeBase === "causal" || timeBase === "vector";
 }
 
@@ -17,28 +17,28 @@ export interface TimelineScene {
 	readonly plan: Plan;
 	readonly palette: DrawingPalette;
 	readonly scale: TimeScale;
-	readonly timeBase: PictureTimeBase;
+	readonly timeBase: TimelineTimeBase;
 	/** Required for the `local` time base. */
 	readonly clocks: LocalClocks | null;
 	/** With the scroll offset already applied. */
 	readonly lanes: LaneLayout;
 	/** In log order, like the other lists. */
-	readonly events: readonly PictureEvent[];
-	readonly arrows: readonly PictureArrow[];
+	readonly events: readonly DiagramEvent[];
+	readonly arrows: readonly DiagramArrow[];
 	/** If set, drawn instead of events and arrows. */
-	readonly density: PictureDensity | null;
+	readonly density: DiagramDensity | null;
 	readonly bands: readonly Band[];
 	/** Layout of the network faults above the lanes. */
 	readonly strip: BandStrip;
-	readonly faults: readonly PictureFault[];
-	readonly pins: readonly PicturePin[];
+	readonly faults: readonly DiagramFault[];
+	readonly pins: readonly DiagramPin[];
 	/** The end of the log. */
 	readonly headUs: number;
 	/** The selected time, or null. */
 	readonly shownUs: number | null;
 	readonly selected: number | null;
 	readonly selectedNode: number | null;
-	readonly cone: PictureCausality | null;
+	readonly cone: DiagramCausality | null;
 	/** Indices of the events that match the search; null without a search. */
 	readonly matched: ReadonlySet<number> | null;
 	/** The first event that differs from the compared run. Events from there on have a different shape. */
@@ -51,11 +51,11 @@ export interface TimelineScene {
 }
 
 /** Width of the lane name column. */
-export const namesPx = 112;
+export const nameColumnPx = 112;
 export const axisPx = 24;
 
 /** Position of a drawn mark, for hit testing. `count` is the number of events that it represents. */
-export interface Spot {
+export interface EventMark {
 	readonly x: number;
 	readonly y: number;
 	readonly index: number;
@@ -63,6 +63,6 @@ export interface Spot {
 }
 
 /** Whether the lane at `y` is at least partly in view. */
-export function isInSight({ bottomPx, topPx, lanes }: Pick<TimelineScene, "bottomPx" | "topPx" | "lanes">, y: number): boolean {
+export function isLaneVisible({ bottomPx, topPx, lanes }: Pick<TimelineScene, "bottomPx" | "topPx" | "lanes">, y: number): boolean {
 	return y > topPx - lanes.laneHeightPx && y < bottomPx + lanes.laneHeightPx;
 }

@@ -3,17 +3,17 @@
  * in the window (`timeline/timeline-drawing.ts`). Pure.
  */
 
-import { drawingWords } from "../labels.ts";
-import { headingOf, headingPx, picture } from "../svg.ts";
+import { drawingLabels } from "../labels.ts";
+import { headingPx, headingSvg, svgDocument } from "../svg.ts";
 import { SvgSurface } from "../svg-surface.ts";
-import { type BandStrip, stripByOrder, stripHeightPx, stripOf } from "./band-strip.ts";
+import { type BandStrip, layOutStrip, logicalTimeStrip, stripHeightPx } from "./band-strip.ts";
 import { layOutLanes } from "./lanes.ts";
 import { cutSentence } from "./timeline-cut.ts";
 import { drawTimeline } from "./timeline-drawing.ts";
+import { TimelineLayout } from "./timeline-layout.ts";
 import { drawTimelineLegend, legendPx } from "./timeline-legend.ts";
-import type { TimelinePicture } from "./timeline-picture.ts";
-import { TimelineLayout } from "./timeline-places.ts";
-import { axisPx, isByOrder, namesPx, type TimelineScene } from "./timeline-scene.ts";
+import { axisPx, isLogicalTimeBase, nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
+import type { TimelineSvgInput } from "./timeline-types.ts";
 
 const laneHeightPx = 52;
 const lanesHeightPxMin = 240;
@@ -22,11 +22,11 @@ const rightMarginPx = 24;
 /** Further concurrent network faults are shown as a count. */
 const stripRowsMax = 8;
 
-function stripFor({ timeBase, bands }: TimelinePicture): BandStrip {
-	return isByOrder(timeBase) ? stripByOrder(bands) : stripOf(bands, stripRowsMax);
+function stripFor({ timeBase, bands }: TimelineSvgInput): BandStrip {
+	return isLogicalTimeBase(timeBase) ? logicalTimeStrip(bands) : layOutStrip(bands, stripRowsMax);
 }
 
-function sceneOf(input: TimelinePicture): TimelineScene {
+function sceneOf(input: TimelineSvgInput): TimelineScene {
 	const { nodes, fromUs, toUs, divergesAt = null, pins = [], selected = null, cone = null } = input;
 	const widthPx = Math.max(widthPxMin, input.widthPx ?? 1_280);
 	const strip = stripFor(input);
@@ -34,7 +34,7 @@ function sceneOf(input: TimelinePicture): TimelineScene {
 	const lanes = layOutLanes({ order: nodes, hidden: new Set() }, { heightPx: topPx + Math.max(lanesHeightPxMin, nodes.length * laneHeightPx), topPx });
 	return {
 		...input,
-		scale: { fromUs, toUs: Math.max(toUs, fromUs + 1), widthPx: widthPx - namesPx - rightMarginPx },
+		scale: { fromUs, toUs: Math.max(toUs, fromUs + 1), widthPx: widthPx - nameColumnPx - rightMarginPx },
 		lanes,
 		strip,
 		pins,
@@ -49,15 +49,15 @@ function sceneOf(input: TimelinePicture): TimelineScene {
 	};
 }
 
-function describeTimeline({ heading, events, arrows, density, plan, nodes }: TimelinePicture, cut: string): string {
+function describeTimeline({ heading, events, arrows, density, plan, nodes }: TimelineSvgInput, cut: string): string {
 	const lost = arrows.filter(({ fate }) => fate === "lost").length;
-	const contents = density === null ? `${events.length} events, ${arrows.length} messages, ${lost} ${drawingWords.lost}` : drawingWords.density;
-	const summary = `${heading.facts.join(", ")}. ${nodes.map((node) => plan.nodes[node]?.name ?? `#${node}`).join(", ")}. ${contents}.`;
+	const contents = density === null ? `${events.length} events, ${arrows.length} messages, ${lost} ${drawingLabels.lost}` : drawingLabels.density;
+	const summary = `${heading.details.join(", ")}. ${nodes.map((node) => plan.nodes[node]?.name ?? `#${node}`).join(", ")}. ${contents}.`;
 	return cut === "" ? summary : `${summary} ${cut}`;
 }
 
 /** @returns a standalone document, or with `isInline` an element for an HTML page */
-export function timelineSvg(input: TimelinePicture): string {
+export function timelineSvg(input: TimelineSvgInput): string {
 	const { palette, heading, isInline, id = "timeline" } = input;
 	const scene = sceneOf(input);
 	const layout = new TimelineLayout(scene);
@@ -65,7 +65,7 @@ export function timelineSvg(input: TimelinePicture): string {
 	drawTimeline(surface, scene, layout);
 	drawTimelineLegend(surface, scene, layout);
 	const heightPx = scene.bottomPx + 2 + legendPx;
-	return picture(
+	return svgDocument(
 		{
 			widthPx: scene.widthPx,
 			heightPx,
@@ -74,7 +74,7 @@ export function timelineSvg(input: TimelinePicture): string {
 			background: palette.surface,
 			id,
 		},
-		`${headingOf(heading, palette, scene.widthPx)}\n${surface.take()}`,
+		`${headingSvg(heading, palette, scene.widthPx)}\n${surface.take()}`,
 		isInline,
 	);
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { clockText, vectorClocks, weightOf } from "./vector-order.ts";
+import { vectorClocks, vectorClockText, vectorSum } from "./vector-order.ts";
 
 const event = (index: number, node: number) => ({ index, node });
 /** a: 0 send, 3 local. b: 1 local, 2 receives 0, 4 sends. c: 5 local, 6 receives 4. */
@@ -29,12 +29,12 @@ test("the sum grows along every causal path, and concurrent events have incompar
 		[4, 6],
 		[0, 3],
 	] as const)
-		expect(weightOf(clocks.get(before) as Uint32Array)).toBeLessThan(weightOf(clocks.get(after) as Uint32Array));
+		expect(vectorSum(clocks.get(before) as Uint32Array)).toBeLessThan(vectorSum(clocks.get(after) as Uint32Array));
 	expect(clockOf(3).some((count, i) => count > (clockOf(6)[i] as number))).toBe(true);
 	expect(clockOf(6).some((count, i) => count > (clockOf(3)[i] as number))).toBe(true);
 });
 
 test("events without a node have no clock, and the text lists only visible lanes", () => {
 	expect(vectorClocks([event(0, -1)], [], 2).size).toBe(0);
-	expect(clockText(clocks.get(6) as Uint32Array, [2, 0])).toBe("(2 1)");
+	expect(vectorClockText(clocks.get(6) as Uint32Array, [2, 0])).toBe("(2 1)");
 });

@@ -37,11 +37,11 @@ export function vectorClocks(events: readonly OrderedEvent[], edges: readonly Ed
 }
 
 /** The number of events in the causal past, including the event itself. Grows along every causal path. */
-export function weightOf(clock: Uint32Array): number {
+export function vectorSum(clock: Uint32Array): number {
 	return clock.reduce((sum, count) => sum + count, 0);
 }
 
 /** Formats the entries of the given nodes, such as `(1 3 2)`. */
-export function clockText(clock: Uint32Array, shownNodes: readonly number[]): string {
+export function vectorClockText(clock: Uint32Array, shownNodes: readonly number[]): string {
 	return `(${shownNodes.map((node) => clock[node] ?? 0).join(" ")})`;
 }

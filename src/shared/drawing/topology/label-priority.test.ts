@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../plan.ts";
-import { overlapOf } from "../boxes.ts";
-import { bringForward, type NodeRemarks, notableNodes } from "./label-priority.ts";
+import { overlapArea } from "../boxes.ts";
+import { type NodeSignals, notableNodes, prioritiseLabels } from "./label-priority.ts";
 import { layOutTopology } from "./topology-layout.ts";
 
-const ordinary: NodeRemarks = { state: "up", isSuspected: false, utilisationRatio: 0, skewUs: 0, isNamed: false, isPicked: false };
+const ordinary: NodeSignals = { state: "up", isSuspected: false, utilisationRatio: 0, skewUs: 0, isFocused: false, isPicked: false };
 const measure = (text: string, sizePx: number): number => text.length * sizePx * 0.6;
 
 /** A grid too dense for any name. */
@@ -17,7 +17,7 @@ function denseGrid(count: number) {
 }
 
 test("nodes rank by: selected, picked, leader, not up, suspected, overloaded, skewed", () => {
-	const nodes: NodeRemarks[] = [
+	const nodes: NodeSignals[] = [
 		{ ...ordinary, skewUs: 12_000 },
 		{ ...ordinary, utilisationRatio: 0.81 },
 		ordinary,
@@ -25,7 +25,7 @@ test("nodes rank by: selected, picked, leader, not up, suspected, overloaded, sk
 		{ ...ordinary, state: "down" },
 		{ ...ordinary, state: "leader" },
 		{ ...ordinary, isPicked: true },
-		{ ...ordinary, isNamed: true },
+		{ ...ordinary, isFocused: true },
 		{ ...ordinary, utilisationRatio: 0.8 },
 	];
 	expect(notableNodes(nodes).map(({ node }) => node)).toEqual([7, 6, 5, 4, 3, 1, 0]);
@@ -36,9 +36,9 @@ test("skew is not notable if many clocks are skewed", () => {
 });
 
 test("a state that many nodes share is not notable and does not hide rarer ones", () => {
-	const nodes = Array.from({ length: 60 }, (_, i): NodeRemarks => (i < 40 ? { ...ordinary, state: "booting" } : ordinary));
+	const nodes = Array.from({ length: 60 }, (_, i): NodeSignals => (i < 40 ? { ...ordinary, state: "booting" } : ordinary));
 	nodes[50] = { ...ordinary, state: "leader" };
-	nodes[7] = { ...ordinary, state: "booting", isNamed: true };
+	nodes[7] = { ...ordinary, state: "booting", isFocused: true };
 	expect(notableNodes(nodes).map(({ node }) => node)).toEqual([7, 50]);
 });
 
@@ -46,7 +46,7 @@ test("among 200 crowded nodes, notable ones get their names without overlaps", (
 	const { names, layout } = denseGrid(200);
 	expect(Math.max(...layout.levels)).toBe(0);
 	const downNodes = [0, 45, 46, 110, 199];
-	const { levels, labels } = bringForward(
+	const { levels, labels } = prioritiseLabels(
 		layout,
 		names,
 		notableNodes(names.map((_, i) => (downNodes.includes(i) ? { ...ordinary, state: "down" } : ordinary))),
@@ -56,20 +56,20 @@ test("among 200 crowded nodes, notable ones get their names without overlaps", (
 	for (const a of downNodes)
 		for (const b of downNodes) {
 			const [first, second] = [labels[a], labels[b]];
-			if (a < b && first && second) expect(overlapOf(first.box, second.box)).toBe(0);
+			if (a < b && first && second) expect(overlapArea(first.box, second.box)).toBe(0);
 		}
 });
 
 test("ordinary labels yield to notable ones, and labels that are already placed stay", () => {
 	const { names, layout } = denseGrid(100);
 	const full = { ...layout, levels: layout.levels.map(() => 1 as const) };
-	const moved = bringForward(full, names, [{ node: 47, isNamed: true }], measure);
+	const moved = prioritiseLabels(full, names, [{ node: 47, isFocused: true }], measure);
 	const box = moved.labels[47]?.box;
 	moved.levels.forEach((level, node) => {
 		const second = moved.labels[node]?.box;
-		if (node !== 47 && box && second) expect(level).toBe(overlapOf(box, second) > 0 ? 0 : 1);
+		if (node !== 47 && box && second) expect(level).toBe(overlapArea(box, second) > 0 ? 0 : 1);
 	});
 	expect(moved.levels.filter((level) => level === 0).length).toBeGreaterThan(1);
 	expect(moved.labels[46]).toBe(full.labels[46]);
-	expect(bringForward(full, names, [{ node: 0, isNamed: false }], measure)).toBe(full);
+	expect(prioritiseLabels(full, names, [{ node: 0, isFocused: false }], measure)).toBe(full);
 });

@@ -2,27 +2,27 @@
  * Ensures that notable nodes (selected, leader, down, overloaded, ...) show their names in a crowded topology. Their labels are
  * placed first, and ordinary labels yield. Shared by the window and exports. Pure.
  */
-import { type Box, overlapOf } from "../boxes.ts";
+import { type Box, overlapArea } from "../boxes.ts";
 import { loadLimitRatio, type NodeState } from "../node-state.ts";
-import { labelBox, labelSides, type NodeSpot, type PlacedLabel } from "./label-places.ts";
+import { labelBox, labelSides, type PlacedLabel, type VertexCircle } from "./label-placement.ts";
 import type { LabelLevel } from "./node-labels.ts";
 import { skewText } from "./node-labels.ts";
-import { headingsOf, isWithin, type Measure, type Sight, sizeAt, type TopologyLayout } from "./topology-layout.ts";
+import { isInViewport, labelSize, type MeasureText, placeSeriesHeadings, type TopologyLayout, type Viewport } from "./topology-layout.ts";
 
-export interface NodeRemarks {
+export interface NodeSignals {
 	readonly state: NodeState;
 	readonly isSuspected: boolean;
 	readonly utilisationRatio: number;
 	readonly skewUs: number;
 	/** Hovered or selected, and so labelled in full. */
-	readonly isNamed: boolean;
+	readonly isFocused: boolean;
 	/** Selected for a partition. */
 	readonly isPicked: boolean;
 }
 
-export interface Notable {
+export interface NotableNode {
 	readonly node: number;
-	readonly isNamed: boolean;
+	readonly isFocused: boolean;
 }
 
 /** If more clocks than this are skewed, skew is not notable. */
@@ -33,8 +33,8 @@ const notableMax = 24;
 const labelOverlapWeight = 12;
 const offscreenWeight = 6;
 
-function rankOf({ state, isSuspected, utilisationRatio, skewUs, isNamed, isPicked }: NodeRemarks, isSkewNotable: boolean): number {
-	if (isNamed) return 0;
+function rankOf({ state, isSuspected, utilisationRatio, skewUs, isFocused, isPicked }: NodeSignals, isSkewNotable: boolean): number {
+	if (isFocused) return 0;
 	if (isPicked) return 1;
 	if (state === "leader") return 2;
 	if (state !== "up") return state === "suspected" ? 4 : 3;
@@ -44,20 +44,18 @@ function rankOf({ state, isSuspected, utilisationRatio, skewUs, isNamed, isPicke
 }
 
 /** The nodes whose names must be shown, highest priority first. A rank that would exceed `notableMax` nodes is dropped entirely. */
-export function notableNodes(nodes: readonly NodeRemarks[]): readonly Notable[] {
+export function notableNodes(nodes: readonly NodeSignals[]): readonly NotableNode[] {
 	const isSkewNotable = nodes.filter(({ skewUs }) => skewText(skewUs) !== "").length <= notableSkewsMax;
 	const ranked = nodes
-		.map((signals, node) => ({ node, isFocused: signals.isNamed, rank: rankOf(signals, isSkewNotable) }))
+		.map((signals, node) => ({ node, isFocused: signals.isFocused, rank: rankOf(signals, isSkewNotable) }))
 		.filter(({ rank }) => rank < Number.POSITIVE_INFINITY)
 		.sort((a, b) => a.rank - b.rank || a.node - b.node);
 	const countUpTo = (rank: number): number => ranked.filter((other) => !other.isFocused && other.rank <= rank).length;
-	return ranked
-		.filter(({ isFocused, rank }) => isFocused || countUpTo(rank) <= notableMax)
-		.map(({ node, isFocused }): Notable => ({ node, isNamed: isFocused }));
+	return ranked.filter(({ isFocused, rank }) => isFocused || countUpTo(rank) <= notableMax).map(({ node, isFocused }): NotableNode => ({ node, isFocused }));
 }
 
 /** Candidate label boxes: the four sides, then the four corners. */
-function* candidateBoxes(circle: NodeSpot, size: { readonly width: number; readonly height: number }): Generator<Pick<PlacedLabel, "side" | "box">> {
+function* candidateBoxes(circle: VertexCircle, size: { readonly width: number; readonly height: number }): Generator<Pick<PlacedLabel, "side" | "box">> {
 	for (const side of labelSides) yield { side, box: labelBox(circle, side, size) };
 	const aside = circle.radius + size.height * 0.4;
 	for (const side of ["right", "left"] as const)
@@ -74,50 +72,51 @@ const areaOf = ({ left, top, right, bottom }: Box): number => (right - left) * (
  * @param notable highest priority first; existing labels keep their position
  * @param viewport undefined if the whole drawing is visible
  */
-export function bringForward(
+export function prioritiseLabels(
 	layout: TopologyLayout,
 	names: readonly string[],
-	notable: readonly Notable[],
-	measure: Measure,
-	viewport?: Sight,
+	notable: readonly NotableNode[],
+	measure: MeasureText,
+	viewport?: Viewport,
 ): TopologyLayout {
 	const hasName = (node: number): boolean => (layout.levels[node] ?? 0) > 0 && layout.texts[node] === names[node];
-	if (notable.every(({ node, isNamed }) => !isNamed && hasName(node))) return layout;
-	const { spots, type } = layout;
+	if (notable.every(({ node, isFocused }) => !isFocused && hasName(node))) return layout;
+	const { circles, typography } = layout;
 	const [labels, levels, texts] = [[...layout.labels], [...layout.levels], [...layout.texts]];
-	const bodies = spots.map(({ x, y, radius }): Box => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius }));
+	const bodies = circles.map(({ x, y, radius }): Box => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius }));
 	const priorityBoxes: Box[] = [];
 	const prioritised = new Set<number>();
-	for (const { node, isNamed } of notable) {
-		const [circle, existing] = [spots[node], labels[node]];
-		if (circle === undefined || !isWithin(circle, viewport)) continue;
-		const level: LabelLevel = isNamed ? 3 : (Math.max(1, levels[node] ?? 0) as LabelLevel);
-		const size = sizeAt(level, names[node] ?? "", type, measure);
+	for (const { node, isFocused } of notable) {
+		const [circle, existing] = [circles[node], labels[node]];
+		if (circle === undefined || !isInViewport(circle, viewport)) continue;
+		const level: LabelLevel = isFocused ? 3 : (Math.max(1, levels[node] ?? 0) as LabelLevel);
+		const size = labelSize(level, names[node] ?? "", typography, measure);
 		const canKeep = existing !== undefined && hasName(node) && (levels[node] ?? 0) >= level;
 		let best: PlacedLabel | undefined;
 		let bestCost = Number.POSITIVE_INFINITY;
 		let bestCovered = 0;
 		for (const { side, box } of canKeep ? [existing] : candidateBoxes(circle, size)) {
 			let clash = 0;
-			for (const body of bodies) clash += overlapOf(body, box);
+			for (const body of bodies) clash += overlapArea(body, box);
 			let covered = 0;
-			for (const other of priorityBoxes) covered += overlapOf(other, box);
-			const hidden = viewport === undefined ? 0 : areaOf(box) - overlapOf(viewport, box);
+			for (const other of priorityBoxes) covered += overlapArea(other, box);
+			const hidden = viewport === undefined ? 0 : areaOf(box) - overlapArea(viewport, box);
 			const cost = clash + covered * labelOverlapWeight + hidden * offscreenWeight;
-			if (cost < bestCost) [best, bestCost, bestCovered] = [{ side, box, clash: clash + covered, crossed: existing?.crossed ?? 0 }, cost, covered];
+			if (cost < bestCost)
+				[best, bestCost, bestCovered] = [{ side, box, overlap: clash + covered, crossedLength: existing?.crossedLength ?? 0 }, cost, covered];
 		}
-		if (best === undefined || (!isNamed && bestCovered > areaOf(best.box) * unreadableRatio)) continue;
+		if (best === undefined || (!isFocused && bestCovered > areaOf(best.box) * unreadableRatio)) continue;
 		labels[node] = best;
 		texts[node] = names[node] ?? "";
-		levels[node] = isNamed ? (Math.max(1, levels[node] ?? 0) as LabelLevel) : level;
+		levels[node] = isFocused ? (Math.max(1, levels[node] ?? 0) as LabelLevel) : level;
 		priorityBoxes.push(best.box);
 		prioritised.add(node);
 	}
 	layout.levels.forEach((level, node) => {
 		const box = labels[node]?.box;
-		if (level > 0 && box !== undefined && !prioritised.has(node) && priorityBoxes.some((other) => overlapOf(other, box) > 0)) levels[node] = 0;
+		if (level > 0 && box !== undefined && !prioritised.has(node) && priorityBoxes.some((other) => overlapArea(other, box) > 0)) levels[node] = 0;
 	});
-	const hasSpare = layout.hasSpare.map((hasRoom, node) => hasRoom && labels[node] === layout.labels[node] && levels[node] === layout.levels[node]);
-	const updated: TopologyLayout = { ...layout, labels, levels, texts, hasSpare };
-	return { ...updated, headings: headingsOf(updated, names, measure, viewport) };
+	const hasSpareLine = layout.hasSpareLine.map((hasRoom, node) => hasRoom && labels[node] === layout.labels[node] && levels[node] === layout.levels[node]);
+	const updated: TopologyLayout = { ...layout, labels, levels, texts, hasSpareLine };
+	return { ...updated, headings: placeSeriesHeadings(updated, names, measure, viewport) };
 }

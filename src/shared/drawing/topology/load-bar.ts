@@ -11,7 +11,7 @@ export const barRadiusPx = 11;
 
 /** Preferred width, clamped to `widthRatio` times the node radius. */
 const widthPx = 40;
-const widthRatio = { most: 1.76, least: 1.44 };
+const widthRatio = { max: 1.76, min: 1.44 };
 const heightPx = 8;
 const heightRatio = 0.27;
 const edgePx = 2.5;
@@ -32,7 +32,7 @@ export interface LoadBar {
 
 /** @param utilisationRatio relative to one processor; clamped to 1 */
 export function loadBar({ x, y }: Point, radius: number, utilisationRatio: number): LoadBar {
-	const width = Math.max(radius * widthRatio.least, Math.min(radius * widthRatio.most, widthPx));
+	const width = Math.max(radius * widthRatio.min, Math.min(radius * widthRatio.max, widthPx));
 	const height = Math.max(heightPx, radius * heightRatio);
 	// Stay inside the node's outline.
 	const [left, top] = [x - width / 2, y + Math.min(radius * 0.42, radius - height - edgePx)];

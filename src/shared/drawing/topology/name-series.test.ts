@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../plan.ts";
-import { type Box, overlapOf } from "../boxes.ts";
-import { bringForward } from "./label-priority.ts";
+import { type Box, overlapArea } from "../boxes.ts";
+import { prioritiseLabels } from "./label-priority.ts";
 import { nameSeries, placeHeading } from "./name-series.ts";
 import { layOutTopology } from "./topology-layout.ts";
 
@@ -29,12 +29,12 @@ test("200 nodes without room for names are labelled with numbers under one headi
 });
 
 test("without room for labels, numbers go inside the nodes if they are legible", () => {
-	const { levels, insides, headings } = layOutGrid(names, { x: 26, y: 24 }, 10);
+	const { levels, insideNumbers, headings } = layOutGrid(names, { x: 26, y: 24 }, 10);
 	expect(levels.every((level) => level === 0)).toBe(true);
-	expect(insides.map((inside) => inside?.text)).toEqual(names.map((_, i) => String(i + 1)));
+	expect(insideNumbers.map((inside) => inside?.text)).toEqual(names.map((_, i) => String(i + 1)));
 	expect(headings).toHaveLength(1);
 	const tiny = layOutGrid(names, { x: 10, y: 10 }, 4);
-	expect([tiny.insides.some((inside) => inside !== undefined), tiny.headings]).toEqual([false, []]);
+	expect([tiny.insideNumbers.some((inside) => inside !== undefined), tiny.headings]).toEqual([false, []]);
 });
 
 test("names are not shortened if there is room", () => {
@@ -44,7 +44,7 @@ test("names are not shortened if there is room", () => {
 
 test("a notable node shows its full name among numbers", () => {
 	const layout = layOutGrid(names, { x: 42, y: 38 }, 11);
-	const { texts, levels } = bringForward(layout, names, [{ node: 88, isNamed: false }], measure);
+	const { texts, levels } = prioritiseLabels(layout, names, [{ node: 88, isFocused: false }], measure);
 	expect([texts[88], levels[88], texts[3]]).toEqual(["node-89", 1, "4"]);
 });
 
@@ -66,14 +66,14 @@ test("a heading avoids overlays if another position is free", () => {
 	if (unobstructed === undefined) throw new Error("there is no heading");
 	const covered = [unobstructed];
 	const moved = placeHeading(circles, size, [], { ...viewport }, covered);
-	expect(moved && overlapOf(moved, unobstructed)).toBe(0);
+	expect(moved && overlapArea(moved, unobstructed)).toBe(0);
 	// Overlapping a node is better than being under a button.
 	const bars = [
 		{ left: 0, top: 0, right: 800, bottom: 100 },
 		{ left: 0, top: 400, right: 800, bottom: 500 },
 	];
 	const placed = placeHeading(circles, size, [], viewport, bars);
-	expect(placed && bars.map((box) => overlapOf(placed, box))).not.toContain(size.width * size.height);
+	expect(placed && bars.map((box) => overlapArea(placed, box))).not.toContain(size.width * size.height);
 });
 
 test("a single name without room below moves to another side instead of becoming a number", () => {
@@ -84,18 +84,18 @@ test("a single name without room below moves to another side instead of becoming
 	// The switch occupies the label position of node-8.
 	const layout = layOutTopology(plan, [...positions, { x: 220, y: 88 }], 18, [...block, "hub"], measure);
 	expect([layout.levels[7], layout.texts[7], layout.headings]).toEqual([1, "node-8", []]);
-	expect(layout.labels[7]?.clash).toBe(0);
+	expect(layout.labels[7]?.overlap).toBe(0);
 	expect(layout.labels[7]?.side).not.toBe("below");
 });
 
 test("optional second lines do not overlap each other", () => {
 	const row = Array.from({ length: 15 }, (_, i) => `node-${i + 1}`);
-	const { hasSpare, labels, spots: circles, levels } = layOutGrid(row, { x: 60, y: 60 }, 14);
+	const { hasSpareLine, labels, circles, levels } = layOutGrid(row, { x: 60, y: 60 }, 14);
 	expect(levels.every((level) => level === 1)).toBe(true);
-	expect(hasSpare).toContain(true);
-	expect(hasSpare).toContain(false);
+	expect(hasSpareLine).toContain(true);
+	expect(hasSpareLine).toContain(false);
 	const second = circles.flatMap(({ x }, node) =>
-		hasSpare[node] ? [{ left: x - 34, right: x + 34, top: labels[node]?.box.bottom ?? 0, bottom: (labels[node]?.box.bottom ?? 0) + 13 }] : [],
+		hasSpareLine[node] ? [{ left: x - 34, right: x + 34, top: labels[node]?.box.bottom ?? 0, bottom: (labels[node]?.box.bottom ?? 0) + 13 }] : [],
 	);
-	for (const box of second) for (const other of second) if (box !== other) expect(overlapOf(box, other)).toBe(0);
+	for (const box of second) for (const other of second) if (box !== other) expect(overlapArea(box, other)).toBe(0);
 });

@@ -2,8 +2,8 @@
  * Detects numbered name series such as `web-1` to `web-50`. Where names do not fit, the nodes show only their numbers under one
  * heading. Pure.
  */
-import { type Box, boxOf, overlapOf, type Size } from "../boxes.ts";
-import type { NodeSpot } from "./label-places.ts";
+import { type Box, boundingBox, overlapArea, type Size } from "../boxes.ts";
+import type { VertexCircle } from "./label-placement.ts";
 
 export interface NameSeries {
 	/** Such as `web-1 … 50`. */
@@ -34,7 +34,7 @@ export function nameSeries(names: readonly string[]): readonly NameSeries[] {
 	});
 }
 
-export interface HeadingPlace {
+export interface PlacedHeading {
 	readonly text: string;
 	readonly sizePx: number;
 	readonly box: Box;
@@ -48,13 +48,13 @@ const overlayWeight = 20;
  * @param overlays boxes that cover the drawing, such as buttons
  */
 export function placeHeading(
-	circles: readonly NodeSpot[],
+	circles: readonly VertexCircle[],
 	{ width, height }: Size,
 	taken: readonly Box[],
 	viewport?: Box,
 	overlays: readonly Box[] = [],
 ): Box | undefined {
-	const bounds = boxOf(circles.map(({ x, y, radius }) => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius })));
+	const bounds = boundingBox(circles.map(({ x, y, radius }) => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius })));
 	if (bounds === undefined) return undefined;
 	const gap = 6;
 	const middle = (bounds.left + bounds.right - width) / 2;
@@ -68,8 +68,8 @@ export function placeHeading(
 			const top = viewport === undefined ? candidateTop : Math.max(viewport.top, Math.min(viewport.bottom - height, candidateTop));
 			const box = { left, top, right: left + width, bottom: top + height };
 			let cost = 0;
-			for (const other of taken) cost += overlapOf(other, box);
-			for (const other of overlays) cost += overlapOf(other, box) * overlayWeight;
+			for (const other of taken) cost += overlapArea(other, box);
+			for (const other of overlays) cost += overlapArea(other, box) * overlayWeight;
 			if (cost < bestCost) [best, bestCost] = [box, cost];
 		}
 	return best;

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { type NodeSaying, nodeLines, skewText } from "./node-labels.ts";
+import { type NodeLabelData, nodeLines, skewText } from "./node-labels.ts";
 
-const baseData: NodeSaying = { name: "web-1", state: "up", queue: 0, suspectedBy: 0, clockText: "00:01.000", skewUs: 0 };
-const labelTexts = (changes: Partial<NodeSaying>, level: 0 | 1 | 2 | 3, hasSpare = true): readonly string[] =>
+const baseData: NodeLabelData = { name: "web-1", state: "up", queue: 0, suspectedBy: 0, clockText: "00:01.000", skewUs: 0 };
+const labelTexts = (changes: Partial<NodeLabelData>, level: 0 | 1 | 2 | 3, hasSpare = true): readonly string[] =>
 	nodeLines({ ...baseData, ...changes }, level, hasSpare).map(({ runs }) => runs.map(({ text }) => text).join(" "));
 
 test("a full label shows name, state, queue, clock and skew", () => {

@@ -3,25 +3,25 @@
  * Shared by the window and exports. Pure.
  */
 
-import { drawingWords } from "../labels.ts";
+import { drawingLabels } from "../labels.ts";
 import { type NodeState, nodeTones, type Tone } from "../node-state.ts";
 import { shortDuration } from "../time-scale.ts";
 
 /** The number of label lines that there is room for. */
 export type LabelLevel = 0 | 1 | 2 | 3;
 
-export interface WordRun {
+export interface TextRun {
 	readonly text: string;
 	readonly tone: Tone | "ink" | "soft";
 }
 
-export interface WordLine {
+export interface LabelLine {
 	/** Selects the font size in `LabelTypography`. */
 	readonly face: "name" | "word" | "digits";
-	readonly runs: readonly WordRun[];
+	readonly runs: readonly TextRun[];
 }
 
-export interface NodeSaying {
+export interface NodeLabelData {
 	readonly name: string;
 	readonly state: NodeState;
 	/** Estimated number of messages waiting for the CPU. */
@@ -44,15 +44,15 @@ export function skewText(skewUs: number): string {
  * The lines of a node's label. With room for only one line, an abnormal state colours the name; otherwise it is spelled out.
  * @param hasSpare whether a level 1 label has room for a second line
  */
-export function nodeLines({ name, state, queue, suspectedBy, clockText, skewUs }: NodeSaying, level: LabelLevel, hasSpare = true): readonly WordLine[] {
+export function nodeLines({ name, state, queue, suspectedBy, clockText, skewUs }: NodeLabelData, level: LabelLevel, hasSpare = true): readonly LabelLine[] {
 	if (level <= 1 && !hasSpare) return [{ face: "name", runs: [{ text: name, tone: state === "up" ? "ink" : nodeTones[state] }] }];
-	const remarks: WordRun[] = [];
-	if (suspectedBy > 0) remarks.push({ text: drawingWords.suspectedBy(suspectedBy), tone: "warning" });
-	if (level >= 2 && queue > 0) remarks.push({ text: drawingWords.queue(queue), tone: "warning" });
+	const remarks: TextRun[] = [];
+	if (suspectedBy > 0) remarks.push({ text: drawingLabels.suspectedBy(suspectedBy), tone: "warning" });
+	if (level >= 2 && queue > 0) remarks.push({ text: drawingLabels.queue(queue), tone: "warning" });
 	const showsState = state !== "suspected" && (level >= 2 || state !== "up");
-	const statusRuns: readonly WordRun[] = showsState ? [{ text: drawingWords.nodeStates[state], tone: nodeTones[state] }, ...remarks] : remarks;
+	const statusRuns: readonly TextRun[] = showsState ? [{ text: drawingLabels.nodeStates[state], tone: nodeTones[state] }, ...remarks] : remarks;
 	const skew = skewText(skewUs);
-	const clockRuns: WordRun[] = [];
+	const clockRuns: TextRun[] = [];
 	if (level >= 3 && clockText !== "" && state !== "down") clockRuns.push({ text: clockText, tone: "soft" });
 	// A single spare line shows the skew only if there is no status to show.
 	if ((level >= 2 || statusRuns.length === 0) && skew !== "" && state !== "down") clockRuns.push({ text: skew, tone: "warning" });
@@ -66,7 +66,7 @@ export function nodeLines({ name, state, queue, suspectedBy, clockText, skewUs }
 	];
 }
 
-export interface LabelType {
+export interface LabelTypography {
 	readonly name: number;
 	readonly word: number;
 	readonly digits: number;
@@ -74,7 +74,7 @@ export interface LabelType {
 }
 
 /** Font sizes for the label of a node with this radius. @param scale the text scale of the surrounding page */
-export function labelTypeOf(radius: number, scale = 1): LabelType {
+export function labelTypography(radius: number, scale = 1): LabelTypography {
 	const name = Math.min(16 * scale, Math.max(11.5 * scale, radius * 0.5));
 	return { name, word: Math.max(11.5 * scale, name * 0.84), digits: Math.max(11 * scale, name * 0.76), lineHeight: name * 1.16 };
 }

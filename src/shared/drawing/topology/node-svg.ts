@@ -3,21 +3,21 @@ import type { NodeView } from "../../projection/snapshot.ts";
 import type { Box } from "../boxes.ts";
 import type { Point } from "../message-path.ts";
 import { nodeIcons } from "../node-icons.ts";
-import { loadTone, type NodeShape, type NodeState, nodeTones, queueOf } from "../node-state.ts";
+import { estimateQueueLength, loadTone, type NodeShape, type NodeState, nodeTones } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
-import { element, lettering, number } from "../svg.ts";
+import { element, svgNumber, svgText } from "../svg.ts";
 import { loadBar } from "./load-bar.ts";
 import { nodeRadius } from "./node-radius.ts";
+import { nodeOutlinePath, queueBadge } from "./topology-icons.ts";
 import type { InsideNumber } from "./topology-layout.ts";
-import { outlineOf, queueSign } from "./topology-signs.ts";
 
-export function nodeFace(at: Point, shape: NodeShape, state: NodeState, view: NodeView, inside: InsideNumber | undefined, palette: DrawingPalette): string {
+export function nodeSvg(at: Point, shape: NodeShape, state: NodeState, view: NodeView, inside: InsideNumber | undefined, palette: DrawingPalette): string {
 	const colour = palette[nodeTones[state]];
 	const isOffline = state === "down" || state === "booting";
-	const outline = outlineOf(shape, at, nodeRadius);
+	const outline = nodeOutlinePath(shape, at, nodeRadius);
 	const scale = (nodeRadius * (isOffline ? 1.15 : 0.95)) / 24;
 	const iconY = isOffline ? at.y : at.y - nodeRadius * 0.22;
-	const queue = queueOf(view);
+	const queue = estimateQueueLength(view);
 	return element(
 		"g",
 		{},
@@ -31,10 +31,10 @@ export function nodeFace(at: Point, shape: NodeShape, state: NodeState, view: No
 			"stroke-dasharray": isOffline ? "8 6" : undefined,
 		}),
 		inside !== undefined && state === "up"
-			? lettering(inside.text, { x: at.x, y: iconY + inside.sizePx * 0.36, size: inside.sizePx, weight: 700, anchor: "middle", fill: palette.ink })
+			? svgText(inside.text, { x: at.x, y: iconY + inside.sizePx * 0.36, size: inside.sizePx, weight: 700, anchor: "middle", fill: palette.ink })
 			: element("path", {
 					d: nodeIcons[state],
-					transform: `translate(${number(at.x - 12 * scale)} ${number(iconY - 12 * scale)}) scale(${number(scale)})`,
+					transform: `translate(${svgNumber(at.x - 12 * scale)} ${svgNumber(iconY - 12 * scale)}) scale(${svgNumber(scale)})`,
 					fill: "none",
 					stroke: colour,
 					"stroke-width": 2.9,
@@ -42,7 +42,7 @@ export function nodeFace(at: Point, shape: NodeShape, state: NodeState, view: No
 					"stroke-linejoin": "round",
 				}),
 		isOffline ? "" : loadBarSvg(at, view.utilisationRatio, palette),
-		queue > 0 ? queueSign(queue, at.x + nodeRadius + 8, at.y - nodeRadius, palette) : "",
+		queue > 0 ? queueBadge(queue, at.x + nodeRadius + 8, at.y - nodeRadius, palette) : "",
 	);
 }
 
@@ -61,4 +61,4 @@ function loadBarSvg(at: Point, utilisationRatio: number, palette: DrawingPalette
 	);
 }
 
-const verticalLinePath = (x: number, top: number, bottom: number): string => `M${number(x)} ${number(top)}V${number(bottom)}`;
+const verticalLinePath = (x: number, top: number, bottom: number): string => `M${svgNumber(x)} ${svgNumber(top)}V${svgNumber(bottom)}`;

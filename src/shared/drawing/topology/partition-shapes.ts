@@ -3,16 +3,16 @@
  * of another group, one hull per node. Pure.
  */
 import type { Box } from "../boxes.ts";
-import { hullOf } from "../hull.ts";
+import { convexHull } from "../hull.ts";
 import { distance, type Point } from "../message-path.ts";
-import type { NodeSpot, PlacedLabel } from "./label-places.ts";
+import type { PlacedLabel, VertexCircle } from "./label-placement.ts";
 
-export interface PartShape {
+export interface GroupOutline {
 	/** Index of the group; selects its letter and dash pattern. */
-	readonly part: number;
+	readonly groupIndex: number;
 	readonly corners: readonly Point[];
 	/** Position of the letter: the corner farthest from other groups. */
-	readonly letter: Point;
+	readonly letterPosition: Point;
 }
 
 const dashes: readonly (readonly number[])[] = [
@@ -22,8 +22,8 @@ const dashes: readonly (readonly number[])[] = [
 	[24, 8],
 ];
 
-export const partDashes = (groupIndex: number): readonly number[] => dashes[groupIndex % dashes.length] ?? [];
-export const partLetter = (groupIndex: number): string => String.fromCharCode(65 + (groupIndex % 26));
+export const groupDashes = (groupIndex: number): readonly number[] => dashes[groupIndex % dashes.length] ?? [];
+export const groupLetter = (groupIndex: number): string => String.fromCharCode(65 + (groupIndex % 26));
 
 const paddingRatio = 1.45;
 const paddingPx = 7;
@@ -42,7 +42,7 @@ const octagon: readonly Point[] = [
 	[1, -0.414],
 ].map(([x = 0, y = 0]) => ({ x, y }));
 
-function cornersAround({ x, y, radius }: NodeSpot, labelBox: Box | undefined): readonly Point[] {
+function cornersAround({ x, y, radius }: VertexCircle, labelBox: Box | undefined): readonly Point[] {
 	const reach = radius * paddingRatio + paddingPx;
 	const node = octagon.map((corner) => ({ x: x + corner.x * reach, y: y + corner.y * reach }));
 	if (labelBox === undefined) return node;
@@ -64,22 +64,22 @@ function isInPolygon(corners: readonly Point[], { x, y }: Point): boolean {
 	return inside;
 }
 
-export function partShapes(
+export function groupOutlines(
 	groups: readonly (readonly number[])[],
-	circles: readonly NodeSpot[],
+	circles: readonly VertexCircle[],
 	labels: readonly (Pick<PlacedLabel, "box"> | undefined)[],
-): readonly PartShape[] {
-	return groups.flatMap((nodes, groupIndex): PartShape[] => {
+): readonly GroupOutline[] {
+	return groups.flatMap((nodes, groupIndex): GroupOutline[] => {
 		const cornersByNode = nodes.flatMap((node): (readonly Point[])[] => {
 			const circle = circles[node];
 			return circle === undefined ? [] : [cornersAround(circle, labels[node]?.box)];
 		});
 		if (cornersByNode.length === 0) return [];
-		const hull = hullOf(cornersByNode.flat());
+		const hull = convexHull(cornersByNode.flat());
 		const others = groups.flatMap((group, other) => (other === groupIndex ? [] : group.flatMap((node) => circles[node] ?? [])));
-		const shape = (corners: readonly Point[]): PartShape => ({ part: groupIndex, corners, letter: farthest(corners, others) });
+		const shape = (corners: readonly Point[]): GroupOutline => ({ groupIndex, corners, letterPosition: farthest(corners, others) });
 		if (!others.some((other) => isInPolygon(hull, other))) return [shape(hull)];
-		return cornersByNode.map((corners) => shape(hullOf(corners)));
+		return cornersByNode.map((corners) => shape(convexHull(corners)));
 	});
 }
 

@@ -1,7 +1,7 @@
 /** Computes the frame of each region around its nodes and their labels. Pure. */
 import type { Plan } from "../../plan.ts";
-import { type Box, boxOf } from "../boxes.ts";
-import type { NodeSpot, PlacedLabel } from "./label-places.ts";
+import { type Box, boundingBox } from "../boxes.ts";
+import type { PlacedLabel, VertexCircle } from "./label-placement.ts";
 
 export interface RegionBox extends Box {
 	readonly name: string;
@@ -16,7 +16,7 @@ const titleHeightPx = 22;
 /** @param labels parallel to `circles` */
 export function regionBoxes(
 	{ regions, nodes, switches }: Plan,
-	circles: readonly NodeSpot[],
+	circles: readonly VertexCircle[],
 	labels: readonly (PlacedLabel | undefined)[],
 ): readonly RegionBox[] {
 	const regionOf = (vertex: number): number => (vertex < nodes.length ? nodes[vertex] : switches[vertex - nodes.length])?.region ?? -1;
@@ -37,7 +37,7 @@ export function regionBoxes(
 				{ left: label.left - labelPaddingPx, right: label.right + labelPaddingPx, top: label.top - labelPaddingPx, bottom: label.bottom + labelPaddingPx },
 			];
 		});
-		const box = boxOf(boxes);
+		const box = boundingBox(boxes);
 		return box === undefined ? [] : [{ ...box, name }];
 	});
 }

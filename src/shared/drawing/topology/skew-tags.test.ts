@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../plan.ts";
-import { overlapOf } from "../boxes.ts";
-import { skewTagCorners, skewTags, untoldSkew } from "./skew-tags.ts";
+import { overlapArea } from "../boxes.ts";
+import { skewTagCorners, skewTags, skewTagText } from "./skew-tags.ts";
 import { layOutTopology } from "./topology-layout.ts";
 
 const measure = (text: string, sizePx: number): number => text.length * sizePx * 0.6;
@@ -16,12 +16,12 @@ function layOutGrid(count: number, stepPx: number, radius: number) {
 }
 
 test("skew is shown in the label if there is room, otherwise as a tag, never both", () => {
-	expect([0, 1, 2, 3].map((level) => untoldSkew(labelData, level as 0, true))).toEqual(["+12 ms", "", "", ""]);
-	expect(untoldSkew(labelData, 1, false)).toBe("+12 ms");
-	expect(untoldSkew({ ...labelData, state: "slow" }, 1, true)).toBe("+12 ms");
-	expect(untoldSkew({ ...labelData, skewUs: -80_000 }, 0, false)).toBe("−80 ms");
-	expect(untoldSkew({ ...labelData, skewUs: 400 }, 0, false)).toBe("");
-	expect(untoldSkew({ ...labelData, state: "down" }, 0, false)).toBe("");
+	expect([0, 1, 2, 3].map((level) => skewTagText(labelData, level as 0, true))).toEqual(["+12 ms", "", "", ""]);
+	expect(skewTagText(labelData, 1, false)).toBe("+12 ms");
+	expect(skewTagText({ ...labelData, state: "slow" }, 1, true)).toBe("+12 ms");
+	expect(skewTagText({ ...labelData, skewUs: -80_000 }, 0, false)).toBe("−80 ms");
+	expect(skewTagText({ ...labelData, skewUs: 400 }, 0, false)).toBe("");
+	expect(skewTagText({ ...labelData, state: "down" }, 0, false)).toBe("");
 });
 
 test.each([
@@ -35,14 +35,14 @@ test.each([
 	for (const tag of tags) {
 		expect(tag.isAhead).toBe(tag.node % 3 === 0);
 		expect(["+", "−", texts[tag.node]]).toContain(tag.text);
-		for (const { x, y } of layout.spots) expect(overlapOf(tag.box, { left: x - 3, right: x + 3, top: y - 3, bottom: y + 3 })).toBe(0);
-		for (const other of tags) if (other.node !== tag.node) expect(overlapOf(tag.box, other.box)).toBe(0);
+		for (const { x, y } of layout.circles) expect(overlapArea(tag.box, { left: x - 3, right: x + 3, top: y - 3, bottom: y + 3 })).toBe(0);
+		for (const other of tags) if (other.node !== tag.node) expect(overlapArea(tag.box, other.box)).toBe(0);
 	}
 });
 
 test("if most of many tags lack room for the amount, all show only the sign", () => {
 	const layout = layOutGrid(200, 24, 8);
-	const all = layout.spots.map(() => "+12 ms");
+	const all = layout.circles.map(() => "+12 ms");
 	expect(skewTags(layout, all, new Set(), measure).every(({ text }) => text === "+")).toBe(true);
 	const few = all.map((text, node) => (node % 20 === 0 ? text : ""));
 	expect(skewTags(layout, few, new Set(), measure).some(({ text }) => text === "+12 ms")).toBe(true);

@@ -2,9 +2,9 @@
  * Places tags that show a node's clock skew when its label does not. A tag points forwards or backwards and shows the sign, plus the
  * amount if there is room. Shared by the window and exports. Pure.
  */
-import { type Box, boxAround, overlapOf } from "../boxes.ts";
-import { type NodeSaying, nodeLines, skewText } from "./node-labels.ts";
-import type { Measure, TopologyLayout } from "./topology-layout.ts";
+import { type Box, boxAround, overlapArea } from "../boxes.ts";
+import { type NodeLabelData, nodeLines, skewText } from "./node-labels.ts";
+import type { MeasureText, TopologyLayout } from "./topology-layout.ts";
 
 export interface SkewTag {
 	readonly node: number;
@@ -31,10 +31,10 @@ const queueBadgePx = 6;
 /** Space is reserved for this text, so that tags do not move when the value changes. */
 const sampleText = "+000 ms";
 
-export type SkewSaying = Pick<NodeSaying, "name" | "state" | "queue" | "suspectedBy" | "clockText" | "skewUs">;
+export type SkewTagData = Pick<NodeLabelData, "name" | "state" | "queue" | "suspectedBy" | "clockText" | "skewUs">;
 
 /** The text of a node's tag; empty if there is no skew or the label already shows it. */
-export function untoldSkew(data: SkewSaying, level: TopologyLayout["levels"][number], hasSpare: boolean): string {
+export function skewTagText(data: SkewTagData, level: TopologyLayout["levels"][number], hasSpare: boolean): string {
 	const skew = data.state === "down" ? "" : skewText(data.skewUs);
 	if (skew === "" || level === 0) return skew;
 	const isInLabel = nodeLines(data, level, hasSpare).some(({ runs }) => runs.some(({ text }) => text === skew));
@@ -47,23 +47,23 @@ export function untoldSkew(data: SkewSaying, level: TopologyLayout["levels"][num
  * @param overlays boxes that cover the drawing
  */
 export function skewTags(
-	{ spots, labels, levels, headings }: TopologyLayout,
+	{ circles, labels, levels, headings }: TopologyLayout,
 	texts: readonly string[],
 	queues: ReadonlySet<number>,
-	measure: Measure,
+	measure: MeasureText,
 	overlays: readonly Box[] = [],
 ): readonly SkewTag[] {
 	const taken: Box[] = [
-		...spots.map(({ x, y, radius }): Box => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius })),
+		...circles.map(({ x, y, radius }): Box => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius })),
 		...labels.flatMap((label, vertex) => (label === undefined || (levels[vertex] ?? 1) === 0 ? [] : [label.box])),
 		...headings.map(({ box }) => box),
 		...overlays,
 	];
 	// Each node's upper left corner is reserved for a sign-only tag.
-	const corners = spots.map(({ x, y, radius }) => boxAround({ x: x - radius - 2, y: y - radius - 1 }, { width: signWidthPx, height: heightPx }));
+	const corners = circles.map(({ x, y, radius }) => boxAround({ x: x - radius - 2, y: y - radius - 1 }, { width: signWidthPx, height: heightPx }));
 	const tags: SkewTag[] = [];
 	texts.forEach((text, node) => {
-		const [circle, corner] = [spots[node], corners[node]];
+		const [circle, corner] = [circles[node], corners[node]];
 		if (text === "" || circle === undefined || corner === undefined) return;
 		const { x, y, radius } = circle;
 		const width = Math.max(measure(sampleText, skewTagPx, false), measure(text, skewTagPx, false)) + skewTipPx + 7;
@@ -74,8 +74,8 @@ export function skewTags(
 		const candidates = tops.flatMap((top) => [x - width / 2, x - width, x].map((left): Box => ({ left, right: left + width, top, bottom: top + heightPx })));
 		const isFree = (box: Box): boolean =>
 			// A tag may overlap only its own node.
-			taken.every((other, i) => i === node || overlapOf(other, box) === 0) &&
-			corners.every((other, i) => i === node || !texts[i] || overlapOf(other, box) === 0);
+			taken.every((other, i) => i === node || overlapArea(other, box) === 0) &&
+			corners.every((other, i) => i === node || !texts[i] || overlapArea(other, box) === 0);
 		const fullBox = candidates.find(isFree);
 		if (fullBox !== undefined) taken.push(fullBox);
 		tags.push(fullBox === undefined ? signOnlyTag(node, text, corner) : { node, isAhead: text.startsWith("+"), text, sizePx: skewTagPx, box: fullBox });

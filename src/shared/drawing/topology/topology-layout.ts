@@ -3,8 +3,8 @@
  * exports, each with its own text measurement. Pure.
  */
 import type { Plan } from "../../plan.ts";
-import { type Box, boxAround, lengthWithin, overlapOf, type Size } from "../boxes.ts";
-import { between, distance, type Point } from "../message-path.ts";
+import { type Box, boxAround, lengthWithin, overlapArea, type Size } from "../boxes.ts";
+import { distance, interpolate, type Point } from "../message-path.ts";
 import type { LinkState } from "../node-state.ts";
 import {
 	type LabelPlacer,
@@ -12,29 +12,29 @@ import {
 	type Line,
 	labelBox,
 	labelSides,
-	type NodeSpot,
 	type PlacedLabel,
 	placeLabels,
 	placeOnLines,
-} from "./label-places.ts";
-import { type HeadingPlace, nameSeries, placeHeading } from "./name-series.ts";
-import { type LabelLevel, type LabelType, labelTypeOf } from "./node-labels.ts";
+	type VertexCircle,
+} from "./label-placement.ts";
+import { nameSeries, type PlacedHeading, placeHeading } from "./name-series.ts";
+import { type LabelLevel, type LabelTypography, labelTypography } from "./node-labels.ts";
 import { type RegionBox, regionBoxes } from "./region-boxes.ts";
 
 export interface TopologyLayout {
 	/** One per vertex: nodes, then switches. */
-	readonly spots: readonly NodeSpot[];
-	readonly type: LabelType;
+	readonly circles: readonly VertexCircle[];
+	readonly typography: LabelTypography;
 	/** Number of label lines for each node; 0 if not even the name fits. */
 	readonly levels: readonly LabelLevel[];
 	/** The name to show for each node; only its number if the full name does not fit. */
 	readonly texts: readonly string[];
 	/** Numbers to draw inside the nodes that have no label. */
-	readonly insides: readonly (InsideNumber | undefined)[];
+	readonly insideNumbers: readonly (InsideNumber | undefined)[];
 	/** Headings of the name series that are abbreviated to numbers. */
-	readonly headings: readonly HeadingPlace[];
+	readonly headings: readonly PlacedHeading[];
 	/** Whether a one-line label has room for an optional second line. */
-	readonly hasSpare: readonly boolean[];
+	readonly hasSpareLine: readonly boolean[];
 	/** One per vertex: nodes, then switches. */
 	readonly labels: readonly (PlacedLabel | undefined)[];
 	readonly regions: readonly RegionBox[];
@@ -48,14 +48,14 @@ export interface InsideNumber {
 }
 
 /** The visible part of a drawing, and the overlays that cover it. */
-export interface Sight extends Box {
-	readonly covered?: readonly Box[];
+export interface Viewport extends Box {
+	readonly overlays?: readonly Box[];
 	/** Text scale of the surrounding page. */
 	readonly textScale?: number;
 }
 
 /** Returns the width of a text in pixels. */
-export type Measure = (text: string, sizePx: number, isMono: boolean) => number;
+export type MeasureText = (text: string, sizePx: number, isMono: boolean) => number;
 
 /** With more visible nodes, labels are only tried below, because searching all sides would be too slow. */
 const allSidesNodesMax = 80;
@@ -66,7 +66,7 @@ const sampleState = "suspected";
 const sampleClock = "00:00.000";
 
 /** The size of a node label with `level` lines. */
-export function sizeAt(level: LabelLevel, name: string, type: LabelType, measure: Measure): Size {
+export function labelSize(level: LabelLevel, name: string, type: LabelTypography, measure: MeasureText): Size {
 	const widths = [measure(name, type.name, false)];
 	if (level >= 2) widths.push(measure(sampleState, type.word, false));
 	if (level >= 3) widths.push(measure(sampleClock, type.digits, true));
@@ -108,7 +108,7 @@ function abbreviateToNumbers(placer: LabelPlacer, levels: LabelLevel[], texts: s
 	const anySide = new Set(isolated.map(({ node }) => node));
 	for (const { node, text } of [...named, ...numbered]) {
 		placer.place(node, sizeOf(node, text), anySide.has(node) ? labelSides : undefined);
-		if ((placer.placed[node]?.clash ?? 1) > 0) continue;
+		if ((placer.placed[node]?.overlap ?? 1) > 0) continue;
 		levels[node] = 1;
 		texts[node] = text;
 	}
@@ -118,13 +118,13 @@ function abbreviateToNumbers(placer: LabelPlacer, levels: LabelLevel[], texts: s
 }
 
 /** For each one-line label, whether a second line fits without overlapping anything, including other second lines. */
-function spareLines(placer: LabelPlacer, levels: readonly LabelLevel[], sizeOf: (node: number) => Size, spots: readonly NodeSpot[]): readonly boolean[] {
+function spareLines(placer: LabelPlacer, levels: readonly LabelLevel[], sizeOf: (node: number) => Size, spots: readonly VertexCircle[]): readonly boolean[] {
 	const reserved: Box[] = [];
 	return levels.map((level, node) => {
 		const [label, circle] = [placer.placed[node], spots[node]];
-		if (level !== 1 || label === undefined || circle === undefined || placer.clashOf(node, sizeOf(node)) > 0) return false;
+		if (level !== 1 || label === undefined || circle === undefined || placer.overlapWithSize(node, sizeOf(node)) > 0) return false;
 		const box = labelBox(circle, label.side, sizeOf(node));
-		if (reserved.some((other) => overlapOf(other, box) > 0)) return false;
+		if (reserved.some((other) => overlapArea(other, box) > 0)) return false;
 		reserved.push(box);
 		return true;
 	});
@@ -135,7 +135,7 @@ function insideNumbers(
 	names: readonly string[],
 	isUnlabelled: (node: number) => boolean,
 	radius: number,
-	measure: Measure,
+	measure: MeasureText,
 ): readonly (InsideNumber | undefined)[] {
 	const insides: (InsideNumber | undefined)[] = names.map(() => undefined);
 	for (const { members, numbers } of nameSeries(names)) {
@@ -152,28 +152,28 @@ function insideNumbers(
 }
 
 /** Places a heading for each series that is shown as numbers. */
-export function headingsOf(
-	{ spots, labels, levels, texts, insides, regions }: TopologyLayout,
+export function placeSeriesHeadings(
+	{ circles, labels, levels, texts, insideNumbers, regions }: TopologyLayout,
 	names: readonly string[],
-	measure: Measure,
-	viewport?: Sight,
-): readonly HeadingPlace[] {
-	const isAbbreviated = (node: number): boolean => ((levels[node] ?? 0) > 0 ? texts[node] !== names[node] : insides[node] !== undefined);
+	measure: MeasureText,
+	viewport?: Viewport,
+): readonly PlacedHeading[] {
+	const isAbbreviated = (node: number): boolean => ((levels[node] ?? 0) > 0 ? texts[node] !== names[node] : insideNumbers[node] !== undefined);
 	const taken = [
-		...spots.map(({ x, y, radius }): Box => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius })),
+		...circles.map(({ x, y, radius }): Box => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius })),
 		...regions.map((region) => titleBox(region, measure)),
 		...labels.flatMap((label, vertex) => (label === undefined || levels[vertex] === 0 ? [] : [label.box])),
 	];
-	return nameSeries(names.slice(0, levels.length)).flatMap(({ heading, members }): HeadingPlace[] => {
+	return nameSeries(names.slice(0, levels.length)).flatMap(({ heading, members }): PlacedHeading[] => {
 		const abbreviated = members.filter(isAbbreviated);
 		if (abbreviated.length < abbreviatedMin) return [];
 		const size = { width: measure(heading, headingPx, false) + 12, height: headingPx * 1.5 };
 		const box = placeHeading(
-			abbreviated.flatMap((node) => spots[node] ?? []),
+			abbreviated.flatMap((node) => circles[node] ?? []),
 			size,
 			taken,
 			viewport,
-			viewport?.covered,
+			viewport?.overlays,
 		);
 		if (box === undefined) return [];
 		taken.push(box);
@@ -191,19 +191,19 @@ export function layOutTopology(
 	positions: readonly Point[],
 	radius: number,
 	names: readonly string[],
-	measure: Measure,
-	viewport?: Sight,
+	measure: MeasureText,
+	viewport?: Viewport,
 ): TopologyLayout {
 	const nodeCount = plan.nodes.length;
-	const spots = positions.map(({ x, y }, vertex): NodeSpot => ({ x, y, radius: vertex < nodeCount ? radius : radius * switchRadiusRatio }));
+	const circles = positions.map(({ x, y }, vertex): VertexCircle => ({ x, y, radius: vertex < nodeCount ? radius : radius * switchRadiusRatio }));
 	const ends = plan.links.map(({ a, b }): Line | undefined => {
-		const [from, to] = [spots[a], spots[b]];
+		const [from, to] = [circles[a], circles[b]];
 		return from === undefined || to === undefined ? undefined : { from, to };
 	});
 	const lines = ends.map((line) => line && betweenEdges(line));
-	const type = labelTypeOf(radius, viewport?.textScale);
+	const typography = labelTypography(radius, viewport?.textScale);
 	// Vertices outside the viewport get no label, so zooming in reveals more detail.
-	const isVisible = spots.map((circle) => isWithin(circle, viewport));
+	const isVisible = circles.map((circle) => isInViewport(circle, viewport));
 	const visibleCount = isVisible.slice(0, nodeCount).filter(Boolean).length;
 	const triesAllSides = visibleCount <= allSidesNodesMax;
 	const isLineVisible = (line: Line): boolean => viewport === undefined || lengthWithin(line.from, line.to, viewport) > 0;
@@ -217,73 +217,86 @@ export function layOutTopology(
 	const sizeOf = (vertex: number, level: LabelLevel): Size | undefined => {
 		if (isVisible[vertex] !== true) return undefined;
 		const name = names[vertex] ?? "";
-		if (vertex < nodeCount) return sizeAt(level, name, type, measure);
+		if (vertex < nodeCount) return labelSize(level, name, typography, measure);
 		// The region's frame already shows this name.
 		if (plan.regions.includes(name)) return undefined;
-		return { width: measure(name, type.digits, false) + 4, height: type.lineHeight };
+		return { width: measure(name, typography.digits, false) + 4, height: typography.lineHeight };
 	};
 	for (const level of triesAllSides ? ([3, 2, 1] as const) : ([1] as const)) {
-		const sizes = spots.map((_, vertex) => sizeOf(vertex, level));
-		const placer = placeLabels({ spots, sizes, lines: visibleLines, kinds, sidesOf, sight: viewport, covered: viewport?.covered });
+		const sizes = circles.map((_, vertex) => sizeOf(vertex, level));
+		const placer = placeLabels({ circles, sizes, lines: visibleLines, kinds, sidesOf, viewport, overlays: viewport?.overlays });
 		const labels = placer.placed;
 		const levels: LabelLevel[] = plan.nodes.map((_, node) => (isVisible[node] === true ? level : 0));
-		const overlapping = plan.nodes.flatMap((_, node) => ((labels[node]?.clash ?? 0) > 0 ? [node] : []));
+		const overlapping = plan.nodes.flatMap((_, node) => ((labels[node]?.overlap ?? 0) > 0 ? [node] : []));
 		for (const node of overlapping) {
-			for (let lowerLevel = level - 1; lowerLevel > 0 && (labels[node]?.clash ?? 0) > 0; lowerLevel--) {
+			for (let lowerLevel = level - 1; lowerLevel > 0 && (labels[node]?.overlap ?? 0) > 0; lowerLevel--) {
 				levels[node] = lowerLevel as LabelLevel;
 				placer.place(node, sizeOf(node, lowerLevel as LabelLevel));
 			}
-			if ((labels[node]?.clash ?? 0) > 0) levels[node] = 0;
+			if ((labels[node]?.overlap ?? 0) > 0) levels[node] = 0;
 		}
 		const computeRegions = (): readonly RegionBox[] =>
 			regionBoxes(
 				plan,
-				spots,
+				circles,
 				labels.map((label, vertex) => (levels[vertex] === 0 ? undefined : label)),
 			);
 		// Frames that overlap even without labels are no reason to shorten the labels.
-		const labelsCauseOverlap = regionsOverlap(computeRegions()) && !regionsOverlap(regionBoxes(plan, spots, []));
+		const labelsCauseOverlap = regionsOverlap(computeRegions()) && !regionsOverlap(regionBoxes(plan, circles, []));
 		const covering = plan.nodes.filter((_, node) => coversLinks(labels[node]));
 		if (level > 1 && (labelsCauseOverlap || Math.max(overlapping.length, covering.length) > visibleCount * exceptionsRatio)) continue;
 		const texts = names.slice(0, nodeCount);
 		// Scattered names would suggest that the other nodes have none.
 		if (level === 1 && (labelsCauseOverlap || overlapping.length > visibleCount * crowdedRatio)) levels.fill(0);
-		abbreviateToNumbers(placer, levels, texts, (node, text) => (isVisible[node] === true ? sizeAt(1, text, type, measure) : undefined));
-		const hasSpare = spareLines(placer, levels, (node) => sizeAt(2, texts[node] ?? "", type, measure), spots);
+		abbreviateToNumbers(placer, levels, texts, (node, text) => (isVisible[node] === true ? labelSize(1, text, typography, measure) : undefined));
+		const hasSpareLine = spareLines(placer, levels, (node) => labelSize(2, texts[node] ?? "", typography, measure), circles);
 		const isUnlabelled = (node: number): boolean => isVisible[node] === true && levels[node] === 0;
 		const insides = insideNumbers(names.slice(0, nodeCount), isUnlabelled, radius, measure).map((inside, node) =>
 			isVisible[node] === true ? inside : undefined,
 		);
-		const withoutHeadings: TopologyLayout = { spots, type, levels, texts, insides, headings: [], hasSpare, labels, regions: computeRegions(), lines };
-		return { ...withoutHeadings, headings: headingsOf(withoutHeadings, names, measure, viewport) };
+		const withoutHeadings: TopologyLayout = {
+			circles,
+			typography,
+			levels,
+			texts,
+			insideNumbers: insides,
+			headings: [],
+			hasSpareLine,
+			labels,
+			regions: computeRegions(),
+			lines,
+		};
+		return { ...withoutHeadings, headings: placeSeriesHeadings(withoutHeadings, names, measure, viewport) };
 	}
 	throw new Error("unreachable: the last label level is always accepted");
 }
 
-export function isWithin({ x, y, radius }: NodeSpot, viewport: Box | undefined): boolean {
-	return viewport === undefined || overlapOf(boxAround({ x, y }, { width: radius * 2, height: radius * 2 }), viewport) > 0;
+export function isInViewport({ x, y, radius }: VertexCircle, viewport: Box | undefined): boolean {
+	return viewport === undefined || overlapArea(boxAround({ x, y }, { width: radius * 2, height: radius * 2 }), viewport) > 0;
 }
 
 /** Whether a label covers so much of the links that a shorter one is preferable. */
 function coversLinks(label: PlacedLabel | undefined): boolean {
-	return label !== undefined && label.crossed > (label.box.right - label.box.left) * coveredLinksRatio;
+	return label !== undefined && label.crossedLength > (label.box.right - label.box.left) * coveredLinksRatio;
 }
 
 function regionsOverlap(regions: readonly RegionBox[]): boolean {
 	const area = ({ left, top, right, bottom }: Box): number => (right - left) * (bottom - top);
-	return regions.some((region, i) => regions.some((other, j) => j < i && overlapOf(region, other) > Math.min(area(region), area(other)) * regionsOverlapRatio));
+	return regions.some((region, i) =>
+		regions.some((other, j) => j < i && overlapArea(region, other) > Math.min(area(region), area(other)) * regionsOverlapRatio),
+	);
 }
 
 /** Trims a link to the part between the edges of its vertices. */
 function betweenEdges({ from, to }: Line): Line | undefined {
-	const [a, b] = [from as NodeSpot, to as NodeSpot];
+	const [a, b] = [from as VertexCircle, to as VertexCircle];
 	const length = distance(a, b);
 	if (length <= a.radius + b.radius) return undefined;
-	return { from: between(a, b, a.radius / length), to: between(a, b, 1 - b.radius / length) };
+	return { from: interpolate(a, b, a.radius / length), to: interpolate(a, b, 1 - b.radius / length) };
 }
 
 /** The box of a region's name in the corner of its frame. */
-function titleBox({ left, top, name }: RegionBox, measure: Measure): Box {
+function titleBox({ left, top, name }: RegionBox, measure: MeasureText): Box {
 	return { left, top, right: left + measure(name, 14, false) + 20, bottom: top + 24 };
 }
 
@@ -292,14 +305,14 @@ function titleBox({ left, top, name }: RegionBox, measure: Measure): Box {
  * @param texts one per link; empty for no label
  * @param icons positions of link state icons, which the labels avoid
  */
-export function placeLinkWords(
-	{ spots, labels, levels, lines, regions, headings }: TopologyLayout,
+export function placeLinkLabels(
+	{ circles, labels, levels, lines, regions, headings }: TopologyLayout,
 	texts: readonly string[],
 	icons: readonly Point[],
 	sizePx: number,
-	measure: Measure,
+	measure: MeasureText,
 ): readonly (Point | undefined)[] {
-	const bodies = spots.map((circle) => boxAround(circle, { width: circle.radius * 2.3, height: circle.radius * 2.3 }));
+	const bodies = circles.map((circle) => boxAround(circle, { width: circle.radius * 2.3, height: circle.radius * 2.3 }));
 	const labelBoxes = labels.flatMap((label, vertex) => (label === undefined || levels[vertex] === 0 ? [] : [label.box]));
 	const titles = regions.map((region) => titleBox(region, measure));
 	const iconBoxes = icons.map((at) => boxAround(at, { width: linkIconPx, height: linkIconPx }));
@@ -310,7 +323,7 @@ export function placeLinkWords(
 const linkIconPx = 24;
 
 /** Position of a link's state icon. A one-way cut is marked near the end that cannot send. */
-export function linkSignAt({ from, to }: Line, state: LinkState, isForwardCut: boolean): Point | undefined {
+export function linkIconPosition({ from, to }: Line, state: LinkState, isForwardCut: boolean): Point | undefined {
 	if (state === "up" || state === "changed") return undefined;
-	return between(from, to, state === "oneWay" ? (isForwardCut ? 0.3 : 0.7) : 0.5);
+	return interpolate(from, to, state === "oneWay" ? (isForwardCut ? 0.3 : 0.7) : 0.5);
 }

@@ -3,36 +3,36 @@
  * Uses the same geometry and icons as the window's canvas. Pure.
  */
 import type { Plan } from "../../plan.ts";
-import { indexOf } from "../../plan-index.ts";
-import type { ReportedStatus } from "../../projection/reported-status.ts";
+import { planIndexOf } from "../../plan-index.ts";
+import type { NodeRoles } from "../../projection/node-roles.ts";
 import type { NodeView, ProjectionSnapshot } from "../../projection/snapshot.ts";
-import { InFlightPositions, isCopy, type MessageForm, type MessagePosition } from "../flights.ts";
-import { drawingWords } from "../labels.ts";
+import { type FlightInfo, InFlightPositions, isCopy, type MessageForm } from "../flights.ts";
+import { drawingLabels } from "../labels.ts";
 import type { Point } from "../message-path.ts";
-import { type LinkState, linkStateOf, linkTones, type NodeState, nodeStateOf, queueOf, shapeOf } from "../node-state.ts";
+import { estimateQueueLength, type LinkState, linkStateOf, linkTones, type NodeState, nodeStateOf, shapeForRole } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
-import { element, escapeXml, type Heading, headingOf, headingPx, lettering, mono, number, pathOf, picture, textWidth } from "../svg.ts";
+import { element, escapeXml, type Heading, headingPx, headingSvg, monoFontFamily, polylinePath, svgDocument, svgNumber, svgText, textWidth } from "../svg.ts";
 import { clockText } from "../time-scale.ts";
-import type { Line, PlacedLabel } from "./label-places.ts";
-import { bringForward, type NodeRemarks, notableNodes } from "./label-priority.ts";
+import type { Line, PlacedLabel } from "./label-placement.ts";
+import { type NodeSignals, notableNodes, prioritiseLabels } from "./label-priority.ts";
 import { linkTexts } from "./link-labels.ts";
-import { type NodeSaying, nodeLines, runGapRatio } from "./node-labels.ts";
+import { type NodeLabelData, nodeLines, runGapRatio } from "./node-labels.ts";
 import { nodeRadius } from "./node-radius.ts";
-import { nodeFace } from "./node-svg.ts";
-import { partDashes, partLetter, partShapes } from "./partition-shapes.ts";
-import { skewTagCorners, skewTags, skewTipPx, untoldSkew } from "./skew-tags.ts";
-import { layOutTopology, linkSignAt, placeLinkWords, type TopologyLayout } from "./topology-layout.ts";
-import { barsSign, crossSign, messageSign, octagon } from "./topology-signs.ts";
+import { nodeSvg } from "./node-svg.ts";
+import { groupDashes, groupLetter, groupOutlines } from "./partition-shapes.ts";
+import { skewTagCorners, skewTags, skewTagText, skewTipPx } from "./skew-tags.ts";
+import { crossIcon, messageIcon, octagon, pauseIcon } from "./topology-icons.ts";
+import { layOutTopology, linkIconPosition, placeLinkLabels, type TopologyLayout } from "./topology-layout.ts";
 
-export type PictureMessage = MessagePosition;
+export type TopologyMessage = FlightInfo;
 
-export interface TopologyPicture {
+export interface TopologySvgInput {
 	readonly plan: Plan;
 	/** Vertex positions in layout units, in which a node is 60 wide. */
-	readonly places: ReadonlyMap<number, Point>;
+	readonly positions: ReadonlyMap<number, Point>;
 	readonly view: ProjectionSnapshot;
-	readonly flights: readonly PictureMessage[];
-	readonly standing: ReportedStatus;
+	readonly flights: readonly TopologyMessage[];
+	readonly nodeRoles: NodeRoles;
 	/** Clock skew of each node; empty if unknown. */
 	readonly skewsUs: readonly number[];
 	readonly heading: Heading;
@@ -50,24 +50,25 @@ const thinLinksMin = 24;
 const linkDashes: { readonly [state in LinkState]: string | undefined } = { up: undefined, changed: "12 4 3 4", oneWay: "9 6", clogged: "2 5", cut: "9 6" };
 
 class TopologyDrawing {
-	readonly #input: TopologyPicture;
+	readonly #input: TopologySvgInput;
 	readonly #layout: TopologyLayout;
 	readonly #width: number;
 	readonly #height: number;
 
-	constructor(input: TopologyPicture) {
+	constructor(input: TopologySvgInput) {
 		const { plan } = input;
 		this.#input = input;
-		const positions = Array.from({ length: plan.nodes.length + plan.switches.length }, (_, vertex) => input.places.get(vertex) ?? { x: 0, y: 0 });
-		const names = indexOf(plan).vertexNames;
+		const positions = Array.from({ length: plan.nodes.length + plan.switches.length }, (_, vertex) => input.positions.get(vertex) ?? { x: 0, y: 0 });
+		const names = planIndexOf(plan).vertexNames;
 		const notable = notableNodes(input.view.nodes.map((nodeView, node) => this.#signalsOf(node, nodeView)));
-		const layOut = (at: readonly Point[]): TopologyLayout => bringForward(layOutTopology(plan, at, nodeRadius, names, textWidth), names, notable, textWidth);
-		const { spots, labels, regions, headings } = layOut(positions);
+		const layOut = (at: readonly Point[]): TopologyLayout =>
+			prioritiseLabels(layOutTopology(plan, at, nodeRadius, names, textWidth), names, notable, textWidth);
+		const { circles, labels, regions, headings } = layOut(positions);
 		const boxes = [
 			...regions,
 			...headings.map(({ box }) => box),
 			...labels.flatMap((label) => (label === undefined ? [] : [label.box])),
-			...spots.map(({ x, y, radius }) => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius })),
+			...circles.map(({ x, y, radius }) => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius })),
 		];
 		const edge = (of: (box: (typeof boxes)[number]) => number, pick: (...values: number[]) => number): number =>
 			boxes.length === 0 ? 0 : pick(...boxes.map(of));
@@ -82,7 +83,7 @@ class TopologyDrawing {
 	draw(): string {
 		const { palette, heading, isInline, id } = this.#input;
 		const content = [
-			headingOf(heading, palette, this.#width),
+			headingSvg(heading, palette, this.#width),
 			this.#regions(),
 			this.#partition(),
 			this.#links(),
@@ -91,7 +92,7 @@ class TopologyDrawing {
 			this.#messages(),
 			this.#legend(),
 		].join("\n");
-		return picture(
+		return svgDocument(
 			{ widthPx: this.#width, heightPx: this.#height, title: heading.title, description: this.#description(), background: palette.paper, id: id ?? "topology" },
 			content,
 			isInline,
@@ -101,24 +102,24 @@ class TopologyDrawing {
 	/** Accessible description of the drawing. */
 	#description(): string {
 		const { plan, view, heading } = this.#input;
-		const nodes = view.nodes.map((node, index) => `${node.name} ${drawingWords.nodeStates[this.#stateOf(index, node)]}`);
+		const nodes = view.nodes.map((node, index) => `${node.name} ${drawingLabels.nodeStates[this.#stateOf(index, node)]}`);
 		const links = view.links.flatMap((link, index) => {
 			const state = linkStateOf(link);
-			return state === "up" ? [] : [drawingWords.linkChange(plan.links[index]?.name ?? `#${index}`, drawingWords.linkStates[state])];
+			return state === "up" ? [] : [drawingLabels.linkChange(plan.links[index]?.name ?? `#${index}`, drawingLabels.linkStates[state])];
 		});
-		return [heading.facts.join(", "), nodes.join(", "), links.join(", ")].filter((part) => part !== "").join(". ");
+		return [heading.details.join(", "), nodes.join(", "), links.join(", ")].filter((part) => part !== "").join(". ");
 	}
 
 	#stateOf(node: number, view: NodeView): NodeState {
-		const { leaders, suspectedBy } = this.#input.standing;
+		const { leaders, suspectedBy } = this.#input.nodeRoles;
 		return nodeStateOf(view, { isLeader: leaders.has(node), isSuspected: suspectedBy.has(node) });
 	}
 
-	#signalsOf(node: number, nodeView: NodeView): NodeRemarks {
-		const { standing, skewsUs } = this.#input;
+	#signalsOf(node: number, nodeView: NodeView): NodeSignals {
+		const { nodeRoles, skewsUs } = this.#input;
 		const { utilisationRatio } = nodeView;
-		const [state, isSuspected, skewUs] = [this.#stateOf(node, nodeView), standing.suspectedBy.has(node), skewsUs[node] ?? 0];
-		return { state, isSuspected, utilisationRatio, skewUs, isNamed: false, isPicked: false };
+		const [state, isSuspected, skewUs] = [this.#stateOf(node, nodeView), nodeRoles.suspectedBy.has(node), skewsUs[node] ?? 0];
+		return { state, isSuspected, utilisationRatio, skewUs, isFocused: false, isPicked: false };
 	}
 
 	#regions(): string {
@@ -135,27 +136,27 @@ class TopologyDrawing {
 						fill: palette.surface,
 						stroke: palette.line,
 						"stroke-width": 1.5,
-					}) + lettering(name, { x: left + 12, y: top + 20, size: 14, weight: 700, fill: palette.soft }),
+					}) + svgText(name, { x: left + 12, y: top + 20, size: 14, weight: 700, fill: palette.soft }),
 			)
 			.join("");
 	}
 
 	#partition(): string {
 		const { view, palette } = this.#input;
-		return partShapes(view.partition ?? [], this.#layout.spots, this.#layout.labels)
-			.map(({ corners: hull, part: index, letter: letterAt }) => {
+		return groupOutlines(view.partition ?? [], this.#layout.circles, this.#layout.labels)
+			.map(({ corners: hull, groupIndex: index, letterPosition: letterAt }) => {
 				return (
 					element("path", {
-						d: pathOf(hull, true),
+						d: polylinePath(hull, true),
 						fill: index === 0 ? palette.bad : palette.accent,
 						"fill-opacity": 0.06,
 						stroke: palette.bad,
 						"stroke-width": 3,
 						"stroke-linejoin": "round",
-						"stroke-dasharray": partDashes(index).join(" "),
+						"stroke-dasharray": groupDashes(index).join(" "),
 					}) +
 					element("circle", { cx: letterAt.x, cy: letterAt.y, r: 11, fill: palette.bad }) +
-					lettering(partLetter(index), { x: letterAt.x, y: letterAt.y + 4.5, size: 13, weight: 700, anchor: "middle", fill: palette.raised })
+					svgText(groupLetter(index), { x: letterAt.x, y: letterAt.y + 4.5, size: 13, weight: 700, anchor: "middle", fill: palette.raised })
 				);
 			})
 			.join("");
@@ -169,15 +170,15 @@ class TopologyDrawing {
 			return nodeView === undefined ? "up" : linkStateOf(nodeView);
 		};
 		const texts = linkTexts(plan, view.links);
-		const icons = lines.map((line, link) => line && linkSignAt(line, stateOf(link), view.links[link]?.forward === "cut"));
+		const icons = lines.map((line, link) => line && linkIconPosition(line, stateOf(link), view.links[link]?.forward === "cut"));
 		const iconPositions = icons.filter((at) => at !== undefined);
-		const labelElements = placeLinkWords(this.#layout, texts, iconPositions, linkLabelPx, textWidth).map((at, link) => {
+		const labelElements = placeLinkLabels(this.#layout, texts, iconPositions, linkLabelPx, textWidth).map((at, link) => {
 			if (at === undefined) return "";
 			const text = texts[link] ?? "";
 			const width = textWidth(text, linkLabelPx) + 8;
 			const fill = stateOf(link) === "up" ? palette.soft : palette[linkTones[stateOf(link)]];
 			const background = element("rect", { x: at.x - width / 2, y: at.y - 9, width, height: 18, rx: 4, fill: palette.paper, "fill-opacity": 0.92 });
-			return background + lettering(text, { x: at.x, y: at.y + 4, size: linkLabelPx, weight: 600, anchor: "middle", fill });
+			return background + svgText(text, { x: at.x, y: at.y + 4, size: linkLabelPx, weight: 600, anchor: "middle", fill });
 		});
 		const drawn = lines.map((line, link) => (line === undefined ? "" : this.#line(line, stateOf(link))));
 		return [...drawn, ...labelElements, ...icons.map((at, link) => (at === undefined ? "" : this.#linkIcon(at, stateOf(link))))].join("");
@@ -201,45 +202,45 @@ class TopologyDrawing {
 	#linkIcon(at: Point, state: LinkState): string {
 		const { palette } = this.#input;
 		const background = element("circle", { cx: at.x, cy: at.y, r: 10.5, fill: palette.paper });
-		return background + (state === "clogged" ? barsSign(at, palette.warning) : crossSign(at, 6, 3.2, palette.bad));
+		return background + (state === "clogged" ? pauseIcon(at, palette.warning) : crossIcon(at, 6, 3.2, palette.bad));
 	}
 
 	#switches(): string {
 		const { plan, palette } = this.#input;
-		const { spots, labels } = this.#layout;
-		const names = indexOf(plan).vertexNames;
+		const { circles, labels } = this.#layout;
+		const names = planIndexOf(plan).vertexNames;
 		return plan.switches
 			.map((node, index) => {
 				const vertex = plan.nodes.length + index;
-				const [circle, label] = [spots[vertex], labels[vertex]];
+				const [circle, label] = [circles[vertex], labels[vertex]];
 				if (circle === undefined) return "";
 				const icon = element("path", { d: octagon(circle, circle.radius), fill: palette.surface, stroke: palette.soft, "stroke-width": 2.2 });
-				if (label === undefined || label.clash > 0) return icon;
+				if (label === undefined || label.overlap > 0) return icon;
 				const x = (label.box.left + label.box.right) / 2;
-				return icon + lettering(names[vertex] ?? node.name, { x, y: label.box.top + 12.5, size: 11.5, weight: 600, anchor: "middle", fill: palette.soft });
+				return icon + svgText(names[vertex] ?? node.name, { x, y: label.box.top + 12.5, size: 11.5, weight: 600, anchor: "middle", fill: palette.soft });
 			})
 			.join("");
 	}
 
 	#nodes(): string {
 		const { plan, view, palette } = this.#input;
-		const { spots, labels } = this.#layout;
+		const { circles, labels } = this.#layout;
 		const nodeInfo = (node: number): { readonly at: Point; readonly shown: NodeView; readonly state: NodeState } | undefined => {
-			const [at, nodeView] = [spots[node], view.nodes[node]];
+			const [at, nodeView] = [circles[node], view.nodes[node]];
 			return at === undefined || nodeView === undefined ? undefined : { at, shown: nodeView, state: this.#stateOf(node, nodeView) };
 		};
-		const { levels, insides, headings } = this.#layout;
+		const { levels, insideNumbers, headings } = this.#layout;
 		const nodeElements = plan.nodes.map(({ role }, node) => {
 			const info = nodeInfo(node);
-			const inside = levels[node] === 0 ? insides[node] : undefined;
-			return info === undefined ? "" : nodeFace(info.at, shapeOf(role), info.state, info.shown, inside, palette);
+			const inside = levels[node] === 0 ? insideNumbers[node] : undefined;
+			return info === undefined ? "" : nodeSvg(info.at, shapeForRole(role), info.state, info.shown, inside, palette);
 		});
 		const labelElements = plan.nodes.map((_, node) => {
 			const [info, label] = [nodeInfo(node), labels[node]];
 			return info === undefined || label === undefined ? "" : this.#nodeLabel(node, info.state, info.shown, label);
 		});
 		const headingElements = headings.map(({ text, sizePx, box }) =>
-			lettering(text, {
+			svgText(text, {
 				x: (box.left + box.right) / 2,
 				y: (box.top + box.bottom) / 2 + sizePx * 0.36,
 				size: sizePx,
@@ -253,51 +254,51 @@ class TopologyDrawing {
 
 	#skewTagElements(): string {
 		const { plan, view, palette } = this.#input;
-		const { levels, hasSpare } = this.#layout;
+		const { levels, hasSpareLine } = this.#layout;
 		const texts = plan.nodes.map((_, node) => {
 			const nodeView = view.nodes[node];
 			if (nodeView === undefined) return "";
 			const level = levels[node] ?? 0;
-			return untoldSkew(this.#labelDataOf(node, this.#stateOf(node, nodeView), nodeView), level, level > 1 || hasSpare[node] === true);
+			return skewTagText(this.#labelDataOf(node, this.#stateOf(node, nodeView), nodeView), level, level > 1 || hasSpareLine[node] === true);
 		});
-		const queues = new Set(view.nodes.flatMap((nodeView, node) => (queueOf(nodeView) > 0 ? [node] : [])));
+		const queues = new Set(view.nodes.flatMap((nodeView, node) => (estimateQueueLength(nodeView) > 0 ? [node] : [])));
 		return skewTags(this.#layout, texts, queues, textWidth)
 			.map((tag) => {
 				const { left, right, top, bottom } = tag.box;
 				const x = (left + right) / 2 + (tag.isAhead ? -1 : 1) * (skewTipPx / 2);
 				return (
-					element("path", { d: pathOf(skewTagCorners(tag), true), fill: palette.raised, stroke: palette.warning, "stroke-width": 1.5 }) +
-					lettering(tag.text, { x, y: (top + bottom) / 2 + tag.sizePx * 0.36, size: tag.sizePx, weight: 700, anchor: "middle", fill: palette.warning })
+					element("path", { d: polylinePath(skewTagCorners(tag), true), fill: palette.raised, stroke: palette.warning, "stroke-width": 1.5 }) +
+					svgText(tag.text, { x, y: (top + bottom) / 2 + tag.sizePx * 0.36, size: tag.sizePx, weight: 700, anchor: "middle", fill: palette.warning })
 				);
 			})
 			.join("");
 	}
 
-	#labelDataOf(node: number, state: NodeState, nodeView: NodeView): NodeSaying {
-		const { skewsUs, standing, view } = this.#input;
+	#labelDataOf(node: number, state: NodeState, nodeView: NodeView): NodeLabelData {
+		const { skewsUs, nodeRoles, view } = this.#input;
 		const skewUs = skewsUs[node] ?? 0;
 		return {
 			name: this.#layout.texts[node] ?? nodeView.name,
 			state,
-			queue: queueOf(nodeView),
-			suspectedBy: standing.suspectedBy.get(node) ?? 0,
+			queue: estimateQueueLength(nodeView),
+			suspectedBy: nodeRoles.suspectedBy.get(node) ?? 0,
 			clockText: skewsUs.length === 0 ? "" : clockText(view.virtualUs + skewUs).main,
 			skewUs,
 		};
 	}
 
-	#nodeLabel(node: number, state: NodeState, nodeView: NodeView, { side, box, clash, crossed }: PlacedLabel): string {
+	#nodeLabel(node: number, state: NodeState, nodeView: NodeView, { side, box, overlap, crossedLength }: PlacedLabel): string {
 		const { plan, palette } = this.#input;
-		const { type, levels, hasSpare } = this.#layout;
+		const { typography, levels, hasSpareLine } = this.#layout;
 		const level = levels[node] ?? 0;
 		if (level === 0) return "";
-		const lines = nodeLines(this.#labelDataOf(node, state, nodeView), level, level > 1 || hasSpare[node] === true);
+		const lines = nodeLines(this.#labelDataOf(node, state, nodeView), level, level > 1 || hasSpareLine[node] === true);
 		const isInRegion = (plan.nodes[node]?.region ?? -1) >= 0;
-		const height = lines.length * type.lineHeight;
+		const height = lines.length * typography.lineHeight;
 		const top = side === "below" ? box.top : side === "above" ? box.bottom - height : (box.top + box.bottom - height) / 2;
 		const [x, anchor] = side === "right" ? [box.left, "start"] : side === "left" ? [box.right, "end"] : [(box.left + box.right) / 2, "middle"];
 		const background =
-			crossed > 0 || clash > 0
+			crossedLength > 0 || overlap > 0
 				? element("rect", {
 						x: box.left,
 						y: top,
@@ -309,10 +310,10 @@ class TopologyDrawing {
 					})
 				: "";
 		const texts = lines.map(({ face, runs }, row) => {
-			const size = type[face];
-			const family = face === "digits" ? mono : undefined;
+			const size = typography[face];
+			const family = face === "digits" ? monoFontFamily : undefined;
 			const weight = face === "digits" ? 500 : 650;
-			const y = top + type.lineHeight * (row + 0.78);
+			const y = top + typography.lineHeight * (row + 0.78);
 			const common = { x, y, "font-size": size, "font-weight": weight, "font-family": family, "text-anchor": anchor };
 			const [first] = runs;
 			if (runs.length === 1 && first !== undefined) return element("text", { ...common, fill: palette[first.tone] }, escapeXml(first.text));
@@ -328,8 +329,8 @@ class TopologyDrawing {
 		return flights
 			.slice(0, flightsDrawnMax)
 			.map((flight) => {
-				const at = positions.at(flight, this.#layout.spots, nodeRadius, view.virtualUs);
-				return at === undefined ? "" : messageSign(positions.lookOf(flight), at, palette);
+				const at = positions.at(flight, this.#layout.circles, nodeRadius, view.virtualUs);
+				return at === undefined ? "" : messageIcon(positions.styleOf(flight), at, palette);
 			})
 			.join("");
 	}
@@ -339,23 +340,23 @@ class TopologyDrawing {
 		const y = this.#height - 20;
 		let x = 28;
 		const entry = (icon: string, text: string, width: number): string => {
-			const drawn = icon + lettering(text, { x: x + width, y: y + 4, size: 12, fill: palette.soft });
+			const drawn = icon + svgText(text, { x: x + width, y: y + 4, size: 12, fill: palette.soft });
 			x += width + textWidth(text, 12) + 26;
 			return drawn;
 		};
-		const iconFor = (form: MessageForm, isDuplicate = false): string => messageSign({ form, isCopy: isDuplicate }, { x: x + 2, y }, palette);
+		const iconFor = (form: MessageForm, isDuplicate = false): string => messageIcon({ form, isCopy: isDuplicate }, { x: x + 2, y }, palette);
 		return (
-			element("path", { d: `M20 ${number(y - 20)}H${number(this.#width - 20)}`, stroke: palette.line }) +
-			entry(iconFor("message"), drawingWords.request, 17) +
-			entry(iconFor("reply"), drawingWords.reply, 15) +
-			entry(iconFor("lost"), drawingWords.lost, 14) +
-			entry(iconFor("held"), drawingWords.held, 15) +
-			(this.#input.flights.slice(0, flightsDrawnMax).some(isCopy) ? entry(iconFor("message", true), drawingWords.copy, 20) : "") +
+			element("path", { d: `M20 ${svgNumber(y - 20)}H${svgNumber(this.#width - 20)}`, stroke: palette.line }) +
+			entry(iconFor("message"), drawingLabels.request, 17) +
+			entry(iconFor("reply"), drawingLabels.reply, 15) +
+			entry(iconFor("lost"), drawingLabels.lost, 14) +
+			entry(iconFor("held"), drawingLabels.held, 15) +
+			(this.#input.flights.slice(0, flightsDrawnMax).some(isCopy) ? entry(iconFor("message", true), drawingLabels.copy, 20) : "") +
 			entry(
 				element("rect", { x: x - 4, y: y - 4, width: 26, height: 8, fill: palette.surface, stroke: palette.soft }) +
 					element("rect", { x: x - 4, y: y - 4, width: 14, height: 8, fill: palette.good }) +
-					element("path", { d: `M${number(x + 17)} ${number(y - 7)}v14`, stroke: palette.ink, "stroke-width": 1.8 }),
-				drawingWords.loadLimit,
+					element("path", { d: `M${svgNumber(x + 17)} ${svgNumber(y - 7)}v14`, stroke: palette.ink, "stroke-width": 1.8 }),
+				drawingLabels.loadLimit,
 				32,
 			)
 		);
@@ -363,6 +364,6 @@ class TopologyDrawing {
 }
 
 /** @returns a document, or with `isInline` an element for a page */
-export function topologySvg(input: TopologyPicture): string {
+export function topologySvg(input: TopologySvgInput): string {
 	return new TopologyDrawing(input).draw();
 }

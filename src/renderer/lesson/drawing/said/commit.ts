@@ -2,17 +2,17 @@
 import { lessonCommitStrings as labels } from "../../../strings/views/lesson-commit.ts";
 import { type CommitCell, commitFacts, readCommit } from "../../../views/commit/model.ts";
 import { timeText } from "../../time-text.ts";
-import type { SaidLine, SaidSource } from "../said-types.ts";
+import type { Caption, CaptionSource } from "../caption-types.ts";
 
 /** Shorter waits for a decision are normal and not shown. */
 const longWaitUs = 1_000_000;
 
-export const commitSaid: SaidSource = {
-	facts: commitFacts,
+export const commitCaptions: CaptionSource = {
+	factNames: commitFacts,
 	read(props) {
 		const { members, transactions } = readCommit(props);
 		const cells = transactions[0]?.cells ?? [];
-		const lines = members.flatMap(({ node }, memberIndex): readonly [number, SaidLine][] => {
+		const lines = members.flatMap(({ node }, memberIndex): readonly [number, Caption][] => {
 			const caption = memberIndex === 0 ? coordinatorCaption(cells[0]) : participantCaption(cells[memberIndex], labels.part(memberIndex - 1));
 			return caption === null ? [] : [[node, caption]];
 		});
@@ -20,12 +20,12 @@ export const commitSaid: SaidSource = {
 	},
 };
 
-function coordinatorCaption(cell: CommitCell | undefined): SaidLine | null {
+function coordinatorCaption(cell: CommitCell | undefined): Caption | null {
 	if (cell?.state === "commit" || cell?.state === "abort") return { text: labels.decided[cell.state], tone: cell.state === "commit" ? "good" : "bad" };
 	return cell === undefined || cell.state === "none" ? null : { text: labels.asks, tone: "plain" };
 }
 
-function participantCaption(cell: CommitCell | undefined, part: string): SaidLine {
+function participantCaption(cell: CommitCell | undefined, part: string): Caption {
 	switch (cell?.state) {
 		case "commit":
 			return { text: labels.done.commit(part), tone: "good" };

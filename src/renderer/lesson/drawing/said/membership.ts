@@ -1,13 +1,13 @@
 /** Captions for membership: how many nodes consider each node crashed. Pure. */
 import { lessonMembershipStrings as labels } from "../../../strings/views/lesson-drawings.ts";
 import { membershipFacts, readMembers } from "../../../views/membership/model.ts";
-import type { SaidLine, SaidSource } from "../said-types.ts";
+import type { Caption, CaptionSource } from "../caption-types.ts";
 
-export const membershipSaid: SaidSource = {
-	facts: membershipFacts,
+export const membershipCaptions: CaptionSource = {
+	factNames: membershipFacts,
 	read(props) {
 		const members = readMembers(props);
-		const lines = members.flatMap(({ node }): readonly [number, SaidLine][] => {
+		const lines = members.flatMap(({ node }): readonly [number, Caption][] => {
 			const count = members.filter(({ status, opinions }) => status === "up" && opinions.get(node)?.state === "dead").length;
 			return count === 0 ? [] : [[node, { text: labels.consideredCrashed(count), tone: "bad" }]];
 		});

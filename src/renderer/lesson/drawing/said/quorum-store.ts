@@ -1,13 +1,13 @@
 /** Captions for the quorum store: the number of items in each node's replica of a cart. Pure. */
 import { lessonLeaderlessStrings as labels } from "../../../strings/views/lesson-leaderless.ts";
 import { quorumFacts, readQuorum } from "../../../views/quorum-store/model.ts";
-import type { SaidLine, SaidSource } from "../said-types.ts";
+import type { Caption, CaptionSource } from "../caption-types.ts";
 
-export const quorumStoreSaid: SaidSource = {
-	facts: quorumFacts,
+export const quorumStoreCaptions: CaptionSource = {
+	factNames: quorumFacts,
 	read(props) {
 		const copies = readQuorum(props).keys[0]?.copies ?? [];
-		const lines = copies.map(({ node, versions, missing }): readonly [number, SaidLine] => {
+		const lines = copies.map(({ node, versions, missing }): readonly [number, Caption] => {
 			const count = new Set(versions.flatMap(({ items }) => items)).size;
 			return [node, missing === 0 ? { text: labels.items(count), tone: "good" } : { text: labels.missing(count, missing), tone: "bad" }];
 		});

@@ -1,14 +1,14 @@
 /** Captions for tickets: each client's latest tickets, red if one is a duplicate. Pure. */
 import { ticketReceived } from "../../../../os/tickets/fact-names.ts";
 import { clientsOf } from "../../../views/tickets/model.ts";
-import type { SaidLine, SaidSource } from "../said-types.ts";
+import type { Caption, CaptionSource } from "../caption-types.ts";
 
 const ticketsMax = 3;
 
-export const ticketsSaid: SaidSource = {
-	facts: [ticketReceived],
+export const ticketCaptions: CaptionSource = {
+	factNames: [ticketReceived],
 	read(props) {
-		const lines = clientsOf(props).flatMap(({ node, tickets }): readonly [number, SaidLine][] => {
+		const lines = clientsOf(props).flatMap(({ node, tickets }): readonly [number, Caption][] => {
 			const latest = tickets.slice(-ticketsMax);
 			if (latest.length === 0) return [];
 			return [[node, { text: latest.map(({ text }) => text).join(", "), tone: latest.some(({ isRepeated }) => isRepeated) ? "bad" : "plain" }]];

@@ -1,0 +1,138 @@
+/**
+ * Chronological history for the report: commands with their effects, and faults without a command. Entries beyond a limit are only
+ * counted.
+ */
+import { readUs, recordAtWord, recordKindWord } from "../../shared/event-record.ts";
+import { eventKindById, eventSchema } from "../../shared/event-schema.ts";
+import type { Plan } from "../../shared/plan.ts";
+import { eventText } from "../../shared/projection/event-text.ts";
+import { decodeOrNull, oneLine } from "../../shared/projection/preview.ts";
+import type { StoredEvent } from "../session-store/reader.ts";
+import { rowsMax } from "./report-html.ts";
+import { decodeEvent, type IndexedEvent } from "./source.ts";
+
+export interface HistoryEntry {
+	readonly atUs: number;
+	/** Canonical command line; empty if there is no command. */
+	readonly command: string;
+	/** `lab`, `user` or `watchdog`; empty if there is no command. */
+	readonly origin: string;
+	/** Describes the events at this time, which are the command's effects if there is one. */
+	readonly sentences: readonly string[];
+}
+
+export interface FaultTime {
+	readonly atUs: number;
+	readonly sentences: readonly string[];
+}
+
+interface OpenEntry extends HistoryEntry {
+	readonly sentences: string[];
+}
+
+const sentencesMax = 40;
+const faultTimesMax = 500;
+const lineCharsMax = 2_000;
+
+/** Singular and plural labels of the counted fault kinds. Repairs and consequences of faults are not counted. */
+const faultLabels: { readonly [kind: string]: readonly [one: string, many: string] } = {
+	nodeCrashed: ["crash", "crashes"],
+	nodePaused: ["pause", "pauses"],
+	nodeSlowed: ["speed change", "speed changes"],
+	diskWiped: ["disk wipe", "disk wipes"],
+	driveFailed: ["failed drive", "failed drives"],
+	linkCut: ["cut link", "cut links"],
+	linkClogged: ["link that held messages", "links that held messages"],
+	linkChanged: ["changed link", "changed links"],
+	networkPartitioned: ["partition", "partitions"],
+	clockStepped: ["clock change", "clock changes"],
+	clockDriftChanged: ["drift change", "drift changes"],
+};
+
+export class RunHistory {
+	readonly #plan: Plan;
+	readonly #entries: OpenEntry[] = [];
+	readonly #counts = new Map<string, number>();
+	#open: OpenEntry | null = null;
+	#omittedCount = 0;
+	readonly #faultTimes: { readonly atUs: number; readonly sentences: string[] }[] = [];
+	#omittedFaultTimeCount = 0;
+	#faultLastUs = -1;
+
+	constructor(plan: Plan) {
+		this.#plan = plan;
+	}
+
+	/** Decodes only control events; others are skipped by their record header. */
+	apply(stored: StoredEvent): void {
+		const kind = eventKindById[stored.words[stored.start + recordKindWord] as number];
+		if (kind === undefined || eventSchema[kind].class !== "control") return;
+		if (kind === "nodeBooted" && readUs(stored.words, stored.start + recordAtWord) === 0) return;
+		const event = decodeEvent(stored);
+		if (kind === "commandApplied" || kind === "commandRefused") this.#addCommand(event, kind === "commandRefused");
+		else this.#addEffect(event);
+	}
+
+	get lines(): readonly HistoryEntry[] {
+		return this.#entries;
+	}
+
+	/** Number of entries beyond the limit. */
+	get left(): number {
+		return this.#omittedCount;
+	}
+
+	/** Fault counts as text: `1 crash`, `2 partitions`. */
+	get faults(): readonly string[] {
+		return Object.entries(faultLabels).flatMap(([kind, [one, many]]) => {
+			const count = this.#counts.get(kind) ?? 0;
+			return count === 0 ? [] : [`${count} ${count === 1 ? one : many}`];
+		});
+	}
+
+	/** The first `faultTimesMax` times at which faults occurred, in time order. */
+	get faultTimes(): readonly FaultTime[] {
+		return this.#faultTimes;
+	}
+
+	/** Number of fault times beyond the limit. */
+	get omittedFaultTimeCount(): number {
+		return this.#omittedFaultTimeCount;
+	}
+
+	#addCommand(event: IndexedEvent, isRejected: boolean): void {
+		const body = decodeOrNull(event.body);
+		const line = typeof body === "string" ? oneLine(body, lineCharsMax) : "";
+		const origin = String(event.fields.origin);
+		// The event after a rejected command gives the reason.
+		this.#addEntry({ atUs: event.atUs, command: isRejected ? "" : line, origin, sentences: isRejected ? [`No effect: ${line}.`] : [] });
+	}
+
+	#addEffect(event: IndexedEvent): void {
+		const { kind, atUs } = event;
+		this.#counts.set(kind, (this.#counts.get(kind) ?? 0) + 1);
+		const sentence = `${eventText(event, this.#plan)}.`;
+		if (kind in faultLabels) this.#addFault(atUs, sentence);
+		if (this.#open === null || this.#open.atUs !== atUs) this.#addEntry({ atUs, command: "", origin: "", sentences: [sentence] });
+		else if (this.#open.sentences.length < sentencesMax) this.#open.sentences.push(sentence);
+	}
+
+	#addFault(atUs: number, sentence: string): void {
+		const last = this.#faultTimes.at(-1);
+		if (last?.atUs === atUs) {
+			if (last.sentences.length < sentencesMax) last.sentences.push(sentence);
+		} else if (this.#faultTimes.length < faultTimesMax) this.#faultTimes.push({ atUs, sentences: [sentence] });
+		else if (this.#faultLastUs !== atUs) this.#omittedFaultTimeCount++;
+		this.#faultLastUs = atUs;
+	}
+
+	#addEntry(entry: OpenEntry): void {
+		this.#open = entry;
+		if (this.#entries.length < rowsMax) this.#entries.push(entry);
+		else this.#omittedCount++;
+	}
+}
+
+export function joinWithAnd(parts: readonly string[]): string {
+	return parts.length < 2 ? parts.join("") : `${parts.slice(0, -1).join(", ")} and ${parts.at(-1)}`;
+}

@@ -1,0 +1,66 @@
+/**
+ * Renames a session file while a live run records into it. During the move, readers release the file, queries wait, and the file
+ * watch is suspended.
+ */
+import type { ReaderClient } from "../threads/reader/reader-client.ts";
+import type { FileWatch } from "./file-watch.ts";
+import type { LiveRun } from "./live-run.ts";
+
+export interface LiveRenamesDependencies {
+	/** Every reader that can have a session file open. */
+	readonly readers: readonly ReaderClient[];
+}
+
+interface Move {
+	readonly session: string;
+	readonly path: string;
+	readonly target: string;
+	readonly live: LiveRun;
+	readonly watch: FileWatch | undefined;
+}
+
+export class LiveRenames {
+	readonly #dependencies: LiveRenamesDependencies;
+	readonly #moving = new Map<string, Promise<unknown>>();
+
+	constructor(dependencies: LiveRenamesDependencies) {
+		this.#dependencies = dependencies;
+	}
+
+	isMoving(session: string): boolean {
+		return this.#moving.has(session);
+	}
+
+	/** Waits until the session is not being moved. @param getSession called again after each wait, because the name has changed */
+	async settled(getSession: () => string): Promise<void> {
+		for (let moving = this.#moving.get(getSession()); moving !== undefined; moving = this.#moving.get(getSession())) await moving;
+	}
+
+	/**
+	 * @param onMoved called after the move and before waiting queries resume
+	 * @throws QuorateError if the move failed; the file then keeps its name
+	 */
+	async move({ session, path, target, live, watch }: Move, onMoved: () => void): Promise<void> {
+		watch?.setPath(null);
+		const moved = this.#withoutReaders(path, () => live.moveFile(target));
+		this.#moving.set(
+			session,
+			moved.catch(() => {}),
+		);
+		try {
+			await moved;
+			onMoved();
+			watch?.setPath(target);
+		} catch (error) {
+			watch?.setPath(path);
+			throw error;
+		} finally {
+			this.#moving.delete(session);
+		}
+	}
+
+	/** Runs `work` while no reader has the file open. */
+	#withoutReaders(path: string, work: () => Promise<void>): Promise<void> {
+		return this.#dependencies.readers.reduceRight((inner, reader) => () => reader.withExclusiveAccess(path, inner), work)();
+	}
+}

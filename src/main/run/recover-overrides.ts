@@ -1,0 +1,38 @@
+/** Recovers the options that a run was started with, by comparing its plan with the lab's defaults. Pure. */
+import { registry } from "../../os/registry.ts";
+import { canonicalJson } from "../../shared/canonical-json.ts";
+import { formatHiddenFault } from "../../shared/hidden-fault.ts";
+import { compileLab, type LabOverrides } from "../../shared/lab/compile.ts";
+import type { Plan, ScheduledCommand } from "../../shared/plan.ts";
+import { formatDurationUs } from "../../shared/units.ts";
+
+/** @throws QuorateError if the lab does not compile, because it was tampered with or is from another version */
+export function compileLabText(labText: string, overrides: LabOverrides): Plan {
+	return compileLab({ text: labText, fileName: "lab.yaml", services: registry.values(), overrides }).plan;
+}
+
+/**
+ * The overrides that turn the lab into `plan`, in the form a user would enter them.
+ * @param labText the lab that the plan was compiled from
+ * @throws as `compileLabText`
+ */
+export function recoverOverrides(plan: Plan, labText: string): LabOverrides {
+	const { variant } = plan;
+	const defaultPlan = compileLabText(labText, { variant });
+	const changed = Object.entries(plan.parameters).filter(([name, value]) => canonicalJson(value) !== canonicalJson(defaultPlan.parameters[name] ?? null));
+	const parameters = Object.fromEntries(changed.map(([name, value]) => [name, String(value)]));
+	const keyOf = ({ atUs, line }: ScheduledCommand): string => `${atUs} ${line}`;
+	// The lab's scenario may depend on its parameters.
+	const lab = changed.length === 0 ? defaultPlan : compileLabText(labText, { variant, parameters });
+	const labCommands = new Set([...lab.story.map(keyOf), ...(lab.hiddenFaults ?? []).map(formatHiddenFault)]);
+	return {
+		variant,
+		parameters,
+		...(plan.untilUs === defaultPlan.untilUs ? {} : { untilUs: plan.untilUs }),
+		story: [
+			...plan.story.filter((command) => !labCommands.has(keyOf(command))).map(({ atUs, line }) => `${formatDurationUs(atUs)} ${line}`),
+			...(plan.hiddenFaults ?? []).map(formatHiddenFault).filter((fault) => !labCommands.has(fault)),
+		],
+		exploreRaces: plan.exploreRaces,
+	};
+}

@@ -1,0 +1,17 @@
+/** Lists the nodes that run a service, with the status to draw. Pure. */
+import type { Plan } from "../../../shared/plan.ts";
+import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
+
+export interface NodeModel {
+	readonly node: number;
+	readonly name: string;
+	readonly status: "down" | "booting" | "up" | "paused";
+}
+
+export function nodesRunning(service: string, plan: Plan, view: ProjectionSnapshot | undefined): readonly NodeModel[] {
+	// At time 0 no node has booted yet, which must not look like a crash.
+	const isAtStart = view === undefined || view.virtualUs === 0;
+	return plan.nodes.flatMap(({ name, services }, node) =>
+		services.some((used) => used.service === service) ? [{ node, name, status: isAtStart ? "up" : (view.nodes[node]?.status ?? "up") }] : [],
+	);
+}

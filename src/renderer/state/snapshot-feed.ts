@@ -1,0 +1,90 @@
+/**
+ * Publishes the snapshot at the displayed time, whether pushed by a live run or fetched from the log, along with the throttled list
+ * snapshot and the node roles. Keeps one request in flight; the latest seek wins and cancels a slow request. No rendering.
+ */
+import { serviceStanding } from "../../os/standing.ts";
+import type { LabClient } from "../../shared/contract/client.ts";
+import type { InstantView } from "./contract-types.ts";
+import { LatestFactsFeed } from "./latest-facts-feed.ts";
+import { ListThrottle } from "./list-throttle.ts";
+import { isPlaying, type RunState } from "./run-state.ts";
+import type { Store } from "./store.ts";
+
+/** A request that takes longer shows the busy indicator. */
+const busyDelayMs = 350;
+
+export interface SnapshotFeedDependencies {
+	readonly client: LabClient;
+	readonly store: Store<RunState>;
+	fail(error: unknown): void;
+}
+
+export class SnapshotFeed {
+	readonly #dependencies: SnapshotFeedDependencies;
+	readonly #roleFacts: LatestFactsFeed;
+	readonly #listThrottle: ListThrottle;
+	#pendingUs: number | null = null;
+	#inFlight: AbortController | null = null;
+	/** The request in flight has exceeded `busyDelayMs`. */
+	#isSlow = false;
+	#isClosed = false;
+
+	constructor(dependencies: SnapshotFeedDependencies) {
+		const { client, store } = dependencies;
+		const { plan, run } = store.get();
+		this.#dependencies = dependencies;
+		this.#listThrottle = new ListThrottle((listed) => store.set({ listed }));
+		this.#roleFacts = new LatestFactsFeed({
+			client,
+			run: run.run,
+			names: serviceStanding.namesIn(plan),
+			onFacts: (entries) => store.set({ nodeRoles: serviceStanding.resolve(plan, entries, store.get().shown?.view.nodes ?? []) }),
+		});
+	}
+
+	close(): void {
+		this.#isClosed = true;
+		this.#inFlight?.abort();
+		this.#roleFacts.close();
+		this.#listThrottle.close();
+	}
+
+	/** @param changes other fields to set in the same update, because each update runs every selector of the page */
+	show(shown: InstantView, changes: Partial<RunState> = {}): void {
+		const { store } = this.#dependencies;
+		store.set({ ...changes, shown, shownMs: performance.now() });
+		this.#listThrottle.offer(shown, !isPlaying(store.get()));
+		const { cursorUs } = store.get();
+		this.#roleFacts.request(cursorUs === null ? { atUs: null, version: shown.view.events } : { atUs: shown.view.virtualUs, version: 0 });
+	}
+
+	/** Fetches and shows the snapshot at `atUs`. */
+	request(atUs: number): void {
+		this.#pendingUs = atUs;
+		if (this.#inFlight === null) void this.#fetch();
+		// Fast responses are shown while the user scrubs; a slow one for an old time is not worth waiting for.
+		else if (this.#isSlow) this.#inFlight.abort();
+	}
+
+	async #fetch(): Promise<void> {
+		const { client, store, fail } = this.#dependencies;
+		while (this.#pendingUs !== null && !this.#isClosed) {
+			const atUs = this.#pendingUs;
+			this.#pendingUs = null;
+			const request = new AbortController();
+			this.#inFlight = request;
+			this.#isSlow = false;
+			const busyTimer = setTimeout(() => {
+				this.#isSlow = true;
+				store.set({ busy: store.get().busy ?? "reading" });
+			}, busyDelayMs);
+			const view = await client.call("log.view", { run: store.get().run.run, atUs }, { signal: request.signal }).catch((error: unknown) => {
+				if (!request.signal.aborted) fail(error);
+			});
+			clearTimeout(busyTimer);
+			if (store.get().busy === "reading") store.set({ busy: null });
+			if (view !== undefined && store.get().cursorUs !== null) this.show(view);
+		}
+		this.#inFlight = null;
+	}
+}

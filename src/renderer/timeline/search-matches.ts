@@ -1,0 +1,29 @@
+/** Memoises which of the visible events match the search. */
+import type { PagedEvent } from "../../shared/contract/event-page.ts";
+import type { Plan } from "../../shared/plan.ts";
+import { eventText } from "../../shared/projection/event-text.ts";
+import { isSearchError, matchesSearch, parseSearch } from "../../shared/search-query.ts";
+import { peerOf } from "../panels/event-feed.ts";
+
+export class SearchMatches {
+	readonly #plan: Plan;
+	#last: { readonly events: unknown; readonly search: string; readonly indexes: ReadonlySet<number> | null } | null = null;
+
+	constructor(plan: Plan) {
+		this.#plan = plan;
+	}
+
+	/** Indexes of the matching events; null without a valid search. */
+	find(events: readonly PagedEvent[] | undefined, search: string): ReadonlySet<number> | null {
+		if (this.#last?.events === events && this.#last?.search === search) return this.#last.indexes;
+		const query = parseSearch(search, this.#plan);
+		const indexes =
+			isSearchError(query) || query.isEmpty || events === undefined
+				? null
+				: new Set(
+						events.flatMap((event) => (matchesSearch(query, { ...event, peer: peerOf(event), text: eventText(event, this.#plan) }) ? [event.index] : [])),
+					);
+		this.#last = { events, search, indexes };
+		return indexes;
+	}
+}

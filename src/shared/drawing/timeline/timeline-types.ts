@@ -1,0 +1,101 @@
+/** The input types of the timeline: events, messages, faults and event density. */
+import type { EventKind } from "../../event-schema.ts";
+import type { Plan } from "../../plan.ts";
+import type { Band } from "../bands.ts";
+import type { DrawingPalette } from "../palette.ts";
+import type { Heading } from "../svg.ts";
+import type { LocalClocks } from "./local-clocks.ts";
+
+/** The horizontal axis: simulation time (`true`), node clocks, Lamport time (`causal`) or vector clocks. */
+export type TimelineTimeBase = "true" | "local" | "causal" | "vector";
+
+export interface DiagramEvent {
+	readonly index: number;
+	readonly atUs: number;
+	readonly node: number;
+	readonly kind: EventKind;
+	readonly lamport: number;
+}
+
+export interface DiagramArrow {
+	readonly from: number;
+	readonly to: number;
+	readonly name: number;
+	/** Positive for a duplicate made by a link. */
+	readonly copy?: number;
+	readonly sentIndex: number;
+	readonly sentUs: number;
+	/** -1 if unknown. */
+	readonly endIndex: number;
+	readonly endUs: number;
+	readonly fate: "delivered" | "lost" | "underWay" | string;
+}
+
+/** A fault or a repair. */
+export interface DiagramFault {
+	readonly atUs: number;
+	readonly kind: string;
+	/** -1 unless it concerns a node. */
+	readonly node: number;
+	readonly text?: string;
+}
+
+/** Event counts per time bucket; `counts` has one row per node. */
+export interface DiagramDensity {
+	readonly fromUs: number;
+	readonly bucketUs: number;
+	readonly buckets: number;
+	readonly nodes: readonly number[];
+	readonly counts: ArrayLike<number>;
+	/** Lost messages per bucket, over all lanes. */
+	readonly lost: ArrayLike<number>;
+}
+
+/** The causal past and future of the selected event, as event indices. */
+export interface DiagramCausality {
+	readonly index: number;
+	readonly past: ReadonlySet<number>;
+	readonly future: ReadonlySet<number>;
+}
+
+/** Marks an event that has a note; `label` is the note's number. */
+export interface DiagramPin {
+	readonly atUs: number;
+	readonly node: number;
+	readonly label: string;
+}
+
+/** Everything needed to render a standalone timeline. */
+export interface TimelineSvgInput {
+	readonly plan: Plan;
+	/** The lanes, top to bottom. */
+	readonly nodes: readonly number[];
+	readonly fromUs: number;
+	readonly toUs: number;
+	/** The end of the log. */
+	readonly headUs: number;
+	readonly timeBase: TimelineTimeBase;
+	/** Required for the `local` time base. */
+	readonly clocks: LocalClocks | null;
+	readonly events: readonly DiagramEvent[];
+	readonly arrows: readonly DiagramArrow[];
+	/** Index of the first event that differs from the compared run. Events from there on have a different shape. */
+	readonly divergesAt?: number | null;
+	/** If set, drawn instead of events and arrows. */
+	readonly density: DiagramDensity | null;
+	/** The faults of the whole run, in log order. */
+	readonly faults: readonly DiagramFault[];
+	/** The bands that overlap the time range. */
+	readonly bands: readonly Band[];
+	readonly pins?: readonly DiagramPin[];
+	/** The selected time, or null. */
+	readonly shownUs: number | null;
+	/** Index of the selected event. */
+	readonly selected?: number | null;
+	readonly cone?: DiagramCausality | null;
+	readonly heading: Heading;
+	readonly palette: DrawingPalette;
+	readonly widthPx?: number;
+	readonly isInline?: boolean;
+	readonly id?: string;
+}

@@ -1,0 +1,54 @@
+/** Hints for common YAML syntax errors. Independent of the lab format. Pure. */
+import { findTypo, type Typo } from "../typed-text.ts";
+
+/** The line that contains an offset, and its start. */
+function lineAt(text: string, at: number): { readonly line: string; readonly start: number } {
+	const start = at === 0 ? 0 : text.lastIndexOf("\n", at - 1) + 1;
+	const end = text.indexOf("\n", start);
+	return { line: text.slice(start, end < 0 ? undefined : end), start };
+}
+
+/** Hints by pattern of the offending line; the first match wins. */
+const adviceByPattern: readonly (readonly [line: RegExp, advice: string])[] = [
+	[/^\s*```/, "remove this line; it is not part of the lab file"],
+	[/^\s*\*\s/, "type - instead of *"],
+	[/[[,:]\s*\*/, "put quotes around a name that begins with *"],
+	[/^\s*-[A-Za-z{]/, "type a space after the -"],
+	[/^[\s-]*[\w-]+:[^\s]/, "type a space after the colon"],
+	[/^[\s-]*[\w-]+\s*=/, "type a colon and a space instead of ="],
+	[/^[\s-]*[\w-]+: [^"'{[#]*: /, "put quotes around a text that has a colon and a space in it"],
+	[/^\s+\S/, "keys of the same level must start in the same column"],
+];
+
+/** Suffix for a parse error at `at`, such as ` (type a space after the colon)`, or empty. */
+export function yamlAdvice(text: string, at: number): string {
+	const isInWord = text[at] === "{" && at > 0 && !/\s/.test(text[at - 1] as string);
+	if (isInWord) return " (within { } or [ ], put quotes around a text that has braces in it)";
+	const { line } = lineAt(text, at);
+	const advice = adviceByPattern.find(([pattern]) => pattern.test(line))?.[1];
+	return advice === undefined ? "" : ` (${advice})`;
+}
+
+/** Characters that are mistaken for YAML syntax: tabs, typographic dashes and quotes, full-width punctuation. */
+const lookAlikePattern = /^ *(?<tab>\t)|^\s*(?<dash>[‒–—―•·◦▪‣●○])\s|(?:^|[:,{[-])\s*(?<quote>[“”„«‘’‚])|(?<wide>[：，｛｝［］])/u;
+
+/** Finds such a character in the line of a parse error. */
+export function findTypoInLine(text: string, at: number): Typo | undefined {
+	const { line, start } = lineAt(text, at);
+	const match = lookAlikePattern.exec(line);
+	const groups = match?.groups;
+	if (match === null || groups === undefined) return undefined;
+	if (groups.tab !== undefined) return { at: start + line.indexOf("\t"), message: "tab found; type spaces instead" };
+	const character = (groups.dash ?? groups.quote ?? groups.wide) as string;
+	const typo = findTypo(character);
+	return typo && { at: start + line.indexOf(character, match.index), message: typo.message };
+}
+
+/** Detects a decimal comma in a flow map, where `rate: 0,5` parses as a rate of 0 and a key `5`. @param at start of that key */
+export function findDecimalComma(text: string, at: number): Typo | undefined {
+	const number = /\d+,$/.exec(text.slice(Math.max(0, at - 20), at))?.[0];
+	const rest = /^\d[\d,]*/.exec(text.slice(at, at + 20))?.[0];
+	if (number === undefined || rest === undefined) return undefined;
+	const typo = findTypo(number + rest);
+	return typo && { at: at - 1, message: typo.message };
+}

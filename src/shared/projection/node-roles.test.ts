@@ -1,0 +1,50 @@
+import { expect, test } from "vitest";
+import { tinyPlan } from "../../../test/support/tiny-plan.ts";
+import { serviceStanding } from "../../os/standing.ts";
+import type { FactEntry } from "./latest-facts.ts";
+import type { NodeView } from "./snapshot.ts";
+
+const idle = { services: [] };
+const names = ["raft.server", "election.won", "membership.state", "names.server"];
+const plan = { ...tinyPlan({ nodes: { a: idle, b: idle, c: idle }, links: [] }, new Map()), names };
+const nodesWithDown = (...down: number[]): NodeView[] => [0, 1, 2].map((node) => ({ status: down.includes(node) ? "down" : "up" }) as NodeView);
+let index = 0;
+const fact = (node: number, name: string, value: FactEntry["value"], key = ""): FactEntry => ({
+	node,
+	name: names.indexOf(name),
+	key,
+	index: index++,
+	atUs: index,
+	value,
+});
+
+test("only leader and membership facts are requested", () => {
+	expect(serviceStanding.namesIn(plan)).toEqual([0, 1, 2]);
+	expect(serviceStanding.hasLeaders(plan)).toBe(true);
+	expect(serviceStanding.hasLeaders({ ...plan, names: ["membership.state", "names.server"] })).toBe(false);
+});
+
+test("a node leads until it publishes another role or goes down; two may lead at once", () => {
+	const entries = [fact(0, "raft.server", { role: "leader" }), fact(1, "raft.server", { role: "leader" }), fact(2, "raft.server", { role: "follower" })];
+	expect([...serviceStanding.resolve(plan, entries, nodesWithDown()).leaders]).toEqual([0, 1]);
+	expect([...serviceStanding.resolve(plan, entries, nodesWithDown(0)).leaders]).toEqual([1]);
+	expect([...serviceStanding.resolve(plan, [...entries.slice(1), fact(0, "raft.server", { role: "follower" })], nodesWithDown()).leaders]).toEqual([1]);
+});
+
+test("the latest election winner is the leader", () => {
+	const entries = [fact(2, "election.won", { term: 1 }), fact(0, "election.won", { term: 2 })];
+	expect([...serviceStanding.resolve(plan, entries, nodesWithDown()).leaders]).toEqual([0]);
+	expect([...serviceStanding.resolve(plan, entries, nodesWithDown(0)).leaders]).toEqual([]);
+});
+
+test("suspicions are counted from running nodes only", () => {
+	const entries = [
+		fact(0, "membership.state", { key: "c", state: "suspected" }, "c"),
+		fact(1, "membership.state", { key: "c", state: "dead" }, "c"),
+		fact(1, "membership.state", { key: "a", state: "alive" }, "a"),
+		fact(2, "membership.state", { key: "c", state: "dead" }, "c"),
+		fact(2, "membership.state", "nonsense", "a"),
+	];
+	expect([...serviceStanding.resolve(plan, entries, nodesWithDown()).suspectedBy]).toEqual([[2, 2]]);
+	expect([...serviceStanding.resolve(plan, entries, nodesWithDown(1)).suspectedBy]).toEqual([[2, 1]]);
+});

@@ -1,0 +1,104 @@
+/** Runs axe on every view, panel and dialog, in the light and dark themes. */
+import type { Locator } from "playwright-core";
+import { describe, expect, test } from "vitest";
+import { targets } from "./targets.ts";
+import { setUpWindow } from "./window-fixture.ts";
+
+/** One target is enough: all show the same page. */
+describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
+	const { skipReason } = target;
+	const { driver } = setUpWindow({ target });
+	/** All rules in the light theme; only the colour rules in the dark theme. */
+	const expectAccessible = async (label: string): Promise<void> => {
+		expect(await driver.axe(), `${label}, light`).toEqual([]);
+		await driver.page.emulateMedia({ colorScheme: "dark" });
+		expect(await driver.axe(["color-contrast", "link-in-text-block"]), `${label}, dark`).toEqual([]);
+		await driver.page.emulateMedia({ colorScheme: "light" });
+	};
+
+	/** Expects no animation under reduced motion, and some without it. */
+	const expectReducedMotion = async (label: string): Promise<void> => {
+		expect(await driver.animatedClasses(), label).toEqual([]);
+		await driver.page.emulateMedia({ reducedMotion: "no-preference" });
+		expect((await driver.animatedClasses()).length, label).toBeGreaterThan(0);
+		await driver.page.emulateMedia({ reducedMotion: "reduce" });
+	};
+
+	const checkEach = async (items: Locator): Promise<void> => {
+		const count = await items.count();
+		expect(count).toBeGreaterThan(3);
+		for (let index = 0; index < count; index++) {
+			await items.nth(index).click();
+			await expectAccessible((await items.nth(index).textContent()) ?? "");
+		}
+	};
+
+	test.skipIf(skipReason)("the start page and the lab dialog pass axe", async () => {
+		await driver.page.locator(".card").first().waitFor();
+		await expectAccessible("start");
+		await expectReducedMotion("start");
+		await driver.selectLab("front-door");
+		await driver.page.getByLabel("Visitors per second (mean)").waitFor();
+		await expectAccessible("new run");
+		await driver.page.getByRole("button", { name: "Start paused" }).click();
+		await driver.page.locator(".lab").waitFor();
+	});
+
+	test.skipIf(skipReason)("every view passes axe", async () => {
+		await driver.command("crash web-3");
+		await driver.keyboard.press("m");
+		await driver.waitForRowState("web-3", "down");
+		await checkEach(driver.page.locator("button.tool[aria-pressed]"));
+		await expectReducedMotion("views");
+	});
+
+	test.skipIf(skipReason)("every side panel passes axe when it has content", async () => {
+		await driver.page.getByRole("tab", { name: "Nodes", exact: true }).click();
+		await driver.row("web-1").getByRole("button", { name: "web-1", exact: true }).click();
+		await checkEach(driver.page.getByLabel("Panels", { exact: true }).getByRole("tab"));
+	});
+
+	test.skipIf(skipReason)("every dialog and menu passes axe", async () => {
+		await driver.keyboard.press("/");
+		await driver.page.getByRole("combobox", { name: "Command" }).waitFor();
+		await driver.keyboard.type("c");
+		await expectAccessible("palette");
+		await driver.keyboard.press("Escape");
+		await driver.page.getByRole("dialog").waitFor({ state: "detached" });
+		await driver.page.getByRole("button", { name: "Export…" }).click();
+		await driver.page.getByRole("dialog").waitFor();
+		await expectAccessible("export");
+		await expectReducedMotion("export");
+		await driver.keyboard.press("Escape");
+		await driver.page.getByRole("button", { name: "Run until…" }).click();
+		await expectAccessible("run-until menu");
+		await driver.page.getByRole("menuitem").first().click();
+		await driver.page.getByRole("dialog", { name: "Run until…" }).waitFor();
+		await expectAccessible("run until");
+		await driver.keyboard.press("Escape");
+		await driver.page.getByRole("tab", { name: "Nodes", exact: true }).click();
+		await driver.page.getByRole("button", { name: "Actions for web-2" }).click();
+		await driver.page.getByRole("menu").waitFor();
+		await expectAccessible("menu of a node");
+		await driver.keyboard.press("Escape");
+		await driver.page.getByRole("menu").waitFor({ state: "detached" });
+		await driver.keyboard.press("?");
+		await driver.page.getByRole("dialog", { name: "Keyboard shortcuts" }).waitFor();
+		await expectAccessible("keys");
+		await driver.keyboard.press("Escape");
+	});
+
+	test.skipIf(skipReason)("the session list, its menu and the rename dialog pass axe", async () => {
+		await driver.home();
+		await driver.page.locator(".session").first().waitFor();
+		await driver.page
+			.locator(".session")
+			.getByRole("button", { name: /^Actions for/ })
+			.click();
+		await expectAccessible("sessions and menu");
+		await driver.page.getByRole("menuitem", { name: "Rename…" }).click();
+		await driver.page.getByRole("dialog", { name: "Rename" }).waitFor();
+		await expectAccessible("rename");
+		expect(driver.troubles).toEqual([]);
+	});
+});

@@ -1,0 +1,188 @@
+/**
+ * A classroom workflow on every target: start a lab, inject faults, branch, save, verify and export. Each test continues from the
+ * previous one.
+ */
+import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, readSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Browser } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import type { ExportFormat } from "../../src/shared/export-formats.ts";
+import { openBrowser } from "../support/browser.ts";
+import { type LabWindow, targets } from "./targets.ts";
+import { WindowDriver } from "./window-driver.ts";
+
+let browser: Browser;
+beforeAll(async () => {
+	browser = await openBrowser();
+});
+afterAll(() => browser.close());
+
+type Check = (bytes: Buffer) => unknown;
+
+const matchesMarkup =
+	(root: RegExp): Check =>
+	(bytes) =>
+		expect(bytes.toString()).toMatch(root);
+
+/** A quick validity check for each format. */
+const formats: { readonly [Format in ExportFormat | "png-topology" | "png-timeline"]: Check } = {
+	jsonl: (bytes) => {
+		const events = bytes
+			.toString()
+			.trimEnd()
+			.split("\n")
+			.map((line) => JSON.parse(line));
+		// After 700 ms the balancer has noticed the crash and sends web-3 only health checks, until the scenario restarts it.
+		const crashedUs = events.find(({ node, kind }) => node === "web-3" && kind === "nodeCrashed").atUs;
+		const restartedUs = events.find(({ atUs, node, kind }) => atUs > crashedUs && node === "web-3" && kind === "nodeBooted")?.atUs ?? Infinity;
+		const sent = events.filter(
+			({ atUs, node, kind, fields }) =>
+				atUs > crashedUs + 700_000 && atUs < restartedUs && node === "balancer" && kind === "messageSent" && fields.name !== "http.health",
+		);
+		expect(sent.filter(({ fields }) => fields.to === "web-3")).toEqual([]);
+		expect(sent.filter(({ fields }) => fields.to === "web-2").length).toBeGreaterThan(5);
+	},
+	csv: (bytes) => expect(bytes.toString()).toMatch(/^\w+(,\w+)+\r\n/),
+	"csv-excel": (bytes) => expect(bytes.toString("utf16le")).toMatch(/^\ufeff\w+(\t\w+)+\r\n/),
+	shiviz: (bytes) => expect(bytes.toString()).toMatch(/^.*\{"[\w-]+":1\}$/m),
+	trace: (bytes) => expect(JSON.parse(bytes.toString()).traceEvents.length).toBeGreaterThan(100),
+	otlp: (bytes) => {
+		const batches = bytes.toString().trimEnd().split("\n");
+		expect(batches.flatMap((batch) => JSON.parse(batch).resourceSpans).length).toBeGreaterThan(5);
+	},
+	pcapng: (bytes) => expect(bytes.subarray(0, 4).toString("hex")).toBe("0a0d0d0a"),
+	"svg-topology": matchesMarkup(/^(<\?xml[^>]*>\s*)?<svg [\s\S]*web-3[\s\S]*<\/svg>\s*$/),
+	"svg-timeline": matchesMarkup(/^(<\?xml[^>]*>\s*)?<svg [\s\S]*web-3[\s\S]*<\/svg>\s*$/),
+	html: matchesMarkup(/^<!doctype html>[\s\S]*Load balancing[\s\S]*<\/html>\s*$/i),
+	"png-topology": (bytes) => expect(bytes.subarray(1, 4).toString("latin1")).toBe("PNG"),
+	"png-timeline": (bytes) => expect(bytes.subarray(1, 4).toString("latin1")).toBe("PNG"),
+};
+
+// Reporters count skipped tests without showing the reason.
+for (const [, { name, skipReason }] of targets) if (skipReason !== null) process.stdout.write(`NOT RUN: the lesson on ${name}, because ${skipReason}\n`);
+
+function firstBytes(path: string, count: number): Buffer {
+	const bytes = Buffer.alloc(count);
+	const file = openSync(path, "r");
+	readSync(file, bytes, 0, count, 0);
+	closeSync(file);
+	return bytes;
+}
+
+describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open }) => {
+	const folder = mkdtempSync(join(tmpdir(), "quorate-lesson-"));
+	let lab: LabWindow;
+	let driver: WindowDriver;
+	let sessionPath: string;
+
+	const openWindow = async (library: string): Promise<void> => {
+		mkdirSync(join(folder, library), { recursive: true });
+		lab = await open(browser, { folder: join(folder, library), colours: "light" });
+		driver = new WindowDriver(lab.page);
+	};
+
+	/** The page renders PNGs and saves them immediately; other formats run as background jobs with a Save button. */
+	const exportAs = async (format: string): Promise<void> => {
+		await driver.page.getByRole("button", { name: "Export…" }).click();
+		await driver.page.locator(`input[name=format][value=${format}]`).check();
+		await driver.page.getByRole("button", { name: "Export", exact: true }).click();
+		if (format.startsWith("png-")) return;
+		const job = driver.page.locator(".jobs .notice").last();
+		await job.getByRole("button", { name: "Save…" }).click();
+		await job.getByRole("button", { name: "Dismiss" }).click();
+	};
+
+	beforeAll(() => (skipReason === null ? openWindow(".") : undefined));
+	afterAll(async () => {
+		if (skipReason === null) await lab.close();
+		rmSync(folder, { recursive: true, force: true });
+	});
+
+	test.skipIf(skipReason)("the front-door lab starts and plays", async () => {
+		await driver.selectLab("front-door");
+		await driver.page.getByLabel("Visitors per second (mean)").fill("100");
+		await driver.page.getByRole("button", { name: "Start", exact: true }).click();
+		await driver.page.locator(".lab").waitFor();
+		await driver.page.getByRole("button", { name: "Pause", exact: true }).waitFor();
+		await driver.waitForRowRate("web-3", /^[1-9]/);
+	});
+
+	test.skipIf(skipReason)("crashing web-3 by mouse moves its traffic to the other servers", async () => {
+		await driver.clickNodeMenu("web-3", "Crash");
+		await driver.waitForRowState("web-3", "down");
+		await driver.waitForRowRate("web-3", /^0$/);
+		for (const name of ["web-1", "web-2", "web-4", "web-5"]) await driver.waitForRowRate(name, /^[1-9]/);
+	});
+
+	test.skipIf(skipReason)("a link is cut by keyboard", async () => {
+		await driver.tabTo("balancer – web-1");
+		await driver.keyboard.press("x");
+		await driver.waitForRowState("balancer – web-1", "cut");
+		await driver.waitForRowRate("web-1", /^0$/);
+		for (const name of ["web-2", "web-4", "web-5"]) await driver.waitForRowRate(name, /^[1-9]/);
+	});
+
+	test.skipIf(skipReason)("two servers are partitioned with the lasso", async () => {
+		await driver.lasso("web-4", "web-5");
+		await driver.page.getByRole("button", { name: "Partition 2 nodes from the rest" }).first().click();
+		await driver.page.getByText("partition {web-4 web-5} {crowd balancer web-1 web-2 web-3}").first().waitFor();
+		for (const name of ["web-4", "web-5"]) await driver.waitForRowRate(name, /^0$/);
+		await driver.waitForRowRate("web-2", /^[1-9]/);
+	});
+
+	test.skipIf(skipReason)("stepping back shows the past, in every view", async () => {
+		await driver.keyboard.press(" ");
+		await driver.page.getByRole("button", { name: "Play", exact: true }).waitFor();
+		await driver.keyboard.press("Home");
+		await driver.page.getByText("Viewing the past").waitFor();
+		await driver.waitForRowState("balancer – web-1", "up");
+		await driver.keyboard.press("End");
+		await driver.waitForRowState("balancer – web-1", "cut");
+		await driver.keyboard.press(",");
+		await driver.page.getByText("Viewing the past").waitFor();
+		await driver.waitForRowState("balancer – web-1", "cut");
+	});
+
+	test.skipIf(skipReason)("a new branch continues from the viewed time", async () => {
+		await driver.keyboard.press("f");
+		await driver.page.getByText("branch 1", { exact: true }).waitFor();
+		await driver.keyboard.press("End");
+		await driver.page.getByText("Ended", { exact: true }).waitFor();
+	});
+
+	test.skipIf(skipReason)("the session is saved as one file", async () => {
+		await driver.page.getByRole("button", { name: "Export…" }).click();
+		sessionPath = await lab.saveFile(() => driver.page.getByRole("button", { name: "Session file: the whole run" }).click());
+		expect(firstBytes(sessionPath, 15).toString("latin1")).toBe("SQLite format 3");
+		expect(driver.troubles).toEqual([]);
+	});
+
+	test.skipIf(skipReason)("another library opens the file and verifies every event", async () => {
+		await lab.close();
+		await openWindow("other");
+		await lab.chooseFile(sessionPath, () => driver.page.getByRole("button", { name: "Open a file…" }).click());
+		await driver.page.locator(".lab").waitFor();
+		await driver.page.getByRole("button", { name: "Branches", exact: true }).click();
+		await driver.page.getByRole("button", { name: "Verify session" }).click();
+		await driver.page.getByText("Verified: all events match.").waitFor();
+		await driver.page.getByRole("status").getByRole("button", { name: "Dismiss" }).click();
+	});
+
+	test.skipIf(skipReason)("comparing two branches shows the first differing event", async () => {
+		await driver.page.getByRole("button", { name: /^Compare .+ with this$/ }).click();
+		await driver.page.getByText(/^The first [\d,]+ events are the same\. Then:$/).waitFor();
+	});
+
+	/** The first target exports every format; the others export one from the log and one from the page. */
+	const testedFormats = open === targets[0]?.[1].open ? (Object.keys(formats) as (keyof typeof formats)[]) : (["jsonl", "png-topology"] as const);
+	test.skipIf(skipReason).each(testedFormats)("the run is exported as %s", async (format) => {
+		const path = await lab.saveFile(() => exportAs(format));
+		formats[format](readFileSync(path));
+	});
+
+	test.skipIf(skipReason)("the page had no errors and made no external requests", () => {
+		expect(driver.troubles).toEqual([]);
+		expect(lab.strayRequests).toEqual([]);
+	});
+});

@@ -1,0 +1,23 @@
+/** Snapshots refer to events by their index in the run, even if the session stores only some of them. */
+import { afterAll, expect, test } from "vitest";
+import { snapshotAt } from "../../src/main/export/cluster-snapshots.ts";
+import { kindId } from "../../src/shared/event-record.ts";
+import { quorate, TempFolder } from "../support/command-line.ts";
+import { withSession } from "../support/export-helpers.ts";
+
+const folder = new TempFolder();
+afterAll(() => folder.remove());
+
+test("faults keep their original event index in a session with summary detail", async () => {
+	const path = folder.file("short.quorate");
+	const scenario = ["--at", "1s crash web-3", "--at", "2s restart web-3"];
+	await quorate(["run", "front-door", "--executor", "inline", "--until", "3s", "--detail", "summary", ...scenario, "--save", path]);
+	await withSession(path, async (session) => {
+		const crash = [...session.events({})].find(({ words, start }) => words[start] === kindId("nodeCrashed"));
+		const generator = snapshotAt(session, { atUs: 3_000_000 });
+		let step = generator.next();
+		while (step.done !== true) step = generator.next();
+		expect(crash?.index).toBeGreaterThan(1_000);
+		expect(step.value.view.faults.find(({ kind }) => kind === "nodeCrashed")?.index).toBe(crash?.index);
+	});
+});

@@ -1,0 +1,140 @@
+/** Validation, rate limits and backpressure of a window's connection. Invalid requests never reach the handler. */
+import { describe, expect, test } from "vitest";
+import { Connection } from "../../src/main/lab-service/connection.ts";
+import { encode, type PlainValue } from "../../src/shared/codec.ts";
+import { contractVersion } from "../../src/shared/contract/calls.ts";
+import { errorViewOf } from "../../src/shared/contract/errors.ts";
+import { type LabFrame, readLabFrame, writeFrame } from "../../src/shared/contract/frames.ts";
+import { windowFrameBytesMax } from "../../src/shared/contract/limits.ts";
+
+interface Handled {
+	readonly call: string;
+	readonly request: unknown;
+}
+
+/** A connection with a handler that records its calls, and a manual clock. */
+function setUpConnection({
+	answer = async () => ({}),
+	backlogBytes = () => 0,
+}: {
+	readonly answer?: () => Promise<unknown>;
+	readonly backlogBytes?: () => number;
+} = {}) {
+	const [received, handled, closed]: [LabFrame[], Handled[], string[]] = [[], [], []];
+	const clock = { nowMs: 0 };
+	const connection = new Connection({
+		port: { send: (bytes) => void received.push(readLabFrame(bytes)), backlogBytes, close: (reason) => void closed.push(reason) },
+		welcome: () => ({ appVersion: "0.0.0", engineVersion: 1, host: "web", platform: "test", hasOpenDialog: false, windows: 1 }),
+		handle: (call, request) => {
+			handled.push({ call, request });
+			return answer();
+		},
+		onGreeted: () => {},
+		errorView: errorViewOf,
+		nowMs: () => clock.nowMs,
+	});
+	let id = 0;
+	const send = (call: string, request: unknown): void => connection.receive(encode({ kind: "call", id: ++id, call, request } as PlainValue));
+	const codes = (): readonly string[] => received.flatMap((frame) => (frame.kind === "refusal" ? [frame.error.code] : []));
+	connection.receive(writeFrame({ kind: "hello", contractVersion }));
+	return { connection, received, handled, closed, clock, send, codes };
+}
+
+const nextTick = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+describe("a request", () => {
+	test.each<[string, string, unknown]>([
+		["of the wrong type", "runs.list", 5],
+		["with an extra field", "runs.list", { all: true }],
+		["with a missing field", "runs.stop", {}],
+		["with a field of the wrong type", "runs.stop", { run: 7 }],
+		["with path traversal in a name", "sessions.trash", { session: "../../etc/passwd" }],
+		["with NaN", "log.view", { run: "r1", atUs: Number.NaN }],
+		["with a limit that is too large", "log.events", { run: "r1", limit: 1_000_000_000 }],
+		["for an unknown call", "runs.destroy", {}],
+		["for a call named after a prototype property", "constructor", {}],
+	])("%s is rejected before it reaches the handler", (_, call, request) => {
+		const { send, codes, handled } = setUpConnection();
+		send(call, request);
+		expect([codes(), handled]).toEqual([["request-invalid"], []]);
+	});
+
+	test("that is valid reaches the handler unchanged", () => {
+		const { send, codes, handled } = setUpConnection();
+		send("runs.stop", { run: "r1" });
+		expect([codes(), handled]).toEqual([[], [{ call: "runs.stop", request: { run: "r1" } }]]);
+	});
+
+	test("in an oversized frame is rejected", () => {
+		const { connection, codes, handled } = setUpConnection();
+		connection.receive(
+			encode({ kind: "call", id: 1, call: "files.keep", request: { name: "a", mediaType: "image/png", bytes: new Uint8Array(windowFrameBytesMax) } }),
+		);
+		expect([codes(), handled]).toEqual([["request-invalid"], []]);
+	});
+});
+
+describe("a window that sends many calls", () => {
+	test("is limited to a burst of 1,000, then 500 per second", async () => {
+		const { send, codes, handled, clock } = setUpConnection();
+		const sendCalls = async (count: number): Promise<void> => {
+			for (let i = 0; i < count; i++) {
+				send("runs.list", {});
+				await nextTick();
+			}
+		};
+		await sendCalls(1_100);
+		expect([handled.length, codes().length, new Set(codes())]).toEqual([1_000, 100, new Set(["too-busy"])]);
+		clock.nowMs += 1_000;
+		await sendCalls(600);
+		expect(handled.length).toBe(1_500);
+		clock.nowMs += 3_600_000;
+		await sendCalls(1_200);
+		expect(handled.length).toBe(2_500);
+	});
+
+	test("is limited to 64 calls in flight", async () => {
+		const pending: (() => void)[] = [];
+		const { send, codes, handled } = setUpConnection({ answer: () => new Promise((resolve) => pending.push(() => resolve({}))) });
+		for (let i = 0; i < 70; i++) send("runs.list", {});
+		expect([handled.length, codes()]).toEqual([64, Array.from({ length: 6 }, () => "too-busy")]);
+		pending.shift()?.();
+		await nextTick();
+		send("runs.list", {});
+		expect(handled.length).toBe(65);
+	});
+
+	test("is disconnected after too many invalid frames", () => {
+		const hostile = setUpConnection();
+		for (let i = 0; i <= 100_000; i++) hostile.connection.receive(new Uint8Array([0xc1]));
+		expect(hostile.closed).toHaveLength(1);
+	});
+});
+
+describe("a window that does not read", () => {
+	test("first loses only status pushes, and is then disconnected", () => {
+		let backlog = 0;
+		const { connection, received, closed } = setUpConnection({ backlogBytes: () => backlog });
+		const pushCount = (): number => received.filter(({ kind }) => kind === "push").length;
+		const push = (): void => {
+			connection.push("status", {} as never);
+			connection.push("runClosed", { run: "r1" });
+		};
+		push();
+		expect(pushCount()).toBe(2);
+		backlog = 2_000_000;
+		push();
+		expect([pushCount(), closed]).toEqual([3, []]);
+		backlog = 300_000_000;
+		push();
+		expect([pushCount(), closed.length]).toEqual([3, 1]);
+	});
+
+	test("receives nothing after its connection has ended", () => {
+		const { connection, received } = setUpConnection();
+		connection.end();
+		connection.push("runClosed", { run: "r1" });
+		connection.receive(encode({ kind: "call", id: 9, call: "runs.list", request: {} }));
+		expect(received.map(({ kind }) => kind)).toEqual(["welcome"]);
+	});
+});

@@ -1,0 +1,186 @@
+import { copyFileSync, existsSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { openSession } from "../../src/main/session-store/reader.ts";
+import type { LabClient } from "../../src/shared/contract/client.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+
+let lab: TestLab;
+let client: LabClient;
+
+beforeEach(async () => {
+	lab = testLab();
+	client = lab.window();
+	await client.welcome;
+});
+
+afterEach(() => lab.close());
+
+async function wholeRun(session: string): Promise<string> {
+	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
+	await client.call("runs.start", startRequest("ping", { session, untilUs: 1_000_000 }));
+	return (await ended).run.run;
+}
+
+const viewOf = (run: string) => client.call("log.view", { run, atUs: 500_000 });
+
+describe("external changes to session files", () => {
+	test("queries on a removed session fail, and other sessions are unaffected", async () => {
+		const [gone, kept] = [await wholeRun("gone"), await wholeRun("kept")];
+		rmSync(lab.service.library.pathOf("gone"));
+		await expect(viewOf(gone)).rejects.toMatchObject({ code: "session-not-found" });
+		expect((await viewOf(kept)).view.events).toBeGreaterThan(0);
+		expect((await client.call("sessions.list", {})).sessions.map(({ session }) => session)).toEqual(["kept"]);
+	});
+
+	test("a session replaced by an invalid file is rejected, listed with its problem and left untouched", async () => {
+		const run = await wholeRun("swapped");
+		const path = lab.service.library.pathOf("swapped");
+		renameSync(path, `${path}.away`);
+		writeFileSync(path, "not a session at all");
+		await expect(viewOf(run)).rejects.toMatchObject({ code: "session-unsupported" });
+		expect((await client.call("sessions.list", {})).sessions).toMatchObject([{ session: "swapped", content: null, problem: { code: "session-unsupported" } }]);
+		expect(existsSync(path)).toBe(true);
+	});
+
+	test.runIf(process.platform !== "win32")("moving the file of a live run is reported, and the run can be forked to a new file", async () => {
+		const { run } = await client.call("runs.start", startRequest("front-door", { speed: 1, session: "taken", untilUs: 600_000_000 }));
+		await client.call("runs.watch", { run: run.run });
+		const pushed = nextPush(client, "notice", (notice) => notice.run === run.run);
+		await nextPush(client, "status", (status) => status.run.committedEvents > 100);
+		const path = lab.service.library.pathOf("taken");
+		// The service has recorded the file's identity by the first status pushes.
+		renameSync(path, `${path}.away`);
+		expect(await pushed).toMatchObject({ tone: "fault", error: { code: "session-not-found" } });
+		const { run: fork } = await client.call("runs.fork", {
+			run: run.run,
+			atUs: 100_000,
+			commands: [],
+			untilUs: null,
+			separate: true,
+			speed: 1,
+			startPaused: true,
+		});
+		expect(fork.session).toBe("taken branch");
+		const { run: old } = await client.call("runs.stop", { run: run.run });
+		expect(old).toMatchObject({ mode: "ended", finished: false });
+		await expect(viewOf(run.run)).rejects.toMatchObject({ code: "session-not-found" });
+	});
+
+	test.runIf(process.platform !== "win32").each<[string, (path: string) => void]>([
+		["removed", (path) => rmSync(path)],
+		[
+			"replaced by another session",
+			(path) => {
+				renameSync(path, `${path}.away`);
+				copyFileSync(lab.service.library.pathOf("other"), path);
+			},
+		],
+		[
+			"replaced by an invalid file",
+			(path) => {
+				renameSync(path, `${path}.away`);
+				writeFileSync(path, "not a session at all");
+			},
+		],
+	])("a live run whose file is %s reports it once, continues, and leaves the path untouched", async (_, changeFile) => {
+		await wholeRun("other");
+		const { run } = await client.call("runs.start", startRequest("front-door", { speed: 1, session: "taken", untilUs: 600_000_000 }));
+		await client.call("runs.watch", { run: run.run });
+		const notices: (string | undefined)[] = [];
+		client.on("notice", ({ error }) => void notices.push(error?.code));
+		await nextPush(client, "status", (status) => status.run.committedEvents > 100);
+		const path = lab.service.library.pathOf("taken");
+		const pushed = nextPush(client, "notice", (notice) => notice.run === run.run);
+		changeFile(path);
+		const bytesAtPath = existsSync(path) ? readFileSync(path) : null;
+		await pushed;
+		const { run: before } = await nextPush(client, "status");
+		await nextPush(client, "status", (status) => status.run.events > before.events && status.run.mode === "running");
+		await client.call("runs.stop", { run: run.run });
+		expect(notices).toEqual(["session-not-found"]);
+		await expect(viewOf(run.run)).rejects.toMatchObject({ code: bytesAtPath?.length === 20 ? "session-unsupported" : "session-not-found" });
+		expect(existsSync(path) ? readFileSync(path) : null).toEqual(bytesAtPath);
+	});
+
+	test("a different session at the same path is not mistaken for the original", async () => {
+		const library = lab.service.library;
+		const [first, second] = [await wholeRun("first"), await wholeRun("second")];
+		await viewOf(first);
+		const { run: live } = await client.call("runs.start", startRequest("ping", { startPaused: true, session: "live" }));
+		for (const name of ["first", "live"]) rmSync(library.pathOf(name));
+		for (const name of ["first", "live", "c1", "c2", "c3", "c4", "c5", "c6"]) copyFileSync(library.pathOf("second"), library.pathOf(name));
+		// The reader caches the old file. Opening six others evicts it, so that the reader opens the new one.
+		for (let i = 1; i <= 6; i++) await viewOf((await client.call("runs.open", { session: `c${i}`, branch: 0, salvage: false })).run.run);
+		for (const run of [first, live.run]) await expect(viewOf(run)).rejects.toMatchObject({ code: "session-not-found" });
+		expect((await viewOf(second)).view.events).toBeGreaterThan(0);
+		const { run: opened } = await client.call("runs.open", { session: "first", branch: 0, salvage: false });
+		expect(opened.run).not.toBe(first);
+		expect((await viewOf(opened.run)).view.events).toBeGreaterThan(0);
+	});
+
+	test("open runs follow a renamed session", async () => {
+		const run = await wholeRun("before");
+		const pushed = nextPush(client, "run", (push) => push.run.session === "after");
+		await client.call("sessions.rename", { session: "before", to: "after" });
+		expect((await pushed).run.run).toBe(run);
+		expect((await viewOf(run)).view.events).toBeGreaterThan(0);
+		expect((await client.call("runs.open", { session: "after", branch: 0, salvage: false })).run.run).toBe(run);
+	});
+
+	test("a downloaded session is a snapshot that is independent of the original", async () => {
+		await wholeRun("lent");
+		const { ticket, bytes } = await client.call("files.session", { session: "lent" });
+		const { path } = lab.service.files.get(ticket);
+		await client.call("notes.add", { session: "lent", branch: 0, eventIndex: 0, text: "written later" });
+		rmSync(lab.service.library.pathOf("lent"));
+		expect(statSync(path).size).toBe(bytes);
+		const session = openSession(path);
+		expect([[...session.notes()], session.damage, session.head().finished]).toEqual([[], null, true]);
+		session.close();
+	});
+
+	test("a library that cannot be created is reported, and no run starts", async () => {
+		const file = join(lab.folder, "a-file");
+		writeFileSync(file, "");
+		const other = testLab(join(file, "library"));
+		const window = other.window();
+		await window.welcome;
+		await expect(window.call("runs.start", startRequest("ping"))).rejects.toMatchObject({ code: "not-here", kept: "Quorate was not started." });
+		expect((await window.call("runs.list", {})).runs).toEqual([]);
+		await other.service.close();
+	});
+});
+
+describe("disconnecting windows", () => {
+	test("a reloaded page can watch a running run again", async () => {
+		const { run } = await client.call("runs.start", startRequest("front-door", { speed: 1, untilUs: 60_000_000 }));
+		await client.call("runs.watch", { run: run.run });
+		const before = await nextPush(client, "status");
+		client.close();
+		const again = lab.window();
+		await again.welcome;
+		await again.call("runs.watch", { run: run.run });
+		const after = await nextPush(again, "status", ({ now }) => now.view.virtualUs > before.now.view.virtualUs);
+		expect(after.run).toMatchObject({ run: run.run, mode: "running" });
+	});
+
+	test("an upload is private to its window and must match its declared size", async () => {
+		const { upload } = await client.call("uploads.begin", { name: "a.quorate", bytes: 10 });
+		const other = lab.window();
+		await other.welcome;
+		await expect(other.call("uploads.part", { upload, part: new Uint8Array(1) })).rejects.toMatchObject({ code: "request-invalid" });
+		await expect(client.call("uploads.part", { upload, part: new Uint8Array(11) })).rejects.toMatchObject({ code: "request-invalid" });
+		await expect(client.call("uploads.end", { upload })).rejects.toMatchObject({ code: "request-invalid" });
+	});
+});
+
+test("an internal error is logged with its stack, and the window is given the log's path", async () => {
+	const broken = testLab(undefined, { saveFile: () => Promise.reject(new TypeError("the dialog is undefined")) });
+	const window = broken.window();
+	const { ticket } = await window.call("files.keep", { name: "a.txt", mediaType: "text/plain", bytes: new Uint8Array(1) });
+	const log = join(broken.folder, "quorate-errors.log");
+	await expect(window.call("files.save", { ticket })).rejects.toMatchObject({ code: "internal", advice: expect.stringContaining(log) });
+	expect(readFileSync(log, "utf8")).toMatch(/TypeError: the dialog is undefined\n {4}at /);
+	await broken.close();
+});

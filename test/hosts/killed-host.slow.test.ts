@@ -1,0 +1,101 @@
+/** Recovery of sessions after the host is killed during a recording. */
+import { createHash } from "node:crypto";
+import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import type { CallReply } from "../../src/shared/contract/calls.ts";
+import { nextPush, startRequest } from "../support/lab-window.ts";
+import { killHosts, startHost } from "../support/web-host-process.ts";
+
+let folder = "";
+
+beforeEach(() => {
+	folder = mkdtempSync(join(tmpdir(), "quorate-killed-"));
+});
+afterEach(() => {
+	killHosts();
+	rmSync(folder, { recursive: true, force: true });
+});
+
+/** A deterministic pseudo-random integer in [0, below). */
+function randomBelow(seed: number, below: number): number {
+	return createHash("sha256").update(`killed ${seed} ${below}`).digest().readUInt32BE(0) % below;
+}
+
+const seeds = Array.from({ length: Math.min(Number(process.env.QUORATE_SEEDS ?? 3), 200) }, (_, i) => i + 1);
+
+test.each(seeds)("a host killed at a random time (seed %i) loses no committed event, and the session verifies", async (seed) => {
+	const first = await startHost({ library: folder });
+	const speed = randomBelow(seed, 2) === 0 ? 1 : "max";
+	const eventsBeforeKill = 1 + randomBelow(seed, speed === 1 ? 3_000 : 60_000);
+	const { run } = await first.client.call("runs.start", startRequest("front-door", { speed, session: "lesson", untilUs: 600_000_000 }));
+	await first.client.call("runs.watch", { run: run.run });
+	const { run: lastStatus } = await nextPush(first.client, "status", (status) => status.run.committedEvents >= eventsBeforeKill);
+	first.child.kill("SIGKILL");
+	await first.ended;
+
+	const { client } = await startHost({ library: folder });
+	const { sessions } = await client.call("sessions.list", {});
+	expect(sessions).toMatchObject([{ session: "lesson", isLive: false, problem: null, content: { finished: false } }]);
+	expect(sessions[0]?.content?.events).toBeGreaterThanOrEqual(lastStatus.committedEvents);
+	const verified = nextPush(client, "job", ({ job }) => job.state !== "running");
+	await client.call("jobs.verify", { session: "lesson", branch: null });
+	expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
+});
+
+test("a host killed after the first event leaves a session that opens", async () => {
+	const first = await startHost({ library: folder });
+	const { run } = await first.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
+	await first.client.call("runs.watch", { run: run.run });
+	await nextPush(first.client, "status", (status) => status.run.events > 0);
+	first.child.kill("SIGKILL");
+	await first.ended;
+	const { client } = await startHost({ library: folder });
+	expect((await client.call("sessions.list", {})).sessions).toMatchObject([{ session: "lesson", problem: null, content: { finished: false } }]);
+	const { run: opened } = await client.call("runs.open", { session: "lesson", branch: 0, salvage: false });
+	expect((await client.call("log.view", { run: opened.run, atUs: 0 })).view.nodes.length).toBeGreaterThan(5);
+});
+
+test("a session of a killed host is renamed as one file with all committed events", async () => {
+	const first = await startHost({ library: folder });
+	const { run } = await first.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
+	await first.client.call("runs.watch", { run: run.run });
+	const { run: lastStatus } = await nextPush(first.client, "status", (status) => status.run.committedEvents > 2_000);
+	first.child.kill("SIGKILL");
+	await first.ended;
+	const files = (): readonly string[] => readdirSync(folder).filter((name) => name.includes("quorate"));
+	expect(files()).toContain("lesson.quorate-lock");
+
+	const { client } = await startHost({ library: folder });
+	// Renaming works even while a window has the session open.
+	const { run: opened } = await client.call("runs.open", { session: "lesson", branch: 0, salvage: false });
+	await client.call("log.view", { run: opened.run, atUs: 0 });
+	await client.call("sessions.rename", { session: "lesson", to: "homework" });
+	expect(files()).toEqual(["homework.quorate"]);
+	const { sessions } = await client.call("sessions.list", {});
+	expect(sessions).toMatchObject([{ session: "homework", problem: null }]);
+	expect(sessions[0]?.content?.events).toBeGreaterThanOrEqual(lastStatus.committedEvents);
+});
+
+test("a session of a killed host is listed, continued to its end and verified", async () => {
+	const first = await startHost({ library: folder });
+	const { run } = await first.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
+	await first.client.call("runs.watch", { run: run.run });
+	const { run: lastStatus } = await nextPush(first.client, "status", (status) => status.run.committedEvents > 2_000);
+	first.child.kill("SIGKILL");
+	expect(await first.ended).toBeNull();
+
+	const { client, child, ended: exited } = await startHost({ library: folder });
+	const { sessions }: CallReply<"sessions.list"> = await client.call("sessions.list", {});
+	expect(sessions).toMatchObject([{ session: "lesson", isLive: false, problem: null, content: { finished: false } }]);
+	expect(sessions[0]?.content?.events).toBeGreaterThanOrEqual(lastStatus.committedEvents);
+	const { run: continued } = await client.call("runs.continue", { session: "lesson", branch: 0, speed: "max", startPaused: false });
+	const { run: ended } = await nextPush(client, "run", (push) => push.run.run === continued.run && push.run.mode !== "running");
+	expect(ended).toMatchObject({ mode: "ended", finished: true, error: null, session: "lesson", branch: 0 });
+	await client.call("jobs.verify", { session: "lesson", branch: null });
+	const { job } = await nextPush(client, "job", (push) => push.job.state !== "running");
+	expect(job.verdict).toMatchObject({ same: true });
+	child.kill("SIGINT");
+	expect(await exited).toBe(0);
+});

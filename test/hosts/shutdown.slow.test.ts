@@ -1,0 +1,48 @@
+/** A host closes its recordings on every kind of exit except SIGKILL. */
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { rootDirectory } from "../architecture/files.ts";
+import { quorate } from "../support/command-line.ts";
+import { nextPush, startRequest } from "../support/lab-window.ts";
+import { type HostProcess, killHosts, startHost } from "../support/web-host-process.ts";
+
+let folder = "";
+
+beforeEach(() => {
+	folder = mkdtempSync(join(tmpdir(), "quorate-failed-"));
+});
+afterEach(() => {
+	killHosts();
+	rmSync(folder, { recursive: true, force: true });
+});
+
+async function startRecording(setupScript = ""): Promise<HostProcess> {
+	const host = await startHost({ library: folder, setupScript });
+	const { run } = await host.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
+	await host.client.call("runs.watch", { run: run.run });
+	await nextPush(host.client, "status", (status) => status.run.events > 100);
+	return host;
+}
+
+async function expectClosed(): Promise<void> {
+	expect(readdirSync(folder).filter((name) => /\.quorate./.test(name))).toEqual([]);
+	expect((await quorate(["info", join(folder, "lesson.quorate"), "--json"])).code).toBe(0);
+}
+
+test("repeated signals exit once, after recordings are closed", async () => {
+	const { child, ended } = await startRecording();
+	for (const signal of ["SIGINT", "SIGINT", "SIGTERM", "SIGINT", "SIGHUP"] as const) child.kill(signal);
+	expect(await ended).toBe(0);
+	await expectClosed();
+});
+
+test("an uncaught error is logged with its stack and exits with a failure code, after recordings are closed", async () => {
+	const preloadScript = join(rootDirectory, "test/support/throw-on-signal.mjs");
+	const { child, ended } = await startRecording(`export NODE_OPTIONS="--import=${preloadScript}"`);
+	child.kill("SIGUSR2");
+	expect(await ended).toBe(70);
+	expect(readFileSync(join(folder, "quorate-errors.log"), "utf8")).toMatch(/Error: a fault that nobody caught\n {4}at .*throw-on-signal/);
+	await expectClosed();
+});

@@ -1,0 +1,186 @@
+/** Lab files with typos or with characters from word processors and web pages are either normalised or rejected with a suggested fix. */
+import { describe, expect, test } from "vitest";
+import { registry } from "../../src/os/registry.ts";
+import { QuorateError } from "../../src/shared/errors.ts";
+import { compileLab, type LabOverrides } from "../../src/shared/lab/compile.ts";
+import { labIds, labPlan, labText, runPlan } from "../support/lab-run.ts";
+
+const cleanLab = `format: 1
+id: shop
+title: A shop behind a balancer
+shows: Two web servers behind a balancer.
+duration: 2s
+parameters:
+  - { name: loss, title: Lost messages, type: number, min: 0, max: 1, default: 0.1 }
+nodes:
+  - name: crowd
+    role: client
+    services:
+      - { service: crowd, config: { target: balancer, visitors: 100, ratePerSecond: 20, idempotentRatio: 0.5 } }
+  - name: balancer
+    services:
+      - { service: balancer, config: { servers: web-*, weights: { web-1: 2 } } }
+  - name: web-{n}
+    count: 2
+    role: web
+    services:
+      - { service: web-server, config: { meanWork: 4ms } }
+links:
+  - { between: [crowd, balancer], latency: 5ms, jitter: uniform 2ms, loss: "\${loss}" }
+  - { between: [balancer, web-*], latency: 1ms, bandwidth: 100Mbit/s }
+story:
+  - 1s ask crowd "status now"
+  - 1500ms cut balancer -> web-2
+checks:
+  - { id: calm, expression: maxUtilisation of web-* <= 0.8 over 1s, shows: No server is too busy. }
+`;
+
+const digest = (text: string): string => runPlan(labPlan("shop", {}, text), 1).fingerprint;
+
+function compileError(text: string): string {
+	try {
+		labPlan("shop", {}, text);
+	} catch (error) {
+		if (error instanceof QuorateError) return error.message.replaceAll("resources/labs/shop/lab.yaml:", "");
+		throw error;
+	}
+	return "accepted";
+}
+
+test.each<[what: string, from: string | RegExp, to: string]>([
+	["lines that end in CR LF", /\n/g, "\r\n"],
+	["lines that end in CR", /\n/g, "\r"],
+	["Unicode line separators", /\n/g, "\u2028"],
+	["a byte-order mark", /^/, "\ufeff"],
+	["no-break spaces", / /g, "\u00a0"],
+	["thin spaces", / /g, "\u2009"],
+	["non-breaking hyphens", /-/g, "\u2011"],
+	["zero-width characters", /(balancer|crowd|web)/g, "$1\u200b"],
+	["soft hyphens", /balancer/g, "balan\u00adcer"],
+	["units after a space", /(\d)(ms|s|Mbit\/s)/g, "$1 $2"],
+	["units in capitals", /(\d)(ms|s)\b/g, (_: string, digit: string, unit: string) => digit + unit.toUpperCase()],
+	["percentages", /0\.(\d)/g, "$10 %"],
+	["curly quotes in a command", /"status now"/, "“status now”"],
+	["Unicode arrow and comparison signs", /->|<=/g, (sign: string) => (sign === "->" ? "→" : "≤")],
+	["tabs after colons", /: /g, ":\t"],
+] as [string, RegExp, string][])("a lab with %s gives the same events", (_what, from, to) => {
+	const text = cleanLab.replace(from, to);
+	expect(text).not.toBe(cleanLab);
+	expect(digest(text)).toBe(digest(cleanLab));
+});
+
+test.each(labIds)("%s has the same plan with CRLF line endings", (lab) => {
+	expect(labPlan(lab, {}, labText(lab).replaceAll("\n", "\r\n"))).toEqual(labPlan(lab));
+});
+
+test.each([
+	["a tab as indentation", "    count", "\tcount", "17:1: tab found; type spaces instead"],
+	["a long dash in a list", "- name: crowd", "– name: crowd", '9:3: "–" is a long dash; type - instead'],
+	["a bullet in a list", "- name: crowd", "• name: crowd", '9:3: "•" is a bullet; type - instead'],
+	["a star in a list", "- name: crowd", "* name: crowd", "(type - instead of *)"],
+	[
+		"a long dash in a name",
+		"[balancer, web-*]",
+		"[balancer, web–*]",
+		'23:30: expected a name, a pattern such as web-* or a @region; found "web–*" ("–" is a long dash; type - instead)',
+	],
+	["a long dash in a command", "ask crowd", "ask crowd–1", '25:17: node not found: "crowd–1"; did you mean crowd?'],
+	[
+		"curly quotes around a value",
+		"id: shop",
+		"id: “shop”",
+		'2:5: expected an id of lower-case letters, digits and hyphens, such as front-door; found "“shop”" ("“" is a curly quotation mark; type " instead)',
+	],
+	[
+		"curly quotes around a setting",
+		"target: balancer",
+		"target: ”balancer“",
+		'12:45: invalid options for the service crowd: target must be the name of another node; got "”balancer“"',
+	],
+	["a key in capitals", "duration", "Duration", '5:1: unknown key "Duration"; type duration: capital letters are different from small ones'],
+	["a section in capitals", "nodes:", "Nodes:", '8:1: unknown key "Nodes"; type nodes'],
+	["a key of a node in capitals", "    count", "    Count", '17:5: unknown key "Count"; type count'],
+	["a setting in capitals", "meanWork", "MeanWork", '20:42: invalid options for the service web-server: unknown key "MeanWork"; type meanWork'],
+	[
+		"a decimal comma",
+		"duration: 2s",
+		"duration: 1,5s",
+		'5:12: expected a duration with its unit, such as 5ms or 2s; found "1,5s" ("," in a number; type a point instead: 1.5)',
+	],
+	["a decimal comma in braces", "latency: 5ms", "latency: 1,5ms", '22:45: "," in a number; type a point instead: 1.5'],
+	["a decimal comma in a setting", "idempotentRatio: 0.5", "idempotentRatio: 0,5", '12:107: "," in a number; type a point instead: 0.5'],
+	["a decimal comma in a command", "1500ms cut", "1,5s cut", "type a point instead: 1.5"],
+	["a ratio in quotes", "min: 0,", 'min: "0",', '7:60: expected a number; found "0"; type 0 without quotation marks'],
+	["a thousand with a comma", "visitors: 100", "visitors: 1,000", "type 1000 for thousands"],
+	["a thousand with a point", "visitors: 100", "visitors: 1.000", '12:65: "1.000" can mean 1 or 1000; write it without a point'],
+	["a thousand with a space", "visitors: 100", "visitors: 1 000", 'got "1 000"; type 1000'],
+	["a number in quotes", "visitors: 100", 'visitors: "100"', 'got "100"; type 100 without quotation marks'],
+	[
+		"a Cyrillic letter in a name",
+		"target: balancer",
+		"target: b\u0430lancer",
+		'12:46: invalid options for the service crowd: target must be the name of another node; got "b\u0430lancer"; did you mean balancer? ("\u0430" is a Cyrillic letter; type a instead)',
+	],
+	["a full-width colon", "id: shop", "id：shop", '2:3: "：" is a full-width character; type : instead'],
+	["no space after a colon", "id: shop", "id:shop", "(type a space after the colon)"],
+	["a colon in a text", "title: A", "title: Shop: a", "(put quotes around a text that has a colon and a space in it)"],
+	["a Markdown code fence", "format: 1", "```yaml\nformat: 1", "1:1: the YAML cannot be read"],
+])("a lab with %s is rejected with its position and a fix", (_what, from, to, message) => {
+	expect(cleanLab).toContain(from);
+	expect(compileError(cleanLab.replace(from, to))).toContain(message);
+});
+
+test("typographic quotes and dashes are allowed in prose", () => {
+	const text = cleanLab.replace("title: A shop behind a balancer", "title: “Ann’s shop” – with a balancer…");
+	expect(labPlan("shop", {}, text).title).toBe("“Ann’s shop” – with a balancer…");
+	expect(compileError(text.replace("latency: 5ms", "latency: soon"))).toBe('22:44: expected a duration with its unit, such as 5ms or 2s; found "soon"');
+});
+
+test.each([
+	["loss", "20%", 0.2],
+	["loss", "20 %", 0.2],
+	["loss", "0.2", 0.2],
+])("--set %s=%s is parsed as a ratio", (name, text, value) => {
+	expect(labPlan("shop", { parameters: { [name]: text } }, cleanLab).parameters[name]).toBe(value);
+});
+
+test("a command list can be pasted from a lab file or a document", () => {
+	const scenarioOf = (...story: string[]) => labPlan("shop", { story }, cleanLab).story;
+	const expected = scenarioOf("1200ms crash web-1", "1400ms restart web-1");
+	expect(scenarioOf("  - 1200ms crash web-1", "•\u00a01400 ms restart web-1")).toEqual(expected);
+	expect(scenarioOf("# two faults\r\n1200ms crash web-1\r\n\r\n1400ms restart web-1\r\n")).toEqual(expected);
+});
+
+test("an invalid name in a variant is reported at its position in the variant", () => {
+	const variant = `variants:
+  - id: astray
+    title: Nobody is asked
+    breaks: calm
+    services: [{ nodes: crowd, service: crowd, config: { target: balancr } }]
+`;
+	expect(() => labPlan("shop", { variant: "astray" }, cleanLab + variant)).toThrow(
+		/:33:66: .*target must be the name of another node; got "balancr"; did you mean balancer\?/,
+	);
+});
+
+describe("compiling warns about", () => {
+	const remarksOf = (overrides: LabOverrides, text = labText("front-door")): readonly string[] =>
+		compileLab({ text, fileName: "lab.yaml", services: registry.values(), overrides }).warnings;
+
+	test("visitors that cannot all arrive before the end", () => {
+		expect(remarksOf({ parameters: { visitors: "1000000" } })).toEqual([
+			"crowd: only about 10,000 of 1,000,000 visitors arrive before the run ends (20s); for all of them, set a higher rate or run until 2000s",
+		]);
+		expect(remarksOf({ parameters: { visitors: "9000" } })).toEqual([]);
+		expect(remarksOf({ parameters: { visitors: "1000000" }, untilUs: 2_000_000_000 })).toEqual([]);
+	});
+
+	test("commands at or after the end, from the lab or the user", () => {
+		expect(remarksOf({ story: ["20s crash web-1", "19s crash web-2"] })).toEqual(['"20s crash web-1" has no effect: the run ends at 20s']);
+		expect(remarksOf({ untilUs: 8_000_000 })).toEqual(['"12s restart web-3" has no effect: the run ends at 8s']);
+	});
+
+	test("nothing in the built-in labs", () => {
+		expect(labIds.flatMap((lab) => remarksOf({}, labText(lab)))).toEqual([]);
+	});
+});

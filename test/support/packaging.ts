@@ -1,0 +1,99 @@
+/** Reads electron-builder.yml and computes which repository files it would package. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join, matchesGlob, sep } from "node:path";
+import { parse } from "yaml";
+import { z } from "zod";
+import { rootDirectory } from "../architecture/files.ts";
+
+const stringList = z.array(z.string()).min(1);
+/** Per-platform files must be a file set: electron-builder would take plain strings as the only patterns and ignore the shared ones. */
+const platformFiles = z.array(z.strictObject({ filter: z.string() })).length(1);
+
+const associations = z.array(
+	z.strictObject({
+		ext: z.string(),
+		name: z.string().optional(),
+		description: z.string().optional(),
+		mimeType: z.string().optional(),
+		role: z.literal("Editor").optional(),
+	}),
+);
+
+/** The electron-builder options in use. The schema is strict, so a misspelt key fails. */
+const configSchema = z.strictObject({
+	appId: z.string().regex(/^[\w-]+(\.[\w-]+)+$/),
+	productName: z.string(),
+	copyright: z.string(),
+	extraMetadata: z.strictObject({ homepage: z.url() }),
+	directories: z.strictObject({ output: z.string(), buildResources: z.string() }),
+	files: stringList,
+	asar: z.strictObject({ smartUnpack: z.literal(false) }),
+	asarUnpack: stringList,
+	npmRebuild: z.boolean(),
+	icon: z.string(),
+	electronFuses: z.strictObject({
+		runAsNode: z.literal(false),
+		enableCookieEncryption: z.literal(false),
+		enableNodeOptionsEnvironmentVariable: z.literal(false),
+		enableNodeCliInspectArguments: z.literal(false),
+		enableEmbeddedAsarIntegrityValidation: z.literal(true),
+		onlyLoadAppFromAsar: z.literal(true),
+		loadBrowserProcessSpecificV8Snapshot: z.literal(false),
+		grantFileProtocolExtraPrivileges: z.literal(false),
+		resetAdHocDarwinSignature: z.literal(true),
+	}),
+	linux: z.strictObject({
+		files: platformFiles,
+		category: z.string(),
+		target: stringList,
+		fileAssociations: associations,
+		synopsis: z.string(),
+		maintainer: z.string().regex(/<\S+@\S+>$/),
+	}),
+	appImage: z.strictObject({ executableArgs: z.array(z.string()) }),
+	mac: z.strictObject({
+		files: platformFiles,
+		category: z.string(),
+		target: stringList,
+		identity: z.string(),
+		hardenedRuntime: z.boolean(),
+		fileAssociations: associations,
+	}),
+	win: z.strictObject({ files: platformFiles, target: stringList, fileAssociations: associations }),
+	nsis: z.strictObject({ oneClick: z.boolean(), perMachine: z.boolean(), allowToChangeInstallationDirectory: z.boolean() }),
+});
+
+export type BuilderConfig = z.infer<typeof configSchema>;
+export type Platform = "linux" | "mac" | "win";
+
+export function readBuilderConfig(): BuilderConfig {
+	return configSchema.parse(parse(readFileSync(join(rootDirectory, "electron-builder.yml"), "utf8")));
+}
+
+/** Paths (forward slashes) that a pattern could match. In node_modules, only a few packages are scanned. */
+function candidateFiles(): readonly string[] {
+	const filesIn = (folder: string): readonly string[] =>
+		readdirSync(join(rootDirectory, folder), { recursive: true, withFileTypes: true })
+			.filter((entry) => entry.isFile())
+			.map((entry) => join(entry.parentPath, entry.name).slice(rootDirectory.length).split(sep).join("/").replace(/^\//, ""));
+	const top = readdirSync(rootDirectory, { withFileTypes: true });
+	const folders = top.filter((entry) => entry.isDirectory() && !entry.name.startsWith(".") && !["node_modules", "dist"].includes(entry.name));
+	return [
+		...top.filter((entry) => entry.isFile()).map(({ name }) => name),
+		...folders.flatMap(({ name }) => filesIn(name)),
+		...["better-sqlite3", "electron", "zod"].flatMap((name) => filesIn(`node_modules/${name}`)),
+	];
+}
+
+/** Returns the packaged paths, sorted. As in electron-builder, the last matching pattern wins. */
+export function packagedFiles(config: BuilderConfig, platform: Platform, arch: string): readonly string[] {
+	const patterns = [...config.files, ...config[platform].files.map(({ filter }) => filter)].map((pattern) => pattern.replaceAll(/\$\{arch\}/g, arch));
+	return candidateFiles()
+		.filter((path) =>
+			patterns.reduce(
+				(isIncluded, pattern) => (pattern.startsWith("!") ? isIncluded && !matchesGlob(path, pattern.slice(1)) : isIncluded || matchesGlob(path, pattern)),
+				false,
+			),
+		)
+		.sort();
+}

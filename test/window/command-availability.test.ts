@@ -1,0 +1,51 @@
+/** The window disables commands that would have no effect. It must agree with the kernel, and use the same names for node states. */
+import { expect, test } from "vitest";
+import { InlineExecutor } from "../../src/core/inline-executor.ts";
+import { Kernel } from "../../src/core/kernel.ts";
+import { commandDisabledReason } from "../../src/renderer/actions/disabled-reason.ts";
+import { strings } from "../../src/renderer/strings.ts";
+import { parseCommand } from "../../src/shared/command-grammar.ts";
+import { type NodeStatusView, type NodeView, nodeStatuses } from "../../src/shared/projection/snapshot.ts";
+import { EventList } from "../support/event-list.ts";
+import { tinyPlan } from "../support/tiny-plan.ts";
+
+/** Commands that put node `a` into each status before the tested command. */
+const setupCommands: { readonly [status in NodeStatusView]: readonly (readonly [atUs: number, line: string])[] } = {
+	up: [],
+	down: [[1_000, "crash a"]],
+	paused: [[1_000, "pause a"]],
+	booting: [[9_999, "restart a"]],
+};
+const commands = [
+	"crash a",
+	"restart a",
+	"pause a",
+	"resume a",
+	"ask a hello",
+	"slow a 2x",
+	"wipe a",
+	"clock a +2s",
+	"drift a 100ppm",
+	"pause a b",
+	"resume a b",
+];
+
+function kernelRejections(status: NodeStatusView, line: string): readonly string[] {
+	const plan = tinyPlan({ nodes: { a: { services: [] }, b: { services: [] } }, story: [...setupCommands[status], [10_000, line]] }, new Map());
+	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(new Map()) });
+	const list = new EventList(plan);
+	kernel.log.observe(list);
+	kernel.advance({ untilUs: 11_000 });
+	return list.of("commandRefused").map(({ body }) => String(body));
+}
+
+test.each(nodeStatuses.flatMap((status) => commands.map((line) => ({ status, line }))))(
+	"the window agrees with the kernel for a node that is $status: $line",
+	({ status, line }) => {
+		const plan = tinyPlan({ nodes: { a: { services: [] }, b: { services: [] } } }, new Map());
+		const nodes = [status, "up"].map((nodeStatus) => ({ status: nodeStatus }) as NodeView);
+		const rejections = kernelRejections(status, line);
+		expect(commandDisabledReason(parseCommand(line, plan), { plan, nodes }) !== undefined).toBe(rejections.length > 0);
+		for (const rejection of rejections) expect(rejection).toContain(`a is ${/already/.test(rejection) ? "already " : ""}${strings.nodeStates[status]}`);
+	},
+);

@@ -1,0 +1,152 @@
+/** Context menu actions on nodes and links, and their effect in the list, the inspector and the log. */
+import { expect, test } from "vitest";
+import { eventually } from "../e2e/window-driver.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+
+const { driver } = setUpWindow();
+
+/** Matches a menu item with or without its trailing shortcut. */
+const item = (name: string) => driver.page.getByRole("menuitem", { name: new RegExp(`^${name.replaceAll(/[.…]/g, ".")} ?([a-zA-Z/]|Enter)?$`) });
+
+/** Clicks a context menu item, or reaches a submenu item by keyboard. */
+async function clickMenuItem(position: { readonly x: number; readonly y: number }, itemName: string, subitemName?: string): Promise<void> {
+	await driver.page.mouse.click(position.x, position.y, { button: "right" });
+	if (subitemName === undefined) await item(itemName).click();
+	else {
+		await item(itemName).press("ArrowRight");
+		await item(subitemName).press("Enter");
+	}
+	await driver.page.getByRole("menu").first().waitFor({ state: "detached" });
+}
+
+/** The value of a labelled field in the active panel. */
+const fieldValue = (name: string) => driver.page.locator(".panel[data-state=active] dl div", { hasText: name }).locator("dd").first();
+
+test("a node is paused, slowed, crashed and restarted, and its clock gets skew and drift", async () => {
+	await driver.start("front-door", "Start paused");
+	await driver.keyboard.press("m");
+	await driver.keyboard.press("2");
+	await driver.waitForRowState("web-1", "up");
+	const [position, other] = [await driver.positionOf("web-1"), await driver.positionOf("web-2")];
+	const expectStateAfter = async (state: string | RegExp, itemName: string, subitemName?: string): Promise<void> => {
+		await clickMenuItem(position, itemName, subitemName);
+		await driver.row("web-1").getByText(state).first().waitFor();
+	};
+	await expectStateAfter("paused", "Pause");
+	await expectStateAfter("up", "Resume");
+	await expectStateAfter("slow", "Slow down", "Slow down 10×");
+	await expectStateAfter("up", "Normal speed");
+	await expectStateAfter("down", "Crash");
+	await expectStateAfter(/^(up|starting)$/, "Restart");
+	await driver.runUntil("1s");
+	await driver.waitForRowState("web-1", "up");
+	await clickMenuItem(position, "Clock and drift", "Set clock 2 s ahead");
+	await clickMenuItem(other, "Clock and drift", "Drift 200 ppm fast");
+	await clickMenuItem(position, "Inspect");
+	await expect.poll(() => fieldValue("Node clock").textContent(), eventually).toMatch(/^00:03\.0.* \(skew 2 s\)$/);
+	await expect.poll(() => fieldValue("Starts").textContent(), eventually).toBe("2");
+	await driver.runUntil("3s");
+	await clickMenuItem(other, "Inspect");
+	// Two seconds at 200 ppm.
+	await expect.poll(() => fieldValue("Node clock").textContent(), eventually).toMatch(/\(skew (400|399(\.\d+)?) µs\)$/);
+});
+
+test("Show events lists only that node's events", async () => {
+	await driver.start("front-door", "Start paused");
+	await driver.runUntil("300ms");
+	await driver.keyboard.press("2");
+	await clickMenuItem(await driver.positionOf("web-4"), "Show events");
+	await driver.page.getByRole("tab", { name: "Events", selected: true }).waitFor();
+	expect(await driver.page.locator("#event-search").inputValue()).toBe("node=web-4 ");
+	await driver.page.locator(".event-row").first().waitFor();
+	await expect.poll(() => driver.page.locator(".event-row", { hasNotText: "web-4" }).count(), eventually).toBe(0);
+	await driver.page.locator(".events-bar", { hasText: /^[1-9]\d* of [\d,]+ events match$/ }).waitFor();
+});
+
+test("a link is held, cut one way, made lossy and slow, and healed", async () => {
+	await driver.start("front-door", "Start paused");
+	await driver.keyboard.press("2");
+	const name = "balancer – web-1";
+	await driver.waitForRowState(name, "up");
+	const [a, b] = [await driver.positionOf("balancer"), await driver.positionOf("web-1")];
+	const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
+	const expectStateAfter = async (state: string, itemName: string, subitemName?: string): Promise<void> => {
+		await clickMenuItem(middle, itemName, subitemName);
+		await driver.page.getByRole("tab", { name: "Nodes", exact: true }).click();
+		await driver.waitForRowState(name, state);
+	};
+	await expectStateAfter("holds messages", "Hold messages");
+	await expectStateAfter("up", "Heal link");
+	await expectStateAfter("cut", "Cut link");
+	await expectStateAfter("up", "Heal link");
+	await expectStateAfter("cut one way", "One way", "Cut balancer → web-1 only");
+	await clickMenuItem(middle, "Inspect");
+	expect(await fieldValue("balancer → web-1").textContent()).toBe("cut");
+	expect(await fieldValue("web-1 → balancer").textContent()).toBe("up");
+	await expectStateAfter("up", "One way", "Heal balancer → web-1 only");
+	await expectStateAfter("changed", "Loss", "Lose 50%");
+	await clickMenuItem(middle, "Latency", "At least 100 ms");
+	await driver.row(name).getByText("100 ms", { exact: true }).waitFor();
+	await clickMenuItem(middle, "Inspect");
+	const changed = driver.page.locator(".block", { hasText: "Changed during the run" });
+	await changed.getByText(/lossRatio/).waitFor();
+	await changed.getByText(/floorUs/).waitFor();
+	expect(await fieldValue("Lost so far").textContent()).toBe("0");
+	await driver.runUntil("1s");
+	await expect.poll(async () => Number(await fieldValue("Lost so far").textContent()), eventually).toBeGreaterThan(5);
+});
+
+test("the inspector shows that a crash clears memory but not the disk, and a wipe clears both", async () => {
+	await driver.start("leader-election", "Start paused");
+	await driver.runUntil("1s");
+	await driver.keyboard.press("2");
+	await driver.row("server-1").getByRole("button", { name: "server-1", exact: true }).press("Enter");
+	const [ram, disk] = [driver.page.locator(".block.ram"), driver.page.locator(".block.disk")];
+	await ram.locator(".tree-row").first().waitFor();
+	await disk.locator("summary").first().waitFor();
+	const files = await disk.locator("summary .mono").allTextContents();
+	const timers = driver.page.locator(".block", { hasText: "Timers" }).locator("li");
+	await timers
+		.filter({ hasText: /in [\d.]+ (ms|µs|s)$/ })
+		.first()
+		.waitFor();
+	await driver.command("crash server-1");
+	await ram.getByText("The node is down. Its memory is lost.").waitFor();
+	expect(await ram.locator(".tree-row").count()).toBe(0);
+	expect(await disk.locator("summary .mono").allTextContents()).toEqual(files);
+	await driver.page.getByTitle("All actions for server-1").click();
+	await item("Disk").press("ArrowRight");
+	await item("Wipe disk").press("Enter");
+	await driver.page.getByText("wipe server-1", { exact: true }).waitFor();
+	await disk.locator("summary").first().waitFor({ state: "detached" });
+});
+
+test("Run until stops at a crash, a lost message or a failed check", async () => {
+	await driver.selectLab("front-door");
+	await driver.page.getByLabel("Variant").selectOption("no-retries");
+	await driver.page.getByLabel("Visitors per second (mean)").fill("200");
+	await driver.button("Start paused").click();
+	await driver.page.locator(".lab").waitFor();
+	const runUntil = async (condition: string): Promise<void> => {
+		await driver.button("Run until…").click();
+		await item(condition).click();
+	};
+	await runUntil("a node crashes");
+	await driver.waitForRowState("web-3", "down");
+	await driver.page.getByText("At 6 s, a node crashes.").waitFor();
+	await driver.page.locator(".clock", { hasText: /^00:06\.000000$/ }).waitFor();
+	await driver.page.getByText("Paused", { exact: true }).waitFor();
+	const clockUs = async (): Promise<number> => Number(((await driver.clock.textContent()) ?? "").replaceAll(/\D/g, ""));
+	await runUntil("a message is lost");
+	await expect.poll(clockUs, eventually).toBeGreaterThan(6_000_000);
+	await driver.page.getByText("Paused", { exact: true }).waitFor();
+	const lostUs = await clockUs();
+	await driver.page.getByText(/^At 6\.[\d]+ s, a message is lost\.$/).waitFor();
+	expect(lostUs).toBeLessThan(6_200_000);
+	await runUntil("a check fails");
+	await driver.page.getByRole("tab", { name: "Checks" }).click();
+	await driver.page.locator(".check", { hasText: "users-unaffected" }).getByText("failed", { exact: true }).waitFor();
+	await driver.page.getByText("Paused", { exact: true }).waitFor();
+	expect(await clockUs()).toBeGreaterThanOrEqual(lostUs);
+	expect(await clockUs()).toBeLessThan(12_000_000);
+});

@@ -1,0 +1,114 @@
+/** The inspector for nodes, messages and failed checks, and the highlighting of a selected event's causes and effects. */
+import { join } from "node:path";
+import type { Locator } from "playwright-core";
+import { expect, test } from "vitest";
+import { eventually } from "../e2e/window-driver.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+import { record } from "../support/command-line.ts";
+
+const { driver } = setUpWindow({
+	async prepare({ library }) {
+		await record(join(library, "votes.quorate"), ["leader-election", "--until", "700ms"]);
+		await record(join(library, "carts.quorate"), ["shopping-cart", "--variant", "in-memory", "--until", "8s"]);
+	},
+});
+
+async function openAtEnd(session: string): Promise<void> {
+	if ((await driver.page.locator(".lab").count()) > 0) await driver.home();
+	await driver.openSession(session);
+	await driver.keyboard.press("End");
+	await driver.button("Step back").waitFor();
+}
+
+test("the inspected node stays selected across steps, and changed state is marked", async () => {
+	await openAtEnd("votes");
+	await driver.row("server-2").getByRole("button", { name: "server-2", exact: true }).dblclick();
+	const ram = driver.page.locator(".block.ram");
+	await ram.locator(".tree-row").first().waitFor();
+	expect(await driver.page.locator(".tree-mark").count()).toBe(0);
+	// Each step is an event of any node; eventually one is this node's.
+	for (let steps = 0; steps < 60 && (await driver.page.locator(".tree-mark").count()) === 0; steps++) {
+		const before = await driver.clock.innerText();
+		await driver.button("Step back").click();
+		await driver.page.waitForFunction(clockDiffersFrom, before);
+		await driver.page.locator(".inspect-head", { hasText: "server-2" }).waitFor();
+	}
+	await driver.page.locator(".tree-mark", { hasText: "changed" }).first().waitFor();
+	expect(await driver.axe()).toEqual([]);
+});
+
+/** Runs in the page. */
+function clockDiffersFrom(before: string): boolean {
+	const { document } = globalThis as unknown as { readonly document: { querySelector(selector: string): { readonly innerText: string } | null } };
+	return document.querySelector(".clock")?.innerText !== before;
+}
+
+test("a message's card shows its receipt, its processing and the messages sent in response", async () => {
+	await openAtEnd("carts");
+	await driver.page.getByRole("tab", { name: "Events" }).click();
+	await driver.page.locator("#event-search").fill("kind=messageDelivered node=web-1");
+	await driver.page.locator(".event-row", { hasNotText: "delivered" }).first().waitFor({ state: "detached" });
+	// Pick a request from the middle, because rows at the ends may still be loading. Use a click and a key, because the list may move
+	// during a double click.
+	const healthChecks = driver.page.locator(".event-row", { hasText: /delivered to web-1 .*http\.health/ });
+	await healthChecks.first().waitFor();
+	await healthChecks.nth(Math.floor((await healthChecks.count()) / 2)).click();
+	await driver.keyboard.press("i");
+	const blocks = driver.page.locator(".block > header h3");
+	for (const title of ["Received", "Sent", "Processed", "Sent"]) await blocks.filter({ hasText: title }).first().waitFor();
+	expect(await driver.axe()).toEqual([]);
+});
+
+test("a failed check links to its event, which is highlighted in the service view and the charts", async () => {
+	await openAtEnd("carts");
+	await driver.page.getByRole("tab", { name: "Checks" }).click();
+	await driver.button("Every confirmed item is in the cart, whichever server answers.").click();
+	await driver.page.locator(".block", { hasText: "Event that caused the failure" }).locator(".neighbour").first().waitFor();
+	await driver.button("Go to this time").click();
+	await driver.page.locator(".inspect-event").waitFor();
+	await driver.button("Services").click();
+	const view = driver.page.locator(".service-view[data-state=active]");
+	await view.locator(".view-cone", { hasText: "causes" }).waitFor();
+	for (const side of ["past", "self"]) await view.locator(`.cone-${side}`).first().waitFor();
+	expect(await driver.axe()).toEqual([]);
+	await driver.button("Charts").click();
+	await driver.page.locator(".chart-mark", { hasText: "Selected event at" }).waitFor();
+	expect(await driver.axe()).toEqual([]);
+});
+
+test("new effects of the selected event are highlighted as the run continues", async () => {
+	await driver.home();
+	await driver.start("mutual-exclusion", "Start paused");
+	await driver.button("Services").click();
+	await driver.runUntil("300ms");
+	const view = driver.page.locator(".service-view[data-state=active]");
+	// The view renders after the clock, and may replace the element about to be clicked.
+	const renderedView = view.locator("[aria-busy=false]");
+	await renderedView.waitFor();
+	await (await newestOf(view.locator("[data-events]"))).click();
+	await view.locator(".view-cone", { hasText: "selected event" }).waitFor();
+	const newest = Math.max(...(await eventsIn(view)));
+	await driver.runUntil("500ms");
+	await renderedView.waitFor();
+	await expect.poll(async () => Math.max(...(await eventsIn(view, ".cone-future"))), eventually).toBeGreaterThan(newest);
+});
+
+/** The fact link with the latest event. */
+async function newestOf(factLinks: Locator): Promise<Locator> {
+	const events = await factLinks.evaluateAll((elements) =>
+		(elements as unknown as readonly { getAttribute(name: string): string | null }[]).map((element) =>
+			Math.max(...(element.getAttribute("data-events") ?? "").split(" ").map(Number)),
+		),
+	);
+	return factLinks.nth(events.indexOf(Math.max(...events)));
+}
+
+/** Event indexes of the view's fact links, optionally only those that match a highlight selector. */
+async function eventsIn(view: Locator, highlightSelector = ""): Promise<readonly number[]> {
+	const texts = await view
+		.locator(`${highlightSelector}[data-events]`)
+		.evaluateAll((elements) =>
+			(elements as unknown as readonly { getAttribute(name: string): string | null }[]).map((element) => element.getAttribute("data-events") ?? ""),
+		);
+	return [-1, ...texts.flatMap((text) => text.split(" ").map(Number))];
+}

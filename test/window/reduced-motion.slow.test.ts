@@ -1,0 +1,49 @@
+/** Busy indicators respect `prefers-reduced-motion`. */
+import { expect, onTestFinished, test } from "vitest";
+import { eventually } from "../e2e/window-driver.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+
+const fixture = setUpWindow();
+const { driver } = fixture;
+
+test("the spinner shown while branching animates only without reduced motion", async () => {
+	// Hold back the server's responses, so that the spinner stays visible.
+	let isHeld = false;
+	const heldFrames: (() => void)[] = [];
+	await driver.page.routeWebSocket(/./, (page) => {
+		const lab = page.connectToServer();
+		page.onMessage((frame) => lab.send(frame));
+		lab.onMessage((frame) => {
+			if (isHeld) heldFrames.push(() => page.send(frame));
+			else page.send(frame);
+		});
+	});
+	const release = (): void => {
+		isHeld = false;
+		for (const deliver of heldFrames.splice(0)) deliver();
+	};
+	// The window cannot close while responses are held back.
+	onTestFinished(release);
+	await fixture.lab.reload();
+	await driver.start("front-door", "Start paused");
+	await driver.runUntil("100ms");
+	isHeld = true;
+	await driver.keyboard.press("f");
+	const spinner = driver.page.locator(".chip .turning");
+	await spinner.waitFor();
+	const animationNames = () =>
+		spinner.evaluate((element) => {
+			interface AnimatedElement {
+				getAnimations(): readonly { readonly animationName?: string }[];
+			}
+			return (element as unknown as AnimatedElement).getAnimations().map(({ animationName }) => animationName);
+		});
+	expect(await animationNames()).toEqual([]);
+	await driver.page.emulateMedia({ reducedMotion: "no-preference" });
+	await expect.poll(animationNames, eventually).toEqual(["turning"]);
+	await driver.page.emulateMedia({ reducedMotion: "reduce" });
+	await expect.poll(animationNames, eventually).toEqual([]);
+	release();
+	await driver.page.getByText("branch 1", { exact: true }).waitFor();
+	await spinner.waitFor({ state: "detached" });
+});

@@ -1,0 +1,103 @@
+/** Ending, continuing and listing runs; dropped files; rejected commands; undo; and actions on groups of nodes. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+
+const fixture = setUpWindow({ perTest: "folder" });
+const { driver } = fixture;
+
+test("a run is ended by a shortcut and continues from where it ended", async () => {
+	await driver.start("front-door", "Start paused");
+	await driver.command("crash web-3");
+	await driver.waitForRowState("web-3", "down");
+	await driver.endRun();
+	await driver.page.getByText(/^Run ended\. It is saved in/).waitFor();
+	expect(await driver.axe()).toEqual([]);
+	await driver.button("Continue").click();
+	await driver.page.getByText("The run continues.").waitFor();
+	await driver.page.getByText("Paused", { exact: true }).waitFor();
+	await driver.waitForRowState("web-3", "down");
+});
+
+test("the start page lists a live run, reopens it and ends it, keeping its session", async () => {
+	await driver.start("front-door", "Start paused");
+	await driver.home();
+	const running = driver.page.getByRole("region", { name: "Running" });
+	await running.getByText("paused", { exact: true }).waitFor();
+	expect(await driver.axe()).toEqual([]);
+	await running.getByRole("button", { name: /^Show run of front-door/ }).click();
+	await driver.page.locator(".lab").waitFor();
+	await driver.home();
+	await running.getByRole("button", { name: /^End run of front-door.*Its session is kept/ }).click();
+	await running.waitFor({ state: "detached" });
+	await driver.page.locator(".session", { hasText: "front-door" }).getByText("not finished").waitFor();
+});
+
+test("a session dropped on the run screen opens, and other files show an error", async () => {
+	await driver.start("front-door", "Start paused");
+	await driver.endRun();
+	const name = readdirSync(fixture.library).find((file) => file.endsWith(".quorate")) ?? "";
+	await driver.home();
+	await driver.start("one-box-or-many", "Start paused");
+	await driver.drop({ name: "shopping list.txt", bytes: new TextEncoder().encode("milk") }, ".stage");
+	await driver.page.getByText("“shopping list.txt” is not a Quorate session file.").waitFor();
+	await driver.drop({ name: "torn.quorate", bytes: new TextEncoder().encode("milk") }, ".stage");
+	await driver.page.locator(".notice.fault").waitFor();
+	await driver.drop({ name: "given.quorate", bytes: readFileSync(join(fixture.library, name)) }, ".stage");
+	await driver.page.getByRole("heading", { name: "Load balancing", level: 1 }).waitFor();
+});
+
+test("a rejected command is reported where it was issued: at the menu or in the palette", async () => {
+	const failDrive = async (): Promise<void> => {
+		await driver.row("web-1").getByRole("button", { name: "Actions for web-1" }).click();
+		await driver.page.getByRole("menuitem", { name: "Disk" }).press("ArrowRight");
+		await driver.page.getByRole("menuitem", { name: "Fail drive permanently" }).press("Enter");
+	};
+	await driver.start("front-door", "Start paused");
+	await driver.command("crash web-3");
+	await driver.waitForRowState("web-3", "down");
+	await driver.keyboard.press("/");
+	await driver.page.getByRole("combobox", { name: "Command" }).fill("crash web-3");
+	await driver.keyboard.press("Enter");
+	await driver.page.getByText("“crash web-3” had no effect: web-3 is already down.").waitFor();
+	expect(await driver.page.getByRole("dialog", { name: "Command" }).count()).toBe(1);
+	await driver.keyboard.press("Escape");
+	await failDrive();
+	await driver.page.getByText("fail drive web-1 0", { exact: true }).waitFor();
+	await failDrive();
+	const notice = driver.page.locator(".said-here .notice");
+	await notice.getByText(/^“fail drive web-1 0” had no effect: /).waitFor();
+	const [box, row] = [await notice.boundingBox(), await driver.row("web-1").boundingBox()];
+	expect(Math.abs((box?.y ?? 0) - ((row?.y ?? 0) + (row?.height ?? 0)))).toBeLessThan(60);
+});
+
+test("undo reverts only the last command, even among commands at the same time", async () => {
+	await driver.start("front-door", "Start paused");
+	await driver.keyboard.press("m");
+	await driver.command("crash web-3");
+	await driver.command("pause web-2");
+	await driver.waitForRowState("web-2", "paused");
+	await driver.keyboard.press("u");
+	await driver.page.getByText("branch 1", { exact: true }).waitFor();
+	await driver.waitForRowState("web-2", "up");
+	await driver.waitForRowState("web-3", "down");
+	await driver.keyboard.press("u");
+	await driver.page.getByText("branch 2", { exact: true }).waitFor();
+	await driver.waitForRowState("web-3", "up");
+});
+
+test("the list offers actions for a region and for all nodes", async () => {
+	await driver.start("movie-night", "Start paused");
+	await driver.keyboard.press("m");
+	await driver.keyboard.press("n");
+	await driver
+		.button(/^Actions for region /)
+		.first()
+		.click();
+	await driver.page.getByRole("menuitem", { name: "Pause", exact: true }).click();
+	await driver.page.locator("tr .state", { hasText: "paused" }).first().waitFor();
+	await driver.button("Actions for all nodes").click();
+	await driver.page.getByRole("menuitem", { name: "Resume", exact: true }).click();
+	await driver.page.locator("tr .state", { hasText: "paused" }).first().waitFor({ state: "detached" });
+});

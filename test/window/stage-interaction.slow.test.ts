@@ -1,0 +1,102 @@
+/** Direct interaction with the topology and the timeline, and comparing two branches. */
+import { beforeEach, expect, test } from "vitest";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+
+const { driver } = setUpWindow();
+beforeEach(async () => {
+	await driver.start("front-door", "Start paused");
+	await driver.keyboard.press("m");
+	await driver.keyboard.press("2");
+	await driver.page.locator(".tool[aria-pressed=true]", { hasText: "Topology" }).waitFor();
+});
+
+test("Shift-drag selects the enclosed nodes, and Shift-click adds one", async () => {
+	const [web4, web5, web3] = [await driver.positionOf("web-4"), await driver.positionOf("web-5"), await driver.positionOf("web-3")];
+	const { mouse } = driver.page;
+	const [left, right] = [Math.min(web4.x, web5.x) - 34, Math.max(web4.x, web5.x) + 34];
+	const [top, bottom] = [Math.min(web4.y, web5.y) - 24, Math.max(web4.y, web5.y) + 34];
+	await driver.keyboard.down("Shift");
+	await mouse.move(left, top);
+	await mouse.down();
+	await mouse.move(right, top, { steps: 4 });
+	await mouse.move(right, bottom, { steps: 4 });
+	await mouse.move(left, bottom, { steps: 4 });
+	await mouse.up();
+	await driver.button("Partition 2 nodes from the rest").waitFor();
+	await mouse.click(web3.x, web3.y);
+	await driver.keyboard.up("Shift");
+	await driver.button("Partition 3 nodes from the rest").click();
+	await driver.page.getByText("partition {web-3 web-4 web-5} {crowd balancer web-1 web-2}").first().waitFor();
+});
+
+test("a cut is a timeline bar with a text alternative, and clicking it selects the link", async () => {
+	await driver.command("cut balancer web-2");
+	await driver.keyboard.press("3");
+	const faultList = driver.page.getByRole("list", { name: "Lasting faults" });
+	await driver.keyboard.press(" ");
+	await faultList.getByText(/^cut balancer – web-2 since .*, for ([3-9]\d\d.* ms|[\d.]+ s) so far$/).waitFor();
+	await driver.keyboard.press(" ");
+	await driver.button("Play").waitFor();
+	const canvas = driver.page.locator(".timeline-canvas");
+	const box = await canvas.boundingBox();
+	if (box === null) throw new Error("the timeline is not visible");
+	// The current time is at four fifths of the width; the fault strip is just below the axis.
+	await driver.page.mouse.click(box.x + 104 + (box.width - 104) * 0.7, box.y + 33);
+	await driver.page.locator('tr[aria-selected="true"]').getByText("balancer – web-2").waitFor();
+});
+
+test("an in-flight message is selected by keyboard, inspected, and dropped from its menu", async () => {
+	await driver.runUntil("30ms");
+	await driver.page.getByText(/^Messages in transit: [1-9]/).waitFor();
+	await driver.page.getByRole("application").focus();
+	await driver.keyboard.press("]");
+	await driver.keyboard.press("Enter");
+	const name = await driver.page.locator(".inspect-head h2").textContent();
+	expect(name).toMatch(/^http\.\w+ #\d+, \S+ → \S+$/);
+	await driver.page.getByRole("application").focus();
+	await driver.keyboard.press("Shift+F10");
+	await driver.page.getByRole("menuitem", { name: "Drop message" }).click();
+	await driver.page
+		.locator(".notice")
+		.filter({ hasText: /^drop \S+#\d+/ })
+		.waitFor();
+	await driver.page
+		.locator(".inspect-head")
+		.getByText(/^(lost|no longer in transit)$/)
+		.waitFor();
+});
+
+test("two branches are shown side by side, with the first differing event marked", async () => {
+	await driver.command("crash web-3");
+	await driver.keyboard.press("m");
+	await driver.waitForRowState("web-3", "down");
+	await driver.keyboard.press("u");
+	await driver.page.getByText("branch 1", { exact: true }).waitFor();
+	await driver.keyboard.press("m");
+	await driver.keyboard.press("m");
+	await driver.keyboard.press("5");
+	await driver.button(/^Compare .+ with this$/).click();
+	const other = driver.page.getByRole("region", { name: /^Other branch: main branch/ });
+	await other.locator(".beside-event", { hasText: "crash web-3" }).waitFor();
+	await driver.button("Go to first difference").click();
+	await driver.page.getByText("Viewing the past").waitFor();
+	await driver.button("Swap sides").click();
+	await driver.page.getByRole("region", { name: /^This branch: main branch/ }).waitFor();
+	await driver.button("Close comparison").click();
+	await other.waitFor({ state: "detached" });
+});
+
+test("right-clicking a second row replaces the open context menu and moves the focus", async () => {
+	await driver.waitForRowState("web-1", "up");
+	const menu = (name: string) => driver.page.getByRole("menu", { name, exact: true });
+	await driver.row("web-1").click({ button: "right" });
+	await menu("web-1").waitFor();
+	await driver.row("web-2").click({ button: "right" });
+	await menu("web-2").waitFor();
+	await menu("web-1").waitFor({ state: "detached" });
+	await driver.waitForFrames(10);
+	await driver.keyboard.press("ArrowDown");
+	await driver.keyboard.press("Enter");
+	await menu("web-2").waitFor({ state: "detached" });
+	await driver.waitForRowState("web-2", "down");
+});

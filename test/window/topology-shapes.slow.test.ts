@@ -1,0 +1,77 @@
+/** Shapes in the topology: a region is a frame around its nodes, and each role has its own shape. */
+import { expect, test } from "vitest";
+import { eventually } from "../e2e/window-driver.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+import { type CanvasFrame, lastCanvasFrame, type PaintedOutline } from "../support/canvas-recorder.ts";
+
+const { driver } = setUpWindow({ recordsCanvas: true });
+
+async function openTopology(lab: string): Promise<void> {
+	await driver.start(lab, "Start paused");
+	await driver.button("Topology").click();
+	await driver.page.locator(".timeline-canvas").waitFor({ state: "detached" });
+	// Booting nodes have dashed outlines.
+	await driver.runUntil("200ms");
+}
+
+const staticLayer = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".topology-canvas", 0);
+
+/** Node positions in canvas coordinates. */
+async function canvasPositionsOf(...nodes: readonly string[]): Promise<readonly { readonly x: number; readonly y: number }[]> {
+	const box = await driver.page.locator(".topology-graph").boundingBox();
+	const positions = await Promise.all(nodes.map((node) => driver.positionOf(node)));
+	return positions.map(({ x, y }) => ({ x: x - (box?.x ?? 0), y: y - (box?.y ?? 0) }));
+}
+
+const contains = ({ left, right, top, bottom }: PaintedOutline, { x, y }: { readonly x: number; readonly y: number }): boolean =>
+	x > left && x < right && y > top && y < bottom;
+
+test("a region is a labelled frame around exactly its nodes", async () => {
+	const regions = {
+		chicago: ["laptop", "viewers-chicago", "chicago-door", "chicago-edge-1", "chicago-edge-2"],
+		ohio: ["viewers-ohio", "ohio-door", "ohio-edge-1", "ohio-edge-2", "names-ohio"],
+		texas: ["names-texas", "texas-origin"],
+	};
+	await openTopology("movie-night");
+	const allNodes = Object.values(regions).flat();
+	const positions = await canvasPositionsOf(...allNodes);
+	const { outlines, words } = await staticLayer();
+	for (const [region, members] of Object.entries(regions)) {
+		const isMember = (node: number): boolean => members.includes(allNodes[node] ?? "");
+		const frames = outlines.filter((outline) => outline.form === "R" && positions.every((position, node) => !isMember(node) || contains(outline, position)));
+		expect(frames).toHaveLength(1);
+		const [frame] = frames as [PaintedOutline];
+		expect(allNodes.filter((_, node) => contains(frame, positions[node] as { x: number; y: number }))).toEqual(members);
+		const titles = words.filter(({ text }) => text === region);
+		expect(titles).toHaveLength(1);
+		expect(titles.every((title) => contains(frame, title))).toBe(true);
+	}
+});
+
+/** Shape names by their sequence of canvas path operations. */
+const shapes: { readonly [form: string]: string } = { A: "circle", MLLLZ: "diamond", LLLLLLZ: "hexagon", ELEZ: "cylinder", R: "square" };
+
+/** For each node, the shape of the smallest outline around its centre. */
+async function shapesOf(...nodes: readonly string[]): Promise<readonly (string | undefined)[]> {
+	const positions = await canvasPositionsOf(...nodes);
+	const { outlines } = await staticLayer();
+	const size = ({ left, right }: PaintedOutline): number => right - left;
+	return positions.map((position) => {
+		// Skip the icon and the load bar, which are smaller than a node.
+		const [first] = outlines
+			.filter((outline) => size(outline) > 20 && outline.bottom - outline.top > 20 && contains(outline, position))
+			.sort((a, b) => size(a) - size(b));
+		return first && (shapes[first.form] ?? first.form);
+	});
+}
+
+test("a node's shape shows its role", async () => {
+	await openTopology("front-door");
+	await expect.poll(() => shapesOf("crowd", "balancer", "web-1", "web-5"), eventually).toEqual(["circle", "diamond", "square", "square"]);
+	await driver.home();
+	await openTopology("movie-night");
+	await expect.poll(() => shapesOf("viewers-ohio", "laptop", "names-ohio"), eventually).toEqual(["circle", "square", "hexagon"]);
+	await driver.home();
+	await openTopology("leaderless");
+	await expect.poll(() => shapesOf("store-1", "ann"), eventually).toEqual(["cylinder", "circle"]);
+});
