@@ -1,4 +1,4 @@
-/** Decodes every text file that a user brings, in the window and on the command line: UTF-8, UTF-16 or Windows-1252. Pure. */
+/** Decodes user-supplied text files, in the window and on the command line: UTF-8, UTF-16 or Windows-1252. Pure. */
 import { QuorateError } from "./errors.ts";
 
 type Encoding = "utf-8" | "utf-16le" | "utf-16be" | "windows-1252";

@@ -25,7 +25,7 @@ afterAll(() => folder.remove());
 
 const mark = (path: string, key = releasedKey, simulator = new LessonSimulator(planOf)): MarkedHandIn =>
 	markHandIn({ path, file: "", hash: "", platformId: null, name: "" }, key, simulator);
-const waiting = ({ questions }: MarkedHandIn): readonly string[] => questions.filter(({ points }) => points === null).map(({ question }) => question);
+const unmarkedQuestions = ({ questions }: MarkedHandIn): readonly string[] => questions.filter(({ points }) => points === null).map(({ question }) => question);
 const flagKinds = ({ flags }: MarkedHandIn): readonly string[] => flags.map(({ kind }) => kind);
 const runDependent = ["sent", "delivery", "errors", "crash", "far", "late"];
 
@@ -48,7 +48,7 @@ function handInFor({ assignment }: Pick<AssignmentKey, "assignment">, fileName: 
 describe("files of release 892db54", () => {
 	const rows = parse<Record<string, string>>(readFileSync(sample("marks.csv")), { columns: true, bom: true });
 
-	test.each(rows)("get the marks that it gave: $name", (row) => {
+	test.each(rows)("get the marks that the release gave: $name", (row) => {
 		const { flags, questions } = mark(sample(row.file ?? ""));
 		expect(flags).toEqual([]);
 		expect(questions.map(({ question, points, state }) => [`kinds/${question}`, state === "none" ? "" : String(points ?? "to mark")])).toEqual(
@@ -70,14 +70,14 @@ describe("files of release 892db54", () => {
 	test("leave only the questions about a changed run to the teacher", () => {
 		const marked = mark(sample("right.quorate"), releasedKey, withEditedLab(slower));
 		// The second run sets its own latency.
-		expect(waiting(marked)).toEqual(["sent", "delivery", "errors", "crash", "why"]);
+		expect(unmarkedQuestions(marked)).toEqual(["sent", "delivery", "errors", "crash", "why"]);
 		expect(flagKinds(marked)).toEqual(["version"]);
 	});
 
 	test("can still be worked on and marked", () => {
 		const assignment = readAssignment(readFileSync(sample("kinds.assignment.json"), "utf8"), "assignment");
 		const marked = mark(handInFor({ assignment }, "late.quorate"));
-		expect([flagKinds(marked), waiting(marked)]).toEqual([[], ["why"]]);
+		expect([flagKinds(marked), unmarkedQuestions(marked)]).toEqual([[], ["why"]]);
 	});
 });
 
@@ -92,7 +92,7 @@ describe.each([1, 2])("a hand-in of format %d", (format) => {
 	});
 
 	if (format === 2)
-		test("is marked with the lab in its assignment, whatever became of the built-in one", () => {
+		test("is marked with the lab embedded in its assignment, even if the built-in lab changed", () => {
 			expect(mark(path, key, withEditedLab(slower))).toEqual({ ...mark(path, key), flags: [] });
 		});
 
@@ -102,7 +102,7 @@ describe.each([1, 2])("a hand-in of format %d", (format) => {
 
 	test("keeps the marks that need no run if a new service version gives other events", () => {
 		const marked = withOtherEcho("different", () => mark(path, key));
-		expect([marked.isMarked, flagKinds(marked), waiting(marked)]).toEqual([true, ["version"], [...runDependent, "why"]]);
+		expect([marked.isMarked, flagKinds(marked), unmarkedQuestions(marked)]).toEqual([true, ["version"], [...runDependent, "why"]]);
 		const independent = ({ questions }: MarkedHandIn) => questions.filter(({ question }) => !runDependent.includes(question)).map(({ points }) => points);
 		expect(independent(marked)).toEqual(independent(mark(path, key)));
 	});

@@ -3,11 +3,11 @@ import { correctKeyFile } from "../../src/main/marking/key-file.ts";
 import { questionsOf, withoutAnswers } from "../../src/shared/assignment/questions.ts";
 import { Course, handIn, key } from "./course.ts";
 
-test("an answer sheet's invalid command is refused with the name of its task", () => {
+test("an invalid command in an answer sheet is rejected with the name of its task", () => {
 	expect(() => handIn("Student 1", { cut: "snip server-1" })).toThrow(/^one-link\/cut: .*snip/);
 });
 
-test("a decimal comma, a leading point and a fraction get the points, and a word is refused", async () => {
+test("a decimal comma, a leading point and a fraction get the points, and a word is rejected", async () => {
 	const forms = ["0,125", ".125", "1/8"];
 	const course = new Course(Object.fromEntries(forms.map((answers, index) => [index, handIn(`Student ${index}`, { answers })])));
 	correctKeyFile(course.file("key.json"), { question: "one-link/answers", answer: "0.125" });

@@ -30,7 +30,7 @@ test("UTF-8 entry names are read without the ZIP flag", async () => {
 	expect(course.columns(["file"])).toEqual(["a.zip/Élève.quorate"]);
 });
 
-test("an archive is refused by its entry count, and stops no other file", async () => {
+test("an archive with too many entries is rejected without affecting other files", async () => {
 	const archive = Buffer.from(zipSync({ a: first }));
 	archive.writeUInt16LE(21_000, archive.length - 12);
 	const course = new Course({ "big.zip": archive, "a.quorate": first });
@@ -49,7 +49,7 @@ test("a limit failure is retried, and a finished result is not computed again", 
 	expect([calls, course.columns(["points"]), course.pages().length]).toEqual([1, ["4"], 1]);
 });
 
-test("merging reports a missing part, and a folder without hand-ins is refused", async () => {
+test("merging reports a missing part, and a folder without hand-ins is rejected", async () => {
 	const course = new Course({ "a.quorate": first, "b.quorate": handIn("Student 2"), "other/notes.txt": "x" });
 	await course.mark({ part: "1/2" });
 	expect(await course.mark({ merge: true })).toMatch(/b\.quorate.*a part is missing/);
@@ -75,7 +75,7 @@ test.each(["key.json", "in/a.quorate"])("--out does not replace the input %s", a
 	await expect(course.mark({ input: "in/a.quorate", out })).rejects.toThrow("would replace");
 });
 
-test("a student's archive is refused by its declared size, before it is unpacked", async () => {
+test("a student's archive is rejected by its declared size, before it is unpacked", async () => {
 	const archive = Buffer.from(zipSync({ a: first, b: first }));
 	for (const find of ["indexOf", "lastIndexOf"] as const) archive.writeUInt32LE(2 ** 30, archive[find]("PK\u0001\u0002") + 24);
 	const course = new Course({ [moodle("Student 1", 1)]: first, [moodle("Student 2", 2, "big.zip")]: archive });

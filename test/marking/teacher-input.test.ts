@@ -16,7 +16,7 @@ const texts = "marks/texts.csv";
 const options = { pool, onProgress: () => {}, onBug: (error: unknown) => expect.unreachable(String(error)) };
 const totals = (folder: MarkingFolder) => deriveClass(folder.view().records).students.map(({ points }) => points);
 
-async function marked(content = first): Promise<Course> {
+async function markedCourse(content = first): Promise<Course> {
 	const course = new Course({ [path]: content });
 	await course.mark();
 	return course;
@@ -24,7 +24,7 @@ async function marked(content = first): Promise<Course> {
 
 describe("texts.csv", () => {
 	test("keeps points, comments and extra columns across Windows-1252, a moved file and another --out", async () => {
-		const course = await marked();
+		const course = await markedCourse();
 		course.editTexts(() => ({ points: "1,5", comment: " schön -> <b>", notes: "ask" }));
 		course.write(texts, Buffer.from(course.read(texts), "latin1"));
 		renameSync(course.file(`in/${path}`), course.file("in/moved"));
@@ -36,7 +36,7 @@ describe("texts.csv", () => {
 	});
 
 	test("reverts nothing when an old copy is saved, but clears a cell that the teacher emptied", async () => {
-		const course = await marked();
+		const course = await markedCourse();
 		const stale = course.read(texts);
 		await course.mark({ set: ["Student 1:one-link/why=2"] });
 		course.write(texts, stale);
@@ -47,8 +47,8 @@ describe("texts.csv", () => {
 		expect(course.columns(["points"])).toEqual(["4"]);
 	});
 
-	test("names points above the maximum, and refuses a date", async () => {
-		const course = await marked();
+	test("reports points above the maximum, and rejects a date", async () => {
+		const course = await markedCourse();
 		course.editTexts(() => ({ points: "15" }));
 		expect(await course.mark()).toContain("You gave 15 points");
 		expect(course.columns(["points", "left to mark"])).toEqual(["4|1"]);
@@ -58,7 +58,7 @@ describe("texts.csv", () => {
 	});
 
 	test("gives points to a resubmitted text only if it is the same", async () => {
-		const course = await marked(handIn("Student 1", { who: "1" }));
+		const course = await markedCourse(handIn("Student 1", { who: "1" }));
 		course.editTexts(() => ({ points: "2", comment: "Good" }));
 		course.write(`in/${path}`, first);
 		await course.mark();
@@ -69,7 +69,7 @@ describe("texts.csv", () => {
 	});
 
 	test("restores marks when the database is lost, and an edited marks.csv is backed up", async () => {
-		const course = await marked();
+		const course = await markedCourse();
 		await course.mark({ set: ["Student 1:one-link/who=1"] });
 		rmSync(course.file(`marking-${key.assignment.id}.db`));
 		course.write("marks.csv", "my notes");
@@ -79,7 +79,7 @@ describe("texts.csv", () => {
 	});
 
 	test("of another assignment with the same --out is backed up, not imported", async () => {
-		const course = await marked();
+		const course = await markedCourse();
 		course.editTexts(() => ({ points: "2", comment: "Last week" }));
 		const other = course.write("other.json", JSON.stringify({ ...key, assignment: { ...key.assignment, id: "0".repeat(16) } }));
 		expect(await course.mark({ key: other })).toMatch(/files of another assignment.*texts\.csv was replaced/s);
@@ -88,7 +88,7 @@ describe("texts.csv", () => {
 	});
 
 	test("saved in a spreadsheet's own format is reported", async () => {
-		const course = await marked();
+		const course = await markedCourse();
 		utimesSync(course.file(texts), 1, 1);
 		course.write("marks/texts.xlsx", "PK");
 		expect(await course.mark()).toContain("texts.xlsx is not read");
@@ -117,7 +117,7 @@ describe("a corrected key", () => {
 		["answers", { tolerance: "1000" }, "6|10"],
 		["cut", { drop: true }, "2|8"],
 	])("changes %s with %j, and keeps the old key", async (question, correction, total) => {
-		const course = await marked(handIn("Student 1", { answers: "0.5" }));
+		const course = await markedCourse(handIn("Student 1", { answers: "0.5" }));
 		const backup = correctKeyFile(course.file("key.json"), { question: `one-link/${question}`, ...correction });
 		expect(await course.mark()).toContain(`CHANGED Student 1: 4 -> ${total[0]} points`);
 		expect(course.columns(["points", "of", "remarks"])).toEqual([`${total}|`]);
@@ -131,7 +131,7 @@ describe("a corrected key", () => {
 		["order", "1,2"],
 		["cut", "x"],
 		["whi", "1"],
-	])("refuses %s = %s", (question, answer) => {
+	])("rejects %s = %s", (question, answer) => {
 		const file = new Course().file("key.json");
 		expect(() => correctKeyFile(file, { question: `one-link/${question}`, answer })).toThrow(expect.objectContaining({ code: "usage" }));
 		expect(readKeyFile(file)).toEqual(key);
@@ -202,7 +202,7 @@ describe("marking folders made by release 892db54", () => {
 });
 
 test("marks and decisions survive a power cut that leaves every output file empty or torn", async () => {
-	const course = await marked();
+	const course = await markedCourse();
 	course.editTexts(() => ({ points: "1.5", comment: "Good" }));
 	await course.mark({ set: ["Student 1:one-link/who=1"] });
 	const outputs = () => [course.read("marks.csv"), course.read(texts), ...course.pages()];

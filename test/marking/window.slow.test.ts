@@ -5,8 +5,8 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 import { createHandIn, goodAnswers, makeTestAssignment, pingLesson } from "../support/assignment.ts";
 import { findClipped } from "../support/clipping.ts";
 
-const held = setUpWindow();
-const { driver } = held;
+const fixture = setUpWindow();
+const { driver } = fixture;
 
 async function expectUsable(screen: string): Promise<void> {
 	expect.soft([...(await findClipped(driver.page)), ...(await driver.axe())], screen).toEqual([]);
@@ -33,7 +33,7 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 		["Same Name", "42"],
 		["Typo", ""],
 	] as const) {
-		const path = createHandIn({ folder: held.folder, key, student: { name, number }, answers: { ...goodAnswers, n0: "2" } });
+		const path = createHandIn({ folder: fixture.folder, key, student: { name, number }, answers: { ...goodAnswers, n0: "2" } });
 		await pick("Open files…", "class.zip", zipSync({ "a.quorate": readFileSync(path) }));
 	}
 	await page.getByText("Files: 3 marked.").waitFor();
@@ -78,6 +78,6 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 	await pick("Open the downloaded file…", "list.csv", gradebook);
 	await page.getByText("Which column gets the points?").waitFor();
 	await expectUsable("fill");
-	const filled = readFileSync(await held.lab.saveFile(() => driver.button("Quiz (7)").click()), "utf8");
+	const filled = readFileSync(await fixture.lab.saveFile(() => driver.button("Quiz (7)").click()), "utf8");
 	expect(filled.match(/(?<=,A,)[\d.]*/g)).toEqual(["7.5", "9", "6", ""]);
 });

@@ -10,9 +10,9 @@ import { normaliseLine, normaliseLineEnds } from "../../shared/typed-text.ts";
 import { formatThousands } from "../../shared/units.ts";
 
 export interface SheetAnswer {
-	/** For numbers, options and commands: without comments. */
+	/** The answer without YAML comments; used for numbers, options and commands. */
 	readonly value: string;
-	/** For a question that asks for a text: everything that was typed. */
+	/** The answer exactly as typed; used for free-text questions. */
 	readonly text: string;
 }
 
@@ -28,7 +28,7 @@ const indentOf = (line: string): number => normaliseLine(line).replaceAll("\t", 
 const isBlankOrComment = (line: string): boolean => /^\s*(#|$)/.test(line);
 const withoutComment = (line: string): string => line.replace(/(^|\s)#.*/, "");
 /** Joins lines as YAML does: an empty line begins a paragraph. */
-const folded = (lines: readonly string[]): string =>
+const foldLines = (lines: readonly string[]): string =>
 	lines
 		.map((line) => line.trim())
 		.join("\n")
@@ -64,10 +64,10 @@ function parseYaml(source: string, fileName: string): { readonly value?: unknown
 
 /** @param lines the rest of the question's line, and the lines below it */
 function readAnswer(lines: readonly string[], fileName: string): SheetAnswer {
-	const plain = folded(lines.map(withoutComment));
-	if (plain === "~" || plain === "null") return { value: "", text: plain === "~" ? "" : folded(lines) };
+	const plain = foldLines(lines.map(withoutComment));
+	if (plain === "~" || plain === "null") return { value: "", text: plain === "~" ? "" : foldLines(lines) };
 	// A comment on its own is no answer, but "#3 has crashed" is.
-	const text = plain === "" && /^#(\s|$)/.test(folded(lines)) ? "" : folded(lines);
+	const text = plain === "" && /^#(\s|$)/.test(foldLines(lines)) ? "" : foldLines(lines);
 	const { value: entry } = /^(["'|>[]|- |!!)/.test(plain) ? parseYaml(`answer: ${lines.join("\n")}`, fileName) : {};
 	const value = isMap(entry) ? flatText(entry.answer) : undefined;
 	if (value === undefined) return { value: plain, text };
@@ -114,23 +114,23 @@ function withQuotedAnswers(lines: readonly string[], fileName: string): string {
 
 /** @throws QuorateError `usage` */
 export function parseAnswerSheet(source: string, fileName: string): SheetAnswers {
-	const refuse = (message: string): never => {
+	const reject = (message: string): never => {
 		throw new QuorateError("usage", `${fileName}: ${message}`);
 	};
 	// A sheet that was copied from a page may still have its code fence.
 	const lines = normaliseLineEnds(source)
 		.replaceAll(/^```\w*[ \t]*$/gm, "")
 		.split(/\r?\n/);
-	if (lines.length > linesMax) refuse(`the limit is ${formatThousands(linesMax)} lines`);
+	if (lines.length > linesMax) reject(`the limit is ${formatThousands(linesMax)} lines`);
 	const { value: lessons, problem } = parseYaml(withQuotedAnswers(lines, fileName), fileName);
-	if (!isMap(lessons)) return refuse(problem ?? "expected the names of lessons, each with its answers below it");
+	if (!isMap(lessons)) return reject(problem ?? "expected the names of lessons, each with its answers below it");
 	const answerOf = (question: string, given: unknown): SheetAnswer => {
 		const text = flatText(given);
-		return text === undefined ? (quotedAnswer.safeParse(given).data ?? refuse(`put the answer to ${question} in quotation marks`)) : { value: text, text };
+		return text === undefined ? (quotedAnswer.safeParse(given).data ?? reject(`put the answer to ${question} in quotation marks`)) : { value: text, text };
 	};
 	return new Map(
 		Object.entries(lessons).map(([lesson, answers]) => {
-			if (!isMap(answers)) return refuse(`expected indented answers below ${lesson}, such as "spare: 2"`);
+			if (!isMap(answers)) return reject(`expected indented answers below ${lesson}, such as "spare: 2"`);
 			return [lesson, new Map(Object.entries(answers).map(([question, given]) => [question, answerOf(question, given)]))];
 		}),
 	);

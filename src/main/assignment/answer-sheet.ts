@@ -19,7 +19,7 @@ const sheetBytesMax = 1_048_576;
 export class AnswerSheet {
 	readonly #fileName: string;
 	readonly #answers: SheetAnswers;
-	readonly #asked = new Set<string>();
+	readonly #lookedUp = new Set<string>();
 
 	private constructor(fileName: string, answers: SheetAnswers) {
 		this.#fileName = fileName;
@@ -33,20 +33,20 @@ export class AnswerSheet {
 		return new AnswerSheet(path, parseAnswerSheet(readTextFile(path, { fileName: path, bytesMax: sheetBytesMax }), path));
 	}
 
-	/** @returns undefined: there is no answer */
+	/** @returns undefined if the question is unanswered */
 	get(lesson: string, question: string, reading: keyof SheetAnswer = "value"): string | undefined {
-		this.#asked.add(`${lesson}/${question}`);
+		this.#lookedUp.add(`${lesson}/${question}`);
 		const answer = this.#answers.get(lesson)?.get(question)?.[reading].trim();
 		return answer === "" ? undefined : answer;
 	}
 
-	/** Somebody mistyped a name. @throws QuorateError `usage` */
+	/** Rejects entries that `get` never looked up, which are mistyped names. @throws QuorateError `usage` */
 	requireAllAsked(): void {
 		for (const [lesson, answers] of this.#answers)
 			for (const question of answers.keys()) {
 				const name = `${lesson}/${question}`;
-				if (!this.#asked.has(name))
-					throw new QuorateError("usage", `${this.#fileName}: there is no question "${name}"${suggestionHint(name, [...this.#asked])}`);
+				if (!this.#lookedUp.has(name))
+					throw new QuorateError("usage", `${this.#fileName}: there is no question "${name}"${suggestionHint(name, [...this.#lookedUp])}`);
 			}
 	}
 }

@@ -1,4 +1,4 @@
-/** Opens the file of a hand-in and says what is wrong with it, each thing with its own reason. Runs nothing. */
+/** Opens a hand-in file and flags damage, tampering and unsupported versions. Simulates nothing. */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { type HandIn, handInField, handInSchema, handInVersion } from "../../shared/assignment/hand-in.ts";
 import type { Flag } from "../../shared/assignment/marked-hand-in.ts";
@@ -14,33 +14,36 @@ export interface OpenedHandIn {
 	readonly flags: readonly Flag[];
 }
 
-/** Where the header of an SQLite file has its numbers: https://www.sqlite.org/fileformat2.html#the_database_header */
-const [pageBytesAt, pagesAt, versionAt, applicationAt, headerBytes] = [16, 28, 60, 68, 100];
+/** Byte offsets of SQLite header fields: https://www.sqlite.org/fileformat2.html#the_database_header */
+const [pageSizeOffset, pageCountOffset, versionOffset, applicationIdOffset, headerBytes] = [16, 28, 60, 68, 100];
 
-interface FileHead {
-	/** Version of its format. */
+interface FileHeader {
+	/** Session format version. */
 	readonly format: number;
-	/** As long as it was written. */
+	/** False if the file is shorter than its header declares. */
 	readonly isWhole: boolean;
 }
 
-/** @returns null when it is no session of any version */
-function headOf(path: string): FileHead | null {
+/** @returns null if the file is not a Quorate session */
+function readFileHeader(path: string): FileHeader | null {
 	const header = Buffer.alloc(headerBytes);
 	const file = openSync(path, "r");
 	try {
-		if (readSync(file, header, 0, headerBytes, 0) < headerBytes || header.readInt32BE(applicationAt) !== applicationId) return null;
-		return { format: header.readInt32BE(versionAt), isWhole: fstatSync(file).size >= header.readUInt16BE(pageBytesAt) * header.readUInt32BE(pagesAt) };
+		if (readSync(file, header, 0, headerBytes, 0) < headerBytes || header.readInt32BE(applicationIdOffset) !== applicationId) return null;
+		return {
+			format: header.readInt32BE(versionOffset),
+			isWhole: fstatSync(file).size >= header.readUInt16BE(pageSizeOffset) * header.readUInt32BE(pageCountOffset),
+		};
 	} finally {
 		closeSync(file);
 	}
 }
 
-function newerVersion(made: string): Flag {
-	return { kind: "version", reason: `Not marked: made with ${made}. This version of Quorate cannot run it again.` };
+function newerVersionFlag(createdWith: string): Flag {
+	return { kind: "version", reason: `Not marked: made with ${createdWith}. This version of Quorate cannot run it again.` };
 }
 
-const reasons: { readonly [part in DamagedPart]: Flag } = {
+const damageFlags: { readonly [part in DamagedPart]: Flag } = {
 	end: { kind: "incomplete", reason: "The end of the file is missing. Ask for the file again." },
 	pages: { kind: "incomplete", reason: "The file is damaged. Ask for the file again." },
 	events: { kind: "events", reason: "Events in the file were changed after the run: they do not match their checksums." },
@@ -48,37 +51,37 @@ const reasons: { readonly [part in DamagedPart]: Flag } = {
 	annotations: { kind: "seal", reason: "The answers do not match the seal of the file: something was changed after it was handed in." },
 };
 
-const partsByGravity: readonly DamagedPart[] = ["end", "pages", "events", "commands", "annotations"];
+const partsBySeverity: readonly DamagedPart[] = ["end", "pages", "events", "commands", "annotations"];
 
-/** The worst that was changed in the file since it was written. */
+/** Flags the most severe damage in the session, if any. */
 export function damageOf({ damage }: Session): readonly Flag[] {
-	const first = partsByGravity.find((part) => damage?.parts.has(part));
-	return first === undefined ? [] : [reasons[first]];
+	const first = partsBySeverity.find((part) => damage?.parts.has(part));
+	return first === undefined ? [] : [damageFlags[first]];
 }
 
-/** Never throws for what a file holds: one bad file stops nothing. */
+/** Reports a bad file as flags instead of throwing, so that it cannot abort marking the class. */
 export function openHandIn(path: string): OpenedHandIn {
 	let session: Session | undefined;
 	try {
-		const head = headOf(path);
-		if (head !== null && head.format > schemaVersion)
-			return { session: null, handIn: null, flags: [newerVersion(`a newer version of Quorate (session format ${head.format})`)] };
-		if (head?.isWhole === false) return { session: null, handIn: null, flags: [reasons.end] };
+		const header = readFileHeader(path);
+		if (header !== null && header.format > schemaVersion)
+			return { session: null, handIn: null, flags: [newerVersionFlag(`a newer version of Quorate (session format ${header.format})`)] };
+		if (header?.isWhole === false) return { session: null, handIn: null, flags: [damageFlags.end] };
 		session = openSession(path, { damaged: "prefix" });
-		return { session, ...contentOf(session.damage === null ? session.field(handInField) : session.unsealedField(handInField), damageOf(session)) };
+		return { session, ...parseHandIn(session.damage === null ? session.field(handInField) : session.unsealedField(handInField), damageOf(session)) };
 	} catch (error) {
 		session?.close();
 		if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-		const said = errorSentences({ message: error.message.replace(`${path} is `, "This file is "), kept: "", advice: error.advice }).join(". ");
-		return { session: null, handIn: null, flags: [{ kind: "incomplete", reason: said }] };
+		const reason = errorSentences({ message: error.message.replace(`${path} is `, "This file is "), kept: "", advice: error.advice }).join(". ");
+		return { session: null, handIn: null, flags: [{ kind: "incomplete", reason }] };
 	}
 }
 
-function contentOf(value: JsonValue | undefined, flags: readonly Flag[]): Pick<OpenedHandIn, "handIn" | "flags"> {
+function parseHandIn(value: JsonValue | undefined, flags: readonly Flag[]): Pick<OpenedHandIn, "handIn" | "flags"> {
 	const { version, quorate } = (value ?? {}) as { readonly version?: unknown; readonly quorate?: unknown };
-	if (typeof version === "number" && version > handInVersion) return { handIn: null, flags: [newerVersion(`Quorate ${String(quorate)}`), ...flags] };
-	const read = handInSchema.safeParse(value);
-	if (read.success) return { handIn: read.data, flags };
+	if (typeof version === "number" && version > handInVersion) return { handIn: null, flags: [newerVersionFlag(`Quorate ${String(quorate)}`), ...flags] };
+	const parsed = handInSchema.safeParse(value);
+	if (parsed.success) return { handIn: parsed.data, flags };
 	if (flags.length > 0) return { handIn: null, flags };
 	const reason =
 		value === undefined

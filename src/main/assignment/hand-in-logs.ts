@@ -20,7 +20,7 @@ export interface RunReference {
 export interface HandInLog extends LoggedLesson {
 	/** Times of format 1 answers and of the ends of their recordings. */
 	readonly timesUs: readonly number[];
-	/** Where the file has the run of each answer, by question. */
+	/** The recorded run of each answer, by question id. */
 	readonly runs: ReadonlyMap<string, RunReference>;
 }
 
@@ -34,7 +34,7 @@ type StoredAnswer = Extract<HandIn, { version: 1 }>["answers"][number];
 export function logOf({ recordings, handIn }: HandInSource, assigned: AssignedCase): HandInLog {
 	const { lesson } = assigned;
 	if (handIn.version === 2) {
-		const { seed, log, runs } = handIn.lessons.find((one) => one.lesson === lesson.id) ?? { seed: assigned.seed, log: [], runs: [] };
+		const { seed, log, runs } = handIn.lessons.find((entry) => entry.lesson === lesson.id) ?? { seed: assigned.seed, log: [], runs: [] };
 		return {
 			lesson,
 			seed,
@@ -48,9 +48,9 @@ export function logOf({ recordings, handIn }: HandInSource, assigned: AssignedCa
 	for (const [run, answers] of Map.groupBy(stored, (answer) => answer.run)) {
 		if (run === null || run >= recordings.count) continue;
 		withAllCommands(recordings, run, (session) => {
-			for (const same of Map.groupBy(answers, ({ branch, atUs, text }) => `${branch} ${atUs} ${selectedEvent.exec(text)?.[1]}`).values()) {
-				const found = recover(session, same[0] as StoredAnswer);
-				for (const answer of same) recovered.set(answer, found);
+			for (const group of Map.groupBy(answers, ({ branch, atUs, text }) => `${branch} ${atUs} ${selectedEvent.exec(text)?.[1]}`).values()) {
+				const recovery = recover(session, group[0] as StoredAnswer);
+				for (const answer of group) recovered.set(answer, recovery);
 			}
 		});
 	}
@@ -110,13 +110,13 @@ function migrate({ lesson, seed }: AssignedCase, stored: readonly StoredAnswer[]
 		const tried = block.kind === "try" ? readFormat1Number(answer?.text ?? "") : null;
 		if (block.kind === "run" || block.kind === "try") hasRun = block.kind === "run" || tried !== null;
 		if (answer === undefined) return block;
-		const found = hasRun ? (recovered.get(answer) ?? null) : null;
-		answers.set(answer.question, { chosen: answer.chosen, text: String(tried ?? answer.text), isGiven: true, wasShown: false, run: found?.run ?? null });
-		if (found === null) return block;
-		runs.set(answer.question, found.reference);
-		timesUs.push(found.run.atUs, found.endUs);
+		const recovery = hasRun ? (recovered.get(answer) ?? null) : null;
+		answers.set(answer.question, { chosen: answer.chosen, text: String(tried ?? answer.text), isGiven: true, wasShown: false, run: recovery?.run ?? null });
+		if (recovery === null) return block;
+		runs.set(answer.question, recovery.reference);
+		timesUs.push(recovery.run.atUs, recovery.endUs);
 		// Format 1 judged a `try` at the time stored with its answer.
-		return block.kind === "try" ? { ...block, untilUs: found.run.atUs, waitFor: null } : block;
+		return block.kind === "try" ? { ...block, untilUs: recovery.run.atUs, waitFor: null } : block;
 	};
 	const steps = lesson.steps.map((step) => ({ ...step, blocks: step.blocks.map(migrateBlock) }));
 	const restore: ActionOf<"restore"> = {

@@ -27,7 +27,7 @@ export interface ClaimedRun extends RunReference {
 	readonly point: RunPoint;
 }
 
-function recordedOf(session: Session, branch: number): Recorded {
+function readRecording(session: Session, branch: number): Recorded {
 	const blocks = [...session.blocks({ branch })];
 	return {
 		eventCount: session.head(branch).eventCount,
@@ -37,28 +37,28 @@ function recordedOf(session: Session, branch: number): Recorded {
 	};
 }
 
-const sequenceWord = { applied: offsetOf("commandApplied", "commandSequence"), refused: offsetOf("commandRefused", "commandSequence") };
+const sequenceOffsets = { applied: offsetOf("commandApplied", "commandSequence"), refused: offsetOf("commandRefused", "commandSequence") };
 
-/** Each command is an event, too. @returns the first that the list and the events do not both have */
-function strayCommand(session: Session, branch: number): string | null {
+/** Compares the stored command list with the command events. @returns the first command that only one of them has */
+function findUnmatchedCommand(session: Session, branch: number): string | null {
 	const listed = new Map([...session.commands(branch)].map((command) => [command.sequence, command]));
-	const told = (line: string, atUs: number): string => `${line} at ${formatDurationText(atUs)}`;
+	const describe = (line: string, atUs: number): string => `${line} at ${formatDurationText(atUs)}`;
 	for (const event of session.events({ branch })) {
 		const kind = kindOf(event);
 		if (kind !== idOf.commandApplied && kind !== idOf.commandRefused) continue;
 		const { words, start } = event;
-		const sequence = words[start + (kind === idOf.commandApplied ? sequenceWord.applied : sequenceWord.refused)] as number;
+		const sequence = words[start + (kind === idOf.commandApplied ? sequenceOffsets.applied : sequenceOffsets.refused)] as number;
 		const [line, atUs] = [String(decode(bodyOf(words, start))), atUsOf(event)];
 		const command = listed.get(sequence);
-		if (command === undefined || command.atUs !== atUs || !line.startsWith(command.line)) return told(line, atUs);
+		if (command === undefined || command.atUs !== atUs || !line.startsWith(command.line)) return describe(line, atUs);
 		listed.delete(sequence);
 	}
-	const [left] = listed.values();
-	return left === undefined ? null : told(left.line, left.atUs);
+	const [unmatched] = listed.values();
+	return unmatched === undefined ? null : describe(unmatched.line, unmatched.atUs);
 }
 
-function whyDifferent(session: Session, branch: number, differsFrom: number): Flag {
-	const command = strayCommand(session, branch);
+function mismatchFlag(session: Session, branch: number, differsFrom: number): Flag {
+	const command = findUnmatchedCommand(session, branch);
 	if (command !== null) return { kind: "commands", reason: `The commands in the file do not give these events. The first that does not fit: ${command}.` };
 	const [event] = session.events({ branch, fromIndex: differsFrom });
 	const since = event === undefined ? "at the end" : `from ${formatDurationText(atUsOf(event))} on`;
@@ -95,7 +95,7 @@ function digestOfEvents(session: Session, branch: number): string | null {
 	for (const { words, start } of session.events({ branch }))
 		if (chain.add(words, start, words[start + recordLengthWord] as number)) computed.push(toHex(chain.closeBlock()));
 	if (chain.openCount > 0) computed.push(toHex(chain.value()));
-	return computed.join() === recordedOf(session, branch).digests.join() ? toHex(chain.value()) : null;
+	return computed.join() === readRecording(session, branch).digests.join() ? toHex(chain.value()) : null;
 }
 
 /** The fast path: marking simulates the run anyway, and students with the same run share its cached digest. */
@@ -112,15 +112,15 @@ function matchesSimulation(session: Session, { branch, point }: ClaimedRun, { si
 }
 
 /** @returns null if the recording repeats exactly and contains all claims */
-function discrepancy(session: Session, claims: readonly ClaimedRun[], context: VerifyContext): Flag | null {
+function findDiscrepancy(session: Session, claims: readonly ClaimedRun[], context: VerifyContext): Flag | null {
 	const last = claims.at(-1) as ClaimedRun;
 	const { run, branch, point } = last;
 	const { labId, labVersion, seed } = session.header;
 	// The digest begins with the lab's id and version, which change no event.
 	const plan = { ...context.simulator.planOf(point.setup), labId, labVersion };
 	if (!matchesSimulation(session, last, context)) {
-		const differsFrom = firstDifference({ plan, seed, commands: givenCommands(session, branch), recorded: recordedOf(session, branch) });
-		if (differsFrom !== null) return whyDifferent(session, branch, differsFrom);
+		const differsFrom = firstDifference({ plan, seed, commands: givenCommands(session, branch), recorded: readRecording(session, branch) });
+		if (differsFrom !== null) return mismatchFlag(session, branch, differsFrom);
 	}
 	// Many questions are about the same point of a run.
 	const distinct = new Map(claims.map((claim) => [JSON.stringify([claim.point.seed, claim.point.atUs, claim.point.commands]), claim]));
@@ -129,35 +129,35 @@ function discrepancy(session: Session, claims: readonly ClaimedRun[], context: V
 		: { kind: "commands", reason: `Run ${run + 1} is not the run that the answers describe.` };
 }
 
-function outdated({ run, header }: Session, changed: readonly string[]): RunVerdict {
+function versionMismatch({ run, header }: Session, changed: readonly string[]): RunVerdict {
 	const reason = `Run ${run + 1} (${header.labId}) cannot be repeated, because this differs in your Quorate: ${changed.join(", ")}. Mark the questions about it yourself.`;
 	return { flags: [{ kind: "version", reason }], isUsable: false };
 }
 
-function verdictOn(session: Session, claims: readonly ClaimedRun[], context: VerifyContext): RunVerdict {
+function verifySession(session: Session, claims: readonly ClaimedRun[], context: VerifyContext): RunVerdict {
 	const { run, point } = claims.at(-1) as ClaimedRun;
 	const plan = context.simulator.planOf(point.setup);
 	const changed = changedPartNames(session, registry);
 	// Only the labs of the assignment are run, whatever the file contains.
 	if (runIdentity(plan) !== runIdentity(session.plan)) {
 		const isAssignedLab = point.setup.labText === undefined ? plan.labId === session.plan.labId : point.setup.labText === session.labText;
-		if (isAssignedLab) return outdated(session, [...changed, "the setup of the lab"]);
+		if (isAssignedLab) return versionMismatch(session, [...changed, "the setup of the lab"]);
 		return { flags: [{ kind: "assignment", reason: `Run ${run + 1} (${session.header.labId}) is none of this assignment.` }], isUsable: false };
 	}
 	if (session.damage !== null) return { flags: damageOf(session), isUsable: changed.length === 0 };
 	try {
-		const flag = discrepancy(session, claims, context);
+		const flag = findDiscrepancy(session, claims, context);
 		if (flag === null) return { flags: [], isUsable: true };
 		if (changed.length === 0) return { flags: [flag], isUsable: true };
 	} catch (error) {
 		// A newer version may have commands that this one does not know.
 		if (!(error instanceof QuorateError) || error.code !== "command-invalid") throw error;
-		return outdated(session, [...changed, "the commands"]);
+		return versionMismatch(session, [...changed, "the commands"]);
 	}
-	return outdated(session, changed);
+	return versionMismatch(session, changed);
 }
 
 /** @param claims at least one, all about the same recording, in the order of the lesson */
 export function verifyRun(claims: readonly ClaimedRun[], context: VerifyContext): RunVerdict {
-	return context.recordings.use((claims[0] as ClaimedRun).run, (session) => verdictOn(session, claims, context));
+	return context.recordings.use((claims[0] as ClaimedRun).run, (session) => verifySession(session, claims, context));
 }

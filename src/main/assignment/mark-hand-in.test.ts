@@ -25,7 +25,7 @@ const handIn = (options: Partial<Parameters<typeof createHandIn>[0]> = {}): stri
 	createHandIn({ folder: folder.path, key, student: ada, fileName: `${++count}.quorate`, ...options });
 
 describe("a hand-in", () => {
-	test("is marked by what happens when its run is run again", () => {
+	test("is marked against a replay of its run", () => {
 		const { flags, questions, isMarked, student } = mark(handIn({ answers: { ...goodAnswers, order: "1, 2, 3" } }));
 		expect(flags).toEqual([]);
 		expect({ isMarked, student }).toEqual({ isMarked: true, student: ada });
@@ -39,7 +39,7 @@ describe("a hand-in", () => {
 		expect(questions[3]).toMatchObject({ answer: goodAnswers.why, expected: "Because the answer takes time.", points: null });
 	});
 
-	test("needs the number of its own run", () => {
+	test("must give the number from the student's own run", () => {
 		const [first] = mark(handIn({ answers: { answers: "0" } })).questions;
 		expect(first?.state).toBe("wrong");
 		const right = /^(\d+) messages$/.exec(first?.expected ?? "")?.[1] ?? "";
@@ -47,25 +47,26 @@ describe("a hand-in", () => {
 		expect(mark(handIn({ answers: { answers: right } })).questions[0]).toMatchObject({ state: "right", points: 2 });
 	});
 
-	test("gets nothing for a task that was not done, whatever it says", () => {
+	test("gets no points for a task whose goal was not reached", () => {
 		expect(mark(handIn({ answers: { cut: "crash client-1" } })).questions[4]).toMatchObject({ question: "cut", state: "wrong", points: 0 });
 	});
 });
 
-describe("a hand-in is flagged, and stops nothing,", () => {
-	const kinds = (path: string): readonly string[] => mark(path).flags.map(({ kind }) => kind);
-	const user = (commands: Parameters<NonNullable<Parameters<typeof forge>[1]["commands"]>>[0]) => commands.filter(({ origin }) => origin !== "user");
+describe("a hand-in is flagged without aborting marking", () => {
+	const flagKinds = (path: string): readonly string[] => mark(path).flags.map(({ kind }) => kind);
+	const withoutUserCommands = (commands: Parameters<NonNullable<Parameters<typeof forge>[1]["commands"]>>[0]) =>
+		commands.filter(({ origin }) => origin !== "user");
 
 	test("when events were edited", () => {
-		const careless = handIn();
-		edit(careless, "UPDATE parts SET records = zeroblob(length(records)) WHERE block = 0");
-		expect(kinds(careless)).toEqual(["events"]);
-		const sealed = handIn();
-		forge(sealed, { records: (words) => words.set([words[4] === 0 ? 1 : 0], 4) });
-		expect(mark(sealed).flags).toEqual([{ kind: "events", reason: expect.stringContaining("Events in the file were changed: from 0") }]);
+		const edited = handIn();
+		edit(edited, "UPDATE parts SET records = zeroblob(length(records)) WHERE block = 0");
+		expect(flagKinds(edited)).toEqual(["events"]);
+		const resealed = handIn();
+		forge(resealed, { records: (words) => words.set([words[4] === 0 ? 1 : 0], 4) });
+		expect(mark(resealed).flags).toEqual([{ kind: "events", reason: expect.stringContaining("Events in the file were changed: from 0") }]);
 	});
 
-	test("when answers do not match the seal; they are marked as they are", () => {
+	test("when answers do not match the seal, and is still marked", () => {
 		const path = handIn({ answers: { who: "1" } });
 		edit(path, `UPDATE fields SET value = replace(value, '"chosen":[0]', '"chosen":[1]') WHERE name = 'handIn'`);
 		const { flags, questions } = mark(path);
@@ -73,28 +74,28 @@ describe("a hand-in is flagged, and stops nothing,", () => {
 		expect(questions[1]).toMatchObject({ question: "who", state: "right" });
 	});
 
-	test("when its commands do not give its events", () => {
-		const careless = handIn();
-		edit(careless, "DELETE FROM commands WHERE origin = 'user'");
-		expect(kinds(careless)).toEqual(["commands"]);
-		const sealed = handIn();
-		forge(sealed, { commands: user });
-		expect(mark(sealed).flags).toEqual([{ kind: "commands", reason: expect.stringContaining("The first that does not fit: cut client-1 server-1 at 2 s") }]);
+	test("when its commands do not reproduce its events", () => {
+		const edited = handIn();
+		edit(edited, "DELETE FROM commands WHERE origin = 'user'");
+		expect(flagKinds(edited)).toEqual(["commands"]);
+		const resealed = handIn();
+		forge(resealed, { commands: withoutUserCommands });
+		expect(mark(resealed).flags).toEqual([{ kind: "commands", reason: expect.stringContaining("The first that does not fit: cut client-1 server-1 at 2 s") }]);
 	});
 
-	test.each([0, 50, 5_000, 20_000])("when only %d bytes of it are left", (bytes) => {
+	test.each([0, 50, 5_000, 20_000])("when it is truncated to %d bytes", (bytes) => {
 		const path = handIn();
 		truncateSync(path, bytes);
 		expect(mark(path)).toMatchObject({ isMarked: false, student: { name: "ada_17" }, flags: [{ kind: "incomplete" }] });
 	});
 
-	test("when it is another file", () => {
+	test("when it is not a session file", () => {
 		const path = folder.file("essay.quorate");
 		writeFileSync(path, "I have no idea. ".repeat(100));
-		expect(kinds(path)).toEqual(["incomplete"]);
+		expect(flagKinds(path)).toEqual(["incomplete"]);
 	});
 
-	test("when the run is that of another student", () => {
+	test("when it contains another student's run", () => {
 		const { assignment } = key;
 		const seedOf = (name: string) => casesOf(assignment, { name, number: "" })[0]?.seed;
 		const other = ["Grace", "Alan", "Edsger", "Barbara"].find((name) => seedOf(name) !== seedOf(ada.name)) ?? "";
@@ -109,15 +110,15 @@ describe("a hand-in is flagged, and stops nothing,", () => {
 		expect(marked).toMatchObject({ isMarked: false, flags: [{ kind: "assignment", reason: expect.stringContaining("Two links") }] });
 	});
 
-	test("when its session format is newer, and then it has no points at all", () => {
+	test("when its session format is newer, and gets no total", () => {
 		const format = handIn();
 		edit(format, "PRAGMA user_version = 3");
-		expect(kinds(format)).toEqual(["version"]);
+		expect(flagKinds(format)).toEqual(["version"]);
 		expect(totalOf(mark(format)).points).toBeNull();
 	});
 });
 
-test("students get no answers", () => {
+test("the students' assignment file contains no answers", () => {
 	const students = JSON.stringify(key.assignment, (name, value: unknown) => (name === "labs" ? undefined : value));
 	const secrets = ["takes time", '"isRight":true', "cut client-1 server-1", "count messageDelivered"];
 	expect(secrets.filter((secret) => !JSON.stringify(key.parts).includes(secret))).toEqual([]);

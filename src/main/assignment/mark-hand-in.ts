@@ -18,18 +18,17 @@ import { type HandInLog, type HandInSource, logOf } from "./hand-in-logs.ts";
 import { type VerifyContext, verifyRun } from "./hand-in-runs.ts";
 import { Recordings } from "./recordings.ts";
 
-/** A file that somebody handed in. */
 export interface HandInFile {
 	readonly path: string;
-	/** Within the folder that is marked. */
+	/** Path relative to the folder or archive being marked. */
 	readonly file: string;
 	readonly hash: string;
 	readonly platformId: string | null;
-	/** As the file or its folder is called. */
+	/** Student name derived from the file or folder name. */
 	readonly name: string;
 }
 
-/** @throws QuorateError for mistakes of the key or of this program; a bad file is flagged */
+/** @throws QuorateError for a bad key or an internal error; a bad hand-in is flagged instead */
 export function markHandIn({ path, file, hash, platformId, name }: HandInFile, key: AssignmentKey, simulator: LessonSimulator): MarkedHandIn {
 	const { session, handIn, flags } = openHandIn(path);
 	const unmarked = {
@@ -45,18 +44,24 @@ export function markHandIn({ path, file, hash, platformId, name }: HandInFile, k
 	try {
 		if (recordings === null || handIn === null) return { ...unmarked, assignment: handIn?.assignment ?? null, flags: [...flags] };
 		if (handIn.assignment !== key.assignment.id) {
-			const refusal: Flag = { kind: "assignment", reason: `This is a hand-in for another assignment: ${handIn.title}.` };
-			return { ...unmarked, assignment: handIn.assignment, flags: [...flags, refusal] };
+			const wrongAssignment: Flag = { kind: "assignment", reason: `This is a hand-in for another assignment: ${handIn.title}.` };
+			return { ...unmarked, assignment: handIn.assignment, flags: [...flags, wrongAssignment] };
 		}
 		const marked = marksOf({ recordings, handIn }, key, simulator);
-		return { ...unmarked, assignment: handIn.assignment, isMarked: true, flags: withoutRepeats([...flags, ...marked.flags]), questions: [...marked.questions] };
+		return {
+			...unmarked,
+			assignment: handIn.assignment,
+			isMarked: true,
+			flags: firstFlagPerKind([...flags, ...marked.flags]),
+			questions: [...marked.questions],
+		};
 	} finally {
 		recordings?.close();
 	}
 }
 
-/** One reason of each kind is enough to ask the student. */
-function withoutRepeats(flags: readonly Flag[]): Flag[] {
+/** Keeps the first flag of each kind, which is enough to follow up with the student. */
+function firstFlagPerKind(flags: readonly Flag[]): Flag[] {
 	return flags.filter(({ kind }, index) => flags.findIndex((other) => other.kind === kind) === index);
 }
 
@@ -126,10 +131,10 @@ function verifyRecordings(
 		const recorded = runs.get(id);
 		return recorded === undefined || point === null ? [] : [{ ...recorded, point, id }];
 	});
-	const verdicts = [...Map.groupBy(claims, ({ run, branch }) => `${run} ${branch}`).values()].map((group) => ({ group, ...verifyRun(group, context) }));
+	const verifications = [...Map.groupBy(claims, ({ run, branch }) => `${run} ${branch}`).values()].map((group) => ({ group, ...verifyRun(group, context) }));
 	return {
-		flags: verdicts.flatMap(({ flags }) => flags),
-		unusable: new Set(verdicts.flatMap(({ group, isUsable }) => (isUsable ? [] : group.map(({ id }) => id)))),
+		flags: verifications.flatMap(({ flags }) => flags),
+		unusable: new Set(verifications.flatMap(({ group, isUsable }) => (isUsable ? [] : group.map(({ id }) => id)))),
 	};
 }
 

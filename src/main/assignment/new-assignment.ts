@@ -1,6 +1,6 @@
 /**
- * Makes an assignment: takes lessons, or some of their questions, looks for seeds with which everything that they say is true,
- * and separates what students get from the answers.
+ * Creates an assignment from lessons or a subset of their questions: finds seeds for which every claim in a lesson holds, and
+ * separates the students' file from the answer key.
  */
 import { randomBytes } from "node:crypto";
 import { type Assignment, type AssignmentKey, assignmentLimits, assignmentVersion, readKey } from "../../shared/assignment/assignment.ts";
@@ -17,38 +17,38 @@ import { programVersion } from "../run/program-folder.ts";
 
 export interface AssignedLesson {
 	readonly text: LessonText;
-	/** It comes with Quorate. */
+	/** True for a built-in lesson, whose answers are public. */
 	readonly isOpen: boolean;
-	/** Empty: all of them. */
+	/** Question ids; empty selects all. */
 	readonly questions: readonly string[];
 }
 
 export interface NewAssignment {
 	readonly title: string;
 	readonly lessons: readonly AssignedLesson[];
-	/** How many different runs there are to be; students with the same seed see the same numbers. */
+	/** Number of distinct runs; students with the same seed see the same numbers. */
 	readonly seeds: number;
 	readonly points: AssignmentKey["points"];
 }
 
 export interface MakingHost {
 	testSeed(lesson: LessonText, seed: number): Promise<readonly Finding[]>;
-	/** Lessons are tested with so many seeds at once. */
+	/** Number of seeds to test concurrently. */
 	readonly threads: number;
 	onProgress(found: number, wanted: number): void;
 }
 
-/** So many seeds are tried for each one that is wanted. */
+/** Candidate seeds to try per required seed. */
 const triesPerSeed = 3;
 const firstSeed = 1;
 
-/** The text once for each list of numbers that students can get. */
-function textsOf({ text }: AssignedLesson): readonly LessonText[] {
+/** Expands the lesson text once per row of its number table. */
+function expandNumbers({ text }: AssignedLesson): readonly LessonText[] {
 	const rows = numbersIn(text.text);
 	return rows.length === 0 ? [text] : rows.map((row) => ({ ...text, text: withNumbers(text.text, row) }));
 }
 
-function chosenOf(text: LessonText, questions: readonly string[]): Lesson {
+function parseAndSelect(text: LessonText, questions: readonly string[]): Lesson {
 	const { lesson } = parseWithLabs(text);
 	const known = questionsOf(lesson).map(({ id }) => id);
 	const unknown = questions.find((id) => !known.includes(id));
@@ -60,9 +60,9 @@ function chosenOf(text: LessonText, questions: readonly string[]): Lesson {
 
 /** Embeds the built-in labs too, so that an update of Quorate cannot change them under a running assignment. */
 function withLabs(lesson: Lesson): Lesson {
-	const own = new Map(Object.entries(lesson.labs ?? {}));
+	const embeddedLabs = new Map(Object.entries(lesson.labs ?? {}));
 	const used = new Set(lesson.steps.flatMap(({ blocks }) => blocks.flatMap((block) => ("lab" in block ? [block.lab] : []))));
-	return { ...lesson, labs: Object.fromEntries([...used].map((lab) => [lab, own.get(lab) ?? readLab(lab).text])) };
+	return { ...lesson, labs: Object.fromEntries([...used].map((lab) => [lab, embeddedLabs.get(lab) ?? readLab(lab).text])) };
 }
 
 export interface LessonQuestions {
@@ -71,35 +71,39 @@ export interface LessonQuestions {
 	readonly questions: readonly { readonly question: string; readonly text: string }[];
 }
 
-/** What gives points in each of these lessons, as students get them. @throws QuorateError `usage`, `lab-invalid` */
+/** Lists the marked questions of each lesson as students see them. @throws QuorateError `usage`, `lab-invalid` */
 export function questionsToAssign(lessons: readonly AssignedLesson[]): readonly LessonQuestions[] {
 	return lessons.map((assigned) => {
-		const [text = assigned.text] = textsOf(assigned);
-		const lesson = chosenOf(text, assigned.questions);
+		const [text = assigned.text] = expandNumbers(assigned);
+		const lesson = parseAndSelect(text, assigned.questions);
 		return { lesson: lesson.id, title: lesson.title, questions: questionsOf(lesson).map(({ id, text: asked }) => ({ question: id, text: asked })) };
 	});
 }
 
-/** @throws QuorateError `lab-invalid` when what it says is seldom true: the findings of the first seed that failed */
-async function testedSeeds(text: LessonText, wanted: number, { testSeed, threads, onProgress }: MakingHost): Promise<readonly number[]> {
-	const found: number[] = [];
+/** Finds seeds for which the lesson's claims hold. @throws QuorateError `lab-invalid` if too few do, citing the first failure */
+async function findValidSeeds(text: LessonText, wanted: number, { testSeed, threads, onProgress }: MakingHost): Promise<readonly number[]> {
+	const validSeeds: number[] = [];
 	let [next, problem] = [firstSeed, ""];
 	const last = firstSeed + wanted * triesPerSeed;
-	const goOn = async (): Promise<void> => {
-		while (found.length < wanted && next < last) {
+	const testNextSeeds = async (): Promise<void> => {
+		while (validSeeds.length < wanted && next < last) {
 			const seed = next++;
 			const [finding] = await testSeed(text, seed);
-			if (finding === undefined) found.push(seed);
+			if (finding === undefined) validSeeds.push(seed);
 			else if (problem === "") problem = `${text.fileName}:${finding.line}: ${finding.message} (seed ${seed})`;
-			onProgress(Math.min(found.length, wanted), wanted);
+			onProgress(Math.min(validSeeds.length, wanted), wanted);
 		}
 	};
-	await Promise.all(Array.from({ length: Math.min(threads, wanted) }, goOn));
-	if (found.length < wanted)
-		throw new QuorateError("lab-invalid", `Only ${found.length} of ${last - firstSeed} seeds fit what the lesson says. The first that does not:\n${problem}`, {
-			advice: "Correct the lesson, or ask for fewer seeds.",
-		});
-	return found.sort((a, b) => a - b).slice(0, wanted);
+	await Promise.all(Array.from({ length: Math.min(threads, wanted) }, testNextSeeds));
+	if (validSeeds.length < wanted)
+		throw new QuorateError(
+			"lab-invalid",
+			`Only ${validSeeds.length} of ${last - firstSeed} seeds fit what the lesson says. The first that does not:\n${problem}`,
+			{
+				advice: "Correct the lesson, or ask for fewer seeds.",
+			},
+		);
+	return validSeeds.sort((a, b) => a - b).slice(0, wanted);
 }
 
 /** @throws QuorateError `usage`, `lab-invalid` */
@@ -107,22 +111,22 @@ export async function makeAssignment({ title, lessons, seeds, points }: NewAssig
 	if (lessons.length === 0 || lessons.length > assignmentLimits.parts)
 		throw new QuorateError("usage", `An assignment has 1 to ${assignmentLimits.parts} lessons, not ${lessons.length}`);
 	const id = randomBytes(8).toString("hex");
-	const cases = lessons.map((assigned) => textsOf(assigned).map((text) => ({ text, lesson: chosenOf(text, assigned.questions) })));
+	const cases = lessons.map((assigned) => expandNumbers(assigned).map((text) => ({ text, lesson: parseAndSelect(text, assigned.questions) })));
 	const chosen = cases.map(([first]) => (first as { readonly lesson: Lesson }).lesson);
-	const twice = chosen.find((lesson, index) => chosen.findIndex((other) => other.id === lesson.id) !== index);
-	if (twice !== undefined) throw new QuorateError("usage", `The lesson "${twice.id}" is there twice; name all its questions at once`);
+	const duplicate = chosen.find((lesson, index) => chosen.findIndex((other) => other.id === lesson.id) !== index);
+	if (duplicate !== undefined) throw new QuorateError("usage", `The lesson "${duplicate.id}" is there twice; name all its questions at once`);
 	const names = chosen.flatMap((lesson) => questionsOf(lesson).map((question) => questionName(lesson.id, question.id)));
 	const unknown = Object.keys(points).find((name) => !names.includes(name));
 	if (unknown !== undefined) throw new QuorateError("usage", `There is no question "${unknown}"${suggestionHint(unknown, names)}`);
 	const parts: Assignment["parts"][number][] = [];
-	for (const ofLesson of cases) {
+	for (const lessonCases of cases) {
 		const tested: Assignment["parts"][number]["cases"][number][] = [];
-		for (const { text, lesson } of ofLesson)
-			tested.push({ lesson: withLabs(withoutAnswers(lesson, id)), seeds: [...(await testedSeeds(text, Math.ceil(seeds / ofLesson.length), host))] });
+		for (const { text, lesson } of lessonCases)
+			tested.push({ lesson: withLabs(withoutAnswers(lesson, id)), seeds: [...(await findValidSeeds(text, Math.ceil(seeds / lessonCases.length), host))] });
 		parts.push({ cases: tested });
 	}
 	const assignment: Assignment = { format: "quorate-assignment", version: assignmentVersion, id, title, quorate: programVersion(), parts };
-	const answers = cases.map((ofLesson, index) => ({ isOpen: lessons[index]?.isOpen === true, cases: ofLesson.map(({ lesson }) => lesson) }));
+	const answers = cases.map((lessonCases, index) => ({ isOpen: lessons[index]?.isOpen === true, cases: lessonCases.map(({ lesson }) => lesson) }));
 	const key: AssignmentKey = { format: "quorate-key", version: assignmentVersion, assignment, parts: answers, points };
 	// A key that exceeds a limit must fail now, not after the class has handed in.
 	const json = `${JSON.stringify(key)}\n`;

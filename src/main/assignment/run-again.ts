@@ -7,21 +7,20 @@ import { recordLengthWord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { sha256 } from "../session-store/seal.ts";
 
-/** An event as a file has it. */
 export interface RecordedEvent {
 	readonly index: number;
 	readonly words: Int32Array;
 	readonly start: number;
 }
 
-/** What a file says of the run. */
+/** The stored events and digests of a run. */
 export interface Recorded {
 	readonly eventCount: number;
-	/** Chain values of its blocks, in hexadecimal; the last may belong to a block that is not full. */
+	/** Digest chain value after each block, in hex; the last block may be partial. */
 	readonly digests: readonly string[];
-	/** Those that are stored, in their order. */
+	/** Stored events, in index order. */
 	readonly events: Iterator<RecordedEvent>;
-	/** Of its last event. */
+	/** Time of the last event. */
 	readonly lastUs: number;
 }
 
@@ -32,15 +31,15 @@ export interface RunToRepeat {
 	readonly recorded: Recorded;
 }
 
-function isSame({ words, start }: RecordedEvent, others: Int32Array, other: number): boolean {
-	const length = others[other + recordLengthWord] as number;
-	for (let word = 0; word < length; word++) if (words[start + word] !== others[other + word]) return false;
+function isSameEvent({ words, start }: RecordedEvent, otherWords: Int32Array, otherStart: number): boolean {
+	const length = otherWords[otherStart + recordLengthWord] as number;
+	for (let word = 0; word < length; word++) if (words[start + word] !== otherWords[otherStart + word]) return false;
 	return true;
 }
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
 
-/** @returns the first event that differs, or the first of its block; null if none does */
+/** @returns the index of the first differing event (or of the start of its block), or null if the runs match */
 export function firstDifference({ plan, seed, commands, recorded }: RunToRepeat): number | null {
 	const { eventCount, digests, lastUs, events: stored } = recorded;
 	const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry), commands, sha256 });
@@ -59,10 +58,10 @@ export function firstDifference({ plan, seed, commands, recorded }: RunToRepeat)
 	log.observe({
 		onEvent(words, start, index) {
 			if (next.done !== true && next.value.index === index) {
-				if (!isSame(next.value, words, start)) differsFrom ??= index;
+				if (!isSameEvent(next.value, words, start)) differsFrom ??= index;
 				next = stored.next();
 			}
-			// The block that was not full when the recording ended is compared at the very event that ended it.
+			// The final partial block is compared at the last recorded event.
 			if (index === eventCount - 1 && eventCount % blockEvents > 0) compare(fullBlocks, log.digest());
 		},
 	});

@@ -114,7 +114,10 @@ export function saveHandIn(target: string, { header, lessons, attachments, nowMs
 	return { answers: readable.length, runs: runs.length + attachments.length };
 }
 
-/** @param target must not exist; it gets this run alone @throws QuorateError as `openSession` and SessionWriter.create do */
+/**
+ * Copies one run into a new session file. @param target must not exist @throws QuorateError as `openSession` and
+ * SessionWriter.create do
+ */
 export function takeRun(target: string, { path, run }: { readonly path: string; readonly run: number }): void {
 	const session = openSession(path, { run, damaged: "prefix" });
 	try {

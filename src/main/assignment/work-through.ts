@@ -64,7 +64,7 @@ function* workLesson({ lesson, seed }: AssignedCase, { sheet, simulator, print }
 			const written = entry === null ? undefined : sheet.get(lesson.id, entry, block.kind === "write" ? "text" : "value");
 			if (written !== undefined) {
 				log.push(...actionsFor(progress, { written, name, planOf: simulator.planOf }));
-				print(`> ${written}${readingOf(block, written)}\n`);
+				print(`> ${written}${parsedNumberNote(block, written)}\n`);
 			} else if (entry !== null) {
 				print(`[no answer: ${lesson.id}, ${entry}]\n`);
 				missing.push(name);
@@ -89,9 +89,9 @@ function printedTexts(block: LessonBlock): readonly string[] {
 	return "text" in block ? [`${block.text}${unit}\n`, ...optionsOf(block).map((option, index) => `${index + 1}. ${option}`)] : [];
 }
 
-function readingOf(block: LessonBlock, written: string): string {
-	const read = "unit" in block ? readTypedNumber(written, block.unit) : null;
-	return read === null || "problem" in read || String(read.value) === written ? "" : ` (read as ${numberText(read)})`;
+function parsedNumberNote(block: LessonBlock, written: string): string {
+	const parsed = "unit" in block ? readTypedNumber(written, block.unit) : null;
+	return parsed === null || "problem" in parsed || String(parsed.value) === written ? "" : ` (read as ${numberText(parsed)})`;
 }
 
 interface SheetEntry {
@@ -102,11 +102,11 @@ interface SheetEntry {
 }
 
 function actionsFor({ key, block, before, clock }: BlockProgress, { written, name, planOf }: SheetEntry): ActionLog {
-	const refuse = (message: string): never => {
+	const reject = (message: string): never => {
 		throw new QuorateError("usage", `${name}: ${message}`);
 	};
 	const charsMax = clock === null ? lessonLimits.textChars : logLimits.lineChars;
-	if (written.length > charsMax) refuse(`expected at most ${charsMax} characters; found ${written.length}`);
+	if (written.length > charsMax) reject(`expected at most ${charsMax} characters; found ${written.length}`);
 	if (clock !== null && before !== null) {
 		const lines = normaliseLine(written)
 			.split(/[;\n]/)
@@ -121,14 +121,14 @@ function actionsFor({ key, block, before, clock }: BlockProgress, { written, nam
 		}
 		return scriptMoves(key, lines, clock);
 	}
-	const read = "unit" in block ? readTypedNumber(written, block.unit) : null;
-	if (read !== null && "problem" in read) refuse(`cannot read "${written}". ${read.problem}`);
+	const parsed = "unit" in block ? readTypedNumber(written, block.unit) : null;
+	if (parsed !== null && "problem" in parsed) reject(`cannot read "${written}". ${parsed.problem}`);
 	if (block.kind === "select" && before !== null && readSelected(written, planOf(before.setup)) === null)
-		refuse(`expected a part of the run, such as node web-3, link web-3 balancer or event 812; found "${written}"`);
+		reject(`expected a part of the run, such as node web-3, link web-3 balancer or event 812; found "${written}"`);
 	const count = optionsOf(block).length;
 	if (count === 0) return [{ kind: "answer", block: key, chosen: [], text: written }];
 	const chosen = [...new Set(written.split(/[\s,;]+/).map((number) => Number(number) - 1))];
 	if (chosen.some((index) => !Number.isInteger(index) || index < 0 || index >= count))
-		refuse(`expected numbers from 1 to ${count}, such as 2; found "${written}"`);
+		reject(`expected numbers from 1 to ${count}, such as 2; found "${written}"`);
 	return [{ kind: "answer", block: key, chosen, text: "" }];
 }

@@ -1,7 +1,4 @@
-/**
- * What many threads do at once: each function is one piece of work, a function of its input alone. Sweeps and searches can
- * add theirs. Runs on a thread of the work pool.
- */
+/** The tasks that work pool threads run. Each depends only on its input. */
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
 import type { SimulationRequest, SimulationResult } from "../../shared/lesson/simulation.ts";
@@ -17,7 +14,7 @@ const planOf = plansOfLabs();
 const simulator = new LessonSimulator(planOf);
 
 export const work = {
-	/** What a lesson says that is not true with this seed. */
+	/** Returns the lesson's claims that do not hold with this seed. */
 	testSeed({ lesson, seed }: { readonly lesson: LessonText; readonly seed: number }): readonly Finding[] {
 		return walkLesson(parseWithLabs(lesson, planOf), { seed, planOf });
 	},

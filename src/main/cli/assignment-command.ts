@@ -1,4 +1,4 @@
-/** `quorate assignment`: makes an assignment, shows it to a student, and makes a hand-in without the window. */
+/** `quorate assignment`: creates an assignment, prints it for a student, and builds a hand-in without the window. */
 
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdtempSync, renameSync, rmSync } from "node:fs";
@@ -33,9 +33,9 @@ export interface NewAssignmentFlags {
 	readonly force?: boolean;
 }
 
-/** `load-balancer`, `./mine/lesson.md`, or either with questions: `load-balancer:spare,balancer`. */
-function lessonNamed(written: string): AssignedLesson {
-	const [, name = written, list = ""] = /^(.+?)(?::([a-z0-9,-]+))?$/.exec(written) ?? [];
+/** Parses a lesson argument: `load-balancer`, `./mine/lesson.md`, or either with questions: `load-balancer:spare,balancer`. */
+function parseLessonArgument(argument: string): AssignedLesson {
+	const [, name = argument, list = ""] = /^(.+?)(?::([a-z0-9,-]+))?$/.exec(argument) ?? [];
 	const isOpen = lessonIds().includes(name);
 	const text = readLessonText(isOpen ? join(lessonsFolder(), name, "lesson.md") : name);
 	return { text, isOpen, questions: list.split(",").filter((question) => question !== "") };
@@ -66,23 +66,23 @@ function titleOf(lessons: readonly AssignedLesson[], given: string | undefined):
 	return title;
 }
 
-function wholeNumber(option: string, written: string, max: number): number {
-	const number = /^\d{1,9}$/.test(written) ? Number(written) : 0;
-	if (number < 1 || number > max) throw new QuorateError("usage", `"${written}" is not possible for ${option}; write 1 to ${max}`);
+function parseIntegerOption(option: string, argument: string, max: number): number {
+	const number = /^\d{1,9}$/.test(argument) ? Number(argument) : 0;
+	if (number < 1 || number > max) throw new QuorateError("usage", `"${argument}" is not possible for ${option}; write 1 to ${max}`);
 	return number;
 }
 
-function pointsOf(written: readonly string[]): AssignmentKey["points"] {
+function parsePointsOption(argument: readonly string[]): AssignmentKey["points"] {
 	return Object.fromEntries(
-		written.map((one) => {
-			const [, name = "", points = ""] = /^([^=]+)=(\d{1,3}(?:\.5)?)$/.exec(one) ?? [];
-			if (name === "" || Number(points) > 100) throw new QuorateError("usage", `"${one}" is not possible for --points; write load-balancer/spare=3`);
+		argument.map((entry) => {
+			const [, name = "", points = ""] = /^([^=]+)=(\d{1,3}(?:\.5)?)$/.exec(entry) ?? [];
+			if (name === "" || Number(points) > 100) throw new QuorateError("usage", `"${entry}" is not possible for --points; write load-balancer/spare=3`);
 			return [name, Number(points)];
 		}),
 	);
 }
 
-const plainName = (title: string): string =>
+const slugify = (title: string): string =>
 	title
 		.normalize("NFC")
 		.toLowerCase()
@@ -92,10 +92,10 @@ const plainName = (title: string): string =>
 
 /** @throws QuorateError `usage`, `lab-invalid` */
 export async function newAssignmentCommand(names: readonly string[], flags: NewAssignmentFlags, terminal: Terminal): Promise<ExitCode> {
-	const lessons = withDistinctIds(names.map(lessonNamed));
-	const seeds = wholeNumber("--seeds", flags.seeds, 1_000);
+	const lessons = withDistinctIds(names.map(parseLessonArgument));
+	const seeds = parseIntegerOption("--seeds", flags.seeds, 1_000);
 	const title = titleOf(lessons, flags.title);
-	const [assignmentFile, keyFile] = ["assignment", "key"].map((kind) => join(flags.out, `${plainName(title)}.${kind}.json`)) as [string, string];
+	const [assignmentFile, keyFile] = ["assignment", "key"].map((kind) => join(flags.out, `${slugify(title)}.${kind}.json`)) as [string, string];
 	const existing = [assignmentFile, keyFile].find((path) => existsSync(path));
 	if (existing !== undefined && flags.force !== true)
 		throw new QuorateError("usage", `${existing} already exists`, {
@@ -106,7 +106,7 @@ export async function newAssignmentCommand(names: readonly string[], flags: NewA
 	const progress = new Progress(terminal, "seeds tested");
 	try {
 		const key = await makeAssignment(
-			{ title, lessons, seeds, points: pointsOf(flags.points) },
+			{ title, lessons, seeds, points: parsePointsOption(flags.points) },
 			{ testSeed: (lesson, seed) => pool.run("testSeed", { lesson, seed }), threads: pool.threads, onProgress: (done, total) => progress.show(done, total) },
 		);
 		progress.end();
@@ -119,8 +119,8 @@ export async function newAssignmentCommand(names: readonly string[], flags: NewA
 		terminal.line(`  ${assignmentFile}  for students; it has no answers`);
 		terminal.line(`  ${keyFile}  your key; keep it`);
 		if (backups.length > 0) terminal.note(`quorate: this is a new assignment. Hand-ins for the old one need the old key. Kept: ${backups.join(", ")}`);
-		const open = key.parts.filter(({ isOpen }) => isOpen).map(({ cases }) => cases[0]?.title);
-		if (open.length > 0) terminal.note(`quorate: for practice only, because everybody can read the answers in Quorate: ${open.join(", ")}`);
+		const builtInTitles = key.parts.filter(({ isOpen }) => isOpen).map(({ cases }) => cases[0]?.title);
+		if (builtInTitles.length > 0) terminal.note(`quorate: for practice only, because everybody can read the answers in Quorate: ${builtInTitles.join(", ")}`);
 		return exitCodes.ok;
 	} finally {
 		progress.end();
@@ -135,7 +135,7 @@ export interface WorkFlags {
 	readonly out?: string;
 }
 
-/** Shows what the student reads up to now; with `--out`, makes the file to hand in. @throws QuorateError `usage` */
+/** Prints the assignment with the answers so far; with `--out`, writes the hand-in instead. @throws QuorateError `usage` */
 export function workCommand(path: string, { name, number, answers, out }: WorkFlags, terminal: Terminal): ExitCode {
 	const assignment = readAssignment(readTextFile(path, { fileName: path, bytesMax: assignmentLimits.fileBytes }), path);
 	const student = studentSchema.safeParse({ name: name.trim(), number: number.trim() });
@@ -152,7 +152,7 @@ export function workCommand(path: string, { name, number, answers, out }: WorkFl
 	const header = { assignment: assignment.id, title: assignment.title, quorate: programVersion(), student: student.data, work: randomBytes(8).toString("hex") };
 	const target = join(out, handInFileName(header));
 	makeOutputFolder(out);
-	const work = existsSync(target) ? earlierWork(target, header) : header.work;
+	const work = existsSync(target) ? existingWorkId(target, header) : header.work;
 	const staging = mkdtempSync(join(out, ".hand-in-"));
 	try {
 		const staged = join(staging, "partial");
@@ -169,7 +169,7 @@ export function workCommand(path: string, { name, number, answers, out }: WorkFl
 }
 
 /** The work id of the hand-in that is about to be replaced. @throws QuorateError `usage` if the file is anything else */
-function earlierWork(path: string, { assignment, student }: HandInHeader): string {
+function existingWorkId(path: string, { assignment, student }: HandInHeader): string {
 	const { session, handIn } = openHandIn(path);
 	session?.close();
 	if (handIn?.assignment === assignment && identityOf(handIn.student) === identityOf(student)) return handIn.work;

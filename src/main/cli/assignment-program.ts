@@ -1,4 +1,4 @@
-/** The words of the commands for teachers and students: `assignment` and `mark`. */
+/** Declares the arguments and options of `quorate assignment` and `quorate mark`. */
 import type { Command } from "commander";
 import { gradebookNames } from "../../shared/marking/gradebooks.ts";
 import { requireAnswersOn } from "../run/answer-policy.ts";
@@ -8,9 +8,9 @@ import type { ExitCode } from "./exit-codes.ts";
 import { type MarkFlags, markCommand } from "./mark-command.ts";
 import type { Terminal } from "./terminal.ts";
 
-/** Options may be given several times: each adds one. */
-function collect(value: string, before: readonly string[]): readonly string[] {
-	return [...before, value];
+/** Accumulates the values of a repeatable option. */
+function collect(value: string, previous: readonly string[]): readonly string[] {
+	return [...previous, value];
 }
 
 export function addAssignmentCommands(program: Command, terminal: Terminal, finish: (code: ExitCode) => void): void {

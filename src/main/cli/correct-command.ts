@@ -15,7 +15,7 @@ export function correctCommand(path: string, question: string | undefined, flags
 	// Without a change, this only checks that the question exists.
 	if (question !== undefined && !hasChange) correctKey(readKeyFile(path), { question });
 	const backup = question === undefined || !hasChange ? null : correctKeyFile(path, { ...flags, question });
-	for (const { name, points, cases } of keyQuestions(readKeyFile(path)).filter((one) => one.name === (question ?? one.name))) {
+	for (const { name, points, cases } of keyQuestions(readKeyFile(path)).filter((entry) => entry.name === (question ?? entry.name))) {
 		terminal.line(`${terminal.style(name, "bold")}: ${formatCount(points, "point")}`);
 		for (const [index, { text, options, answer, tolerance }] of cases.entries()) {
 			terminal.line(`  ${cases.length > 1 ? `case ${index + 1}: ` : ""}${text.replaceAll("\n", " ")}`);

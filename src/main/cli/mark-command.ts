@@ -1,4 +1,4 @@
-/** `quorate mark`: runs every hand-in of a folder again and writes the marks. */
+/** `quorate mark`: replays every hand-in in a folder and writes the marks. */
 import { join, parse, resolve } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ClassResults, fileStatuses, labelOf, statusCounts, studentStatuses } from "../../shared/marking/class-results.ts";
@@ -39,25 +39,25 @@ export interface MarkFlags {
 
 export type PoolFactory = (limits: WorkLimits) => MarkOptions["pool"] & Pick<WorkPool, "close">;
 
-/** Names come from strangers, and must not control the terminal. */
+/** Names are untrusted, so control and bidirectional characters are removed before printing. */
 const printable = (text: string): string => text.replaceAll(/[\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu, " ");
 
-function partOf(written: string | undefined): Part | null {
-	if (written === undefined) return null;
-	const [, part, parts] = (/^(\d{1,5})\/(\d{1,5})$/.exec(written) ?? []).map(Number);
+function parsePart(text: string | undefined): Part | null {
+	if (text === undefined) return null;
+	const [, part, parts] = (/^(\d{1,5})\/(\d{1,5})$/.exec(text) ?? []).map(Number);
 	if (part === undefined || parts === undefined || part < 1 || part > parts)
-		throw new QuorateError("usage", `"${written}" is no part; write 3/16 for the third of 16`);
+		throw new QuorateError("usage", `"${text}" is no part; write 3/16 for the third of 16`);
 	return { part, parts };
 }
 
-function numberOf(option: string, written: string): number {
-	const number = /^\d{1,7}$/.test(written) ? Number(written) : 0;
-	if (number < 1) throw new QuorateError("usage", `"${written}" is not possible for ${option}`);
+function parsePositiveInteger(option: string, text: string): number {
+	const number = /^\d{1,7}$/.test(text) ? Number(text) : 0;
+	if (number < 1) throw new QuorateError("usage", `"${text}" is not possible for ${option}`);
 	return number;
 }
 
-/** Beside `marks.csv`, the folder `marks` has everything else. */
-function folderOf(out: string): string {
+/** The folder for all other output: `marks` next to `marks.csv`. */
+function detailsFolderOf(out: string): string {
 	const { dir, name, ext } = parse(out);
 	return join(dir, ext === "" ? `${name}-details` : name);
 }
@@ -71,7 +71,7 @@ export async function markCommand(
 ): Promise<ExitCode> {
 	const key = readKeyFile(flags.key);
 	const gradebook = parseChoice("for", flags.for, gradebookNames);
-	const part = partOf(flags.part);
+	const part = parsePart(flags.part);
 	if (flags.merge !== true && path === undefined) throw new QuorateError("usage", "Expected a folder with hand-ins");
 	if (part !== null && flags.assign.length + flags.set.length > 0) throw new QuorateError("usage", "Use --assign and --set with --merge, not with --part");
 	if ([flags.key, path].some((input) => input !== undefined && resolve(input) === resolve(flags.out)))
@@ -81,11 +81,11 @@ export async function markCommand(
 	};
 	// Tables are checked first, because marking can take long.
 	const fill = flags.fill === undefined ? null : readTable(flags.fill);
-	const platform = platforms.find((one) => one === gradebook);
+	const platform = platforms.find((candidate) => candidate === gradebook);
 	if (fill !== null && platform !== undefined) readPlatformTable(fill.table, platform);
 	else if (fill !== null) warn(["--fill has no effect without --for moodle or --for canvas."]);
 	const roster = flags.roster === undefined ? null : readRoster(readTable(flags.roster).table);
-	const folder = folderOf(flags.out);
+	const folder = detailsFolderOf(flags.out);
 	const { database, warnings } = locateDatabase(key.assignment.id, { keyPath: flags.key, folder });
 	const marking = new ClassMarking(key, { folder, database });
 	if (flags.merge !== true) {
@@ -119,28 +119,28 @@ interface Input {
 /** @returns the number of hand-ins; null if interrupted */
 async function markInput(marking: ClassMarking, { path, part, flags, createPool }: Input, terminal: Terminal): Promise<number | null> {
 	const pool = createPool({
-		threads: flags.threads === undefined ? undefined : numberOf("--threads", flags.threads),
-		heapMb: numberOf("--memory-mb", flags.memoryMb),
+		threads: flags.threads === undefined ? undefined : parsePositiveInteger("--threads", flags.threads),
+		heapMb: parsePositiveInteger("--memory-mb", flags.memoryMb),
 		timeMs: Math.max(1, Math.round(parseDurationUs(flags.timeLimit) / 1_000)),
 	});
 	const progress = new Progress(terminal, "marked");
-	const stop = new AbortController();
+	const abortController = new AbortController();
 	const interrupts = new Interrupts(
 		terminal,
-		() => stop.abort(),
+		() => abortController.abort(),
 		(text) => terminal.note(`\n${text}`),
 	);
 	try {
 		const { done, total } = await marking.mark(path, {
 			pool,
 			part,
-			ownPaths: [flags.key, flags.out, flags.fill, flags.roster].filter((own) => own !== undefined),
-			signal: stop.signal,
+			ownPaths: [flags.key, flags.out, flags.fill, flags.roster].filter((ownPath) => ownPath !== undefined),
+			signal: abortController.signal,
 			onProgress: (done, total) => progress.show(done, total),
 			onBug: (error) => terminal.note(`quorate: ${reportCrash(error)}`),
 		});
 		progress.end();
-		if (stop.signal.aborted) {
+		if (abortController.signal.aborted) {
 			terminal.note(`Stopped: ${done} of ${total} are marked. To continue, give the same command again.`);
 			return null;
 		}

@@ -28,28 +28,28 @@ function findStudent({ students }: ClassResults, typed: string): StudentResult {
 }
 
 function parseAssign(results: ClassResults, typed: string): Decision {
-	const [, path, who] = /^(.+)=([^=]*)$/s.exec(typed) ?? [];
-	if (path === undefined || who === undefined) throw new QuorateError("usage", `Expected FILE=STUDENT for --assign; found "${typed}"`);
+	const [, path, studentText] = /^(.+)=([^=]*)$/s.exec(typed) ?? [];
+	if (path === undefined || studentText === undefined) throw new QuorateError("usage", `Expected FILE=STUDENT for --assign; found "${typed}"`);
 	const wanted = path.normalize("NFC").replaceAll("\\", "/");
 	// A shell completes the path with the hand-in folder in front.
-	const tests = [(file: string) => file === wanted, (file: string) => file.endsWith(`/${wanted}`), (file: string) => wanted.endsWith(`/${file}`)];
-	const matches = tests.map((fits) => results.files.filter(({ file }) => fits(file))).find((files) => files.length > 0) ?? [];
-	const [attempt, ...others] = new Set(matches.map((one) => one.attempt.id));
+	const matchers = [(file: string) => file === wanted, (file: string) => file.endsWith(`/${wanted}`), (file: string) => wanted.endsWith(`/${file}`)];
+	const matches = matchers.map((isMatch) => results.files.filter(({ file }) => isMatch(file))).find((files) => files.length > 0) ?? [];
+	const [attempt, ...others] = new Set(matches.map((match) => match.attempt.id));
 	if (attempt === undefined || others.length > 0)
 		throw new QuorateError("usage", `"${path}" fits ${attempt === undefined ? "no file" : "several files"}`, { advice: "Use its name in reconciliation.csv." });
-	const students = who === "" ? null : who === "nobody" ? [] : who.split("+").map((name) => findStudent(results, name).student);
+	const students = studentText === "" ? null : studentText === "nobody" ? [] : studentText.split("+").map((name) => findStudent(results, name).student);
 	return { kind: "authors", attempt, students };
 }
 
 function parseSet(results: ClassResults, typed: string): Decision | MarkEdit {
-	const [, who, question, value = ""] = /^(.+?)(?::([a-z0-9-]+\/[a-z0-9-]+))?=([^=]*)$/s.exec(typed) ?? [];
+	const [, studentText, question, value = ""] = /^(.+?)(?::([a-z0-9-]+\/[a-z0-9-]+))?=([^=]*)$/s.exec(typed) ?? [];
 	const points = value === "" ? null : parsePoints(value);
-	if (who === undefined || points === undefined)
+	if (studentText === undefined || points === undefined)
 		throw new QuorateError("usage", `Expected STUDENT=POINTS or STUDENT:LESSON/QUESTION=POINTS for --set; found "${typed}"`);
 	const {
 		student,
 		attempts: [best],
-	} = findStudent(results, who);
+	} = findStudent(results, studentText);
 	if (question === undefined) return { kind: "total", student, points };
 	const mark = best?.marks.find(({ name }) => name === question);
 	if (best === undefined || mark === undefined) throw new QuorateError("usage", `${student.name} has no marked question "${question}"`);

@@ -1,4 +1,4 @@
-/** Answers calls about assignments: to make one, to hand in, to mark. */
+/** Call handlers for creating, handing in and marking assignments. */
 import type { CallName, CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";

@@ -1,6 +1,6 @@
 /**
- * Assignments for the window: makes them and the files that students hand in, and marks. What a teacher marks lies in the
- * library's folder, one folder for each assignment, so that it is there again tomorrow.
+ * Creates and marks assignments for the window, and offers hand-ins for download. Marking data persists in the library folder, in
+ * one subfolder per assignment.
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -13,11 +13,11 @@ import { lessonIds, lessonsFolder, readLessonText } from "../run/lesson-catalog.
 import { WorkPool } from "../threads/work-pool/work-pool.ts";
 import type { Download, FileTransfers } from "./file-transfers.ts";
 
-type Tell = (done: number, total: number) => void;
-type Marked = CallReply<"marking.run">;
+type ProgressListener = (done: number, total: number) => void;
+type MarkingReply = CallReply<"marking.run">;
 type FileView = CallReply<"marking.download">["file"];
 
-const viewOf = ({ ticket, name, bytes }: Download): FileView => ({ ticket, name, bytes });
+const toFileView = ({ ticket, name, bytes }: Download): FileView => ({ ticket, name, bytes });
 
 /** @throws QuorateError `lab-not-found` */
 export function assignedLessons(lessons: CallRequest<"assignments.make">["lessons"]): readonly AssignedLesson[] {
@@ -39,7 +39,7 @@ export class Assignments {
 	readonly #files: FileTransfers;
 	readonly #folder: string;
 	readonly #onBug: (error: unknown) => void;
-	/** Threads that work for somebody at this moment. */
+	/** Pools with work in progress. */
 	readonly #pools = new Set<WorkPool>();
 
 	constructor({ files, libraryFolder, onBug }: AssignmentsDependencies) {
@@ -52,12 +52,12 @@ export class Assignments {
 		await Promise.all([...this.#pools].map((pool) => pool.close()));
 	}
 
-	async #withPool<Result>(act: (pool: WorkPool) => Promise<Result>): Promise<Result> {
+	async #withPool<Result>(task: (pool: WorkPool) => Promise<Result>): Promise<Result> {
 		if (this.#pools.size > 0) throw new QuorateError("too-busy", "Quorate is making or marking an assignment", { advice: "Wait until that is done." });
 		const pool = new WorkPool();
 		this.#pools.add(pool);
 		try {
-			return await act(pool);
+			return await task(pool);
 		} finally {
 			this.#pools.delete(pool);
 			await pool.close();
@@ -65,27 +65,27 @@ export class Assignments {
 	}
 
 	/** @throws QuorateError `usage`, `lab-invalid`, `too-busy` */
-	async make({ title, lessons, seeds, points }: CallRequest<"assignments.make">, tell: Tell): Promise<CallReply<"assignments.make">> {
+	async make({ title, lessons, seeds, points }: CallRequest<"assignments.make">, onProgress: ProgressListener): Promise<CallReply<"assignments.make">> {
 		const assigned = assignedLessons(lessons);
 		const key = await this.#withPool((pool) =>
 			makeAssignment(
 				{ title, lessons: assigned, seeds, points },
-				{ testSeed: (lesson, seed) => pool.run("testSeed", { lesson, seed }), threads: pool.threads, onProgress: tell },
+				{ testSeed: (lesson, seed) => pool.run("testSeed", { lesson, seed }), threads: pool.threads, onProgress },
 			),
 		);
-		const kept = (content: object, ending: string): FileView =>
-			viewOf(
+		const offerJson = (content: object, suffix: string): FileView =>
+			toFileView(
 				this.#files.addDownloadFromBytes(new TextEncoder().encode(`${JSON.stringify(content)}\n`), {
-					name: `${title}.${ending}.json`,
+					name: `${title}.${suffix}.json`,
 					mediaType: "application/json",
 				}),
 			);
-		return { assignment: kept(key.assignment, "assignment"), key: kept(key, "key") };
+		return { assignment: offerJson(key.assignment, "assignment"), key: offerJson(key, "key") };
 	}
 
-	/** @param path of the file that was made */
+	/** Offers the hand-in file at `path` as a download. */
 	keepHandIn(path: string, handIn: Parameters<typeof handInFileName>[0]): FileView {
-		return viewOf(this.#files.addDownload({ path, name: handInFileName(handIn), mediaType: "application/vnd.quorate.session" }));
+		return toFileView(this.#files.addDownload({ path, name: handInFileName(handIn), mediaType: "application/vnd.quorate.session" }));
 	}
 
 	// --- marking
@@ -94,28 +94,28 @@ export class Assignments {
 		return new MarkingFolder(join(this.#folder, assignment));
 	}
 
-	/** What was marked before, the last opened first. */
+	/** Lists the assignments whose marking has started, most recently opened first. */
 	begun(): CallReply<"marking.list">["assignments"] {
 		const names = existsSync(this.#folder) ? readdirSync(this.#folder) : [];
-		const begun = names.flatMap((assignment) => {
+		const started = names.flatMap((assignment) => {
 			try {
 				const folder = this.folderOf(assignment);
 				return [{ assignment, title: folder.load().key.assignment.title, openedMs: folder.openedMs }];
 			} catch (error) {
-				if (error instanceof QuorateError) return []; // its key is of a newer version, or not there
+				if (error instanceof QuorateError) return []; // its key is missing or from a newer version
 				throw error;
 			}
 		});
-		return begun.toSorted((a, b) => b.openedMs - a.openedMs).map(({ assignment, title }) => ({ assignment, title }));
+		return started.toSorted((a, b) => b.openedMs - a.openedMs).map(({ assignment, title }) => ({ assignment, title }));
 	}
 
-	/** @param signal the window has gone: what is not marked yet is marked when it opens the key again */
-	async mark(assignment: string, tell: Tell, signal: AbortSignal): Promise<Marked> {
+	/** @param signal aborts when the window closes; marking resumes when the key is opened again */
+	async mark(assignment: string, onProgress: ProgressListener, signal: AbortSignal): Promise<MarkingReply> {
 		await this.#withPool(async (pool) => {
 			const stop = (): void => void pool.close();
 			signal.addEventListener("abort", stop);
 			await this.folderOf(assignment)
-				.mark({ pool, signal, onProgress: tell, onBug: this.#onBug })
+				.mark({ pool, signal, onProgress, onBug: this.#onBug })
 				.finally(() => signal.removeEventListener("abort", stop));
 		});
 		return this.folderOf(assignment).view();

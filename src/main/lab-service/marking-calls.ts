@@ -1,4 +1,4 @@
-/** Answers the window's calls about marking. */
+/** Call handlers for the marking screens. */
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { zipSync } from "fflate/browser";
@@ -22,7 +22,7 @@ export interface MarkingCallsDependencies {
 	readonly library: Library;
 	readonly files: FileTransfers;
 	readonly librarian: ReaderClient;
-	/** The list of sessions has changed. */
+	/** Called when the session list changes. */
 	onChange(): void;
 }
 
@@ -30,7 +30,7 @@ type Download = CallReply<"marking.download">["file"];
 
 const mediaTypes = { csv: "text/csv", json: "application/json", zip: "application/zip" } as const;
 
-function offer(files: FileTransfers, content: Uint8Array, stem: string, extension: keyof typeof mediaTypes): Download {
+function offerDownload(files: FileTransfers, content: Uint8Array, stem: string, extension: keyof typeof mediaTypes): Download {
 	const { ticket, name, bytes } = files.addDownloadFromBytes(content, { name: `${stem}.${extension}`, mediaType: mediaTypes[extension] });
 	return { ticket, name, bytes };
 }
@@ -39,12 +39,12 @@ function download(files: FileTransfers, marking: ClassMarking, kind: CallRequest
 	const { title } = marking.key.assignment;
 	switch (kind) {
 		case "key":
-			return offer(files, Buffer.from(`${JSON.stringify(marking.key)}\n`), `${title}.key`, "json");
+			return offerDownload(files, Buffer.from(`${JSON.stringify(marking.key)}\n`), `${title}.key`, "json");
 		case "reconciliation":
-			return offer(files, Buffer.from(spreadsheetText(reconciliationTable(marking.results()))), `${title} - files`, "csv");
+			return offerDownload(files, Buffer.from(spreadsheetText(reconciliationTable(marking.results()))), `${title} - files`, "csv");
 		case "feedback": {
 			const pages = Array.from(feedbackFiles(marking.results(), title), ({ path, page }) => [path, Buffer.from(page)]);
-			return offer(files, zipSync(Object.fromEntries(pages)), `${title} - feedback`, "zip");
+			return offerDownload(files, zipSync(Object.fromEntries(pages)), `${title} - feedback`, "zip");
 		}
 	}
 }
@@ -60,7 +60,7 @@ function table(files: FileTransfers, marking: ClassMarking, request: CallRequest
 		if (matches.length !== 1) return { kind: "askColumn", columns: matches.length === 0 ? [...columns, title] : columns };
 	}
 	const { text, filled, warnings } = exportGradebook(marking, { ...request, fill });
-	return { kind: "exported", file: offer(files, Buffer.from(text), `${title} - marks`, "csv"), filled, warnings };
+	return { kind: "exported", file: offerDownload(files, Buffer.from(text), `${title} - marks`, "csv"), filled, warnings };
 }
 
 export function markingCalls({ assignments, library, files, librarian, onChange }: MarkingCallsDependencies): CallHandlers<CallName & `marking.${string}`> {
@@ -102,8 +102,8 @@ export function markingCalls({ assignments, library, files, librarian, onChange 
 		"marking.table": (request) => table(files, assignments.folderOf(request.assignment).load(), request),
 		"marking.download": ({ assignment, kind }) => ({ file: download(files, assignments.folderOf(assignment).load(), kind) }),
 		"marking.look": async ({ assignment, hash, run }) => {
-			const before = opened.get(`${hash} ${run}`);
-			if (before !== undefined && (await library.entry(before)) !== null) return { session: before };
+			const cachedSession = opened.get(`${hash} ${run}`);
+			if (cachedSession !== undefined && (await library.entry(cachedSession)) !== null) return { session: cachedSession };
 			const session = await assignments.folderOf(assignment).withHandIn(hash, async (path, name) => {
 				await librarian.query("check", { path });
 				// The window opens the first run of a file.

@@ -1,4 +1,4 @@
-/** Marks the hand-ins of one class and loads its records. The window and the command line both work through this. */
+/** Marks the hand-ins of one class and loads its records. Shared by the window and the command line. */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
@@ -19,7 +19,7 @@ import { emptySheet, nativeCopyWarnings, readTexts, type TextsSheet } from "./te
 import { importTexts, targetFinder } from "./texts-import.ts";
 
 export interface Part {
-	/** From 1. */
+	/** 1-based. */
 	readonly part: number;
 	readonly parts: number;
 }
@@ -27,16 +27,16 @@ export interface Part {
 export interface MarkOptions {
 	readonly pool: Pick<WorkPool, "threads" | "run">;
 	readonly part?: Part | null;
-	/** Files of the teacher that are not to be listed as hand-ins. */
+	/** The teacher's own files, excluded from the scan. */
 	readonly ownPaths?: readonly string[];
-	/** Stops after the hand-ins in progress. Finished results stay. */
+	/** Stops after the hand-ins in progress. Finished results stay cached. */
 	readonly signal?: AbortSignal | undefined;
 	onProgress(done: number, total: number): void;
-	/** An internal error. It does not stop the other hand-ins. */
+	/** Reports an internal error; marking continues with the other hand-ins. */
 	onBug(error: unknown): void;
 }
 
-/** The details folder can also hold hand-ins, so the scan leaves out only these. */
+/** Quorate's own outputs. The details folder can also hold hand-ins, so the scan excludes only these names. */
 const outputName = /^(\.unpacked-.*|feedback|backups|results.*\.jsonl|(files|outputs)\.json|(texts|reconciliation)\.csv)$/;
 const abandonedAfterMs = 86_400_000;
 
@@ -47,10 +47,10 @@ function failedResult(hash: string, cause: string): MarkedHandIn {
 
 export class ClassMarking {
 	readonly key: AssignmentKey;
-	/** Holds only what can be computed again, and texts.csv. */
+	/** The details folder. Holds only derived data, plus texts.csv. */
 	readonly folder: string;
 	readonly store: TeacherStore;
-	/** Names `folder` in the database, which classes with the same key share. */
+	/** Identifies `folder` in the database, which is shared by classes with the same key. */
 	readonly scope: string;
 	readonly #cache: ResultCache;
 
@@ -62,10 +62,10 @@ export class ClassMarking {
 		this.#cache = new ResultCache(folder, key);
 	}
 
-	/** Passes an empty folder to `use`, and removes those of killed processes. */
+	/** Passes an empty temporary folder to `use`. Also removes stale ones left by killed processes. */
 	async withScratch<Result>(use: (scratch: string) => Promise<Result>): Promise<Result> {
 		mkdirSync(this.folder, { recursive: true });
-		for (const name of readdirSync(this.folder).filter((one) => one.startsWith(".unpacked-"))) {
+		for (const name of readdirSync(this.folder).filter((entry) => entry.startsWith(".unpacked-"))) {
 			const changedMs = statSync(join(this.folder, name), { throwIfNoEntry: false })?.mtimeMs ?? 0;
 			if (changedMs < Date.now() - abandonedAfterMs) rmSync(join(this.folder, name), { recursive: true, force: true });
 		}
@@ -77,7 +77,7 @@ export class ClassMarking {
 		}
 	}
 
-	/** Marks each content that has no final result yet. @throws QuorateError `session-not-found`, `usage` */
+	/** Marks each distinct hand-in that has no final cached result. @throws QuorateError `session-not-found`, `usage` */
 	mark(input: string, options: MarkOptions): Promise<{ readonly done: number; readonly total: number }> {
 		const { pool, part = null, ownPaths = [], signal, onProgress } = options;
 		return this.withScratch(async (scratch) => {
@@ -85,18 +85,18 @@ export class ClassMarking {
 			const { files, paths } = await scanHandIns(input, { scratch, signal, ownPaths: [...outputs, this.store.path, ...ownPaths] });
 			if (signal?.aborted === true) return { done: 0, total: paths.size };
 			replaceFile(join(this.folder, "files.json"), JSON.stringify(files));
-			const share = [...paths].filter((_, index) => part === null || index % part.parts === part.part - 1);
+			const shard = [...paths].filter((_, index) => part === null || index % part.parts === part.part - 1);
 			const cached = this.#cache.read();
-			const pending = share.filter(([hash]) => cached.get(hash)?.isFinal !== true);
-			let done = share.length - pending.length;
-			onProgress(done, share.length);
+			const pending = shard.filter(([hash]) => cached.get(hash)?.isFinal !== true);
+			let done = shard.length - pending.length;
+			onProgress(done, shard.length);
 			await inParallel(pending, { threads: pool.threads, signal }, async ([hash, path]) => {
 				const result = await this.#markOne({ hash, path }, options);
 				if (result === null) return;
 				if (JSON.stringify(result) !== JSON.stringify(cached.get(hash)?.result)) this.#cache.add(result);
-				onProgress(++done, share.length);
+				onProgress(++done, shard.length);
 			});
-			return { done, total: share.length };
+			return { done, total: shard.length };
 		});
 	}
 
@@ -129,12 +129,12 @@ export class ClassMarking {
 		const results = [...new Set(files.flatMap(({ content }) => (content.kind === "handIn" ? (cached.get(content.hash)?.result ?? []) : [])))];
 		const stored = this.store.read((tables) => ({ marks: tables.marks(), decisions: tables.decisions(), rosters: tables.entries("roster") }));
 		const records = { files, results, marks: stored?.marks ?? [], decisions: stored?.decisions ?? [] };
-		// A new details folder inherits the latest roster, unless that is of another class.
-		const fits = (roster: Roster): boolean => {
+		// A new details folder inherits the latest roster that matches at least half of its graded students.
+		const matchesClass = (roster: Roster): boolean => {
 			const graded = deriveClass({ ...records, roster }).students.filter(({ points }) => points !== null);
 			return graded.filter(({ status }) => status === "marked").length * 2 >= graded.length;
 		};
-		return { ...records, roster: stored?.rosters.get(this.scope) ?? [...(stored?.rosters.values() ?? [])].findLast(fits) ?? null };
+		return { ...records, roster: stored?.rosters.get(this.scope) ?? [...(stored?.rosters.values() ?? [])].findLast(matchesClass) ?? null };
 	}
 
 	results(): ClassResults {
@@ -170,7 +170,7 @@ export class ClassMarking {
 		return { ...own, warnings: [...warnings, ...own.warnings, ...nativeCopyWarnings(join(this.folder, "texts.csv"))] };
 	}
 
-	/** Remembers each total with its key. @returns the totals that changed when the current key was first used */
+	/** Stores each total with the key's digest. @returns the totals that changed when the current key was first used */
 	trackTotals({ students }: ClassResults): readonly TotalChange[] {
 		const key = hashOf(canonicalJson(this.key));
 		return this.store.write((tables) => {
@@ -178,7 +178,7 @@ export class ClassMarking {
 			return students.flatMap((result) => {
 				const { student, points, attempts } = result;
 				if (points === null || attempts.length === 0) return [];
-				// An attempt's id stays the same when a roster changes the student's.
+				// Also store under the attempt id, which is stable when a roster changes the student id.
 				const names = [student.id, ...(result.isOverridden ? [] : attempts.slice(0, 1).map(({ id }) => id))];
 				const last = names.map((name) => totals.get(name)).find((entry) => entry !== undefined);
 				const change = last?.key === key ? last.change : last === undefined || last.points === points ? null : { before: last.points, after: points };

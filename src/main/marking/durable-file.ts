@@ -1,4 +1,4 @@
-/** File operations of marking that must survive a power cut and a second process. */
+/** Hashing, atomic writes and cache reads for marking. Safe against power loss and concurrent processes. */
 import { createHash, randomUUID } from "node:crypto";
 import { createReadStream, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -13,7 +13,7 @@ export async function hashOfFile(path: string): Promise<string> {
 	return hash.digest("hex");
 }
 
-/** Readers see the old or the new content. Synchronous, so that it can run inside a transaction. */
+/** Replaces a file atomically. Synchronous, so that it can run inside a transaction. */
 export function replaceFile(path: string, content: string | Uint8Array, { flush = true } = {}): void {
 	const partial = join(dirname(path), `.${randomUUID()}.partial`);
 	mkdirSync(dirname(path), { recursive: true });
@@ -26,7 +26,7 @@ export function replaceFile(path: string, content: string | Uint8Array, { flush 
 	}
 }
 
-/** For data that can be computed again. Undefined if it is damaged. */
+/** Parses recomputable data. @returns undefined if it is corrupt */
 export function parseCached<Schema extends z.ZodType>(json: string, schema: Schema): Infer<Schema> | undefined {
 	try {
 		return schema.safeParse(JSON.parse(json)).data as Infer<Schema> | undefined;

@@ -8,7 +8,7 @@ import { formatCount } from "../../shared/units.ts";
 import { elementOf, section, text } from "../export/report-html.ts";
 import { reportStyle } from "../export/report-style.ts";
 
-const words: { readonly [state in MarkState]: readonly [word: string, look: string] } = {
+const stateLabels: { readonly [state in MarkState]: readonly [word: string, look: string] } = {
 	right: ["Right", "good"],
 	partly: ["Partly right", "undecided"],
 	wrong: ["Not right", "bad"],
@@ -30,9 +30,9 @@ const converter = new Marked({
 const markdown = (source: string): string => converter.parse(source, { async: false });
 const plain = (typed: string): string => `<p class="lines" style="white-space:pre-wrap">${text(typed)}</p>`;
 
-function questionPart(mark: Mark): string {
-	const [word, look] = words[mark.state];
-	const points = mark.points === null ? word : `${word}: ${mark.points} of ${formatCount(mark.pointsMax, "point")}`;
+function questionHtml(mark: Mark): string {
+	const [label, className] = stateLabels[mark.state];
+	const points = mark.points === null ? label : `${label}: ${mark.points} of ${formatCount(mark.pointsMax, "point")}`;
 	const hasOptions = mark.kind === "choice" || mark.kind === "order";
 	const comment = mark.given?.value.comment ?? "";
 	const parts = [
@@ -43,17 +43,17 @@ function questionPart(mark: Mark): string {
 			: `<strong>Expected answer</strong>${(hasOptions || mark.kind === "write" ? markdown : plain)(mark.expected)}`,
 		comment === "" ? "" : `<strong>Comment</strong>${plain(comment)}`,
 	];
-	return elementOf("div", `<h3><span class="mark">${text(points)}</span></h3>${parts.join("")}`, `check ${look}`);
+	return elementOf("div", `<h3><span class="mark">${text(points)}</span></h3>${parts.join("")}`, `check ${className}`);
 }
 
 function feedbackPage({ student, points, isOverridden, attempts: [best] }: StudentResult, title: string, pointsMax: number): string {
 	const toMark = best?.total.toMark ?? 0;
 	const total = points === null ? "Not marked" : `${points} of ${formatCount(pointsMax, "point")}`;
-	const left = toMark === 0 ? "" : elementOf("p", `${formatCount(toMark, "answer")} not marked yet.`, "facts");
+	const unmarkedNote = toMark === 0 ? "" : elementOf("p", `${formatCount(toMark, "answer")} not marked yet.`, "facts");
 	const reason = isOverridden ? "Your teacher set this total." : best?.problem?.reason;
-	const why = reason === undefined ? "" : elementOf("p", text(reason), "lead");
-	const parts = (best?.marks ?? []).map(questionPart);
-	const head = `<header><h1>${text(title)}</h1><p class="by">${text(student.name)}</p><p class="verdict open">${text(total)}</p>${left}${why}</header>`;
+	const reasonNote = reason === undefined ? "" : elementOf("p", text(reason), "lead");
+	const parts = (best?.marks ?? []).map(questionHtml);
+	const head = `<header><h1>${text(title)}</h1><p class="by">${text(student.name)}</p><p class="verdict open">${text(total)}</p>${unmarkedNote}${reasonNote}</header>`;
 	const body = parts.length === 0 ? "" : section("Your answers", ...parts);
 	return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${text(`${title}: ${student.name}`)}</title>
@@ -64,8 +64,8 @@ function feedbackPage({ student, points, isOverridden, attempts: [best] }: Stude
 
 /** Valid on every file system, and short enough to leave room for a suffix. */
 function safeName(name: string): string {
-	const cut = new TextDecoder().decode(new TextEncoder().encode(name).subarray(0, 160), { stream: true });
-	const safe = cut.replaceAll(/[\p{Cc}<>:"/\\|?*]/gu, "").replaceAll(/^[. ~]+|[. ]+$/g, "");
+	const truncated = new TextDecoder().decode(new TextEncoder().encode(name).subarray(0, 160), { stream: true });
+	const safe = truncated.replaceAll(/[\p{Cc}<>:"/\\|?*]/gu, "").replaceAll(/^[. ~]+|[. ]+$/g, "");
 	return /^(|con|prn|aux|nul|com\d|lpt\d)(\.|$)/i.test(safe) ? `student ${safe}`.trim() : safe;
 }
 

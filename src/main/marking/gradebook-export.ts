@@ -9,7 +9,7 @@ import { byteOrderMark, type CsvTable, guardCell, guardImported, tableText } fro
 
 export interface ExportOptions {
 	readonly gradebook: Gradebook;
-	/** A downloaded gradebook. It also becomes the roster, if it has any of the students. */
+	/** A downloaded gradebook to fill in. It also becomes the roster if it matches any student. */
 	readonly fill: CsvTable | null;
 	readonly column: string | null;
 	/** Replace numbers that a person entered in `fill`. */
@@ -51,8 +51,11 @@ function recordExport({ store }: ClassMarking, { students }: ClassResults, { exp
 	const pending = unfinished === 0 ? [] : [`Not final: ${unfinished} of ${exported.length} totals lack answers that you have not marked yet.`];
 	const unreadable = students.filter(({ status }) => status === "unreadable");
 	const flagged = exported.filter(({ notes, isOverridden }) => notes.length > 0 && !isOverridden);
-	const doubts = [...listStudents("Left out, because no file could be marked", unreadable), ...listStudents("Read the flags before you upload", flagged)];
-	return { filled: exported.length, warnings: [...warnings, ...doubts, ...pending] };
+	const reviewWarnings = [
+		...listStudents("Left out, because no file could be marked", unreadable),
+		...listStudents("Read the flags before you upload", flagged),
+	];
+	return { filled: exported.length, warnings: [...warnings, ...reviewWarnings, ...pending] };
 }
 
 /** @throws QuorateError `usage` */

@@ -1,4 +1,4 @@
-/** A key on disk. Each replacement keeps the previous key beside it, as `NAME.before-N.json`. */
+/** Reads and writes key files. Each replacement backs up the previous key as `NAME.before-N.json`. */
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { type AssignmentKey, readKey } from "../../shared/assignment/assignment.ts";
 import { isMarked, questionName } from "../../shared/assignment/questions.ts";
@@ -53,7 +53,7 @@ export function restorePreviousKey(path: string): void {
 	if (backup !== undefined) renameSync(backup, path);
 }
 
-/** Parses an answer that refers to the run, in the lab that runs at its question. */
+/** Validates an answer that refers to the run against the lab that is running at that question. */
 function checkAnswer(lesson: Lesson, name: string): void {
 	const blocks = lesson.steps.flatMap((step) => step.blocks);
 	const index = blocks.findIndex((block) => isMarked(block) && questionName(lesson.id, block.id) === name);

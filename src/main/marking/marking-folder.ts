@@ -1,4 +1,4 @@
-/** The window's copy of one assignment: its key, every uploaded file, and the marks. It caches nothing, so processes can share it. */
+/** The window's storage for one assignment: its key, every uploaded file, and the marks. Caches nothing, so processes can share it. */
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
@@ -32,24 +32,24 @@ export class MarkingFolder {
 		return this.#store;
 	}
 
-	/** With the current key. @throws QuorateError */
+	/** Loads the marking with the current key. @throws QuorateError */
 	load(): ClassMarking {
 		const database = this.store.path;
 		return new ClassMarking(readKeyFile(this.#key), { folder: join(this.#folder, "marks"), database });
 	}
 
-	/** When the key was last opened; wall time. */
+	/** Wall time at which the key was last opened. */
 	get openedMs(): number {
 		return statSync(this.#key).mtimeMs;
 	}
 
-	/** @returns warnings */
+	/** Stores `key`, unless a corrected version of it is already stored. @returns warnings */
 	open(key: AssignmentKey): readonly string[] {
 		mkdirSync(this.#handIns, { recursive: true });
-		const isOther = existsSync(this.#key) && !hasKey(this.#key, key);
-		if (isOther && keyBackups(this.#key).some((backup) => hasKey(backup, key)))
+		const isDifferentKey = existsSync(this.#key) && !hasKey(this.#key, key);
+		if (isDifferentKey && keyBackups(this.#key).some((backup) => hasKey(backup, key)))
 			return ["You corrected this key before. Quorate continues with the corrected key."];
-		if (isOther) this.#trackTotals();
+		if (isDifferentKey) this.#trackTotals();
 		this.#store.write(() => saveKey(this.#key, key));
 		return [];
 	}
@@ -60,7 +60,7 @@ export class MarkingFolder {
 		this.store.write(() => (correction === null ? restorePreviousKey(this.#key) : correctKeyFile(this.#key, correction)));
 	}
 
-	/** Before the key changes, so that points entered since the last marking are not taken for its effect. */
+	/** Call before the key changes, so that points entered since the last marking are not attributed to the correction. */
 	#trackTotals(): void {
 		try {
 			const marking = this.load();
@@ -71,7 +71,7 @@ export class MarkingFolder {
 		}
 	}
 
-	/** Moves `upload` into the folder. It never replaces a file. @param name with `/` between its parts */
+	/** Moves `upload` into the folder without overwriting any file. @param name a relative path with `/` separators */
 	async add(upload: string, name: string): Promise<void> {
 		const parts = name.split("/").map((part) => part.replaceAll(/[<>:"|?*]/g, ""));
 		for (let copy = 1; ; copy++) {
@@ -123,15 +123,15 @@ export class MarkingFolder {
 			.every((parts) => parts.some((_, depth) => scanned.has(parts.slice(0, depth + 1).join("/"))));
 	}
 
-	/** Passes the path of a hand-in to `read`, and unpacks it for that time if necessary. @throws QuorateError */
+	/** Passes the path of a hand-in to `read`, extracting it temporarily if it is in an archive. @throws QuorateError */
 	async withHandIn<Result>(hash: string, read: (path: string, name: string) => Promise<Result>): Promise<Result> {
 		const marking = this.load();
-		const found = marking.scannedFiles()?.find(({ content }) => content.kind === "handIn" && content.hash === hash);
+		const received = marking.scannedFiles()?.find(({ content }) => content.kind === "handIn" && content.hash === hash);
 		const details = { kept: "Its marks are kept.", advice: "Add the file again, then open it." };
-		if (found === undefined) throw new QuorateError("session-not-found", "Hand-in not found", details);
-		const name = basename(found.file);
+		if (received === undefined) throw new QuorateError("session-not-found", "Hand-in not found", details);
+		const name = basename(received.file);
 		return marking.withScratch(async (scratch) => {
-			const path = await extractAgain(found.source, { root: this.#handIns, scratch }).catch((cause: Error) => {
+			const path = await extractAgain(received.source, { root: this.#handIns, scratch }).catch((cause: Error) => {
 				throw new QuorateError("session-damaged", `${name} could not be unpacked: ${cause.message}`, { ...details, cause });
 			});
 			return read(path, name).catch((error: unknown) => {

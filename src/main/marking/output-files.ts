@@ -21,7 +21,7 @@ function isWritable(folder: string): boolean {
 	}
 }
 
-/** The database lies beside the key, so that every `--out` finds it. A details folder remembers it in case the key moves. */
+/** The database is stored next to the key, so that every `--out` finds it. A details folder records its path in case the key moves. */
 export function locateDatabase(
 	assignment: string,
 	{ keyPath, folder }: { readonly keyPath: string; readonly folder: string },

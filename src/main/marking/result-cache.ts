@@ -40,7 +40,7 @@ export class ResultCache {
 		return new Map([...old, ...current].sort((a, b) => rank(a) - rank(b)).map((entry) => [entry.result.hash, entry]));
 	}
 
-	/** With any key: they tell which content a path in an old texts.csv stands for. */
+	/** Results for any key; used to map a path in a format 1 texts.csv to its content hash. */
 	format1Results(): readonly MarkedHandIn[] {
 		return this.#load((name) => format1Name.test(name), null);
 	}

@@ -1,4 +1,7 @@
-/** Lists every file of a folder or archive, through nested archives, and recognises hand-ins by content. A bad file stops nothing. */
+/**
+ * Lists every file of a folder or archive, through nested archives, and recognises hand-ins by content. A bad file does not abort
+ * the scan.
+ */
 import { closeSync, openSync, readdirSync, readSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
@@ -12,7 +15,7 @@ import { hashOfFile } from "./durable-file.ts";
 const gibibyte = 2 ** 30;
 const depthMax = 4;
 
-/** What archives may still unpack. Each student's archive has a small budget, so that it cannot use up that of the class. */
+/** Remaining extraction allowance. Each student's archive has its own small budget, so that it cannot exhaust the class's. */
 interface Budget {
 	entries: number;
 	bytes: number;
@@ -29,14 +32,14 @@ export interface Scan {
 interface ScanOptions {
 	/** An empty folder for unpacked hand-ins. */
 	readonly scratch: string;
-	/** Quorate's own files, which may lie among the hand-ins. */
+	/** Quorate's own files, excluded from the scan. */
 	readonly ownPaths: readonly string[];
 	readonly signal?: AbortSignal | undefined;
 }
 
 const isSystemFile = (file: string): boolean => /(^|\/)(__MACOSX\/|\._|\.DS_Store$|Thumbs\.db$|desktop\.ini$)/.test(file);
 const isOfficeDocument = (entries: readonly ArchiveEntry[]): boolean => entries.some(({ name }) => name === "[Content_Types].xml" || name === "mimetype");
-const noHandIn = { kind: "skipped", reason: "This file is not a hand-in." } as const;
+const notAHandIn = { kind: "skipped", reason: "This file is not a hand-in." } as const;
 
 /** The name only decides when the content is unrecognisable, so that the damage is reported. */
 function kindOf(path: string, name: string): "handIn" | "archive" | "other" {
@@ -72,7 +75,7 @@ class Scanner implements Scan {
 			if (this.#options.ownPaths.includes(path)) continue;
 			if (this.files.length >= 2 * markingLimits.files) throw new QuorateError("usage", `${root} has more than ${2 * markingLimits.files} files`);
 			const location = { file: stored, source: { stored, entries: [] }, uploader: uploaderOf(`${basename(root)}/${stored}`) };
-			await this.#guarded(location, async () => {
+			await this.#tryRead(location, async () => {
 				if (entry.isDirectory() && (!entry.name.startsWith(".") || location.uploader !== null)) await this.folder(root, `${stored}/`);
 				else if (statSync(path).isFile()) await this.file(path, location, null);
 				else this.#add(location, { kind: "skipped", reason: "Hidden folders, linked folders and special files are not opened." });
@@ -83,7 +86,7 @@ class Scanner implements Scan {
 	/** @returns whether `path` is needed for marking */
 	async file(path: string, location: Location, budget: Budget | null): Promise<boolean> {
 		const kind = kindOf(path, location.file);
-		if (kind === "other") this.#add(location, noHandIn);
+		if (kind === "other") this.#add(location, notAHandIn);
 		if (kind === "archive") await this.archive(path, location, budget);
 		if (kind !== "handIn") return false;
 		const hash = await hashOfFile(path);
@@ -97,23 +100,23 @@ class Scanner implements Scan {
 		const { file, source } = location;
 		if (source.entries.length >= depthMax) throw new Error(`archives are nested more than ${depthMax} deep`);
 		await withArchive(path, Math.min(inherited?.entries ?? Infinity, this.#classBudget.entries), async (entries) => {
-			if (entries.length === 0 || isOfficeDocument(entries)) return this.#add(location, noHandIn);
+			if (entries.length === 0 || isOfficeDocument(entries)) return this.#add(location, notAHandIn);
 			// A class archive can be named like a Canvas upload by chance.
 			const isClass = location.uploader?.platform !== "moodle" && new Set(entries.flatMap(({ name }) => uploaderOf(name)?.id ?? [])).size > 1;
 			const uploader = isClass && inherited === null ? null : location.uploader;
 			const budget = inherited ?? (uploader === null ? null : { entries: 1_000, bytes: gibibyte });
-			this.#spend(entries, budget);
+			this.#chargeBudget(entries, budget);
 			for (const [index, entry] of entries.entries()) {
 				const name = file === "" ? entry.name : `${file}/${entry.name}`;
 				const inner = { file: name, source: { ...source, entries: [...source.entries, index] }, uploader: uploader ?? uploaderOf(entry.name) };
-				await this.#guarded(inner, () => this.#entry(entry, inner, budget));
+				await this.#tryRead(inner, () => this.#scanEntry(entry, inner, budget));
 			}
 		});
 	}
 
-	#spend(entries: readonly ArchiveEntry[], own: Budget | null): void {
+	#chargeBudget(entries: readonly ArchiveEntry[], studentBudget: Budget | null): void {
 		const bytes = entries.reduce((sum, entry) => sum + (entry.bytes > gibibyte ? 0 : entry.bytes), 0);
-		for (const budget of own === null ? [this.#classBudget] : [own, this.#classBudget]) {
+		for (const budget of studentBudget === null ? [this.#classBudget] : [studentBudget, this.#classBudget]) {
 			if (entries.length > budget.entries) throw new Error(`it has ${entries.length} entries, and the limit is ${budget.entries}`);
 			if (bytes > budget.bytes) throw new Error(`it unpacks to ${bytes} bytes, and the limit is ${budget.bytes}`);
 			budget.entries -= entries.length;
@@ -121,7 +124,7 @@ class Scanner implements Scan {
 		}
 	}
 
-	async #entry(entry: ArchiveEntry, location: Location, budget: Budget | null): Promise<void> {
+	async #scanEntry(entry: ArchiveEntry, location: Location, budget: Budget | null): Promise<void> {
 		if (entry.bytes > gibibyte) throw new Error(`it has ${entry.bytes} bytes, and the limit is ${gibibyte}`);
 		const path = join(this.#options.scratch, `${this.#extracted++}.quorate`);
 		let isNeeded = false;
@@ -133,7 +136,7 @@ class Scanner implements Scan {
 		}
 	}
 
-	async #guarded(location: Location, read: () => Promise<void>): Promise<void> {
+	async #tryRead(location: Location, read: () => Promise<void>): Promise<void> {
 		if (this.#options.signal?.aborted === true) return;
 		if (isSystemFile(location.file)) return this.#add({ ...location, uploader: null }, { kind: "skipped", reason: "This is a system file." });
 		try {
@@ -160,7 +163,7 @@ export async function scanHandIns(input: string, options: ScanOptions): Promise<
 	const path = resolve(input);
 	const stat = statSync(path, { throwIfNoEntry: false });
 	if (stat === undefined) throw new QuorateError("session-not-found", `File or folder not found: ${input}`);
-	const scanner = new Scanner({ ...options, ownPaths: options.ownPaths.map((own) => resolve(own)) });
+	const scanner = new Scanner({ ...options, ownPaths: options.ownPaths.map((ownPath) => resolve(ownPath)) });
 	const file = basename(path);
 	const source = { stored: file, entries: [] };
 	try {

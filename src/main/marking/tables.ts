@@ -20,7 +20,7 @@ function separatorOf(text: string): string {
 		.slice(0, 65_536)
 		.replaceAll(/"[^"]*"/g, "")
 		.split(/[\r\n]+/, 10);
-	const line = lines.find((one) => one.split(/[,;\t]/).length > 3) ?? lines.find((one) => /[,;\t]/.test(one)) ?? "";
+	const line = lines.find((candidate) => candidate.split(/[,;\t]/).length > 3) ?? lines.find((candidate) => /[,;\t]/.test(candidate)) ?? "";
 	return [",", ";", "\t"].reduce((best, separator) => (line.split(separator).length > line.split(best).length ? separator : best));
 }
 

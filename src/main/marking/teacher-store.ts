@@ -80,9 +80,9 @@ export class TeacherTables {
 	}
 
 	/** @returns as `edit` */
-	apply(made: Decision | MarkEdit): readonly string[] {
-		if ("target" in made) return this.edit(made);
-		this.#database.prepare("INSERT INTO decisions (json) VALUES (?)").run(JSON.stringify(decision.parse(made)));
+	apply(change: Decision | MarkEdit): readonly string[] {
+		if ("target" in change) return this.edit(change);
+		this.#database.prepare("INSERT INTO decisions (json) VALUES (?)").run(JSON.stringify(decision.parse(change)));
 		return [];
 	}
 

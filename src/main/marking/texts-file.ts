@@ -37,11 +37,11 @@ function referenceOf({ mark, text }: TextRow["cells"]): TextRow["reference"] {
 	return attempt === undefined || question === undefined ? null : { target: { attempt, question, answer: text.trim().slice(0, 200) }, revision };
 }
 
-/** Indexes by heading. A column without a heading of its own gets one. */
+/** Maps the headings of the teacher's own columns to their indexes. Blank or duplicate headings get a generated name. */
 function extraColumnsOf(header: Row, rows: readonly Row[], known: readonly number[]): ReadonlyMap<string, number> {
 	const extra = new Map<string, number>();
 	const used = new Set([header, ...rows].flatMap((row) => row.flatMap((cell, index) => (cell.trim() === "" ? [] : index))));
-	for (const index of [...used].filter((one) => !known.includes(one)).sort((a, b) => a - b)) {
+	for (const index of [...used].filter((column) => !known.includes(column)).sort((a, b) => a - b)) {
 		const heading = unguard(header[index] ?? "");
 		const isTaken = heading.trim() === "" || extra.has(heading) || columns.some((column) => column === headingKey(heading));
 		extra.set(isTaken ? `${heading.trim() || "column"} ${index + 1}` : heading, index);
@@ -49,18 +49,18 @@ function extraColumnsOf(header: Row, rows: readonly Row[], known: readonly numbe
 	return extra;
 }
 
-/** @throws QuorateError if a column is missing or points are no number */
+/** @throws QuorateError if a column is missing or a points cell is not a number */
 export function readTexts(path: string): TextsSheet {
 	if (!existsSync(path)) return emptySheet;
 	const { table, separator } = readTable(path);
 	if (table.length === 0) return emptySheet;
-	const refuse = (problem: string, advice: string): QuorateError =>
+	const usageError = (problem: string, advice: string): QuorateError =>
 		new QuorateError("usage", `${path}${problem}`, { kept: "The file was not changed.", advice });
 	const start = table.findIndex((row) => ["points", "comment", "id", "file"].every((column) => row.map(headingKey).includes(column)));
-	if (start < 0) throw refuse(" needs the columns points, comment, id and file", "Restore them. Or move the file away, and mark again to get a new one.");
+	if (start < 0) throw usageError(" needs the columns points, comment, id and file", "Restore them. Or move the file away, and mark again to get a new one.");
 	const headings = (table[start] ?? []).map(headingKey);
 	const repeated = ["points", "comment"].find((column) => headings.indexOf(column) !== headings.lastIndexOf(column));
-	if (repeated !== undefined) throw refuse(` has two columns "${repeated}"`, "Give your own column another heading.");
+	if (repeated !== undefined) throw usageError(` has two columns "${repeated}"`, "Give your own column another heading.");
 	// The teacher may have a column called "mark" too.
 	const markColumn = headings.findIndex(
 		(heading, index) => heading === "mark" && (table.length === start + 1 || table.some((row) => /\.\w{16}:/.test(row[index] ?? ""))),
@@ -74,13 +74,13 @@ export function readTexts(path: string): TextsSheet {
 		const reference = referenceOf(cells);
 		const points = cells.points.trim() === "" || (reference === null && cells.id.trim() === "") ? null : parsePoints(cells.points);
 		if (points === undefined)
-			throw refuse(
+			throw usageError(
 				`, row ${index + 1}: expected a number of points, such as 1.5; found "${cells.points}"`,
 				"Correct the cell, then give the same command again.",
 			);
 		// An unquoted decimal comma shifts the rest of its row.
 		if (reference === null && row.some((cell) => referenceOf({ ...cells, mark: cell }) !== null))
-			throw refuse(`, row ${index + 1}: the cells are not under their headings`, `Put cells that contain "${separator}" in quotation marks.`);
+			throw usageError(`, row ${index + 1}: the cells are not under their headings`, `Put cells that contain "${separator}" in quotation marks.`);
 		const extra = [...extraColumns].map(([column, at]) => ({ column, cell: cellAt(at) })).filter(({ cell }) => cell !== "");
 		return [{ number: index + 1, cells, value: { points, comment: cells.comment, extra }, reference }];
 	});
@@ -120,19 +120,19 @@ function rowOf(attempt: Attempt, mark: Mark, decimalSign: string): Pick<TextRow,
  * Sorted by question, so that all students are judged alike.
  * @param sheet the teacher's file: its format and columns stay, and its `rows` are appended unchanged
  */
-export function textsCsv({ students, contenders }: ClassResults, { rows: kept, extraColumns, separator, decimalSign }: TextsSheet): string {
+export function textsCsv({ students, contenders }: ClassResults, { rows: retainedRows, extraColumns, separator, decimalSign }: TextsSheet): string {
 	const waiting = new Set(contenders);
 	const answers = [...new Set(students.flatMap(({ attempts }) => attempts))]
 		.flatMap((attempt) => attempt.marks.map((mark) => ({ attempt, mark })))
 		.filter(({ attempt, mark }) => mark.given?.target.attempt === attempt.id || (waiting.has(attempt) && (mark.points === null || mark.given !== undefined)))
 		.sort((a, b) => compareText(a.mark.name, b.mark.name));
-	const rows = [...answers.map(({ attempt, mark }) => rowOf(attempt, mark, decimalSign)), ...kept];
+	const rows = [...answers.map(({ attempt, mark }) => rowOf(attempt, mark, decimalSign)), ...retainedRows];
 	const extra = [...new Set([...extraColumns, ...rows.flatMap(({ value }) => value.extra.map(({ column }) => column))])];
 	const table = rows.map(({ cells, value }) => [...columns.map((column) => cells[column]), ...extra.map((column) => extraCell(value, column))]);
 	const guard = (cell: string, index: number): string => {
 		if (index >= columns.length) return guardOwnCell(cell);
 		return columns[index] === "answer" || columns[index] === "comment" ? guardText(cell) : guardCell(cell);
 	};
-	// Headings are guarded as plain cells: "column 14" is no value.
+	// Headings use the plain guard, because `guardText` would take "column 14" for a value.
 	return `${byteOrderMark}${tableText({ table: [[...columns, ...extra]], separator })}${tableText({ table, separator }, guard)}`;
 }

@@ -16,7 +16,7 @@ type TargetFinder = (row: TextRow) => MarkTarget | undefined;
 export function targetFinder({ files }: ClassResults, format1: readonly MarkedHandIn[]): TargetFinder {
 	const current = files.flatMap(({ file, attempt: { id, result } }) => (result === null ? [] : { file, id, result }));
 	const old = format1.map((result) => {
-		const same = current.find((one) => one.result.hash === result.hash && `/${one.file}`.endsWith(`/${result.file.normalize("NFC")}`));
+		const same = current.find((candidate) => candidate.result.hash === result.hash && `/${candidate.file}`.endsWith(`/${result.file.normalize("NFC")}`));
 		return { file: result.file, id: same?.id ?? uploadId(uploaderOf(result.file), result), result };
 	});
 	return ({ cells }) => {
@@ -28,19 +28,19 @@ export function targetFinder({ files }: ClassResults, format1: readonly MarkedHa
 						.map(({ lesson, question, answer }) => ({ attempt: id, question: questionName(lesson, question), answer: answerDigest(answer) })),
 				)
 				.filter(({ answer }) => cells.text.trim() === "" || answer === cells.text.trim());
-		const only = (targets: readonly MarkTarget[]): MarkTarget | undefined =>
+		const uniqueTarget = (targets: readonly MarkTarget[]): MarkTarget | undefined =>
 			new Set(targets.map(({ attempt }) => attempt)).size === 1 ? targets[0] : undefined;
 		return (
 			targetsIn(old.filter(({ file }) => file === cells.file)).at(-1) ??
-			only(targetsIn(current.filter(({ file }) => `/${file}`.endsWith(`/${cells.file.trim()}`)))) ??
-			only(targetsIn(current.filter(({ result }) => result.student.name === cells.name)))
+			uniqueTarget(targetsIn(current.filter(({ file }) => `/${file}`.endsWith(`/${cells.file.trim()}`)))) ??
+			uniqueTarget(targetsIn(current.filter(({ result }) => result.student.name === cells.name)))
 		);
 	};
 }
 
 const isEmpty = ({ points, comment, extra }: MarkValue): boolean => points === null && comment === "" && extra.length === 0;
 
-/** A cell that still shows the exported value is no edit, so an old copy of the file reverts nothing. */
+/** A cell that still shows the exported value is not an edit, so importing a stale copy reverts nothing. */
 function withEdits(typed: MarkValue, { exported, before }: { readonly exported: MarkValue; readonly before: MarkValue }): MarkValue {
 	const pick = <Cell>(read: (value: MarkValue) => Cell): Cell => read(read(typed) === read(exported) ? before : typed);
 	const extra = [...new Set([...before.extra, ...typed.extra].map(({ column }) => column))]
@@ -73,9 +73,9 @@ export function importTexts(
 	const edited = new Map<string, TextRow>();
 	const rows = sheet.rows.map((row) => ({ row, target: row.reference?.target ?? (isEmpty(row.value) ? undefined : findTarget(row)) }));
 	for (const { row, target } of rows) {
-		const place = `${path}, row ${row.number} (${row.cells.name || row.cells.file})`;
+		const location = `${path}, row ${row.number} (${row.cells.name || row.cells.file})`;
 		if (target === undefined) {
-			if (row.cells.points.trim() !== "" || row.value.comment !== "") warnings.push(`${place} fits no answer. The row is kept, but does not count.`);
+			if (row.cells.points.trim() !== "" || row.value.comment !== "") warnings.push(`${location} fits no answer. The row is kept, but does not count.`);
 			continue;
 		}
 		const revision = row.reference?.revision ?? "";
@@ -90,11 +90,13 @@ export function importTexts(
 			comment: after.comment === seen.comment ? seen.comment : exported.comment,
 			extra: seen.extra,
 		};
-		const twin = edited.get(name) ?? row;
-		if (twin.value.points !== null && row.value.points !== null && twin.value.points !== row.value.points)
-			throw new QuorateError("usage", `${place} and row ${twin.number} give different points for the same answer`, { advice: "Delete one of the rows." });
+		const earlierRow = edited.get(name) ?? row;
+		if (earlierRow.value.points !== null && row.value.points !== null && earlierRow.value.points !== row.value.points)
+			throw new QuorateError("usage", `${location} and row ${earlierRow.number} give different points for the same answer`, {
+				advice: "Delete one of the rows.",
+			});
 		edited.set(name, row);
-		warnings.push(...tables.edit({ target, before, after }).map((conflict) => `${place}: ${conflict}`));
+		warnings.push(...tables.edit({ target, before, after }).map((conflict) => `${location}: ${conflict}`));
 		tables.put("imported", name, after);
 	}
 	return { rows: rows.filter(({ row }) => !isEmpty(row.value) || row.cells.id.trim() === ""), warnings };

@@ -7,7 +7,7 @@ import { PlainText } from "../parts/PlainText.tsx";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 
-const says = strings.marking.correction;
+const labels = strings.marking.correction;
 
 export function CorrectKey(): ReactElement | null {
 	const app = useApp();
@@ -21,23 +21,23 @@ export function CorrectKey(): ReactElement | null {
 			id: `${question.name} ${index}`,
 			question,
 			index,
-			label: says.option(position + 1, question.name, question.cases.length > 1 ? index + 1 : null),
+			label: labels.option(position + 1, question.name, question.cases.length > 1 ? index + 1 : null),
 		})),
 	);
 	const choice = choices.find(({ id }) => id === selected) ?? choices[0];
 	const correct = async (correction: KeyCorrection | null): Promise<void> => {
 		if (isBusy) return;
 		setBusy(true);
-		// Clears the error of the previous try.
+		// Clears the error of the previous attempt.
 		app.openDialog({ kind: "correctKey" });
 		await app.marking.correct(correction).catch((error: unknown) => app.fail(error, { isOfDialog: true }));
 		setBusy(false);
 	};
 	return (
-		<Dialog title={says.title} onClose={() => app.openDialog(null)}>
+		<Dialog title={labels.title} onClose={() => app.openDialog(null)}>
 			<div className="marking-form">
 				<label className="field">
-					<span>{says.question}</span>
+					<span>{labels.question}</span>
 					<select className="select" value={choice?.id} onChange={({ target }) => setSelected(target.value)}>
 						{choices.map(({ id, label }) => (
 							<option key={id} value={id}>
@@ -53,9 +53,9 @@ export function CorrectKey(): ReactElement | null {
 					{isBusy && strings.marking.progress(progress?.done ?? 0, progress?.total ?? 0)}
 					{!isBusy && (isCorrected || changes.length > 0) && (
 						<>
-							<strong>{says.changed(changes.length)}</strong>
+							<strong>{labels.changed(changes.length)}</strong>
 							{changes.map(({ student, before, after }) => (
-								<p key={student}>{says.change(student, before, after)}</p>
+								<p key={student}>{labels.change(student, before, after)}</p>
 							))}
 						</>
 					)}
@@ -64,7 +64,7 @@ export function CorrectKey(): ReactElement | null {
 			{isCorrected && (
 				<div className="dialog-foot">
 					<button type="button" className="button quiet" onClick={() => void correct(null)}>
-						{says.undo}
+						{labels.undo}
 					</button>
 				</div>
 			)}
@@ -74,7 +74,7 @@ export function CorrectKey(): ReactElement | null {
 
 interface CorrectionFormProps {
 	readonly question: KeyQuestion;
-	/** Of the case. */
+	/** Index into `question.cases`. */
 	readonly index: number;
 	submit(correction: KeyCorrection): void;
 }
@@ -110,17 +110,17 @@ function CorrectionForm({ question: { name, points, cases }, index, submit }: Co
 			<div className="marking-expected">
 				<PlainText text={[text, "", ...options.map((option, position) => `${position + 1}. ${option}`)].join("\n")} />
 			</div>
-			{field("answer", options.length > 0 ? says.numbers : strings.marking.expected, answer)}
+			{field("answer", options.length > 0 ? labels.numbers : strings.marking.expected, answer)}
 			<div className="marking-actions">
-				{field("tolerance", says.tolerance, tolerance)}
+				{field("tolerance", labels.tolerance, tolerance)}
 				{field("points", strings.marking.points, String(points))}
 			</div>
 			<div className="marking-actions">
 				<button type="submit" className="button go">
-					{says.apply}
+					{labels.apply}
 				</button>
 				<label>
-					<input type="checkbox" onChange={({ target }) => setEdits({ ...edits, drop: target.checked })} /> {says.drop}
+					<input type="checkbox" onChange={({ target }) => setEdits({ ...edits, drop: target.checked })} /> {labels.drop}
 				</label>
 			</div>
 		</form>

@@ -8,13 +8,13 @@ import { PickButton } from "../parts/PickButton.tsx";
 import { readFileText } from "../state/file-text.ts";
 import { strings } from "../strings.ts";
 
-const says = strings.marking.fill;
+const labels = strings.marking.fill;
 
 export function FillGradebook({ gradebook }: { readonly gradebook: Platform }): ReactElement {
 	const app = useApp();
 	const [last, setLast] = useState<{ readonly file: File | null; readonly reply: CallReply<"marking.table"> } | null>(null);
 	const [overwrite, setOverwrite] = useState(false);
-	const { title, download, upload } = says[gradebook];
+	const { title, download, upload } = labels[gradebook];
 	/** @param file null makes a new table */
 	const save = async (file: File | null, column: CallRequest<"marking.table">["column"] = null): Promise<void> => {
 		setLast(null);
@@ -37,20 +37,20 @@ export function FillGradebook({ gradebook }: { readonly gradebook: Platform }): 
 			<ol className="fill-steps">
 				<li>{download}</li>
 				<li>
-					<p>{says.does}</p>
+					<p>{labels.does}</p>
 					<p>
 						<label>
-							<input type="checkbox" checked={overwrite} onChange={({ target }) => setOverwrite(target.checked)} /> {says.overwrite}
+							<input type="checkbox" checked={overwrite} onChange={({ target }) => setOverwrite(target.checked)} /> {labels.overwrite}
 						</label>
 					</p>
-					<PickButton label={says.open} accept=".csv" isSingle pick={([file]) => file !== undefined && void save(file)} />
+					<PickButton label={labels.open} accept=".csv" isSingle pick={([file]) => file !== undefined && void save(file)} />
 					<div role="status">{last !== null && <Result reply={last.reply} selectColumn={(column) => void save(last.file, column)} />}</div>
 				</li>
 				<li>{upload}</li>
 			</ol>
 			<div className="dialog-foot">
 				<button type="button" className="button quiet" onClick={() => void save(null)}>
-					{says.newFile}
+					{labels.newFile}
 				</button>
 			</div>
 		</Dialog>
@@ -61,7 +61,7 @@ function Result({ reply, selectColumn }: { readonly reply: CallReply<"marking.ta
 	if (reply.kind === "askColumn")
 		return (
 			<div className="marking-actions">
-				<strong>{says.whichColumn}</strong>
+				<strong>{labels.whichColumn}</strong>
 				{reply.columns.map((column) => (
 					<button key={column} type="button" className="button" onClick={() => selectColumn(column)}>
 						{column}
@@ -71,7 +71,7 @@ function Result({ reply, selectColumn }: { readonly reply: CallReply<"marking.ta
 		);
 	return (
 		<>
-			<strong>{reply.filled === 0 ? says.nobody : says.filled(reply.filled)}</strong>
+			<strong>{reply.filled === 0 ? labels.nobody : labels.filled(reply.filled)}</strong>
 			{reply.warnings.map((warning) => (
 				<p key={warning} className="tone-warning">
 					{warning}

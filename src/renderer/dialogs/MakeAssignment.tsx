@@ -1,4 +1,4 @@
-/** Makes an assignment from lessons: the file for students, and the key. */
+/** Dialog that creates an assignment from lessons: the students' file and the answer key. */
 import { Download, FilePlus2, LoaderCircle } from "lucide-react";
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import type { CallReply } from "../../shared/contract/calls.ts";
@@ -13,9 +13,9 @@ import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { type Points, QuestionPoints } from "./QuestionPoints.tsx";
 
-const says = strings.making;
+const labels = strings.making;
 
-interface OwnLesson {
+interface CustomLesson {
 	readonly fileName: string;
 	readonly id: string;
 	readonly text: string;
@@ -26,60 +26,60 @@ const titleOf = (text: string): string | undefined => /^title:(.*)$/m.exec(text)
 export function MakeAssignment(): ReactElement {
 	const app = useApp();
 	const lessons = lessonPath(useStore(app.store, (state) => state.lessons));
-	const [chosen, setChosen] = useState<readonly string[]>([]);
-	const [own, setOwn] = useState<readonly OwnLesson[]>([]);
+	const [selectedIds, setSelectedIds] = useState<readonly string[]>([]);
+	const [customLessons, setCustomLessons] = useState<readonly CustomLesson[]>([]);
 	const [labFiles, setLabFiles] = useState<LabFiles>({});
 	const [title, setTitle] = useState("");
 	const [seeds, setSeeds] = useState(30);
-	/** By `lesson/question`, where they are not the usual ones. */
+	/** Points that differ from the default, by `lesson/question`. */
 	const [points, setPoints] = useState<Points>({});
 	const [progress, setProgress] = useState<{ readonly done: number; readonly total: number } | null>(null);
-	const [made, setMade] = useState<CallReply<"assignments.make"> | null>(null);
+	const [created, setCreated] = useState<CallReply<"assignments.make"> | null>(null);
 	const picker = useRef<HTMLInputElement>(null);
 	useEffect(() => app.client.on("making", setProgress), [app]);
 	const assigned = [
-		...own.map(({ id, text }) => ({ lesson: id, text, labFiles, questions: [] })),
-		...chosen.map((lesson) => ({ lesson, text: null, questions: [] })),
+		...customLessons.map(({ id, text }) => ({ lesson: id, text, labFiles, questions: [] })),
+		...selectedIds.map((lesson) => ({ lesson, text: null, questions: [] })),
 	];
-	const isReady = chosen.length + own.length > 0 && title.trim() !== "" && progress === null;
+	const isReady = selectedIds.length + customLessons.length > 0 && title.trim() !== "" && progress === null;
 	const addFiles = async (files: readonly File[]): Promise<void> => {
-		// All are read first: a lesson is not valid without its lab files.
-		const read = await Promise.all(files.map(async (file) => ({ fileName: file.name, text: await readFileText(file, 4 * lessonLimits.fileChars) })));
-		let next = own;
-		for (const { fileName, text } of read) {
-			if (text.length > lessonLimits.fileChars) app.notify("fault", says.tooLong(fileName, lessonLimits.fileChars), { isOfDialog: true });
-			else if (/\.ya?ml$/i.test(fileName)) setLabFiles((before) => ({ ...before, [fileName]: text }));
+		// Read all files first: a lesson is not valid without its lab files.
+		const contents = await Promise.all(files.map(async (file) => ({ fileName: file.name, text: await readFileText(file, 4 * lessonLimits.fileChars) })));
+		let next = customLessons;
+		for (const { fileName, text } of contents) {
+			if (text.length > lessonLimits.fileChars) app.notify("fault", labels.tooLong(fileName, lessonLimits.fileChars), { isOfDialog: true });
+			else if (/\.ya?ml$/i.test(fileName)) setLabFiles((previous) => ({ ...previous, [fileName]: text }));
 			else {
-				// Many lessons are called lesson.md, so only the title tells a corrected file from another lesson.
-				const replaced = next.find((one) => one.fileName === fileName && titleOf(one.text) === titleOf(text));
-				const id = replaced?.id ?? lessonIdFor(fileName, [...chosen, ...next.map((one) => one.id)]);
-				next = [...next.filter((one) => one !== replaced), { id, fileName, text }];
-				setPoints((before) => Object.fromEntries(Object.entries(before).filter(([name]) => !name.startsWith(`${id}/`))));
+				// Many lessons are named lesson.md, so only the title distinguishes a revised file from another lesson.
+				const replaced = next.find((other) => other.fileName === fileName && titleOf(other.text) === titleOf(text));
+				const id = replaced?.id ?? lessonIdFor(fileName, [...selectedIds, ...next.map((other) => other.id)]);
+				next = [...next.filter((other) => other !== replaced), { id, fileName, text }];
+				setPoints((previous) => Object.fromEntries(Object.entries(previous).filter(([name]) => !name.startsWith(`${id}/`))));
 			}
 		}
-		setOwn(next);
+		setCustomLessons(next);
 	};
 	const make = async (): Promise<void> => {
 		if (!isReady) return;
 		setProgress({ done: 0, total: seeds });
-		const given = Object.fromEntries(Object.entries(points).filter(([name]) => assigned.some(({ lesson }) => name.startsWith(`${lesson}/`))));
+		const assignedPoints = Object.fromEntries(Object.entries(points).filter(([name]) => assigned.some(({ lesson }) => name.startsWith(`${lesson}/`))));
 		const reply = await app.client
-			.call("assignments.make", { title: title.trim(), lessons: assigned, seeds, points: given })
+			.call("assignments.make", { title: title.trim(), lessons: assigned, seeds, points: assignedPoints })
 			.catch((error: unknown) => app.fail(error, { isOfDialog: true }));
 		setProgress(null);
-		if (reply !== undefined) setMade(reply);
+		if (reply !== undefined) setCreated(reply);
 	};
 	return (
-		<Dialog title={says.title} onClose={() => app.openDialog(null)}>
-			{made !== null ? (
+		<Dialog title={labels.title} onClose={() => app.openDialog(null)}>
+			{created !== null ? (
 				<div className="learner-form">
-					<p>{says.done}</p>
+					<p>{labels.done}</p>
 					<div className="dialog-foot">
-						<button type="button" className="button primary" onClick={() => void app.save(made.assignment.ticket)}>
-							<Download aria-hidden="true" /> {says.saveAssignment}
+						<button type="button" className="button primary" onClick={() => void app.save(created.assignment.ticket)}>
+							<Download aria-hidden="true" /> {labels.saveAssignment}
 						</button>
-						<button type="button" className="button" onClick={() => void app.save(made.key.ticket)}>
-							<Download aria-hidden="true" /> {says.saveKey}
+						<button type="button" className="button" onClick={() => void app.save(created.key.ticket)}>
+							<Download aria-hidden="true" /> {labels.saveKey}
 						</button>
 					</div>
 				</div>
@@ -92,30 +92,30 @@ export function MakeAssignment(): ReactElement {
 					}}
 				>
 					<label className="field">
-						<span>{says.name}</span>
+						<span>{labels.name}</span>
 						<input className="input" maxLength={200} value={title} onChange={(event) => setTitle(event.target.value)} />
 					</label>
 					<fieldset className="making-lessons">
-						<legend>{says.select}</legend>
-						{own.map(({ id }) => (
+						<legend>{labels.select}</legend>
+						{customLessons.map(({ id }) => (
 							<label key={id}>
-								<input type="checkbox" checked onChange={() => setOwn(own.filter((one) => one.id !== id))} /> {id}
+								<input type="checkbox" checked onChange={() => setCustomLessons(customLessons.filter((other) => other.id !== id))} /> {id}
 							</label>
 						))}
 						{lessons.map(({ id, title: name }) => (
 							<label key={id}>
 								<input
 									type="checkbox"
-									checked={chosen.includes(id)}
-									onChange={() => setChosen(chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id])}
+									checked={selectedIds.includes(id)}
+									onChange={() => setSelectedIds(selectedIds.includes(id) ? selectedIds.filter((other) => other !== id) : [...selectedIds, id])}
 								/>{" "}
 								{name}
 							</label>
 						))}
 					</fieldset>
-					{chosen.length > 0 && <p className="soft">{says.open}</p>}
+					{selectedIds.length > 0 && <p className="soft">{labels.open}</p>}
 					<button type="button" className="button" onClick={() => picker.current?.click()}>
-						<FilePlus2 aria-hidden="true" /> {says.own}
+						<FilePlus2 aria-hidden="true" /> {labels.own}
 					</button>
 					<input
 						ref={picker}
@@ -130,7 +130,7 @@ export function MakeAssignment(): ReactElement {
 					/>
 					{assigned.length > 0 && <QuestionPoints lessons={assigned} points={points} change={setPoints} />}
 					<label className="field">
-						<span>{says.seeds}</span>
+						<span>{labels.seeds}</span>
 						<input
 							className="input number"
 							type="number"
@@ -139,16 +139,16 @@ export function MakeAssignment(): ReactElement {
 							value={seeds}
 							onChange={(event) => setSeeds(Math.max(1, event.target.valueAsNumber || 1))}
 						/>
-						<small className="soft">{says.seedsHint}</small>
+						<small className="soft">{labels.seedsHint}</small>
 					</label>
 					<div className="dialog-foot">
 						{progress !== null && (
 							<p role="status">
-								<LoaderCircle className="turning" aria-hidden="true" /> {says.progress(progress.done, progress.total)}
+								<LoaderCircle className="turning" aria-hidden="true" /> {labels.progress(progress.done, progress.total)}
 							</p>
 						)}
 						<button type="submit" className="button primary" aria-disabled={!isReady}>
-							{says.make}
+							{labels.make}
 						</button>
 					</div>
 				</form>

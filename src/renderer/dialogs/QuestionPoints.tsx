@@ -1,4 +1,4 @@
-/** The points of each question of a new assignment, for teachers who want others than the usual ones. */
+/** Lets the teacher override the default points of each question in a new assignment. */
 import { type ReactElement, useEffect, useState } from "react";
 import { assignmentLimits } from "../../shared/assignment/assignment.ts";
 import { pointsUsual } from "../../shared/assignment/points.ts";
@@ -7,9 +7,9 @@ import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { useApp } from "../parts/context.ts";
 import { strings } from "../strings.ts";
 
-const says = strings.making;
+const labels = strings.making;
 
-/** By `lesson/question`; what is not in it has the usual number. */
+/** By `lesson/question`; missing entries get the default. */
 export type Points = { readonly [name: string]: number };
 
 interface QuestionPointsProps {
@@ -18,7 +18,7 @@ interface QuestionPointsProps {
 	change(points: Points): void;
 }
 
-/** The question without marks of Markdown, on one line. */
+/** Strips Markdown and collapses the question to one line. */
 const plainLine = (markdown: string): string =>
 	markdown
 		.replaceAll(/[*`_]|\{[^}]*\}/g, "")
@@ -28,34 +28,34 @@ const plainLine = (markdown: string): string =>
 export function QuestionPoints({ lessons, points, change }: QuestionPointsProps): ReactElement {
 	const app = useApp();
 	const [isOpen, setOpen] = useState(false);
-	const [known, setKnown] = useState<CallReply<"assignments.questions">["lessons"]>([]);
-	const wanted = JSON.stringify(lessons);
+	const [loadedLessons, setLoadedLessons] = useState<CallReply<"assignments.questions">["lessons"]>([]);
+	const lessonsJson = JSON.stringify(lessons);
 	useEffect(() => {
 		if (!isOpen) return;
-		let isWanted = true;
-		app.client.call("assignments.questions", { lessons: JSON.parse(wanted) }).then(
-			(reply) => isWanted && setKnown(reply.lessons),
-			(error: unknown) => isWanted && app.fail(error, { isOfDialog: true }),
+		let isCurrent = true;
+		app.client.call("assignments.questions", { lessons: JSON.parse(lessonsJson) }).then(
+			(reply) => isCurrent && setLoadedLessons(reply.lessons),
+			(error: unknown) => isCurrent && app.fail(error, { isOfDialog: true }),
 		);
 		return () => {
-			isWanted = false;
+			isCurrent = false;
 		};
-	}, [app, isOpen, wanted]);
-	const names = known.flatMap(({ lesson, questions }) => questions.map(({ question }) => questionName(lesson, question)));
+	}, [app, isOpen, lessonsJson]);
+	const names = loadedLessons.flatMap(({ lesson, questions }) => questions.map(({ question }) => questionName(lesson, question)));
 	const sum = names.reduce((total, name) => total + (points[name] ?? pointsUsual), 0);
 	return (
 		<details className="making-points" onToggle={(event) => setOpen(event.currentTarget.open)}>
-			<summary>{says.points}</summary>
-			{isOpen && known.length > 0 && (
+			<summary>{labels.points}</summary>
+			{isOpen && loadedLessons.length > 0 && (
 				<>
-					{known.map(({ lesson, title, questions }) => (
+					{loadedLessons.map(({ lesson, title, questions }) => (
 						<fieldset key={lesson}>
 							<legend>{title}</legend>
 							{questions.map(({ question, text }, index) => {
 								const name = questionName(lesson, question);
 								return (
 									<label key={name} title={plainLine(text)}>
-										<span>{says.pointsOf(index + 1, plainLine(text))}</span>
+										<span>{labels.pointsOf(index + 1, plainLine(text))}</span>
 										<input
 											className="input number"
 											type="number"
@@ -72,7 +72,7 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 						</fieldset>
 					))}
 					<p role="status">
-						<strong>{says.pointsSum(names.length, sum)}</strong>
+						<strong>{labels.pointsSum(names.length, sum)}</strong>
 					</p>
 				</>
 			)}

@@ -1,4 +1,4 @@
-/** Accounts for every file and every student, and lets the teacher say whose hand-in a file is. */
+/** Lists the status of every file and student, and lets the teacher assign a file to its authors. */
 import { type ReactElement, useState } from "react";
 import { type ClassResults, type FileResult, fileStatuses, labelOf, statusCounts, studentStatuses } from "../../shared/marking/class-results.ts";
 import { markingLimits, type Student } from "../../shared/marking/records.ts";
@@ -9,7 +9,7 @@ import { readFileText } from "../state/file-text.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 
-const says = strings.marking.reconciliation;
+const labels = strings.marking.reconciliation;
 const byUrgency: readonly FileResult["status"][] = ["unmatched", "unreadable", "superseded", "marked", "skipped"];
 const rowsMax = 2_000;
 
@@ -26,21 +26,21 @@ export function Reconciliation(): ReactElement | null {
 	};
 	const sorted = byUrgency.flatMap((status) => files.filter((file) => file.status === status));
 	return (
-		<Dialog title={says.title} onClose={() => app.openDialog(null)}>
+		<Dialog title={labels.title} onClose={() => app.openDialog(null)}>
 			<div className="marking-form">
 				<div role="status">
-					<p>{says.students(statusCounts(students, studentStatuses))}</p>
-					<p>{says.files(statusCounts(files, fileStatuses))}</p>
-					{absent.length > 0 && <p className="tone-warning">{says.absent(absent.map(labelOf))}</p>}
+					<p>{labels.students(statusCounts(students, studentStatuses))}</p>
+					<p>{labels.files(statusCounts(files, fileStatuses))}</p>
+					{absent.length > 0 && <p className="tone-warning">{labels.absent(absent.map(labelOf))}</p>}
 				</div>
 				<div className="marking-actions">
 					<PickButton
-						label={says.openRoster}
+						label={labels.openRoster}
 						accept=".csv"
 						isSingle
 						pick={(picked) => void openRoster(picked).catch((error: unknown) => app.fail(error, { isOfDialog: true }))}
 					/>
-					<span className="soft">{says.rosterHint}</span>
+					<span className="soft">{labels.rosterHint}</span>
 				</div>
 				<ul className="marking-files">
 					{sorted.slice(0, rowsMax).map(({ file, status, reason, attempt }) => (
@@ -53,11 +53,11 @@ export function Reconciliation(): ReactElement | null {
 							<button
 								type="button"
 								className="button quiet"
-								aria-label={`${says.assign} ${file}`}
+								aria-label={`${labels.assign} ${file}`}
 								aria-expanded={editing === file}
 								onClick={() => setEditing(editing === file ? null : file)}
 							>
-								{says.assign}
+								{labels.assign}
 							</button>
 							{editing === file && (
 								<Authors
@@ -72,7 +72,7 @@ export function Reconciliation(): ReactElement | null {
 						</li>
 					))}
 				</ul>
-				{files.length > rowsMax && <p className="soft">{says.more(files.length - rowsMax)}</p>}
+				{files.length > rowsMax && <p className="soft">{labels.more(files.length - rowsMax)}</p>}
 			</div>
 		</Dialog>
 	);
@@ -86,11 +86,11 @@ interface AuthorsProps {
 
 function Authors({ results: { students }, current, decide }: AuthorsProps): ReactElement {
 	const [ids, setIds] = useState(current);
-	const toggle = (id: string): void => setIds(ids.includes(id) ? ids.filter((one) => one !== id) : [...ids, id].slice(0, markingLimits.groupSize));
+	const toggle = (id: string): void => setIds(ids.includes(id) ? ids.filter((other) => other !== id) : [...ids, id].slice(0, markingLimits.groupSize));
 	return (
 		<div className="marking-form">
 			<fieldset className="making-lessons">
-				<legend>{says.authors}</legend>
+				<legend>{labels.authors}</legend>
 				{students.map((result) => (
 					<label key={result.student.id}>
 						<input type="checkbox" checked={ids.includes(result.student.id)} onChange={() => toggle(result.student.id)} /> {labelOf(result)}{" "}
@@ -100,10 +100,10 @@ function Authors({ results: { students }, current, decide }: AuthorsProps): Reac
 			</fieldset>
 			<div className="marking-actions">
 				<button type="button" className="button go" onClick={() => decide(students.map(({ student }) => student).filter(({ id }) => ids.includes(id)))}>
-					{ids.length === 0 ? says.exclude : says.confirm}
+					{ids.length === 0 ? labels.exclude : labels.confirm}
 				</button>
 				<button type="button" className="button quiet" onClick={() => decide(null)}>
-					{says.automatic}
+					{labels.automatic}
 				</button>
 			</div>
 		</div>

@@ -1,4 +1,4 @@
-/** Marks the hand-ins of a class: a table of all, and the answer that waits for the teacher beside it. */
+/** The marking screen: a table of all students, with the selected answer beside it. */
 import { KeyRound, LoaderCircle } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
 import { assignmentLimits } from "../../shared/assignment/assignment.ts";
@@ -14,7 +14,7 @@ import { strings } from "../strings.ts";
 import { AnswerPanel } from "./marking/AnswerPanel.tsx";
 import { MarkTable } from "./marking/MarkTable.tsx";
 
-const says = strings.marking;
+const labels = strings.marking;
 
 export function MarkingScreen(): ReactElement {
 	const app = useApp();
@@ -22,7 +22,7 @@ export function MarkingScreen(): ReactElement {
 	const state = useStore(marking.store, ({ opened }) => opened);
 	useEffect(() => {
 		const save = (): void => void marking.save();
-		// While a page is left, it is too late to send anything.
+		// Save before unloading starts; after that, nothing can be sent.
 		window.addEventListener("beforeunload", save);
 		return () => {
 			window.removeEventListener("beforeunload", save);
@@ -37,7 +37,7 @@ export function MarkingScreen(): ReactElement {
 		return () => window.removeEventListener("focus", refresh);
 	}, [app, marking, isIdle]);
 	const openKey = async ([file]: readonly File[]): Promise<void> => {
-		// The refusal of an earlier file must not stay above the class of this one.
+		// Dismiss errors about a previously opened file.
 		for (const { id, tone } of app.state.notices) if (tone === "fault") app.messages.dismiss(id);
 		if (file !== undefined) await app.attempt(readFileText(file, assignmentLimits.fileBytes).then((key) => marking.openKey(key)));
 	};
@@ -48,11 +48,11 @@ export function MarkingScreen(): ReactElement {
 	};
 	return (
 		<div className="screen">
-			<TopBar back={{ label: strings.teacher.title, onClick: leave }} title={says.title}>
+			<TopBar back={{ label: strings.teacher.title, onClick: leave }} title={labels.title}>
 				{state !== null && (
 					<>
-						<PickButton label={says.openFiles} pick={add} />
-						<PickButton label={says.openFolder} isFolder pick={add} />
+						<PickButton label={labels.openFiles} pick={add} />
+						<PickButton label={labels.openFolder} isFolder pick={add} />
 					</>
 				)}
 			</TopBar>
@@ -63,23 +63,23 @@ export function MarkingScreen(): ReactElement {
 					{state?.progress != null && (
 						<p className="marking-progress" role="status">
 							<LoaderCircle className="turning" aria-hidden="true" />{" "}
-							{says[state.progress.kind === "reading" ? "reading" : "progress"](state.progress.done, state.progress.total)}
+							{labels[state.progress.kind === "reading" ? "reading" : "progress"](state.progress.done, state.progress.total)}
 						</p>
 					)}
 				</div>
 				{state === null ? (
 					<div className="marking-begin">
-						<p>{says.first}</p>
-						<PickButton label={says.openKey} accept=".json" isSingle icon={KeyRound} pick={(files) => void openKey(files)} />
-						<Begun />
+						<p>{labels.first}</p>
+						<PickButton label={labels.openKey} accept=".json" isSingle icon={KeyRound} pick={(files) => void openKey(files)} />
+						<StartedAssignments />
 					</div>
 				) : state.records.files.length === 0 ? (
 					state.progress === null && (
 						<div className="marking-begin">
 							<h2>{state.title}</h2>
-							<p>{says.second}</p>
-							<PickButton label={says.openFolder} isFolder pick={add} />
-							<PickButton label={says.openFiles} pick={add} />
+							<p>{labels.second}</p>
+							<PickButton label={labels.openFolder} isFolder pick={add} />
+							<PickButton label={labels.openFiles} pick={add} />
 						</div>
 					)
 				) : (
@@ -97,7 +97,7 @@ function Warnings({ warnings, dismiss }: { readonly warnings: readonly string[];
 	if (warnings.length === 0) return null;
 	return (
 		<div className="marking-warnings" role="alert">
-			<Scroll label={says.warnings} className="scroll">
+			<Scroll label={labels.warnings} className="scroll">
 				{warnings.map((warning) => (
 					<p key={warning} className="marking-flag">
 						{warning}
@@ -111,19 +111,19 @@ function Warnings({ warnings, dismiss }: { readonly warnings: readonly string[];
 	);
 }
 
-/** Assignments that were marked before. */
-function Begun(): ReactElement | null {
+/** Lists assignments whose marking can be resumed. */
+function StartedAssignments(): ReactElement | null {
 	const app = useApp();
-	const [begun, setBegun] = useState<CallReply<"marking.list">["assignments"]>([]);
+	const [assignments, setAssignments] = useState<CallReply<"marking.list">["assignments"]>([]);
 	useEffect(() => {
-		void app.attempt(app.marking.begun()).then((found) => setBegun(found ?? []));
+		void app.attempt(app.marking.begun()).then((started) => setAssignments(started ?? []));
 	}, [app]);
-	if (begun.length === 0) return null;
+	if (assignments.length === 0) return null;
 	return (
 		<>
-			<p>{says.begun}</p>
+			<p>{labels.begun}</p>
 			<ul className="rows">
-				{begun.map(({ assignment, title }) => (
+				{assignments.map(({ assignment, title }) => (
 					<li key={assignment}>
 						<button type="button" className="shelf-row" onClick={() => void app.attempt(app.marking.continue(assignment))}>
 							{title}

@@ -1,4 +1,4 @@
-/** What teachers need: for each lesson a page with its answers, and its questions for other programs. */
+/** The teachers' screen: an answer page and question exports for each lesson, and links to creating and marking assignments. */
 import { ClipboardCheck, FilePlus2 } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../parts/context.ts";

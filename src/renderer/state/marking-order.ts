@@ -9,7 +9,7 @@ export interface OpenAnswer {
 	readonly question: number;
 }
 
-/** Question by question, so that all students are judged alike. Skipped answers come last. */
+/** The next unmarked answer. Goes question by question, so that all students are judged alike. Skipped answers come last. */
 export function nextWaiting({ contenders, students }: ClassResults, open: OpenAnswer | null): OpenAnswer | null {
 	const positionOf = (question: number, row: number): number => question * contenders.length + row;
 	const from =
@@ -19,13 +19,13 @@ export function nextWaiting({ contenders, students }: ClassResults, open: OpenAn
 					open.question,
 					contenders.findIndex(({ id }) => id === open.attempt),
 				);
-	const waiting = contenders
+	const unmarked = contenders
 		.flatMap((attempt, row) =>
 			attempt.marks.flatMap(({ points }, question) => (points === null ? { attempt, question, position: positionOf(question, row) } : [])),
 		)
 		.sort((a, b) => a.position - b.position);
 	const next =
-		waiting.find(({ position }) => position > from) ?? waiting.find(({ attempt, question }) => attempt.id !== open?.attempt || question !== open.question);
+		unmarked.find(({ position }) => position > from) ?? unmarked.find(({ attempt, question }) => attempt.id !== open?.attempt || question !== open.question);
 	const owner = next && students.find(({ attempts }) => attempts.includes(next.attempt));
 	return next === undefined || owner === undefined ? null : { student: owner.student.id, attempt: next.attempt.id, question: next.question };
 }
@@ -33,10 +33,10 @@ export function nextWaiting({ contenders, students }: ClassResults, open: OpenAn
 /** Keeps the open attempt when results change, also if it now belongs to another student. */
 export function stillOpen(results: ClassResults, open: OpenAnswer | null): OpenAnswer | null {
 	const owners = results.students.filter(({ attempts }) => attempts.some(({ id }) => id === open?.attempt));
-	const kept = (owners.length > 0 ? owners : results.students).find(({ student }) => student.id === open?.student) ?? owners[0];
-	const waiting = kept === undefined ? nextWaiting(results, null) : null;
-	const result = kept ?? results.students[0];
-	if (waiting !== null || result === undefined) return waiting;
+	const selected = (owners.length > 0 ? owners : results.students).find(({ student }) => student.id === open?.student) ?? owners[0];
+	const unmarked = selected === undefined ? nextWaiting(results, null) : null;
+	const result = selected ?? results.students[0];
+	if (unmarked !== null || result === undefined) return unmarked;
 	const attempt = result.attempts.find(({ id }) => id === open?.attempt) ?? result.attempts[0];
 	return {
 		student: result.student.id,

@@ -5,7 +5,7 @@ import { Marking, type MarkingDependencies } from "./marking.ts";
 
 const text = { lesson: "one-link", kind: "write", asked: "Why?", answer: "So.", expected: "", criteria: [], run: 1, branch: 2, atUs: 3, pointsMax: 2 } as const;
 
-function handIn(name: string, waits: readonly boolean[]): MarkedHandIn {
+function handIn(name: string, unmarked: readonly boolean[]): MarkedHandIn {
 	return {
 		file: `${name}.quorate`,
 		hash: name,
@@ -15,14 +15,14 @@ function handIn(name: string, waits: readonly boolean[]): MarkedHandIn {
 		work: name,
 		isMarked: true,
 		flags: [],
-		questions: waits.map((isWaiting, index) => ({ ...text, question: `q${index}`, state: isWaiting ? "toMark" : "right", points: isWaiting ? null : 2 })),
+		questions: unmarked.map((isUnmarked, index) => ({ ...text, question: `q${index}`, state: isUnmarked ? "toMark" : "right", points: isUnmarked ? null : 2 })),
 	};
 }
 
 const handIns = [handIn("Ada", [true, true]), handIn("Bob", [false, true]), handIn("Cleo", [true, true])];
 
-/** A lab service that stores marks while its disk has room. */
-async function opened() {
+/** Opens a marking on a fake lab service whose saves fail while `disk.isFull`. */
+async function openMarking() {
 	const saved: TeacherMark[] = [];
 	const failures: unknown[] = [];
 	const disk = { isFull: false };
@@ -51,8 +51,8 @@ async function opened() {
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test("waiting answers open question by question, and skipped ones come last", async () => {
-	const { marking, edit } = await opened();
+test("unmarked answers open question by question, and skipped ones come last", async () => {
+	const { marking, edit } = await openMarking();
 	for (const answer of ["Cleo q0", "Ada q1", "Bob q1", "Cleo q1", "Ada q0"]) {
 		marking.next();
 		expect(edit({ points: 1 })).toBe(answer);
@@ -60,8 +60,8 @@ test("waiting answers open question by question, and skipped ones come last", as
 	expect(marking.store.get().opened?.results.toMark).toBe(0);
 });
 
-test("typing is saved once, without a button", async () => {
-	const { saved, edit } = await opened();
+test("typing is debounced into one automatic save", async () => {
+	const { saved, edit } = await openMarking();
 	edit({ comment: "Go" });
 	edit({ comment: "Good" });
 	expect(saved).toEqual([]);
@@ -70,7 +70,7 @@ test("typing is saved once, without a button", async () => {
 });
 
 test("input that failed to save is saved with the next change", async () => {
-	const { marking, saved, failures, disk, edit } = await opened();
+	const { marking, saved, failures, disk, edit } = await openMarking();
 	disk.isFull = true;
 	edit({ points: 1 });
 	marking.next();

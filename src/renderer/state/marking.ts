@@ -12,7 +12,7 @@ import { Store } from "./store.ts";
 type View = CallReply<"marking.open">;
 
 export interface MarkingState extends View {
-	/** From `records` and the unsaved input. */
+	/** Derived from `records` and the unsaved input. */
 	readonly results: ClassResults;
 	readonly isSaved: boolean;
 	readonly open: OpenAnswer | null;
@@ -25,7 +25,7 @@ interface Unsaved {
 	isSent: boolean;
 }
 
-/** Without the selected folder, unless that names a Moodle participant. */
+/** The file's path without the selected folder, unless that folder names a Moodle participant. */
 function pathOf({ webkitRelativePath: path = "", name }: File & { readonly webkitRelativePath?: string }): string {
 	const parts = path.split("/");
 	return (parts.slice(parts[0]?.includes("_assignsubmission_") ? 0 : 1).join("/") || name).replaceAll("\\", "/");
@@ -46,8 +46,8 @@ export class Marking {
 	#unsaved: Unsaved[] = [];
 	#saveTimer: ReturnType<typeof setTimeout> | undefined;
 	#saving: Promise<unknown> = Promise.resolve();
-	/** Uploads and marking runs wait for each other. */
-	#working: Promise<unknown> = Promise.resolve();
+	/** Serialises uploads and marking runs. */
+	#workQueue: Promise<unknown> = Promise.resolve();
 
 	constructor({ client, fail }: MarkingDependencies) {
 		this.#client = client;
@@ -72,8 +72,8 @@ export class Marking {
 
 	#derive(view: View, open: OpenAnswer | null): Omit<MarkingState, "progress"> {
 		const changes = this.#unsaved.flatMap(({ assignment, change }) => (assignment === view.assignment ? change : []));
-		const marks = [...view.records.marks, ...changes.filter((one) => "target" in one).map(({ target, after }) => ({ target, value: after, revision: "" }))];
-		const results = deriveClass({ ...view.records, marks, decisions: [...view.records.decisions, ...changes.filter((one) => "kind" in one)] });
+		const marks = [...view.records.marks, ...changes.filter((entry) => "target" in entry).map(({ target, after }) => ({ target, value: after, revision: "" }))];
+		const results = deriveClass({ ...view.records, marks, decisions: [...view.records.decisions, ...changes.filter((entry) => "kind" in entry)] });
 		return { ...view, results, isSaved: changes.length === 0, open: stillOpen(results, open) };
 	}
 
@@ -82,18 +82,18 @@ export class Marking {
 		this.#set(view.assignment, this.#derive({ ...view, warnings }, this.#state?.open ?? null));
 	}
 
-	/** Earlier hand-ins are there again, and interrupted marking continues. */
+	/** Opens a key, restores its earlier hand-ins, and resumes interrupted marking. */
 	async openKey(key: string): Promise<void> {
 		await this.save();
 		await this.#open(await this.#client.call("marking.open", { key }));
 	}
 
-	/** Opens one of `begun`. */
+	/** Reopens an assignment from `listStarted`. */
 	async continue(assignment: string): Promise<void> {
 		await this.#open(await this.#client.call("marking.continue", { assignment }));
 	}
 
-	/** Assignments that were marked on this computer before. */
+	/** Assignments whose marking was started on this computer. */
 	async begun(): Promise<CallReply<"marking.list">["assignments"]> {
 		return (await this.#client.call("marking.list", {})).assignments;
 	}
@@ -146,8 +146,8 @@ export class Marking {
 				this.#set(assignment, { progress: null });
 			}
 		};
-		const finished = this.#working.then(run, run);
-		this.#working = finished;
+		const finished = this.#workQueue.then(run, run);
+		this.#workQueue = finished;
 		return finished;
 	}
 
@@ -166,7 +166,7 @@ export class Marking {
 	async remove(): Promise<void> {
 		const assignment = this.#assignment;
 		await this.#client.call("marking.remove", { assignment });
-		this.#unsaved = this.#unsaved.filter((one) => one.assignment !== assignment);
+		this.#unsaved = this.#unsaved.filter((entry) => entry.assignment !== assignment);
 		this.store.set({ opened: null });
 	}
 
@@ -184,7 +184,7 @@ export class Marking {
 		void this.save();
 	}
 
-	/** Opens the next answer that waits. */
+	/** Opens the next unmarked answer. */
 	next(): void {
 		if (this.#state !== null) this.select(nextWaiting(this.#state.results, this.#state.open) ?? this.#state.open);
 	}
@@ -229,8 +229,8 @@ export class Marking {
 		try {
 			const { conflicts, ...saved } = await this.#client.call("marking.save", { assignment, changes: batch.map(({ change }) => change) });
 			// After an earlier batch failed, this one is repeated behind it, so that the older input cannot win.
-			const isInOrder = this.#unsaved.find((one) => one.assignment === assignment) === batch[0];
-			if (isInOrder) this.#unsaved = this.#unsaved.filter((one) => !batch.includes(one));
+			const isInOrder = this.#unsaved.find((entry) => entry.assignment === assignment) === batch[0];
+			if (isInOrder) this.#unsaved = this.#unsaved.filter((entry) => !batch.includes(entry));
 			if (this.#state?.assignment === assignment) this.#update({ ...this.#state, records: { ...this.#state.records, ...saved }, warnings: conflicts });
 		} catch (error) {
 			this.#fail(error);

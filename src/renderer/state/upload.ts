@@ -1,10 +1,8 @@
-/**
- * Hands a file of the user's to the lab, part by part, so that no frame is too large.
- */
+/** Uploads a user's file to the lab service in chunks, so that no frame exceeds the size limit. */
 import { uploadPartBytesMax } from "../../shared/contract/calls.ts";
 import type { LabClient } from "../../shared/contract/client.ts";
 
-/** @returns the session it became in the library */
+/** @returns the id of the imported session */
 export async function uploadFile(client: LabClient, file: File): Promise<string> {
 	return (await uploadParts(client, file, (upload) => client.call("uploads.end", { upload }))).session;
 }
@@ -13,13 +11,13 @@ export async function uploadFile(client: LabClient, file: File): Promise<string>
 export async function uploadParts<Reply>(client: LabClient, file: File, finish: (upload: string) => Promise<Reply>): Promise<Reply> {
 	const { upload } = await client.call("uploads.begin", { name: file.name, bytes: file.size });
 	try {
-		for (let at = 0; at < file.size; at += uploadPartBytesMax) {
-			const part = new Uint8Array(await file.slice(at, at + uploadPartBytesMax).arrayBuffer());
+		for (let offset = 0; offset < file.size; offset += uploadPartBytesMax) {
+			const part = new Uint8Array(await file.slice(offset, offset + uploadPartBytesMax).arrayBuffer());
 			await client.call("uploads.part", { upload, part });
 		}
 		return await finish(upload);
 	} catch (error) {
-		client.call("uploads.abort", { upload }).catch(() => {}); // the first error is the one to tell
+		client.call("uploads.abort", { upload }).catch(() => {}); // best effort; the original error is rethrown
 		throw error;
 	}
 }

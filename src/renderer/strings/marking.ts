@@ -14,8 +14,8 @@ export const markingStrings = {
 		second: "Open the folder with the hand-ins, or the archive of your learning platform.",
 		progress: (done: number, total: number) => (total === 0 ? "Preparing the hand-ins…" : `${done} of ${total} hand-ins marked`),
 		reading: (done: number, total: number) => `${done} of ${total} files read`,
-		counts: (students: number, left: number) =>
-			`${formatCount(students, "student")}. ${left === 0 ? "All answers are marked." : `${formatCount(left, "answer")} left to mark.`}`,
+		counts: (students: number, remaining: number) =>
+			`${formatCount(students, "student")}. ${remaining === 0 ? "All answers are marked." : `${formatCount(remaining, "answer")} left to mark.`}`,
 		save: "Save the marks…",
 		downloads: { feedback: "Save feedback…", reconciliation: "Save the file list…", key: "Save the key…" },
 		remove: "Remove all from this computer…",

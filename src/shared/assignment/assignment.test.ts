@@ -6,6 +6,6 @@ test.each([
 	["too many values", `[${"0,".repeat(1_000_000)}0]}`, /too large: the limit is 1.000.000 values/],
 	["a missing end", "[", /incomplete/],
 	["brackets in a string, which are no nesting", `"\\"${"[".repeat(100)}"}`, /damaged: .* at version/],
-])("an assignment is refused with the cause: %s", (_what, parts, message) => {
+])("an invalid assignment is rejected with its cause: %s", (_what, parts, message) => {
 	expect(() => readAssignment(`{"format":"quorate-assignment","parts":${parts}`, "a.json")).toThrow(message);
 });

@@ -1,6 +1,6 @@
 /**
- * The two files of an assignment: what students get, without answers, and the key of their teacher. Both are JSON.
- * docs/assignments.md describes them. Pure.
+ * Schemas of an assignment's two JSON files: the students' file, without answers, and the teacher's key. See docs/assignments.md.
+ * Pure.
  */
 import { type Infer, list, text, z } from "../contract/schema.ts";
 import { QuorateError } from "../errors.ts";
@@ -17,7 +17,7 @@ const seed = z.int().min(0);
 const title = z.string().min(1).max(assignmentLimits.titleChars);
 const programVersion = text(64);
 
-/** A lesson as some of the students get it, and the seeds with which everything that it says was tested. */
+/** One variation of a lesson, and the seeds for which its claims were verified. */
 const assignedCase = z.strictObject({ lesson, seeds: list(seed, assignmentLimits.seeds).min(1) });
 
 const assignmentSchema = z.strictObject({
@@ -25,7 +25,7 @@ const assignmentSchema = z.strictObject({
 	version: z.literal([1, assignmentVersion]),
 	id: assignmentId,
 	title,
-	/** The version of Quorate that made it. */
+	/** The version of Quorate that created the file. */
 	quorate: programVersion,
 	parts: list(z.strictObject({ cases: list(assignedCase, assignmentLimits.cases).min(1) }), assignmentLimits.parts).min(1),
 });
@@ -37,40 +37,45 @@ const keySchema = z.strictObject({
 	assignment: assignmentSchema,
 	parts: list(
 		z.strictObject({
-			/** It comes with Quorate, so everybody can read its answers. */
+			/** True for a built-in lesson, whose answers are public. */
 			isOpen: z.boolean(),
 			/** The same cases, with all answers. */
 			cases: list(lesson, assignmentLimits.cases).min(1),
 		}),
 		assignmentLimits.parts,
 	).min(1),
-	/** By `lesson/question`; what is not in it has the usual number of points. */
+	/** By `lesson/question`; missing entries get `defaultPoints`. */
 	points: z.record(text(200), z.number().min(0).max(assignmentLimits.pointsMax)),
 });
 export type AssignmentKey = Infer<typeof keySchema>;
 
-const kinds = {
+const formatDescriptions = {
 	"quorate-assignment": "an assignment for students",
 	"quorate-key": "the key of an assignment",
 } as const;
 
-interface Wanted<Schema extends z.ZodType> {
-	readonly format: keyof typeof kinds;
+interface ReadOptions<Schema extends z.ZodType> {
+	readonly format: keyof typeof formatDescriptions;
 	readonly schema: Schema;
 	/** For messages. */
 	readonly fileName: string;
 }
 
-function read<Schema extends z.ZodType>(written: string, { format, schema, fileName }: Wanted<Schema>): Infer<Schema> {
-	const limit = exceededJsonLimit(written, assignmentLimits.fileValues);
+function parseFile<Schema extends z.ZodType>(json: string, { format, schema, fileName }: ReadOptions<Schema>): Infer<Schema> {
+	const limit = exceededJsonLimit(json, assignmentLimits.fileValues);
 	if (limit !== null) throw new QuorateError("usage", `${fileName} ${limit}`);
-	const value = parsed(written);
-	if (value === undefined && written.includes(format)) throw damaged(fileName, "it is incomplete, or not valid JSON");
-	const { format: found, version } = (typeof value === "object" && value !== null ? value : {}) as { readonly format?: unknown; readonly version?: unknown };
-	if (found !== format) {
-		const known =
-			typeof found === "string" && Object.hasOwn(kinds, found) ? `${fileName} is ${kinds[found as keyof typeof kinds]}` : `${fileName} is another file`;
-		throw new QuorateError("usage", `${known}; expected ${kinds[format]}`);
+	const value = tryParseJson(json);
+	if (value === undefined && json.includes(format)) throw damagedError(fileName, "it is incomplete, or not valid JSON");
+	const { format: actualFormat, version } = (typeof value === "object" && value !== null ? value : {}) as {
+		readonly format?: unknown;
+		readonly version?: unknown;
+	};
+	if (actualFormat !== format) {
+		const description =
+			typeof actualFormat === "string" && Object.hasOwn(formatDescriptions, actualFormat)
+				? `${fileName} is ${formatDescriptions[actualFormat as keyof typeof formatDescriptions]}`
+				: `${fileName} is another file`;
+		throw new QuorateError("usage", `${description}; expected ${formatDescriptions[format]}`);
 	}
 	if (typeof version === "number" && version > assignmentVersion)
 		throw new QuorateError("usage", `${fileName} was made with a newer version of Quorate`, { advice: "Open it with that version." });
@@ -78,28 +83,28 @@ function read<Schema extends z.ZodType>(written: string, { format, schema, fileN
 		const result = schema.safeParse(value);
 		if (result.success) return result.data as Infer<Schema>;
 		const [problem] = result.error.issues;
-		throw damaged(fileName, `${problem?.message ?? "unreadable"} at ${problem?.path.join(".") ?? ""}`);
+		throw damagedError(fileName, `${problem?.message ?? "unreadable"} at ${problem?.path.join(".") ?? ""}`);
 	} catch (error) {
 		// The validator overflows the stack when it has collected very many issues.
-		throw error instanceof RangeError ? damaged(fileName, "many of its values are not valid") : error;
+		throw error instanceof RangeError ? damagedError(fileName, "many of its values are not valid") : error;
 	}
 }
 
-function damaged(fileName: string, problem: string): QuorateError {
+function damagedError(fileName: string, problem: string): QuorateError {
 	return new QuorateError("usage", `${fileName} is damaged: ${problem}`, { advice: "Use the file as Quorate has saved it." });
 }
 
-function parsed(written: string): unknown {
+function tryParseJson(json: string): unknown {
 	try {
-		return JSON.parse(written.replace(/^\ufeff/, ""));
+		return JSON.parse(json.replace(/^\ufeff/, ""));
 	} catch {
 		return undefined;
 	}
 }
 
 /** @throws QuorateError `usage` */
-export const readAssignment = (written: string, fileName: string): Assignment =>
-	read(written, { format: "quorate-assignment", schema: assignmentSchema, fileName });
+export const readAssignment = (json: string, fileName: string): Assignment =>
+	parseFile(json, { format: "quorate-assignment", schema: assignmentSchema, fileName });
 
 /** @throws QuorateError `usage` */
-export const readKey = (written: string, fileName: string): AssignmentKey => read(written, { format: "quorate-key", schema: keySchema, fileName });
+export const readKey = (json: string, fileName: string): AssignmentKey => parseFile(json, { format: "quorate-key", schema: keySchema, fileName });

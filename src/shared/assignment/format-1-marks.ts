@@ -1,4 +1,4 @@
-/** The marking rules of format 1 that differ from today's, so that an update takes no points away. Pure. */
+/** The marking rules specific to format 1 hand-ins, so that an update takes no points away. Pure. */
 import { isExpression } from "../lesson/expressions.ts";
 import { type RunPoint, type Simulated, valuesAt } from "../lesson/simulation.ts";
 import type { QuestionMark } from "./points.ts";
@@ -6,10 +6,10 @@ import type { MarkedBlock } from "./questions.ts";
 
 /** Format 1 took the first number in a text, and ignored units. */
 export function readFormat1Number(text: string): number | null {
-	const found = /^[^\d+-]*([+-]?\d[\d.,\s]*)/.exec(text.trim())?.[1]?.replaceAll(/\s/g, "");
-	if (found === undefined) return null;
-	const plain = /^[+-]?\d{1,3}(,\d{3})+(\.\d+)?$/.test(found) ? found.replaceAll(",", "") : found.replace(",", ".");
-	const value = Number(plain.replace(/[.,]$/, ""));
+	const digits = /^[^\d+-]*([+-]?\d[\d.,\s]*)/.exec(text.trim())?.[1]?.replaceAll(/\s/g, "");
+	if (digits === undefined) return null;
+	const normalised = /^[+-]?\d{1,3}(,\d{3})+(\.\d+)?$/.test(digits) ? digits.replaceAll(",", "") : digits.replace(",", ".");
+	const value = Number(normalised.replace(/[.,]$/, ""));
 	return Number.isFinite(value) ? value : null;
 }
 

@@ -1,4 +1,4 @@
-/** What a student hands in besides runs: who it is, and the action logs. It is stored in a field of the session file. Pure. */
+/** The hand-in record, stored in a field of the session file: the student's identity and action logs. Pure. */
 import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
 import { actionLog } from "../lesson/action-log.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
@@ -16,24 +16,24 @@ const runIndex = z.int().min(0).max(1_023);
 const format1Answer = z.strictObject({
 	lesson: lessonId,
 	question: text(63),
-	/** Options, or items in the order in which they were put: by their places in the file of the assignment. */
+	/** Selected options, or items in the student's order, as indexes into the assignment file's lists. */
 	chosen: list(z.int().min(0).max(lessonLimits.options), lessonLimits.options),
 	/** A text, a number, or what was selected: `node web-3`, `link web-3 balancer`, `event 812`. */
 	text: text(lessonLimits.textChars),
-	/** The run that the question is about, by its number in the file; null: there was none. */
+	/** Index in the file of the run that the question is about; null if there was none. */
 	run: runIndex.nullable(),
 	branch: z.int().min(0).max(4_095),
-	/** Where this run was then. */
+	/** Time of that run when the answer was given. */
 	atUs: timeUs,
 });
 
 export const handInHeader = z.strictObject({
 	assignment: assignmentId,
 	title: text(200),
-	/** The version of Quorate with which it was made. */
+	/** The version of Quorate that created the hand-in. */
 	quorate: text(64),
 	student: studentSchema,
-	/** Drawn when the student began: who copies a file copies it, too. */
+	/** Random id generated when the student starts. Copies of a file share it, which reveals them. */
 	work: z.string().regex(/^[0-9a-f]{16}$/),
 });
 export type HandInHeader = Infer<typeof handInHeader>;
@@ -54,10 +54,10 @@ export const handInSchema = z.discriminatedUnion("version", [
 ]);
 export type HandIn = Infer<typeof handInSchema>;
 
-/** `Load balancing - Ada Lovelace.quorate`, as every file system takes it. */
+/** A name that is valid on every file system: `Load balancing - Ada Lovelace.quorate`. */
 export function handInFileName({ title, student }: Pick<HandIn, "title" | "student">): string {
-	const plain = (written: string): string =>
-		written
+	const sanitise = (part: string): string =>
+		part
 			.normalize("NFC")
 			.replaceAll(/[^\p{L}\p{N} .,()+@=-]+/gu, " ")
 			.replaceAll(/\s+/g, " ")
@@ -66,5 +66,5 @@ export function handInFileName({ title, student }: Pick<HandIn, "title" | "stude
 			.slice(0, 45)
 			.replace(/[. ]+$/, "");
 	const number = student.number === "" ? "" : ` ${student.number}`;
-	return `${plain(title) || "Assignment"} - ${plain(`${student.name}${number}`) || "student"}.quorate`;
+	return `${sanitise(title) || "Assignment"} - ${sanitise(`${student.name}${number}`) || "student"}.quorate`;
 }

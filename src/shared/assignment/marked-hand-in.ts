@@ -4,7 +4,7 @@ import { assignmentId } from "./assignment.ts";
 import { studentSchema } from "./hand-in.ts";
 import { markStates } from "./points.ts";
 
-/** Hints for the teacher, each with a reason of its own. */
+/** Kinds of problem reported to the teacher. */
 const flagKinds = ["events", "seal", "commands", "incomplete", "student", "assignment", "version", "failed"] as const;
 
 const flag = z.strictObject({ kind: z.enum(flagKinds), reason: text(2_000) });
@@ -24,23 +24,23 @@ const questionMark = z.strictObject({
 	points: z.number().min(0).nullable(),
 	pointsMax: z.number().min(0),
 	run: z.int().min(0).nullable(),
-	/** Marks of earlier versions do not have it. */
+	/** Absent in results from earlier versions. */
 	branch: z.int().min(0).default(0),
 	atUs: z.int().min(0),
 });
 
 export const markedHandIn = z.strictObject({
-	/** Within the folder that was marked, with `/` between the parts. */
+	/** Path relative to the marked folder, with `/` separators. */
 	file: text(1_024),
-	/** SHA-256 of its bytes: a file that has changed is marked again. */
+	/** SHA-256 of the file, so that a changed file is marked again. */
 	hash: text(64),
-	/** As the learning platform knows the student; null where the name of the file does not tell. */
+	/** The student's id on the learning platform; null if the file name does not contain it. */
 	platformId: text(60).nullable(),
-	/** From the hand-in, or from the name of the file where it cannot be read. */
+	/** From the hand-in, or from the file name if the hand-in is unreadable. */
 	student: studentSchema,
 	assignment: assignmentId.nullable(),
 	work: text(16),
-	/** False: nothing of it could be marked, and it has no points, which is not the same as 0. */
+	/** False if nothing could be marked. The hand-in then has no total, which differs from 0. */
 	isMarked: z.boolean(),
 	flags: list(flag, 20),
 	questions: list(questionMark, 2_000),
@@ -48,10 +48,10 @@ export const markedHandIn = z.strictObject({
 export type MarkedHandIn = Infer<typeof markedHandIn>;
 
 export interface Total {
-	/** Null: it is not marked. */
+	/** Null if the hand-in could not be marked. */
 	readonly points: number | null;
 	readonly pointsMax: number;
-	/** Texts that wait for the teacher. */
+	/** Number of answers that the teacher still has to mark. */
 	readonly toMark: number;
 }
 

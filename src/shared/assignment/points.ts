@@ -1,4 +1,4 @@
-/** The points of one answer. Texts wait for the teacher. Pure. */
+/** Computes the points for one answer. Free-text answers are left to the teacher. Pure. */
 import type { AnswerInput } from "../lesson/action-log.ts";
 import { expectedNumber, judge, type Verdict } from "../lesson/marking.ts";
 import { filledText, type RunPoint, type Simulated } from "../lesson/simulation.ts";
@@ -13,17 +13,17 @@ export interface QuestionMark {
 	readonly lesson: string;
 	readonly question: string;
 	readonly kind: MarkedBlock["kind"];
-	/** Markdown, like the two that follow. */
+	/** The question text. Markdown, like `answer` and `expected`. */
 	readonly asked: string;
 	readonly answer: string;
 	readonly expected: string;
-	/** What a good text has. */
+	/** Marking criteria for a free-text answer. */
 	readonly criteria: readonly string[];
 	readonly state: MarkState;
-	/** Null: the teacher has to mark it. */
+	/** Null if the teacher has to mark the answer. */
 	readonly points: number | null;
 	readonly pointsMax: number;
-	/** The run that it is about, as the hand-in numbers them; null: there is none. */
+	/** Index in the hand-in of the run that the question is about; null if there is none. */
 	readonly run: number | null;
 	readonly branch: number;
 	readonly atUs: number;
@@ -31,39 +31,39 @@ export interface QuestionMark {
 
 export const pointsUsual = 2;
 
-const shareOfVerdict = (verdict: Verdict | null): number | undefined => (verdict === null || "problem" in verdict ? undefined : Number(verdict.isRight));
+const creditOfVerdict = (verdict: Verdict | null): number | undefined => (verdict === null || "problem" in verdict ? undefined : Number(verdict.isRight));
 
-/** How much of an answer is right, from 0 to 1; undefined if the teacher has to decide. */
-function* shareOf(question: MarkedBlock, { question: shown, point, verdict }: StudentAnswer, answer: AnswerInput): Simulated<number | undefined> {
+/** Credit for an answer, from 0 to 1; undefined if the teacher has to decide. */
+function* creditOf(question: MarkedBlock, { question: shown, point, verdict }: StudentAnswer, answer: AnswerInput): Simulated<number | undefined> {
 	switch (question.kind) {
 		case "choice": {
 			const right = question.options.filter(({ isRight }) => isRight).length;
 			const chosen = new Set(answer.chosen);
-			const found = [...chosen].filter((option) => question.options[option]?.isRight === true).length;
+			const correctCount = [...chosen].filter((option) => question.options[option]?.isRight === true).length;
 			// A corrected key can accept several options of a question that allows only one.
-			if (!question.severalRight) return chosen.size === 1 ? found : 0;
-			return Math.max(0, found - (chosen.size - found)) / Math.max(1, right);
+			if (!question.severalRight) return chosen.size === 1 ? correctCount : 0;
+			return Math.max(0, correctCount - (chosen.size - correctCount)) / Math.max(1, right);
 		}
 		case "number":
 		case "select":
-			return shareOfVerdict(yield* judge(question, answer, point));
+			return creditOfVerdict(yield* judge(question, answer, point));
 		case "order": {
 			const items = shown.kind === "order" ? answer.chosen.map((item) => shown.items[item]) : [];
 			const { items: right } = question;
-			if (right.every((item, place) => items[place] === item)) return 1;
-			return right.slice(1).filter((item, place) => items.indexOf(item) === items.indexOf(right[place]) + 1).length / right.length;
+			if (right.every((item, index) => items[index] === item)) return 1;
+			return right.slice(1).filter((item, index) => items.indexOf(item) === items.indexOf(right[index]) + 1).length / right.length;
 		}
 		case "write":
 			return undefined;
 		case "task":
 		case "try":
-			return shareOfVerdict(verdict);
+			return creditOfVerdict(verdict);
 	}
 }
 
-/** In halves of a point; less than all of them unless everything is right. */
-function pointsOf(share: number, pointsMax: number): number {
-	return share === 1 ? pointsMax : Math.min(Math.floor(share * pointsMax * 2) / 2, Math.max(0, pointsMax - 0.5));
+/** Rounds down to half points. Only a fully correct answer gets the maximum. */
+function pointsOf(credit: number, pointsMax: number): number {
+	return credit === 1 ? pointsMax : Math.min(Math.floor(credit * pointsMax * 2) / 2, Math.max(0, pointsMax - 0.5));
 }
 
 function* expectedText(question: MarkedBlock, point: RunPoint | null): Simulated<string> {
@@ -90,8 +90,8 @@ function* expectedText(question: MarkedBlock, point: RunPoint | null): Simulated
 /** @param question from the key, with its answers */
 export function* markOf(question: MarkedBlock, given: StudentAnswer, pointsMax: number): Simulated<Omit<QuestionMark, "lesson" | "run" | "branch">> {
 	const { input, point, before } = given;
-	const share = input === null ? 0 : yield* shareOf(question, given, input);
-	const state: MarkState = input === null ? "none" : share === undefined ? "toMark" : share === 1 ? "right" : share === 0 ? "wrong" : "partly";
+	const credit = input === null ? 0 : yield* creditOf(question, given, input);
+	const state: MarkState = input === null ? "none" : credit === undefined ? "toMark" : credit === 1 ? "right" : credit === 0 ? "wrong" : "partly";
 	const readable = yield* readableAnswer(given);
 	const criteria: string[] = [];
 	for (const criterion of question.kind === "write" ? question.criteria : []) criteria.push(yield* filledText(criterion, before));
@@ -103,7 +103,7 @@ export function* markOf(question: MarkedBlock, given: StudentAnswer, pointsMax: 
 		expected: yield* filledText(yield* expectedText(question, point), before),
 		criteria,
 		state,
-		points: share === undefined ? null : pointsOf(share, pointsMax),
+		points: credit === undefined ? null : pointsOf(credit, pointsMax),
 		pointsMax,
 		atUs: point?.atUs ?? 0,
 	};

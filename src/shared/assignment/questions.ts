@@ -17,36 +17,39 @@ export function questionsOf({ steps }: Pick<Lesson, "steps">): readonly MarkedBl
 export const questionName = (lesson: string, question: string): string => `${lesson}/${question}`;
 
 /**
- * The lesson with some of its questions alone. Its texts and runs stay up to the last one, and so does what the student does
- * to a run: later values depend on it.
+ * Reduces a lesson to the given questions. Text and runs up to the last of them stay, and so do `task` and `try` blocks, because
+ * later values depend on them.
  */
 export function withQuestions(lesson: Lesson, ids: ReadonlySet<string>): Lesson {
 	const isWanted = (block: LessonBlock): boolean => !isMarked(block) || block.kind === "task" || block.kind === "try" || ids.has(block.id);
 	const steps = lesson.steps.map((step): LessonStep => ({ ...step, blocks: step.blocks.filter(isWanted) }));
 	const last = steps.findLastIndex(({ blocks }) => blocks.some((block) => isMarked(block) && ids.has(block.id)));
-	const kept = steps.slice(0, last + 1).filter(({ blocks }) => blocks.length > 0);
-	return { ...lesson, steps: kept.map((step) => ({ ...step, isOptional: false })) };
+	const retained = steps.slice(0, last + 1).filter(({ blocks }) => blocks.length > 0);
+	return { ...lesson, steps: retained.map((step) => ({ ...step, isOptional: false })) };
 }
 
-/** The page hides a fault from those who have to find it, and needs to know that there is one. Which one it is, the run decides. */
-const keptCondition = (block: LessonBlock, written: string): string => (asksForHiddenFault(block) ? written : "");
+/**
+ * Keeps an answer that refers to a hidden fault: the page must know that there is one to hide. It reveals nothing, because the run
+ * chooses the fault.
+ */
+const publicCondition = (block: LessonBlock, condition: string): string => (asksForHiddenFault(block) ? condition : "");
 
-/** @param salt items to be put in order are mixed by it, so that their places tell nothing */
+/** The students' edition of a lesson. @param salt seeds the shuffle of `order` items, so that their positions reveal nothing */
 export function withoutAnswers({ recap: _, ...lesson }: Lesson, salt: string): Lesson {
-	const mixed = (items: readonly string[]): readonly string[] => shuffledItems(items, salt).map((index) => items[index] ?? "");
+	const shuffle = (items: readonly string[]): readonly string[] => shuffledItems(items, salt).map((index) => items[index] ?? "");
 	const strip = (block: LessonBlock): LessonBlock => {
 		switch (block.kind) {
 			case "predict":
 			case "choice":
 				return { ...block, options: block.options.map(({ text }) => ({ text, isRight: false, feedback: "" })) };
 			case "number":
-				return { ...block, answer: keptCondition(block, block.answer), tolerance: 0, feedback: "" };
+				return { ...block, answer: publicCondition(block, block.answer), tolerance: 0, feedback: "" };
 			case "order":
-				return { ...block, items: mixed(block.items), feedback: "" };
+				return { ...block, items: shuffle(block.items), feedback: "" };
 			case "write":
 				return { ...block, model: "", criteria: [] };
 			case "select":
-				return { ...block, condition: keptCondition(block, block.condition), feedback: "" };
+				return { ...block, condition: publicCondition(block, block.condition), feedback: "" };
 			case "wait":
 				return { ...block, solution: [] };
 			case "task":

@@ -32,6 +32,6 @@ test.each([
 	["A/B: what?", '=José "Pepe" Núñez', "A B what - José Pepe Núñez.quorate"],
 	["..", "../..", "Assignment - student.quorate"],
 	["T", "李小龍", "T - 李小龍.quorate"],
-])("the file of %s by %s has a name that every system takes", (title, name, file) => {
+])("the hand-in of %s by %s gets a portable file name", (title, name, file) => {
 	expect(handInFileName({ title, student: { name, number: "" } })).toBe(file);
 });

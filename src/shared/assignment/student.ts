@@ -1,6 +1,6 @@
 /**
- * Which seed and which numbers a student gets: a function of the assignment and of the student's number, or name where there
- * is no number. So every computer comes to the same, and no list has to be kept. Pure.
+ * Assigns each student a seed and a case by hashing the assignment id with the student's number, or name if there is no number.
+ * Every computer gets the same result without a stored list. Pure.
  */
 
 import type { Lesson } from "../lesson/lesson.ts";
@@ -8,31 +8,31 @@ import { hashOf } from "../lesson/shuffle.ts";
 import type { Assignment } from "./assignment.ts";
 
 export interface Student {
-	/** One to three people, with commas between them. */
+	/** One to three names, separated by commas. */
 	readonly name: string;
-	/** As the school numbers its students; may be empty. */
+	/** Student number; may be empty. */
 	readonly number: string;
 }
 
 /** The same for `Ada  Lovelace` and `ada lovelace`, and for a group in any order. */
 export function identityOf({ name, number }: Student): string {
-	const plain = (written: string): string => written.normalize("NFKC").toLowerCase().trim().replaceAll(/\s+/g, " ");
-	if (plain(number) !== "") return `number ${plain(number)}`;
-	const people = name.split(",").map(plain);
+	const normalise = (text: string): string => text.normalize("NFKC").toLowerCase().trim().replaceAll(/\s+/g, " ");
+	if (normalise(number) !== "") return `number ${normalise(number)}`;
+	const people = name.split(",").map(normalise);
 	return `name ${people
-		.filter((one) => one !== "")
+		.filter((person) => person !== "")
 		.sort()
 		.join(", ")}`;
 }
 
 export interface AssignedCase {
-	/** Which case of the part. */
+	/** Index into the part's cases. */
 	readonly index: number;
 	readonly lesson: Lesson;
 	readonly seed: number;
 }
 
-/** What the student gets of each part of an assignment. */
+/** The student's case and seed for each part of the assignment. */
 export function casesOf({ id, parts }: Assignment, student: Student): readonly AssignedCase[] {
 	const identity = identityOf(student);
 	return parts.map(({ cases }) => {

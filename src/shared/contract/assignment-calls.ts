@@ -1,4 +1,4 @@
-/** Assignments in the window: handing in, making them, and marking. Pure. */
+/** Schemas of the calls for creating, handing in and marking assignments. Pure. */
 import { assignmentId, assignmentLimits } from "../assignment/assignment.ts";
 import { handInHeader } from "../assignment/hand-in.ts";
 import { actionLog } from "../lesson/action-log.ts";
@@ -23,17 +23,17 @@ const openedMarking = z.strictObject({
 	/** False if `marking.run` has work: new files, a new key, or failures to retry. */
 	isComplete: z.boolean(),
 });
-/** Each is one of the program, by its id, or a file of the teacher's. No questions: all of them. */
+/** Built-in lessons by id (`text` is null), or the teacher's own files. Empty `questions` selects all. */
 const lessonsToAssign = list(
 	z.strictObject({ lesson: text(63), text: text(65_536).nullable(), labFiles: z.record(name, text(65_536)).optional(), questions: list(text(63), 200) }),
 	assignmentLimits.parts,
 );
-/** Of a hand-in within what was chosen: `group-07/Week 3 - Ada.quorate`. */
+/** Path of a hand-in relative to the selected folder: `group-07/Week 3 - Ada.quorate`. */
 const path = z
 	.string()
 	.min(1)
 	.max(1_024)
-	.refine((written) => written.split("/").every((part) => !/^\.*$/.test(part) && !/[\\\0]/.test(part)), "is no path within a folder");
+	.refine((value) => value.split("/").every((part) => !/^\.*$/.test(part) && !/[\\\0]/.test(part)), "is no path within a folder");
 
 export const assignmentCalls = {
 	/** Makes the one file that a student hands in. `missingSessions` were explored from these lessons, but are not in this library. */
@@ -44,7 +44,7 @@ export const assignmentCalls = {
 		}),
 		reply: z.strictObject({ file, missingSessions: count }),
 	},
-	/** What gives points in these lessons. */
+	/** Lists the marked questions of these lessons. */
 	"assignments.questions": {
 		request: z.strictObject({ lessons: lessonsToAssign }),
 		reply: z.strictObject({
@@ -54,7 +54,7 @@ export const assignmentCalls = {
 			),
 		}),
 	},
-	/** Tests seeds, which takes a while; `making` tells how far it is. */
+	/** Creates the assignment and its key. Testing seeds is slow, so `making` pushes report progress. */
 	"assignments.make": {
 		request: z.strictObject({
 			title: z.string().min(1).max(200),
@@ -64,18 +64,18 @@ export const assignmentCalls = {
 		}),
 		reply: z.strictObject({ assignment: file, key: file }),
 	},
-	/** With the key. Hand-ins that were added before are there again. */
+	/** Opens a marking by its key, restoring hand-ins that were added earlier. */
 	"marking.open": { request: z.strictObject({ key: fileText }), reply: openedMarking },
-	/** Assignments whose keys were opened on this computer, the last one first. */
+	/** Assignments whose keys were opened on this computer, most recent first. */
 	"marking.list": {
 		request: emptyObject,
 		reply: z.strictObject({ assignments: list(z.strictObject({ assignment: assignmentId, title: text(200) }), 10_000) }),
 	},
-	/** Opens one of them again. */
+	/** Reopens an assignment from `marking.list`. */
 	"marking.continue": { request: z.strictObject({ assignment: assignmentId }), reply: openedMarking },
-	/** Takes in a file that was uploaded. */
+	/** Adds an uploaded file to the hand-ins. */
 	"marking.add": { request: z.strictObject({ assignment: assignmentId, upload: uploadId, path }), reply: emptyObject },
-	/** Marks what is new; `making` tells how far it is. */
+	/** Marks new hand-ins; `making` pushes report progress. */
 	"marking.run": { request: z.strictObject({ assignment: assignmentId }), reply: openedMarking },
 	/** Stores the teacher's input in one transaction. The reply includes the input of other windows. */
 	"marking.save": {
@@ -86,7 +86,7 @@ export const assignmentCalls = {
 	"marking.roster": { request: z.strictObject({ assignment: assignmentId, table: fileText }), reply: emptyObject },
 	/** Corrects the stored key; null undoes the last correction. */
 	"marking.correct": { request: z.strictObject({ assignment: assignmentId, correction: keyCorrection.nullable() }), reply: emptyObject },
-	/** The table or gradebook. `fill` is a downloaded one; if its grade column is not certain, the reply asks for `column`. */
+	/** Exports the table or gradebook. `fill` is a downloaded gradebook; if its grade column is ambiguous, the reply asks for `column`. */
 	"marking.table": {
 		request: z.strictObject({
 			assignment: assignmentId,
@@ -105,7 +105,7 @@ export const assignmentCalls = {
 		request: z.strictObject({ assignment: assignmentId, kind: z.enum(["feedback", "reconciliation", "key"]) }),
 		reply: z.strictObject({ file }),
 	},
-	/** A copy of a hand-in in the library, with the wanted one of its runs. */
+	/** Copies one run of a hand-in into the library as a session. */
 	"marking.look": {
 		request: z.strictObject({ assignment: assignmentId, hash: text(64), run: z.int().min(0).max(1_023) }),
 		reply: z.strictObject({ session: sessionId }),

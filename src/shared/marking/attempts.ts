@@ -6,14 +6,14 @@ import type { AttributedUpload } from "./authorship.ts";
 import type { MarkTarget, TeacherMark } from "./records.ts";
 import { answerDigest, contentOf, isMoved, senderOf } from "./uploads.ts";
 
-/** The points that count for one answer. */
+/** The effective mark for one answer: the automatic one, or the teacher's if `given` has points. */
 export interface Mark extends QuestionMark {
 	/** `lesson/question` */
 	readonly name: string;
 	readonly given: TeacherMark | undefined;
 }
 
-/** One content that a group handed in, however many of its members uploaded it. */
+/** One distinct file that a group handed in, however many of its members uploaded it. */
 export interface Attempt extends AttributedUpload {
 	/** Shared by all attempts of the same group. */
 	readonly submission: string;
@@ -37,13 +37,13 @@ class MarkIndex {
 		const readable = uploads.filter(({ problem }) => problem === null);
 		const bySender = Map.groupBy(readable, ({ id }) => senderOf(id));
 		const byContent = Map.groupBy(readable, ({ id }) => contentOf(id));
-		const heirOf = (attempt: string): string | undefined => {
+		const successorOf = (attempt: string): string | undefined => {
 			const moved = byContent.get(contentOf(attempt))?.filter(({ id }) => isMoved(attempt, id)) ?? [];
-			const [heir, ...others] = new Set((moved.length > 0 ? moved : (bySender.get(senderOf(attempt)) ?? [])).map(submissionOf));
-			return others.length === 0 ? heir : undefined;
+			const [successor, ...others] = new Set((moved.length > 0 ? moved : (bySender.get(senderOf(attempt)) ?? [])).map(submissionOf));
+			return others.length === 0 ? successor : undefined;
 		};
 		this.#byContent = Map.groupBy(marks, ({ target }) => contentOf(target.attempt));
-		this.#bySubmission = Map.groupBy(marks, ({ target }) => this.#submissions.get(target.attempt) ?? heirOf(target.attempt));
+		this.#bySubmission = Map.groupBy(marks, ({ target }) => this.#submissions.get(target.attempt) ?? successorOf(target.attempt));
 	}
 
 	find(id: string, { name, answer, kind }: Pick<Mark, "name" | "answer" | "kind">): TeacherMark | undefined {

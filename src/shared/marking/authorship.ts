@@ -1,4 +1,4 @@
-/** Decides which group of students each upload belongs to. An uncertain author stays a separate student, with the doubt. Pure. */
+/** Attributes each upload to a group of students. An uncertain author stays a separate student, with the reason in `doubt`. Pure. */
 import { Directory, typedAuthor } from "./directory.ts";
 import { type Author, isUploaderName, nameKey, namesAgree } from "./names.ts";
 import { accountKey, type Decision, type MarkingRecords, markingLimits, type Student } from "./records.ts";
@@ -21,17 +21,17 @@ interface Authorship {
 export type AttributedUpload = Upload & Authorship & { readonly isGroupFolder: boolean };
 
 /** @param scope separates namesakes who have no number */
-function unlisted({ name, number }: Author, scope: string): Student {
+function unlistedStudent({ name, number }: Author, scope: string): Student {
 	return { id: `student-${shortDigest(`${nameKey(name)}\n${number || scope}`).slice(0, 10)}`, name, number, account: null };
 }
 
 const withNumber = (student: Student, author: Author | undefined): Student => ({ ...student, number: student.number || (author?.number ?? "") });
 
-function byName(author: Author, upload: Upload, directory: Directory): Member {
+function memberByName(author: Author, upload: Upload, directory: Directory): Member {
 	const role = upload.uploader === null ? "author" : "partner";
 	const [match, ...others] = directory.candidates(author);
 	if (match !== undefined && others.length === 0) return { student: withNumber(match, author), role };
-	const student = unlisted(author, upload.uploader !== null || upload.result?.student.number !== "" ? senderOf(upload.id) : upload.result.work);
+	const student = unlistedStudent(author, upload.uploader !== null || upload.result?.student.number !== "" ? senderOf(upload.id) : upload.result.work);
 	return match === undefined ? { student, role } : { student, role, doubt: `${others.length + 1} students have this name.` };
 }
 
@@ -39,12 +39,12 @@ function byName(author: Author, upload: Upload, directory: Directory): Member {
 function authorshipOf(upload: Upload, directory: Directory, isShared: boolean): Authorship {
 	const { uploader } = upload;
 	const authors = directory.authorsOf(upload);
-	if (uploader === null) return { group: authors.map((author) => byName(author, upload, directory)), notes: [] };
+	if (uploader === null) return { group: authors.map((author) => memberByName(author, upload, directory)), notes: [] };
 	const mismatch = `Uploaded by ${uploader.name}, but the file names ${typedAuthor(upload)?.name}.`;
 	const sender = directory.senderOf(uploader);
 	if (sender === undefined) {
 		const people = isShared && authors.length > 0 ? [{ name: uploader.name, number: "" }] : authors;
-		return { group: people.map((person) => ({ student: unlisted(person, accountKey(uploader)), role: "author", doubt: mismatch })), notes: [] };
+		return { group: people.map((person) => ({ student: unlistedStudent(person, accountKey(uploader)), role: "author", doubt: mismatch })), notes: [] };
 	}
 	const authorOf = (student: Student): Author | undefined =>
 		authors.find(({ name }) => nameKey(name) === nameKey(student.name)) ??
@@ -55,15 +55,15 @@ function authorshipOf(upload: Upload, directory: Directory, isShared: boolean): 
 	const isAnonymous = authors.length <= group.length && sender.students.every((student) => directory.isAnonymous(student));
 	if (others.length === 0 || isAnonymous) return { group, notes: [] };
 	if (sender.isGroup || others.length === authors.length) return { group, notes: [mismatch] };
-	return { group: [...group, ...others.map((author) => byName(author, upload, directory))], notes: [] };
+	return { group: [...group, ...others.map((author) => memberByName(author, upload, directory))], notes: [] };
 }
 
-/** A file without readable names belongs to the authors of its sender's other files, or stands for the sender. */
+/** A file without readable names belongs to the authors of its sender's other files, or else to the sender. */
 function groupOfNameless({ uploader, files: [file], problem }: Upload, siblings: readonly AttributedUpload[]): readonly Member[] {
 	if (uploader === null && problem?.kind === "skipped") return [];
-	if (uploader === null) return [{ student: unlisted({ name: file.slice(-markingLimits.nameChars), number: "" }, file), role: "author" }];
+	if (uploader === null) return [{ student: unlistedStudent({ name: file.slice(-markingLimits.nameChars), number: "" }, file), role: "author" }];
 	const sibling = siblings.find(({ group }) => group.length > 0);
-	return sibling?.group ?? [{ student: unlisted({ name: uploader.name, number: "" }, accountKey(uploader)), role: "author" }];
+	return sibling?.group ?? [{ student: unlistedStudent({ name: uploader.name, number: "" }, accountKey(uploader)), role: "author" }];
 }
 
 /** Finds a student whom a decision names. Ids change when a roster is added or files leave their platform folders. */
@@ -79,7 +79,9 @@ export function findAgain(saved: Student, students: ReadonlyMap<string, Student>
 }
 
 function assignedAuthors(id: string, decisions: readonly Decision[], present: ReadonlySet<string>): readonly Student[] | null {
-	const last = decisions.findLast((one) => one.kind === "authors" && (one.attempt === id || (!present.has(one.attempt) && isMoved(one.attempt, id))));
+	const last = decisions.findLast(
+		(decision) => decision.kind === "authors" && (decision.attempt === id || (!present.has(decision.attempt) && isMoved(decision.attempt, id))),
+	);
 	return last?.kind === "authors" ? last.students : null;
 }
 

@@ -14,12 +14,12 @@ export const studentStatuses = ["marked", "unreadable", "unmatched", "no submiss
 
 export interface StudentResult {
 	readonly student: Student;
-	/** Tells namesakes apart; empty if the name is unique. */
+	/** Distinguishes students with the same name; empty if the name is unique. */
 	readonly distinction: string;
 	readonly status: (typeof studentStatuses)[number];
-	/** The first one counts. */
+	/** Best first; the first one counts. */
 	readonly attempts: readonly Attempt[];
-	/** Null is not 0: nothing could be marked. */
+	/** Null if nothing could be marked, which differs from 0. */
 	readonly points: number | null;
 	readonly isOverridden: boolean;
 	readonly notes: readonly string[];
@@ -33,7 +33,7 @@ export interface FileResult {
 }
 
 export interface QuestionSummary extends Pick<Mark, "name" | "kind" | "pointsMax"> {
-	/** Of the students' marked answers; null if there is none. */
+	/** Fraction of marked answers that are right; null if there are none. */
 	readonly rightRatio: number | null;
 }
 
@@ -53,8 +53,9 @@ export const labelOf = ({ student, distinction }: StudentResult): string => (dis
 type Participation = Member & { readonly attempt: Attempt };
 
 const rankOf = ({ total, problem }: Attempt): number => total.points ?? (problem?.kind === "unreadable" ? -1 : -2);
-const reachOf = ({ marks }: Attempt): number => marks.reduce((sum, { points, pointsMax }) => sum + (points ?? pointsMax), 0);
-const bestFirst = (a: Attempt, b: Attempt): number => rankOf(b) - rankOf(a) || reachOf(b) - reachOf(a) || compareText(contentOf(a.id), contentOf(b.id));
+const potentialPointsOf = ({ marks }: Attempt): number => marks.reduce((sum, { points, pointsMax }) => sum + (points ?? pointsMax), 0);
+const bestFirst = (a: Attempt, b: Attempt): number =>
+	rankOf(b) - rankOf(a) || potentialPointsOf(b) - potentialPointsOf(a) || compareText(contentOf(a.id), contentOf(b.id));
 
 /** An answer that the best attempt has too gets the same points there, so it cannot close the gap. */
 function canOvertake({ marks, submission }: Attempt, best: Attempt): boolean {
@@ -101,7 +102,9 @@ function overridesOf(
 	{ decisions }: MarkingRecords,
 	students: ReadonlyMap<string, Student>,
 ): ReadonlyMap<string, { readonly student: Student; readonly points: number | null }> {
-	return new Map(decisions.filter((one) => one.kind === "total").map((one) => [(findAgain(one.student, students) ?? one.student).id, one]));
+	return new Map(
+		decisions.filter((decision) => decision.kind === "total").map((decision) => [(findAgain(decision.student, students) ?? decision.student).id, decision]),
+	);
 }
 
 function distinctionOf({ id, number }: Student, namesakes: readonly Student[]): string {
@@ -172,7 +175,7 @@ export function deriveClass(records: MarkingRecords): ClassResults {
 	return { students, files: fileResultsOf(attempts, students), contenders, questions: summariesOf(students), pointsMax, toMark, warnings };
 }
 
-/** `3 marked, 1 skipped`, without the statuses that nothing has. */
+/** Formats counts such as `3 marked, 1 skipped`, omitting zeros. */
 export function statusCounts<Status extends string>(items: readonly { readonly status: Status }[], statuses: readonly Status[]): string {
 	const groups = Map.groupBy(items, ({ status }) => status);
 	return statuses.flatMap((status) => (groups.has(status) ? `${groups.get(status)?.length} ${status}` : [])).join(", ");

@@ -37,10 +37,10 @@ function gradeColumnOf(sheet: PlatformTable, options: FillOptions): number {
 const withCell = (row: Row, column: number, cell: string): Row =>
 	Array.from({ length: Math.max(row.length, column + 1) }, (_, index) => (index === column ? cell : (row[index] ?? "")));
 
-const isPossible = (row: Row): boolean => row[0]?.includes(pointsPossible.trim()) === true;
+const isPointsPossibleRow = (row: Row): boolean => row[0]?.includes(pointsPossible.trim()) === true;
 
 function maximumOf({ platform, header, rows }: PlatformTable, column: number): string {
-	if (platform === "canvas") return rows.find(({ cells }) => isPossible(cells))?.cells[column] ?? "";
+	if (platform === "canvas") return rows.find(({ cells }) => isPointsPossibleRow(cells))?.cells[column] ?? "";
 	const headings = header.map(headingKey);
 	if (headings.includes("scale"))
 		throw new QuorateError("usage", "This worksheet uses a scale, not points", { advice: "In Moodle, set the grade type to “Point”." });
@@ -71,7 +71,7 @@ export function fillGradebook(results: ClassResults, sheet: PlatformTable, optio
 	const exported: StudentResult[] = [];
 	const warnings = isNew ? [`The file has no column “${options.title}”. It was added; Canvas asks which assignment it is.`] : [];
 	const rows = sheet.rows.map(({ cells, entry }) => {
-		const row = isNew ? withCell(cells, column, isPossible(cells) ? String(results.pointsMax) : "") : cells;
+		const row = isNew ? withCell(cells, column, isPointsPossibleRow(cells) ? String(results.pointsMax) : "") : cells;
 		const result = graded.get(entry?.student.id ?? "");
 		if (result === undefined) return row;
 		const typed = (row[column] ?? "").trim();

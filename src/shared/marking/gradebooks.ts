@@ -25,7 +25,7 @@ export function marksTable({ students, questions, pointsMax }: ClassResults): Ta
 	const header = ["name", "number", "points", "of", "left to mark", "remarks", ...questions.map(({ name }) => name), "file", "status", "student"];
 	const rows = students.map(({ student, points, isOverridden, notes, status, attempts: [best] }) => {
 		const marks = questions.map(({ name }) => {
-			const mark = best?.marks.find((one) => one.name === name);
+			const mark = best?.marks.find((candidate) => candidate.name === name);
 			return mark === undefined || mark.state === "none" ? "" : String(mark.points ?? "to mark");
 		});
 		const totals = points === null ? ["", "", ""] : [points, pointsMax, best?.total.toMark ?? 0].map(decimal);
@@ -58,16 +58,16 @@ const part = String.raw`(?:<br ?/?>|\s){0,3}[a-z][a-z0-9-]*: (?:not marked yet|$
 /** Matches `summaryOf`, also after its line breaks were rewritten or removed. */
 export const summaryPattern = new RegExp(String.raw`${score} points(?: \(set by your teacher\)(?:${part})*|(?: \(\d+ answers? not marked yet\))?(?:${part})+)`);
 
-function select({ students }: ClassResults, obstacleOf: (result: StudentResult) => string | null): Omit<GradeTable, "table"> {
+function selectExportable({ students }: ClassResults, exclusionReason: (result: StudentResult) => string | null): Omit<GradeTable, "table"> {
 	const graded = students.filter(({ points }) => points !== null);
-	const warnings = graded.filter((result) => obstacleOf(result) !== null).map((result) => `${labelOf(result)} is left out: ${obstacleOf(result)}`);
-	return { exported: graded.filter((result) => obstacleOf(result) === null), warnings };
+	const warnings = graded.filter((result) => exclusionReason(result) !== null).map((result) => `${labelOf(result)} is left out: ${exclusionReason(result)}`);
+	return { exported: graded.filter((result) => exclusionReason(result) === null), warnings };
 }
 
 export const pointsPossible = "    Points Possible";
 
 export function newPlatformTable(results: ClassResults, platform: Platform, title: string): GradeTable {
-	const { exported, warnings } = select(results, ({ student }) =>
+	const { exported, warnings } = selectExportable(results, ({ student }) =>
 		student.account?.platform === platform ? null : "the student's id is not certain. Fill in a downloaded file instead.",
 	);
 	const maximum = decimal(results.pointsMax);
@@ -110,7 +110,7 @@ export function moodleGradebook(results: ClassResults, title: string, roster: Ro
 }
 
 export interface GradescopeResults {
-	/** Left out when nothing could be marked. */
+	/** Omitted if nothing could be marked. */
 	readonly score?: number;
 	readonly output: string;
 	readonly output_format: "text";
@@ -124,13 +124,13 @@ export interface GradescopeResults {
 	}[];
 }
 
-/** `results.json` of one hand-in. What it is flagged for is for the teacher, and not in it. */
+/** Gradescope's `results.json` for one hand-in. Omits flags, which are only for the teacher. */
 export function gradescopeResults({ points, attempts: [best] }: StudentResult): GradescopeResults {
 	const toMark = best?.total.toMark ?? 0;
-	const left = `${formatCount(toMark, "answer")} left: your teacher marks the texts.`;
+	const unmarkedNote = `${formatCount(toMark, "answer")} left: your teacher marks the texts.`;
 	return {
 		...(points === null ? {} : { score: points }),
-		output: points === null ? (best?.problem?.reason ?? "") : toMark === 0 ? "" : left,
+		output: points === null ? (best?.problem?.reason ?? "") : toMark === 0 ? "" : unmarkedNote,
 		output_format: "text",
 		tests: (best?.marks ?? []).map(({ asked, answer, points: own, pointsMax }, index) => ({
 			name: asked.split("\n")[0]?.slice(0, 200) ?? "",

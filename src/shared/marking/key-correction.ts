@@ -54,27 +54,27 @@ export function keyQuestions({ parts, points }: AssignmentKey): readonly KeyQues
 	);
 	return [...Map.groupBy(blocks, ({ name }) => name)].map(([name, all]) => {
 		const cases = all.map(({ block }) => describe(block));
-		return { name, points: points[name] ?? pointsUsual, cases: new Set(cases.map((one) => JSON.stringify(one))).size === 1 ? cases.slice(0, 1) : cases };
+		return { name, points: points[name] ?? pointsUsual, cases: new Set(cases.map((entry) => JSON.stringify(entry))).size === 1 ? cases.slice(0, 1) : cases };
 	});
 }
 
-function refuse(message: string): never {
+function reject(message: string): never {
 	throw new QuorateError("usage", message, { kept: "The key was not changed." });
 }
 
 function indexesIn(answer: string, count: number): readonly number[] {
 	const indexes = answer.split(/[\s,;]+/).map((number) => Number(number) - 1);
 	const isValid = new Set(indexes).size === indexes.length && indexes.every((index) => Number.isInteger(index) && index >= 0 && index < count);
-	return isValid ? indexes : refuse(`Expected different numbers from 1 to ${count}; found "${answer}"`);
+	return isValid ? indexes : reject(`Expected different numbers from 1 to ${count}; found "${answer}"`);
 }
 
 function withDecimalPoint(typed: string): string {
-	if (/^[+-]?[1-9]\d{0,2},\d{3}$/.test(typed)) refuse(`"${typed}" is not clear. Write ${typed.replace(",", "")} or ${typed.replace(",", ".")}`);
+	if (/^[+-]?[1-9]\d{0,2},\d{3}$/.test(typed)) reject(`"${typed}" is not clear. Write ${typed.replace(",", "")} or ${typed.replace(",", ".")}`);
 	return /^[+-]?\d+,\d+$/.test(typed) ? typed.replace(",", ".") : typed;
 }
 
 function withAnswer(block: MarkedBlock, answer: string): MarkedBlock {
-	if (answer === "") refuse("The answer is empty");
+	if (answer === "") reject("The answer is empty");
 	switch (block.kind) {
 		case "choice": {
 			const right = indexesIn(answer, block.options.length);
@@ -82,7 +82,7 @@ function withAnswer(block: MarkedBlock, answer: string): MarkedBlock {
 		}
 		case "order": {
 			const items = indexesIn(answer, block.items.length).map((index) => block.items[index] ?? "");
-			return items.length === block.items.length ? { ...block, items } : refuse(`Name all ${block.items.length} items in their right order`);
+			return items.length === block.items.length ? { ...block, items } : reject(`Name all ${block.items.length} items in their right order`);
 		}
 		case "number":
 			return { ...block, answer: withDecimalPoint(answer) };
@@ -92,15 +92,15 @@ function withAnswer(block: MarkedBlock, answer: string): MarkedBlock {
 			return { ...block, condition: answer };
 		case "task":
 		case "try":
-			return refuse("The goal of a task cannot change, because students worked towards it. Change its points, or drop it");
+			return reject("The goal of a task cannot change, because students worked towards it. Change its points, or drop it");
 	}
 }
 
 function correctBlock(block: MarkedBlock, { answer, tolerance }: KeyCorrection): MarkedBlock {
 	const answered = answer === undefined ? block : withAnswer(block, answer.trim());
 	if (tolerance === undefined) return answered;
-	if (answered.kind !== "number") refuse("Only a number question has a tolerance");
-	return { ...answered, tolerance: parsePoints(withDecimalPoint(tolerance.trim())) ?? refuse(`Expected a tolerance such as 0.5; found "${tolerance}"`) };
+	if (answered.kind !== "number") reject("Only a number question has a tolerance");
+	return { ...answered, tolerance: parsePoints(withDecimalPoint(tolerance.trim())) ?? reject(`Expected a tolerance such as 0.5; found "${tolerance}"`) };
 }
 
 /** @throws QuorateError `usage` */
@@ -108,17 +108,17 @@ export function correctKey(key: AssignmentKey, correction: KeyCorrection): Assig
 	const { question: name, drop = false } = correction;
 	const questions = keyQuestions(key);
 	const { cases } =
-		questions.find((one) => one.name === name) ??
-		refuse(
+		questions.find((entry) => entry.name === name) ??
+		reject(
 			`There is no question "${name}"${suggestionHint(
 				name,
-				questions.map((one) => one.name),
+				questions.map((entry) => entry.name),
 			)}`,
 		);
-	if (drop && questions.length === 1) refuse("The last question cannot be dropped");
-	if (correction.case !== undefined && cases[correction.case - 1] === undefined) refuse(`Expected a case from 1 to ${cases.length}`);
+	if (drop && questions.length === 1) reject("The last question cannot be dropped");
+	if (correction.case !== undefined && cases[correction.case - 1] === undefined) reject(`Expected a case from 1 to ${cases.length}`);
 	if (correction.answer !== undefined && correction.case === undefined && new Set(cases.map(({ answer }) => answer)).size > 1)
-		refuse(`The answer of ${name} depends on the student's numbers. Name a case from 1 to ${cases.length} with --case`);
+		reject(`The answer of ${name} depends on the student's numbers. Name a case from 1 to ${cases.length} with --case`);
 	const correctLesson = (lesson: Lesson, index: number): Lesson => {
 		const isSelected = cases.length === 1 || (correction.case ?? index + 1) === index + 1;
 		const correct = (block: LessonBlock): readonly LessonBlock[] => {
@@ -130,6 +130,6 @@ export function correctKey(key: AssignmentKey, correction: KeyCorrection): Assig
 	const parts = key.parts.map((part) => ({ ...part, cases: part.cases.map(correctLesson) }));
 	if (correction.points === undefined) return { ...key, parts };
 	const points = parsePoints(correction.points);
-	if (points === undefined || points > assignmentLimits.pointsMax) refuse(`Expected 0 to ${assignmentLimits.pointsMax} points; found "${correction.points}"`);
+	if (points === undefined || points > assignmentLimits.pointsMax) reject(`Expected 0 to ${assignmentLimits.pointsMax} points; found "${correction.points}"`);
 	return { ...key, parts, points: { ...key.points, [name]: points } };
 }

@@ -14,7 +14,7 @@ export type Table = readonly Row[];
 export interface PlatformTable {
 	readonly platform: Platform;
 	readonly header: Row;
-	/** `entry` is null in rows that are no student's. */
+	/** `entry` is null in rows that do not describe a student. */
 	readonly rows: readonly { readonly cells: Row; readonly entry: RosterEntry | null }[];
 	readonly nameColumns: readonly number[];
 	/** Columns that can hold grades. */

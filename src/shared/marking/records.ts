@@ -1,4 +1,7 @@
-/** The stored facts of marking: received files, automatic results, the roster and the teacher's input. Everything else is derived. Pure. */
+/**
+ * Schemas of the stored marking data: received files, automatic results, the roster and the teacher's input. Everything else is
+ * derived. Pure.
+ */
 import { markedHandIn } from "../assignment/marked-hand-in.ts";
 import { type Infer, list, text, z } from "../contract/schema.ts";
 
@@ -94,7 +97,7 @@ export type MarkingRecords = Infer<typeof markingRecords>;
 export const totalChange = z.strictObject({ student: text(500), before: points, after: points });
 export type TotalChange = Infer<typeof totalChange>;
 
-/** Reads `1.5` and `1,5`. Undefined if the text is no number of points. */
+/** Parses `1.5` and `1,5`. @returns undefined if the text is not a valid number of points */
 export function parsePoints(typed: string): number | undefined {
 	return /^(\d{1,6}([.,]\d+)?|[.,]\d+)$/.test(typed.trim()) ? Number(typed.replace(",", ".")) : undefined;
 }

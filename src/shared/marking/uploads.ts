@@ -10,15 +10,15 @@ export const shortDigest = (text: string): string => bytesToHex(sha256(utf8ToByt
 /** The prefix keeps spreadsheets from reading it as a number. */
 export const answerDigest = (answer: string): string => `text-${shortDigest(answer)}`;
 
-/** One content from one sender. Identical files of that sender are the same upload. */
+/** One distinct file from one sender. That sender's identical files are the same upload. */
 export interface Upload {
 	/** `sender.content` */
 	readonly id: string;
 	readonly files: readonly [string, ...string[]];
 	readonly uploader: Uploader | null;
-	/** Null if the file is no hand-in, or not marked yet. */
+	/** Null if the file is not a hand-in, or is not marked yet. */
 	readonly result: MarkedHandIn | null;
-	/** Why it has no marks; null if it has. */
+	/** Why the upload has no marks; null if it is marked. */
 	readonly problem: { readonly kind: "skipped" | "unreadable"; readonly reason: string } | null;
 }
 

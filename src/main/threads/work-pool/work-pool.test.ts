@@ -3,7 +3,7 @@ import type { LessonText } from "../../run/lesson-catalog.ts";
 import { WorkPool } from "./work-pool.ts";
 
 const pools: WorkPool[] = [];
-const poolOf = (limits: ConstructorParameters<typeof WorkPool>[0]): WorkPool => {
+const createPool = (limits: ConstructorParameters<typeof WorkPool>[0]): WorkPool => {
 	const pool = new WorkPool(limits);
 	pools.push(pool);
 	return pool;
@@ -23,8 +23,8 @@ const large = lesson("12s", "{ ratePerSecond: 1000000, servers: 3, visitors: 100
 test.each([
 	["time", slow, { timeMs: 8_000 }, "It takes longer than 8 s"],
 	["memory", large, { heapMb: 40 }, "It needs more than 40 MB of memory"],
-])("a piece of work that breaks its limit of %s is ended, and the next one is done", async (_, tooMuch, limit, message) => {
-	const pool = poolOf({ threads: 1, ...limit });
-	await expect(pool.run("testSeed", { lesson: tooMuch, seed: 1 })).rejects.toMatchObject({ code: "too-busy", message });
+])("a task that exceeds the %s limit is terminated, and the next task still runs", async (_, heavyLesson, limit, message) => {
+	const pool = createPool({ threads: 1, ...limit });
+	await expect(pool.run("testSeed", { lesson: heavyLesson, seed: 1 })).rejects.toMatchObject({ code: "too-busy", message });
 	expect(await pool.run("testSeed", { lesson: lesson("10ms"), seed: 1 })).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /**
- * Does many pieces of work at once, one on each core, with limits of time and memory for each. A thread that breaks a limit is
- * ended, and another takes its place. Knows nothing of what the work is.
+ * Runs tasks in parallel on worker threads, with time and memory limits. A thread that exceeds a limit is terminated and replaced.
+ * The tasks are defined elsewhere.
  */
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
@@ -12,26 +12,26 @@ import { threadEntry } from "../thread-entry.ts";
 import type { Told } from "./work-thread.ts";
 
 export interface WorkLimits {
-	/** Threads at once; one for each core by default. */
+	/** Defaults to one per core. */
 	readonly threads?: number | undefined;
-	/** Of each thread. */
+	/** Heap limit per thread. */
 	readonly heapMb?: number | undefined;
-	/** Of each piece of work. */
+	/** Time limit per task. */
 	readonly timeMs?: number | undefined;
 }
 
-const usual = { heapMb: 1_024, timeMs: 300_000 } as const;
+const defaultLimits = { heapMb: 1_024, timeMs: 300_000 } as const;
 
-type Name = keyof Work;
-type Input<Task extends Name> = Parameters<Work[Task]>[0];
-type Output<Task extends Name> = ReturnType<Work[Task]>;
+type TaskName = keyof Work;
+type Input<Task extends TaskName> = Parameters<Work[Task]>[0];
+type Output<Task extends TaskName> = ReturnType<Work[Task]>;
 
 export class WorkPool {
 	readonly threads: number;
 	readonly #limits: { readonly heapMb: number; readonly timeMs: number };
 	readonly #pool: ReturnType<typeof workerpool.pool>;
 
-	constructor({ threads = availableParallelism(), heapMb = usual.heapMb, timeMs = usual.timeMs }: WorkLimits = {}) {
+	constructor({ threads = availableParallelism(), heapMb = defaultLimits.heapMb, timeMs = defaultLimits.timeMs }: WorkLimits = {}) {
 		this.threads = threads;
 		this.#limits = { heapMb, timeMs };
 		this.#pool = workerpool.pool(fileURLToPath(threadEntry("work-thread")), {
@@ -41,14 +41,14 @@ export class WorkPool {
 		});
 	}
 
-	/** @throws QuorateError as the work does, and `too-busy` when it breaks a limit */
-	async run<Task extends Name>(task: Task, input: Input<Task>): Promise<Output<Task>> {
-		const told = (await this.#done(task, input)) as Told<Output<Task>>;
-		if ("error" in told) throw fromPlain(told.error);
-		return told.output;
+	/** @throws QuorateError from the task, or `too-busy` if it exceeds a limit */
+	async run<Task extends TaskName>(task: Task, input: Input<Task>): Promise<Output<Task>> {
+		const result = (await this.#execute(task, input)) as Told<Output<Task>>;
+		if ("error" in result) throw fromPlain(result.error);
+		return result.output;
 	}
 
-	async #done(task: Name, input: unknown): Promise<unknown> {
+	async #execute(task: TaskName, input: unknown): Promise<unknown> {
 		const { heapMb, timeMs } = this.#limits;
 		try {
 			return await this.#pool.exec(task, [input]).timeout(timeMs);
@@ -60,27 +60,27 @@ export class WorkPool {
 		}
 	}
 
-	/** Ends all threads, whatever they are at. */
+	/** Terminates all threads, including busy ones. */
 	async close(): Promise<void> {
 		await this.#pool.terminate(true);
 	}
 }
 
 /**
- * Does the same with each item, and no more at once than there are threads.
- * @param signal aborted: what is under way comes to its end, and nothing else begins
+ * Calls `action` for each item, at most `threads` at a time.
+ * @param signal when aborted, running calls finish and no new ones start
  */
 export async function inParallel<Item>(
 	items: readonly Item[],
 	{ threads, signal }: { readonly threads: number; readonly signal?: AbortSignal | undefined },
-	act: (item: Item) => Promise<void>,
+	action: (item: Item) => Promise<void>,
 ): Promise<void> {
-	const left = items.values();
-	const goOn = async (): Promise<void> => {
-		for (const item of left) {
+	const remaining = items.values();
+	const drain = async (): Promise<void> => {
+		for (const item of remaining) {
 			if (signal?.aborted === true) return;
-			await act(item);
+			await action(item);
 		}
 	};
-	await Promise.all(Array.from({ length: Math.max(1, Math.min(threads, items.length)) }, goOn));
+	await Promise.all(Array.from({ length: Math.max(1, Math.min(threads, items.length)) }, drain));
 }

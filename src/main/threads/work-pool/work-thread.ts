@@ -1,20 +1,20 @@
-/** A thread of the work pool: does one piece of work after another. */
+/** Entry point of a work pool thread. */
 import workerpool from "workerpool";
 import { work } from "../../assignment/work.ts";
 import { type PlainError, toPlain } from "../../session-store/recorder-protocol.ts";
 import { toQuorateError } from "../../session-store/unknown-error.ts";
 
-/** An error that is sent as it is loses its code on the way. */
+/** Errors are returned as plain data, because a thrown error loses its code when it crosses threads. */
 export type Told<Output> = { readonly output: Output } | { readonly error: PlainError };
 
-function telling<Input, Output>(act: (input: Input) => Output): (input: Input) => Told<Output> {
+function withErrorCapture<Input, Output>(task: (input: Input) => Output): (input: Input) => Told<Output> {
 	return (input) => {
 		try {
-			return { output: act(input) };
+			return { output: task(input) };
 		} catch (error) {
 			return { error: toPlain(toQuorateError(error)) };
 		}
 	};
 }
 
-workerpool.worker(Object.fromEntries(Object.entries(work).map(([name, task]) => [name, telling<never, unknown>(task)])));
+workerpool.worker(Object.fromEntries(Object.entries(work).map(([name, task]) => [name, withErrorCapture<never, unknown>(task)])));

@@ -13,7 +13,7 @@ import { nextWaiting } from "../../state/marking-order.ts";
 import { strings } from "../../strings.ts";
 import { PointsField, PointsInput } from "./PointsField.tsx";
 
-const says = strings.marking;
+const labels = strings.marking;
 
 interface AnswerPanelProps {
 	readonly marking: Marking;
@@ -25,16 +25,16 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 	const { results, open, isSaved } = state;
 	const [studentId, answerId] = [useId(), useId()];
 	const form = useRef<HTMLFormElement>(null);
-	const shown = `${open?.student} ${open?.attempt} ${open?.question}`;
-	const before = useRef<string | null>(null);
-	// The keyboard follows: to the points of the answer that was opened.
+	const selectionKey = `${open?.student} ${open?.attempt} ${open?.question}`;
+	const previousKey = useRef<string | null>(null);
+	// Move focus to the points input when another answer opens.
 	useEffect(() => {
-		const isOther = before.current !== null && before.current !== shown;
-		before.current = shown;
+		const hasChanged = previousKey.current !== null && previousKey.current !== selectionKey;
+		previousKey.current = selectionKey;
 		const isSelectingAttempt = document.activeElement instanceof HTMLSelectElement;
-		if ((isOther && !isSelectingAttempt) || isFocusLost())
+		if ((hasChanged && !isSelectingAttempt) || isFocusLost())
 			(form.current?.querySelector<HTMLElement>("input:checked") ?? form.current?.querySelector("input"))?.focus();
-	}, [shown]);
+	}, [selectionKey]);
 	const result = results.students.find(({ student }) => student.id === open?.student);
 	if (result === undefined || open === null) return null;
 	const { student, attempts, notes } = result;
@@ -42,25 +42,25 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 	const mark = attempt?.marks[open.question];
 	const isReadable = attempt?.result != null && (attempt.result.isMarked || !attempt.result.flags.some(({ kind }) => kind === "incomplete"));
 	const partners = attempt?.group.flatMap((member) => (member.student.id === student.id ? [] : member.student.name)) ?? [];
-	const look = async (): Promise<void> => {
-		const found = attempt && (await app.attempt(marking.runOf(attempt, mark)));
-		if (found === undefined) return;
-		await app.openSession(found.session, found.branch);
-		if (found.atUs !== null) app.state.current?.seek(found.atUs);
+	const openRun = async (): Promise<void> => {
+		const run = attempt && (await app.attempt(marking.runOf(attempt, mark)));
+		if (run === undefined) return;
+		await app.openSession(run.session, run.branch);
+		if (run.atUs !== null) app.state.current?.seek(run.atUs);
 	};
 	return (
 		<section className="marking-one" aria-label={labelOf(result)}>
 			<header>
 				<h2 id={studentId}>{labelOf(result)}</h2>
 				{isReadable && (
-					<button type="button" className="button" onClick={() => void look()}>
-						{says.openRun}
+					<button type="button" className="button" onClick={() => void openRun()}>
+						{labels.openRun}
 					</button>
 				)}
 				<div className="marking-actions">
 					<PointsInput
 						key={student.id}
-						label={says.ownTotal}
+						label={labels.ownTotal}
 						given={result.isOverridden ? result.points : null}
 						pointsMax={markingLimits.points}
 						change={(points) => marking.decide({ kind: "total", student, points })}
@@ -68,28 +68,28 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 					{attempts.length > 1 && (
 						<select
 							className="select"
-							aria-label={says.attempts}
+							aria-label={labels.attempts}
 							value={attempt?.id}
 							onChange={({ target }) => marking.select({ ...open, attempt: target.value })}
 						>
 							{attempts.map(({ id, files, total }, index) => (
 								<option key={id} value={id}>
-									{says.attempt(index === 0, total.points, files[0])}
+									{labels.attempt(index === 0, total.points, files[0])}
 								</option>
 							))}
 						</select>
 					)}
 				</div>
 			</header>
-			<Scroll key={shown} label={labelOf(result)} className="marking-words scroll">
+			<Scroll key={selectionKey} label={labelOf(result)} className="marking-words scroll">
 				{notes.map((reason) => (
 					<p key={reason} className="marking-flag">
 						<TriangleAlert aria-hidden="true" /> {reason}
 					</p>
 				))}
-				{partners.length > 0 && <p className="soft">{says.partners(partners)}</p>}
+				{partners.length > 0 && <p className="soft">{labels.partners(partners)}</p>}
 				{mark !== undefined && <Answer mark={mark} number={open.question + 1} of={results.questions.length} answerId={answerId} />}
-				<p className="soft">{attempt?.files[0] ?? says.noSubmission}</p>
+				<p className="soft">{attempt?.files[0] ?? labels.noSubmission}</p>
 			</Scroll>
 			{attempt !== undefined && mark !== undefined && (
 				<form
@@ -99,12 +99,12 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 						marking.next();
 					}}
 				>
-					<MarkFields key={shown} mark={mark} describedBy={`${studentId} ${answerId}`} change={(fields) => marking.edit(attempt, mark, fields)} />
+					<MarkFields key={selectionKey} mark={mark} describedBy={`${studentId} ${answerId}`} change={(fields) => marking.edit(attempt, mark, fields)} />
 					{nextWaiting(results, open) === null ? (
-						<p className="soft">{mark.points === null ? says.last : isSaved ? says.saved : says.unsaved}</p>
+						<p className="soft">{mark.points === null ? labels.last : isSaved ? labels.saved : labels.unsaved}</p>
 					) : (
 						<button type="submit" className="button go">
-							{mark.points === null ? says.skip : says.next} <ArrowRight aria-hidden="true" />
+							{mark.points === null ? labels.skip : labels.next} <ArrowRight aria-hidden="true" />
 						</button>
 					)}
 				</form>
@@ -124,18 +124,18 @@ function Answer({ mark: { kind, asked, answer, expected, criteria }, number, of,
 	const hasOptions = kind === "choice" || kind === "order";
 	return (
 		<>
-			<p className="soft">{says.task(number, of)}</p>
+			<p className="soft">{labels.task(number, of)}</p>
 			<div className="marking-asked">
 				<PlainText text={asked} />
 			</div>
 			<blockquote id={answerId} className="marking-answer">
-				{answer === "" ? says.noAnswer : hasOptions ? <PlainText text={answer} /> : answer}
+				{answer === "" ? labels.noAnswer : hasOptions ? <PlainText text={answer} /> : answer}
 			</blockquote>
 			<div className="marking-expected">
-				<strong>{says.expected}</strong>
+				<strong>{labels.expected}</strong>
 				{hasOptions || kind === "write" ? <PlainText text={expected} /> : <p>{expected}</p>}
 				{criteria.length > 0 && (
-					<ul aria-label={says.criteria}>
+					<ul aria-label={labels.criteria}>
 						{criteria.map((criterion) => (
 							<li key={criterion}>
 								<PlainText text={criterion} />
@@ -150,7 +150,7 @@ function Answer({ mark: { kind, asked, answer, expected, criteria }, number, of,
 
 interface MarkFieldsProps {
 	readonly mark: Mark;
-	/** Who has answered, and what. */
+	/** Ids of the elements with the student's name and the answer. */
 	readonly describedBy: string;
 	change(fields: Partial<MarkValue>): void;
 }
@@ -167,11 +167,11 @@ function MarkFields({ mark: { points, pointsMax, given }, describedBy, change }:
 				change={(changed) => change({ points: changed })}
 			/>
 			<label className="field">
-				<span>{says.comment}</span>
+				<span>{labels.comment}</span>
 				<input
 					className="input"
 					maxLength={markingLimits.commentChars}
-					placeholder={says.writeComment}
+					placeholder={labels.writeComment}
 					value={comment}
 					onChange={(event) => change({ comment: event.target.value })}
 				/>

@@ -8,7 +8,7 @@ import type { Marking, MarkingState } from "../../state/marking.ts";
 import { strings } from "../../strings.ts";
 import { SaveMenu } from "./SaveMenu.tsx";
 
-const says = strings.marking;
+const labels = strings.marking;
 
 interface MarkTableProps {
 	readonly marking: Marking;
@@ -29,7 +29,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 	const app = useApp();
 	const { title, results, open, changes } = state;
 	const { students, questions, files } = results;
-	// Their columns can be scrolled out of view.
+	// Listed above the table too, because their columns can be scrolled out of view.
 	const suspicious = questions.flatMap((question, index) => (isSuspicious(question) ? index + 1 : []));
 	return (
 		<section className="marking-all" aria-labelledby="marking-title">
@@ -37,10 +37,10 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 				<div>
 					<h2 id="marking-title">{title}</h2>
 					<p className="soft" role="status">
-						{says.counts(students.length, results.toMark)} {says.reconciliation.files(statusCounts(files, fileStatuses))}{" "}
-						{changes.length > 0 && says.correction.changed(changes.length)}
+						{labels.counts(students.length, results.toMark)} {labels.reconciliation.files(statusCounts(files, fileStatuses))}{" "}
+						{changes.length > 0 && labels.correction.changed(changes.length)}
 					</p>
-					{[...results.warnings, ...(suspicious.length === 0 ? [] : [says.checkQuestions(suspicious)])].map((warning) => (
+					{[...results.warnings, ...(suspicious.length === 0 ? [] : [labels.checkQuestions(suspicious)])].map((warning) => (
 						<p key={warning} className="marking-flag">
 							{warning}
 						</p>
@@ -48,10 +48,10 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 				</div>
 				<div className="marking-actions">
 					<button type="button" className="button" onClick={() => app.openDialog({ kind: "reconciliation" })}>
-						{says.reconciliation.open}
+						{labels.reconciliation.open}
 					</button>
 					<button type="button" className="button" onClick={() => app.openDialog({ kind: "correctKey" })}>
-						{says.correction.open}
+						{labels.correction.open}
 					</button>
 					<SaveMenu marking={marking} assignment={state.assignment} />
 				</div>
@@ -60,15 +60,15 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 				<table className="marking-table">
 					<thead>
 						<tr>
-							<th scope="col">{says.student}</th>
-							<th scope="col">{says.file}</th>
+							<th scope="col">{labels.student}</th>
+							<th scope="col">{labels.file}</th>
 							{questions.map(({ name, kind }, index) => (
 								<th key={name} scope="col" title={name}>
 									{index + 1}
-									<small>{says.kinds[kind]}</small>
+									<small>{labels.kinds[kind]}</small>
 								</th>
 							))}
-							<th scope="col">{says.points}</th>
+							<th scope="col">{labels.points}</th>
 						</tr>
 					</thead>
 					<tbody>
@@ -86,7 +86,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 					<Summary results={results} />
 				</table>
 			</div>
-			<p className="soft">{says.note}</p>
+			<p className="soft">{labels.note}</p>
 		</section>
 	);
 }
@@ -95,18 +95,18 @@ function Summary({ results: { students, questions } }: { readonly results: Class
 	return (
 		<tfoot>
 			<tr>
-				<th scope="row">{says.rightShare}</th>
+				<th scope="row">{labels.rightShare}</th>
 				<td />
 				{questions.map(({ name, kind, rightRatio }) => (
 					<td key={name}>
-						{isSuspicious({ kind, rightRatio }) && <TriangleAlert className="tone-warning" role="img" aria-label={says.checkKey} />}{" "}
+						{isSuspicious({ kind, rightRatio }) && <TriangleAlert className="tone-warning" role="img" aria-label={labels.checkKey} />}{" "}
 						{rightRatio === null ? "–" : `${Math.round(rightRatio * 100)}%`}
 					</td>
 				))}
 				<td />
 			</tr>
 			<tr>
-				<th scope="row">{says.average}</th>
+				<th scope="row">{labels.average}</th>
 				<td />
 				{questions.map(({ name }, index) => (
 					<td key={name}>{average(students.flatMap(({ attempts: [best] }) => best?.marks[index]?.points ?? []))}</td>
@@ -129,18 +129,18 @@ function Status({ result: { status, notes, attempts } }: Pick<RowProps, "result"
 	if (attempts.length === 0)
 		return (
 			<td className="soft">
-				<Minus aria-hidden="true" /> {says.noSubmission}
+				<Minus aria-hidden="true" /> {labels.noSubmission}
 			</td>
 		);
 	if (status === "marked" && notes.length === 0)
 		return (
 			<td className="tone-good">
-				<Check aria-hidden="true" /> {says.sameRun}
+				<Check aria-hidden="true" /> {labels.sameRun}
 			</td>
 		);
 	return (
 		<td className={status === "unreadable" ? "tone-bad" : "tone-warning"}>
-			<TriangleAlert aria-hidden="true" /> {status === "marked" ? says.look : status}
+			<TriangleAlert aria-hidden="true" /> {status === "marked" ? labels.look : status}
 		</td>
 	);
 }
@@ -180,7 +180,7 @@ function StudentRow({ result, columns, pointsMax, openQuestion, marking }: RowPr
 					<button
 						type="button"
 						className="marking-cell"
-						aria-label={says.cell(labelOf(result), index + 1, says.state[mark.state], mark.points)}
+						aria-label={labels.cell(labelOf(result), index + 1, labels.state[mark.state], mark.points)}
 						onClick={() => select(index)}
 					>
 						<Points mark={mark} />
@@ -193,14 +193,14 @@ function StudentRow({ result, columns, pointsMax, openQuestion, marking }: RowPr
 				</td>
 			)}
 			<td className="marking-sum">
-				{points === null ? "–" : says.of(String(points), String(pointsMax))}
-				{isOverridden && <small>{says.overridden}</small>}
+				{points === null ? "–" : labels.of(String(points), String(pointsMax))}
+				{isOverridden && <small>{labels.overridden}</small>}
 			</td>
 		</tr>
 	);
 }
 
-/** Results are derived anew on each keystroke, so rows are compared by what they show. */
+/** Results are recomputed on each keystroke, so rows are compared by their displayed content. */
 function signatureOf({
 	result: {
 		attempts: [best],
@@ -215,8 +215,8 @@ function signatureOf({
 const Row = memo(StudentRow, (before, after) => signatureOf(before) === signatureOf(after));
 
 function Points({ mark: { state, points } }: { readonly mark: QuestionMark }): ReactElement {
-	if (state === "toMark") return <span className="marking-wait">{says.toMark}</span>;
-	if (state === "none") return <span className="soft">{says.none}</span>;
+	if (state === "toMark") return <span className="marking-wait">{labels.toMark}</span>;
+	if (state === "none") return <span className="soft">{labels.none}</span>;
 	const [Icon, tone] = state === "right" ? ([Check, "tone-good"] as const) : state === "wrong" ? ([X, "tone-bad"] as const) : ([CircleDot, ""] as const);
 	return (
 		<span className={tone}>

@@ -1,9 +1,9 @@
-/** Inputs for points: a button for each whole number where there are few, and a field for any number. */
+/** Inputs for points: radio buttons when the maximum is small, and a text field for any number. */
 import { type ReactElement, useId, useState } from "react";
 import { parsePoints } from "../../../shared/marking/records.ts";
 import { strings } from "../../strings.ts";
 
-const says = strings.marking;
+const labels = strings.marking;
 const buttonsMax = 5;
 
 interface PointsInputProps {
@@ -21,7 +21,7 @@ export function PointsInput({ label, given, pointsMax, change }: PointsInputProp
 	const current = draft?.points === given ? draft : null;
 	const isValid = (text: string): boolean => text.trim() === "" || (parsePoints(text) ?? Infinity) <= pointsMax;
 	const isInvalid = current !== null && !isValid(current.text);
-	const type = (text: string): void => {
+	const handleInput = (text: string): void => {
 		const start = current === null ? given : current.start;
 		const points = isValid(text) ? (parsePoints(text) ?? null) : start;
 		setDraft({ text, start, points });
@@ -29,14 +29,14 @@ export function PointsInput({ label, given, pointsMax, change }: PointsInputProp
 	};
 	return (
 		<label className="marking-number">
-			<span className={isInvalid ? "tone-bad" : undefined}>{isInvalid ? says.pointsRange(pointsMax) : label}</span>
+			<span className={isInvalid ? "tone-bad" : undefined}>{isInvalid ? labels.pointsRange(pointsMax) : label}</span>
 			<input
-				ref={(input) => input?.setCustomValidity(isInvalid ? says.pointsRange(pointsMax) : "")}
+				ref={(input) => input?.setCustomValidity(isInvalid ? labels.pointsRange(pointsMax) : "")}
 				className="input"
 				inputMode="decimal"
 				aria-invalid={isInvalid}
 				value={current?.text ?? given ?? ""}
-				onChange={({ target }) => type(target.value)}
+				onChange={({ target }) => handleInput(target.value)}
 				onBlur={() => isInvalid || setDraft(null)}
 			/>
 		</label>
@@ -44,7 +44,7 @@ export function PointsInput({ label, given, pointsMax, change }: PointsInputProp
 }
 
 interface PointsFieldProps extends Omit<PointsInputProps, "label"> {
-	/** The points that count; null while the answer waits. */
+	/** The effective points; null while the answer is unmarked. */
 	readonly points: number | null;
 	readonly describedBy: string;
 }
@@ -55,13 +55,13 @@ export function PointsField({ points, describedBy, ...input }: PointsFieldProps)
 	const values = pointsMax > buttonsMax ? [] : Array.from({ length: Math.ceil(pointsMax) + 1 }, (_, value) => Math.min(value, pointsMax));
 	return (
 		<fieldset className="marking-points" aria-describedby={describedBy}>
-			<legend>{says.pointsOf(pointsMax)}</legend>
+			<legend>{labels.pointsOf(pointsMax)}</legend>
 			{values.map((value) => (
 				<label key={value} className="choice">
 					<input type="radio" name={name} checked={points === value} onChange={() => change(value)} /> {value}
 				</label>
 			))}
-			<PointsInput label={says.ownPoints} {...input} />
+			<PointsInput label={labels.ownPoints} {...input} />
 		</fieldset>
 	);
 }

@@ -7,7 +7,7 @@ import { useApp } from "../../parts/context.ts";
 import type { Marking } from "../../state/marking.ts";
 import { strings } from "../../strings.ts";
 
-const says = strings.marking;
+const labels = strings.marking;
 const gradebooks = ["table", "moodle", "moodle-gradebook", "canvas"] as const satisfies readonly Gradebook[];
 const downloads = ["feedback", "reconciliation", "key"] as const;
 
@@ -35,23 +35,23 @@ export function SaveMenu({ marking, assignment }: { readonly marking: Marking; r
 		<Menu.Root modal={false} onOpenChange={() => setRemoving(false)}>
 			<Menu.Trigger asChild>
 				<button type="button" className="button">
-					<Download aria-hidden="true" /> {says.save}
+					<Download aria-hidden="true" /> {labels.save}
 				</button>
 			</Menu.Trigger>
 			<Menu.Portal>
 				<Menu.Content className="menu" align="end" collisionPadding={8}>
 					{gradebooks.map((gradebook) => (
 						<Menu.Item key={gradebook} className="menu-item" onSelect={() => void app.attempt(saveTable(gradebook))}>
-							{says.gradebooks[gradebook]}
+							{labels.gradebooks[gradebook]}
 						</Menu.Item>
 					))}
 					{downloads.map((kind) => (
 						<Menu.Item key={kind} className="menu-item" onSelect={() => void app.attempt(download(kind))}>
-							{says.downloads[kind]}
+							{labels.downloads[kind]}
 						</Menu.Item>
 					))}
 					<Menu.Item className="menu-item" onSelect={remove}>
-						{isRemoving ? says.removeSurely : says.remove}
+						{isRemoving ? labels.removeSurely : labels.remove}
 					</Menu.Item>
 				</Menu.Content>
 			</Menu.Portal>

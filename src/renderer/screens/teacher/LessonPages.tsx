@@ -1,4 +1,4 @@
-/** The lessons, and the page of the one that is selected: to print, or to save. */
+/** Lists the lessons, and shows the teacher's page of the selected one for printing or saving. */
 import { Download, LoaderCircle, Printer } from "lucide-react";
 import { type ReactElement, useRef, useState } from "react";
 import type { LessonSummary } from "../../../shared/lesson/lesson.ts";
@@ -10,35 +10,40 @@ import { userLanguage } from "../../state/user-language.ts";
 import { strings } from "../../strings.ts";
 import { PaperPage } from "./PaperPage.tsx";
 
-const says = strings.teacher;
+const labels = strings.teacher;
 
-interface Shown {
+interface Preview {
 	readonly lesson: LessonSummary;
-	/** Null while it is made. */
+	/** Null while the export is in progress. */
 	readonly made: { readonly ticket: string; readonly page: string } | null;
 }
 
 export function LessonPages(): ReactElement {
 	const app = useApp();
 	const lessons = lessonPath(useStore(app.store, (state) => state.lessons));
-	const [shown, setShown] = useState<Shown | null>(null);
-	/** Only the lesson that was selected last is shown, whichever answer comes first. */
+	const [preview, setPreview] = useState<Preview | null>(null);
+	/** Id of the most recently selected lesson; replies for earlier selections are ignored. */
 	const selected = useRef("");
-	const make = (lesson: string, format: LessonFormat) => app.attempt(app.client.call("lessons.export", { lesson, language: userLanguage(), format }));
+	const exportLesson = (lesson: string, format: LessonFormat) => app.attempt(app.client.call("lessons.export", { lesson, language: userLanguage(), format }));
 	const show = async (lesson: LessonSummary): Promise<void> => {
 		selected.current = lesson.id;
-		setShown({ lesson, made: null });
-		const made = await make(lesson.id, "page");
-		if (selected.current === lesson.id) setShown(made === undefined ? null : { lesson, made });
+		setPreview({ lesson, made: null });
+		const exported = await exportLesson(lesson.id, "page");
+		if (selected.current === lesson.id) setPreview(exported === undefined ? null : { lesson, made: exported });
 	};
 	return (
 		<div className="teacher-body">
 			<nav className="teacher-lessons" aria-labelledby="teacher-lessons">
-				<h2 id="teacher-lessons">{says.lessons}</h2>
+				<h2 id="teacher-lessons">{labels.lessons}</h2>
 				<ol className="rows">
 					{lessons.map((lesson, index) => (
 						<li key={lesson.id}>
-							<button type="button" className="shelf-row" aria-current={shown?.lesson.id === lesson.id ? "true" : undefined} onClick={() => void show(lesson)}>
+							<button
+								type="button"
+								className="shelf-row"
+								aria-current={preview?.lesson.id === lesson.id ? "true" : undefined}
+								onClick={() => void show(lesson)}
+							>
 								<b className="number">{index + 1}</b>
 								<span>{lesson.title}</span>
 							</button>
@@ -46,18 +51,18 @@ export function LessonPages(): ReactElement {
 					))}
 				</ol>
 			</nav>
-			{shown === null ? (
-				<p className="teacher-hint">{says.select}</p>
+			{preview === null ? (
+				<p className="teacher-hint">{labels.select}</p>
 			) : (
-				<section className="teacher-sheet" aria-label={says.page(shown.lesson.title)}>
-					{shown.made === null ? (
+				<section className="teacher-sheet" aria-label={labels.page(preview.lesson.title)}>
+					{preview.made === null ? (
 						<p className="teacher-hint" role="status">
-							<LoaderCircle className="turning" aria-hidden="true" /> {says.preparing}
+							<LoaderCircle className="turning" aria-hidden="true" /> {labels.preparing}
 						</p>
 					) : (
 						<>
-							<PageBar ticket={shown.made.ticket} make={(format) => make(shown.lesson.id, format)} />
-							<PaperPage html={shown.made.page} />
+							<PageBar ticket={preview.made.ticket} make={(format) => exportLesson(preview.lesson.id, format)} />
+							<PaperPage html={preview.made.page} />
 						</>
 					)}
 				</section>
@@ -67,7 +72,7 @@ export function LessonPages(): ReactElement {
 }
 
 interface PageBarProps {
-	/** Of the page that is shown. */
+	/** Download ticket of the displayed page. */
 	readonly ticket: string;
 	readonly make: (format: LessonFormat) => Promise<{ readonly ticket: string } | undefined>;
 }
@@ -90,11 +95,11 @@ function PageBar({ ticket, make }: PageBarProps): ReactElement {
 	return (
 		<div className="teacher-bar">
 			<button type="button" className="button primary" onClick={() => window.print()}>
-				<Printer aria-hidden="true" /> {says.print}
+				<Printer aria-hidden="true" /> {labels.print}
 			</button>
-			{saveButton("page", says.savePage)}
-			{saveButton("moodle", says.moodle)}
-			{saveButton("qti", says.qti, says.qtiAbout)}
+			{saveButton("page", labels.savePage)}
+			{saveButton("moodle", labels.moodle)}
+			{saveButton("qti", labels.qti, labels.qtiAbout)}
 		</div>
 	);
 }
