@@ -12,31 +12,31 @@ import { TempFolder } from "../support/command-line.ts";
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 
-function saved(text: string): string {
+function writeLesson(text: string): string {
 	writeFileSync(folder.file("lesson.md"), text);
 	return folder.file("lesson.md");
 }
 
 test("an unknown view is rejected with a suggestion", () => {
-	expect(() => readLessonFile(saved(`${pingLesson}\n::show[Logs]{view=rafft}\n`))).toThrow(/unknown view "rafft".*raft/);
+	expect(() => readLessonFile(writeLesson(`${pingLesson}\n::show[Logs]{view=rafft}\n`))).toThrow(/unknown view "rafft".*raft/);
 });
 
 test.each([" \n", "  \t\r\n", "\u00a0\n"])("line ends of %j change no lesson", (lineEnd) => {
 	for (const id of lessonIds().filter((_, index) => index % 4 === 0)) {
 		const text = readFileSync(`${lessonsFolder()}/${id}/lesson.md`, "utf8");
-		const parse = (written: string) => parseLesson({ text: written, fileName: id, id, language: "en" });
+		const parse = (source: string) => parseLesson({ text: source, fileName: id, id, language: "en" });
 		expect(parse(text.replaceAll("\n", lineEnd))).toEqual(parse(text));
 	}
 });
 
 test("two trailing spaces within a paragraph stay a line break", () => {
-	const { lesson } = readLessonFile(saved(`${pingLesson}\nOne\nTwo\n`.replaceAll("\n", "  \n")));
+	const { lesson } = readLessonFile(writeLesson(`${pingLesson}\nOne\nTwo\n`.replaceAll("\n", "  \n")));
 	expect(lesson.steps.at(-1)?.blocks.at(-1)).toEqual({ kind: "text", text: "One  \nTwo" });
 });
 
 test("a lab file beside the lesson travels with the assignment, and is used for marking", async () => {
 	writeFileSync(folder.file("ping.yaml"), readLab("ping").text.replaceAll("server-1", "host-1"));
-	const text = { ...readLessonText(saved(pingLesson.replace("lab: ping", "lab: ./ping.yaml").replaceAll("server-1", "host-1"))), id: "one-link" };
+	const text = { ...readLessonText(writeLesson(pingLesson.replace("lab: ping", "lab: ./ping.yaml").replaceAll("server-1", "host-1"))), id: "one-link" };
 	rmSync(folder.file("ping.yaml"));
 	const key = await makeAssignment(
 		{ title: "Own lab", seeds: 1, points: {}, lessons: [{ text, isOpen: false, questions: [] }] },
@@ -50,6 +50,6 @@ test("a lab file beside the lesson travels with the assignment, and is used for 
 test.each([
 	["missing.yaml", "expected the file missing.yaml beside the lesson"],
 	["../other/lab.yaml", "or a file beside the lesson"],
-])("the lab %s is refused", (lab, message) => {
-	expect(() => readLessonFile(saved(pingLesson.replace("lab: ping", `lab: ${lab}`)))).toThrow(message);
+])("the lab %s is rejected", (lab, message) => {
+	expect(() => readLessonFile(writeLesson(pingLesson.replace("lab: ping", `lab: ${lab}`)))).toThrow(message);
 });

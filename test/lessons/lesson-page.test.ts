@@ -101,7 +101,7 @@ describe("a task", () => {
 		expect(tab.lesson.state.run?.point.commands.map(({ line }) => line)).toContain("restart participant-2");
 	});
 
-	test("refuses an invalid command without using a turn", async () => {
+	test("rejects an invalid command without using a turn", async () => {
 		await tab.practise(lessonOf(taskLesson), 2);
 		await tab.lesson.command("crash sever-1");
 		expect(tab.refusals).toEqual([expect.stringContaining("server-1")]);
@@ -116,7 +116,7 @@ describe("a task", () => {
 		expect([tab.block("stop").status, crashed()]).toEqual(["skipped", ["server-1"]]);
 	});
 
-	test("to find a limit is solved by the limit alone, and explains other values", async () => {
+	test("that asks for a limit accepts only the limit, and reports on other values", async () => {
 		await tab.practise("which-event-came-first", 4);
 		await tab.answer({ text: "99999999999" });
 		expect(tab.openBlock).toMatchObject({ trials: [], verdict: { problem: expect.stringMatching(/^Type a duration from \S+ to \S+\.$/) } });

@@ -54,9 +54,9 @@ export class LessonTab {
 	}
 
 	block(key: string): BlockProgress {
-		const found = this.lesson.state.progress.flatMap(({ blocks }) => blocks).find((block) => block.key === key);
-		assert(found !== undefined, `${key} is reached`);
-		return found;
+		const progress = this.lesson.state.progress.flatMap(({ blocks }) => blocks).find((block) => block.key === key);
+		assert(progress !== undefined, `${key} is reached`);
+		return progress;
 	}
 
 	/** A text of the current step as the page shows it. */

@@ -31,7 +31,7 @@ type Behaviour = (model: Model, tab: LessonTab, choice: number) => Promise<void>
 
 const planOf = plansOfLabs();
 const hourMs = 3_600_000;
-const actsMax = 100;
+const actionsMax = 100;
 const questionKinds: readonly string[] = ["choice", "number", "order", "write"];
 
 const isAssignedQuestion = (tab: LessonTab): boolean => tab.lesson.state.isAssigned && questionKinds.includes(tab.openBlock?.block.kind ?? "");
@@ -137,10 +137,10 @@ async function expectMarkerToAgree({ acknowledged, solved }: Model, tab: LessonT
 async function checkLesson(lab: TestLab, id: string, { seed }: { readonly seed: number }): Promise<void> {
 	const solved = readLesson(id).lesson;
 	const lessons = [{ text: readLessonText(`${lessonsFolder()}/${id}/lesson.md`), isOpen: true, questions: [] }];
-	const made = await makeAssignment({ title: id, lessons, seeds: 1, points: {} }, { testSeed: async () => [], threads: 1, onProgress: () => {} });
+	const created = await makeAssignment({ title: id, lessons, seeds: 1, points: {} }, { testSeed: async () => [], threads: 1, onProgress: () => {} });
 	// With the seed of practice, both modes share the cached runs.
-	const parts = made.assignment.parts.map(({ cases }) => ({ cases: cases.map((one) => ({ ...one, seeds: [defaultLessonSeed] })) }));
-	const key: AssignmentKey = { ...made, assignment: { ...made.assignment, parts } };
+	const parts = created.assignment.parts.map(({ cases }) => ({ cases: cases.map((assignedCase) => ({ ...assignedCase, seeds: [defaultLessonSeed] })) }));
+	const key: AssignmentKey = { ...created, assignment: { ...created.assignment, parts } };
 	const property = fc.asyncProperty(fc.array(command, { minLength: 45, maxLength: 60 }), async (commands) => {
 		for (const isAssigned of [false, true]) {
 			const first = new LessonTab(lab);
@@ -149,7 +149,7 @@ async function checkLesson(lab: TestLab, id: string, { seed }: { readonly seed: 
 			const model: Model = { solved, acknowledged: new Map() };
 			try {
 				await fc.asyncModelRun(() => ({ model, real: [first, second] as const }), commands);
-				for (let acts = 0; acts < actsMax && !isAtEnd(first.lesson.state); acts++) await behaviours.progress(model, first, acts);
+				for (let actionCount = 0; actionCount < actionsMax && !isAtEnd(first.lesson.state); actionCount++) await behaviours.progress(model, first, actionCount);
 				expect(isAtEnd(first.lesson.state)).toBe(true);
 				await behaviours.reload(model, second);
 				if (isAssigned) await expectMarkerToAgree(model, second, key);

@@ -31,7 +31,7 @@ test("a draft replaces only its own writer's immediately preceding draft of the 
 test.each([
 	["20,000 actions", Array.from({ length: 20_000 }, () => answer(""))],
 	["4,000,000 characters", Array.from({ length: 500 }, () => answer("x".repeat(8_000)))],
-])("an append past %s is refused as a whole", (limit, actions) => {
+])("an append past %s is rejected as a whole", (limit, actions) => {
 	const computer = computerWithAda();
 	expect(() => computer.append("ada", actions)).toThrow(limit);
 	expect(computer.log("ada")).toEqual([answer("first")]);
@@ -54,7 +54,7 @@ test.each<[string, (path: string) => void, string]>([
 	expect(computer.store.create({ learner: "bo", people: ["Bo"] }).learner.people).toEqual(["Bo"]);
 });
 
-test("a library that cannot be created is reported with what is safe", () => {
+test("the error for a library that cannot be created says that saved work is unchanged", () => {
 	const store = new ProgressStore(computerWithAda().databasePath);
 	expect(() => store.create({ learner: "bo", people: [] })).toThrow(expect.objectContaining({ code: "not-here", kept: "What was saved before is unchanged." }));
 });

@@ -66,7 +66,7 @@ const wrapper = ["unshare", "--user", "--map-root-user", "--mount"];
 const canMount = process.platform === "linux" && spawnSync("unshare", [...wrapper.slice(1), "sh", "-ec", "mount -t tmpfs tmpfs /mnt"]).status === 0;
 
 describe.skipIf(!canMount)("on a private mount", () => {
-	test("a read-only library is read and exported, and refuses appends", async () => {
+	test("a read-only library is read and exported, and rejects appends", async () => {
 		const setupScript = 'mount --bind "$QUORATE_LIBRARY" "$QUORATE_LIBRARY"; mount -o remount,bind,ro "$QUORATE_LIBRARY"';
 		const host = await startHost({ library: computerWithAda().folder, wrapper, setupScript });
 		await expect(append(host, [answer("second")])).rejects.toThrow("is read-only");
@@ -74,7 +74,7 @@ describe.skipIf(!canMount)("on a private mount", () => {
 		expect(await host.client.call("progress.export", { learner: "ada", name: "Ada.json" })).toHaveProperty("ticket");
 	});
 
-	test("a full disk refuses the append and keeps the log", async () => {
+	test("a full disk rejects the append and keeps the log", async () => {
 		const host = await startHost({ library: temporaryFolder(), wrapper, setupScript: 'mount -t tmpfs -o size=256k tmpfs "$QUORATE_LIBRARY"' });
 		await create(host);
 		await append(host, [answer("first")]);

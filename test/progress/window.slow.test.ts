@@ -5,7 +5,7 @@ import { ProgressStore } from "../../src/main/progress/progress-store.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 import { copySampleLibrary, samplePath } from "./fixtures.ts";
 
-const held = setUpWindow({
+const fixture = setUpWindow({
 	perTest: "folder",
 	prepare({ library }) {
 		copySampleLibrary(library);
@@ -13,8 +13,8 @@ const held = setUpWindow({
 		for (let index = 1; index <= 30; index++) new ProgressStore(library).create({ learner: `student-${index}`, people: [`Student ${index}`] });
 	},
 });
-const { driver } = held;
-const learnersNamed = (name: string): number => new ProgressStore(held.library).list().filter(({ people }) => people.join(", ") === name).length;
+const { driver } = fixture;
+const learnersNamed = (name: string): number => new ProgressStore(fixture.library).list().filter(({ people }) => people.join(", ") === name).length;
 
 async function selectInMenu(item: string): Promise<void> {
 	await driver.button(/^Working:/).click();
@@ -22,7 +22,7 @@ async function selectInMenu(item: string): Promise<void> {
 }
 
 async function openAssignmentAs(name: string): Promise<void> {
-	await held.lab.chooseFile(samplePath("trip.assignment.json"), () => driver.button(/Open a file/).click());
+	await fixture.lab.chooseFile(samplePath("trip.assignment.json"), () => driver.button(/Open a file/).click());
 	await driver.page.getByLabel("Your name").fill(name);
 	await driver.keyboard.press("Enter");
 }
@@ -66,11 +66,11 @@ test("a learner is found among many, finishes with a file, and continues with it
 	await page.getByLabel("Find your name").fill("zoe");
 	await driver.keyboard.press("Enter");
 	await selectInMenu("Finish on this computer…");
-	const file = await held.lab.saveFile(() => driver.button("Save and finish").click());
+	const file = await fixture.lab.saveFile(() => driver.button("Save and finish").click());
 	await driver.button("Remove from this computer").click();
 	await driver.button("Who is working?").click();
 	expect(learnersNamed("Zoë, Bo")).toBe(0);
-	await held.lab.chooseFile(file, () => driver.button("Continue with a file…").click());
+	await fixture.lab.chooseFile(file, () => driver.button("Continue with a file…").click());
 	await page.getByText("Lesson 26, step 5").waitFor();
 	await selectInMenu("Begin all lessons again…");
 	await driver.button("Delete answers and progress").click();

@@ -1,4 +1,4 @@
-/** `quorate lessons --format`: pages for the teacher, and questions for other programs, to a file or into a pipe. */
+/** `quorate lessons --format`: exports teacher pages or LMS question banks to a file or standard output. */
 import { QuorateError } from "../../shared/errors.ts";
 import { lessonFormatFacts, lessonFormats } from "../../shared/lesson/lesson-formats.ts";
 import { writeFileAtomically } from "../export/atomic-file.ts";
@@ -15,13 +15,13 @@ export interface LessonExportFlags {
 	readonly force?: boolean;
 }
 
-/** @param name of a lesson, or a file; left out: all lessons, in one file */
+/** @param name a lesson id or file path; if undefined, all lessons are exported into one file */
 export async function exportLessonsCommand(
 	name: string | undefined,
-	{ format: written, out, force }: LessonExportFlags,
+	{ format: formatName, out, force }: LessonExportFlags,
 	terminal: Terminal,
 ): Promise<ExitCode> {
-	const format = parseChoice("format", written, lessonFormats);
+	const format = parseChoice("format", formatName, lessonFormats);
 	if (out !== undefined) requireNoOverwrite(out, force === true);
 	else if (lessonFormatFacts[format].isBinary) rejectBinaryOnTerminal(format, terminal);
 	const parsed =

@@ -1,4 +1,4 @@
-/** `quorate lessons`: lists the lessons, or checks the file of one against its runs. */
+/** `quorate lessons`: lists the lessons, or checks a lesson's claims against its runs. */
 import { join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { defaultLessonSeed } from "../../shared/lesson/simulation.ts";
@@ -13,7 +13,7 @@ export interface LessonsFlags {
 	readonly json?: boolean;
 }
 
-const seedsDefault = 3;
+const defaultSeedCount = 3;
 const seedsMax = 1_000;
 
 export function lessonsCommand(file: string | undefined, flags: LessonsFlags, terminal: Terminal): ExitCode {
@@ -29,14 +29,14 @@ function list({ json }: LessonsFlags, terminal: Terminal): ExitCode {
 }
 
 function readSeeds(text: string | undefined): readonly number[] {
-	const count = text === undefined ? seedsDefault : /^\d{1,4}$/.test(text) ? Number(text) : 0;
+	const count = text === undefined ? defaultSeedCount : /^\d{1,4}$/.test(text) ? Number(text) : 0;
 	if (count < 1 || count > seedsMax) throw new QuorateError("usage", `"${text}" is not a number of seeds; write 1 to ${seedsMax}`);
 	return Array.from({ length: count }, (_, index) => (index === 0 ? defaultLessonSeed : index));
 }
 
-/** @throws QuorateError `lab-invalid` with the mistakes of the file */
-function check(name: string, { seeds: written, json }: LessonsFlags, terminal: Terminal): ExitCode {
-	const seeds = readSeeds(written);
+/** @throws QuorateError `lab-invalid` listing the errors in the file */
+function check(name: string, { seeds: seedCount, json }: LessonsFlags, terminal: Terminal): ExitCode {
+	const seeds = readSeeds(seedCount);
 	const file = lessonIds().includes(name) ? join(lessonsFolder(), name, "lesson.md") : name;
 	const parsed = readLessonFile(file);
 	const { steps } = parsed.lesson;

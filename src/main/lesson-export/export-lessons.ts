@@ -1,4 +1,4 @@
-/** Lessons in the formats for teachers. Walks through each lesson, which takes a second or more. */
+/** Exports lessons in the formats for teachers. Simulates each lesson, which takes a second or more. */
 import type { LessonFormat } from "../../shared/lesson/lesson-formats.ts";
 import type { ParsedLesson } from "../../shared/lesson/parse-lesson.ts";
 import { plansOfLabs } from "../run/lesson-catalog.ts";
@@ -7,7 +7,7 @@ import { moodleXml } from "./moodle-xml.ts";
 import { qtiPackage } from "./qti.ts";
 import { teacherDocument } from "./teacher-page.ts";
 
-/** @throws QuorateError `lab-invalid` if a lesson says something that its runs do not show */
+/** @throws QuorateError `lab-invalid` if a lesson's runs contradict its claims */
 export function exportLessons(parsed: readonly ParsedLesson[], format: LessonFormat): Uint8Array {
 	const planOf = plansOfLabs();
 	const lessons = parsed.map((lesson) => fillLesson(lesson, planOf));

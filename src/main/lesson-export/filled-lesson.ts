@@ -1,6 +1,6 @@
 /**
- * A lesson as it reads in one run: each `{value}` in its texts has become what the run gives. For pages and files that are read
- * without Quorate. All nodes of the runs are on this thread.
+ * Replaces each `{value}` placeholder in a lesson with its value from a run, for exports that are read without Quorate. Simulates on
+ * the calling thread.
  */
 
 import { QuorateError } from "../../shared/errors.ts";
@@ -17,16 +17,16 @@ import type { TeacherNotes } from "../../shared/lesson/teacher-notes.ts";
 import { numberText } from "../../shared/lesson/typed-number.ts";
 import { walkLesson } from "../run/lesson-walk.ts";
 
-/** Needs no run to be answered. `context`: what the same step says before it. */
+/** A question that can be answered without a run. `context` is the text that precedes it in its step. */
 export type Question = (BlockOf<"choice"> | BlockOf<"number"> | BlockOf<"order"> | BlockOf<"write">) & { readonly context: string };
 
 export interface FilledLesson {
 	readonly lesson: Lesson;
 	readonly teacher: TeacherNotes | null;
 	readonly seed: number;
-	/** Names of questions that only the run can answer. */
+	/** Ids of the questions that cannot be answered without the run. */
 	readonly needRun: readonly string[];
-	/** Sentences with values of the run, by step. */
+	/** The sentences that contain run values, by step. */
 	readonly results: readonly (readonly string[])[];
 }
 
@@ -34,25 +34,25 @@ const findingsMax = 5;
 
 type Simulate = <Result>(task: Simulated<Result>) => Result;
 
-const textsAt =
+const valueFormatterAt =
 	(point: RunPoint | null, simulate: Simulate) =>
 	(expression: string): string =>
 		simulate(valuesAt(point, [expression])).get(expression)?.text ?? "";
 
-function filledBlock({ block, before, after }: BlockProgress, lesson: Lesson, simulate: Simulate): LessonBlock {
-	const shown = filled(block, textsAt(before, simulate), lesson);
-	if (block.kind === "try" && shown.kind === "try") return { ...filled(block, textsAt(after, simulate), lesson), text: shown.text };
-	if (block.kind === "task" && shown.kind === "task") return { ...shown, feedback: filled(block.feedback, textsAt(after, simulate), lesson) };
-	if (shown.kind === "number" && isExpression(shown.answer)) {
-		const expected = simulate(expectedNumber(shown, before));
-		return { ...shown, answer: expected === null ? "" : numberText({ ...expected, unit: shown.unit === "" ? expected.unit : "" }) };
+function fillBlock({ block, before, after }: BlockProgress, lesson: Lesson, simulate: Simulate): LessonBlock {
+	const resolved = fillDeep(block, valueFormatterAt(before, simulate), lesson);
+	if (block.kind === "try" && resolved.kind === "try") return { ...fillDeep(block, valueFormatterAt(after, simulate), lesson), text: resolved.text };
+	if (block.kind === "task" && resolved.kind === "task") return { ...resolved, feedback: fillDeep(block.feedback, valueFormatterAt(after, simulate), lesson) };
+	if (resolved.kind === "number" && isExpression(resolved.answer)) {
+		const expected = simulate(expectedNumber(resolved, before));
+		return { ...resolved, answer: expected === null ? "" : numberText({ ...expected, unit: resolved.unit === "" ? expected.unit : "" }) };
 	}
-	if (shown.kind !== "select" || !asksForHiddenFault(shown)) return shown;
-	// The teacher's page names the node that the fault hit, before the hints.
-	return { ...shown, hints: [`\`${simulate(firstSelection(shown, before)).replace(/^node /, "")}\``, ...shown.hints] };
+	if (resolved.kind !== "select" || !asksForHiddenFault(resolved)) return resolved;
+	// Prepend the faulty node as the first hint, which the teacher page prints as the answer.
+	return { ...resolved, hints: [`\`${simulate(firstSelection(resolved, before)).replace(/^node /, "")}\``, ...resolved.hints] };
 }
 
-/** @throws QuorateError `lab-invalid` if the lesson says something that its runs do not show */
+/** @throws QuorateError `lab-invalid` if the lesson's runs contradict its claims */
 export function fillLesson(parsed: ParsedLesson, planOf: PlanOf): FilledLesson {
 	const { lesson } = parsed;
 	const steps: LessonStep[] = [];
@@ -62,11 +62,11 @@ export function fillLesson(parsed: ParsedLesson, planOf: PlanOf): FilledLesson {
 		planOf,
 		onStep: ({ heading, isOptional, before, blocks }, simulate) => {
 			steps.push({
-				heading: filled(heading, textsAt(before, simulate), lesson),
+				heading: fillDeep(heading, valueFormatterAt(before, simulate), lesson),
 				isOptional,
-				blocks: blocks.map((block) => filledBlock(block, lesson, simulate)),
+				blocks: blocks.map((block) => fillBlock(block, lesson, simulate)),
 			});
-			results.push(blocks.flatMap((progress) => filled(resultsIn(progress.block), textsAt(progress.before, simulate), lesson)));
+			results.push(blocks.flatMap((progress) => fillDeep(resultSentences(progress.block), valueFormatterAt(progress.before, simulate), lesson)));
 		},
 	});
 	const { id, title } = parsed.lesson;
@@ -80,30 +80,30 @@ export function fillLesson(parsed: ParsedLesson, planOf: PlanOf): FilledLesson {
 	return { lesson: { ...parsed.lesson, steps }, teacher: parsed.teacher, seed: defaultLessonSeed, needRun, results };
 }
 
-/** Only texts have braces: no command and no expression does. */
-function filled<Part>(part: Part, textOf: (expression: string) => string, lesson: Lesson): Part {
+/** Fills the placeholders of all strings, recursively. Safe for commands and expressions, which never contain braces. */
+function fillDeep<Part>(part: Part, textOf: (expression: string) => string, lesson: Lesson): Part {
 	if (typeof part === "string") return fillValues(part, textOf, lesson) as Part;
-	if (Array.isArray(part)) return part.map((inner) => filled(inner, textOf, lesson)) as Part;
+	if (Array.isArray(part)) return part.map((inner) => fillDeep(inner, textOf, lesson)) as Part;
 	if (typeof part !== "object" || part === null) return part;
-	const entries = Object.entries(part).map(([key, inner]) => [key, filled(inner, textOf, lesson)]);
+	const entries = Object.entries(part).map(([key, inner]) => [key, fillDeep(inner, textOf, lesson)]);
 	return Object.fromEntries(entries) as Part;
 }
 
-function resultsIn(block: LessonBlock): readonly string[] {
+function resultSentences(block: LessonBlock): readonly string[] {
 	const text =
 		block.kind === "text" || block.kind === "note" ? block.text : block.kind === "result" ? block.happened : block.kind === "show" ? block.heading : "";
 	return text.split(/(?<=[.!?])\s+|\n{2,}/).filter((sentence) => valuesIn(sentence).length > 0);
 }
 
-/** A prediction is a question with one right answer. What needs a run is left out, and so is the optional part. */
+/** The exportable questions. Predictions become single-choice questions; optional steps and questions that need a run are omitted. */
 export function questionsOf({ lesson, needRun }: FilledLesson): readonly Question[] {
 	const questions = lesson.steps.flatMap((step) => (step.isOptional ? [] : step.blocks.flatMap((block, index) => questionIn(block, contextOf(step, index)))));
 	return questions.filter(({ id }) => !needRun.includes(id));
 }
 
-function contextOf({ blocks }: LessonStep, before: number): string {
+function contextOf({ blocks }: LessonStep, blockIndex: number): string {
 	return blocks
-		.slice(0, before)
+		.slice(0, blockIndex)
 		.flatMap((block) => (block.kind === "text" ? [block.text] : []))
 		.join("\n\n");
 }
@@ -122,7 +122,7 @@ function questionIn(block: LessonBlock, context: string): readonly Question[] {
 	}
 }
 
-/** The answer to a question with a number, as programs write it: 1234 for `1,234`, and 81 for `81%`, as students type it. */
+/** Strips thousands separators and units: `1,234` gives 1234, and `81%` gives 81, as students type it. */
 export function plainNumber(answer: string): string {
 	return String(Number.parseFloat(answer.replaceAll(",", "")));
 }

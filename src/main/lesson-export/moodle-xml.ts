@@ -1,8 +1,8 @@
 /**
- * Questions for Moodle, in its own format "Moodle XML": a category for each lesson. An order becomes a question in which items
- * are matched with their positions, because every version of Moodle has that kind.
+ * Exports questions as Moodle XML, one category per lesson. Ordering questions become matching questions (item to position), a type
+ * that every Moodle version has.
  *
- * @source Moodle, question/format/xml/format.php (import) and question/engine/bank.php (fractions that it accepts)
+ * @source Moodle, question/format/xml/format.php (import) and question/engine/bank.php (accepted fractions)
  */
 import type { Element } from "@xmldom/xmldom";
 import type { BlockOf } from "../../shared/lesson/lesson.ts";
@@ -12,8 +12,8 @@ import { nameOf } from "./question-name.ts";
 import { blocksOf, lineOf } from "./rich-text.ts";
 import { type Child, XmlTree, xmlFile, xmlText } from "./xml.ts";
 
-/** Parts of the points are accepted only down to a tenth. */
-const partsMax = 10;
+/** Moodle accepts grade fractions of 1/n only up to this n. */
+const fractionDenominatorMax = 10;
 
 export function moodleXml(lessons: readonly FilledLesson[]): string {
 	const tree = new XmlTree();
@@ -33,7 +33,7 @@ class MoodleWriter {
 	}
 
 	category(title: string): Element {
-		// A slash separates categories; two are one of a name.
+		// A slash separates categories, so a literal one is doubled.
 		const path = `$course$/top/Quorate/${title.replaceAll("/", "//")}`;
 		return this.#element("question", { type: "category" }, [this.#element("category", {}, [this.#text(path)])]);
 	}
@@ -62,7 +62,7 @@ class MoodleWriter {
 			}
 			case "order": {
 				const items = question.items.map((item, index) =>
-					this.#element("subquestion", { format: "html" }, [this.#text(this.#line(item)), this.#element("answer", {}, [this.#text(String(index + 1))])]),
+					this.#element("subquestion", { format: "html" }, [this.#text(this.#inlineHtml(item)), this.#element("answer", {}, [this.#text(String(index + 1))])]),
 				);
 				return [this.#plain("shuffleanswers", "true"), ...items];
 			}
@@ -77,8 +77,8 @@ class MoodleWriter {
 	}
 
 	#choice({ options, severalRight }: BlockOf<"choice">): readonly Element[] {
-		const count = (isRight: boolean): number => Math.min(partsMax, options.filter((option) => option.isRight === isRight).length);
-		// Who selects everything gets no points.
+		const count = (isRight: boolean): number => Math.min(fractionDenominatorMax, options.filter((option) => option.isRight === isRight).length);
+		// Wrong options are penalised so that selecting everything scores zero.
 		const fractions = { right: 100 / count(true), wrong: severalRight ? -100 / count(false) : 0 };
 		return [
 			this.#plain("single", String(!severalRight)),
@@ -86,7 +86,7 @@ class MoodleWriter {
 			this.#plain("answernumbering", "none"),
 			...options.map(({ text, feedback, isRight }) =>
 				this.#element("answer", { fraction: Number((isRight ? fractions.right : fractions.wrong).toFixed(5)), format: "html" }, [
-					this.#text(this.#line(text)),
+					this.#text(this.#inlineHtml(text)),
 					this.#html("feedback", feedback),
 				]),
 			),
@@ -101,10 +101,7 @@ class MoodleWriter {
 		return this.#element(name, {}, [value]);
 	}
 
-	/**
-	 * Every text has an element of its own around it; HTML is in it as text. Moodle loses spaces beside an escape, and ends of
-	 * lines. So there are neither.
-	 */
+	/** Wraps text or HTML in a `<text>` element, as CDATA on one line: Moodle's parser drops line breaks and spaces next to entities. */
 	#text(value: string): Element {
 		return this.#element("text", {}, [this.#tree.literal(value.replaceAll(/\s*\n\s*/g, " "))]);
 	}
@@ -113,7 +110,7 @@ class MoodleWriter {
 		return this.#element(name, { format: "html" }, [this.#text(xmlText(blocksOf(this.#tree, markdown)).replaceAll("\n", "&#10;"))]);
 	}
 
-	#line(markdown: string): string {
+	#inlineHtml(markdown: string): string {
 		return xmlText(lineOf(this.#tree, markdown));
 	}
 }

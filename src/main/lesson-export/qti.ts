@@ -1,6 +1,6 @@
 /**
- * Questions as a package of QTI 2.1, the newest version that Canvas reads: a test with a section for each lesson, a file for each
- * question, and a manifest, in one zip file.
+ * Exports questions as a QTI 2.1 package, the newest version that Canvas reads: a zip file with a manifest, a test with one section
+ * per lesson, and one file per question.
  *
  * @source 1EdTech, QTI 2.1 (Assessment Test, Section and Item; Integration Guide); Canvas, gems/plugins/qti_exporter
  */
@@ -13,10 +13,10 @@ import { nameOf } from "./question-name.ts";
 import { blocksOf, lineOf } from "./rich-text.ts";
 import { type Child, XmlTree, xmlFile } from "./xml.ts";
 
-const qti = "http://www.imsglobal.org/xsd/imsqti_v2p1";
-const packaging = "http://www.imsglobal.org/xsd/imscp_v1p1";
-/** The first that a zip file can have. The same lessons give the same bytes. */
-const packedAt = "1980-01-01T00:00:00";
+const qtiNamespace = "http://www.imsglobal.org/xsd/imsqti_v2p1";
+const packagingNamespace = "http://www.imsglobal.org/xsd/imscp_v1p1";
+/** The earliest zip timestamp. Fixed, so that the output is reproducible. */
+const zipTimestamp = "1980-01-01T00:00:00";
 
 interface Item {
 	readonly id: string;
@@ -26,7 +26,7 @@ interface Item {
 }
 
 export function qtiPackage(lessons: readonly FilledLesson[]): Uint8Array {
-	const tree = new XmlTree(qti);
+	const tree = new XmlTree(qtiNamespace);
 	const sections = lessons.map((filled) => ({
 		id: `lesson-${filled.lesson.id}`,
 		title: filled.lesson.title,
@@ -41,21 +41,21 @@ export function qtiPackage(lessons: readonly FilledLesson[]): Uint8Array {
 		tree.element(
 			"testPart",
 			{ identifier: "part", navigationMode: "nonlinear", submissionMode: "individual" },
-			sections.map(({ id, title, items: own }) =>
+			sections.map(({ id, title, items: sectionItems }) =>
 				tree.element(
 					"assessmentSection",
 					{ identifier: id, title, visible: "true" },
-					own.map((item) => tree.element("assessmentItemRef", { identifier: item.id, href: item.href })),
+					sectionItems.map((item) => tree.element("assessmentItemRef", { identifier: item.id, href: item.href })),
 				),
 			),
 		),
 	]);
 	const files = { "imsmanifest.xml": manifestOf(items), "test.xml": test, ...Object.fromEntries(items.map(({ href, root }) => [href, root])) };
-	return zipSync(Object.fromEntries(Object.entries(files).map(([name, root]) => [name, strToU8(xmlFile(root))])), { mtime: packedAt });
+	return zipSync(Object.fromEntries(Object.entries(files).map(([name, root]) => [name, strToU8(xmlFile(root))])), { mtime: zipTimestamp });
 }
 
 function manifestOf(items: readonly Item[]): Element {
-	const tree = new XmlTree(packaging);
+	const tree = new XmlTree(packagingNamespace);
 	const file = (href: string): Element => tree.element("file", { href });
 	return tree.element("manifest", { identifier: "quorate-questions" }, [
 		tree.element("metadata", {}, [tree.element("schema", {}, ["QTIv2.1 Package"]), tree.element("schemaversion", {}, ["1.0.0"])]),
@@ -67,7 +67,7 @@ function manifestOf(items: readonly Item[]): Element {
 			]),
 			...items.map(({ id, href, question }) =>
 				tree.element("resource", { identifier: id, type: "imsqti_item_xmlv2p1", href }, [
-					question.kind === "order" ? kindOfOrder(tree) : undefined,
+					question.kind === "order" ? orderingMetadata(tree) : undefined,
 					file(href),
 				]),
 			),
@@ -75,15 +75,15 @@ function manifestOf(items: readonly Item[]): Element {
 	]);
 }
 
-/** Canvas finds out by itself what every other question is, but not this one. It reads the namespace of the items here. */
-function kindOfOrder(tree: XmlTree): Element {
-	const kind = tree.element("interactionType", {}, ["orderInteraction"], qti);
-	return tree.element("metadata", {}, [tree.element("qtiMetadata", {}, [kind], qti)]);
+/** Canvas infers every interaction type except ordering. It expects this metadata in the item namespace. */
+function orderingMetadata(tree: XmlTree): Element {
+	const kind = tree.element("interactionType", {}, ["orderInteraction"], qtiNamespace);
+	return tree.element("metadata", {}, [tree.element("qtiMetadata", {}, [kind], qtiNamespace)]);
 }
 
-/** What the question is shown for, once it is answered. Canvas takes it from this name. */
-const general = "general_feedback";
-const idOf = (index: number): string => `answer_${index + 1}`;
+/** Identifier of the feedback shown after any answer. Canvas recognises it by this name. */
+const generalFeedbackId = "general_feedback";
+const answerId = (index: number): string => `answer_${index + 1}`;
 
 class ItemWriter {
 	readonly #tree: XmlTree;
@@ -123,13 +123,13 @@ class ItemWriter {
 		const question = this.#question;
 		switch (question.kind) {
 			case "choice": {
-				const correct = question.options.flatMap(({ isRight }, index) => (isRight ? [idOf(index)] : []));
+				const correct = question.options.flatMap(({ isRight }, index) => (isRight ? [answerId(index)] : []));
 				return { cardinality: question.severalRight ? "multiple" : "single", baseType: "identifier", correct };
 			}
 			case "number":
 				return { cardinality: "single", baseType: "float", correct: [plainNumber(question.answer)] };
 			case "order":
-				return { cardinality: "ordered", baseType: "identifier", correct: question.items.map((_, index) => idOf(index)) };
+				return { cardinality: "ordered", baseType: "identifier", correct: question.items.map((_, index) => answerId(index)) };
 			case "write":
 				return { cardinality: "single", baseType: "string", correct: [] };
 		}
@@ -154,13 +154,13 @@ class ItemWriter {
 					this.#element(
 						"orderInteraction",
 						{ responseIdentifier, shuffle: "true" },
-						// Some programs do not shuffle. At least, the items are not in the right order there.
+						// Reversed, so that importers that ignore `shuffle` do not show the solution.
 						question.items.map((item, index) => this.#simpleChoice(item, index)).reverse(),
 					),
 				];
 			case "write":
 				return [
-					this.#element("rubricBlock", { view: "scorer" }, this.#expected(question)),
+					this.#element("rubricBlock", { view: "scorer" }, this.#rubric(question)),
 					this.#element("extendedTextInteraction", {
 						responseIdentifier,
 						expectedLines: 5,
@@ -171,11 +171,11 @@ class ItemWriter {
 	}
 
 	#simpleChoice(text: string, index: number): Element {
-		return this.#element("simpleChoice", { identifier: idOf(index) }, lineOf(this.#tree, text));
+		return this.#element("simpleChoice", { identifier: answerId(index) }, lineOf(this.#tree, text));
 	}
 
-	/** For whoever marks the text. */
-	#expected({ model, criteria }: BlockOf<"write">): readonly Child[] {
+	/** The model answer and criteria, for the marker. */
+	#rubric({ model, criteria }: BlockOf<"write">): readonly Child[] {
 		const points = criteria.map((criterion) => this.#element("li", {}, lineOf(this.#tree, criterion)));
 		return [...blocksOf(this.#tree, model), points.length === 0 ? undefined : this.#element("ul", {}, points)];
 	}
@@ -185,14 +185,14 @@ class ItemWriter {
 		const response = (): Element => this.#element("variable", { identifier: "RESPONSE" });
 		const correct = (): Element => this.#element("correct", { identifier: "RESPONSE" });
 		const score = this.#element("setOutcomeValue", { identifier: "SCORE" }, [this.#element("baseValue", { baseType: "float" }, ["1"])]);
-		const explain = this.#show(general);
+		const explain = this.#showFeedback(generalFeedbackId);
 		switch (question.kind) {
 			case "write":
 				return [explain];
 			case "number": {
 				const { tolerance } = question;
-				const exactness = tolerance === 0 ? { toleranceMode: "exact" } : { toleranceMode: "absolute", tolerance: `${tolerance} ${tolerance}` };
-				return [this.#when(this.#element("equal", exactness, [response(), correct()]), score), explain];
+				const toleranceAttributes = tolerance === 0 ? { toleranceMode: "exact" } : { toleranceMode: "absolute", tolerance: `${tolerance} ${tolerance}` };
+				return [this.#when(this.#element("equal", toleranceAttributes, [response(), correct()]), score), explain];
 			}
 			case "order":
 				return [this.#when(this.#element("match", {}, [response(), correct()]), score), explain];
@@ -201,9 +201,9 @@ class ItemWriter {
 					this.#when(this.#element("match", {}, [response(), correct()]), score),
 					...question.options.flatMap(({ feedback }, index) => {
 						if (feedback === "") return [];
-						const chosen = this.#element("baseValue", { baseType: "identifier" }, [idOf(index)]);
+						const chosen = this.#element("baseValue", { baseType: "identifier" }, [answerId(index)]);
 						const isChosen = question.severalRight ? this.#element("member", {}, [chosen, response()]) : this.#element("match", {}, [response(), chosen]);
-						return [this.#when(isChosen, this.#show(`${idOf(index)}_feedback`))];
+						return [this.#when(isChosen, this.#showFeedback(`${answerId(index)}_feedback`))];
 					}),
 				];
 		}
@@ -213,8 +213,8 @@ class ItemWriter {
 		return this.#element("responseCondition", {}, [this.#element("responseIf", {}, [condition, then])]);
 	}
 
-	/** Adds a feedback to those that are shown. */
-	#show(feedback: string): Element {
+	/** Adds a feedback identifier to the FEEDBACK outcome, which displays it. */
+	#showFeedback(feedback: string): Element {
 		const [shown, added] = [this.#element("variable", { identifier: "FEEDBACK" }), this.#element("baseValue", { baseType: "identifier" }, [feedback])];
 		return this.#element("setOutcomeValue", { identifier: "FEEDBACK" }, [this.#element("multiple", {}, [shown, added])]);
 	}
@@ -229,8 +229,8 @@ class ItemWriter {
 							this.#element("div", {}, blocksOf(this.#tree, markdown)),
 						]),
 					];
-		if (question.kind === "choice") return question.options.flatMap(({ feedback }, index) => modal(`${idOf(index)}_feedback`, feedback));
-		return modal(general, question.kind === "write" ? question.model : question.feedback);
+		if (question.kind === "choice") return question.options.flatMap(({ feedback }, index) => modal(`${answerId(index)}_feedback`, feedback));
+		return modal(generalFeedbackId, question.kind === "write" ? question.model : question.feedback);
 	}
 
 	#element(name: string, attributes: { readonly [name: string]: string | number | undefined }, children: readonly Child[] = []): Element {

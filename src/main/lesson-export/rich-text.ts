@@ -1,45 +1,44 @@
 /**
- * Texts of lessons, which are Markdown, as elements that HTML and QTI have in common. HTML in a text stays text. A link leads to
- * a time of a run, which no other program has, so only its text remains.
+ * Converts lesson Markdown to the elements common to HTML and QTI. Raw HTML is escaped. Links point into a run, so only their text
+ * is exported.
  */
 import type { Element, Node } from "@xmldom/xmldom";
 import { lexer, type MarkedToken, type Token } from "marked";
 import type { XmlTree } from "./xml.ts";
 
-/** Paragraphs, lists and so on. */
+/** Block-level nodes: paragraphs, lists and so on. */
 export function blocksOf(tree: XmlTree, markdown: string): readonly Node[] {
-	return lexer(markdown).flatMap((token) => blockOf(tree, token as MarkedToken));
+	return lexer(markdown).flatMap((token) => renderBlockToken(tree, token as MarkedToken));
 }
 
-/** The text without paragraphs around it, for a line such as an answer. */
+/** Inline nodes without enclosing paragraphs, e.g. for an answer option. */
 export function lineOf(tree: XmlTree, markdown: string): readonly Node[] {
 	return lexer(markdown).flatMap((token, index) => {
 		const { tokens, raw } = token as Token & { readonly tokens?: readonly Token[] };
-		const line = tokens === undefined ? [tree.text(raw.trim())] : inline(tree, tokens);
+		const line = tokens === undefined ? [tree.text(raw.trim())] : renderInlineTokens(tree, tokens);
 		return index === 0 || token.type === "space" ? line : [tree.text(" "), ...line];
 	});
 }
 
-/** What a person reads, without any marks. */
 export function plainOf(tree: XmlTree, markdown: string): string {
 	return (tree.element("span", {}, lineOf(tree, markdown)).textContent ?? "").replace(/\s+/g, " ").trim();
 }
 
-function blockOf(tree: XmlTree, token: MarkedToken): readonly Node[] {
+function renderBlockToken(tree: XmlTree, token: MarkedToken): readonly Node[] {
 	const make = (name: string, children: readonly Node[]): Element => tree.element(name, {}, children);
 	switch (token.type) {
 		case "space":
 		case "def":
 			return [];
 		case "heading":
-			return [make("p", [make("strong", inline(tree, token.tokens))])];
+			return [make("p", [make("strong", renderInlineTokens(tree, token.tokens))])];
 		case "paragraph":
-			return [make("p", inline(tree, token.tokens))];
+			return [make("p", renderInlineTokens(tree, token.tokens))];
 		case "blockquote":
 			return [
 				make(
 					"blockquote",
-					token.tokens.flatMap((inner) => blockOf(tree, inner as MarkedToken)),
+					token.tokens.flatMap((inner) => renderBlockToken(tree, inner as MarkedToken)),
 				),
 			];
 		case "list":
@@ -49,7 +48,7 @@ function blockOf(tree: XmlTree, token: MarkedToken): readonly Node[] {
 					token.items.map(({ tokens }) =>
 						make(
 							"li",
-							tokens.flatMap((inner) => (inner.type === "text" ? inline(tree, [inner]) : blockOf(tree, inner as MarkedToken))),
+							tokens.flatMap((inner) => (inner.type === "text" ? renderInlineTokens(tree, [inner]) : renderBlockToken(tree, inner as MarkedToken))),
 						),
 					),
 				),
@@ -60,22 +59,22 @@ function blockOf(tree: XmlTree, token: MarkedToken): readonly Node[] {
 			const row = (name: string, cells: readonly { readonly tokens: readonly Token[] }[]): Element =>
 				make(
 					"tr",
-					cells.map(({ tokens }) => make(name, inline(tree, tokens))),
+					cells.map(({ tokens }) => make(name, renderInlineTokens(tree, tokens))),
 				);
 			return [make("table", [make("tbody", [row("th", token.header), ...token.rows.map((cells) => row("td", cells))])])];
 		}
 		default:
-			return [make("p", inline(tree, [token]))];
+			return [make("p", renderInlineTokens(tree, [token]))];
 	}
 }
 
-function inline(tree: XmlTree, tokens: readonly Token[]): readonly Node[] {
+function renderInlineTokens(tree: XmlTree, tokens: readonly Token[]): readonly Node[] {
 	return tokens.flatMap((generic) => {
 		const token = generic as MarkedToken;
 		switch (token.type) {
 			case "strong":
 			case "em":
-				return [tree.element(token.type, {}, inline(tree, token.tokens))];
+				return [tree.element(token.type, {}, renderInlineTokens(tree, token.tokens))];
 			case "codespan":
 				return [tree.element("code", {}, [token.text])];
 			case "br":
@@ -83,7 +82,7 @@ function inline(tree: XmlTree, tokens: readonly Token[]): readonly Node[] {
 			case "text":
 			case "link":
 			case "del":
-				return token.tokens === undefined ? [tree.text(token.text)] : inline(tree, token.tokens);
+				return token.tokens === undefined ? [tree.text(token.text)] : renderInlineTokens(tree, token.tokens);
 			case "escape":
 			case "image":
 				return [tree.text(token.text)];

@@ -1,9 +1,9 @@
-/** The look of the page for teachers: black on white, also in a dark window, because it is printed. */
+/** Stylesheet of the teacher page. Always uses the light palette, because the page is printed. */
 import { palettes } from "../../shared/drawing/palette.ts";
 
 const { ink, soft, good, bad, line, accent } = palettes.light;
 
-/** The width is that of A4 without its margins; Letter is wider, but less high. */
+/** Sized for the width of A4; Letter is wider but shorter. */
 export const teacherPageStyle = `
 @page{margin:10mm 12mm}
 body{margin:0;background:#fff}

@@ -1,6 +1,6 @@
 /**
- * One page about a lesson for the teacher, to print on A4 or Letter: the idea, the usual wrong idea, and step by step the answers
- * with their feedback, what to discuss, and the numbers of the run. HTML without scripts.
+ * Renders a lesson as one printable teacher page (A4 or Letter; HTML without scripts): the key idea, the common misconception, and
+ * each step's answers, feedback, discussion prompts and run values.
  */
 import type { Element } from "@xmldom/xmldom";
 import type { BlockOf, LessonBlock } from "../../shared/lesson/lesson.ts";
@@ -12,7 +12,7 @@ import { blocksOf, lineOf } from "./rich-text.ts";
 import { teacherPageStyle } from "./teacher-page-style.ts";
 import { type Child, XmlTree, xmlText } from "./xml.ts";
 
-/** A document with a page for each lesson. */
+/** An HTML document with one page per lesson. */
 export function teacherDocument(lessons: readonly FilledLesson[]): string {
 	const title = lessons.length === 1 ? (lessons[0]?.lesson.title ?? "") : "Quorate";
 	const policy = "default-src 'none'; style-src 'unsafe-inline'";
@@ -21,13 +21,12 @@ export function teacherDocument(lessons: readonly FilledLesson[]): string {
 	return `<!doctype html>\n<html lang="${language}"><head>${head}<style>${teacherPageStyle}</style></head>\n<body>\n${lessons.map(teacherPage).join("\n")}\n</body></html>\n`;
 }
 
-/** The page as an element, without its style. */
 function teacherPage(lesson: FilledLesson): string {
 	return xmlText([new PageWriter(lesson).page()]);
 }
 
-/** A long lesson gets smaller letters. */
-const charsBySize = [1_700, 2_200, 2_700] as const;
+/** Character counts above which the font shrinks by one size, so that long lessons fit the page. */
+const fontSizeThresholds = [1_700, 2_200, 2_700] as const;
 
 class PageWriter {
 	readonly #tree = new XmlTree();
@@ -49,7 +48,7 @@ class PageWriter {
 			}),
 		];
 		const body = this.#element("div", "steps", content);
-		const size = charsBySize.filter((chars) => (body.textContent ?? "").length > chars).length;
+		const size = fontSizeThresholds.filter((chars) => (body.textContent ?? "").length > chars).length;
 		return this.#element("article", `sheet size-${size}`, [
 			this.#element("header", "", [this.#element("h1", "", [title]), this.#element("p", "", [`${chapter} · ${minutes} minutes · numbers of seed ${seed}`])]),
 			teacher === null ? undefined : this.#ideas(teacher),
@@ -63,15 +62,15 @@ class PageWriter {
 		return this.#element("div", "ideas", [part("idea", "The idea", idea), part("wrong-idea", "The usual wrong idea", wrongIdea)]);
 	}
 
-	#section(sign: string, heading: string, items: readonly Child[]): Element {
-		const title = this.#element("h2", "", [this.#element("b", "", [sign]), " ", ...lineOf(this.#tree, heading)]);
+	#section(badge: string, heading: string, items: readonly Child[]): Element {
+		const title = this.#element("h2", "", [this.#element("b", "", [badge]), " ", ...lineOf(this.#tree, heading)]);
 		return this.#element("section", "step", [title, ...items]);
 	}
 
-	/** Nothing for what asks nothing. */
+	/** Empty for blocks that require no answer or action. */
 	#block(block: LessonBlock): readonly Child[] {
-		const asked = "id" in block ? [this.#line("p", "question", block.text), ...this.#answer(block), this.#discussed(block.id)] : [];
-		return block.kind === "wait" ? [this.#line("p", "question", block.text), this.#solution(block.solution)] : asked;
+		const questionNodes = "id" in block ? [this.#line("p", "question", block.text), ...this.#answer(block), this.#discussionPrompt(block.id)] : [];
+		return block.kind === "wait" ? [this.#line("p", "question", block.text), this.#solution(block.solution)] : questionNodes;
 	}
 
 	#answer(block: Extract<LessonBlock, { readonly id: string }>): readonly Child[] {
@@ -81,7 +80,7 @@ class PageWriter {
 			case "choice":
 				return [this.#options(block)];
 			case "number":
-				return [this.#right("p", [this.#counted(block.answer, block.unit), block.tolerance === 0 ? "" : ` (± ${block.tolerance})`]), feedback];
+				return [this.#correctAnswer("p", [this.#quantity(block.answer, block.unit), block.tolerance === 0 ? "" : ` (± ${block.tolerance})`]), feedback];
 			case "order":
 				return [
 					this.#element(
@@ -93,7 +92,7 @@ class PageWriter {
 				];
 			case "write":
 				return [
-					this.#right("p", [this.#line("span", "model", block.model)]),
+					this.#correctAnswer("p", [this.#line("span", "model", block.model)]),
 					block.criteria.length === 0
 						? undefined
 						: this.#element(
@@ -103,15 +102,15 @@ class PageWriter {
 							),
 				];
 			case "select":
-				return [...block.hints.slice(0, 1).map((hint) => this.#right("p", lineOf(this.#tree, hint))), feedback];
+				return [...block.hints.slice(0, 1).map((hint) => this.#correctAnswer("p", lineOf(this.#tree, hint))), feedback];
 			case "task":
 				return [this.#solution(block.solution), feedback];
 			case "try":
-				return [this.#right("p", [this.#counted(block.solution, block.unit), ": ", ...lineOf(this.#tree, block.shows)]), feedback];
+				return [this.#correctAnswer("p", [this.#quantity(block.solution, block.unit), ": ", ...lineOf(this.#tree, block.shows)]), feedback];
 		}
 	}
 
-	#counted(count: string, unit: string): string {
+	#quantity(count: string, unit: string): string {
 		return `${count} ${nounAfter(count, unit, this.#filled.lesson)}`.trim();
 	}
 
@@ -121,23 +120,23 @@ class PageWriter {
 			"options",
 			options.map(({ text: option, feedback, isRight }) => {
 				const line = [...lineOf(this.#tree, option), feedback === "" ? undefined : this.#line("span", "feedback", feedback)];
-				return isRight ? this.#right("li", line) : this.#element("li", "", [this.#element("b", "", ["✗"]), ...line]);
+				return isRight ? this.#correctAnswer("li", line) : this.#element("li", "", [this.#element("b", "", ["✗"]), ...line]);
 			}),
 		);
 	}
 
-	#right(name: string, children: readonly Child[]): Element {
+	#correctAnswer(name: string, children: readonly Child[]): Element {
 		return this.#element(name, "right", [this.#element("b", "", ["✓"]), ...children]);
 	}
 
 	#solution(commands: readonly string[]): Element {
-		const written = commands.flatMap((command, index) => [index === 0 ? undefined : ", ", this.#element("code", "", [command])]);
-		return this.#right("p", written);
+		const codeNodes = commands.flatMap((command, index) => [index === 0 ? undefined : ", ", this.#element("code", "", [command])]);
+		return this.#correctAnswer("p", codeNodes);
 	}
 
-	#discussed(question: string): Element | undefined {
-		const what = this.#filled.teacher?.discuss?.[question];
-		return what === undefined ? undefined : this.#element("p", "discuss", [this.#element("b", "", ["Discuss"]), " ", ...lineOf(this.#tree, what)]);
+	#discussionPrompt(question: string): Element | undefined {
+		const prompt = this.#filled.teacher?.discuss?.[question];
+		return prompt === undefined ? undefined : this.#element("p", "discuss", [this.#element("b", "", ["Discuss"]), " ", ...lineOf(this.#tree, prompt)]);
 	}
 
 	#line(name: string, className: string, markdown: string): Element {

@@ -1,7 +1,4 @@
-/**
- * Documents of XML and HTML as trees. The library writes them, so that whatever a text contains, the result is well-formed.
- * Knows nothing of lessons.
- */
+/** Builds XML and HTML as DOM trees, so that the output is well-formed for any text. Independent of lessons. */
 import { DOMImplementation, type Element, type Node, XMLSerializer } from "@xmldom/xmldom";
 import { sanitiseXmlText } from "../../shared/drawing/svg.ts";
 
@@ -16,30 +13,30 @@ export class XmlTree {
 		this.#namespace = namespace;
 	}
 
-	/** What is undefined is left out. @param namespace of this element, if it is not that of the document */
+	/** Skips undefined attributes and children. @param namespace overrides the document's namespace */
 	element(name: string, attributes: Attributes, children: readonly Child[] = [], namespace = this.#namespace): Element {
-		const made = this.#document.createElementNS(namespace, name);
-		for (const [key, value] of Object.entries(attributes)) if (value !== undefined) made.setAttribute(key, sanitiseXmlText(String(value)));
-		for (const child of children) if (child !== undefined) made.appendChild(typeof child === "string" ? this.text(child) : child);
-		return made;
+		const element = this.#document.createElementNS(namespace, name);
+		for (const [key, value] of Object.entries(attributes)) if (value !== undefined) element.setAttribute(key, sanitiseXmlText(String(value)));
+		for (const child of children) if (child !== undefined) element.appendChild(typeof child === "string" ? this.text(child) : child);
+		return element;
 	}
 
 	text(value: string): Node {
 		return this.#document.createTextNode(sanitiseXmlText(value));
 	}
 
-	/** The same text, but written without escapes: `<![CDATA[a < b]]>`. */
+	/** A CDATA section: `<![CDATA[a < b]]>`. */
 	literal(value: string): Node {
 		return this.#document.createCDATASection(sanitiseXmlText(value).replaceAll("]]>", "]] >"));
 	}
 }
 
-/** A file with this element as its root. */
+/** Serialises a whole document, with the XML declaration. */
 export function xmlFile(root: Element): string {
 	return `<?xml version="1.0" encoding="UTF-8"?>\n${xmlText([root])}\n`;
 }
 
-/** Elements and texts one after the other, as they stand within a document. */
+/** Serialises nodes as a fragment. */
 export function xmlText(nodes: readonly Node[]): string {
 	const serializer = new XMLSerializer();
 	return nodes.map((node) => serializer.serializeToString(node, { requireWellFormed: true })).join("");

@@ -32,11 +32,11 @@ export function mergeEntries(local: readonly LogEntry[], incoming: readonly LogE
 /** Drops a draft if its writer's next entry is a draft of the same block. */
 function withoutReplacedDrafts(entries: readonly LogEntry[]): readonly LogEntry[] {
 	const latest = new Map<string, LogEntry>();
-	const kept = new Set(entries);
+	const retained = new Set(entries);
 	for (const entry of entries) {
 		const previous = latest.get(entry.writer);
-		if (previous?.action.kind === "draft" && entry.action.kind === "draft" && previous.action.block === entry.action.block) kept.delete(previous);
+		if (previous?.action.kind === "draft" && entry.action.kind === "draft" && previous.action.block === entry.action.block) retained.delete(previous);
 		latest.set(entry.writer, entry);
 	}
-	return [...kept];
+	return [...retained];
 }

@@ -30,30 +30,30 @@ function exceededLimit(root: unknown): string | null {
 
 /** @throws QuorateError that names the file and the cause */
 export function readProgressFile({ path, name }: { readonly path: string; readonly name: string }): Infer<typeof progressFile> {
-	const refusal = (problem: string, advice = saveAgain): QuorateError => new QuorateError("usage", `“${name}” ${sanitiseText(problem)}.`, { advice });
+	const fileError = (problem: string, advice = saveAgain): QuorateError => new QuorateError("usage", `“${name}” ${sanitiseText(problem)}.`, { advice });
 	const text = readTextFile(path, { fileName: name, bytesMax: progressLimits.fileBytes });
-	if (text.trim() === "") throw refusal("is empty");
+	if (text.trim() === "") throw fileError("is empty");
 	const nesting = exceededJsonLimit(text);
-	if (nesting !== null) throw refusal(nesting);
+	if (nesting !== null) throw fileError(nesting);
 	let json: { readonly format?: unknown; readonly version?: unknown } | null;
 	try {
 		json = JSON.parse(text);
 	} catch (error) {
-		throw refusal(text.includes(format) ? `is incomplete or damaged: ${(error as Error).message}` : "is not a progress file");
+		throw fileError(text.includes(format) ? `is incomplete or damaged: ${(error as Error).message}` : "is not a progress file");
 	}
-	if (json?.format !== format) throw refusal("is not a progress file");
+	if (json?.format !== format) throw fileError("is not a progress file");
 	if (typeof json.version === "number" && json.version > version)
-		throw refusal(`was saved by a newer Quorate (format ${json.version})`, "Update Quorate on this computer.");
+		throw fileError(`was saved by a newer Quorate (format ${json.version})`, "Update Quorate on this computer.");
 	const limit = exceededLimit(json);
-	if (limit !== null) throw refusal(`is too large: ${limit}`);
+	if (limit !== null) throw fileError(`is too large: ${limit}`);
 	try {
 		return progressFile.parse(json);
 	} catch (error) {
 		// The validator overflows the stack when it has collected very many issues.
-		if (error instanceof RangeError) throw refusal("is damaged in many places");
+		if (error instanceof RangeError) throw fileError("is damaged in many places");
 		if (!(error instanceof z.ZodError)) throw error;
 		const [issue] = error.issues;
-		throw refusal(`is damaged at ${issue?.path.join(".") || "its top level"}: ${issue?.message}`);
+		throw fileError(`is damaged at ${issue?.path.join(".") || "its top level"}: ${issue?.message}`);
 	}
 }
 

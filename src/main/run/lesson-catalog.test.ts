@@ -12,11 +12,11 @@ beforeEach(() => {
 
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const text = (title: string, head = ""): string => `---
+const lessonText = (title: string, frontMatter = ""): string => `---
 title: ${title}
 summary: A sentence.
 lab: ping
-${head}---
+${frontMatter}---
 
 ## A step
 
@@ -29,18 +29,18 @@ Yes?
 `;
 
 function write(path: string, content: string | Uint8Array): string {
-	const whole = join(folder, path);
-	mkdirSync(join(whole, ".."), { recursive: true });
-	writeFileSync(whole, content);
-	return whole;
+	const fullPath = join(folder, path);
+	mkdirSync(join(fullPath, ".."), { recursive: true });
+	writeFileSync(fullPath, content);
+	return fullPath;
 }
 
-describe("lessons in a folder", () => {
-	test("are listed by their numbers, in the wished language or in English", () => {
-		write("b/lesson.md", text("Second", "number: 2\n"));
-		write("b/lesson.de.md", text("Zweite", "number: 2\n"));
-		write("a/lesson.md", text("Without a number"));
-		write("c/lesson.md", text("First", "number: 1\n"));
+describe("lesson catalog", () => {
+	test("lists lessons by number, in the requested language or else in English", () => {
+		write("b/lesson.md", lessonText("Second", "number: 2\n"));
+		write("b/lesson.de.md", lessonText("Zweite", "number: 2\n"));
+		write("a/lesson.md", lessonText("Without a number"));
+		write("c/lesson.md", lessonText("First", "number: 1\n"));
 		const titles = (language: string) => listLessons(language, { folder }).lessons.map((lesson) => `${lesson.language} ${lesson.title}`);
 		expect(titles("en")).toEqual(["en First", "en Second", "en Without a number"]);
 		expect(titles("de-AT")).toEqual(["en First", "de Zweite", "en Without a number"]);
@@ -48,9 +48,9 @@ describe("lessons in a folder", () => {
 		expect(readLesson("b", "de", folder).lesson.title).toBe("Zweite");
 	});
 
-	test("that cannot be read hide no other, and say why", () => {
-		write("good/lesson.md", text("Good"));
-		write("bad/lesson.md", text("Bad", "minuets: 5\n"));
+	test("reports an invalid lesson and still lists the others", () => {
+		write("good/lesson.md", lessonText("Good"));
+		write("bad/lesson.md", lessonText("Bad", "minuets: 5\n"));
 		const { lessons, invalid } = listLessons("en", { folder });
 		expect(lessons.map(({ id }) => id)).toEqual(["good"]);
 		expect(invalid).toEqual([
@@ -58,18 +58,18 @@ describe("lessons in a folder", () => {
 		]);
 	});
 
-	test("ask a question of an earlier one first", () => {
-		write("old/lesson.md", text("Old"));
-		write("new/lesson.md", text("New", "repeats: old easy\n"));
+	test("resolves a review question from an earlier lesson", () => {
+		write("old/lesson.md", lessonText("Old"));
+		write("new/lesson.md", lessonText("New", "repeats: old easy\n"));
 		expect(readLesson("new", "en", folder).lesson.earlier).toMatchObject({ lesson: "old", title: "Old", question: { kind: "choice", id: "easy" } });
-		write("new/lesson.md", text("New", "repeats: old esay\n"));
+		write("new/lesson.md", lessonText("New", "repeats: old esay\n"));
 		expect(() => readLesson("new", "en", folder)).toThrow("old has no question esay that can be asked without a run; did you mean easy?");
 		expect(() => readLesson("odl", "en", folder)).toThrow('Lesson not found: "odl"; did you mean old?');
 	});
 });
 
-test("a file of any editor is read, wherever it is", () => {
-	const utf16 = new Uint8Array(new Uint16Array([...`\ufeff${text("Größe")}`].map((character) => character.charCodeAt(0))).buffer);
+test("readLessonFile decodes UTF-16 and rejects binary or missing files", () => {
+	const utf16 = new Uint8Array(new Uint16Array([...`\ufeff${lessonText("Größe")}`].map((character) => character.charCodeAt(0))).buffer);
 	expect(readLessonFile(write("mine/lesson.md", utf16)).lesson).toMatchObject({ id: "mine", title: "Größe" });
 	expect(() => readLessonFile(write("x.md", new Uint8Array([0x50, 0x4b, 3, 4, 0])))).toThrow("a word processor document");
 	expect(() => readLessonFile(join(folder, "none.md"))).toThrow("cannot be read");

@@ -1,6 +1,6 @@
 /**
- * Finds lessons: those that come with the program, by id, and files of a teacher's own, by path. `lesson.md` is in English,
- * `lesson.de.md` beside it in German. Reads files and compiles labs; starts nothing.
+ * Loads built-in lessons by id and custom lessons by path. `lesson.md` is English; translations such as `lesson.de.md` are next to
+ * it. Reads files and compiles labs, but starts no run.
  */
 import { existsSync, lstatSync, readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -37,16 +37,16 @@ export function lessonIds(folder = lessonsFolder()): readonly string[] {
 		.sort();
 }
 
-interface File {
+interface LessonLocation {
 	readonly id: string;
 	readonly path: string;
 	readonly language: string;
 }
 
-/** In the wished language, in the same one of another country, or in English. */
-function fileOf(id: string, wished: string, folder: string): File {
+/** Falls back from the requested language (`de-AT`) to its base language (`de`), then to English. */
+function locateLesson(id: string, requestedLanguage: string, folder: string): LessonLocation {
 	const languages = readdirSync(join(folder, id)).flatMap((name) => filePattern.exec(name)?.[1] ?? []);
-	const language = [wished, wished.split("-")[0]].find((candidate) => candidate !== undefined && languages.includes(candidate));
+	const language = [requestedLanguage, requestedLanguage.split("-")[0]].find((candidate) => candidate !== undefined && languages.includes(candidate));
 	return { id, path: join(folder, id, language === undefined ? "lesson.md" : `lesson.${language}.md`), language: language ?? english };
 }
 
@@ -80,26 +80,26 @@ interface ReadOptions {
 	readonly earlierOf?: EarlierOf | undefined;
 }
 
-function textOf({ id, path, language }: File): LessonText {
+function loadText({ id, path, language }: LessonLocation): LessonText {
 	const fileName = join("resources", "lessons", id, basename(path));
 	const text = readTextFile(path, { fileName, bytesMax: 4 * lessonLimits.fileChars });
 	return { text, fileName, id, language, labFiles: labFilesBeside(path, text) };
 }
 
-/** @throws QuorateError `lab-invalid` with every mistake */
-const read = (file: File, { planOf, earlierOf }: ReadOptions): ParsedLesson => parseLesson({ ...textOf(file), planOf, earlierOf });
+/** @throws QuorateError `lab-invalid` listing all errors */
+const loadLesson = (file: LessonLocation, { planOf, earlierOf }: ReadOptions): ParsedLesson => parseLesson({ ...loadText(file), planOf, earlierOf });
 
 function earlierQuestions(language: string, folder: string): EarlierOf {
 	return (lesson, question) => {
 		const ids = lessonIds(folder);
 		if (!ids.includes(lesson)) return `no lesson is called ${lesson}${suggestionHint(lesson, ids)}`;
-		const { title, steps } = read(fileOf(lesson, language, folder), {}).lesson;
+		const { title, steps } = loadLesson(locateLesson(lesson, language, folder), {}).lesson;
 		const questions = steps.flatMap(({ blocks }) => blocks.flatMap((block) => (isQuestion(block) ? [block] : [])));
-		const found = questions.find(({ id }) => id === question);
-		const ofLesson = questions.map(({ id }) => id);
-		return found === undefined
-			? `${lesson} has no question ${question} that can be asked without a run${suggestionHint(question, ofLesson)}`
-			: { lesson, title, question: found };
+		const match = questions.find(({ id }) => id === question);
+		const questionIds = questions.map(({ id }) => id);
+		return match === undefined
+			? `${lesson} has no question ${question} that can be asked without a run${suggestionHint(question, questionIds)}`
+			: { lesson, title, question: match };
 	};
 }
 
@@ -107,7 +107,7 @@ function isQuestion(block: Lesson["steps"][number]["blocks"][number]): block is 
 	return block.kind === "choice" || block.kind === "order" || block.kind === "write" || (block.kind === "number" && /^[\d.+-]+$/.test(block.answer));
 }
 
-/** Every language that some lesson is written in. */
+/** All languages in which at least one lesson exists. */
 export function lessonLanguages(folder = lessonsFolder()): readonly string[] {
 	const names = lessonIds(folder).flatMap((id) => readdirSync(join(folder, id)));
 	return [...new Set([english, ...names.flatMap((name) => filePattern.exec(name)?.[1] ?? [])])].sort();
@@ -122,43 +122,43 @@ function summaryOf(text: LessonText): LessonSummary {
 }
 
 export interface ListOptions {
-	/** Where they lie; left out: the program's own. */
+	/** Defaults to the built-in lessons. */
 	readonly folder?: string;
-	/** Of files that were read before. */
+	/** Cache of the summaries of parsed files. */
 	readonly summaries?: FileSummaries;
 }
 
-/** Every lesson in the language that is wished, or in English; and those that cannot be used. By their numbers. */
+/** Lists lessons by number, in the requested language or else in English. Invalid files are reported separately. */
 export function listLessons(language: string, { folder = lessonsFolder(), summaries = new FileSummaries() }: ListOptions = {}): CallReply<"lessons.list"> {
 	const lessons: LessonSummary[] = [];
 	const invalid: { file: string; problem: string }[] = [];
 	for (const id of lessonIds(folder)) {
-		const file = fileOf(id, language, folder);
+		const file = locateLesson(id, language, folder);
 		try {
-			const text = textOf(file);
+			const text = loadText(file);
 			lessons.push(summaries.getOrCompute({ kind: "lesson", id: `${id} ${file.language}`, text: text.text }, () => summaryOf(text)));
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
 			invalid.push({ file: join("resources", "lessons", id, basename(file.path)), problem: error.message.slice(0, problemCharsMax) });
 		}
 	}
-	const place = (number: number | null): number => number ?? Number.POSITIVE_INFINITY;
-	lessons.sort((a, b) => (place(a.number) === place(b.number) ? (a.id < b.id ? -1 : 1) : place(a.number) - place(b.number)));
+	const sortKey = (number: number | null): number => number ?? Number.POSITIVE_INFINITY;
+	lessons.sort((a, b) => (sortKey(a.number) === sortKey(b.number) ? (a.id < b.id ? -1 : 1) : sortKey(a.number) - sortKey(b.number)));
 	return { lessons, invalid: invalid.slice(0, invalidMax) };
 }
 
 /**
- * A lesson whose names were checked against its labs.
+ * Reads a lesson and validates it against its labs.
  * @throws QuorateError `lab-not-found`, `lab-invalid`
  */
 export function readLesson(id: string, language = english, folder = lessonsFolder()): ParsedLesson {
 	const ids = lessonIds(folder);
 	if (!ids.includes(id))
 		throw new QuorateError("lab-not-found", `Lesson not found: "${id}"${suggestionHint(id, ids)}`, { advice: "To list lessons: quorate lessons" });
-	return read(fileOf(id, language, folder), { planOf: plansOfLabs(), earlierOf: earlierQuestions(language, folder) });
+	return loadLesson(locateLesson(id, language, folder), { planOf: plansOfLabs(), earlierOf: earlierQuestions(language, folder) });
 }
 
-/** A lesson before it is parsed, so that it can be given to another thread. */
+/** Unparsed lesson source, which can be sent to another thread. */
 export type LessonText = Pick<LessonFile, "text" | "fileName" | "id" | "language" | "labFiles">;
 
 /** @throws QuorateError `lab-not-found` */
@@ -179,5 +179,5 @@ export function parseWithLabs(lesson: LessonText, planOf = plansOfLabs()): Parse
 	return parseLesson({ ...lesson, planOf, earlierOf: earlierQuestions(lesson.language, lessonsFolder()) });
 }
 
-/** A file anywhere. @throws QuorateError `lab-not-found`, `lab-invalid` */
+/** Reads a lesson from any path. @throws QuorateError `lab-not-found`, `lab-invalid` */
 export const readLessonFile = (path: string): ParsedLesson => parseWithLabs(readLessonText(path));

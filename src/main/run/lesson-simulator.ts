@@ -42,7 +42,7 @@ export class LessonSimulator {
 	readonly planOf: PlanOf;
 	readonly #results = new LRUCache<string, SimulationResult>(cacheLimits);
 	readonly #snapshots = new LRUCache<string, Snapshot>(cacheLimits);
-	readonly #selections = new LRUCache<string, readonly string[]>({ max: 500, maxSize: 200_000, sizeCalculation: (found) => found.length + 1 });
+	readonly #selections = new LRUCache<string, readonly string[]>({ max: 500, maxSize: 200_000, sizeCalculation: (matches) => matches.length + 1 });
 	#stopsUs: readonly number[] = [];
 	/** Most recently used first. */
 	#runs: readonly LessonRun[] = [];
@@ -103,10 +103,10 @@ export class LessonSimulator {
 				const selected = readSelected(query.selected ?? "", plan);
 				const wanted = selected === null ? "" : selectionText(selected, plan);
 				const key = `${snapshotKey(query.point)} ${query.condition}`;
-				const fitting = this.#selections.get(key) ?? this.#fitting(query, watch);
-				this.#selections.set(key, fitting);
-				const found = fitting.find((text) => query.selected === null || text === wanted);
-				return { ok: found !== undefined, text: found ?? "" };
+				const candidates = this.#selections.get(key) ?? this.#matchingSelections(query, watch);
+				this.#selections.set(key, candidates);
+				const matches = candidates.find((text) => query.selected === null || text === wanted);
+				return { ok: matches !== undefined, text: matches ?? "" };
 			}
 		}
 	}
@@ -152,7 +152,7 @@ export class LessonSimulator {
 	}
 
 	/** Everything that fits the condition of a `select` block. */
-	#fitting({ point, condition }: QueryOf<"selection">, watch: readonly string[]): readonly string[] {
+	#matchingSelections({ point, condition }: QueryOf<"selection">, watch: readonly string[]): readonly string[] {
 		const plan = this.planOf(point.setup);
 		const wanted = parseSelection(condition, plan);
 		if (wanted.kind === "link") return [selectionText(wanted, plan)];
@@ -167,16 +167,16 @@ export class LessonSimulator {
 						);
 			return wanted.nodes.filter((_, index) => hits === null || hits[index]?.number === 1).map((node) => selectionText({ kind: "node", node }, plan));
 		}
-		const found: string[] = [];
+		const matches: string[] = [];
 		const run = new LessonRun(plan, point);
 		run.kernel.log.observe({
 			kindIds: new Set([kindId(wanted.subject.kind === "count" ? wanted.subject.event : "factStated")]),
 			onEvent(words, start, index) {
 				const event = decodeRecord(words, start);
-				if (typeof event !== "string" && fitsEvent(wanted, event)) found.push(selectionText({ kind: "event", index }, plan));
+				if (typeof event !== "string" && fitsEvent(wanted, event)) matches.push(selectionText({ kind: "event", index }, plan));
 			},
 		});
 		run.advanceTo(point);
-		return found;
+		return matches;
 	}
 }

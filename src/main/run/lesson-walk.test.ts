@@ -39,9 +39,9 @@ const walk = (solution: number): readonly string[] => {
 	return walkLesson(parsed, { seed: 42, planOf }).map(({ line, message }) => `${line}: ${message}`);
 };
 
-test("a lesson goes on with the value that solves a task", () => expect(walk(6)).toEqual([]));
+test("a lesson continues with the value that solves a try block", () => expect(walk(6)).toEqual([]));
 
-test("a solution that does not make the condition true is reported, and one that is not at the limit", () => {
+test("reports a solution that fails the condition or is not the boundary value", () => {
 	expect(walk(5)).toEqual([expect.stringMatching(/^13: the solution does not make "errors of visit == 0" true; the value is [\d,]+ at 8s$/)]);
 	expect(walk(20)[0]).toBe('13: "errors of visit == 0" is true also one step below and above the solution at 8s');
 });

@@ -56,7 +56,7 @@ export function* checkStep({ claims, lines }: ParsedLesson, step: StepProgress):
 	for (let index = 0; index <= step.blocks.length; index++) {
 		const point = step.blocks[index - 1]?.after ?? step.before;
 		for (const { condition, line } of claims.filter((claim) => claim.step === step.index && claim.block === index))
-			report(line, yield* unmet(condition, point, (part) => `"${part}" is not true`));
+			report(line, yield* describeUnmet(condition, point, (part) => `"${part}" is not true`));
 		const progress = step.blocks[index];
 		if (progress === undefined) break;
 		const { before, after } = textsOf(progress.block);
@@ -79,7 +79,7 @@ function* missingValues(texts: readonly string[], point: RunPoint | null): Simul
 }
 
 /** Describes the first false part of a condition, with the value that was compared. */
-function* unmet(condition: string, point: RunPoint | null, describe: (part: string) => string): Simulated<readonly string[]> {
+function* describeUnmet(condition: string, point: RunPoint | null, describe: (part: string) => string): Simulated<readonly string[]> {
 	for (const part of conditionParts(condition)) {
 		if ((yield* readValue(part, point))?.number === 1) continue;
 		const observed = (yield* readValue(part.replace(/^not\s+/, "").replace(/\s*(?:<=|>=|==|!=|<|>).*$/, ""), point))?.text ?? "";
@@ -114,7 +114,7 @@ function* checkBlock({ block, before, after, compared, status, clock, trials }: 
 		case "try":
 			if (status === "done" && clock?.elapsedUs === 0) return [`"${block.condition}" is true before the student has done anything${timeOf(before)}`];
 			if (trials.at(-1)?.outcome === "notLimit") return [`"${block.condition}" is true also one step below and above the solution${timeOf(after)}`];
-			return yield* unmet(block.condition, after, (part) => `the solution does not make "${part}" true`);
+			return yield* describeUnmet(block.condition, after, (part) => `the solution does not make "${part}" true`);
 		default:
 			return [];
 	}

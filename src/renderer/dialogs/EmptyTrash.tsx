@@ -4,24 +4,24 @@ import { useApp } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
 import { strings } from "../strings.ts";
 
-const says = strings.library;
+const labels = strings.library;
 
 export function EmptyTrash({ sessions, bytes }: { readonly sessions: number; readonly bytes: number }): ReactElement {
 	const app = useApp();
 	const close = (): void => app.openDialog(null);
 	const empty = async (): Promise<void> => {
 		close();
-		if ((await app.attempt(app.client.call("sessions.emptyTrash", {}))) !== undefined) app.notify("note", says.emptied);
+		if ((await app.attempt(app.client.call("sessions.emptyTrash", {}))) !== undefined) app.notify("note", labels.emptied);
 	};
 	return (
-		<Dialog title={says.confirmTitle} onClose={close}>
-			<p>{says.confirmText(sessions, bytes)}</p>
+		<Dialog title={labels.confirmTitle} onClose={close}>
+			<p>{labels.confirmText(sessions, bytes)}</p>
 			<div className="dialog-foot">
 				<button type="button" className="button" onClick={close}>
 					{strings.app.cancel}
 				</button>
 				<button type="button" className="button primary" onClick={() => void empty()}>
-					{says.confirm}
+					{labels.confirm}
 				</button>
 			</div>
 		</Dialog>

@@ -1,4 +1,4 @@
-/** Who is working; and the end of their work on this computer. */
+/** Dialogs to identify the learner, reset their progress, and remove it from this computer. */
 import { Play } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
 import { progressLimits } from "../../shared/contract/progress-calls.ts";
@@ -12,14 +12,14 @@ import { saveLearnerFile } from "../state/learner-transfer.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 
-const says = strings.learner;
+const labels = strings.learner;
 /** Longer lists scroll, and get a search field. */
 const visibleLearners = 3;
 
 interface LearnerDialogProps {
-	/** Opened as soon as it is known who is working. */
+	/** The lesson to open once the learner is known. */
 	readonly lesson?: string;
-	/** Other names for the same progress. */
+	/** Renames the current learner instead of starting a new one. */
 	readonly isChange?: boolean;
 }
 
@@ -29,18 +29,18 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 	const [offer, setOffer] = useState<readonly LearnerChoice[]>([]);
 	const [names, setNames] = useState(() => Array.from({ length: lessonLimits.people }, (_, i) => (isChange ? (learners.current?.people[i] ?? "") : "")));
 	const isNamed = names.some((name) => name.trim() !== "");
-	const then = (): void => {
+	const closeAndContinue = (): void => {
 		app.openDialog(null);
 		if (lesson !== undefined) void app.lessons.open(lesson);
 	};
 	const begin = (people: readonly string[]): void => {
 		if (isChange) void learners.rename(people);
 		else learners.begin(people);
-		then();
+		closeAndContinue();
 	};
 	const resume = ({ learner }: LearnerChoice): void => {
 		learners.choose(learner.id);
-		then();
+		closeAndContinue();
 	};
 	const submit = async (): Promise<void> => {
 		await app.attempt(learners.load());
@@ -50,7 +50,7 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 		else begin(names);
 	};
 	return (
-		<Dialog title={says.who} onClose={() => app.openDialog(null)}>
+		<Dialog title={labels.who} onClose={() => app.openDialog(null)}>
 			<form
 				className="learner-form"
 				onSubmit={(event) => {
@@ -60,11 +60,11 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 			>
 				<div className="learner-names-fields">
 					{names.map((name, i) => (
-						<label key={says.name(i + 1)} className="field">
-							<span>{says.name(i + 1)}</span>
+						<label key={labels.name(i + 1)} className="field">
+							<span>{labels.name(i + 1)}</span>
 							<input
 								className="input"
-								// Many use this computer: the browser does not offer their names to the next one.
+								// The computer is shared, so the browser must not suggest earlier students' names.
 								autoComplete="off"
 								spellCheck={false}
 								maxLength={progressLimits.nameChars}
@@ -77,7 +77,7 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 						</label>
 					))}
 				</div>
-				<p className="soft">{says.hint}</p>
+				<p className="soft">{labels.hint}</p>
 				{offer.length > 0 ? (
 					<ContinueOffer choices={offer} onChoose={resume} onSeparate={() => begin(names)} />
 				) : (
@@ -86,15 +86,15 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 				<div className="dialog-foot">
 					{!isChange && (
 						<>
-							<ProgressFileButton className="button quiet" onImported={then} />
+							<ProgressFileButton className="button quiet" onImported={closeAndContinue} />
 							<button type="button" className="button" onClick={() => begin([])}>
-								{says.beginNameless}
+								{labels.beginNameless}
 							</button>
 						</>
 					)}
 					{offer.length === 0 && (
 						<button type="submit" className="button primary" aria-disabled={!isNamed}>
-							{!isChange && <Play aria-hidden="true" />} {isChange ? says.save : says.begin}
+							{!isChange && <Play aria-hidden="true" />} {isChange ? labels.save : labels.begin}
 						</button>
 					)}
 				</div>
@@ -109,30 +109,30 @@ function AllLearners({ onChoose }: { onChoose(choice: LearnerChoice): void }): R
 	const [query, setQuery] = useState("");
 	useEffect(() => void app.attempt(app.learners.load()), [app]);
 	if (all.length === 0) return null;
-	const found = searchLearners(all, query).map((learner) => ({ learner }));
+	const matches = searchLearners(all, query).map((learner) => ({ learner }));
 	return (
 		<section aria-labelledby="learner-others">
 			<div className="learner-search">
-				<h3 id="learner-others">{says.others}</h3>
+				<h3 id="learner-others">{labels.others}</h3>
 				{all.length > visibleLearners && (
 					<input
 						className="input"
 						type="search"
 						autoComplete="off"
 						spellCheck={false}
-						aria-label={says.search}
-						placeholder={says.search}
+						aria-label={labels.search}
+						placeholder={labels.search}
 						value={query}
 						onChange={(event) => setQuery(event.target.value)}
 						onKeyDown={(event) => {
 							if (event.key !== "Enter") return;
 							event.preventDefault(); // the form would begin a new learner
-							if (found.length === 1 && found[0] !== undefined) onChoose(found[0]);
+							if (matches.length === 1 && matches[0] !== undefined) onChoose(matches[0]);
 						}}
 					/>
 				)}
 			</div>
-			{found.length > 0 ? <LearnerList choices={found} onChoose={onChoose} /> : <p role="status">{says.noMatch}</p>}
+			{matches.length > 0 ? <LearnerList choices={matches} onChoose={onChoose} /> : <p role="status">{labels.noMatch}</p>}
 		</section>
 	);
 }
@@ -140,8 +140,8 @@ function AllLearners({ onChoose }: { onChoose(choice: LearnerChoice): void }): R
 export function ResetProgressDialog(): ReactElement {
 	const app = useApp();
 	return (
-		<Dialog title={says.resetTitle} onClose={() => app.openDialog(null)}>
-			<p>{says.resetText}</p>
+		<Dialog title={labels.resetTitle} onClose={() => app.openDialog(null)}>
+			<p>{labels.resetText}</p>
 			<div className="dialog-foot">
 				<button type="button" className="button" onClick={() => app.openDialog(null)}>
 					{strings.app.cancel}
@@ -154,14 +154,14 @@ export function ResetProgressDialog(): ReactElement {
 						app.openDialog(null);
 					}}
 				>
-					{says.resetNow}
+					{labels.resetNow}
 				</button>
 			</div>
 		</Dialog>
 	);
 }
 
-/** On a computer that others use, too: nothing of them stays, once they have it in a file. */
+/** For shared computers: saves the progress to a file, then deletes the learner's data. */
 export function FinishDialog(): ReactElement | null {
 	const app = useApp();
 	const current = useStore(app.learners.store, (state) => state.current);
@@ -170,7 +170,7 @@ export function FinishDialog(): ReactElement | null {
 	const remove = async (): Promise<void> => {
 		await app.attempt(app.learners.remove(current.id));
 		app.openDialog(null);
-		if (app.learners.current === null) app.notify("note", says.removed);
+		if (app.learners.current === null) app.notify("note", labels.removed);
 	};
 	const save = async (): Promise<void> => {
 		const saved = await saveLearnerFile(app, current);
@@ -178,16 +178,16 @@ export function FinishDialog(): ReactElement | null {
 		if (saved === "download") setDownloaded(true);
 	};
 	return (
-		<Dialog title={says.finishTitle} onClose={() => app.openDialog(null)}>
-			<p role="status">{isDownloaded ? says.finishDownload : says.finishText}</p>
+		<Dialog title={labels.finishTitle} onClose={() => app.openDialog(null)}>
+			<p role="status">{isDownloaded ? labels.finishDownload : labels.finishText}</p>
 			<div className="dialog-foot">
 				{!isDownloaded && (
 					<button type="button" className="button" onClick={() => void remove()}>
-						{says.finishUnsaved}
+						{labels.finishUnsaved}
 					</button>
 				)}
 				<button type="button" className="button primary" onClick={() => void (isDownloaded ? remove() : save())}>
-					{isDownloaded ? says.finishRemove : says.finishSave}
+					{isDownloaded ? labels.finishRemove : labels.finishSave}
 				</button>
 			</div>
 		</Dialog>

@@ -1,4 +1,4 @@
-/** What the student can do to the selected node or link: the few faults that lessons ask for. */
+/** Fault actions for the selected node or link, limited to those that lessons use. */
 
 import { Hourglass } from "lucide-react";
 import type { ReactElement } from "react";
@@ -11,14 +11,14 @@ import { strings } from "../strings.ts";
 import { useLesson } from "./context.ts";
 import { singleClick } from "./single-click.ts";
 
-const offered = ["crash", "restart", "pause", "resume", "cut", "heal"];
+const offeredActionIds = ["crash", "restart", "pause", "resume", "cut", "heal"];
 
 export function ActBar({ run }: { readonly run: RunController }): ReactElement {
 	const lesson = useLesson();
 	const selection = useStore(run.store, (state) => state.selection);
 	useStore(run.store, (state) => state.listed);
 	const target = selection?.kind === "node" || selection?.kind === "link" ? selection : null;
-	const actions: readonly Action[] = target === null ? [] : actionsOf(run, target).filter(({ id }) => offered.includes(id));
+	const actions: readonly Action[] = target === null ? [] : actionsOf(run, target).filter(({ id }) => offeredActionIds.includes(id));
 	return (
 		<p className="lesson-acts" role="status">
 			{target === null ? <span className="soft">{strings.lesson.selectToAct}</span> : <strong>{strings.lesson.drawing.selected(nameOf(run, target))}</strong>}

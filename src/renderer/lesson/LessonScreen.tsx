@@ -1,4 +1,4 @@
-/** The page of a lesson: the step at the left, what the run shows at the right, and time below it. */
+/** The lesson page: the step on the left, the run's drawing on the right, and the time bar below it. */
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { Ellipsis, Presentation, Wrench } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useState } from "react";
@@ -25,7 +25,7 @@ import "./lesson.css";
 import "./summary.css";
 import "./drawing/drawing.css";
 
-const says = strings.lesson;
+const labels = strings.lesson;
 
 function confirmUnload(event: BeforeUnloadEvent): void {
 	// Electron shows no prompt, and would silently refuse to close.
@@ -60,17 +60,17 @@ function Page(): ReactElement {
 	const classPage = useLessonState((state) => state.classPage);
 	const canExplore = useLessonState((state) => state.work.isDone && state.run !== null && state.activity !== "running" && !wouldTellMore(state));
 	const isAlone = useLessonState((state) => shownPoint(state, state.step) === null);
-	const look = classPage !== null ? `is-class shows-${classPage}` : isAlone ? "is-alone" : "";
+	const layoutClass = classPage !== null ? `is-class shows-${classPage}` : isAlone ? "is-alone" : "";
 	const hasStage = classPage !== "text" && !isAlone;
-	const place = useStore(app.store, ({ lessons }) => placeOnPath(lessons, lesson.id));
-	const title = place === 0 ? lesson.title : `${place}. ${lesson.title}`;
+	const lessonNumber = useStore(app.store, ({ lessons }) => placeOnPath(lessons, lesson.id));
+	const title = lessonNumber === 0 ? lesson.title : `${lessonNumber}. ${lesson.title}`;
 	return (
 		<div className="lesson-screen">
-			<TopBar back={{ label: isAssigned ? strings.assignment.back : says.all, onClick: () => app.lessons.leave() }} title={title}>
+			<TopBar back={{ label: isAssigned ? strings.assignment.back : labels.all, onClick: () => app.lessons.leave() }} title={title}>
 				{classPage !== null && !isOnSummary && <PageButton />}
 				{canExplore && (
 					<button type="button" className="button" onClick={() => void app.lessons.explore()}>
-						<Wrench aria-hidden="true" /> {says.explore}
+						<Wrench aria-hidden="true" /> {labels.explore}
 					</button>
 				)}
 				<MoreMenu />
@@ -82,7 +82,7 @@ function Page(): ReactElement {
 			{isOnSummary ? (
 				<Summary />
 			) : (
-				<main className={`lesson ${look}`} tabIndex={-1}>
+				<main className={`lesson ${layoutClass}`} tabIndex={-1}>
 					<Step />
 					{hasStage && <Stage />}
 					{hasStage && <TimeBar />}
@@ -97,18 +97,18 @@ function SaveWarning(): ReactElement | null {
 	if (error === null) return null;
 	return (
 		<p className="lesson-unsaved" role="alert">
-			<strong>{says.unsaved}</strong> {error instanceof QuorateError ? errorSentences(error).join(" ") : error.message}
+			<strong>{labels.unsaved}</strong> {error instanceof QuorateError ? errorSentences(error).join(" ") : error.message}
 		</p>
 	);
 }
 
-/** On a projector, text and drawing have the whole window in turn. */
+/** Switches the class view between text and drawing. */
 function PageButton(): ReactElement {
 	const lesson = useLesson();
 	const isText = useLessonState((state) => state.classPage === "text");
 	return (
 		<button type="button" className="button" onClick={() => lesson.classView.showPage(isText ? "drawing" : "text")}>
-			{isText ? says.class.drawing : says.class.text}
+			{isText ? labels.class.drawing : labels.class.text}
 		</button>
 	);
 }
@@ -116,14 +116,14 @@ function PageButton(): ReactElement {
 function MoreMenu(): ReactElement {
 	const app = useApp();
 	const lesson = useLesson();
-	const locked = useLessonState(wouldTellMore);
+	const isLocked = useLessonState(wouldTellMore);
 	const hasRun = useLessonState(({ run, activity }) => run !== null && activity === "idle");
 	const isClass = useLessonState((state) => state.classPage !== null);
-	const canExplore = !locked && hasRun;
+	const canExplore = !isLocked && hasRun;
 	return (
 		<Menu.Root modal={false}>
 			<Menu.Trigger asChild>
-				<button type="button" className="button quiet icon" aria-label={says.menu} title={says.menu}>
+				<button type="button" className="button quiet icon" aria-label={labels.menu} title={labels.menu}>
 					<Ellipsis aria-hidden="true" />
 				</button>
 			</Menu.Trigger>
@@ -132,12 +132,12 @@ function MoreMenu(): ReactElement {
 					<Menu.Item className="menu-item" aria-disabled={!canExplore} onSelect={(event) => (canExplore ? void app.lessons.explore() : event.preventDefault())}>
 						<Wrench size={16} aria-hidden="true" />
 						<span>
-							{says.explore}
-							{locked && <small className="menu-why">{says.exploreLater}</small>}
+							{labels.explore}
+							{isLocked && <small className="menu-why">{labels.exploreLater}</small>}
 						</span>
 					</Menu.Item>
 					<Menu.Item className="menu-item" onSelect={() => lesson.classView.toggle()}>
-						<Presentation size={16} aria-hidden="true" /> {isClass ? says.classViewEnd : says.classView}
+						<Presentation size={16} aria-hidden="true" /> {isClass ? labels.classViewEnd : labels.classView}
 					</Menu.Item>
 				</Menu.Content>
 			</Menu.Portal>

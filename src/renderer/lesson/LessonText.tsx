@@ -1,4 +1,4 @@
-/** Text of a lesson: with values of the run, terms that a click explains, and links to times in the run. */
+/** Renders lesson Markdown with run values, clickable glossary terms, and links to times in the run. */
 import { createContext, type ReactElement, type ReactNode, useContext } from "react";
 import { timeOfLink } from "../../shared/lesson/lesson-text.ts";
 import type { StepProgress } from "../../shared/lesson/progress.ts";
@@ -18,9 +18,9 @@ export const ExplainingContext = createContext<Explaining | null>(null);
 
 interface LessonTextProps {
 	readonly text: string;
-	/** Position in the step: values are those of the run before this block. */
+	/** Index of the block in its step. Values are read from the run just before that block. */
 	readonly block: number;
-	/** Within a line, such as a heading or an answer: no paragraph. */
+	/** Renders inline, without a paragraph, e.g. in a heading or an answer option. */
 	readonly isLine?: boolean;
 }
 
@@ -38,17 +38,17 @@ export function LessonText({ text, block, isLine = false }: LessonTextProps): Re
 			</button>
 		);
 	};
-	// Within an answer a click chooses the answer.
+	// Inline text has no term buttons: in an answer option, a click must select the option.
 	const plain = (part: string): ReactNode =>
 		isLine || explaining === null ? part : <WithTerms text={part} whole={filled} before={before} explaining={explaining} />;
-	const shown = <Markdown text={filled} headingLevel={3} code={(code) => <strong className="lesson-name">{code}</strong>} plain={plain} link={link} />;
-	return isLine ? <span className="lesson-line">{shown}</span> : <div className="lesson-text">{shown}</div>;
+	const markdown = <Markdown text={filled} headingLevel={3} code={(code) => <strong className="lesson-name">{code}</strong>} plain={plain} link={link} />;
+	return isLine ? <span className="lesson-line">{markdown}</span> : <div className="lesson-text">{markdown}</div>;
 }
 
 const textBefore = ({ blocks }: StepProgress, block: number): string =>
 	blocks
 		.slice(0, block)
-		.map(({ block: one }) => ("text" in one ? one.text : ""))
+		.map(({ block: earlier }) => ("text" in earlier ? earlier.text : ""))
 		.join("\n");
 
 interface WithTermsProps {

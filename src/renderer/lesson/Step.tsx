@@ -1,4 +1,4 @@
-/** The left side of a lesson: one step with its text and its question, and the one button that leads on. */
+/** The left pane of a lesson: the current step's text, questions and main button. */
 import { ArrowLeft, X } from "lucide-react";
 import { type ReactElement, useContext, useEffect, useRef } from "react";
 import type { BlockProgress } from "../../shared/lesson/progress.ts";
@@ -16,24 +16,24 @@ import { ExplainingContext, LessonText } from "./LessonText.tsx";
 import { StepFoot } from "./StepFoot.tsx";
 import { openPosition } from "./step-view.ts";
 
-const says = strings.lesson;
+const labels = strings.lesson;
 
 export function Step(): ReactElement {
 	const step = useLessonState((state) => state.step);
-	const at = step.index;
+	const stepIndex = step.index;
 	const heading = useRef<HTMLHeadingElement>(null);
-	const wasAt = useRef(at);
-	// Another step is read from its heading on.
+	const previousIndex = useRef(stepIndex);
+	// Move focus to the heading when the step changes, for screen readers.
 	useEffect(() => {
-		if (wasAt.current !== at) heading.current?.focus();
-		wasAt.current = at;
-	}, [at]);
+		if (previousIndex.current !== stepIndex) heading.current?.focus();
+		previousIndex.current = stepIndex;
+	}, [stepIndex]);
 	return (
-		<section className="lesson-step" aria-label={says.stepLabel}>
+		<section className="lesson-step" aria-label={labels.stepLabel}>
 			<Progress />
-			<Scroll label={says.text} className="lesson-words scroll">
+			<Scroll label={labels.text} className="lesson-words scroll">
 				<h2 ref={heading} tabIndex={-1}>
-					<LessonText text={at < 0 ? says.earlier(step.heading) : step.heading} block={0} isLine />
+					<LessonText text={stepIndex < 0 ? labels.earlier(step.heading) : step.heading} block={0} isLine />
 				</h2>
 				{step.blocks.slice(0, openPosition(step) + 1).map((progress, index) => (
 					<Block key={progress.key} progress={progress} index={index} />
@@ -61,15 +61,15 @@ function Progress(): ReactElement {
 				<button
 					type="button"
 					className="button quiet icon"
-					aria-label={says.back}
-					title={says.back}
+					aria-label={labels.back}
+					title={labels.back}
 					aria-disabled={activity !== "idle"}
 					onClick={() => void lesson.back()}
 				>
 					<ArrowLeft aria-hidden="true" />
 				</button>
 			)}
-			<span>{step.index < 0 ? says.stepEarlier : step.isOptional ? says.stepExtra : says.step(step.index + 1, required)}</span>
+			<span>{step.index < 0 ? labels.stepEarlier : step.isOptional ? labels.stepExtra : labels.step(step.index + 1, required)}</span>
 			<ol aria-hidden="true">
 				{[...steps.keys()].slice(0, required).map((index) => (
 					<li key={index} className={`lesson-dot ${index === step.index ? "is-here" : index < work.reached ? "is-done" : ""}`} />
@@ -116,7 +116,7 @@ function Block({ progress, index }: { readonly progress: BlockProgress; readonly
 	}
 }
 
-/** A term that was clicked on. It has room of its own, so that it covers nothing. */
+/** The definition of the clicked term. Laid out in the flow, so that it covers no text. */
 function Explanation(): ReactElement {
 	const explaining = useContext(ExplainingContext);
 	const shown = explaining?.shown ?? null;
@@ -127,7 +127,7 @@ function Explanation(): ReactElement {
 					<p>
 						<strong>{shown.term}</strong>: {shown.text}
 					</p>
-					<button type="button" className="button quiet icon" aria-label={says.closeTerm} onClick={() => explaining?.explain(null)}>
+					<button type="button" className="button quiet icon" aria-label={labels.closeTerm} onClick={() => explaining?.explain(null)}>
 						<X aria-hidden="true" />
 					</button>
 				</div>

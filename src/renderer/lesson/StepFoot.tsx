@@ -1,4 +1,4 @@
-/** The buttons below a step: the one that leads on, and the ways out of a task. */
+/** The footer of a step: its main button, and the buttons that skip or restart a task. */
 import { ArrowRight, Check, Hand, LoaderCircle, type LucideIcon, Play, RotateCcw, SkipForward } from "lucide-react";
 import type { ReactElement } from "react";
 import type { LessonBlock } from "../../shared/lesson/lesson.ts";

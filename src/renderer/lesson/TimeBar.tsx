@@ -1,4 +1,4 @@
-/** Time in a lesson: play, a slider with the faults in words, and three speeds. */
+/** A lesson's time bar: play button, slider with labelled faults, and speed selector. */
 import { Gauge, Pause, Play, RotateCcw } from "lucide-react";
 import { type CSSProperties, Fragment, type ReactElement, type RefObject, useEffect, useMemo, useRef, useState } from "react";
 import { sansFont, widthOf } from "../drawing/canvas.ts";
@@ -12,11 +12,11 @@ import { isLocked, paces } from "./lesson-state.ts";
 import { clockText, timeText } from "./time-text.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
 
-const says = strings.lesson.time;
-/** Between the words of two marks. */
+const labels = strings.lesson.time;
+/** Minimum gap between two fault labels. */
 const gapPx = 10;
 
-const placed = (property: string, ratio: number): CSSProperties => ({ [property]: `${Math.min(1, Math.max(0, ratio)) * 100}%` }) as CSSProperties;
+const percentStyle = (property: string, ratio: number): CSSProperties => ({ [property]: `${Math.min(1, Math.max(0, ratio)) * 100}%` }) as CSSProperties;
 
 export function TimeBar(): ReactElement | null {
 	const run = useDrawnRun();
@@ -26,34 +26,34 @@ export function TimeBar(): ReactElement | null {
 function Bar({ run }: { readonly run: RunController }): ReactElement {
 	const lesson = useLesson();
 	const horizonUs = useLessonState((state) => state.run?.point.atUs ?? 0);
-	const isBefore = useStore(run.store, (state) => state.run.virtualUs === 0);
-	const locked = useLessonState((state) => isLocked(state) && state.activity !== "running") || isBefore;
+	const isNotStarted = useStore(run.store, (state) => state.run.virtualUs === 0);
+	const locked = useLessonState((state) => isLocked(state) && state.activity !== "running") || isNotStarted;
 	const pace = useLessonState((state) => state.pace);
 	const atUs = useStore(run.store, shownUs);
 	const reachedUs = useStore(run.store, (state) => state.run.virtualUs);
 	const marks = useStore(run.store, (state) => state.marks);
 	const lengthUs = Math.max(horizonUs, reachedUs, 1);
 	const slider = useRef<HTMLDivElement>(null);
-	const letters = useLetters(slider);
-	const worded = useMemo(
+	const metrics = useBarMetrics(slider);
+	const labelled = useMemo(
 		() =>
 			wordMarks(marks, run.plan, (text, { fromUs, toUs }) => {
-				const widthUs = Math.min(lengthUs, ((widthOf(text, letters.font) + gapPx) / letters.roomPx) * lengthUs);
-				// Over the middle of its marks, and within the bar.
+				const widthUs = Math.min(lengthUs, ((widthOf(text, metrics.font) + gapPx) / metrics.roomPx) * lengthUs);
+				// Centre the label over its marks, clamped to the bar.
 				const startUs = Math.max(0, Math.min(lengthUs - widthUs, (fromUs + toUs - widthUs) / 2));
 				return { fromUs: startUs, toUs: startUs + widthUs };
 			}),
-		[marks, run, lengthUs, letters],
+		[marks, run, lengthUs, metrics],
 	);
 	const ticks = useMemo(() => ticksTo(lengthUs), [lengthUs]);
 	const next = paces[(paces.indexOf(pace) + 1) % paces.length] ?? "normal";
 	return (
-		<section className="lesson-time" aria-label={says.label}>
-			<PlayButton run={run} isLocked={locked} why={isBefore ? says.notStarted : says.locked} />
+		<section className="lesson-time" aria-label={labels.label}>
+			<PlayButton run={run} isLocked={locked} why={isNotStarted ? labels.notStarted : labels.locked} />
 			<div
 				ref={slider}
 				className={locked ? "lesson-slider is-locked" : "lesson-slider"}
-				style={{ ...placed("--now", atUs / lengthUs), ...placed("--reached", reachedUs / lengthUs) }}
+				style={{ ...percentStyle("--now", atUs / lengthUs), ...percentStyle("--reached", reachedUs / lengthUs) }}
 			>
 				<input
 					type="range"
@@ -62,24 +62,27 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 					step={100_000}
 					value={Math.min(atUs, lengthUs)}
 					disabled={locked}
-					aria-label={says.slider}
+					aria-label={labels.slider}
 					aria-valuetext={clockText(atUs)}
 					onChange={({ currentTarget }) => lesson.player.seek(Number(currentTarget.value))}
 				/>
 				<span className="lesson-thumb" />
-				{worded.map(({ text, fromUs, toUs, signs }) => (
+				{labelled.map(({ text, fromUs, toUs, signs }) => (
 					<Fragment key={fromUs}>
-						<span className={signs[0]?.isHealed ? "lesson-mark-words is-healed" : "lesson-mark-words"} style={placed("--at", (fromUs + toUs) / 2 / lengthUs)}>
+						<span
+							className={signs[0]?.isHealed ? "lesson-mark-words is-healed" : "lesson-mark-words"}
+							style={percentStyle("--at", (fromUs + toUs) / 2 / lengthUs)}
+						>
 							{text}
 						</span>
 						{signs.map(({ atUs: markUs, isHealed }, index) => (
-							// biome-ignore lint/suspicious/noArrayIndexKey: marks never change places
-							<i key={index} className={isHealed ? "lesson-mark is-healed" : "lesson-mark"} style={placed("--at", markUs / lengthUs)} />
+							// biome-ignore lint/suspicious/noArrayIndexKey: marks are never reordered
+							<i key={index} className={isHealed ? "lesson-mark is-healed" : "lesson-mark"} style={percentStyle("--at", markUs / lengthUs)} />
 						))}
 					</Fragment>
 				))}
 				{ticks.map((tick) => (
-					<span key={tick} className="lesson-tick number" style={placed("--at", tick / lengthUs)}>
+					<span key={tick} className="lesson-tick number" style={percentStyle("--at", tick / lengthUs)}>
 						{timeText(tick, 0)}
 					</span>
 				))}
@@ -88,34 +91,34 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 			<button
 				type="button"
 				className="button"
-				aria-label={says.pace(says.paces[pace])}
-				title={says.pace(says.paces[pace])}
+				aria-label={labels.pace(labels.paces[pace])}
+				title={labels.pace(labels.paces[pace])}
 				onClick={() => lesson.player.setPace(next)}
 			>
-				<Gauge aria-hidden="true" /> {says.paces[pace]}
+				<Gauge aria-hidden="true" /> {labels.paces[pace]}
 			</button>
 		</section>
 	);
 }
 
-interface Letters {
-	/** Of the words over the bar. */
+interface BarMetrics {
+	/** Font of the fault labels. */
 	readonly font: string;
 	readonly roomPx: number;
 }
 
-function useLetters(box: RefObject<Element | null>): Letters {
-	const [letters, setLetters] = useState<Letters>({ font: "", roomPx: 600 });
+function useBarMetrics(box: RefObject<Element | null>): BarMetrics {
+	const [metrics, setMetrics] = useState<BarMetrics>({ font: "", roomPx: 600 });
 	useEffect(() => {
 		const element = box.current;
 		if (element === null) return;
 		const observer = new ResizeObserver(() =>
-			setLetters({ font: `650 ${getComputedStyle(element).fontSize} ${sansFont}`, roomPx: Math.max(1, element.clientWidth) }),
+			setMetrics({ font: `650 ${getComputedStyle(element).fontSize} ${sansFont}`, roomPx: Math.max(1, element.clientWidth) }),
 		);
 		observer.observe(element);
 		return () => observer.disconnect();
 	}, [box]);
-	return letters;
+	return metrics;
 }
 
 function PlayButton({ run, isLocked: locked, why }: { readonly run: RunController; readonly isLocked: boolean; readonly why: string }): ReactElement {
@@ -123,7 +126,7 @@ function PlayButton({ run, isLocked: locked, why }: { readonly run: RunControlle
 	const playing = useStore(run.store, isPlaying);
 	const isPast = useStore(run.store, ({ cursorUs }) => cursorUs !== null);
 	const isLive = useLessonState((state) => state.activity === "running");
-	const [Icon, text] = playing ? [Pause, says.pause] : isPast || isLive || locked ? [Play, says.play] : [RotateCcw, says.again];
+	const [Icon, text] = playing ? [Pause, labels.pause] : isPast || isLive || locked ? [Play, labels.play] : [RotateCcw, labels.again];
 	return (
 		<button
 			type="button"

@@ -1,4 +1,4 @@
-/** A lesson on a projector: text and drawing in turn, and the answers of the class, counted by hands. Draws nothing. */
+/** Controls the projector mode of a lesson: switches between text and drawing, and records show-of-hands votes. */
 import type { ActionLog } from "../../shared/lesson/action-log.ts";
 import type { Store } from "../state/store.ts";
 import { countHands, mostChosen, type VoteCount } from "./class-votes.ts";
@@ -22,14 +22,14 @@ export class ClassView {
 		if (this.#store.get().classPage !== null) this.#store.set({ classPage });
 	}
 
-	/** The class votes again, after it has discussed the question. */
+	/** Opens the second vote, which follows the class discussion. */
 	discuss(question: string): void {
 		this.#store.set({ discussed: new Set([...this.#store.get().discussed, question]) });
 	}
 
-	count(block: string, counted: VoteCount): void {
-		const votes = countHands(this.#store.get().work.votes.get(block), counted);
-		const chosen = mostChosen(votes[counted.vote]);
+	count(block: string, voteCount: VoteCount): void {
+		const votes = countHands(this.#store.get().work.votes.get(block), voteCount);
+		const chosen = mostChosen(votes[voteCount.vote]);
 		this.#append([
 			{ kind: "vote", block, votes },
 			{ kind: "draft", block, chosen: chosen === null ? [] : [chosen], text: "" },

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { lessonAction } from "../../shared/lesson/action-log.ts";
 import { countHands, mostChosen } from "./class-votes.ts";
 
-test("a second vote leaves the first as it was", () => {
+test("the second vote does not change the first", () => {
 	const first = countHands(undefined, { vote: 0, option: 1, options: 3, hands: 12 });
 	expect(countHands(first, { vote: 1, option: 2, options: 3, hands: 20 })).toEqual([
 		[0, 12, 0],
@@ -10,13 +10,13 @@ test("a second vote leaves the first as it was", () => {
 	]);
 });
 
-test("whatever number is typed, the progress can be read again", () => {
+test("out-of-range counts are clamped to a valid vote action", () => {
 	for (const hands of [-1, 12_345_678]) {
 		const votes = countHands(undefined, { vote: 0, option: 0, options: 2, hands });
 		expect(lessonAction.safeParse({ kind: "vote", block: "question", votes }).success).toBe(true);
 	}
 });
 
-test("the class chose what most hands were raised for; without hands it chose nothing", () => {
+test("mostChosen returns the option with the most hands, or null without votes", () => {
 	expect([mostChosen([3, 14, 9]), mostChosen([0, 0]), mostChosen()]).toEqual([1, null, null]);
 });

@@ -1,23 +1,23 @@
-/** Hands that a class raised for the options of a question: before it discussed them, and after. Pure. */
+/** Show-of-hands counts per option, before and after the class discusses a question. Pure. */
 import { logLimits, type Votes } from "../../shared/lesson/action-log.ts";
 
 export interface VoteCount {
-	/** 0: the first; 1: after the discussion. */
+	/** The round: 0 before the discussion, 1 after it. */
 	readonly vote: 0 | 1;
 	readonly option: number;
-	/** How many the question has. */
+	/** Number of options in the question. */
 	readonly options: number;
 	readonly hands: number;
 }
 
-/** The votes with one number changed. */
+/** Returns the votes with one count replaced, clamped to the log's limit. */
 export function countHands(votes: Votes | undefined, { vote, option, options, hands }: VoteCount): Votes {
-	const counted = Math.min(logLimits.hands, Math.max(0, hands));
-	return [0, 1].map((one) => Array.from({ length: options }, (_, index) => (one === vote && index === option ? counted : (votes?.[one]?.[index] ?? 0))));
+	const clamped = Math.min(logLimits.hands, Math.max(0, hands));
+	return [0, 1].map((round) => Array.from({ length: options }, (_, index) => (round === vote && index === option ? clamped : (votes?.[round]?.[index] ?? 0))));
 }
 
-/** The answer of the class: the option with most hands. Null: nobody voted. */
+/** Index of the option with the most hands; null if nobody voted. */
 export function mostChosen(hands: readonly number[] = []): number | null {
-	const most = Math.max(0, ...hands);
-	return most === 0 ? null : hands.indexOf(most);
+	const max = Math.max(0, ...hands);
+	return max === 0 ? null : hands.indexOf(max);
 }

@@ -1,4 +1,4 @@
-/** Gives the lesson to the components of its page. */
+/** React context that provides the lesson controller. */
 import { createContext, useContext } from "react";
 import { useStore } from "../state/store.ts";
 import type { LessonController } from "./lesson-controller.ts";
@@ -8,7 +8,7 @@ export const LessonContext = createContext<LessonController | null>(null);
 
 export function useLesson(): LessonController {
 	const lesson = useContext(LessonContext);
-	if (lesson === null) throw new Error("a part of a lesson outside of its page");
+	if (lesson === null) throw new Error("useLesson must be called inside a LessonContext");
 	return lesson;
 }
 

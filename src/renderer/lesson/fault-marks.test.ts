@@ -5,44 +5,44 @@ import { type PlaceWords, ticksTo, wordMarks } from "./fault-marks.ts";
 const plan = { nodes: [{ name: "web-1" }, { name: "web-2" }] } as unknown as Plan;
 const mark = (atUs: number, kind: string, node = 0) => ({ index: atUs, atUs, kind, node, text: "" });
 
-/** Words begin at the first mark. */
-const wide =
+/** A layout in which each label has a fixed width and starts at its first mark. */
+const fixedWidth =
 	(widthUs: number): PlaceWords =>
 	(_, { fromUs }) => ({ fromUs, toUs: fromUs + widthUs });
 const textsOf = (marks: readonly ReturnType<typeof mark>[], widthUs: number): readonly string[] =>
-	wordMarks(marks, plan, wide(widthUs)).map(({ text }) => text);
+	wordMarks(marks, plan, fixedWidth(widthUs)).map(({ text }) => text);
 
-test("faults are marked in words; the start of all nodes and commands are not", () => {
+test("faults get labels; initial boots and commands do not", () => {
 	const marks = [mark(0, "nodeBooted"), mark(6, "commandApplied"), mark(6, "nodeCrashed", 1), mark(12, "nodeBooted", 1), mark(15, "linkCut")];
-	expect(wordMarks(marks, plan, wide(1))).toEqual([
+	expect(wordMarks(marks, plan, fixedWidth(1))).toEqual([
 		{ fromUs: 6, toUs: 7, text: "web-2 crashes", signs: [{ atUs: 6, isHealed: false }] },
 		{ fromUs: 12, toUs: 13, text: "web-2 is up", signs: [{ atUs: 12, isHealed: true }] },
 		{ fromUs: 15, toUs: 16, text: "link cut", signs: [{ atUs: 15, isHealed: false }] },
 	]);
 });
 
-test("faults without room for their words share them", () => {
+test("marks whose labels would overlap share one label", () => {
 	const crashes = [mark(6, "nodeCrashed"), mark(7, "nodeCrashed", 1)];
 	expect(textsOf([...crashes, mark(8, "linkCut")], 5)).toEqual(["web-1 crashes +2"]);
 	expect(textsOf(crashes, 5)).toEqual(["2 nodes crash"]);
-	const anew = [mark(7, "diskWiped"), mark(8, "diskWiped", 1), mark(9, "nodeBooted"), mark(9, "nodeBooted", 1)];
-	expect(textsOf([...crashes, ...anew], 5)).toEqual(["2 nodes crash"]);
+	const restarts = [mark(7, "diskWiped"), mark(8, "diskWiped", 1), mark(9, "nodeBooted"), mark(9, "nodeBooted", 1)];
+	expect(textsOf([...crashes, ...restarts], 5)).toEqual(["2 nodes crash"]);
 	expect(textsOf([mark(6, "linkCut"), mark(6, "linkCut"), mark(6, "linkCut")], 5)).toEqual(["3 links cut"]);
-	expect(wordMarks(crashes, plan, wide(5))[0]?.signs).toHaveLength(2);
+	expect(wordMarks(crashes, plan, fixedWidth(5))[0]?.signs).toHaveLength(2);
 });
 
-test("no words lie on others, also when shared ones are longer", () => {
+test("labels never overlap, even if a merged label is longer", () => {
 	const marks = [2, 9, 16, 17].map((atUs, node) => mark(atUs, node % 2 === 0 ? "nodeCrashed" : "linkCut", 0));
-	const around: PlaceWords = (text, { fromUs, toUs }) => {
+	const centred: PlaceWords = (text, { fromUs, toUs }) => {
 		const half = text.length / 4;
 		return { fromUs: (fromUs + toUs) / 2 - half, toUs: (fromUs + toUs) / 2 + half };
 	};
-	const worded = wordMarks(marks, plan, around);
-	for (const [index, { toUs }] of worded.entries()) expect(worded[index + 1]?.fromUs ?? Infinity).toBeGreaterThanOrEqual(toUs);
-	expect(worded.flatMap(({ signs }) => signs)).toHaveLength(4);
+	const labelled = wordMarks(marks, plan, centred);
+	for (const [index, { toUs }] of labelled.entries()) expect(labelled[index + 1]?.fromUs ?? Infinity).toBeGreaterThanOrEqual(toUs);
+	expect(labelled.flatMap(({ signs }) => signs)).toHaveLength(4);
 });
 
-test("the bar has a few round times", () => {
+test("the time bar has a few ticks at round times", () => {
 	expect(ticksTo(20_000_000)).toEqual([0, 4, 8, 12, 16, 20].map((seconds) => seconds * 1_000_000));
 	expect(ticksTo(8_000_000).length).toBeLessThanOrEqual(6);
 });

@@ -20,13 +20,13 @@ test("a fault is hidden until every question about it is answered", () => {
 	expect(isFaultHidden({ lesson, isAssigned: false, run: runOf(["4s crash web-2"]), progress: answered() })).toBe(false);
 });
 
-test("without its hidden fault, a run has no marks, and its nodes and links look as usual", () => {
+test("withoutHiddenFault removes the marks and shows nodes and links as healthy", () => {
 	const node = { name: "web-2", status: "down", factorMilli: 4_000, utilisationRatio: 0.3, crashes: 1, lastError: "crashed", lastErrorUs: 5 };
 	const link = { name: "a", forward: "cut", backward: "up", dropped: 3, changes: ["lossRatio 1"] };
-	const instant = { view: { virtualUs: 9, nodes: [node], links: [link], partition: [[0]], faults: [{}] }, flights: [], checks: [{}] };
+	const snapshot = { view: { virtualUs: 9, nodes: [node], links: [link], partition: [[0]], faults: [{}] }, flights: [], checks: [{}] };
 	const state = {
-		shown: instant,
-		listed: instant,
+		shown: snapshot,
+		listed: snapshot,
 		present: null,
 		marks: [{}],
 		marksOmitted: 1,
@@ -36,11 +36,11 @@ test("without its hidden fault, a run has no marks, and its nodes and links look
 	};
 	const store = new Store(state);
 	const controller = { store, select: () => store.set({ selection: null }) } as unknown as Parameters<typeof withoutHiddenFault>[0];
-	const drawn = withoutHiddenFault(controller);
-	expect(drawn).toBe(withoutHiddenFault(controller));
-	expect(drawn.state).toBe(drawn.store.get());
-	expect(drawn.state).toMatchObject({ marks: [], marksOmitted: 0, lines: [], nodeRoles: { leaders: new Set([1]), suspectedBy: new Map() } });
-	expect(drawn.state.shown?.view).toMatchObject({ virtualUs: 9, partition: null, faults: [] });
-	expect(drawn.state.shown?.view.nodes[0]).toMatchObject({ status: "up", factorMilli: 1_000, crashes: 0, lastError: "", utilisationRatio: 0.3 });
-	expect(drawn.state.shown?.view.links[0]).toMatchObject({ forward: "up", backward: "up", changes: [], dropped: 3 });
+	const masked = withoutHiddenFault(controller);
+	expect(masked).toBe(withoutHiddenFault(controller));
+	expect(masked.state).toBe(masked.store.get());
+	expect(masked.state).toMatchObject({ marks: [], marksOmitted: 0, lines: [], nodeRoles: { leaders: new Set([1]), suspectedBy: new Map() } });
+	expect(masked.state.shown?.view).toMatchObject({ virtualUs: 9, partition: null, faults: [] });
+	expect(masked.state.shown?.view.nodes[0]).toMatchObject({ status: "up", factorMilli: 1_000, crashes: 0, lastError: "", utilisationRatio: 0.3 });
+	expect(masked.state.shown?.view.links[0]).toMatchObject({ forward: "up", backward: "up", changes: [], dropped: 3 });
 });

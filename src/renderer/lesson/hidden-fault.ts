@@ -1,6 +1,6 @@
 /**
- * A fault that the student has to find. Until then, the page shows the run as if there were no faults at all: its marks, nodes
- * and links look as usual. What the fault causes can be seen, such as messages without answers.
+ * Masks a fault that the student has to find: the run is drawn without fault marks, and with healthy nodes and links. Symptoms, such
+ * as unanswered messages, stay visible.
  */
 import { asksForHiddenFault } from "../../shared/lesson/selection.ts";
 import type { RunController } from "../state/run-controller.ts";
@@ -8,43 +8,46 @@ import type { RunState } from "../state/run-state.ts";
 import type { Store } from "../state/store.ts";
 import { isPredictionOpen, type LessonState } from "./lesson-state.ts";
 
-/** The lesson still asks for the fault of its run. In an assignment it always does, because answers can be changed. */
+/**
+ * Whether a question about the run's hidden fault is still open. Always true for such a lesson in an assignment, where answers can
+ * be changed.
+ */
 export function isFaultHidden({ lesson, progress, run, isAssigned }: Pick<LessonState, "isAssigned" | "lesson" | "progress" | "run">): boolean {
 	if (run?.controller.plan.hiddenFaults === undefined) return false;
 	const closed = new Set(progress.flatMap(({ blocks }) => blocks.filter(({ status }) => status !== "open").map(({ key }) => key)));
 	return lesson.steps.some(({ blocks }) => blocks.some((block) => "id" in block && asksForHiddenFault(block) && (isAssigned || !closed.has(block.id))));
 }
 
-/** Other tools would give away what the student has to find out. */
+/** Whether the full set of tools would reveal the answer to an open question. */
 export const wouldTellMore = (state: LessonState): boolean => isPredictionOpen(state) || isFaultHidden(state);
 
-type InstantView = NonNullable<RunState["shown"]>;
+type RunSnapshot = NonNullable<RunState["shown"]>;
 
-function withoutFaults(instant: InstantView | null): InstantView | null {
-	if (instant === null) return null;
-	const { view } = instant;
+function withoutFaults(snapshot: RunSnapshot | null): RunSnapshot | null {
+	if (snapshot === null) return null;
+	const { view } = snapshot;
 	const nodes = view.nodes.map((node) => ({ ...node, status: "up", factorMilli: 1_000, crashes: 0, lastError: "", lastErrorUs: -1 }) as const);
 	const links = view.links.map((link) => ({ ...link, forward: "up", backward: "up", changes: [] }) as const);
-	return { ...instant, view: { ...view, nodes, links, partition: null, faults: [] }, checks: [] };
+	return { ...snapshot, view: { ...view, nodes, links, partition: null, faults: [] }, checks: [] };
 }
 
-/** Keeps what it made of a value as long as the value is the same, so that nothing is drawn again. */
-function remembering<From, To>(make: (from: From) => To): (from: From) => To {
-	let known: { readonly from: From; readonly to: To } | null = null;
+/** Caches the last result, so that an unchanged input causes no re-render. */
+function memoiseLast<From, To>(compute: (from: From) => To): (from: From) => To {
+	let last: { readonly from: From; readonly to: To } | null = null;
 	return (from) => {
-		if (known === null || known.from !== from) known = { from, to: make(from) };
-		return known.to;
+		if (last === null || last.from !== from) last = { from, to: compute(from) };
+		return last.to;
 	};
 }
 
-const concealed = new WeakMap<RunController, RunController>();
+const maskedControllers = new WeakMap<RunController, RunController>();
 
-/** The same run for drawings, without its faults. */
+/** A proxy of the controller whose state has the faults masked. */
 export function withoutHiddenFault(controller: RunController): RunController {
-	const known = concealed.get(controller);
-	if (known !== undefined) return known;
-	const [present, shown, listed] = [remembering(withoutFaults), remembering(withoutFaults), remembering(withoutFaults)];
-	const stateOf = remembering(
+	const cached = maskedControllers.get(controller);
+	if (cached !== undefined) return cached;
+	const [present, shown, listed] = [memoiseLast(withoutFaults), memoiseLast(withoutFaults), memoiseLast(withoutFaults)];
+	const stateOf = memoiseLast(
 		(state: RunState): RunState => ({
 			...state,
 			present: present(state.present),
@@ -57,7 +60,7 @@ export function withoutHiddenFault(controller: RunController): RunController {
 		}),
 	);
 	const store: Pick<Store<RunState>, "get" | "subscribe"> = { get: () => stateOf(controller.store.get()), subscribe: controller.store.subscribe };
-	const drawn = new Proxy(controller, {
+	const masked = new Proxy(controller, {
 		get(target, key) {
 			if (key === "store") return store;
 			if (key === "state") return store.get();
@@ -65,6 +68,6 @@ export function withoutHiddenFault(controller: RunController): RunController {
 			return typeof value === "function" ? value.bind(target) : value;
 		},
 	});
-	concealed.set(controller, drawn);
-	return drawn;
+	maskedControllers.set(controller, masked);
+	return masked;
 }

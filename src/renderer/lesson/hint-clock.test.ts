@@ -4,7 +4,7 @@ import { HintClock } from "./hint-clock.ts";
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test('whoever is stuck gets a hint every 30 seconds, then "Show me"', () => {
+test('offers a hint every 30 seconds, then "Show me"', () => {
 	const offered: (number | string)[] = [];
 	const clock = new HintClock({ onHint: (shown) => offered.push(shown), onCanShow: () => offered.push("show me") });
 	clock.start(2);
@@ -16,7 +16,7 @@ test('whoever is stuck gets a hint every 30 seconds, then "Show me"', () => {
 	expect(offered).toEqual([1, 2, "show me"]);
 });
 
-test("whoever is done gets no more hints", () => {
+test("offers nothing after it is stopped", () => {
 	const offered: number[] = [];
 	const clock = new HintClock({ onHint: (shown) => offered.push(shown), onCanShow: () => offered.push(0) });
 	clock.start(1);

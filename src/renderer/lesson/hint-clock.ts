@@ -1,9 +1,9 @@
-/** Offers hints to whoever is stuck: one after 30 seconds, the next after 30 more, then "Show me". Draws nothing. */
+/** Timer that reveals one hint every 30 seconds, and finally offers "Show me". */
 
 const hintEveryMs = 30_000;
 
 export interface HintClockDependencies {
-	onHint(shown: number): void;
+	onHint(shownCount: number): void;
 	onCanShow(): void;
 }
 
@@ -15,13 +15,13 @@ export class HintClock {
 		this.#dependencies = dependencies;
 	}
 
-	start(hints: number): void {
+	start(hintCount: number): void {
 		this.stop();
-		const offer = (shown: number): void => {
-			if (shown > hints) this.#dependencies.onCanShow();
+		const offer = (shownCount: number): void => {
+			if (shownCount > hintCount) this.#dependencies.onCanShow();
 			else {
-				this.#dependencies.onHint(shown);
-				this.#timer = setTimeout(() => offer(shown + 1), hintEveryMs);
+				this.#dependencies.onHint(shownCount);
+				this.#timer = setTimeout(() => offer(shownCount + 1), hintEveryMs);
 			}
 		};
 		this.#timer = setTimeout(() => offer(1), hintEveryMs);

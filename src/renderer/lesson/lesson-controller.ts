@@ -27,13 +27,13 @@ const busyDelayMs = 200;
 /** Counts the actions that can change the progress. */
 const decisiveCount = (log: ActionLog): number => log.filter(({ kind }) => kind !== "draft" && kind !== "vote").length;
 
-/** What to play when a block has changed from `was` to its state in `progress`. */
-function animationOf(was: BlockProgress, progress: LessonProgress): Animation | null {
-	const now = progress.flatMap(({ blocks }) => blocks).find(({ key }) => key === was.key);
-	if (now === undefined || now.after === null || (now.verdict !== null && "problem" in now.verdict && now.status === "open")) return null;
-	const { block, before, after: to, compared, status, clock } = now;
+/** The animation for a block's change from `previous` to its state in `progress`. */
+function animationOf(previous: BlockProgress, progress: LessonProgress): Animation | null {
+	const current = progress.flatMap(({ blocks }) => blocks).find(({ key }) => key === previous.key);
+	if (current === undefined || current.after === null || (current.verdict !== null && "problem" in current.verdict && current.status === "open")) return null;
+	const { block, before, after: to, compared, status, clock } = current;
 	if (compared !== null) return { slot: "compared", kind: "stretch", from: null, to: compared };
-	if (clock !== null && status !== "revealed") return { slot: "run", kind: "turn", from: was.after, to };
+	if (clock !== null && status !== "revealed") return { slot: "run", kind: "turn", from: previous.after, to };
 	if (clock !== null || block.kind === "continue") return { slot: "run", kind: "stretch", from: before, to };
 	return block.kind === "run" || block.kind === "try" ? { slot: "run", kind: "stretch", from: null, to } : null;
 }
@@ -46,7 +46,7 @@ export class LessonController {
 	readonly #journal: ActionJournal;
 	readonly #simulation: SimulationClient;
 	readonly #hints: HintClock;
-	/** Copies that "Explore with all tools" made, by the point that they began at. */
+	/** Runs forked by "Explore with all tools", keyed by their starting point. */
 	readonly #explored = new Map<string, RunView>();
 	#queue: Promise<void> = Promise.resolve();
 	#queued = 0;
@@ -178,7 +178,10 @@ export class LessonController {
 		});
 	}
 
-	/** Gives commands at one time, and runs one turn. With none, lets time pass. Commands given during a turn wait for its end. */
+	/**
+	 * Issues the commands at the same simulation time and runs one turn. With none, only lets time pass. Commands issued during a turn
+	 * wait for its end.
+	 */
 	command(...lines: readonly string[]): Promise<void> {
 		return this.#onOpenBlock(async (target) => {
 			if (target.before === null) return;
@@ -198,8 +201,8 @@ export class LessonController {
 		if (run === null || point === null) return null;
 		const { client } = this.#host;
 		const key = JSON.stringify(point);
-		const known = (await client.call("runs.list", {})).runs.find((view) => view.run === this.#explored.get(key)?.run);
-		if (known !== undefined) return known;
+		const existing = (await client.call("runs.list", {})).runs.find((view) => view.run === this.#explored.get(key)?.run);
+		if (existing !== undefined) return existing;
 		const copy = await client.call("runs.fork", {
 			run: run.controller.id,
 			atUs: point.atUs,
@@ -259,7 +262,7 @@ export class LessonController {
 		if (animation !== null) this.classView.showPage("drawing");
 		const [values] = await Promise.all([
 			this.#simulation.run(stepValues(before.lesson, step)),
-			// A drawing that fails must not keep the student from going on.
+			// A failed animation must not block the student's progress.
 			animation === null ? undefined : this.player.play(animation, () => this.#queued > 1).catch((error: unknown) => this.#report(error)),
 		]);
 		this.store.set({ progress, step, isOnSummary, values });
@@ -274,7 +277,7 @@ export class LessonController {
 		this.#unwatchSelection();
 		// A comparison stays while the step after it is read, unless that step has a task.
 		const comparing = [progress[progress.indexOf(step) - 1], step.index === lesson.steps.length - 1 ? step : undefined];
-		const compared = comparing.map((one) => one?.blocks.at(-1)?.compared).findLast((point) => point != null) ?? null;
+		const compared = comparing.map((candidate) => candidate?.blocks.at(-1)?.compared).findLast((point) => point != null) ?? null;
 		await this.player.show("compared", isTaskBlock(open?.block) ? null : compared);
 		await this.player.show("run", shownPoint(this.state, step), { maySeek: open === undefined && step !== progress.at(-1) });
 		if (open?.block.kind === "select") this.#watchSelection(open);

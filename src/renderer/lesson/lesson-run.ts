@@ -7,11 +7,11 @@ import type { RunHost } from "../state/run-host.ts";
 
 export class LessonRun {
 	readonly controller: RunController;
-	/** Where the last stretch began, for "Watch again". */
+	/** Start of the last played segment, for "Watch again". */
 	stretchFromUs = 0;
 	readonly #host: RunHost;
 	readonly #unsubscribe: readonly (() => void)[];
-	/** Where the run stands, or is heading. */
+	/** The run's current position, or its target while it advances. */
 	#point: RunPoint;
 	#cancelWait: () => void = () => {};
 	#isClosed = false;
@@ -28,7 +28,7 @@ export class LessonRun {
 		];
 	}
 
-	/** Starts paused at time 0. @throws QuorateError if the lab service refuses */
+	/** Starts paused at time 0. @throws QuorateError if the lab service rejects the request */
 	static async start(host: RunHost, lessonTitle: string, { setup, seed }: RunPoint): Promise<LessonRun> {
 		const { commands: story, ...lab } = setup;
 		const { run } = await host.client.call("runs.start", {
@@ -56,7 +56,7 @@ export class LessonRun {
 		return this.controller.canAdvance && leadsTo(this.#point, point);
 	}
 
-	/** Gives the commands of a point that this run can reach. @returns those that the cluster refused at once */
+	/** Sends the outstanding commands of a reachable point. @returns those that the cluster rejected immediately */
 	async schedule({ commands }: RunPoint): Promise<readonly { readonly line: string; readonly refusal: string }[]> {
 		this.toPresent();
 		const replies = [];
@@ -68,7 +68,7 @@ export class LessonRun {
 		return replies.filter(({ refusal }) => refusal !== "");
 	}
 
-	/** Resolves when the run stands at this time, has failed, or is closed. */
+	/** Resolves when the run has paused at this time, has failed, or is closed. */
 	async advance(atUs: number, speed: Speed): Promise<void> {
 		if (atUs <= this.#point.atUs || this.#isClosed) return;
 		this.stretchFromUs = this.#point.atUs;

@@ -11,11 +11,11 @@ export const paces = ["slow", "normal", "fast"] as const;
 export type Pace = (typeof paces)[number];
 
 export interface LessonState extends LessonCase {
-	/** Follows the log at once, so it has the drafts. */
+	/** Updated as soon as the log changes; includes drafts. */
 	readonly work: LessonWork;
-	/** Follows the log when the drawing has caught up, so that no result appears before it is seen. */
+	/** Updated only after the animation ends, so that the text does not reveal a result early. */
 	readonly progress: LessonProgress;
-	/** Each tab has its own. */
+	/** The displayed step, which is local to this tab. */
 	readonly step: StepProgress;
 	readonly isOnSummary: boolean;
 	readonly values: StepValues;
@@ -30,9 +30,9 @@ export interface LessonState extends LessonCase {
 	/** "Show me" is offered. */
 	readonly canShow: boolean;
 	readonly pace: Pace;
-	/** A projector shows text and drawing in turn. Null outside of the class view. */
+	/** The page that the projector shows. Null outside of the class view. */
 	readonly classPage: "text" | "drawing" | null;
-	/** Questions that the class has discussed, and votes on again. */
+	/** Ids of the questions that are in their second vote. */
 	readonly discussed: ReadonlySet<string>;
 }
 
@@ -43,7 +43,7 @@ export const shuffleSalt = ({ lesson, seed }: LessonCase, key: string): string =
 /** What the field or the options of a question show. */
 export function inputOf(state: LessonState, { key, block, status, answer }: BlockProgress): AnswerInput {
 	const work = state.work.blocks.get(key);
-	// The ticks below a text are further attempts, and must show without waiting for the engine.
+	// Ticking a criterion of a `write` block is a new attempt, and must show without waiting for the engine.
 	const submitted = block.kind === "write" ? (work?.attempts.at(-1) ?? answer) : answer;
 	const input = (status === "done" ? submitted : (work?.draft ?? work?.attempts.at(-1))) ?? noInput;
 	if (block.kind !== "order" || input.chosen.length === block.items.length) return input;

@@ -1,4 +1,4 @@
-/** Brings the drawing to a run point, at once or at a pace, and offers play, slider and speed. None of this changes an outcome. */
+/** Moves the drawn run to a run point, instantly or animated, and implements play, seek and speed. None of this changes an outcome. */
 import { leadsTo, type RunPoint } from "../../shared/lesson/simulation.ts";
 import type { Speed } from "../maths/speed-scale.ts";
 import { ignoreRejection } from "../state/ignore-rejection.ts";
@@ -9,7 +9,7 @@ import { strings } from "../strings.ts";
 import { LessonRun } from "./lesson-run.ts";
 import { isLocked, type LessonState, type Pace } from "./lesson-state.ts";
 
-/** Longer stretches are sped up to take about this long. */
+/** Target wall-clock duration by animation kind. Longer segments are sped up to fit. */
 const watchMs = { stretch: 6_000, turn: 2_500 } as const;
 const paceRatios: { readonly [pace in Pace]: number } = { slow: 0.25, normal: 1, fast: 4 };
 
@@ -61,22 +61,22 @@ export class RunPlayer {
 		}
 	}
 
-	/** @param isHurried whether the student has asked for something else meanwhile */
+	/** @param isHurried whether more input is queued, in which case the animation runs at full speed */
 	async play({ slot, kind, from, to }: Animation, isHurried: () => boolean): Promise<void> {
 		const start = from !== null && leadsTo(from, to) ? from : { ...to, commands: [], atUs: 0 };
 		if (slot === "run") await this.show("compared", null);
 		await this.show(slot, start);
 		const run = this.#store.get()[slot];
 		if (run === null || this.#isClosed) return;
-		const [refused] = await run.schedule(to);
-		if (kind === "turn" && refused !== undefined) this.#host.showRejection(strings.run.rejected(refused.line, refused.refusal));
-		this.#fit(to.atUs - start.atUs, kind);
+		const [rejected] = await run.schedule(to);
+		if (kind === "turn" && rejected !== undefined) this.#host.showRejection(strings.run.rejected(rejected.line, rejected.refusal));
+		this.#fitSpeed(to.atUs - start.atUs, kind);
 		const arrival = run.advance(to.atUs, isHurried() ? "max" : this.#speed);
 		this.#store.set({ activity: "running" });
 		await arrival;
 	}
 
-	#fit(durationUs: number, kind: Animation["kind"]): void {
+	#fitSpeed(durationUs: number, kind: Animation["kind"]): void {
 		this.#ratio = Math.max(1, Math.round(durationUs / 1_000 / watchMs[kind]));
 	}
 
@@ -88,7 +88,7 @@ export class RunPlayer {
 		if (state.activity === "running") await this.#host.attempt(isPlaying(controller.state) ? controller.pause() : run.resume(this.#speed));
 		if (state.activity !== "idle" || isLocked(state)) return;
 		if (controller.state.cursorUs === null) controller.seek(run.stretchFromUs);
-		this.#fit(run.point.atUs - run.stretchFromUs, "stretch");
+		this.#fitSpeed(run.point.atUs - run.stretchFromUs, "stretch");
 		await Promise.all([controller.setSpeed(this.#speed), controller.togglePlay()]);
 	}
 
@@ -117,6 +117,6 @@ export class RunPlayer {
 
 	get #runs(): readonly LessonRun[] {
 		const { run, compared } = this.#store.get();
-		return [run, compared].filter((one) => one !== null);
+		return [run, compared].filter((candidate) => candidate !== null);
 	}
 }

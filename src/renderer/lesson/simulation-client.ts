@@ -15,7 +15,7 @@ export class SimulationClient {
 		this.#watch = expressionsInLesson(lesson);
 	}
 
-	/** @throws QuorateError if the lab service refuses a query */
+	/** @throws QuorateError if the lab service rejects a query */
 	async run<Result>(task: Simulated<Result>): Promise<Result> {
 		let next = task.next();
 		while (next.done !== true) {

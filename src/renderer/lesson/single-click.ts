@@ -1,4 +1,4 @@
-/** For buttons that another one replaces when they are pressed: the second click of a double click must not press that one. */
+/** Ignores the second click of a double click, which would otherwise hit the button that replaces the pressed one. */
 import type { MouseEvent } from "react";
 
 export function singleClick(handle: () => unknown): (event: MouseEvent) => void {

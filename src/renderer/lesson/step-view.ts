@@ -18,8 +18,8 @@ export interface StepValues {
 
 /** Position of the block that waits for the student; the number of blocks if none does. Later blocks are hidden. */
 export function openPosition({ blocks }: StepProgress): number {
-	const found = blocks.findIndex(({ status }) => status === "open");
-	return found < 0 ? blocks.length : found;
+	const index = blocks.findIndex(({ status }) => status === "open");
+	return index < 0 ? blocks.length : index;
 }
 
 /** The run that a text at this position refers to. */

@@ -4,13 +4,13 @@ import { Terms } from "./terms.ts";
 
 const terms = new Terms({ "load balancer": "Shares the work." }, readFileSync("docs/glossary.md", "utf8"));
 
-test("terms of the lesson and of the glossary are found, also in the plural", () => {
+test("finds lesson and glossary terms, including plurals", () => {
 	expect(terms.find("Load balancers")?.text).toBe("Shares the work.");
 	expect(terms.find("heal")?.text).toMatch(/link/);
 	expect(terms.find("cat")).toBeUndefined();
 });
 
-test("a term of the lesson is marked as a whole word, where a text has it first", () => {
+test("marks only the first whole-word occurrence of a lesson term", () => {
 	const whole = "The load balancer asks. An overload balancer or the load balancer does not.";
 	const balancer = { term: "load balancer", text: "Shares the work." };
 	expect(terms.cut(whole, whole)).toEqual(["The ", balancer, " asks. An overload balancer or the load balancer does not."]);
@@ -18,7 +18,7 @@ test("a term of the lesson is marked as a whole word, where a text has it first"
 	expect(terms.cut("The load balancer", "The load balancer", whole)).toEqual(["The load balancer"]);
 });
 
-test("a term of the glossary is marked where it stands alone, and no other text loses its spaces", () => {
+test("marks a glossary term only if it is the whole fragment, and preserves spaces", () => {
 	expect(terms.cut("heal", "heal web-3")).toEqual([expect.objectContaining({ term: "heal" })]);
 	expect(terms.cut("Heal ", "Heal web-3")).toEqual(["Heal "]);
 });

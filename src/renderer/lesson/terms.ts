@@ -1,4 +1,4 @@
-/** Terms that a click explains: those of the lesson, and those of the glossary. Pure. */
+/** Finds the clickable terms in lesson text: those that the lesson defines, and those of the glossary. Pure. */
 
 export interface Term {
 	readonly term: string;
@@ -12,47 +12,47 @@ function glossaryTerms(glossary: string): readonly Term[] {
 	);
 }
 
-const plain = (term: string): string => term.toLowerCase().replace(/s$/, "");
+const normaliseTerm = (term: string): string => term.toLowerCase().replace(/s$/, "");
 
 export class Terms {
-	readonly #known: ReadonlyMap<string, Term>;
-	/** Any term of the lesson, as a whole word. */
-	readonly #ofLesson: RegExp | null;
+	readonly #byKey: ReadonlyMap<string, Term>;
+	/** Matches any of the lesson's terms as a whole word. */
+	readonly #lessonTermPattern: RegExp | null;
 
-	constructor(ofLesson: { readonly [term: string]: string }, glossary: string) {
-		const own = Object.entries(ofLesson).map(([term, text]) => ({ term, text }));
-		this.#known = new Map([...glossaryTerms(glossary), ...own].map((one) => [plain(one.term), one]));
+	constructor(lessonTerms: { readonly [term: string]: string }, glossary: string) {
+		const own = Object.entries(lessonTerms).map(([term, text]) => ({ term, text }));
+		this.#byKey = new Map([...glossaryTerms(glossary), ...own].map((entry) => [normaliseTerm(entry.term), entry]));
 		const words = own.map(({ term }) => term.replaceAll(/[^\p{L}\p{N} -]/gu, ".")).sort((a, b) => b.length - a.length);
-		this.#ofLesson = words.length === 0 ? null : new RegExp(`(?<![\\p{L}\\p{N}-])(?:${words.join("|")})s?(?![\\p{L}\\p{N}-])`, "giu");
+		this.#lessonTermPattern = words.length === 0 ? null : new RegExp(`(?<![\\p{L}\\p{N}-])(?:${words.join("|")})s?(?![\\p{L}\\p{N}-])`, "giu");
 	}
 
 	find(text: string): Term | undefined {
-		return this.#known.get(plain(text.trim()));
+		return this.#byKey.get(normaliseTerm(text.trim()));
 	}
 
 	/**
-	 * A part of a text, cut where terms begin and end. Each term is marked where a reader finds it first.
-	 * @param whole the text that it is a part of
-	 * @param before what was read before it
+	 * Splits a text fragment into plain strings and terms. Only a term's first occurrence is marked.
+	 * @param whole the text that contains the fragment
+	 * @param before the text that precedes `whole` in the step
 	 */
 	cut(part: string, whole: string, before = ""): readonly (string | Term)[] {
-		// A text in bold is a term as a whole; an ordinary text has spaces around it.
-		const known = part === part.trim() ? this.find(part) : undefined;
-		if (known !== undefined) return [{ ...known, term: part }];
+		// A fragment without surrounding spaces, such as bold text, is looked up as a whole.
+		const exact = part === part.trim() ? this.find(part) : undefined;
+		if (exact !== undefined) return [{ ...exact, term: part }];
 		const pieces: (string | Term)[] = [];
 		let end = 0;
-		for (const { 0: found, index } of this.#ofLesson === null ? [] : part.matchAll(this.#ofLesson)) {
-			const term = this.find(found);
-			const start = term === undefined || this.#firstIn(before, term) >= 0 ? -1 : this.#firstIn(whole, term) - index;
+		for (const { 0: matched, index } of this.#lessonTermPattern === null ? [] : part.matchAll(this.#lessonTermPattern)) {
+			const term = this.find(matched);
+			const start = term === undefined || this.#firstIndexIn(before, term) >= 0 ? -1 : this.#firstIndexIn(whole, term) - index;
 			if (term === undefined || start < 0 || !whole.startsWith(part, start)) continue;
-			pieces.push(part.slice(end, index), { ...term, term: found });
-			end = index + found.length;
+			pieces.push(part.slice(end, index), { ...term, term: matched });
+			end = index + matched.length;
 		}
 		return [...pieces, part.slice(end)];
 	}
 
-	#firstIn(whole: string, { term }: Term): number {
-		const all = this.#ofLesson === null ? [] : [...whole.matchAll(this.#ofLesson)];
-		return all.find(({ 0: found }) => plain(found) === plain(term))?.index ?? -1;
+	#firstIndexIn(whole: string, { term }: Term): number {
+		const all = this.#lessonTermPattern === null ? [] : [...whole.matchAll(this.#lessonTermPattern)];
+		return all.find(({ 0: matched }) => normaliseTerm(matched) === normaliseTerm(term))?.index ?? -1;
 	}
 }

@@ -3,7 +3,7 @@ import { timeText } from "./time-text.ts";
 
 const day = 86_400_000_000;
 
-test("a time has the unit that people use for it", () => {
+test("timeText picks a readable unit", () => {
 	expect([5_900_000, 180_000_000, day / 2, day, 2.5 * day, 365 * day].map((us) => timeText(us))).toEqual([
 		"5.9 s",
 		"3 min",

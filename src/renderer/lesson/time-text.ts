@@ -1,4 +1,4 @@
-/** Times of a run as people read them: `5 s`, `5.9 s`, `3 min`, `1 day`, `2.5 days`. Pure. */
+/** Formats simulation times for display: `5 s`, `5.9 s`, `3 min`, `1 day`, `2.5 days`. Pure. */
 
 const units = [
 	{ us: 1_000_000, end: 180, name: "s" },
@@ -7,15 +7,15 @@ const units = [
 	{ us: 86_400_000_000, end: Number.POSITIVE_INFINITY, name: "days" },
 ] as const;
 
-/** @param digits after the point, at most */
+/** @param digits maximum number of decimals */
 export function timeText(us: number, digits: 0 | 1 | 2 = 1): string {
-	const unit = units.find((one) => us / one.us < one.end) ?? units[3];
+	const unit = units.find((candidate) => us / candidate.us < candidate.end) ?? units[3];
 	const value = Number((us / unit.us).toFixed(digits));
 	return `${value} ${unit.name === "days" && value === 1 ? "day" : unit.name}`;
 }
 
-/** A time that changes has one width: `5.0 s`. */
+/** Always one decimal (`5.0 s`), so that a running clock does not change width. */
 export function clockText(us: number): string {
-	const unit = units.find((one) => us / one.us < one.end) ?? units[3];
+	const unit = units.find((candidate) => us / candidate.us < candidate.end) ?? units[3];
 	return `${(us / unit.us).toFixed(1)} ${unit.name}`;
 }

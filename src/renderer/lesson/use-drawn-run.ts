@@ -1,4 +1,4 @@
-/** The run as the page of a lesson draws it. */
+/** The run controller for the lesson page to draw, with a hidden fault masked. */
 import type { RunController } from "../state/run-controller.ts";
 import { useLessonState } from "./context.ts";
 import { isFaultHidden, withoutHiddenFault } from "./hidden-fault.ts";

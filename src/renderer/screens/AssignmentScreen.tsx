@@ -1,4 +1,4 @@
-/** An assignment, for students: who they are, its lessons, and what they hand in, which they see before it is saved. */
+/** The student's view of an assignment: name form, lessons, and a preview of the hand-in. */
 import { CircleCheck, CircleDashed, Download, LoaderCircle } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
 import type { Assignment } from "../../shared/assignment/assignment.ts";
@@ -14,7 +14,7 @@ import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { StudentForm } from "./assignment/StudentForm.tsx";
 
-const says = strings.assignment;
+const labels = strings.assignment;
 
 export function AssignmentScreen(): ReactElement | null {
 	const app = useApp();
@@ -24,7 +24,7 @@ export function AssignmentScreen(): ReactElement | null {
 	const work = app.learners.assignedWork(assignment.id);
 	return (
 		<div className="screen">
-			<TopBar back={{ label: says.toStart, onClick: () => app.goHome() }} title={assignment.title}>
+			<TopBar back={{ label: labels.toStart, onClick: () => app.goHome() }} title={assignment.title}>
 				<LearnerButton />
 			</TopBar>
 			<main className="assignment" tabIndex={-1}>
@@ -62,7 +62,7 @@ function Work({ assignment, work }: WorkProps): ReactElement {
 	return (
 		<div className="assignment-body">
 			<section aria-labelledby="assignment-lessons">
-				<h2 id="assignment-lessons">{says.lessons}</h2>
+				<h2 id="assignment-lessons">{labels.lessons}</h2>
 				<ol className="rows">
 					{casesOf(assignment, work.student).map((assigned) => {
 						const { id, title, minutes } = assigned.lesson;
@@ -84,61 +84,61 @@ function Work({ assignment, work }: WorkProps): ReactElement {
 			</section>
 			{content === null ? (
 				<p className="soft" role="status">
-					{says.loading}
+					{labels.loading}
 				</p>
 			) : (
-				<Content assignment={assignment} work={work} content={content} />
+				<HandInPreview assignment={assignment} work={work} content={content} />
 			)}
 		</div>
 	);
 }
 
-/** Everything that the file will have. */
-function Content({ assignment, work, content }: WorkProps & { readonly content: HandInContent }): ReactElement {
+/** Previews the hand-in file and saves it. */
+function HandInPreview({ assignment, work, content }: WorkProps & { readonly content: HandInContent }): ReactElement {
 	const app = useApp();
-	const [isMaking, setMaking] = useState(false);
+	const [isSaving, setSaving] = useState(false);
 	const { lines, isComplete } = content;
 	const answered = lines.filter(({ answer }) => answer !== "").length;
 	const { name, number } = work.student;
 	const save = async (): Promise<void> => {
-		if (isMaking) return;
-		setMaking(true);
+		if (isSaving) return;
+		setSaving(true);
 		// Read again: another tab may have added answers.
-		const made = await app.attempt(loadHandIn(app, assignment, work).then(({ request }) => app.client.call("assignments.handIn", request)));
-		if (made !== undefined && made.missingSessions > 0) app.notify("warning", says.notesMissing);
-		if (made !== undefined) await app.save(made.file.ticket);
-		setMaking(false);
+		const handIn = await app.attempt(loadHandIn(app, assignment, work).then(({ request }) => app.client.call("assignments.handIn", request)));
+		if (handIn !== undefined && handIn.missingSessions > 0) app.notify("warning", labels.notesMissing);
+		if (handIn !== undefined) await app.save(handIn.file.ticket);
+		setSaving(false);
 	};
 	return (
 		<section className="hand-in" aria-labelledby="hand-in-title">
-			<h2 id="hand-in-title">{says.content}</h2>
+			<h2 id="hand-in-title">{labels.content}</h2>
 			<p>
-				<strong>{says.by(name, number)}</strong>
+				<strong>{labels.by(name, number)}</strong>
 			</p>
 			<button type="button" className="button" onClick={() => app.learners.dropAssignedWork(assignment.id)}>
-				{says.otherName}
+				{labels.otherName}
 			</button>
-			<p>{says.counts(answered, lines.length)}</p>
-			{!isComplete && <strong role="alert">{says.unsaved}</strong>}
+			<p>{labels.counts(answered, lines.length)}</p>
+			{!isComplete && <strong role="alert">{labels.unsaved}</strong>}
 			<dl className="hand-in-answers">
 				{lines.map(({ name: key, question, answer, isMarkdown, warning }) => (
 					<div key={key}>
 						<dt>
 							<PlainText text={question} />
 						</dt>
-						<dd>{answer === "" ? <span className="soft">{says.none}</span> : isMarkdown ? <PlainText text={answer} /> : answer}</dd>
+						<dd>{answer === "" ? <span className="soft">{labels.none}</span> : isMarkdown ? <PlainText text={answer} /> : answer}</dd>
 						{warning !== null && (
 							<dd>
-								<strong className="tone-bad">{says.warnings[warning]}</strong>
+								<strong className="tone-bad">{labels.warnings[warning]}</strong>
 							</dd>
 						)}
 					</div>
 				))}
 			</dl>
-			<button type="button" className="button primary" aria-busy={isMaking} onClick={() => void save()}>
-				{isMaking ? <LoaderCircle className="turning" aria-hidden="true" /> : <Download aria-hidden="true" />} {isMaking ? says.making : says.handIn}
+			<button type="button" className="button primary" aria-busy={isSaving} onClick={() => void save()}>
+				{isSaving ? <LoaderCircle className="turning" aria-hidden="true" /> : <Download aria-hidden="true" />} {isSaving ? labels.making : labels.handIn}
 			</button>
-			<p className="soft">{says.handInHint}</p>
+			<p className="soft">{labels.handInHint}</p>
 		</section>
 	);
 }

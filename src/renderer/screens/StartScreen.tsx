@@ -1,4 +1,4 @@
-/** The first screen: the lessons, who is working on them, and the latest sessions. */
+/** The start screen: lessons, current learner and recent sessions. */
 import { ChevronRight, FlaskConical, GraduationCap } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../parts/context.ts";
@@ -11,7 +11,7 @@ import { strings } from "../strings.ts";
 import { Lessons } from "./start/Lessons.tsx";
 import { Session } from "./start/Session.tsx";
 
-const says = strings.startPage;
+const labels = strings.startPage;
 const recentMax = 3;
 
 export function StartScreen(): ReactElement {
@@ -39,7 +39,7 @@ function Recent(): ReactElement {
 	const sessions = useStore(app.store, (state) => state.sessions);
 	return (
 		<section aria-labelledby="recent-title">
-			<h2 id="recent-title">{says.recent}</h2>
+			<h2 id="recent-title">{labels.recent}</h2>
 			{sessions.length === 0 ? (
 				<p className="soft">{strings.start.sessionsHint}</p>
 			) : (
@@ -50,7 +50,7 @@ function Recent(): ReactElement {
 					{sessions.length > recentMax && (
 						<li>
 							<button type="button" className="shelf-row" onClick={() => app.goHome("labs")}>
-								<span>{says.allSessions(sessions.length)}</span>
+								<span>{labels.allSessions(sessions.length)}</span>
 								<ChevronRight aria-hidden="true" />
 							</button>
 						</li>
@@ -68,14 +68,14 @@ function More(): ReactElement {
 	const areAnswersOff = useStore(app.store, (state) => state.areAnswersOff);
 	return (
 		<section aria-labelledby="more-title">
-			<h2 id="more-title">{says.more}</h2>
+			<h2 id="more-title">{labels.more}</h2>
 			<ul className="rows">
 				<li>
 					<button type="button" className="shelf-row to-labs" onClick={() => app.goHome("labs")}>
 						<FlaskConical aria-hidden="true" />
 						<span>
-							<strong>{says.allLabs}</strong>
-							<small>{says.labCount(count)}</small>
+							<strong>{labels.allLabs}</strong>
+							<small>{labels.labCount(count)}</small>
 						</span>
 					</button>
 				</li>

@@ -4,7 +4,7 @@ import { strings } from "../strings.ts";
 import type { Learners } from "./learner.ts";
 import type { Route } from "./route.ts";
 
-const says = strings.learner;
+const labels = strings.learner;
 
 export interface ProgressHost {
 	readonly learners: Learners;
@@ -15,17 +15,17 @@ export interface ProgressHost {
 	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined>;
 }
 
-/** @returns false if the file was refused; nothing has changed, and the user was told why */
+/** @returns false if the file was rejected; nothing has changed, and the user has been notified */
 export async function continueWithFile(app: ProgressHost, file: File): Promise<boolean> {
 	if (file.size === 0 || file.size > progressLimits.fileBytes) {
-		const problem = file.size === 0 ? says.emptyFile(file.name) : says.largeFile(file.name, progressLimits.fileBytes / 1e6);
-		app.notify("warning", problem, { advice: says.noProgressAdvice });
+		const problem = file.size === 0 ? labels.emptyFile(file.name) : labels.largeFile(file.name, progressLimits.fileBytes / 1e6);
+		app.notify("warning", problem, { advice: labels.noProgressAdvice });
 		return false;
 	}
 	const learner = await app.attempt(app.learners.importFile(file));
 	if (learner === undefined) return false;
 	// An open lesson is bound to the previous learner.
 	app.goHome(app.state.page === "assignment" ? "assignment" : "start");
-	app.notify("note", says.continued(says.names(learner.people)));
+	app.notify("note", labels.continued(labels.names(learner.people)));
 	return true;
 }

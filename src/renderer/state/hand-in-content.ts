@@ -42,7 +42,10 @@ export async function loadHandIn(
 	{ student, work }: Pick<AssignedWork, "student" | "work">,
 ): Promise<HandInContent> {
 	// Bound before the first await: the current learner may change while this runs.
-	const cases = casesOf(assignment, student).map((one) => ({ ...one, store: learners.logStore({ lesson: one.lesson.id, assignment: assignment.id }) }));
+	const cases = casesOf(assignment, student).map((assigned) => ({
+		...assigned,
+		store: learners.logStore({ lesson: assigned.lesson.id, assignment: assignment.id }),
+	}));
 	const isComplete = await flushJournals();
 	const lessons: LoggedLesson[] = [];
 	const lines: HandInLine[] = [];

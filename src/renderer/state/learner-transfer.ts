@@ -4,15 +4,15 @@ import { strings } from "../strings.ts";
 import type { AppController } from "./app-controller.ts";
 import type { Learner } from "./learner.ts";
 
-const says = strings.learner;
+const labels = strings.learner;
 
 /** @returns `download`: the browser saves it, with an unknown outcome; undefined: there is no complete file */
 export async function saveLearnerFile(app: AppController, learner: Learner): Promise<"saved" | "cancelled" | "download" | undefined> {
 	const isComplete = await flushJournals();
-	const ticket = await app.attempt(app.learners.exportFile(learner, says.fileName(learner.people.join(", "))));
+	const ticket = await app.attempt(app.learners.exportFile(learner, labels.fileName(learner.people.join(", "))));
 	if (ticket === undefined) return undefined;
 	const outcome = await app.save(ticket);
 	if (isComplete) return outcome;
-	app.notify("warning", says.incompleteFile);
+	app.notify("warning", labels.incompleteFile);
 	return undefined;
 }

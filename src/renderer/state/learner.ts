@@ -18,7 +18,7 @@ export interface LearnerState {
 	readonly unreadable: readonly UnreadableFile[];
 }
 
-/** `randomUUID` is missing in a page that came from another computer without encryption. */
+/** `randomUUID` is unavailable in insecure contexts (plain HTTP from another computer). */
 const randomHex = (bytes: number): string => [...crypto.getRandomValues(new Uint8Array(bytes))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 
 const storageKey = "quorate.learner";

@@ -23,30 +23,30 @@ type Logs = { readonly [lesson: string]: ActionLog };
 const answer = (block: string) => ({ kind: "answer", block, chosen: [], text: "1" }) as const;
 const progressOf = (logs: Logs) => Object.entries(logs).map(([lesson, log]) => ({ lesson, step: 0, isDone: foldLog(log).isDone }));
 
-function asking(of: typeof run, practice: Logs, assigned: Logs = {}) {
+function findBlocking(runView: typeof run, practice: Logs, assigned: Logs = {}) {
 	const works = [{ assignment: "one", work: "0", student: { name: "Ada", number: "" }, isActive: true, lessons: progressOf(assigned) }];
-	return lessonAskingFor(of, [{ id: "ada", lessons: progressOf(practice), works }], {
+	return lessonAskingFor(runView, [{ id: "ada", lessons: progressOf(practice), works }], {
 		readLesson,
 		readLog: async ({ work, lesson }) => (work === null ? practice : assigned)[lesson] ?? [],
 	});
 }
 
 test("a begun lesson hides its run until every fault question is answered or closed", async () => {
-	expect(await asking(run, { review: [] })).toMatchObject({ title: "Review" });
-	expect(await asking(run, { review: [answer("node"), { ...answer("time"), kind: "draft" }] })).toMatchObject({ title: "Review" });
-	expect(await asking(run, { review: [answer("node"), answer("time")] })).toBeNull();
-	expect(await asking(run, { review: [answer("node"), { kind: "skip", block: "time" }] })).toBeNull();
-	expect(await asking(run, { review: [answer("node"), answer("time")] }, { review: [] })).toMatchObject({ title: "Review" });
+	expect(await findBlocking(run, { review: [] })).toMatchObject({ title: "Review" });
+	expect(await findBlocking(run, { review: [answer("node"), { ...answer("time"), kind: "draft" }] })).toMatchObject({ title: "Review" });
+	expect(await findBlocking(run, { review: [answer("node"), answer("time")] })).toBeNull();
+	expect(await findBlocking(run, { review: [answer("node"), { kind: "skip", block: "time" }] })).toBeNull();
+	expect(await findBlocking(run, { review: [answer("node"), answer("time")] }, { review: [] })).toMatchObject({ title: "Review" });
 });
 
 test("a run is shown if the lesson is not begun, uses another lab, or no fault is hidden", async () => {
-	expect(await asking(run, {})).toBeNull();
-	expect(await asking({ ...run, hasHiddenFault: false }, { review: [] })).toBeNull();
-	expect(await asking({ ...run, labId: "ping" }, { review: [] })).toBeNull();
+	expect(await findBlocking(run, {})).toBeNull();
+	expect(await findBlocking({ ...run, hasHiddenFault: false }, { review: [] })).toBeNull();
+	expect(await findBlocking({ ...run, labId: "ping" }, { review: [] })).toBeNull();
 });
 
 test("a lesson that exists only in an assignment hides the run until it is done", async () => {
-	expect(await asking(run, {}, { "own-lesson": [] })).toEqual({ title: null });
-	expect(await asking(run, {}, { "own-lesson": [{ kind: "finish" }] })).toBeNull();
-	expect(await asking(run, { "own-lesson": [] })).toBeNull();
+	expect(await findBlocking(run, {}, { "own-lesson": [] })).toEqual({ title: null });
+	expect(await findBlocking(run, {}, { "own-lesson": [{ kind: "finish" }] })).toBeNull();
+	expect(await findBlocking(run, { "own-lesson": [] })).toBeNull();
 });

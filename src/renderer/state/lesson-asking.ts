@@ -1,4 +1,7 @@
-/** Finds the lesson that still asks for a run's hidden fault. Until that is answered, the run is not shown outside of the lesson. */
+/**
+ * Finds the lesson with an unanswered question about a run's hidden fault. Until it is answered, the run cannot be opened outside of
+ * the lesson.
+ */
 import type { LearnerView, LogKey } from "../../shared/contract/progress-calls.ts";
 import type { ActionLog } from "../../shared/lesson/action-log.ts";
 import type { Lesson } from "../../shared/lesson/lesson.ts";
@@ -7,7 +10,7 @@ import { asksForHiddenFault } from "../../shared/lesson/selection.ts";
 import type { RunView } from "./contract-types.ts";
 
 export interface AskingLesson {
-	/** Null: a lesson of an assignment, which this computer does not have. */
+	/** Null for a lesson that exists only in an assignment. */
 	readonly title: string | null;
 }
 

@@ -1,4 +1,4 @@
-/** Which lesson or assignment is open, and the way from it to its run with all tools and back. Draws nothing. */
+/** Opens lessons and assignments, and switches between a lesson and its run in the full tool view. */
 import type { Assignment } from "../../shared/assignment/assignment.ts";
 import type { AssignedCase } from "../../shared/assignment/student.ts";
 import { defaultLessonSeed } from "../../shared/lesson/simulation.ts";
@@ -16,7 +16,7 @@ export class Lessons {
 		this.#app = app;
 	}
 
-	/** Whoever has not said who they are is asked first: progress belongs to names. */
+	/** Opens a lesson, first asking for the learner's name if there is no current learner. */
 	choose(id: string): void {
 		if (this.#app.learners.current === null) this.#app.openDialog({ kind: "learner", lesson: id });
 		else void this.open(id);
@@ -54,7 +54,7 @@ export class Lessons {
 		return assignment !== null;
 	}
 
-	/** As the student got it. Its progress is that of the assignment. */
+	/** Opens the student's variant of an assigned lesson. Progress is logged under the assignment. */
 	async openAssigned({ lesson, seed }: AssignedCase): Promise<void> {
 		const { assignment } = this.#app.state;
 		if (assignment === null) return;
@@ -62,12 +62,12 @@ export class Lessons {
 		await this.#open("assignment", () => LessonController.open(this.#app, { lesson, seed, isAssigned: true }, log));
 	}
 
-	/** To where the lesson was chosen. */
+	/** Returns to the page from which the lesson was opened. */
 	leave(): void {
 		this.#app.goHome(this.#app.state.lesson?.state.isAssigned === true ? "assignment" : "start");
 	}
 
-	/** Shows the run of the lesson with all tools, at the same time. */
+	/** Opens the lesson's run with all tools, at the same simulation time. */
 	async explore(): Promise<void> {
 		const { lesson, isOpening } = this.#app.state;
 		if (lesson === null || isOpening) return;
@@ -77,7 +77,7 @@ export class Lessons {
 		const run = await this.#app.attempt(lesson.explore());
 		if (run != null && this.#app.state.lesson === lesson) await this.#app.openRun(run);
 		this.#app.store.set({ isOpening: false });
-		// A rewound step stands one microsecond before its point, which is the present of the copy.
+		// A rewound step has its cursor 1 µs before its point. That is the copy's present, so it needs no seek.
 		if (run != null && cursorUs !== null && cursorUs < presentUs - 1) this.#app.state.current?.seek(cursorUs);
 	}
 

@@ -1,7 +1,7 @@
-/** A place in the window, as stored in an entry of the browser's history. Pure. */
+/** A location in the app, as stored in a browser history entry. Pure. */
 import { branchNumber, type Infer, sessionId, text, z } from "../../shared/contract/schema.ts";
 
-/** A run covers a lesson, and a lesson covers a page. */
+/** An open run takes precedence over the lesson, and the lesson over the page. */
 const routeSchema = z.object({
 	page: z.enum(["start", "labs", "teacher", "assignment", "marking"]),
 	/** Id of the assignment that the page shows or marks. */

@@ -1,4 +1,4 @@
-/** Texts for assignments: working on one, handing in, making one, and marking. */
+/** UI strings for working on, handing in and creating assignments. */
 import { formatCount } from "../../shared/units.ts";
 
 export const assignmentStrings = {

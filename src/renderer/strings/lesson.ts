@@ -1,4 +1,4 @@
-/** Texts of the page of a lesson. */
+/** UI strings of the lesson page. */
 import { formatCount } from "../../shared/units.ts";
 
 export const lessonStrings = {
@@ -7,7 +7,7 @@ export const lessonStrings = {
 		menu: "More",
 		explore: "Explore with all tools",
 		exploreLater: "First answer the question: the tools would show the result.",
-		/** @param title null: not known */
+		/** @param title null if the lesson exists only in an assignment */
 		faultAsked: (title: string | null) =>
 			`${title === null ? "Your assignment" : `The lesson “${title}”`} asks you to find the fault in this run. After that, you can open the run.`,
 		classView: "Class view",
@@ -17,7 +17,7 @@ export const lessonStrings = {
 		stepEarlier: "Before you start",
 		earlier: (title: string) => `From the lesson “${title}”`,
 		back: "Go to the step before",
-		/** The filled button. */
+		/** Labels of the step's main button. */
 		go: {
 			next: "Go to the next step",
 			finish: "Finish the lesson",

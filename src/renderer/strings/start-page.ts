@@ -1,8 +1,8 @@
-/** Texts of the start page: lessons, and who is working. */
+/** UI strings of the start page and the learner dialogs. */
 import { plural } from "./words.ts";
 
 /** "Ada", "Ada and Bo", "Ada, Bo and Cy". */
-function together(people: readonly string[]): string {
+function joinNames(people: readonly string[]): string {
 	return people.length < 2 ? people.join("") : `${people.slice(0, -1).join(", ")} and ${people.at(-1)}`;
 }
 
@@ -34,7 +34,7 @@ export const startPageStrings = {
 	},
 	learner: {
 		who: "Who is working?",
-		names: together,
+		names: joinNames,
 		nameless: "Without a name",
 		name: (number: number) => `Name ${number}`,
 		hint: "One to three names. Your answers and your progress are saved on this computer, for these names.",

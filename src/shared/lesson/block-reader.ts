@@ -1,7 +1,4 @@
-/**
- * Reads the directives of a lesson: what runs, what is shown, and the questions. Reports their mistakes, and checks what they
- * name against the lab. Pure.
- */
+/** Parses a lesson's directives into blocks, validates the names in them against the lab, and reports errors. Pure. */
 import type { EventKind } from "../event-schema.ts";
 import { readShape } from "../lab/shape.ts";
 import { suggestionHint } from "../nearest.ts";
@@ -16,8 +13,8 @@ import { parametersWith } from "./parameter-value.ts";
 import type { TextReader } from "./text-reader.ts";
 import { lessonViews } from "./views.ts";
 
-/** What stands in a container: its text, the points of a list, and a quotation. */
-interface Parts {
+/** The content of a container directive: paragraphs, list items and block quote. */
+interface ContainerParts {
 	readonly text: string;
 	readonly items: readonly { readonly text: string; readonly at: number }[];
 	readonly quote: string;
@@ -28,7 +25,7 @@ export interface BlockReaderDependencies {
 	readonly head: LessonHead;
 	readonly names: LabNames;
 	readonly texts: TextReader;
-	/** Something that must be true of the run at this point of the file. */
+	/** Records a condition that the run must satisfy at this offset of the file. */
 	claim(condition: string, at: number): void;
 }
 
@@ -39,10 +36,10 @@ export class BlockReader {
 	readonly #texts: TextReader;
 	readonly #claim: BlockReaderDependencies["claim"];
 	readonly #questions = new Map<string, LessonBlock["kind"]>();
-	/** Predictions whose results are shown. */
-	readonly #shown = new Set<string>();
-	/** Conditions that make predictions right, until their results are shown. */
-	readonly #expected = new Map<string, string>();
+	/** Ids of the predictions that have a `result` block. */
+	readonly #predictionsWithResult = new Set<string>();
+	/** The `check` condition of each prediction, claimed at its `result` block. */
+	readonly #predictionChecks = new Map<string, string>();
 
 	constructor({ source, head, names, texts, claim }: BlockReaderDependencies) {
 		this.#source = source;
@@ -52,31 +49,33 @@ export class BlockReader {
 		this.#claim = claim;
 	}
 
-	/** After the last directive. */
+	/** Call after the last directive. Reports predictions without a result. */
 	end(): void {
 		const { report, text } = this.#source;
 		for (const [id, kind] of this.#questions)
-			if (kind === "predict" && !this.#shown.has(id)) report(text.indexOf(`#${id}`), `the result of this prediction is never shown; add :::result{of=${id}}`);
+			if (kind === "predict" && !this.#predictionsWithResult.has(id))
+				report(text.indexOf(`#${id}`), `the result of this prediction is never shown; add :::result{of=${id}}`);
 	}
 
-	/** @returns undefined for a mistake, and for a claim, which nobody sees */
+	/** @returns undefined after an error, and for a claim, which is not displayed */
 	read(directive: Directive): LessonBlock | undefined {
 		const { name, isContainer, at } = directive;
-		const [wanted, others] = isContainer ? [containerNames, leafNames] : [leafNames, containerNames];
+		const [validNames, otherFormNames] = isContainer ? [containerNames, leafNames] : [leafNames, containerNames];
 		const { report, text } = this.#source;
-		if ((others as readonly string[]).includes(name))
+		if ((otherFormNames as readonly string[]).includes(name))
 			report(
 				at,
 				isContainer ? `type ::${name} with two colons; it has no text below it` : `type :::${name} with three colons, then its text, then a line with :::`,
 			);
-		else if (!(wanted as readonly string[]).includes(name)) report(at, `unknown directive "${name}"${suggestionHint(name, [...leafNames, ...containerNames])}`);
+		else if (!(validNames as readonly string[]).includes(name))
+			report(at, `unknown directive "${name}"${suggestionHint(name, [...leafNames, ...containerNames])}`);
 		else if (isContainer && !/(^|\n)[ \t]*:::+[ \t]*$/.test(text.slice(at, directive.end))) report(at, "expected a line with ::: where this ends");
 		else if (isContainer) return this.#containerBlock(name as ContainerName, directive);
 		else return this.#leafBlock(name as LeafName, directive);
 		return undefined;
 	}
 
-	#parts({ children, at: start }: Directive): Parts {
+	#parts({ children, at: start }: Directive): ContainerParts {
 		const texts: string[] = [];
 		const items: { readonly text: string; readonly at: number }[] = [];
 		const quotes: string[] = [];
@@ -106,12 +105,12 @@ export class BlockReader {
 		return attributes;
 	}
 
-	/** A mistake some characters into the value of a directive. */
-	#within(directive: Directive, name: string, part = ""): (position: number, message: string) => void {
+	/** Returns an error reporter whose positions are relative to an attribute's value, or to `part` within it. */
+	#attributeReporter(directive: Directive, name: string, part = ""): (position: number, message: string) => void {
 		const { text, report } = this.#source;
 		const at = attributeAt(directive, name, text);
-		const inside = part === "" ? 0 : Math.max(0, text.slice(at, directive.end).indexOf(part));
-		return (position, message) => report(at + inside + position, message);
+		const partOffset = part === "" ? 0 : Math.max(0, text.slice(at, directive.end).indexOf(part));
+		return (position, message) => report(at + partOffset + position, message);
 	}
 
 	#labelOf({ label, at, name }: Directive, example: string): string {
@@ -121,22 +120,22 @@ export class BlockReader {
 
 	#setup(directive: Directive, attributes: AttributesOf<"run">): RunSetup & { readonly seed: number | null } {
 		const { lab, variant, parameters, seed } = this.#head;
-		const isOther = attributes.lab !== undefined && attributes.lab !== lab;
+		const isOtherLab = attributes.lab !== undefined && attributes.lab !== lab;
 		if (attributes.lab === undefined && lab === undefined) this.#source.report(directive.at, "expected a lab, here or in the head, such as lab: front-door");
 		return {
 			lab: this.#names.labId(attributes.lab ?? lab ?? ""),
-			variant: attributes.variant ?? (isOther ? null : (variant ?? null)),
-			parameters: { ...(isOther ? {} : parameters), ...attributes.parameters },
+			variant: attributes.variant ?? (isOtherLab ? null : (variant ?? null)),
+			parameters: { ...(isOtherLab ? {} : parameters), ...attributes.parameters },
 			seed: attributes.seed ?? seed ?? null,
 			commands: attributes.commands ?? [],
 		};
 	}
 
-	/** In the directive where it says so itself, otherwise in the head. */
-	#reportSetup(directive: Directive): (part: string, message: string) => void {
+	/** Reports a setup error at the directive's attribute if it has one, otherwise in the front matter. */
+	#setupReporter(directive: Directive): (part: string, message: string) => void {
 		return (part, message) => {
-			const isHere = part === "until" || part === "commands" || Object.hasOwn(directive.attributes, part);
-			if (isHere) this.#within(directive, part)(0, message);
+			const isInDirective = part === "until" || part === "commands" || Object.hasOwn(directive.attributes, part);
+			if (isInDirective) this.#attributeReporter(directive, part)(0, message);
 			else this.#source.head.report([part], message);
 		};
 	}
@@ -155,7 +154,7 @@ export class BlockReader {
 					return undefined;
 				}
 				const setup = this.#setup(directive, attributes);
-				this.#names.start(setup, attributes.until, this.#reportSetup(directive));
+				this.#names.start(setup, attributes.until, this.#setupReporter(directive));
 				return { kind: "run", button, ...setup, ...this.#until(attributes) };
 			}
 			case "continue": {
@@ -164,8 +163,8 @@ export class BlockReader {
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
 				const { commands = [], until } = attributes;
-				for (const line of commands) this.#names.command(line, this.#within(directive, "commands", line));
-				this.#names.goOn(until, this.#within(directive, "until"));
+				for (const line of commands) this.#names.command(line, this.#attributeReporter(directive, "commands", line));
+				this.#names.goOn(until, this.#attributeReporter(directive, "until"));
 				return { kind: "continue", button, commands, ...this.#until(attributes) };
 			}
 			case "show": {
@@ -173,16 +172,16 @@ export class BlockReader {
 				const attributes = this.#attributes("show", directive);
 				if (attributes === undefined) return undefined;
 				const { view = "topology", highlight = [], hide = [] } = attributes;
-				if (!lessonViews.includes(view)) this.#within(directive, "view")(0, `unknown view "${view}"${suggestionHint(view, lessonViews)}`);
-				for (const part of highlight) this.#names.part(part, this.#within(directive, "highlight", part));
-				for (const part of hide) this.#names.part(part, this.#within(directive, "hide", part));
+				if (!lessonViews.includes(view)) this.#attributeReporter(directive, "view")(0, `unknown view "${view}"${suggestionHint(view, lessonViews)}`);
+				for (const part of highlight) this.#names.part(part, this.#attributeReporter(directive, "highlight", part));
+				for (const part of hide) this.#names.part(part, this.#attributeReporter(directive, "hide", part));
 				return { kind: "show", view, heading, series: [], highlight, hide };
 			}
 			case "claim": {
 				const attributes = this.#attributes("claim", directive);
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
-				this.#texts.condition(attributes.condition, this.#within(directive, "condition"));
+				this.#texts.condition(attributes.condition, this.#attributeReporter(directive, "condition"));
 				this.#claim(attributes.condition, directive.at);
 				return undefined;
 			}
@@ -192,7 +191,7 @@ export class BlockReader {
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
 				const setup = this.#setup(directive, attributes);
-				this.#names.compare(setup, this.#reportSetup(directive));
+				this.#names.compare(setup, this.#setupReporter(directive));
 				return { kind: "compare", button, heading: attributes.heading ?? "", ...setup, ...this.#until(attributes) };
 			}
 		}
@@ -212,9 +211,9 @@ export class BlockReader {
 			const { of = "" } = this.#attributes(name, directive) ?? {};
 			const predictions = [...this.#questions].flatMap(([id, kind]) => (kind === "predict" ? [id] : []));
 			if (of !== "" && !predictions.includes(of))
-				this.#within(directive, "of")(0, `no prediction before this is called ${of}${suggestionHint(of, predictions)}`);
-			this.#shown.add(of);
-			const expected = this.#expected.get(of);
+				this.#attributeReporter(directive, "of")(0, `no prediction before this is called ${of}${suggestionHint(of, predictions)}`);
+			this.#predictionsWithResult.add(of);
+			const expected = this.#predictionChecks.get(of);
 			if (expected !== undefined) this.#claim(expected, at);
 			return { kind: "result", of, happened: this.#content(directive) };
 		}
@@ -229,8 +228,8 @@ export class BlockReader {
 			case "predict": {
 				const attributes = this.#attributes(name, directive);
 				if (attributes?.check !== undefined) {
-					this.#texts.condition(attributes.check, this.#within(directive, "check"));
-					this.#expected.set(attributes.id, attributes.check);
+					this.#texts.condition(attributes.check, this.#attributeReporter(directive, "check"));
+					this.#predictionChecks.set(attributes.id, attributes.check);
 				}
 				return attributes && { kind: "predict", id: attributes.id, text: parts.text, options: this.#options(directive, parts, { rightMax: 1 }) };
 			}
@@ -238,7 +237,7 @@ export class BlockReader {
 				const attributes = this.#attributes(name, directive);
 				const options = this.#options(directive, parts, { rightMax: lessonLimits.options });
 				if (attributes?.check !== undefined) {
-					this.#texts.condition(attributes.check, this.#within(directive, "check"));
+					this.#texts.condition(attributes.check, this.#attributeReporter(directive, "check"));
 					this.#claim(attributes.check, at);
 				}
 				const severalRight = options.filter(({ isRight }) => isRight).length > 1;
@@ -273,7 +272,7 @@ export class BlockReader {
 				const attributes = this.#attributes(name, directive);
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
-				this.#names.selection(attributes.condition, this.#within(directive, "condition"));
+				this.#names.selection(attributes.condition, this.#attributeReporter(directive, "condition"));
 				return { kind: "select", id: attributes.id, text: parts.text, condition: attributes.condition, hints, feedback: parts.quote };
 			}
 			case "wait":
@@ -283,8 +282,9 @@ export class BlockReader {
 				this.#requireRun(directive);
 				const { solution, turn } = attributes;
 				const condition = this.#goalCondition(directive, attributes.condition);
-				if (solution.length === 0) this.#within(directive, "solution")(0, "expected the commands that reach the goal, such as crash web-1; crash web-2");
-				for (const line of solution) this.#names.command(delayOf(line).command, this.#within(directive, "solution", delayOf(line).command));
+				if (solution.length === 0)
+					this.#attributeReporter(directive, "solution")(0, "expected the commands that reach the goal, such as crash web-1; crash web-2");
+				for (const line of solution) this.#names.command(delayOf(line).command, this.#attributeReporter(directive, "solution", delayOf(line).command));
 				this.#names.setFree();
 				const goal = { text: parts.text, condition, hints, solution, ...(turn === undefined ? {} : { turnUs: turn }) };
 				return "id" in attributes ? { kind: "task", id: attributes.id, ...goal, feedback: parts.quote } : { kind: "wait", ...goal };
@@ -293,13 +293,13 @@ export class BlockReader {
 	}
 
 	/** Validates each part of a condition, and expands the names of values. */
-	#goalCondition(directive: Directive, written: string): string {
-		const parts = conditionParts(written);
-		for (const part of parts) this.#texts.condition(part, this.#within(directive, "condition", part));
+	#goalCondition(directive: Directive, rawText: string): string {
+		const parts = conditionParts(rawText);
+		for (const part of parts) this.#texts.condition(part, this.#attributeReporter(directive, "condition", part));
 		return parts.map((part) => this.#texts.expressionOf(part)).join("; ");
 	}
 
-	/** Its run goes on after it, with the value of the solution. */
+	/** Later blocks continue the run that uses the solution's value. */
 	#try(directive: Directive): LessonBlock | undefined {
 		const button = this.#labelOf(directive, "Test it");
 		const attributes = this.#attributes("try", directive);
@@ -309,12 +309,12 @@ export class BlockReader {
 		}
 		const { id, parameter, unit = "", solution, step = null, shows = "" } = attributes;
 		const setup = this.#setup(directive, attributes);
-		const report = this.#reportSetup(directive);
+		const report = this.#setupReporter(directive);
 		const parameters = parametersWith({ ...setup, parameter, unit }, solution);
 		this.#names.start({ ...setup, parameters }, attributes.until, (part, message) =>
-			part === "parameters" ? this.#within(directive, "parameter")(0, message) : report(part, message),
+			part === "parameters" ? this.#attributeReporter(directive, "parameter")(0, message) : report(part, message),
 		);
-		if (step === 0) this.#within(directive, "step")(0, "expected a number above 0");
+		if (step === 0) this.#attributeReporter(directive, "step")(0, "expected a number above 0");
 		for (const { expression, at } of valuesIn(shows)) this.#texts.value(expression, attributeAt(directive, "shows", this.#source.text) + at);
 		const parts = this.#parts(directive);
 		if (parts.text === "") this.#source.report(directive.at, "expected a question");
@@ -337,7 +337,7 @@ export class BlockReader {
 		};
 	}
 
-	/** Everything below the first line. */
+	/** The Markdown body of a container. */
 	#content({ children, at }: Directive): string {
 		const [first, last] = [children[0], children.at(-1)];
 		if (first === undefined || last === undefined) {
@@ -347,8 +347,8 @@ export class BlockReader {
 		return this.#texts.markdown(rangeOf(first).at, rangeOf(last).end);
 	}
 
-	/** `- [x] Two`; what follows on the next lines is shown to those who chose it. */
-	#options({ at }: Directive, { items }: Parts, { rightMax }: { readonly rightMax: number }): Extract<LessonBlock, { kind: "choice" }>["options"] {
+	/** Parses options such as `- [x] Two`. An item's further lines are that option's feedback. */
+	#options({ at }: Directive, { items }: ContainerParts, { rightMax }: { readonly rightMax: number }): Extract<LessonBlock, { kind: "choice" }>["options"] {
 		const { report } = this.#source;
 		const options = items.map((item) => {
 			const match = /^\[([ xX])\][ \t]+/.exec(item.text);
@@ -356,22 +356,23 @@ export class BlockReader {
 			const [text = "", ...feedback] = item.text.slice(match?.[0].length ?? 0).split("\n");
 			return { text: text.trimEnd(), isRight: match !== null && match[1] !== " ", feedback: feedback.join("\n").trim() };
 		});
-		const right = options.filter(({ isRight }) => isRight).length;
+		const rightCount = options.filter(({ isRight }) => isRight).length;
 		if (options.length < 2 || options.length > lessonLimits.options) report(at, `expected 2 to ${lessonLimits.options} answers: lines such as - [ ] Nobody`);
-		else if (right === 0 || right > rightMax) report(at, rightMax === 1 ? "expected one right answer, with [x]" : "expected a right answer, with [x]");
+		else if (rightCount === 0 || rightCount > rightMax)
+			report(at, rightMax === 1 ? "expected one right answer, with [x]" : "expected a right answer, with [x]");
 		return options;
 	}
 
-	/** `- Answers a second: `throughput of visit`` */
-	#chart(directive: Directive, { items }: Parts): LessonBlock | undefined {
+	/** Parses series such as ``- Answers a second: `throughput of visit` ``. */
+	#chart(directive: Directive, { items }: ContainerParts): LessonBlock | undefined {
 		this.#attributes("chart", directive);
 		this.#requireRun(directive);
 		if (items.length === 0 || items.length > 6) this.#source.report(directive.at, "expected a list of 1 to 6 lines such as - Errors: `errors of visit`");
 		const series = items.flatMap((item) => {
-			const [, label = "", written = ""] = /^(.*?):?\s*`([^`]+)`$/s.exec(item.text) ?? [];
-			if (written === "") this.#source.report(item.at, "expected a name and an expression, such as Errors: `errors of visit`");
-			else this.#texts.value(written, item.at + this.#source.text.slice(item.at).indexOf("`") + 1);
-			return written === "" ? [] : [{ label: label.trim(), expression: this.#texts.expressionOf(written) }];
+			const [, label = "", rawText = ""] = /^(.*?):?\s*`([^`]+)`$/s.exec(item.text) ?? [];
+			if (rawText === "") this.#source.report(item.at, "expected a name and an expression, such as Errors: `errors of visit`");
+			else this.#texts.value(rawText, item.at + this.#source.text.slice(item.at).indexOf("`") + 1);
+			return rawText === "" ? [] : [{ label: label.trim(), expression: this.#texts.expressionOf(rawText) }];
 		});
 		return { kind: "show", view: "chart", heading: this.#labelOf(directive, "Errors per second"), series, highlight: [], hide: [] };
 	}

@@ -1,7 +1,7 @@
-/** Commands of a solution, which may take effect later than they are given. Pure. */
+/** Parses the optional delay before a command in a solution. Pure. */
 import { tryParseDurationUs } from "../units.ts";
 
-/** `3s resume server-1`: three seconds after the commands are given. */
+/** `3s resume server-1` takes effect three seconds after it is issued. */
 export function delayOf(line: string): { readonly delayUs: number; readonly command: string } {
 	const [, delay = "", command = ""] = /^(\S+)\s+(.*)$/s.exec(line) ?? [];
 	const delayUs = tryParseDurationUs(delay);

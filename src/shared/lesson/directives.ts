@@ -1,4 +1,4 @@
-/** What may stand in the head of a lesson and in the braces of each directive: one schema each. Pure. */
+/** Schemas for a lesson's front matter (its "head") and for each directive's attributes. Pure. */
 import { z } from "zod";
 import { eventKinds } from "../event-schema.ts";
 import { duration, fields } from "../lab/values.ts";
@@ -13,16 +13,16 @@ const text = (expected: string, charsMax = 200) =>
 		.max(charsMax, { error: `expected at most ${charsMax} characters` });
 const id = (expected: string) =>
 	z.string({ error: `expected ${expected}` }).regex(/^[a-z][a-z0-9-]{0,62}$/, { error: `expected ${expected}: small letters, digits and hyphens` });
-const whole = (min: number, max: number) => {
+const integer = (min: number, max: number) => {
 	const error = `expected a whole number from ${min} to ${max}`;
 	return z.int({ error }).min(min, { error }).max(max, { error });
 };
-const wholeText = (expected: string) =>
+const integerString = (expected: string) =>
 	z
 		.string()
 		.regex(/^\d{1,15}$/, { error: `expected ${expected}` })
 		.transform(Number);
-const numberText = (expected: string) =>
+const numberString = (expected: string) =>
 	z
 		.string()
 		.regex(/^\d{1,15}(\.\d{1,6})?$/, { error: `expected ${expected}` })
@@ -39,9 +39,9 @@ export const headSchema = fields({
 	lab: labName.optional(),
 	variant: id("the id of a variant").optional(),
 	parameters: z.record(z.string(), parameterValue, { error: "expected a map such as { tokens: ignored }" }).optional(),
-	seed: whole(0, Number.MAX_SAFE_INTEGER).optional(),
-	minutes: whole(1, 600).optional(),
-	number: whole(1, 1_000).optional(),
+	seed: integer(0, Number.MAX_SAFE_INTEGER).optional(),
+	minutes: integer(1, 600).optional(),
+	number: integer(1, 1_000).optional(),
 	chapter: text("the name of a chapter").optional(),
 	goals: z.array(text("a sentence", 1_000), { error: "expected a list" }).max(10, { error: "expected at most 10 entries" }).optional(),
 	repeats: z
@@ -67,16 +67,16 @@ export const headSchema = fields({
 });
 export type LessonHead = z.output<typeof headSchema>;
 
-/** `web-3, web-4`: one text for each. */
-const listed = (separator: RegExp) =>
-	z.string().transform((written) =>
-		written
+/** Splits a value such as `web-3, web-4` into trimmed, non-empty items. */
+const separatedList = (separator: RegExp) =>
+	z.string().transform((raw) =>
+		raw
 			.split(separator)
 			.map((item) => item.trim())
 			.filter((item) => item !== ""),
 	);
 
-const commands = listed(/;/).optional();
+const commands = separatedList(/;/).optional();
 const until = {
 	until: duration({ minUs: 1, maxUs: yearUs }),
 	event: z.enum(eventKinds as readonly [string, ...string[]], { error: "expected a kind of event, such as nodeCrashed" }).optional(),
@@ -89,17 +89,17 @@ const setup = {
 	parameters: z
 		.string()
 		.regex(/^\s*([\w-]+=\S+\s*)*$/, { error: "expected parameters such as tokens=ignored think=50ms" })
-		.transform((written) => Object.fromEntries([...written.matchAll(/([\w-]+)=(\S+)/g)].map(([, name = "", value = ""]) => [name, value])))
+		.transform((raw) => Object.fromEntries([...raw.matchAll(/([\w-]+)=(\S+)/g)].map(([, name = "", value = ""]) => [name, value])))
 		.optional(),
-	seed: wholeText("a whole number").optional(),
+	seed: integerString("a whole number").optional(),
 	commands,
 	...until,
 };
 const condition = text("a condition such as errors of visit >= 1", 2_000);
 const questionId = id("a name for the question, such as {#crash}");
-/** A lesson must be possible to finish: "Show me" gives these commands. */
-const goal = { condition, solution: listed(/;/), turn: duration({ minUs: 0, maxUs: yearUs }).optional() };
-/** What makes the right answer right, for the test of the lesson. */
+/** The solution is required, so that "Show me" can always finish the task. */
+const goal = { condition, solution: separatedList(/;/), turn: duration({ minUs: 0, maxUs: yearUs }).optional() };
+/** The condition that justifies the right answer; verified by `quorate lessons`. */
 const check = text("a condition such as errors of visit >= 1", 2_000).optional();
 
 export const leaves = {
@@ -107,8 +107,8 @@ export const leaves = {
 	continue: fields({ commands, ...until }),
 	show: fields({
 		view: text("topology, timeline or the name of a service with a view").optional(),
-		highlight: listed(/,/).optional(),
-		hide: listed(/[\s,]+/).optional(),
+		highlight: separatedList(/,/).optional(),
+		hide: separatedList(/[\s,]+/).optional(),
 	}),
 	claim: fields({ condition }),
 	compare: fields({ ...setup, heading: text("a heading").optional() }),
@@ -121,7 +121,7 @@ export const containers = {
 	number: fields({
 		id: questionId,
 		answer: text("a number or an expression", 2_000),
-		tolerance: numberText("a number").optional(),
+		tolerance: numberString("a number").optional(),
 		unit: text("a unit").optional(),
 	}),
 	order: fields({ id: questionId }),
@@ -135,8 +135,8 @@ export const containers = {
 		parameter: text("the name of a parameter, such as servers"),
 		unit: text("a unit").optional(),
 		condition,
-		solution: numberText("a number with which the condition is true"),
-		step: numberText("a number").optional(),
+		solution: numberString("a number with which the condition is true"),
+		step: numberString("a number").optional(),
 		shows: text("a text such as {errors of visit} errors", 1_000).optional(),
 	}),
 	chart: fields({}),

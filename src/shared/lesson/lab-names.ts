@@ -1,6 +1,6 @@
 /**
- * Checks what a lesson says about its lab: commands, nodes and expressions, against the plan of the run that goes on at this
- * point. Without a plan nothing is checked. Pure.
+ * Validates a lesson's commands, node names and expressions against the plan of the current run, while the file is parsed. Checks
+ * nothing without a plan. Pure.
  */
 import { parseNodes } from "../check/check-nodes.ts";
 import { parseValueExpression } from "../check/value-expression.ts";
@@ -32,9 +32,9 @@ export class LabNames {
 	readonly #planOf: PlanOf | undefined;
 	#plan: Plan | undefined;
 	#atUs = 0;
-	/** The student has let the run go on: nobody knows at what time it is. */
-	#isFree = false;
-	/** False: no block has started a run yet. */
+	/** A task has let the student advance the run, so its time is unknown. */
+	#isTimeUnknown = false;
+	/** Whether any block has started a run yet. */
 	hasRun = false;
 
 	/** Texts of the lab files that were used, by id. */
@@ -48,8 +48,8 @@ export class LabNames {
 	}
 
 	/** `./my-lab.yaml` gets the id `my-lab-yaml`, so it cannot shadow the built-in lab that it was copied from. */
-	labId(written: string): string {
-		const fileName = written.replace(/^\.\//, "");
+	labId(labName: string): string {
+		const fileName = labName.replace(/^\.\//, "");
 		const id = fileName.replace(".", "-");
 		if (id !== fileName) this.#fileNames.set(id, fileName);
 		return id;
@@ -65,28 +65,28 @@ export class LabNames {
 		return text;
 	}
 
-	/** @param report by the part of the setup that is wrong */
+	/** Starts tracking a new run. @param report receives the invalid part of the setup */
 	start(setup: RunSetup, untilUs: number, report: (part: "lab" | "variant" | "parameters" | "commands" | "until", message: string) => void): void {
 		this.startUnknown();
-		const plan = this.#compiled(setup, report);
+		const plan = this.#compile(setup, report);
 		this.#plan = plan;
 		this.goOn(untilUs, (_, message) => report("until", message));
 	}
 
-	/** A run that cannot be read: what follows is not checked against it. */
+	/** Starts a run whose setup is invalid, so that later blocks are not checked against it. */
 	startUnknown(): void {
 		this.hasRun = true;
-		this.#isFree = false;
+		this.#isTimeUnknown = false;
 		this.#plan = undefined;
 		this.#atUs = 0;
 	}
 
-	/** Of a second run, beside the present one. */
+	/** Validates the second run of a `compare` block, without replacing the current run. */
 	compare(setup: RunSetup, report: (part: "lab" | "variant" | "parameters" | "commands", message: string) => void): void {
-		this.#compiled(setup, report);
+		this.#compile(setup, report);
 	}
 
-	#compiled(setup: RunSetup, report: (part: "lab" | "variant" | "parameters" | "commands", message: string) => void): Plan | undefined {
+	#compile(setup: RunSetup, report: (part: "lab" | "variant" | "parameters" | "commands", message: string) => void): Plan | undefined {
 		if (this.#planOf === undefined) return undefined;
 		try {
 			return this.#planOf({ ...setup, labText: this.#labText(setup.lab) });
@@ -106,11 +106,11 @@ export class LabNames {
 	}
 
 	setFree(): void {
-		this.#isFree = true;
+		this.#isTimeUnknown = true;
 	}
 
 	goOn(untilUs: number, report: Report): void {
-		if (this.#isFree) report(0, "the run may be at a later time: the student let it go on; begin a new one with ::run");
+		if (this.#isTimeUnknown) report(0, "the run may be at a later time: the student let it go on; begin a new one with ::run");
 		if (untilUs < this.#atUs) report(0, `the run is at ${formatDurationUs(this.#atUs)} already`);
 		const endUs = this.#plan?.untilUs ?? Number.POSITIVE_INFINITY;
 		if (untilUs > endUs) report(0, `the run ends at ${formatDurationUs(endUs)}`);
@@ -118,34 +118,34 @@ export class LabNames {
 	}
 
 	command(line: string, report: Report): void {
-		this.#read((plan) => parseCommand(line, plan), report);
+		this.#tryParse((plan) => parseCommand(line, plan), report);
 	}
 
 	value(expression: string, report: Report): void {
-		this.#read((plan) => parseValueExpression(expression, plan), report);
+		this.#tryParse((plan) => parseValueExpression(expression, plan), report);
 	}
 
-	/** It must be true or false. */
+	/** Requires a boolean expression, that is, one with a comparison. */
 	condition(expression: string, report: Report): void {
-		this.#read((plan) => {
+		this.#tryParse((plan) => {
 			const { comparison } = parseValueExpression(expression, plan);
 			if (comparison === null) throw new GrammarError("check-invalid", "expected a comparison at the end, such as >= 1", expression.length, "");
 		}, report);
 	}
 
 	selection(text: string, report: Report): void {
-		this.#read((plan) => parseSelection(text, plan), report);
+		this.#tryParse((plan) => parseSelection(text, plan), report);
 	}
 
-	/** `web-*`, or a link: `server-1 server-2`. */
+	/** Validates a node pattern (`web-*`) or a link (`server-1 server-2`). */
 	part(text: string, report: Report): void {
-		this.#read((plan) => (/\s/.test(text) ? parseSelection(`link ${text}`, plan) : parseNodes(text, plan)), report);
+		this.#tryParse((plan) => (/\s/.test(text) ? parseSelection(`link ${text}`, plan) : parseNodes(text, plan)), report);
 	}
 
-	#read(read: (plan: Plan) => unknown, report: Report): void {
+	#tryParse(parse: (plan: Plan) => unknown, report: Report): void {
 		if (this.#plan === undefined) return;
 		try {
-			read(this.#plan);
+			parse(this.#plan);
 		} catch (error) {
 			if (!(error instanceof GrammarError)) throw error;
 			report(Math.max(0, error.position), error.complaint);

@@ -1,6 +1,6 @@
 /**
- * The file of a lesson as text: its head in YAML, its body in Markdown with directives. Collects every mistake with its line
- * and column. Knows nothing of what the directives mean. Pure.
+ * Parses a lesson file into its YAML front matter (the "head") and a Markdown tree with directives, and collects errors with line
+ * and column. Does not interpret the directives. Pure.
  */
 
 import { directiveFromMarkdown } from "mdast-util-directive";
@@ -18,24 +18,24 @@ export type Markdown = ReturnType<typeof fromMarkdown>;
 export type MarkdownNode = Markdown["children"][number];
 
 export interface LessonSource {
-	/** With plain spaces and line ends; every offset is one of this text. */
+	/** Text with normalised spaces and line endings. All offsets refer to it. */
 	readonly text: string;
-	/** The head: `source.data` has its values. */
+	/** The front matter; `head.data` holds its values. */
 	readonly head: LabSource;
 	readonly body: readonly MarkdownNode[];
 	report(offset: number, message: string): void;
-	/** @throws QuorateError `lab-invalid` listing every mistake, if there is one */
+	/** @throws QuorateError `lab-invalid` listing all reported errors, if any */
 	throwIfAny(): void;
 }
 
 const advice = "Correct the file and try again; docs/lesson-format.md describes it.";
-/** Deeper lists and quotations cost the parser more time than a lesson is worth. */
-const markersMax = 12;
+/** Limits the nesting of lists and block quotes, which is expensive to parse. */
+const nestingMax = 12;
 const headPattern = /^---[ \t]*\r?\n([\s\S]*?\r?\n)?(---[ \t]*)(?:\r?\n|$)/;
 
 /**
- * Directives, lists, quotations and headings. What stands within a line is left to the window; here it would only take time,
- * and for a hostile text a lot of it.
+ * Parses block structure only. Inline syntax is left to the renderer; here it would only cost time, and a lot of it for hostile
+ * input.
  */
 const blocksOnly = {
 	flow: directive().flow ?? {},
@@ -57,62 +57,62 @@ const blocksOnly = {
 	},
 };
 
-/** What would cost the parser more time than a lesson is worth, and a container that another one begins in. */
-function excessIn(text: string, headLines: number): { readonly line: number; readonly message: string } | undefined {
+/** Finds lists or quotes nested too deeply, and nested container directives, before the parser runs. */
+function findNestingError(text: string, headLines: number): { readonly line: number; readonly message: string } | undefined {
 	const lines = text.split("\n");
-	let opened = "";
+	let openContainer = "";
 	for (let index = headLines; index < lines.length; index++) {
 		const line = lines[index] as string;
 		const markers = /^[\s>*+\d.)-]*/.exec(line)?.[0].match(/[>*+-]|\d+[.)]/g)?.length ?? 0;
-		if (markers > markersMax && /[^-*_\s]/.test(line)) return { line: index + 1, message: `lists and quotations are nested deeper than ${markersMax} levels` };
+		if (markers > nestingMax && /[^-*_\s]/.test(line)) return { line: index + 1, message: `lists and quotations are nested deeper than ${nestingMax} levels` };
 		const [, colons, name = ""] = /^ {0,3}(:{3,})([a-z][\w-]*)?/i.exec(line) ?? [];
 		if (colons === undefined) continue;
-		if (name !== "" && opened !== "") return { line: index + 1, message: `expected a line with ::: first, where ${opened} ends` };
-		opened = name === "" ? "" : `:::${name}`;
+		if (name !== "" && openContainer !== "") return { line: index + 1, message: `expected a line with ::: first, where ${openContainer} ends` };
+		openContainer = name === "" ? "" : `:::${name}`;
 	}
 	return undefined;
 }
 
-/** Every character that is seen becomes a space, so that what stands before keeps its place. */
+/** Replaces visible characters with spaces, preserving offsets and line numbers. */
 function blank(text: string): string {
 	return text.replace(/[^\t\n\r ]/g, (character) => (normaliseLine(character) === "" || normaliseLineEnds(character) === "\n" ? character : " "));
 }
 
-/** Moves no line or column. Two spaces before more text stay: in Markdown they are a line break. */
+/** Preserves lines and columns. Keeps two trailing spaces within a paragraph, which are a Markdown line break. */
 function withoutTrailingSpaces(text: string): string {
 	const lines = text.split("\n");
 	const isProse = (line = ""): boolean => /^\s*(?!::)\S/.test(line);
 	return lines.map((line, index) => line.trimEnd() + (/ {2}\r?$/.test(line) && isProse(line) && isProse(lines[index + 1]) ? "  " : "")).join("\n");
 }
 
-/** Word processors write other quotation marks into the braces of a directive. */
-function plainQuotes(text: string): string {
+/** Replaces the typographic quotes that word processors put into a directive's attributes. */
+function normaliseQuotes(text: string): string {
 	return text.replace(/^ {0,3}::+[a-z].*\{.*$/gim, (line) => {
 		const brace = line.indexOf("{");
 		return line.slice(0, brace) + line.slice(brace).replace(/[“”„‟«»″]/g, '"');
 	});
 }
 
-/** @throws QuorateError `lab-invalid` for a text that is too long or too deep to be read */
-export function readLessonSource(written: string, fileName: string): LessonSource {
-	const refuse = (message: string): never => {
+/** @throws QuorateError `lab-invalid` if the text is too long, is nested too deeply or has no front matter */
+export function readLessonSource(rawText: string, fileName: string): LessonSource {
+	const fail = (message: string): never => {
 		throw new QuorateError("lab-invalid", `${fileName}:${message}`, { advice });
 	};
-	if (written.length > lessonLimits.fileChars) refuse(`1:1: the file is longer than ${lessonLimits.fileChars} characters`);
-	const original = withoutTrailingSpaces(written);
-	const text = plainQuotes(normaliseText(original).text);
-	if (text.split("\n").length > lessonLimits.fileLines) refuse(`1:1: the file has more than ${lessonLimits.fileLines} lines`);
+	if (rawText.length > lessonLimits.fileChars) fail(`1:1: the file is longer than ${lessonLimits.fileChars} characters`);
+	const original = withoutTrailingSpaces(rawText);
+	const text = normaliseQuotes(normaliseText(original).text);
+	if (text.split("\n").length > lessonLimits.fileLines) fail(`1:1: the file has more than ${lessonLimits.fileLines} lines`);
 	const match = headPattern.exec(text);
-	if (match === null) refuse(`1:1: expected the head of the lesson: a line with ---, then lines such as title: Split-brain, and another line with ---`);
-	const [whole, , end = "---"] = match as RegExpExecArray;
-	const endAt = whole.lastIndexOf(end);
-	const excess = excessIn(text, whole.split("\n").length - 1);
-	if (excess !== undefined) refuse(`${excess.line}:1: ${excess.message}`);
+	if (match === null) fail(`1:1: expected the head of the lesson: a line with ---, then lines such as title: Split-brain, and another line with ---`);
+	const [frontMatter, , end = "---"] = match as RegExpExecArray;
+	const endAt = frontMatter.lastIndexOf(end);
+	const nestingError = findNestingError(text, frontMatter.split("\n").length - 1);
+	if (nestingError !== undefined) fail(`${nestingError.line}:1: ${nestingError.message}`);
 
-	// Line ends and invisible characters stay, so that both texts have the same places.
+	// Blanks the body instead of cutting it off, so that the YAML source has the same offsets as the file.
 	const { originalOffset } = normaliseText(original);
 	const head = readSource(original.slice(0, originalOffset(endAt)) + blank(original.slice(originalOffset(endAt))), fileName);
-	const body = " ".repeat(whole.length - 1) + text.slice(whole.length - 1);
+	const body = " ".repeat(frontMatter.length - 1) + text.slice(frontMatter.length - 1);
 	const tree = fromMarkdown(body, { extensions: [blocksOnly], mdastExtensions: [directiveFromMarkdown()] });
 	return {
 		text,
@@ -136,10 +136,10 @@ export interface Directive {
 	readonly isContainer: boolean;
 	readonly at: number;
 	readonly end: number;
-	/** As written between the brackets. */
+	/** The raw text between the brackets. */
 	readonly label: string;
 	readonly attributes: { readonly [name: string]: string };
-	/** Of a container, without its label. */
+	/** A container's content, without its label. */
 	readonly children: readonly MarkdownNode[];
 }
 
@@ -147,7 +147,7 @@ export function rangeOf(node: MarkdownNode): { readonly at: number; readonly end
 	return { at: node.position?.start.offset ?? 0, end: node.position?.end.offset ?? 0 };
 }
 
-/** @returns undefined for every other part of a text */
+/** @returns undefined if the node is not a directive */
 export function directiveOf(node: MarkdownNode, text: string): Directive | undefined {
 	if (node.type !== "leafDirective" && node.type !== "containerDirective") return undefined;
 	const { at, end } = rangeOf(node);
@@ -158,7 +158,7 @@ export function directiveOf(node: MarkdownNode, text: string): Directive | undef
 	return { name: node.name, isContainer, at, end, label: labelIn(line), attributes, children };
 }
 
-/** What stands between the first bracket and the one that closes it. */
+/** The text between the first `[` and its matching `]`. */
 function labelIn(line: string): string {
 	const start = /^\s*:+[\w-]+\[/.exec(line)?.[0].length ?? 0;
 	if (start === 0) return "";
@@ -171,20 +171,20 @@ function labelIn(line: string): string {
 	return "";
 }
 
-/** Where the name of a value stands. */
+/** Offset of an attribute's name. */
 function keyAt({ at, end }: Directive, name: string, text: string): number {
 	const [line = ""] = text.slice(at, end).split(/\r?\n/, 1);
 	return at + Math.max(0, line.search(new RegExp(`(?<=[{\\s])${name.replace(/\W/g, "\\$&")}\\b`)));
 }
 
-/** Where a value of a directive stands; where the directive begins if it has none. */
+/** Offset of an attribute's value, or of the directive if the attribute is absent. */
 export function attributeAt({ at, end }: Pick<Directive, "at" | "end">, name: string, text: string): number {
 	const [line = ""] = text.slice(at, end).split(/\r?\n/, 1);
-	const found = new RegExp(`[{\\s]${name}\\s*=\\s*["']?`).exec(line);
-	return found === null ? at : at + found.index + found[0].length;
+	const match = new RegExp(`[{\\s]${name}\\s*=\\s*["']?`).exec(line);
+	return match === null ? at : at + match.index + match[0].length;
 }
 
-/** The values of a directive, in the form in which lab files are checked. */
+/** Wraps a directive's attributes as a `LabSource`, so that the lab file validator can check them. */
 export function attributesSource(directive: Directive, { text, head }: LessonSource): LabSource {
 	const data: PlainValue = { ...directive.attributes };
 	const offsetOf = (path: Path): number => attributeAt(directive, String(path[0] ?? ""), text);
@@ -197,9 +197,9 @@ export function attributesSource(directive: Directive, { text, head }: LessonSou
 	};
 }
 
-/** A line that should have been a directive, and is text to the parser. */
-export function missedDirective(written: string, names: readonly string[]): { readonly at: number; readonly message: string } | undefined {
-	const match = /^[ \t]*(:::*)([ \t]*)([\w-]*)([ \t]*)([[{]?)(.*)$/m.exec(written);
+/** Finds a malformed directive that the parser treated as plain text, and describes the error. */
+export function missedDirective(rawText: string, names: readonly string[]): { readonly at: number; readonly message: string } | undefined {
+	const match = /^[ \t]*(:::*)([ \t]*)([\w-]*)([ \t]*)([[{]?)(.*)$/m.exec(rawText);
 	if (match === null) return undefined;
 	const [, colons = "", before = "", name = "", between = "", bracket = "", rest = ""] = match;
 	const at = match.index;

@@ -6,4 +6,4 @@ test.each([
 	["**More** than [half](#6s)", "More than half"],
 	["2 \\* 3, and a \\{ brace", "2 * 3, and a { brace"],
 	["plain text", "plain text"],
-])("%s is read aloud as %s", (markdown, text) => expect(plainLineOf(markdown)).toBe(text));
+])("the plain text of %s is %s", (markdown, text) => expect(plainLineOf(markdown)).toBe(text));

@@ -1,6 +1,6 @@
 /**
- * Texts of lessons: Markdown in which `{errors of visit}` stands for a value of the run. `\{` is a brace. What is put in is
- * text, whatever characters it has. Pure.
+ * Value placeholders in lesson Markdown: `{errors of visit}` is replaced by a value of the run, and `\{` is a literal brace.
+ * Inserted values are escaped. Pure.
  */
 import { tryParseDurationUs } from "../units.ts";
 import type { Lesson } from "./lesson.ts";
@@ -8,33 +8,36 @@ import { nounAfter } from "./noun-after-number.ts";
 
 const valuePattern = /(\\?)\{([^{}\n]{1,2000})\}/g;
 const valueAndWord = new RegExp(`${valuePattern.source}(?:( )([a-z]+))?`, "g");
-/** What Markdown or HTML would read as more than text. */
+/** Characters that must be escaped in Markdown or HTML. */
 const special = /[\\`*_{}[\]()<>#+!|~&-]/g;
 
 export interface TextValue {
 	readonly expression: string;
-	/** Characters before the expression. */
+	/** Offset of the expression in the text. */
 	readonly at: number;
 }
 
-/** Expressions in the order of the text. */
+/** The placeholders, in order of appearance. */
 export function valuesIn(markdown: string): readonly TextValue[] {
 	return [...markdown.matchAll(valuePattern)].flatMap(({ 1: backslash, 2: expression = "", index }) => {
-		const before = expression.length - expression.trimStart().length;
-		return backslash === "" ? [{ expression: expression.trim(), at: index + 1 + before }] : [];
+		const leadingSpaces = expression.length - expression.trimStart().length;
+		return backslash === "" ? [{ expression: expression.trim(), at: index + 1 + leadingSpaces }] : [];
 	});
 }
 
-/** The text with values in it. @param textOf by expression; the result is shown as it is @param lesson nouns after values agree with them */
+/**
+ * Replaces the placeholders. @param textOf returns an expression's value as plain text @param lesson its language decides whether a
+ * noun after a value is inflected
+ */
 export function fillValues(markdown: string, textOf: (expression: string) => string, lesson: Pick<Lesson, "language"> = { language: "" }): string {
-	return markdown.replace(valueAndWord, (written, backslash: string, expression: string, space = "", word = "") => {
-		if (backslash !== "") return written;
+	return markdown.replace(valueAndWord, (raw, backslash: string, expression: string, space = "", word = "") => {
+		if (backslash !== "") return raw;
 		const value = textOf(expression.trim());
 		return value.replace(special, "\\$&") + space + nounAfter(value, word, lesson);
 	});
 }
 
-/** A line of Markdown as it is read aloud: without its marks. */
+/** Strips the markup from a line of Markdown, for accessible labels. */
 export function plainLineOf(markdown: string): string {
 	return markdown
 		.replace(/\[([^\]]*)\]\([^)]*\)/g, "$1")
@@ -42,14 +45,12 @@ export function plainLineOf(markdown: string): string {
 		.trim();
 }
 
-/** The text with other expressions in its braces. */
-export function renameValues(markdown: string, expressionOf: (written: string) => string): string {
-	return markdown.replace(valuePattern, (written, backslash: string, expression: string) =>
-		backslash === "" ? `{${expressionOf(expression.trim())}}` : written,
-	);
+/** Rewrites the expression of each placeholder. */
+export function renameValues(markdown: string, expressionOf: (raw: string) => string): string {
+	return markdown.replace(valuePattern, (raw, backslash: string, expression: string) => (backslash === "" ? `{${expressionOf(expression.trim())}}` : raw));
 }
 
-/** The time of the run that a link to `#6s` goes to; undefined for every other link. */
+/** The simulation time of a link such as `#6s`; undefined for any other link. */
 export function timeOfLink(href: string): number | undefined {
 	return href.startsWith("#") ? tryParseDurationUs(href.slice(1)) : undefined;
 }

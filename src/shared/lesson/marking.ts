@@ -18,7 +18,7 @@ export function* expectedNumber({ answer, unit }: BlockOf<"number">, point: RunP
 	return readPrintedNumber(printed ?? "", unit);
 }
 
-/** The first thing that fits a `select` block; empty if there is none. */
+/** The first selection that matches a `select` block; empty if there is none. */
 export function* firstSelection({ condition }: BlockOf<"select">, point: RunPoint | null): Simulated<string> {
 	return point === null ? "" : (yield { kind: "selection", point, condition, selected: null }).text;
 }
@@ -33,7 +33,7 @@ function* judgeNumber(question: BlockOf<"number">, typed: string, point: RunPoin
 	return read.alternative !== null && fits(read.alternative) ? ambiguityOf(read.value, read.alternative) : { isRight: false };
 }
 
-/** @param point the run as it stands at the question */
+/** @param point the state of the run at the question */
 export function* judge(question: BlockOf<"choice" | "number" | "order" | "select">, { chosen, text }: AnswerInput, point: RunPoint | null): Simulated<Verdict> {
 	switch (question.kind) {
 		case "choice":

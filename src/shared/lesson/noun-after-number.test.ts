@@ -18,10 +18,10 @@ test.each([
 	["does not answer", "does not answer"],
 	["plus 2", "plus 2"],
 	["", ""],
-])("after 1, %j becomes %j", (many, one) => {
-	expect(nounAfter("1", many, english)).toBe(one);
-	expect(nounAfter("2", many, english)).toBe(many);
-	expect(nounAfter("1", many, { language: "de" })).toBe(many);
+])("after 1, %j becomes %j", (plural, singular) => {
+	expect(nounAfter("1", plural, english)).toBe(singular);
+	expect(nounAfter("2", plural, english)).toBe(plural);
+	expect(nounAfter("1", plural, { language: "de" })).toBe(plural);
 });
 
 test("nouns agree with the values of a run", () => {

@@ -23,17 +23,17 @@ numbers:
 :::
 `;
 
-test("numbers stand in texts, answers and parameters; the lesson itself has the first ones", () => {
+test("numbers are substituted in texts, answers and parameters; the first row is the default", () => {
 	const rows = numbersIn(text);
 	expect(rows).toEqual([
 		{ visitors: 400, spare: 2 },
 		{ visitors: 600, spare: 1 },
 	]);
-	const questionOf = (written: string) => parseLesson({ text: written, fileName: "a.md", id: "a", language: "en" }).lesson.steps[1]?.blocks[0];
+	const questionOf = (source: string) => parseLesson({ text: source, fileName: "a.md", id: "a", language: "en" }).lesson.steps[1]?.blocks[0];
 	expect(questionOf(text)).toMatchObject({ answer: "2", text: expect.stringMatching(/^400 visitors .* \{errors of visit\} got/) });
 	expect(questionOf(withNumbers(text, rows[1]))).toMatchObject({ answer: "1", text: expect.stringMatching(/^600 visitors/) });
 });
 
-test("each list of numbers has the same names", () => {
+test("all rows of numbers must have the same names", () => {
 	expect(() => parseLesson({ text: text.replace("spare: 1", "spear: 1"), fileName: "a.md", id: "a", language: "en" })).toThrow("the same names");
 });

@@ -1,13 +1,10 @@
 /**
- * Numbers of a lesson that are not the same for all students. The head has a list of them, each with everything that belongs
- * together:
+ * Per-student numbers of a lesson. The front matter lists rows of values that belong together:
  *
- *     numbers:
- *       - { visitors: 400, spare: 2 }
- *       - { visitors: 600, spare: 1 }
+ * - `{ visitors: 400, spare: 2 }`
+ * - `{ visitors: 600, spare: 1 }`
  *
- * `{visitors}` becomes the number wherever it stands, before anything else is read. Whoever opens the lesson itself gets the
- * first ones. Pure.
+ * `{visitors}` is substituted throughout the file before it is parsed. Outside of assignments, the first row is used. Pure.
  */
 import { parse } from "yaml";
 
@@ -15,7 +12,7 @@ export type LessonNumbers = { readonly [name: string]: unknown };
 
 const headPattern = /^\ufeff?---\r?\n([\s\S]*?)\r?\n---/;
 
-/** Those of the head; none where it cannot be read: whoever reads it says why. */
+/** The `numbers` rows of the front matter. Empty if it is invalid; the lesson parser reports that. */
 export function numbersIn(text: string): readonly LessonNumbers[] {
 	try {
 		const head = parse(headPattern.exec(text)?.[1] ?? "") as { readonly numbers?: unknown } | null;
@@ -29,5 +26,5 @@ export function numbersIn(text: string): readonly LessonNumbers[] {
 export function withNumbers(text: string, numbers: LessonNumbers | undefined): string {
 	return numbers === undefined
 		? text
-		: text.replaceAll(/\{([a-z][A-Za-z0-9 ]*)\}/g, (written, name: string) => (Object.hasOwn(numbers, name) ? String(numbers[name]) : written));
+		: text.replaceAll(/\{([a-z][A-Za-z0-9 ]*)\}/g, (placeholder, name: string) => (Object.hasOwn(numbers, name) ? String(numbers[name]) : placeholder));
 }

@@ -13,8 +13,8 @@ const planOf: PlanOf = ({ lab, variant, parameters, commands }) => {
 
 const parse = (text: string): ParsedLesson => parseLesson({ text, fileName: "lesson.md", id: "test", language: "en", planOf });
 
-/** What is wrong with a lesson, without the name of the file. */
-function mistakes(text: string): readonly string[] {
+/** The error messages for a lesson, without the file name. */
+function errorsOf(text: string): readonly string[] {
 	try {
 		parse(text);
 	} catch (error) {
@@ -36,14 +36,14 @@ values:
 ---
 `;
 
-const whole = `${head}
+const minimalLesson = `${head}
 ## First
 
 Some *text* with {errors} errors: <b>no HTML</b>.
 `;
 
 /** Every directive, as docs/lesson-format.md describes it. */
-const everything = `${head}
+const allDirectives = `${head}
 ## Start
 
 Text, and
@@ -132,9 +132,9 @@ It is *different*.
 Do what you like.
 `;
 
-describe("a lesson", () => {
-	test("has every kind of block, with Markdown as it was written", () => {
-		const { lesson, claims, lines } = parse(everything);
+describe("parseLesson", () => {
+	test("parses every kind of block and preserves the Markdown", () => {
+		const { lesson, claims, lines } = parse(allDirectives);
 		expect(lessonSchema.parse(lesson)).toEqual(lesson);
 		const [start, ask, answers, explore] = lesson.steps;
 		expect(start?.blocks).toEqual([
@@ -182,30 +182,30 @@ describe("a lesson", () => {
 		});
 		expect(answers?.blocks[8]).toMatchObject({ text: "It is *different*.\n\n- in a list" });
 		expect(explore).toMatchObject({ heading: "Explore", isOptional: true });
-		const lineOf = (start: string): number => everything.split("\n").findIndex((line) => line.startsWith(start)) + 1;
+		const lineOf = (start: string): number => allDirectives.split("\n").findIndex((line) => line.startsWith(start)) + 1;
 		expect(claims).toEqual([{ condition: "errors of visit >= 0", line: lineOf(":::result"), step: 2, block: 0 }]);
 		expect(lines[1]).toEqual([lineOf(":::predict"), lineOf("::continue")]);
 	});
 
-	test("is the same with other line ends, spaces, invisible characters and quotation marks", () => {
-		const typed = everything
+	test("ignores differences in line endings, spaces, invisible characters and quotation marks", () => {
+		const typed = allDirectives
 			.replaceAll('"1s crash web-1"', "“1s crash web-1”")
 			.replaceAll("crash it", "crash\u00a0it")
 			.replaceAll("## ", "##\u00a0")
 			.replaceAll("Select", "Se\u00adlect");
-		expect(parse(`\ufeff${typed}`).lesson).toEqual(parse(everything).lesson);
-		expect(parse(everything.replaceAll("\n", "\r\n")).lesson).toEqual(parse(everything).lesson);
-		expect(parse(everything.replaceAll("\n", "\r")).lesson).toEqual(parse(everything).lesson);
+		expect(parse(`\ufeff${typed}`).lesson).toEqual(parse(allDirectives).lesson);
+		expect(parse(allDirectives.replaceAll("\n", "\r\n")).lesson).toEqual(parse(allDirectives).lesson);
+		expect(parse(allDirectives.replaceAll("\n", "\r")).lesson).toEqual(parse(allDirectives).lesson);
 	});
 
-	test("keeps HTML as the text that it is", () => {
+	test("keeps HTML as plain text", () => {
 		const text = '<script>alert(1)</script>\n\n<img src=x onerror="y">';
 		expect(parse(`${head}\n## A\n\n${text}\n`).lesson.steps[0]?.blocks).toEqual([{ kind: "text", text }]);
 	});
 });
 
-/** A task for which the student tries values. @param values in its braces, instead of or after the usual ones */
-const tryTask = (values = "", end = ""): string => `${head}
+/** A lesson with a `try` block. @param values attributes that extend or override the defaults */
+const tryLesson = (values = "", end = ""): string => `${head}
 ## A
 
 :::try[Test it]{#enough parameter=servers solution=50 until=3s condition="errors == 0" shows="{errors} errors"${values}}
@@ -217,9 +217,9 @@ How many?
 :::
 ${end}`;
 
-test("a task for which the student tries values starts a run, which can go on after it", () => {
+test("a try block starts a run that later blocks can continue", () => {
 	const { lesson } = parse(
-		tryTask(' unit=servers step=1 parameters="ratePerSecond=800"', '\n## B\n\n::continue[Crash it]{commands="crash web-50" until=5s}\n'),
+		tryLesson(' unit=servers step=1 parameters="ratePerSecond=800"', '\n## B\n\n::continue[Crash it]{commands="crash web-50" until=5s}\n'),
 	);
 	expect(lessonSchema.parse(lesson)).toEqual(lesson);
 	expect(lesson.steps[0]?.blocks).toEqual([
@@ -249,21 +249,25 @@ test("a task for which the student tries values starts a run, which can go on af
 
 const body = (text: string): string => `${head}\n## A\n\n::run[Start]{until=5s}\n\n## B\n\n${text}\n`;
 
-describe("a mistake is reported with its line and column", () => {
+describe("errors are reported with line and column", () => {
 	test.each([
 		["no head", "## A\n", "1:1: expected the head of the lesson"],
-		["a key in the head", whole.replace("summary", "sumary"), '3:1: unknown key "sumary"; did you mean summary?'],
-		["a lab", whole.replace("front-door", "frnt-door").replace("Some", "\n::run[Start]{until=5s}\n\n## B\n\nSome"), '4:6: no lab is called "frnt-door"'],
-		["a value before the first run", whole, "12:19: there is no value before the first run"],
+		["a key in the head", minimalLesson.replace("summary", "sumary"), '3:1: unknown key "sumary"; did you mean summary?'],
+		[
+			"a lab",
+			minimalLesson.replace("front-door", "frnt-door").replace("Some", "\n::run[Start]{until=5s}\n\n## B\n\nSome"),
+			'4:6: no lab is called "frnt-door"',
+		],
+		["a value before the first run", minimalLesson, "12:19: there is no value before the first run"],
 		["a directive", body("::rnu[Start]{until=5s}"), '16:1: unknown directive "rnu"; did you mean run?'],
 		["a directive with a space", body(":: run[Start]{until=5s}"), "16:1: type ::run without a space"],
 		["a directive with too few colons", body("::predict{#a}"), "16:1: type :::predict with three colons"],
 		["a directive without its end", body(":::note[A]\nText"), "16:1: expected a line with ::: where this ends"],
-		["a directive in another one", body(":::note[A]\nText\n\n:::note[B]\nText\n:::"), "19:1: expected a line with ::: first, where :::note ends"],
+		["a nested directive", body(":::note[A]\nText\n\n:::note[B]\nText\n:::"), "19:1: expected a line with ::: first, where :::note ends"],
 		["an attribute", body("::continue[Go]{untill=6s}"), '16:16: unknown key "untill"; did you mean until?'],
 		["a duration", body("::continue[Go]{until=6}"), "16:22: expected a duration with its unit"],
-		["a lab by its path, which could be of anybody", body('::run[Go]{lab="../my-lab/lab.yaml" until=6s}'), "16:16: expected the id of a lab"],
-		["a time that is over", body("::continue[Go]{until=4s}"), "16:22: the run is at 5s already"],
+		["a lab given by a path", body('::run[Go]{lab="../my-lab/lab.yaml" until=6s}'), "16:16: expected the id of a lab"],
+		["a time in the past", body("::continue[Go]{until=4s}"), "16:22: the run is at 5s already"],
 		["a time after the end", body("::continue[Go]{until=30s}"), "16:22: the run ends at 20s"],
 		["a command", body('::continue[Go]{commands="heal; crsh web-1" until=6s}'), '16:32: expected a command, but "crsh" is written; did you mean crash?'],
 		["a node", body("::show[A]{highlight=wbe-1}"), "16:21: expected a node"],
@@ -272,43 +276,43 @@ describe("a mistake is reported with its line and column", () => {
 		["a question without an answer", body(":::choice{#a}\nA?\n\n- [ ] B\n- [ ] C\n:::"), "16:1: expected a right answer, with [x]"],
 		["an answer without a box", body(":::choice{#a}\nA?\n\n- [x] B\n- C\n:::"), "20:1: expected [ ] before a wrong answer"],
 		["a prediction without a result", body(":::predict{#a}\nA?\n\n- [x] B\n- [ ] C\n:::"), "16:12: the result of this prediction is never shown"],
-		["a parameter to try", tryTask().replace("=servers", "=severs"), "12:35: unknown parameter: severs; did you mean servers?"],
-		["a solution that the lab does not allow", tryTask().replace("=50", "=51"), "12:35: expected a whole number from 3 to 50 for servers"],
-		["a value beside what was tried", tryTask().replace('{errors} errors"', '{erors} errors"'), "12:96: expected the value to check"],
+		["a parameter to try", tryLesson().replace("=servers", "=severs"), "12:35: unknown parameter: severs; did you mean servers?"],
+		["a solution that the lab does not allow", tryLesson().replace("=50", "=51"), "12:35: expected a whole number from 3 to 50 for servers"],
+		["a value in shows", tryLesson().replace('{errors} errors"', '{erors} errors"'), "12:96: expected the value to check"],
 		["a text after a run", `${head}\n## A\n\n::run[Start]{until=5s}\n\nText\n`, "14:1: a step ends where its run goes on"],
 		["a text before a heading", `${head}\nText\n`, "10:1: expected a heading"],
 	])("%s", (_, text, expected) => {
-		const found = mistakes(text);
+		const errors = errorsOf(text);
 		expect(
-			found.some((line) => line.startsWith(expected)),
-			found.join("\n"),
+			errors.some((line) => line.startsWith(expected)),
+			errors.join("\n"),
 		).toBe(true);
 	});
 
-	test("once: in the head, whoever uses it", () => {
+	test("an error in a named value is reported once, in the front matter", () => {
 		const twice = body(':::wait{condition="errors >= 1" solution="crash web-1"}\nA\n:::\n\nSome {errors}.');
-		expect(mistakes(twice.replace("errors of visit", "errors of vist"))).toEqual([expect.stringMatching(/^7:21: expected the name of a span/)]);
-		expect(mistakes(twice.replace("summary: Two", "summary: 2 #"))).toHaveLength(1);
+		expect(errorsOf(twice.replace("errors of visit", "errors of vist"))).toEqual([expect.stringMatching(/^7:21: expected the name of a span/)]);
+		expect(errorsOf(twice.replace("summary: Two", "summary: 2 #"))).toHaveLength(1);
 	});
 
-	test("once: a run that cannot be read causes no other mistakes", () => {
-		expect(mistakes(`${head}\n## A\n\n::run[Start]{until=5}\n\n## B\n\nSome {errors}.\n`)).toHaveLength(1);
+	test("an invalid run causes no follow-up errors", () => {
+		expect(errorsOf(`${head}\n## A\n\n::run[Start]{until=5}\n\n## B\n\nSome {errors}.\n`)).toHaveLength(1);
 	});
 
-	test("all at once, in the order of the file", () => {
-		expect(mistakes(body("::rnu[A]\n\n::continue[Go]{until=6}")).map((line) => line.split(":", 1)[0])).toEqual(["16", "18"]);
+	test("all errors are reported together, in file order", () => {
+		expect(errorsOf(body("::rnu[A]\n\n::continue[Go]{until=6}")).map((line) => line.split(":", 1)[0])).toEqual(["16", "18"]);
 	});
 });
 
 test.each([
 	["criteria", `:::write{#why start="I"}\nWhy?\n\n> Because.\n\n${"- says why\n".repeat(11)}:::`, "criteria"],
 	["hints", `:::wait{condition="errors of visit >= 0" solution="crash web-1"}\nDo it.\n\n${"- Look.\n".repeat(6)}:::`, "hints"],
-	["letters on a button", `::run[${"a".repeat(201)}]{until=5s}`, "button"],
-])("too many %s are refused here, and not only by the window", (_, block, field) => {
-	expect(mistakes(body(block))).toEqual([expect.stringMatching(new RegExp(`^16:1: ${field}: `))]);
+	["characters on a button", `::run[${"a".repeat(201)}]{until=5s}`, "button"],
+])("the parser rejects too many %s, before the contract would", (_, block, field) => {
+	expect(errorsOf(body(block))).toEqual([expect.stringMatching(new RegExp(`^16:1: ${field}: `))]);
 });
 
-test("whatever is typed, the answer is a lesson or a list of mistakes, and comes soon", () => {
+test("arbitrary input gives a lesson or a list of errors", () => {
 	const pieces = [
 		"\n",
 		"\n\n",
@@ -338,7 +342,7 @@ test("whatever is typed, the answer is a lesson or a list of mistakes, and comes
 	const typed = fc.array(fc.constantFrom(...pieces), { maxLength: 60 }).map((list) => list.join(""));
 	fc.assert(
 		fc.property(typed, fc.boolean(), (text, hasHead) => {
-			mistakes(hasHead ? head + text : text);
+			errorsOf(hasHead ? head + text : text);
 		}),
 		{ numRuns: 500 },
 	);
@@ -352,9 +356,9 @@ test.each([
 	["lines", "\n".repeat(60_000)],
 	["everything", "x".repeat(1_000_000)],
 ])(
-	"a file of nothing but %s is refused soon",
+	"a file of nothing but %s is rejected quickly",
 	(_, text) => {
-		expect(mistakes(`${head}\n## A\n\n${text}`)).not.toEqual([]);
+		expect(errorsOf(`${head}\n## A\n\n${text}`)).not.toEqual([]);
 	},
 	20_000,
 );

@@ -1,7 +1,6 @@
 /**
- * Reads the file of a lesson (docs/lesson-format.md). Every mistake is reported at once, with its line and column and what
- * was expected. With `planOf`, names of labs, variants, nodes and facts, commands and expressions are checked against the
- * lab that runs at this point of the lesson. Runs nothing. Pure.
+ * Parses a lesson file (docs/lesson-format.md) and reports all errors together, with line and column. With `planOf`, it also
+ * validates labs, variants, nodes, facts, commands and expressions against the lab in use at each point. Runs no simulation. Pure.
  */
 import { readShape } from "../lab/shape.ts";
 import { suggestionHint } from "../nearest.ts";
@@ -22,7 +21,7 @@ export interface Claim {
 	readonly block: number;
 }
 
-/** A question of another lesson, or why there is none. */
+/** Looks up a question of another lesson. Returns an error message if there is none. */
 export type EarlierOf = (lesson: string, question: string) => NonNullable<Lesson["earlier"]> | string;
 
 export interface LessonFile {
@@ -32,39 +31,39 @@ export interface LessonFile {
 	readonly id: string;
 	readonly language: string;
 	readonly labFiles?: LabFiles | undefined;
-	/** Makes the plan of a run; left out: names are not checked. */
+	/** Compiles a run's plan. Without it, names are not validated. */
 	readonly planOf?: PlanOf | undefined;
-	/** Left out: a question from an earlier lesson is left out, too. */
+	/** Without it, the review question from an earlier lesson is omitted. */
 	readonly earlierOf?: EarlierOf | undefined;
 }
 
 export interface ParsedLesson {
 	readonly lesson: Lesson;
-	/** The lab of its head; empty if only its runs name labs. */
+	/** The lab named in the front matter; empty if only the runs name labs. */
 	readonly lab: string;
-	/** What the text says of the run, to be tested: it must be true where the block `block` of the step `step` would follow. */
+	/** Assertions about the run. Each must hold just before block `block` of step `step`. */
 	readonly claims: readonly Claim[];
-	/** Where each block begins: lines by step and block. */
+	/** The first line of each block, indexed by step and block. */
 	readonly lines: readonly (readonly number[])[];
 	/** Words that a student reads before the optional part. */
 	readonly requiredWords: number;
-	/** Not part of the lesson: no window of a student gets it. */
+	/** Separate from `lesson`, so that it is never sent to a student's window. */
 	readonly teacher: TeacherNotes | null;
 }
 
-/** @throws QuorateError `lab-invalid` with every mistake */
-export function parseLesson({ text: written, fileName, id, language, labFiles, planOf, earlierOf }: LessonFile): ParsedLesson {
-	const text = withNumbers(written, numbersIn(written)[0]);
+/** @throws QuorateError `lab-invalid` listing all errors */
+export function parseLesson({ text: rawText, fileName, id, language, labFiles, planOf, earlierOf }: LessonFile): ParsedLesson {
+	const text = withNumbers(rawText, numbersIn(rawText)[0]);
 	const source = readLessonSource(text, fileName);
 	const head = source.head.data === null ? undefined : readShape(source.head, headSchema, source.head.data, []);
-	// Without its head nothing is known of the lab, so no name can be wrong.
+	// Without valid front matter the lab is unknown, so names are not validated.
 	const names = new LabNames(head === undefined ? undefined : planOf, labFiles);
 	const reader = new LessonReader(source, head ?? { title: "", summary: "", lab: "unknown" }, names);
 	const { steps, lines } = reader.read();
 	const [otherLesson = "", question = ""] = head?.repeats?.split(" ") ?? [];
 	const earlier = otherLesson === "" ? undefined : earlierOf?.(otherLesson, question);
 	if (typeof earlier === "string") source.head.report(["repeats"], earlier);
-	checkDiscussed(source, head?.teacher, steps);
+	checkDiscussionPrompts(source, head?.teacher, steps);
 	source.throwIfAny();
 	const { title, summary, lab = "", minutes = 10, number = null, chapter = "More lessons", goals = [], terms = {}, recap } = head as LessonHead;
 	const lesson = {
@@ -86,10 +85,10 @@ export function parseLesson({ text: written, fileName, id, language, labFiles, p
 	return { lesson, lab: names.labId(lab), claims: reader.claims, lines, requiredWords: requiredWordsOf(lesson), teacher: head?.teacher ?? null };
 }
 
-/** The window takes only what has this shape: a file that passes here can be shown. @throws QuorateError `lab-invalid` */
-function checkLimits(source: LessonSource, written: Lesson, lines: readonly (readonly number[])[]): void {
-	const { error } = lessonShape.safeParse(written);
-	const offsetOf = (line: number): number => source.text.split("\n", line - 1).reduce((sum, one) => sum + one.length + 1, 0);
+/** Validates against the contract's schema, so that any lesson that parses can be displayed. @throws QuorateError `lab-invalid` */
+function checkLimits(source: LessonSource, parsed: Lesson, lines: readonly (readonly number[])[]): void {
+	const { error } = lessonShape.safeParse(parsed);
+	const offsetOf = (line: number): number => source.text.split("\n", line - 1).reduce((sum, lineText) => sum + lineText.length + 1, 0);
 	for (const { path, message } of error?.issues ?? []) {
 		const [, step = 0, , block = 0] = path.map(Number);
 		const field = path.filter((part) => typeof part === "string").at(-1) ?? "lesson";
@@ -98,20 +97,20 @@ function checkLimits(source: LessonSource, written: Lesson, lines: readonly (rea
 	source.throwIfAny();
 }
 
-/** What is discussed belongs to a question. */
-function checkDiscussed({ head }: LessonSource, teacher: TeacherNotes | undefined, steps: readonly LessonStep[]): void {
+/** Each discussion prompt must name an existing question. */
+function checkDiscussionPrompts({ head }: LessonSource, teacher: TeacherNotes | undefined, steps: readonly LessonStep[]): void {
 	const questions = steps.flatMap(({ blocks }) => blocks.flatMap((block) => ("id" in block ? [block.id] : [])));
 	for (const name of Object.keys(teacher?.discuss ?? {}))
 		if (!questions.includes(name)) head.report(["teacher", "discuss", name], `no question is called ${name}${suggestionHint(name, questions)}`);
 }
 
-type Draft = { heading: string; isOptional: boolean; blocks: LessonBlock[]; lines: number[] };
+type StepDraft = { heading: string; isOptional: boolean; blocks: LessonBlock[]; lines: number[] };
 
 class LessonReader {
 	readonly #source: LessonSource;
 	readonly #texts: TextReader;
 	readonly #blocks: BlockReader;
-	readonly #steps: Draft[] = [];
+	readonly #steps: StepDraft[] = [];
 	#isOptional = false;
 	readonly claims: Claim[] = [];
 
@@ -125,7 +124,7 @@ class LessonReader {
 		const { body, report } = this.#source;
 		let prose: MarkdownNode[] = [];
 		const endProse = (): void => {
-			if (prose.length > 0) this.#prose(prose);
+			if (prose.length > 0) this.#addProse(prose);
 			prose = [];
 		};
 		for (const node of body) {
@@ -135,7 +134,7 @@ class LessonReader {
 				continue;
 			}
 			endProse();
-			if (directive === undefined) this.#begin(node as Extract<MarkdownNode, { type: "heading" }>);
+			if (directive === undefined) this.#beginStep(node as Extract<MarkdownNode, { type: "heading" }>);
 			else {
 				const block = this.#blocks.read(directive);
 				if (block !== undefined) this.#add(block, directive.at);
@@ -151,7 +150,7 @@ class LessonReader {
 
 	// --- steps and texts
 
-	#begin(node: Extract<MarkdownNode, { type: "heading" }>): void {
+	#beginStep(node: Extract<MarkdownNode, { type: "heading" }>): void {
 		const { at, end } = rangeOf(node);
 		const heading = this.#texts.markdown(at, end).replace(/^#+\s*/, "");
 		if (node.depth === 1 && this.#steps.length === 0)
@@ -161,11 +160,11 @@ class LessonReader {
 		this.#steps.push({ heading, isOptional: this.#isOptional, blocks: [], lines: [] });
 	}
 
-	#prose(nodes: readonly MarkdownNode[]): void {
+	#addProse(nodes: readonly MarkdownNode[]): void {
 		const [first, last] = [rangeOf(nodes[0] as MarkdownNode), rangeOf(nodes.at(-1) as MarkdownNode)];
-		const written = this.#source.text.slice(first.at, last.end);
-		const missed = missedDirective(written, [...leafNames, ...containerNames]);
-		if (missed !== undefined) this.#source.report(first.at + missed.at, missed.message);
+		const rawText = this.#source.text.slice(first.at, last.end);
+		const malformed = missedDirective(rawText, [...leafNames, ...containerNames]);
+		if (malformed !== undefined) this.#source.report(first.at + malformed.at, malformed.message);
 		this.#add({ kind: "text", text: this.#texts.markdown(first.at, last.end) }, first.at);
 	}
 

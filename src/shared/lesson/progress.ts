@@ -36,12 +36,12 @@ export interface BlockProgress {
 	readonly key: string;
 	readonly block: LessonBlock;
 	readonly status: "open" | "done" | "skipped" | "revealed";
-	/** The run before and after the block; for an open task, `after` is where the attempt stands. Null if there is no run. */
+	/** The run before and after the block; for an open task, `after` is the attempt's current point. Null if there is no run. */
 	readonly before: RunPoint | null;
 	readonly after: RunPoint | null;
 	/** The answer that counts; while the block is open, the last attempt. */
 	readonly answer: AnswerInput | null;
-	/** On `answer`, or on a task. Null where the lesson cannot tell. */
+	/** The verdict on `answer` or on a task. Null if the lesson has no way to judge it. */
 	readonly verdict: Verdict | null;
 	readonly trials: readonly Trial[];
 	readonly clock: TaskClock | null;

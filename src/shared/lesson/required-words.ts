@@ -1,7 +1,7 @@
-/** How much a student has to read in a lesson. Pure. */
+/** Counts the words that a student has to read in a lesson. Pure. */
 import type { Lesson, LessonBlock } from "./lesson.ts";
 
-/** Words before the part for those who have time left. */
+/** Excludes the optional steps. */
 export function requiredWordsOf({ steps, earlier }: Pick<Lesson, "steps" | "earlier">): number {
 	return wordsIn([
 		...(earlier === null ? [] : textsOf(earlier.question)),
@@ -9,7 +9,7 @@ export function requiredWordsOf({ steps, earlier }: Pick<Lesson, "steps" | "earl
 	]);
 }
 
-/** Texts on the screen of a student who needs no hint and chooses one answer: no expression, id or command. */
+/** The texts shown to a student who needs no hint and picks the right option. Excludes expressions, ids and commands. */
 function textsOf(block: LessonBlock): readonly string[] {
 	switch (block.kind) {
 		case "predict":

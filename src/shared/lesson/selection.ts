@@ -1,13 +1,11 @@
 /**
- * What a student is to select on a drawing:
+ * Parses and matches the conditions of `select` blocks. Pure.
  *
- *     node web-3                              one of these nodes: web-*, role:web
- *     hiddenFault                             the node that a hidden fault hit
- *     link server-1 server-2
- *     event nodeCrashed of web-*              an event of this kind
- *     fact pair.record with was               what a program published, also where a view draws it
- *
- * Pure.
+ * - `node web-3`: one of these nodes; also `web-*` or `role:web`
+ * - `hiddenFault`: the node that a hidden fault hit
+ * - `link server-1 server-2`
+ * - `event nodeCrashed of web-*`: an event of this kind
+ * - `fact pair.record with was`: a published fact, or the item that a view draws for it
  */
 import type { Subject } from "../check/check.ts";
 import { parseValue } from "../check/check-grammar.ts";
@@ -25,18 +23,18 @@ type EventSubject = Extract<Subject, { kind: "count" | "facts" }>;
 
 export type Selection =
 	| { readonly kind: "node"; readonly nodes: readonly number[] }
-	/** Which node it is, only the log of the run tells: ask for `hiddenFault of` each of these. */
+	/** `nodes` are the candidates. Only the run knows which one was hit: evaluate `hiddenFault of` for each. */
 	| { readonly kind: "hiddenFault"; readonly nodes: readonly number[] }
 	| { readonly kind: "link"; readonly link: number }
 	| { readonly kind: "event"; readonly subject: EventSubject };
 
-/** What a student has selected. A record or another thing of a view is the event that published it. */
+/** The student's selection. An item in a view, such as a record, is identified by the event that published it. */
 export type Selected =
 	| { readonly kind: "node"; readonly node: number }
 	| { readonly kind: "link"; readonly link: number }
 	| { readonly kind: "event"; readonly index: number };
 
-const words = ["node", "hiddenFault", "link", "event", "fact"] as const;
+const keywords = ["node", "hiddenFault", "link", "event", "fact"] as const;
 const usage = "node web-3, link server-1 server-2, event nodeCrashed, or fact pair.record with was";
 
 /** @throws GrammarError `check-invalid` */
@@ -44,7 +42,7 @@ export function parseSelection(text: string, plan: Plan): Selection {
 	const [, before = "", word = "", rest = ""] = /^(\s*)(\S*)(.*)$/s.exec(text) ?? [];
 	const at = before.length + word.length;
 	try {
-		switch (words.find((known) => known === word)) {
+		switch (keywords.find((known) => known === word)) {
 			case "node":
 				return { kind: "node", nodes: parseNodes(rest, plan) };
 			case "hiddenFault":
@@ -71,7 +69,7 @@ function candidatesOf(rest: string, plan: Plan): readonly number[] {
 	return [...new Set(hiddenFaults.flatMap((fault) => nodesOfHiddenFault(fault, plan)))];
 }
 
-/** Whether a question can only be answered by whoever has found the hidden fault. */
+/** Whether answering the question requires finding the hidden fault. */
 export function asksForHiddenFault(question: LessonBlock): boolean {
 	const expression = "condition" in question ? question.condition : "answer" in question ? question.answer : "";
 	return /^\s*hiddenFault\b/.test(expression);

@@ -75,7 +75,7 @@ export function* withCommand(point: RunPoint, line: string, atUs = point.atUs): 
 	return ok ? { ...point, commands: [...point.commands, { atUs: Math.max(atUs, point.atUs), line }] } : point;
 }
 
-/** Whether a run that stands at `from` can be continued to `to`. */
+/** Whether a run at `from` can be continued to `to`. */
 export function leadsTo(from: RunPoint, to: RunPoint): boolean {
 	if (from.seed !== to.seed || from.atUs > to.atUs || from.commands.length > to.commands.length) return false;
 	const isContinued = to.commands.every(({ atUs, line }, index) => {

@@ -1,4 +1,4 @@
-/** What the head of a lesson says to the teacher. Students do not see it. Pure. */
+/** Schema of the teacher's notes in a lesson's front matter. Students do not see them. Pure. */
 import { z } from "zod";
 import { fields } from "../lab/values.ts";
 
@@ -13,9 +13,9 @@ const sentences = (expected: string) =>
 export const teacherNotes = fields({
 	/** What the class should remember. */
 	idea: sentences("a sentence with the idea of the lesson"),
-	/** What many believe before. */
+	/** The common misconception. */
 	wrongIdea: sentences("a sentence with the usual wrong idea"),
-	/** By the name of a question: what to talk about when the class is there. */
+	/** Discussion prompts, by question id. */
 	discuss: z
 		.record(z.string(), sentences("what to discuss"), { error: "expected a map of questions and what to discuss, such as { crash: Who chose what? }" })
 		.optional(),

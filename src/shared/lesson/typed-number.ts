@@ -1,4 +1,4 @@
-/** Reads numbers as students type them: `0,125`, `.125`, `1/8`, `two`, `10 000`, `0.5 s`. Refuses what it would have to guess. Pure. */
+/** Reads numbers as students type them: `0,125`, `.125`, `1/8`, `two`, `10 000`, `0.5 s`. Rejects ambiguous input. Pure. */
 import { normaliseLine } from "../typed-text.ts";
 
 export interface TypedNumber {
@@ -69,8 +69,8 @@ function readWords(text: string): Magnitude | null {
 }
 
 function readFraction(text: string): Magnitude | null {
-	const [, whole = "0", above, below, rest = ""] = /^(?:(\d+) )?(0|[1-9]\d*) ?[/⁄] ?(\d+)(.*)$/.exec(text) ?? [];
-	return above === undefined ? null : { value: Number(whole) + Number(above) / Number(below), isFraction: true, rest };
+	const [, whole = "0", numerator, denominator, rest = ""] = /^(?:(\d+) )?(0|[1-9]\d*) ?[/⁄] ?(\d+)(.*)$/.exec(text) ?? [];
+	return numerator === undefined ? null : { value: Number(whole) + Number(numerator) / Number(denominator), isFraction: true, rest };
 }
 
 function readDigits(text: string): Magnitude | null {
@@ -100,7 +100,7 @@ export function ambiguityOf(value: number, alternative: number): NumberProblem {
 	return { problem: `This can mean two numbers. Type ${whole} or ${String(decimal).replace(/\.\d{3}$/, "$&0")}.` };
 }
 
-/** @param unit stands after the field; a typed time is converted to it */
+/** @param unit the field's unit; a typed time is converted to it */
 export function readTypedNumber(typed: string, unit: string): TypedNumber | NumberProblem {
 	// Normalisation would turn 10² into 102.
 	if (typed.length > 100 || /[²³¹⁰-₉]/u.test(typed)) return unreadable;
@@ -129,9 +129,9 @@ export function readTypedNumber(typed: string, unit: string): TypedNumber | Numb
 
 /** Reads a value as Quorate prints it (`1,234`, `81%`, `1.2 s`), in the unit of a field. Null if it is no number. */
 export function readPrintedNumber(printed: string, unit: string): Omit<TypedNumber, "alternative"> | null {
-	const [, digits, own = ""] = /^([+-]?\d[\d,]*(?:\.\d+)?) ?(.*)$/.exec(printed) ?? [];
+	const [, digits, printedUnit = ""] = /^([+-]?\d[\d,]*(?:\.\d+)?) ?(.*)$/.exec(printed) ?? [];
 	if (digits === undefined) return null;
-	return { value: tidy(Number(digits.replaceAll(",", "")) * (conversion(normalise(own), normalise(unit)) ?? 1)), unit: unit || own };
+	return { value: tidy(Number(digits.replaceAll(",", "")) * (conversion(normalise(printedUnit), normalise(unit)) ?? 1)), unit: unit || printedUnit };
 }
 
 export function numberText({ value, unit }: Omit<TypedNumber, "alternative">): string {

@@ -1,30 +1,30 @@
-/** For whoever is stuck: one hint after the other, then "Show me". */
+/** The hints revealed so far, followed by the "Show me" button. */
 import { Lightbulb } from "lucide-react";
 import type { ReactElement } from "react";
 import { strings } from "../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
 
-const says = strings.lesson;
+const labels = strings.lesson;
 
 export function Hints({ hints, index }: { readonly hints: readonly string[]; readonly index: number }): ReactElement {
 	const lesson = useLesson();
-	const shown = useLessonState((state) => state.hints);
+	const shownCount = useLessonState((state) => state.hints);
 	const canShow = useLessonState((state) => state.canShow);
 	return (
 		<div className="goal-body" aria-live="polite">
-			{hints.slice(0, shown).map((hint) => (
+			{hints.slice(0, shownCount).map((hint) => (
 				<div key={hint} className="hint">
 					<Lightbulb aria-hidden="true" />
 					<div>
-						<strong className="hidden-visually">{says.hint}</strong>
+						<strong className="hidden-visually">{labels.hint}</strong>
 						<LessonText text={hint} block={index} />
 					</div>
 				</div>
 			))}
 			{canShow && (
 				<button type="button" className="button" onClick={() => void lesson.showMe()}>
-					{says.showMe}
+					{labels.showMe}
 				</button>
 			)}
 		</div>

@@ -1,4 +1,4 @@
-/** A question with options: a prediction, or one with right and wrong answers. For a class, with the hands of two votes. */
+/** A multiple-choice question or prediction. The class view adds hand counts for two votes. */
 
 import { CircleCheck, CircleX, MessagesSquare, Minus, Plus } from "lucide-react";
 import { type ReactElement, useId } from "react";
@@ -13,7 +13,7 @@ import type { BlockProps } from "./block-props.ts";
 import { Feedback } from "./Feedback.tsx";
 import { SavedAnswer } from "./SavedAnswer.tsx";
 
-const says = strings.lesson.question;
+const labels = strings.lesson.question;
 
 export function Options({ block: question, progress, index }: BlockProps<"predict" | "choice">): ReactElement {
 	const lesson = useLesson();
@@ -29,14 +29,14 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 	const isShort = question.options.length === 2 && question.options.every(({ text }) => text.length < 12);
 	const choose = (option: number): void => {
 		const { chosen } = answer;
-		const next = !isSeveral ? [option] : chosen.includes(option) ? chosen.filter((one) => one !== option) : [...chosen, option];
+		const next = !isSeveral ? [option] : chosen.includes(option) ? chosen.filter((other) => other !== option) : [...chosen, option];
 		void lesson.edit(progress, { chosen: next });
 	};
 	return (
 		<fieldset className={isShort && !isClosed && !isClass ? "choices is-short" : "choices"}>
 			<legend>
 				<LessonText text={question.text} block={index} isLine />
-				{isSeveral && <small>{says.several}</small>}
+				{isSeveral && <small>{labels.several}</small>}
 			</legend>
 			{shuffledOptions(question.options, shuffleSalt(state, progress.key)).map((option) => {
 				const { text, isRight, feedback } = question.options[option] as (typeof question.options)[number];
@@ -50,7 +50,7 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 							<div className="choice-body">
 								<LessonText text={text} block={index} isLine />
 								{(isMarked || isChosen) && (
-									<small className="choice-word">{isMarked ? (isRight ? (isChosen ? says.right : says.rightAnswer) : says.wrong) : says.chosen}</small>
+									<small className="choice-word">{isMarked ? (isRight ? (isChosen ? labels.right : labels.rightAnswer) : labels.wrong) : labels.chosen}</small>
 								)}
 								{isMarked && feedback !== "" && <LessonText text={feedback} block={index} />}
 							</div>
@@ -71,8 +71,8 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 			{isClass && !isClosed && <Discussion question={question} />}
 			{question.kind === "choice" && <SavedAnswer progress={progress} />}
 			{isRejected(state, progress) && (
-				<Feedback tone="wrong" title={says.tryAgain}>
-					{mistakes.length === 0 ? says.incomplete : mistakes.map(({ text, feedback }) => <LessonText key={text} text={feedback} block={index} />)}
+				<Feedback tone="wrong" title={labels.tryAgain}>
+					{mistakes.length === 0 ? labels.incomplete : mistakes.map(({ text, feedback }) => <LessonText key={text} text={feedback} block={index} />)}
 				</Feedback>
 			)}
 		</fieldset>
@@ -84,13 +84,13 @@ interface HandsProps {
 	readonly option: number;
 }
 
-/** The teacher counts by clicks, or types the number. */
+/** Inputs for an option's hand count: the teacher uses the buttons or types a number. */
 function HandCounts({ question: { id, options }, option }: HandsProps): ReactElement {
 	const lesson = useLesson();
 	const hands = useLessonState((state) => state.work.votes.get(id));
-	const isSecond = useLessonState(({ discussed }) => discussed.has(id));
-	const votes = isSecond ? ([0, 1] as const) : ([0] as const);
-	const words = strings.lesson.class;
+	const isSecondVote = useLessonState(({ discussed }) => discussed.has(id));
+	const votes = isSecondVote ? ([0, 1] as const) : ([0] as const);
+	const classLabels = strings.lesson.class;
 	const text = plainLineOf(options[option]?.text ?? "");
 	return (
 		<span className="hands">
@@ -98,7 +98,7 @@ function HandCounts({ question: { id, options }, option }: HandsProps): ReactEle
 				const count = hands?.[vote]?.[option] ?? 0;
 				const isOpen = vote === votes.length - 1;
 				const set = (next: number): void => lesson.classView.count(id, { vote, option, options: options.length, hands: next });
-				const label = words.hands(text, vote === 0 ? words.first : words.second);
+				const label = classLabels.hands(text, vote === 0 ? classLabels.first : classLabels.second);
 				if (!isOpen)
 					return (
 						<output key={vote} aria-label={label} className="number">
@@ -107,7 +107,7 @@ function HandCounts({ question: { id, options }, option }: HandsProps): ReactEle
 					);
 				return (
 					<span key={vote} className="hands-count">
-						<button type="button" className="button icon" aria-label={words.less(text)} onClick={() => set(count - 1)}>
+						<button type="button" className="button icon" aria-label={classLabels.less(text)} onClick={() => set(count - 1)}>
 							<Minus aria-hidden="true" />
 						</button>
 						<input
@@ -117,7 +117,7 @@ function HandCounts({ question: { id, options }, option }: HandsProps): ReactEle
 							value={count}
 							onChange={({ currentTarget }) => set(Number.parseInt(currentTarget.value, 10) || 0)}
 						/>
-						<button type="button" className="button icon" aria-label={words.more(text)} onClick={() => set(count + 1)}>
+						<button type="button" className="button icon" aria-label={classLabels.more(text)} onClick={() => set(count + 1)}>
 							<Plus aria-hidden="true" />
 						</button>
 					</span>
@@ -127,23 +127,23 @@ function HandCounts({ question: { id, options }, option }: HandsProps): ReactEle
 	);
 }
 
-/** How the class voted, before and after it discussed. */
+/** An option's vote results, before and after the discussion. */
 export function HandsShown({ question: { id }, option }: HandsProps): ReactElement | null {
 	const hands = useLessonState((state) => state.work.votes.get(id));
 	if (hands === undefined) return null;
-	const words = strings.lesson.class;
+	const classLabels = strings.lesson.class;
 	const votes = hands.filter((vote) => vote.some((count) => count > 0));
 	return (
 		<dl className="hands-shown">
 			{votes.map((vote, index) => {
-				const most = Math.max(1, ...votes.flat());
+				const max = Math.max(1, ...votes.flat());
 				const count = vote[option] ?? 0;
-				const name = index === 0 ? words.first : words.second;
+				const name = index === 0 ? classLabels.first : classLabels.second;
 				return (
 					<div key={name}>
 						<dt>{name}</dt>
 						<dd>
-							<meter min={0} max={most} value={count} aria-label={name} /> <span className="number">{count}</span>
+							<meter min={0} max={max} value={count} aria-label={name} /> <span className="number">{count}</span>
 						</dd>
 					</div>
 				);
@@ -154,21 +154,21 @@ export function HandsShown({ question: { id }, option }: HandsProps): ReactEleme
 
 function Discussion({ question: { id } }: Pick<HandsProps, "question">): ReactElement {
 	const lesson = useLesson();
-	const words = strings.lesson.class;
+	const classLabels = strings.lesson.class;
 	const hands = useLessonState((state) => state.work.votes.get(id));
 	const total = (hands?.[0] ?? []).reduce((sum, count) => sum + count, 0);
-	const isSecond = useLessonState(({ discussed }) => discussed.has(id));
-	if (isSecond)
+	const isSecondVote = useLessonState(({ discussed }) => discussed.has(id));
+	if (isSecondVote)
 		return (
 			<p className="discussion" role="status">
-				<strong>{words.voteAgain}</strong> {words.discussHint}
+				<strong>{classLabels.voteAgain}</strong> {classLabels.discussHint}
 			</p>
 		);
 	return (
 		<p className="discussion">
-			<span className="soft number">{words.total(total)}</span>
+			<span className="soft number">{classLabels.total(total)}</span>
 			<button type="button" className="button" aria-disabled={total === 0} onClick={() => total > 0 && lesson.classView.discuss(id)}>
-				<MessagesSquare aria-hidden="true" /> {words.discuss}
+				<MessagesSquare aria-hidden="true" /> {classLabels.discuss}
 			</button>
 		</p>
 	);

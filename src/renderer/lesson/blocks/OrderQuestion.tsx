@@ -1,4 +1,4 @@
-/** Items that the student puts in order, with buttons. */
+/** An ordering question; items are moved with up and down buttons. */
 
 import { ArrowDown, ArrowUp } from "lucide-react";
 import type { ReactElement } from "react";
@@ -12,7 +12,7 @@ import type { BlockProps } from "./block-props.ts";
 import { Feedback } from "./Feedback.tsx";
 import { SavedAnswer } from "./SavedAnswer.tsx";
 
-const says = strings.lesson.question;
+const labels = strings.lesson.question;
 
 export function OrderQuestion({ block, progress, index }: BlockProps<"order">): ReactElement {
 	const { text, items, feedback } = block;
@@ -21,9 +21,9 @@ export function OrderQuestion({ block, progress, index }: BlockProps<"order">): 
 	const order = inputOf(state, progress).chosen;
 	const isClosed = progress.status !== "open";
 	const isSolved = isRight(progress.verdict);
-	const swap = (place: number, other: number): void => {
+	const swap = (slot: number, other: number): void => {
 		const next = [...order];
-		[next[place], next[other]] = [next[other] as number, next[place] as number];
+		[next[slot], next[other]] = [next[other] as number, next[slot] as number];
 		void lesson.edit(progress, { chosen: next });
 	};
 	return (
@@ -32,27 +32,27 @@ export function OrderQuestion({ block, progress, index }: BlockProps<"order">): 
 				<LessonText text={text} block={index} isLine />
 			</legend>
 			<ol className="order">
-				{order.map((item, place) => (
+				{order.map((item, slot) => (
 					<li key={item} className="order-item">
-						<span className="number">{place + 1}</span>
+						<span className="number">{slot + 1}</span>
 						<LessonText text={items[item] ?? ""} block={index} isLine />
 						{!isClosed && (
 							<span className="order-buttons">
 								<button
 									type="button"
 									className="button quiet icon"
-									aria-label={says.up(plainLineOf(items[item] ?? ""))}
-									aria-disabled={place === 0}
-									onClick={() => place > 0 && swap(place, place - 1)}
+									aria-label={labels.up(plainLineOf(items[item] ?? ""))}
+									aria-disabled={slot === 0}
+									onClick={() => slot > 0 && swap(slot, slot - 1)}
 								>
 									<ArrowUp aria-hidden="true" />
 								</button>
 								<button
 									type="button"
 									className="button quiet icon"
-									aria-label={says.down(plainLineOf(items[item] ?? ""))}
-									aria-disabled={place === items.length - 1}
-									onClick={() => place < items.length - 1 && swap(place, place + 1)}
+									aria-label={labels.down(plainLineOf(items[item] ?? ""))}
+									aria-disabled={slot === items.length - 1}
+									onClick={() => slot < items.length - 1 && swap(slot, slot + 1)}
 								>
 									<ArrowDown aria-hidden="true" />
 								</button>
@@ -63,12 +63,12 @@ export function OrderQuestion({ block, progress, index }: BlockProps<"order">): 
 			</ol>
 			<SavedAnswer progress={progress} />
 			{isRejected(state, progress) && (
-				<Feedback tone="wrong" title={says.tryAgain}>
-					{says.inPosition(order.filter((item, position) => item === position).length, items.length)}
+				<Feedback tone="wrong" title={labels.tryAgain}>
+					{labels.inPosition(order.filter((item, position) => item === position).length, items.length)}
 				</Feedback>
 			)}
 			{isClosed && !state.isAssigned && (
-				<Feedback tone={isSolved ? "right" : "neutral"} title={isSolved ? says.right : says.order}>
+				<Feedback tone={isSolved ? "right" : "neutral"} title={isSolved ? labels.right : labels.order}>
 					{!isSolved && (
 						<ol className="order-right">
 							{items.map((item) => (

@@ -1,4 +1,4 @@
-/** What was predicted, beside what happened. */
+/** Shows the student's prediction next to the actual outcome. */
 import { Circle, CircleCheck, CircleX } from "lucide-react";
 import type { ReactElement } from "react";
 import type { BlockOf } from "../../../shared/lesson/lesson.ts";
@@ -7,7 +7,7 @@ import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
 import { HandsShown } from "./Options.tsx";
 
-const says = strings.lesson.result;
+const labels = strings.lesson.result;
 
 export function Result({ block, index }: { readonly block: BlockOf<"result">; readonly index: number }): ReactElement {
 	const prediction = useLessonState(({ progress }) => progress.flatMap(({ blocks }) => blocks).find(({ key }) => key === block.of));
@@ -22,7 +22,7 @@ export function Result({ block, index }: { readonly block: BlockOf<"result">; re
 				{option !== undefined && (
 					<div className={option.isRight ? "result-part is-right" : "result-part"}>
 						<Icon className="result-sign" aria-hidden="true" />
-						<dt>{says.expected}</dt>
+						<dt>{labels.expected}</dt>
 						<dd>
 							<LessonText text={option.text} block={index} isLine />
 						</dd>
@@ -30,7 +30,7 @@ export function Result({ block, index }: { readonly block: BlockOf<"result">; re
 				)}
 				<div className="result-part is-happened">
 					<CircleCheck className="result-sign" aria-hidden="true" />
-					<dt>{says.happened}</dt>
+					<dt>{labels.happened}</dt>
 					<dd>
 						<LessonText text={block.happened} block={index} isLine />
 					</dd>
@@ -42,7 +42,7 @@ export function Result({ block, index }: { readonly block: BlockOf<"result">; re
 	);
 }
 
-/** How many of the class chose each answer. */
+/** The class's votes for each option. */
 function Votes({ question, index }: { readonly question: BlockOf<"predict">; readonly index: number }): ReactElement {
 	return (
 		<ul className="votes" aria-label={strings.lesson.class.votes}>

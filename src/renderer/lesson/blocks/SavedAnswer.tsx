@@ -1,4 +1,4 @@
-/** In an assignment, what follows an answer instead of feedback: it is saved, and can be changed. */
+/** Replaces feedback in an assignment: confirms that the answer is saved, and offers to change it. */
 import type { ReactElement } from "react";
 import type { BlockProgress } from "../../../shared/lesson/progress.ts";
 import { strings } from "../../strings.ts";

@@ -1,4 +1,4 @@
-/** An answer in own words. The student compares it with a model answer; nothing marks it. */
+/** A free-text question. It is not marked automatically; the student compares it with a model answer. */
 import { type ReactElement, useId } from "react";
 import { lessonLimits } from "../../../shared/lesson/lesson.ts";
 import { strings } from "../../strings.ts";
@@ -8,7 +8,7 @@ import { inputOf } from "../lesson-state.ts";
 import type { BlockProps } from "./block-props.ts";
 import { SavedAnswer } from "./SavedAnswer.tsx";
 
-const says = strings.lesson.question;
+const labels = strings.lesson.question;
 
 export function WriteQuestion({ block, progress, index }: BlockProps<"write">): ReactElement {
 	const { text, start, model, criteria } = block;
@@ -21,7 +21,7 @@ export function WriteQuestion({ block, progress, index }: BlockProps<"write">): 
 		const { chosen } = answer;
 		void lesson.submit(progress, {
 			text: answer.text,
-			chosen: chosen.includes(criterion) ? chosen.filter((one) => one !== criterion) : [...chosen, criterion],
+			chosen: chosen.includes(criterion) ? chosen.filter((ticked) => ticked !== criterion) : [...chosen, criterion],
 		});
 	};
 	return (
@@ -42,16 +42,16 @@ export function WriteQuestion({ block, progress, index }: BlockProps<"write">): 
 			<SavedAnswer progress={progress} />
 			{isClosed && !state.isAssigned && (
 				<>
-					<section className="model" aria-label={says.model}>
-						<strong>{says.model}</strong>
+					<section className="model" aria-label={labels.model}>
+						<strong>{labels.model}</strong>
 						<LessonText text={model} block={index} />
 					</section>
 					{criteria.length > 0 && (
 						<fieldset className="criteria">
-							<legend>{says.criteria}</legend>
-							{criteria.map((criterion, place) => (
+							<legend>{labels.criteria}</legend>
+							{criteria.map((criterion, criterionIndex) => (
 								<label key={criterion}>
-									<input type="checkbox" checked={answer.chosen.includes(place)} onChange={() => toggle(place)} />
+									<input type="checkbox" checked={answer.chosen.includes(criterionIndex)} onChange={() => toggle(criterionIndex)} />
 									<LessonText text={criterion} block={index} isLine />
 								</label>
 							))}

@@ -1,4 +1,4 @@
-/** What the components of a step's blocks share. */
+/** Props common to all block components. */
 import type { BlockOf, LessonBlock } from "../../../shared/lesson/lesson.ts";
 import type { BlockProgress } from "../../../shared/lesson/progress.ts";
 

@@ -1,4 +1,4 @@
-/** Asks who works on an assignment. A known name or number offers to continue. */
+/** Asks for the student's name and number. If either is known, offers to continue the earlier work. */
 import { Play } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import type { Assignment } from "../../../shared/assignment/assignment.ts";
@@ -9,7 +9,7 @@ import { hasWork, isSameName, knownStudents, type LearnerChoice } from "../../st
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 
-const says = strings.assignment;
+const labels = strings.assignment;
 
 export function StudentForm({ assignment }: { readonly assignment: Assignment }): ReactElement {
 	const app = useApp();
@@ -50,12 +50,12 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 			}}
 		>
 			<label className="field">
-				<span>{says.name}</span>
+				<span>{labels.name}</span>
 				<input className="input" autoComplete="off" spellCheck={false} maxLength={180} value={name} onChange={(event) => edit({ name: event.target.value })} />
-				<small className="soft">{says.nameHint}</small>
+				<small className="soft">{labels.nameHint}</small>
 			</label>
 			<label className="field">
-				<span>{says.number}</span>
+				<span>{labels.number}</span>
 				<input
 					className="input"
 					autoComplete="off"
@@ -64,17 +64,17 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 					value={number}
 					onChange={(event) => edit({ number: event.target.value })}
 				/>
-				<small className="soft">{says.numberHint}</small>
+				<small className="soft">{labels.numberHint}</small>
 			</label>
-			{earlier !== undefined && <p>{earlier.number === "" ? says.answersFollowName : says.answersFollowNumber}</p>}
+			{earlier !== undefined && <p>{earlier.number === "" ? labels.answersFollowName : labels.answersFollowNumber}</p>}
 			{offer.length > 0 ? (
 				<ContinueOffer choices={offer} onChoose={resume} onSeparate={begin} />
 			) : (
 				<button type="submit" className="button primary" aria-disabled={student.name === ""}>
-					<Play aria-hidden="true" /> {says.begin}
+					<Play aria-hidden="true" /> {labels.begin}
 				</button>
 			)}
-			<p className="soft">{says.otherComputer}</p>
+			<p className="soft">{labels.otherComputer}</p>
 			<ProgressFileButton className="button" />
 		</form>
 	);

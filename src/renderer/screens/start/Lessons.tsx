@@ -1,4 +1,4 @@
-/** The path of lessons: which are done, where the user is, and one button that continues. */
+/** The lesson path on the start screen: completed lessons, the current one, and a button to continue. */
 import { ArrowRight, Check, TriangleAlert } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
@@ -9,9 +9,9 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { ClusterThumbnail } from "./Thumbnail.tsx";
 
-const says = strings.startPage;
+const labels = strings.startPage;
 type ListedLesson = AppState["lessons"][number];
-/** So few lessons lie in one row, with a sentence each. */
+/** Up to this many lessons are laid out in one row, with their summaries. */
 const oneRowMax = 4;
 
 export function Lessons(): ReactElement {
@@ -24,42 +24,42 @@ export function Lessons(): ReactElement {
 	const isDone = ({ id }: ListedLesson): boolean => app.learners.progressOf(id)?.isDone === true;
 	const done = lessons.filter(isDone).length;
 	const last = lessons.find(({ id }) => id === learner?.lesson);
-	const here = last !== undefined && !isDone(last) ? last : lessons.find((lesson) => !isDone(lesson));
-	const stop = (lesson: ListedLesson): ReactElement => (
-		<Stop key={lesson.id} lesson={lesson} place={lessons.indexOf(lesson) + 1} isDone={isDone(lesson)} isHere={lesson === here} />
+	const current = last !== undefined && !isDone(last) ? last : lessons.find((lesson) => !isDone(lesson));
+	const renderItem = (lesson: ListedLesson): ReactElement => (
+		<PathItem key={lesson.id} lesson={lesson} place={lessons.indexOf(lesson) + 1} isDone={isDone(lesson)} isHere={lesson === current} />
 	);
 	return (
 		<section className="chapter" aria-labelledby="chapter-title">
 			<div className="chapter-head">
-				<h1 id="chapter-title">{says.title}</h1>
+				<h1 id="chapter-title">{labels.title}</h1>
 				{lessons.length > 0 && (
 					<div className="progress">
-						<span>{says.done(done, lessons.length)}</span>
+						<span>{labels.done(done, lessons.length)}</span>
 						<ol aria-hidden="true">
 							{lessons.map((lesson) => (
-								<li key={lesson.id} className={isDone(lesson) ? "done" : lesson === here ? "here" : ""} />
+								<li key={lesson.id} className={isDone(lesson) ? "done" : lesson === current ? "here" : ""} />
 							))}
 						</ol>
 					</div>
 				)}
 			</div>
 			<FileProblems summary={strings.learner.unreadable(unreadable.length)} files={unreadable} />
-			{lessons.length > 0 && <Next lesson={here} place={here === undefined ? 0 : lessons.indexOf(here) + 1} />}
-			<nav aria-label={says.lessons}>
+			{lessons.length > 0 && <NextLessonCard lesson={current} place={current === undefined ? 0 : lessons.indexOf(current) + 1} />}
+			<nav aria-label={labels.lessons}>
 				{lessons.length <= oneRowMax ? (
-					<ol className="path-row">{lessons.map(stop)}</ol>
+					<ol className="path-row">{lessons.map(renderItem)}</ol>
 				) : (
 					<div className="path">
 						{[...Map.groupBy(lessons, ({ chapter }) => chapter)].map(([chapter, group]) => (
 							<section key={chapter} className="path-part">
 								<h2>{chapter}</h2>
-								<ol>{group.map(stop)}</ol>
+								<ol>{group.map(renderItem)}</ol>
 							</section>
 						))}
 					</div>
 				)}
 			</nav>
-			<FileProblems summary={says.invalidLessons(invalid.map(({ file }) => file))} files={invalid} />
+			<FileProblems summary={labels.invalidLessons(invalid.map(({ file }) => file))} files={invalid} />
 		</section>
 	);
 }
@@ -83,8 +83,8 @@ function FileProblems({ summary, files }: { readonly summary: string; readonly f
 	);
 }
 
-/** What to do next: the main button of the screen. */
-function Next({ lesson, place }: { readonly lesson: ListedLesson | undefined; readonly place: number }): ReactElement {
+/** The card for the next lesson, with the screen's main button. */
+function NextLessonCard({ lesson, place }: { readonly lesson: ListedLesson | undefined; readonly place: number }): ReactElement {
 	const app = useApp();
 	const lab = useStore(app.store, ({ labs }) => labs.find(({ id }) => id === lesson?.lab));
 	const step = lesson === undefined ? 0 : Math.min(Math.max(0, app.learners.progressOf(lesson.id)?.step ?? 0), lesson.steps - 1);
@@ -92,10 +92,10 @@ function Next({ lesson, place }: { readonly lesson: ListedLesson | undefined; re
 		return (
 			<div className="card next">
 				<div>
-					<h2>{says.allDone}</h2>
-					<p>{says.allDoneNext}</p>
+					<h2>{labels.allDone}</h2>
+					<p>{labels.allDoneNext}</p>
 					<button type="button" className="button primary go" onClick={() => app.goHome("labs")}>
-						{says.allLabs} <ArrowRight aria-hidden="true" />
+						{labels.allLabs} <ArrowRight aria-hidden="true" />
 					</button>
 				</div>
 				<Logo />
@@ -104,11 +104,11 @@ function Next({ lesson, place }: { readonly lesson: ListedLesson | undefined; re
 	return (
 		<div className="card next">
 			<div>
-				<p className="soft">{step === 0 ? says.lesson(place) : says.lessonAndStep(place, step + 1, lesson.steps)}</p>
+				<p className="soft">{step === 0 ? labels.lesson(place) : labels.lessonAndStep(place, step + 1, lesson.steps)}</p>
 				<h2>{lesson.title}</h2>
 				<p>{lesson.summary}</p>
 				<button type="button" className="button primary go" onClick={() => app.lessons.choose(lesson.id)}>
-					{step === 0 ? says.start : says.continue} <ArrowRight aria-hidden="true" />
+					{step === 0 ? labels.start : labels.continue} <ArrowRight aria-hidden="true" />
 				</button>
 			</div>
 			{lab === undefined ? <Logo /> : <ClusterThumbnail cluster={lab.cluster} />}
@@ -116,15 +116,15 @@ function Next({ lesson, place }: { readonly lesson: ListedLesson | undefined; re
 	);
 }
 
-interface StopProps {
+interface PathItemProps {
 	readonly lesson: ListedLesson;
-	/** On the path, from 1. Lessons that do not exist yet leave no gap. */
+	/** Position on the path, from 1. Gaps in the lessons' own numbers are closed. */
 	readonly place: number;
 	readonly isDone: boolean;
 	readonly isHere: boolean;
 }
 
-function Stop({ lesson, place, isDone, isHere }: StopProps): ReactElement {
+function PathItem({ lesson, place, isDone, isHere }: PathItemProps): ReactElement {
 	const app = useApp();
 	return (
 		<li className={isDone ? "done" : isHere ? "here" : ""}>
@@ -132,7 +132,7 @@ function Stop({ lesson, place, isDone, isHere }: StopProps): ReactElement {
 				<b>{place}</b>
 				<span className="stop-title">{lesson.title}</span>
 				<small>
-					{isDone && <Check aria-hidden="true" />} {isDone ? says.isDone : isHere ? says.isHere : says.minutes(lesson.minutes)}
+					{isDone && <Check aria-hidden="true" />} {isDone ? labels.isDone : isHere ? labels.isHere : labels.minutes(lesson.minutes)}
 				</small>
 				<span className="stop-summary">{lesson.summary}</span>
 			</button>

@@ -4,7 +4,7 @@ import type { CallReply } from "../../../shared/contract/calls.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 
-const says = strings.library;
+const labels = strings.library;
 
 export function LibraryUsage(): ReactElement {
 	const app = useApp();
@@ -23,13 +23,13 @@ export function LibraryUsage(): ReactElement {
 	const { sessionBytes, markingBytes, trashBytes, trashedSessions } = usage;
 	return (
 		<div className="library-usage">
-			<span>{says.sessionsSize(sessionBytes)}</span>
-			{markingBytes > 0 && <span>{says.markingSize(markingBytes)}</span>}
+			<span>{labels.sessionsSize(sessionBytes)}</span>
+			{markingBytes > 0 && <span>{labels.markingSize(markingBytes)}</span>}
 			{trashedSessions > 0 && (
 				<>
-					<span>{says.trashSize(trashBytes)}</span>
+					<span>{labels.trashSize(trashBytes)}</span>
 					<button type="button" className="button" onClick={() => app.openDialog({ kind: "emptyTrash", sessions: trashedSessions, bytes: trashBytes })}>
-						{says.emptyTrash}
+						{labels.emptyTrash}
 					</button>
 				</>
 			)}
