@@ -16,14 +16,14 @@ import { type SessionDetail, sessionDetails, storedKinds } from "../src/shared/s
 export const eventDocsPath = fileURLToPath(new URL("../docs/events.md", import.meta.url));
 
 const classTitles: { readonly [C in EventClass]: readonly [title: string, text: string] } = {
-	control: ["Control", "Faults, commands and their effects. They take place before any program runs at the same instant."],
+	control: ["Control", "Faults, commands and their effects. They take place before any program runs at the same simulation time."],
 	network: ["Network", "Messages. A message is identified by its sender and the sender's `sequence`; `copy` is 0 for the original."],
-	node: ["Node", "What programs do."],
+	node: ["Node", "Activity of the programs on a node."],
 };
 
 const typeTexts: { readonly [type: string]: string } = {
-	int: "whole number, 32 bits",
-	us: "microseconds (or any whole number), 53 bits in two words",
+	int: "32-bit integer",
+	us: "53-bit integer in two words",
 	node: "node",
 	link: "link",
 	vertex: "node or switch",
@@ -45,7 +45,7 @@ function kindText(kind: EventKind): string {
 	const facts = [`id ${schema.id}`, `version ${schema.version}`, `stored at ${storedAt(kind)}`].join(" · ");
 	const rows = fields.map(({ name, type, offset }) => `| ${offset} | \`${name}\` | ${typeText(type)} |`);
 	if (schema.body !== "none") {
-		const bodyText = schema.body === "text" ? "a text" : "a value";
+		const bodyText = schema.body === "text" ? "string" : "value";
 		rows.push(`| ${bodyLengthWord} | body | ${bodyText}: ${schema.bodySummary ?? ""} |`);
 	}
 	const table = rows.length === 0 ? "No fields." : ["| word | field | content |", "| --- | --- | --- |", ...rows].join("\n");
@@ -61,8 +61,8 @@ function classText(name: EventClass): string {
 const introduction = `# Events
 
 A run is recorded as a log of events. This page lists all kinds of events. It is generated from
-\`src/shared/event-schema.ts\`: run \`node scripts/generate-event-docs.ts\` after a change. The version of the
-whole table is ${eventSchemaVersion}. An id is never used again, and a kind whose meaning changes gets a new version.
+\`src/shared/event-schema.ts\`: run \`node scripts/generate-event-docs.ts\` after a change. The schema
+version is ${eventSchemaVersion}. Ids are never reused, and a kind whose meaning changes gets a new version.
 
 ## Format of an event
 
@@ -78,14 +78,15 @@ file (\`src/shared/event-record.ts\`):
 | 5 | Lamport time of the node; 0 for control and network events |
 | ${headerWords} and later | the fields of the kind, as below |
 
-Most fields have one word. A 53-bit number has two, low half first: its value is high * 2^32 + low, and the high half
-is signed. \`node\`, \`link\`, \`node or switch\` and \`name\` are indexes into the tables of the plan; -1 means none. For
-an enumeration, the word has its number.
+Most fields take one word. A 53-bit integer takes two, low half first: its value is high * 2^32 + low, and the high half
+is signed. Fields whose names end in \`Us\` are microseconds.
+\`node\`, \`link\`, \`node or switch\` and \`name\` are indexes into the tables of the plan; -1 means none. For
+an enumeration, the word holds the listed number.
 
-Some kinds have a body. Its length in bytes is in the word shown below, followed by the bytes and zeros up to a whole
-word. A body is one MessagePack value. A text is a MessagePack string, and a body without bytes is no value.
+Some kinds have a body. Its length in bytes is in the word shown below, followed by the bytes, zero-padded to a word
+boundary. A body is one MessagePack value, or a MessagePack string where the table says so. An empty body means no value.
 
-"Stored at" lists the levels of detail at which a session has the kind. The digest always includes every event.
+"Stored at" lists the levels of detail at which a session stores the kind. The digest always includes every event.
 `;
 
 /** The Markdown text of docs/events.md. */
