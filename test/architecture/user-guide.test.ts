@@ -2,7 +2,7 @@
  * Checks docs/user-guide.md against the UI: its key table must match the `?` shortcut list, and its bold text must match the labels
  * of views, panels, buttons and menus.
  */
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { linkActions } from "../../src/renderer/actions/link-actions.ts";
@@ -88,6 +88,13 @@ test("the guide lists all views and panels in order, and every action on nodes, 
 	const actionLabels = new Set([...menus.map(({ label }) => label), continueLabel, endRunAction, verify, download, rename, duplicate, trash]);
 	expect(actionLabels.size).toBeGreaterThan(28);
 	expect([...actionLabels].filter((name) => !bold.includes(name))).toEqual([]);
+});
+
+test("the guide's lab table lists exactly the built-in labs", () => {
+	const table = guide.slice(guide.indexOf("| lab | subject |")).split("\n\n")[0] ?? "";
+	const listed = [...table.matchAll(/^\| `(.+?)` \|/gm)].map(([, lab]) => lab);
+	const labs = readdirSync(join(rootDirectory, "resources/labs"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
+	expect(listed.sort()).toEqual(labs.map(({ name }) => name).sort());
 });
 
 test("error messages quoted in the guide exist in the source", () => {
