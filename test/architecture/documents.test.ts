@@ -1,5 +1,5 @@
 /** Checks the Markdown documents for broken links and for drift from the code that they describe. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { exitCodes } from "../../src/main/cli/exit-codes.ts";
@@ -27,6 +27,19 @@ test.each([...documents.keys()])("links in %s point to existing files and headin
 		return !existsSync(join(rootDirectory, target)) || (anchor !== undefined && !anchorsOf(documents.get(target) ?? "").includes(anchor));
 	});
 	expect(broken.map(([link]) => link)).toEqual([]);
+});
+
+/** Files that a tutorial tells its reader to create. */
+const examplePaths = new Set(["resources/lessons/first-crash/lesson.md"]);
+
+test("repository paths in inline code exist", () => {
+	// An upper-case word such as NAME is a placeholder for any name.
+	const exists = (path: string): boolean => globSync(path.replaceAll(/\b[A-Z]{2,}\b/g, "*"), { cwd: rootDirectory }).length > 0;
+	const mentions = [...documents].flatMap(([page, text]) =>
+		[...text.matchAll(/`((?:src|test|scripts|docs|resources|\.ci|\.github)\/[\w.*/-]*)`/g)].map(([, path = ""]) => ({ page, path })),
+	);
+	expect(mentions.length).toBeGreaterThan(100);
+	expect(mentions.filter(({ path }) => !examplePaths.has(path) && !exists(path))).toEqual([]);
 });
 
 test("docs/command-line.md has every command, every exit code, and only options that exist", () => {
