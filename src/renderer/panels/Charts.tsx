@@ -8,8 +8,8 @@ import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { drawLineChart, type LineChart } from "../parts/line-chart.ts";
 import { Scroll } from "../parts/Scroll.tsx";
 import type { SeriesView } from "../state/contract-types.ts";
+import { LatestRequest } from "../state/latest-request.ts";
 import { canAdvance } from "../state/run-commands.ts";
-import { SeriesFeed, type SeriesRequest } from "../state/series-feed.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { CurveLegend } from "../views/parts/MiniChart.tsx";
@@ -35,6 +35,9 @@ function knownLoad(loads: readonly number[], hasEnded: boolean): readonly number
 	return hasEnded ? loads : loads.slice(0, loads.findLastIndex((load) => load > 0) + 1);
 }
 
+/** Each request scans the whole log. */
+const seriesCooldownMs = 700;
+
 /** Reloads the series as the run advances, and again when all events are committed. */
 function useSeries(): LoadedSeries | null {
 	const run = useRun();
@@ -42,17 +45,27 @@ function useSeries(): LoadedSeries | null {
 	const toUs = useRunState((state) => chartEndUs(state.run.virtualUs, !canAdvance(state.run)));
 	const isCommitted = useRunState((state) => state.run.committedEvents >= state.run.events);
 	const [loaded, setLoaded] = useState<LoadedSeries | null>(null);
-	const feed = useRef<SeriesFeed | null>(null);
+	const feed = useRef<LatestRequest<SeriesRequest> | null>(null);
 	useEffect(() => {
-		const created = new SeriesFeed({
-			load: (endUs) => run.queryLog("log.series", { fromUs: 0, toUs: endUs, points: pointCount, nodes: null }),
-			onSeries: (series, request) => setLoaded({ series, ...request }),
+		const created = new LatestRequest<SeriesRequest>({
+			async run(request, signal) {
+				const series = await run.queryLog("log.series", { fromUs: 0, toUs: request.toUs, points: pointCount, nodes: null }, signal);
+				if (series !== undefined) setLoaded({ series, ...request });
+			},
+			cooldownMs: () => seriesCooldownMs,
 		});
 		feed.current = created;
 		return () => created.close();
 	}, [run]);
 	useEffect(() => feed.current?.request({ toUs, isCommitted, hasEnded }), [toUs, isCommitted, hasEnded]);
 	return loaded;
+}
+
+interface SeriesRequest {
+	readonly toUs: number;
+	/** All events up to `toUs` were committed when the request was made. */
+	readonly isCommitted: boolean;
+	readonly hasEnded: boolean;
 }
 
 interface LoadedSeries extends SeriesRequest {

@@ -8,6 +8,7 @@ import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { matchesSearch, type SearchQuery } from "../../shared/search-query.ts";
 import { ignoreRejection } from "../state/ignore-rejection.ts";
+import { LatestRequest } from "../state/latest-request.ts";
 import { Store } from "../state/store.ts";
 
 export interface EventRow {
@@ -92,8 +93,7 @@ export class EventFeed {
 	#earlierIndex: number | null = null;
 	/** Event index from which to load later rows; -1 before the first load. */
 	#laterIndex = -1;
-	#pendingTarget: FeedTarget | null = null;
-	#isSeeking = false;
+	readonly #seeks = new LatestRequest<FeedTarget>({ run: (target) => this.#enqueue(() => this.#cover(target)) });
 	/** Tail of the request queue, which runs one request at a time. */
 	#queue: Promise<void> = Promise.resolve();
 	#isClosed = false;
@@ -109,16 +109,9 @@ export class EventFeed {
 	}
 
 	/** Loads the rows around `target`. Of the calls made during a load, only the last takes effect. */
-	async show(target: FeedTarget): Promise<void> {
-		this.#pendingTarget = target;
-		if (this.#isSeeking) return;
-		this.#isSeeking = true;
-		while (this.#pendingTarget !== null && !this.#isClosed) {
-			const next: FeedTarget = this.#pendingTarget;
-			this.#pendingTarget = null;
-			await this.#enqueue(() => this.#cover(next));
-		}
-		this.#isSeeking = false;
+	show(target: FeedTarget): Promise<void> {
+		this.#seeks.request(target);
+		return this.#seeks.whenIdle();
 	}
 
 	async loadEarlier(): Promise<void> {

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { CausalityRefresh, type LoadedEvent } from "./causality-refresh.ts";
 import { causalityMax } from "./event-detail.ts";
 import type { RunState } from "./run-state.ts";
@@ -8,6 +8,10 @@ const causalityOf = (index: number, future: readonly number[]) =>
 	({ index, past: new Set<number>(), future: new Set(future) }) as unknown as RunState["causality"];
 const detail = (neighbours: number) => ({ neighbours: Array.from({ length: neighbours }) }) as unknown as RunState["detail"];
 
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+const advance = (ms = 0): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
+
 function setUp() {
 	const store = new Store({
 		selection: { kind: "event", index: 5 },
@@ -16,65 +20,62 @@ function setUp() {
 		run: { mode: "running", committedEvents: 10 },
 	} as unknown as RunState);
 	const requested: number[] = [];
-	const resolvers: ((result: LoadedEvent | undefined) => void)[] = [];
-	let nowMs = 0;
+	const resolvers: ((result: LoadedEvent) => void)[] = [];
 	const refresher = new CausalityRefresh({
 		store,
-		nowMs: () => nowMs,
 		load: (index) => {
 			requested.push(index);
 			return new Promise((resolve) => resolvers.push(resolve));
 		},
 	});
-	const run = (mode: string, committedEvents: number): Promise<void> => {
+	const run = (mode: string, committedEvents: number): Promise<unknown> => {
 		store.set({ run: { mode, committedEvents } as unknown as RunState["run"] });
-		return refresher.onRun();
+		refresher.onRun();
+		return advance();
 	};
 	refresher.onSelected();
-	return { store, requested, resolvers, refresher, run, advance: (ms: number) => (nowMs += ms) };
+	return { store, requested, resolvers, refresher, run };
 }
 
 test("refreshes the selected event's effects while the run advances, one request at a time", async () => {
-	const { store, requested, resolvers, run, advance } = setUp();
-	void run("running", 20);
+	const { store, requested, resolvers, run } = setUp();
+	await run("running", 20);
+	await advance(999);
 	expect(requested).toEqual([]);
-	advance(1_000);
-	const first = run("running", 30);
-	advance(5_000);
-	void run("running", 40);
+	await advance(5_000);
+	await run("running", 40);
 	expect(requested).toEqual([5]);
 	resolvers[0]?.({ causality: causalityOf(5, [22]), detail: detail(1) });
-	await Promise.resolve();
-	await Promise.resolve();
+	await advance();
 	expect([...(store.get().causality?.future ?? [])]).toEqual([22]);
 	// Events that were committed during the request trigger another one.
 	expect(requested).toEqual([5, 5]);
 	resolvers[1]?.({ causality: causalityOf(5, [22, 33]), detail: detail(1) });
-	await first;
+	await advance();
 	expect([...(store.get().causality?.future ?? [])]).toEqual([22, 33]);
 });
 
 test("refreshes a paused run at once, and again only after new events", async () => {
 	const { requested, resolvers, run, store } = setUp();
 	const before = store.get().detail;
-	const done = run("paused", 11);
+	await run("paused", 11);
 	resolvers[0]?.({ causality: causalityOf(5, [10]), detail: detail(1) });
-	await done;
+	await advance();
 	await run("paused", 11);
 	expect(requested).toEqual([5]);
 	expect(store.get().detail).toBe(before);
-	const secondRefresh = run("paused", 12);
+	await run("paused", 12);
 	resolvers[1]?.({ causality: causalityOf(5, [10]), detail: detail(2) });
-	await secondRefresh;
+	await advance();
 	expect(store.get().detail?.neighbours).toHaveLength(2);
 });
 
 test("ignores a response for a deselected event and stops refreshing a full future cone", async () => {
 	const { requested, resolvers, run, store } = setUp();
-	const late = run("paused", 11);
+	await run("paused", 11);
 	store.set({ selection: { kind: "event", index: 7 }, causality: causalityOf(7, []) });
 	resolvers[0]?.({ causality: causalityOf(5, [10]), detail: detail(1) });
-	await late;
+	await advance();
 	expect(store.get().causality?.index).toBe(7);
 	store.set({
 		causality: causalityOf(

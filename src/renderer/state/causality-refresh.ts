@@ -3,8 +3,10 @@
  * events are committed, one request at a time and throttled during play. Stops once the future reaches `causalityMax`.
  */
 import { causalityMax } from "./event-detail.ts";
+import { LatestRequest } from "./latest-request.ts";
 import type { RunState } from "./run-state.ts";
 import type { Store } from "./store.ts";
+import { Throttle } from "./throttle.ts";
 
 export type LoadedEvent = Pick<RunState, "detail" | "causality">;
 
@@ -12,17 +14,15 @@ const intervalMs = 1_000;
 
 export interface CausalityRefreshDependencies {
 	readonly store: Store<RunState>;
-	/** Resolves to undefined on failure. */
-	load(index: number): Promise<LoadedEvent | undefined>;
-	nowMs?(): number;
+	load(index: number, signal: AbortSignal): Promise<LoadedEvent>;
 }
 
 export class CausalityRefresh {
 	readonly #dependencies: CausalityRefreshDependencies;
+	readonly #requests = new LatestRequest({ run: (_, signal) => this.#reload(signal) });
+	readonly #throttle = new Throttle({ action: () => this.#requests.request(), intervalMs });
 	/** Number of committed events at the last request. */
 	#seenEvents = -1;
-	#requestedAtMs = Number.NEGATIVE_INFINITY;
-	#isBusy = false;
 
 	constructor(dependencies: CausalityRefreshDependencies) {
 		this.#dependencies = dependencies;
@@ -31,28 +31,31 @@ export class CausalityRefresh {
 	/** Call when an event is selected and loaded. */
 	onSelected(): void {
 		this.#seenEvents = this.#dependencies.store.get().run.committedEvents;
-		this.#requestedAtMs = this.#now();
+		this.#throttle.trigger(true); // loads nothing, but restarts the interval
 	}
 
 	/** Call on every update of the run. */
-	async onRun(): Promise<void> {
+	onRun(): void {
+		const { run } = this.#dependencies.store.get();
+		if (run.committedEvents > this.#seenEvents) this.#throttle.trigger(run.mode !== "running");
+	}
+
+	close(): void {
+		this.#throttle.close();
+		this.#requests.close();
+	}
+
+	async #reload(signal: AbortSignal): Promise<void> {
 		const { store, load } = this.#dependencies;
 		const { selection, causality, run } = store.get();
-		if (this.#isBusy || selection?.kind !== "event" || causality?.index !== selection.index || causality.future.size >= causalityMax) return;
-		if (run.committedEvents <= this.#seenEvents || (run.mode === "running" && this.#now() < this.#requestedAtMs + intervalMs)) return;
-		this.#isBusy = true;
-		this.onSelected();
-		const loaded = await load(selection.index);
-		this.#isBusy = false;
+		if (selection?.kind !== "event" || causality?.index !== selection.index) return;
+		if (run.committedEvents <= this.#seenEvents || causality.future.size >= causalityMax) return;
+		this.#seenEvents = run.committedEvents;
+		const loaded = await load(selection.index, signal);
 		const latest = store.get();
-		if (loaded?.causality == null || latest.selection?.kind !== "event" || latest.selection.index !== selection.index) return;
+		if (latest.selection?.kind !== "event" || latest.selection.index !== selection.index) return;
 		// Keep the old detail unless it changed, so that the inspector is not reset.
 		const hasChanged = loaded.detail?.neighbours.length !== latest.detail?.neighbours.length;
 		store.set({ causality: loaded.causality, ...(hasChanged ? { detail: loaded.detail } : {}) });
-		await this.onRun();
-	}
-
-	#now(): number {
-		return this.#dependencies.nowMs?.() ?? performance.now();
 	}
 }

@@ -6,6 +6,7 @@ import type { LabClient } from "../../shared/contract/client.ts";
 import { statusIntervalMs } from "../../shared/contract/pushes.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 import { ignoreRejection } from "./ignore-rejection.ts";
+import { LatestRequest } from "./latest-request.ts";
 
 const intervalMs = statusIntervalMs * 2;
 /** Extra cooldown per entry: several times the cost of parsing and drawing it, so that the page stays responsive. */
@@ -29,54 +30,37 @@ export interface LatestFactsFeedDependencies {
 
 export class LatestFactsFeed {
 	readonly #dependencies: LatestFactsFeedDependencies;
-	#request: LatestFactsRequest | null = null;
-	#lastAnswered: LatestFactsRequest | null = null;
-	#isBusy = false;
-	#isClosed = false;
-	#requestedAtMs = Number.NEGATIVE_INFINITY;
-	/** Minimum time between requests; grows with the size of the last response. */
-	#cooldownMs = intervalMs;
-	#timer: ReturnType<typeof setTimeout> | undefined;
+	readonly #requests = new LatestRequest<LatestFactsRequest>({
+		run: (request, signal) => this.#fetch(request, signal),
+		cooldownMs: (durationMs) => this.#spacingMs - durationMs,
+	});
+	#latest: LatestFactsRequest | null = null;
+	/** Minimum time between the starts of two requests; grows with the size of the last response. */
+	#spacingMs = intervalMs;
 
 	constructor(dependencies: LatestFactsFeedDependencies) {
 		this.#dependencies = dependencies;
 	}
 
 	request(request: LatestFactsRequest): void {
-		this.#request = request;
-		this.#fetch();
+		if (this.#dependencies.names.length === 0 || (this.#latest !== null && isSameRequest(request, this.#latest))) return;
+		this.#latest = request;
+		this.#requests.request(request);
 	}
 
 	close(): void {
-		this.#isClosed = true;
-		clearTimeout(this.#timer);
+		this.#requests.close();
 	}
 
-	#fetch(): void {
-		const request = this.#request;
+	async #fetch(request: LatestFactsRequest, signal: AbortSignal): Promise<void> {
 		const { client, run, names, onFacts } = this.#dependencies;
-		if (this.#isClosed || this.#isBusy || request === null || names.length === 0 || (this.#lastAnswered !== null && isSameRequest(request, this.#lastAnswered)))
-			return;
-		const waitMs = this.#requestedAtMs + this.#cooldownMs - performance.now();
-		clearTimeout(this.#timer);
-		if (waitMs > 0) {
-			this.#timer = setTimeout(() => this.#fetch(), waitMs);
-			return;
-		}
-		this.#isBusy = true;
-		this.#requestedAtMs = performance.now();
-		client
-			.call("log.board", { run, atUs: request.atUs === null ? null : Math.round(request.atUs), names: [...names] })
-			.then(({ entries }) => {
-				this.#lastAnswered = request;
-				this.#cooldownMs = intervalMs + entries.length * cooldownMsPerEntry;
-				if (!this.#isClosed) onFacts(entries, request);
-			})
-			.catch(ignoreRejection) // nothing is committed yet; retried later
-			.finally(() => {
-				this.#isBusy = false;
-				this.#timer = setTimeout(() => this.#fetch(), this.#cooldownMs);
-			});
+		const atUs = request.atUs === null ? null : Math.round(request.atUs);
+		const reply = await client.call("log.board", { run, atUs, names: [...names] }, { signal }).catch(ignoreRejection);
+		if (signal.aborted) return;
+		// The call fails while nothing is committed yet: retry.
+		if (reply === undefined) return this.#requests.request(this.#latest ?? request);
+		this.#spacingMs = intervalMs + reply.entries.length * cooldownMsPerEntry;
+		onFacts(reply.entries, request);
 	}
 }
 

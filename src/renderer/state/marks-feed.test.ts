@@ -1,8 +1,11 @@
-import { expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { LabClient } from "../../shared/contract/client.ts";
-import { MarksFeed } from "./marks-feed.ts";
+import { createMarksFeed } from "./marks-feed.ts";
 import type { RunState } from "./run-state.ts";
 import { Store } from "./store.ts";
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
 
 /** Creates a feed with a fake client that responds when `respond` is called. */
 function setUp() {
@@ -12,16 +15,16 @@ function setUp() {
 	const lifetime = new AbortController();
 	const respond = async (...faults: readonly string[]): Promise<void> => {
 		pending.shift()?.(faults);
-		for (let turns = 0; turns < 5; turns++) await Promise.resolve();
+		await vi.advanceTimersByTimeAsync(0);
 	};
-	return { feed: new MarksFeed(client, store, lifetime.signal), store, lifetime, pending, respond };
+	return { feed: createMarksFeed(client, store, lifetime.signal), store, lifetime, pending, respond };
 }
 
 test("a forced refresh during a request is repeated after it", async () => {
 	const { feed, store, pending, respond } = setUp();
-	feed.refresh(true);
-	feed.refresh(true);
-	feed.refresh(true);
+	feed.trigger(true);
+	feed.trigger(true);
+	feed.trigger(true);
 	expect(pending).toHaveLength(1);
 	await respond("crash");
 	expect(store.get().marks).toEqual(["crash"]);
@@ -33,12 +36,15 @@ test("a forced refresh during a request is repeated after it", async () => {
 
 test("unforced refreshes are throttled, and a closed run is not refreshed", async () => {
 	const { feed, lifetime, pending, respond } = setUp();
-	feed.refresh(true);
+	feed.trigger(true);
 	await respond();
-	feed.refresh();
-	feed.refresh();
+	feed.trigger();
+	feed.trigger();
 	expect(pending).toHaveLength(0);
+	await vi.advanceTimersByTimeAsync(500);
+	expect(pending).toHaveLength(1);
+	await respond();
 	lifetime.abort();
-	feed.refresh(true);
+	feed.trigger(true);
 	expect(pending).toHaveLength(0);
 });

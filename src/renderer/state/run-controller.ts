@@ -15,7 +15,7 @@ import { CausalityRefresh } from "./causality-refresh.ts";
 import type { LineView, PausedPush, RunView, StatusPush, WaitFor } from "./contract-types.ts";
 import { loadEventDetail } from "./event-detail.ts";
 import { ignoreRejection } from "./ignore-rejection.ts";
-import { MarksFeed } from "./marks-feed.ts";
+import { createMarksFeed } from "./marks-feed.ts";
 import { Playback } from "./playback.ts";
 import { canAdvance, RunCommands } from "./run-commands.ts";
 import type { RunHost } from "./run-host.ts";
@@ -34,6 +34,7 @@ import {
 } from "./run-state.ts";
 import { SnapshotFeed } from "./snapshot-feed.ts";
 import { Store } from "./store.ts";
+import type { Throttle } from "./throttle.ts";
 
 const linesMax = 500;
 /** The read progress is hidden after this long without an update. */
@@ -55,7 +56,7 @@ export class RunController {
 	readonly #playback: Playback;
 	readonly #causalityRefresh: CausalityRefresh;
 	readonly #snapshots: SnapshotFeed;
-	readonly #marks: MarksFeed;
+	readonly #marks: Throttle;
 	#isClosed = false;
 	/** Label of the pending "run until" condition; empty if there is none. */
 	#waitLabel = "";
@@ -72,11 +73,11 @@ export class RunController {
 		this.store = new Store(initialRunState(run, plan));
 		this.#causalityRefresh = new CausalityRefresh({
 			store: this.store,
-			load: (index) => loadEventDetail(host.client, { run: run.run, plan }, index).catch(ignoreRejection),
+			load: (index, signal) => loadEventDetail(host.client, { run: run.run, plan }, index, signal),
 		});
 		this.arrangement = new Arrangement(host.client, plan, this.store);
 		this.#snapshots = new SnapshotFeed({ client: host.client, store: this.store, fail: (error) => host.fail(error) });
-		this.#marks = new MarksFeed(host.client, this.store, this.#lifetime.signal);
+		this.#marks = createMarksFeed(host.client, this.store, this.#lifetime.signal);
 		this.#playback = new Playback(this.store, {
 			requestSnapshot: (atUs) => this.#snapshots.request(atUs),
 			onEnd: () => (this.canAdvance ? this.#toPresent() : this.seek(this.state.run.virtualUs)),
@@ -111,6 +112,7 @@ export class RunController {
 		this.#selectionAbort.abort();
 		this.#playback.cancelFrame();
 		this.#snapshots.close();
+		this.#causalityRefresh.close();
 		// Fails harmlessly if the run is already gone.
 		this.client.call("runs.unwatch", { run: this.id }).catch(() => {});
 	}
@@ -124,16 +126,16 @@ export class RunController {
 		const changes = { run, speed, paceRatio, present: now };
 		if (cursorUs === null) this.#snapshots.show(now, changes);
 		else this.store.set(changes);
-		this.#marks.refresh();
-		void this.#causalityRefresh.onRun();
+		this.#marks.trigger();
+		this.#causalityRefresh.onRun();
 	}
 
 	onRun(run: RunView): void {
 		const previous = this.state.run;
 		this.#notifyIfEnded(run);
 		this.store.set({ run });
-		if (previous.mode !== run.mode || previous.committedEvents !== run.committedEvents) this.#marks.refresh(true);
-		void this.#causalityRefresh.onRun();
+		if (previous.mode !== run.mode || previous.committedEvents !== run.committedEvents) this.#marks.trigger(true);
+		this.#causalityRefresh.onRun();
 	}
 
 	/** Notifies the user when the run ends, unless branching ended it. */
@@ -379,7 +381,7 @@ export class RunController {
 		await this.arrangement.restore();
 		await this.#try(this.client.call("runs.watch", { run: this.id }));
 		if (run.kind === "live" && !this.canAdvance) this.store.set({ cursorUs: run.virtualUs });
-		this.#marks.refresh(true);
+		this.#marks.trigger(true);
 	}
 
 	/**

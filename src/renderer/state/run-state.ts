@@ -59,7 +59,7 @@ export interface RunState {
 	readonly present: InstantView | null;
 	/** The snapshot to draw: the present, or the state at `cursorUs`. */
 	readonly shown: InstantView | null;
-	/** `shown`, throttled for lists and panels (`list-throttle.ts`). */
+	/** `shown`, throttled for lists and panels (`snapshot-feed.ts`). */
 	readonly listed: InstantView | null;
 	/** The past time being viewed; null for the present of a live run. */
 	readonly cursorUs: number | null;

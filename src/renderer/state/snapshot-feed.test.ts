@@ -67,6 +67,19 @@ describe("fetching past states", () => {
 		expect([shownUs(), store.get().busy, errors]).toEqual([30, null, []]);
 	});
 
+	it("throttles the list snapshot during play, ends on the last one, and updates it at once when paused", () => {
+		const show = (virtualUs: number): void => feed.show({ view: { virtualUs, nodes: [] } } as unknown as InstantView);
+		const listedUs = (): number | undefined => store.get().listed?.view.virtualUs;
+		store.set({ isReplaying: true });
+		for (const atUs of [1, 2, 3]) show(atUs);
+		expect([shownUs(), listedUs()]).toEqual([3, 1]);
+		vi.advanceTimersByTime(125);
+		expect(listedUs()).toBe(3);
+		store.set({ isReplaying: false });
+		show(4);
+		expect(listedUs()).toBe(4);
+	});
+
 	it("cancels the request on close without reporting an error", async () => {
 		feed.request(10);
 		feed.close();

@@ -6,12 +6,15 @@ import { serviceStanding } from "../../os/standing.ts";
 import type { LabClient } from "../../shared/contract/client.ts";
 import type { InstantView } from "./contract-types.ts";
 import { LatestFactsFeed } from "./latest-facts-feed.ts";
-import { ListThrottle } from "./list-throttle.ts";
+import { LatestRequest } from "./latest-request.ts";
 import { isPlaying, type RunState } from "./run-state.ts";
 import type { Store } from "./store.ts";
+import { Throttle } from "./throttle.ts";
 
 /** A request that takes longer shows the busy indicator. */
 const busyDelayMs = 350;
+/** Nobody reads numbers faster, and rendering rows is the page's largest cost. Canvases are not throttled. */
+const listIntervalMs = 125;
 
 export interface SnapshotFeedDependencies {
 	readonly client: LabClient;
@@ -22,18 +25,16 @@ export interface SnapshotFeedDependencies {
 export class SnapshotFeed {
 	readonly #dependencies: SnapshotFeedDependencies;
 	readonly #roleFacts: LatestFactsFeed;
-	readonly #listThrottle: ListThrottle;
-	#pendingUs: number | null = null;
-	#inFlight: AbortController | null = null;
+	readonly #listThrottle: Throttle;
+	readonly #requests = new LatestRequest<number>({ run: (atUs, signal) => this.#fetch(atUs, signal) });
 	/** The request in flight has exceeded `busyDelayMs`. */
 	#isSlow = false;
-	#isClosed = false;
 
 	constructor(dependencies: SnapshotFeedDependencies) {
 		const { client, store } = dependencies;
 		const { plan, run } = store.get();
 		this.#dependencies = dependencies;
-		this.#listThrottle = new ListThrottle((listed) => store.set({ listed }));
+		this.#listThrottle = new Throttle({ action: () => store.set({ listed: store.get().shown }), intervalMs: listIntervalMs });
 		this.#roleFacts = new LatestFactsFeed({
 			client,
 			run: run.run,
@@ -43,8 +44,7 @@ export class SnapshotFeed {
 	}
 
 	close(): void {
-		this.#isClosed = true;
-		this.#inFlight?.abort();
+		this.#requests.close();
 		this.#roleFacts.close();
 		this.#listThrottle.close();
 	}
@@ -53,38 +53,30 @@ export class SnapshotFeed {
 	show(shown: InstantView, changes: Partial<RunState> = {}): void {
 		const { store } = this.#dependencies;
 		store.set({ ...changes, shown, shownMs: performance.now() });
-		this.#listThrottle.offer(shown, !isPlaying(store.get()));
+		this.#listThrottle.trigger(!isPlaying(store.get()));
 		const { cursorUs } = store.get();
 		this.#roleFacts.request(cursorUs === null ? { atUs: null, version: shown.view.events } : { atUs: shown.view.virtualUs, version: 0 });
 	}
 
 	/** Fetches and shows the snapshot at `atUs`. */
 	request(atUs: number): void {
-		this.#pendingUs = atUs;
-		if (this.#inFlight === null) void this.#fetch();
 		// Fast responses are shown while the user scrubs; a slow one for an old time is not worth waiting for.
-		else if (this.#isSlow) this.#inFlight.abort();
+		if (this.#isSlow) this.#requests.abort();
+		this.#requests.request(atUs);
 	}
 
-	async #fetch(): Promise<void> {
+	async #fetch(atUs: number, signal: AbortSignal): Promise<void> {
 		const { client, store, fail } = this.#dependencies;
-		while (this.#pendingUs !== null && !this.#isClosed) {
-			const atUs = this.#pendingUs;
-			this.#pendingUs = null;
-			const request = new AbortController();
-			this.#inFlight = request;
-			this.#isSlow = false;
-			const busyTimer = setTimeout(() => {
-				this.#isSlow = true;
-				store.set({ busy: store.get().busy ?? "reading" });
-			}, busyDelayMs);
-			const view = await client.call("log.view", { run: store.get().run.run, atUs }, { signal: request.signal }).catch((error: unknown) => {
-				if (!request.signal.aborted) fail(error);
-			});
-			clearTimeout(busyTimer);
-			if (store.get().busy === "reading") store.set({ busy: null });
-			if (view !== undefined && store.get().cursorUs !== null) this.show(view);
-		}
-		this.#inFlight = null;
+		const busyTimer = setTimeout(() => {
+			this.#isSlow = true;
+			store.set({ busy: store.get().busy ?? "reading" });
+		}, busyDelayMs);
+		const view = await client.call("log.view", { run: store.get().run.run, atUs }, { signal }).catch((error: unknown) => {
+			if (!signal.aborted) fail(error);
+		});
+		clearTimeout(busyTimer);
+		this.#isSlow = false;
+		if (store.get().busy === "reading") store.set({ busy: null });
+		if (view !== undefined && store.get().cursorUs !== null) this.show(view);
 	}
 }

@@ -12,7 +12,7 @@ import type { Plan } from "../../shared/plan.ts";
 import { type WindowPosition, windowAround, windowCentreUs, windowPosition, windowSizeFor } from "../maths/causal-order-window.ts";
 import { bucketCount, type DetailLevel, detailLevel, eventsDrawnMax } from "../maths/detail-level.ts";
 import type { ArrowView } from "../state/contract-types.ts";
-import { ignoreRejection } from "../state/ignore-rejection.ts";
+import { LatestRequest } from "../state/latest-request.ts";
 import type { FaultMark, TimeBase } from "../state/run-state.ts";
 
 export interface Density {
@@ -93,8 +93,14 @@ export class TimelineModel {
 	readonly #run: string;
 	readonly #plan: Plan;
 	readonly #onChange: () => void;
-	#pending: TimelineRequest | null = null;
-	#isBusy = false;
+	/** A failed request keeps the old data; the next change retries. */
+	readonly #requests = new LatestRequest<TimelineRequest>({
+		run: async (request) => {
+			this.visible = await this.#fetchVisible(request);
+			this.#onChange();
+		},
+		cooldownMs: () => cooldownMs,
+	});
 	/** Cancels the requests in flight on `dispose`. */
 	readonly #lifetime = new AbortController();
 
@@ -110,29 +116,13 @@ export class TimelineModel {
 	}
 
 	dispose(): void {
+		this.#requests.close();
 		this.#lifetime.abort();
 	}
 
 	/** One request is in flight at a time; the latest pending one follows it. */
 	request(request: TimelineRequest): void {
-		this.#pending = request;
-		if (!this.#isBusy) void this.#drain();
-	}
-
-	async #drain(): Promise<void> {
-		this.#isBusy = true;
-		while (this.#pending !== null && !this.#lifetime.signal.aborted) {
-			const request = this.#pending;
-			this.#pending = null;
-			try {
-				this.visible = await this.#fetchVisible(request);
-				this.#onChange();
-			} catch (error) {
-				ignoreRejection(error); // keep the old data; the next change retries
-			}
-			await new Promise((resolve) => setTimeout(resolve, cooldownMs));
-		}
-		this.#isBusy = false;
+		this.#requests.request(request);
 	}
 
 	async #fetchVisible(request: TimelineRequest): Promise<VisibleData> {

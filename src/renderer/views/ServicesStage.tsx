@@ -11,13 +11,13 @@ import { isSameRequest, LatestFactsFeed, type LatestFactsRequest } from "../stat
 import type { RunController } from "../state/run-controller.ts";
 import { type RunState, shownUs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
+import { Throttle } from "../state/throttle.ts";
 import { strings } from "../strings.ts";
 import { Topology } from "../topology/Topology.tsx";
 import { ConeLine } from "./parts/ConeLine.tsx";
 import { EmptyView } from "./parts/EmptyView.tsx";
 import { type EventSelection, SelectionContext } from "./parts/FactLink.tsx";
 import { viewsOf } from "./registry.ts";
-import { Throttle } from "./throttle.ts";
 import type { ServiceView, ViewProps } from "./view.ts";
 
 const labels = strings.services;

@@ -34,7 +34,23 @@ test("runs immediately after an idle period and never after close", () => {
 	throttle.trigger();
 	throttle.close();
 	vi.advanceTimersByTime(500);
+	throttle.trigger(true);
 	expect(count).toBe(2);
+});
+
+test("an urgent trigger runs at once, replaces the trailing call and restarts the interval", () => {
+	const action = vi.fn();
+	const throttle = new Throttle({ action, intervalMs: 100 });
+	throttle.trigger();
+	throttle.trigger();
+	vi.advanceTimersByTime(50);
+	throttle.trigger(true);
+	expect(action).toHaveBeenCalledTimes(2);
+	throttle.trigger();
+	vi.advanceTimersByTime(99);
+	expect(action).toHaveBeenCalledTimes(2);
+	vi.advanceTimersByTime(1_000);
+	expect(action).toHaveBeenCalledTimes(3);
 });
 
 test("backs off while the action is slow and recovers when it is fast again", () => {
