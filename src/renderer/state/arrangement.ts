@@ -2,6 +2,7 @@
 import type { LabClient } from "../../shared/contract/client.ts";
 import { moveLane, placeLane, toggleLane } from "../../shared/drawing/timeline/lanes.ts";
 import type { Plan } from "../../shared/plan.ts";
+import { ignoreRejection } from "./ignore-rejection.ts";
 import type { Point, RunState } from "./run-state.ts";
 import { readLayout, writeLayout } from "./saved-layout.ts";
 import type { Store } from "./store.ts";
@@ -23,8 +24,8 @@ export class Arrangement {
 	/** Loads the saved layout, if any. */
 	async restore(): Promise<void> {
 		const { session } = this.#store.get().run;
-		const saved = await this.#client.call("sessions.readLayout", { session }).catch(() => ({ text: null }));
-		const layout = saved.text === null ? undefined : readLayout(saved.text, this.#plan);
+		const saved = await this.#client.call("sessions.readLayout", { session }).catch(ignoreRejection);
+		const layout = saved?.text == null ? undefined : readLayout(saved.text, this.#plan);
 		if (layout !== undefined) this.#store.set(layout);
 	}
 
@@ -64,7 +65,7 @@ export class Arrangement {
 			const { run, positions, lanes } = this.#store.get();
 			const text = writeLayout({ positions, lanes }, this.#plan);
 			// A failed layout save is not worth a notice.
-			this.#client.call("sessions.writeLayout", { session: run.session, text }).catch(() => {});
+			this.#client.call("sessions.writeLayout", { session: run.session, text }).catch(ignoreRejection);
 		}, saveDelayMs);
 	}
 }

@@ -6,6 +6,7 @@ import type { MessageShapes } from "../../shared/body-shape.ts";
 import type { CallName, CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import type { LabClient } from "../../shared/contract/client.ts";
 import { readEventPage } from "../../shared/contract/event-page.ts";
+import { isUnloggedBug } from "../../shared/errors.ts";
 import type { EventKind } from "../../shared/event-schema.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { type Speed, speedOfRun } from "../maths/speed-scale.ts";
@@ -114,7 +115,7 @@ export class RunController {
 		this.#snapshots.close();
 		this.#causalityRefresh.close();
 		// Fails harmlessly if the run is already gone.
-		this.client.call("runs.unwatch", { run: this.id }).catch(() => {});
+		this.client.call("runs.unwatch", { run: this.id }).catch(ignoreRejection);
 	}
 
 	// --- pushes from the lab service
@@ -394,8 +395,8 @@ export class RunController {
 		for (let attempt = 0; attempt < queryAttemptsMax && !signal.aborted; attempt++) {
 			try {
 				return await this.client.call(name, { ...request, run: this.id } as unknown as CallRequest<Name>, { signal });
-			} catch {
-				if (signal.aborted) return undefined;
+			} catch (error) {
+				if (signal.aborted || isUnloggedBug(error)) return ignoreRejection(error);
 				await new Promise((resolve) => setTimeout(resolve, queryRetryMs));
 			}
 		}

@@ -7,6 +7,7 @@ import { useRun, useRunState } from "../../parts/context.ts";
 import { NodeStateText } from "../../parts/Icons.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
 import type { NodeInspection } from "../../state/contract-types.ts";
+import { ignoreRejection } from "../../state/ignore-rejection.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { isPlaying, shownUs } from "../../state/run-state.ts";
 import { strings } from "../../strings.ts";
@@ -58,7 +59,8 @@ function useInspection(node: number): { readonly inspections: InspectionPair | n
 					setInspections({ current, before: swapLastInspection(run, node, current) });
 				},
 				// Keep showing the last result.
-				() => {
+				(error: unknown) => {
+					ignoreRejection(error);
 					if (!isCancelled) setFailed(true);
 				},
 			);
