@@ -11,6 +11,7 @@ import { nameColumnPx } from "../../shared/drawing/timeline/timeline-scene.ts";
 import { useActiveTheme } from "../drawing/use-theme.ts";
 import { useRun, useRunState } from "../parts/context.ts";
 import { isPlaying, type TimeBase, timeBases } from "../state/run-state.ts";
+import { textScale } from "../state/text-size.ts";
 import { strings } from "../strings.ts";
 import { DiagramCanvas } from "./DiagramCanvas.tsx";
 import { Diagram } from "./diagram.ts";
@@ -42,10 +43,10 @@ export function Timeline(): ReactElement {
 		resizeObserver.observe(element);
 		const onWheel = (event: WheelEvent): void => {
 			event.preventDefault();
-			const box = element.getBoundingClientRect();
-			if (event.clientX - box.x < nameColumnPx) created.lanes.scrollBy(event.deltaY);
+			const x = (event.clientX - element.getBoundingClientRect().x) / textScale();
+			if (x < nameColumnPx) created.lanes.scrollBy(event.deltaY);
 			else if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) created.pan(event.deltaX + event.deltaY);
-			else created.zoom(Math.exp(-event.deltaY / 300), event.clientX - box.x - nameColumnPx);
+			else created.zoom(Math.exp(-event.deltaY / 300), x - nameColumnPx);
 		};
 		element.addEventListener("wheel", onWheel, { passive: false });
 		setDiagram(created);
