@@ -10,7 +10,6 @@ import type { ReaderClient } from "../threads/reader/reader-client.ts";
 import type { Library } from "./library.ts";
 import { LiveRun, type LiveRunListener } from "./live-run.ts";
 import { type RunEntry, requireLive } from "./run-entry.ts";
-import { tooManyError } from "./run-limit.ts";
 
 /** Concurrent replays; each is a full run. */
 const replaysMax = 2;
@@ -42,7 +41,7 @@ export class PastNodeState {
 		if (atUs === null) {
 			return toInspectReply(await requireLive(entry).inspect(node), plan);
 		}
-		if (this.#replayCount >= replaysMax) throw tooManyError("instants are being visited");
+		if (this.#replayCount >= replaysMax) throw new QuorateError("too-busy", "Too many past node states are loading", { advice: "Try again in a moment." });
 		this.#replayCount++;
 		try {
 			const task = await this.#replayTask(entry, atUs);

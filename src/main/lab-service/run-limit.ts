@@ -78,6 +78,6 @@ export class RunLimit {
 	}
 }
 
-export function tooManyError(subject: string, advice = "Close some of them first."): QuorateError {
+export function tooManyError(subject: string, advice: string): QuorateError {
 	return new QuorateError("too-busy", `Too many ${subject}`, { kept: "All of them continue.", advice });
 }
