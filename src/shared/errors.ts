@@ -69,6 +69,39 @@ export class QuorateError extends Error {
 	}
 }
 
+/** An error as plain data, for another thread or the window. */
+export interface SerialisedError extends Pick<QuorateError, "code" | "message" | "kept" | "advice"> {
+	/** Between threads only. */
+	readonly position?: number;
+	/** Between threads only. */
+	readonly stack?: string;
+}
+
+const textCharsMax = 4_096;
+const diskFullCodes: ReadonlySet<unknown> = new Set(["ENOSPC", "EDQUOT", "EFBIG"]);
+
+/**
+ * Converts any thrown value. The message of an unexpected error is replaced; its details belong in the log.
+ * @param receiver `user` gets only the code and the truncated texts; `thread` gets the full texts, the position and the stack
+ */
+export function serialiseError(error: unknown, receiver: "user" | "thread" = "user"): SerialisedError {
+	const { code, message, kept, advice, position } = error instanceof QuorateError ? error : replacementFor(error);
+	if (receiver === "thread") return { code, message, kept, advice, position, stack: error instanceof Error ? (error.stack ?? "") : String(error) };
+	return { code, message: message.slice(0, textCharsMax), kept: kept.slice(0, textCharsMax), advice: advice.slice(0, textCharsMax) };
+}
+
+function replacementFor(error: unknown): QuorateError {
+	return diskFullCodes.has((error as { readonly code?: unknown } | null | undefined)?.code)
+		? new QuorateError("disk-full", "Disk full", { kept: "Events saved before are safe.", advice: "Free some space, then try again." })
+		: new QuorateError("internal", "Internal error in Quorate", { kept: "Your runs are saved." });
+}
+
+export function deserialiseError({ code, message, stack, ...details }: SerialisedError, options: Pick<ErrorDetails, "isLogged"> = {}): QuorateError {
+	const error = new QuorateError(code, message, { ...details, ...options });
+	if (stack !== undefined) error.stack = stack;
+	return error;
+}
+
 /** The user-facing text of an error: what happened, what is safe, what to do. */
 export function errorSentences({ message, kept, advice }: Pick<QuorateError, "message" | "kept" | "advice">): readonly string[] {
 	return [message, kept, advice].filter((sentence) => sentence !== "");

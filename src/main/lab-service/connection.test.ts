@@ -1,9 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { contractVersion } from "../../shared/contract/calls.ts";
-import { errorViewOf } from "../../shared/contract/errors.ts";
 import { type LabFrame, readLabFrame, writeFrame } from "../../shared/contract/frames.ts";
 import { labFrameBytesMax } from "../../shared/contract/limits.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { QuorateError, serialiseError } from "../../shared/errors.ts";
 import { Connection } from "./connection.ts";
 
 function nestedArray(levels: number): unknown {
@@ -20,7 +19,7 @@ async function lastFrameFor(reply: unknown): Promise<LabFrame | undefined> {
 		welcome: () => ({ appVersion: "0.0.0", engineVersion: 1, host: "web", platform: "test", hasOpenDialog: false, windows: 1 }),
 		handle: async () => reply,
 		onGreeted: () => {},
-		errorView: errorViewOf,
+		errorView: serialiseError,
 		nowMs: () => 0,
 	});
 	connection.receive(writeFrame({ kind: "hello", contractVersion }));
@@ -42,7 +41,7 @@ describe("cancelling a call", () => {
 				return new Promise((_, reject) => signal.addEventListener("abort", () => reject(new QuorateError("cancelled", "it was called off"))));
 			},
 			onGreeted: () => {},
-			errorView: errorViewOf,
+			errorView: serialiseError,
 			nowMs: () => 0,
 		});
 		connection.receive(writeFrame({ kind: "hello", contractVersion }));

@@ -4,11 +4,10 @@
  */
 
 import { type CallName, callNames, calls, contractVersion } from "../../shared/contract/calls.ts";
-import type { ErrorView } from "../../shared/contract/errors.ts";
 import { describeZodError, type LabFrame, readWindowFrame, type Welcome, writeFrame } from "../../shared/contract/frames.ts";
 import { labFrameBytesMax } from "../../shared/contract/limits.ts";
 import type { Push, PushName } from "../../shared/contract/pushes.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { QuorateError, type SerialisedError } from "../../shared/errors.ts";
 
 /** The transport to one window. */
 export interface WindowPort {
@@ -27,7 +26,7 @@ export interface ConnectionDependencies {
 	/** Called after the handshake; pushes are delivered from then on. */
 	onGreeted(connection: Connection): void;
 	/** Converts an error to the form sent to the window. */
-	errorView(error: unknown): ErrorView;
+	errorView(error: unknown): SerialisedError;
 	nowMs(): number;
 }
 

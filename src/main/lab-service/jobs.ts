@@ -4,10 +4,9 @@
  */
 
 import { rmSync } from "node:fs";
-import type { ErrorView } from "../../shared/contract/errors.ts";
 import type { jobView } from "../../shared/contract/library-views.ts";
 import type { Infer } from "../../shared/contract/schema.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { QuorateError, type SerialisedError } from "../../shared/errors.ts";
 import { partialPathOf } from "../export/atomic-file.ts";
 import type { QueryParams } from "../log-queries/reader-protocol.ts";
 import { ReaderClient } from "../threads/reader/reader-client.ts";
@@ -40,7 +39,7 @@ export const retainedJobsMax = 64;
 export class Jobs {
 	readonly #files: FileTransfers;
 	readonly #onChange: (view: JobView) => void;
-	readonly #errorView: (error: unknown) => ErrorView;
+	readonly #errorView: (error: unknown) => SerialisedError;
 	readonly #jobs = new Map<string, Job>();
 	#count = 0;
 
@@ -48,7 +47,7 @@ export class Jobs {
 		files,
 		tell,
 		errorView,
-	}: { readonly files: FileTransfers; readonly tell: (view: JobView) => void; readonly errorView: (error: unknown) => ErrorView }) {
+	}: { readonly files: FileTransfers; readonly tell: (view: JobView) => void; readonly errorView: (error: unknown) => SerialisedError }) {
 		this.#files = files;
 		this.#onChange = tell;
 		this.#errorView = errorView;

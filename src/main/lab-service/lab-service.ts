@@ -7,11 +7,10 @@ import { writeFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { engineVersion } from "../../core/event-log.ts";
 import type { CallName, CallReply, CallRequest } from "../../shared/contract/calls.ts";
-import type { ErrorView } from "../../shared/contract/errors.ts";
 import type { HostName } from "../../shared/contract/frames.ts";
 import type { OwnLabView } from "../../shared/contract/own-lab-calls.ts";
 import type { Push, PushName } from "../../shared/contract/pushes.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { QuorateError, type SerialisedError } from "../../shared/errors.ts";
 import { exportFormatInfo } from "../../shared/export-formats.ts";
 import { lessonFormatFacts } from "../../shared/lesson/lesson-formats.ts";
 import type { StoredLab } from "../log-queries/labs.ts";
@@ -102,7 +101,7 @@ export class LabService {
 		this.errors = new ErrorLog(libraryFolder);
 		this.#progress = new ProgressService(libraryFolder, this.files);
 		this.#assignments = new Assignments({ files: this.files, libraryFolder, onBug: (error) => void this.errors.viewOf(error) });
-		const errorView = (error: unknown): ErrorView => this.errors.viewOf(error);
+		const errorView = (error: unknown): SerialisedError => this.errors.viewOf(error);
 		this.#summaries = new SummaryCache(this.#fileReader, errorView);
 		this.#jobs = new Jobs({ files: this.files, tell: (job) => this.#broadcast("job", { job }), errorView });
 		this.#runs = new Runs({
@@ -501,7 +500,7 @@ function windowError(stack: string): Error {
 	return error;
 }
 
-function fileGoneError(session: string): ErrorView {
+function fileGoneError(session: string): SerialisedError {
 	return {
 		code: "session-not-found",
 		message: `The file of "${session}" was moved, deleted or replaced during the run`,

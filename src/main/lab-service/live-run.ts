@@ -5,14 +5,12 @@
 
 import type { RecordedCommand } from "../../core/kernel.ts";
 import type { InFlightSummary } from "../../core/network/network.ts";
-import { errorFromView } from "../../shared/contract/errors.ts";
 import type { Push } from "../../shared/contract/pushes.ts";
 import { flightsMax } from "../../shared/contract/views.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan.ts";
 import type { NoteChange } from "../../shared/session.ts";
 import { LabRun } from "../run/lab-run.ts";
-import { fromPlain } from "../session-store/recorder-protocol.ts";
 import type { EventLine, FromCluster, RenderState, RunOutcome, RunStatus, RunTask } from "../simulation/cluster-protocol.ts";
 import { PendingReplies, type Resolvers } from "./pending-replies.ts";
 import { RunControl } from "./run-control.ts";
@@ -220,7 +218,7 @@ export class LiveRun {
 				this.#completeCommand(message.id, message.rejectionReason);
 				return;
 			case "commandRefused":
-				this.#commandReplies.reject(message.id, errorFromView(message.error));
+				this.#commandReplies.reject(message.id, deserialiseError(message.error));
 				return;
 			case "wishesTaken":
 				this.commands.push(...message.commands);
@@ -234,7 +232,7 @@ export class LiveRun {
 				return;
 			case "fileMoved":
 				if (message.error === null) this.#moveReplies.resolve(message.id, undefined);
-				else this.#moveReplies.reject(message.id, errorFromView(message.error));
+				else this.#moveReplies.reject(message.id, deserialiseError(message.error));
 				return;
 			case "inFile":
 				this.#flushReplies.resolve(message.id, message.committedEvents);
@@ -258,7 +256,7 @@ export class LiveRun {
 
 	#end(outcome: RunOutcome | null, failure: QuorateError | null, recordingStart: Resolvers<never>): void {
 		this.outcome = outcome;
-		this.failure = failure ?? (outcome?.recordingFailure == null ? null : fromPlain(outcome.recordingFailure));
+		this.failure = failure ?? (outcome?.recordingFailure == null ? null : deserialiseError(outcome.recordingFailure));
 		const endedError = new QuorateError("run-not-live", "The run has ended");
 		recordingStart.reject(this.failure ?? endedError);
 		this.#acceptedCommands.clear();

@@ -1,9 +1,8 @@
 /** The service's record of a live or recorded run, and its view for windows. */
 
-import { errorViewOf } from "../../shared/contract/errors.ts";
 import type { Infer } from "../../shared/contract/schema.ts";
 import type { runView } from "../../shared/contract/views.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { QuorateError, serialiseError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan.ts";
 import type { SessionDetail } from "../../shared/session.ts";
 import type { OpenedBranch } from "../log-queries/reader-protocol.ts";
@@ -62,7 +61,7 @@ export function toRunView({ run, session, branch, parent, plan, seed, detail, li
 			events: live.events,
 			committedEvents: live.committedEvents,
 			finished: live.outcome?.finished === true,
-			error: live.failure === null ? null : errorViewOf(live.failure),
+			error: live.failure === null ? null : serialiseError(live.failure),
 		};
 	}
 	const head = opened?.branch.head;

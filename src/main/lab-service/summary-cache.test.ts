@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { errorViewOf } from "../../shared/contract/errors.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { QuorateError, serialiseError } from "../../shared/errors.ts";
 import type { ReaderClient } from "../threads/reader/reader-client.ts";
 import { SummaryCache } from "./summary-cache.ts";
 
@@ -11,7 +10,7 @@ const flags = { isLive: false, hasThumbnail: false };
 function failingCache(codes: readonly ConstructorParameters<typeof QuorateError>[0][]) {
 	let reads = 0;
 	const reader = { query: () => Promise.reject(new QuorateError(codes[reads++] ?? "internal", "no")) } as unknown as ReaderClient;
-	return { summaries: new SummaryCache(reader, errorViewOf), readCount: () => reads };
+	return { summaries: new SummaryCache(reader, serialiseError), readCount: () => reads };
 }
 
 test("a damaged file is read once until it changes", async () => {

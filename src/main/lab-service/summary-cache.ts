@@ -1,8 +1,7 @@
 /** Caches the session summaries of the library list by file size and modification time. */
 
 import type { CallReply } from "../../shared/contract/calls.ts";
-import type { ErrorView } from "../../shared/contract/errors.ts";
-import type { ErrorCode } from "../../shared/errors.ts";
+import type { ErrorCode, SerialisedError } from "../../shared/errors.ts";
 import type { ReaderClient } from "../threads/reader/reader-client.ts";
 import type { LibraryEntry } from "./library.ts";
 
@@ -17,12 +16,12 @@ const concurrentReadsMax = 16;
 
 export class SummaryCache {
 	readonly #reader: ReaderClient;
-	readonly #errorView: (error: unknown) => ErrorView;
+	readonly #errorView: (error: unknown) => SerialisedError;
 	readonly #cache = new Map<string, { readonly stamp: string; readonly summary: Summary }>();
 	#activeReads = 0;
 	readonly #queue: (() => void)[] = [];
 
-	constructor(reader: ReaderClient, errorView: (error: unknown) => ErrorView) {
+	constructor(reader: ReaderClient, errorView: (error: unknown) => SerialisedError) {
 		this.#reader = reader;
 		this.#errorView = errorView;
 	}

@@ -4,9 +4,8 @@
  */
 
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import { type ErrorView, errorViewOf } from "../../shared/contract/errors.ts";
 import { pageBytesMax } from "../../shared/contract/views.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import { questionsToAssign } from "../assignment/new-assignment.ts";
 import { takeRun } from "../assignment/save-hand-in.ts";
 import { SeriesFold } from "../export/series.ts";
@@ -251,8 +250,8 @@ function withSession<Result>(path: string, depth: "structure" | "full", read: (s
 	}
 }
 
-function problemOf({ problem }: Session): ErrorView | null {
-	return problem === null ? null : errorViewOf(problem);
+function problemOf({ problem }: Session): SerialisedError | null {
+	return problem === null ? null : serialiseError(problem);
 }
 
 function requireOrder({ fromUs, toUs }: { readonly fromUs: number; readonly toUs: number }): void {

@@ -4,7 +4,7 @@
  */
 import type { CallName, CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import type { CouplingReport } from "../../shared/contract/coupling.ts";
-import type { ErrorView } from "../../shared/contract/errors.ts";
+import type { SerialisedError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan.ts";
 import type { NoteChange, RecordedCommand, SessionBranch, SessionHeader } from "../../shared/session.ts";
 import type { AssignedLesson, LessonQuestions } from "../assignment/new-assignment.ts";
@@ -32,7 +32,7 @@ export interface OpenedBranch {
 	readonly commands: readonly RecordedCommand[];
 	readonly labText: string;
 	/** The error that made part of the recording unreadable. */
-	readonly problem: ErrorView | null;
+	readonly problem: SerialisedError | null;
 	/** Empty when the session has none. */
 	readonly guide: string;
 }
@@ -117,7 +117,7 @@ export type ToReader = ({ readonly kind: "question" } & ReaderRequest) | { reado
 
 export type FromReader =
 	| { readonly kind: "answer"; readonly id: number; readonly answer: unknown }
-	| { readonly kind: "refusal"; readonly id: number; readonly error: ErrorView; readonly stack: string }
+	| { readonly kind: "refusal"; readonly id: number; readonly error: SerialisedError }
 	| { readonly kind: "progress"; readonly id: number; readonly done: number; readonly total: number };
 
 /** Called periodically during a long query. */

@@ -6,8 +6,7 @@
 import { appendFileSync, mkdirSync, renameSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type ErrorView, errorViewOf } from "../../shared/contract/errors.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import { fileSystemErrorOf } from "../session-store/file-errors.ts";
 
 const fileName = "quorate-errors.log";
@@ -26,7 +25,7 @@ function formatError(error: unknown): string {
 }
 
 /** Keyed by the thrown object, so that an error is logged once however often it is reported. */
-const loggedErrors = new WeakMap<object, ErrorView>();
+const loggedErrors = new WeakMap<object, SerialisedError>();
 
 export class ErrorLog {
 	/** The log goes to the first writable folder. */
@@ -37,15 +36,15 @@ export class ErrorLog {
 	}
 
 	/** Converts an error to its user-facing form, logging it if it is internal. */
-	viewOf(error: unknown): ErrorView {
-		const view = errorViewOf(fileSystemErrorOf(error) ?? error);
+	viewOf(error: unknown): SerialisedError {
+		const view = serialiseError(fileSystemErrorOf(error) ?? error);
 		if (view.code !== "internal") return view;
 		const key = typeof error === "object" && error !== null ? error : undefined;
 		const cached = key === undefined ? undefined : loggedErrors.get(key);
 		if (cached !== undefined) return cached;
 		const path = this.#write(formatError(error));
 		const logAdvice = path === null ? "The error log could not be written." : `Please report this error. Details: ${path}`;
-		const logged: ErrorView = { ...view, advice: view.advice === "" ? logAdvice : `${view.advice} ${logAdvice}` };
+		const logged: SerialisedError = { ...view, advice: view.advice === "" ? logAdvice : `${view.advice} ${logAdvice}` };
 		if (key !== undefined) loggedErrors.set(key, logged);
 		return logged;
 	}

@@ -7,8 +7,7 @@
  */
 import type { RecordedCommand } from "../../core/kernel.ts";
 import { formatCommand } from "../../shared/command-grammar.ts";
-import { QuorateError } from "../../shared/errors.ts";
-import { fromPlain } from "../session-store/recorder-protocol.ts";
+import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import {
 	type EventLine,
 	type FromCluster,
@@ -185,7 +184,7 @@ export class LabRun {
 				return;
 			case "failed":
 				this.#cancelWatchdog();
-				this.#settle.reject(withRunPosition(fromPlain(message.error), message));
+				this.#settle.reject(withRunPosition(deserialiseError(message.error), message));
 				return;
 			case "commandDone":
 			case "paused":
@@ -259,11 +258,8 @@ export class LabRun {
 	}
 }
 
-function withRunPosition(
-	error: QuorateError,
-	{ virtualUs, events, stack }: { readonly virtualUs: number; readonly events: number; readonly stack: string },
-): QuorateError {
+function withRunPosition(error: QuorateError, { virtualUs, events }: { readonly virtualUs: number; readonly events: number }): QuorateError {
 	const annotated = new QuorateError(error.code, error.message, error);
-	annotated.stack = `${stack}\n    at ${virtualUs} us of the run, after ${events} events`;
+	annotated.stack = `${error.stack}\n    at ${virtualUs} us of the run, after ${events} events`;
 	return annotated;
 }

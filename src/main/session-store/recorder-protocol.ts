@@ -3,7 +3,7 @@
  * reuse, so recording barely allocates in the steady state. Consecutive blocks share a batch, because a message costs more than a
  * copy.
  */
-import { type ErrorCode, QuorateError } from "../../shared/errors.ts";
+import { deserialiseError, type QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import type { NoteChange, RecordedCommand } from "../../shared/session.ts";
 import type { BlockInput, RecordingEnd, RecordingTarget } from "./recording.ts";
 
@@ -54,27 +54,13 @@ export interface RecorderBatch {
 	readonly end: RecordingEnd | null;
 }
 
-export interface PlainError {
-	readonly code: ErrorCode;
-	readonly message: string;
-	readonly kept: string;
-	readonly advice: string;
-	/** Sent explicitly, because it would be lost between threads. */
-	readonly stack: string;
-}
-
 export type FromRecorder =
-	| { readonly kind: "failed"; readonly error: PlainError }
+	| { readonly kind: "failed"; readonly error: SerialisedError }
 	/** `error` is set if the rename failed. */
-	| { readonly kind: "moved"; readonly error: PlainError | null }
+	| { readonly kind: "moved"; readonly error: SerialisedError | null }
 	| { readonly kind: "buffer"; readonly buffer: ArrayBuffer };
 
-export function toPlain({ code, message, kept, advice, stack = "" }: QuorateError): PlainError {
-	return { code, message, kept, advice, stack };
-}
-
-export function fromPlain({ code, message, kept, advice, stack }: PlainError): QuorateError {
-	const error = new QuorateError(code, message, { kept, advice });
-	error.stack = stack;
-	return error;
-}
+// Former names, until their last importers use `shared/errors.ts`.
+export type PlainError = SerialisedError;
+export const toPlain = (error: QuorateError): SerialisedError => serialiseError(error, "thread");
+export const fromPlain = deserialiseError;

@@ -8,12 +8,12 @@ import type { RecordedCommand } from "../../core/kernel.ts";
 import type { InFlightSummary } from "../../core/network/network.ts";
 import type { Inspection, PlainValue } from "../../core/node-api.ts";
 import type { RecordedRun, Verification } from "../../core/verify.ts";
+import type { SerialisedError } from "../../shared/errors.ts";
 import type { EventKind } from "../../shared/event-schema.ts";
 import type { Plan } from "../../shared/plan.ts";
 import type { FactQueryResult } from "../../shared/projection/latest-facts.ts";
 import type { ProjectionSnapshot } from "../../shared/projection/snapshot.ts";
 import type { NoteChange } from "../../shared/session.ts";
-import type { PlainError } from "../session-store/recorder-protocol.ts";
 import type { RecordingTarget } from "../session-store/recording.ts";
 import type { LostMessage } from "./recent-losses.ts";
 
@@ -163,7 +163,7 @@ export interface RunOutcome {
 	readonly commands: readonly RecordedCommand[];
 	readonly committedEvents: number;
 	/** The error that left the file incomplete, if any. */
-	readonly recordingFailure: PlainError | null;
+	readonly recordingFailure: SerialisedError | null;
 }
 
 /** A node's memory, disks, timers and inbox. */
@@ -197,7 +197,7 @@ export type FromCluster =
 	/** `move`: id of the request that led to this pause, or 0. */
 	| { readonly kind: "paused"; readonly virtualUs: number; readonly reason: "asked" | "until" | "predicate" | "step"; readonly move: number }
 	| { readonly kind: "commandTaken"; readonly id: number; readonly command: RecordedCommand }
-	| { readonly kind: "commandRefused"; readonly id: number; readonly error: PlainError }
+	| { readonly kind: "commandRefused"; readonly id: number; readonly error: SerialisedError }
 	/** Follows `commandTaken`. `rejectionReason` is empty if the command took effect or is scheduled for later. */
 	| { readonly kind: "commandDone"; readonly id: number; readonly rejectionReason: string }
 	/** Acknowledges `initialCommands`. `rejectionReasons` covers only those that were due immediately. */
@@ -205,11 +205,11 @@ export type FromCluster =
 	| ({ readonly kind: "inspected"; readonly id: number } & NodeContents)
 	| ({ readonly kind: "board"; readonly id: number; readonly atUs: number } & FactQueryResult)
 	/** `error` is set if the rename failed. */
-	| { readonly kind: "fileMoved"; readonly id: number; readonly path: string; readonly error: PlainError | null }
+	| { readonly kind: "fileMoved"; readonly id: number; readonly path: string; readonly error: SerialisedError | null }
 	/** Reply to `requestFlush`: all events up to the request are committed, or the run is not recorded. */
 	| { readonly kind: "inFile"; readonly id: number; readonly committedEvents: number }
 	| { readonly kind: "recording"; readonly path: string; readonly branch: number }
 	| { readonly kind: "verifyProgress"; readonly events: number }
 	| { readonly kind: "verified"; readonly verification: Verification }
 	| { readonly kind: "ended"; readonly outcome: RunOutcome }
-	| { readonly kind: "failed"; readonly error: PlainError; readonly virtualUs: number; readonly events: number; readonly stack: string };
+	| { readonly kind: "failed"; readonly error: SerialisedError; readonly virtualUs: number; readonly events: number };

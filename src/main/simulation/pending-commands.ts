@@ -1,9 +1,8 @@
 /** Accepts users' commands for a run and reports each one's outcome when it is due. Runs on the cluster thread. */
 import type { Kernel, RecordedCommand } from "../../core/kernel.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { QuorateError, serialiseError } from "../../shared/errors.ts";
 import { normaliseLine } from "../../shared/typed-text.ts";
 import { formatDurationUs } from "../../shared/units.ts";
-import { toPlain } from "../session-store/recorder-protocol.ts";
 import type { FromCluster, RunTask } from "./cluster-protocol.ts";
 
 export class PendingCommands {
@@ -36,7 +35,7 @@ export class PendingCommands {
 			return command;
 		} catch (error) {
 			if (!(error instanceof QuorateError)) throw error;
-			this.#post({ kind: "commandRefused", id, error: toPlain(error) });
+			this.#post({ kind: "commandRefused", id, error: serialiseError(error, "thread") });
 			return null;
 		}
 	}

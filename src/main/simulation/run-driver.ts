@@ -8,9 +8,9 @@ import type { Executor } from "../../core/executor.ts";
 import { Kernel, type RecordedCommand } from "../../core/kernel.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { serviceStanding } from "../../os/standing.ts";
+import { type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import { Projection } from "../../shared/projection/projection.ts";
 import type { RecordedCommand as FileCommand, RecordedCheckResult } from "../../shared/session.ts";
-import { type PlainError, toPlain } from "../session-store/recorder-protocol.ts";
 import type { RecordingTarget, SessionRecorder } from "../session-store/recording.ts";
 import { sha256 } from "../session-store/seal.ts";
 import { toQuorateError } from "../session-store/unknown-error.ts";
@@ -135,7 +135,7 @@ export class RunDriver {
 	}
 
 	/** Flushes and closes the recording of a failed run, without marking an end. */
-	abandon(): PlainError | null {
+	abandon(): SerialisedError | null {
 		try {
 			this.#kernel.flush();
 		} catch {
@@ -143,7 +143,7 @@ export class RunDriver {
 		}
 		this.#recording.close();
 		const { failure } = this.#recording;
-		return failure === null ? null : toPlain(failure);
+		return failure === null ? null : serialiseError(failure, "thread");
 	}
 
 	get nowUs(): number {
@@ -323,7 +323,7 @@ export class RunDriver {
 			this.#recording.moveTo(path);
 			this.#dependencies.post({ kind: "fileMoved", id, path, error: null });
 		} catch (error) {
-			this.#dependencies.post({ kind: "fileMoved", id, path, error: toPlain(toQuorateError(error)) });
+			this.#dependencies.post({ kind: "fileMoved", id, path, error: serialiseError(toQuorateError(error), "thread") });
 		}
 	}
 
@@ -403,7 +403,7 @@ export class RunDriver {
 			verdicts,
 			commands,
 			committedEvents: this.#recording.committedEvents,
-			recordingFailure: failure === null ? null : toPlain(failure),
+			recordingFailure: failure === null ? null : serialiseError(failure, "thread"),
 		};
 	}
 }

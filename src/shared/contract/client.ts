@@ -2,9 +2,8 @@
  * The window's client for the lab service: calls are promises, pushes are callbacks, and every message is validated against its
  * schema. The transport is injected. Pure.
  */
-import { QuorateError } from "../errors.ts";
+import { deserialiseError, QuorateError } from "../errors.ts";
 import { type CallName, type CallReply, type CallRequest, calls, contractVersion } from "./calls.ts";
-import { errorFromView } from "./errors.ts";
 import { describeZodError, type LabFrame, readLabFrame, type Welcome, writeFrame } from "./frames.ts";
 import { type Push, type PushName, pushes } from "./pushes.ts";
 
@@ -115,7 +114,7 @@ export class LabClient {
 				this.#handleReply(frame.id, frame.reply);
 				return;
 			case "refusal":
-				this.#handleRejection(frame.id, errorFromView(frame.error));
+				this.#handleRejection(frame.id, deserialiseError(frame.error, { isLogged: true }));
 				return;
 			case "push":
 				this.#handlePush(frame.push, frame.content);

@@ -7,8 +7,7 @@ import { type MessagePort, parentPort, workerData } from "node:worker_threads";
 import type { Executor } from "../../../core/executor.ts";
 import { Verifier } from "../../../core/verify.ts";
 import { registry } from "../../../os/registry.ts";
-import { assert } from "../../../shared/errors.ts";
-import { toPlain } from "../../session-store/recorder-protocol.ts";
+import { assert, serialiseError } from "../../../shared/errors.ts";
 import { sha256 } from "../../session-store/seal.ts";
 import { toQuorateError } from "../../session-store/unknown-error.ts";
 import type { ClusterJob, ExecutorOptions, FromCluster, RunTask, ToCluster } from "../../simulation/cluster-protocol.ts";
@@ -74,8 +73,7 @@ interface ThreadContext {
 
 function reportFailure(error: unknown, driver: RunDriver | undefined, post: (message: FromCluster) => void): void {
 	driver?.abandon();
-	const stack = error instanceof Error ? (error.stack ?? "") : "";
-	post({ kind: "failed", error: toPlain(toQuorateError(error)), virtualUs: driver?.nowUs ?? 0, events: driver?.events ?? 0, stack });
+	post({ kind: "failed", error: serialiseError(toQuorateError(error), "thread"), virtualUs: driver?.nowUs ?? 0, events: driver?.events ?? 0 });
 }
 
 async function run(task: RunTask, { port, progressMemory, post }: ThreadContext): Promise<void> {

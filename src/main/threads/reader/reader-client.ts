@@ -4,8 +4,7 @@
  */
 
 import { Worker } from "node:worker_threads";
-import { errorFromView } from "../../../shared/contract/errors.ts";
-import { QuorateError } from "../../../shared/errors.ts";
+import { deserialiseError, QuorateError } from "../../../shared/errors.ts";
 import type { FromReader, ProgressListener, QueryName, QueryParams, QueryResult, ToReader } from "../../log-queries/reader-protocol.ts";
 import { threadEntry } from "../thread-entry.ts";
 
@@ -137,10 +136,6 @@ export class ReaderClient {
 		}
 		this.#pending.delete(message.id);
 		if (message.kind === "answer") pending.resolve(message.answer as never);
-		else {
-			const error = errorFromView(message.error);
-			error.stack = message.stack; // keep the stack from the reader thread
-			pending.reject(error);
-		}
+		else pending.reject(deserialiseError(message.error));
 	}
 }

@@ -4,8 +4,7 @@
  */
 import { parentPort } from "node:worker_threads";
 import { registry } from "../../../os/registry.ts";
-import { errorViewOf } from "../../../shared/contract/errors.ts";
-import { assert } from "../../../shared/errors.ts";
+import { assert, serialiseError } from "../../../shared/errors.ts";
 import { LogReader } from "../../log-queries/log-reader.ts";
 import type { FromReader, ReaderRequest, ToReader } from "../../log-queries/reader-protocol.ts";
 import { cancelledError, RequestScheduler } from "../../log-queries/request-scheduler.ts";
@@ -18,8 +17,7 @@ const progressIntervalMs = 100;
 let lastProgressMs = 0;
 
 const post = (message: FromReader): void => port.postMessage(message);
-const postError = (id: number, error: unknown): void =>
-	post({ kind: "refusal", id, error: errorViewOf(fileSystemErrorOf(error) ?? error), stack: error instanceof Error ? (error.stack ?? "") : String(error) });
+const postError = (id: number, error: unknown): void => post({ kind: "refusal", id, error: serialiseError(fileSystemErrorOf(error) ?? error, "thread") });
 
 async function runQuery({ id, query, params }: ReaderRequest, yieldControl: () => Promise<void>): Promise<void> {
 	try {

@@ -8,9 +8,9 @@
 
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
 import type { LogBlock } from "../../../core/log-sink.ts";
-import { QuorateError } from "../../../shared/errors.ts";
+import { deserialiseError, QuorateError } from "../../../shared/errors.ts";
 import { type NoteChange, type RecordedCommand, sessionDetails } from "../../../shared/session.ts";
-import { control, type FromRecorder, fromPlain, type RecorderBatch, type RecorderItem, recorderStates } from "../../session-store/recorder-protocol.ts";
+import { control, type FromRecorder, type RecorderBatch, type RecorderItem, recorderStates } from "../../session-store/recorder-protocol.ts";
 import { BlockSelector, type RecordingEnd, type RecordingTarget, type SessionRecorder } from "../../session-store/recording.ts";
 import { threadEntry } from "../thread-entry.ts";
 
@@ -199,8 +199,8 @@ export class RecorderClient implements SessionRecorder {
 			const received = receiveMessageOnPort(this.#port) as { readonly message: FromRecorder } | undefined;
 			if (received === undefined) return;
 			const { message } = received;
-			if (message.kind === "failed") this.#fail(fromPlain(message.error));
-			else if (message.kind === "moved") this.#moveResult = { error: message.error === null ? null : fromPlain(message.error) };
+			if (message.kind === "failed") this.#fail(deserialiseError(message.error));
+			else if (message.kind === "moved") this.#moveResult = { error: message.error === null ? null : deserialiseError(message.error) };
 			else if (message.buffer.byteLength === bufferBytes && this.#spares.length < sparesMax) this.#spares.push(message.buffer);
 		}
 	}

@@ -4,8 +4,9 @@
  * that the kernel never blocks on it.
  */
 import { type MessagePort, workerData } from "node:worker_threads";
+import { serialiseError } from "../../../shared/errors.ts";
 import { sessionDetails } from "../../../shared/session.ts";
-import { control, type FromRecorder, type RecorderBatch, type RecorderInit, recorderStates, toPlain } from "../../session-store/recorder-protocol.ts";
+import { control, type FromRecorder, type RecorderBatch, type RecorderInit, recorderStates } from "../../session-store/recorder-protocol.ts";
 import { asQuorateError, commitEveryMs, RecordingJob } from "../../session-store/recording-job.ts";
 
 const { target, control: shared, port } = workerData as RecorderInit & { readonly port: MessagePort };
@@ -23,7 +24,7 @@ function setState(state: number): void {
 }
 
 function fail(error: unknown): void {
-	post({ kind: "failed", error: toPlain(asQuorateError(error, target.path)) });
+	post({ kind: "failed", error: serialiseError(asQuorateError(error, target.path), "thread") });
 	try {
 		job?.close(undefined);
 	} catch {
@@ -68,7 +69,7 @@ function move(recording: RecordingJob, path: string): void {
 		recording.moveTo(path);
 		post({ kind: "moved", error: null });
 	} catch (error) {
-		post({ kind: "moved", error: toPlain(asQuorateError(error, path)) });
+		post({ kind: "moved", error: serialiseError(asQuorateError(error, path), "thread") });
 	}
 }
 

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { errorCodes, QuorateError } from "../errors.ts";
-import { errorFromView, errorViewOf } from "./errors.ts";
+import { deserialiseError, errorCodes, QuorateError, serialiseError } from "./errors.ts";
 
 const secret = "/home/teacher/Quorate/key.yaml";
 
@@ -12,13 +11,13 @@ test.each([
 	["undefined", undefined],
 	["null", null],
 ])("an unexpected error (%s) is serialised without its details", (_, thrown) => {
-	const view = errorViewOf(thrown);
+	const view = serialiseError(thrown);
 	expect(view.code).toBe("internal");
 	expect(JSON.stringify(view)).not.toMatch(/teacher|EACCES|TypeError|\bat \b|\.ts/);
 });
 
 test.each(["ENOSPC", "EDQUOT", "EFBIG"])("a full disk (%s) is reported as disk-full, without details", (code) => {
-	const view = errorViewOf(Object.assign(new Error(`${code}: write ${secret}`), { code }));
+	const view = serialiseError(Object.assign(new Error(`${code}: write ${secret}`), { code }));
 	expect(view.code).toBe("disk-full");
 	expect(JSON.stringify(view)).not.toContain("teacher");
 	expect([view.kept, view.advice]).not.toContain("");
@@ -27,10 +26,17 @@ test.each(["ENOSPC", "EDQUOT", "EFBIG"])("a full disk (%s) is reported as disk-f
 test("a QuorateError is serialised with its code and texts, truncated to the limit", () => {
 	const details = { kept: "All of it.", advice: "Try again." };
 	for (const error of [new QuorateError("too-busy", "wait", details), new QuorateError("session-locked", "locked", details)])
-		expect(errorFromView(errorViewOf(error))).toMatchObject({ name: "QuorateError", code: error.code, message: error.message, ...details });
+		expect(deserialiseError(serialiseError(error))).toMatchObject({ name: "QuorateError", code: error.code, message: error.message, ...details });
 	const long = "x".repeat(10_000);
-	const view = errorViewOf(new QuorateError("usage", long, { kept: long, advice: long }));
+	const view = serialiseError(new QuorateError("usage", long, { kept: long, advice: long }));
 	expect([view.message.length, view.kept.length, view.advice.length]).toEqual([4_096, 4_096, 4_096]);
+});
+
+test("another thread gets the full texts, the position and the stack; a user gets neither position nor stack", () => {
+	const error = new QuorateError("internal", "x".repeat(10_000), { position: 7 });
+	const copy = deserialiseError(serialiseError(error, "thread"));
+	expect([copy.message, copy.position, copy.stack, copy.isLogged]).toEqual([error.message, 7, error.stack, false]);
+	expect(Object.keys(serialiseError(copy))).toEqual(["code", "message", "kept", "advice"]);
 });
 
 test("every code is listed once", () => {
