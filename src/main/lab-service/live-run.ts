@@ -18,7 +18,7 @@ import { RunControl } from "./run-control.ts";
 /** `refusal` is why the command was rejected at its scheduled time; empty if it was applied. */
 export type CommandResult = { readonly atUs: number; readonly line: string; readonly refusal: string };
 export type InspectReply = FromCluster & { readonly kind: "inspected" };
-type FactsReply = FromCluster & { readonly kind: "board" };
+type FactsReply = FromCluster & { readonly kind: "facts" };
 type CurrentView = Push<"status">["now"];
 
 export interface LiveRunListener {
@@ -210,7 +210,7 @@ export class LiveRun {
 
 	#handleMessage(message: FromCluster): void {
 		switch (message.kind) {
-			case "commandTaken":
+			case "commandAccepted":
 				this.commands.push(message.command);
 				this.#acceptedCommands.set(message.id, message.command);
 				return;
@@ -220,25 +220,25 @@ export class LiveRun {
 			case "commandRefused":
 				this.#commandReplies.reject(message.id, deserialiseError(message.error));
 				return;
-			case "wishesTaken":
+			case "initialCommandsAccepted":
 				this.commands.push(...message.commands);
 				this.#forkRejections.resolve(message.rejectionReasons);
 				return;
 			case "inspected":
 				this.#inspectReplies.resolve(message.id, message);
 				return;
-			case "board":
+			case "facts":
 				this.#factsReplies.resolve(message.id, message);
 				return;
 			case "fileMoved":
 				if (message.error === null) this.#moveReplies.resolve(message.id, undefined);
 				else this.#moveReplies.reject(message.id, deserialiseError(message.error));
 				return;
-			case "inFile":
+			case "flushed":
 				this.#flushReplies.resolve(message.id, message.committedEvents);
 				return;
 			case "paused":
-				this.control.onPaused(message.move);
+				this.control.onPaused(message.sequence);
 				this.#pausedAtUs = Math.max(this.#pausedAtUs, message.virtualUs);
 				this.#listener.onPaused(this, message);
 				return;

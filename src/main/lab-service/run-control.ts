@@ -72,7 +72,7 @@ export class RunControl {
 		this.#clearOverrides();
 		if (waitFor !== null) this.#setBreakpoint(toBreakpoint(waitFor, this.#dependencies.virtualUs()));
 		if (untilUs === null) this.#sendControl("resume");
-		else this.#dependencies.send({ kind: "runUntil", untilUs, move: ++this.#sequence });
+		else this.#dependencies.send({ kind: "runUntil", untilUs, sequence: ++this.#sequence });
 	}
 
 	toEnd(): void {
@@ -81,14 +81,14 @@ export class RunControl {
 		this.#sendControl("resume");
 	}
 
-	/** @param move sequence number of the request that led to the pause; 0 from a thread restarted by the watchdog */
-	onPaused(move: number): void {
+	/** @param sequence number of the request that led to the pause; 0 from a thread restarted by the watchdog */
+	onPaused(sequence: number): void {
 		// Ignore a late pause: a newer request has its own overrides.
-		if (move === this.#sequence || move === 0) this.#clearOverrides();
+		if (sequence === this.#sequence || sequence === 0) this.#clearOverrides();
 	}
 
 	#sendControl(kind: "resume" | "pause" | "step"): void {
-		this.#dependencies.send({ kind, move: ++this.#sequence });
+		this.#dependencies.send({ kind, sequence: ++this.#sequence });
 	}
 
 	#overrideSpeed(): void {

@@ -113,11 +113,11 @@ export interface ReaderRequest {
 }
 
 /** A new request, or the cancellation of one. */
-export type ToReader = ({ readonly kind: "question" } & ReaderRequest) | { readonly kind: "callOff"; readonly id: number };
+export type ToReader = ({ readonly kind: "request" } & ReaderRequest) | { readonly kind: "cancel"; readonly id: number };
 
 export type FromReader =
-	| { readonly kind: "answer"; readonly id: number; readonly answer: unknown }
-	| { readonly kind: "refusal"; readonly id: number; readonly error: SerialisedError }
+	| { readonly kind: "result"; readonly id: number; readonly result: unknown }
+	| { readonly kind: "error"; readonly id: number; readonly error: SerialisedError }
 	| { readonly kind: "progress"; readonly id: number; readonly done: number; readonly total: number };
 
 /** Called periodically during a long query. */

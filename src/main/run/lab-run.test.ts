@@ -62,7 +62,7 @@ describe("a run on its own thread", () => {
 		const inspected = observer.next("inspected");
 		observer.run.inspect(0);
 		expect((await inspected).services).toMatchObject({ ping: { "server-1": { sent: 3, answered: 3 } } });
-		const taken = observer.next("commandTaken");
+		const taken = observer.next("commandAccepted");
 		const id = observer.run.command("crash server-1");
 		expect(await taken).toMatchObject({ id, command: { atUs: 2_500_000, line: "crash server-1", origin: "user" } });
 		observer.run.send({ kind: "resume" });

@@ -103,7 +103,7 @@ export class LabRun {
 	 */
 	requestFacts(names: readonly number[]): number {
 		const id = ++this.#lastRequestId;
-		this.#client.send({ kind: "board", id, names });
+		this.#client.send({ kind: "facts", id, names });
 		return id;
 	}
 
@@ -117,7 +117,7 @@ export class LabRun {
 	/** Requests a reply once all events so far are in the session file. @returns the request id */
 	requestFlush(): number {
 		const id = ++this.#lastRequestId;
-		const request: ToCluster = { kind: "untilInFile", id };
+		const request: ToCluster = { kind: "flush", id };
 		this.#pending.set(id, request);
 		this.#client.send(request);
 		return id;
@@ -160,15 +160,15 @@ export class LabRun {
 				this.#nextLineIndex = Math.max(this.#nextLineIndex, (message.lines.at(-1)?.index ?? -1) + 1);
 				this.#listener.onLines?.(message.lines, message.omitted);
 				return;
-			case "commandTaken":
+			case "commandAccepted":
 				this.#pending.delete(message.id);
 				this.#commands.push(message.command);
 				return;
 			case "commandRefused":
-			case "inFile":
+			case "flushed":
 				this.#pending.delete(message.id);
 				return;
-			case "wishesTaken":
+			case "initialCommandsAccepted":
 				this.#areForkCommandsTaken = true;
 				this.#commands.push(...message.commands);
 				return;
@@ -189,7 +189,7 @@ export class LabRun {
 			case "commandDone":
 			case "paused":
 			case "inspected":
-			case "board":
+			case "facts":
 			case "verifyProgress":
 			case "verified":
 				return; // handled by the listener

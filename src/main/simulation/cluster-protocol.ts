@@ -92,24 +92,24 @@ export type ClusterJob =
 
 export type ToCluster =
 	| { readonly kind: "stop" }
-	/** `move` is a request id that the resulting `paused` message echoes. */
-	| { readonly kind: "pause" | "resume" | "step"; readonly move?: number }
+	/** `sequence` is a request number that the resulting `paused` message echoes. */
+	| { readonly kind: "pause" | "resume" | "step"; readonly sequence?: number }
 	| { readonly kind: "speed"; readonly speed: Speed }
 	/** Largest fraction of wall time that the run may use. Above 0; initially 1. */
 	| { readonly kind: "share"; readonly ratio: number }
 	/** Runs to this time and pauses. */
-	| { readonly kind: "runUntil"; readonly untilUs: number; readonly move?: number }
+	| { readonly kind: "runUntil"; readonly untilUs: number; readonly sequence?: number }
 	| { readonly kind: "pauseWhen"; readonly predicate: Breakpoint | null }
 	| { readonly kind: "command"; readonly id: number; readonly line: string; readonly atUs: number }
 	/** A note change to record. */
 	| { readonly kind: "note"; readonly note: NoteChange }
 	| { readonly kind: "inspect"; readonly id: number; readonly node: number }
 	/** `names`: indices into the plan's names. */
-	| { readonly kind: "board"; readonly id: number; readonly names: readonly number[] }
+	| { readonly kind: "facts"; readonly id: number; readonly names: readonly number[] }
 	/** Renames the session file. */
 	| { readonly kind: "moveFile"; readonly id: number; readonly path: string }
-	/** Requests an `flush` reply once all events so far are committed. */
-	| { readonly kind: "untilInFile"; readonly id: number };
+	/** Requests a `flushed` reply once all events so far are committed. */
+	| { readonly kind: "flush"; readonly id: number };
 
 export type RunMode = "running" | "paused" | "ended";
 
@@ -194,20 +194,20 @@ export type FromCluster =
 	| { readonly kind: "status"; readonly status: RunStatus }
 	/** `omitted`: lines dropped since the last message because of the limit. */
 	| { readonly kind: "lines"; readonly lines: readonly EventLine[]; readonly omitted: number }
-	/** `move`: id of the request that led to this pause, or 0. */
-	| { readonly kind: "paused"; readonly virtualUs: number; readonly reason: "asked" | "until" | "predicate" | "step"; readonly move: number }
-	| { readonly kind: "commandTaken"; readonly id: number; readonly command: RecordedCommand }
+	/** `sequence`: number of the request that led to this pause, or 0. */
+	| { readonly kind: "paused"; readonly virtualUs: number; readonly reason: "asked" | "until" | "predicate" | "step"; readonly sequence: number }
+	| { readonly kind: "commandAccepted"; readonly id: number; readonly command: RecordedCommand }
 	| { readonly kind: "commandRefused"; readonly id: number; readonly error: SerialisedError }
-	/** Follows `commandTaken`. `rejectionReason` is empty if the command took effect or is scheduled for later. */
+	/** Follows `commandAccepted`. `rejectionReason` is empty if the command took effect or is scheduled for later. */
 	| { readonly kind: "commandDone"; readonly id: number; readonly rejectionReason: string }
 	/** Acknowledges `initialCommands`. `rejectionReasons` covers only those that were due immediately. */
-	| { readonly kind: "wishesTaken"; readonly commands: readonly RecordedCommand[]; readonly rejectionReasons: readonly string[] }
+	| { readonly kind: "initialCommandsAccepted"; readonly commands: readonly RecordedCommand[]; readonly rejectionReasons: readonly string[] }
 	| ({ readonly kind: "inspected"; readonly id: number } & NodeContents)
-	| ({ readonly kind: "board"; readonly id: number; readonly atUs: number } & FactQueryResult)
+	| ({ readonly kind: "facts"; readonly id: number; readonly atUs: number } & FactQueryResult)
 	/** `error` is set if the rename failed. */
 	| { readonly kind: "fileMoved"; readonly id: number; readonly path: string; readonly error: SerialisedError | null }
-	/** Reply to `requestFlush`: all events up to the request are committed, or the run is not recorded. */
-	| { readonly kind: "inFile"; readonly id: number; readonly committedEvents: number }
+	/** Reply to `flush`: all events up to the request are committed, or the run is not recorded. */
+	| { readonly kind: "flushed"; readonly id: number; readonly committedEvents: number }
 	| { readonly kind: "recording"; readonly path: string; readonly branch: number }
 	| { readonly kind: "verifyProgress"; readonly events: number }
 	| { readonly kind: "verified"; readonly verification: Verification }

@@ -12,7 +12,7 @@ describe("commands", () => {
 				{ when: past(700_000), act: send({ kind: "command", id: 8, line: "restart b", atUs: 1_500_000 }) },
 			),
 		});
-		const taken = driving.of("commandTaken");
+		const taken = driving.of("commandAccepted");
 		expect(taken.map(({ id, command }) => [id, command.line])).toEqual([
 			[7, "crash b"],
 			[8, "restart b"],
@@ -80,7 +80,7 @@ describe("a command to a paused run", () => {
 				{ when: past(333_333), act: send({ kind: "pause" }) },
 				{ when: paused(1), act: send(command(1, "crash b"), command(2, "crash b")) },
 				{
-					when: ({ posted }) => posted.some(({ kind }) => kind === "commandTaken") && posted.at(-1)?.kind === "status",
+					when: ({ posted }) => posted.some(({ kind }) => kind === "commandAccepted") && posted.at(-1)?.kind === "status",
 					act: (driving) => {
 						const { status } = driving.of("status").at(-1) as {
 							readonly status: { readonly view: { readonly nodes: readonly { readonly status: string }[]; readonly events: number } };
@@ -92,7 +92,7 @@ describe("a command to a paused run", () => {
 				},
 			),
 		});
-		const taken = driving.of("commandTaken").map(({ command: { atUs } }) => atUs);
+		const taken = driving.of("commandAccepted").map(({ command: { atUs } }) => atUs);
 		expect(taken[0]).toBe(taken[1]);
 		expect(seen).toMatchObject({ status: "down", lines: ["b crashed", "command without effect: crash b: b is already down (user)"] });
 		expect((seen as unknown as { recorded: number }).recorded).toBe((seen as unknown as { events: number }).events);
@@ -110,7 +110,7 @@ describe("a command to a paused run", () => {
 				{ when: paused(5), act: send({ kind: "resume" }) },
 			),
 		});
-		expect(driving.of("commandTaken")).toHaveLength(2);
+		expect(driving.of("commandAccepted")).toHaveLength(2);
 		expect(outcome.finished).toBe(true);
 		expect(outcome.digest).toBe(referenceDigest(outcome.commands));
 	});

@@ -27,7 +27,7 @@ export class PendingCommands {
 			if (atUs > this.#kernel.commandUs && atUs >= this.#untilUs)
 				throw new QuorateError("command-invalid", `The run ends at ${formatDurationUs(this.#untilUs)}, before this command`);
 			const command = this.#kernel.command(normaliseLine(line), atUs);
-			this.#post({ kind: "commandTaken", id, command });
+			this.#post({ kind: "commandAccepted", id, command });
 			const { commandUs } = this.#kernel;
 			if (command.atUs > commandUs) this.#post({ kind: "commandDone", id, rejectionReason: "" });
 			else if (commandUs >= this.#untilUs) this.#post({ kind: "commandDone", id, rejectionReason: "The run has ended" });
@@ -45,7 +45,7 @@ export class PendingCommands {
 		const commands = initialCommands.map(({ atUs, line }) => this.#kernel.command(line, atUs));
 		this.#rejectionReasons = [];
 		applyDue(commands);
-		this.#post({ kind: "wishesTaken", commands, rejectionReasons: this.#rejectionReasons });
+		this.#post({ kind: "initialCommandsAccepted", commands, rejectionReasons: this.#rejectionReasons });
 		this.#rejectionReasons = null;
 	}
 

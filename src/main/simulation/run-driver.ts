@@ -69,7 +69,7 @@ export class RunDriver {
 	#isStopped = false;
 	#goalUs: number;
 	/** Id of the latest pause, resume or step request; see `ToCluster`. */
-	#move = 0;
+	#sequence = 0;
 	#windowsMax = 64;
 	/** Largest fraction of wall time that this run may use. */
 	#shareRatio = 1;
@@ -223,7 +223,7 @@ export class RunDriver {
 				this.#isStopped = true;
 				return;
 			case "pause":
-				this.#move = request.move ?? 0;
+				this.#sequence = request.sequence ?? 0;
 				this.#pause("asked");
 				return;
 			case "resume":
@@ -233,7 +233,7 @@ export class RunDriver {
 				this.#resume(Math.min(request.untilUs, this.#task.untilUs), request);
 				return;
 			case "step":
-				this.#move = request.move ?? 0;
+				this.#sequence = request.sequence ?? 0;
 				if (this.#kernel.nextUs < this.#task.untilUs) this.#kernel.step();
 				this.#pause("step");
 				return;
@@ -255,13 +255,13 @@ export class RunDriver {
 			case "inspect":
 				this.#dependencies.post({ kind: "inspected", id: request.id, ...contentsOf(this.#kernel, request.node) });
 				return;
-			case "board":
+			case "facts":
 				this.#reportFacts(request.id, request.names);
 				return;
 			case "moveFile":
 				this.#moveFile(request.id, request.path);
 				return;
-			case "untilInFile":
+			case "flush":
 				this.#recording.requestFlush(request.id, this.#kernel, this.#dependencies.nowMs());
 				return;
 		}
@@ -271,7 +271,7 @@ export class RunDriver {
 		this.#breakpoints.isHit = false;
 		this.#mode = "paused";
 		this.#syncState();
-		this.#dependencies.post({ kind: "paused", virtualUs: this.#kernel.nowUs, reason, move: this.#move });
+		this.#dependencies.post({ kind: "paused", virtualUs: this.#kernel.nowUs, reason, sequence: this.#sequence });
 	}
 
 	/** Applies commands that are due now even though the run is paused. Nothing is applied at the run's end. */
@@ -293,8 +293,8 @@ export class RunDriver {
 		return this.#recording.isBehind(this.#kernel) ? commitPollMs : pausedSleepMs;
 	}
 
-	#resume(goalUs: number, { move = 0 }: { readonly move?: number }): void {
-		this.#move = move;
+	#resume(goalUs: number, { sequence = 0 }: { readonly sequence?: number }): void {
+		this.#sequence = sequence;
 		this.#goalUs = goalUs;
 		this.#mode = "running";
 		this.#pacer.anchor(this.#dependencies.nowMs(), this.#kernel.nowUs);
@@ -315,7 +315,7 @@ export class RunDriver {
 
 	#reportFacts(id: number, names: readonly number[]): void {
 		const part = this.#liveState?.board(names) ?? { entries: [], omitted: 0 };
-		this.#dependencies.post({ kind: "board", id, atUs: this.#kernel.nowUs, ...part });
+		this.#dependencies.post({ kind: "facts", id, atUs: this.#kernel.nowUs, ...part });
 	}
 
 	#moveFile(id: number, path: string): void {

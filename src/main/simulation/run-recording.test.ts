@@ -74,7 +74,7 @@ describe("recording", () => {
 
 describe("a flush request", () => {
 	const recording: RunTask["recording"] = { kind: "at-once", target: { kind: "continue", path: "memory", branch: 0 } };
-	const flushRequest = (id: number) => ({ kind: "untilInFile", id }) as const;
+	const flushRequest = (id: number) => ({ kind: "flush", id }) as const;
 
 	test("is acknowledged only after its events are committed, and concurrent requests share one commit", async () => {
 		const eventsAtRequest = new Map<number, number>();
@@ -101,18 +101,18 @@ describe("a flush request", () => {
 				{
 					when: past(310_000),
 					act: (current) => {
-						expect(current.of("inFile")).toEqual([]);
+						expect(current.of("flushed")).toEqual([]);
 						if (current.recorder !== null) current.recorder.isStuck = false;
 						commits.push(current.recorder?.commits ?? 0);
 					},
 				},
 				{
-					when: ({ posted }) => posted.filter(({ kind }) => kind === "inFile").length === 4,
+					when: ({ posted }) => posted.filter(({ kind }) => kind === "flushed").length === 4,
 					act: (current) => void commits.push(current.recorder?.commits ?? 0),
 				},
 			),
 		});
-		const replies = driving.of("inFile");
+		const replies = driving.of("flushed");
 		expect(replies.map(({ id }) => id)).toEqual([1, 2, 3, 4]);
 		for (const { id, committedEvents } of replies) expect(committedEvents).toBeGreaterThanOrEqual(eventsAtRequest.get(id) ?? Number.POSITIVE_INFINITY);
 		expect((commits[1] ?? 0) - (commits[0] ?? 0)).toBe(1);
@@ -125,7 +125,7 @@ describe("a flush request", () => {
 			onSleep: script(
 				{ when: ({ sleepCount }) => sleepCount >= 5, act: send({ kind: "step" }, { kind: "step" }, { kind: "step" }, flushRequest(7)) },
 				{
-					when: ({ posted }) => posted.some(({ kind }) => kind === "inFile"),
+					when: ({ posted }) => posted.some(({ kind }) => kind === "flushed"),
 					act: (current) => {
 						events = current.driver.events;
 						current.send({ kind: "resume" });
@@ -134,12 +134,12 @@ describe("a flush request", () => {
 			),
 		});
 		expect(events).toBeGreaterThanOrEqual(3);
-		expect(driving.of("inFile")).toEqual([{ kind: "inFile", id: 7, committedEvents: events }]);
+		expect(driving.of("flushed")).toEqual([{ kind: "flushed", id: 7, committedEvents: events }]);
 	});
 
 	test("is acknowledged immediately if the run is not recorded", async () => {
 		const { driving } = await runDriver({ task: { speed: 1 }, onSleep: script({ when: past(300_000), act: send(flushRequest(1)) }) });
-		expect(driving.of("inFile")).toEqual([{ kind: "inFile", id: 1, committedEvents: 0 }]);
+		expect(driving.of("flushed")).toEqual([{ kind: "flushed", id: 1, committedEvents: 0 }]);
 	});
 });
 
@@ -157,7 +157,7 @@ describe("a branch", () => {
 		expect(outcome.digest).toBe(referenceDigest([...earlier, { atUs: 1_200_000, line: "resume b", origin: "user" }]));
 		expect(outcome.wallMs).toBeGreaterThan(990);
 		expect(outcome.wallMs).toBeLessThan(1_100);
-		expect(driving.of("wishesTaken")[0]?.commands).toEqual([{ atUs: 1_200_000, line: "resume b", origin: "user" }]);
+		expect(driving.of("initialCommandsAccepted")[0]?.commands).toEqual([{ atUs: 1_200_000, line: "resume b", origin: "user" }]);
 	});
 
 	test("records from the branch point, including earlier commands", async () => {

@@ -100,7 +100,7 @@ export class RunRecording {
 	serveFlushRequests(kernel: Kernel, nowMs: number): void {
 		const { committedEvents } = this;
 		const isCommitted = ({ events }: { readonly events: number }): boolean => this.#recorder === null || events <= committedEvents;
-		for (const { id } of this.#flushRequests.filter(isCommitted)) this.#dependencies.post({ kind: "inFile", id, committedEvents });
+		for (const { id } of this.#flushRequests.filter(isCommitted)) this.#dependencies.post({ kind: "flushed", id, committedEvents });
 		this.#flushRequests = this.#flushRequests.filter((request) => !isCommitted(request));
 		if (this.hasFlushRequests && committedEvents >= this.#flushedEvents) this.flush(kernel, nowMs);
 	}

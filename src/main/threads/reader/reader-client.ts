@@ -58,10 +58,10 @@ export class ReaderClient {
 			return Promise.reject(new QuorateError("too-busy", "Too many requests are waiting", { advice: "Try again in a moment." }));
 		const id = ++this.#lastId;
 		const { promise, resolve, reject } = Promise.withResolvers<QueryResult<Name>>();
-		const cancel = (): void => this.#worker?.postMessage({ kind: "callOff", id } satisfies ToReader);
+		const cancel = (): void => this.#worker?.postMessage({ kind: "cancel", id } satisfies ToReader);
 		const settled = promise.catch(() => {}).finally(() => signal?.removeEventListener("abort", cancel));
 		this.#pending.set(id, { resolve: resolve as PendingQuery["resolve"], reject, onProgress, path, settled });
-		this.#ensureWorker().postMessage({ kind: "question", id, query: name, params } satisfies ToReader);
+		this.#ensureWorker().postMessage({ kind: "request", id, query: name, params } satisfies ToReader);
 		signal?.addEventListener("abort", cancel);
 		return promise;
 	}
@@ -135,7 +135,7 @@ export class ReaderClient {
 			return;
 		}
 		this.#pending.delete(message.id);
-		if (message.kind === "answer") pending.resolve(message.answer as never);
+		if (message.kind === "result") pending.resolve(message.result as never);
 		else pending.reject(deserialiseError(message.error));
 	}
 }

@@ -17,7 +17,7 @@ const progressIntervalMs = 100;
 let lastProgressMs = 0;
 
 const post = (message: FromReader): void => port.postMessage(message);
-const postError = (id: number, error: unknown): void => post({ kind: "refusal", id, error: serialiseError(fileSystemErrorOf(error) ?? error, "thread") });
+const postError = (id: number, error: unknown): void => post({ kind: "error", id, error: serialiseError(fileSystemErrorOf(error) ?? error, "thread") });
 
 async function runQuery({ id, query, params }: ReaderRequest, yieldControl: () => Promise<void>): Promise<void> {
 	try {
@@ -27,7 +27,7 @@ async function runQuery({ id, query, params }: ReaderRequest, yieldControl: () =
 			lastProgressMs = nowMs;
 			post({ kind: "progress", id, done, total });
 		};
-		post({ kind: "answer", id, answer: await reader.handle(query, params as never, { onProgress: reportProgress, yieldControl }) });
+		post({ kind: "result", id, result: await reader.handle(query, params as never, { onProgress: reportProgress, yieldControl }) });
 	} catch (error) {
 		postError(id, error);
 	}
@@ -38,4 +38,4 @@ const scheduler = new RequestScheduler({
 	drop: ({ id }) => postError(id, cancelledError()),
 	pollMessages: () => new Promise(setImmediate),
 });
-port.on("message", (message: ToReader) => (message.kind === "callOff" ? scheduler.cancel(message.id) : scheduler.enqueue(message)));
+port.on("message", (message: ToReader) => (message.kind === "cancel" ? scheduler.cancel(message.id) : scheduler.enqueue(message)));
