@@ -12,7 +12,7 @@ import { strings } from "../strings.ts";
 import { Timeline } from "../timeline/Timeline.tsx";
 import { viewsOf } from "../views/registry.ts";
 import { ActBar } from "./ActBar.tsx";
-import { useLessonState } from "./context.ts";
+import { useLesson, useLessonState } from "./context.ts";
 import { BarChart } from "./drawing/BarChart.tsx";
 import { CaptionedDrawing } from "./drawing/CaptionedDrawing.tsx";
 import { ChartScale } from "./drawing/ChartScale.tsx";
@@ -156,7 +156,9 @@ function View({
 	readonly block: BlockOf<"show">;
 	readonly isActive: boolean;
 }): ReactElement {
-	const drawn = { run, highlight, hide, isActive };
+	const lesson = useLesson();
+	const acceptsCommands = useLessonState(isFree);
+	const drawn = { run, highlight, hide, isActive, acceptsCommands, command: (...lines: readonly string[]) => void lesson.command(...lines) };
 	if (view === "topology") return <ClusterDrawing {...drawn} />;
 	if (needsRows({ view, series })) return <RowChart run={run} series={series} isActive={isActive} />;
 	if (view === "chart") return <BarChart run={run} series={series} heading={heading} />;

@@ -39,6 +39,10 @@ export interface DrawingProps {
 	readonly hide: readonly string[];
 	/** Whether the student can select and act on elements. */
 	readonly isActive: boolean;
+	/** Whether the lesson step is waiting for the student's commands. */
+	readonly acceptsCommands: boolean;
+	/** Submits commands in palette syntax as one turn of the student. */
+	command(...lines: readonly string[]): void;
 }
 
 interface ClusterDrawingProps extends DrawingProps {

@@ -4,8 +4,6 @@ import { type ReactElement, useMemo } from "react";
 import { stateSampled } from "../../../os/drives/fact-names.ts";
 import { useStore } from "../../state/store.ts";
 import { lessonDrivesStrings as labels } from "../../strings/views/lesson-drives.ts";
-import { useLesson, useLessonState } from "../context.ts";
-import { isFree } from "../lesson-state.ts";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
 import { buildDriveRacks, type RackModel } from "./drive-racks.ts";
 import { useRunFacts } from "./use-run-facts.ts";
@@ -13,12 +11,12 @@ import "./service-drawings.css";
 
 const factNames = [stateSampled];
 
-export function DrivesDrawing({ run, isActive }: DrawingProps): ReactElement {
+export function DrivesDrawing({ run, isActive, acceptsCommands, command }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, factNames);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const { plan } = run;
 	const { regions, data } = useMemo(() => buildDriveRacks({ plan, facts, view }), [plan, facts, view]);
-	const canAct = useLessonState(isFree) && isActive;
+	const canAct = acceptsCommands && isActive;
 	return (
 		<section className="places" aria-label={labels.label}>
 			<div className="places-regions">
@@ -26,7 +24,7 @@ export function DrivesDrawing({ run, isActive }: DrawingProps): ReactElement {
 					<article key={name} className="place is-empty">
 						<strong className="place-name">{labels.region(name)}</strong>
 						{racks.map((rack) => (
-							<Rack key={rack.name} rack={rack} canAct={canAct} />
+							<Rack key={rack.name} rack={rack} canAct={canAct} command={command} />
 						))}
 					</article>
 				))}
@@ -51,12 +49,14 @@ export function DrivesDrawing({ run, isActive }: DrawingProps): ReactElement {
 	);
 }
 
-function Rack({ rack: { region, name, nodes, drives, working }, canAct }: { readonly rack: RackModel; readonly canAct: boolean }): ReactElement {
-	const lesson = useLesson();
+interface RackProps extends Pick<DrawingProps, "command"> {
+	readonly rack: RackModel;
+	readonly canAct: boolean;
+}
+
+function Rack({ rack: { region, name, nodes, drives, working }, canAct, command }: RackProps): ReactElement {
 	const isDown = working === 0;
-	const destroy = async (): Promise<void> => {
-		await lesson.command(...["crash", "wipe"].map((command) => `${command} ${nodes.join(" ")}`));
-	};
+	const destroy = (): void => command(...["crash", "wipe"].map((verb) => `${verb} ${nodes.join(" ")}`));
 	return (
 		<div className={isDown ? "drive-rack is-down" : "drive-rack"}>
 			{!canAct && <HardDrive className="drive-picture" strokeWidth={1.7} aria-hidden="true" />}
@@ -65,7 +65,7 @@ function Rack({ rack: { region, name, nodes, drives, working }, canAct }: { read
 				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? labels.destroyed : labels.drives(drives)}</span>
 			</span>
 			{canAct && !isDown && (
-				<button type="button" className="button" aria-label={labels.destroy(`${labels.region(region)}, ${labels.rack(name)}`)} onClick={() => void destroy()}>
+				<button type="button" className="button" aria-label={labels.destroy(`${labels.region(region)}, ${labels.rack(name)}`)} onClick={destroy}>
 					{labels.burn}
 				</button>
 			)}

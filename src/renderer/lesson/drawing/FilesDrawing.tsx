@@ -6,29 +6,26 @@ import { Flame, FolderOpen, Image, Laptop, Save } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { useStore } from "../../state/store.ts";
 import { lessonFilesStrings as labels } from "../../strings/views/lesson-files.ts";
-import { useLesson, useLessonState } from "../context.ts";
-import { isFree } from "../lesson-state.ts";
 import type { DrawingProps } from "./ClusterDrawing.tsx";
 import { buildFileLocations, type FileLocations, fileLocationFacts, type RegionModel } from "./file-locations.ts";
 import { NodeButton } from "./NodeButton.tsx";
 import { useRunFacts } from "./use-run-facts.ts";
 import "./service-drawings.css";
 
-export function FilesDrawing({ run, isActive }: DrawingProps): ReactElement {
+export function FilesDrawing({ run, isActive, acceptsCommands, command }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, fileLocationFacts);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
-	const canAct = useLessonState(isFree) && isActive;
-	const lesson = useLesson();
+	const canAct = acceptsCommands && isActive;
 	const { plan } = run;
 	const { regions, user } = useMemo(() => buildFileLocations({ plan, facts, view }), [plan, facts, view]);
 	/** Simulates a fire: the servers restart with empty drives. */
-	const destroy = async ({ servers }: RegionModel): Promise<void> => {
+	const destroy = ({ servers }: RegionModel): void => {
 		const names = servers.map(({ name }) => name).join(" ");
-		await lesson.command(...["crash", "wipe", "restart"].map((command) => `${command} ${names}`));
+		command(...["crash", "wipe", "restart"].map((verb) => `${verb} ${names}`));
 	};
 	return (
 		<section className="places" aria-label={labels.label}>
-			{user !== null && <User user={user} canAct={canAct} />}
+			{user !== null && <User user={user} canAct={canAct} command={command} />}
 			<div className="places-regions">
 				{regions.map((region) => {
 					const copies = region.servers.filter(({ hasCopy }) => hasCopy).length;
@@ -46,7 +43,7 @@ export function FilesDrawing({ run, isActive }: DrawingProps): ReactElement {
 								))}
 							</ul>
 							{canAct && (
-								<button type="button" className="button" onClick={() => void destroy(region)}>
+								<button type="button" className="button" onClick={() => destroy(region)}>
 									<Flame aria-hidden="true" /> {labels.destroy(labels.region(region.name))}
 								</button>
 							)}
@@ -58,9 +55,13 @@ export function FilesDrawing({ run, isActive }: DrawingProps): ReactElement {
 	);
 }
 
-function User({ user: { laptop, file, state, save }, canAct }: { readonly user: NonNullable<FileLocations["user"]>; readonly canAct: boolean }): ReactElement {
-	const lesson = useLesson();
-	const ask = (line: string): void => void lesson.command(`ask ${laptop} ${JSON.stringify(line)}`);
+interface UserProps extends Pick<DrawingProps, "command"> {
+	readonly user: NonNullable<FileLocations["user"]>;
+	readonly canAct: boolean;
+}
+
+function User({ user: { laptop, file, state, save }, canAct, command }: UserProps): ReactElement {
+	const ask = (line: string): void => command(`ask ${laptop} ${JSON.stringify(line)}`);
 	const isBad = state === "lost" || state === "notSaved" || state === "unavailable";
 	const isGood = state === "saved" || state === "opened";
 	return (

@@ -6,8 +6,6 @@ import { useStore } from "../../state/store.ts";
 import { lessonShellStrings as labels } from "../../strings/views/lesson-shell.ts";
 import type { TypedLine } from "../../views/shell/model.ts";
 import { Prompt } from "../../views/shell/Prompt.tsx";
-import { useLesson, useLessonState } from "../context.ts";
-import { isFree } from "../lesson-state.ts";
 import { clockText, timeText } from "../time-text.ts";
 import { ClusterDrawing, type DrawingProps } from "./ClusterDrawing.tsx";
 import { buildShellModel, shellModelFacts } from "./shell-model.ts";
@@ -19,9 +17,7 @@ const waitStepUs = 100_000;
 const leaders: ReadonlySet<number> = new Set();
 
 export function ShellDrawing(props: DrawingProps): ReactElement {
-	const { run } = props;
-	const lesson = useLesson();
-	const canType = useLessonState(isFree);
+	const { run, acceptsCommands, command } = props;
 	const facts = useRunFacts(run, shellModelFacts);
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
 	const { laptop, lines } = useMemo(() => buildShellModel({ plan: run.plan, facts, isUp: (node) => nodes?.[node]?.status === "up" }), [run, facts, nodes]);
@@ -33,12 +29,12 @@ export function ShellDrawing(props: DrawingProps): ReactElement {
 			{laptop !== undefined && (
 				<section className="shell-terminal" aria-label={labels.terminal(laptop.name)}>
 					<Lines run={run} lines={laptop.lines} />
-					{canType && (
+					{acceptsCommands && (
 						<Prompt
 							laptop={laptop.name}
 							words={laptop.words}
 							history={laptop.lines.map(({ line }) => line)}
-							onSubmit={(typed) => void lesson.command(`ask ${laptop.name} ${JSON.stringify(typed.replace(/\s+/, " "))}`)}
+							onSubmit={(typed) => command(`ask ${laptop.name} ${JSON.stringify(typed.replace(/\s+/, " "))}`)}
 						/>
 					)}
 				</section>
