@@ -8,7 +8,8 @@ import type { DrawingProps } from "./ClusterDrawing.tsx";
 import { buildShopModel, type CartModel } from "./carts-model.ts";
 import { NodeButton } from "./NodeButton.tsx";
 import { useRunFacts } from "./use-run-facts.ts";
-import "./service-drawings.css";
+import "./boxes.css";
+import "./carts-drawing.css";
 
 export function CartsDrawing({ run, isActive }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, cartFacts);

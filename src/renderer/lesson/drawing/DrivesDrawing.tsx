@@ -7,7 +7,8 @@ import { lessonDrivesStrings as labels } from "../../strings/views/lesson-drives
 import type { DrawingProps } from "./ClusterDrawing.tsx";
 import { buildDriveRacks, type RackModel } from "./drive-racks.ts";
 import { useRunFacts } from "./use-run-facts.ts";
-import "./service-drawings.css";
+import "./boxes.css";
+import "./drives-drawing.css";
 
 const factNames = [stateSampled];
 

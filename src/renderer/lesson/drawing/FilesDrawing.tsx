@@ -10,7 +10,8 @@ import type { DrawingProps } from "./ClusterDrawing.tsx";
 import { buildFileLocations, type FileLocations, fileLocationFacts, type RegionModel } from "./file-locations.ts";
 import { NodeButton } from "./NodeButton.tsx";
 import { useRunFacts } from "./use-run-facts.ts";
-import "./service-drawings.css";
+import "./boxes.css";
+import "./files-drawing.css";
 
 export function FilesDrawing({ run, isActive, acceptsCommands, command }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, fileLocationFacts);

@@ -5,6 +5,7 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { NodeIcon } from "./NodeIcon.tsx";
 import type { NodeModel } from "./node-models.ts";
+import "./node-button.css";
 
 interface NodeButtonProps {
 	readonly model: NodeModel;

@@ -11,6 +11,7 @@ import type { DrawingProps } from "./ClusterDrawing.tsx";
 import { NodeIcon } from "./NodeIcon.tsx";
 import { buildPairModel, type PairDrawingModel, type PairRecordModel, type PairServerModel, type RecordWrite } from "./pair-model.ts";
 import { useRunFacts } from "./use-run-facts.ts";
+import "./pair-drawing.css";
 
 const labels = strings.lesson.pair;
 const sides = ["one", "two"] as const;
