@@ -23,7 +23,7 @@ import { TimeBar } from "./TimeBar.tsx";
 import { type Term, Terms } from "./terms.ts";
 import "./lesson.css";
 import "./summary.css";
-import "./drawing/drawing.css";
+import "../views/drawing/drawing.css";
 
 const labels = strings.lesson;
 

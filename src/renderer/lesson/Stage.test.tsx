@@ -1,14 +1,17 @@
 import { expect, test, vi } from "vitest";
 import { lessonViews } from "../../shared/lesson/views.ts";
-import type { ServiceView } from "../views/view.ts";
-import { captionSourceFor } from "./drawing/caption-sources.ts";
-import { serviceDrawings } from "./drawing/service-drawings.ts";
+import { viewsByName } from "../views/registry.ts";
 
 vi.mock("uplot", () => ({ default: {} }));
 vi.hoisted(() => vi.stubGlobal("matchMedia", () => new EventTarget()));
 
 test("the parser accepts exactly the views that the page can draw", () => {
-	const services = Object.values(import.meta.glob<ServiceView>("../views/*/*.view.tsx", { eager: true, import: "view" })).flatMap((view) => view.services);
-	const drawable = new Set(["topology", "timeline", ...serviceDrawings.keys(), ...services, ...lessonViews.filter((view) => captionSourceFor(view) !== null)]);
-	expect(new Set(lessonViews)).toEqual(drawable);
+	const registered = [...viewsByName].flatMap(([name, { services, LessonDrawing, lessonCaptions }]) =>
+		(LessonDrawing ?? lessonCaptions) ? [name, ...services] : services,
+	);
+	expect(new Set(lessonViews)).toEqual(new Set(["topology", "timeline", ...registered]));
+});
+
+test("no view has both a lesson drawing and captions", () => {
+	expect([...viewsByName].filter(([, view]) => view.LessonDrawing && view.lessonCaptions).map(([name]) => name)).toEqual([]);
 });

@@ -1,40 +1,39 @@
-/** The right side of a lesson: what the run shows, under a heading that says what to see. */
+/** The right side of a lesson: the drawings of the run, each under its heading. */
 import { CirclePause, CirclePlay } from "lucide-react";
 import { lazy, type ReactElement, Suspense, useMemo } from "react";
 import type { BlockOf } from "../../shared/lesson/lesson.ts";
 import { openBlockOf } from "../../shared/lesson/progress.ts";
 import { RunContext } from "../parts/context.ts";
 import { Scroll } from "../parts/Scroll.tsx";
+import { timeText } from "../parts/time-text.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, type RunState, shownUs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { Timeline } from "../timeline/Timeline.tsx";
-import { viewsOf } from "../views/registry.ts";
+import { CaptionedDrawing } from "../views/drawing/CaptionedDrawing.tsx";
+import { ClusterDrawing, MessageIcon } from "../views/drawing/ClusterDrawing.tsx";
+import { viewsByName, viewsOf } from "../views/registry.ts";
 import { ActBar } from "./ActBar.tsx";
+import { BarChart } from "./charts/BarChart.tsx";
+import { ChartScale } from "./charts/ChartScale.tsx";
+import { needsRows, RowChart } from "./charts/RowChart.tsx";
 import { useLesson, useLessonState } from "./context.ts";
-import { BarChart } from "./drawing/BarChart.tsx";
-import { CaptionedDrawing } from "./drawing/CaptionedDrawing.tsx";
-import { ChartScale } from "./drawing/ChartScale.tsx";
-import { ClusterDrawing, MessageIcon } from "./drawing/ClusterDrawing.tsx";
-import { captionSourceFor } from "./drawing/caption-sources.ts";
-import { needsRows, RowChart } from "./drawing/RowChart.tsx";
-import { serviceDrawings } from "./drawing/service-drawings.ts";
 import { LessonText } from "./LessonText.tsx";
 import { isFree } from "./lesson-state.ts";
 import { type ShownBlock, shownBlocks } from "./shown-blocks.ts";
 import { openPosition, pointBefore, shownPoint } from "./step-view.ts";
-import { timeText } from "./time-text.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
 
-const says = strings.lesson;
-const ServiceFacts = lazy(async () => ({ default: (await import("../views/ServicesStage.tsx")).ServiceViewHost }));
+const labels = strings.lesson;
+const ServiceViewHost = lazy(async () => ({ default: (await import("../views/ServicesStage.tsx")).ServiceViewHost }));
 
-/** What is shown is told by the lesson; without a word of it, the cluster. */
-const usual: BlockOf<"show"> = { kind: "show", view: "topology", heading: says.cluster, series: [], highlight: [], hide: [] };
-/** Whether it draws the nodes and links of the lab. */
-const isCluster = (view: string): boolean => view === "topology" || captionSourceFor(view) !== null;
-const added: ShownBlock = { block: usual, index: -1, isOld: false };
+/** Used if the lesson has no `::show` block. */
+const defaultBlock: BlockOf<"show"> = { kind: "show", view: "topology", heading: labels.cluster, series: [], highlight: [], hide: [] };
+/** Whether the view draws the nodes and links of the lab. */
+const isCluster = (view: string): boolean => view === "topology" || viewsByName.get(view)?.lessonCaptions !== undefined;
+const hasOwnDrawing = (view: string): boolean => viewsByName.get(view)?.LessonDrawing !== undefined;
+const defaultShown: ShownBlock = { block: defaultBlock, index: -1, isOld: false };
 
 const roundedUs = (state: RunState): number => Math.round(shownUs(state) / 100_000) * 100_000;
 
@@ -42,9 +41,9 @@ export function Stage(): ReactElement {
 	const run = useDrawnRun();
 	const compared = useLessonState((state) => state.compared);
 	return (
-		<section className="lesson-stage" aria-label={says.stage}>
+		<section className="lesson-stage" aria-label={labels.stage}>
 			{run === null ? (
-				<p className="lesson-empty soft">{says.preparing}</p>
+				<p className="lesson-empty soft">{labels.preparing}</p>
 			) : compared === null ? (
 				<Drawings run={run} />
 			) : (
@@ -63,14 +62,14 @@ function Drawings({ run }: { readonly run: RunController }): ReactElement {
 	const pending = useLessonState((state) => openPosition(state.step));
 	const views = useMemo(() => {
 		const shows = shownBlocks(steps, step, pending);
-		const isDrawn = shows.some(({ block }) => serviceDrawings.has(block.view) || isCluster(block.view) || needsRows(block));
-		// Whoever has to do something needs the nodes.
-		return shows.length === 0 ? [added] : isGoal && !isDrawn ? [added, ...shows.slice(-1)] : shows;
+		const isDrawn = shows.some(({ block }) => hasOwnDrawing(block.view) || isCluster(block.view) || needsRows(block));
+		// A student who must act needs nodes to select.
+		return shows.length === 0 ? [defaultShown] : isGoal && !isDrawn ? [defaultShown, ...shows.slice(-1)] : shows;
 	}, [steps, step, pending, isGoal]);
 	return (
 		<>
-			{views.map((shown, place) => (
-				<Figure key={`${step} ${shown.index} ${shown.block.view}`} run={run} shown={shown} isFirst={place === 0} isRunning={isRunning} isActive={isGoal} />
+			{views.map((shown, position) => (
+				<Figure key={`${step} ${shown.index} ${shown.block.view}`} run={run} shown={shown} isFirst={position === 0} isRunning={isRunning} isActive={isGoal} />
 			))}
 			{isActing && <ActBar run={run} />}
 		</>
@@ -85,12 +84,12 @@ function Comparison({ run, compared }: { readonly run: RunController; readonly c
 		// The comparison stays while the step after it is read.
 		const at = steps[step]?.blocks.at(-1)?.kind === "compare" ? step : step - 1;
 		const comparing = steps[at]?.blocks.at(-1);
-		const shown = shownBlocks(steps, at, steps[at]?.blocks.length ?? 0)[0] ?? added;
-		const heading = comparing?.kind === "compare" ? comparing.heading : says.cluster;
+		const shown = shownBlocks(steps, at, steps[at]?.blocks.length ?? 0)[0] ?? defaultShown;
+		const heading = comparing?.kind === "compare" ? comparing.heading : labels.cluster;
 		return [shown, { ...shown, block: { ...shown.block, heading, hide: [] } }];
 	}, [steps, step]);
 	return (
-		<Scroll label={says.comparison} className="lesson-pair">
+		<Scroll label={labels.comparison} className="lesson-pair">
 			<ChartScale>
 				{[
 					{ id: "own", controller: run, shown: own },
@@ -108,11 +107,11 @@ function Comparison({ run, compared }: { readonly run: RunController; readonly c
 interface FigureProps {
 	readonly run: RunController;
 	readonly shown: ShownBlock;
-	/** Says at which time the run is. */
+	/** The first figure also shows the simulation time. */
 	readonly isFirst: boolean;
-	/** The run is on its way to where the heading will be true. */
+	/** The run has not yet reached the time that the heading describes. */
 	readonly isRunning: boolean;
-	/** The student selects something on it. */
+	/** Whether the student can select elements. */
 	readonly isActive: boolean;
 }
 
@@ -121,22 +120,22 @@ function Figure({ run, shown: { block, index, isOld }, isFirst, isRunning, isAct
 	const atUs = useStore(run.store, roundedUs);
 	const isChanged = useLessonState((state) => pointBefore(state.step, index) !== shownPoint(state, state.step));
 	const isElsewhere = isChanged || headingUs === null || Math.abs(atUs - headingUs) > 100_000;
-	const isBefore = useStore(run.store, (state) => state.run.virtualUs === 0);
+	const isAtStart = useStore(run.store, (state) => state.run.virtualUs === 0);
 	return (
 		<>
 			<header className="stage-head">
 				<h3>
-					{isBefore ? (
-						says.beforeRun
+					{isAtStart ? (
+						labels.beforeRun
 					) : isRunning ? (
-						says.watch
+						labels.watch
 					) : isOld || (isElsewhere && isFirst) ? (
-						says.at(timeText(atUs))
+						labels.at(timeText(atUs))
 					) : (
 						<LessonText text={block.heading} block={index} isLine />
 					)}
 				</h3>
-				{isFirst && !isBefore && <StateChip run={run} />}
+				{isFirst && !isAtStart && <StateChip run={run} />}
 				{block.view === "chart" && block.series.length > 1 && !needsRows(block) && <SeriesLegend series={block.series} />}
 			</header>
 			<figure className={`stage-view is-${block.view}`}>
@@ -158,18 +157,18 @@ function View({
 }): ReactElement {
 	const lesson = useLesson();
 	const acceptsCommands = useLessonState(isFree);
-	const drawn = { run, highlight, hide, isActive, acceptsCommands, command: (...lines: readonly string[]) => void lesson.command(...lines) };
-	if (view === "topology") return <ClusterDrawing {...drawn} />;
+	const drawingProps = { run, highlight, hide, isActive, acceptsCommands, command: (...lines: readonly string[]) => void lesson.command(...lines) };
+	if (view === "topology") return <ClusterDrawing {...drawingProps} />;
 	if (needsRows({ view, series })) return <RowChart run={run} series={series} isActive={isActive} />;
 	if (view === "chart") return <BarChart run={run} series={series} heading={heading} />;
-	const Drawing = serviceDrawings.get(view);
-	if (Drawing !== undefined) return <Drawing {...drawn} />;
-	const source = captionSourceFor(view);
-	if (source !== null) return <CaptionedDrawing {...drawn} source={source} />;
+	const { LessonDrawing, lessonCaptions } = viewsByName.get(view) ?? {};
+	if (LessonDrawing !== undefined) return <LessonDrawing {...drawingProps} />;
+	if (lessonCaptions !== undefined) return <CaptionedDrawing {...drawingProps} source={lessonCaptions} />;
+	// Any other name is a service, shown with its view from Explore.
 	const service = viewsOf(run.plan).find(({ services }) => services.includes(view));
 	return (
 		<RunContext value={run}>
-			<Suspense fallback={null}>{service === undefined ? <Timeline /> : <ServiceFacts view={service} />}</Suspense>
+			<Suspense fallback={null}>{service === undefined ? <Timeline /> : <ServiceViewHost view={service} />}</Suspense>
 		</RunContext>
 	);
 }
@@ -180,7 +179,7 @@ function StateChip({ run }: { readonly run: RunController }): ReactElement {
 	const Icon = playing ? CirclePlay : CirclePause;
 	return (
 		<span className="chip">
-			<Icon aria-hidden="true" /> {playing ? says.running : says.paused(timeText(atUs))}
+			<Icon aria-hidden="true" /> {playing ? labels.running : labels.paused(timeText(atUs))}
 		</span>
 	);
 }
@@ -202,8 +201,8 @@ function SeriesLegend({ series }: { readonly series: BlockOf<"show">["series"] }
 
 function DrawingLegend({ run }: { readonly run: RunController }): ReactElement {
 	const hasLoad = useStore(run.store, ({ listed }) => listed?.view.nodes.some(({ utilisationRatio }) => utilisationRatio >= 0.1) ?? false);
-	const isParted = useStore(run.store, ({ shown }) => (shown?.view.partition ?? null) !== null);
-	const words = { request: says.drawing.request, answer: says.drawing.answer } as const;
+	const isPartitioned = useStore(run.store, ({ shown }) => (shown?.view.partition ?? null) !== null);
+	const words = { request: labels.drawing.request, answer: labels.drawing.answer } as const;
 	return (
 		<ul className="lesson-legend">
 			{(["request", "answer"] as const).map((form) => (
@@ -214,7 +213,7 @@ function DrawingLegend({ run }: { readonly run: RunController }): ReactElement {
 					{words[form]}
 				</li>
 			))}
-			{isParted && (
+			{isPartitioned && (
 				<li>
 					<svg viewBox="0 0 28 20" className="lesson-drawing" aria-hidden="true">
 						<rect className="part part-boundary" x={2} y={2} width={24} height={16} rx={5} strokeDasharray="6 3" />
@@ -229,7 +228,7 @@ function DrawingLegend({ run }: { readonly run: RunController }): ReactElement {
 						<rect className="load tone-good" x={2} y={5} width={12} height={10} />
 						<path className="load-limit" d="M21 1v18" />
 					</svg>
-					{says.drawing.load}
+					{labels.drawing.load}
 				</li>
 			)}
 		</ul>

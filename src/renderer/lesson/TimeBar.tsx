@@ -2,6 +2,7 @@
 import { Gauge, Pause, Play, RotateCcw } from "lucide-react";
 import { type CSSProperties, Fragment, type ReactElement, type RefObject, useEffect, useMemo, useRef, useState } from "react";
 import { sansFont, widthOf } from "../drawing/canvas.ts";
+import { clockText, timeText } from "../parts/time-text.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, shownUs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
@@ -9,7 +10,6 @@ import { strings } from "../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
 import { ticksTo, wordMarks } from "./fault-marks.ts";
 import { isLocked, paces } from "./lesson-state.ts";
-import { clockText, timeText } from "./time-text.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
 
 const labels = strings.lesson.time;

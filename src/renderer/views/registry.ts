@@ -4,10 +4,14 @@ import type { ServiceView } from "./view.ts";
 
 const modules = import.meta.glob<{ readonly view: ServiceView }>("./*/*.view.tsx", { eager: true });
 
-/** Sorted by path. */
-const allViews: readonly ServiceView[] = Object.keys(modules)
-	.sort()
-	.flatMap((path) => modules[path]?.view ?? []);
+/** All views by folder name, sorted by path. */
+export const viewsByName: ReadonlyMap<string, ServiceView> = new Map(
+	Object.entries(modules)
+		.sort(([a], [b]) => (a < b ? -1 : 1))
+		.map(([path, { view }]) => [path.split("/")[1] ?? "", view]),
+);
+
+const allViews = [...viewsByName.values()];
 
 /** The views for services that run on at least one node of the plan. */
 export function viewsOf(plan: Plan, views: readonly ServiceView[] = allViews): readonly ServiceView[] {

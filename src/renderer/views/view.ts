@@ -8,10 +8,12 @@
  * - Styles are in the adjacent `.css`, strings in strings/views, shared pieces in parts/ and style/views.css.
  * - Repeated rows use `memoRow` (parts/memo-row.ts) and receive only the props they display.
  * - `FactLink` and `useHighlight` (parts/FactLink.tsx) link a fact to its event and highlight causes and effects of the selection.
+ * - The optional lesson drawing or captions are in the same folder, built from the pieces in drawing/. Nothing here imports lesson/.
  */
 import type { ComponentType } from "react";
 import type { Plan } from "../../shared/plan.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
+import type { RunController } from "../state/run-controller.ts";
 
 export interface ViewProps {
 	readonly plan: Plan;
@@ -26,6 +28,41 @@ export interface ViewProps {
 	command(line: string): void;
 }
 
+/** Props of a lesson drawing: a large, simplified picture of a run. */
+export interface DrawingProps {
+	readonly run: RunController;
+	/** Node names, patterns or links to highlight. */
+	readonly highlight: readonly string[];
+	readonly hide: readonly string[];
+	/** Whether the student can select and act on elements. */
+	readonly isActive: boolean;
+	/** Whether the lesson step is waiting for the student's commands. */
+	readonly acceptsCommands: boolean;
+	/** Submits commands in palette syntax as one turn of the student. */
+	command(...lines: readonly string[]): void;
+}
+
+/** The line of text under a node's name in the cluster drawing. */
+export interface Caption {
+	readonly text: string;
+	readonly tone: "plain" | "good" | "bad";
+}
+
+export interface Captions {
+	/** By node index. */
+	readonly lines: ReadonlyMap<number, Caption>;
+	/** Nodes that consider themselves leader, drawn with a crown. Defaults to the run's known leaders. */
+	readonly leaders?: ReadonlySet<number>;
+	/** Nodes drawn dimmed, e.g. because a rumour has not reached them. */
+	readonly dimmed?: ReadonlySet<number>;
+}
+
+export interface CaptionSource {
+	/** Full names of the facts to subscribe to. */
+	readonly factNames: readonly string[];
+	read(props: Omit<ViewProps, "command">): Captions;
+}
+
 export interface ServiceView {
 	/** Service names as used in lab files. */
 	readonly services: readonly string[];
@@ -35,4 +72,8 @@ export interface ServiceView {
 	/** Full names of the facts to subscribe to. */
 	readonly factNames: readonly string[];
 	readonly Component: ComponentType<ViewProps>;
+	/** Drawn for `::show{view=NAME}` in a lesson, where NAME is the view's folder. */
+	readonly LessonDrawing?: ComponentType<DrawingProps>;
+	/** Alternative to `LessonDrawing`: the lesson draws the cluster with these captions. */
+	readonly lessonCaptions?: CaptionSource;
 }

@@ -2,8 +2,10 @@
  * Carts view: where carts are stored (a shelf per server, or the database) and each shopper's items. Confirmed items that later
  * disappeared are crossed out.
  */
+
 import type { ReactElement } from "react";
 import { cartsStrings as labels } from "../../strings/views/carts.ts";
+import { CartsDrawing } from "./CartsDrawing.tsx";
 import { type CartRow, cartFacts, readCarts, type Shelf, type StoredCart } from "./model.ts";
 import "./carts.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
@@ -162,4 +164,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: cartFacts,
 	Component: CartsView,
+	LessonDrawing: CartsDrawing,
 };

@@ -2,9 +2,11 @@
  * Clocks view: a face per node with simulation, wall and logical time; each synchronised clock's error against its claimed bound;
  * and the writes to a shared note, marking those that last-writer-wins wrongly discarded.
  */
+
 import type { ReactElement, ReactNode } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
 import { clockStrings as labels } from "../../strings/views/clocks.ts";
+import { ClocksDrawing } from "./ClocksDrawing.tsx";
 import "./clocks.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -315,4 +317,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: clockFacts,
 	Component: ClocksView,
+	LessonDrawing: ClocksDrawing,
 };

@@ -1,7 +1,9 @@
 /** Atomic commit view: each member's state in each transaction, with blocked members marked. */
+
 import type { ReactElement } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
 import { commitStrings as labels } from "../../strings/views/commit.ts";
+import { commitCaptions } from "./captions.ts";
 import "./commit.css";
 import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -119,4 +121,11 @@ const Cell = memoRow(function Cell({ state, isBlocked, index, inDoubtText }: Cel
 	);
 });
 
-export const view: ServiceView = { services: ["commit"], title: labels.title, description: labels.description, factNames: commitFacts, Component: CommitView };
+export const view: ServiceView = {
+	services: ["commit"],
+	title: labels.title,
+	description: labels.description,
+	factNames: commitFacts,
+	Component: CommitView,
+	lessonCaptions: commitCaptions,
+};

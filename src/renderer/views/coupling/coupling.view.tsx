@@ -2,8 +2,10 @@
  * Coupling view: durations of the same workloads with shared memory ("box") and message passing ("many") on one log scale, followed
  * by measurements on the user's computer.
  */
+
 import type { ReactElement } from "react";
 import { couplingStrings as labels } from "../../strings/views/coupling.ts";
+import { CouplingDrawing } from "./CouplingDrawing.tsx";
 import "./coupling.css";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -108,4 +110,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: couplingFacts,
 	Component: CouplingView,
+	LessonDrawing: CouplingDrawing,
 };

@@ -1,7 +1,9 @@
 /** Deadlock view: the wait-for graph with its cycles, held and requested resources, and the probes' detections. */
+
 import type { ReactElement } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
 import { deadlockStrings as labels } from "../../strings/views/deadlock.ts";
+import { DeadlockDrawing } from "./DeadlockDrawing.tsx";
 import "./deadlock.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -178,4 +180,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: deadlockFacts,
 	Component: DeadlockView,
+	LessonDrawing: DeadlockDrawing,
 };

@@ -1,4 +1,5 @@
 /** Drives view: progress through the simulated year, with charts of failed drives, degraded stripes, lost stripes and repair traffic. */
+
 import type { ReactElement } from "react";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { drivesStrings as labels } from "../../strings/views/drives.ts";
@@ -10,6 +11,7 @@ import { KeyValue } from "../parts/KeyValue.tsx";
 import { MiniChart } from "../parts/MiniChart.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
+import { DrivesDrawing } from "./DrivesDrawing.tsx";
 import { type DriveDay, type DriveYear, drivesFacts, readDriveYear } from "./model.ts";
 import "./drives.css";
 import type { ServiceView, ViewProps } from "../view.ts";
@@ -136,4 +138,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: drivesFacts,
 	Component: DrivesView,
+	LessonDrawing: DrivesDrawing,
 };

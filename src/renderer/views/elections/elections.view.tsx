@@ -1,4 +1,5 @@
 /** Elections view: each member's leader, and each round's message count compared with the textbook formula. */
+
 import type { ReactElement } from "react";
 import { electionStrings as labels } from "../../strings/views/elections.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
@@ -8,6 +9,7 @@ import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
+import { electionCaptions } from "./captions.ts";
 import { type Elector, electionFacts, electorsOf, leadersOf, type Round, roundsOf } from "./model.ts";
 
 const roundsMax = 5;
@@ -126,4 +128,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: electionFacts,
 	Component: ElectionsView,
+	lessonCaptions: electionCaptions,
 };

@@ -2,9 +2,11 @@
  * File system view: regions, machines and drives with their replicas, transfers in flight, and the replica count of each file's
  * blocks.
  */
+
 import { HardDrive } from "lucide-react";
 import type { ReactElement } from "react";
 import { filesStrings as labels } from "../../strings/views/files.ts";
+import { FilesDrawing } from "./FilesDrawing.tsx";
 import "./files.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -201,4 +203,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: filesFacts,
 	Component: FilesView,
+	LessonDrawing: FilesDrawing,
 };

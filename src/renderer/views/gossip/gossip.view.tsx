@@ -1,6 +1,8 @@
 /** Gossip view: the round in which each member learned the rumour, and the actual and expected spread. */
+
 import type { ReactElement } from "react";
 import { gossipStrings as labels } from "../../strings/views/gossip.ts";
+import { gossipCaptions } from "./captions.ts";
 import "./gossip.css";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -96,4 +98,11 @@ const legend: readonly LegendItem[] = [
 	{ id: "down", sign: <span className="gossip-cell is-none is-down">✕</span>, text: labels.legend.down },
 ];
 
-export const view: ServiceView = { services: ["gossip"], title: labels.title, description: labels.description, factNames: gossipFacts, Component: GossipView };
+export const view: ServiceView = {
+	services: ["gossip"],
+	title: labels.title,
+	description: labels.description,
+	factNames: gossipFacts,
+	Component: GossipView,
+	lessonCaptions: gossipCaptions,
+};

@@ -2,9 +2,11 @@
  * Membership view: a matrix of each member's opinion of the others, below a row of actual statuses. Suspicions are dashed, deaths
  * boxed, and false positives filled.
  */
+
 import type { ReactElement } from "react";
 import { membershipStrings as labels } from "../../strings/views/membership.ts";
 import { viewStrings } from "../../strings/views/parts.ts";
+import { membershipCaptions } from "./captions.ts";
 import { membershipFacts, type Opinion, readMembers, type Summary, summaryOf } from "./model.ts";
 import "./membership.css";
 import { Badge } from "../parts/Badge.tsx";
@@ -134,4 +136,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: membershipFacts,
 	Component: MembershipView,
+	lessonCaptions: membershipCaptions,
 };

@@ -1,7 +1,9 @@
 /** Mutual exclusion view: the critical section, its queue, and messages per entry compared with the textbook formula. */
+
 import type { ReactElement } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
 import { mutexStrings as labels } from "../../strings/views/mutual-exclusion.ts";
+import { mutexCaptions } from "./captions.ts";
 import "./mutual-exclusion.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -179,4 +181,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: mutexFacts,
 	Component: MutexView,
+	lessonCaptions: mutexCaptions,
 };

@@ -2,9 +2,11 @@
  * Failover pair view: the active server and its fencing token, and the database records, with conflicts and overwritten content
  * marked.
  */
+
 import type { ReactElement } from "react";
 import { pairStrings as labels } from "../../strings/views/pair.ts";
 import { isConflict, type PairModel, type PairRecord, type PairServer, pairFacts, readPair } from "./model.ts";
+import { PairDrawing } from "./PairDrawing.tsx";
 import "./pair.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -185,4 +187,11 @@ function Outcome({ record }: { readonly record: PairRecord }): ReactElement {
 	);
 }
 
-export const view: ServiceView = { services: ["pair"], title: labels.title, description: labels.description, factNames: pairFacts, Component: PairView };
+export const view: ServiceView = {
+	services: ["pair"],
+	title: labels.title,
+	description: labels.description,
+	factNames: pairFacts,
+	Component: PairView,
+	LessonDrawing: PairDrawing,
+};

@@ -2,6 +2,7 @@
  * Quorum store view: the replicas of each key with one chip per version, so that concurrent writes appear side by side; stale
  * replicas; hinted handoffs; and items lost to last-writer-wins.
  */
+
 import type { ReactElement } from "react";
 import { quorumStrings as labels } from "../../strings/views/quorum-store.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
@@ -9,6 +10,7 @@ import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
+import { quorumStoreCaptions } from "./captions.ts";
 import "./quorum-store.css";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
@@ -136,4 +138,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: quorumFacts,
 	Component: QuorumView,
+	lessonCaptions: quorumStoreCaptions,
 };

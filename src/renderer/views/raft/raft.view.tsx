@@ -2,12 +2,14 @@
  * Raft view: one row per server with its log tail (cells labelled by term), commit index, replication progress, votes and election
  * countdown.
  */
+
 import type { CSSProperties, ReactElement } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
 import { raftStrings as labels } from "../../strings/views/raft.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
+import { LogDrawing } from "./LogDrawing.tsx";
 import "./raft.css";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { memoRow } from "../parts/memo-row.ts";
@@ -186,4 +188,11 @@ function LegendCell({ isCommitted }: { readonly isCommitted: boolean }): ReactEl
 	);
 }
 
-export const view: ServiceView = { services: ["store"], title: labels.title, description: labels.description, factNames: raftFacts, Component: RaftView };
+export const view: ServiceView = {
+	services: ["store"],
+	title: labels.title,
+	description: labels.description,
+	factNames: raftFacts,
+	Component: RaftView,
+	LessonDrawing: LogDrawing,
+};

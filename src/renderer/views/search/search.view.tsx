@@ -1,7 +1,7 @@
 /** A search engine: which servers delayed the latest query, and how many queries were slow. */
 import type { ReactElement } from "react";
 import { queriesCounted, queryAnswered } from "../../../os/search/fact-names.ts";
-import { timeText } from "../../lesson/time-text.ts";
+import { timeText } from "../../parts/time-text.ts";
 import { searchStrings as labels } from "../../strings/views/search.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";

@@ -2,6 +2,7 @@
  * Shell view: each laptop's terminal, where the cluster looks like a single system, next to an x-ray of the machines that served the
  * selected command.
  */
+
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import { clockText } from "../../../shared/drawing/time-scale.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
@@ -11,6 +12,7 @@ import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Section } from "../parts/Section.tsx";
 import { readLaptops, shellFacts, type TypedLine } from "./model.ts";
+import { ShellDrawing } from "./ShellDrawing.tsx";
 import "./shell.css";
 import { memoRow } from "../parts/memo-row.ts";
 import type { ServiceView, ViewProps } from "../view.ts";
@@ -117,4 +119,11 @@ const Line = memoRow(function Line({
 	);
 });
 
-export const view: ServiceView = { services: ["shell"], title: labels.title, description: labels.description, factNames: shellFacts, Component: ShellView };
+export const view: ServiceView = {
+	services: ["shell"],
+	title: labels.title,
+	description: labels.description,
+	factNames: shellFacts,
+	Component: ShellView,
+	LessonDrawing: ShellDrawing,
+};

@@ -1,4 +1,5 @@
 /** Snapshot view: bank accounts, money in flight, and the totals that each snapshot recorded. */
+
 import type { CSSProperties, ReactElement } from "react";
 import { formatThousands } from "../../../shared/units.ts";
 import { snapshotStrings as labels } from "../../strings/views/snapshot.ts";
@@ -8,6 +9,7 @@ import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
+import { snapshotCaptions } from "./captions.ts";
 import "./snapshot.css";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
@@ -153,4 +155,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: snapshotFacts,
 	Component: SnapshotView,
+	lessonCaptions: snapshotCaptions,
 };

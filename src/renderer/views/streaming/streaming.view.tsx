@@ -1,7 +1,9 @@
 /** Streaming view: each player's buffer and segments, the routes of the latest segments, the caches, server health and other viewers. */
+
 import type { ReactElement } from "react";
 import { streamingStrings as labels } from "../../strings/views/streaming.ts";
 import { EmptyView } from "../parts/EmptyView.tsx";
+import { FilmDrawing } from "./FilmDrawing.tsx";
 import { Player } from "./StreamingPlayer.tsx";
 import { Audiences, Caches, ServerHealthList } from "./StreamingServers.tsx";
 import "./streaming.css";
@@ -35,4 +37,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: streamingFacts,
 	Component: StreamingView,
+	LessonDrawing: FilmDrawing,
 };

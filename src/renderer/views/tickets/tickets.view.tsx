@@ -1,4 +1,5 @@
 /** Tickets: a row for each client with its latest tickets. */
+
 import type { ReactElement } from "react";
 import { ticketReceived } from "../../../os/tickets/fact-names.ts";
 import { ticketsStrings as labels } from "../../strings/views/tickets.ts";
@@ -8,6 +9,7 @@ import { FactLink } from "../parts/FactLink.tsx";
 import { Grid, type GridColumn, type GridRow } from "../parts/Grid.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
+import { ticketCaptions } from "./captions.ts";
 import { type Client, clientsOf, type Ticket } from "./model.ts";
 import "./tickets.css";
 
@@ -64,4 +66,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: [ticketReceived],
 	Component: TicketsView,
+	lessonCaptions: ticketCaptions,
 };

@@ -1,0 +1,54 @@
+import { describe, expect, test } from "vitest";
+import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
+import { cartAnswered, cartKept, cartShelf } from "../../../os/carts/fact-names.ts";
+import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
+import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
+import { buildShopModel } from "./drawing-model.ts";
+import { cartFacts } from "./model.ts";
+
+let index = 0;
+const entry = (names: readonly string[], node: number, name: string, value: FactEntry["value"], key = ""): FactEntry => ({
+	node,
+	name: names.indexOf(name),
+	key,
+	index: index++,
+	atUs: 0,
+	value,
+});
+const viewOf = (statuses: readonly string[]): ProjectionSnapshot =>
+	({ virtualUs: 1, nodes: statuses.map((status) => ({ status })) }) as unknown as ProjectionSnapshot;
+const services = (...names: string[]) => new Map(names.map((name) => [name, {} as never]));
+
+describe("shop model", () => {
+	const plan = {
+		...tinyPlan(
+			{
+				nodes: { "web-1": { services: ["cart-server"] }, "web-2": { services: ["cart-server"] }, db: { services: ["store"] }, shoppers: { services: [] } },
+				links: [],
+			},
+			services("cart-server", "store"),
+		),
+		names: [...cartFacts],
+	};
+	const fact = (node: number, name: (typeof cartFacts)[number], value: FactEntry["value"], key = ""): FactEntry => entry(plan.names, node, name, value, key);
+
+	test("shows a cart on its current server with its losses, and as gone on the crashed one", () => {
+		const shelves = [fact(0, cartShelf, { where: "memory" }), fact(1, cartShelf, { where: "memory" })];
+		const before = fact(1, cartKept, { items: ["lamp", "kite"] }, "shoppers-4");
+		const after = fact(0, cartKept, { items: ["globe"] }, "shoppers-4");
+		const answer = fact(3, cartAnswered, { items: ["globe"], lost: ["lamp", "kite"], by: "web-1" }, "shoppers-4");
+		const model = buildShopModel({ plan, facts: [...shelves, before, after, answer], view: viewOf(["up", "down", "up", "up"]) });
+		expect(model).toMatchObject({ database: null, affectedCustomers: 1, lostItems: 2 });
+		expect(model.servers.map(({ name, status, carts }) => ({ name, status, carts }))).toEqual([
+			{ name: "web-1", status: "up", carts: [{ number: "4", items: 1, lost: 2, isGone: false, index: answer.index }] },
+			{ name: "web-2", status: "down", carts: [{ number: "4", items: 2, lost: 0, isGone: true, index: answer.index }] },
+		]);
+	});
+
+	test("shows the database if it stores the carts", () => {
+		const facts = [fact(0, cartShelf, { where: "database" }), fact(1, cartKept, { items: ["lamp"] }, "shoppers-1")];
+		const { servers, database } = buildShopModel({ plan, facts, view: undefined });
+		expect(servers.flatMap(({ carts }) => carts)).toEqual([]);
+		expect(database).toMatchObject({ nodes: [{ name: "db", status: "up" }], carts: [{ number: "1", items: 1, lost: 0 }] });
+	});
+});

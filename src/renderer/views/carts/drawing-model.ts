@@ -1,0 +1,64 @@
+/** View model for the carts lesson drawing: where each cart is stored, its items and its losses. Pure. */
+import type { Plan } from "../../../shared/plan.ts";
+import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
+import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
+import { type NodeModel, nodesRunning } from "../drawing/node-models.ts";
+import { readCarts } from "./model.ts";
+
+export interface CartModel {
+	readonly number: string;
+	readonly items: number;
+	/** Number of confirmed items that later disappeared. */
+	readonly lost: number;
+	/** The server lost this cart in a crash. */
+	readonly isGone: boolean;
+	/** The event that a click selects: the last response to the customer. */
+	readonly index: number;
+}
+
+export interface ShopModel {
+	readonly servers: readonly (NodeModel & { readonly carts: readonly CartModel[] })[];
+	/** Null if servers store carts in memory. */
+	readonly database: { readonly nodes: readonly NodeModel[]; readonly carts: readonly CartModel[] } | null;
+	readonly lostItems: number;
+	readonly affectedCustomers: number;
+}
+
+interface ShopInput {
+	readonly plan: Plan;
+	readonly facts: readonly FactEntry[];
+	readonly view: ProjectionSnapshot | undefined;
+}
+
+/** `shoppers-4` becomes `4`. */
+const numberOf = (cart: string): string => cart.slice(cart.lastIndexOf("-") + 1);
+
+export function buildShopModel({ plan, facts, view }: ShopInput): ShopModel {
+	const webServers = nodesRunning("cart-server", plan, view);
+	const { rows, servers, database } = readCarts({
+		plan,
+		facts,
+		statusOf: (node) => webServers.find((server) => server.node === node)?.status ?? "up",
+		nameOf: ({ name }) => plan.names[name] ?? "",
+	});
+	const answers = new Map(rows.map((row) => [row.cart, row]));
+	const cartOf = (
+		{ cart, itemCount, index }: { readonly cart: string; readonly itemCount: number; readonly index: number },
+		serverName: string | null,
+	): CartModel => {
+		const answer = answers.get(cart);
+		const isFromThisServer = answer !== undefined && (serverName === null || answer.by === serverName);
+		return { number: numberOf(cart), items: itemCount, lost: isFromThisServer ? answer.lost.length : 0, isGone: false, index: answer?.index ?? index };
+	};
+	const rowsWithLoss = rows.filter(({ lost }) => lost.length > 0);
+	return {
+		servers: webServers.map((server) => {
+			const shelf = servers.find(({ node }) => node === server.node);
+			const gone = (shelf?.gone ?? []).map((cart) => ({ ...cartOf(cart, server.name), lost: 0, isGone: true }));
+			return { ...server, carts: [...(shelf?.carts ?? []).map((cart) => cartOf(cart, server.name)), ...gone] };
+		}),
+		database: database === null ? null : { nodes: nodesRunning("store", plan, view), carts: database.map((cart) => cartOf(cart, null)) },
+		lostItems: rowsWithLoss.reduce((sum, { lost }) => sum + lost.length, 0),
+		affectedCustomers: rowsWithLoss.length,
+	};
+}

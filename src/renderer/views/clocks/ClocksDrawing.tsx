@@ -1,0 +1,79 @@
+/** Lesson drawing of each node's clock and writes; the write with the latest timestamp wins. */
+import { Check, Clock, X } from "lucide-react";
+import { type ReactElement, useMemo } from "react";
+import { planIndexOf } from "../../../shared/plan-index.ts";
+import { timeText } from "../../parts/time-text.ts";
+import { shownUs } from "../../state/run-state.ts";
+import { useStore } from "../../state/store.ts";
+import { lessonClocksStrings as labels } from "../../strings/views/lesson-clocks.ts";
+import { CaptionedDrawing } from "../drawing/CaptionedDrawing.tsx";
+import { useRunFacts } from "../drawing/use-run-facts.ts";
+import type { DrawingProps } from "../view.ts";
+import { clockCaptions } from "./captions.ts";
+import { buildClocksModel, type ClockModel, clocksModelFacts, type WrittenText } from "./drawing-model.ts";
+import { timeOfDay } from "./model.ts";
+import "./clocks-drawing.css";
+
+const tickUs = 100_000;
+
+export function ClocksDrawing(props: DrawingProps): ReactElement {
+	// Clock synchronisation is drawn as a cluster, because the links to the time server matter.
+	const hasTimeSync = props.run.plan.nodes.some(({ services }) => services.some(({ service }) => service === "time-sync"));
+	return hasTimeSync ? <CaptionedDrawing {...props} source={clockCaptions} /> : <ClocksWithTexts {...props} />;
+}
+
+function ClocksWithTexts({ run, hide }: DrawingProps): ReactElement {
+	const facts = useRunFacts(run, clocksModelFacts);
+	const { clocks, texts } = useMemo(() => {
+		const { plan } = run;
+		const hidden = new Set(hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name ?? ""));
+		return buildClocksModel({ plan, facts, isHidden: (name) => hidden.has(name) });
+	}, [run, facts, hide]);
+	return (
+		<div className="clocks-drawing">
+			<ul className="clocks-row" aria-label={labels.clocks}>
+				{clocks.map((clock) => (
+					<NodeClock key={clock.node} clock={clock} run={run} />
+				))}
+			</ul>
+			<ol className="clocks-texts" aria-label={labels.texts}>
+				{texts.length === 0 && <li className="soft">{labels.none}</li>}
+				{texts.map((text) => (
+					<WriteRow key={text.index} {...text} />
+				))}
+			</ol>
+		</div>
+	);
+}
+
+/** Keeps millisecond precision, which can decide the winner. */
+const errorText = (us: number): string => (us < 1_000_000 ? `${Math.round(us / 1_000)} ms` : timeText(us, 2));
+
+function NodeClock({ clock: { name, errorUs }, run }: { readonly clock: ClockModel } & Pick<DrawingProps, "run">): ReactElement {
+	const atUs = useStore(run.store, (state) => Math.floor(shownUs(state) / tickUs) * tickUs);
+	const error = errorText(Math.abs(errorUs));
+	return (
+		<li className="clocks-node">
+			<span>
+				<Clock aria-hidden="true" /> {labels.clock(name)}
+			</span>
+			<strong className="clocks-time number">{timeOfDay(atUs + errorUs).slice(0, -2)}</strong>
+			<span className={errorUs === 0 ? "tone-good" : "tone-bad"}>{errorUs === 0 ? labels.right : errorUs > 0 ? labels.fast(error) : labels.slow(error)}</span>
+		</li>
+	);
+}
+
+function WriteRow({ text, by, stamp, isKept }: WrittenText): ReactElement {
+	const Icon = isKept ? Check : X;
+	return (
+		<li className={isKept ? "clocks-text" : "clocks-text is-lost"}>
+			<span>
+				<strong className="clocks-words">{text}</strong> <span className="soft">{labels.by(by)}</span>
+			</span>
+			<strong className="clocks-stamp number">{"time" in stamp ? labels.time(stamp.time) : labels.number(stamp.number)}</strong>
+			<strong className={isKept ? "tone-good" : "tone-bad"}>
+				<Icon strokeWidth={3} aria-hidden="true" /> {isKept ? labels.kept : labels.discarded}
+			</strong>
+		</li>
+	);
+}

@@ -1,0 +1,52 @@
+import { expect, test } from "vitest";
+import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
+import type { PlainValue } from "../../../shared/codec.ts";
+import type { Plan } from "../../../shared/plan.ts";
+import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
+import { buildClocksModel, clocksModelFacts } from "./drawing-model.ts";
+
+const second = 1_000_000;
+const planWith = (stamp: string): Plan =>
+	({
+		names: [...clocksModelFacts],
+		nodes: [0, 2 * second, -second / 2].map((offsetUs, node) => ({
+			name: "ABC"[node],
+			clock: { kind: "perfect", offsetUs },
+			services: [{ service: "logical-clocks", config: { stamp } }],
+		})),
+	}) as unknown as Plan;
+const entry = (node: number, name: (typeof clocksModelFacts)[number], atUs: number, value: PlainValue): FactEntry => ({
+	node,
+	name: clocksModelFacts.indexOf(name),
+	key: "1",
+	index: atUs,
+	atUs,
+	value,
+});
+const isHidden = (name: string): boolean => name === "C";
+const question = entry(1, noteWritten, second / 2, { id: [1, 1], text: "question", wallUs: 2.5 * second, lamport: 1 });
+const answer = entry(0, noteWritten, second, { id: [0, 1], text: "answer", wallUs: second, lamport: 3 });
+const discarded = entry(0, noteKept, second, { winner: [1, 1], loser: [0, 1] });
+
+test("before the first write, clock errors come from the plan", () => {
+	expect(buildClocksModel({ plan: planWith("wall"), facts: [], isHidden })).toEqual({
+		clocks: [
+			{ node: 0, name: "A", errorUs: 0 },
+			{ node: 1, name: "B", errorUs: 2 * second },
+		],
+		texts: [],
+	});
+});
+
+test("lists writes in order with their timestamps and marks the discarded one", () => {
+	const { texts } = buildClocksModel({ plan: planWith("wall"), facts: [answer, question, discarded], isHidden });
+	expect(texts.map(({ text, by, stamp, isKept }) => [text, by, stamp, isKept])).toEqual([
+		["question", "B", { time: "12:00:02.500" }, true],
+		["answer", "A", { time: "12:00:01.000" }, false],
+	]);
+});
+
+test("with Lamport clocks, writes are stamped with counters", () => {
+	const { texts } = buildClocksModel({ plan: planWith("lamport"), facts: [question, answer], isHidden });
+	expect(texts.map(({ stamp }) => stamp)).toEqual([{ number: 1 }, { number: 3 }]);
+});

@@ -1,0 +1,67 @@
+/** View model for the clocks lesson drawing: each clock's error, and the writes with the timestamps that decide which one wins. Pure. */
+import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
+import type { Plan } from "../../../shared/plan.ts";
+import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
+import { entriesOf } from "../parts/members.ts";
+import { listIn, numberIn, textIn } from "../parts/values.ts";
+import { timeOfDay } from "./model.ts";
+
+export const clocksModelFacts = [noteWritten, noteKept];
+
+export interface ClockModel {
+	readonly node: number;
+	readonly name: string;
+	/** Positive means ahead. */
+	readonly errorUs: number;
+}
+
+export interface WrittenText {
+	readonly index: number;
+	readonly text: string;
+	readonly by: string;
+	/** The writer's wall time or Lamport counter; the highest wins. */
+	readonly stamp: { readonly time: string } | { readonly number: number };
+	readonly isKept: boolean;
+}
+
+export interface ClocksModel {
+	readonly clocks: readonly ClockModel[];
+	/** In event order. */
+	readonly texts: readonly WrittenText[];
+}
+
+const service = "logical-clocks";
+const textsMax = 5;
+
+interface ClocksInput {
+	readonly plan: Plan;
+	readonly facts: readonly FactEntry[];
+	readonly isHidden: (name: string) => boolean;
+}
+
+export function buildClocksModel({ plan, facts, isHidden }: ClocksInput): ClocksModel {
+	const members = plan.nodes.flatMap(({ name, services }, node) => (services.some((used) => used.service === service) && !isHidden(name) ? [node] : []));
+	const props = { facts: facts.filter(({ node }) => members.includes(node)), nameOf: ({ name }: FactEntry) => plan.names[name] ?? "" };
+	const writes = entriesOf(props, noteWritten);
+	const lost = new Set(entriesOf(props, noteKept).map(({ value }) => String(listIn(value, "loser"))));
+	const config = plan.nodes.flatMap(({ services }) => services).find((used) => used.service === service)?.config;
+	const isLamport = textIn(config, "stamp") === "lamport";
+	return {
+		clocks: members.map((node) => {
+			// Prefer the last write, which reflects clock changes since the start.
+			const last = writes.findLast((write) => write.node === node);
+			const errorUs = last === undefined ? (plan.nodes[node]?.clock.offsetUs ?? 0) : numberIn(last.value, "wallUs") - last.atUs;
+			return { node, name: plan.nodes[node]?.name ?? "", errorUs };
+		}),
+		texts: [...writes]
+			.sort((a, b) => a.index - b.index)
+			.slice(-textsMax)
+			.map(({ node, index, value }) => ({
+				index,
+				text: textIn(value, "text"),
+				by: plan.nodes[node]?.name ?? "",
+				stamp: isLamport ? { number: numberIn(value, "lamport") } : { time: timeOfDay(numberIn(value, "wallUs")) },
+				isKept: !lost.has(String(listIn(value, "id"))),
+			})),
+	};
+}

@@ -1,0 +1,44 @@
+/** Captions for atomic commit: each node's state in the latest transaction. Pure. */
+
+import { timeText } from "../../parts/time-text.ts";
+import { lessonCommitStrings as labels } from "../../strings/views/lesson-commit.ts";
+import type { Caption, CaptionSource } from "../view.ts";
+import { type CommitCell, commitFacts, readCommit } from "./model.ts";
+
+/** Shorter waits for a decision are normal and not shown. */
+const longWaitUs = 1_000_000;
+
+export const commitCaptions: CaptionSource = {
+	factNames: commitFacts,
+	read(props) {
+		const { members, transactions } = readCommit(props);
+		const cells = transactions[0]?.cells ?? [];
+		const lines = members.flatMap(({ node }, memberIndex): readonly [number, Caption][] => {
+			const caption = memberIndex === 0 ? coordinatorCaption(cells[0]) : participantCaption(cells[memberIndex], labels.part(memberIndex - 1));
+			return caption === null ? [] : [[node, caption]];
+		});
+		return { lines: new Map(lines) };
+	},
+};
+
+function coordinatorCaption(cell: CommitCell | undefined): Caption | null {
+	if (cell?.state === "commit" || cell?.state === "abort") return { text: labels.decided[cell.state], tone: cell.state === "commit" ? "good" : "bad" };
+	return cell === undefined || cell.state === "none" ? null : { text: labels.asks, tone: "plain" };
+}
+
+function participantCaption(cell: CommitCell | undefined, part: string): Caption {
+	switch (cell?.state) {
+		case "commit":
+			return { text: labels.done.commit(part), tone: "good" };
+		case "abort":
+			return { text: labels.done.abort(part), tone: "bad" };
+		case "votedNo":
+			return { text: labels.no(part), tone: "plain" };
+		case "votedYes":
+		case "precommitted":
+			if (cell.inDoubtUs !== null && cell.inDoubtUs >= longWaitUs) return { text: labels.waits(part, timeText(cell.inDoubtUs)), tone: "bad" };
+			return { text: labels.yes(part), tone: "plain" };
+		default:
+			return { text: part, tone: "plain" };
+	}
+}

@@ -1,0 +1,34 @@
+import { expect, test } from "vitest";
+import { workBegun, workDone } from "../../../os/coupling/fact-names.ts";
+import type { Plan } from "../../../shared/plan.ts";
+import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
+import { buildCouplingModel } from "./drawing-model.ts";
+
+const names: readonly string[] = [workBegun, workDone];
+const node = (service: string, cores = 1) => ({ cores, services: [{ service }] });
+const plan = { names, nodes: [node("coupling-box", 4), node("coupling-lead"), node("coupling-worker"), node("coupling-worker")] } as unknown as Plan;
+let index = 0;
+const entry = (name: string, world: string, work: string, more: object = {}): FactEntry => {
+	const key = `${world} ${work}`;
+	return { node: world === "box" ? 0 : 1, name: names.indexOf(name), key, index: ++index, atUs: index, value: { key, world, work, ...more } };
+};
+const result = (world: string, work: string, tookUs: number, got = 400): FactEntry =>
+	entry(workDone, world, work, { tookUs, got, expected: 400, touches: 400 });
+
+test("shows the worker counts and the first workload before any has started", () => {
+	const { workers, workloads } = buildCouplingModel({ plan, facts: [] });
+	expect(workers).toEqual({ box: 4, many: 2 });
+	expect(workloads.map(({ work, rows }) => [work, rows.map(({ state }) => state)])).toEqual([["counter", ["notBegun", "notBegun"]]]);
+});
+
+test("durations share one scale, which grows only for a longer workload", () => {
+	const facts = [result("box", "counter", 400), result("many", "counter", 60_000), entry(workBegun, "box", "sum")];
+	const { workloads } = buildCouplingModel({ plan, facts });
+	expect(workloads.map(({ work, slowdown }) => [work, slowdown])).toEqual([
+		["counter", 150],
+		["sum", null],
+	]);
+	expect(workloads[0]?.rows[1]?.ratio).toBeCloseTo(0.05);
+	const slow = buildCouplingModel({ plan, facts: [...facts, result("box", "sum", 2_000_000), result("many", "sum", 2_400_000)] });
+	expect(slow.workloads[1]).toMatchObject({ slowdown: null, rows: [{ ratio: 2 / 2.4 }, { ratio: 1 }] });
+});

@@ -1,0 +1,29 @@
+/** The cluster drawing with a caption for each node at the displayed time. */
+import { type ReactElement, useMemo } from "react";
+import { shownUs } from "../../state/run-state.ts";
+import { useStore } from "../../state/store.ts";
+import type { CaptionSource, DrawingProps } from "../view.ts";
+import { ClusterDrawing } from "./ClusterDrawing.tsx";
+import { useRunFacts } from "./use-run-facts.ts";
+
+/** Update step for captions that show a duration. */
+const timeStepUs = 100_000;
+
+export function CaptionedDrawing({ source, ...props }: DrawingProps & { readonly source: CaptionSource }): ReactElement {
+	const { run } = props;
+	const facts = useRunFacts(run, source.factNames);
+	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
+	const atUs = useStore(run.store, (state) => Math.floor(shownUs(state) / timeStepUs) * timeStepUs);
+	const captions = useMemo(
+		() =>
+			source.read({
+				plan: run.plan,
+				atUs,
+				facts,
+				statusOf: (node) => nodes?.[node]?.status ?? "down",
+				nameOf: ({ name }) => run.plan.names[name] ?? "",
+			}),
+		[source, run, atUs, facts, nodes],
+	);
+	return <ClusterDrawing {...props} captions={captions} />;
+}

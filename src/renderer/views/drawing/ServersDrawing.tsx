@@ -1,0 +1,20 @@
+/** Lesson drawing of many web servers: one cell each, filled according to its load. */
+import { type ReactElement, useMemo } from "react";
+import type { RunController } from "../../state/run-controller.ts";
+import { useStore } from "../../state/store.ts";
+import { lessonServersStrings as labels } from "../../strings/views/lesson-servers.ts";
+import { ServerGrid } from "../parts/ServerGrid.tsx";
+import { loadsOf } from "./server-loads.ts";
+
+export function ServersDrawing({ run }: { readonly run: RunController }): ReactElement {
+	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
+	const { cells, up, loadPercent } = useMemo(() => loadsOf(run.plan, nodes ?? []), [run, nodes]);
+	return (
+		<section className="view" aria-label={labels.title}>
+			<p className="lead" role="status">
+				<strong>{labels.working(up, cells.length)}</strong>, {labels.load(loadPercent)}
+			</p>
+			<ServerGrid label={labels.title} cells={cells} />
+		</section>
+	);
+}

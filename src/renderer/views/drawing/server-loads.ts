@@ -1,0 +1,38 @@
+/** View model for a grid of web servers: individual and mean load. Pure. */
+import { loadTone } from "../../../shared/drawing/node-state.ts";
+import type { Plan } from "../../../shared/plan.ts";
+import type { NodeView } from "../../../shared/projection/snapshot.ts";
+import { lessonServersStrings as labels } from "../../strings/views/lesson-servers.ts";
+import { strings } from "../../strings.ts";
+import type { ServerCell } from "../parts/server-cell.ts";
+
+/** Smaller clusters are drawn as individual nodes. */
+const gridServersMin = 12;
+
+const isWebServer = ({ services }: Plan["nodes"][number]): boolean => services.some(({ service }) => service === "web-server");
+
+export const hasManyServers = ({ nodes }: Plan): boolean => nodes.filter(isWebServer).length >= gridServersMin;
+
+export interface ServerLoads {
+	readonly cells: readonly ServerCell[];
+	readonly up: number;
+	/** Mean over the servers that are up or paused. */
+	readonly loadPercent: number;
+}
+
+export function loadsOf(plan: Plan, nodes: readonly Pick<NodeView, "status" | "utilisationRatio">[]): ServerLoads {
+	const servers = plan.nodes.flatMap((planned, node) => {
+		const view = nodes[node];
+		return view !== undefined && isWebServer(planned) ? [{ name: planned.name, status: view.status, utilisationRatio: view.utilisationRatio }] : [];
+	});
+	const up = servers.filter(({ status }) => status === "up" || status === "paused");
+	const load = up.reduce((sum, { utilisationRatio }) => sum + utilisationRatio, 0) / Math.max(1, up.length);
+	return {
+		up: up.length,
+		loadPercent: Math.round(load * 100),
+		cells: servers.map(({ name, status, utilisationRatio: ratio }) => {
+			if (status === "down" || status === "booting") return { name, tone: "bad", fill: 0, sign: "down", text: strings.nodeStates[status] };
+			return { name, tone: loadTone(ratio), fill: ratio, sign: null, text: labels.busy(Math.round(ratio * 100)) };
+		}),
+	};
+}

@@ -1,0 +1,75 @@
+/** Lesson drawing of thousands of drives: racks by region, and counts of degraded and lost blocks. The student can destroy a rack. */
+import { HardDrive } from "lucide-react";
+import { type ReactElement, useMemo } from "react";
+import { stateSampled } from "../../../os/drives/fact-names.ts";
+import { useStore } from "../../state/store.ts";
+import { lessonDrivesStrings as labels } from "../../strings/views/lesson-drives.ts";
+import { useRunFacts } from "../drawing/use-run-facts.ts";
+import type { DrawingProps } from "../view.ts";
+import { buildDriveRacks, type RackModel } from "./drawing-model.ts";
+import "../drawing/boxes.css";
+import "./drives-drawing.css";
+
+const factNames = [stateSampled];
+
+export function DrivesDrawing({ run, isActive, acceptsCommands, command }: DrawingProps): ReactElement {
+	const facts = useRunFacts(run, factNames);
+	const view = useStore(run.store, ({ shown }) => shown?.view);
+	const { plan } = run;
+	const { regions, data } = useMemo(() => buildDriveRacks({ plan, facts, view }), [plan, facts, view]);
+	const canAct = acceptsCommands && isActive;
+	return (
+		<section className="places" aria-label={labels.label}>
+			<div className="places-regions">
+				{regions.map(({ name, racks }) => (
+					<article key={name} className="place is-empty">
+						<strong className="place-name">{labels.region(name)}</strong>
+						{racks.map((rack) => (
+							<Rack key={rack.name} rack={rack} canAct={canAct} command={command} />
+						))}
+					</article>
+				))}
+			</div>
+			{data !== null && (
+				<dl className="drive-data">
+					<div>
+						<dt>{labels.missing}</dt>
+						<dd>
+							<strong>{data.missing.toLocaleString("en")}</strong> <span className="soft">{labels.of(data.blocks)}</span>
+						</dd>
+					</div>
+					<div>
+						<dt>{labels.lost}</dt>
+						<dd>
+							<strong className={data.lost > 0 ? "tone-bad" : ""}>{data.lost.toLocaleString("en")}</strong>
+						</dd>
+					</div>
+				</dl>
+			)}
+		</section>
+	);
+}
+
+interface RackProps extends Pick<DrawingProps, "command"> {
+	readonly rack: RackModel;
+	readonly canAct: boolean;
+}
+
+function Rack({ rack: { region, name, nodes, drives, working }, canAct, command }: RackProps): ReactElement {
+	const isDown = working === 0;
+	const destroy = (): void => command(...["crash", "wipe"].map((verb) => `${verb} ${nodes.join(" ")}`));
+	return (
+		<div className={isDown ? "drive-rack is-down" : "drive-rack"}>
+			{!canAct && <HardDrive className="drive-picture" strokeWidth={1.7} aria-hidden="true" />}
+			<span>
+				<strong>{labels.rack(name)}</strong>
+				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? labels.destroyed : labels.drives(drives)}</span>
+			</span>
+			{canAct && !isDown && (
+				<button type="button" className="button" aria-label={labels.destroy(`${labels.region(region)}, ${labels.rack(name)}`)} onClick={destroy}>
+					{labels.burn}
+				</button>
+			)}
+		</div>
+	);
+}

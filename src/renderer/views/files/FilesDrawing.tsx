@@ -1,0 +1,86 @@
+/**
+ * Lesson drawing of a file replicated across regions: which servers hold it and whether the user can open it. The student can
+ * destroy a region.
+ */
+import { Flame, FolderOpen, Image, Laptop, Save } from "lucide-react";
+import { type ReactElement, useMemo } from "react";
+import { useStore } from "../../state/store.ts";
+import { lessonFilesStrings as labels } from "../../strings/views/lesson-files.ts";
+import { NodeButton } from "../drawing/NodeButton.tsx";
+import { useRunFacts } from "../drawing/use-run-facts.ts";
+import type { DrawingProps } from "../view.ts";
+import { buildFileLocations, type FileLocations, fileLocationFacts, type RegionModel } from "./drawing-model.ts";
+import "../drawing/boxes.css";
+import "./files-drawing.css";
+
+export function FilesDrawing({ run, isActive, acceptsCommands, command }: DrawingProps): ReactElement {
+	const facts = useRunFacts(run, fileLocationFacts);
+	const view = useStore(run.store, ({ shown }) => shown?.view);
+	const canAct = acceptsCommands && isActive;
+	const { plan } = run;
+	const { regions, user } = useMemo(() => buildFileLocations({ plan, facts, view }), [plan, facts, view]);
+	/** Simulates a fire: the servers restart with empty drives. */
+	const destroy = ({ servers }: RegionModel): void => {
+		const names = servers.map(({ name }) => name).join(" ");
+		command(...["crash", "wipe", "restart"].map((verb) => `${verb} ${names}`));
+	};
+	return (
+		<section className="places" aria-label={labels.label}>
+			{user !== null && <User user={user} canAct={canAct} command={command} />}
+			<div className="places-regions">
+				{regions.map((region) => {
+					const copies = region.servers.filter(({ hasCopy }) => hasCopy).length;
+					return (
+						<article key={region.name} className={copies === 0 ? "place is-empty" : "place"}>
+							<p className="place-head">
+								<strong className="place-name">{labels.region(region.name)}</strong> <span className="soft">{labels.copies(copies)}</span>
+							</p>
+							<ul className="place-servers">
+								{region.servers.map(({ hasCopy, ...server }) => (
+									<li key={server.name} className="place-server">
+										<NodeButton model={server} run={run} isActive={canAct} />
+										{hasCopy && <Image className="place-copy" role="img" aria-label={labels.copy} />}
+									</li>
+								))}
+							</ul>
+							{canAct && (
+								<button type="button" className="button" onClick={() => destroy(region)}>
+									<Flame aria-hidden="true" /> {labels.destroy(labels.region(region.name))}
+								</button>
+							)}
+						</article>
+					);
+				})}
+			</div>
+		</section>
+	);
+}
+
+interface UserProps extends Pick<DrawingProps, "command"> {
+	readonly user: NonNullable<FileLocations["user"]>;
+	readonly canAct: boolean;
+}
+
+function User({ user: { laptop, file, state, save }, canAct, command }: UserProps): ReactElement {
+	const ask = (line: string): void => command(`ask ${laptop} ${JSON.stringify(line)}`);
+	const isBad = state === "lost" || state === "notSaved" || state === "unavailable";
+	const isGood = state === "saved" || state === "opened";
+	return (
+		<div className="places-laptop" role="status">
+			<Laptop className="places-picture" strokeWidth={1.6} aria-hidden="true" />
+			<strong className={isBad ? "tone-bad" : isGood ? "tone-good" : ""}>{labels.state(file)[state]}</strong>
+			{canAct && file !== "" && (
+				<>
+					{state === "lost" && (
+						<button type="button" className="button" onClick={() => ask(save)}>
+							<Save aria-hidden="true" /> {labels.saveAgain}
+						</button>
+					)}
+					<button type="button" className="button" onClick={() => ask(`open ${file}`)}>
+						<FolderOpen aria-hidden="true" /> {labels.open(file)}
+					</button>
+				</>
+			)}
+		</div>
+	);
+}

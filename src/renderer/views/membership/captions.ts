@@ -1,0 +1,16 @@
+/** Captions for membership: how many nodes consider each node crashed. Pure. */
+import { lessonMembershipStrings as labels } from "../../strings/views/lesson-drawings.ts";
+import type { Caption, CaptionSource } from "../view.ts";
+import { membershipFacts, readMembers } from "./model.ts";
+
+export const membershipCaptions: CaptionSource = {
+	factNames: membershipFacts,
+	read(props) {
+		const members = readMembers(props);
+		const lines = members.flatMap(({ node }): readonly [number, Caption][] => {
+			const count = members.filter(({ status, opinions }) => status === "up" && opinions.get(node)?.state === "dead").length;
+			return count === 0 ? [] : [[node, { text: labels.consideredCrashed(count), tone: "bad" }]];
+		});
+		return { lines: new Map(lines) };
+	},
+};

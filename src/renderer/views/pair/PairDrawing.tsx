@@ -1,0 +1,266 @@
+/** Lesson drawing of two servers that share a database: which one writes, and what happens to a record that both write. */
+import { Check, X } from "lucide-react";
+import { type ReactElement, useMemo } from "react";
+import { planIndexOf } from "../../../shared/plan-index.ts";
+import { timeText } from "../../parts/time-text.ts";
+import type { RunController } from "../../state/run-controller.ts";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { NodeIcon } from "../drawing/NodeIcon.tsx";
+import { useRunFacts } from "../drawing/use-run-facts.ts";
+import type { DrawingProps } from "../view.ts";
+import { buildPairModel, type PairDrawingModel, type PairRecordModel, type PairServerModel, type RecordWrite } from "./drawing-model.ts";
+import { pairFacts } from "./model.ts";
+import "./pair-drawing.css";
+
+const labels = strings.lesson.pair;
+const sides = ["one", "two"] as const;
+type Side = (typeof sides)[number];
+
+export function PairDrawing({ run, hide, isActive }: DrawingProps): ReactElement {
+	const facts = useRunFacts(run, pairFacts);
+	const view = useStore(run.store, ({ shown }) => shown?.view);
+	const selected = useStore(run.store, ({ selection }) => (selection?.kind === "event" ? selection.index : null));
+	const { plan } = run;
+	const model = useMemo(() => {
+		const hidden = new Set(hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name));
+		return buildPairModel({ plan, facts, view, selected, isHidden: (name) => hidden.has(name) });
+	}, [plan, facts, view, selected, hide]);
+	const { servers, record } = model;
+	return (
+		<section className="pair-drawing" aria-label={labels.label}>
+			{servers.map((server, index) => (
+				<ServerCard key={server.name} server={server} side={sides[index] ?? "two"} model={model} run={run} isActive={isActive} />
+			))}
+			<LinkAndWitness model={model} run={run} isActive={isActive} />
+			{servers.map(({ name, status, role }, index) => (
+				<Arrow
+					key={name}
+					side={sides[index] ?? "two"}
+					written={writtenBy(record, name)}
+					isFirst={record?.lost?.by === name}
+					hasConflict={record?.lost !== null}
+					isActive={status === "up" && role === "active"}
+				/>
+			))}
+			<DatabaseBox model={model} run={run} isActive={isActive} />
+		</section>
+	);
+}
+
+function writtenBy(record: PairRecordModel | null, name: string): RecordWrite | null {
+	if (record === null) return null;
+	return record.current.by === name ? record.current : record.lost?.by === name ? record.lost : null;
+}
+
+interface CardProps {
+	readonly server: PairServerModel;
+	readonly side: Side;
+	readonly model: PairDrawingModel;
+	readonly run: RunController;
+	readonly isActive: boolean;
+}
+
+function ServerCard({ server: { node, name, status, role, votes }, side, model: { record, voters }, run, isActive }: CardProps): ReactElement {
+	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
+	const written = writtenBy(record, name);
+	const state = status === "up" ? (role === "active" ? "leader" : "up") : status;
+	const head = (
+		<>
+			<svg viewBox="0 0 64 64" className="lesson-drawing pair-face" aria-hidden="true">
+				<NodeIcon x={29} y={35} radius={25} shape="square" nodeRole="server" state={state} />
+			</svg>
+			<span>
+				<strong className="pair-name">{name}</strong>
+				<span className={status === "up" ? "pair-role soft" : "pair-role tone-bad"}>{status === "up" ? labels.role(role) : strings.nodeStates[status]}</span>
+			</span>
+		</>
+	);
+	return (
+		<article className={`pair-card side-${side} ${status === "up" ? "" : "is-down"}`}>
+			{isActive ? (
+				<button type="button" className="pair-head" aria-pressed={isSelected} onClick={() => void run.select({ kind: "node", node })}>
+					{head}
+				</button>
+			) : (
+				<p className="pair-head">{head}</p>
+			)}
+			{voters > 0 && (
+				<p className="pair-votes">
+					<span className="pair-dots" aria-hidden="true">
+						{Array.from({ length: voters }, (_, vote) => (
+							// biome-ignore lint/suspicious/noArrayIndexKey: dots are interchangeable
+							<i key={vote} className={vote < votes ? "is-reached" : ""} />
+						))}
+					</span>
+					{labels.votes(votes, voters)}
+				</p>
+			)}
+			{written === null || record === null ? (
+				record !== null && <p className="soft">{role === "active" ? labels.otherWrote(record.number) : labels.wroteNothing}</p>
+			) : (
+				<>
+					<p className="soft">{labels.belongs(record.number)}</p>
+					<p className="pair-customer">
+						<Letter customer={written.customer} side={side} /> {written.customer}
+					</p>
+				</>
+			)}
+		</article>
+	);
+}
+
+/** The sides differ by letter and shape as well as colour. */
+function Letter({ customer, side }: { readonly customer: string; readonly side: Side }): ReactElement {
+	return (
+		<span className={`pair-letter side-${side}`} aria-hidden="true">
+			{customer.slice(0, 1).toUpperCase()}
+		</span>
+	);
+}
+
+function LinkAndWitness({ model: { link, linkStatus, witness }, run, isActive }: Omit<CardProps, "server" | "side">): ReactElement {
+	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "link" && selection.link === link);
+	const isWitnessSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === witness);
+	const status = useStore(run.store, ({ shown }) => (witness === null ? "up" : (shown?.view.nodes[witness]?.status ?? "up")));
+	const isCut = linkStatus !== "up";
+	const faultText = linkStatus === "cut" ? strings.lesson.drawing.cut : linkStatus === "clogged" ? strings.lesson.drawing.held : "";
+	const line = (
+		<>
+			<svg viewBox="0 0 100 32" preserveAspectRatio="none" className="pair-line" aria-hidden="true">
+				<path className={isCut ? "link is-cut" : "link"} d="M0 16H100" />
+			</svg>
+			{isCut && <X className="pair-cross" strokeWidth={3.4} aria-hidden="true" />}
+			<span className={isCut ? "tone-bad" : "hidden-visually"}>{isCut ? faultText : strings.linkStates.up}</span>
+		</>
+	);
+	const name = witness === null ? "" : (run.plan.nodes[witness]?.name ?? "");
+	const voter = (
+		<>
+			<svg viewBox="0 0 64 64" className="lesson-drawing pair-face" aria-hidden="true">
+				<NodeIcon x={29} y={35} radius={25} shape="square" nodeRole="witness" state={status} />
+			</svg>
+			<strong>{name}</strong>
+			{status !== "up" && <span className="tone-bad">{strings.nodeStates[status]}</span>}
+		</>
+	);
+	return (
+		<div className="pair-between">
+			{isActive && link !== null ? (
+				<button
+					type="button"
+					className="pair-link"
+					aria-pressed={isSelected}
+					aria-label={linkLabel(run, link, isCut ? faultText : strings.linkStates.up)}
+					onClick={() => void run.select({ kind: "link", link })}
+				>
+					{line}
+				</button>
+			) : (
+				<p className="pair-link">{line}</p>
+			)}
+			{witness !== null &&
+				(isActive ? (
+					<button type="button" className="pair-witness" aria-pressed={isWitnessSelected} onClick={() => void run.select({ kind: "node", node: witness })}>
+						{voter}
+					</button>
+				) : (
+					<p className="pair-witness">{voter}</p>
+				))}
+		</div>
+	);
+}
+
+function linkLabel({ plan }: RunController, link: number, state: string): string {
+	const names = planIndexOf(plan).vertexNames;
+	const { a, b } = plan.links[link] as (typeof plan.links)[number];
+	return strings.lesson.drawing.link(names[a] ?? "", names[b] ?? "", state);
+}
+
+interface ArrowProps {
+	readonly side: Side;
+	readonly written: RecordWrite | null;
+	readonly isFirst: boolean;
+	/** The other server wrote the same record. */
+	readonly hasConflict: boolean;
+	readonly isActive: boolean;
+}
+
+function Arrow({ side, written, isFirst, hasConflict, isActive }: ArrowProps): ReactElement {
+	const time = written?.atUs === null || written === null ? null : timeText(written.atUs, 2);
+	const caption =
+		time === null ? labels.writes : isFirst ? labels.confirmed(time) : hasConflict ? labels.after(time) : isActive ? labels.writes : labels.wrote(time);
+	return (
+		<p className={`pair-arrow side-${side}`}>
+			{written !== null && (
+				<>
+					<i className="pair-down" />
+					<span className="soft">{caption}</span>
+				</>
+			)}
+		</p>
+	);
+}
+
+function DatabaseBox({ model: { record, records, servers, lostCount }, run, isActive }: Omit<CardProps, "server" | "side">): ReactElement {
+	const sideOf = (by: string): Side => (servers[0]?.name === by ? "one" : "two");
+	return (
+		<article className="pair-database">
+			<p className="pair-database-name soft">{labels.database}</p>
+			{record === null ? (
+				<p className="soft">{labels.empty}</p>
+			) : (
+				<p className="pair-record">
+					<strong>{labels.record(record.number)}</strong>
+					{record.lost !== null && (
+						<span className="pair-lost">
+							<s>{record.lost.customer}</s> <strong className="tone-bad">{labels.lost}</strong>
+						</span>
+					)}
+					<span className="pair-customer">
+						<Letter customer={record.current.customer} side={sideOf(record.current.by)} /> {record.current.customer}
+					</span>
+				</p>
+			)}
+			{records.length > 1 && (
+				<ul className="pair-records" aria-label={labels.recent}>
+					{records.map((recent) => (
+						<li key={recent.number}>
+							<RecordChip record={recent} run={run} isActive={isActive} isShown={recent.index === record?.index} />
+						</li>
+					))}
+				</ul>
+			)}
+			{lostCount > 0 && <p className="pair-count tone-bad">{labels.lostCount(lostCount, records.at(-1)?.number ?? 0)}</p>}
+		</article>
+	);
+}
+
+interface ChipProps {
+	readonly record: PairRecordModel;
+	readonly run: RunController;
+	readonly isActive: boolean;
+	readonly isShown: boolean;
+}
+
+function RecordChip({ record: { number, index, current, lost }, run, isActive, isShown }: ChipProps): ReactElement {
+	const Icon = lost === null ? Check : X;
+	const className = `pair-chip ${lost === null ? "" : "is-lost"} ${isShown ? "is-shown" : ""}`;
+	const content = (
+		<>
+			<Icon size={15} strokeWidth={3} aria-hidden="true" /> {number}
+		</>
+	);
+	const label = labels.recordLabel(number, current.customer, lost?.customer ?? "");
+	if (!isActive)
+		return (
+			<span className={className} title={label}>
+				{content}
+			</span>
+		);
+	return (
+		<button type="button" className={className} aria-label={label} aria-pressed={isShown} onClick={() => void run.select({ kind: "event", index })}>
+			{content}
+		</button>
+	);
+}

@@ -1,0 +1,16 @@
+/** Captions for the quorum store: the number of items in each node's replica of a cart. Pure. */
+import { lessonLeaderlessStrings as labels } from "../../strings/views/lesson-leaderless.ts";
+import type { Caption, CaptionSource } from "../view.ts";
+import { quorumFacts, readQuorum } from "./model.ts";
+
+export const quorumStoreCaptions: CaptionSource = {
+	factNames: quorumFacts,
+	read(props) {
+		const copies = readQuorum(props).keys[0]?.copies ?? [];
+		const lines = copies.map(({ node, versions, missing }): readonly [number, Caption] => {
+			const count = new Set(versions.flatMap(({ items }) => items)).size;
+			return [node, missing === 0 ? { text: labels.items(count), tone: "good" } : { text: labels.missing(count, missing), tone: "bad" }];
+		});
+		return { lines: new Map(lines) };
+	},
+};

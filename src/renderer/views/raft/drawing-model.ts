@@ -1,0 +1,52 @@
+/** View model for the replicated log lesson drawing: the state of each entry on each server. Pure. */
+import { entriesCommitted } from "../../../os/raft/fact-names.ts";
+import { entriesOf } from "../parts/members.ts";
+import { numberIn } from "../parts/values.ts";
+import type { ViewProps } from "../view.ts";
+import { raftFacts, serverRows } from "./model.ts";
+
+export const logFacts = raftFacts;
+
+/** `confirmed`: committed. `open`: stored but not committed. `missing`: only other servers have it. `none`: no server has it. */
+export type EntryState = "confirmed" | "open" | "missing" | "none";
+
+export interface LogRow {
+	readonly node: number;
+	readonly name: string;
+	readonly status: ReturnType<ViewProps["statusOf"]>;
+	/** Whether the server considers itself the leader. */
+	readonly isLeader: boolean;
+	/** One state per index in `LogModel.numbers`. */
+	readonly entries: readonly EntryState[];
+	readonly missingCount: number;
+}
+
+export interface LogModel {
+	readonly rows: readonly LogRow[];
+	/** The log indexes shown. */
+	readonly numbers: readonly number[];
+}
+
+/** @param entriesMax number of entries shown per row */
+export function buildLogModel(props: Omit<ViewProps, "command">, entriesMax: number): LogModel {
+	const servers = serverRows(props);
+	const committed = entriesOf(props, entriesCommitted);
+	const [latest] = committed.toSorted((a, b) => numberIn(b.value, "index") - numberIn(a.value, "index"));
+	const commitIndex = numberIn(latest?.value, "index");
+	const last = Math.max(0, ...servers.map((server) => server.last));
+	const from = Math.max(1, last - entriesMax + 1);
+	const numbers = Array.from({ length: entriesMax }, (_, offset) => from + offset);
+	const termAt = (server: (typeof servers)[number] | undefined, number: number): number | undefined =>
+		server?.terms[server.terms.length - 1 - (server.last - number)];
+	const source = servers.find(({ node }) => node === latest?.node);
+	const rows = servers.map((server): LogRow => {
+		const entries = numbers.map((number): EntryState => {
+			if (number > last) return "none";
+			if (number > server.last) return "missing";
+			// An entry with the same index but another term is not the committed one.
+			return number <= commitIndex && termAt(server, number) === termAt(source, number) ? "confirmed" : "open";
+		});
+		return { node: server.node, name: server.name, status: server.status, isLeader: server.role === "leader", entries, missingCount: last - server.last };
+	});
+	return { rows, numbers };
+}

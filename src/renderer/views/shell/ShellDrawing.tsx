@@ -1,0 +1,79 @@
+/** Lesson drawing of a cluster with a laptop's terminal below it. The student can type while the lesson step awaits an action. */
+import { type ReactElement, useEffect, useMemo, useRef } from "react";
+import { Scroll } from "../../parts/Scroll.tsx";
+import { clockText, timeText } from "../../parts/time-text.ts";
+import { shownUs } from "../../state/run-state.ts";
+import { useStore } from "../../state/store.ts";
+import { lessonShellStrings as labels } from "../../strings/views/lesson-shell.ts";
+import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
+import { useRunFacts } from "../drawing/use-run-facts.ts";
+import type { DrawingProps } from "../view.ts";
+import { buildShellModel, shellModelFacts } from "./drawing-model.ts";
+import type { TypedLine } from "./model.ts";
+import { Prompt } from "./Prompt.tsx";
+import "./shell-drawing.css";
+
+const waitStepUs = 100_000;
+/** Leaders are hidden, because they are invisible to the system's user. */
+const leaders: ReadonlySet<number> = new Set();
+
+export function ShellDrawing(props: DrawingProps): ReactElement {
+	const { run, acceptsCommands, command } = props;
+	const facts = useRunFacts(run, shellModelFacts);
+	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
+	const { laptop, lines } = useMemo(() => buildShellModel({ plan: run.plan, facts, isUp: (node) => nodes?.[node]?.status === "up" }), [run, facts, nodes]);
+	return (
+		<div className="shell-drawing">
+			<div className="shell-cluster">
+				<ClusterDrawing {...props} captions={{ lines, leaders }} />
+			</div>
+			{laptop !== undefined && (
+				<section className="shell-terminal" aria-label={labels.terminal(laptop.name)}>
+					<Lines run={run} lines={laptop.lines} />
+					{acceptsCommands && (
+						<Prompt
+							laptop={laptop.name}
+							words={laptop.words}
+							history={laptop.lines.map(({ line }) => line)}
+							onSubmit={(typed) => command(`ask ${laptop.name} ${JSON.stringify(typed.replace(/\s+/, " "))}`)}
+						/>
+					)}
+				</section>
+			)}
+		</div>
+	);
+}
+
+function Lines({ run, lines }: { readonly run: DrawingProps["run"]; readonly lines: readonly TypedLine[] }): ReactElement {
+	const endRef = useRef<HTMLLIElement>(null);
+	const newest = lines.at(-1);
+	const scrollKey = `${newest?.key} ${newest?.answer?.length}`;
+	useEffect(() => {
+		if (scrollKey !== "") endRef.current?.scrollIntoView({ block: "nearest" });
+	}, [scrollKey]);
+	return (
+		<Scroll className="shell-typed scroll" label={labels.lines} isLive>
+			<ol>
+				{lines.length === 0 && <li className="soft">{labels.nothingTyped}</li>}
+				{lines.map(({ key, line, answer, ok, tookUs, atUs }) => (
+					<li key={key}>
+						<p className="shell-asked">
+							<span className="shell-prompt" aria-hidden="true">
+								{labels.prompt}
+							</span>
+							<strong>{line}</strong>
+							{answer === null ? <Waiting run={run} sinceUs={atUs} /> : tookUs > 0 && <span className="shell-took">{labels.after(timeText(tookUs, 2))}</span>}
+						</p>
+						{answer !== null && <p className={ok ? "shell-answer" : "shell-answer is-refused"}>{answer}</p>}
+					</li>
+				))}
+				<li ref={endRef} aria-hidden="true" />
+			</ol>
+		</Scroll>
+	);
+}
+
+function Waiting({ run, sinceUs }: { readonly run: DrawingProps["run"]; readonly sinceUs: number }): ReactElement {
+	const waitedUs = useStore(run.store, (state) => Math.max(0, Math.floor((shownUs(state) - sinceUs) / waitStepUs) * waitStepUs));
+	return <span className="shell-took is-waiting">{labels.waiting(clockText(waitedUs))}</span>;
+}

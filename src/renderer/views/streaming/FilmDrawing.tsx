@@ -1,0 +1,126 @@
+/** Lesson drawing of streaming from the viewer's side: the serving city, the screen and the buffer. */
+import { Pause, Play, X } from "lucide-react";
+import { type CSSProperties, type ReactElement, useMemo } from "react";
+import { shownUs } from "../../state/run-state.ts";
+import { useStore } from "../../state/store.ts";
+import { streamingStrings } from "../../strings/views/streaming.ts";
+import { NodeIcon } from "../drawing/NodeIcon.tsx";
+import { useRunFacts } from "../drawing/use-run-facts.ts";
+import type { DrawingProps } from "../view.ts";
+import { buildFilmModel, type FilmCity, type FilmModel, type FilmPart } from "./drawing-model.ts";
+import { playersOf, streamingFacts } from "./model.ts";
+import "./film-drawing.css";
+
+const labels = streamingStrings.lesson;
+/** Visible range before and after the playhead. */
+const [beforeUs, afterUs] = [16_000_000, 8_000_000];
+/** Shortest part that fits a label. */
+const labelledPartUsMin = 2_600_000;
+
+export function FilmDrawing({ run }: DrawingProps): ReactElement {
+	const facts = useRunFacts(run, streamingFacts);
+	const view = useStore(run.store, ({ shown }) => shown?.view);
+	const nowUs = useStore(run.store, (state) => Math.floor(shownUs(state) / 100_000) * 100_000);
+	const { plan } = run;
+	const model = useMemo(() => {
+		const [player] = playersOf({ plan, facts, statusOf: () => "up", nameOf: ({ name }) => plan.names[name] ?? "" });
+		const publishedAtUs = facts.find(({ index }) => index === player?.index)?.atUs ?? nowUs;
+		return buildFilmModel({ plan, view, player, sinceUs: Math.max(0, nowUs - publishedAtUs) });
+	}, [plan, facts, view, nowUs]);
+	return (
+		<section className="film-drawing" aria-label={labels.label}>
+			<div className="film-scene">
+				<ul className="film-cities" aria-label={labels.cities}>
+					{model.cities.map((city, position) => (
+						<City key={city.name} city={city} position={position} />
+					))}
+				</ul>
+				<Screen model={model} />
+			</div>
+			<Timeline model={model} />
+		</section>
+	);
+}
+
+/** Cities differ by name and pattern as well as colour. */
+const cityClass = (position: number): string => `film-look-${position % 2}`;
+
+function City({ city: { name, isDown, isSource }, position }: { readonly city: FilmCity; readonly position: number }): ReactElement {
+	return (
+		<li className={`film-city ${cityClass(position)} ${isDown ? "is-down" : ""} ${isSource && !isDown ? "is-source" : ""}`}>
+			<svg viewBox="0 0 64 64" className="lesson-drawing film-face" aria-hidden="true">
+				<NodeIcon x={29} y={35} radius={25} shape="square" nodeRole="edge" state={isDown ? "down" : "up"} />
+			</svg>
+			<span>
+				<strong className="film-name">{name}</strong>
+				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? labels.down : isSource ? labels.sends : labels.ready}</span>
+			</span>
+			<i className="film-arrow" aria-hidden="true" />
+		</li>
+	);
+}
+
+const icons = { starting: Pause, playing: Play, stopped: X, finished: Pause } as const;
+
+function Screen({ model: { screen, positionUs, stalledUs } }: { readonly model: FilmModel }): ReactElement {
+	const Icon = icons[screen];
+	return (
+		<div className={`film-screen is-${screen}`}>
+			<Icon className="film-sign" aria-hidden="true" />
+			<strong>{labels.screens[screen]}</strong>
+			<span className="number soft">{labels.position(positionUs)}</span>
+			{stalledUs > 0 && <span className="film-lost tone-bad">{labels.withoutPicture(stalledUs)}</span>}
+		</div>
+	);
+}
+
+function Timeline({ model: { parts, nowUs, bufferedUs, cities } }: { readonly model: FilmModel }): ReactElement {
+	const fromUs = Math.max(0, nowUs - beforeUs);
+	const lengthUs = beforeUs + afterUs;
+	const ratioAt = (us: number): number => Math.min(1, Math.max(0, (us - fromUs) / lengthUs));
+	const shown = parts.filter((part) => ratioAt(part.toUs) > ratioAt(part.fromUs));
+	const hasBuffer = bufferedUs >= 100_000;
+	const style = { "--now": ratioAt(nowUs), "--ahead": ratioAt(nowUs + bufferedUs) } as CSSProperties;
+	return (
+		<div className="film-line" style={style}>
+			<p className="film-ahead">{hasBuffer ? labels.buffer(bufferedUs) : labels.empty}</p>
+			<ol className="film-parts" aria-label={labels.line}>
+				{shown.map((part) => (
+					<Part
+						key={part.fromUs}
+						part={part}
+						className={cityClass(cities.findIndex(({ name }) => name === part.city))}
+						from={ratioAt(part.fromUs)}
+						to={ratioAt(part.toUs)}
+						lengthUs={lengthUs}
+					/>
+				))}
+			</ol>
+			<p className="film-now">{labels.now}</p>
+		</div>
+	);
+}
+
+interface PartProps {
+	readonly part: FilmPart;
+	readonly className: string;
+	/** Fractions of the timeline's width. */
+	readonly from: number;
+	readonly to: number;
+	readonly lengthUs: number;
+}
+
+function Part({ part: { fromUs, toUs, city, isPlayed }, className, from, to, lengthUs }: PartProps): ReactElement {
+	const text = city === null ? labels.gap(toUs - fromUs) : labels.part(city, isPlayed);
+	const hasRoom = (to - from) * lengthUs >= labelledPartUsMin;
+	return (
+		<li
+			className={`film-part ${city === null ? "is-gap" : className} ${isPlayed ? "is-seen" : ""}`}
+			style={{ "--from": from, "--to": to } as CSSProperties}
+			title={text}
+		>
+			{city === null ? <X aria-hidden="true" /> : hasRoom && <span aria-hidden="true">{city}</span>}
+			<span className="hidden-visually">{text}</span>
+		</li>
+	);
+}

@@ -1,0 +1,72 @@
+import { expect, test } from "vitest";
+import { labPlan } from "../../../../test/support/lab-run.ts";
+import { buildFilmModel } from "./drawing-model.ts";
+import type { LoadedSegment, PlayerState } from "./model.ts";
+
+const plan = labPlan("movie-night");
+const loaded = (segment: number, from: string): LoadedSegment => ({
+	segment,
+	from,
+	tries: 1,
+	tryUs: 0,
+	edge: "",
+	did: "",
+	edgeUs: 0,
+	originUs: 0,
+	origin: "",
+	rendition: 0,
+	kilobitsPerSecond: 32,
+	index: segment,
+});
+const player: PlayerState = {
+	node: 0,
+	name: "laptop",
+	film: "movie",
+	phase: "playing",
+	positionUs: 3_200_000,
+	bufferedUs: 2_800_000,
+	bufferMaxUs: 3_000_000,
+	lengthUs: 60_000_000,
+	stalls: 0,
+	stalledUs: 0,
+	server: "ohio-door",
+	index: 9,
+	segments: [0, 1, 2, 3].map((segment) => loaded(segment, "chicago-door")).concat([4, 5].map((segment) => loaded(segment, "ohio-door"))),
+	stallsAt: [],
+	servers: [],
+};
+const second = 1_000_000;
+
+test("labels played and buffered parts with their source city", () => {
+	const model = buildFilmModel({ plan, view: undefined, player, sinceUs: 300_000 });
+	expect(model).toMatchObject({ screen: "playing", positionUs: 3.5 * second, bufferedUs: 2.5 * second, nowUs: 3.5 * second, stalledUs: 0 });
+	expect(model.parts).toEqual([
+		{ fromUs: 0, toUs: 3.5 * second, city: "Chicago", isPlayed: true },
+		{ fromUs: 3.5 * second, toUs: 4 * second, city: "Chicago", isPlayed: false },
+		{ fromUs: 4 * second, toUs: 6 * second, city: "Ohio", isPlayed: false },
+	]);
+	expect(model.cities).toEqual([
+		{ name: "Chicago", isDown: false, isSource: false },
+		{ name: "Ohio", isDown: false, isSource: true },
+	]);
+});
+
+test("a stall shifts later parts and grows while playback is stopped", () => {
+	const stalled = { ...player, phase: "stalled", positionUs: 4 * second, bufferedUs: 0, segments: player.segments.slice(0, 4), stalledUs: 400_000 };
+	const stopped = buildFilmModel({ plan, view: undefined, player: stalled, sinceUs: 100_000 });
+	expect(stopped).toMatchObject({ screen: "stopped", stalledUs: 500_000, nowUs: 4.5 * second });
+	expect(stopped.parts.at(-1)).toEqual({ fromUs: 4 * second, toUs: 4.5 * second, city: null, isPlayed: true });
+
+	const later = { ...player, positionUs: 5 * second, bufferedUs: second, stalledUs: 900_000, stallsAt: [{ index: 1, positionUs: 4 * second, us: 900_000 }] };
+	const model = buildFilmModel({ plan, view: undefined, player: later, sinceUs: 0 });
+	expect(model.parts).toEqual([
+		{ fromUs: 0, toUs: 4 * second, city: "Chicago", isPlayed: true },
+		{ fromUs: 4 * second, toUs: 4.9 * second, city: null, isPlayed: true },
+		{ fromUs: 4.9 * second, toUs: 5.9 * second, city: "Ohio", isPlayed: true },
+		{ fromUs: 5.9 * second, toUs: 6.9 * second, city: "Ohio", isPlayed: false },
+	]);
+});
+
+test("lists the cities before playback starts", () => {
+	expect(buildFilmModel({ plan, view: undefined, player: undefined, sinceUs: 0 })).toMatchObject({ screen: "starting", parts: [], cities: [{}, {}] });
+});

@@ -1,0 +1,127 @@
+/**
+ * View model for the streaming lesson drawing: a timeline of played parts, stalls and buffered parts, each with its source city.
+ * Pure.
+ */
+import type { Plan } from "../../../shared/plan.ts";
+import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
+import type { PlayerState } from "./model.ts";
+
+/** A part of the timeline. Times count from the start of playback and include stalls. */
+export interface FilmPart {
+	readonly fromUs: number;
+	readonly toUs: number;
+	/** Null for a stall. */
+	readonly city: string | null;
+	readonly isPlayed: boolean;
+}
+
+export interface FilmCity {
+	readonly name: string;
+	/** All of its servers are down. */
+	readonly isDown: boolean;
+	/** The latest segment came from this city. */
+	readonly isSource: boolean;
+}
+
+export interface FilmModel {
+	readonly screen: "starting" | "playing" | "stopped" | "finished";
+	readonly positionUs: number;
+	/** Loaded but not yet played. */
+	readonly bufferedUs: number;
+	/** Total stall time. */
+	readonly stalledUs: number;
+	/** Playhead position on the timeline. */
+	readonly nowUs: number;
+	readonly parts: readonly FilmPart[];
+	readonly cities: readonly FilmCity[];
+}
+
+interface FilmInput {
+	readonly plan: Plan;
+	readonly view: ProjectionSnapshot | undefined;
+	readonly player: PlayerState | undefined;
+	/** Time since the player last published its state. */
+	readonly sinceUs: number;
+}
+
+const screens: { readonly [phase: string]: FilmModel["screen"] } = { playing: "playing", stalled: "stopped", finished: "finished" };
+
+export function buildFilmModel({ plan, view, player, sinceUs }: FilmInput): FilmModel {
+	const source = player?.segments.at(-1)?.from ?? "";
+	const cities = citiesOf(plan, view, source);
+	if (player === undefined) return { screen: "starting", positionUs: 0, bufferedUs: 0, stalledUs: 0, nowUs: 0, parts: [], cities };
+	const screen = screens[player.phase] ?? "starting";
+	// The player publishes twice a second, so extrapolate playback or the stall.
+	const playedUs = screen === "playing" ? Math.min(sinceUs, player.bufferedUs) : 0;
+	const waitedUs = screen === "stopped" ? sinceUs : 0;
+	const positionUs = player.positionUs + playedUs;
+	const stalledUs = player.stalledUs + waitedUs;
+	const finishedStallsUs = player.stallsAt.reduce((sum, { us }) => sum + us, 0);
+	const gaps = [...player.stallsAt, ...(stalledUs > finishedStallsUs ? [{ positionUs, us: stalledUs - finishedStallsUs }] : [])];
+	return {
+		screen,
+		positionUs,
+		bufferedUs: player.bufferedUs - playedUs,
+		stalledUs,
+		nowUs: positionUs + stalledUs,
+		parts: mergeAdjacent(partsOf(player, { plan, positionUs, gaps })),
+		cities,
+	};
+}
+
+/** The cities that have edge servers. */
+function citiesOf(plan: Plan, view: ProjectionSnapshot | undefined, source: string): readonly FilmCity[] {
+	const edges = plan.nodes.flatMap(({ services }, node) => (services.some(({ service }) => service === "edge") ? [node] : []));
+	const names = [...new Set(edges.map((node) => cityOf(plan, plan.nodes[node]?.name ?? "")))];
+	const isDown = (node: number): boolean => view !== undefined && view.virtualUs > 0 && view.nodes[node]?.status === "down";
+	return names.map((name) => ({
+		name,
+		isDown: edges.filter((node) => cityOf(plan, plan.nodes[node]?.name ?? "") === name).every(isDown),
+		isSource: source !== "" && cityOf(plan, source) === name,
+	}));
+}
+
+/** The server's region in title case, or its name if it has no region. */
+function cityOf({ nodes, regions }: Plan, server: string): string {
+	const region = regions[nodes.find(({ name }) => name === server)?.region ?? -1];
+	return region === undefined ? server : region.replace(/(^|-)[a-z]/g, (start) => start.replace("-", " ").toUpperCase());
+}
+
+interface TimelineInput {
+	readonly plan: Plan;
+	readonly positionUs: number;
+	readonly gaps: readonly { readonly positionUs: number; readonly us: number }[];
+}
+
+/** Stops at the first missing segment, because later ones cannot be played yet. */
+function partsOf({ segments, lengthUs }: PlayerState, { plan, positionUs, gaps }: TimelineInput): readonly FilmPart[] {
+	const loadedCount = Math.max(1, ...segments.map(({ segment }) => segment + 1));
+	const segmentUs = lengthUs === 0 ? 1_000_000 : lengthUs / Math.max(loadedCount, Math.round(lengthUs / 1_000_000));
+	const stallsBeforeUs = (filmUs: number): number => gaps.reduce((sum, gap) => sum + (gap.positionUs <= filmUs ? gap.us : 0), 0);
+	const parts: FilmPart[] = [];
+	for (const [index, { segment, from }] of segments.entries()) {
+		if (segment !== index) break;
+		const [fromUs, toUs] = [segment * segmentUs, (segment + 1) * segmentUs];
+		const city = cityOf(plan, from);
+		const cutUs = Math.min(toUs, Math.max(fromUs, positionUs));
+		if (cutUs > fromUs) parts.push({ fromUs: fromUs + stallsBeforeUs(fromUs), toUs: cutUs + stallsBeforeUs(fromUs), city, isPlayed: true });
+		if (toUs > cutUs) parts.push({ fromUs: cutUs + stallsBeforeUs(cutUs), toUs: toUs + stallsBeforeUs(cutUs), city, isPlayed: false });
+	}
+	for (const gap of gaps) {
+		const toUs = gap.positionUs + stallsBeforeUs(gap.positionUs);
+		parts.push({ fromUs: toUs - gap.us, toUs, city: null, isPlayed: true });
+	}
+	return parts.sort((a, b) => a.fromUs - b.fromUs || a.toUs - b.toUs);
+}
+
+/** Merges adjacent parts with the same city and played state. */
+function mergeAdjacent(parts: readonly FilmPart[]): readonly FilmPart[] {
+	const result: FilmPart[] = [];
+	for (const part of parts) {
+		const last = result.at(-1);
+		const canMerge = last !== undefined && last.city === part.city && last.isPlayed === part.isPlayed && part.fromUs - last.toUs < 1_000;
+		if (canMerge) result[result.length - 1] = { ...last, toUs: part.toUs };
+		else result.push(part);
+	}
+	return result;
+}
