@@ -66,6 +66,7 @@ function completeArguments(verb: string, typed: readonly string[], plan: Plan): 
 		case "drift":
 			return typed.length === 0 ? unused : ["200ppm", "-200ppm", ...unused];
 		case "cut":
+		case "hold":
 		case "clog":
 			return completeLinkEnds(typed, plan) ?? [];
 		case "heal":

@@ -3,7 +3,7 @@
  * is recorded.
  *
  *     crash | restart | pause | resume | wipe TARGET...      slow TARGET... 4x
- *     cut | clog | heal A B        one way: A -> B           heal all
+ *     cut | hold | heal A B        one way: A -> B           heal all
  *     partition {TARGET...} {TARGET...}                      set link A B PROPERTY VALUE
  *     clock TARGET... +2s          drift TARGET... 200ppm    ask NODE "LINE"
  *     drop NODE#SEQUENCE           delay NODE#SEQUENCE 5ms   fail drive TARGET... 17
@@ -35,8 +35,8 @@ const simpleVerb = (kind: "crash" | "restart" | "pause" | "resume" | "wipe"): Ve
 	parse: (cursor, plan) => ({ kind, nodes: takeTargets(cursor, plan) }),
 });
 
-const linkVerb = (kind: "cut" | "clog"): Verb => ({
-	usage: `${kind} a b, or ${kind} a -> b for one way`,
+const linkVerb = (kind: "cut" | "clog", word: string = kind): Verb => ({
+	usage: `${word} a b, or ${word} a -> b for one way`,
 	parse: (cursor, plan) => ({ kind, ...takeLink(cursor, plan) }),
 });
 
@@ -139,6 +139,8 @@ const verbs: { readonly [verb: string]: Verb } = {
 		},
 	},
 	cut: linkVerb("cut"),
+	// Formatted and recorded as `clog`, because digests cover the recorded line.
+	hold: linkVerb("clog", "hold"),
 	clog: linkVerb("clog"),
 	heal: {
 		usage: "heal a b, heal a -> b, or heal all",

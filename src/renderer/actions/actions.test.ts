@@ -48,7 +48,7 @@ test("every action is a valid command or a prefix of one", () => {
 });
 
 test("the menus cover every command verb and link property", () => {
-	expect(new Set(commands.map((line) => line.split(" ")[0]))).toEqual(new Set(commandVerbs));
+	expect(new Set(commands.map((line) => line.split(" ")[0]))).toEqual(new Set(commandVerbs.filter((verb) => verb !== "hold")));
 	for (const property of linkProperties) expect(commands.some((line) => line.includes(` ${property} `))).toBe(true);
 	for (const line of ["fail drive a 0", "cut a -> b", "cut b -> a", "heal a -> b", "clog b -> a", "heal all", "drift a 0ppm"]) expect(commands).toContain(line);
 });

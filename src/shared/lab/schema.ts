@@ -159,7 +159,7 @@ export type LinkFile = z.output<typeof linkSchema>;
 export const scenarioLine = z
 	.string({ error: "expected a line such as 6s crash web-3" })
 	.describe("A time and a command: 6s crash web-3. Or a hidden fault: 6s to 10s crash one of web-*.");
-const story = z.array(scenarioLine, { error: "expected a list of lines such as 6s crash web-3" }).max(scenarioLinesMax, atMost(scenarioLinesMax));
+const scenario = z.array(scenarioLine, { error: "expected a list of lines such as 6s crash web-3" }).max(scenarioLinesMax, atMost(scenarioLinesMax));
 
 export const checkSchema = fields({
 	id,
@@ -221,8 +221,10 @@ export const variantSchema = fields({
 		.optional()
 		.describe("Other options for services; null removes an option."),
 	links: z.array(linkSchema).max(100, atMost(100)).optional().describe("Other values for existing links."),
-	story: story.optional().describe("Replaces the scenario."),
-	addStory: story.optional().describe("Adds commands to the scenario."),
+	scenario: scenario.optional().describe("Replaces the scenario."),
+	addScenario: scenario.optional().describe("Adds commands to the scenario."),
+	story: scenario.optional().describe("The same as scenario. Use only one of the two."),
+	addStory: scenario.optional().describe("The same as addScenario. Use only one of the two."),
 });
 export type VariantFile = z.output<typeof variantSchema>;
 
@@ -255,7 +257,8 @@ const sectionShape = {
 	switches: section(switchSchema, "switches").optional(),
 	nodes: section(nodeSchema, "nodes").min(1, { error: "expected at least one node" }),
 	links: section(linkSchema, "links").optional(),
-	story: story.optional(),
+	scenario: scenario.optional().describe("Commands with their times, such as 6s crash web-3."),
+	story: scenario.optional().describe("The same as scenario. Use only one of the two."),
 	checks: section(checkSchema, "checks").optional(),
 	variants: section(variantSchema, "variants").optional(),
 };

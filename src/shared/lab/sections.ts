@@ -84,6 +84,23 @@ export function readHead(source: LabSource): LabHead {
 	return { parameters, invalidParameters, variants };
 }
 
+const keyAliases = { scenario: "story", addScenario: "addStory" } as const;
+type AliasedKey = keyof typeof keyAliases;
+type AliasedFields = { readonly [Key in AliasedKey | (typeof keyAliases)[AliasedKey]]?: unknown };
+
+/** The spelling of `key` that the file uses, so that problems point to the right line. */
+function usedKey(fields: AliasedFields, key: AliasedKey): keyof AliasedFields {
+	return fields[key] === undefined ? keyAliases[key] : key;
+}
+
+function rejectDuplicateAliases(source: LabSource, { value, path }: Entry<AliasedFields>, keys: readonly AliasedKey[]): void {
+	for (const key of keys) {
+		const alias = keyAliases[key];
+		if (value[key] !== undefined && value[alias] !== undefined)
+			source.reportKey(path, alias, `"${key}" and "${alias}" mean the same; put all commands under "${key}"`);
+	}
+}
+
 /** Placeholder for an invalid head, so that validation can continue. */
 const placeholderHead: HeadFile = { id: "lab", title: "", shows: "", duration: 1 };
 
@@ -106,6 +123,7 @@ export function readSections(source: LabSource, data: PlainValue): LabSections {
 	const fields = withCanonicalKeys(data);
 	const read = <Schema extends z.ZodType>(schema: Schema, name: keyof typeof entriesMax): EntriesOf<Schema> =>
 		readEntries(source, schema, fields[name], [name], entriesMax[name]);
+	const scenarioKey = usedKey(fields, "scenario");
 	const sections: LabSections = {
 		head: readTopLevelKeys(source, raw, fields),
 		regions: read(regionSchema, "regions"),
@@ -114,11 +132,13 @@ export function readSections(source: LabSource, data: PlainValue): LabSections {
 		links: read(linkSchema, "links"),
 		checks: read(checkSchema, "checks"),
 		variants: read(variantSchema, "variants"),
-		story: readEntries(source, scenarioLine, fields.story, ["story"], scenarioLinesMax).entries,
+		story: readEntries(source, scenarioLine, fields[scenarioKey], [scenarioKey], scenarioLinesMax).entries,
 	};
 	if (fields.nodes === undefined || (Array.isArray(fields.nodes) && fields.nodes.length === 0))
 		source.report(["nodes"], '"nodes" is missing; expected at least one node');
 	validateIds(source, sections);
+	rejectDuplicateAliases(source, { value: fields, path: [] }, ["scenario"]);
+	for (const variant of sections.variants.entries) rejectDuplicateAliases(source, variant, ["scenario", "addScenario"]);
 	return sections;
 }
 
@@ -146,7 +166,8 @@ export function entriesWithin<Value>(list: readonly Value[] | undefined, path: P
 /** The effective scenario: the lab's or the variant's replacement, plus the variant's additions. */
 export function scenarioOf(sections: LabSections, variant: Entry<VariantFile> | undefined): readonly Entry<string>[] {
 	if (variant === undefined) return sections.story;
-	const { story, addStory } = variant.value;
-	const base = story === undefined ? sections.story : entriesWithin(story, [...variant.path, "story"]);
-	return [...base, ...entriesWithin(addStory, [...variant.path, "addStory"])];
+	const { value, path } = variant;
+	const [replaceKey, addKey] = [usedKey(value, "scenario"), usedKey(value, "addScenario")];
+	const base = value[replaceKey] === undefined ? sections.story : entriesWithin(value[replaceKey], [...path, replaceKey]);
+	return [...base, ...entriesWithin(value[addKey], [...path, addKey])];
 }

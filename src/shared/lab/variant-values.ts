@@ -54,12 +54,12 @@ function isMap(value: PlainValue | undefined): boolean {
  * @param variant the raw variant; undefined for the base lab
  */
 export function unusedParameters(data: PlainValue, variant: PlainValue | undefined, names: readonly string[]): readonly string[] {
-	const { parameters: _, variants: _others, nodes, story, ...rest } = fieldsOf(data);
+	const { parameters: _, variants: _others, nodes, scenario, story, ...rest } = fieldsOf(data);
 	const { parameters: _values, id: _id, title: _title, ...changes } = fieldsOf(variant);
 	const used = new Set<string>();
 	for (const value of Object.values(rest)) collectReferences(value, used);
 	for (const value of Object.values(changes)) collectReferences(value, used);
-	if (changes.story === undefined) collectReferences(story, used);
+	if ((changes.scenario ?? changes.story) === undefined) collectReferences(scenario ?? story, used);
 	const overlays = listOf(changes.services).map(fieldsOf);
 	for (const node of listOf(nodes)) collectReferences(withoutReplaced(node, overlays), used);
 	return names.filter((name) => !used.has(name));
