@@ -19,10 +19,11 @@ files:
   - node_modules/better-sqlite3/LICENSE
   - node_modules/better-sqlite3/lib/**
 # Every line of the program stays in the archive, whose integrity the fuses have checked; what lies beside
-# it is not. That is native code, which no system loads from an archive, and the labs, for teachers to read.
+# it is not. That is native code, which no system loads from an archive, and the labs and licences, for people to read.
 asar:
   smartUnpack: false
 asarUnpack:
+  - out/THIRD-PARTY-NOTICES.txt
   - resources/**
   - node_modules/better-sqlite3/prebuilds/**
 npmRebuild: false

@@ -10,6 +10,7 @@ import { bundleInMemory } from "./scripts/bundle.ts";
 import { fileSummaries } from "./scripts/file-summaries.ts";
 import { nodeProgram } from "./scripts/node-program.ts";
 import { rendererConfig } from "./scripts/renderer-config.ts";
+import { licenseListName } from "./scripts/third-party-notices.mjs";
 
 const root = import.meta.dirname;
 const nodeTarget = "node22";
@@ -41,6 +42,7 @@ function standaloneEntry(name: string, path: string): Plugin {
 				target: nodeTarget,
 				input: { [name]: resolve(root, path) },
 				external,
+				onLicenses: (source) => this.emitFile({ type: "asset", fileName: licenseListName(name), source }),
 				output: { format: "es", codeSplitting: false, entryFileNames: "[name].js" },
 			});
 			for (const { fileName, code } of chunks) this.emitFile({ type: "asset", fileName, source: code });
@@ -58,6 +60,7 @@ export default defineConfig({
 		build: {
 			externalizeDeps: false,
 			target: nodeTarget,
+			license: { fileName: licenseListName("main") },
 			rolldownOptions: {
 				input: mainEntries,
 				external,
@@ -71,6 +74,7 @@ export default defineConfig({
 		build: {
 			externalizeDeps: false,
 			target: nodeTarget,
+			license: { fileName: licenseListName("preload") },
 			rolldownOptions: {
 				input: { index: resolve(root, "src/preload/index.ts") },
 				output: { format: "cjs", entryFileNames: "[name].cjs", codeSplitting: false },

@@ -30,6 +30,7 @@ export const extraInputs = [
 	"scripts/bundle.ts",
 	"scripts/renderer-config.ts",
 	"scripts/file-summaries.ts",
+	"scripts/third-party-notices.mjs",
 ];
 
 /**

@@ -9,6 +9,7 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, unl
 import { dirname, join, relative } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { hasBuildTools, isBuildFresh, missingPackagesMessage, outDirectory, rootDirectory, sourceFingerprint, stampPathOf } from "./build-state.mjs";
+import { writeNotices } from "./third-party-notices.mjs";
 
 const options = new Set(process.argv.slice(2));
 const lockPath = join(outDirectory, ".building");
@@ -78,6 +79,7 @@ async function buildIntoOut() {
 	const { build } = await import("electron-vite");
 	const fingerprint = sourceFingerprint();
 	await build({ logLevel: options.has("--verbose") ? "info" : "warn", build: { outDir: stagingDirectory } });
+	writeNotices(stagingDirectory);
 	publish();
 	writeFileSync(stampPathOf(), `${JSON.stringify({ fingerprint })}\n`);
 }

@@ -1,5 +1,6 @@
 /** Bundles Node programs and their dependencies in memory. Used for worker thread code, which is not an entry of the main build. */
 import { build, type Rolldown } from "vite";
+import { licenseListName } from "./third-party-notices.mjs";
 
 export interface BundleOptions {
 	readonly root: string;
@@ -10,15 +11,19 @@ export interface BundleOptions {
 	/** Modules resolved at run time instead of bundled. */
 	readonly external: readonly string[];
 	readonly output: Rolldown.OutputOptions;
+	/** Receives the JSON list of the bundled packages and their licences. */
+	readonly onLicenses?: (json: string | Uint8Array) => void;
 }
 
-export async function bundleInMemory({ root, target, input, external, output }: BundleOptions): Promise<readonly Rolldown.OutputChunk[]> {
+export async function bundleInMemory({ root, target, input, external, output, onLicenses }: BundleOptions): Promise<readonly Rolldown.OutputChunk[]> {
+	const license = onLicenses !== undefined && { fileName: licenseListName("bundle") };
 	const result = (await build({
 		root,
 		configFile: false,
 		logLevel: "warn",
 		ssr: { noExternal: true },
-		build: { ssr: true, write: false, target, minify: false, rolldownOptions: { input: { ...input }, external: [...external], output } },
+		build: { ssr: true, write: false, target, minify: false, license, rolldownOptions: { input: { ...input }, external: [...external], output } },
 	})) as Rolldown.RolldownOutput;
+	for (const file of result.output) if (file.type === "asset" && file.fileName === licenseListName("bundle")) onLicenses?.(file.source);
 	return result.output.filter((file) => file.type === "chunk");
 }

@@ -10,6 +10,7 @@ import { type Plugin, parseSync, type Rolldown } from "vite";
 import type { ServiceRegistry } from "../src/core/node-api.ts";
 import type { PartsManifest } from "../src/main/threads/nodes/node-program.ts";
 import { bundleInMemory } from "./bundle.ts";
+import { licenseListName } from "./third-party-notices.mjs";
 
 export interface NodeProgramOptions {
 	readonly root: string;
@@ -66,6 +67,7 @@ export function nodeProgram({ root, target, external, folder }: NodeProgramOptio
 				target,
 				input: Object.fromEntries(inputs),
 				external,
+				onLicenses: (source) => this.emitFile({ type: "asset", fileName: licenseListName(folder), source }),
 				output: {
 					format: "cjs",
 					entryFileNames: "[name].cjs",

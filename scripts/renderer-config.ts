@@ -1,6 +1,7 @@
 /** Vite's configuration of the page, for the build and for `npm run dev`. */
 import react from "@vitejs/plugin-react";
 import type { Plugin } from "vite";
+import { licenseListName } from "./third-party-notices.mjs";
 
 /** The page may load its own files and nothing else: no inline script, no eval, no network. */
 const contentSecurityPolicy = [
@@ -28,5 +29,5 @@ export const rendererConfig = {
 	// msgpackr's default build may use `new Function`, which the policy forbids.
 	resolve: { alias: { "msgpackr/pack": "msgpackr/index-no-eval", "msgpackr/unpack": "msgpackr/index-no-eval" } },
 	// The page is served locally, so a large chunk needs no warning.
-	build: { minify: true, chunkSizeWarningLimit: 2_048 },
+	build: { minify: true, chunkSizeWarningLimit: 2_048, license: { fileName: licenseListName("page") } },
 };

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { rootDirectory } from "../build-state.mjs";
+import { noticesFileName } from "../third-party-notices.mjs";
 
 export interface PortableFile {
 	/** Relative to the distribution's root, with forward slashes. */
@@ -51,6 +52,8 @@ export interface ContentsOptions {
 	readonly version: string;
 	/** The Node binary for `system`. */
 	readonly node: Uint8Array;
+	/** The licence text of that Node version. */
+	readonly nodeLicense: Uint8Array;
 }
 
 function renderTemplate(template: string, { system, version }: ContentsOptions): string {
@@ -65,7 +68,7 @@ function renderTemplate(template: string, { system, version }: ContentsOptions):
 }
 
 export function portableContents(options: ContentsOptions): readonly PortableFile[] {
-	const { system, node } = options;
+	const { system, node, nodeLicense } = options;
 	const isWindows = system.startsWith("win32");
 	const database = ["package.json", "LICENSE", `prebuilds/${system}.node`].map((name) => `node_modules/better-sqlite3/${name}`);
 	const copied = [...runtimePaths, ...database, "node_modules/better-sqlite3/lib"].flatMap((path) => filesUnder(rootDirectory, path));
@@ -76,6 +79,8 @@ export function portableContents(options: ContentsOptions): readonly PortableFil
 		{ path: "README.txt", bytes: text("README.txt"), isExecutable: false },
 		...Object.entries((portableSystems[system] as PortableSystem).launchers).map(([path, template]) => ({ path, bytes: text(template), isExecutable: true })),
 		{ path: isWindows ? "program/node.exe" : "program/node", bytes: node, isExecutable: true },
+		{ path: "program/NODE-LICENSE.txt", bytes: nodeLicense, isExecutable: false },
+		{ path: `program/out/${noticesFileName}`, bytes: readFileSync(join(rootDirectory, "out", noticesFileName)), isExecutable: false },
 		...copied.map((path) => ({ path: `program/${path}`, bytes: readFileSync(join(rootDirectory, path)), isExecutable: false })),
 	];
 }

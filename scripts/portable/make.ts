@@ -10,7 +10,7 @@ import { crc32, deflateRawSync } from "node:zlib";
 import { Zip, type ZipInputFile } from "fflate";
 import { rootDirectory } from "../build-state.mjs";
 import { ensureBuilt } from "../ensure-built.mjs";
-import { nodePackages } from "../node-packages.mjs";
+import { nodeLicenseSources, nodePackages } from "../node-packages.mjs";
 import { type PortableFile, portableContents, portableSystems } from "./contents.ts";
 
 const distDirectory = join(rootDirectory, "dist");
@@ -21,17 +21,17 @@ const exitInternal = 70;
 const zipHostUnix = 3;
 const modes = { program: 0o100755, other: 0o100644 };
 
-/** Returns the Node binary for a platform. Installs it with `npm ci` if necessary, which checks it against the lock file. */
-function fetchNode(system: string): Buffer {
+/** Reads a file of the Node package for a platform. Installs the package with `npm ci` if necessary, which checks it against the lock file. */
+function readNodeFile(system: string, file: string): Buffer {
 	const [os = "", cpu = ""] = system.split("-");
-	const program = join("node_modules", nodePackages[system] ?? "", "bin", os === "win32" ? "node.exe" : "node");
-	if (existsSync(join(rootDirectory, program))) return readFileSync(join(rootDirectory, program));
+	const path = join("node_modules", nodePackages[system] ?? "", file);
+	if (existsSync(join(rootDirectory, path))) return readFileSync(join(rootDirectory, path));
 	const folder = mkdtempSync(join(tmpdir(), "quorate-portable-"));
 	try {
 		for (const name of ["package.json", "package-lock.json", ".npmrc"]) copyFileSync(join(rootDirectory, name), join(folder, name));
 		const args = ["ci", "--omit=dev", "--ignore-scripts", "--prefer-offline", `--os=${os}`, `--cpu=${cpu}`];
 		execFileSync("npm", args, { cwd: folder, stdio: ["ignore", 2, 2], shell: process.platform === "win32" });
-		return readFileSync(join(folder, program));
+		return readFileSync(join(folder, path));
 	} finally {
 		rmSync(folder, { recursive: true, force: true });
 	}
@@ -75,7 +75,9 @@ function main(requestedSystems: readonly string[]): number {
 	for (const system of requestedSystems.length > 0 ? requestedSystems : Object.keys(portableSystems)) {
 		const folder = `quorate-${version}-${system}`;
 		const path = join(distDirectory, `${folder}.zip`);
-		writeFileSync(path, createZip(folder, portableContents({ system, version, node: fetchNode(system) })));
+		const node = readNodeFile(system, system.startsWith("win32") ? "bin/node.exe" : "bin/node");
+		const nodeLicense = readNodeFile(nodeLicenseSources[system] ?? system, "LICENSE");
+		writeFileSync(path, createZip(folder, portableContents({ system, version, node, nodeLicense })));
 		process.stdout.write(`${path}\n`);
 	}
 	return 0;

@@ -12,7 +12,7 @@ const root = mkdtempSync(join(tmpdir(), "quorate-portable-"));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 describe.each(Object.keys(portableSystems))("the folder for %s", (system) => {
-	const files = portableContents({ system, version: "1.2.3", node: Buffer.from("node") });
+	const files = portableContents({ system, version: "1.2.3", node: Buffer.from("node"), nodeLicense: Buffer.from("licence") });
 	const textOf = (path: string): string => Buffer.from(files.find((file) => file.path === path)?.bytes ?? []).toString("utf8");
 	const isWindows = system.startsWith("win32");
 

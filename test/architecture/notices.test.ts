@@ -1,0 +1,31 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { nodeLicenseSources, nodePackages } from "../../scripts/node-packages.mjs";
+import { portableContents } from "../../scripts/portable/contents.ts";
+import { packagedFiles, readBuilderConfig } from "../support/packaging.ts";
+import { rootDirectory } from "./files.ts";
+
+const noticesPath = "out/THIRD-PARTY-NOTICES.txt";
+const read = (path: string): string => readFileSync(join(rootDirectory, path), "utf8");
+const manifest = JSON.parse(read("package.json")) as { readonly files: readonly string[]; readonly optionalDependencies: Record<string, string> };
+
+test.each(["commander", "workerpool", "msgpackr", "react", "cytoscape", "@fontsource/ibm-plex-mono", "@fontsource-variable/ibm-plex-sans", "better-sqlite3"])(
+	"the notices have the licence text of %s once",
+	(name) => {
+		const sections = read(noticesPath).split(/^={80}\n/m);
+		expect(sections.filter((section) => section.startsWith(`${name} `))).toEqual([expect.stringMatching(/permission/i)]);
+	},
+);
+
+test("the npm package, the desktop application and the portable folder contain the notices", () => {
+	expect(manifest.files).toContain(noticesPath);
+	expect(packagedFiles(readBuilderConfig(), "linux", "x64")).toContain(noticesPath);
+	const portable = portableContents({ system: "win32-x64", version: "1.2.3", node: Buffer.from("node"), nodeLicense: Buffer.from("licence") });
+	expect(portable.map(({ path }) => path)).toEqual(expect.arrayContaining([`program/${noticesPath}`, "program/NODE-LICENSE.txt"]));
+});
+
+test.each(Object.entries(nodeLicenseSources))("%s has the Node version of %s, whose licence text it ships", (system, source) => {
+	const versionOf = (name: string): string | undefined => manifest.optionalDependencies[nodePackages[name] ?? ""];
+	expect(versionOf(system)).toBe(versionOf(source));
+});
