@@ -3,6 +3,7 @@ import { Command, CommanderError, Help } from "commander";
 import { exportFormatInfo, exportFormats } from "../../shared/export-formats.ts";
 import { lessonFormatFacts, lessonFormats } from "../../shared/lesson/lesson-formats.ts";
 import { requireAnswersOn } from "../run/answer-policy.ts";
+import { programVersion } from "../run/program-folder.ts";
 import { addAssignmentCommands } from "./assignment-program.ts";
 import { benchCommand } from "./bench-command.ts";
 import { type CouplingFlags, couplingCommand } from "./coupling-command.ts";
@@ -50,6 +51,7 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 	program
 		.description(about)
 		.addHelpText("after", examples)
+		.version(programVersion(), "--version", "show the version")
 		.helpOption("-h, --help", "show this help")
 		.helpCommand("help [command]", "show the options of a command")
 		.showSuggestionAfterError(true)
