@@ -1,11 +1,11 @@
 /**
- * Checks the Node version. If it is too old, re-executes the command with the Node that was installed as a dependency. Import this
+ * Checks the Node version. If it is unsuitable, re-executes the command with the Node that was installed as a dependency. Import this
  * module first, and keep its syntax readable by old Node versions.
  */
 import { spawn } from "node:child_process";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { isNodeAtLeast, minNodeVersion, nodePackages } from "./node-packages.mjs";
+import { hasBrokenRemove, isNodeAtLeast, minNodeVersion, nodePackages } from "./node-packages.mjs";
 
 /** The CLI's exit code for internal errors. */
 const exitInternal = 70;
@@ -41,11 +41,13 @@ function respawnWith(program) {
 	});
 }
 
-if (!isNodeAtLeast(minNodeVersion, process.versions.node)) {
+const isTooOld = !isNodeAtLeast(minNodeVersion, process.versions.node);
+if (isTooOld || hasBrokenRemove(process.versions.node, process.platform)) {
 	const program = packagedNode();
 	if (program === null) {
+		const needed = isTooOld ? `${minNodeVersion} or newer` : "24.13.1 or a newer LTS version on Windows";
 		process.stderr.write(
-			`Quorate needs Node ${minNodeVersion} or newer, and this is ${process.versions.node}. Type npm ci, which installs one, or get it from https://nodejs.org\n`,
+			`Quorate needs Node ${needed}, and this is ${process.versions.node}. Type npm ci, which installs one, or get it from https://nodejs.org\n`,
 		);
 		process.exit(exitInternal);
 	}

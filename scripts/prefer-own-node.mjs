@@ -1,12 +1,12 @@
 /**
  * Post-install step. The packaged Node shadows the system's Node in npm scripts; this removes it from node_modules/.bin if the
- * system's Node is recent enough.
+ * system's Node is suitable.
  */
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { rootDirectory } from "./build-state.mjs";
-import { isNodeAtLeast, minNodeVersionForTools } from "./node-packages.mjs";
+import { hasBrokenRemove, isNodeAtLeast, minNodeVersionForTools } from "./node-packages.mjs";
 
 const nodeModules = join(rootDirectory, "node_modules");
 
@@ -18,6 +18,9 @@ function versionOf(program) {
 	return spawnSync(program, ["--version"], { encoding: "utf8" }).stdout?.trim().replace(/^v/, "") ?? "";
 }
 
-if (npmNode && !npmNode.startsWith(nodeModules) && isNodeAtLeast(minNodeVersionForTools, versionOf(npmNode))) {
+/** @param {string} version */
+const isSuitable = (version) => isNodeAtLeast(minNodeVersionForTools, version) && !hasBrokenRemove(version, process.platform);
+
+if (npmNode && !npmNode.startsWith(nodeModules) && isSuitable(versionOf(npmNode))) {
 	for (const name of ["node", "node.cmd", "node.ps1"]) rmSync(join(nodeModules, ".bin", name), { force: true });
 }

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { isNodeAtLeast, minNodeVersion, nodePackages } from "../../scripts/node-packages.mjs";
+import { hasBrokenRemove, isNodeAtLeast, minNodeVersion, nodePackages } from "../../scripts/node-packages.mjs";
 import { rootDirectory } from "./files.ts";
 
 interface LockEntry {
@@ -60,6 +60,7 @@ describe("npm ci on a fresh machine", () => {
 			expect(manifest.optionalDependencies?.[name]).toBe(node?.version);
 			expect([node?.os, node?.cpu, node?.optional].flat()).toEqual([os, cpu, true]);
 			expect(isNodeAtLeast(minNodeVersion, node?.version ?? "")).toBe(true);
+			expect(hasBrokenRemove(node?.version ?? "", os)).toBe(false);
 			expect(existsSync(join(rootDirectory, `node_modules/better-sqlite3/prebuilds/${os}-${cpu}.node`))).toBe(true);
 		},
 	);
@@ -67,6 +68,12 @@ describe("npm ci on a fresh machine", () => {
 	test("rejects Node versions below the minimum", () => {
 		const isSupported = ["20.20.2", "22.14.0", "22.15.0", "24.0.0"].map((version) => isNodeAtLeast(minNodeVersion, version));
 		expect(isSupported).toEqual([false, false, true, true]);
+	});
+
+	test("rejects Node versions that cannot delete non-ASCII paths, on Windows only", () => {
+		const versions = ["22.23.2", "23.11.0", "24.12.0", "24.13.0", "24.13.1", "24.21.0", "25.0.0", "26.0.0"];
+		expect(versions.filter((version) => hasBrokenRemove(version, "win32"))).toEqual(["23.11.0", "24.12.0", "24.13.0", "25.0.0"]);
+		expect(versions.filter((version) => hasBrokenRemove(version, "linux"))).toEqual([]);
 	});
 
 	test("runs no install script that allowScripts does not list", () => {
