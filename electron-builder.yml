@@ -60,6 +60,8 @@ mac:
     - filter: node_modules/better-sqlite3/prebuilds/darwin-${arch}.node
   category: public.app-category.education
   target: [dmg]
+  # Required by Electron 44 and later.
+  minimumSystemVersion: "13.0"
   # Signed by nobody in particular ("ad hoc"), and so without the hardened runtime, which would refuse Electron's libraries.
   identity: "-"
   hardenedRuntime: false

@@ -57,6 +57,7 @@ const configSchema = z.strictObject({
 		target: stringList,
 		identity: z.string(),
 		hardenedRuntime: z.boolean(),
+		minimumSystemVersion: z.string(),
 		fileAssociations: associations,
 	}),
 	win: z.strictObject({ files: platformFiles, target: stringList, fileAssociations: associations }),
