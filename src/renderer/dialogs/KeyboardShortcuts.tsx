@@ -60,6 +60,9 @@ export function KeyboardShortcuts(): ReactElement {
 				<button type="button" className="button" onClick={() => app.openDialog({ kind: "glossary" })}>
 					{strings.keys.glossary}
 				</button>
+				<button type="button" className="button" onClick={() => void app.showAbout()}>
+					{strings.app.aboutButton}
+				</button>
 			</div>
 		</Dialog>
 	);

@@ -33,7 +33,9 @@ export const startStrings = {
 		theme: { light: "Light", dark: "Dark", system: "System setting" },
 		themeButton: (name: string) => `Colours: ${name}`,
 		help: "Keyboard shortcuts",
-		about: (version: string, engine: number) => `Quorate ${version}, engine ${engine}. A lab for distributed systems.`,
+		about: (version: string, engine: number) =>
+			`Quorate ${version}, engine ${engine}. MIT licence. The licences of its libraries and fonts are in THIRD-PARTY-NOTICES.txt.`,
+		aboutButton: "About Quorate",
 		home: "All labs and sessions",
 		kept: "Saved",
 		advice: "What to do",
