@@ -136,8 +136,8 @@ export class DesktopStandIn {
 		return this.#request("request", { url, method });
 	}
 
-	permission(name: string, url = "app://quorate/", index = 0): Promise<PermissionResults> {
-		return this.#request("permission", { window: this.#idAt(index), name, url });
+	permission(name: string, url = "app://quorate/", details: object = {}): Promise<PermissionResults> {
+		return this.#request("permission", { window: this.#idAt(0), name, url, details });
 	}
 
 	isPrevented(event: string, url: string, index = 0): Promise<boolean> {

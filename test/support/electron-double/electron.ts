@@ -21,7 +21,7 @@ const handlers: {
 	readonly [Name in keyof AppRequests]: (params: AppRequests[Name]["params"]) => AppRequests[Name]["reply"] | Promise<AppRequests[Name]["reply"]>;
 } = {
 	request: serve,
-	permission: ({ window, name, url }) => queryPermission(contentsOf(window), name, url),
+	permission: ({ window, name, url, details }) => queryPermission(contentsOf(window), name, url, details),
 	isPrevented: ({ window, event, url }) => {
 		const attempt = preventable();
 		findWindow(window)?.webContents.emit(event, { ...attempt.event, url, isMainFrame: true }, url);

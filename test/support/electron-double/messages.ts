@@ -33,7 +33,10 @@ export interface AppRequests {
 	readonly isPrevented: { readonly params: { readonly window: number; readonly event: string; readonly url: string }; readonly reply: boolean };
 	/** Replies whether the page may open a new window. */
 	readonly mayOpen: { readonly params: { readonly window: number; readonly url: string }; readonly reply: boolean };
-	readonly permission: { readonly params: { readonly window: number; readonly name: string; readonly url: string }; readonly reply: PermissionResults };
+	readonly permission: {
+		readonly params: { readonly window: number; readonly name: string; readonly url: string; readonly details: object };
+		readonly reply: PermissionResults;
+	};
 	/** Takes the path from the menu bar to an item. Replies whether the item was clicked. */
 	readonly clickMenu: { readonly params: { readonly labels: readonly string[] }; readonly reply: boolean };
 	/** Simulates an OS shutdown. Replies whether the application asked to delay it. */

@@ -66,8 +66,8 @@ function originOf(url: string): string {
 	return /^\w+:\/\/[^/]*/.exec(url)?.[0].concat("/") ?? url;
 }
 
-export async function queryPermission(contents: Contents, name: string, url: string): Promise<PermissionResults> {
-	const details = { requestingUrl: url, isMainFrame: true };
+export async function queryPermission(contents: Contents, name: string, url: string, extraDetails: object): Promise<PermissionResults> {
+	const details = { requestingUrl: url, isMainFrame: true, ...extraDetails };
 	return {
 		requested: await new Promise<boolean>((resolve) => sharedSession.permissionRequest(contents, name, resolve, details)),
 		checked: sharedSession.permissionCheck(contents, name, originOf(url), details),
