@@ -9,6 +9,7 @@ import { LabService } from "../lab-service/lab-service.ts";
 import { isLabFile } from "../lab-service/session-files.ts";
 import { saveFile, showOpenDialog } from "./dialogs.ts";
 import { ElectronWindows } from "./electron-windows.ts";
+import { guardWorkerHeaps } from "./heap-guard.ts";
 import { setMenu } from "./menu.ts";
 import { servePage } from "./page-scheme.ts";
 import { RecentFiles } from "./recent-files.ts";
@@ -21,6 +22,7 @@ export class Desktop {
 	readonly #recent = new RecentFiles(join(app.getPath("userData"), "recent.json"));
 
 	constructor(libraryFolder: string) {
+		guardWorkerHeaps();
 		this.#service = new LabService({
 			host: {
 				name: "electron",

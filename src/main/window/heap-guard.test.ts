@@ -1,0 +1,28 @@
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import { Worker } from "node:worker_threads";
+import { expect, test } from "vitest";
+
+/** Runs a worker that retains `megabytes` and then spins. `--max-old-space-size` makes Node ignore the worker's own limit. */
+async function runWorker(megabytes: number, spinMs: number): Promise<string> {
+	const work = `globalThis.arrays = Array.from({ length: ${megabytes} }, () => new Array(131072).fill(0.5));
+		for (const end = Date.now() + ${spinMs}; Date.now() < end; );`;
+	const script = `const { guardWorkerHeaps } = require(${JSON.stringify(`${import.meta.dirname}/heap-guard.ts`)});
+		guardWorkerHeaps();
+		const resourceLimits = { maxOldGenerationSizeMb: 32, maxYoungGenerationSizeMb: 4 };
+		new (require("node:worker_threads").Worker)(${JSON.stringify(work)}, { eval: true, resourceLimits })
+			.on("error", ({ code }) => console.log(code))
+			.on("exit", (code) => console.log("exit " + code));`;
+	return (await promisify(execFile)(process.execPath, ["--max-old-space-size=1024", "-e", script])).stdout;
+}
+
+// Electron's Node has this method; early releases of Node 22 do not.
+const canSample = "getHeapStatistics" in Worker.prototype;
+
+test.runIf(canSample)("a busy worker above an unenforced heap limit is terminated with Node's error code", async () => {
+	expect(await runWorker(100, 60_000)).toBe("ERR_WORKER_OUT_OF_MEMORY\nexit 1\n");
+});
+
+test.runIf(canSample)("a worker within its limit runs to its end", async () => {
+	expect(await runWorker(8, 600)).toBe("exit 0\n");
+});

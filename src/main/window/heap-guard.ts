@@ -1,0 +1,38 @@
+/**
+ * Backs up the `resourceLimits` of the workers that this thread starts. Electron excludes Node's test of these limits from its own
+ * test suite, so they may not be enforced there.
+ * @source Electron, script/node-disabled-tests.json
+ */
+import type { Worker } from "node:worker_threads";
+
+const pollIntervalMs = 250;
+/** A sample includes uncollected garbage, so a worker within its limit can appear to exceed it. */
+const garbageFactor = 1.5;
+const bytesPerMb = 1_048_576;
+
+async function checkHeap(worker: Worker): Promise<"within" | "exceeded" | "exited"> {
+	// Served by an interrupt, so a busy worker answers too. Rejects only if the worker is not running.
+	const heap = await worker.getHeapStatistics().catch(() => null);
+	const { maxOldGenerationSizeMb = Infinity, maxYoungGenerationSizeMb = 0 } = worker.resourceLimits ?? {};
+	if (heap === null) return "exited";
+	return heap.used_heap_size > (maxOldGenerationSizeMb * garbageFactor + maxYoungGenerationSizeMb) * bytesPerMb ? "exceeded" : "within";
+}
+
+function watchHeap(worker: Worker): void {
+	setTimeout(async () => {
+		const state = await checkHeap(worker);
+		if (state === "within") watchHeap(worker);
+		if (state !== "exceeded") return;
+		void worker.terminate();
+		// Node's own code and message, which the owners of the workers already handle.
+		worker.emit(
+			"error",
+			Object.assign(new Error("Worker terminated due to reaching memory limit: JS heap out of memory"), { code: "ERR_WORKER_OUT_OF_MEMORY" }),
+		);
+	}, pollIntervalMs).unref();
+}
+
+/** Call once, before any worker starts. Workers started by other workers are not covered. */
+export function guardWorkerHeaps(): void {
+	process.on("worker", (worker) => worker.once("online", () => watchHeap(worker)));
+}
