@@ -28,6 +28,16 @@ export interface SessionCallsDependencies {
 export function sessionCalls({ library, runs, access, summaries, fileReader, trashFile, onChange }: SessionCallsDependencies): CallHandlers<SessionCall> {
 	/** Notes added to a live run get negative ids until the file assigns real ones. */
 	let provisionalNoteId = 0;
+	const rename = async (session: string, to: string): Promise<void> => {
+		library.requireRenamable(session, to);
+		if (await runs.renameLive(session, to)) library.moveLayout(session, to);
+		else {
+			await access.release(session);
+			await library.whileLocked(session, () => library.rename(session, to));
+			runs.onSessionRenamed(session, to);
+		}
+		onChange();
+	};
 	return {
 		"sessions.list": async () => ({
 			folder: library.folder,
@@ -44,14 +54,12 @@ export function sessionCalls({ library, runs, access, summaries, fileReader, tra
 			return { session: await summaries.get(entry, path, { isLive: runs.isRecording(session), hasThumbnail: true }), ...described };
 		},
 		"sessions.rename": async ({ session, to }) => {
-			library.requireRenamable(session, to);
-			if (await runs.renameLive(session, to)) library.moveLayout(session, to);
-			else {
-				await access.release(session);
-				await library.whileLocked(session, () => library.rename(session, to));
-				runs.onSessionRenamed(session, to);
-			}
-			onChange();
+			if (library.isCaseAlias(session, to)) {
+				// Both names share their file and its lock, so go through an unused name.
+				const intermediate = library.uniqueName(to);
+				await rename(session, intermediate);
+				await rename(intermediate, to);
+			} else await rename(session, to);
 			return {};
 		},
 		"sessions.duplicate": async ({ session }) => {
