@@ -3,7 +3,10 @@
  * none configured, as in containers.
  */
 import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { type Browser, type BrowserContext, chromium, type Page } from "playwright-core";
+
+const windowsFolders = [process.env.PROGRAMFILES, process.env["PROGRAMFILES(X86)"], process.env.LOCALAPPDATA].filter((folder) => folder !== undefined);
 
 const installPaths = [
 	"/usr/bin/chromium-headless-shell",
@@ -11,6 +14,7 @@ const installPaths = [
 	"/usr/bin/chromium-browser",
 	"/usr/bin/google-chrome",
 	"/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+	...["Google/Chrome/Application/chrome.exe", "Microsoft/Edge/Application/msedge.exe"].flatMap((path) => windowsFolders.map((folder) => join(folder, path))),
 ];
 
 /** Chromium's sandbox does not work as root. */
