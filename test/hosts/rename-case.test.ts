@@ -1,6 +1,7 @@
-/** Renaming a session to a name that differs only in case. */
+/** Edge cases of renaming a session: names that differ only in case, and timing. */
 import { existsSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { ReaderClient } from "../../src/main/threads/reader/reader-client.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
@@ -33,4 +34,13 @@ test("another session whose name differs only in case is not replaced", async ({
 	skip(existsSync(pathOf("Monday")), "the disk is case-insensitive");
 	writeFileSync(pathOf("Monday"), "other");
 	await expect(client.call("sessions.rename", { session: "monday", to: "Monday" })).rejects.toMatchObject({ code: "session-exists" });
+});
+
+test("a session is renamed although its run ends while the readers release the file", async () => {
+	vi.spyOn(ReaderClient.prototype, "withExclusiveAccess").mockImplementationOnce(async (_path, work) => {
+		await client.call("runs.stop", { run });
+		return work();
+	});
+	await client.call("sessions.rename", { session: "monday", to: "tuesday" });
+	expect(readdirSync(lab.folder).filter((name) => name.includes(".quorate"))).toEqual(["tuesday.quorate"]);
 });

@@ -2,6 +2,7 @@
  * Renames a session file while a live run records into it. During the move, readers release the file, queries wait, and the file
  * watch is suspended.
  */
+import { QuorateError } from "../../shared/errors.ts";
 import type { ReaderClient } from "../threads/reader/reader-client.ts";
 import type { FileWatch } from "./file-watch.ts";
 import type { LiveRun } from "./live-run.ts";
@@ -38,11 +39,15 @@ export class LiveRenames {
 
 	/**
 	 * @param onMoved called after the move and before waiting queries resume
-	 * @throws QuorateError if the move failed; the file then keeps its name
+	 * @throws QuorateError if the move failed, `run-not-live` if the run ended first; the file then keeps its name
 	 */
 	async move({ session, path, target, live, watch }: Move, onMoved: () => void): Promise<void> {
 		watch?.setPath(null);
-		const moved = this.#withoutReaders(path, () => live.moveFile(target));
+		const moved = this.#withoutReaders(path, async () => {
+			// The run can end while the readers finish their queries, and its thread would never reply.
+			if (live.isOver) throw new QuorateError("run-not-live", "The run has ended");
+			await live.moveFile(target);
+		});
 		this.#moving.set(
 			session,
 			moved.catch(() => {}),

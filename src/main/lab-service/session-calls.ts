@@ -1,5 +1,6 @@
 /** Handlers of the `sessions.*` and `notes.*` calls. */
 import type { CallName } from "../../shared/contract/calls.ts";
+import { QuorateError } from "../../shared/errors.ts";
 import type { ReaderClient } from "../threads/reader/reader-client.ts";
 import { type CallHandlers, emptyReply } from "./call-handlers.ts";
 import type { Library } from "./library.ts";
@@ -30,7 +31,11 @@ export function sessionCalls({ library, runs, access, summaries, fileReader, tra
 	let provisionalNoteId = 0;
 	const rename = async (session: string, to: string): Promise<void> => {
 		library.requireRenamable(session, to);
-		if (await runs.renameLive(session, to)) library.moveLayout(session, to);
+		const isRenamedLive = await runs.renameLive(session, to).catch((error: unknown) => {
+			if (error instanceof QuorateError && error.code === "run-not-live") return false;
+			throw error;
+		});
+		if (isRenamedLive) library.moveLayout(session, to);
 		else {
 			await access.release(session);
 			await library.whileLocked(session, () => library.rename(session, to));
