@@ -56,7 +56,9 @@ export function KeyboardShortcuts(): ReactElement {
 				))}
 			</Scroll>
 			<div className="keys-foot">
-				<p className="soft">{strings.keys.statement}</p>
+				<p className="soft" style={{ flex: 1 }}>
+					{strings.keys.statement}
+				</p>
 				<button type="button" className="button" onClick={() => app.openDialog({ kind: "glossary" })}>
 					{strings.keys.glossary}
 				</button>
