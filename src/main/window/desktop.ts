@@ -7,9 +7,9 @@ import { app, BrowserWindow, session as electronSession, shell } from "electron"
 import type { Push } from "../../shared/contract/pushes.ts";
 import { LabService } from "../lab-service/lab-service.ts";
 import { isLabFile } from "../lab-service/session-files.ts";
+import { guardWorkerHeaps } from "../threads/heap-guard.ts";
 import { saveFile, showOpenDialog } from "./dialogs.ts";
 import { ElectronWindows } from "./electron-windows.ts";
-import { guardWorkerHeaps } from "./heap-guard.ts";
 import { setMenu } from "./menu.ts";
 import { servePage } from "./page-scheme.ts";
 import { RecentFiles } from "./recent-files.ts";
