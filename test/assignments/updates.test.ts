@@ -9,7 +9,7 @@ import { makeAssignment } from "../../src/main/assignment/new-assignment.ts";
 import { saveHandIn } from "../../src/main/assignment/save-hand-in.ts";
 import { workThrough } from "../../src/main/assignment/work-through.ts";
 import { readLab } from "../../src/main/run/lab-catalog.ts";
-import { plansOfLabs, readLessonText } from "../../src/main/run/lesson-catalog.ts";
+import { createPlanCache, readLessonText } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 import { type AssignmentKey, readAssignment, readKey } from "../../src/shared/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../src/shared/assignment/marked-hand-in.ts";
@@ -19,7 +19,7 @@ import { countEchoStarts, withOtherEcho } from "../support/other-version.ts";
 
 const sample = (name: string): string => join(import.meta.dirname, "format-1", name);
 const releasedKey = readKey(readFileSync(sample("kinds.key.json"), "utf8"), "key");
-const planOf = plansOfLabs();
+const planOf = createPlanCache();
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 

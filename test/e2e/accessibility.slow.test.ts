@@ -99,6 +99,6 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await driver.page.getByRole("menuitem", { name: "Rename…" }).click();
 		await driver.page.getByRole("dialog", { name: "Rename" }).waitFor();
 		await expectAccessible("rename");
-		expect(driver.troubles).toEqual([]);
+		expect(driver.pageErrors).toEqual([]);
 	});
 });

@@ -6,7 +6,7 @@ import { zipSync } from "fflate/browser";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { markHandIn } from "../../src/main/assignment/mark-hand-in.ts";
-import { plansOfLabs } from "../../src/main/run/lesson-catalog.ts";
+import { createPlanCache } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 import { readKey } from "../../src/shared/assignment/assignment.ts";
 import { totalOf } from "../../src/shared/assignment/marked-hand-in.ts";
@@ -74,7 +74,7 @@ test.each(availableTargets)("on %s, a student hands in one file, and the teacher
 	await page.getByText("Name: Ada Lovelace").waitFor();
 	expect(await page.locator(".hand-in-answers").innerText()).toContain("The answer takes time.");
 	copyFileSync(await saveFile(() => driver.button(/Save the file to hand in/).click()), handedIn);
-	const marked = markHandIn({ path: handedIn, file: "ada", hash: "", platformId: null, name: "" }, key, new LessonSimulator(plansOfLabs()));
+	const marked = markHandIn({ path: handedIn, file: "ada", hash: "", platformId: null, name: "" }, key, new LessonSimulator(createPlanCache()));
 	expect(marked.flags).toEqual([]);
 	expect(marked.questions.map(({ question, state }) => `${question} ${state}`)).toEqual([
 		"answers wrong",
@@ -126,6 +126,6 @@ test.each(availableTargets)("on %s, a student hands in one file, and the teacher
 	await driver.button("Mark hand-ins").click();
 	await driver.button("One link").click();
 	await page.getByText("All answers are marked.").waitFor();
-	expect(driver.troubles).toEqual([]);
+	expect(driver.pageErrors).toEqual([]);
 	await close();
 });

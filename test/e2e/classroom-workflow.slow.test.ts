@@ -155,7 +155,7 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 		await driver.page.getByRole("button", { name: "Export…" }).click();
 		sessionPath = await lab.saveFile(() => driver.page.getByRole("button", { name: "Session file: the whole run" }).click());
 		expect(firstBytes(sessionPath, 15).toString("latin1")).toBe("SQLite format 3");
-		expect(driver.troubles).toEqual([]);
+		expect(driver.pageErrors).toEqual([]);
 	});
 
 	test.skipIf(skipReason)("another library opens the file and verifies every event", async () => {
@@ -182,7 +182,7 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 	});
 
 	test.skipIf(skipReason)("the page had no errors and made no external requests", () => {
-		expect(driver.troubles).toEqual([]);
+		expect(driver.pageErrors).toEqual([]);
 		expect(lab.strayRequests).toEqual([]);
 	});
 });

@@ -56,5 +56,5 @@ test("a custom lab opens in the setup dialog, reloads when edited, and shows err
 	await page.getByText("“my-pings.yaml” has changed.").waitFor();
 	await page.locator(".own-lab").getByRole("button", { name: "New run…" }).click();
 	await dialog.getByText("Corrected pings").first().waitFor();
-	expect(driver.troubles).toEqual([]);
+	expect(driver.pageErrors).toEqual([]);
 });

@@ -311,7 +311,7 @@ test("the packaged files suffice to open a session and run a lab", async () => {
 	const driver = new WindowDriver(page);
 	await driver.start("front-door", "Start");
 	await driver.waitForRowRate("web-1", /^[1-9]/);
-	expect(driver.troubles).toEqual([]);
+	expect(driver.pageErrors).toEqual([]);
 	expect(await desktop.quit()).toBe(0);
 	expect(desktop.errors).toBe("");
 });

@@ -60,7 +60,7 @@ async function expectUnharmed(): Promise<void> {
 		.locator(".clock")
 		.filter({ hasNotText: before ?? "" })
 		.waitFor();
-	expect(driver.troubles).toEqual([]);
+	expect(driver.pageErrors).toEqual([]);
 }
 
 /** Opens a WebSocket from the page and reports the outcome. */

@@ -75,7 +75,7 @@ test.each(Object.entries(items))("%s", async (action, { labels, waitForEffect })
 	if (action === "open") desktop.answer("open", homework);
 	await desktop.clickMenu(...labels);
 	await waitForEffect();
-	expect(driver.troubles).toEqual([]);
+	expect(driver.pageErrors).toEqual([]);
 });
 
 test("Open shows nothing when cancelled, and an error for a file that is not a session", async () => {

@@ -91,7 +91,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await page.emulateMedia({ colorScheme: "light" });
 		expect(await driver.axe(), "highlighted, light").toEqual([]);
 		expect(await view.evaluate(overflowPx), "horizontal overflow when highlighted").toBe(0);
-		expect(driver.troubles).toEqual([]);
+		expect(driver.pageErrors).toEqual([]);
 	});
 
 	test.skipIf(skipReason)("a view updates during a live run, and measures this computer on request", async () => {

@@ -75,7 +75,7 @@ export class WindowDriver {
 	}
 
 	/** Uncaught errors and console errors, including CSP violations. */
-	get troubles(): readonly string[] {
+	get pageErrors(): readonly string[] {
 		return this.#pageErrors;
 	}
 

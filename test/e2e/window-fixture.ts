@@ -97,7 +97,7 @@ export function setUpWindow({
 		driver.attach(lab.page);
 	});
 	after(async () => {
-		pageErrors = [...driver.troubles];
+		pageErrors = [...driver.pageErrors];
 		await lab?.close();
 		lab = undefined;
 	});

@@ -132,7 +132,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await driver.keyboard.press("m");
 		await driver.waitForRowState("web-1", "paused");
 		await other.waitForRowState("web-1", "paused");
-		expect(other.troubles).toEqual([]);
+		expect(other.pageErrors).toEqual([]);
 		await other.page.close();
 	});
 
@@ -149,7 +149,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 	});
 
 	test.skipIf(skipReason)("the page had no errors and made no external requests", () => {
-		expect(driver.troubles).toEqual([]);
+		expect(driver.pageErrors).toEqual([]);
 		expect(fixture.lab.strayRequests).toEqual([]);
 	});
 });

@@ -7,7 +7,7 @@ import { strFromU8, unzipSync } from "fflate";
 import { HtmlValidate } from "html-validate";
 import { afterAll, describe, expect, test } from "vitest";
 import { exportLessons } from "../../src/main/lesson-export/export-lessons.ts";
-import { plansOfLabs } from "../../src/main/run/lesson-catalog.ts";
+import { createPlanCache } from "../../src/main/run/lesson-catalog.ts";
 import type { LessonFormat } from "../../src/shared/lesson/lesson-formats.ts";
 import { type ParsedLesson, parseLesson } from "../../src/shared/lesson/parse-lesson.ts";
 import { TempFolder } from "../support/command-line.ts";
@@ -77,7 +77,7 @@ Why?
 `;
 
 function parse(changed = text): ParsedLesson {
-	return parseLesson({ text: changed, fileName: "lesson.md", id: "odd-names", language: "en", planOf: plansOfLabs() });
+	return parseLesson({ text: changed, fileName: "lesson.md", id: "odd-names", language: "en", planOf: createPlanCache() });
 }
 
 const strict = new DOMParser({

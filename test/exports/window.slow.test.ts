@@ -107,7 +107,7 @@ test.runIf(process.platform !== "win32")("a cancelled export leaves no file", as
 	pipe.destroy();
 	await driver.page.locator(".jobs").getByText("Cancelled").waitFor();
 	expect(temporaryFiles()).toEqual(before);
-	expect(driver.troubles).toEqual([]);
+	expect(driver.pageErrors).toEqual([]);
 });
 
 test("a failed download is reported at once in the page", async () => {
@@ -115,7 +115,7 @@ test("a failed download is reported at once in the page", async () => {
 	for (const name of readdirSync(library).filter((file) => file.endsWith(".quorate"))) rmSync(join(library, name));
 	await driver.page.getByRole("button", { name: "Export…" }).click();
 	const saving = lab.saveFile(() => driver.page.getByRole("button", { name: "Session file: the whole run" }).click());
-	await expect(saving).rejects.toThrow(/the page says: Session not found: "front-door .*"/);
+	await expect(saving).rejects.toThrow(/the page shows an error: Session not found: "front-door .*"/);
 });
 
 interface ImageStats {

@@ -57,7 +57,7 @@ test("edits to a component and a style sheet appear in a live run without a page
 	appendFileSync(checkout.file("src/renderer/views/shell/shell.css"), ".edited { visibility: hidden; }\n");
 	await page.locator(".edited").waitFor({ state: "hidden" });
 	expect(await input.inputValue()).toBe("unsent text");
-	expect(driver.troubles).toEqual([]);
+	expect(driver.pageErrors).toEqual([]);
 });
 
 test("the proxied socket rejects other origins", async () => {

@@ -1,12 +1,12 @@
 /** The claims of the lessons also hold for other seeds, as used in assignments. */
 import { expect, test } from "vitest";
-import { lessonIds, plansOfLabs, readLesson } from "../../src/main/run/lesson-catalog.ts";
+import { createPlanCache, lessonIds, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { walkLesson } from "../../src/main/run/lesson-walk.ts";
 
 /** Their runs are long. `quorate lessons files-on-cheap-drives --seeds 10` tests more. */
 const longLessons: readonly string[] = ["files-on-cheap-drives", "fifty-servers"];
 
 test.each(lessonIds().filter((id) => !longLessons.includes(id)))("the claims of %s hold with other seeds", (id) => {
-	const [parsed, planOf] = [readLesson(id), plansOfLabs()];
+	const [parsed, planOf] = [readLesson(id), createPlanCache()];
 	for (const seed of [1, 2]) expect(walkLesson(parsed, { seed, planOf }), `seed ${seed}`).toEqual([]);
 });

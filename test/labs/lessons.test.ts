@@ -1,7 +1,7 @@
 /** Runs every lesson from its first step to its last and checks its claims against the simulation. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { lessonIds, listLessons, plansOfLabs, readLesson } from "../../src/main/run/lesson-catalog.ts";
+import { createPlanCache, lessonIds, listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { walkLesson } from "../../src/main/run/lesson-walk.ts";
 import { containers, headSchema, leaves } from "../../src/shared/lesson/directives.ts";
 import { parseLesson } from "../../src/shared/lesson/parse-lesson.ts";
@@ -39,14 +39,14 @@ describe.each(lessonIds())("%s", (id) => {
 		expect(parsed.claims.length).toBeGreaterThanOrEqual(questions.length);
 	});
 
-	test("has only claims that hold in its runs", () => expect(walkLesson(parsed, { seed: 42, planOf: plansOfLabs() })).toEqual([]));
+	test("has only claims that hold in its runs", () => expect(walkLesson(parsed, { seed: 42, planOf: createPlanCache() })).toEqual([]));
 });
 
 describe("a false claim", () => {
 	const text = readFileSync(new URL("../../resources/lessons/load-balancer/lesson.md", import.meta.url), "utf8");
 	const findings = (from: string, to: string): readonly string[] => {
 		expect(text).toContain(from);
-		const planOf = plansOfLabs();
+		const planOf = createPlanCache();
 		const parsed = parseLesson({ text: text.replace(from, to), fileName: "lesson.md", id: "wrong", language: "en", planOf });
 		return walkLesson(parsed, { seed: 42, planOf }).map(({ line, message }) => `${line}: ${message}`);
 	};
@@ -75,7 +75,7 @@ describe("docs/lesson-format.md", () => {
 
 	test("has a valid example", () => {
 		const [, text = ""] = /^```markdown\n(.*?)^```$/ms.exec(page) ?? [];
-		const planOf = plansOfLabs();
+		const planOf = createPlanCache();
 		const parsed = parseLesson({ text, fileName: "example", id: "example", language: "en", planOf });
 		expect(parsed.lesson.steps.length).toBeGreaterThan(3);
 		expect(walkLesson(parsed, { seed: 42, planOf })).toEqual([]);
@@ -108,6 +108,6 @@ lab: front-door
 
 The server has crashed.
 `;
-	const planOf = plansOfLabs();
+	const planOf = createPlanCache();
 	expect(walkLesson(parseLesson({ text, fileName: "lesson.md", id: "crash", language: "en", planOf }), { seed: 42, planOf })).toEqual([]);
 });

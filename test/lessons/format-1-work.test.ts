@@ -1,6 +1,6 @@
 /** Work that was saved as a format 1 snapshot continues in the engine. */
 import { expect, test } from "vitest";
-import { plansOfLabs, readLesson } from "../../src/main/run/lesson-catalog.ts";
+import { createPlanCache, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 import { withoutAnswers } from "../../src/shared/assignment/questions.ts";
 import type { ActionLog, ActionOf } from "../../src/shared/lesson/action-log.ts";
@@ -8,7 +8,7 @@ import { deriveProgress } from "../../src/shared/lesson/engine.ts";
 import { foldLog } from "../../src/shared/lesson/lesson-work.ts";
 import type { BlockProgress } from "../../src/shared/lesson/progress.ts";
 
-const simulator = new LessonSimulator(plansOfLabs());
+const simulator = new LessonSimulator(createPlanCache());
 const { lesson } = readLesson("commit");
 const given = { chosen: [], text: "", isGiven: true, wasShown: false, run: null };
 const restore = (answers: ActionOf<"restore">["answers"]): ActionOf<"restore"> => ({ kind: "restore", step: 6, reached: 6, isDone: true, answers, hands: {} });

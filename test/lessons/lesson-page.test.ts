@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi 
 import { parseWithLabs } from "../../src/main/run/lesson-catalog.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { flushJournals, hasPendingActions } from "../../src/renderer/lesson/action-journal.ts";
-import { inputOf, isFree, isLocked, mainAction } from "../../src/renderer/lesson/lesson-state.ts";
+import { canIssueCommands, inputOf, isLocked, mainAction } from "../../src/renderer/lesson/lesson-state.ts";
 import { StoredRuns } from "../../src/renderer/state/stored-runs.ts";
 import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
 import { handInField } from "../../src/shared/assignment/hand-in.ts";
@@ -104,14 +104,14 @@ describe("a task", () => {
 	test("rejects an invalid command without using a turn", async () => {
 		await tab.practise(lessonOf(taskLesson), 2);
 		await tab.lesson.command("crash sever-1");
-		expect(tab.refusals).toEqual([expect.stringContaining("server-1")]);
+		expect(tab.rejections).toEqual([expect.stringContaining("server-1")]);
 		expect(tab.openBlock?.clock?.elapsedUs).toBe(0);
 	});
 
 	test("stops growing at its limit, and continues with the solution when skipped", async () => {
 		await tab.learners.logStore({ lesson: "one-link", assignment: null }).append([{ kind: "advance", block: "stop", durationUs: 1e15 }]);
 		await tab.practise(lessonOf(taskLesson), 2);
-		expect([isFree(tab.lesson.state), tab.openBlock?.clock?.elapsedUs]).toEqual([false, waitsMax * 1_000_000]);
+		expect([canIssueCommands(tab.lesson.state), tab.openBlock?.clock?.elapsedUs]).toEqual([false, waitsMax * 1_000_000]);
 		await tab.lesson.skip();
 		expect([tab.block("stop").status, crashed()]).toEqual(["skipped", ["server-1"]]);
 	});

@@ -1,6 +1,6 @@
 /** A browser tab without the browser: the page's controllers on a real lab service. */
 import { markHandIn } from "../../src/main/assignment/mark-hand-in.ts";
-import { plansOfLabs, readLesson } from "../../src/main/run/lesson-catalog.ts";
+import { createPlanCache, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 import { LessonController } from "../../src/renderer/lesson/lesson-controller.ts";
 import { withValues } from "../../src/renderer/lesson/step-view.ts";
@@ -17,12 +17,12 @@ import { type BlockProgress, type LessonCase, openBlockOf } from "../../src/shar
 import { defaultLessonSeed } from "../../src/shared/lesson/simulation.ts";
 import type { TestLab } from "../support/lab-window.ts";
 
-const planOf = plansOfLabs();
+const planOf = createPlanCache();
 const student = { name: "Student A", number: "" };
 
 export class LessonTab {
 	readonly errors: unknown[] = [];
-	readonly refusals: string[] = [];
+	readonly rejections: string[] = [];
 	readonly host: RunHost;
 	readonly learners: Learners;
 	readonly #lab: TestLab;
@@ -38,7 +38,7 @@ export class LessonTab {
 			fail,
 			show: () => {},
 			notify: () => {},
-			showRejection: (text) => void this.refusals.push(text),
+			showRejection: (text) => void this.rejections.push(text),
 			attempt: (reply) => reply.catch(fail),
 		};
 		this.learners = new Learners({ client, fail, remembered: { get: () => null, set: () => {} } });

@@ -5,7 +5,7 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { makeAssignment } from "../../src/main/assignment/new-assignment.ts";
-import { lessonsFolder, plansOfLabs, readLesson, readLessonText } from "../../src/main/run/lesson-catalog.ts";
+import { createPlanCache, lessonsFolder, readLesson, readLessonText } from "../../src/main/run/lesson-catalog.ts";
 import { isAtEnd } from "../../src/renderer/lesson/lesson-state.ts";
 import { RunPlayer } from "../../src/renderer/lesson/run-player.ts";
 import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
@@ -29,7 +29,7 @@ interface Model {
 
 type Behaviour = (model: Model, tab: LessonTab, choice: number) => Promise<void>;
 
-const planOf = plansOfLabs();
+const planOf = createPlanCache();
 const hourMs = 3_600_000;
 const actionsMax = 100;
 const questionKinds: readonly string[] = ["choice", "number", "order", "write"];

@@ -1,5 +1,5 @@
 /** Attempts one task of a built-in lesson through the engine, with the same actions as the page's buttons. */
-import { plansOfLabs, readLesson } from "../../src/main/run/lesson-catalog.ts";
+import { createPlanCache, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 import { checkedExpressions, checkStep } from "../../src/main/run/lesson-walk.ts";
 import type { LessonAction } from "../../src/shared/lesson/action-log.ts";
@@ -10,7 +10,7 @@ import { type BlockProgress, type StepProgress, stepAt } from "../../src/shared/
 import { defaultLessonSeed } from "../../src/shared/lesson/simulation.ts";
 import { turnActions } from "../../src/shared/lesson/student-actions.ts";
 
-const simulator = new LessonSimulator(plansOfLabs());
+const simulator = new LessonSimulator(createPlanCache());
 const lessons = new Map<string, ParsedLesson>();
 
 function parsedLesson(id: string): ParsedLesson {

@@ -6,14 +6,14 @@ import { makeAssignment } from "../../src/main/assignment/new-assignment.ts";
 import { saveHandIn } from "../../src/main/assignment/save-hand-in.ts";
 import { work } from "../../src/main/assignment/work.ts";
 import { workThrough } from "../../src/main/assignment/work-through.ts";
-import { plansOfLabs } from "../../src/main/run/lesson-catalog.ts";
+import { createPlanCache } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
 import { type HandInHeader, handInFileName } from "../../src/shared/assignment/hand-in.ts";
 import { casesOf, type Student } from "../../src/shared/assignment/student.ts";
 import { hashOf } from "../../src/shared/lesson/shuffle.ts";
 
-const simulator = new LessonSimulator(plansOfLabs());
+const simulator = new LessonSimulator(createPlanCache());
 
 /** A lesson on the smallest lab, with short runs and one question of each kind. */
 export const pingLesson = `---

@@ -200,7 +200,7 @@ test("the window reports a killed server, and the next server continues its run"
 	expect(await page.getByRole("timer").textContent()).not.toMatch(/00:00\.000000/);
 	await next.driver.keyboard.press(" ");
 	await next.driver.waitForRowRate("web-1", /^[1-9]/);
-	expect(next.driver.troubles).toEqual([]);
+	expect(next.driver.pageErrors).toEqual([]);
 	await page.context().close();
 	next.host.child.kill("SIGTERM");
 	await next.host.finished;

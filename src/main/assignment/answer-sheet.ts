@@ -41,7 +41,7 @@ export class AnswerSheet {
 	}
 
 	/** Rejects entries that `get` never looked up, which are mistyped names. @throws QuorateError `usage` */
-	requireAllAsked(): void {
+	rejectUnknownQuestions(): void {
 		for (const [lesson, answers] of this.#answers)
 			for (const question of answers.keys()) {
 				const name = `${lesson}/${question}`;

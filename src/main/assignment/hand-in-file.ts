@@ -21,7 +21,7 @@ interface FileHeader {
 	/** Session format version. */
 	readonly format: number;
 	/** False if the file is shorter than its header declares. */
-	readonly isWhole: boolean;
+	readonly isComplete: boolean;
 }
 
 /** @returns null if the file is not a Quorate session */
@@ -32,7 +32,7 @@ function readFileHeader(path: string): FileHeader | null {
 		if (readSync(file, header, 0, headerBytes, 0) < headerBytes || header.readInt32BE(applicationIdOffset) !== applicationId) return null;
 		return {
 			format: header.readInt32BE(versionOffset),
-			isWhole: fstatSync(file).size >= header.readUInt16BE(pageSizeOffset) * header.readUInt32BE(pageCountOffset),
+			isComplete: fstatSync(file).size >= header.readUInt16BE(pageSizeOffset) * header.readUInt32BE(pageCountOffset),
 		};
 	} finally {
 		closeSync(file);
@@ -66,7 +66,7 @@ export function openHandIn(path: string): OpenedHandIn {
 		const header = readFileHeader(path);
 		if (header !== null && header.format > schemaVersion)
 			return { session: null, handIn: null, flags: [newerVersionFlag(`a newer version of Quorate (session format ${header.format})`)] };
-		if (header?.isWhole === false) return { session: null, handIn: null, flags: [damageFlags.end] };
+		if (header?.isComplete === false) return { session: null, handIn: null, flags: [damageFlags.end] };
 		session = openSession(path, { damaged: "prefix" });
 		return { session, ...parseHandIn(session.damage === null ? session.field(handInField) : session.unsealedField(handInField), damageOf(session)) };
 	} catch (error) {

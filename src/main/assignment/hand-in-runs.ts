@@ -17,10 +17,10 @@ import { changedPartNames } from "../run/parts.ts";
 import { atUsOf, idOf, kindOf } from "../session-store/log-location.ts";
 import type { Session } from "../session-store/reader.ts";
 import { sha256 } from "../session-store/seal.ts";
+import { firstDifference, type Recorded } from "./compare-replay.ts";
 import { damageOf } from "./hand-in-file.ts";
 import type { RunReference } from "./hand-in-logs.ts";
 import type { Recordings } from "./recordings.ts";
-import { firstDifference, type Recorded } from "./run-again.ts";
 
 /** A recording, and the point of an answer that it should contain. */
 export interface ClaimedRun extends RunReference {
@@ -75,7 +75,7 @@ function contains(session: Session, { branch, point }: Pick<ClaimedRun, "branch"
 	return session.header.seed === point.seed && applied(point.commands) === applied(givenCommands(session, branch).filter(({ origin }) => origin === "user"));
 }
 
-export interface RunVerdict {
+export interface RunVerification {
 	readonly flags: readonly Flag[];
 	/** False if the student saw another run than this version gives. Answers that depend on it wait for the teacher. */
 	readonly isUsable: boolean;
@@ -129,12 +129,12 @@ function findDiscrepancy(session: Session, claims: readonly ClaimedRun[], contex
 		: { kind: "commands", reason: `Run ${run + 1} is not the run that the answers describe.` };
 }
 
-function versionMismatch({ run, header }: Session, changed: readonly string[]): RunVerdict {
+function versionMismatch({ run, header }: Session, changed: readonly string[]): RunVerification {
 	const reason = `Run ${run + 1} (${header.labId}) cannot be repeated, because this differs in your Quorate: ${changed.join(", ")}. Mark the questions about it yourself.`;
 	return { flags: [{ kind: "version", reason }], isUsable: false };
 }
 
-function verifySession(session: Session, claims: readonly ClaimedRun[], context: VerifyContext): RunVerdict {
+function verifySession(session: Session, claims: readonly ClaimedRun[], context: VerifyContext): RunVerification {
 	const { run, point } = claims.at(-1) as ClaimedRun;
 	const plan = context.simulator.planOf(point.setup);
 	const changed = changedPartNames(session, registry);
@@ -158,6 +158,6 @@ function verifySession(session: Session, claims: readonly ClaimedRun[], context:
 }
 
 /** @param claims at least one, all about the same recording, in the order of the lesson */
-export function verifyRun(claims: readonly ClaimedRun[], context: VerifyContext): RunVerdict {
+export function verifyRun(claims: readonly ClaimedRun[], context: VerifyContext): RunVerification {
 	return context.recordings.use((claims[0] as ClaimedRun).run, (session) => verifySession(session, claims, context));
 }

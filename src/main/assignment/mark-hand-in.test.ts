@@ -6,12 +6,12 @@ import { edit, forge } from "../../../test/support/forged-hand-in.ts";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import { totalOf } from "../../shared/assignment/marked-hand-in.ts";
 import { casesOf } from "../../shared/assignment/student.ts";
-import { plansOfLabs } from "../run/lesson-catalog.ts";
+import { createPlanCache } from "../run/lesson-catalog.ts";
 import { LessonSimulator } from "../run/lesson-simulator.ts";
 import { markHandIn } from "./mark-hand-in.ts";
 
 const folder = new TempFolder();
-const simulator = new LessonSimulator(plansOfLabs());
+const simulator = new LessonSimulator(createPlanCache());
 let key: AssignmentKey;
 beforeAll(async () => {
 	key = await makeTestAssignment();

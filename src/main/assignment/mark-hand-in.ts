@@ -5,7 +5,7 @@ import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import { withFormat1Rules } from "../../shared/assignment/format-1-marks.ts";
 import type { HandIn } from "../../shared/assignment/hand-in.ts";
 import type { Flag, MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
-import { markOf, pointsUsual, type QuestionMark } from "../../shared/assignment/points.ts";
+import { defaultPoints, markOf, type QuestionMark } from "../../shared/assignment/points.ts";
 import { isMarked, type MarkedBlock, questionName, questionsOf } from "../../shared/assignment/questions.ts";
 import { type AssignedCase, casesOf } from "../../shared/assignment/student.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -101,7 +101,7 @@ function markLesson({ recordings, handIn }: HandInSource, { assigned, solved, lo
 		// Without a recording, only a log tells which run the student saw, and only if this version replays it faithfully.
 		const isRunUnknown = recorded === undefined ? derived.input !== null && (handIn.version === 1 || unusable.size > 0) : unusable.has(question.id);
 		const answer = isRunUnknown ? withoutRun(question, derived) : derived;
-		const judged = simulator.run(markOf(question, answer, points[questionName(solved.id, question.id)] ?? pointsUsual), watch);
+		const judged = simulator.run(markOf(question, answer, points[questionName(solved.id, question.id)] ?? defaultPoints), watch);
 		const mark = { lesson: solved.id, ...judged, run: recorded?.run ?? null, branch: recorded?.branch ?? 0, atUs: derived.point?.atUs ?? 0 };
 		if (handIn.version !== 1) return [mark];
 		const typed = handIn.answers.find((stored) => stored.lesson === solved.id && stored.question === question.id)?.text;

@@ -31,7 +31,7 @@ export interface NewAssignment {
 	readonly points: AssignmentKey["points"];
 }
 
-export interface MakingHost {
+export interface SeedTester {
 	testSeed(lesson: LessonText, seed: number): Promise<readonly Finding[]>;
 	/** Number of seeds to test concurrently. */
 	readonly threads: number;
@@ -81,7 +81,7 @@ export function questionsToAssign(lessons: readonly AssignedLesson[]): readonly 
 }
 
 /** Finds seeds for which the lesson's claims hold. @throws QuorateError `lab-invalid` if too few do, citing the first failure */
-async function findValidSeeds(text: LessonText, wanted: number, { testSeed, threads, onProgress }: MakingHost): Promise<readonly number[]> {
+async function findValidSeeds(text: LessonText, wanted: number, { testSeed, threads, onProgress }: SeedTester): Promise<readonly number[]> {
 	const validSeeds: number[] = [];
 	let [next, problem] = [firstSeed, ""];
 	const last = firstSeed + wanted * triesPerSeed;
@@ -107,7 +107,7 @@ async function findValidSeeds(text: LessonText, wanted: number, { testSeed, thre
 }
 
 /** @throws QuorateError `usage`, `lab-invalid` */
-export async function makeAssignment({ title, lessons, seeds, points }: NewAssignment, host: MakingHost): Promise<AssignmentKey> {
+export async function makeAssignment({ title, lessons, seeds, points }: NewAssignment, host: SeedTester): Promise<AssignmentKey> {
 	if (lessons.length === 0 || lessons.length > assignmentLimits.parts)
 		throw new QuorateError("usage", `An assignment has 1 to ${assignmentLimits.parts} lessons, not ${lessons.length}`);
 	const id = randomBytes(8).toString("hex");

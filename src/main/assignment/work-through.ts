@@ -8,7 +8,7 @@ import { type ActionLog, type LessonAction, logLimits } from "../../shared/lesso
 import { delayOf } from "../../shared/lesson/delay.ts";
 import { deriveProgress } from "../../shared/lesson/engine.ts";
 import { expressionsInLesson } from "../../shared/lesson/expressions.ts";
-import type { PlanOf } from "../../shared/lesson/lab-names.ts";
+import type { PlanOf } from "../../shared/lesson/lab-validator.ts";
 import { type LessonBlock, lessonLimits } from "../../shared/lesson/lesson.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
 import { isRight } from "../../shared/lesson/marking.ts";
@@ -29,7 +29,7 @@ export interface WorkOptions {
 	print(text: string): void;
 }
 
-export interface DoneWork {
+export interface CompletedWork {
 	readonly lessons: readonly LoggedLesson[];
 	/** Questions without an answer, and tasks whose answer does not reach the goal, as the sheet names them. */
 	readonly missing: readonly string[];
@@ -37,7 +37,7 @@ export interface DoneWork {
 }
 
 /** @throws QuorateError `usage` for an answer that cannot be read, `command-invalid` */
-export function workThrough(options: WorkOptions): DoneWork {
+export function workThrough(options: WorkOptions): CompletedWork {
 	const gaps: Gaps = { missing: [], unsolved: [] };
 	const lessons = options.cases.map((assigned) => options.simulator.run(workLesson(assigned, options, gaps), expressionsInLesson(assigned.lesson)));
 	return { lessons, ...gaps };

@@ -2,14 +2,14 @@
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
 import type { SimulationRequest, SimulationResult } from "../../shared/lesson/simulation.ts";
-import { type LessonText, parseWithLabs, plansOfLabs } from "../run/lesson-catalog.ts";
+import { createPlanCache, type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
 import { LessonSimulator } from "../run/lesson-simulator.ts";
 import { type Finding, walkLesson } from "../run/lesson-walk.ts";
 import { type HandInFile, markHandIn } from "./mark-hand-in.ts";
 import { type HandInCounts, type HandInParts, saveHandIn } from "./save-hand-in.ts";
 
 /** Each thread compiles a lab once. */
-const planOf = plansOfLabs();
+const planOf = createPlanCache();
 /** Students with the same seed share its cached results. */
 const simulator = new LessonSimulator(planOf);
 

@@ -16,7 +16,7 @@ import { type AssignedLesson, makeAssignment, questionsToAssign } from "../assig
 import { backUp, makeOutputFolder, writeJson } from "../assignment/output-files.ts";
 import { saveHandIn } from "../assignment/save-hand-in.ts";
 import { workThrough } from "../assignment/work-through.ts";
-import { lessonIds, lessonsFolder, plansOfLabs, readLessonText } from "../run/lesson-catalog.ts";
+import { createPlanCache, lessonIds, lessonsFolder, readLessonText } from "../run/lesson-catalog.ts";
 import { LessonSimulator } from "../run/lesson-simulator.ts";
 import { programVersion } from "../run/program-folder.ts";
 import { readTextFile } from "../run/text-file.ts";
@@ -141,12 +141,12 @@ export function workCommand(path: string, { name, number, answers, out }: WorkFl
 	const student = studentSchema.safeParse({ name: name.trim(), number: number.trim() });
 	if (!student.success) throw new QuorateError("usage", "Expected your name after --name");
 	const sheet = answers === undefined ? AnswerSheet.empty : AnswerSheet.read(answers);
-	const simulator = new LessonSimulator(plansOfLabs());
+	const simulator = new LessonSimulator(createPlanCache());
 	const print = (text: string): void => {
 		if (out === undefined) terminal.line(text);
 	};
 	const { lessons, missing, unsolved } = workThrough({ cases: casesOf(assignment, student.data), sheet, simulator, print });
-	sheet.requireAllAsked();
+	sheet.rejectUnknownQuestions();
 	if (unsolved.length > 0) terminal.note(`quorate: the goal is not reached: ${unsolved.join(", ")}`);
 	if (out === undefined) return exitCodes.ok;
 	const header = { assignment: assignment.id, title: assignment.title, quorate: programVersion(), student: student.data, work: randomBytes(8).toString("hex") };

@@ -1,6 +1,6 @@
 /** `quorate lessons --format`: exports teacher pages or LMS question banks to a file or standard output. */
 import { QuorateError } from "../../shared/errors.ts";
-import { lessonFormatFacts, lessonFormats } from "../../shared/lesson/lesson-formats.ts";
+import { lessonFormatInfo, lessonFormats } from "../../shared/lesson/lesson-formats.ts";
 import { writeFileAtomically } from "../export/atomic-file.ts";
 import { exportLessons } from "../lesson-export/export-lessons.ts";
 import { lessonIds, listLessons, readLesson, readLessonFile } from "../run/lesson-catalog.ts";
@@ -23,7 +23,7 @@ export async function exportLessonsCommand(
 ): Promise<ExitCode> {
 	const format = parseChoice("format", formatName, lessonFormats);
 	if (out !== undefined) requireNoOverwrite(out, force === true);
-	else if (lessonFormatFacts[format].isBinary) rejectBinaryOnTerminal(format, terminal);
+	else if (lessonFormatInfo[format].isBinary) rejectBinaryOnTerminal(format, terminal);
 	const parsed =
 		name === undefined ? listLessons("en").lessons.map(({ id }) => readLesson(id)) : [lessonIds().includes(name) ? readLesson(name) : readLessonFile(name)];
 	if (parsed.length === 0) throw new QuorateError("usage", "There are no lessons");

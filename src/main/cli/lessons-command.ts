@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { defaultLessonSeed } from "../../shared/lesson/simulation.ts";
 import { formatCount } from "../../shared/units.ts";
-import { lessonIds, lessonsFolder, listLessons, plansOfLabs, readLessonFile } from "../run/lesson-catalog.ts";
+import { createPlanCache, lessonIds, lessonsFolder, listLessons, readLessonFile } from "../run/lesson-catalog.ts";
 import { type Finding, walkLesson } from "../run/lesson-walk.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import type { Terminal } from "./terminal.ts";
@@ -40,7 +40,7 @@ function check(name: string, { seeds: seedCount, json }: LessonsFlags, terminal:
 	const file = lessonIds().includes(name) ? join(lessonsFolder(), name, "lesson.md") : name;
 	const parsed = readLessonFile(file);
 	const { steps } = parsed.lesson;
-	const planOf = plansOfLabs();
+	const planOf = createPlanCache();
 	const findings: (Finding & { readonly seed: number })[] = [];
 	for (const seed of seeds) findings.push(...walkLesson(parsed, { seed, planOf }).map((finding) => ({ ...finding, seed })));
 	if (json === true) terminal.line(JSON.stringify({ steps: steps.length, words: parsed.requiredWords, seeds, findings }));

@@ -1,7 +1,7 @@
 /** Defines the CLI's commands and options, and handles top-level errors. Each command is implemented in its own module. Thread: main. */
 import { Command, CommanderError, Help } from "commander";
 import { exportFormatInfo, exportFormats } from "../../shared/export-formats.ts";
-import { lessonFormatFacts, lessonFormats } from "../../shared/lesson/lesson-formats.ts";
+import { lessonFormatInfo, lessonFormats } from "../../shared/lesson/lesson-formats.ts";
 import { requireAnswersOn } from "../run/answer-policy.ts";
 import { programVersion } from "../run/program-folder.ts";
 import { addAssignmentCommands } from "./assignment-program.ts";
@@ -73,7 +73,7 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 		.description("list the lessons, check a lesson of your own, or export lessons for teachers")
 		.option("--seeds <n>", "number of seeds of a check (default: 3)")
 		.option("--json", "print JSON")
-		.option("--format <name>", `export it as ${lessonFormats.map((format) => `${format}: ${lessonFormatFacts[format].summary}`).join("; ")}`)
+		.option("--format <name>", `export it as ${lessonFormats.map((format) => `${format}: ${lessonFormatInfo[format].summary}`).join("; ")}`)
 		.option("--out <file>", "file of the export (default: standard output)")
 		.option("--force", "replace an existing file")
 		.hook("preAction", (command) => {

@@ -17,11 +17,11 @@ export interface AssignmentCallsDependencies extends MarkingCallsDependencies {
 }
 
 export function assignmentCalls(dependencies: AssignmentCallsDependencies): CallHandlers<AssignmentCall> {
-	const { assignments, librarian } = dependencies;
+	const { assignments, fileReader } = dependencies;
 	return {
 		"assignments.handIn": (request) => handIn(dependencies, request),
 		"assignments.questions": async ({ lessons }) => ({
-			lessons: (await librarian.query("questions", { lessons: assignedLessons(lessons) })) as CallReply<"assignments.questions">["lessons"],
+			lessons: (await fileReader.query("questions", { lessons: assignedLessons(lessons) })) as CallReply<"assignments.questions">["lessons"],
 		}),
 		"assignments.make": (request, connection) => assignments.make(request, (done, total) => connection.push("making", { done, total })),
 		...markingCalls(dependencies),
@@ -29,7 +29,7 @@ export function assignmentCalls(dependencies: AssignmentCallsDependencies): Call
 }
 
 async function handIn(
-	{ assignments, library, files, runs, librarian, lessonWorker, appVersion }: AssignmentCallsDependencies,
+	{ assignments, library, files, runs, fileReader, lessonWorker, appVersion }: AssignmentCallsDependencies,
 	{ header, lessons }: CallRequest<"assignments.handIn">,
 ): Promise<CallReply<"assignments.handIn">> {
 	const attachments: string[] = [];
@@ -38,7 +38,7 @@ async function handIn(
 		try {
 			await runs.flush(session);
 			const path = library.requirePath(session);
-			if ((await librarian.query("notes", { path })).notes.length > 0) attachments.push(path);
+			if ((await fileReader.query("notes", { path })).notes.length > 0) attachments.push(path);
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
 			missingSessions++;
@@ -46,5 +46,5 @@ async function handIn(
 	}
 	const target = files.newPath();
 	await lessonWorker.run("saveHandIn", { target, parts: { header: { ...header, quorate: appVersion }, lessons, attachments, nowMs: Date.now() } });
-	return { file: assignments.keepHandIn(target, header), missingSessions };
+	return { file: assignments.offerHandIn(target, header), missingSessions };
 }

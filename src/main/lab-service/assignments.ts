@@ -84,7 +84,7 @@ export class Assignments {
 	}
 
 	/** Offers the hand-in file at `path` as a download. */
-	keepHandIn(path: string, handIn: Parameters<typeof handInFileName>[0]): FileView {
+	offerHandIn(path: string, handIn: Parameters<typeof handInFileName>[0]): FileView {
 		return toFileView(this.#files.addDownload({ path, name: handInFileName(handIn), mediaType: "application/vnd.quorate.session" }));
 	}
 
@@ -95,7 +95,7 @@ export class Assignments {
 	}
 
 	/** Lists the assignments whose marking has started, most recently opened first. */
-	begun(): CallReply<"marking.list">["assignments"] {
+	listStarted(): CallReply<"marking.list">["assignments"] {
 		const names = existsSync(this.#folder) ? readdirSync(this.#folder) : [];
 		const started = names.flatMap((assignment) => {
 			try {

@@ -12,7 +12,7 @@ import type { OwnLabView } from "../../shared/contract/own-lab-calls.ts";
 import type { Push, PushName } from "../../shared/contract/pushes.ts";
 import { QuorateError, type SerialisedError } from "../../shared/errors.ts";
 import { exportFormatInfo } from "../../shared/export-formats.ts";
-import { lessonFormatFacts } from "../../shared/lesson/lesson-formats.ts";
+import { lessonFormatInfo } from "../../shared/lesson/lesson-formats.ts";
 import type { StoredLab } from "../log-queries/labs.ts";
 import type { LogCall, QueryParams } from "../log-queries/reader-protocol.ts";
 import { areAnswersOff, requireAnswersOn } from "../run/answer-policy.ts";
@@ -365,7 +365,7 @@ export class LabService {
 			"lessons.export": async (request, _, signal) => {
 				const { lesson, format } = request;
 				const { bytes } = await this.#lessonExporter.query("lessonExport", request, { signal });
-				const { ending, mediaType } = lessonFormatFacts[format];
+				const { ending, mediaType } = lessonFormatInfo[format];
 				const { ticket } = this.files.addDownloadFromBytes(bytes, { name: `${lesson}.${ending}`, mediaType });
 				return { ticket, page: format === "page" ? new TextDecoder().decode(bytes) : "" };
 			},
@@ -452,7 +452,7 @@ export class LabService {
 			library: this.library,
 			files: this.files,
 			runs: this.#runs,
-			librarian: this.#fileReader,
+			fileReader: this.#fileReader,
 			lessonWorker: this.#lessonWorker,
 			appVersion: this.#host.appVersion,
 			onChange: () => this.#libraryChanged(),

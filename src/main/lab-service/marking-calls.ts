@@ -21,7 +21,7 @@ export interface MarkingCallsDependencies {
 	readonly assignments: Assignments;
 	readonly library: Library;
 	readonly files: FileTransfers;
-	readonly librarian: ReaderClient;
+	readonly fileReader: ReaderClient;
 	/** Called when the session list changes. */
 	onChange(): void;
 }
@@ -63,7 +63,7 @@ function table(files: FileTransfers, marking: ClassMarking, request: CallRequest
 	return { kind: "exported", file: offerDownload(files, Buffer.from(text), `${title} - marks`, "csv"), filled, warnings };
 }
 
-export function markingCalls({ assignments, library, files, librarian, onChange }: MarkingCallsDependencies): CallHandlers<CallName & `marking.${string}`> {
+export function markingCalls({ assignments, library, files, fileReader, onChange }: MarkingCallsDependencies): CallHandlers<CallName & `marking.${string}`> {
 	/** Sessions that show runs of hand-ins, so that opening a run twice makes one copy. */
 	const opened = new Map<string, string>();
 	return {
@@ -74,7 +74,7 @@ export function markingCalls({ assignments, library, files, librarian, onChange 
 			const view = folder.view();
 			return { ...view, warnings: [...warnings, ...view.warnings] };
 		},
-		"marking.list": () => ({ assignments: assignments.begun() }),
+		"marking.list": () => ({ assignments: assignments.listStarted() }),
 		"marking.continue": ({ assignment }) => assignments.folderOf(assignment).view(),
 		"marking.add": async ({ assignment, upload, path }, connection) => {
 			const uploaded = await files.end(connection, upload);
@@ -105,11 +105,11 @@ export function markingCalls({ assignments, library, files, librarian, onChange 
 			const cachedSession = opened.get(`${hash} ${run}`);
 			if (cachedSession !== undefined && (await library.entry(cachedSession)) !== null) return { session: cachedSession };
 			const session = await assignments.folderOf(assignment).withHandIn(hash, async (path, name) => {
-				await librarian.query("check", { path });
+				await fileReader.query("check", { path });
 				// The window opens the first run of a file.
 				if (run === 0) return library.importFile(path, name);
 				const target = join(library.incomingFolder(), randomUUID());
-				await librarian.query("takeRun", { path, run, target });
+				await fileReader.query("takeRun", { path, run, target });
 				return library.adopt(target, name);
 			});
 			opened.set(`${hash} ${run}`, session);

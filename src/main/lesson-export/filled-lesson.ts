@@ -5,7 +5,7 @@
 
 import { QuorateError } from "../../shared/errors.ts";
 import { isExpression } from "../../shared/lesson/expressions.ts";
-import type { PlanOf } from "../../shared/lesson/lab-names.ts";
+import type { PlanOf } from "../../shared/lesson/lab-validator.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "../../shared/lesson/lesson.ts";
 import { fillValues, valuesIn } from "../../shared/lesson/lesson-text.ts";
 import { expectedNumber, firstSelection } from "../../shared/lesson/marking.ts";

@@ -8,8 +8,8 @@ import type { Element } from "@xmldom/xmldom";
 import type { BlockOf } from "../../shared/lesson/lesson.ts";
 import { refersToOthers } from "../../shared/lesson/shuffle.ts";
 import { type FilledLesson, plainNumber, type Question, questionsOf } from "./filled-lesson.ts";
-import { nameOf } from "./question-name.ts";
-import { blocksOf, lineOf } from "./rich-text.ts";
+import { questionName } from "./question-name.ts";
+import { renderBlocks, renderInline } from "./rich-text.ts";
 import { type Child, XmlTree, xmlFile, xmlText } from "./xml.ts";
 
 /** Moodle accepts grade fractions of 1/n only up to this n. */
@@ -41,7 +41,7 @@ class MoodleWriter {
 	question(lesson: string, question: Question): Element {
 		const type = { choice: "multichoice", number: "numerical", order: "matching", write: "essay" }[question.kind];
 		return this.#element("question", { type }, [
-			this.#element("name", {}, [this.#text(nameOf(this.#tree, lesson, question.text))]),
+			this.#element("name", {}, [this.#text(questionName(this.#tree, lesson, question.text))]),
 			this.#html("questiontext", `${question.context}\n\n${question.text}`),
 			this.#html("generalfeedback", question.kind === "choice" ? "" : question.kind === "write" ? question.model : question.feedback),
 			...this.#answers(question),
@@ -107,10 +107,10 @@ class MoodleWriter {
 	}
 
 	#html(name: string, markdown: string): Element {
-		return this.#element(name, { format: "html" }, [this.#text(xmlText(blocksOf(this.#tree, markdown)).replaceAll("\n", "&#10;"))]);
+		return this.#element(name, { format: "html" }, [this.#text(xmlText(renderBlocks(this.#tree, markdown)).replaceAll("\n", "&#10;"))]);
 	}
 
 	#inlineHtml(markdown: string): string {
-		return xmlText(lineOf(this.#tree, markdown));
+		return xmlText(renderInline(this.#tree, markdown));
 	}
 }

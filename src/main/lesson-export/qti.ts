@@ -9,8 +9,8 @@ import { strToU8, zipSync } from "fflate";
 import type { BlockOf } from "../../shared/lesson/lesson.ts";
 import { refersToOthers } from "../../shared/lesson/shuffle.ts";
 import { type FilledLesson, plainNumber, type Question, questionsOf } from "./filled-lesson.ts";
-import { nameOf } from "./question-name.ts";
-import { blocksOf, lineOf } from "./rich-text.ts";
+import { questionName } from "./question-name.ts";
+import { renderBlocks, renderInline } from "./rich-text.ts";
 import { type Child, XmlTree, xmlFile } from "./xml.ts";
 
 const qtiNamespace = "http://www.imsglobal.org/xsd/imsqti_v2p1";
@@ -32,7 +32,7 @@ export function qtiPackage(lessons: readonly FilledLesson[]): Uint8Array {
 		title: filled.lesson.title,
 		items: questionsOf(filled).map((question): Item => {
 			const id = `${filled.lesson.id}-${question.id}`;
-			const name = nameOf(tree, filled.lesson.title, question.text);
+			const name = questionName(tree, filled.lesson.title, question.text);
 			return { id, href: `items/${id}.xml`, question, root: new ItemWriter(tree, question).item(id, name) };
 		}),
 	}));
@@ -111,7 +111,7 @@ class ItemWriter {
 			]),
 			this.#element("outcomeDeclaration", { identifier: "FEEDBACK", cardinality: "multiple", baseType: "identifier" }),
 			this.#element("itemBody", {}, [
-				this.#element("div", {}, blocksOf(this.#tree, `${this.#question.context}\n\n${this.#question.text}`)),
+				this.#element("div", {}, renderBlocks(this.#tree, `${this.#question.context}\n\n${this.#question.text}`)),
 				...this.#interaction(),
 			]),
 			this.#element("responseProcessing", {}, this.#processing()),
@@ -171,13 +171,13 @@ class ItemWriter {
 	}
 
 	#simpleChoice(text: string, index: number): Element {
-		return this.#element("simpleChoice", { identifier: answerId(index) }, lineOf(this.#tree, text));
+		return this.#element("simpleChoice", { identifier: answerId(index) }, renderInline(this.#tree, text));
 	}
 
 	/** The model answer and criteria, for the marker. */
 	#rubric({ model, criteria }: BlockOf<"write">): readonly Child[] {
-		const points = criteria.map((criterion) => this.#element("li", {}, lineOf(this.#tree, criterion)));
-		return [...blocksOf(this.#tree, model), points.length === 0 ? undefined : this.#element("ul", {}, points)];
+		const points = criteria.map((criterion) => this.#element("li", {}, renderInline(this.#tree, criterion)));
+		return [...renderBlocks(this.#tree, model), points.length === 0 ? undefined : this.#element("ul", {}, points)];
 	}
 
 	#processing(): readonly Element[] {
@@ -226,7 +226,7 @@ class ItemWriter {
 				? []
 				: [
 						this.#element("modalFeedback", { outcomeIdentifier: "FEEDBACK", identifier, showHide: "show" }, [
-							this.#element("div", {}, blocksOf(this.#tree, markdown)),
+							this.#element("div", {}, renderBlocks(this.#tree, markdown)),
 						]),
 					];
 		if (question.kind === "choice") return question.options.flatMap(({ feedback }, index) => modal(`${answerId(index)}_feedback`, feedback));

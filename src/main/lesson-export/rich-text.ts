@@ -7,12 +7,12 @@ import { lexer, type MarkedToken, type Token } from "marked";
 import type { XmlTree } from "./xml.ts";
 
 /** Block-level nodes: paragraphs, lists and so on. */
-export function blocksOf(tree: XmlTree, markdown: string): readonly Node[] {
+export function renderBlocks(tree: XmlTree, markdown: string): readonly Node[] {
 	return lexer(markdown).flatMap((token) => renderBlockToken(tree, token as MarkedToken));
 }
 
 /** Inline nodes without enclosing paragraphs, e.g. for an answer option. */
-export function lineOf(tree: XmlTree, markdown: string): readonly Node[] {
+export function renderInline(tree: XmlTree, markdown: string): readonly Node[] {
 	return lexer(markdown).flatMap((token, index) => {
 		const { tokens, raw } = token as Token & { readonly tokens?: readonly Token[] };
 		const line = tokens === undefined ? [tree.text(raw.trim())] : renderInlineTokens(tree, tokens);
@@ -20,8 +20,8 @@ export function lineOf(tree: XmlTree, markdown: string): readonly Node[] {
 	});
 }
 
-export function plainOf(tree: XmlTree, markdown: string): string {
-	return (tree.element("span", {}, lineOf(tree, markdown)).textContent ?? "").replace(/\s+/g, " ").trim();
+export function renderPlainText(tree: XmlTree, markdown: string): string {
+	return (tree.element("span", {}, renderInline(tree, markdown)).textContent ?? "").replace(/\s+/g, " ").trim();
 }
 
 function renderBlockToken(tree: XmlTree, token: MarkedToken): readonly Node[] {

@@ -8,7 +8,7 @@ import { nounAfter } from "../../shared/lesson/noun-after-number.ts";
 import type { TeacherNotes } from "../../shared/lesson/teacher-notes.ts";
 import { text } from "../export/report-html.ts";
 import type { FilledLesson } from "./filled-lesson.ts";
-import { blocksOf, lineOf } from "./rich-text.ts";
+import { renderBlocks, renderInline } from "./rich-text.ts";
 import { teacherPageStyle } from "./teacher-page-style.ts";
 import { type Child, XmlTree, xmlText } from "./xml.ts";
 
@@ -58,12 +58,12 @@ class PageWriter {
 
 	#ideas({ idea, wrongIdea }: TeacherNotes): Element {
 		const part = (name: string, title: string, markdown: string): Element =>
-			this.#element("section", name, [this.#element("h2", "", [title]), ...blocksOf(this.#tree, markdown)]);
+			this.#element("section", name, [this.#element("h2", "", [title]), ...renderBlocks(this.#tree, markdown)]);
 		return this.#element("div", "ideas", [part("idea", "The idea", idea), part("wrong-idea", "The usual wrong idea", wrongIdea)]);
 	}
 
 	#section(badge: string, heading: string, items: readonly Child[]): Element {
-		const title = this.#element("h2", "", [this.#element("b", "", [badge]), " ", ...lineOf(this.#tree, heading)]);
+		const title = this.#element("h2", "", [this.#element("b", "", [badge]), " ", ...renderInline(this.#tree, heading)]);
 		return this.#element("section", "step", [title, ...items]);
 	}
 
@@ -102,11 +102,11 @@ class PageWriter {
 							),
 				];
 			case "select":
-				return [...block.hints.slice(0, 1).map((hint) => this.#correctAnswer("p", lineOf(this.#tree, hint))), feedback];
+				return [...block.hints.slice(0, 1).map((hint) => this.#correctAnswer("p", renderInline(this.#tree, hint))), feedback];
 			case "task":
 				return [this.#solution(block.solution), feedback];
 			case "try":
-				return [this.#correctAnswer("p", [this.#quantity(block.solution, block.unit), ": ", ...lineOf(this.#tree, block.shows)]), feedback];
+				return [this.#correctAnswer("p", [this.#quantity(block.solution, block.unit), ": ", ...renderInline(this.#tree, block.shows)]), feedback];
 		}
 	}
 
@@ -119,7 +119,7 @@ class PageWriter {
 			"ul",
 			"options",
 			options.map(({ text: option, feedback, isRight }) => {
-				const line = [...lineOf(this.#tree, option), feedback === "" ? undefined : this.#line("span", "feedback", feedback)];
+				const line = [...renderInline(this.#tree, option), feedback === "" ? undefined : this.#line("span", "feedback", feedback)];
 				return isRight ? this.#correctAnswer("li", line) : this.#element("li", "", [this.#element("b", "", ["✗"]), ...line]);
 			}),
 		);
@@ -136,11 +136,11 @@ class PageWriter {
 
 	#discussionPrompt(question: string): Element | undefined {
 		const prompt = this.#filled.teacher?.discuss?.[question];
-		return prompt === undefined ? undefined : this.#element("p", "discuss", [this.#element("b", "", ["Discuss"]), " ", ...lineOf(this.#tree, prompt)]);
+		return prompt === undefined ? undefined : this.#element("p", "discuss", [this.#element("b", "", ["Discuss"]), " ", ...renderInline(this.#tree, prompt)]);
 	}
 
 	#line(name: string, className: string, markdown: string): Element {
-		return this.#element(name, className, lineOf(this.#tree, markdown));
+		return this.#element(name, className, renderInline(this.#tree, markdown));
 	}
 
 	#element(name: string, className: string, children: readonly Child[]): Element {

@@ -10,7 +10,7 @@ import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { parseSelection } from "../../shared/lesson/selection.ts";
 import { correctKey, type KeyCorrection } from "../../shared/marking/key-correction.ts";
 import { GrammarError } from "../../shared/scanner.ts";
-import { plansOfLabs } from "../run/lesson-catalog.ts";
+import { createPlanCache } from "../run/lesson-catalog.ts";
 import { readTextFile } from "../run/text-file.ts";
 import { replaceFile } from "./durable-file.ts";
 
@@ -63,7 +63,7 @@ function checkAnswer(lesson: Lesson, name: string): void {
 	const run = blocks.slice(0, index).findLast((block) => "lab" in block);
 	if (run === undefined) throw new QuorateError("usage", `The answer of ${name} must be a number, because no run comes before it`, details);
 	const { lab, variant, parameters, commands } = run;
-	const plan = plansOfLabs()({ lab, variant, parameters, commands, labText: lesson.labs?.[lab] });
+	const plan = createPlanCache()({ lab, variant, parameters, commands, labText: lesson.labs?.[lab] });
 	try {
 		if (question.kind === "select") parseSelection(question.condition, plan);
 		else parseValue(question.answer, plan);

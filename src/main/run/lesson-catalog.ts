@@ -8,7 +8,7 @@ import { LRUCache } from "lru-cache";
 import { registry } from "../../os/registry.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { LabFiles, PlanOf, RunSetup } from "../../shared/lesson/lab-names.ts";
+import type { LabFiles, PlanOf, RunSetup } from "../../shared/lesson/lab-validator.ts";
 import { type EarlierQuestion, type Lesson, lessonLimits } from "../../shared/lesson/lesson.ts";
 import { type EarlierOf, type LessonFile, type ParsedLesson, parseLesson } from "../../shared/lesson/parse-lesson.ts";
 import { suggestionHint } from "../../shared/nearest.ts";
@@ -57,7 +57,7 @@ export function prepareLessonLab({ lab, labText, variant, parameters, commands }
 }
 
 /** Compiles each lab once for all blocks that use it. */
-export function plansOfLabs(): PlanOf {
+export function createPlanCache(): PlanOf {
 	const plans = new LRUCache<string, Plan>({ max: 200 });
 	return (setup) => {
 		const key = JSON.stringify([setup.lab, setup.labText, setup.variant, setup.parameters, setup.commands]);
@@ -155,7 +155,7 @@ export function readLesson(id: string, language = english, folder = lessonsFolde
 	const ids = lessonIds(folder);
 	if (!ids.includes(id))
 		throw new QuorateError("lab-not-found", `Lesson not found: "${id}"${suggestionHint(id, ids)}`, { advice: "To list lessons: quorate lessons" });
-	return loadLesson(locateLesson(id, language, folder), { planOf: plansOfLabs(), earlierOf: earlierQuestions(language, folder) });
+	return loadLesson(locateLesson(id, language, folder), { planOf: createPlanCache(), earlierOf: earlierQuestions(language, folder) });
 }
 
 /** Unparsed lesson source, which can be sent to another thread. */
@@ -175,7 +175,7 @@ export function readLessonText(path: string): LessonText {
 }
 
 /** @throws QuorateError `lab-invalid` */
-export function parseWithLabs(lesson: LessonText, planOf = plansOfLabs()): ParsedLesson {
+export function parseWithLabs(lesson: LessonText, planOf = createPlanCache()): ParsedLesson {
 	return parseLesson({ ...lesson, planOf, earlierOf: earlierQuestions(lesson.language, lessonsFolder()) });
 }
 

@@ -8,7 +8,7 @@ import { parseCommand } from "../../shared/command-grammar.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { decodeRecord, kindId } from "../../shared/event-record.ts";
 import { conditionParts } from "../../shared/lesson/expressions.ts";
-import type { PlanOf } from "../../shared/lesson/lab-names.ts";
+import type { PlanOf } from "../../shared/lesson/lab-validator.ts";
 import { fitsEvent, parseSelection, readSelected, selectionText } from "../../shared/lesson/selection.ts";
 import {
 	leadsTo,

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { parseLesson } from "../../shared/lesson/parse-lesson.ts";
-import { plansOfLabs } from "./lesson-catalog.ts";
+import { createPlanCache } from "./lesson-catalog.ts";
 import { walkLesson } from "./lesson-walk.ts";
 
-const planOf = plansOfLabs();
+const planOf = createPlanCache();
 /** A thousand visitors a second need six servers. */
 const lesson = (solution: number): string => `---
 title: How many?

@@ -2,7 +2,7 @@
 import type { LessonAction } from "../../shared/lesson/action-log.ts";
 import { deriveProgress } from "../../shared/lesson/engine.ts";
 import { conditionParts, expressionsInLesson, expressionsInTexts, textsOf } from "../../shared/lesson/expressions.ts";
-import type { PlanOf } from "../../shared/lesson/lab-names.ts";
+import type { PlanOf } from "../../shared/lesson/lab-validator.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
 import { expectedNumber, firstSelection } from "../../shared/lesson/marking.ts";
 import type { ParsedLesson } from "../../shared/lesson/parse-lesson.ts";

@@ -2,7 +2,7 @@
 import { Download, FilePlus2, LoaderCircle } from "lucide-react";
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import type { CallReply } from "../../shared/contract/calls.ts";
-import type { LabFiles } from "../../shared/lesson/lab-names.ts";
+import type { LabFiles } from "../../shared/lesson/lab-validator.ts";
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
 import { lessonIdFor } from "../../shared/lesson/lesson-id.ts";
 import { useApp } from "../parts/context.ts";

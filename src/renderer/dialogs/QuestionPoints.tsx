@@ -1,7 +1,7 @@
 /** Lets the teacher override the default points of each question in a new assignment. */
 import { type ReactElement, useEffect, useState } from "react";
 import { assignmentLimits } from "../../shared/assignment/assignment.ts";
-import { pointsUsual } from "../../shared/assignment/points.ts";
+import { defaultPoints } from "../../shared/assignment/points.ts";
 import { questionName } from "../../shared/assignment/questions.ts";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { useApp } from "../parts/context.ts";
@@ -42,7 +42,7 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 		};
 	}, [app, isOpen, lessonsJson]);
 	const names = loadedLessons.flatMap(({ lesson, questions }) => questions.map(({ question }) => questionName(lesson, question)));
-	const sum = names.reduce((total, name) => total + (points[name] ?? pointsUsual), 0);
+	const sum = names.reduce((total, name) => total + (points[name] ?? defaultPoints), 0);
 	return (
 		<details className="making-points" onToggle={(event) => setOpen(event.currentTarget.open)}>
 			<summary>{labels.points}</summary>
@@ -63,7 +63,7 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 											min={0}
 											max={assignmentLimits.pointsMax}
 											step={0.5}
-											defaultValue={points[name] ?? pointsUsual}
+											defaultValue={points[name] ?? defaultPoints}
 											onChange={({ target }) => target.validity.valid && change({ ...points, [name]: target.valueAsNumber })}
 										/>
 									</label>

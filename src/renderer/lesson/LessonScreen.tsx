@@ -7,13 +7,13 @@ import { errorSentences, QuorateError } from "../../shared/errors.ts";
 import { useApp } from "../parts/context.ts";
 import { NoticeRows } from "../parts/Notices.tsx";
 import { TopBar } from "../parts/TopBar.tsx";
-import { placeOnPath } from "../state/lesson-path.ts";
+import { positionOnPath } from "../state/lesson-path.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { hasPendingActions } from "./action-journal.ts";
 import { LessonContext, useLesson, useLessonState } from "./context.ts";
-import { wouldTellMore } from "./hidden-fault.ts";
-import { ExplainingContext } from "./LessonText.tsx";
+import { wouldRevealAnswer } from "./hidden-fault.ts";
+import { TermExplainerContext } from "./LessonText.tsx";
 import type { LessonController } from "./lesson-controller.ts";
 import { Stage } from "./Stage.tsx";
 import { Step } from "./Step.tsx";
@@ -45,9 +45,9 @@ export function LessonScreen({ lesson }: { readonly lesson: LessonController }):
 	}, [lesson]);
 	return (
 		<LessonContext value={lesson}>
-			<ExplainingContext value={explaining}>
+			<TermExplainerContext value={explaining}>
 				<Page />
-			</ExplainingContext>
+			</TermExplainerContext>
 		</LessonContext>
 	);
 }
@@ -58,11 +58,11 @@ function Page(): ReactElement {
 	const isOnSummary = useLessonState((state) => state.isOnSummary);
 	const isAssigned = useLessonState((state) => state.isAssigned);
 	const classPage = useLessonState((state) => state.classPage);
-	const canExplore = useLessonState((state) => state.work.isDone && state.run !== null && state.activity !== "running" && !wouldTellMore(state));
+	const canExplore = useLessonState((state) => state.work.isDone && state.run !== null && state.activity !== "running" && !wouldRevealAnswer(state));
 	const isAlone = useLessonState((state) => shownPoint(state, state.step) === null);
 	const layoutClass = classPage !== null ? `is-class shows-${classPage}` : isAlone ? "is-alone" : "";
 	const hasStage = classPage !== "text" && !isAlone;
-	const lessonNumber = useStore(app.store, ({ lessons }) => placeOnPath(lessons, lesson.id));
+	const lessonNumber = useStore(app.store, ({ lessons }) => positionOnPath(lessons, lesson.id));
 	const title = lessonNumber === 0 ? lesson.title : `${lessonNumber}. ${lesson.title}`;
 	return (
 		<div className="lesson-screen">
@@ -116,7 +116,7 @@ function PageButton(): ReactElement {
 function MoreMenu(): ReactElement {
 	const app = useApp();
 	const lesson = useLesson();
-	const isLocked = useLessonState(wouldTellMore);
+	const isLocked = useLessonState(wouldRevealAnswer);
 	const hasRun = useLessonState(({ run, activity }) => run !== null && activity === "idle");
 	const isClass = useLessonState((state) => state.classPage !== null);
 	const canExplore = !isLocked && hasRun;

@@ -8,13 +8,13 @@ import { useLesson, useLessonState } from "./context.ts";
 import { withValues } from "./step-view.ts";
 import type { Term, Terms } from "./terms.ts";
 
-export interface Explaining {
+export interface TermExplainer {
 	readonly terms: Terms;
 	readonly shown: Term | null;
 	explain(term: Term | null): void;
 }
 
-export const ExplainingContext = createContext<Explaining | null>(null);
+export const TermExplainerContext = createContext<TermExplainer | null>(null);
 
 interface LessonTextProps {
 	readonly text: string;
@@ -26,7 +26,7 @@ interface LessonTextProps {
 
 export function LessonText({ text, block, isLine = false }: LessonTextProps): ReactElement {
 	const filled = useLessonState((state) => withValues(text, state.values.byPosition[Math.max(0, block)], state.lesson));
-	const explaining = useContext(ExplainingContext);
+	const explaining = useContext(TermExplainerContext);
 	const lesson = useLesson();
 	const before = useLessonState((state) => textBefore(state.step, block));
 	const link = (label: string, href: string): ReactNode => {
@@ -55,11 +55,11 @@ interface WithTermsProps {
 	readonly text: string;
 	readonly whole: string;
 	readonly before: string;
-	readonly explaining: Explaining;
+	readonly explaining: TermExplainer;
 }
 
 function WithTerms({ text, whole, before, explaining: { terms, shown, explain } }: WithTermsProps): ReactNode {
-	return terms.cut(text, whole, before).map((part) =>
+	return terms.split(text, whole, before).map((part) =>
 		typeof part === "string" ? (
 			part
 		) : (

@@ -14,13 +14,13 @@ import { Timeline } from "../timeline/Timeline.tsx";
 import { CaptionedDrawing } from "../views/drawing/CaptionedDrawing.tsx";
 import { ClusterDrawing, MessageIcon } from "../views/drawing/ClusterDrawing.tsx";
 import { viewsByName, viewsOf } from "../views/registry.ts";
-import { ActBar } from "./ActBar.tsx";
+import { ActionBar } from "./ActionBar.tsx";
 import { BarChart } from "./charts/BarChart.tsx";
 import { ChartScale } from "./charts/ChartScale.tsx";
 import { needsRows, RowChart } from "./charts/RowChart.tsx";
 import { useLesson, useLessonState } from "./context.ts";
 import { LessonText } from "./LessonText.tsx";
-import { isFree } from "./lesson-state.ts";
+import { canIssueCommands } from "./lesson-state.ts";
 import { type ShownBlock, shownBlocks } from "./shown-blocks.ts";
 import { openPosition, pointBefore, shownPoint } from "./step-view.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
@@ -33,7 +33,7 @@ const defaultBlock: BlockOf<"show"> = { kind: "show", view: "topology", heading:
 /** Whether the view draws the nodes and links of the lab. */
 const isCluster = (view: string): boolean => view === "topology" || viewsByName.get(view)?.lessonCaptions !== undefined;
 const hasOwnDrawing = (view: string): boolean => viewsByName.get(view)?.LessonDrawing !== undefined;
-const defaultShown: ShownBlock = { block: defaultBlock, index: -1, isOld: false };
+const defaultShown: ShownBlock = { block: defaultBlock, index: -1, isStale: false };
 
 const roundedUs = (state: RunState): number => Math.round(shownUs(state) / 100_000) * 100_000;
 
@@ -55,8 +55,8 @@ export function Stage(): ReactElement {
 
 function Drawings({ run }: { readonly run: RunController }): ReactElement {
 	const isRunning = useLessonState((state) => state.activity === "running");
-	const isGoal = useLessonState((state) => isFree(state) || openBlockOf(state.step)?.block.kind === "select");
-	const isActing = useLessonState(isFree);
+	const isGoal = useLessonState((state) => canIssueCommands(state) || openBlockOf(state.step)?.block.kind === "select");
+	const isActing = useLessonState(canIssueCommands);
 	const step = useLessonState((state) => state.step.index);
 	const steps = useLessonState((state) => state.lesson.steps);
 	const pending = useLessonState((state) => openPosition(state.step));
@@ -71,7 +71,7 @@ function Drawings({ run }: { readonly run: RunController }): ReactElement {
 			{views.map((shown, position) => (
 				<Figure key={`${step} ${shown.index} ${shown.block.view}`} run={run} shown={shown} isFirst={position === 0} isRunning={isRunning} isActive={isGoal} />
 			))}
-			{isActing && <ActBar run={run} />}
+			{isActing && <ActionBar run={run} />}
 		</>
 	);
 }
@@ -96,7 +96,7 @@ function Comparison({ run, compared }: { readonly run: RunController; readonly c
 					{ id: "other", controller: compared, shown: other },
 				].map(({ id, controller, shown }) => (
 					<div key={id} className="lesson-half">
-						<Figure run={controller} shown={{ ...shown, index: -1, isOld: false }} isFirst={false} isRunning={false} isActive={false} />
+						<Figure run={controller} shown={{ ...shown, index: -1, isStale: false }} isFirst={false} isRunning={false} isActive={false} />
 					</div>
 				))}
 			</ChartScale>
@@ -115,7 +115,7 @@ interface FigureProps {
 	readonly isActive: boolean;
 }
 
-function Figure({ run, shown: { block, index, isOld }, isFirst, isRunning, isActive }: FigureProps): ReactElement {
+function Figure({ run, shown: { block, index, isStale }, isFirst, isRunning, isActive }: FigureProps): ReactElement {
 	const headingUs = useLessonState(({ step }) => pointBefore(step, index)?.atUs ?? null);
 	const atUs = useStore(run.store, roundedUs);
 	const isChanged = useLessonState((state) => pointBefore(state.step, index) !== shownPoint(state, state.step));
@@ -129,7 +129,7 @@ function Figure({ run, shown: { block, index, isOld }, isFirst, isRunning, isAct
 						labels.beforeRun
 					) : isRunning ? (
 						labels.watch
-					) : isOld || (isElsewhere && isFirst) ? (
+					) : isStale || (isElsewhere && isFirst) ? (
 						labels.at(timeText(atUs))
 					) : (
 						<LessonText text={block.heading} block={index} isLine />
@@ -156,7 +156,7 @@ function View({
 	readonly isActive: boolean;
 }): ReactElement {
 	const lesson = useLesson();
-	const acceptsCommands = useLessonState(isFree);
+	const acceptsCommands = useLessonState(canIssueCommands);
 	const drawingProps = { run, highlight, hide, isActive, acceptsCommands, command: (...lines: readonly string[]) => void lesson.command(...lines) };
 	if (view === "topology") return <ClusterDrawing {...drawingProps} />;
 	if (needsRows({ view, series })) return <RowChart run={run} series={series} isActive={isActive} />;

@@ -12,7 +12,7 @@ import { Result } from "./blocks/Result.tsx";
 import { TryTask } from "./blocks/TryTask.tsx";
 import { WriteQuestion } from "./blocks/WriteQuestion.tsx";
 import { useLesson, useLessonState } from "./context.ts";
-import { ExplainingContext, LessonText } from "./LessonText.tsx";
+import { LessonText, TermExplainerContext } from "./LessonText.tsx";
 import { StepFoot } from "./StepFoot.tsx";
 import { openPosition } from "./step-view.ts";
 
@@ -118,7 +118,7 @@ function Block({ progress, index }: { readonly progress: BlockProgress; readonly
 
 /** The definition of the clicked term. Laid out in the flow, so that it covers no text. */
 function Explanation(): ReactElement {
-	const explaining = useContext(ExplainingContext);
+	const explaining = useContext(TermExplainerContext);
 	const shown = explaining?.shown ?? null;
 	return (
 		<div role="status">

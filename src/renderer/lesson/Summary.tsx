@@ -7,7 +7,7 @@ import { lessonPath } from "../state/lesson-path.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
-import { ExplainingContext, LessonText } from "./LessonText.tsx";
+import { LessonText, TermExplainerContext } from "./LessonText.tsx";
 import { singleClick } from "./single-click.ts";
 
 const labels = strings.lesson.summary;
@@ -18,7 +18,7 @@ export function Summary(): ReactElement {
 	const { id, recap, goals, terms, steps } = useLessonState((state) => state.lesson);
 	const isAfterOptional = useLessonState(({ step }) => step.isOptional);
 	const skipped = useLessonState(({ progress }) => progress.flatMap(({ blocks }) => blocks).filter(({ status }) => status === "skipped").length);
-	const glossary = useContext(ExplainingContext)?.terms;
+	const glossary = useContext(TermExplainerContext)?.terms;
 	const path = lessonPath(useStore(app.store, (state) => state.lessons));
 	const next = path[path.findIndex((listed) => listed.id === id) + 1];
 	const learned = recap?.learned ?? goals;

@@ -8,7 +8,7 @@ import { isPlaying, shownUs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
-import { ticksTo, wordMarks } from "./fault-marks.ts";
+import { labelMarks, ticksTo } from "./fault-marks.ts";
 import { isLocked, paces } from "./lesson-state.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
 
@@ -37,8 +37,8 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 	const metrics = useBarMetrics(slider);
 	const labelled = useMemo(
 		() =>
-			wordMarks(marks, run.plan, (text, { fromUs, toUs }) => {
-				const widthUs = Math.min(lengthUs, ((widthOf(text, metrics.font) + gapPx) / metrics.roomPx) * lengthUs);
+			labelMarks(marks, run.plan, (text, { fromUs, toUs }) => {
+				const widthUs = Math.min(lengthUs, ((widthOf(text, metrics.font) + gapPx) / metrics.widthPx) * lengthUs);
 				// Centre the label over its marks, clamped to the bar.
 				const startUs = Math.max(0, Math.min(lengthUs - widthUs, (fromUs + toUs - widthUs) / 2));
 				return { fromUs: startUs, toUs: startUs + widthUs };
@@ -49,7 +49,7 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 	const next = paces[(paces.indexOf(pace) + 1) % paces.length] ?? "normal";
 	return (
 		<section className="lesson-time" aria-label={labels.label}>
-			<PlayButton run={run} isLocked={locked} why={isNotStarted ? labels.notStarted : labels.locked} />
+			<PlayButton run={run} isLocked={locked} lockedReason={isNotStarted ? labels.notStarted : labels.locked} />
 			<div
 				ref={slider}
 				className={locked ? "lesson-slider is-locked" : "lesson-slider"}
@@ -104,16 +104,16 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 interface BarMetrics {
 	/** Font of the fault labels. */
 	readonly font: string;
-	readonly roomPx: number;
+	readonly widthPx: number;
 }
 
 function useBarMetrics(box: RefObject<Element | null>): BarMetrics {
-	const [metrics, setMetrics] = useState<BarMetrics>({ font: "", roomPx: 600 });
+	const [metrics, setMetrics] = useState<BarMetrics>({ font: "", widthPx: 600 });
 	useEffect(() => {
 		const element = box.current;
 		if (element === null) return;
 		const observer = new ResizeObserver(() =>
-			setMetrics({ font: `650 ${getComputedStyle(element).fontSize} ${sansFont}`, roomPx: Math.max(1, element.clientWidth) }),
+			setMetrics({ font: `650 ${getComputedStyle(element).fontSize} ${sansFont}`, widthPx: Math.max(1, element.clientWidth) }),
 		);
 		observer.observe(element);
 		return () => observer.disconnect();
@@ -121,7 +121,15 @@ function useBarMetrics(box: RefObject<Element | null>): BarMetrics {
 	return metrics;
 }
 
-function PlayButton({ run, isLocked: locked, why }: { readonly run: RunController; readonly isLocked: boolean; readonly why: string }): ReactElement {
+function PlayButton({
+	run,
+	isLocked: locked,
+	lockedReason,
+}: {
+	readonly run: RunController;
+	readonly isLocked: boolean;
+	readonly lockedReason: string;
+}): ReactElement {
 	const lesson = useLesson();
 	const playing = useStore(run.store, isPlaying);
 	const isPast = useStore(run.store, ({ cursorUs }) => cursorUs !== null);
@@ -132,7 +140,7 @@ function PlayButton({ run, isLocked: locked, why }: { readonly run: RunControlle
 			type="button"
 			className="button lesson-play"
 			aria-disabled={locked}
-			title={locked ? why : undefined}
+			title={locked ? lockedReason : undefined}
 			onClick={() => (locked ? undefined : void lesson.player.togglePlay())}
 		>
 			<Icon aria-hidden="true" /> {text}

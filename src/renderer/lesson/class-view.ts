@@ -1,7 +1,7 @@
 /** Controls the projector mode of a lesson: switches between text and drawing, and records show-of-hands votes. */
 import type { ActionLog } from "../../shared/lesson/action-log.ts";
 import type { Store } from "../state/store.ts";
-import { countHands, mostChosen, type VoteCount } from "./class-votes.ts";
+import { mostChosen, type VoteCount, withVoteCount } from "./class-votes.ts";
 import type { LessonState } from "./lesson-state.ts";
 
 export class ClassView {
@@ -28,7 +28,7 @@ export class ClassView {
 	}
 
 	count(block: string, voteCount: VoteCount): void {
-		const votes = countHands(this.#store.get().work.votes.get(block), voteCount);
+		const votes = withVoteCount(this.#store.get().work.votes.get(block), voteCount);
 		const chosen = mostChosen(votes[voteCount.vote]);
 		this.#append([
 			{ kind: "vote", block, votes },

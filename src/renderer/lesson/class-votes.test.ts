@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { lessonAction } from "../../shared/lesson/action-log.ts";
-import { countHands, mostChosen } from "./class-votes.ts";
+import { mostChosen, withVoteCount } from "./class-votes.ts";
 
 test("the second vote does not change the first", () => {
-	const first = countHands(undefined, { vote: 0, option: 1, options: 3, hands: 12 });
-	expect(countHands(first, { vote: 1, option: 2, options: 3, hands: 20 })).toEqual([
+	const first = withVoteCount(undefined, { vote: 0, option: 1, options: 3, hands: 12 });
+	expect(withVoteCount(first, { vote: 1, option: 2, options: 3, hands: 20 })).toEqual([
 		[0, 12, 0],
 		[0, 0, 20],
 	]);
@@ -12,7 +12,7 @@ test("the second vote does not change the first", () => {
 
 test("out-of-range counts are clamped to a valid vote action", () => {
 	for (const hands of [-1, 12_345_678]) {
-		const votes = countHands(undefined, { vote: 0, option: 0, options: 2, hands });
+		const votes = withVoteCount(undefined, { vote: 0, option: 0, options: 2, hands });
 		expect(lessonAction.safeParse({ kind: "vote", block: "question", votes }).success).toBe(true);
 	}
 });

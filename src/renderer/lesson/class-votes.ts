@@ -11,7 +11,7 @@ export interface VoteCount {
 }
 
 /** Returns the votes with one count replaced, clamped to the log's limit. */
-export function countHands(votes: Votes | undefined, { vote, option, options, hands }: VoteCount): Votes {
+export function withVoteCount(votes: Votes | undefined, { vote, option, options, hands }: VoteCount): Votes {
 	const clamped = Math.min(logLimits.hands, Math.max(0, hands));
 	return [0, 1].map((round) => Array.from({ length: options }, (_, index) => (round === vote && index === option ? clamped : (votes?.[round]?.[index] ?? 0))));
 }

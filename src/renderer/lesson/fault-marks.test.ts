@@ -1,20 +1,20 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../shared/plan.ts";
-import { type PlaceWords, ticksTo, wordMarks } from "./fault-marks.ts";
+import { type LabelLayout, labelMarks, ticksTo } from "./fault-marks.ts";
 
 const plan = { nodes: [{ name: "web-1" }, { name: "web-2" }] } as unknown as Plan;
 const mark = (atUs: number, kind: string, node = 0) => ({ index: atUs, atUs, kind, node, text: "" });
 
 /** A layout in which each label has a fixed width and starts at its first mark. */
 const fixedWidth =
-	(widthUs: number): PlaceWords =>
+	(widthUs: number): LabelLayout =>
 	(_, { fromUs }) => ({ fromUs, toUs: fromUs + widthUs });
 const textsOf = (marks: readonly ReturnType<typeof mark>[], widthUs: number): readonly string[] =>
-	wordMarks(marks, plan, fixedWidth(widthUs)).map(({ text }) => text);
+	labelMarks(marks, plan, fixedWidth(widthUs)).map(({ text }) => text);
 
 test("faults get labels; initial boots and commands do not", () => {
 	const marks = [mark(0, "nodeBooted"), mark(6, "commandApplied"), mark(6, "nodeCrashed", 1), mark(12, "nodeBooted", 1), mark(15, "linkCut")];
-	expect(wordMarks(marks, plan, fixedWidth(1))).toEqual([
+	expect(labelMarks(marks, plan, fixedWidth(1))).toEqual([
 		{ fromUs: 6, toUs: 7, text: "web-2 crashes", signs: [{ atUs: 6, isHealed: false }] },
 		{ fromUs: 12, toUs: 13, text: "web-2 is up", signs: [{ atUs: 12, isHealed: true }] },
 		{ fromUs: 15, toUs: 16, text: "link cut", signs: [{ atUs: 15, isHealed: false }] },
@@ -28,16 +28,16 @@ test("marks whose labels would overlap share one label", () => {
 	const restarts = [mark(7, "diskWiped"), mark(8, "diskWiped", 1), mark(9, "nodeBooted"), mark(9, "nodeBooted", 1)];
 	expect(textsOf([...crashes, ...restarts], 5)).toEqual(["2 nodes crash"]);
 	expect(textsOf([mark(6, "linkCut"), mark(6, "linkCut"), mark(6, "linkCut")], 5)).toEqual(["3 links cut"]);
-	expect(wordMarks(crashes, plan, fixedWidth(5))[0]?.signs).toHaveLength(2);
+	expect(labelMarks(crashes, plan, fixedWidth(5))[0]?.signs).toHaveLength(2);
 });
 
 test("labels never overlap, even if a merged label is longer", () => {
 	const marks = [2, 9, 16, 17].map((atUs, node) => mark(atUs, node % 2 === 0 ? "nodeCrashed" : "linkCut", 0));
-	const centred: PlaceWords = (text, { fromUs, toUs }) => {
+	const centred: LabelLayout = (text, { fromUs, toUs }) => {
 		const half = text.length / 4;
 		return { fromUs: (fromUs + toUs) / 2 - half, toUs: (fromUs + toUs) / 2 + half };
 	};
-	const labelled = wordMarks(marks, plan, centred);
+	const labelled = labelMarks(marks, plan, centred);
 	for (const [index, { toUs }] of labelled.entries()) expect(labelled[index + 1]?.fromUs ?? Infinity).toBeGreaterThanOrEqual(toUs);
 	expect(labelled.flatMap(({ signs }) => signs)).toHaveLength(4);
 });

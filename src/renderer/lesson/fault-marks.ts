@@ -9,7 +9,7 @@ interface TimeRange {
 }
 
 /** A group of marks with one label. The time range is the extent of the label. */
-export interface WordedMarks extends TimeRange {
+export interface LabelledMarks extends TimeRange {
 	readonly text: string;
 	readonly signs: readonly {
 		readonly atUs: number;
@@ -42,12 +42,12 @@ function markLabel({ kind, node }: FaultMark, plan: Pick<Plan, "nodes">): string
 }
 
 /** Returns the time range that a label covers. @param at the range from the group's first mark to its last */
-export type PlaceWords = (text: string, at: TimeRange) => TimeRange;
+export type LabelLayout = (text: string, at: TimeRange) => TimeRange;
 
 const spanOf = (marks: readonly FaultMark[]): TimeRange => ({ fromUs: marks[0]?.atUs ?? 0, toUs: marks.at(-1)?.atUs ?? 0 });
 
 /** Labels the marks, merging those whose labels would overlap. */
-export function wordMarks(marks: readonly FaultMark[], plan: Pick<Plan, "nodes">, layOutLabel: PlaceWords): readonly WordedMarks[] {
+export function labelMarks(marks: readonly FaultMark[], plan: Pick<Plan, "nodes">, layOutLabel: LabelLayout): readonly LabelledMarks[] {
 	const extentOf = (group: readonly FaultMark[]): TimeRange => layOutLabel(groupLabel(group, plan), spanOf(group));
 	// Skips the initial boots at time 0.
 	const visible = marks.filter(({ kind, atUs }) => atUs > 0 && !unlabelledKinds.includes(kind)).sort((a, b) => a.atUs - b.atUs);

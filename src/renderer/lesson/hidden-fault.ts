@@ -19,7 +19,7 @@ export function isFaultHidden({ lesson, progress, run, isAssigned }: Pick<Lesson
 }
 
 /** Whether the full set of tools would reveal the answer to an open question. */
-export const wouldTellMore = (state: LessonState): boolean => isPredictionOpen(state) || isFaultHidden(state);
+export const wouldRevealAnswer = (state: LessonState): boolean => isPredictionOpen(state) || isFaultHidden(state);
 
 type RunSnapshot = NonNullable<RunState["shown"]>;
 

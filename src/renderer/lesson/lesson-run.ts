@@ -8,7 +8,7 @@ import type { RunHost } from "../state/run-host.ts";
 export class LessonRun {
 	readonly controller: RunController;
 	/** Start of the last played segment, for "Watch again". */
-	stretchFromUs = 0;
+	segmentFromUs = 0;
 	readonly #host: RunHost;
 	readonly #unsubscribe: readonly (() => void)[];
 	/** The run's current position, or its target while it advances. */
@@ -71,7 +71,7 @@ export class LessonRun {
 	/** Resolves when the run has paused at this time, has failed, or is closed. */
 	async advance(atUs: number, speed: Speed): Promise<void> {
 		if (atUs <= this.#point.atUs || this.#isClosed) return;
-		this.stretchFromUs = this.#point.atUs;
+		this.segmentFromUs = this.#point.atUs;
 		this.#point = { ...this.#point, atUs };
 		await this.resume(speed);
 		await new Promise<void>((resolve) => {

@@ -91,7 +91,7 @@ export const isPredictionOpen = ({ progress }: LessonState): boolean => openBloc
 export const isLocked = ({ step }: LessonState): boolean => openBlockOf(step)?.block.kind === "predict";
 
 /** The student may give commands. */
-export const isFree = ({ step }: LessonState): boolean => openBlockOf(step)?.clock?.isExhausted === false;
+export const canIssueCommands = ({ step }: LessonState): boolean => openBlockOf(step)?.clock?.isExhausted === false;
 
 /** The last step of a completed lesson is done. */
 export const isAtEnd = ({ lesson, work, step }: LessonState): boolean =>

@@ -87,8 +87,8 @@ export class RunPlayer {
 		const { controller } = run;
 		if (state.activity === "running") await this.#host.attempt(isPlaying(controller.state) ? controller.pause() : run.resume(this.#speed));
 		if (state.activity !== "idle" || isLocked(state)) return;
-		if (controller.state.cursorUs === null) controller.seek(run.stretchFromUs);
-		this.#fitSpeed(run.point.atUs - run.stretchFromUs, "stretch");
+		if (controller.state.cursorUs === null) controller.seek(run.segmentFromUs);
+		this.#fitSpeed(run.point.atUs - run.segmentFromUs, "stretch");
 		await Promise.all([controller.setSpeed(this.#speed), controller.togglePlay()]);
 	}
 

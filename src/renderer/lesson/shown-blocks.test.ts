@@ -11,7 +11,7 @@ const steps: readonly LessonStep[] = [[show("One"), continueBlock], [text, conti
 	blocks,
 }));
 const headings = (step: number, open: number): readonly string[] =>
-	shownBlocks(steps, step, open).map(({ block, isOld }) => `${block.heading}${isOld ? " (old)" : ""}`);
+	shownBlocks(steps, step, open).map(({ block, isStale }) => `${block.heading}${isStale ? " (old)" : ""}`);
 
 test("a step shows its own drawings, or else the latest earlier one", () => {
 	expect(headings(1, 2)).toEqual(["One"]);

@@ -35,7 +35,7 @@ export class Terms {
 	 * @param whole the text that contains the fragment
 	 * @param before the text that precedes `whole` in the step
 	 */
-	cut(part: string, whole: string, before = ""): readonly (string | Term)[] {
+	split(part: string, whole: string, before = ""): readonly (string | Term)[] {
 		// A fragment without surrounding spaces, such as bold text, is looked up as a whole.
 		const exact = part === part.trim() ? this.find(part) : undefined;
 		if (exact !== undefined) return [{ ...exact, term: part }];

@@ -91,7 +91,7 @@ function Header(): ReactElement {
 	return (
 		<header className="lab-head">
 			{hasLesson ? (
-				<button type="button" className="button quiet to-lesson" onClick={() => app.lessons.comeBack()}>
+				<button type="button" className="button quiet to-lesson" onClick={() => app.lessons.returnToLesson()}>
 					<ArrowLeft aria-hidden="true" /> {strings.explore.toLesson}
 				</button>
 			) : isMarking ? (

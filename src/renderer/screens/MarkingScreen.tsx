@@ -116,7 +116,7 @@ function StartedAssignments(): ReactElement | null {
 	const app = useApp();
 	const [assignments, setAssignments] = useState<CallReply<"marking.list">["assignments"]>([]);
 	useEffect(() => {
-		void app.attempt(app.marking.begun()).then((started) => setAssignments(started ?? []));
+		void app.attempt(app.marking.listStarted()).then((started) => setAssignments(started ?? []));
 	}, [app]);
 	if (assignments.length === 0) return null;
 	return (

@@ -44,7 +44,7 @@ export class AppScreens implements Screens {
 		const app = this.#app;
 		const currentRoute = this.route();
 		const isLessonOpen = route.lesson !== null && route.lesson === currentRoute?.lesson && route.assignment === currentRoute.assignment;
-		if (isLessonOpen) app.lessons.comeBack();
+		if (isLessonOpen) app.lessons.returnToLesson();
 		else {
 			if (!(await this.#showPage(route))) return;
 			if (route.lesson === null && route.run === null) return;
@@ -78,7 +78,7 @@ export class AppScreens implements Screens {
 		const { marking } = this.#app;
 		if (marking.store.get().opened?.assignment === assignment) return;
 		// Not awaited: it continues interrupted marking, which can take minutes.
-		if ((await marking.begun()).some((started) => started.assignment === assignment)) void this.#app.attempt(marking.continue(assignment));
+		if ((await marking.listStarted()).some((started) => started.assignment === assignment)) void this.#app.attempt(marking.continue(assignment));
 	}
 
 	/** A lesson stays closed if its student has finished on this computer. */

@@ -6,4 +6,4 @@ export function lessonPath<Listed extends Pick<LessonSummary, "number">>(lessons
 }
 
 /** The displayed lesson number: its position on the path, from 1, without gaps. 0 if it is not on the path. */
-export const placeOnPath = (lessons: readonly LessonSummary[], lesson: string): number => lessonPath(lessons).findIndex(({ id }) => id === lesson) + 1;
+export const positionOnPath = (lessons: readonly LessonSummary[], lesson: string): number => lessonPath(lessons).findIndex(({ id }) => id === lesson) + 1;

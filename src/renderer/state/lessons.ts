@@ -81,7 +81,7 @@ export class Lessons {
 		if (run != null && cursorUs !== null && cursorUs < presentUs - 1) this.#app.state.current?.seek(cursorUs);
 	}
 
-	comeBack(): void {
+	returnToLesson(): void {
 		const { lesson } = this.#app.state;
 		if (lesson === null || !this.#app.state.isExploring) return;
 		this.#app.leaveRun();

@@ -10,7 +10,7 @@ export interface OpenAnswer {
 }
 
 /** The next unmarked answer. Goes question by question, so that all students are judged alike. Skipped answers come last. */
-export function nextWaiting({ contenders, students }: ClassResults, open: OpenAnswer | null): OpenAnswer | null {
+export function nextUnmarked({ contenders, students }: ClassResults, open: OpenAnswer | null): OpenAnswer | null {
 	const positionOf = (question: number, row: number): number => question * contenders.length + row;
 	const from =
 		open === null
@@ -31,10 +31,10 @@ export function nextWaiting({ contenders, students }: ClassResults, open: OpenAn
 }
 
 /** Keeps the open attempt when results change, also if it now belongs to another student. */
-export function stillOpen(results: ClassResults, open: OpenAnswer | null): OpenAnswer | null {
+export function preserveSelection(results: ClassResults, open: OpenAnswer | null): OpenAnswer | null {
 	const owners = results.students.filter(({ attempts }) => attempts.some(({ id }) => id === open?.attempt));
 	const selected = (owners.length > 0 ? owners : results.students).find(({ student }) => student.id === open?.student) ?? owners[0];
-	const unmarked = selected === undefined ? nextWaiting(results, null) : null;
+	const unmarked = selected === undefined ? nextUnmarked(results, null) : null;
 	const result = selected ?? results.students[0];
 	if (unmarked !== null || result === undefined) return unmarked;
 	const attempt = result.attempts.find(({ id }) => id === open?.attempt) ?? result.attempts[0];

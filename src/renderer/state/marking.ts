@@ -6,7 +6,7 @@ import { type ClassResults, deriveClass } from "../../shared/marking/class-resul
 import type { KeyCorrection } from "../../shared/marking/key-correction.ts";
 import { type Decision, emptyMark, type MarkEdit, type MarkValue } from "../../shared/marking/records.ts";
 import { strings } from "../strings.ts";
-import { nextWaiting, type OpenAnswer, stillOpen } from "./marking-order.ts";
+import { nextUnmarked, type OpenAnswer, preserveSelection } from "./marking-order.ts";
 import { Store } from "./store.ts";
 
 type View = CallReply<"marking.open">;
@@ -74,7 +74,7 @@ export class Marking {
 		const changes = this.#unsaved.flatMap(({ assignment, change }) => (assignment === view.assignment ? change : []));
 		const marks = [...view.records.marks, ...changes.filter((entry) => "target" in entry).map(({ target, after }) => ({ target, value: after, revision: "" }))];
 		const results = deriveClass({ ...view.records, marks, decisions: [...view.records.decisions, ...changes.filter((entry) => "kind" in entry)] });
-		return { ...view, results, isSaved: changes.length === 0, open: stillOpen(results, open) };
+		return { ...view, results, isSaved: changes.length === 0, open: preserveSelection(results, open) };
 	}
 
 	#update(view: View): void {
@@ -94,7 +94,7 @@ export class Marking {
 	}
 
 	/** Assignments whose marking was started on this computer. */
-	async begun(): Promise<CallReply<"marking.list">["assignments"]> {
+	async listStarted(): Promise<CallReply<"marking.list">["assignments"]> {
 		return (await this.#client.call("marking.list", {})).assignments;
 	}
 
@@ -186,7 +186,7 @@ export class Marking {
 
 	/** Opens the next unmarked answer. */
 	next(): void {
-		if (this.#state !== null) this.select(nextWaiting(this.#state.results, this.#state.open) ?? this.#state.open);
+		if (this.#state !== null) this.select(nextUnmarked(this.#state.results, this.#state.open) ?? this.#state.open);
 	}
 
 	/** Shown at once, and saved when the teacher stops typing. */

@@ -4,9 +4,9 @@
  */
 
 import { strings } from "../strings.ts";
+import { findBlockingLesson } from "./blocking-lesson.ts";
 import type { RunView } from "./contract-types.ts";
 import type { Learners } from "./learner.ts";
-import { lessonAskingFor } from "./lesson-asking.ts";
 import type { RunHost } from "./run-host.ts";
 import { userLanguage } from "./user-language.ts";
 
@@ -40,7 +40,7 @@ export class StoredRuns {
 		// A file can be opened at startup, before the learners are loaded.
 		await host.attempt(learners.load());
 		const { current, all } = learners.store.get();
-		const lockingLesson = await lessonAskingFor(run, current === null ? all : [current], {
+		const lockingLesson = await findBlockingLesson(run, current === null ? all : [current], {
 			readLesson: (lesson) =>
 				host.client.call("lessons.read", { lesson, language: userLanguage() }).then(
 					(reply) => reply.lesson,

@@ -29,7 +29,7 @@ export interface QuestionMark {
 	readonly atUs: number;
 }
 
-export const pointsUsual = 2;
+export const defaultPoints = 2;
 
 const creditOfVerdict = (verdict: Verdict | null): number | undefined => (verdict === null || "problem" in verdict ? undefined : Number(verdict.isRight));
 

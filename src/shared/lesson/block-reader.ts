@@ -5,7 +5,7 @@ import { suggestionHint } from "../nearest.ts";
 import { delayOf } from "./delay.ts";
 import { type AttributesOf, type ContainerName, containerNames, containers, type LeafName, type LessonHead, leafNames, leaves } from "./directives.ts";
 import { conditionParts } from "./expressions.ts";
-import type { LabNames, RunSetup } from "./lab-names.ts";
+import type { LabValidator, RunSetup } from "./lab-validator.ts";
 import { type LessonBlock, lessonLimits } from "./lesson.ts";
 import { attributeAt, attributesSource, type Directive, directiveOf, type LessonSource, type MarkdownNode, rangeOf } from "./lesson-source.ts";
 import { valuesIn } from "./lesson-text.ts";
@@ -23,7 +23,7 @@ interface ContainerParts {
 export interface BlockReaderDependencies {
 	readonly source: LessonSource;
 	readonly head: LessonHead;
-	readonly names: LabNames;
+	readonly names: LabValidator;
 	readonly texts: TextReader;
 	/** Records a condition that the run must satisfy at this offset of the file. */
 	claim(condition: string, at: number): void;
@@ -32,7 +32,7 @@ export interface BlockReaderDependencies {
 export class BlockReader {
 	readonly #source: LessonSource;
 	readonly #head: LessonHead;
-	readonly #names: LabNames;
+	readonly #names: LabValidator;
 	readonly #texts: TextReader;
 	readonly #claim: BlockReaderDependencies["claim"];
 	readonly #questions = new Map<string, LessonBlock["kind"]>();
@@ -164,7 +164,7 @@ export class BlockReader {
 				this.#requireRun(directive);
 				const { commands = [], until } = attributes;
 				for (const line of commands) this.#names.command(line, this.#attributeReporter(directive, "commands", line));
-				this.#names.goOn(until, this.#attributeReporter(directive, "until"));
+				this.#names.advanceTo(until, this.#attributeReporter(directive, "until"));
 				return { kind: "continue", button, commands, ...this.#until(attributes) };
 			}
 			case "show": {
@@ -285,7 +285,7 @@ export class BlockReader {
 				if (solution.length === 0)
 					this.#attributeReporter(directive, "solution")(0, "expected the commands that reach the goal, such as crash web-1; crash web-2");
 				for (const line of solution) this.#names.command(delayOf(line).command, this.#attributeReporter(directive, "solution", delayOf(line).command));
-				this.#names.setFree();
+				this.#names.markTimeUnknown();
 				const goal = { text: parts.text, condition, hints, solution, ...(turn === undefined ? {} : { turnUs: turn }) };
 				return "id" in attributes ? { kind: "task", id: attributes.id, ...goal, feedback: parts.quote } : { kind: "wait", ...goal };
 			}

@@ -11,7 +11,7 @@ interface LessonFormatInfo {
 	readonly isBinary: boolean;
 }
 
-export const lessonFormatFacts: { readonly [F in LessonFormat]: LessonFormatInfo } = {
+export const lessonFormatInfo: { readonly [F in LessonFormat]: LessonFormatInfo } = {
 	page: { summary: "idea, answers and numbers for the teacher, to print", ending: "html", mediaType: "text/html", isBinary: false },
 	moodle: { summary: "questions for Moodle (Moodle XML)", ending: "moodle.xml", mediaType: "application/xml", isBinary: false },
 	qti: { summary: "questions for Canvas and others (QTI 2.1)", ending: "qti.zip", mediaType: "application/zip", isBinary: true },

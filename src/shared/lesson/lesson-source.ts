@@ -198,7 +198,7 @@ export function attributesSource(directive: Directive, { text, head }: LessonSou
 }
 
 /** Finds a malformed directive that the parser treated as plain text, and describes the error. */
-export function missedDirective(rawText: string, names: readonly string[]): { readonly at: number; readonly message: string } | undefined {
+export function findMalformedDirective(rawText: string, names: readonly string[]): { readonly at: number; readonly message: string } | undefined {
 	const match = /^[ \t]*(:::*)([ \t]*)([\w-]*)([ \t]*)([[{]?)(.*)$/m.exec(rawText);
 	if (match === null) return undefined;
 	const [, colons = "", before = "", name = "", between = "", bracket = "", rest = ""] = match;

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { labIds, labPlan } from "../../../test/support/lab-run.ts";
 import { QuorateError } from "../errors.ts";
-import type { PlanOf } from "./lab-names.ts";
+import type { PlanOf } from "./lab-validator.ts";
 import { lesson as lessonSchema } from "./lesson.ts";
 import { type ParsedLesson, parseLesson } from "./parse-lesson.ts";
 

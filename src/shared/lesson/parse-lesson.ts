@@ -6,9 +6,9 @@ import { readShape } from "../lab/shape.ts";
 import { suggestionHint } from "../nearest.ts";
 import { BlockReader } from "./block-reader.ts";
 import { containerNames, headSchema, type LessonHead, leafNames } from "./directives.ts";
-import { type LabFiles, LabNames, type PlanOf } from "./lab-names.ts";
+import { type LabFiles, LabValidator, type PlanOf } from "./lab-validator.ts";
 import { type Lesson, type LessonBlock, type LessonStep, lessonLimits, lesson as lessonShape } from "./lesson.ts";
-import { directiveOf, type LessonSource, type MarkdownNode, missedDirective, rangeOf, readLessonSource } from "./lesson-source.ts";
+import { directiveOf, findMalformedDirective, type LessonSource, type MarkdownNode, rangeOf, readLessonSource } from "./lesson-source.ts";
 import { numbersIn, withNumbers } from "./numbers.ts";
 import { requiredWordsOf } from "./required-words.ts";
 import type { TeacherNotes } from "./teacher-notes.ts";
@@ -57,7 +57,7 @@ export function parseLesson({ text: rawText, fileName, id, language, labFiles, p
 	const source = readLessonSource(text, fileName);
 	const head = source.head.data === null ? undefined : readShape(source.head, headSchema, source.head.data, []);
 	// Without valid front matter the lab is unknown, so names are not validated.
-	const names = new LabNames(head === undefined ? undefined : planOf, labFiles);
+	const names = new LabValidator(head === undefined ? undefined : planOf, labFiles);
 	const reader = new LessonReader(source, head ?? { title: "", summary: "", lab: "unknown" }, names);
 	const { steps, lines } = reader.read();
 	const [otherLesson = "", question = ""] = head?.repeats?.split(" ") ?? [];
@@ -114,7 +114,7 @@ class LessonReader {
 	#isOptional = false;
 	readonly claims: Claim[] = [];
 
-	constructor(source: LessonSource, head: LessonHead, names: LabNames) {
+	constructor(source: LessonSource, head: LessonHead, names: LabValidator) {
 		this.#source = source;
 		this.#texts = new TextReader(source, head, names);
 		this.#blocks = new BlockReader({ source, head, names, texts: this.#texts, claim: (condition, at) => this.#claim(condition, at) });
@@ -163,7 +163,7 @@ class LessonReader {
 	#addProse(nodes: readonly MarkdownNode[]): void {
 		const [first, last] = [rangeOf(nodes[0] as MarkdownNode), rangeOf(nodes.at(-1) as MarkdownNode)];
 		const rawText = this.#source.text.slice(first.at, last.end);
-		const malformed = missedDirective(rawText, [...leafNames, ...containerNames]);
+		const malformed = findMalformedDirective(rawText, [...leafNames, ...containerNames]);
 		if (malformed !== undefined) this.#source.report(first.at + malformed.at, malformed.message);
 		this.#add({ kind: "text", text: this.#texts.markdown(first.at, last.end) }, first.at);
 	}

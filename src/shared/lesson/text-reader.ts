@@ -5,7 +5,7 @@
 
 import { suggestionHint } from "../nearest.ts";
 import type { LessonHead } from "./directives.ts";
-import type { LabNames } from "./lab-names.ts";
+import type { LabValidator } from "./lab-validator.ts";
 import { lessonLimits } from "./lesson.ts";
 import type { LessonSource } from "./lesson-source.ts";
 import { renameValues, valuesIn } from "./lesson-text.ts";
@@ -13,9 +13,9 @@ import { renameValues, valuesIn } from "./lesson-text.ts";
 export class TextReader {
 	readonly #source: LessonSource;
 	readonly #head: LessonHead;
-	readonly #names: LabNames;
+	readonly #names: LabValidator;
 
-	constructor(source: LessonSource, head: LessonHead, names: LabNames) {
+	constructor(source: LessonSource, head: LessonHead, names: LabValidator) {
 		this.#source = source;
 		this.#head = head;
 		this.#names = names;

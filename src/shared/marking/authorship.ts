@@ -67,7 +67,7 @@ function groupOfNameless({ uploader, files: [file], problem }: Upload, siblings:
 }
 
 /** Finds a student whom a decision names. Ids change when a roster is added or files leave their platform folders. */
-export function findAgain(saved: Student, students: ReadonlyMap<string, Student>): Student | undefined {
+export function resolveStudent(saved: Student, students: ReadonlyMap<string, Student>): Student | undefined {
 	const same = students.get(saved.id);
 	if (same !== undefined) return same;
 	const isCompatible = ({ name, number, account }: Student): boolean =>
@@ -100,7 +100,7 @@ export function attribute(uploads: readonly Upload[], { roster, decisions }: Pic
 		const assigned = assignedAuthors(upload.id, decisions, present);
 		if (assigned?.length === 0) return { ...upload, group: [], problem: { kind: "skipped", reason: "You excluded this file." } };
 		if (assigned !== null)
-			return { ...upload, notes: [], group: assigned.map((saved) => ({ student: findAgain(saved, students) ?? saved, role: "assigned" })) };
+			return { ...upload, notes: [], group: assigned.map((saved) => ({ student: resolveStudent(saved, students) ?? saved, role: "assigned" })) };
 		return upload.group.length > 0 ? upload : { ...upload, group: groupOfNameless(upload, bySender.get(senderOf(upload.id)) ?? []) };
 	});
 }

@@ -4,7 +4,7 @@
  *     files -> uploads -> groups of students (with the roster) -> attempts with marks -> results
  */
 import { type Attempt, attemptsOf, type Mark } from "./attempts.ts";
-import { attribute, findAgain, type Member } from "./authorship.ts";
+import { attribute, type Member, resolveStudent } from "./authorship.ts";
 import { compareText, nameKey, sortName } from "./names.ts";
 import type { MarkingRecords, Student } from "./records.ts";
 import { contentOf, uploadsOf } from "./uploads.ts";
@@ -103,7 +103,9 @@ function overridesOf(
 	students: ReadonlyMap<string, Student>,
 ): ReadonlyMap<string, { readonly student: Student; readonly points: number | null }> {
 	return new Map(
-		decisions.filter((decision) => decision.kind === "total").map((decision) => [(findAgain(decision.student, students) ?? decision.student).id, decision]),
+		decisions
+			.filter((decision) => decision.kind === "total")
+			.map((decision) => [(resolveStudent(decision.student, students) ?? decision.student).id, decision]),
 	);
 }
 

@@ -1,6 +1,6 @@
 /** Corrects one question of a key. The students' edition in the key stays as it is, so existing hand-ins still fit. Pure. */
 import { type AssignmentKey, assignmentLimits } from "../assignment/assignment.ts";
-import { pointsUsual } from "../assignment/points.ts";
+import { defaultPoints } from "../assignment/points.ts";
 import { isMarked, type MarkedBlock, questionName, questionsOf } from "../assignment/questions.ts";
 import { type Infer, text, z } from "../contract/schema.ts";
 import { QuorateError } from "../errors.ts";
@@ -54,7 +54,7 @@ export function keyQuestions({ parts, points }: AssignmentKey): readonly KeyQues
 	);
 	return [...Map.groupBy(blocks, ({ name }) => name)].map(([name, all]) => {
 		const cases = all.map(({ block }) => describe(block));
-		return { name, points: points[name] ?? pointsUsual, cases: new Set(cases.map((entry) => JSON.stringify(entry))).size === 1 ? cases.slice(0, 1) : cases };
+		return { name, points: points[name] ?? defaultPoints, cases: new Set(cases.map((entry) => JSON.stringify(entry))).size === 1 ? cases.slice(0, 1) : cases };
 	});
 }
 

@@ -9,7 +9,7 @@ import { QuorateError } from "../../../shared/errors.ts";
 import type { Work } from "../../assignment/work.ts";
 import { fromPlain } from "../../session-store/recorder-protocol.ts";
 import { threadEntry } from "../thread-entry.ts";
-import type { Told } from "./work-thread.ts";
+import type { TaskResult } from "./work-thread.ts";
 
 export interface WorkLimits {
 	/** Defaults to one per core. */
@@ -43,7 +43,7 @@ export class WorkPool {
 
 	/** @throws QuorateError from the task, or `too-busy` if it exceeds a limit */
 	async run<Task extends TaskName>(task: Task, input: Input<Task>): Promise<Output<Task>> {
-		const result = (await this.#execute(task, input)) as Told<Output<Task>>;
+		const result = (await this.#execute(task, input)) as TaskResult<Output<Task>>;
 		if ("error" in result) throw fromPlain(result.error);
 		return result.output;
 	}

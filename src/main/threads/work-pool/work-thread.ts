@@ -5,9 +5,9 @@ import { type PlainError, toPlain } from "../../session-store/recorder-protocol.
 import { toQuorateError } from "../../session-store/unknown-error.ts";
 
 /** Errors are returned as plain data, because a thrown error loses its code when it crosses threads. */
-export type Told<Output> = { readonly output: Output } | { readonly error: PlainError };
+export type TaskResult<Output> = { readonly output: Output } | { readonly error: PlainError };
 
-function withErrorCapture<Input, Output>(task: (input: Input) => Output): (input: Input) => Told<Output> {
+function withErrorCapture<Input, Output>(task: (input: Input) => Output): (input: Input) => TaskResult<Output> {
 	return (input) => {
 		try {
 			return { output: task(input) };

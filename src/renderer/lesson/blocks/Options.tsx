@@ -54,7 +54,7 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 								)}
 								{isMarked && feedback !== "" && <LessonText text={feedback} block={index} />}
 							</div>
-							{isClass && <HandsShown question={question} option={option} />}
+							{isClass && <VoteResults question={question} option={option} />}
 						</div>
 					);
 				}
@@ -128,7 +128,7 @@ function HandCounts({ question: { id, options }, option }: HandsProps): ReactEle
 }
 
 /** An option's vote results, before and after the discussion. */
-export function HandsShown({ question: { id }, option }: HandsProps): ReactElement | null {
+export function VoteResults({ question: { id }, option }: HandsProps): ReactElement | null {
 	const hands = useLessonState((state) => state.work.votes.get(id));
 	if (hands === undefined) return null;
 	const classLabels = strings.lesson.class;

@@ -5,7 +5,7 @@ import type { BlockOf } from "../../../shared/lesson/lesson.ts";
 import { strings } from "../../strings.ts";
 import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
-import { HandsShown } from "./Options.tsx";
+import { VoteResults } from "./Options.tsx";
 
 const labels = strings.lesson.result;
 
@@ -49,7 +49,7 @@ function Votes({ question, index }: { readonly question: BlockOf<"predict">; rea
 			{question.options.map(({ text }, option) => (
 				<li key={text}>
 					<LessonText text={text} block={index} isLine />
-					<HandsShown question={question} option={option} />
+					<VoteResults question={question} option={option} />
 				</li>
 			))}
 		</ul>

@@ -12,7 +12,7 @@ import { isPlaying } from "../../state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { useUnits } from "../../views/drawing/use-units.ts";
-import { wordMarks } from "../fault-marks.ts";
+import { labelMarks } from "../fault-marks.ts";
 import { useSharedAxisMax } from "./ChartScale.tsx";
 import { axisMax, type ChartSpan, spanOf, stack, withCommonUnit } from "./chart-bars.ts";
 
@@ -118,7 +118,7 @@ function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps
 	const xOf = (atUs: number): number => margin.left + (atUs / span.toUs) * plotWidth;
 	const faultLabels = useMemo(() => {
 		const toUs = (units: number): number => (units / plotWidth) * span.toUs;
-		return wordMarks(marks, run.plan, (text, { fromUs }) => {
+		return labelMarks(marks, run.plan, (text, { fromUs }) => {
 			const widthUs = toUs(widthOf(text, markFont) + 2 * markGap);
 			return isNearEnd(fromUs, span) ? { fromUs: fromUs - widthUs, toUs: fromUs } : { fromUs, toUs: fromUs + widthUs };
 		});

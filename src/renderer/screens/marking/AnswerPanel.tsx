@@ -9,7 +9,7 @@ import { isFocusLost } from "../../parts/focus.ts";
 import { PlainText } from "../../parts/PlainText.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
 import type { Marking, MarkingState } from "../../state/marking.ts";
-import { nextWaiting } from "../../state/marking-order.ts";
+import { nextUnmarked } from "../../state/marking-order.ts";
 import { strings } from "../../strings.ts";
 import { PointsField, PointsInput } from "./PointsField.tsx";
 
@@ -100,7 +100,7 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 					}}
 				>
 					<MarkFields key={selectionKey} mark={mark} describedBy={`${studentId} ${answerId}`} change={(fields) => marking.edit(attempt, mark, fields)} />
-					{nextWaiting(results, open) === null ? (
+					{nextUnmarked(results, open) === null ? (
 						<p className="soft">{mark.points === null ? labels.last : isSaved ? labels.saved : labels.unsaved}</p>
 					) : (
 						<button type="submit" className="button go">

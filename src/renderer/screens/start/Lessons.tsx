@@ -26,7 +26,7 @@ export function Lessons(): ReactElement {
 	const last = lessons.find(({ id }) => id === learner?.lesson);
 	const current = last !== undefined && !isDone(last) ? last : lessons.find((lesson) => !isDone(lesson));
 	const renderItem = (lesson: ListedLesson): ReactElement => (
-		<PathItem key={lesson.id} lesson={lesson} place={lessons.indexOf(lesson) + 1} isDone={isDone(lesson)} isHere={lesson === current} />
+		<PathItem key={lesson.id} lesson={lesson} position={lessons.indexOf(lesson) + 1} isDone={isDone(lesson)} isCurrent={lesson === current} />
 	);
 	return (
 		<section className="chapter" aria-labelledby="chapter-title">
@@ -44,7 +44,7 @@ export function Lessons(): ReactElement {
 				)}
 			</div>
 			<FileProblems summary={strings.learner.unreadable(unreadable.length)} files={unreadable} />
-			{lessons.length > 0 && <NextLessonCard lesson={current} place={current === undefined ? 0 : lessons.indexOf(current) + 1} />}
+			{lessons.length > 0 && <NextLessonCard lesson={current} position={current === undefined ? 0 : lessons.indexOf(current) + 1} />}
 			<nav aria-label={labels.lessons}>
 				{lessons.length <= oneRowMax ? (
 					<ol className="path-row">{lessons.map(renderItem)}</ol>
@@ -84,7 +84,7 @@ function FileProblems({ summary, files }: { readonly summary: string; readonly f
 }
 
 /** The card for the next lesson, with the screen's main button. */
-function NextLessonCard({ lesson, place }: { readonly lesson: ListedLesson | undefined; readonly place: number }): ReactElement {
+function NextLessonCard({ lesson, position }: { readonly lesson: ListedLesson | undefined; readonly position: number }): ReactElement {
 	const app = useApp();
 	const lab = useStore(app.store, ({ labs }) => labs.find(({ id }) => id === lesson?.lab));
 	const step = lesson === undefined ? 0 : Math.min(Math.max(0, app.learners.progressOf(lesson.id)?.step ?? 0), lesson.steps - 1);
@@ -104,7 +104,7 @@ function NextLessonCard({ lesson, place }: { readonly lesson: ListedLesson | und
 	return (
 		<div className="card next">
 			<div>
-				<p className="soft">{step === 0 ? labels.lesson(place) : labels.lessonAndStep(place, step + 1, lesson.steps)}</p>
+				<p className="soft">{step === 0 ? labels.lesson(position) : labels.lessonAndStep(position, step + 1, lesson.steps)}</p>
 				<h2>{lesson.title}</h2>
 				<p>{lesson.summary}</p>
 				<button type="button" className="button primary go" onClick={() => app.lessons.choose(lesson.id)}>
@@ -119,20 +119,20 @@ function NextLessonCard({ lesson, place }: { readonly lesson: ListedLesson | und
 interface PathItemProps {
 	readonly lesson: ListedLesson;
 	/** Position on the path, from 1. Gaps in the lessons' own numbers are closed. */
-	readonly place: number;
+	readonly position: number;
 	readonly isDone: boolean;
-	readonly isHere: boolean;
+	readonly isCurrent: boolean;
 }
 
-function PathItem({ lesson, place, isDone, isHere }: PathItemProps): ReactElement {
+function PathItem({ lesson, position, isDone, isCurrent }: PathItemProps): ReactElement {
 	const app = useApp();
 	return (
-		<li className={isDone ? "done" : isHere ? "here" : ""}>
-			<button type="button" className="stop" aria-current={isHere ? "step" : undefined} onClick={() => app.lessons.choose(lesson.id)}>
-				<b>{place}</b>
+		<li className={isDone ? "done" : isCurrent ? "here" : ""}>
+			<button type="button" className="stop" aria-current={isCurrent ? "step" : undefined} onClick={() => app.lessons.choose(lesson.id)}>
+				<b>{position}</b>
 				<span className="stop-title">{lesson.title}</span>
 				<small>
-					{isDone && <Check aria-hidden="true" />} {isDone ? labels.isDone : isHere ? labels.isHere : labels.minutes(lesson.minutes)}
+					{isDone && <Check aria-hidden="true" />} {isDone ? labels.isDone : isCurrent ? labels.isHere : labels.minutes(lesson.minutes)}
 				</small>
 				<span className="stop-summary">{lesson.summary}</span>
 			</button>

@@ -15,7 +15,7 @@ const labels = strings.teacher;
 interface Preview {
 	readonly lesson: LessonSummary;
 	/** Null while the export is in progress. */
-	readonly made: { readonly ticket: string; readonly page: string } | null;
+	readonly exported: { readonly ticket: string; readonly page: string } | null;
 }
 
 export function LessonPages(): ReactElement {
@@ -27,9 +27,9 @@ export function LessonPages(): ReactElement {
 	const exportLesson = (lesson: string, format: LessonFormat) => app.attempt(app.client.call("lessons.export", { lesson, language: userLanguage(), format }));
 	const show = async (lesson: LessonSummary): Promise<void> => {
 		selected.current = lesson.id;
-		setPreview({ lesson, made: null });
+		setPreview({ lesson, exported: null });
 		const exported = await exportLesson(lesson.id, "page");
-		if (selected.current === lesson.id) setPreview(exported === undefined ? null : { lesson, made: exported });
+		if (selected.current === lesson.id) setPreview(exported === undefined ? null : { lesson, exported });
 	};
 	return (
 		<div className="teacher-body">
@@ -55,14 +55,14 @@ export function LessonPages(): ReactElement {
 				<p className="teacher-hint">{labels.select}</p>
 			) : (
 				<section className="teacher-sheet" aria-label={labels.page(preview.lesson.title)}>
-					{preview.made === null ? (
+					{preview.exported === null ? (
 						<p className="teacher-hint" role="status">
 							<LoaderCircle className="turning" aria-hidden="true" /> {labels.preparing}
 						</p>
 					) : (
 						<>
-							<PageBar ticket={preview.made.ticket} make={(format) => exportLesson(preview.lesson.id, format)} />
-							<PaperPage html={preview.made.page} />
+							<PageBar ticket={preview.exported.ticket} exportAs={(format) => exportLesson(preview.lesson.id, format)} />
+							<PaperPage html={preview.exported.page} />
 						</>
 					)}
 				</section>
@@ -74,16 +74,16 @@ export function LessonPages(): ReactElement {
 interface PageBarProps {
 	/** Download ticket of the displayed page. */
 	readonly ticket: string;
-	readonly make: (format: LessonFormat) => Promise<{ readonly ticket: string } | undefined>;
+	readonly exportAs: (format: LessonFormat) => Promise<{ readonly ticket: string } | undefined>;
 }
 
-function PageBar({ ticket, make }: PageBarProps): ReactElement {
+function PageBar({ ticket, exportAs }: PageBarProps): ReactElement {
 	const app = useApp();
 	const [saving, setSaving] = useState<LessonFormat | null>(null);
 	const save = async (format: LessonFormat): Promise<void> => {
 		if (saving !== null) return;
 		setSaving(format);
-		const file = format === "page" ? { ticket } : await make(format);
+		const file = format === "page" ? { ticket } : await exportAs(format);
 		if (file !== undefined) await app.save(file.ticket);
 		setSaving(null);
 	};

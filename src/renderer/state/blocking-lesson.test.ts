@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { ActionLog } from "../../shared/lesson/action-log.ts";
 import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
-import { lessonAskingFor } from "./lesson-asking.ts";
+import { findBlockingLesson } from "./blocking-lesson.ts";
 
 const review = {
 	title: "Review",
@@ -25,7 +25,7 @@ const progressOf = (logs: Logs) => Object.entries(logs).map(([lesson, log]) => (
 
 function findBlocking(runView: typeof run, practice: Logs, assigned: Logs = {}) {
 	const works = [{ assignment: "one", work: "0", student: { name: "Ada", number: "" }, isActive: true, lessons: progressOf(assigned) }];
-	return lessonAskingFor(runView, [{ id: "ada", lessons: progressOf(practice), works }], {
+	return findBlockingLesson(runView, [{ id: "ada", lessons: progressOf(practice), works }], {
 		readLesson,
 		readLog: async ({ work, lesson }) => (work === null ? practice : assigned)[lesson] ?? [],
 	});

@@ -28,7 +28,7 @@ export type LabFiles = { readonly [fileName: string]: string };
 
 type Report = (position: number, message: string) => void;
 
-export class LabNames {
+export class LabValidator {
 	readonly #planOf: PlanOf | undefined;
 	#plan: Plan | undefined;
 	#atUs = 0;
@@ -70,7 +70,7 @@ export class LabNames {
 		this.startUnknown();
 		const plan = this.#compile(setup, report);
 		this.#plan = plan;
-		this.goOn(untilUs, (_, message) => report("until", message));
+		this.advanceTo(untilUs, (_, message) => report("until", message));
 	}
 
 	/** Starts a run whose setup is invalid, so that later blocks are not checked against it. */
@@ -105,11 +105,11 @@ export class LabNames {
 		}
 	}
 
-	setFree(): void {
+	markTimeUnknown(): void {
 		this.#isTimeUnknown = true;
 	}
 
-	goOn(untilUs: number, report: Report): void {
+	advanceTo(untilUs: number, report: Report): void {
 		if (this.#isTimeUnknown) report(0, "the run may be at a later time: the student let it go on; begin a new one with ::run");
 		if (untilUs < this.#atUs) report(0, `the run is at ${formatDurationUs(this.#atUs)} already`);
 		const endUs = this.#plan?.untilUs ?? Number.POSITIVE_INFINITY;

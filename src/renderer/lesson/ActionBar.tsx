@@ -13,7 +13,7 @@ import { singleClick } from "./single-click.ts";
 
 const offeredActionIds = ["crash", "restart", "pause", "resume", "cut", "heal"];
 
-export function ActBar({ run }: { readonly run: RunController }): ReactElement {
+export function ActionBar({ run }: { readonly run: RunController }): ReactElement {
 	const lesson = useLesson();
 	const selection = useStore(run.store, (state) => state.selection);
 	useStore(run.store, (state) => state.listed);

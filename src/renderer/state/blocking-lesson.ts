@@ -9,7 +9,7 @@ import { foldLog, untouched } from "../../shared/lesson/lesson-work.ts";
 import { asksForHiddenFault } from "../../shared/lesson/selection.ts";
 import type { RunView } from "./contract-types.ts";
 
-export interface AskingLesson {
+export interface BlockingLesson {
 	/** Null for a lesson that exists only in an assignment. */
 	readonly title: string | null;
 }
@@ -21,11 +21,11 @@ interface Sources {
 }
 
 /** @param learners the current learner; all learners if there is none */
-export async function lessonAskingFor(
+export async function findBlockingLesson(
 	{ hasHiddenFault, labId }: Pick<RunView, "hasHiddenFault" | "labId">,
 	learners: readonly Pick<LearnerView, "id" | "lessons" | "works">[],
 	{ readLesson, readLog }: Sources,
-): Promise<AskingLesson | null> {
+): Promise<BlockingLesson | null> {
 	if (!hasHiddenFault) return null;
 	const begun = learners.flatMap(({ id, lessons, works }) =>
 		[{ work: null, lessons }, ...works.filter(({ isActive }) => isActive)].flatMap(({ work, lessons }) =>
