@@ -7,8 +7,7 @@ import { exportFormats, exportSession } from "../../src/main/export/export.ts";
 import { progressSource } from "../../src/main/export/progress-source.ts";
 import { FileTransfers } from "../../src/main/lab-service/file-transfers.ts";
 import { Jobs } from "../../src/main/lab-service/jobs.ts";
-import { errorViewOf } from "../../src/shared/contract/errors.ts";
-import { QuorateError } from "../../src/shared/errors.ts";
+import { QuorateError, serialiseError } from "../../src/shared/errors.ts";
 import { CliProcess, quorate, TempFolder } from "../support/command-line.ts";
 import { exportBytes, exportEvents, recordFaultySession, withSession } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
@@ -118,7 +117,7 @@ describe("an export job of the lab service", () => {
 		const started = new Promise<void>((resolve) => {
 			markStarted = resolve;
 		});
-		const jobs = new Jobs({ files, tell: ({ done }) => done > 0 && markStarted(), errorView: errorViewOf });
+		const jobs = new Jobs({ files, tell: ({ done }) => done > 0 && markStarted(), errorView: serialiseError });
 		const place = { path: large, branch: 0, salvage: false, committedEvents: Number.MAX_SAFE_INTEGER };
 		const request = { format: "trace", fromUs: null, toUs: null, kinds: null, nodes: null, search: null, drawing: null } as const;
 		const { job } = jobs.export({ request: { place, request }, name: "x", mediaType: "text/plain" });
@@ -136,7 +135,7 @@ describe("an export job of the lab service", () => {
 		const failed = new Promise<string>((resolve) => {
 			fail = resolve;
 		});
-		const jobs = new Jobs({ files, tell: ({ error }) => error !== null && fail(error.message), errorView: errorViewOf });
+		const jobs = new Jobs({ files, tell: ({ error }) => error !== null && fail(error.message), errorView: serialiseError });
 		const place = { path, branch: 0, salvage: false, committedEvents: Number.MAX_SAFE_INTEGER };
 		const request = { format: "csv", fromUs: null, toUs: null, kinds: null, nodes: null, search: "node=nobody", drawing: null } as const;
 		jobs.export({ request: { place, request }, name: "x", mediaType: "text/plain" });

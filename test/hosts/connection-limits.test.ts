@@ -3,9 +3,9 @@ import { describe, expect, test } from "vitest";
 import { Connection } from "../../src/main/lab-service/connection.ts";
 import { encode, type PlainValue } from "../../src/shared/codec.ts";
 import { contractVersion } from "../../src/shared/contract/calls.ts";
-import { errorViewOf } from "../../src/shared/contract/errors.ts";
 import { type LabFrame, readLabFrame, writeFrame } from "../../src/shared/contract/frames.ts";
 import { windowFrameBytesMax } from "../../src/shared/contract/limits.ts";
+import { serialiseError } from "../../src/shared/errors.ts";
 
 interface Handled {
 	readonly call: string;
@@ -30,7 +30,7 @@ function setUpConnection({
 			return answer();
 		},
 		onGreeted: () => {},
-		errorView: errorViewOf,
+		errorView: serialiseError,
 		nowMs: () => clock.nowMs,
 	});
 	let id = 0;

@@ -1,7 +1,7 @@
 /** `quorate run`: builds a run from the options, shows it live and reports the result. Thread: main. */
 
 import { registry } from "../../os/registry.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { lateCommandWarnings } from "../../shared/lab/compile.ts";
 import { sessionDetails } from "../../shared/session.ts";
 import { shellWords } from "../../shared/shell-words.ts";
@@ -11,7 +11,6 @@ import { defaultTask, newSession, parseSeed, parseSpeed, prepareLab } from "../r
 import { requireNewSessionPath } from "../run/session-file.ts";
 import { prepareFork } from "../run/session-fork.ts";
 import { prepareRerun } from "../run/session-rerun.ts";
-import { fromPlain } from "../session-store/recorder-protocol.ts";
 import type { ExecutorName, RunOutcome, RunTask } from "../simulation/cluster-protocol.ts";
 import { type CrashContext, printRunError } from "./crash-report.ts";
 import { printError } from "./errors.ts";
@@ -75,7 +74,7 @@ export async function runCommand(lab: string | undefined, flags: RunFlags, termi
 
 function exitCodeFor(outcome: RunOutcome, interrupted: boolean, terminal: Terminal): ExitCode {
 	if (outcome.recordingFailure !== null) {
-		const failure = fromPlain(outcome.recordingFailure);
+		const failure = deserialiseError(outcome.recordingFailure);
 		printError(failure, terminal);
 		return exitCodeOf(failure.code);
 	}

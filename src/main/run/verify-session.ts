@@ -7,12 +7,11 @@ import type { ServiceRegistry } from "../../core/node-api.ts";
 import { type PlayedNodes, playedNodes } from "../../core/playback-executor.ts";
 import { digestBytes, type RecordedRun, type Verification } from "../../core/verify.ts";
 import { differingResults } from "../../shared/check/result.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { decodeRecord, RecordBuffer, recordLengthWord, recordNodeWord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { eventText, formatTime } from "../../shared/projection/event-text.ts";
 import type { Session } from "../session-store/reader.ts";
-import { fromPlain } from "../session-store/recorder-protocol.ts";
 import { type ExecutorOptions, sharesThreads } from "../simulation/cluster-protocol.ts";
 import { watchInlineHandlers, watchLimits } from "../simulation/inline-watchdog.ts";
 import { ClusterClient } from "../threads/cluster/cluster-client.ts";
@@ -209,7 +208,7 @@ function reexecute(recorded: RecordedRun, { executor, onProgress }: VerifyOption
 				onMessage(message) {
 					if (message.kind === "verifyProgress") onProgress?.(message.events);
 					else if (message.kind === "verified") end(() => resolve(message.verification));
-					else if (message.kind === "failed") end(() => reject(fromPlain(message.error)));
+					else if (message.kind === "failed") end(() => reject(deserialiseError(message.error)));
 				},
 				onDeath(death) {
 					const reason = death.reason === "outOfMemory" ? "ran out of memory" : `failed: ${death.error.message}`;

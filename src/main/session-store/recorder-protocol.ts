@@ -3,7 +3,7 @@
  * reuse, so recording barely allocates in the steady state. Consecutive blocks share a batch, because a message costs more than a
  * copy.
  */
-import { deserialiseError, type QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";
+import type { SerialisedError } from "../../shared/errors.ts";
 import type { NoteChange, RecordedCommand } from "../../shared/session.ts";
 import type { BlockInput, RecordingEnd, RecordingTarget } from "./recording.ts";
 
@@ -59,8 +59,3 @@ export type FromRecorder =
 	/** `error` is set if the rename failed. */
 	| { readonly kind: "moved"; readonly error: SerialisedError | null }
 	| { readonly kind: "buffer"; readonly buffer: ArrayBuffer };
-
-// Former names, until their last importers use `shared/errors.ts`.
-export type PlainError = SerialisedError;
-export const toPlain = (error: QuorateError): SerialisedError => serialiseError(error, "thread");
-export const fromPlain = deserialiseError;

@@ -4,7 +4,7 @@
  * @source Electron, lib/browser/init.ts (a listener replaces its default dialog); `--unhandled-rejections` is `warn` there
  */
 import { app, dialog } from "electron";
-import type { ErrorView } from "../../shared/contract/errors.ts";
+import type { SerialisedError } from "../../shared/errors.ts";
 import type { ErrorLog } from "../run/error-log.ts";
 
 const exitInternal = 70;
@@ -13,7 +13,7 @@ const shutdownTimeoutMs = 10_000;
 
 export class FatalErrorHandler {
 	readonly #log: ErrorLog;
-	#firstError: ErrorView | null = null;
+	#firstError: SerialisedError | null = null;
 
 	constructor(log: ErrorLog) {
 		this.#log = log;

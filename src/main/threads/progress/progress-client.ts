@@ -1,7 +1,6 @@
 /** Calls a progress thread. The thread starts on the first call, and again after it has exited. */
 import { Worker } from "node:worker_threads";
-import { errorFromView } from "../../../shared/contract/errors.ts";
-import { QuorateError } from "../../../shared/errors.ts";
+import { deserialiseError, QuorateError } from "../../../shared/errors.ts";
 import { threadEntry } from "../thread-entry.ts";
 import type { ProgressReply, ProgressRequest, ProgressTargets, ProgressThreadData } from "./progress-protocol.ts";
 
@@ -32,7 +31,7 @@ export class ProgressClient<Target extends keyof ProgressTargets> {
 		this.#pending.push(pending);
 		const reply = await pending.promise;
 		if ("result" in reply) return reply.result as never;
-		throw "bug" in reply ? reply.bug : errorFromView(reply.error);
+		throw "bug" in reply ? reply.bug : deserialiseError(reply.error);
 	}
 
 	/** Completes the pending calls first: they may hold a student's last answer. */

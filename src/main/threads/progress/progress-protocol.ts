@@ -1,5 +1,5 @@
 /** Messages between the lab service and a progress thread. Replies come in the order of the requests. */
-import type { ErrorView } from "../../../shared/contract/errors.ts";
+import type { SerialisedError } from "../../../shared/errors.ts";
 import type { ProgressStore } from "../../progress/progress-store.ts";
 import type { ProgressTransfer } from "../../progress/progress-transfer.ts";
 
@@ -19,4 +19,4 @@ export interface ProgressRequest {
 }
 
 /** `bug` is an unexpected error, passed on with its stack for the error log. */
-export type ProgressReply = { readonly result: unknown } | { readonly error: ErrorView } | { readonly bug: Error };
+export type ProgressReply = { readonly result: unknown } | { readonly error: SerialisedError } | { readonly bug: Error };

@@ -1,7 +1,6 @@
 /** Runs the methods of a ProgressStore or a ProgressTransfer, which wait for the disk and for other processes. */
 import { parentPort, workerData } from "node:worker_threads";
-import { errorViewOf } from "../../../shared/contract/errors.ts";
-import { assert, isUnloggedBug } from "../../../shared/errors.ts";
+import { assert, isUnloggedBug, serialiseError } from "../../../shared/errors.ts";
 import { ProgressStore } from "../../progress/progress-store.ts";
 import type { ProgressReply, ProgressRequest, ProgressThreadData } from "./progress-protocol.ts";
 
@@ -15,7 +14,7 @@ function handle({ method, args }: ProgressRequest): ProgressReply {
 	try {
 		return { result: Reflect.apply(Reflect.get(instance, method), instance, args) };
 	} catch (error) {
-		return isUnloggedBug(error) ? { bug: new Error((error as Error).stack) } : { error: errorViewOf(error) };
+		return isUnloggedBug(error) ? { bug: new Error((error as Error).stack) } : { error: serialiseError(error) };
 	}
 }
 

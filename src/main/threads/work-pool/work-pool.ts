@@ -5,9 +5,8 @@
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import workerpool from "workerpool";
-import { QuorateError } from "../../../shared/errors.ts";
+import { deserialiseError, QuorateError } from "../../../shared/errors.ts";
 import type { Work } from "../../assignment/work.ts";
-import { fromPlain } from "../../session-store/recorder-protocol.ts";
 import { threadEntry } from "../thread-entry.ts";
 import type { TaskResult } from "./work-thread.ts";
 
@@ -44,7 +43,7 @@ export class WorkPool {
 	/** @throws QuorateError from the task, or `too-busy` if it exceeds a limit */
 	async run<Task extends TaskName>(task: Task, input: Input<Task>): Promise<Output<Task>> {
 		const result = (await this.#execute(task, input)) as TaskResult<Output<Task>>;
-		if ("error" in result) throw fromPlain(result.error);
+		if ("error" in result) throw deserialiseError(result.error);
 		return result.output;
 	}
 

@@ -1,18 +1,18 @@
 /** Entry point of a work pool thread. */
 import workerpool from "workerpool";
+import { type SerialisedError, serialiseError } from "../../../shared/errors.ts";
 import { work } from "../../assignment/work.ts";
-import { type PlainError, toPlain } from "../../session-store/recorder-protocol.ts";
 import { toQuorateError } from "../../session-store/unknown-error.ts";
 
 /** Errors are returned as plain data, because a thrown error loses its code when it crosses threads. */
-export type TaskResult<Output> = { readonly output: Output } | { readonly error: PlainError };
+export type TaskResult<Output> = { readonly output: Output } | { readonly error: SerialisedError };
 
 function withErrorCapture<Input, Output>(task: (input: Input) => Output): (input: Input) => TaskResult<Output> {
 	return (input) => {
 		try {
 			return { output: task(input) };
 		} catch (error) {
-			return { error: toPlain(toQuorateError(error)) };
+			return { error: serialiseError(toQuorateError(error), "thread") };
 		}
 	};
 }
