@@ -118,9 +118,9 @@ describe("an export job of the lab service", () => {
 			markStarted = resolve;
 		});
 		const jobs = new Jobs({ files, tell: ({ done }) => done > 0 && markStarted(), errorView: serialiseError });
-		const place = { path: large, branch: 0, salvage: false, committedEvents: Number.MAX_SAFE_INTEGER };
+		const location = { path: large, branch: 0, salvage: false, committedEvents: Number.MAX_SAFE_INTEGER };
 		const request = { format: "trace", fromUs: null, toUs: null, kinds: null, nodes: null, search: null, drawing: null } as const;
-		const { job } = jobs.export({ request: { place, request }, name: "x", mediaType: "text/plain" });
+		const { job } = jobs.export({ request: { location, request }, name: "x", mediaType: "text/plain" });
 		await started;
 		expect(listFiles()).toEqual([expect.stringMatching(/\.partial$/)]);
 		expect((await jobs.cancel(job)).state).toBe("cancelled");
@@ -136,9 +136,9 @@ describe("an export job of the lab service", () => {
 			fail = resolve;
 		});
 		const jobs = new Jobs({ files, tell: ({ error }) => error !== null && fail(error.message), errorView: serialiseError });
-		const place = { path, branch: 0, salvage: false, committedEvents: Number.MAX_SAFE_INTEGER };
+		const location = { path, branch: 0, salvage: false, committedEvents: Number.MAX_SAFE_INTEGER };
 		const request = { format: "csv", fromUs: null, toUs: null, kinds: null, nodes: null, search: "node=nobody", drawing: null } as const;
-		jobs.export({ request: { place, request }, name: "x", mediaType: "text/plain" });
+		jobs.export({ request: { location, request }, name: "x", mediaType: "text/plain" });
 		expect(await failed).toMatch(/node not found: nobody/);
 		await jobs.closeAll();
 		await files.close();

@@ -354,7 +354,7 @@ export class LabService {
 			"log.clocks": (request, _, signal) => this.#queryLog("log.clocks", request, { signal }),
 			"log.compare": async ({ run, other }, _, signal) => {
 				const [location, otherLocation] = await Promise.all([this.#runs.locateLog(run), this.#runs.locateLog(other)]);
-				return this.#reader.query("log.compare", { place: location, other: otherLocation }, { signal });
+				return this.#reader.query("log.compare", { location, other: otherLocation }, { signal });
 			},
 
 			"log.chart": (request, _, signal) => this.#queryLog("log.chart", request, { signal }),
@@ -389,7 +389,7 @@ export class LabService {
 			"jobs.export": async ({ run, ...request }) => {
 				const { extension, mediaType } = exportFormatInfo[request.format];
 				const name = `${this.#runs.get(run).session}.${extension}`;
-				return { job: this.#jobs.export({ request: { place: await this.#runs.locateLog(run), request }, name, mediaType }) };
+				return { job: this.#jobs.export({ request: { location: await this.#runs.locateLog(run), request }, name, mediaType }) };
 			},
 			"jobs.coupling": () => ({ job: this.#jobs.coupling() }),
 			"jobs.cancel": async ({ job }) => ({ job: await this.#jobs.cancel(job) }),
@@ -461,7 +461,7 @@ export class LabService {
 
 	/** Runs a log query. A live run is flushed first, so the result covers every event so far. */
 	async #queryLog<Name extends LogCall>(call: Name, { run, ...request }: CallRequest<Name>, options: RequestOptions): Promise<CallReply<Name>> {
-		const query = { place: await this.#runs.locateLog(run), request };
+		const query = { location: await this.#runs.locateLog(run), request };
 		return (await this.#reader.query(call, query as unknown as QueryParams<Name>, options)) as CallReply<Name>;
 	}
 

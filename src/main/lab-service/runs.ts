@@ -277,7 +277,7 @@ export class Runs {
 				advice: "Open that run, or end it first.",
 			});
 		const location: LogLocation = { path, branch, salvage: false, committedEvents: 0 };
-		const { plan, header, labText, guide } = await this.#dependencies.fileReader.query("open", { place: location });
+		const { plan, header, labText, guide } = await this.#dependencies.fileReader.query("open", { location });
 		await this.#dependencies.fileReader.query("forget", { path });
 		const task = await this.#dependencies.fileReader.query("prepareContinue", { path, branch, executor: this.#dependencies.executor, speed });
 		const { seed, detail } = header;
@@ -297,7 +297,7 @@ export class Runs {
 		const existing = this.all.find((entry) => entry.session === session && entry.branch === branch && (entry.live !== null || entry.salvage === salvage));
 		if (existing?.live != null && !existing.live.isOver) return existing;
 		const path = this.#dependencies.library.requirePath(session);
-		const opened = await this.#dependencies.reader.query("open", { place: { path, branch, salvage, committedEvents: 0 } });
+		const opened = await this.#dependencies.reader.query("open", { location: { path, branch, salvage, committedEvents: 0 } });
 		// An entry with this session name may refer to a file that has since been replaced.
 		if (existing !== undefined && existing.fingerprint === fingerprintOf(opened.header)) return existing;
 		this.#registry.limit.ensureEntrySlot();
@@ -375,7 +375,7 @@ export class Runs {
 				if (!live.isOver) throw error; // the run has just ended: read its file instead
 			}
 		}
-		return this.#dependencies.reader.query("log.board", { place: await this.locateLog(run), request }, { signal });
+		return this.#dependencies.reader.query("log.board", { location: await this.locateLog(run), request }, { signal });
 	}
 
 	/** Stops every run and closes its recording. */

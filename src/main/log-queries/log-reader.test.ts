@@ -14,13 +14,13 @@ import { LogReader } from "./log-reader.ts";
 import type { QueryHooks, QueryName, QueryParams, QueryResult } from "./reader-protocol.ts";
 
 let folder = "";
-let place: LogLocation;
+let location: LogLocation;
 let eventCount = 0;
 beforeEach(() => {
 	folder = mkdtempSync(join(tmpdir(), "quorate-reader-"));
 	const path = join(folder, "run.quorate");
 	eventCount = record(path, []);
-	place = { path, branch: 0, salvage: false, committedEvents: eventCount };
+	location = { path, branch: 0, salvage: false, committedEvents: eventCount };
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -54,17 +54,17 @@ test("a first read is sliced, lets other queries interleave, and matches an unsl
 	const reader = new LogReader({ registry, sliceEvents: 1_000 });
 	const yieldControl = async (): Promise<void> => {
 		yields++;
-		expect(await reader.handle("log.events", { place, request: page }, unslicedHooks)).toMatchObject({ nextIndex: 10 });
+		expect(await reader.handle("log.events", { location, request: page }, unslicedHooks)).toMatchObject({ nextIndex: 10 });
 	};
 	const request = { ...range, buckets: 50, nodes: null };
-	const sliced = await reader.handle("log.density", { place, request }, { onProgress: (done, total) => void progress.push([done, total]), yieldControl });
+	const sliced = await reader.handle("log.density", { location, request }, { onProgress: (done, total) => void progress.push([done, total]), yieldControl });
 	expect(eventCount).toBeGreaterThan(3_000);
 	const slices = Math.ceil(eventCount / 1_000);
 	expect(progress).toEqual(Array.from({ length: slices }, (_, slice) => [Math.min(eventCount, (slice + 1) * 1_000), eventCount]));
 	expect(yields).toBe(progress.length - 1);
-	expect(sliced).toEqual(await queryUnsliced("log.density", { place, request }));
+	expect(sliced).toEqual(await queryUnsliced("log.density", { location, request }));
 	// The index is cached, so a second query does not yield.
-	await reader.handle("log.density", { place, request }, unslicedHooks);
+	await reader.handle("log.density", { location, request }, unslicedHooks);
 });
 
 /** Every query whose first scan may cover the whole log. */
@@ -83,7 +83,7 @@ const scans = {
 } as const;
 type ScanQuery = keyof typeof scans;
 const queries = Object.keys(scans) as ScanQuery[];
-const paramsOf = (query: ScanQuery): QueryParams<ScanQuery> => ({ place, request: scans[query] }) as unknown as QueryParams<ScanQuery>;
+const paramsOf = (query: ScanQuery): QueryParams<ScanQuery> => ({ location, request: scans[query] }) as unknown as QueryParams<ScanQuery>;
 
 describe.each(queries)("%s", (query) => {
 	test("gives the unsliced result, even if the file is closed between slices", async () => {
@@ -94,7 +94,7 @@ describe.each(queries)("%s", (query) => {
 			const yieldControl = async (): Promise<void> => {
 				yields++;
 				// Closes the file and drops its cached indexes.
-				if (isClosed) await reader.handle("forget", { path: place.path }, unslicedHooks);
+				if (isClosed) await reader.handle("forget", { path: location.path }, unslicedHooks);
 			};
 			const sliced = await reader.handle(query, paramsOf(query), { onProgress: () => {}, yieldControl });
 			expect(sliced).toEqual(await queryUnsliced(query, paramsOf(query)));
@@ -119,16 +119,16 @@ test("concurrent queries for different times each get their own result", async (
 	const reader = new LogReader({ registry, sliceEvents: 400 });
 	const timesUs = [1_900_000, 400_000, 1_200_000, 1_999_999];
 	const yieldControl = (): Promise<void> => new Promise(setImmediate);
-	const results = await Promise.all(timesUs.map((atUs) => reader.handle("log.view", { place, request: { atUs } }, { onProgress: () => {}, yieldControl })));
-	for (const [i, atUs] of timesUs.entries()) expect(results[i]).toEqual(await queryUnsliced("log.view", { place, request: { atUs } }));
+	const results = await Promise.all(timesUs.map((atUs) => reader.handle("log.view", { location, request: { atUs } }, { onProgress: () => {}, yieldControl })));
+	for (const [i, atUs] of timesUs.entries()) expect(results[i]).toEqual(await queryUnsliced("log.view", { location, request: { atUs } }));
 });
 
 test("a backward page is the same when sliced", async () => {
 	const request = { ...page, fromIndex: null, backwards: true, text: "web-3", limit: 50 };
 	let yields = 0;
 	const yieldControl = async (): Promise<void> => void yields++;
-	const sliced = await new LogReader({ registry, sliceEvents: 800 }).handle("log.events", { place, request }, { onProgress: () => {}, yieldControl });
-	expect(sliced).toEqual(await queryUnsliced("log.events", { place, request }));
+	const sliced = await new LogReader({ registry, sliceEvents: 800 }).handle("log.events", { location, request }, { onProgress: () => {}, yieldControl });
+	expect(sliced).toEqual(await queryUnsliced("log.events", { location, request }));
 	// Text search costs more per event, so its slices are shorter.
 	expect(yields).toBeGreaterThan(2);
 });
@@ -139,7 +139,7 @@ describe("log comparison", () => {
 		for (const command of [null, "1500ms crash web-3"]) {
 			rmSync(other, { force: true });
 			const otherCount = record(other, command === null ? [] : [command]);
-			const params = { place, other: { ...place, path: other, committedEvents: otherCount } };
+			const params = { location, other: { ...location, path: other, committedEvents: otherCount } };
 			let yields = 0;
 			const yieldControl = async (): Promise<void> => void yields++;
 			const sliced = await new LogReader({ registry, sliceEvents: 256 }).handle("log.compare", params, { onProgress: noProgress, yieldControl });
@@ -154,7 +154,7 @@ describe("log comparison", () => {
 		const yieldControl = (): Promise<void> => Promise.reject(new QuorateError("cancelled", "Cancelled"));
 		const blocks = vi.spyOn(Session.prototype, "blocks");
 		await expect(
-			new LogReader({ registry, sliceEvents: 256 }).handle("log.compare", { place, other: place }, { onProgress: noProgress, yieldControl }),
+			new LogReader({ registry, sliceEvents: 256 }).handle("log.compare", { location, other: location }, { onProgress: noProgress, yieldControl }),
 		).rejects.toMatchObject({
 			code: "cancelled",
 		});

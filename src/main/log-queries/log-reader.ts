@@ -70,81 +70,85 @@ export class LogReader {
 	}
 
 	readonly #handlers: { readonly [Name in QueryName]: (params: QueryParams<Name>, hooks: QueryHooks) => QueryResult<Name> | Promise<QueryResult<Name>> } = {
-		"log.events": ({ place, request }, hooks) => eventPage(this.#scanContext(place, hooks), request),
-		"log.event": ({ place, request: { index } }) => {
-			const log = this.#logs.open(place);
+		"log.events": ({ location, request }, hooks) => eventPage(this.#scanContext(location, hooks), request),
+		"log.event": ({ location, request: { index } }) => {
+			const log = this.#logs.open(location);
 			const event = eventAt(log, index);
 			return { page: singleEventPage(event, log.eventCount), neighbours: event === undefined ? [] : neighboursOf(log, event) };
 		},
-		"log.causality": ({ place, request: { index, limit } }, hooks) => causalityOf(this.#scanContext(place, hooks), index, limit),
-		"log.density": async ({ place, request }, { onProgress, yieldControl }) => {
+		"log.causality": ({ location, request: { index, limit } }, hooks) => causalityOf(this.#scanContext(location, hooks), index, limit),
+		"log.density": async ({ location, request }, { onProgress, yieldControl }) => {
 			requireOrder(request);
-			let log = this.#logs.open(place);
+			let log = this.#logs.open(location);
 			requireSize(request.buckets * (request.nodes?.length ?? log.session.plan.nodes.length) * 4);
-			const { density } = this.#logs.learnt(place, log);
+			const { density } = this.#logs.learnt(location, log);
 			const isLong = log.eventCount - density.eventCount > this.#sliceEvents;
 			while (!density.advance(log, this.#sliceEvents)) {
 				onProgress(density.eventCount, log.eventCount);
 				await yieldControl();
 				// An interleaved query may have reopened the file.
-				log = this.#logs.open(place);
+				log = this.#logs.open(location);
 			}
 			if (isLong) onProgress(log.eventCount, log.eventCount);
 			return density.query(log, request);
 		},
-		"log.messages": ({ place, request }, hooks) => {
+		"log.messages": ({ location, request }, hooks) => {
 			requireOrder(request);
-			return messagesWithin(this.#scanContext(place, hooks), request);
+			return messagesWithin(this.#scanContext(location, hooks), request);
 		},
-		"log.view": async ({ place, request: { atUs } }, hooks) => {
-			const { log, instants } = await this.#advanceIndex(place, atUs, hooks);
+		"log.view": async ({ location, request: { atUs } }, hooks) => {
+			const { log, instants } = await this.#advanceIndex(location, atUs, hooks);
 			return instants.at(log, atUs);
 		},
-		"log.board": async ({ place, request }, hooks) => {
-			const { log, instants } = await this.#advanceIndex(place, request.atUs ?? lastEventUs(this.#logs.open(place)), hooks);
+		"log.board": async ({ location, request }, hooks) => {
+			const { log, instants } = await this.#advanceIndex(location, request.atUs ?? lastEventUs(this.#logs.open(location)), hooks);
 			return instants.factsAt(log, request);
 		},
-		"log.traces": async ({ place, request }, hooks) => {
+		"log.traces": async ({ location, request }, hooks) => {
 			requireOrder(request);
 			const fold = new TraceFold(request);
-			await scanInSlices(this.#scanContext(place, hooks), { fromUs: request.fromUs }, (event) => fold.apply(event));
+			await scanInSlices(this.#scanContext(location, hooks), { fromUs: request.fromUs }, (event) => fold.apply(event));
 			return fold.result();
 		},
-		"log.spans": async ({ place, request }, hooks) => {
+		"log.spans": async ({ location, request }, hooks) => {
 			const fold = new SpanFold(request);
-			await scanInSlices(this.#scanContext(place, hooks), {}, (event) => fold.apply(event));
+			await scanInSlices(this.#scanContext(location, hooks), {}, (event) => fold.apply(event));
 			return fold.result();
 		},
-		"log.xray": ({ place, request }, hooks) => xrayOf(this.#scanContext(place, hooks), request),
-		"log.series": async ({ place, request }, hooks) => {
+		"log.xray": ({ location, request }, hooks) => xrayOf(this.#scanContext(location, hooks), request),
+		"log.series": async ({ location, request }, hooks) => {
 			requireOrder(request);
-			const { session } = this.#logs.open(place);
+			const { session } = this.#logs.open(location);
 			const { plan } = session;
-			const { untilUs: reachUs } = session.head(place.branch);
+			const { untilUs: reachUs } = session.head(location.branch);
 			requireSize(request.points * (request.nodes?.length ?? plan.nodes.length) * 8);
 			const fold = new SeriesFold(plan, request);
 			const { fromUs, toUs } = request;
-			await scanInSlices(this.#scanContext(place, hooks), { fromUs, toUs }, (event) => {
+			await scanInSlices(this.#scanContext(location, hooks), { fromUs, toUs }, (event) => {
 				fold.add(event);
 				return false;
 			});
 			return fold.result(reachUs);
 		},
-		"log.clocks": ({ place, request }) => {
+		"log.clocks": ({ location, request }) => {
 			requireOrder(request);
-			const log = this.#logs.open(place);
+			const log = this.#logs.open(location);
 			const nodes = (request.nodes ?? log.session.plan.nodes.map((_, node) => node)).filter((node) => node < log.session.plan.nodes.length);
 			const grid = { fromUs: request.fromUs, stepUs: (request.toUs - request.fromUs) / (request.points - 1), points: request.points };
-			const wallTimesUs = this.#logs.learnt(place, log).stateIndex.clocks(log, nodes, grid);
+			const wallTimesUs = this.#logs.learnt(location, log).stateIndex.clocks(log, nodes, grid);
 			return { ...grid, nodes, wallUs: new Uint8Array(wallTimesUs.buffer) };
 		},
-		"log.chart": ({ place, request }, hooks) => {
+		"log.chart": ({ location, request }, hooks) => {
 			requireOrder(request);
-			const { session } = this.#logs.open(place);
-			return chartOf(this.#scanContext(place, hooks), request, { plan: session.plan, registry: this.#registry, reachUs: session.head(place.branch).untilUs });
+			const { session } = this.#logs.open(location);
+			return chartOf(this.#scanContext(location, hooks), request, {
+				plan: session.plan,
+				registry: this.#registry,
+				reachUs: session.head(location.branch).untilUs,
+			});
 		},
-		"log.compare": ({ place, other }, { yieldControl }) =>
-			compareLogs({ logs: () => [this.#logs.open(place), this.#logs.open(other)], sliceEvents: this.#sliceEvents, yieldControl }),
+		"log.compare": ({ location, other }, { yieldControl }) =>
+			compareLogs({ logs: () => [this.#logs.open(location), this.#logs.open(other)], sliceEvents: this.#sliceEvents, yieldControl }),
 		labs: () => listLabs(this.#registry, { summaries: this.#summaries }),
 		lab: (params) => describeLabFully(params),
 		ownLab: (params) => readUserLab(params, this.#registry),
@@ -159,15 +163,15 @@ export class LogReader {
 			const { variant = "", parameters = {}, untilUs = null, story = [] } = recoverOverrides(plan, labText);
 			return { variant, parameters: { ...parameters }, untilUs, story: [...story] };
 		},
-		open: ({ place }) => {
-			const { session } = this.#logs.open(place);
-			const branch = session.branches.find((candidate) => candidate.branch === place.branch);
-			if (branch === undefined) throw new QuorateError("usage", `Branch ${place.branch} cannot be read`);
+		open: ({ location }) => {
+			const { session } = this.#logs.open(location);
+			const branch = session.branches.find((candidate) => candidate.branch === location.branch);
+			if (branch === undefined) throw new QuorateError("usage", `Branch ${location.branch} cannot be read`);
 			return {
 				plan: session.plan,
 				header: session.header,
 				branch,
-				commands: [...session.commands(place.branch)],
+				commands: [...session.commands(location.branch)],
 				labText: session.labText,
 				problem: problemOf(session),
 				guide: session.guide() ?? "",
@@ -222,20 +226,20 @@ export class LogReader {
 		},
 		verify: ({ path, branch }, { onProgress }) => verifySession(path, { branch, registry: this.#registry, onProgress }),
 		coupling: (_, { onProgress }) => runCouplingBenchmark({ onProgress }),
-		export: ({ place, request, target }, { onProgress }) => exportLog(this.#logs.open(place), { request, target, onProgress }),
+		export: ({ location, request, target }, { onProgress }) => exportLog(this.#logs.open(location), { request, target, onProgress }),
 	};
 
-	#scanContext(place: LogLocation, { yieldControl }: QueryHooks): ScanContext {
-		return { log: () => this.#logs.open(place), sliceEvents: this.#sliceEvents, yieldControl };
+	#scanContext(location: LogLocation, { yieldControl }: QueryHooks): ScanContext {
+		return { log: () => this.#logs.open(location), sliceEvents: this.#sliceEvents, yieldControl };
 	}
 
 	/** Advances the state index to `atUs`, in slices. */
-	async #advanceIndex(place: LogLocation, atUs: number, { yieldControl }: QueryHooks): Promise<{ readonly log: OpenLog; readonly instants: StateIndex }> {
-		let log = this.#logs.open(place);
-		const { stateIndex } = this.#logs.learnt(place, log);
+	async #advanceIndex(location: LogLocation, atUs: number, { yieldControl }: QueryHooks): Promise<{ readonly log: OpenLog; readonly instants: StateIndex }> {
+		let log = this.#logs.open(location);
+		const { stateIndex } = this.#logs.learnt(location, log);
 		while (!stateIndex.advanceTowards(log, atUs, this.#sliceEvents)) {
 			await yieldControl();
-			log = this.#logs.open(place);
+			log = this.#logs.open(location);
 		}
 		return { log, instants: stateIndex };
 	}

@@ -16,10 +16,10 @@ import type { RunTask } from "../simulation/cluster-protocol.ts";
 import type { StoredLab, UserLabResult } from "./labs.ts";
 
 export type LogCall = Exclude<CallName & `log.${string}`, "log.compare">;
-/** The contract's log calls, with the run id replaced by `place`, the location of its log. */
+/** The contract's log calls, with the run id replaced by the `location` of its log. */
 type LogQueries = {
 	readonly [Call in LogCall]: {
-		readonly params: { readonly place: LogLocation; readonly request: Omit<CallRequest<Call>, "run"> };
+		readonly params: { readonly location: LogLocation; readonly request: Omit<CallRequest<Call>, "run"> };
 		readonly result: CallReply<Call>;
 	};
 };
@@ -55,8 +55,8 @@ interface OtherQueries {
 	readonly lessonExport: { readonly params: CallRequest<"lessons.export">; readonly result: { readonly bytes: Uint8Array } };
 	readonly compile: { readonly params: LabOptions; readonly result: CompiledRequest };
 	readonly setup: { readonly params: { readonly plan: Plan; readonly labText: string }; readonly result: CallReply<"runs.setup"> };
-	readonly "log.compare": { readonly params: { readonly place: LogLocation; readonly other: LogLocation }; readonly result: CallReply<"log.compare"> };
-	readonly open: { readonly params: { readonly place: LogLocation }; readonly result: OpenedBranch };
+	readonly "log.compare": { readonly params: { readonly location: LogLocation; readonly other: LogLocation }; readonly result: CallReply<"log.compare"> };
+	readonly open: { readonly params: { readonly location: LogLocation }; readonly result: OpenedBranch };
 	/** Summary of a file for the session library. */
 	readonly summary: {
 		readonly params: { readonly path: string };
@@ -95,7 +95,7 @@ interface OtherQueries {
 	/** Runs the coupling benchmark on this computer, on its own threads. */
 	readonly coupling: { readonly params: null; readonly result: CouplingReport };
 	readonly export: {
-		readonly params: { readonly place: LogLocation; readonly request: Omit<CallRequest<"jobs.export">, "run">; readonly target: string };
+		readonly params: { readonly location: LogLocation; readonly request: Omit<CallRequest<"jobs.export">, "run">; readonly target: string };
 		readonly result: { readonly bytes: number };
 	};
 }

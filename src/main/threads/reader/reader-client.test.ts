@@ -14,18 +14,18 @@ afterAll(() => folder.remove());
 it("cancels queued queries, and a running one at its next yield", async () => {
 	const path = folder.file("long.quorate");
 	record(path, "full", 70_000);
-	const place = { path, branch: 0, salvage: false, committedEvents: 0 };
+	const location = { path, branch: 0, salvage: false, committedEvents: 0 };
 	const range = { fromUs: 0, toUs: 12_000_000 };
 	const controllers = Array.from({ length: 12 }, () => new AbortController());
 	const results = controllers.map(({ signal }, i) =>
-		reader.query("log.series", { place, request: { ...range, points: 100 + i, nodes: null } }, { signal }).then(
+		reader.query("log.series", { location, request: { ...range, points: 100 + i, nodes: null } }, { signal }).then(
 			(result) => result.points,
 			(error: { readonly code: string }) => error.code,
 		),
 	);
 	for (const controller of controllers.slice(0, -1)) controller.abort();
 	// A later query and the one that was not cancelled are still answered.
-	const { past } = await reader.query("log.causality", { place, request: { index: 0, limit: 10 } });
+	const { past } = await reader.query("log.causality", { location, request: { index: 0, limit: 10 } });
 	expect(past).toEqual([]);
 	expect(await Promise.all(results)).toEqual([...controllers.slice(0, -1).map(() => "cancelled"), 111]);
 	const aborted = new AbortController();

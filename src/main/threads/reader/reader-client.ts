@@ -19,8 +19,8 @@ interface PendingQuery {
 }
 
 function pathOf(params: unknown): string | undefined {
-	const { path, place } = (params ?? {}) as { readonly path?: string; readonly place?: { readonly path?: string } };
-	return place?.path ?? path;
+	const { path, location } = (params ?? {}) as { readonly path?: string; readonly location?: { readonly path?: string } };
+	return location?.path ?? path;
 }
 
 export interface RequestOptions {
