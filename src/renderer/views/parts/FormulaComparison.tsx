@@ -3,7 +3,7 @@ import type { ReactElement } from "react";
 import { comparisonStrings as labels } from "../../strings/views/parts.ts";
 import { Badge } from "./Badge.tsx";
 import { Bar } from "./Bar.tsx";
-import "./against-book.css";
+import "./formula-comparison.css";
 import { FactLink } from "./FactLink.tsx";
 import type { SourceEvents } from "./highlight.ts";
 
