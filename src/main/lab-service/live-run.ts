@@ -55,7 +55,8 @@ export class LiveRun {
 	readonly #readable = Promise.withResolvers<void>();
 	readonly #inspectReplies = new PendingReplies<InspectReply>();
 	readonly #factsReplies = new PendingReplies<FactsReply>();
-	readonly #moveReplies = new PendingReplies<void>();
+	/** No timeout: a slow move would still complete and leave the service with the old name. The recorder has its own stall timeout. */
+	readonly #moveReplies = new PendingReplies<void>(null);
 	readonly #flushReplies = new PendingReplies<number>(flushTimeoutMs);
 	/** Committed event count as of the latest flush. */
 	#flushedEvents = 0;

@@ -1,4 +1,4 @@
-/** Promises for replies from another thread, keyed by request id, each with a timeout. */
+/** Promises for replies from another thread, keyed by request id, by default with a timeout. */
 import { QuorateError } from "../../shared/errors.ts";
 
 export interface Resolvers<Value> {
@@ -10,16 +10,18 @@ const defaultTimeoutMs = 30_000;
 const pendingMax = 256;
 
 export class PendingReplies<Value> {
-	readonly #pending = new Map<number, Resolvers<Value> & { readonly timer: NodeJS.Timeout }>();
-	readonly #timeoutMs: number;
+	readonly #pending = new Map<number, Resolvers<Value> & { readonly timer: NodeJS.Timeout | undefined }>();
+	readonly #timeoutMs: number | null;
 
-	constructor(timeoutMs = defaultTimeoutMs) {
+	/** @param timeoutMs null to wait until the reply or `rejectAll` */
+	constructor(timeoutMs: number | null = defaultTimeoutMs) {
 		this.#timeoutMs = timeoutMs;
 	}
 
 	waitFor(id: number): Promise<Value> {
 		return new Promise((resolve, reject) => {
-			const timer = setTimeout(() => this.reject(id, new QuorateError("internal", "The run did not answer")), this.#timeoutMs);
+			const onTimeout = (): void => this.reject(id, new QuorateError("internal", "The run did not answer"));
+			const timer = this.#timeoutMs === null ? undefined : setTimeout(onTimeout, this.#timeoutMs);
 			this.#pending.set(id, { resolve, reject, timer });
 		});
 	}
