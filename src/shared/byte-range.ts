@@ -23,13 +23,13 @@ export function lengthOf({ start, end }: ByteRange): number {
 /** Below this length, a loop is faster than creating a subarray and calling `set`. */
 const loopBytesMax = 64;
 
-/** Copies `source[start, end)` to `target[to...]`. */
-export function copyBytes(source: Uint8Array, start: number, end: number, target: Uint8Array, to: number): void {
+/** Copies `source[start, end)` to `target`, starting at `targetStart`. */
+export function copyBytes(source: Uint8Array, start: number, end: number, target: Uint8Array, targetStart: number): void {
 	if (end - start >= loopBytesMax) {
-		target.set(start === 0 && end === source.length ? source : source.subarray(start, end), to);
+		target.set(start === 0 && end === source.length ? source : source.subarray(start, end), targetStart);
 		return;
 	}
-	for (let from = start, at = to; from < end; from++, at++) target[at] = source[from] as number;
+	for (let sourceIndex = start, targetIndex = targetStart; sourceIndex < end; sourceIndex++, targetIndex++) target[targetIndex] = source[sourceIndex] as number;
 }
 
 const chunkBytes = 65_536;
@@ -39,20 +39,20 @@ const sharedBytesMax = 4_096;
 /** Bump allocator for immutable copies. A chunk is garbage-collected with its last range. */
 export class ByteArena {
 	#chunk = new Uint8Array(0);
-	#used = 0;
+	#usedBytes = 0;
 
 	/** Returns an immutable copy of `source[start, end)`. */
 	store(source: Uint8Array, start: number, end: number): ByteRange {
 		const length = end - start;
 		// Not `slice`: on a Node Buffer, such as the encoder's, it returns a view instead of a copy.
 		if (length > sharedBytesMax) return { bytes: new Uint8Array(source.subarray(start, end)), start: 0, end: length };
-		if (this.#used + length > this.#chunk.length) {
+		if (this.#usedBytes + length > this.#chunk.length) {
 			this.#chunk = new Uint8Array(chunkBytes);
-			this.#used = 0;
+			this.#usedBytes = 0;
 		}
-		const at = this.#used;
-		copyBytes(source, start, end, this.#chunk, at);
-		this.#used = at + length;
-		return { bytes: this.#chunk, start: at, end: at + length };
+		const offset = this.#usedBytes;
+		copyBytes(source, start, end, this.#chunk, offset);
+		this.#usedBytes = offset + length;
+		return { bytes: this.#chunk, start: offset, end: offset + length };
 	}
 }

@@ -5,7 +5,7 @@ import { decode, decodeAny, decodeRange, encode, encodeAny, encodeTransient, typ
 import { QuorateError } from "./errors.ts";
 import { decodeSmall, encodeSmall } from "./small-values.ts";
 
-const value = fc.letrec<{ value: PlainValue }>((tie) => ({
+const plainValue = fc.letrec<{ value: PlainValue }>((tie) => ({
 	value: fc.oneof(
 		{ maxDepth: 4 },
 		fc.constant(null),
@@ -33,7 +33,7 @@ function isPlain(input: unknown): boolean {
 describe("the codec", () => {
 	test("round-trips any plain value", () => {
 		fc.assert(
-			fc.property(value, (input) => {
+			fc.property(plainValue, (input) => {
 				expect(decode(encode(input))).toEqual(input);
 			}),
 			{ numRuns: 500, seed: 1 },
@@ -42,7 +42,7 @@ describe("the codec", () => {
 
 	test("encodeTransient produces the same bytes as encode, and decodeRange reads them in place", () => {
 		fc.assert(
-			fc.property(value, value, (input, other) => {
+			fc.property(plainValue, plainValue, (input, other) => {
 				const encoded = encode(input);
 				encode(other);
 				const { bytes, start, end } = encodeTransient(input);
@@ -58,7 +58,7 @@ describe("the codec", () => {
 	test("the small-value fast path agrees with the general codec", () => {
 		const integer = fc.oneof(fc.nat(300), fc.integer({ min: -300, max: 70_000 }), fc.maxSafeInteger());
 		const text = fc.oneof(fc.string({ maxLength: 40 }), fc.constantFrom("visitor", "path", "__proto__", "web-11", "web-21", "é"));
-		const small = fc.letrec<{ value: PlainValue }>((tie) => ({
+		const smallValue = fc.letrec<{ value: PlainValue }>((tie) => ({
 			value: fc.oneof(
 				{ maxDepth: 3, withCrossShrink: true },
 				fc.oneof(integer, text, fc.boolean(), fc.constant(null), fc.double({ noNaN: true })),
@@ -66,20 +66,20 @@ describe("the codec", () => {
 				fc.dictionary(text, tie("value"), { maxKeys: 17, noNullPrototype: true }),
 			),
 		})).value;
-		let count = 0;
+		let fastPathCount = 0;
 		fc.assert(
-			fc.property(small, (input) => {
+			fc.property(smallValue, (input) => {
 				const { bytes, start, end } = encodeAny(input);
 				const general = { bytes: bytes.slice(start, end), start: 0, end: end - start };
 				const fastEncoded = encodeSmall(input);
 				if (fastEncoded !== null) expect([...fastEncoded.bytes.subarray(fastEncoded.start, fastEncoded.end)]).toEqual([...general.bytes]);
 				const fastDecoded = decodeSmall(general);
 				if (fastDecoded !== undefined) expect(fastDecoded).toEqual(decodeAny(general));
-				if (fastEncoded !== null && fastDecoded !== undefined) count++;
+				if (fastEncoded !== null && fastDecoded !== undefined) fastPathCount++;
 			}),
 			{ numRuns: 3_000, seed: 7 },
 		);
-		expect(count).toBeGreaterThan(500);
+		expect(fastPathCount).toBeGreaterThan(500);
 	});
 
 	test("the fast decoder declines truncated input and trailing bytes", () => {
@@ -98,7 +98,7 @@ describe("the codec", () => {
 
 	test("encodes equal values to equal bytes, regardless of earlier calls", () => {
 		fc.assert(
-			fc.property(value, value, (input, other) => {
+			fc.property(plainValue, plainValue, (input, other) => {
 				const first = [...encode(input)];
 				encode(other);
 				expect([...encode(input)]).toEqual(first);
@@ -133,7 +133,7 @@ describe("the codec", () => {
 
 	test("a corrupted encoding does not affect later calls", () => {
 		fc.assert(
-			fc.property(value, value, fc.array(fc.tuple(fc.nat(40), fc.nat(255)), { minLength: 1, maxLength: 4 }), (input, other, changes) => {
+			fc.property(plainValue, plainValue, fc.array(fc.tuple(fc.nat(40), fc.nat(255)), { minLength: 1, maxLength: 4 }), (input, other, changes) => {
 				const tampered = encode(input);
 				for (const [at, byte] of changes) tampered[at % tampered.length] = byte;
 				try {
@@ -167,7 +167,7 @@ describe("the codec", () => {
 
 	test("accepts its own output and only ever decodes to plain data", () => {
 		fc.assert(
-			fc.property(value, (input) => void expect(() => decode(encode(input))).not.toThrow()),
+			fc.property(plainValue, (input) => void expect(() => decode(encode(input))).not.toThrow()),
 			{ numRuns: 300, seed: 5 },
 		);
 		const markers = fc.constantFrom(

@@ -28,7 +28,7 @@ const unpackr = new Unpackr(options);
 
 /** Result of `pack` in buffer-reuse mode. */
 type ReusedBuffer = Uint8Array & { readonly start: number; readonly end: number };
-const reuse = (REUSE_BUFFER_MODE | RESET_BUFFER_MODE) as never;
+const reuseBufferMode = (REUSE_BUFFER_MODE | RESET_BUFFER_MODE) as never;
 
 /** Returns a view of a shared buffer that the next call overwrites; copy it immediately. */
 export function encodeTransient(value: PlainValue): ByteRange {
@@ -37,7 +37,7 @@ export function encodeTransient(value: PlainValue): ByteRange {
 
 /** General, slower path of `encodeTransient` for values of any size. */
 export function encodeAny(value: PlainValue): ByteRange {
-	const target = packr.pack(value, reuse) as Uint8Array as ReusedBuffer;
+	const target = packr.pack(value, reuseBufferMode) as Uint8Array as ReusedBuffer;
 	return { bytes: target, start: target.start, end: target.end };
 }
 

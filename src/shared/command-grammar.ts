@@ -30,7 +30,7 @@ const factorMilliMax = 1_000_000_000;
 /** Fifty years: beyond any lab's clock error, yet small enough to format exactly. */
 const clockStepUsMax = 18_250 * 86_400_000_000;
 
-const simpleVerb = (kind: "crash" | "restart" | "pause" | "resume" | "wipe"): Verb => ({
+const nodeVerb = (kind: "crash" | "restart" | "pause" | "resume" | "wipe"): Verb => ({
 	usage: `${kind} web-3`,
 	parse: (cursor, plan) => ({ kind, nodes: takeTargets(cursor, plan) }),
 });
@@ -42,15 +42,15 @@ const linkVerb = (kind: "cut" | "clog", word: string = kind): Verb => ({
 
 function parsePartition(cursor: Cursor, plan: Plan): Command {
 	const groups: (readonly number[])[] = [];
-	const groupOf = new Map<number, number>();
+	const groupByNode = new Map<number, number>();
 	while (groups.length === 0 || cursor.peek().kind !== "end") {
-		const open = cursor.peek();
-		if (cursor.take("open") === undefined) cursor.fail(open, "{ and the nodes of a group");
+		const openBrace = cursor.peek();
+		if (cursor.take("open") === undefined) cursor.fail(openBrace, "{ and the nodes of a group");
 		const nodes = takeTargets(cursor, plan);
 		if (cursor.take("close") === undefined) cursor.fail(cursor.peek(), "another node or }");
 		for (const node of nodes) {
-			if (groupOf.has(node)) cursor.failAt(open.at, `${plan.nodes[node]?.name} is in two groups`);
-			groupOf.set(node, groups.length);
+			if (groupByNode.has(node)) cursor.failAt(openBrace.at, `${plan.nodes[node]?.name} is in two groups`);
+			groupByNode.set(node, groups.length);
 		}
 		groups.push(nodes);
 	}
@@ -66,9 +66,9 @@ function takeMessage(cursor: Cursor, plan: Plan): { readonly from: number; reado
 	const name = match?.[1];
 	const sequence = Number(match?.[2]);
 	if (name === undefined || !(sequence <= int32Max)) cursor.fail(token, expected);
-	const from = planIndexOf(plan).nodesMatching(name);
-	if (from.length !== 1) cursor.fail({ ...token, text: name }, "the sender's name before #", planIndexOf(plan).nodeNames);
-	return { from: from[0] as number, sequence };
+	const senders = planIndexOf(plan).nodesMatching(name);
+	if (senders.length !== 1) cursor.fail({ ...token, text: name }, "the sender's name before #", planIndexOf(plan).nodeNames);
+	return { from: senders[0] as number, sequence };
 }
 
 function tryParseInteger(text: string): number | undefined {
@@ -92,10 +92,10 @@ function parseAsk(cursor: Cursor, plan: Plan): Command {
 	return { kind: "ask", node, line: cursor.line.slice(token.at).trim() };
 }
 
-function takeTargetsAndQuantity(cursor: Cursor, plan: Plan, read: (text: string) => number | undefined, expected: string) {
-	const nodes = takeTargets(cursor, plan, (token) => read(token.text) !== undefined || cursor.peek(1).kind === "end");
+function takeTargetsAndQuantity(cursor: Cursor, plan: Plan, parse: (text: string) => number | undefined, expected: string) {
+	const nodes = takeTargets(cursor, plan, (token) => parse(token.text) !== undefined || cursor.peek(1).kind === "end");
 	const token: Token = cursor.peek();
-	return { nodes, token, value: takeQuantity(cursor, read, expected) };
+	return { nodes, token, value: takeQuantity(cursor, parse, expected) };
 }
 
 const halt: Verb = {
@@ -114,19 +114,19 @@ const halt: Verb = {
 };
 
 const verbs: { readonly [verb: string]: Verb } = {
-	crash: simpleVerb("crash"),
-	restart: simpleVerb("restart"),
-	pause: simpleVerb("pause"),
-	resume: simpleVerb("resume"),
-	wipe: simpleVerb("wipe"),
+	crash: nodeVerb("crash"),
+	restart: nodeVerb("restart"),
+	pause: nodeVerb("pause"),
+	resume: nodeVerb("resume"),
+	wipe: nodeVerb("wipe"),
 	fail: {
 		usage: "fail drive web-3 0",
 		parse(cursor: Cursor, plan: Plan): Command {
 			if (!cursor.takeWord("drive")) cursor.fail(cursor.peek(), "drive", ["drive"]);
 			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParseInteger, "the number of a drive, from 0");
-			const last = Math.min(...nodes.map((node) => (plan.nodes[node]?.disk.drives ?? 0) - 1));
-			if (last < 0) cursor.failAt(token.at, "one of these nodes has no drives");
-			checkRange(cursor, token, value, { min: 0, max: last, rangeText: last === 0 ? "0, the only drive" : `0 to ${last}` });
+			const lastDrive = Math.min(...nodes.map((node) => (plan.nodes[node]?.disk.drives ?? 0) - 1));
+			if (lastDrive < 0) cursor.failAt(token.at, "one of these nodes has no drives");
+			checkRange(cursor, token, value, { min: 0, max: lastDrive, rangeText: lastDrive === 0 ? "0, the only drive" : `0 to ${lastDrive}` });
 			return { kind: "failDrive", nodes, drive: value };
 		},
 	},
@@ -145,8 +145,8 @@ const verbs: { readonly [verb: string]: Verb } = {
 	heal: {
 		usage: "heal a b, heal a -> b, or heal all",
 		parse(cursor: Cursor, plan: Plan): Command {
-			const isName = cursor.peek(1).kind !== "end" && planIndexOf(plan).vertexOf("all") !== undefined;
-			if (!isName && cursor.takeWord("all")) return { kind: "healAll" };
+			const isAllAVertexName = cursor.peek(1).kind !== "end" && planIndexOf(plan).vertexOf("all") !== undefined;
+			if (!isAllAVertexName && cursor.takeWord("all")) return { kind: "healAll" };
 			return { kind: "heal", ...takeLink(cursor, plan) };
 		},
 	},
@@ -240,19 +240,19 @@ export function parseScheduled(line: string, plan: Plan): ScheduledCommand {
 
 /** The canonical line: names in plan order, quantities in their largest exact unit. */
 export function formatCommand(command: Command, plan: Plan): string {
-	const name = (node: number): string => plan.nodes[node]?.name ?? `node ${node}`;
-	const list = (nodes: readonly number[]): string => nodes.map(name).join(" ");
+	const nodeName = (node: number): string => plan.nodes[node]?.name ?? `node ${node}`;
+	const formatNodes = (nodes: readonly number[]): string => nodes.map(nodeName).join(" ");
 	switch (command.kind) {
 		case "crash":
 		case "restart":
 		case "pause":
 		case "resume":
 		case "wipe":
-			return `${command.kind} ${list(command.nodes)}`;
+			return `${command.kind} ${formatNodes(command.nodes)}`;
 		case "failDrive":
-			return `fail drive ${list(command.nodes)} ${command.drive}`;
+			return `fail drive ${formatNodes(command.nodes)} ${command.drive}`;
 		case "slow":
-			return `slow ${list(command.nodes)} ${formatFactorMilli(command.factorMilli)}`;
+			return `slow ${formatNodes(command.nodes)} ${formatFactorMilli(command.factorMilli)}`;
 		case "cut":
 		case "clog":
 		case "heal":
@@ -260,21 +260,21 @@ export function formatCommand(command: Command, plan: Plan): string {
 		case "healAll":
 			return "heal all";
 		case "partition":
-			return `partition ${command.groups.map((group) => `{${list(group)}}`).join(" ")}`;
+			return `partition ${command.groups.map((group) => `{${formatNodes(group)}}`).join(" ")}`;
 		case "setLink":
 			return `set link ${formatLink(plan, command.link, command.direction)} ${formatLinkProperty(command.property, command.value)}`;
 		case "clockStep":
-			return `clock ${list(command.nodes)} ${command.deltaUs < 0 ? "" : "+"}${formatDurationUs(command.deltaUs)}`;
+			return `clock ${formatNodes(command.nodes)} ${command.deltaUs < 0 ? "" : "+"}${formatDurationUs(command.deltaUs)}`;
 		case "clockDrift":
-			return `drift ${list(command.nodes)} ${command.driftPpm}ppm`;
+			return `drift ${formatNodes(command.nodes)} ${command.driftPpm}ppm`;
 		case "ask":
-			return `ask ${name(command.node)} ${JSON.stringify(command.line)}`;
+			return `ask ${nodeName(command.node)} ${JSON.stringify(command.line)}`;
 		case "drop":
-			return `drop ${name(command.from)}#${command.sequence}`;
+			return `drop ${nodeName(command.from)}#${command.sequence}`;
 		case "delay":
-			return `delay ${name(command.from)}#${command.sequence} ${formatDurationUs(command.byUs)}`;
+			return `delay ${nodeName(command.from)}#${command.sequence} ${formatDurationUs(command.byUs)}`;
 		case "halt":
-			return `halt ${name(command.node)} incarnation ${command.incarnation} step ${command.step} ${command.reason}`;
+			return `halt ${nodeName(command.node)} incarnation ${command.incarnation} step ${command.step} ${command.reason}`;
 		default:
 			return unreachable(command);
 	}

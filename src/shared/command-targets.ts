@@ -40,10 +40,10 @@ function takeTarget(cursor: Cursor, plan: Plan): readonly number[] {
 	return nodes;
 }
 
-/** Parses one or more targets into distinct, ascending nodes. Stops before a token for which `isLast` is true. */
-export function takeTargets(cursor: Cursor, plan: Plan, isLast: (token: Token) => boolean = () => false): readonly number[] {
+/** Parses one or more targets into distinct, ascending nodes. Stops before a token for which `isTerminator` is true. */
+export function takeTargets(cursor: Cursor, plan: Plan, isTerminator: (token: Token) => boolean = () => false): readonly number[] {
 	const nodes = new Set(takeTarget(cursor, plan));
-	while (cursor.peek().kind === "word" && !isLast(cursor.peek())) for (const node of takeTarget(cursor, plan)) nodes.add(node);
+	while (cursor.peek().kind === "word" && !isTerminator(cursor.peek())) for (const node of takeTarget(cursor, plan)) nodes.add(node);
 	return [...nodes].sort((a, b) => a - b);
 }
 
@@ -68,7 +68,7 @@ function takeVertex(cursor: Cursor, plan: Plan): number {
 export function takeLink(cursor: Cursor, plan: Plan): { readonly link: number; readonly direction: LinkDirection } {
 	const index = planIndexOf(plan);
 	const a = takeVertex(cursor, plan);
-	const oneWay = cursor.take("arrow") !== undefined;
+	const isOneWay = cursor.take("arrow") !== undefined;
 	const { at } = cursor.peek();
 	const b = takeVertex(cursor, plan);
 	const link = index.linkBetween(a, b);
@@ -77,7 +77,7 @@ export function takeLink(cursor: Cursor, plan: Plan): { readonly link: number; r
 		const linksText = names.length === 0 ? "has no link" : `has links to ${abbreviateList(names)}`;
 		cursor.failAt(at, `there is no link between ${index.vertexNames[a]} and ${index.vertexNames[b]}; ${index.vertexNames[a]} ${linksText}`);
 	}
-	return { link, direction: oneWay ? (plan.links[link]?.a === a ? "forward" : "backward") : "both" };
+	return { link, direction: isOneWay ? (plan.links[link]?.a === a ? "forward" : "backward") : "both" };
 }
 
 export function formatLink(plan: Plan, link: number, direction: LinkDirection): string {

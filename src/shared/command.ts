@@ -16,6 +16,7 @@ export type Command =
 	| { readonly kind: "failDrive"; readonly nodes: readonly number[]; readonly drive: number }
 	/** CPU work takes `factorMilli / 1000` times as long. 1000 is normal speed. */
 	| { readonly kind: "slow"; readonly nodes: readonly number[]; readonly factorMilli: number }
+	/** `clog` makes the link buffer its messages until it is healed; users type `hold`. */
 	| { readonly kind: "cut" | "clog" | "heal"; readonly link: number; readonly direction: LinkDirection }
 	| { readonly kind: "healAll" }
 	/** Nodes in different groups cannot reach each other; ungrouped nodes reach all nodes. */
@@ -24,6 +25,7 @@ export type Command =
 	| { readonly kind: "setLink"; readonly link: number; readonly direction: LinkDirection; readonly property: LinkProperty; readonly value: number }
 	| { readonly kind: "clockStep"; readonly nodes: readonly number[]; readonly deltaUs: number }
 	| { readonly kind: "clockDrift"; readonly nodes: readonly number[]; readonly driftPpm: number }
+	/** Sends a user request to the node's service. */
 	| { readonly kind: "ask"; readonly node: number; readonly line: string }
 	/** Drops an in-flight message, identified by its sender and sequence number. */
 	| { readonly kind: "drop"; readonly from: number; readonly sequence: number }

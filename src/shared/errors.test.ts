@@ -11,16 +11,16 @@ test.each([
 	["undefined", undefined],
 	["null", null],
 ])("an unexpected error (%s) is serialised without its details", (_, thrown) => {
-	const view = serialiseError(thrown);
-	expect(view.code).toBe("internal");
-	expect(JSON.stringify(view)).not.toMatch(/teacher|EACCES|TypeError|\bat \b|\.ts/);
+	const serialised = serialiseError(thrown);
+	expect(serialised.code).toBe("internal");
+	expect(JSON.stringify(serialised)).not.toMatch(/teacher|EACCES|TypeError|\bat \b|\.ts/);
 });
 
 test.each(["ENOSPC", "EDQUOT", "EFBIG"])("a full disk (%s) is reported as disk-full, without details", (code) => {
-	const view = serialiseError(Object.assign(new Error(`${code}: write ${secret}`), { code }));
-	expect(view.code).toBe("disk-full");
-	expect(JSON.stringify(view)).not.toContain("teacher");
-	expect([view.kept, view.advice]).not.toContain("");
+	const serialised = serialiseError(Object.assign(new Error(`${code}: write ${secret}`), { code }));
+	expect(serialised.code).toBe("disk-full");
+	expect(JSON.stringify(serialised)).not.toContain("teacher");
+	expect([serialised.kept, serialised.advice]).not.toContain("");
 });
 
 test("a QuorateError is serialised with its code and texts, truncated to the limit", () => {
@@ -28,8 +28,8 @@ test("a QuorateError is serialised with its code and texts, truncated to the lim
 	for (const error of [new QuorateError("too-busy", "wait", details), new QuorateError("session-locked", "locked", details)])
 		expect(deserialiseError(serialiseError(error))).toMatchObject({ name: "QuorateError", code: error.code, message: error.message, ...details });
 	const long = "x".repeat(10_000);
-	const view = serialiseError(new QuorateError("usage", long, { kept: long, advice: long }));
-	expect([view.message.length, view.kept.length, view.advice.length]).toEqual([4_096, 4_096, 4_096]);
+	const serialised = serialiseError(new QuorateError("usage", long, { kept: long, advice: long }));
+	expect([serialised.message.length, serialised.kept.length, serialised.advice.length]).toEqual([4_096, 4_096, 4_096]);
 });
 
 test("another thread gets the full texts, the position and the stack; a user gets neither position nor stack", () => {

@@ -85,12 +85,12 @@ const diskFullCodes: ReadonlySet<unknown> = new Set(["ENOSPC", "EDQUOT", "EFBIG"
  * @param receiver `user` gets only the code and the truncated texts; `thread` gets the full texts, the position and the stack
  */
 export function serialiseError(error: unknown, receiver: "user" | "thread" = "user"): SerialisedError {
-	const { code, message, kept, advice, position } = error instanceof QuorateError ? error : replacementFor(error);
+	const { code, message, kept, advice, position } = error instanceof QuorateError ? error : toSafeError(error);
 	if (receiver === "thread") return { code, message, kept, advice, position, stack: error instanceof Error ? (error.stack ?? "") : String(error) };
 	return { code, message: message.slice(0, textCharsMax), kept: kept.slice(0, textCharsMax), advice: advice.slice(0, textCharsMax) };
 }
 
-function replacementFor(error: unknown): QuorateError {
+function toSafeError(error: unknown): QuorateError {
 	return diskFullCodes.has((error as { readonly code?: unknown } | null | undefined)?.code)
 		? new QuorateError("disk-full", "Disk full", { kept: "Events saved before are safe.", advice: "Free some space, then try again." })
 		: new QuorateError("internal", "Internal error in Quorate", { kept: "Your runs are saved." });

@@ -26,15 +26,15 @@ export const recordLamportWord = 5;
 const twoTo32 = 4_294_967_296;
 
 /** Writes a signed 53-bit integer as two words. */
-export function writeUs(words: Int32Array, at: number, value: number): void {
-	words[at] = value | 0;
-	words[at + 1] = Math.floor(value / twoTo32);
+export function writeUs(words: Int32Array, offset: number, value: number): void {
+	words[offset] = value | 0;
+	words[offset + 1] = Math.floor(value / twoTo32);
 }
 
 /** Reads a signed 53-bit integer from two words. */
-export function readUs(words: Int32Array, at: number): number {
-	const high = words[at + 1] as number;
-	const low = (words[at] as number) >>> 0;
+export function readUs(words: Int32Array, offset: number): number {
+	const high = words[offset + 1] as number;
+	const low = (words[offset] as number) >>> 0;
 	// Multiplying would yield a double, which V8 would box in every object that stores a timestamp.
 	return high === 0 ? low : high * twoTo32 + low;
 }
@@ -111,33 +111,33 @@ export class RecordBuffer {
 	 */
 	begin(layout: KindLayout, atUs: number, node: number, lamport: number, body?: ByteRange): number {
 		const bodyBytes = body === undefined ? 0 : lengthOf(body);
-		const total = layout.fixedWords + ((bodyBytes + 3) >>> 2);
-		this.reserve(total);
+		const recordWords = layout.fixedWords + ((bodyBytes + 3) >>> 2);
+		this.reserve(recordWords);
 		const start = this.length;
 		const words = this.words;
 		words[start] = layout.id;
-		words[start + recordLengthWord] = total;
+		words[start + recordLengthWord] = recordWords;
 		writeUs(words, start + recordAtWord, atUs);
 		words[start + recordNodeWord] = node;
 		words[start + recordLamportWord] = lamport;
 		if (layout.bodyLengthWord >= 0) {
 			words[start + layout.bodyLengthWord] = bodyBytes;
 			if (body !== undefined && bodyBytes > 0) {
-				words[start + total - 1] = 0;
+				words[start + recordWords - 1] = 0;
 				copyBytes(body.bytes, body.start, body.end, this.bytes, (start + layout.fixedWords) * 4);
 			}
 		}
-		this.length = start + total;
+		this.length = start + recordWords;
 		return start;
 	}
 
 	/** Appends a copy of one or more whole records. @returns the index of the copy's first word */
-	append(source: Int32Array, from: number, wordCount: number): number {
+	append(source: Int32Array, sourceStart: number, wordCount: number): number {
 		this.reserve(wordCount);
 		const start = this.length;
 		// For short records, which are most, a loop is cheaper than `subarray` plus `set`.
-		if (wordCount < 48) for (let i = 0; i < wordCount; i++) this.words[start + i] = source[from + i] as number;
-		else this.words.set(source.subarray(from, from + wordCount), start);
+		if (wordCount < 48) for (let i = 0; i < wordCount; i++) this.words[start + i] = source[sourceStart + i] as number;
+		else this.words.set(source.subarray(sourceStart, sourceStart + wordCount), start);
 		this.length = start + wordCount;
 		return start;
 	}
@@ -153,7 +153,7 @@ export function bodyOf(words: Int32Array, start: number): Uint8Array {
 	return new Uint8Array(words.buffer, words.byteOffset + (start + layout.fixedWords) * 4, length);
 }
 
-/** An event as a plain object, for display. Hot folds read the words directly. */
+/** An event as a plain object, for display. Hot paths read the words directly. */
 export interface DecodedEvent {
 	readonly kind: EventKind;
 	readonly atUs: number;
@@ -174,10 +174,10 @@ export function decodeRecord(words: Int32Array, start: number): DecodedEvent | s
 	const kind = eventKindById[words[start] as number];
 	if (kind === undefined) return `no event kind has the id ${words[start]}`;
 	const layout = layouts[kind];
-	const total = words[start + recordLengthWord] as number;
-	if (total < layout.fixedWords || start + total > words.length) return `a ${kind} record has an impossible length of ${total} words`;
+	const recordWords = words[start + recordLengthWord] as number;
+	if (recordWords < layout.fixedWords || start + recordWords > words.length) return `a ${kind} record has an impossible length of ${recordWords} words`;
 	const bodyBytes = layout.bodyLengthWord < 0 ? 0 : (words[start + layout.bodyLengthWord] as number);
-	if (bodyBytes < 0 || layout.fixedWords + ((bodyBytes + 3) >>> 2) !== total) return `a ${kind} record has an impossible body of ${bodyBytes} bytes`;
+	if (bodyBytes < 0 || layout.fixedWords + ((bodyBytes + 3) >>> 2) !== recordWords) return `a ${kind} record has an impossible body of ${bodyBytes} bytes`;
 	const fields: { [field: string]: number | string } = {};
 	for (const { name, type, offset } of layout.fields) {
 		const word = words[start + offset] as number;

@@ -61,7 +61,7 @@ export const spanStatuses = ["ok", "error"] as const;
 export const messageExpectations = ["nothing", "reply"] as const;
 export const logLevels = ["debug", "info", "warn", "error"] as const;
 
-const trace = { traceNode: "node", traceSequence: "int", spanNode: "node", spanSequence: "int" } as const;
+const traceFields = { traceNode: "node", traceSequence: "int", spanNode: "node", spanSequence: "int" } as const;
 
 export const eventSchema = {
 	// --- control: faults and commands, applied before any node runs at the same time
@@ -210,7 +210,7 @@ export const eventSchema = {
 		version: 1,
 		class: "network",
 		summary: "A program sent a message.",
-		fields: { sequence: "int", to: "node", name: "name", expects: messageExpectations, inReplyTo: "int", ...trace },
+		fields: { sequence: "int", to: "node", name: "name", expects: messageExpectations, inReplyTo: "int", ...traceFields },
 		body: "value",
 		bodySummary: "the content of the message",
 	},

@@ -84,8 +84,8 @@ function namesOf(nodes: Plan["nodes"], indices: Iterable<number>): readonly stri
 
 function formatNames(names: readonly string[]): string {
 	if (names.length === 0) return "none";
-	const more = names.length > namesMax ? ` and ${names.length - namesMax} more` : "";
-	return oneLine(names.slice(0, namesMax).join(", "), textCharsLimit) + more;
+	const overflowSuffix = names.length > namesMax ? ` and ${names.length - namesMax} more` : "";
+	return oneLine(names.slice(0, namesMax).join(", "), textCharsLimit) + overflowSuffix;
 }
 
 export function buildExportMetadata(plan: Plan, run: ExportRunInfo, scope: ExportScope): ExportMetadata {
@@ -113,9 +113,9 @@ export function buildExportMetadata(plan: Plan, run: ExportRunInfo, scope: Expor
 
 /** One-line human-readable summary. */
 export function metadataLine({ lab, variant, seed, session, branch, holds, sessionUntilUs, sessionFinished }: ExportMetadata): string {
-	const short = (name: string): string => oneLine(name, nameCharsMax);
-	const variantParts = variant === undefined ? [] : [`variant ${short(variant)}`];
-	const run = [short(lab), ...variantParts, `seed ${seed}`, ...(session === undefined ? [] : [`session ${short(session)}`])];
+	const truncateName = (name: string): string => oneLine(name, nameCharsMax);
+	const variantParts = variant === undefined ? [] : [`variant ${truncateName(variant)}`];
+	const run = [truncateName(lab), ...variantParts, `seed ${seed}`, ...(session === undefined ? [] : [`session ${truncateName(session)}`])];
 	const unfinishedSuffix = sessionFinished === false ? ", not finished" : "";
 	const length = `${formatTime(sessionUntilUs)} long${unfinishedSuffix}`;
 	const line = `${[...run, ...(branch === 0 ? [] : [`branch ${branch}`]), length].join(", ")}; content: ${holds}`;
@@ -133,6 +133,6 @@ export function metadataAscii(metadata: ExportMetadata, charsMax = Number.POSITI
 	if (full.length <= charsMax) return full;
 	const { nodes: _, kinds: __, search: ___, ...rest } = metadata;
 	const textCharsMax = Math.floor((charsMax - 1_000) / 5 / 6); // five strings, up to six characters per escape
-	const short = Object.entries(rest).map(([name, value]) => [name, typeof value === "string" ? oneLine(value, textCharsMax) : value]);
-	return toAsciiJson(Object.fromEntries(short) as unknown as ExportMetadata);
+	const truncatedEntries = Object.entries(rest).map(([name, value]) => [name, typeof value === "string" ? oneLine(value, textCharsMax) : value]);
+	return toAsciiJson(Object.fromEntries(truncatedEntries) as unknown as ExportMetadata);
 }

@@ -15,12 +15,12 @@ import { formatDurationUs, tryParseDurationUs, usMax } from "./units.ts";
 type NodesCommand = Extract<Command, { readonly nodes: readonly number[] }>;
 
 const usage = "6s to 10s crash one of web-*";
-const oneOf = /\bone\s+of(?=\s)/i;
+const oneOfPattern = /\bone\s+of(?=\s)/i;
 
 /** Whether a scenario line is meant as a hidden fault, even if it is malformed. */
 export function isHiddenFault(line: string): boolean {
 	const plain = stripListBullet(line);
-	return oneOf.test(plain.replace(/".*/s, "")) || /^\s*\d\S*\s+to\s/i.test(plain);
+	return oneOfPattern.test(plain.replace(/".*/s, "")) || /^\s*\d\S*\s+to\s/i.test(plain);
 }
 
 /** @throws GrammarError `command-invalid` */
@@ -33,11 +33,11 @@ export function parseHiddenFault(input: string, plan: Plan): HiddenFault {
 	const toUs = takeTime(cursor, "the latest time, such as 10s", fromUs);
 	const { at } = cursor.peek();
 	const rest = line.slice(at);
-	const oneOfMatch = oneOf.exec(rest);
+	const oneOfMatch = oneOfPattern.exec(rest);
 	if (oneOfMatch === null) cursor.failAt(at, "expected one of before the nodes, such as crash one of web-*");
 	// Replace "one of" with spaces to preserve error positions.
 	const command = parseCommandAt(
-		rest.replace(oneOf, (match) => " ".repeat(match.length)),
+		rest.replace(oneOfPattern, (match) => " ".repeat(match.length)),
 		plan,
 		at,
 	);
@@ -52,12 +52,12 @@ function takeTime(cursor: Cursor, expected: string, min: number): number {
 	return us;
 }
 
-function parseCommandAt(text: string, plan: Plan, at: number): Command {
+function parseCommandAt(text: string, plan: Plan, offset: number): Command {
 	try {
 		return parseCommand(text, plan);
 	} catch (error) {
 		if (!(error instanceof GrammarError)) throw error;
-		throw new GrammarError(error.code, error.complaint, at + error.position, usage);
+		throw new GrammarError(error.code, error.complaint, offset + error.position, usage);
 	}
 }
 
@@ -68,16 +68,16 @@ export function formatHiddenFault({ fromUs, toUs, line }: HiddenFault): string {
 
 /** The candidate nodes. */
 export function nodesOfHiddenFault({ line }: HiddenFault, plan: Plan): readonly number[] {
-	return commandOf(line, plan).nodes;
+	return parseNodesCommand(line, plan).nodes;
 }
 
-/** Returns the command line for one candidate node. @param choose maps the number of candidates to an index */
+/** Selects one candidate node and returns the command line for it. @param choose maps the number of candidates to an index */
 export function commandForOne({ line }: HiddenFault, plan: Plan, choose: (count: number) => number): string {
-	const command = commandOf(line, plan);
+	const command = parseNodesCommand(line, plan);
 	return formatCommand({ ...command, nodes: [command.nodes[choose(command.nodes.length)] as number] }, plan);
 }
 
-function commandOf(line: string, plan: Plan): NodesCommand {
+function parseNodesCommand(line: string, plan: Plan): NodesCommand {
 	return parseCommand(line, plan) as NodesCommand;
 }
 
@@ -88,5 +88,5 @@ export function wasHidden({ atUs, line }: ScheduledCommand, { story, hiddenFault
 
 /** The target node of a lab-issued command if it came from a hidden fault, else null. */
 export function hiddenFaultAt(command: ScheduledCommand, plan: Plan): number | null {
-	return wasHidden(command, plan) ? (commandOf(command.line, plan).nodes[0] ?? null) : null;
+	return wasHidden(command, plan) ? (parseNodesCommand(command.line, plan).nodes[0] ?? null) : null;
 }

@@ -5,7 +5,7 @@ export const nestingMax = 32;
 
 /** @returns the exceeded limit, as the rest of a sentence that begins with the file's name; null if there is none */
 export function exceededJsonLimit(json: string, valuesMax = Number.POSITIVE_INFINITY): string | null {
-	let [depth, values, isInString] = [0, 1, false];
+	let [depth, valueCount, isInString] = [0, 1, false];
 	for (let index = 0; index < json.length; index++) {
 		const character = json[index];
 		if (character === "\\") index++;
@@ -14,7 +14,7 @@ export function exceededJsonLimit(json: string, valuesMax = Number.POSITIVE_INFI
 		else if (character === "]" || character === "}") depth--;
 		else if (character === "[" || character === "{" || character === ",") {
 			if (character !== "," && ++depth > nestingMax) return `is nested too deeply: the limit is ${nestingMax} levels`;
-			if (++values > valuesMax) return `is too large: the limit is ${formatThousands(valuesMax)} values`;
+			if (++valueCount > valuesMax) return `is too large: the limit is ${formatThousands(valuesMax)} values`;
 		}
 	}
 	return null;

@@ -28,9 +28,9 @@ export function nearest(word: string, candidates: readonly string[]): string | u
 	if (word.length === 0 || word.length > comparedCharsMax) return undefined;
 	const lowerWord = word.toLowerCase();
 	// Very short words must match except for case, because one edit would match almost anything.
-	const limit = lowerWord.length < 3 ? 0 : Math.max(1, Math.floor(lowerWord.length / 3));
+	const distanceMax = lowerWord.length < 3 ? 0 : Math.max(1, Math.floor(lowerWord.length / 3));
 	let best: string | undefined;
-	let bestDistance = limit + 1;
+	let bestDistance = distanceMax + 1;
 	for (const candidate of candidates.slice(0, candidatesMax)) {
 		if (candidate.length > comparedCharsMax || Math.abs(candidate.length - lowerWord.length) >= bestDistance) continue;
 		const distance = editDistance(lowerWord, candidate.toLowerCase());

@@ -18,7 +18,7 @@ export interface PlanIndex {
 	nodesMatching(target: string): readonly number[];
 }
 
-const indexes = new WeakMap<Plan, PlanIndex>();
+const indexCache = new WeakMap<Plan, PlanIndex>();
 
 /** `*` matches any characters. Linear in both lengths. */
 export function globMatches(glob: string, name: string): boolean {
@@ -27,12 +27,12 @@ export function globMatches(glob: string, name: string): boolean {
 	const first = parts[0] as string;
 	const last = parts.at(-1) as string;
 	if (name.length < first.length + last.length || !name.startsWith(first) || !name.endsWith(last)) return false;
-	let at = first.length;
+	let offset = first.length;
 	const limit = name.length - last.length;
 	for (const part of parts.slice(1, -1)) {
-		const partIndex = name.indexOf(part, at);
+		const partIndex = name.indexOf(part, offset);
 		if (partIndex < 0 || partIndex + part.length > limit) return false;
-		at = partIndex + part.length;
+		offset = partIndex + part.length;
 	}
 	return true;
 }
@@ -51,11 +51,11 @@ function buildIndex(plan: Plan): PlanIndex {
 	const nodeNames = plan.nodes.map((node) => node.name);
 	const vertexNames = [...nodeNames, ...plan.switches.map((node) => node.name)];
 	const vertices = new Map(vertexNames.map((name, vertex) => [name, vertex]));
-	const count = vertexNames.length;
-	const links = new Map<number, number>();
+	const vertexCount = vertexNames.length;
+	const linkByPairKey = new Map<number, number>();
 	const neighbours = new Map<number, number[]>();
 	const connect = (from: number, to: number, link: number): void => {
-		links.set(from * count + to, link);
+		linkByPairKey.set(from * vertexCount + to, link);
 		const list = neighbours.get(from);
 		if (list === undefined) neighbours.set(from, [to]);
 		else list.push(to);
@@ -69,16 +69,16 @@ function buildIndex(plan: Plan): PlanIndex {
 		vertexNames,
 		nodeNames,
 		vertexOf: (name) => vertices.get(name),
-		linkBetween: (a, b) => links.get(a * count + b),
+		linkBetween: (a, b) => linkByPairKey.get(a * vertexCount + b),
 		neighboursOf: (vertex) => neighbours.get(vertex) ?? [],
 		nodesMatching: (target) => nodesMatching(plan, vertices, target),
 	};
 }
 
 export function planIndexOf(plan: Plan): PlanIndex {
-	const cached = indexes.get(plan);
+	const cached = indexCache.get(plan);
 	if (cached !== undefined) return cached;
 	const index = buildIndex(plan);
-	indexes.set(plan, index);
+	indexCache.set(plan, index);
 	return index;
 }

@@ -1,6 +1,7 @@
 /**
  * A compiled lab: all inputs of a run except the seed, the commands and the service code. Plain data with integer indices, so that
- * it can be stored in the session, sent to threads and compared byte for byte. Produced by shared/lab, consumed by core.
+ * it can be stored in the session, sent to threads and compared byte for byte. Produced by shared/lab, consumed by core. Property
+ * names are part of the session format.
  *
  * Vertices of the network graph are numbered nodes first (`0 .. nodes.length - 1`), then switches (a region is a switch too): vertex
  * `nodes.length + i` is `switches[i]`.
@@ -54,6 +55,7 @@ export interface LinkModel {
 
 export interface LinkPlan {
 	readonly name: string;
+	/** `a` and `b` are the vertex indices of the two ends. */
 	readonly a: number;
 	readonly b: number;
 	/** From a to b. */
@@ -145,12 +147,12 @@ export interface Plan {
 	readonly nodes: readonly NodePlan[];
 	readonly switches: readonly SwitchPlan[];
 	readonly links: readonly LinkPlan[];
-	/** The scenario. */
+	/** The scenario: timed commands, sorted by time. */
 	readonly story: readonly ScheduledCommand[];
 	/** Absent if there are none. */
 	readonly hiddenFaults?: readonly HiddenFault[];
 	readonly checks: readonly CheckPlan[];
-	/** Every name a service may use for messages, timers, spans and measures; sorted, indexed by events. */
+	/** String table of the message, timer, span, measurement and fact names that services may use. Sorted; events refer to it by index. */
 	readonly names: readonly string[];
 }
 

@@ -80,10 +80,10 @@ export function tryParseBitsPerSecond(text: string): number | undefined {
 }
 
 /** In the largest unit that divides the rate, so that nothing is rounded. */
-export function formatBitsPerSecond(bits: number): string {
-	if (bits === 0) return "unlimited";
-	const [unit, scale] = bitScales.find(([, candidate]) => bits % candidate === 0) as readonly [string, number];
-	return `${bits / scale}${unit}/s`;
+export function formatBitsPerSecond(bitsPerSecond: number): string {
+	if (bitsPerSecond === 0) return "unlimited";
+	const [unit, scale] = bitScales.find(([, candidate]) => bitsPerSecond % candidate === 0) as readonly [string, number];
+	return `${bitsPerSecond / scale}${unit}/s`;
 }
 
 /** Parses `512B`, `64kB` (decimal) or `64KiB` (binary), up to GB and GiB. */

@@ -40,16 +40,16 @@ const asciiSymbols: ReadonlyMap<string, string> = new Map([
 	["≥", ">="],
 	["≠", "!="],
 ]);
-const spacedQuantity = "[+-]?\\d+(?:\\.\\d+)?\\s+(?:[uµμ]s|ms|s|min|h|d|%|ppm|x|[kmg]?bit\\/s)(?![^\\s,{}<>=!])";
+const spacedQuantityPattern = "[+-]?\\d+(?:\\.\\d+)?\\s+(?:[uµμ]s|ms|s|min|h|d|%|ppm|x|[kmg]?bit\\/s)(?![^\\s,{}<>=!])";
 // A word ends before an arrow, so that `a->b` is three tokens although names may hold hyphens.
-const word = `(?:(?!->)[^\\s,{}"“”„<>=!→≤≥≠])+|[=!]`;
+const wordPattern = `(?:(?!->)[^\\s,{}"“”„<>=!→≤≥≠])+|[=!]`;
 const tokenPattern = new RegExp(
-	`[\\s,]+|(->|→)|(<=|>=|==|!=|<|>|[≤≥≠])|(\\{)|(\\})|("(?:[^"\\\\]|\\\\.)*"|[“”„][^“”„"]*[“”])|(${spacedQuantity}|${word})`,
+	`[\\s,]+|(->|→)|(<=|>=|==|!=|<|>|[≤≥≠])|(\\{)|(\\})|("(?:[^"\\\\]|\\\\.)*"|[“”„][^“”„"]*[“”])|(${spacedQuantityPattern}|${wordPattern})`,
 	"siuy",
 );
 const kindsByGroup: readonly TokenKind[] = ["arrow", "compare", "open", "close", "text", "word"];
 
-function textOf(kind: TokenKind, source: string): string | undefined {
+function tokenText(kind: TokenKind, source: string): string | undefined {
 	if (kind === "text") return source.startsWith('"') ? unquote(source) : source.slice(1, -1);
 	return asciiSymbols.get(source) ?? (kind === "word" && /\s/.test(source) ? normaliseQuantity(source) : source);
 }
@@ -92,7 +92,7 @@ export class Cursor {
 			const group = match.findIndex((part, index) => index > 0 && part !== undefined);
 			if (group > 0) {
 				const kind = kindsByGroup[group - 1] as TokenKind;
-				const text = textOf(kind, match[0]);
+				const text = tokenText(kind, match[0]);
 				if (text === undefined) this.failAt(at, 'a quoted text has an escape other than \\" \\\\ \\n \\t \\uXXXX');
 				tokens.push({ kind, text, at });
 			}
@@ -143,13 +143,13 @@ export class Cursor {
 	}
 
 	failAt(position: number, message: string): never {
-		const typo = this.#typoAt(position);
+		const typo = this.#findTypoAt(position);
 		if (typo === undefined) throw new GrammarError(this.#code, message, position, this.usage);
 		throw new GrammarError(this.#code, `${message} (${typo.message})`, typo.at, this.usage);
 	}
 
 	/** Finds a likely wrong character in the rejected word or just before it. */
-	#typoAt(position: number): Typo | undefined {
+	#findTypoAt(position: number): Typo | undefined {
 		const { line } = this;
 		const start = /\d,$/.test(line.slice(0, position)) ? line.slice(0, position - 1).search(/\d+$/) : position;
 		const typo = findTypo(/^\S*/.exec(line.slice(start))?.[0] ?? "");

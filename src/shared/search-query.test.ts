@@ -2,8 +2,11 @@ import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../test/support/tiny-plan.ts";
 import { completeSearch, isSearchError, matchesSearch, parseSearch, type SearchableEvent, type SearchQuery } from "./search-query.ts";
 
-const idle = { services: [] };
-const plan = tinyPlan({ nodes: { crowd: idle, "web-1": idle, "web-2": idle, "web-3": idle }, links: [{ a: "crowd", b: "web-1" }] }, new Map());
+const emptyNode = { services: [] };
+const plan = tinyPlan(
+	{ nodes: { crowd: emptyNode, "web-1": emptyNode, "web-2": emptyNode, "web-3": emptyNode }, links: [{ a: "crowd", b: "web-1" }] },
+	new Map(),
+);
 
 function parse(line: string): SearchQuery {
 	const query = parseSearch(line, plan);

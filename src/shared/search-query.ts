@@ -22,6 +22,7 @@ export interface SearchQuery {
 }
 
 export interface SearchError {
+	/** Zero-based offset of the invalid term in the line. */
 	readonly at: number;
 	readonly message: string;
 }
@@ -44,7 +45,7 @@ const kindGroups: { readonly [word: string]: readonly EventKind[] } = {
 const patternCharsMax = 200;
 const termPattern = /\s*(?:&&\s*)?(?:(\w+)(=|~|>=|<=|>|<)(?:\/((?:\\.|[^/\\])*)\/|"([^"]*)"|([^\s]+))|"([^"]*)"|([^\s]+))/y;
 
-interface Draft {
+interface QueryDraft {
 	nodes: number[];
 	kinds: EventKind[];
 	texts: RegExp[];
@@ -57,7 +58,7 @@ function escapeRegExp(text: string): string {
 	return text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
 }
 
-function addWordTerm(draft: Draft, word: string): undefined {
+function addWordTerm(draft: QueryDraft, word: string): undefined {
 	draft.words.push(word.toLowerCase());
 	draft.texts.push(new RegExp(escapeRegExp(word), "i"));
 }
@@ -69,7 +70,7 @@ function resolveKinds(value: string): readonly EventKind[] {
 	return value.length < 3 ? [] : eventKinds.filter((kind) => kind.toLowerCase().includes(value.toLowerCase()));
 }
 
-function addPatternTerm(draft: Draft, source: string): string | undefined {
+function addPatternTerm(draft: QueryDraft, source: string): string | undefined {
 	if (source.length > patternCharsMax) return `a pattern can have at most ${patternCharsMax} characters`;
 	try {
 		draft.texts.push(new RegExp(source, "i"));
@@ -81,7 +82,7 @@ function addPatternTerm(draft: Draft, source: string): string | undefined {
 
 /** @returns an error message, or undefined on success */
 function addFieldTerm(
-	draft: Draft,
+	draft: QueryDraft,
 	plan: Plan,
 	term: { readonly field: string; readonly operator: string; readonly value: string; readonly isPattern: boolean },
 ) {
@@ -116,7 +117,7 @@ function addFieldTerm(
 
 export function parseSearch(input: string, plan: Plan): SearchQuery | SearchError {
 	const line = normaliseLine(input).replace(/[“”„]/g, '"');
-	const draft: Draft = { nodes: [], kinds: [], texts: [], words: [], fromUs: undefined, toUs: undefined };
+	const draft: QueryDraft = { nodes: [], kinds: [], texts: [], words: [], fromUs: undefined, toUs: undefined };
 	let at = 0;
 	while (line.slice(at).trim() !== "") {
 		termPattern.lastIndex = at;
@@ -140,7 +141,7 @@ export function isSearchError(query: SearchQuery | SearchError): query is Search
 /** Completions of the last term, as whole lines. */
 export function completeSearch(line: string, plan: Plan): readonly string[] {
 	const partial = /\S*$/.exec(line)?.[0] ?? "";
-	const before = line.slice(0, line.length - partial.length);
+	const textBeforePartial = line.slice(0, line.length - partial.length);
 	const [field, value] = partial.split("=", 2) as [string, string | undefined];
 	const options =
 		value === undefined
@@ -153,7 +154,7 @@ export function completeSearch(line: string, plan: Plan): readonly string[] {
 	return options
 		.filter((option) => option.startsWith(partial) && option !== partial)
 		.slice(0, 12)
-		.map((option) => before + option);
+		.map((option) => textBeforePartial + option);
 }
 
 export interface SearchableEvent {

@@ -91,6 +91,7 @@ export interface SessionHead {
 	readonly digest: Uint8Array;
 	/** False if the recording was interrupted or is still in progress. */
 	readonly finished: boolean;
+	/** Results of the checks. */
 	readonly verdicts: readonly RecordedCheckResult[];
 }
 
@@ -99,8 +100,9 @@ export interface SessionBranch {
 	readonly branch: number;
 	/** -1 for the main branch. */
 	readonly parent: number;
-	/** Number of events shared with the parent, and so the index of the branch's first own event. */
+	/** Number of events shared with the parent, which is also the index of the first event after the branch point. */
 	readonly forkIndex: number;
+	/** Simulation time of the branch point. */
 	readonly forkUs: number;
 	readonly name: string;
 	readonly head: SessionHead;
@@ -141,12 +143,12 @@ export interface LabFile {
 }
 
 export const guideFile = "guide.md";
-/** The lab file with the title of the lesson that a session was forked from. */
+/** Companion file that contains the title of the lesson from which a session was branched. */
 export const lessonTitleFile = "lesson.txt";
 
 /**
  * Key of an extension field of the session or one of its parts. Later versions store new data in such fields, so that this version
- * can preserve and seal it without understanding it.
+ * can preserve the data and include it in the seal (the file's integrity hash) without interpreting it.
  */
 export interface FieldName {
 	readonly subject: "session" | "run" | "branch" | "note" | "answer";
@@ -158,7 +160,10 @@ export interface FieldName {
 /** The author of the session. */
 export const personField: FieldName = { subject: "session", of: 0, name: "person" };
 
-/** `annotations`: headers, check results, notes, answers, fields and files, which only the seal protects. */
+/**
+ * `annotations`: headers, check results, notes, answers, fields and files, which are covered by the seal but not by the event
+ * digest.
+ */
 export type DamagedPart = "end" | "pages" | "events" | "commands" | "annotations";
 
 /** Describes the damage to a session and how much of it can be trusted. */

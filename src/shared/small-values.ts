@@ -24,79 +24,79 @@ export function encodeSmall(value: PlainValue): ByteRange | null {
 }
 
 /** @returns the offset after the value, or -1 if it needs the general encoder */
-function write(value: PlainValue | undefined, at: number): number {
-	if (at > bytesMax - headroomBytes) return -1;
-	if (typeof value === "number") return writeNumber(value, at);
-	if (typeof value === "string") return writeText(value, at);
-	if (typeof value === "boolean") target[at] = value ? markers.true : markers.false;
-	else if (value === null) target[at] = markers.nil;
+function write(value: PlainValue | undefined, offset: number): number {
+	if (offset > bytesMax - headroomBytes) return -1;
+	if (typeof value === "number") return writeNumber(value, offset);
+	if (typeof value === "string") return writeString(value, offset);
+	if (typeof value === "boolean") target[offset] = value ? markers.true : markers.false;
+	else if (value === null) target[offset] = markers.nil;
 	else if (value === undefined) return -1;
-	else if (value.constructor === Object) return writeMap(value as { readonly [key: string]: PlainValue }, at);
-	else return Array.isArray(value) && value.constructor === Array ? writeList(value, at) : -1;
-	return at + 1;
+	else if (value.constructor === Object) return writeMap(value as { readonly [key: string]: PlainValue }, offset);
+	else return Array.isArray(value) && value.constructor === Array ? writeList(value, offset) : -1;
+	return offset + 1;
 }
 
-function writeNumber(value: number, at: number): number {
+function writeNumber(value: number, offset: number): number {
 	if (value >>> 0 !== value) {
 		if (value >> 0 === value) return -1;
-		target[at] = markers.float;
-		targetView.setFloat64(at + 1, value);
-		return at + 9;
+		target[offset] = markers.float;
+		targetView.setFloat64(offset + 1, value);
+		return offset + 9;
 	}
 	if (value < 0x80) {
-		target[at] = value;
-		return at + 1;
+		target[offset] = value;
+		return offset + 1;
 	}
 	if (value < 0x100) {
-		target[at] = markers.uint8;
-		target[at + 1] = value;
-		return at + 2;
+		target[offset] = markers.uint8;
+		target[offset + 1] = value;
+		return offset + 2;
 	}
 	if (value < 0x10000) {
-		target[at] = markers.uint16;
-		target[at + 1] = value >>> 8;
-		target[at + 2] = value;
-		return at + 3;
+		target[offset] = markers.uint16;
+		target[offset + 1] = value >>> 8;
+		target[offset + 2] = value;
+		return offset + 3;
 	}
-	target[at] = markers.uint32;
-	target[at + 1] = value >>> 24;
-	target[at + 2] = value >>> 16;
-	target[at + 3] = value >>> 8;
-	target[at + 4] = value;
-	return at + 5;
+	target[offset] = markers.uint32;
+	target[offset + 1] = value >>> 24;
+	target[offset + 2] = value >>> 16;
+	target[offset + 3] = value >>> 8;
+	target[offset + 4] = value;
+	return offset + 5;
 }
 
-function writeText(text: string, at: number): number {
+function writeString(text: string, offset: number): number {
 	const { length } = text;
 	if (length > stringLengthMax) return -1;
-	target[at] = markers.text | length;
+	target[offset] = markers.text | length;
 	for (let i = 0; i < length; i++) {
 		const code = text.charCodeAt(i);
 		if (code >= 0x80) return -1;
-		target[at + 1 + i] = code;
+		target[offset + 1 + i] = code;
 	}
-	return at + 1 + length;
+	return offset + 1 + length;
 }
 
-function writeMap(value: { readonly [key: string]: PlainValue }, at: number): number {
-	let end = at + 1;
+function writeMap(value: { readonly [key: string]: PlainValue }, offset: number): number {
+	let end = offset + 1;
 	let count = 0;
 	// biome-ignore lint/suspicious/noForIn: avoids allocating a key array; a plain object inherits no enumerable keys
 	for (const key in value) {
-		end = writeText(key, end);
+		end = writeString(key, end);
 		if (end < 0) return -1;
 		end = write(value[key], end);
 		if (end < 0) return -1;
 		count++;
 	}
-	target[at] = markers.map | count;
+	target[offset] = markers.map | count;
 	return count > itemsMax ? -1 : end;
 }
 
-function writeList(value: readonly PlainValue[], at: number): number {
+function writeList(value: readonly PlainValue[], offset: number): number {
 	if (value.length > itemsMax) return -1;
-	target[at] = markers.list | value.length;
-	let end = at + 1;
+	target[offset] = markers.list | value.length;
+	let end = offset + 1;
 	for (let i = 0; i < value.length && end >= 0; i++) end = write(value[i], end);
 	return end;
 }
@@ -129,7 +129,7 @@ function read(): PlainValue | undefined {
 	if (marker < markers.map) return marker;
 	if (marker < markers.list) return readMap(marker & 0x0f);
 	if (marker < markers.text) return readList(marker & 0x0f);
-	if (marker < markers.nil) return readText(marker & 0x1f);
+	if (marker < markers.nil) return readString(marker & 0x1f);
 	switch (marker) {
 		case markers.nil:
 			return null;
@@ -148,10 +148,10 @@ function read(): PlainValue | undefined {
 	}
 }
 
-function readUint(bytes: number): number | undefined {
-	if (position + bytes > sourceEnd) return undefined;
+function readUint(byteCount: number): number | undefined {
+	if (position + byteCount > sourceEnd) return undefined;
 	let value = 0;
-	for (let i = 0; i < bytes; i++) value = (value << 8) | (source[position++] as number);
+	for (let i = 0; i < byteCount; i++) value = (value << 8) | (source[position++] as number);
 	return value >>> 0;
 }
 
@@ -168,7 +168,7 @@ function readKey(length: number): string | undefined {
 	return key;
 }
 
-function readText(length: number): string | undefined {
+function readString(length: number): string | undefined {
 	if (position + length > sourceEnd) return undefined;
 	const slot = cacheSlot(length);
 	const cached = stringCache[slot] as string;

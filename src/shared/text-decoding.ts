@@ -19,7 +19,7 @@ const signatures: readonly (readonly [start: string, format: string])[] = [
 ];
 
 /** Without a byte-order mark, UTF-16 is recognised by the zero half of a leading ASCII character. */
-function unicodeEncodingOf([first, second]: Uint8Array): Encoding {
+function detectUnicodeEncoding([first, second]: Uint8Array): Encoding {
 	if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return "utf-16le";
 	if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return "utf-16be";
 	return "utf-8";
@@ -34,18 +34,21 @@ function decodeStrictly(bytes: Uint8Array, encoding: Encoding): string | null {
 	}
 }
 
-/** Some Windows-1252 sequences (`ß“`) are valid UTF-8 by chance, but they give no Western letters, punctuation or words. */
-const deliberateUtf8 = /[\u00a0-\u00ff\u2010-\u20ac]|[\u0100-\ufffc]{2}/;
+/**
+ * Matches text that is almost certainly real UTF-8. Windows-1252 bytes that are valid UTF-8 by chance (`ß“`) decode to a single
+ * non-Western character, which does not match.
+ */
+const genuineUtf8Pattern = /[\u00a0-\u00ff\u2010-\u20ac]|[\u0100-\ufffc]{2}/;
 /** Bytes that Windows-1252 leaves undefined, or a word in a code page of another script. */
-const otherCodePage = /[\u0080-\u009f]|[\u00c0-\u00ff]{5}/;
+const otherCodePagePattern = /[\u0080-\u009f]|[\u00c0-\u00ff]{5}/;
 
-/** Refuses a file that Windows-1252 would evidently garble. */
+/** Throws if the file appears to mix encodings or to use another code page. */
 function decodeWindows1252(bytes: Uint8Array, fileName: string): string {
 	const asUtf8 = new TextDecoder("utf-8").decode(bytes);
 	// Streaming avoids a fast path in some Node releases that decodes this encoding as Latin-1.
 	const text = new TextDecoder("windows-1252").decode(bytes, { stream: true });
-	const isMixed = text.startsWith("\u00ef\u00bb\u00bf") || deliberateUtf8.test(asUtf8);
-	if (!isMixed && !otherCodePage.test(text)) return text;
+	const isMixed = text.startsWith("\u00ef\u00bb\u00bf") || genuineUtf8Pattern.test(asUtf8);
+	if (!isMixed && !otherCodePagePattern.test(text)) return text;
 	const lines = asUtf8.slice(0, asUtf8.indexOf("\ufffd")).split("\n");
 	const position = `${lines.length}:${(lines.at(-1) as string).length + 1}`;
 	throw new QuorateError("lab-invalid", `${fileName}:${position}: the file is not UTF-8, UTF-16 or Windows-1252 text, or it mixes them`, { advice });
@@ -56,7 +59,7 @@ export function decodeText(bytes: Uint8Array, fileName: string): string {
 	const start = String.fromCharCode(...bytes.subarray(0, 5));
 	const signature = signatures.find(([prefix]) => start.startsWith(prefix));
 	if (signature !== undefined) throw new QuorateError("lab-invalid", `${fileName} is ${signature[1]}, not a text file`, { advice });
-	const encoding = unicodeEncodingOf(bytes);
+	const encoding = detectUnicodeEncoding(bytes);
 	const text = decodeStrictly(bytes, encoding) ?? (encoding === "utf-8" && !bytes.includes(0) ? decodeWindows1252(bytes, fileName) : null);
 	if (text === null || text.includes("\0"))
 		throw new QuorateError("lab-invalid", `${fileName} is not a text file: it contains zero bytes or invalid characters`, { advice });

@@ -25,18 +25,18 @@ export function normaliseLineEnds(text: string): string {
 
 /** Normalises spaces, hyphens and line endings, and removes invisible characters. */
 export function normaliseText(original: string): NormalisedText {
-	const removed = [...original.matchAll(invisible)].map(({ index }) => index);
+	const removedOffsets = [...original.matchAll(invisible)].map(({ index }) => index);
 	const text = normaliseLine(normaliseLineEnds(original));
-	if (removed.length === 0) return { text, originalOffset: (offset) => offset };
+	if (removedOffsets.length === 0) return { text, originalOffset: (offset) => offset };
 	return {
 		text,
 		originalOffset(offset) {
-			let at = offset;
-			for (const position of removed) {
-				if (position > at) break;
-				at++;
+			let adjustedOffset = offset;
+			for (const position of removedOffsets) {
+				if (position > adjustedOffset) break;
+				adjustedOffset++;
 			}
-			return at;
+			return adjustedOffset;
 		},
 	};
 }
@@ -80,8 +80,8 @@ function fromFullWidth(character: string): string | undefined {
 }
 
 function explainLookAlike(character: string): string | undefined {
-	const plain = fromFullWidth(character);
-	if (plain !== undefined) return `"${character}" is a full-width character; type ${plain} instead`;
+	const ascii = fromFullWidth(character);
+	if (ascii !== undefined) return `"${character}" is a full-width character; type ${ascii} instead`;
 	for (const { characters, name, replacement } of lookAlikes) {
 		const index = characters.indexOf(character);
 		if (index >= 0) return `"${character}" is ${name}; type ${typeof replacement === "string" ? replacement : replacement[index]} instead`;
@@ -104,11 +104,12 @@ export function findTypo(text: string): Typo | undefined {
 
 /** A comma is a decimal separator in some locales (`1,5`) and a thousands separator in others (`1,000`). */
 function commaMessage(text: string, at: number): string {
-	const before = /\d+$/.exec(text.slice(0, at))?.[0] ?? "";
+	const digitsBefore = /\d+$/.exec(text.slice(0, at))?.[0] ?? "";
 	const groups = /^(?:,\d{3})+(?!\d)/.exec(text.slice(at))?.[0];
-	if (groups !== undefined && before !== "0") return `"," between digits; type ${before}${groups.replaceAll(",", "")} for thousands, or a point for a fraction`;
-	const after = /^\d+/.exec(text.slice(at + 1))?.[0] ?? "";
-	return `"," in a number; type a point instead: ${before}.${after}`;
+	if (groups !== undefined && digitsBefore !== "0")
+		return `"," between digits; type ${digitsBefore}${groups.replaceAll(",", "")} for thousands, or a point for a fraction`;
+	const digitsAfter = /^\d+/.exec(text.slice(at + 1))?.[0] ?? "";
+	return `"," in a number; type a point instead: ${digitsBefore}.${digitsAfter}`;
 }
 
 /** Suffix for an error message, such as ` ("–" is a long dash; type - instead)`, or empty. */

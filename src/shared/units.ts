@@ -44,7 +44,7 @@ export function parseDurationUs(text: string): number {
 	return us;
 }
 
-/** `1,000,000` */
+/** Adds thousands separators: `1,000,000`. */
 export function formatThousands(count: number): string {
 	return String(count).replace(/\B(?=(\d{3})+$)/g, ",");
 }
@@ -58,15 +58,15 @@ export function formatCount(count: number, singular: string, plural = `${singula
 export function formatDurationUs(us: number): string {
 	const magnitude = Math.abs(us);
 	const [unit, scale] = magnitude >= 1_000_000 ? ["s", 1_000_000] : magnitude >= 1_000 ? ["ms", 1_000] : ["us", 1];
-	const whole = Math.floor(magnitude / Number(scale));
-	const rest = magnitude - whole * Number(scale);
-	const digits =
-		rest === 0
+	const integerPart = Math.floor(magnitude / Number(scale));
+	const remainder = magnitude - integerPart * Number(scale);
+	const fraction =
+		remainder === 0
 			? ""
-			: `.${String(rest)
+			: `.${String(remainder)
 					.padStart(String(scale).length - 1, "0")
 					.replace(/0+$/, "")}`;
-	return `${us < 0 ? "-" : ""}${whole}${digits}${unit}`;
+	return `${us < 0 ? "-" : ""}${integerPart}${fraction}${unit}`;
 }
 
 /** Like `formatDurationUs`, for display: `1.5 ms`, `20 µs`. */

@@ -21,7 +21,7 @@ export interface WindowActionEntry {
 	readonly group: ActionGroup;
 	/** As displayed in the shortcut list: `.`, `Space`, `Ctrl K`. */
 	readonly keys?: readonly string[];
-	/** Actions with the same value share one row in the shortcut list. */
+	/** Actions with the same value share one row in the shortcut list: `stage` for the main views, `side` for the side panels. */
 	readonly line?: "stage" | "side" | "message";
 	/** The action applies to the displayed run. */
 	readonly needsRun?: boolean;

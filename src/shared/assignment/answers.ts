@@ -16,13 +16,13 @@ export interface StudentAnswer extends Pick<BlockProgress, "verdict" | "warning"
 	readonly question: MarkedBlock;
 	/** Null if there is no answer. A draft counts: it is handed in even if the student forgot to submit it. */
 	readonly input: AnswerInput | null;
-	/** The run that the question's text refers to. */
+	/** The run point (run and simulation time) that the question's text refers to. */
 	readonly before: RunPoint | null;
-	/** The run that the answer refers to: for a task, where the attempt ended. */
+	/** The run point that the answer refers to; for a task, the end of the attempt. */
 	readonly point: RunPoint | null;
 }
 
-function inputOf({ block, answer, before, after, verdict, warning }: BlockProgress, { draft }: BlockWork): AnswerInput | null {
+function extractInput({ block, answer, before, after, verdict, warning }: BlockProgress, { draft }: BlockWork): AnswerInput | null {
 	if (block.kind === "task") {
 		const lines = after?.commands.slice(before?.commands.length).map(({ line }) => line) ?? [];
 		return verdict === null && warning === null ? null : { chosen: [], text: lines.join("; ").slice(0, lessonLimits.textChars) || "–" };
@@ -39,13 +39,13 @@ export function* deriveAnswers({ lesson, seed, log }: LoggedLesson): Simulated<r
 		const progress = blocks.find(({ key }) => key === question.id);
 		if (progress === undefined) return { question, input: null, before: null, point: null, verdict: null, warning: null };
 		const { before, after, verdict, warning } = progress;
-		const input = inputOf(progress, work.blocks.get(question.id) ?? untouched);
+		const input = extractInput(progress, work.blocks.get(question.id) ?? untouched);
 		const point = question.kind === "task" || question.kind === "try" ? after : before;
 		return { question, input, before, point: warning === "runMissing" ? null : point, verdict, warning };
 	});
 }
 
-/** The fewest runs that contain the points of all given answers. */
+/** The smallest set of run points whose runs pass through the run points of all given answers. */
 export function runsOf(answers: readonly StudentAnswer[]): readonly RunPoint[] {
 	let runs: readonly RunPoint[] = [];
 	for (const { point, input } of answers)

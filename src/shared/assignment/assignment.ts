@@ -62,8 +62,8 @@ interface ReadOptions<Schema extends z.ZodType> {
 }
 
 function parseFile<Schema extends z.ZodType>(json: string, { format, schema, fileName }: ReadOptions<Schema>): Infer<Schema> {
-	const limit = exceededJsonLimit(json, assignmentLimits.fileValues);
-	if (limit !== null) throw new QuorateError("usage", `${fileName} ${limit}`);
+	const exceededLimit = exceededJsonLimit(json, assignmentLimits.fileValues);
+	if (exceededLimit !== null) throw new QuorateError("usage", `${fileName} ${exceededLimit}`);
 	const value = tryParseJson(json);
 	if (value === undefined && json.includes(format)) throw damagedError(fileName, "it is incomplete, or not valid JSON");
 	const { format: actualFormat, version } = (typeof value === "object" && value !== null ? value : {}) as {
@@ -82,16 +82,16 @@ function parseFile<Schema extends z.ZodType>(json: string, { format, schema, fil
 	try {
 		const result = schema.safeParse(value);
 		if (result.success) return result.data as Infer<Schema>;
-		const [problem] = result.error.issues;
-		throw damagedError(fileName, `${problem?.message ?? "unreadable"} at ${problem?.path.join(".") ?? ""}`);
+		const [issue] = result.error.issues;
+		throw damagedError(fileName, `${issue?.message ?? "unreadable"} at ${issue?.path.join(".") ?? ""}`);
 	} catch (error) {
 		// The validator overflows the stack when it has collected very many issues.
 		throw error instanceof RangeError ? damagedError(fileName, "many of its values are not valid") : error;
 	}
 }
 
-function damagedError(fileName: string, problem: string): QuorateError {
-	return new QuorateError("usage", `${fileName} is damaged: ${problem}`, { advice: "Use the file as Quorate has saved it." });
+function damagedError(fileName: string, issue: string): QuorateError {
+	return new QuorateError("usage", `${fileName} is damaged: ${issue}`, { advice: "Use the file as Quorate has saved it." });
 }
 
 function tryParseJson(json: string): unknown {

@@ -1,10 +1,10 @@
-/** The marking rules specific to format 1 hand-ins, so that an update takes no points away. Pure. */
+/** Legacy marking rules for format 1 hand-ins, so that a newer version of Quorate does not lower their marks. Pure. */
 import { isExpression } from "../lesson/expressions.ts";
 import { type RunPoint, type Simulated, valuesAt } from "../lesson/simulation.ts";
 import type { QuestionMark } from "./points.ts";
 import type { MarkedBlock } from "./questions.ts";
 
-/** Format 1 took the first number in a text, and ignored units. */
+/** Parses a number as format 1 did: takes the first number in the text and ignores units. */
 export function readFormat1Number(text: string): number | null {
 	const digits = /^[^\d+-]*([+-]?\d[\d.,\s]*)/.exec(text.trim())?.[1]?.replaceAll(/\s/g, "");
 	if (digits === undefined) return null;
@@ -21,13 +21,13 @@ export interface Format1Answer {
 }
 
 export function* withFormat1Rules(mark: QuestionMark, { question, typed, point }: Format1Answer): Simulated<QuestionMark> {
-	// The engine would count a task whose goal was reached before it began.
+	// No answer gives no points. Otherwise the lesson engine would credit a task whose goal was already met when it started.
 	if (typed === undefined) return { ...mark, answer: "", state: "none", points: 0 };
 	if (question.kind === "try") return { ...mark, answer: typed };
 	if (question.kind !== "number") return mark;
 	const { answer, tolerance } = question;
-	const printed = isExpression(answer) ? (yield* valuesAt(point, [answer])).get(answer)?.text : answer;
-	const [expected, given] = [readFormat1Number(printed ?? ""), readFormat1Number(typed)];
-	const wasRight = expected !== null && given !== null && Math.abs(given - expected) <= tolerance + 1e-9;
-	return wasRight ? { ...mark, state: "right", points: mark.pointsMax } : mark;
+	const expectedText = isExpression(answer) ? (yield* valuesAt(point, [answer])).get(answer)?.text : answer;
+	const [expected, actual] = [readFormat1Number(expectedText ?? ""), readFormat1Number(typed)];
+	const isCorrectInFormat1 = expected !== null && actual !== null && Math.abs(actual - expected) <= tolerance + 1e-9;
+	return isCorrectInFormat1 ? { ...mark, state: "right", points: mark.pointsMax } : mark;
 }

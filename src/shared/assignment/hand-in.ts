@@ -42,7 +42,7 @@ const handInLesson = z.strictObject({
 	lesson: lessonId,
 	seed: z.int().min(0),
 	log: actionLog,
-	/** Which run of the file shows each answer. Marks do not depend on these recordings. */
+	/** For each question, the index in the file of the run that shows the answer. Marks do not depend on these recordings. */
 	runs: list(z.strictObject({ question: text(63), run: runIndex }), lessonLimits.steps * lessonLimits.blocks),
 });
 

@@ -39,6 +39,7 @@ export const markedHandIn = z.strictObject({
 	/** From the hand-in, or from the file name if the hand-in is unreadable. */
 	student: studentSchema,
 	assignment: assignmentId.nullable(),
+	/** Copy of `HandInHeader.work`: a random id that identifies copies of the same hand-in. */
 	work: text(16),
 	/** False if nothing could be marked. The hand-in then has no total, which differs from 0. */
 	isMarked: z.boolean(),

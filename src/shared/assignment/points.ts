@@ -31,38 +31,42 @@ export interface QuestionMark {
 
 export const defaultPoints = 2;
 
-const creditOfVerdict = (verdict: Verdict | null): number | undefined => (verdict === null || "problem" in verdict ? undefined : Number(verdict.isRight));
+const verdictToCredit = (verdict: Verdict | null): number | undefined => (verdict === null || "problem" in verdict ? undefined : Number(verdict.isRight));
 
 /** Credit for an answer, from 0 to 1; undefined if the teacher has to decide. */
-function* creditOf(question: MarkedBlock, { question: shown, point, verdict }: StudentAnswer, answer: AnswerInput): Simulated<number | undefined> {
+function* computeCredit(
+	question: MarkedBlock,
+	{ question: displayedQuestion, point, verdict }: StudentAnswer,
+	answer: AnswerInput,
+): Simulated<number | undefined> {
 	switch (question.kind) {
 		case "choice": {
-			const right = question.options.filter(({ isRight }) => isRight).length;
+			const correctOptionCount = question.options.filter(({ isRight }) => isRight).length;
 			const chosen = new Set(answer.chosen);
-			const correctCount = [...chosen].filter((option) => question.options[option]?.isRight === true).length;
+			const correctChosenCount = [...chosen].filter((option) => question.options[option]?.isRight === true).length;
 			// A corrected key can accept several options of a question that allows only one.
-			if (!question.severalRight) return chosen.size === 1 ? correctCount : 0;
-			return Math.max(0, correctCount - (chosen.size - correctCount)) / Math.max(1, right);
+			if (!question.severalRight) return chosen.size === 1 ? correctChosenCount : 0;
+			return Math.max(0, correctChosenCount - (chosen.size - correctChosenCount)) / Math.max(1, correctOptionCount);
 		}
 		case "number":
 		case "select":
-			return creditOfVerdict(yield* judge(question, answer, point));
+			return verdictToCredit(yield* judge(question, answer, point));
 		case "order": {
-			const items = shown.kind === "order" ? answer.chosen.map((item) => shown.items[item]) : [];
-			const { items: right } = question;
-			if (right.every((item, index) => items[index] === item)) return 1;
-			return right.slice(1).filter((item, index) => items.indexOf(item) === items.indexOf(right[index]) + 1).length / right.length;
+			const items = displayedQuestion.kind === "order" ? answer.chosen.map((item) => displayedQuestion.items[item]) : [];
+			const { items: correctOrder } = question;
+			if (correctOrder.every((item, index) => items[index] === item)) return 1;
+			return correctOrder.slice(1).filter((item, index) => items.indexOf(item) === items.indexOf(correctOrder[index]) + 1).length / correctOrder.length;
 		}
 		case "write":
 			return undefined;
 		case "task":
 		case "try":
-			return creditOfVerdict(verdict);
+			return verdictToCredit(verdict);
 	}
 }
 
 /** Rounds down to half points. Only a fully correct answer gets the maximum. */
-function pointsOf(credit: number, pointsMax: number): number {
+function creditToPoints(credit: number, pointsMax: number): number {
 	return credit === 1 ? pointsMax : Math.min(Math.floor(credit * pointsMax * 2) / 2, Math.max(0, pointsMax - 0.5));
 }
 
@@ -88,22 +92,22 @@ function* expectedText(question: MarkedBlock, point: RunPoint | null): Simulated
 }
 
 /** @param question from the key, with its answers */
-export function* markOf(question: MarkedBlock, given: StudentAnswer, pointsMax: number): Simulated<Omit<QuestionMark, "lesson" | "run" | "branch">> {
-	const { input, point, before } = given;
-	const credit = input === null ? 0 : yield* creditOf(question, given, input);
+export function* markOf(question: MarkedBlock, studentAnswer: StudentAnswer, pointsMax: number): Simulated<Omit<QuestionMark, "lesson" | "run" | "branch">> {
+	const { input, point, before } = studentAnswer;
+	const credit = input === null ? 0 : yield* computeCredit(question, studentAnswer, input);
 	const state: MarkState = input === null ? "none" : credit === undefined ? "toMark" : credit === 1 ? "right" : credit === 0 ? "wrong" : "partly";
-	const readable = yield* readableAnswer(given);
+	const rendered = yield* readableAnswer(studentAnswer);
 	const criteria: string[] = [];
 	for (const criterion of question.kind === "write" ? question.criteria : []) criteria.push(yield* filledText(criterion, before));
 	return {
 		question: question.id,
 		kind: question.kind,
-		asked: readable.question,
-		answer: readable.answer,
+		asked: rendered.question,
+		answer: rendered.answer,
 		expected: yield* filledText(yield* expectedText(question, point), before),
 		criteria,
 		state,
-		points: credit === undefined ? null : pointsOf(credit, pointsMax),
+		points: credit === undefined ? null : creditToPoints(credit, pointsMax),
 		pointsMax,
 		atUs: point?.atUs ?? 0,
 	};

@@ -21,16 +21,16 @@ export const questionName = (lesson: string, question: string): string => `${les
  * later values depend on them.
  */
 export function withQuestions(lesson: Lesson, ids: ReadonlySet<string>): Lesson {
-	const isWanted = (block: LessonBlock): boolean => !isMarked(block) || block.kind === "task" || block.kind === "try" || ids.has(block.id);
-	const steps = lesson.steps.map((step): LessonStep => ({ ...step, blocks: step.blocks.filter(isWanted) }));
-	const last = steps.findLastIndex(({ blocks }) => blocks.some((block) => isMarked(block) && ids.has(block.id)));
-	const retained = steps.slice(0, last + 1).filter(({ blocks }) => blocks.length > 0);
-	return { ...lesson, steps: retained.map((step) => ({ ...step, isOptional: false })) };
+	const isRetained = (block: LessonBlock): boolean => !isMarked(block) || block.kind === "task" || block.kind === "try" || ids.has(block.id);
+	const steps = lesson.steps.map((step): LessonStep => ({ ...step, blocks: step.blocks.filter(isRetained) }));
+	const lastStepIndex = steps.findLastIndex(({ blocks }) => blocks.some((block) => isMarked(block) && ids.has(block.id)));
+	const retainedSteps = steps.slice(0, lastStepIndex + 1).filter(({ blocks }) => blocks.length > 0);
+	return { ...lesson, steps: retainedSteps.map((step) => ({ ...step, isOptional: false })) };
 }
 
 /**
- * Keeps an answer that refers to a hidden fault: the page must know that there is one to hide. It reveals nothing, because the run
- * chooses the fault.
+ * Keeps an answer expression only if it refers to a hidden fault, because the lesson page uses the expression to know that it must
+ * hide the fault. This reveals nothing: the seed determines the fault.
  */
 const publicCondition = (block: LessonBlock, condition: string): string => (asksForHiddenFault(block) ? condition : "");
 

@@ -14,7 +14,7 @@ export interface Student {
 	readonly number: string;
 }
 
-/** The same for `Ada  Lovelace` and `ada lovelace`, and for a group in any order. */
+/** Normalised identity: equal for `Ada  Lovelace` and `ada lovelace`, and for a group's names in any order. */
 export function identityOf({ name, number }: Student): string {
 	const normalise = (text: string): string => text.normalize("NFKC").toLowerCase().trim().replaceAll(/\s+/g, " ");
 	if (normalise(number) !== "") return `number ${normalise(number)}`;
@@ -36,7 +36,7 @@ export interface AssignedCase {
 export function casesOf({ id, parts }: Assignment, student: Student): readonly AssignedCase[] {
 	const identity = identityOf(student);
 	return parts.map(({ cases }) => {
-		const all = cases.flatMap(({ lesson, seeds }, index) => seeds.map((seed) => ({ index, lesson, seed })));
-		return all[hashOf(`${id}\n${cases[0]?.lesson.id}\n${identity}`) % all.length] as AssignedCase;
+		const candidates = cases.flatMap(({ lesson, seeds }, index) => seeds.map((seed) => ({ index, lesson, seed })));
+		return candidates[hashOf(`${id}\n${cases[0]?.lesson.id}\n${identity}`) % candidates.length] as AssignedCase;
 	});
 }

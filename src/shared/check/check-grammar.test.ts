@@ -18,7 +18,7 @@ function parseError(expression: string): GrammarError {
 	throw new Error(`"${expression}" was accepted`);
 }
 
-const always = { from: { kind: "at", us: 0 }, to: { kind: "end" } };
+const wholeRun = { from: { kind: "at", us: 0 }, to: { kind: "end" } };
 
 describe("subjects", () => {
 	test("utilisation of nodes over a window", () => {
@@ -27,7 +27,7 @@ describe("subjects", () => {
 			operator: "<=",
 			value: 0.8,
 			unit: "ratio",
-			when: always,
+			when: wholeRun,
 		});
 		expect(parse("maxUtilisation <= 0.8").subject).toEqual({ kind: "utilisation", nodes: null, overUs: 1_000_000 });
 	});
@@ -51,17 +51,17 @@ describe("subjects", () => {
 });
 
 describe("times", () => {
-	const when = (text: string) => parse(`crashes == 0 ${text}`).when;
+	const parseInterval = (text: string) => parse(`crashes == 0 ${text}`).when;
 
 	test("parses fixed, open-ended and event-relative intervals", () => {
-		expect(when("after 2s")).toEqual({ from: { kind: "at", us: 2_000_000 }, to: { kind: "end" } });
-		expect(when("before 1min")).toEqual({ from: { kind: "at", us: 0 }, to: { kind: "at", us: 60_000_000 } });
-		expect(when("between 6s and end")).toEqual({ from: { kind: "at", us: 6_000_000 }, to: { kind: "end" } });
-		expect(when("between crash web-3 + 600ms and restart of web-3 web-4")).toEqual({
+		expect(parseInterval("after 2s")).toEqual({ from: { kind: "at", us: 2_000_000 }, to: { kind: "end" } });
+		expect(parseInterval("before 1min")).toEqual({ from: { kind: "at", us: 0 }, to: { kind: "at", us: 60_000_000 } });
+		expect(parseInterval("between 6s and end")).toEqual({ from: { kind: "at", us: 6_000_000 }, to: { kind: "end" } });
+		expect(parseInterval("between crash web-3 + 600ms and restart of web-3 web-4")).toEqual({
 			from: { kind: "event", word: "crash", nodes: [4], offsetUs: 600_000 },
 			to: { kind: "event", word: "restart", nodes: [4, 5], offsetUs: 0 },
 		});
-		expect(when("after heal +1s")).toEqual({ from: { kind: "event", word: "heal", nodes: null, offsetUs: 1_000_000 }, to: { kind: "end" } });
+		expect(parseInterval("after heal +1s")).toEqual({ from: { kind: "event", word: "heal", nodes: null, offsetUs: 1_000_000 }, to: { kind: "end" } });
 	});
 
 	test("rejects negative offsets and reversed intervals", () => {

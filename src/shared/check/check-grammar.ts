@@ -131,7 +131,7 @@ function takeField(cursor: Cursor): string {
 	return cursor.word("a field of the fact, such as role").text;
 }
 
-const takeFact = (cursor: Cursor, plan: Plan): NameFilter => takeName(cursor, plan, "the name of a fact");
+const takeFactName = (cursor: Cursor, plan: Plan): NameFilter => takeName(cursor, plan, "the name of a fact");
 
 const equalsZero = { operator: "==", value: 0 } as const;
 
@@ -202,16 +202,16 @@ const subjects: { readonly [word: string]: SubjectRule } = {
 	},
 	facts: {
 		usage: "facts pair.record with was == 0",
-		parse: (cursor, plan) => ({ subject: { kind: "facts", ...takeFactFilter(cursor, plan, takeFact(cursor, plan)) }, unit: "count" }),
+		parse: (cursor, plan) => ({ subject: { kind: "facts", ...takeFactFilter(cursor, plan, takeFactName(cursor, plan)) }, unit: "count" }),
 	},
 	nodes: {
 		usage: "nodes pair.role with role=active <= 1",
-		parse: (cursor, plan) => ({ subject: { kind: "nodes", ...takeFactFilter(cursor, plan, takeFact(cursor, plan)) }, unit: "count" }),
+		parse: (cursor, plan) => ({ subject: { kind: "nodes", ...takeFactFilter(cursor, plan, takeFactName(cursor, plan)) }, unit: "count" }),
 	},
 	latest: {
 		usage: "latest jobs.checkpoint step of machine-1 >= 1",
 		parse(cursor: Cursor, plan: Plan): ParsedSubject {
-			const name = takeFact(cursor, plan);
+			const name = takeFactName(cursor, plan);
 			const field = takeField(cursor);
 			return { subject: { kind: "latest", field, ...takeFactFilter(cursor, plan, name) }, unit: "number" };
 		},
@@ -237,15 +237,15 @@ const subjects: { readonly [word: string]: SubjectRule } = {
 export const checkSubjects: readonly string[] = [...Object.keys(subjects), "p50", "p99"];
 
 /** Parses `p99` or `p99.9` into thousandths of a percent. */
-function rankMilliOf(word: string): number | undefined {
+function parsePercentileMilli(word: string): number | undefined {
 	const match = /^p(\d{1,3}(?:\.\d{1,3})?)$/.exec(word);
 	const milli = match === null ? 0 : Math.round(Number(match[1]) * 1_000);
 	return milli > 0 && milli <= 100_000 ? milli : undefined;
 }
 
-function ruleFor(word: string): SubjectRule | undefined {
+function findSubjectRule(word: string): SubjectRule | undefined {
 	if (Object.hasOwn(subjects, word)) return subjects[word];
-	const rankMilli = rankMilliOf(word);
+	const rankMilli = parsePercentileMilli(word);
 	if (rankMilli === undefined) return undefined;
 	return {
 		usage: `${word} of visit <= 250ms`,
@@ -282,19 +282,19 @@ function takeOverClause(cursor: Cursor, subject: Subject): Subject {
 	return { ...subject, overUs };
 }
 
-function takeExpression(cursor: Cursor, plan: Plan, takeLimit: (unit: Unit) => ValueExpression["comparison"]): ValueExpression {
+function takeExpression(cursor: Cursor, plan: Plan, readComparison: (unit: Unit) => ValueExpression["comparison"]): ValueExpression {
 	const token = cursor.word("the value to check", checkSubjects);
-	const rule = ruleFor(token.text);
+	const rule = findSubjectRule(token.text);
 	if (rule === undefined) cursor.fail(token, "the value to check", checkSubjects);
 	cursor.usage = rule.usage;
 	const parsed = rule.parse(cursor, plan);
-	const comparison = parsed.comparison ?? takeLimit(parsed.unit);
+	const comparison = parsed.comparison ?? readComparison(parsed.unit);
 	const subject = takeOverClause(cursor, parsed.subject);
-	const whenAt = cursor.peek().at;
+	const intervalOffset = cursor.peek().at;
 	// An invariant depends on all earlier events, so it is always evaluated over the whole run.
 	const when = subject.kind === "invariant" ? wholeRun : takeInterval(cursor, plan);
 	const countsEvents = parsed.unit === "count" && subject.kind !== "nodes";
-	if (when.isLastOnly && !countsEvents) cursor.failAt(whenAt, "after last needs a count of events, such as errors or facts");
+	if (when.isLastOnly && !countsEvents) cursor.failAt(intervalOffset, "after last needs a count of events, such as errors or facts");
 	cursor.end();
 	return { subject, unit: parsed.unit, when, comparison };
 }

@@ -18,7 +18,7 @@ function takeOffset(cursor: Cursor): number {
 }
 
 function takeTimePoint(cursor: Cursor, plan: Plan): TimePoint {
-	const words = Object.keys(anchorEvents) as readonly AnchorKeyword[];
+	const keywords = Object.keys(anchorEvents) as readonly AnchorKeyword[];
 	const expected = "a time such as 6s, end, or crash web-3 + 600ms";
 	const token = cursor.word(expected);
 	if (token.text === "end") return { kind: "end" };
@@ -27,30 +27,30 @@ function takeTimePoint(cursor: Cursor, plan: Plan): TimePoint {
 		if (us < 0 || us > usMax) cursor.fail(token, expected);
 		return { kind: "at", us };
 	}
-	const word = words.find((candidate) => candidate === token.text);
-	if (word === undefined) cursor.fail(token, expected, [...words, "end"]);
+	const word = keywords.find((candidate) => candidate === token.text);
+	if (word === undefined) cursor.fail(token, expected, [...keywords, "end"]);
 	cursor.takeWord("of");
 	const hasNodes = word !== "cut" && word !== "partition" && word !== "heal";
 	const nodes = hasNodes ? takeNodes(cursor, plan) : null;
 	return { kind: "event", word, nodes, offsetUs: takeOffset(cursor) };
 }
 
-const start: TimePoint = { kind: "at", us: 0 };
-const end: TimePoint = { kind: "end" };
+const runStart: TimePoint = { kind: "at", us: 0 };
+const runEnd: TimePoint = { kind: "end" };
 
-export const wholeRun: CheckInterval = { from: start, to: end };
+export const wholeRun: CheckInterval = { from: runStart, to: runEnd };
 
 function takeAfter(cursor: Cursor, plan: Plan): CheckInterval {
-	if (!cursor.takeWord("last")) return { from: takeTimePoint(cursor, plan), to: end };
+	if (!cursor.takeWord("last")) return { from: takeTimePoint(cursor, plan), to: runEnd };
 	const token = cursor.peek();
 	const from = takeTimePoint(cursor, plan);
 	if (from.kind !== "event") cursor.fail(token, "an event such as crash web-3");
-	return { from, to: end, isLastOnly: true };
+	return { from, to: runEnd, isLastOnly: true };
 }
 
 export function takeInterval(cursor: Cursor, plan: Plan): CheckInterval {
 	if (cursor.takeWord("after")) return takeAfter(cursor, plan);
-	if (cursor.takeWord("before")) return { from: start, to: takeTimePoint(cursor, plan) };
+	if (cursor.takeWord("before")) return { from: runStart, to: takeTimePoint(cursor, plan) };
 	if (!cursor.takeWord("between")) {
 		if (cursor.peek().kind !== "end") cursor.fail(cursor.peek(), "after, before, between or the end of the line", timeWords);
 		return wholeRun;

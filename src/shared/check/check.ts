@@ -92,6 +92,7 @@ export interface Check {
 	/** In the unit of the subject: microseconds, 0..1, ... */
 	readonly value: number;
 	readonly unit: Unit;
+	/** The interval of simulation time in which the check applies. */
 	readonly when: CheckInterval;
 }
 

@@ -10,14 +10,14 @@ describe("check results", () => {
 	});
 
 	test("are final at the end of the run, or when they can no longer change", () => {
-		expect([false, true].map((isOver) => checkStatusOf({ result: "passed", final: false }, isOver))).toEqual(["soFar", "passed"]);
-		expect([false, true].map((isOver) => checkStatusOf({ result: "undecided", final: false }, isOver))).toEqual(["open", "undecided"]);
+		expect([false, true].map((hasRunEnded) => checkStatusOf({ result: "passed", final: false }, hasRunEnded))).toEqual(["soFar", "passed"]);
+		expect([false, true].map((hasRunEnded) => checkStatusOf({ result: "undecided", final: false }, hasRunEnded))).toEqual(["open", "undecided"]);
 		expect(checkStatusOf({ result: "failed", final: true }, false)).toBe("failed");
 	});
 });
 
 describe("differingResults", () => {
-	const repeated = [
+	const rerunResults = [
 		{ id: "a", result: "passed" },
 		{ id: "b", result: "failed" },
 		{ id: "c", result: "undecided" },
@@ -25,14 +25,16 @@ describe("differingResults", () => {
 	const result = (id: string, ok: boolean, storedResult?: string) => ({ id, ok, ...(storedResult === undefined ? {} : { result: storedResult }) });
 
 	test("reports nothing if the results are equal", () => {
-		expect(differingResults([result("a", true, "passed"), result("b", false, "failed"), result("c", false, "undecided")], repeated)).toEqual([]);
+		expect(differingResults([result("a", true, "passed"), result("b", false, "failed"), result("c", false, "undecided")], rerunResults)).toEqual([]);
 	});
 
 	test("tolerates older sessions without undecided results or the program errors check", () => {
-		expect(differingResults([result("a", true), result("b", false), result("c", true)], [...repeated, { id: "program errors", result: "failed" }])).toEqual([]);
+		expect(differingResults([result("a", true), result("b", false), result("c", true)], [...rerunResults, { id: "program errors", result: "failed" }])).toEqual(
+			[],
+		);
 	});
 
 	test("lists checks that differ, are missing or are new", () => {
-		expect(differingResults([result("a", false), result("c", true, "passed"), result("d", true)], repeated)).toEqual(["a", "c", "d", "b"]);
+		expect(differingResults([result("a", false), result("c", true, "passed"), result("d", true)], rerunResults)).toEqual(["a", "c", "d", "b"]);
 	});
 });

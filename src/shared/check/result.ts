@@ -8,9 +8,8 @@ export type CheckResult = (typeof checkResults)[number];
 export const checkStatusLabels = { passed: "passed", failed: "failed", undecided: "not decided", soFar: "OK so far", open: "open" } as const;
 export type CheckStatus = keyof typeof checkStatusLabels;
 
-/** @param isOver whether the run has ended */
-export function checkStatusOf({ result, final }: { readonly result: CheckResult; readonly final: boolean }, isOver: boolean): CheckStatus {
-	if (result === "failed" || final || isOver) return result;
+export function checkStatusOf({ result, final }: { readonly result: CheckResult; readonly final: boolean }, hasRunEnded: boolean): CheckStatus {
+	if (result === "failed" || final || hasRunEnded) return result;
 	return result === "passed" ? "soFar" : "open";
 }
 
@@ -21,15 +20,12 @@ export interface StoredResult {
 	readonly final?: unknown;
 }
 
-/**
- * Reads a stored result, falling back to `ok` for older sessions.
- * @param isOver whether the run had ended
- */
-export function storedResultOf({ ok, result, final }: StoredResult, isOver: boolean): CheckResult {
+/** Reads a stored result, falling back to `ok` for older sessions. */
+export function storedResultOf({ ok, result, final }: StoredResult, hasRunEnded: boolean): CheckResult {
 	const parsed = checkResults.find((candidate) => candidate === result);
 	if (parsed !== undefined) return parsed;
 	if (ok) return "passed";
-	return isOver || final === true ? "failed" : "undecided";
+	return hasRunEnded || final === true ? "failed" : "undecided";
 }
 
 /**
@@ -38,15 +34,15 @@ export function storedResultOf({ ok, result, final }: StoredResult, isOver: bool
  */
 export function differingResults(
 	recorded: readonly (StoredResult & { readonly id: string })[],
-	repeated: readonly { readonly id: string; readonly result: CheckResult }[],
+	rerun: readonly { readonly id: string; readonly result: CheckResult }[],
 ): readonly string[] {
-	const repeatedById = new Map(repeated.map(({ id, result }) => [id, result]));
+	const rerunById = new Map(rerun.map(({ id, result }) => [id, result]));
 	const differing = recorded.flatMap((stored) => {
-		const result = repeatedById.get(stored.id);
+		const result = rerunById.get(stored.id);
 		const isLegacy = stored.result === undefined;
 		const isSame = result === storedResultOf(stored, true) || (isLegacy && result === "undecided");
 		return isSame ? [] : [stored.id];
 	});
 	const knownIds = new Set([...recorded.map(({ id }) => id), programErrorsCheck.id]);
-	return [...differing, ...repeated.flatMap(({ id }) => (knownIds.has(id) ? [] : [id]))];
+	return [...differing, ...rerun.flatMap(({ id }) => (knownIds.has(id) ? [] : [id]))];
 }

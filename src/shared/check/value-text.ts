@@ -3,16 +3,16 @@ import { formatThousands, usPerSecond } from "../units.ts";
 import type { Unit } from "./check.ts";
 
 /** About three significant digits, without trailing zeros. */
-function rounded(value: number): string {
+function formatRounded(value: number): string {
 	const digits = Math.abs(value) >= 100 ? 0 : Math.abs(value) >= 10 ? 1 : 2;
 	return String(Number(value.toFixed(digits)));
 }
 
-function durationText(us: number): string {
+function formatRoundedDuration(us: number): string {
 	const magnitude = Math.abs(us);
-	if (magnitude >= 120 * usPerSecond) return `${rounded(us / (60 * usPerSecond))} min`;
-	if (magnitude >= usPerSecond) return `${rounded(us / usPerSecond)} s`;
-	return magnitude >= 1_000 ? `${rounded(us / 1_000)} ms` : `${rounded(us)} µs`;
+	if (magnitude >= 120 * usPerSecond) return `${formatRounded(us / (60 * usPerSecond))} min`;
+	if (magnitude >= usPerSecond) return `${formatRounded(us / usPerSecond)} s`;
+	return magnitude >= 1_000 ? `${formatRounded(us / 1_000)} ms` : `${formatRounded(us)} µs`;
 }
 
 export function valueText(value: number, unit: Unit): string {
@@ -20,9 +20,9 @@ export function valueText(value: number, unit: Unit): string {
 		case "ratio":
 			return `${Math.round(value * 100)}%`;
 		case "us":
-			return durationText(value);
+			return formatRoundedDuration(value);
 		case "perSecond":
-			return value >= 10 ? formatThousands(Math.round(value)) : rounded(value);
+			return value >= 10 ? formatThousands(Math.round(value)) : formatRounded(value);
 		case "count":
 		case "number":
 			return formatThousands(value);

@@ -29,7 +29,7 @@ export interface LabOverrides {
 	/** Unparsed values by parameter name. */
 	readonly parameters?: { readonly [name: string]: string } | undefined;
 	readonly untilUs?: number | undefined;
-	/** Commands such as `6s crash web-3`, added to the scenario. A string may hold several lines. */
+	/** Commands such as `6s crash web-3`, added to the scenario. A string may contain several lines. */
 	readonly story?: readonly string[] | undefined;
 	readonly exploreRaces?: boolean | undefined;
 }
@@ -62,16 +62,16 @@ export function compileLab({ text, fileName, services, overrides = {} }: LabInpu
 	if (head.invalidParameters.length > 0) source.problems.throwIfAny();
 	const variant = sections.variants.entries.find(({ value }) => value.id === overrides.variant);
 	const topology = buildTopology(source, { ...sections, overlays: entriesWithin(variant?.value.links, [...(variant?.path ?? []), "links"]) });
-	const overlays = entriesWithin(variant?.value.services, [...(variant?.path ?? []), "services"]);
-	const binder = new ServiceBinder(source, services, overlays, (path) => usesDefaultParameters(valueAt(source.data, path), overrides));
+	const serviceOverrides = entriesWithin(variant?.value.services, [...(variant?.path ?? []), "services"]);
+	const binder = new ServiceBinder(source, services, serviceOverrides, (path) => usesDefaultParameters(valueAt(source.data, path), overrides));
 	const nodes = binder.bind(topology, overrides.untilUs ?? sections.head.duration);
-	const draft = draftPlan({ sections, topology, nodes, names: binder.namesOf(nodes), values, overrides });
-	const story = topology.complete ? parseScenario(source, scenarioOf(sections, variant), draft) : [];
+	const draft = buildDraftPlan({ sections, topology, nodes, names: binder.namesOf(nodes), values, overrides });
+	const scenario = topology.complete ? parseScenario(source, scenarioOf(sections, variant), draft) : [];
 	const checks = topology.complete ? readChecks(source, sections, draft) : [];
 	source.problems.throwIfAny();
-	const added = (overrides.story ?? []).flatMap(contentLines).map((line) => parseAddedLine(line, draft));
-	const plan = { ...draft, ...splitScenario([...story, ...added]), checks };
-	return { plan, description: describe(source, sections, head), warnings: [...lateCommandWarnings(plan), ...binder.warnings] };
+	const addedCommands = (overrides.story ?? []).flatMap(contentLines).map((line) => parseAddedLine(line, draft));
+	const plan = { ...draft, ...splitScenario([...scenario, ...addedCommands]), checks };
+	return { plan, description: buildDescription(source, sections, head), warnings: [...lateCommandWarnings(plan), ...binder.warnings] };
 }
 
 /** Whether a raw value refers to parameters, such as `${visitors}`, none of which the user has set. */
@@ -80,16 +80,16 @@ function usesDefaultParameters(raw: unknown, { parameters = {} }: LabOverrides):
 	return names.length > 0 && !names.some((name) => Object.hasOwn(parameters, name));
 }
 
-const lateShownMax = 5;
+const lateWarningsMax = 5;
 
 /** Warnings about commands that are scheduled after the end of the run. */
 export function lateCommandWarnings({ story, hiddenFaults = [], untilUs }: Pick<Plan, "story" | "hiddenFaults" | "untilUs">): readonly string[] {
-	const late = [
+	const lateCommands = [
 		...story.filter(({ atUs }) => atUs >= untilUs).map(({ atUs, line }) => `"${formatDurationUs(atUs)} ${line}" has no effect`),
 		...hiddenFaults.filter(({ toUs }) => toUs >= untilUs).map((fault) => `"${formatHiddenFault(fault)}" may have no effect`),
 	];
-	const lines = late.slice(0, lateShownMax).map((text) => `${text}: the run ends at ${formatDurationUs(untilUs)}`);
-	return late.length <= lateShownMax ? lines : [...lines, `and ${late.length - lateShownMax} more commands after the end`];
+	const lines = lateCommands.slice(0, lateWarningsMax).map((text) => `${text}: the run ends at ${formatDurationUs(untilUs)}`);
+	return lateCommands.length <= lateWarningsMax ? lines : [...lines, `and ${lateCommands.length - lateWarningsMax} more commands after the end`];
 }
 
 /**
@@ -102,10 +102,10 @@ export function describeLab(text: string, fileName = "lab.yaml"): LabDescription
 	const head = readHead(source);
 	const sections = readSections(source, substituteAll(source, resolveParameters(source, head, {})));
 	source.problems.throwIfAny();
-	return describe(source, sections, head);
+	return buildDescription(source, sections, head);
 }
 
-function describe(source: LabSource, sections: LabSections, { parameters, variants }: LabHead): LabDescription {
+function buildDescription(source: LabSource, sections: LabSections, { parameters, variants }: LabHead): LabDescription {
 	const names = parameters.entries.map(({ value }) => value.name);
 	return describeSections(sections, parameters.entries, ({ value: { id } }) => {
 		const raw = variants.find((variant) => variant.id === id);
@@ -124,8 +124,8 @@ function resolveParameters(
 	const selectedId = overrides.variant ?? "";
 	let isFound = selectedId === "";
 	for (const variant of variants) {
-		const given = Object.fromEntries(Object.entries(variant.parameters as ParameterValues).filter(([name]) => !invalidParameters.includes(name)));
-		const resolved = variantValues(source, parameters.entries, given, [...variant.path, "parameters"]);
+		const validParameters = Object.fromEntries(Object.entries(variant.parameters as ParameterValues).filter(([name]) => !invalidParameters.includes(name)));
+		const resolved = variantValues(source, parameters.entries, validParameters, [...variant.path, "parameters"]);
 		if (variant.id !== selectedId) continue;
 		values = resolved;
 		isFound = true;
@@ -163,7 +163,7 @@ interface DraftInput {
 }
 
 /** The plan without its scenario and checks, which are parsed against it. */
-function draftPlan({ sections: { head }, topology, nodes, names, values, overrides }: DraftInput): Plan {
+function buildDraftPlan({ sections: { head }, topology, nodes, names, values, overrides }: DraftInput): Plan {
 	return {
 		labId: head.id,
 		labVersion: head.version ?? 1,
@@ -208,8 +208,8 @@ function parseAddedLine(line: string, plan: Plan): ScenarioLine {
 	}
 }
 
-function parseScenario(source: LabSource, story: readonly Entry<string>[], plan: Plan): readonly ScenarioLine[] {
-	return story.flatMap((entry) => parseOrReport(source, entry, () => parseScenarioLine(entry.value, plan)) ?? []);
+function parseScenario(source: LabSource, scenario: readonly Entry<string>[], plan: Plan): readonly ScenarioLine[] {
+	return scenario.flatMap((entry) => parseOrReport(source, entry, () => parseScenarioLine(entry.value, plan)) ?? []);
 }
 
 function readChecks(source: LabSource, { checks }: LabSections, plan: Plan): readonly CheckPlan[] {

@@ -10,6 +10,7 @@ export type ParameterDescription = ParameterFile;
 export interface LabDescription {
 	readonly id: string;
 	readonly title: string;
+	/** One sentence that says what the lab demonstrates. */
 	readonly shows: string;
 	readonly durationUs: number;
 	readonly topic: LabTopic | null;
@@ -27,11 +28,10 @@ export interface VariantDescription extends VariantValues {
 	readonly breaks: string;
 }
 
-/** @param valuesOf resolves the parameter values of a variant */
 export function describeSections(
 	{ head, checks, variants }: LabSections,
 	parameters: readonly Entry<ParameterFile>[],
-	valuesOf: (variant: Entry<VariantFile>) => VariantValues,
+	resolveVariantValues: (variant: Entry<VariantFile>) => VariantValues,
 ): LabDescription {
 	return {
 		id: head.id,
@@ -44,7 +44,7 @@ export function describeSections(
 		checks: checks.entries.map(({ value: { id, expression, shows } }) => ({ id, expression, shows })),
 		variants: variants.entries.map((variant: Entry<VariantFile>) => {
 			const { id, title, breaks = "" } = variant.value;
-			return { id, title, breaks, ...valuesOf(variant) };
+			return { id, title, breaks, ...resolveVariantValues(variant) };
 		}),
 	};
 }

@@ -11,29 +11,29 @@ import { labJsonSchema } from "./json-schema.ts";
 const root = new URL("../../../", import.meta.url);
 const page = readFileSync(new URL("docs/lab-format.md", root), "utf8");
 
-function fences(language: string): readonly string[] {
+function codeBlocks(language: string): readonly string[] {
 	return [...page.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, "gm"))].map((match) => match[1] as string);
 }
 
-const linesOf = (language: string): readonly string[] => fences(language).flatMap((text) => text.trim().split("\n"));
+const codeLines = (language: string): readonly string[] => codeBlocks(language).flatMap((text) => text.trim().split("\n"));
 const plan = frontPlan({ names: ["http.request", "queue.length", "visit"] });
 
 test("the complete example lab compiles", () => {
 	const services = ["crowd", "balancer", "web-server"].map((name) => ({ name, names: ["visit"], configure: (config: unknown) => config }));
-	const [text] = fences("yaml");
+	const [text] = codeBlocks("yaml");
 	expect(compileLab({ text: text as string, fileName: "page", services }).plan.nodes).toHaveLength(5);
 });
 
-test.each(linesOf("command"))("command %s", (line) => {
+test.each(codeLines("command"))("command %s", (line) => {
 	expect(() => parseCommand(line, plan)).not.toThrow();
 });
 
-test.each(linesOf("check"))("check %s", (line) => {
+test.each(codeLines("check"))("check %s", (line) => {
 	expect(() => parseCheck(line, plan)).not.toThrow();
 });
 
 test("every command, link property and format key is documented", () => {
-	const verbs = new Set(linesOf("command").map((line) => line.split(" ")[0]));
+	const verbs = new Set(codeLines("command").map((line) => line.split(" ")[0]));
 	expect(commandVerbs.filter((verb) => !verbs.has(verb))).toEqual([]);
 	expect(linkProperties.filter((property) => !page.includes(`\`${property}\``) && !page.includes(property))).toEqual([]);
 	const keys = new Set<string>();

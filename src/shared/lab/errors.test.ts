@@ -164,9 +164,9 @@ describe("a hostile file", () => {
 			{ minLength: 1, maxLength: 4 },
 		);
 		fc.assert(
-			fc.property(edits, fc.constantFrom(undefined, "many", "broken", "silent"), (list, variant) => {
+			fc.property(edits, fc.constantFrom(undefined, "many", "broken", "silent"), (mutations, variant) => {
 				let text = labWithParameters;
-				for (const { at, length, text: added } of list) text = text.slice(0, at) + added + text.slice(at + length);
+				for (const { at, length, text: added } of mutations) text = text.slice(0, at) + added + text.slice(at + length);
 				try {
 					expect(compile(text, { variant })).toEqual(compile(text, { variant }));
 				} catch (error) {

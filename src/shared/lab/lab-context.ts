@@ -1,6 +1,6 @@
 /**
- * The context against which a service validates its settings: the lab's nodes, their roles and services, and the run's duration. The
- * compiler passes it to `configure`; running nodes do not get it. Pure.
+ * The context against which a service validates its configuration: the lab's nodes, their roles and services, and the run's
+ * duration. The compiler passes it to `configure`; running nodes do not get it. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 import { QuorateError } from "../errors.ts";
@@ -18,7 +18,7 @@ export interface LabContext {
 	/** All nodes of the lab. */
 	readonly nodes: readonly NamedNode[];
 	readonly untilUs: number;
-	/** Warns the user before the run that a setting will not take full effect. */
+	/** Adds a warning, shown before the run, that the configuration value at `key` will not take full effect. */
 	remark(key: string, text: string): void;
 }
 
@@ -38,6 +38,6 @@ export class SettingError extends QuorateError {
 
 /** The configurations of a service on all nodes; undefined if no node runs it. */
 export function settingsOf(service: string, lab: LabContext): readonly PlainValue[] | undefined {
-	const configs = lab.nodes.flatMap(({ services }) => services.filter((use) => use.service === service).map(({ config }) => config));
+	const configs = lab.nodes.flatMap(({ services }) => services.filter((entry) => entry.service === service).map(({ config }) => config));
 	return configs.length === 0 ? undefined : configs;
 }

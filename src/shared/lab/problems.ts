@@ -1,7 +1,7 @@
 /** Collects the problems of a lab file while it is read, so that all are reported at once. Pure. */
 import { QuorateError } from "../errors.ts";
 
-const shownMax = 50;
+const listedProblemsMax = 50;
 
 /** Path from the root of the file to a value: keys and list indices. */
 export type Path = readonly (string | number)[];
@@ -41,11 +41,11 @@ export class Problems {
 	throwIfAny(): void {
 		if (this.#problems.size === 0) return;
 		const sorted = [...this.#problems.values()].sort((a, b) => a.offset - b.offset);
-		const lines = sorted.slice(0, shownMax).map(({ offset, message }) => {
+		const lines = sorted.slice(0, listedProblemsMax).map(({ offset, message }) => {
 			const { line, column } = this.#locate(offset);
 			return `${this.#fileName}:${line}:${column}: ${message}`;
 		});
-		if (sorted.length > shownMax) lines.push(`and ${sorted.length - shownMax} more`);
+		if (sorted.length > listedProblemsMax) lines.push(`and ${sorted.length - listedProblemsMax} more`);
 		const advice = `Correct ${sorted.length === 1 ? "it" : "them"}, then try again. The format is described in docs/lab-format.md.`;
 		throw new QuorateError("lab-invalid", lines.join("\n"), { advice });
 	}

@@ -30,7 +30,7 @@ export const entriesMax = { parameters: 50, regions: 100, switches: 1_000, nodes
 export const scenarioLinesMax = 1_000;
 
 const yearUs = 365 * 86_400_000_000;
-const atMost = (count: number): { readonly error: string } => ({ error: `expected at most ${count} entries` });
+const tooManyEntriesError = (count: number): { readonly error: string } => ({ error: `expected at most ${count} entries` });
 
 const jitterDuration = duration();
 const jitterExpected = "expected a jitter such as uniform 2ms, exponential 2ms, or a map such as { lognormal: { median: 2ms, sigma: 0.5 } }";
@@ -126,7 +126,7 @@ const coordinate = z
 	.max(1, { error: "expected a number from 0 to 1" });
 const point = z.tuple([coordinate, coordinate], { error: "expected a point such as [0.5, 0.2]" });
 
-const serviceUse = fields({ service: z.string({ error: "expected the name of a service" }), config: config.optional() });
+const serviceEntry = fields({ service: z.string({ error: "expected the name of a service" }), config: config.optional() });
 
 export const nodeSchema = fields({
 	name: nodeName.describe("With count, {n} stands for 1, 2, 3, ..."),
@@ -138,7 +138,7 @@ export const nodeSchema = fields({
 	bootDelay: duration({ maxUs: 3_600_000_000 }).optional().describe("Time from a restart until its programs start. Default: 100ms."),
 	clock: clockSchema.optional(),
 	disk: diskSchema.optional(),
-	services: z.array(serviceUse, { error: "expected a list of services" }).max(16, atMost(16)).optional(),
+	services: z.array(serviceEntry, { error: "expected a list of services" }).max(16, tooManyEntriesError(16)).optional(),
 	position: point.optional().describe("Position in the drawing, from [0, 0] at the top left to [1, 1]."),
 	positions: fields({ from: point, to: point }).optional().describe("Positions of the nodes of a group: evenly along a line."),
 });
@@ -159,7 +159,9 @@ export type LinkFile = z.output<typeof linkSchema>;
 export const scenarioLine = z
 	.string({ error: "expected a line such as 6s crash web-3" })
 	.describe("A time and a command: 6s crash web-3. Or a hidden fault: 6s to 10s crash one of web-*.");
-const scenario = z.array(scenarioLine, { error: "expected a list of lines such as 6s crash web-3" }).max(scenarioLinesMax, atMost(scenarioLinesMax));
+const scenario = z
+	.array(scenarioLine, { error: "expected a list of lines such as 6s crash web-3" })
+	.max(scenarioLinesMax, tooManyEntriesError(scenarioLinesMax));
 
 export const checkSchema = fields({
 	id,
@@ -168,7 +170,7 @@ export const checkSchema = fields({
 });
 
 const parameterShape = { name, title };
-const flag = z.boolean({ error: "expected true or false" });
+const booleanSchema = z.boolean({ error: "expected true or false" });
 const numberExpected = { error: "expected a number" };
 /** A number or a percentage: `10%` is 0.1. */
 const anyNumber = z
@@ -199,10 +201,10 @@ export const parameterSchema = z.discriminatedUnion(
 		fields({
 			...parameterShape,
 			type: z.literal("choice"),
-			choices: z.array(z.string(), { error: "expected a list of words" }).min(1).max(50, atMost(50)),
+			choices: z.array(z.string(), { error: "expected a list of words" }).min(1).max(50, tooManyEntriesError(50)),
 			default: z.string({ error: "expected one of the choices" }),
 		}),
-		fields({ ...parameterShape, type: z.literal("boolean"), default: flag }),
+		fields({ ...parameterShape, type: z.literal("boolean"), default: booleanSchema }),
 	],
 	{ error: "expected a parameter of type integer, number, choice, duration or boolean" },
 );
@@ -217,10 +219,10 @@ export const variantSchema = fields({
 	parameters: z.record(z.string(), parameterValue).optional().describe("Other values for parameters."),
 	services: z
 		.array(fields({ nodes: target, service: z.string({ error: "expected the name of a service" }), config }))
-		.max(100, atMost(100))
+		.max(100, tooManyEntriesError(100))
 		.optional()
 		.describe("Other options for services; null removes an option."),
-	links: z.array(linkSchema).max(100, atMost(100)).optional().describe("Other values for existing links."),
+	links: z.array(linkSchema).max(100, tooManyEntriesError(100)).optional().describe("Other values for existing links."),
 	scenario: scenario.optional().describe("Replaces the scenario."),
 	addScenario: scenario.optional().describe("Adds commands to the scenario."),
 	story: scenario.optional().describe("The same as scenario. Use only one of the two."),
@@ -229,7 +231,7 @@ export const variantSchema = fields({
 export type VariantFile = z.output<typeof variantSchema>;
 
 function section<Schema extends z.ZodType>(schema: Schema, name: keyof typeof entriesMax) {
-	return z.array(schema, { error: "expected a list" }).max(entriesMax[name], atMost(entriesMax[name]));
+	return z.array(schema, { error: "expected a list" }).max(entriesMax[name], tooManyEntriesError(entriesMax[name]));
 }
 
 const headShape = {
@@ -244,7 +246,7 @@ const headShape = {
 		.describe("The topic of the lab on the page of labs. Without it: other labs."),
 	place: wholeNumber(1, 1_000).optional().describe("Position within the topic. Labs without it come last."),
 	duration: duration({ minUs: 1, maxUs: yearUs }).describe("Length of a run, in simulation time."),
-	exploreRaces: flag.optional().describe("The seed decides the order of events that happen at the same time."),
+	exploreRaces: booleanSchema.optional().describe("The seed decides the order of events that happen at the same time."),
 };
 
 /** The top-level keys other than the sections. */

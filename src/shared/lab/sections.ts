@@ -28,7 +28,7 @@ import {
 import { type Entries, type Entry, readEntries, readShape } from "./shape.ts";
 import type { LabSource } from "./source.ts";
 
-type Data = { readonly [key: string]: PlainValue | undefined };
+type RawMap = { readonly [key: string]: PlainValue | undefined };
 type EntriesOf<Schema extends z.ZodType> = Entries<z.output<Schema>>;
 
 /** The parts of the file that are needed before parameter substitution. */
@@ -37,7 +37,7 @@ export interface LabHead {
 	/** Names of the parameters whose declarations are invalid. */
 	readonly invalidParameters: readonly string[];
 	/** Unvalidated variants; their schema is checked after substitution. */
-	readonly variants: readonly { readonly id: PlainValue | undefined; readonly parameters: Data; readonly path: Path; readonly raw: PlainValue }[];
+	readonly variants: readonly { readonly id: PlainValue | undefined; readonly parameters: RawMap; readonly path: Path; readonly raw: PlainValue }[];
 }
 
 /** The validated sections after parameter substitution. */
@@ -49,15 +49,16 @@ export interface LabSections {
 	readonly links: EntriesOf<typeof linkSchema>;
 	readonly checks: EntriesOf<typeof checkSchema>;
 	readonly variants: EntriesOf<typeof variantSchema>;
+	/** The scenario lines, unparsed. */
 	readonly story: readonly Entry<string>[];
 }
 
-export function isMapValue(value: PlainValue | undefined): value is Data & PlainValue {
+export function isMapValue(value: PlainValue | undefined): value is RawMap & PlainValue {
 	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
 }
 
 /** Corrects the case of top-level keys: `Nodes:` is reported elsewhere, but its contents are still validated. */
-function withCanonicalKeys(data: PlainValue | undefined): Data {
+function withCanonicalKeys(data: PlainValue | undefined): RawMap {
 	if (!isMapValue(data)) return {};
 	const known = [...headKeys, ...sectionKeys];
 	return Object.fromEntries(
@@ -75,7 +76,7 @@ export function readHead(source: LabSource): LabHead {
 	checkParameters(source, parameters.entries);
 	const list = Array.isArray(data.variants) ? (data.variants as readonly PlainValue[]) : [];
 	const variants = list.slice(0, entriesMax.variants).map((item, index): LabHead["variants"][number] => {
-		const fields: Data = isMapValue(item) ? item : {};
+		const fields: RawMap = isMapValue(item) ? item : {};
 		return { id: fields.id, parameters: isMapValue(fields.parameters) ? fields.parameters : {}, path: ["variants", index], raw: item };
 	});
 	const validIndices = new Set(parameters.entries.map(({ path }) => path.at(-1)));
@@ -104,7 +105,7 @@ function rejectDuplicateAliases(source: LabSource, { value, path }: Entry<Aliase
 /** Placeholder for an invalid head, so that validation can continue. */
 const placeholderHead: HeadFile = { id: "lab", title: "", shows: "", duration: 1 };
 
-function readTopLevelKeys(source: LabSource, raw: Data, data: Data): HeadFile {
+function readTopLevelKeys(source: LabSource, raw: RawMap, data: RawMap): HeadFile {
 	for (const key of Object.keys(raw)) {
 		if (headKeys.includes(key) || sectionKeys.includes(key)) continue;
 		source.reportKey([], key, `unknown key "${key}"${unknownKeyHint(key, [...headKeys, ...sectionKeys])}`);
@@ -119,7 +120,7 @@ export function readSections(source: LabSource, data: PlainValue): LabSections {
 		source.report([], "expected a map that begins with id, title and shows");
 		data = {};
 	}
-	const raw: Data = isMapValue(data) ? data : {};
+	const raw: RawMap = isMapValue(data) ? data : {};
 	const fields = withCanonicalKeys(data);
 	const read = <Schema extends z.ZodType>(schema: Schema, name: keyof typeof entriesMax): EntriesOf<Schema> =>
 		readEntries(source, schema, fields[name], [name], entriesMax[name]);

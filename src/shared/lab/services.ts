@@ -1,5 +1,5 @@
 /**
- * Binds services to nodes: applies a variant's option overrides, and validates service names and options against the catalogue that
+ * Binds services to nodes: applies a variant's config overrides, and validates service names and configs against the catalogue that
  * the caller supplies. Pure.
  */
 import type { PlainValue } from "../codec.ts";
@@ -16,40 +16,43 @@ import { type DraftNode, substituteNumber, type Topology } from "./topology.ts";
 /** The part of a service definition that the compiler needs. */
 export interface ServiceInfo {
 	readonly name: string;
+	/** The message, timer, span, measurement and fact names that the service may use; they go into `Plan.names`. */
 	readonly names: readonly string[];
-	/** Throws an Error that says what was expected; a SettingError also gives the location. */
+	/** Validates a config. Throws an Error that says what was expected; a SettingError also gives the location. */
 	configure(config: PlainValue, lab?: LabContext): unknown;
 }
 
-type Fields = { readonly [key: string]: PlainValue };
-type Overlay = Exclude<VariantFile["services"], undefined>[number];
+type ConfigMap = { readonly [key: string]: PlainValue };
+/** A variant's override of one service's config on the matching nodes. */
+type ServiceOverride = Exclude<VariantFile["services"], undefined>[number];
 
-function isFields(value: PlainValue | undefined): value is Fields {
+function isConfigMap(value: PlainValue | undefined): value is ConfigMap {
 	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
 }
 
-/** Deep-merges options. Lists are replaced as a whole; null removes an option. */
-function mergeOptions(base: Fields, override: Fields): Fields {
+/** Deep-merges two configs. Lists are replaced as a whole; null removes a key. */
+function mergeConfigs(base: ConfigMap, override: ConfigMap): ConfigMap {
 	const result: { [key: string]: PlainValue } = { ...base };
 	for (const [key, value] of Object.entries(override)) {
 		const existing = result[key];
 		if (value === null) delete result[key];
-		else if (isFields(value) && isFields(existing)) result[key] = mergeOptions(existing, value);
+		else if (isConfigMap(value) && isConfigMap(existing)) result[key] = mergeConfigs(existing, value);
 		else result[key] = value;
 	}
 	return result;
 }
 
 /** A service on a node, with its locations in the file. */
-interface ServiceUse {
+interface ServiceInstance {
 	readonly node: string;
-	readonly plan: ServicePlan & { readonly config: Fields };
+	readonly plan: ServicePlan & { readonly config: ConfigMap };
 	readonly namePath: Path;
-	/** The sources of the merged options; later layers override earlier ones. */
-	readonly layers: readonly { readonly config: Fields; readonly path: Path }[];
+	/** The configs that were merged: the node's own, then the variant's overrides. Later layers take precedence. */
+	readonly layers: readonly { readonly config: ConfigMap; readonly path: Path }[];
 }
 
-function layerOf(layers: ServiceUse["layers"], key: string | number | undefined): ServiceUse["layers"][number] | undefined {
+/** Finds the last layer that sets `key`. */
+function findDefiningLayer(layers: ServiceInstance["layers"], key: string | number | undefined): ServiceInstance["layers"][number] | undefined {
 	return key === undefined ? undefined : layers.findLast(({ config }) => Object.hasOwn(config, key));
 }
 
@@ -58,57 +61,61 @@ export class ServiceBinder {
 	readonly warnings = new Set<string>();
 	readonly #source: LabSource;
 	readonly #services: ReadonlyMap<string, ServiceInfo>;
-	readonly #overlays: readonly Entry<Overlay>[];
-	readonly #usedOverlays = new Set<Entry<Overlay>>();
-	readonly #uses: ServiceUse[] = [];
+	readonly #overrides: readonly Entry<ServiceOverride>[];
+	readonly #appliedOverrides = new Set<Entry<ServiceOverride>>();
+	readonly #instances: ServiceInstance[] = [];
 	readonly #usesDefault: (path: Path) => boolean;
 
 	/** @param usesDefault whether the value at a path comes from a parameter's default */
-	constructor(source: LabSource, services: Iterable<ServiceInfo>, overlays: readonly Entry<Overlay>[], usesDefault: (path: Path) => boolean) {
+	constructor(source: LabSource, services: Iterable<ServiceInfo>, overrides: readonly Entry<ServiceOverride>[], usesDefault: (path: Path) => boolean) {
 		this.#source = source;
 		this.#services = new Map([...services].map((service) => [service.name, service]));
-		this.#overlays = overlays;
+		this.#overrides = overrides;
 		this.#usesDefault = usesDefault;
 	}
 
 	/** @returns the nodes with their services */
 	bind({ nodes, regions, complete }: Topology, untilUs: number): readonly NodePlan[] {
-		const bound = nodes.map((node) => this.#bindNode(node, regions));
-		for (const overlay of this.#overlays) {
-			if (this.#usedOverlays.has(overlay) || !complete) continue;
-			const { nodes: target, service } = overlay.value;
-			this.#source.report(overlay.path, `no node that matches ${target} has the service ${service}`);
+		const boundNodes = nodes.map((node) => this.#bindNode(node, regions));
+		for (const override of this.#overrides) {
+			if (this.#appliedOverrides.has(override) || !complete) continue;
+			const { nodes: target, service } = override.value;
+			this.#source.report(override.path, `no node that matches ${target} has the service ${service}`);
 		}
 		// If invalid entries were skipped, omit the context: an unknown node name could be a follow-on error.
-		for (const use of this.#uses) {
-			const remark = (key: string, text: string): void => this.#warn(use, key, text);
-			this.#check(use, complete ? { self: use.node, nodes: bound, untilUs, remark } : undefined);
+		for (const instance of this.#instances) {
+			const remark = (key: string, text: string): void => this.#warn(instance, key, text);
+			this.#validate(instance, complete ? { self: instance.node, nodes: boundNodes, untilUs, remark } : undefined);
 		}
-		return bound;
+		return boundNodes;
 	}
 
 	#bindNode(node: DraftNode, regions: readonly string[]): NodePlan {
 		const { plan, entry, number } = node;
 		const services: ServicePlan[] = [];
-		for (const [index, use] of (entry.value.services ?? []).entries()) {
+		for (const [index, declared] of (entry.value.services ?? []).entries()) {
 			const path = [...entry.path, "services", index];
-			if (services.some((other) => other.service === use.service)) this.#source.report([...path, "service"], `the node has the service ${use.service} twice`);
+			if (services.some((other) => other.service === declared.service))
+				this.#source.report([...path, "service"], `the node has the service ${declared.service} twice`);
 			const layers = [
-				{ config: substituteNumber((use.config ?? {}) as Fields, number) as Fields, path: use.config === undefined ? path : [...path, "config"] },
+				{
+					config: substituteNumber((declared.config ?? {}) as ConfigMap, number) as ConfigMap,
+					path: declared.config === undefined ? path : [...path, "config"],
+				},
 			];
-			for (const overlay of this.#overlays) {
-				if (overlay.value.service !== use.service || !matchesTarget(overlay.value.nodes, plan, regions)) continue;
-				this.#usedOverlays.add(overlay);
-				layers.push({ config: substituteNumber(overlay.value.config as Fields, number) as Fields, path: [...overlay.path, "config"] });
+			for (const override of this.#overrides) {
+				if (override.value.service !== declared.service || !matchesTarget(override.value.nodes, plan, regions)) continue;
+				this.#appliedOverrides.add(override);
+				layers.push({ config: substituteNumber(override.value.config as ConfigMap, number) as ConfigMap, path: [...override.path, "config"] });
 			}
-			const config = layers.slice(1).reduce((base, override) => mergeOptions(base, override.config), (layers[0] as (typeof layers)[0]).config);
-			services.push({ service: use.service, config });
-			this.#uses.push({ node: plan.name, plan: { service: use.service, config }, namePath: [...path, "service"], layers });
+			const config = layers.slice(1).reduce((base, layer) => mergeConfigs(base, layer.config), (layers[0] as (typeof layers)[0]).config);
+			services.push({ service: declared.service, config });
+			this.#instances.push({ node: plan.name, plan: { service: declared.service, config }, namePath: [...path, "service"], layers });
 		}
 		return { ...plan, services };
 	}
 
-	#check({ plan: { service: name, config }, namePath, layers }: ServiceUse, lab: LabContext | undefined): void {
+	#validate({ plan: { service: name, config }, namePath, layers }: ServiceInstance, lab: LabContext | undefined): void {
 		const service = this.#services.get(name);
 		if (service === undefined) {
 			this.#source.report(namePath, `unknown service: "${name}"${suggestionHint(name, [...this.#services.keys()])}`);
@@ -120,7 +127,7 @@ export class ServiceBinder {
 			const reason = (error as Error).message || "no reason given";
 			const message = `invalid options for the service ${name}: ${reason.startsWith(`${name}: `) ? reason.slice(name.length + 2) : reason}`;
 			const [innerPath, isKey] = error instanceof SettingError ? [error.path, error.isKey] : [[], false];
-			const layer = layerOf(layers, innerPath[0]) ?? layers.at(-1);
+			const layer = findDefiningLayer(layers, innerPath[0]) ?? layers.at(-1);
 			const path = [...(layer?.path ?? namePath), ...innerPath];
 			if (isKey) this.#source.reportKey(path.slice(0, -1), String(path.at(-1)), message);
 			else this.#source.report(path, message);
@@ -128,8 +135,8 @@ export class ServiceBinder {
 	}
 
 	/** Records a warning, unless the value is a parameter default, which the lab's author chose deliberately. */
-	#warn({ node, layers }: ServiceUse, key: string, text: string): void {
-		const layer = layerOf(layers, key);
+	#warn({ node, layers }: ServiceInstance, key: string, text: string): void {
+		const layer = findDefiningLayer(layers, key);
 		if (layer !== undefined && !this.#usesDefault([...layer.path, key])) this.warnings.add(`${node}: ${text}`);
 	}
 

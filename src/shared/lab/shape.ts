@@ -4,7 +4,7 @@ import { numberHint } from "../typed-text.ts";
 import type { Path } from "./problems.ts";
 import type { LabSource } from "./source.ts";
 
-const shownCharsMax = 40;
+const previewCharsMax = 40;
 
 /** Short description of a value for an error message. */
 export function describeValue(value: unknown): string {
@@ -13,15 +13,15 @@ export function describeValue(value: unknown): string {
 	if (Array.isArray(value)) return "a list";
 	if (typeof value === "object") return "a map";
 	const text = typeof value === "string" ? JSON.stringify(value) : String(value);
-	return text.length > shownCharsMax ? `${text.slice(0, shownCharsMax)}...` : text;
+	return text.length > previewCharsMax ? `${text.slice(0, previewCharsMax)}...` : text;
 }
 
 /** The value at `path`, or undefined. */
 export function valueAt(data: unknown, path: Path): unknown {
 	let value = data;
-	for (const step of path) {
-		if (typeof value !== "object" || value === null || !Object.hasOwn(value, step)) return undefined;
-		value = (value as { readonly [key: string]: unknown })[step];
+	for (const segment of path) {
+		if (typeof value !== "object" || value === null || !Object.hasOwn(value, segment)) return undefined;
+		value = (value as { readonly [key: string]: unknown })[segment];
 	}
 	return value;
 }
@@ -68,7 +68,7 @@ export function readShape<Schema extends z.ZodType>(source: LabSource, schema: S
 	const result = schema.safeParse(data, { error: defaultErrorMessage });
 	if (result.success) return result.data;
 	for (const issue of result.error.issues) {
-		const innerPath = issue.path.map((step) => (typeof step === "symbol" ? String(step) : step));
+		const innerPath = issue.path.map((segment) => (typeof segment === "symbol" ? String(segment) : segment));
 		const fullPath = [...path, ...innerPath];
 		const value = valueAt(data, innerPath);
 		if (issue.code === "unrecognized_keys") for (const key of issue.keys.slice(0, 1)) source.reportKey(fullPath, key, issue.message);

@@ -28,28 +28,28 @@ export interface LabSource {
 }
 
 /** The lexer emits this token before a scalar. */
-const scalarMark = "\u001f";
+const scalarMarker = "\u001f";
 /** Control tokens of the lexer, which are not part of the text. */
-const lexerMarks: readonly string[] = [scalarMark, "\u0002", "\u0018"];
+const controlTokens: readonly string[] = [scalarMarker, "\u0002", "\u0018"];
 
 /** Uses the lexer to detect input so deep or large that parsing would be slow or overflow the stack. */
 function findExceededLimit(text: string): { readonly at: number; readonly message: string } | undefined {
-	let depth = 0;
+	let flowDepth = 0;
 	let blockDepth = 0;
-	let scalars = 0;
-	let tokens = 0;
+	let scalarCount = 0;
+	let tokenCount = 0;
 	let at = 0;
 	for (const token of new Lexer().lex(text)) {
-		tokens++;
-		if (token === "[" || token === "{") depth++;
-		else if (token === "]" || token === "}") depth--;
+		tokenCount++;
+		if (token === "[" || token === "{") flowDepth++;
+		else if (token === "]" || token === "}") flowDepth--;
 		else if (token === "-" || token === "?") blockDepth++;
 		else if (token === "\n" || token === "\r\n") blockDepth = 0;
-		else if (token === scalarMark) scalars++;
-		if (depth > depthMax || blockDepth > depthMax) return { at, message: `values are nested deeper than ${depthMax} levels` };
-		if (tokens > tokensMax) return { at, message: `the file has more than ${tokensMax} tokens` };
-		if (scalars > valuesMax) return { at, message: `the file has more than ${valuesMax} values` };
-		if (!lexerMarks.includes(token)) at += token.length;
+		else if (token === scalarMarker) scalarCount++;
+		if (flowDepth > depthMax || blockDepth > depthMax) return { at, message: `values are nested deeper than ${depthMax} levels` };
+		if (tokenCount > tokensMax) return { at, message: `the file has more than ${tokensMax} tokens` };
+		if (scalarCount > valuesMax) return { at, message: `the file has more than ${valuesMax} values` };
+		if (!controlTokens.includes(token)) at += token.length;
 	}
 	return undefined;
 }
@@ -63,36 +63,37 @@ function findTypoInValue(text: string, node: Node | null, isInMap: boolean): Typ
 	const [start, end] = node.range;
 	if (end - start > typoCheckCharsMax) return undefined;
 	// Within { } a comma ends the value: `{ latency: 1,5ms }` has a latency of 1.
-	const after = isInMap ? /^,\d\w*/.exec(text.slice(end, end + typoCheckCharsMax)) : null;
-	const typo = findTypo(text.slice(start, end) + (after?.[0] ?? ""));
+	const decimalSuffix = isInMap ? /^,\d\w*/.exec(text.slice(end, end + typoCheckCharsMax)) : null;
+	const typo = findTypo(text.slice(start, end) + (decimalSuffix?.[0] ?? ""));
 	return typo && { at: start + typo.at, message: typo.message };
 }
 
 class Reader {
 	readonly #text: string;
 	readonly #problems: Problems;
-	#values = 0;
+	#valueCount = 0;
 
 	constructor(text: string, problems: Problems) {
 		this.#text = text;
 		this.#problems = problems;
 	}
 
-	read(node: Node | null, at: number, depth: number): PlainValue {
+	read(node: Node | null, fallbackOffset: number, depth: number): PlainValue {
 		if (node === null) return null;
-		const offset = node.range?.[0] ?? at;
-		if (++this.#values > valuesMax) return this.#reject(offset, this.#values === valuesMax + 1 ? `the file has more than ${valuesMax} values` : undefined);
+		const offset = node.range?.[0] ?? fallbackOffset;
+		if (++this.#valueCount > valuesMax)
+			return this.#reject(offset, this.#valueCount === valuesMax + 1 ? `the file has more than ${valuesMax} values` : undefined);
 		if (depth > depthMax) return this.#reject(offset, `values are nested deeper than ${depthMax} levels`);
 		if (isAlias(node)) return this.#reject(offset, "aliases (*) are not supported; repeat the value, or use a parameter");
 		if ("anchor" in node && node.anchor !== undefined) return this.#reject(offset, "anchors (&) are not supported; repeat the value, or use a parameter");
 		if (node.tag !== undefined) return this.#reject(offset, `tags (${node.tag}) are not supported`);
-		if (isScalar(node)) return this.#scalar(node, offset);
+		if (isScalar(node)) return this.#readScalar(node, offset);
 		if (isSeq(node)) return node.items.map((item) => this.read(item as Node | null, offset, depth + 1));
-		if (isMap(node)) return this.#map(node.items as Pair<Node, Node | null>[], offset, depth);
+		if (isMap(node)) return this.#readMap(node.items as Pair<Node, Node | null>[], offset, depth);
 		return this.#reject(offset, "expected a value, a list or a map");
 	}
 
-	#scalar({ value, source }: Scalar, offset: number): PlainValue {
+	#readScalar({ value, source }: Scalar, offset: number): PlainValue {
 		if (typeof value === "number" && source !== undefined && isAmbiguousNumber(source))
 			return this.#reject(offset, `"${source}" can mean ${value} or ${source.replaceAll(".", "")}; write it without a point`);
 		if (typeof value === "string" || typeof value === "boolean" || value === null) return value;
@@ -100,10 +101,10 @@ class Reader {
 		return this.#reject(offset, "expected a text, a finite number, true or false");
 	}
 
-	#map(pairs: readonly Pair<Node, Node | null>[], at: number, depth: number): PlainValue {
+	#readMap(pairs: readonly Pair<Node, Node | null>[], fallbackOffset: number, depth: number): PlainValue {
 		const fields: Fields = {};
 		for (const { key, value } of pairs) {
-			const offset = key?.range?.[0] ?? at;
+			const offset = key?.range?.[0] ?? fallbackOffset;
 			const comma = value === null ? findDecimalComma(this.#text, offset) : undefined;
 			if (comma !== undefined) this.#reject(comma.at, comma.message);
 			else if (!isScalar(key) || typeof key.value !== "string" || key.tag !== undefined || key.anchor !== undefined)
@@ -121,7 +122,7 @@ class Reader {
 	}
 }
 
-function pairOf(node: unknown, key: string): Pair<Node, Node | null> | undefined {
+function findPair(node: unknown, key: string): Pair<Node, Node | null> | undefined {
 	if (!isMap(node)) return undefined;
 	const pairs = node.items as Pair<Node, Node | null>[];
 	const exact = pairs.find((pair) => isScalar(pair.key) && pair.key.value === key);
@@ -129,12 +130,13 @@ function pairOf(node: unknown, key: string): Pair<Node, Node | null> | undefined
 }
 
 /** Start offset of the value at `path`, or of its nearest existing parent. */
-function offsetAt(root: Node | null, path: Path): { readonly offset: number; readonly node: Node | null } {
+function locatePath(root: Node | null, path: Path): { readonly offset: number; readonly node: Node | null } {
 	let node = root;
 	let offset = root?.range?.[0] ?? 0;
-	for (const step of path) {
-		const pair = typeof step === "string" ? pairOf(node, step) : undefined;
-		const child = pair !== undefined ? pair.value : isSeq(node) && typeof step === "number" ? ((node.items[step] ?? undefined) as Node | undefined) : undefined;
+	for (const segment of path) {
+		const pair = typeof segment === "string" ? findPair(node, segment) : undefined;
+		const child =
+			pair !== undefined ? pair.value : isSeq(node) && typeof segment === "number" ? ((node.items[segment] ?? undefined) as Node | undefined) : undefined;
 		if (child === undefined && pair === undefined) return { offset, node: null };
 		offset = child?.range?.[0] ?? pair?.key.range?.[0] ?? offset;
 		node = child ?? null;
@@ -172,10 +174,10 @@ export function readSource(original: string, fileName: string): LabSource {
 	};
 	if (original.length > labCharsMax) return reject(0, `the file is longer than ${labCharsMax} characters`);
 	if (text.trim() === "") return reject(0, "the file is empty");
-	const excess = findExceededLimit(text);
-	if (excess !== undefined) return reject(excess.at, excess.message);
+	const exceededLimit = findExceededLimit(text);
+	if (exceededLimit !== undefined) return reject(exceededLimit.at, exceededLimit.message);
 	const document = parseDocument(text, parserOptions);
-	const addAt = (offset: number, message: string, typo: Typo | undefined): void =>
+	const addProblem = (offset: number, message: string, typo: Typo | undefined): void =>
 		typo === undefined ? problems.add(offset, message) : problems.add(typo.at, `${message} (${typo.message})`);
 	// Report only the first error; later ones are usually follow-on errors.
 	const [firstError] = [...document.errors, ...document.warnings];
@@ -190,16 +192,16 @@ export function readSource(original: string, fileName: string): LabSource {
 		data: document.errors.length > 0 ? null : new Reader(text, problems).read(root, 0, 0),
 		problems,
 		report(path, message) {
-			const { offset, node } = offsetAt(root, path);
-			addAt(offset, message, findTypoInValue(text, node, typeof path.at(-1) === "string"));
+			const { offset, node } = locatePath(root, path);
+			addProblem(offset, message, findTypoInValue(text, node, typeof path.at(-1) === "string"));
 		},
 		reportKey(path, key, message) {
-			const parent = offsetAt(root, path);
-			const node = pairOf(parent.node, key)?.key;
-			addAt(node?.range?.[0] ?? parent.offset, message, findTypoInValue(text, node ?? null, false));
+			const parent = locatePath(root, path);
+			const node = findPair(parent.node, key)?.key;
+			addProblem(node?.range?.[0] ?? parent.offset, message, findTypoInValue(text, node ?? null, false));
 		},
 		reportWithin(path, valueText, position, message) {
-			const { offset, node } = offsetAt(root, path);
+			const { offset, node } = locatePath(root, path);
 			const quoteOffset = isScalar(node) && (node.type === "QUOTE_DOUBLE" || node.type === "QUOTE_SINGLE") ? 1 : 0;
 			const isVerbatim = text.startsWith(valueText, offset + quoteOffset);
 			problems.add(isVerbatim ? offset + quoteOffset + position : offset, message);

@@ -13,7 +13,7 @@ describe("labs by topic", () => {
 		]);
 	});
 
-	test("labs within a topic are sorted by place, then id, with unplaced labs last", () => {
+	test("labs within a topic are sorted by position, then id; labs without a position come last", () => {
 		const [topic] = labTopics;
 		expect(summarise([lab("a", topic), lab("d", topic, 2), lab("c", topic, 2), lab("b", topic, 1)])).toEqual([[topic, "b", "c", "d", "a"]]);
 	});

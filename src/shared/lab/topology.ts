@@ -54,7 +54,7 @@ export function substituteNumber(value: PlainValue, number: number): PlainValue 
 	return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, substituteNumber(item as PlainValue, number)]));
 }
 
-function positionOf(file: NodeFile, number: number): readonly [number, number] | undefined {
+function computePosition(file: NodeFile, number: number): readonly [number, number] | undefined {
 	if (file.positions === undefined) return file.position;
 	const { from, to } = file.positions;
 	const count = file.count ?? 1;
@@ -65,35 +65,35 @@ function positionOf(file: NodeFile, number: number): readonly [number, number] |
 class TopologyBuilder {
 	readonly #source: LabSource;
 	readonly #input: TopologyInput;
-	readonly #complete: boolean;
+	readonly #isComplete: boolean;
 	readonly #regions: string[] = [];
 	readonly #nodes: DraftNode[] = [];
-	#drives = 0;
+	#driveCount = 0;
 	readonly #switches: SwitchPlan[] = [];
 	/** Names of nodes, then switches. */
 	readonly #vertexNames: string[] = [];
-	readonly #vertexOf = new Map<string, number>();
+	readonly #vertexByName = new Map<string, number>();
 	readonly #links: LinkPlan[] = [];
-	readonly #linkOf = new Map<number, number>();
+	readonly #linkByPairKey = new Map<number, number>();
 
 	constructor(source: LabSource, input: TopologyInput) {
 		this.#source = source;
 		this.#input = input;
-		this.#complete = input.regions.complete && input.switches.complete && input.nodes.complete;
+		this.#isComplete = input.regions.complete && input.switches.complete && input.nodes.complete;
 	}
 
 	build(): Topology {
-		this.#nameRegions();
+		this.#registerRegions();
 		for (const entry of this.#input.nodes.entries) this.#addNodes(entry);
 		this.#addSwitches();
 		this.#addAccessLinks();
 		for (const entry of this.#input.links.entries) this.#addLinks(entry);
-		for (const entry of this.#input.overlays) this.#applyOverlay(entry);
-		if (this.#complete && this.#input.links.complete) this.#checkConnectivity();
-		return { regions: this.#regions, nodes: this.#nodes, switches: this.#switches, links: this.#links, complete: this.#complete };
+		for (const entry of this.#input.overlays) this.#applyOverride(entry);
+		if (this.#isComplete && this.#input.links.complete) this.#checkConnectivity();
+		return { regions: this.#regions, nodes: this.#nodes, switches: this.#switches, links: this.#links, complete: this.#isComplete };
 	}
 
-	#nameRegions(): void {
+	#registerRegions(): void {
 		for (const { value, path } of this.#input.regions.entries) {
 			if (this.#regions.includes(value.name)) this.#source.report([...path, "name"], `duplicate region: ${value.name}`);
 			else this.#regions.push(value.name);
@@ -102,11 +102,11 @@ class TopologyBuilder {
 
 	/** Assigns a name to the next vertex. @returns false if the name is taken */
 	#claimName(name: string, path: Path): boolean {
-		if (this.#vertexOf.has(name)) {
+		if (this.#vertexByName.has(name)) {
 			this.#source.report([...path, "name"], `duplicate name: ${name}`);
 			return false;
 		}
-		this.#vertexOf.set(name, this.#vertexNames.length);
+		this.#vertexByName.set(name, this.#vertexNames.length);
 		this.#vertexNames.push(name);
 		return true;
 	}
@@ -134,14 +134,14 @@ class TopologyBuilder {
 				return;
 			}
 			const disk = diskOf(file.disk);
-			if (this.#drives + disk.drives > totalDrivesMax) {
+			if (this.#driveCount + disk.drives > totalDrivesMax) {
 				this.#source.report([...path, "disk"], `a cluster has at most ${totalDrivesMax} drives`);
 				return;
 			}
-			this.#drives += disk.drives;
+			this.#driveCount += disk.drives;
 			const name = file.name.replace("{n}", String(number));
 			if (!this.#claimName(name, path)) continue;
-			const position = positionOf(file, number);
+			const position = computePosition(file, number);
 			const plan: NodePlan = {
 				name,
 				role: file.role ?? "node",
@@ -179,13 +179,13 @@ class TopologyBuilder {
 				continue;
 			}
 			const region = this.#input.regions.entries.find(({ value }) => value.name === this.#regions[plan.region]) as Entry<RegionFile>;
-			const model = this.#linkModel({ ...region.value, ...(latency === undefined ? {} : { latency }) }, region.path);
-			const vertex = this.#vertexOf.get(region.value.name);
+			const model = this.#buildLinkModel({ ...region.value, ...(latency === undefined ? {} : { latency }) }, region.path);
+			const vertex = this.#vertexByName.get(region.value.name);
 			if (model !== undefined && vertex !== undefined) this.#addLink(node, vertex, model, model, region.path);
 		}
 	}
 
-	#linkModel(file: LinkSettingsFile, path: Path): LinkModel | undefined {
+	#buildLinkModel(file: LinkSettingsFile, path: Path): LinkModel | undefined {
 		const conflict = linkSettingsConflict(file);
 		if (conflict !== undefined) this.#source.report([...path, conflict.key], conflict.message);
 		return linkModelOf(file);
@@ -200,9 +200,9 @@ class TopologyBuilder {
 		const names = `${this.#vertexNames[a]} and ${this.#vertexNames[b]}`;
 		const isFull = this.#links.length >= linksMax;
 		if (isFull) this.#source.report(path, `a cluster has at most ${linksMax} links`);
-		else if (this.#linkOf.has(key)) this.#source.report(path, `duplicate link between ${names}`);
-		if (isFull || this.#linkOf.has(key)) return;
-		this.#linkOf.set(key, this.#links.length);
+		else if (this.#linkByPairKey.has(key)) this.#source.report(path, `duplicate link between ${names}`);
+		if (isFull || this.#linkByPairKey.has(key)) return;
+		this.#linkByPairKey.set(key, this.#links.length);
 		this.#links.push({ name: `${this.#vertexNames[a]}--${this.#vertexNames[b]}`, a, b, forward, backward });
 	}
 
@@ -213,7 +213,7 @@ class TopologyBuilder {
 		for (const { target, at } of list) {
 			const vertices = this.#verticesMatching(target);
 			for (const vertex of vertices) matched.add(vertex);
-			if (vertices.length > 0 || !this.#complete) continue;
+			if (vertices.length > 0 || !this.#isComplete) continue;
 			const candidates = target.startsWith("@") ? this.#regions.map((name) => `@${name}`) : this.#vertexNames;
 			this.#source.report(at, `unknown name "${target}"${suggestionHint(target, candidates)}`);
 		}
@@ -226,7 +226,7 @@ class TopologyBuilder {
 			return region < 0 ? [] : this.#nodes.flatMap(({ plan }, index) => (plan.region === region ? [index] : []));
 		}
 		if (target.includes("*")) return this.#vertexNames.flatMap((name, index) => (globMatches(target, name) ? [index] : []));
-		const vertex = this.#vertexOf.get(target);
+		const vertex = this.#vertexByName.get(target);
 		return vertex === undefined ? [] : [vertex];
 	}
 
@@ -243,34 +243,34 @@ class TopologyBuilder {
 				pairs.push([a, b]);
 			}
 		}
-		const isSelf = pairs.length === 0 && ends[0].length > 0 && ends[1].length > 0;
-		if (isSelf) this.#source.report([...path, "between"], "a link needs two different ends");
+		const isSelfLink = pairs.length === 0 && ends[0].length > 0 && ends[1].length > 0;
+		if (isSelfLink) this.#source.report([...path, "between"], "a link needs two different ends");
 		return pairs;
 	}
 
 	#addLinks(entry: Entry<LinkFile>): void {
 		const { value: file, path } = entry;
 		const { between: _between, forward, backward, ...common } = file;
-		const forwardSettings = this.#linkModel({ ...common, ...forward }, path);
-		const backwardSettings = this.#linkModel({ ...common, ...backward }, path);
+		const forwardModel = this.#buildLinkModel({ ...common, ...forward }, path);
+		const backwardModel = this.#buildLinkModel({ ...common, ...backward }, path);
 		const pairs = this.#expandPairs(entry);
-		if (forwardSettings === undefined || backwardSettings === undefined) {
+		if (forwardModel === undefined || backwardModel === undefined) {
 			this.#source.report(path, '"latency" is missing; expected a duration of at least 1us, such as 5ms');
 			return;
 		}
-		for (const [a, b] of pairs) this.#addLink(a, b, forwardSettings, backwardSettings, path);
+		for (const [a, b] of pairs) this.#addLink(a, b, forwardModel, backwardModel, path);
 	}
 
-	#applyOverlay(entry: Entry<LinkFile>): void {
+	#applyOverride(entry: Entry<LinkFile>): void {
 		const { between: _between, forward, backward, ...common } = entry.value;
 		const [forwardSettings, backwardSettings] = [
 			{ ...common, ...forward },
 			{ ...common, ...backward },
 		];
-		this.#linkModel(forwardSettings, entry.path);
-		this.#linkModel(backwardSettings, entry.path);
+		this.#buildLinkModel(forwardSettings, entry.path);
+		this.#buildLinkModel(backwardSettings, entry.path);
 		for (const [a, b] of this.#expandPairs(entry)) {
-			const index = this.#linkOf.get(this.#pairKey(a, b));
+			const index = this.#linkByPairKey.get(this.#pairKey(a, b));
 			const link = index === undefined ? undefined : this.#links[index];
 			if (index === undefined || link === undefined) {
 				this.#source.report([...entry.path, "between"], `there is no link between ${this.#vertexNames[a]} and ${this.#vertexNames[b]}`);
