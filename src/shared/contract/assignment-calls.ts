@@ -8,8 +8,8 @@ import { keyCorrection, keyQuestion } from "../marking/key-correction.ts";
 import { decision, markEdit, markingRecords, totalChange } from "../marking/records.ts";
 import { count, emptyObject, list, sessionId, text, ticket, uploadId, z } from "./schema.ts";
 
-const name = text(255);
-const file = z.strictObject({ ticket, name, bytes: count });
+const fileName = text(255);
+const generatedFile = z.strictObject({ ticket, name: fileName, bytes: count });
 const fileText = text(assignmentLimits.fileBytes);
 const messages = z.array(z.string());
 const openedMarking = z.strictObject({
@@ -25,24 +25,27 @@ const openedMarking = z.strictObject({
 });
 /** Built-in lessons by id (`text` is null), or the teacher's own files. Empty `questions` selects all. */
 const lessonsToAssign = list(
-	z.strictObject({ lesson: text(63), text: text(65_536).nullable(), labFiles: z.record(name, text(65_536)).optional(), questions: list(text(63), 200) }),
+	z.strictObject({ lesson: text(63), text: text(65_536).nullable(), labFiles: z.record(fileName, text(65_536)).optional(), questions: list(text(63), 200) }),
 	assignmentLimits.parts,
 );
 /** Path of a hand-in relative to the selected folder: `group-07/Week 3 - Ada.quorate`. */
-const path = z
+const handInPath = z
 	.string()
 	.min(1)
 	.max(1_024)
 	.refine((value) => value.split("/").every((part) => !/^\.*$/.test(part) && !/[\\\0]/.test(part)), "is no path within a folder");
 
 export const assignmentCalls = {
-	/** Makes the one file that a student hands in. `missingSessions` were explored from these lessons, but are not in this library. */
+	/**
+	 * Creates the file that a student hands in. `missingSessions` counts the sessions explored from these lessons that are not in this
+	 * library.
+	 */
 	"assignments.handIn": {
 		request: z.strictObject({
 			header: handInHeader.omit({ quorate: true }),
 			lessons: list(z.strictObject({ lesson, seed: z.int().min(0), log: actionLog }), assignmentLimits.parts),
 		}),
-		reply: z.strictObject({ file, missingSessions: count }),
+		reply: z.strictObject({ file: generatedFile, missingSessions: count }),
 	},
 	/** Lists the marked questions of these lessons. */
 	"assignments.questions": {
@@ -62,9 +65,9 @@ export const assignmentCalls = {
 			seeds: z.int().min(1).max(assignmentLimits.seeds),
 			points: z.record(text(200), z.number().min(0).max(assignmentLimits.pointsMax)),
 		}),
-		reply: z.strictObject({ assignment: file, key: file }),
+		reply: z.strictObject({ assignment: generatedFile, key: generatedFile }),
 	},
-	/** Opens a marking by its key, restoring hand-ins that were added earlier. */
+	/** Opens an assignment for marking with the text of its key file, and restores the hand-ins that were added earlier. */
 	"marking.open": { request: z.strictObject({ key: fileText }), reply: openedMarking },
 	/** Assignments whose keys were opened on this computer, most recent first. */
 	"marking.list": {
@@ -74,7 +77,7 @@ export const assignmentCalls = {
 	/** Reopens an assignment from `marking.list`. */
 	"marking.continue": { request: z.strictObject({ assignment: assignmentId }), reply: openedMarking },
 	/** Adds an uploaded file to the hand-ins. */
-	"marking.add": { request: z.strictObject({ assignment: assignmentId, upload: uploadId, path }), reply: emptyObject },
+	"marking.add": { request: z.strictObject({ assignment: assignmentId, upload: uploadId, path: handInPath }), reply: emptyObject },
 	/** Marks new hand-ins; `making` pushes report progress. */
 	"marking.run": { request: z.strictObject({ assignment: assignmentId }), reply: openedMarking },
 	/** Stores the teacher's input in one transaction. The reply includes the input of other windows. */
@@ -96,14 +99,14 @@ export const assignmentCalls = {
 			overwrite: z.boolean(),
 		}),
 		reply: z.discriminatedUnion("kind", [
-			z.strictObject({ kind: z.literal("exported"), file, filled: count, warnings: messages }),
+			z.strictObject({ kind: z.literal("exported"), file: generatedFile, filled: count, warnings: messages }),
 			z.strictObject({ kind: z.literal("askColumn"), columns: messages }),
 		]),
 	},
 	/** An archive with a page for each student, the list of all files, or the current key. */
 	"marking.download": {
 		request: z.strictObject({ assignment: assignmentId, kind: z.enum(["feedback", "reconciliation", "key"]) }),
-		reply: z.strictObject({ file }),
+		reply: z.strictObject({ file: generatedFile }),
 	},
 	/** Copies one run of a hand-in into the library as a session. */
 	"marking.look": {

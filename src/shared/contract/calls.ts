@@ -34,13 +34,13 @@ import { detail, kind, messageShapes, plan, runView, speed } from "./views.ts";
 
 export const contractVersion = 4;
 
-const line = z.string().min(1).max(4_096);
+const commandLine = z.string().min(1).max(4_096);
 const runRequest = z.strictObject({ run: runId });
 /** A lab that is not built in: the one stored with a run, or a user's lab file. */
 const labSource = z.union([runId, ownLabId]);
 const runReply = z.strictObject({ run: runView });
 
-/** Stop condition of `runs.runUntil`, evaluated after every kernel window. */
+/** Stop condition of `runs.runUntil`, evaluated after each of the kernel's time windows. */
 const waitFor = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("checkFails") }),
 	/** A node publishes that it is the leader. */
@@ -60,14 +60,14 @@ export const calls = {
 		reply: z.strictObject({ labs: list(labSummary, 10_000), invalid: list(z.strictObject({ file: text(1_024), problem: text(4_096) }), 100) }),
 	},
 	/**
-	 * `guide` is Markdown, or empty; `text` is the lab file. `like` selects the lab stored with that run. `guideFrom` is `program` if
-	 * an old session has no guide and the built-in lab is identical.
+	 * `guide` is Markdown, or empty; `text` is the lab file. `like` selects the lab of that source instead of the built-in one.
+	 * `guideFrom` is `program` if an old session has no guide and the identical built-in lab supplies it.
 	 */
 	"labs.describe": {
 		request: z.strictObject({ lab: labId, like: labSource.optional() }),
 		reply: z.strictObject({ lab: labDescription, guide: text(1_048_576), guideFrom: z.enum(["lab", "program"]), text: text(8_388_608) }),
 	},
-	/** Warnings to show before starting, about requested things that would not happen in the run. */
+	/** Warnings to show before a run starts, about settings and scenario commands (`story`) that would have no effect. */
 	"labs.remarks": {
 		request: z.strictObject({
 			lab: labId,
@@ -75,7 +75,7 @@ export const calls = {
 			variant: text(63).nullable(),
 			parameters: z.record(text(63), text(1_024)),
 			untilUs: timeUs.nullable(),
-			story: list(line, 1_000),
+			story: list(commandLine, 1_000),
 		}),
 		reply: z.strictObject({ remarks: list(text(4_096), 1_000) }),
 	},
@@ -93,8 +93,8 @@ export const calls = {
 			parameters: z.record(text(63), text(1_024)),
 			untilUs: timeUs.nullable(),
 			detail,
-			/** Scheduled commands: `6s crash web-3`. */
-			story: list(line, 1_000),
+			/** The scenario: scheduled commands such as `6s crash web-3`. */
+			story: list(commandLine, 1_000),
 			speed,
 			startPaused: z.boolean(),
 			exploreRaces: z.boolean(),
@@ -117,14 +117,17 @@ export const calls = {
 	"runs.open": { request: z.strictObject({ session: sessionId, branch: branchNumber, salvage: z.boolean() }), reply: runReply },
 	/** The plan (topology, names, checks) and the shapes of message bodies. Both are constant for a run. */
 	"runs.describe": { request: runRequest, reply: z.strictObject({ run: runView, plan, bodies: messageShapes }) },
-	/** A run's overrides of its lab, in the format of the new-run form. `untilUs` is null if it ends with the lab. */
+	/**
+	 * A run's overrides of its lab, in the format of the new-run form. `story` is the scenario; `untilUs` is null if the run ends with
+	 * the lab.
+	 */
 	"runs.setup": {
 		request: runRequest,
 		reply: z.strictObject({
 			variant: text(63),
 			parameters: z.record(text(63), text(1_024)),
 			untilUs: timeUs.nullable(),
-			story: list(line, 100_000),
+			story: list(commandLine, 100_000),
 		}),
 	},
 	/** Runs the lab, seed and commands of a saved branch into a new session, and pauses where that branch stopped. */
@@ -143,7 +146,7 @@ export const calls = {
 			run: runId,
 			atUs: timeUs,
 			/** Command lines without a time, applied at `atUs`. */
-			commands: list(line, 100),
+			commands: list(commandLine, 100),
 			untilUs: timeUs.nullable(),
 			separate: z.boolean(),
 			speed,
@@ -174,7 +177,7 @@ export const calls = {
 	 * @returns its time, its canonical form, and the reason if it was rejected (otherwise empty)
 	 */
 	"runs.command": {
-		request: z.strictObject({ run: runId, line, atUs: timeUs.nullable() }),
+		request: z.strictObject({ run: runId, line: commandLine, atUs: timeUs.nullable() }),
 		reply: z.strictObject({ atUs: timeUs, line: text(65_536), refusal: text(65_536) }),
 	},
 
@@ -269,6 +272,7 @@ export const calls = {
 					theme: z.enum(["light", "dark"]),
 					/** Author of a report; if empty, taken from the notes. Stored only in the report. */
 					by: text(200),
+					/** Vertex positions in layout units. */
 					places: list(z.strictObject({ vertex: index, x: z.number().min(-1e6).max(1e6), y: z.number().min(-1e6).max(1e6) }), 8_192),
 				})
 				.nullable(),

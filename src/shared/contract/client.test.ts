@@ -52,12 +52,12 @@ class FakeTransport implements ByteTransport {
 	}
 }
 
-function connect(): { readonly wire: FakeTransport; readonly client: LabClient } {
-	const wire = new FakeTransport();
-	return { wire, client: new LabClient(wire) };
+function connect(): { readonly transport: FakeTransport; readonly client: LabClient } {
+	const transport = new FakeTransport();
+	return { transport, client: new LabClient(transport) };
 }
 
-async function rejectionOf(promise: Promise<unknown>): Promise<QuorateError> {
+async function expectRejection(promise: Promise<unknown>): Promise<QuorateError> {
 	const error = await promise.then(
 		() => undefined,
 		(reason: unknown) => reason,
@@ -68,79 +68,79 @@ async function rejectionOf(promise: Promise<unknown>): Promise<QuorateError> {
 
 describe("LabClient", () => {
 	test("sends hello with its version and resolves the welcome", async () => {
-		const { wire, client } = connect();
-		expect(wire.sent).toEqual([{ kind: "hello", contractVersion }]);
-		wire.receive(welcome);
+		const { transport, client } = connect();
+		expect(transport.sent).toEqual([{ kind: "hello", contractVersion }]);
+		transport.receive(welcome);
 		expect(await client.welcome).toEqual(welcome);
 	});
 
 	test("matches replies to calls by id, in any order", async () => {
-		const { wire, client } = connect();
+		const { transport, client } = connect();
 		const first = client.call("runs.list", {});
 		const second = client.call("labs.list", {});
-		wire.receive({ kind: "reply", id: 2, reply: { labs: [], invalid: [] } });
-		wire.receive({ kind: "reply", id: 1, reply: { runs: [] } });
+		transport.receive({ kind: "reply", id: 2, reply: { labs: [], invalid: [] } });
+		transport.receive({ kind: "reply", id: 1, reply: { runs: [] } });
 		expect([await first, await second]).toEqual([{ runs: [] }, { labs: [], invalid: [] }]);
 	});
 
 	test("a rejected call preserves the error's code and details", async () => {
-		const { wire, client } = connect();
+		const { transport, client } = connect();
 		const call = client.call("runs.play", { run: "r1" });
-		wire.receive({ kind: "refusal", id: 1, error: { code: "run-not-found", message: "no run", kept: "all", advice: "look" } });
-		expect(await rejectionOf(call)).toMatchObject({ code: "run-not-found", kept: "all", advice: "look" });
+		transport.receive({ kind: "refusal", id: 1, error: { code: "run-not-found", message: "no run", kept: "all", advice: "look" } });
+		expect(await expectRejection(call)).toMatchObject({ code: "run-not-found", kept: "all", advice: "look" });
 	});
 
 	test("an aborted call rejects immediately, sends cancel and ignores a late response", async () => {
-		const { wire, client } = connect();
+		const { transport, client } = connect();
 		const [first, second] = [new AbortController(), new AbortController()];
 		const aborted = client.call("runs.list", {}, { signal: first.signal });
 		const other = client.call("runs.list", {}, { signal: second.signal });
 		first.abort();
-		expect(await rejectionOf(aborted)).toMatchObject({ code: "cancelled" });
-		expect(wire.sent.slice(3)).toEqual([{ kind: "cancel", id: 1 }]);
-		wire.receive({ kind: "refusal", id: 1, error: { code: "cancelled", message: "", kept: "", advice: "" } });
-		wire.receive({ kind: "reply", id: 2, reply: { runs: [] } });
+		expect(await expectRejection(aborted)).toMatchObject({ code: "cancelled" });
+		expect(transport.sent.slice(3)).toEqual([{ kind: "cancel", id: 1 }]);
+		transport.receive({ kind: "refusal", id: 1, error: { code: "cancelled", message: "", kept: "", advice: "" } });
+		transport.receive({ kind: "reply", id: 2, reply: { runs: [] } });
 		expect(await other).toEqual({ runs: [] });
 		// Aborting a completed call sends nothing, nor does a call whose signal is already aborted.
 		second.abort();
-		expect(await rejectionOf(client.call("runs.list", {}, { signal: first.signal }))).toMatchObject({ code: "cancelled" });
-		expect(wire.sent).toHaveLength(4);
+		expect(await expectRejection(client.call("runs.list", {}, { signal: first.signal }))).toMatchObject({ code: "cancelled" });
+		expect(transport.sent).toHaveLength(4);
 	});
 
 	test("an invalid request is not sent, and an invalid reply rejects the call", async () => {
-		const { wire, client } = connect();
-		expect(await rejectionOf(client.call("runs.play", { run: "../r1" }))).toMatchObject({ code: "request-invalid" });
-		expect(wire.sent).toHaveLength(1);
+		const { transport, client } = connect();
+		expect(await expectRejection(client.call("runs.play", { run: "../r1" }))).toMatchObject({ code: "request-invalid" });
+		expect(transport.sent).toHaveLength(1);
 		const call = client.call("runs.list", {});
-		wire.receive({ kind: "reply", id: 1, reply: { runs: [{ run: "r1" }] } });
-		expect(await rejectionOf(call)).toMatchObject({ code: "internal" });
+		transport.receive({ kind: "reply", id: 1, reply: { runs: [{ run: "r1" }] } });
+		expect(await expectRejection(call)).toMatchObject({ code: "internal" });
 	});
 
 	test("an undecodable frame closes the connection and rejects pending calls", async () => {
-		const { wire, client } = connect();
+		const { transport, client } = connect();
 		const call = client.call("runs.list", {});
-		wire.receiveBytes(new Uint8Array([0xc1, 0xc1]));
-		expect(await rejectionOf(call)).toMatchObject({ code: "request-invalid" });
-		expect(wire.isClosed).toBe(true);
+		transport.receiveBytes(new Uint8Array([0xc1, 0xc1]));
+		expect(await expectRejection(call)).toMatchObject({ code: "request-invalid" });
+		expect(transport.isClosed).toBe(true);
 	});
 
 	test("a closed connection rejects pending and later calls", async () => {
-		const { wire, client } = connect();
+		const { transport, client } = connect();
 		const pending = client.call("runs.list", {});
-		wire.disconnect();
-		expect(await rejectionOf(pending)).toMatchObject({ code: "cancelled" });
-		expect(await rejectionOf(client.call("runs.list", {}))).toMatchObject({ code: "cancelled" });
+		transport.disconnect();
+		expect(await expectRejection(pending)).toMatchObject({ code: "cancelled" });
+		expect(await expectRejection(client.call("runs.list", {}))).toMatchObject({ code: "cancelled" });
 	});
 
 	test("delivers valid pushes until the listener unsubscribes", () => {
-		const { wire, client } = connect();
+		const { transport, client } = connect();
 		const received: string[] = [];
 		const unsubscribe = client.on("runClosed", ({ run }) => received.push(run));
-		wire.receive({ kind: "push", push: "runClosed", content: { run: "r1" } });
-		wire.receive({ kind: "push", push: "runClosed", content: { run: "?" } });
-		wire.receive({ kind: "push", push: "__proto__", content: {} });
+		transport.receive({ kind: "push", push: "runClosed", content: { run: "r1" } });
+		transport.receive({ kind: "push", push: "runClosed", content: { run: "?" } });
+		transport.receive({ kind: "push", push: "__proto__", content: {} });
 		unsubscribe();
-		wire.receive({ kind: "push", push: "runClosed", content: { run: "r2" } });
+		transport.receive({ kind: "push", push: "runClosed", content: { run: "r2" } });
 		expect(received).toEqual(["r1"]);
 	});
 });

@@ -11,7 +11,7 @@ export const couplingReport = z.strictObject({
 	threads: count,
 	/** Available parallelism. */
 	cores: count,
-	/** All threads increment one shared counter concurrently. */
+	/** All threads increment one shared counter concurrently. `counted` is the final value: plain (non-atomic) increments lose updates. */
 	counter: z.strictObject({
 		times: count,
 		atomic: z.strictObject({ counted: count, nanosecondsEach }),
@@ -19,6 +19,10 @@ export const couplingReport = z.strictObject({
 		/** Message round trips, for comparison. */
 		roundTrip: z.strictObject({ times: count, nanosecondsEach }),
 	}),
+	/**
+	 * A parallel sum and a matrix product, timed with shared memory (`sharedMs`) and with messages (`sentMs`). `isRight`: the results
+	 * are correct.
+	 */
 	sum: z.strictObject({ items: count, isRight: z.boolean(), sharedMs: milliseconds, sentMs: milliseconds }),
 	matrix: z.strictObject({ order: count, isRight: z.boolean(), sharedMs: milliseconds, sentMs: milliseconds }),
 	/** What happens to the other threads when one is killed. */

@@ -11,14 +11,14 @@ export interface PagedEvent extends DecodedEvent {
 }
 
 /** Views the bytes as words, copying them if they are not 4-byte aligned. */
-function wordsOf(bytes: Uint8Array): Int32Array {
+function asWords(bytes: Uint8Array): Int32Array {
 	const aligned = bytes.byteOffset % 4 === 0 ? bytes : bytes.slice();
 	return new Int32Array(aligned.buffer, aligned.byteOffset, aligned.length >>> 2);
 }
 
 /** @throws QuorateError `internal` if a record is malformed */
 export function readEventPage({ indexes, words: bytes }: EventPage): readonly PagedEvent[] {
-	const words = wordsOf(bytes);
+	const words = asWords(bytes);
 	const events: PagedEvent[] = [];
 	let start = 0;
 	for (const index of indexes) {

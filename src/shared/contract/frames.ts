@@ -31,8 +31,9 @@ const welcome = z.strictObject({
 	platform: text(32),
 	/** The host has a native open dialog. */
 	hasOpenDialog: z.boolean(),
-	/** The lab service refuses the teacher's tools. */
+	/** The lab service rejects the teacher's tools, which would reveal answers. */
 	areAnswersOff: z.boolean().optional(),
+	/** Number of connected windows. */
 	windows: count,
 });
 export type Welcome = Infer<typeof welcome>;

@@ -25,7 +25,7 @@ export const lessonCalls = {
 	"lessons.simulate": { request: simulationRequest, reply: simulationResult },
 	/**
 	 * Chart data: each expression over `points` equal intervals starting at `fromUs`. Counts are per interval; null means no data yet.
-	 * The last interval may be partial, because the log ends at `reachUs`.
+	 * `reachUs` is the end of the log, so the last interval may be partial.
 	 */
 	"log.chart": {
 		request: z.strictObject({ run: runId, fromUs: timeUs, toUs: timeUs, points: z.int().min(1).max(200), expressions: list(text(4_096), 6) }),

@@ -20,6 +20,7 @@ const clusterView = {
 export const labSummary = z.strictObject({
 	id: labId,
 	title: text(1_024),
+	/** Describes what the lab demonstrates. */
 	shows: text(65_536),
 	durationUs,
 	topic: z.enum(labTopics).nullable(),
@@ -124,6 +125,7 @@ export const jobView = z.strictObject({
 					text: text(4_096),
 					/** The first event known to differ; null when none does. */
 					index: index.nullable(),
+					/** Descriptions of that event as recorded and as re-executed. */
 					recorded: text(4_096).nullable(),
 					repeated: text(4_096).nullable(),
 				}),

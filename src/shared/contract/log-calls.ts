@@ -19,7 +19,7 @@ export const kindFilter = list(kind, 256).nullable();
 const pageEventsMax = 2_000;
 const bucketsMax = 4_096;
 const pointsMax = 4_096;
-/** Per plan. */
+/** Maximum number of links in a plan. */
 const linksMax = 20_000;
 export const bandsMax = 400;
 

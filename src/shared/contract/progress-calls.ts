@@ -8,9 +8,9 @@ import { count, emptyObject, type Infer, list, text, ticket, uploadId, z } from 
 export const progressLimits = {
 	learners: 10_000,
 	nameChars: 60,
-	/** Per learner. */
+	/** Maximum number of assigned works per learner; see `assignedWorkView`. */
 	works: 200,
-	/** Per learner in practice, and per assigned work. */
+	/** Maximum number of lessons, in a learner's practice and in each assigned work. */
 	lessons: 1_000,
 	logChars: 4_000_000,
 	fileBytes: 16_000_000,
@@ -22,7 +22,7 @@ export const learnerId = z.string().regex(/^[a-z0-9-]{1,64}$/);
 /** Identifies an assigned work, or the writer of log entries. */
 export const hexId = z.string().regex(/^[0-9a-f]{16}$/);
 export const lessonKey = text(100);
-/** Empty for an anonymous learner. */
+/** Names of the people who work together as one learner; empty for an anonymous learner. */
 export const people = list(text(progressLimits.nameChars).min(1), lessonLimits.people);
 
 const lessonProgress = z.strictObject({ lesson: lessonKey, step: z.int(), isDone: z.boolean() });
@@ -49,15 +49,15 @@ export const learnerView = z.strictObject({
 });
 export type LearnerView = Infer<typeof learnerView>;
 
-/** `work` is null in practice. */
+/** Identifies one lesson log. `work` is null for practice, outside any assignment. */
 const logKey = z.strictObject({ learner: learnerId, work: hexId.nullable(), lesson: lessonKey });
 export type LogKey = Infer<typeof logKey>;
 
 const unreadableFile = z.strictObject({ file: text(1_024), problem: text(4_096) });
 export type UnreadableFile = Infer<typeof unreadableFile>;
 
-const oneLearner = z.strictObject({ learner: learnerId });
-const updated = z.strictObject({ learner: learnerView });
+const learnerRequest = z.strictObject({ learner: learnerId });
+const learnerReply = z.strictObject({ learner: learnerView });
 
 export const progressCalls = {
 	/** Most recently saved first. `unreadable`: format 1 files in the library that could not be migrated. */
@@ -66,17 +66,17 @@ export const progressCalls = {
 		reply: z.strictObject({ learners: list(learnerView, progressLimits.learners), unreadable: list(unreadableFile, progressLimits.unreadableFiles) }),
 	},
 	/** Changes nothing if the learner exists. */
-	"progress.create": { request: oneLearner.extend({ people }), reply: updated },
-	"progress.rename": { request: oneLearner.extend({ people }), reply: updated },
+	"progress.create": { request: learnerRequest.extend({ people }), reply: learnerReply },
+	"progress.rename": { request: learnerRequest.extend({ people }), reply: learnerReply },
 	/** Deletes the practice logs. */
-	"progress.reset": { request: oneLearner, reply: updated },
-	"progress.remove": { request: oneLearner, reply: emptyObject },
+	"progress.reset": { request: learnerRequest, reply: learnerReply },
+	"progress.remove": { request: learnerRequest, reply: emptyObject },
 	/** Activates this student's work, and creates it if necessary. Null leaves no work active. Never deletes a log. */
-	"progress.selectWork": { request: oneLearner.extend({ assignment: assignmentId, student: studentSchema.nullable() }), reply: updated },
+	"progress.selectWork": { request: learnerRequest.extend({ assignment: assignmentId, student: studentSchema.nullable() }), reply: learnerReply },
 	"progress.read": { request: logKey, reply: z.strictObject({ log: actionLog }) },
 	/** Replies once the transaction is synced, with the entries of all writers. */
-	"progress.append": { request: logKey.extend({ writer: hexId, actions: actionLog }), reply: updated.extend({ log: actionLog }) },
-	"progress.export": { request: oneLearner.extend({ name: text(255) }), reply: z.strictObject({ ticket }) },
+	"progress.append": { request: logKey.extend({ writer: hexId, actions: actionLog }), reply: learnerReply.extend({ log: actionLog }) },
+	"progress.export": { request: learnerRequest.extend({ name: text(255) }), reply: z.strictObject({ ticket }) },
 	/** Merges an uploaded progress file into the library. `current`: the learner who is working in this window. */
-	"progress.import": { request: z.strictObject({ upload: uploadId, current: learnerId.nullable() }), reply: updated },
+	"progress.import": { request: z.strictObject({ upload: uploadId, current: learnerId.nullable() }), reply: learnerReply },
 } as const;

@@ -23,6 +23,7 @@ export const pushes = {
 	}),
 	/** Descriptions of notable events of a watched run. */
 	lines: z.strictObject({ run: runId, lines: list(lineView, 1_000), omitted: count }),
+	/** The run has paused: on request (`asked`), at the target time (`until`), on a stop condition (`predicate`), or after a step. */
 	paused: z.strictObject({ run: runId, virtualUs: timeUs, reason: z.enum(["asked", "until", "predicate", "step"]) }),
 	/** A run was created, ended, failed or committed more events. Sent to every window. */
 	run: z.strictObject({ run: runView }),
@@ -30,7 +31,7 @@ export const pushes = {
 	/** Progress, in events, of the first scan of a log for a query from this window. In the last push, `done` equals `total`. */
 	reading: z.strictObject({ run: runId, done: count, total: count }),
 	job: z.strictObject({ job: jobView }),
-	/** Progress of the seeds or hand-ins that this window is waiting for. */
+	/** Progress of `assignments.make` (seeds tested) or `marking.run` (hand-ins marked). */
 	making: z.strictObject({ done: count, total: count }),
 	/** The library changed and should be listed again. */
 	library: emptyObject,
@@ -38,7 +39,7 @@ export const pushes = {
 	notice: z.strictObject({ run: runId.nullable(), tone: z.enum(["note", "warning", "fault"]), text: text(4_096), error: errorView.nullable() }),
 	/** The desktop opened a session file, which the window should show. */
 	openSession: z.strictObject({ session: sessionId }),
-	/** A lab file was opened outside of the window, or has changed. */
+	/** A lab file was opened through the host (`isOpened`), or has changed on disk. */
 	ownLab: z.strictObject({ lab: ownLabView, isOpened: z.boolean() }),
 	menu: z.strictObject({ action: z.enum(menuActions) }),
 } as const satisfies { readonly [push: string]: z.ZodType };

@@ -18,9 +18,10 @@ export const kind = z.enum(eventKinds as readonly [EventKind, ...EventKind[]]);
 export const speed = z.union([z.number().min(0.01).max(100), z.literal("max")]);
 export const detail = z.enum(sessionDetails);
 
+/** A serialised `QuorateError`. `kept` tells the user which data is safe; it is empty if none was at risk. */
 export const errorView = z.strictObject({ code: z.enum(errorCodes), message: text(65_536), kept: text(65_536), advice: text(65_536) });
 
-const named = z.looseObject({ name: z.string(), region: z.int().min(-1) });
+const planVertex = z.looseObject({ name: z.string(), region: z.int().min(-1) });
 /** Validates only what the window relies on; the rest was checked when the lab was compiled or the file was opened. */
 export const plan = z
 	.looseObject({
@@ -28,8 +29,8 @@ export const plan = z
 		title: z.string(),
 		untilUs: durationUs,
 		regions: z.array(z.string()),
-		nodes: z.array(named).min(1).max(nodesMax),
-		switches: z.array(named),
+		nodes: z.array(planVertex).min(1).max(nodesMax),
+		switches: z.array(planVertex),
 		links: z.array(z.looseObject({ name: z.string(), a: index, b: index })),
 		checks: z.array(z.looseObject({ id: z.string(), expression: z.string() })),
 		names: z.array(z.string()),
@@ -42,20 +43,20 @@ export const plan = z
 
 /** Schema of a `BodyShape` with at most `depth` levels of nesting. */
 function bodyShapeSchema(depth: number): z.ZodType {
-	const named = { name: text(64).optional() };
+	const optionalName = { name: text(64).optional() };
 	if (depth === 0) return text(64);
 	const inner = bodyShapeSchema(depth - 1);
 	return z.union([
 		text(64),
 		z.strictObject({ name: text(64), words: list(text(64), 64) }),
-		z.strictObject({ ...named, parts: list(inner, 64) }),
-		z.strictObject({ ...named, each: inner }),
-		z.strictObject({ ...named, within: z.record(text(64), inner) }),
+		z.strictObject({ ...optionalName, parts: list(inner, 64) }),
+		z.strictObject({ ...optionalName, each: inner }),
+		z.strictObject({ ...optionalName, within: z.record(text(64), inner) }),
 	]);
 }
-const shape = bodyShapeSchema(shapeDepthMax).optional();
+const optionalBodyShape = bodyShapeSchema(shapeDepthMax).optional();
 /** Body shapes by message name; see body-shape.ts. */
-export const messageShapes = z.record(text(200), z.strictObject({ body: shape, answer: shape })) as unknown as z.ZodType<MessageShapes>;
+export const messageShapes = z.record(text(200), z.strictObject({ body: optionalBodyShape, answer: optionalBodyShape })) as unknown as z.ZodType<MessageShapes>;
 
 /** A `live` run accepts commands. A `recorded` run can be viewed and forked. */
 const runKinds = ["live", "recorded"] as const;
@@ -101,6 +102,7 @@ const nodeView = z.looseObject({
 	role: z.string(),
 	status: z.enum(["down", "booting", "up", "paused"]),
 	incarnation: count,
+	/** CPU slowdown in thousandths; 1000 is normal speed. */
 	factorMilli: z.int(),
 	utilisationRatio: z.number(),
 	cpuWaitUs: z.number(),
@@ -115,7 +117,7 @@ const nodeView = z.looseObject({
 const linkStatus = z.enum(["up", "cut", "clogged"]);
 const linkView = z.looseObject({ name: z.string(), forward: linkStatus, backward: linkStatus, dropped: count, changes: z.array(z.string()) });
 
-/** The fold over the log; see projection/snapshot.ts. */
+/** The state derived from the log; see projection/snapshot.ts. */
 const snapshot = z.looseObject({
 	virtualUs: timeUs,
 	events: count,
@@ -136,6 +138,7 @@ export const flightView = z.strictObject({
 	from: z.int(),
 	to: z.int(),
 	sequence: z.int(),
+	/** 0 for the original; positive for a duplicate made by a link. */
 	copy: z.int(),
 	/** Index into the plan's names. */
 	name: z.int(),
@@ -147,7 +150,7 @@ export const flightView = z.strictObject({
 	enteredUs: timeUs,
 	/** -1 if unknown, or held until a clogged link is healed. */
 	arrivesUs: z.int().min(-1),
-	/** From the log: whether it will arrive. Live, the outcome is `unknown`, or `lost` if it was just dropped. */
+	/** The outcome. The log knows whether the message will arrive; in a live run it is `unknown`, or `lost` just after the loss. */
 	fate: z.enum(["unknown", "delivered", "lost"]),
 	/**
 	 * For a live message that was just lost: the time of the loss, between `enteredUs` and `arrivesUs`. All three are equal if its
@@ -225,13 +228,14 @@ export const arrowView = z.strictObject({
 	copy: z.int(),
 	/** Index into the plan's names. */
 	name: z.int(),
-	/** It answers another message; see `flightView`. */
+	/** The sender marked it as a reply; see `flightView`. */
 	isReply: z.boolean(),
 	sentIndex: index,
 	sentUs: timeUs,
 	/** -1 if still in flight at the end of the log. */
 	endIndex: z.int().min(-1),
 	endUs: z.int().min(-1),
+	/** The outcome; `underWay` means still in flight. */
 	fate: z.enum(["delivered", "lost", "underWay"]),
 	/** Why it was lost; otherwise null. */
 	reason: z.enum(dropReasons).nullable(),

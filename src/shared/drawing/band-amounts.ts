@@ -4,6 +4,7 @@ import type { LinkModel } from "../plan.ts";
 import { formatBitsPerSecond } from "../quantities.ts";
 import { shortDuration } from "./time-scale.ts";
 
+/** @param factorMilli CPU slowdown in thousandths */
 export function factorText(factorMilli: number): string {
 	return `${factorMilli / 1_000}×`;
 }
@@ -12,7 +13,7 @@ export function driftText(driftPpm: number): string {
 	return `${driftPpm < 0 ? "−" : "+"}${Math.abs(driftPpm)} ppm`;
 }
 
-function percent(ratio: number): string {
+function percentText(ratio: number): string {
 	return `${Math.round(ratio * 1_000) / 10}%`;
 }
 
@@ -34,13 +35,13 @@ export function changeText(property: LinkProperty, value: number): string {
 		case "jitterUs":
 			return `jitter up to ${shortDuration(value)}`;
 		case "lossRatio":
-			return `loss ${percent(value)}`;
+			return `loss ${percentText(value)}`;
 		case "duplicateRatio":
-			return `duplicates ${percent(value)}`;
+			return `duplicates ${percentText(value)}`;
 		case "corruptRatio":
-			return `corrupts ${percent(value)}`;
+			return `corrupts ${percentText(value)}`;
 		case "reorderRatio":
-			return `reorders ${percent(value)}`;
+			return `reorders ${percentText(value)}`;
 		case "bitsPerSecond":
 			return formatBitsPerSecond(value);
 	}

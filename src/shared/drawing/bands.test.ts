@@ -13,7 +13,7 @@ const plan = {
 	],
 } as unknown as Plan;
 
-type EventSpec = readonly [atUs: number, kind: EventKind, what?: { readonly node?: number; readonly body?: unknown; readonly [field: string]: unknown }];
+type EventSpec = readonly [atUs: number, kind: EventKind, details?: { readonly node?: number; readonly body?: unknown; readonly [field: string]: unknown }];
 
 function foldEvents(...events: readonly EventSpec[]): BandFold {
 	const fold = new BandFold(plan);
@@ -28,11 +28,11 @@ function foldEvents(...events: readonly EventSpec[]): BandFold {
 
 const summarise = ({ kind, node, link, direction, detail, fromUs, toUs }: Band): string =>
 	`${kind} ${node >= 0 ? `node ${node}` : link >= 0 ? `link ${link} ${direction}` : "all"}${detail === "" ? "" : ` ${detail}`} ${fromUs}..${toUs ?? ""}`;
-const bandsOf = (...events: readonly EventSpec[]): readonly string[] => foldEvents(...events).bands.map(summarise);
+const summariseBands = (...events: readonly EventSpec[]): readonly string[] => foldEvents(...events).bands.map(summarise);
 
 test("a node is down from its crash until it boots, or indefinitely", () => {
 	expect(
-		bandsOf(
+		summariseBands(
 			[0, "nodeBooted", { node: 2 }],
 			[6, "nodeCrashed", { node: 2 }],
 			[8, "nodeCrashed", { node: 1 }],
@@ -44,7 +44,7 @@ test("a node is down from its crash until it boots, or indefinitely", () => {
 
 test("a crash ends a pause, and a slow band lasts until normal speed is restored", () => {
 	expect(
-		bandsOf(
+		summariseBands(
 			[1, "nodeSlowed", { node: 0, factorMilli: 20_000 }],
 			[10, "nodePaused", { node: 0 }],
 			[12, "nodeCrashed", { node: 0 }],
@@ -56,7 +56,7 @@ test("a crash ends a pause, and a slow band lasts until normal speed is restored
 
 test("a drift band lasts until the planned drift is restored", () => {
 	const drift = (atUs: number, driftPpm: number): EventSpec => [atUs, "clockDriftChanged", { node: 1, driftPpm }];
-	expect(bandsOf(drift(3, -500), drift(5, 300), drift(9, 20))).toEqual(["drift node 1 −500 ppm 3..5", "drift node 1 +300 ppm 5..9"]);
+	expect(summariseBands(drift(3, -500), drift(5, 300), drift(9, 20))).toEqual(["drift node 1 −500 ppm 3..5", "drift node 1 +300 ppm 5..9"]);
 });
 
 test("a new partition ends the previous band and has its own groups", () => {
@@ -70,11 +70,11 @@ test("a new partition ends the previous band and has its own groups", () => {
 
 test("a link cut in both directions is one band; healing one direction starts a new band for the other", () => {
 	const link = (atUs: number, kind: EventKind, direction: string): EventSpec => [atUs, kind, { link: 1, direction }];
-	expect(bandsOf(link(2, "linkCut", "both"), link(6, "linkHealed", "forward"), link(9, "linkHealed", "both"))).toEqual([
+	expect(summariseBands(link(2, "linkCut", "both"), link(6, "linkHealed", "forward"), link(9, "linkHealed", "both"))).toEqual([
 		"cut link 1 both 2..6",
 		"cut link 1 backward 6..9",
 	]);
-	expect(bandsOf(link(2, "linkCut", "forward"), link(4, "linkClogged", "backward"), link(5, "linkClogged", "both"))).toEqual([
+	expect(summariseBands(link(2, "linkCut", "forward"), link(4, "linkClogged", "backward"), link(5, "linkClogged", "both"))).toEqual([
 		"cut link 1 forward 2..5",
 		"clogged link 1 backward 4..5",
 		"clogged link 1 both 5..",
@@ -89,7 +89,7 @@ test("healing everything ends cuts, clogs and partitions, but not property chang
 		[4, "networkPartitioned", { body: [[0], [1]] }],
 		[8, "networkHealed"],
 	];
-	expect(bandsOf(...events)).toEqual(["cut link 0 both 1..8", "clogged link 1 forward 2..8", "changed link 0 both loss 5% 3..", "partition all 4..8"]);
+	expect(summariseBands(...events)).toEqual(["cut link 0 both 1..8", "clogged link 1 forward 2..8", "changed link 0 both loss 5% 3..", "partition all 4..8"]);
 });
 
 test("each changed link property has its own band until the planned value is restored", () => {
@@ -98,22 +98,26 @@ test("each changed link property has its own band until the planned value is res
 		"linkChanged",
 		{ link: 0, direction, body: { property, value } },
 	];
-	expect(bandsOf(set(1, "floorUs", 80_000), set(2, "jitterUs", 5_000, "forward"), set(4, "floorUs", 500), set(6, "jitterUs", 0))).toEqual([
+	expect(summariseBands(set(1, "floorUs", 80_000), set(2, "jitterUs", 5_000, "forward"), set(4, "floorUs", 500), set(6, "jitterUs", 0))).toEqual([
 		"changed link 0 both latency 80 ms 1..4",
 		"changed link 0 forward jitter up to 5 ms 2..6",
 	]);
-	expect(bandsOf(set(1, "nonsense", 3))).toEqual([]);
+	expect(summariseBands(set(1, "nonsense", 3))).toEqual([]);
 });
 
 test("a repeated fault yields one band, and an immediately reverted fault yields none", () => {
 	const cut: EventSpec = [3, "linkCut", { link: 0, direction: "both" }];
-	expect(bandsOf(cut, [4, "linkCut", { link: 0, direction: "both" }])).toEqual(["cut link 0 both 3.."]);
-	expect(bandsOf(cut, [3, "linkHealed", { link: 0, direction: "both" }])).toEqual([]);
+	expect(summariseBands(cut, [4, "linkCut", { link: 0, direction: "both" }])).toEqual(["cut link 0 both 3.."]);
+	expect(summariseBands(cut, [3, "linkHealed", { link: 0, direction: "both" }])).toEqual([]);
 });
 
 test("events with invalid nodes, links or groups are ignored", () => {
 	expect(
-		bandsOf([1, "nodeCrashed", { node: 9 }], [2, "linkCut", { link: 7, direction: "both" }], [3, "linkChanged", { link: 0, direction: "both", body: 7 }]),
+		summariseBands(
+			[1, "nodeCrashed", { node: 9 }],
+			[2, "linkCut", { link: 7, direction: "both" }],
+			[3, "linkChanged", { link: 0, direction: "both", body: 7 }],
+		),
 	).toEqual([]);
 	expect(foldEvents([1, "networkPartitioned", { body: [[0, 99, "x"], 5] }]).bands[0]?.groups).toEqual([[0], []]);
 	expect(foldEvents([1, "networkPartitioned", { body: "no groups" }]).bands[0]?.groups).toEqual([]);

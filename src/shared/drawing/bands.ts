@@ -1,7 +1,7 @@
 /**
  * Bands are the time intervals during which a fault is active: a node that is down, paused, slow or drifting; a partition; a link
- * that is cut, clogged or changed in one or both directions. They are folded from the whole log, so a band is known however early it
- * began. Pure.
+ * that is cut, clogged (holding its messages) or changed in one or both directions. They are built from the whole log, so a band is
+ * known however early it began. Pure.
  */
 import type { LinkDirection } from "../command.ts";
 import type { DecodedEvent } from "../event-record.ts";
@@ -68,10 +68,13 @@ function decodeGroups(body: Uint8Array, nodeCount: number): readonly (readonly n
 /** Builds bands from control events, which must be fed in log order. */
 export class BandFold {
 	readonly #plan: Plan;
-	/** Active bands by key: the fault's slot (a node's crash, a link's loss ratio, ...) plus, for links, the direction. */
+	/**
+	 * Active bands by key. A key is a slot (one kind of fault on one node or link, such as `down 2` or `lossRatio 0`) plus, for links,
+	 * the direction.
+	 */
 	readonly #open = new Map<string, OpenBand>();
 	#closed: Band[] = [];
-	/** Current state of both directions for each link slot; empty means as planned. `carry` slots track cuts and clogs. */
+	/** Current state of both directions for each link slot; empty means as planned. `connectivity` slots track cuts and clogs. */
 	readonly #linkStates = new Map<string, { forward: string; backward: string }>();
 	#sortedCache: readonly Band[] | null = [];
 
@@ -80,68 +83,68 @@ export class BandFold {
 	}
 
 	take({ kind, node, atUs, fields, body }: Pick<DecodedEvent, "kind" | "node" | "atUs" | "fields" | "body">, index: number): void {
-		const now = { atUs, index };
-		if (kind.startsWith("link")) this.#applyLinkEvent(kind, fields, body, now);
-		else if (kind.startsWith("network")) this.#applyNetworkEvent(kind, body, now);
-		else this.#applyNodeEvent(kind, node, fields, now);
+		const position = { atUs, index };
+		if (kind.startsWith("link")) this.#applyLinkEvent(kind, fields, body, position);
+		else if (kind.startsWith("network")) this.#applyNetworkEvent(kind, body, position);
+		else this.#applyNodeEvent(kind, node, fields, position);
 	}
 
-	#applyNodeEvent(kind: EventKind, node: number, fields: DecodedEvent["fields"], now: LogPosition): void {
+	#applyNodeEvent(kind: EventKind, node: number, fields: DecodedEvent["fields"], position: LogPosition): void {
 		if (this.#plan.nodes[node] === undefined) return;
-		const set = (band: BandKind, detail: string | null): void => this.#set(`${band} ${node}`, detail, { kind: band, node }, now);
+		const setBand = (band: BandKind, detail: string | null): void => this.#setBand(`${band} ${node}`, detail, { kind: band, node }, position);
 		switch (kind) {
 			case "nodeCrashed":
-				set("paused", null);
-				set("down", "");
+				setBand("paused", null);
+				setBand("down", "");
 				break;
 			case "nodeBooted":
-				set("down", null);
-				set("paused", null);
+				setBand("down", null);
+				setBand("paused", null);
 				break;
 			case "nodePaused":
-				set("paused", "");
+				setBand("paused", "");
 				break;
 			case "nodeResumed":
-				set("paused", null);
+				setBand("paused", null);
 				break;
 			case "nodeSlowed":
-				set("slow", Number(fields.factorMilli) === 1_000 ? null : factorText(Number(fields.factorMilli)));
+				setBand("slow", Number(fields.factorMilli) === 1_000 ? null : factorText(Number(fields.factorMilli)));
 				break;
 			case "clockDriftChanged": {
 				const { clock } = this.#plan.nodes[node];
 				const plannedPpm = clock.kind === "linear" ? clock.driftPpm : 0;
-				set("drift", Number(fields.driftPpm) === plannedPpm ? null : driftText(Number(fields.driftPpm)));
+				setBand("drift", Number(fields.driftPpm) === plannedPpm ? null : driftText(Number(fields.driftPpm)));
 			}
 		}
 	}
 
-	#applyNetworkEvent(kind: EventKind, body: Uint8Array, now: LogPosition): void {
+	#applyNetworkEvent(kind: EventKind, body: Uint8Array, position: LogPosition): void {
 		if (kind === "networkPartitioned") {
 			const groups = decodeGroups(body, this.#plan.nodes.length);
 			// A new partition replaces the previous one.
-			this.#set("partition", null, { kind: "partition" }, now);
-			this.#set("partition", "", { kind: "partition", groups }, now);
+			this.#setBand("partition", null, { kind: "partition" }, position);
+			this.#setBand("partition", "", { kind: "partition", groups }, position);
 			return;
 		}
 		if (kind !== "networkHealed") return;
-		this.#set("partition", null, { kind: "partition" }, now);
+		this.#setBand("partition", null, { kind: "partition" }, position);
 		for (const [slot, states] of this.#linkStates) {
-			if (!slot.startsWith("carry ")) continue;
+			if (!slot.startsWith("connectivity ")) continue;
 			states.forward = "";
 			states.backward = "";
-			this.#updateLinkBands(slot, Number(slot.split(" ")[1]), now);
+			this.#updateLinkBands(slot, Number(slot.split(" ")[1]), position);
 		}
 	}
 
-	#applyLinkEvent(kind: EventKind, fields: DecodedEvent["fields"], body: Uint8Array, now: LogPosition): void {
+	#applyLinkEvent(kind: EventKind, fields: DecodedEvent["fields"], body: Uint8Array, position: LogPosition): void {
 		const link = Number(fields.link);
-		const planned = this.#plan.links[link];
-		if (planned === undefined) return;
+		const plannedLink = this.#plan.links[link];
+		if (plannedLink === undefined) return;
 		const change =
 			kind === "linkChanged" ? (decodeOrNull(body) as { readonly property?: unknown; readonly value?: unknown; readonly restored?: unknown } | null) : null;
 		const property = linkPropertyOf(change?.property);
 		if (kind === "linkChanged" && property === undefined) return;
-		const slot = property === undefined ? `carry ${link}` : `${property} ${link}`;
+		const slot = property === undefined ? `connectivity ${link}` : `${property} ${link}`;
 		const states = this.#linkStates.get(slot) ?? { forward: "", backward: "" };
 		this.#linkStates.set(slot, states);
 		for (const direction of ["forward", "backward"] as const) {
@@ -149,13 +152,15 @@ export class BandFold {
 			if (property === undefined) states[direction] = kind === "linkCut" ? "cut" : kind === "linkClogged" ? "clogged" : "";
 			else
 				states[direction] =
-					change?.restored === true || isPlannedValue(planned[direction], property, Number(change?.value)) ? "" : changeText(property, Number(change?.value));
+					change?.restored === true || isPlannedValue(plannedLink[direction], property, Number(change?.value))
+						? ""
+						: changeText(property, Number(change?.value));
 		}
-		this.#updateLinkBands(slot, link, now);
+		this.#updateLinkBands(slot, link, position);
 	}
 
 	/** Opens one band if both directions are in the same state, otherwise one per direction. */
-	#updateLinkBands(slot: string, link: number, now: LogPosition): void {
+	#updateLinkBands(slot: string, link: number, position: LogPosition): void {
 		const { forward, backward } = this.#linkStates.get(slot) as { forward: string; backward: string };
 		const isSymmetric = forward === backward;
 		const stateByDirection: { readonly [direction in LinkDirection]: string } = {
@@ -163,20 +168,20 @@ export class BandFold {
 			forward: isSymmetric ? "" : forward,
 			backward: isSymmetric ? "" : backward,
 		};
-		const isConnectivitySlot = slot.startsWith("carry ");
+		const isConnectivitySlot = slot.startsWith("connectivity ");
 		for (const direction of ["both", "forward", "backward"] as const) {
 			const state = stateByDirection[direction];
 			const kind: BandKind = isConnectivitySlot ? (state === "clogged" ? "clogged" : "cut") : "changed";
 			const key = `${slot} ${direction}`;
 			const open = this.#open.get(key);
 			if (open !== undefined && (isConnectivitySlot ? open.kind === state : open.detail === state)) continue;
-			this.#set(key, null, { kind }, now);
-			if (state !== "") this.#set(key, isConnectivitySlot ? "" : state, { kind, link, direction }, now);
+			this.#setBand(key, null, { kind }, position);
+			if (state !== "") this.#setBand(key, isConnectivitySlot ? "" : state, { kind, link, direction }, position);
 		}
 	}
 
 	/** Opens, replaces or closes the band with this key. @param detail null closes it */
-	#set(key: string, detail: string | null, fields: Partial<Band> & { readonly kind: BandKind }, { atUs, index }: LogPosition): void {
+	#setBand(key: string, detail: string | null, fields: Partial<Band> & { readonly kind: BandKind }, { atUs, index }: LogPosition): void {
 		const open = this.#open.get(key);
 		if (open?.detail === detail || (open === undefined && detail === null)) return;
 		this.#sortedCache = null;
@@ -199,8 +204,8 @@ export class BandFold {
 	within(fromUs: number, toUs: number, countMax: number): { readonly bands: readonly Band[]; readonly omitted: number } {
 		const overlapping = this.bands.filter((band) => band.fromUs <= toUs && (band.toUs ?? Number.POSITIVE_INFINITY) >= fromUs);
 		if (overlapping.length <= countMax) return { bands: overlapping, omitted: 0 };
-		const lengthOf = (band: Band): number => Math.min(band.toUs ?? toUs, toUs) - Math.max(band.fromUs, fromUs);
-		const longest = [...overlapping].sort((a, b) => lengthOf(b) - lengthOf(a) || a.index - b.index).slice(0, countMax);
+		const overlapUs = (band: Band): number => Math.min(band.toUs ?? toUs, toUs) - Math.max(band.fromUs, fromUs);
+		const longest = [...overlapping].sort((a, b) => overlapUs(b) - overlapUs(a) || a.index - b.index).slice(0, countMax);
 		return { bands: sortByStart(longest), omitted: overlapping.length - countMax };
 	}
 }

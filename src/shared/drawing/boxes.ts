@@ -28,16 +28,16 @@ export function overlapArea(a: Box, b: Box): number {
 export function lengthWithin(from: Point, to: Point, box: Box): number {
 	const [dx, dy] = [to.x - from.x, to.y - from.y];
 	let [enterRatio, exitRatio] = [0, 1];
-	for (const [step, edgeDistance] of [
+	for (const [delta, edgeDistance] of [
 		[-dx, from.x - box.left],
 		[dx, box.right - from.x],
 		[-dy, from.y - box.top],
 		[dy, box.bottom - from.y],
 	] as const) {
-		if (step === 0) {
+		if (delta === 0) {
 			if (edgeDistance < 0) return 0;
-		} else if (step < 0) enterRatio = Math.max(enterRatio, edgeDistance / step);
-		else exitRatio = Math.min(exitRatio, edgeDistance / step);
+		} else if (delta < 0) enterRatio = Math.max(enterRatio, edgeDistance / delta);
+		else exitRatio = Math.min(exitRatio, edgeDistance / delta);
 	}
 	return exitRatio > enterRatio ? (exitRatio - enterRatio) * Math.sqrt(dx * dx + dy * dy) : 0;
 }

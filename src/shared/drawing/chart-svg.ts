@@ -26,7 +26,7 @@ export interface ChartOptions {
 
 const colours: readonly DrawingColour[] = ["message", "bad", "accent", "good", "warning", "quiet", "soft", "ink"];
 const dashes = [undefined, "7 4", "2 3", "10 3 2 3", "4 2", "1 3", "12 4", "6 2 2 2"];
-const [widthPx, heightPx, left, right, top, bottom] = [880, 250, 64, 150, 16, 34];
+const [widthPx, heightPx, marginLeft, marginRight, marginTop, marginBottom] = [880, 250, 64, 150, 16, 34];
 export const chartLinesMax = colours.length;
 
 /** Rounds up to 1, 2, 2.5 or 5 times a power of ten. */
@@ -39,29 +39,29 @@ function roundUp(value: number): number {
 }
 
 export function chartSvg({ id, title, description, fromUs, toUs, lines, valueMin, valueText, limit, palette }: ChartOptions): string {
-	const shown = lines.slice(0, chartLinesMax);
+	const drawnLines = lines.slice(0, chartLinesMax);
 	let valueMax = valueMin;
-	for (const { values } of shown) for (let i = 0; i < values.length; i++) if ((values[i] as number) > valueMax) valueMax = values[i] as number;
+	for (const { values } of drawnLines) for (let i = 0; i < values.length; i++) if ((values[i] as number) > valueMax) valueMax = values[i] as number;
 	const axisMax = roundUp(valueMax);
-	const scale = { fromUs, toUs: Math.max(toUs, fromUs + 1), widthPx: widthPx - left - right };
-	const yOf = (value: number): number => heightPx - bottom - (value / axisMax) * (heightPx - top - bottom);
+	const scale = { fromUs, toUs: Math.max(toUs, fromUs + 1), widthPx: widthPx - marginLeft - marginRight };
+	const yOf = (value: number): number => heightPx - marginBottom - (value / axisMax) * (heightPx - marginTop - marginBottom);
 	const grid = [0, 0.25, 0.5, 0.75, 1].map((ratio) => {
 		const y = yOf(axisMax * ratio);
 		return (
-			element("path", { d: `M${left} ${svgNumber(y)}H${widthPx - right}`, stroke: palette.line }) +
-			svgText(valueText(axisMax * ratio), { x: left - 8, y: y + 4, size: 11.5, anchor: "end", fill: palette.soft })
+			element("path", { d: `M${marginLeft} ${svgNumber(y)}H${widthPx - marginRight}`, stroke: palette.line }) +
+			svgText(valueText(axisMax * ratio), { x: marginLeft - 8, y: y + 4, size: 11.5, anchor: "end", fill: palette.soft })
 		);
 	});
 	const ticks = ticksOf(scale, 90).map(({ label, xPx }) =>
-		svgText(label, { x: left + xPx, y: heightPx - bottom + 18, size: 11.5, anchor: "middle", fill: palette.soft }),
+		svgText(label, { x: marginLeft + xPx, y: heightPx - marginBottom + 18, size: 11.5, anchor: "middle", fill: palette.soft }),
 	);
-	const paths = shown.map(({ values }, line) =>
+	const paths = drawnLines.map(({ values }, lineIndex) =>
 		element("path", {
-			d: linePath(values, (i) => left + xOf(scale, fromUs + ((i + 0.5) / values.length) * (toUs - fromUs)), yOf),
+			d: linePath(values, (i) => marginLeft + xOf(scale, fromUs + ((i + 0.5) / values.length) * (toUs - fromUs)), yOf),
 			fill: "none",
-			stroke: palette[colours[line] ?? "ink"],
+			stroke: palette[colours[lineIndex] ?? "ink"],
 			"stroke-width": 2,
-			"stroke-dasharray": dashes[line],
+			"stroke-dasharray": dashes[lineIndex],
 			"stroke-linejoin": "round",
 		}),
 	);
@@ -69,20 +69,20 @@ export function chartSvg({ id, title, description, fromUs, toUs, lines, valueMin
 		limit === undefined
 			? ""
 			: element("path", {
-					d: `M${left} ${svgNumber(yOf(limit.value))}H${widthPx - right}`,
+					d: `M${marginLeft} ${svgNumber(yOf(limit.value))}H${widthPx - marginRight}`,
 					stroke: palette.bad,
 					"stroke-width": 1.6,
 					"stroke-dasharray": "3 3",
-				}) + svgText(limit.name, { x: left + 6, y: yOf(limit.value) - 5, size: 11.5, weight: 600, fill: palette.bad });
-	const legend = shown.map(({ name }, line) => {
-		const y = top + 12 + line * 19;
+				}) + svgText(limit.name, { x: marginLeft + 6, y: yOf(limit.value) - 5, size: 11.5, weight: 600, fill: palette.bad });
+	const legend = drawnLines.map(({ name }, lineIndex) => {
+		const y = marginTop + 12 + lineIndex * 19;
 		return (
 			element("path", {
-				d: `M${widthPx - right + 14} ${y - 4}h26`,
-				stroke: palette[colours[line] ?? "ink"],
+				d: `M${widthPx - marginRight + 14} ${y - 4}h26`,
+				stroke: palette[colours[lineIndex] ?? "ink"],
 				"stroke-width": 2.4,
-				"stroke-dasharray": dashes[line],
-			}) + svgText(clipText(name, 12, right - 52), { x: widthPx - right + 46, y, size: 12, fill: palette.ink })
+				"stroke-dasharray": dashes[lineIndex],
+			}) + svgText(clipText(name, 12, marginRight - 52), { x: widthPx - marginRight + 46, y, size: 12, fill: palette.ink })
 		);
 	});
 	const content = [...grid, ...ticks, ...paths, limitLine, ...legend].join("");
@@ -90,7 +90,7 @@ export function chartSvg({ id, title, description, fromUs, toUs, lines, valueMin
 }
 
 function linePath(values: ArrayLike<number>, xAt: (index: number) => number, yOf: (value: number) => number): string {
-	let d = "";
+	let pathData = "";
 	let isPenDown = false;
 	for (let i = 0; i < values.length; i++) {
 		const value = values[i] as number;
@@ -99,10 +99,10 @@ function linePath(values: ArrayLike<number>, xAt: (index: number) => number, yOf
 			continue;
 		}
 		const next = values[i + 1];
-		d += `${isPenDown ? "L" : "M"}${svgNumber(xAt(i))} ${svgNumber(yOf(value))}`;
+		pathData += `${isPenDown ? "L" : "M"}${svgNumber(xAt(i))} ${svgNumber(yOf(value))}`;
 		// An isolated point would be invisible, so draw a short dash.
-		if (!isPenDown && !(next !== undefined && Number.isFinite(next))) d += "h1.5";
+		if (!isPenDown && !(next !== undefined && Number.isFinite(next))) pathData += "h1.5";
 		isPenDown = true;
 	}
-	return d === "" ? "M0 0" : d;
+	return pathData === "" ? "M0 0" : pathData;
 }

@@ -7,6 +7,7 @@ import { distance, offsetFromLine, type Point, pointAlong, progressOf, Routes } 
 export interface FlightInfo {
 	readonly from: number;
 	readonly to: number;
+	/** Index into the plan's names. */
 	readonly name: number;
 	/** 0 or absent for the original; positive for a duplicate made by a link. */
 	readonly copy?: number;
@@ -18,12 +19,13 @@ export interface FlightInfo {
 	readonly enteredUs: number;
 	/** -1 if unknown. */
 	readonly arrivesUs: number;
+	/** The outcome, if known. */
 	readonly fate: "delivered" | "lost" | "unknown" | string;
 	/** The time of the loss for a message that was just lost; otherwise null. */
 	readonly lostUs?: number | null;
 }
 
-/** Selects the icon, so that the state of a message is not conveyed by colour alone. */
+/** A message's display state. It selects the icon, so that the state is not conveyed by colour alone. */
 export type MessageForm = "message" | "reply" | "lost" | "held";
 
 export interface MessageStyle {
@@ -41,7 +43,8 @@ const lineOffsetPx = 5;
 export class InFlightPositions {
 	readonly #plan: Plan;
 	readonly #routes: Routes;
-	readonly #expectedUs: readonly number[];
+	/** Expected latency of each link: its minimum latency (`floorUs`) plus 20%. */
+	readonly #expectedLinkUs: readonly number[];
 
 	constructor(plan: Plan) {
 		const { nodes, switches, links } = plan;
@@ -50,7 +53,7 @@ export class InFlightPositions {
 			nodes.length + switches.length,
 			links.map(({ a, b, forward }) => ({ a, b, costUs: forward.floorUs })),
 		);
-		this.#expectedUs = links.map(({ forward }) => forward.floorUs * 1.2 + 1);
+		this.#expectedLinkUs = links.map(({ forward }) => forward.floorUs * 1.2 + 1);
 	}
 
 	formOf(flight: FlightInfo): MessageForm {
@@ -72,18 +75,18 @@ export class InFlightPositions {
 		const points = vertices.flatMap((vertex) => positions[vertex] ?? []);
 		const [first, last] = [points[0], points.at(-1)];
 		if (first === undefined || last === undefined || points.length < 2) return undefined;
-		const ratio = this.#ratioOf(flight, vertices, atUs);
+		const ratio = this.#progressRatio(flight, vertices, atUs);
 		return ratio === undefined ? undefined : offsetFromLine(first, last, pointAlong(points, insetRatio(ratio, points, radius)), lineOffsetPx);
 	}
 
 	/** Fraction of the route to show as covered. */
-	#ratioOf({ enteredUs, arrivesUs, lostUs, fate, link }: FlightInfo, vertices: readonly number[], atUs: number): number | undefined {
+	#progressRatio({ enteredUs, arrivesUs, lostUs, fate, link }: FlightInfo, vertices: readonly number[], atUs: number): number | undefined {
 		if (lostUs !== undefined && lostUs !== null) {
 			// Live: show where it was lost, or half-way if unknown.
 			const ratio = arrivesUs > enteredUs ? (lostUs - enteredUs) / (arrivesUs - enteredUs) : 0.5;
 			return Math.min(0.8, Math.max(0.15, ratio));
 		}
-		const expectedUs = link >= 0 ? (this.#expectedUs[link] ?? 1) : this.#expectedRouteUs(vertices);
+		const expectedUs = link >= 0 ? (this.#expectedLinkUs[link] ?? 1) : this.#expectedRouteUs(vertices);
 		const ratio = progressOf({ sentUs: enteredUs, endUs: arrivesUs < 0 ? undefined : arrivesUs, outcome: "inFlight" }, atUs, expectedUs);
 		// A lost message stops short of the receiver.
 		return ratio !== undefined && fate === "lost" ? ratio * 0.72 : ratio;
@@ -92,13 +95,13 @@ export class InFlightPositions {
 	/** Expected end-to-end latency. */
 	#expectedRouteUs(vertices: readonly number[]): number {
 		const { linkBetween } = planIndexOf(this.#plan);
-		return vertices.slice(1).reduce((sum, vertex, i) => sum + (this.#expectedUs[linkBetween(vertices[i] as number, vertex) ?? -1] ?? 1_000), 1);
+		return vertices.slice(1).reduce((sum, vertex, i) => sum + (this.#expectedLinkUs[linkBetween(vertices[i] as number, vertex) ?? -1] ?? 1_000), 1);
 	}
 
 	#routeOf({ link, backward, from, to }: FlightInfo): readonly number[] {
-		const crossed = link < 0 ? undefined : this.#plan.links[link];
-		if (crossed === undefined) return this.#routes.between(from, to);
-		return backward ? [crossed.b, crossed.a] : [crossed.a, crossed.b];
+		const crossedLink = link < 0 ? undefined : this.#plan.links[link];
+		if (crossedLink === undefined) return this.#routes.between(from, to);
+		return backward ? [crossedLink.b, crossedLink.a] : [crossedLink.a, crossedLink.b];
 	}
 }
 

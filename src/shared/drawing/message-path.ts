@@ -27,10 +27,10 @@ export function progressOf({ sentUs, endUs }: Flight, atUs: number, expectedUs: 
 }
 
 /** The point at `ratio` along a polyline. Segments are weighted by `shares`, or by their length. */
-export function pointAlong(path: readonly Point[], ratio: number, shares?: readonly number[]): Point {
+export function pointAlong(path: readonly Point[], ratio: number, segmentWeights?: readonly number[]): Point {
 	const first = path[0] ?? { x: 0, y: 0 };
 	if (path.length < 2) return first;
-	const weights = shares ?? path.slice(1).map((point, i) => distance(path[i] as Point, point));
+	const weights = segmentWeights ?? path.slice(1).map((point, i) => distance(path[i] as Point, point));
 	const totalWeight = weights.reduce((sum, weight) => sum + weight, 0);
 	let remaining = Math.min(Math.max(ratio, 0), 1) * totalWeight;
 	for (let i = 0; i < path.length - 1; i++) {
@@ -51,9 +51,9 @@ export function distance(a: Point, b: Point): number {
 }
 
 /** Offsets `at` perpendicular to the line, so that messages in opposite directions do not overlap. */
-export function offsetFromLine(from: Point, to: Point, at: Point, offsetPx: number): Point {
+export function offsetFromLine(from: Point, to: Point, point: Point, offsetPx: number): Point {
 	const length = distance(from, to) || 1;
-	return { x: at.x - ((to.y - from.y) / length) * offsetPx, y: at.y + ((to.x - from.x) / length) * offsetPx };
+	return { x: point.x - ((to.y - from.y) / length) * offsetPx, y: point.y + ((to.x - from.x) / length) * offsetPx };
 }
 
 export interface Edge {

@@ -4,6 +4,7 @@
  */
 import type { LinkView, NodeView } from "../projection/snapshot.ts";
 
+/** A semantic colour; each tone is a key of the palette. */
 export type Tone = "good" | "bad" | "warning" | "quiet" | "accent";
 
 /** Each state has its own icon and label. */

@@ -5,9 +5,9 @@ import { type DrawingColour, type DrawingTheme, drawingThemes, palettes, withOpa
 
 type Rgb = readonly [number, number, number];
 
-function linear(colour: string): Rgb {
-	const channel = (at: number): number => {
-		const value = Number.parseInt(colour.slice(at, at + 2), 16) / 255;
+function toLinearRgb(colour: string): Rgb {
+	const channel = (offset: number): number => {
+		const value = Number.parseInt(colour.slice(offset, offset + 2), 16) / 255;
 		return value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4;
 	};
 	return [channel(1), channel(3), channel(5)];
@@ -40,13 +40,13 @@ const visionMatrices: { readonly [vision: string]: readonly Rgb[] } = {
 	],
 };
 
-function simulate([r, g, b]: Rgb, vision: readonly Rgb[]): Rgb {
+function simulateVision([r, g, b]: Rgb, vision: readonly Rgb[]): Rgb {
 	const [red, green, blue] = vision.map(([x, y, z]) => Math.min(1, Math.max(0, x * r + y * g + z * b)));
 	return [red ?? 0, green ?? 0, blue ?? 0];
 }
 
 /** @source Ottosson: A perceptual color space for image processing (2020) */
-function oklab([r, g, b]: Rgb): Rgb {
+function toOklab([r, g, b]: Rgb): Rgb {
 	const l = Math.cbrt(0.4122214708 * r + 0.5363325363 * g + 0.0514459929 * b);
 	const m = Math.cbrt(0.2119034982 * r + 0.6806995451 * g + 0.1073969566 * b);
 	const s = Math.cbrt(0.0883024619 * r + 0.2817188376 * g + 0.6299787005 * b);
@@ -58,14 +58,14 @@ function oklab([r, g, b]: Rgb): Rgb {
 }
 
 /** Oklab distance times 100; below 2 it is imperceptible. */
-function difference(a: string, b: string, vision: readonly Rgb[]): number {
-	const [first, second] = [oklab(simulate(linear(a), vision)), oklab(simulate(linear(b), vision))];
+function colourDifference(a: string, b: string, vision: readonly Rgb[]): number {
+	const [first, second] = [toOklab(simulateVision(toLinearRgb(a), vision)), toOklab(simulateVision(toLinearRgb(b), vision))];
 	return Math.hypot(first[0] - second[0], first[1] - second[1], first[2] - second[2]) * 100;
 }
 
-function contrast(a: string, b: string): number {
+function contrastRatio(a: string, b: string): number {
 	const luminance = (colour: string): number => {
-		const [r, g, b2] = linear(colour);
+		const [r, g, b2] = toLinearRgb(colour);
 		return 0.2126 * r + 0.7152 * g + 0.0722 * b2;
 	};
 	const [high = 0, low = 0] = [luminance(a), luminance(b)].sort((x, y) => y - x);
@@ -94,7 +94,7 @@ describe.each(drawingThemes)("in the %s theme", (theme: DrawingTheme) => {
 
 	test.each(Object.keys(visionMatrices))("contrasting colours are distinguishable with %s", (vision) => {
 		const tooSimilar = pairs
-			.map(([a, b]) => ({ a, b, distance: difference(palette[a], palette[b], visionMatrices[vision] as readonly Rgb[]) }))
+			.map(([a, b]) => ({ a, b, distance: colourDifference(palette[a], palette[b], visionMatrices[vision] as readonly Rgb[]) }))
 			.filter(({ distance }) => distance < differenceMin)
 			.map(({ a, b, distance }) => `${a} ${b}: ${distance.toFixed(1)}`);
 		expect(tooSimilar).toEqual([]);
@@ -109,7 +109,7 @@ describe.each(drawingThemes)("in the %s theme", (theme: DrawingTheme) => {
 	test("text has sufficient contrast on every background", () => {
 		for (const background of ["paper", "surface", "raised"] as const)
 			for (const ink of ["ink", "soft", "good", "bad", "warning", "quiet", "accent", "message"] as const)
-				expect(contrast(palette[ink], palette[background]), `${ink} on ${background}`).toBeGreaterThanOrEqual(4.5);
+				expect(contrastRatio(palette[ink], palette[background]), `${ink} on ${background}`).toBeGreaterThanOrEqual(4.5);
 	});
 });
 

@@ -3,6 +3,10 @@
  * names; a test compares them. Pure.
  */
 
+/**
+ * `paper`, `surface` and `raised` are backgrounds; `ink`, `soft` and `faint` are foregrounds of decreasing contrast; `past` and
+ * `future` highlight an event's causes and effects.
+ */
 export const colourNames = [
 	"paper",
 	"surface",

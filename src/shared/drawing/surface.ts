@@ -18,7 +18,6 @@ export interface Area {
 	readonly y: number;
 	readonly width: number;
 	readonly height: number;
-	/** Corner radius. */
 	readonly cornerRadiusPx?: number;
 }
 
@@ -104,10 +103,10 @@ const hatchPx = 8;
 export function hatchStrokes({ x, y, width, height }: Area): readonly Stroke[] {
 	const strokes: Stroke[] = [];
 	const right = x + width;
-	for (let at = Math.floor(x / hatchPx) * hatchPx - Math.ceil(height / hatchPx) * hatchPx; at < right; at += hatchPx) {
-		const from = Math.max(0, x - at);
-		const to = Math.min(height, right - at);
-		if (to > from) strokes.push([at + from, y + height - from, at + to, y + height - to]);
+	for (let startX = Math.floor(x / hatchPx) * hatchPx - Math.ceil(height / hatchPx) * hatchPx; startX < right; startX += hatchPx) {
+		const startOffset = Math.max(0, x - startX);
+		const endOffset = Math.min(height, right - startX);
+		if (endOffset > startOffset) strokes.push([startX + startOffset, y + height - startOffset, startX + endOffset, y + height - endOffset]);
 	}
 	return strokes;
 }

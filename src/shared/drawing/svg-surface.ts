@@ -2,7 +2,7 @@
 import type { Area, ShapeStyle, Stroke, Surface, TextStyle } from "./surface.ts";
 import { type Attributes, element, escapeXml, svgNumber, svgText, textWidth } from "./svg.ts";
 
-function attributes({ fill, fillOpacity, stroke, strokeOpacity, widthPx, dash }: ShapeStyle): Attributes {
+function styleAttributes({ fill, fillOpacity, stroke, strokeOpacity, widthPx, dash }: ShapeStyle): Attributes {
 	return {
 		fill: fill ?? "none",
 		"fill-opacity": fill === undefined || fillOpacity === 1 ? undefined : fillOpacity,
@@ -31,29 +31,30 @@ export class SvgSurface implements Surface {
 	}
 
 	rect({ x, y, width, height, cornerRadiusPx }: Area, style: ShapeStyle): void {
-		if (width > 0 && height > 0) this.#parts.push(element("rect", { x, y, width, height, rx: cornerRadiusPx, ...attributes(style) }));
+		if (width > 0 && height > 0) this.#parts.push(element("rect", { x, y, width, height, rx: cornerRadiusPx, ...styleAttributes(style) }));
 	}
 
 	bars(areas: Stroke, style: ShapeStyle): void {
-		let d = "";
+		let pathData = "";
 		for (let i = 0; i + 3 < areas.length; i += 4) {
 			const width = areas[i + 2] as number;
-			d += `M${svgNumber(areas[i] as number)} ${svgNumber(areas[i + 1] as number)}h${svgNumber(width)}v${svgNumber(areas[i + 3] as number)}h${svgNumber(-width)}Z`;
+			pathData += `M${svgNumber(areas[i] as number)} ${svgNumber(areas[i + 1] as number)}h${svgNumber(width)}v${svgNumber(areas[i + 3] as number)}h${svgNumber(-width)}Z`;
 		}
-		if (d !== "") this.#parts.push(element("path", { d, ...attributes(style) }));
+		if (pathData !== "") this.#parts.push(element("path", { d: pathData, ...styleAttributes(style) }));
 	}
 
 	circle(x: number, y: number, radiusPx: number, style: ShapeStyle): void {
-		this.#parts.push(element("circle", { cx: x, cy: y, r: radiusPx, ...attributes(style) }));
+		this.#parts.push(element("circle", { cx: x, cy: y, r: radiusPx, ...styleAttributes(style) }));
 	}
 
 	lines(strokes: readonly Stroke[], style: ShapeStyle, isClosed = false): void {
-		let d = "";
+		let pathData = "";
 		for (const stroke of strokes) {
-			for (let i = 0; i + 1 < stroke.length; i += 2) d += `${i === 0 ? "M" : "L"}${svgNumber(stroke[i] as number)} ${svgNumber(stroke[i + 1] as number)}`;
-			if (isClosed) d += "Z";
+			for (let i = 0; i + 1 < stroke.length; i += 2)
+				pathData += `${i === 0 ? "M" : "L"}${svgNumber(stroke[i] as number)} ${svgNumber(stroke[i + 1] as number)}`;
+			if (isClosed) pathData += "Z";
 		}
-		if (d !== "") this.#parts.push(element("path", { d, ...attributes(style) }));
+		if (pathData !== "") this.#parts.push(element("path", { d: pathData, ...styleAttributes(style) }));
 	}
 
 	text(text: string, { x, y, sizePx, fill, weight, anchor, isMono }: TextStyle): void {

@@ -105,9 +105,9 @@ export function svgDocument(
 
 /** Inserts a `<metadata>` element after the description. */
 export function withMetadata(svg: string, metadata: string): string {
-	const end = "</desc>"; // the first match is ours, because text is escaped
-	const at = svg.indexOf(end) + end.length;
-	return svg.slice(0, at) + element("metadata", {}, escapeXml(metadata)) + svg.slice(at);
+	const descriptionEndTag = "</desc>"; // the first match is ours, because text is escaped
+	const insertOffset = svg.indexOf(descriptionEndTag) + descriptionEndTag.length;
+	return svg.slice(0, insertOffset) + element("metadata", {}, escapeXml(metadata)) + svg.slice(insertOffset);
 }
 
 /** The title and subtitle above a drawing. */

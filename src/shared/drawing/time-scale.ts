@@ -68,18 +68,18 @@ export function reveal(scale: TimeScale, atUs: number, bounds: TimeBounds): Time
 	return clampScale({ ...scale, fromUs, toUs: fromUs + spanUs }, bounds);
 }
 
-const second = 1_000_000;
-const minute = 60 * second;
-const hour = 60 * minute;
-const day = 24 * hour;
+const secondUs = 1_000_000;
+const minuteUs = 60 * secondUs;
+const hourUs = 60 * minuteUs;
+const dayUs = 24 * hourUs;
 
 /** Round tick steps: decimal below a second, clock units above. */
 const stepsUs: readonly number[] = [
 	...[1, 10, 100, 1_000, 10_000, 100_000].flatMap((decade) => [decade, 2 * decade, 5 * decade]),
-	...[1, 2, 5, 10, 15, 30].map((count) => count * second),
-	...[1, 2, 5, 10, 15, 30].map((count) => count * minute),
-	...[1, 2, 3, 6, 12].map((count) => count * hour),
-	...[1, 10, 100, 1_000, 10_000].flatMap((decade) => [decade, 2 * decade, 5 * decade].map((count) => count * day)),
+	...[1, 2, 5, 10, 15, 30].map((count) => count * secondUs),
+	...[1, 2, 5, 10, 15, 30].map((count) => count * minuteUs),
+	...[1, 2, 3, 6, 12].map((count) => count * hourUs),
+	...[1, 10, 100, 1_000, 10_000].flatMap((decade) => [decade, 2 * decade, 5 * decade].map((count) => count * dayUs)),
 ];
 
 export interface Tick {
@@ -97,9 +97,9 @@ function tickStepUs(scale: TimeScale, gapPxMin: number): number {
 export function ticksOf(scale: TimeScale, gapPxMin = 90): readonly Tick[] {
 	const stepUs = tickStepUs(scale, gapPxMin);
 	const ticks: Tick[] = [];
-	const first = Math.ceil(scale.fromUs / stepUs);
-	const last = Math.floor(scale.toUs / stepUs);
-	for (let index = first; index <= last && ticks.length < 400; index++) {
+	const firstIndex = Math.ceil(scale.fromUs / stepUs);
+	const lastIndex = Math.floor(scale.toUs / stepUs);
+	for (let index = firstIndex; index <= lastIndex && ticks.length < 400; index++) {
 		const atUs = index * stepUs;
 		ticks.push({ atUs, xPx: xOf(scale, atUs), label: tickLabel(atUs, stepUs) });
 	}
@@ -110,26 +110,26 @@ export function ticksOf(scale: TimeScale, gapPxMin = 90): readonly Tick[] {
 export function tickLabel(atUs: number, stepUs: number): string {
 	const sign = atUs < 0 ? "-" : "";
 	const us = Math.abs(atUs);
-	if (us >= day && stepUs >= day) return `${sign}${Math.floor(us / day)} d`;
-	if (us >= minute && stepUs >= 1_000) {
-		const digits = digitsFor(stepUs);
-		const hours = Math.floor(us / hour);
-		const minutes = Math.floor((us - hours * hour) / minute);
-		const seconds = ((us % minute) / second).toFixed(digits).padStart(digits > 0 ? digits + 3 : 2, "0");
+	if (us >= dayUs && stepUs >= dayUs) return `${sign}${Math.floor(us / dayUs)} d`;
+	if (us >= minuteUs && stepUs >= 1_000) {
+		const digits = decimalsForStep(stepUs);
+		const hours = Math.floor(us / hourUs);
+		const minutes = Math.floor((us - hours * hourUs) / minuteUs);
+		const seconds = ((us % minuteUs) / secondUs).toFixed(digits).padStart(digits > 0 ? digits + 3 : 2, "0");
 		return hours > 0 ? `${sign}${hours}:${String(minutes).padStart(2, "0")}:${seconds}` : `${sign}${minutes}:${seconds}`;
 	}
 	if (us === 0) return "0";
 	if (us < 1_000 && stepUs < 1_000) return `${sign}${us} µs`;
-	if (us < second && stepUs < second) return `${sign}${toFixedTrimmed(us / 1_000, stepUs < 1_000 ? 3 : 0)} ms`;
-	return `${sign}${(us / second).toFixed(digitsFor(stepUs))} s`;
+	if (us < secondUs && stepUs < secondUs) return `${sign}${toFixedTrimmed(us / 1_000, stepUs < 1_000 ? 3 : 0)} ms`;
+	return `${sign}${(us / secondUs).toFixed(decimalsForStep(stepUs))} s`;
 }
 
 function toFixedTrimmed(value: number, digits: number): string {
 	return value.toFixed(digits).replace(/\.?0+$/, (zeros) => (digits === 0 ? zeros : ""));
 }
 
-function digitsFor(stepUs: number): number {
-	for (let digits = 0, unit = second; digits < 6; digits++, unit /= 10) if (stepUs >= unit) return digits;
+function decimalsForStep(stepUs: number): number {
+	for (let digits = 0, unit = secondUs; digits < 6; digits++, unit /= 10) if (stepUs >= unit) return digits;
 	return 6;
 }
 
@@ -142,14 +142,14 @@ const clockDaysMin = 2;
  */
 export function clockText(atUs: number): { readonly main: string; readonly fine: string } {
 	const us = Math.max(0, Math.round(atUs));
-	const totalSeconds = Math.floor(us / second);
-	const rest = String(us - totalSeconds * second).padStart(6, "0");
+	const totalSeconds = Math.floor(us / secondUs);
+	const fractionDigits = String(us - totalSeconds * secondUs).padStart(6, "0");
 	const days = totalSeconds < clockDaysMin * 86_400 ? 0 : Math.floor(totalSeconds / 86_400);
 	const hours = Math.floor(totalSeconds / 3_600) - days * 24;
 	const minutes = String(Math.floor((totalSeconds % 3_600) / 60)).padStart(2, "0");
 	const seconds = String(totalSeconds % 60).padStart(2, "0");
 	const prefix = days > 0 ? `${days} d ${String(hours).padStart(2, "0")}:` : hours > 0 ? `${hours}:` : "";
-	return { main: `${prefix}${minutes}:${seconds}.${rest.slice(0, 3)}`, fine: rest.slice(3) };
+	return { main: `${prefix}${minutes}:${seconds}.${fractionDigits.slice(0, 3)}`, fine: fractionDigits.slice(3) };
 }
 
 /** A rounded duration for display: `3.2 ms`, `840 µs`, `1.25 s`, `2 min 5 s`, `3 h`, `365 d`. */
@@ -157,16 +157,16 @@ export function shortDuration(us: number): string {
 	const sign = us < 0 ? "-" : "";
 	const magnitude = Math.abs(us);
 	if (magnitude < 1_000) return `${sign}${Math.round(magnitude)} µs`;
-	if (magnitude < second) return `${sign}${significant(magnitude / 1_000)} ms`;
-	if (magnitude < minute) return `${sign}${significant(magnitude / second)} s`;
+	if (magnitude < secondUs) return `${sign}${formatSignificant(magnitude / 1_000)} ms`;
+	if (magnitude < minuteUs) return `${sign}${formatSignificant(magnitude / secondUs)} s`;
 	const [large, small] = largeUnits.find(([unit]) => magnitude >= unit.us) ?? largeUnits[largeUnits.length - 1] ?? [];
-	if (large === undefined || small === undefined) return `${sign}${Math.round(magnitude / second)} s`;
-	const whole = Math.floor(magnitude / large.us);
-	const rest = Math.round((magnitude % large.us) / small.us);
-	return rest === 0 ? `${sign}${whole} ${large.name}` : `${sign}${whole} ${large.name} ${rest} ${small.name}`;
+	if (large === undefined || small === undefined) return `${sign}${Math.round(magnitude / secondUs)} s`;
+	const largeCount = Math.floor(magnitude / large.us);
+	const smallCount = Math.round((magnitude % large.us) / small.us);
+	return smallCount === 0 ? `${sign}${largeCount} ${large.name}` : `${sign}${largeCount} ${large.name} ${smallCount} ${small.name}`;
 }
 
-const units = { s: { us: second, name: "s" }, min: { us: minute, name: "min" }, h: { us: hour, name: "h" }, d: { us: day, name: "d" } } as const;
+const units = { s: { us: secondUs, name: "s" }, min: { us: minuteUs, name: "min" }, h: { us: hourUs, name: "h" }, d: { us: dayUs, name: "d" } } as const;
 /** Durations of a minute or more use two units. */
 const largeUnits = [
 	[units.d, units.h],
@@ -174,6 +174,6 @@ const largeUnits = [
 	[units.min, units.s],
 ] as const;
 
-function significant(value: number): string {
+function formatSignificant(value: number): string {
 	return value >= 100 ? value.toFixed(0) : value >= 10 ? toFixedTrimmed(value, 1) : toFixedTrimmed(value, 2);
 }

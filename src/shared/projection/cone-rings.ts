@@ -1,11 +1,12 @@
 /**
- * Selects the nodes and links to highlight for the selected event. In a busy cluster nearly everything is in an event's causal past
- * and future, which would make highlighting useless; then only the nearest nodes are highlighted. Pure.
+ * Selects the nodes and links to highlight (with rings) for the selected event, from its causal cone. In a busy cluster nearly
+ * everything is in an event's causal past and future, which would make highlighting useless; the cone is then narrowed to the
+ * nearest nodes. Pure.
  */
 import type { Plan } from "../plan.ts";
 import type { CausalCone, ConeMessageSide, ConeSide } from "./causal-cone.ts";
 
-/** `dim`: entirely concurrent. Null: drawn normally, because it is in a narrowed-out part of the cone or the cone is empty. */
+/** `dim`: entirely concurrent. Null: drawn normally, because narrowing excluded it or the cone is empty. */
 export type RingSide = ConeSide | "dim" | null;
 
 export interface ConeRings {
@@ -16,34 +17,34 @@ export interface ConeRings {
 }
 
 /** A side with fewer nodes is never narrowed. */
-const busyNodesMin = 4;
-const nearestMin = 2;
+const narrowingThreshold = 4;
+const nearestCountMin = 2;
 /** A narrowed side keeps one in this many nodes. */
-const nearestShare = 8;
+const nearestDivisor = 8;
 
 export function coneRings(cone: CausalCone, { nodes, links }: Pick<Plan, "nodes" | "links">): ConeRings {
-	const count = Math.max(nearestMin, Math.floor(nodes.length / nearestShare));
+	const nearestCount = Math.max(nearestCountMin, Math.floor(nodes.length / nearestDivisor));
 	const narrowedNodes = (side: ConeMessageSide): ReadonlySet<number> | null => {
-		const members = [...cone.nodes.values()].filter((nodeSide) => nodeSide === side || nodeSide === "both").length;
-		return members < busyNodesMin || members * 2 <= nodes.length ? null : new Set(cone.nearest[side].slice(0, count));
+		const memberCount = [...cone.nodes.values()].filter((nodeSide) => nodeSide === side || nodeSide === "both").length;
+		return memberCount < narrowingThreshold || memberCount * 2 <= nodes.length ? null : new Set(cone.nearest[side].slice(0, nearestCount));
 	};
 	const nearest = { past: narrowedNodes("past"), future: narrowedNodes("future") };
 	const ownNode = [...cone.nodes.keys()].find((node) => !cone.nearest.past.includes(node) && !cone.nearest.future.includes(node)) ?? -1;
 	const isNear = (side: ConeMessageSide, node: number): boolean => node === ownNode || (nearest[side]?.has(node) ?? true);
 	/** The highlight of a node or link, given its side of the cone and its vertices. */
-	const ring = (side: ConeSide | undefined, ends: readonly number[]): RingSide => {
+	const ringSide = (side: ConeSide | undefined, vertices: readonly number[]): RingSide => {
 		// An event without a node, such as a partition, dims nothing.
 		if (side === undefined) return cone.nodes.size === 0 ? null : "dim";
-		const isPast = side !== "future" && ends.every((node) => isNear("past", node));
-		const isFuture = side !== "past" && ends.every((node) => isNear("future", node));
+		const isPast = side !== "future" && vertices.every((node) => isNear("past", node));
+		const isFuture = side !== "past" && vertices.every((node) => isNear("future", node));
 		return isPast && isFuture ? "both" : isPast ? "past" : isFuture ? "future" : null;
 	};
 	return {
 		isNarrowed: nearest.past !== null || nearest.future !== null,
-		ofNode: (node) => ring(cone.nodes.get(node), [node]),
+		ofNode: (node) => ringSide(cone.nodes.get(node), [node]),
 		ofLink: (link) => {
 			const ends = links[link];
-			return ring(cone.links.get(link), ends === undefined ? [] : [ends.a, ends.b]);
+			return ringSide(cone.links.get(link), ends === undefined ? [] : [ends.a, ends.b]);
 		},
 	};
 }

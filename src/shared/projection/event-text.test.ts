@@ -8,7 +8,7 @@ import { eventText, formatTime } from "./event-text.ts";
 import { decodeOrNull, oneLine, preview } from "./preview.ts";
 
 const plan = frontPlan();
-const node = (name: string): number => plan.nodes.findIndex((candidate) => candidate.name === name);
+const nodeIndexOf = (name: string): number => plan.nodes.findIndex((candidate) => candidate.name === name);
 
 interface EventSpec {
 	readonly atUs?: number;
@@ -29,7 +29,7 @@ const textOf = (kind: EventKind, spec?: EventSpec): string => eventText(event(ki
 
 describe("the text of an event", () => {
 	test("uses the names of nodes, messages and links", () => {
-		const [client, balancer, web3] = [node("client-1"), node("balancer"), node("web-3")];
+		const [client, balancer, web3] = [nodeIndexOf("client-1"), nodeIndexOf("balancer"), nodeIndexOf("web-3")];
 		const request = plan.names.indexOf("http.request");
 		expect(textOf("nodeCrashed", { node: web3 })).toBe("web-3 crashed");
 		expect(textOf("nodeCrashed", { node: web3, fields: { reason: "exception" }, body: "Error: no such luck" })).toBe(

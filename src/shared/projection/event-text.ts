@@ -13,7 +13,7 @@ import { formatCount, formatDurationText } from "../units.ts";
 import { decodeOrNull, oneLine, preview } from "./preview.ts";
 
 /** Maximum number of partition groups, and of nodes per group, in one text. */
-const shownMax = 64;
+const partitionItemsMax = 64;
 
 /** Formats a time with six decimals, so that columns line up: `6.000000s`. */
 export function formatTime(us: number): string {
@@ -25,12 +25,12 @@ export function formatTime(us: number): string {
 class EventFieldTexts {
 	readonly #event: DecodedEvent;
 	readonly #plan: Plan;
-	readonly #bodies: MessageShapes;
+	readonly #bodyShapes: MessageShapes;
 
 	constructor(event: DecodedEvent, plan: Plan, bodies: MessageShapes) {
 		this.#event = event;
 		this.#plan = plan;
-		this.#bodies = bodies;
+		this.#bodyShapes = bodies;
 	}
 
 	number(field: string): number {
@@ -42,6 +42,7 @@ class EventFieldTexts {
 		return String(this.#event.fields[field] ?? "");
 	}
 
+	/** Name of the event's own node. */
 	get self(): string {
 		return this.#nodeName(this.#event.node);
 	}
@@ -90,9 +91,10 @@ class EventFieldTexts {
 	}
 
 	body(): string {
-		return preview(decodeEventBody(this.#event, this.#plan, this.#bodies));
+		return preview(decodeEventBody(this.#event, this.#plan, this.#bodyShapes));
 	}
 
+	/** The body as one line, if it is a string; otherwise empty. */
 	line(charsMax = 200): string {
 		const value = decodeOrNull(this.#event.body);
 		return typeof value === "string" ? oneLine(value, charsMax) : "";
@@ -100,8 +102,10 @@ class EventFieldTexts {
 
 	groups(): string {
 		const value = decodeOrNull(this.#event.body);
-		const groups: readonly unknown[] = Array.isArray(value) ? value.slice(0, shownMax) : [];
-		const groupTexts = groups.map((group) => (Array.isArray(group) ? group.slice(0, shownMax).map((node) => this.#nodeName(Number(node))) : ["?"]).join(" "));
+		const groups: readonly unknown[] = Array.isArray(value) ? value.slice(0, partitionItemsMax) : [];
+		const groupTexts = groups.map((group) =>
+			(Array.isArray(group) ? group.slice(0, partitionItemsMax).map((node) => this.#nodeName(Number(node))) : ["?"]).join(" "),
+		);
 		return oneLine(groupTexts.map((text) => `{${text}}`).join(" "), 200);
 	}
 
@@ -144,7 +148,7 @@ const failureTexts: { readonly [cause: string]: string } = { wear: " from wear",
 
 const originTexts: { readonly [origin: string]: string } = { lab: "scenario", user: "user", watchdog: "watchdog" };
 
-function clause(condition: boolean, text: string): string {
+function textIf(condition: boolean, text: string): string {
 	return condition ? text : "";
 }
 
@@ -153,7 +157,7 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 	commandApplied: (fields) => `${fields.origin}: ${fields.line()}`,
 	commandRefused: (fields) => `command without effect: ${fields.line()} (${fields.origin})`,
 	nodeBooted: (fields) => `${fields.self} started, incarnation ${fields.number("incarnation")}`,
-	nodeCrashed: (fields) => `${fields.self} ${crashTexts[fields.text("reason")] ?? "crashed"}${clause(fields.line() !== "", `: ${fields.line()}`)}`,
+	nodeCrashed: (fields) => `${fields.self} ${crashTexts[fields.text("reason")] ?? "crashed"}${textIf(fields.line() !== "", `: ${fields.line()}`)}`,
 	nodeRestarting: (fields) => `${fields.self} is starting and will be up at ${formatTime(fields.number("readyUs"))}`,
 	nodePaused: (fields) => `${fields.self} paused`,
 	nodeResumed: (fields) => `${fields.self} resumed`,
@@ -163,8 +167,8 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 			: `CPU of ${fields.self} now needs ${formatFactorMilli(fields.number("factorMilli"))} the time`,
 	diskWiped: (fields) => `disk of ${fields.self} wiped`,
 	diskLost: (fields) => {
-		const torn = fields.number("torn");
-		return `${fields.self} lost ${formatCount(fields.number("lost"), "disk operation")} not synced${clause(torn > 0, `, and ${torn} more half written`)}`;
+		const tornCount = fields.number("torn");
+		return `${fields.self} lost ${formatCount(fields.number("lost"), "disk operation")} not synced${textIf(tornCount > 0, `, and ${tornCount} more half written`)}`;
 	},
 	clockStepped: (fields) => {
 		const deltaUs = fields.number("deltaUs");
@@ -181,8 +185,8 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 	asked: (fields) => `${fields.self} was asked "${fields.line()}"`,
 
 	messageSent: (fields) => {
-		const request = fields.number("inReplyTo");
-		return `${fields.message(fields.self)} sent to ${fields.node("to")}: ${fields.name("name")}${clause(request !== 0, `, reply to #${request}`)}, ${fields.body()}`;
+		const requestSequence = fields.number("inReplyTo");
+		return `${fields.message(fields.self)} sent to ${fields.node("to")}: ${fields.name("name")}${textIf(requestSequence !== 0, `, reply to #${requestSequence}`)}, ${fields.body()}`;
 	},
 	messageDelivered: (fields) => `${fields.message(fields.node("from"))} delivered to ${fields.self} after ${fields.since("sentUs")}: ${fields.name("name")}`,
 	messageDropped: (fields) => `${fields.message(fields.self)} to ${fields.node("to")} lost: ${dropText(fields.text("reason"))} (${fields.name("name")})`,
@@ -193,7 +197,7 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 	timerFired: (fields) => `timer ${fields.name("name")} #${fields.number("timerSequence")} of ${fields.self} fired`,
 	computeFinished: (fields) => {
 		const waitedUs = fields.number("startedUs") - fields.number("askedUs");
-		return `${fields.self} computed for ${fields.since("startedUs")}${clause(waitedUs > 0, ` after a wait of ${formatDurationText(waitedUs)}`)}`;
+		return `${fields.self} computed for ${fields.since("startedUs")}${textIf(waitedUs > 0, ` after a wait of ${formatDurationText(waitedUs)}`)}`;
 	},
 	diskWritten: (fields) =>
 		`${fields.self} wrote to drive ${fields.number("drive")} (${fields.text("operation")} #${fields.number("diskSequence")}): ${fields.body()}`,
@@ -203,7 +207,7 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 	spanStarted: (fields) => `${fields.self} started ${fields.name("name")} #${fields.number("spanSequence")}`,
 	spanFinished: (fields) =>
 		`${fields.self} finished ${fields.name("name")} #${fields.number("spanSequence")}: ${fields.text("status")} after ${fields.since("startedUs")}, ${fields.body()}`,
-	logLine: (fields) => `${fields.self} logged${clause(fields.text("level") !== "info", ` (${fields.text("level")})`)}: ${fields.line()}`,
+	logLine: (fields) => `${fields.self} logged${textIf(fields.text("level") !== "info", ` (${fields.text("level")})`)}: ${fields.line()}`,
 	measured: (fields) => `${fields.self} measured ${fields.name("name")} = ${fields.number("value")}`,
 	answered: (fields) => `${fields.self} answered: ${fields.line()}`,
 	factStated: (fields) => `${fields.self} published ${fields.name("name")}: ${fields.body()}`,

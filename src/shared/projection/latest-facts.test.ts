@@ -10,7 +10,7 @@ interface PublishedFact {
 	readonly value: PlainValue;
 }
 
-function tableOf(facts: readonly PublishedFact[]): LatestFacts {
+function buildTable(facts: readonly PublishedFact[]): LatestFacts {
 	const log = new LogBuilder();
 	for (const [i, { node, name, value }] of facts.entries()) log.add("factStated", { atUs: i * 10, node }, { name }, value);
 	const table = new LatestFacts();
@@ -19,68 +19,68 @@ function tableOf(facts: readonly PublishedFact[]): LatestFacts {
 }
 
 const toRows = (entries: readonly FactEntry[]): unknown[] => entries.map(({ node, name, key, value }) => [node, name, key, value]);
-const all = new Set([0, 1, 2, 3]);
+const allNames = new Set([0, 1, 2, 3]);
 
 describe("the fact table", () => {
 	test("keeps the latest value per node, name and key, in publication order", () => {
-		const table = tableOf([
+		const table = buildTable([
 			{ node: 0, name: 1, value: 5 },
 			{ node: 0, name: 1, value: { key: "a", count: 1 } },
 			{ node: 1, name: 1, value: { key: "a", count: 2 } },
 			{ node: 0, name: 1, value: 6 },
 			{ node: 0, name: 2, value: { key: "a" } },
 		]);
-		expect(toRows(table.entries(all, 10))).toEqual([
+		expect(toRows(table.entries(allNames, 10))).toEqual([
 			[0, 1, "a", { key: "a", count: 1 }],
 			[1, 1, "a", { key: "a", count: 2 }],
 			[0, 1, "", 6],
 			[0, 2, "a", { key: "a" }],
 		]);
-		expect(table.entries(all, 10)[2]).toMatchObject({ index: 3, atUs: 30 });
+		expect(table.entries(allNames, 10)[2]).toMatchObject({ index: 3, atUs: 30 });
 	});
 
 	test("a tombstone removes only its own entry", () => {
-		const table = tableOf([
+		const table = buildTable([
 			{ node: 0, name: 1, value: { key: "a" } },
 			{ node: 0, name: 1, value: { key: "b" } },
 			{ node: 1, name: 1, value: { key: "a" } },
 			{ node: 0, name: 1, value: { key: "a", gone: true } },
 			{ node: 0, name: 1, value: { key: "never was", gone: true } },
 		]);
-		expect(toRows(table.entries(all, 10))).toEqual([
+		expect(toRows(table.entries(allNames, 10))).toEqual([
 			[0, 1, "b", { key: "b" }],
 			[1, 1, "a", { key: "a" }],
 		]);
 	});
 
 	test("returns the newest matching entries and the number omitted", () => {
-		const table = tableOf(Array.from({ length: 20 }, (_, i) => ({ node: 0, name: i % 2, value: { key: `k${i}`, text: "x".repeat(100) } })));
-		const odd = table.query(new Set([1]), { entriesMax: 4 });
-		expect(odd.entries.map(({ key }) => key)).toEqual(["k13", "k15", "k17", "k19"]);
-		expect(odd.omitted).toBe(6);
-		const small = table.query(new Set([1]), { bytesMax: 300 });
-		expect(small.entries.map(({ key }) => key)).toEqual(["k17", "k19"]);
-		expect(small.omitted).toBe(8);
+		const table = buildTable(Array.from({ length: 20 }, (_, i) => ({ node: 0, name: i % 2, value: { key: `k${i}`, text: "x".repeat(100) } })));
+		const limitedByCount = table.query(new Set([1]), { entriesMax: 4 });
+		expect(limitedByCount.entries.map(({ key }) => key)).toEqual(["k13", "k15", "k17", "k19"]);
+		expect(limitedByCount.omitted).toBe(6);
+		const limitedBySize = table.query(new Set([1]), { bytesMax: 300 });
+		expect(limitedBySize.entries.map(({ key }) => key)).toEqual(["k17", "k19"]);
+		expect(limitedBySize.omitted).toBe(8);
 		expect(table.query(new Set(), {})).toEqual({ entries: [], omitted: 0 });
 	});
 
 	test("evicts the oldest entries beyond the count or size limit", () => {
-		const many = tableOf(Array.from({ length: latestFactsMax + 2 }, (_, i) => ({ node: 0, name: 1, value: { key: String(i) } })));
-		const retained = many.entries(all, latestFactsMax + 2);
+		const many = buildTable(Array.from({ length: latestFactsMax + 2 }, (_, i) => ({ node: 0, name: 1, value: { key: String(i) } })));
+		const retained = many.entries(allNames, latestFactsMax + 2);
 		expect([retained.length, retained[0]?.key, retained.at(-1)?.key]).toEqual([latestFactsMax, "2", String(latestFactsMax + 1)]);
-		const large = new Uint8Array(latestFactsBytesMax / 4);
-		const big = tableOf(Array.from({ length: 6 }, (_, i) => ({ node: i, name: 1, value: large })));
-		expect(big.query(all, { bytesMax: latestFactsBytesMax }).entries.map(({ node }) => node)).toEqual([3, 4, 5]);
+		const largeValue = new Uint8Array(latestFactsBytesMax / 4);
+		const oversized = buildTable(Array.from({ length: 6 }, (_, i) => ({ node: i, name: 1, value: largeValue })));
+		expect(oversized.query(allNames, { bytesMax: latestFactsBytesMax }).entries.map(({ node }) => node)).toEqual([3, 4, 5]);
 	});
 
 	test("truncates long keys, ignores non-string keys and accepts any value", () => {
-		const table = tableOf([
+		const table = buildTable([
 			{ node: 0, name: 1, value: { key: "k".repeat(1_000) } },
 			{ node: 1, name: 1, value: { key: 7 } },
 			{ node: 2, name: 1, value: [{ key: "no" }] },
 			{ node: 3, name: 1, value: null },
 		]);
-		expect(table.entries(all, 10).map(({ key }) => key.length)).toEqual([256, 0, 0, 0]);
+		expect(table.entries(allNames, 10).map(({ key }) => key.length)).toEqual([256, 0, 0, 0]);
 	});
 
 	test("matches a reference model for any sequence of facts, also when cloned", () => {
@@ -97,24 +97,24 @@ describe("the fact table", () => {
 					latest.delete(`${node}/${name}/${key}`);
 					if (typeof value === "number" || !value.gone) latest.set(`${node}/${name}/${key}`, [node, name, key, value]);
 				}
-				expect(toRows(tableOf(facts).entries(all, 1_000))).toEqual([...latest.values()]);
+				expect(toRows(buildTable(facts).entries(allNames, 1_000))).toEqual([...latest.values()]);
 
 				const log = new LogBuilder();
 				for (const { node, name, value } of facts) log.add("factStated", { atUs: 1, node }, { name }, value);
 				let table = new LatestFacts();
-				let old: { readonly table: LatestFacts; readonly rows: unknown[] } | null = null;
+				let original: { readonly table: LatestFacts; readonly rows: unknown[] } | null = null;
 				log.feed({
 					onEvent(words, start, index) {
 						if (index === cloneAt) {
-							old = { table, rows: toRows(table.entries(all, 1_000)) };
+							original = { table, rows: toRows(table.entries(allNames, 1_000)) };
 							table = table.clone();
 						}
 						table.onEvent(words, start, index);
 					},
 				});
-				expect(toRows(table.entries(all, 1_000))).toEqual([...latest.values()]);
-				const before = old as { readonly table: LatestFacts; readonly rows: unknown[] } | null;
-				if (before !== null) expect(toRows(before.table.entries(all, 1_000))).toEqual(before.rows);
+				expect(toRows(table.entries(allNames, 1_000))).toEqual([...latest.values()]);
+				const cloned = original as { readonly table: LatestFacts; readonly rows: unknown[] } | null;
+				if (cloned !== null) expect(toRows(cloned.table.entries(allNames, 1_000))).toEqual(cloned.rows);
 			}),
 			{ seed: 3, numRuns: 200 },
 		);

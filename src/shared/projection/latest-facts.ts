@@ -27,7 +27,7 @@ export const latestFactsBytesMax = 16_777_216;
 export const queryEntriesMax = 4_000;
 const queryBytesMax = 8_388_608;
 const keyCharsMax = 256;
-const factId = kindId("factStated");
+const factKindId = kindId("factStated");
 const nameOffset = offsetOf("factStated", "name");
 
 interface StoredFact {
@@ -44,7 +44,7 @@ export interface FactQueryResult {
 }
 
 export class LatestFacts {
-	readonly kindIds: ReadonlySet<number> = new Set([factId]);
+	readonly kindIds: ReadonlySet<number> = new Set([factKindId]);
 	/** Ordered from least to most recently published. */
 	readonly #stored = new Map<string, StoredFact>();
 	#bytes = 0;
@@ -70,14 +70,14 @@ export class LatestFacts {
 
 	query(names: ReadonlySet<number>, { entriesMax = queryEntriesMax, bytesMax = queryBytesMax } = {}): FactQueryResult {
 		const matching = [...this.#stored.values()].filter(({ entry }) => names.has(entry.name));
-		let first = matching.length;
+		let firstIndex = matching.length;
 		let bytes = 0;
-		while (first > 0 && matching.length - first < entriesMax) {
-			bytes += (matching[first - 1] as StoredFact).bytes;
+		while (firstIndex > 0 && matching.length - firstIndex < entriesMax) {
+			bytes += (matching[firstIndex - 1] as StoredFact).bytes;
 			if (bytes > bytesMax) break;
-			first--;
+			firstIndex--;
 		}
-		return { entries: matching.slice(first).map(({ entry }) => entry), omitted: first };
+		return { entries: matching.slice(firstIndex).map(({ entry }) => entry), omitted: firstIndex };
 	}
 
 	clone(): LatestFacts {

@@ -10,22 +10,22 @@ export function oneLine(text: string, charsMax: number): string {
 	return flat.length <= charsMax ? flat : `${flat.slice(0, charsMax - 1)}…`;
 }
 
-function entriesText(entries: readonly string[], hidden: number, open: string, close: string): string {
-	return `${open}${entries.join(", ")}${hidden > 0 ? `, … ${hidden} more` : ""}${close}`;
+function entriesText(entries: readonly string[], omittedCount: number, open: string, close: string): string {
+	return `${open}${entries.join(", ")}${omittedCount > 0 ? `, … ${omittedCount} more` : ""}${close}`;
 }
 
-function textOf(value: PlainValue, depth: number, charsMax: number): string {
+function formatValue(value: PlainValue, depth: number, charsMax: number): string {
 	if (value === null || typeof value === "boolean" || typeof value === "number") return String(value);
 	if (typeof value === "string") return JSON.stringify(value.slice(0, charsMax));
 	if (value instanceof Uint8Array) return `<${value.length} bytes>`;
 	if (depth >= depthMax) return "…";
 	if (isList(value)) {
-		const shown = value.slice(0, shownEntriesMax).map((item) => textOf(item, depth + 1, charsMax));
-		return entriesText(shown, value.length - shown.length, "[", "]");
+		const entryTexts = value.slice(0, shownEntriesMax).map((item) => formatValue(item, depth + 1, charsMax));
+		return entriesText(entryTexts, value.length - entryTexts.length, "[", "]");
 	}
 	const keys = Object.keys(value);
-	const shown = keys.slice(0, shownEntriesMax).map((key) => `${oneLine(key, 40)}: ${textOf(value[key] as PlainValue, depth + 1, charsMax)}`);
-	return entriesText(shown, keys.length - shown.length, "{ ", " }");
+	const entryTexts = keys.slice(0, shownEntriesMax).map((key) => `${oneLine(key, 40)}: ${formatValue(value[key] as PlainValue, depth + 1, charsMax)}`);
+	return entriesText(entryTexts, keys.length - entryTexts.length, "{ ", " }");
 }
 
 function isList(value: PlainValue): value is readonly PlainValue[] {
@@ -34,7 +34,7 @@ function isList(value: PlainValue): value is readonly PlainValue[] {
 
 /** @returns at most `charsMax` characters */
 export function preview(value: PlainValue, charsMax = 120): string {
-	return oneLine(textOf(value, 0, charsMax), charsMax);
+	return oneLine(formatValue(value, 0, charsMax), charsMax);
 }
 
 /** Decodes untrusted bytes; null if they are empty or invalid. */

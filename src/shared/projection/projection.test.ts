@@ -13,7 +13,7 @@ import type { ProjectionSnapshot } from "./snapshot.ts";
 const plan = frontPlan();
 const web3 = plan.nodes.findIndex(({ name }) => name === "web-3");
 
-function snapshotOf(build: (log: LogBuilder) => void, untilUs = 0): ProjectionSnapshot {
+function project(build: (log: LogBuilder) => void, untilUs = 0): ProjectionSnapshot {
 	const log = new LogBuilder();
 	build(log);
 	const projection = new Projection(plan);
@@ -23,9 +23,9 @@ function snapshotOf(build: (log: LogBuilder) => void, untilUs = 0): ProjectionSn
 }
 
 describe("nodes in the projection", () => {
-	const statusAfter = (build: (log: LogBuilder) => void) => snapshotOf(build).nodes[web3]?.status;
+	const statusAfter = (build: (log: LogBuilder) => void) => project(build).nodes[web3]?.status;
 
-	test("take each status", () => {
+	test("change status with each lifecycle event", () => {
 		expect(statusAfter(() => {})).toBe("booting");
 		expect(statusAfter((log) => log.add("nodeBooted", { atUs: 0, node: web3 }, { incarnation: 1 }))).toBe("up");
 		expect(statusAfter((log) => log.add("nodePaused", { atUs: 1, node: web3 }))).toBe("paused");
@@ -35,7 +35,7 @@ describe("nodes in the projection", () => {
 	});
 
 	test("track incarnation, slowdown, crashes and the last error", () => {
-		const { nodes } = snapshotOf((log) => {
+		const { nodes } = project((log) => {
 			log.add("nodeBooted", { atUs: 0, node: web3 }, { incarnation: 2 });
 			log.add("nodeSlowed", { atUs: 1, node: web3 }, { factorMilli: 4_000 });
 			log.add("logLine", { atUs: 2, node: web3 }, { level: "error" }, "lost my way");
@@ -46,38 +46,38 @@ describe("nodes in the projection", () => {
 	});
 
 	test("report utilisation of the last whole second, splitting work at second boundaries", () => {
-		const busy = (log: LogBuilder): void => {
+		const addCompute = (log: LogBuilder): void => {
 			log.add("computeFinished", { atUs: 400_000, node: web3 }, { askedUs: 0, startedUs: 100_000 });
 			log.add("computeFinished", { atUs: 1_100_000, node: web3 }, { askedUs: 700_000, startedUs: 900_000 });
 		};
 		// Nothing is reported during the first second. Then 300 + 100 ms fall in the first second and 100 ms in the second.
-		expect(
-			snapshotOf((log) => log.add("computeFinished", { atUs: 400_000, node: web3 }, { askedUs: 0, startedUs: 100_000 })).nodes[web3]?.utilisationRatio,
-		).toBe(0);
-		expect(snapshotOf(busy).nodes[web3]?.utilisationRatio).toBeCloseTo(0.4, 12);
-		expect(snapshotOf(busy, 2_000_000).nodes[web3]?.utilisationRatio).toBeCloseTo(0.1, 12);
-		expect(snapshotOf(busy, 3_000_000).nodes[web3]?.utilisationRatio).toBe(0);
+		expect(project((log) => log.add("computeFinished", { atUs: 400_000, node: web3 }, { askedUs: 0, startedUs: 100_000 })).nodes[web3]?.utilisationRatio).toBe(
+			0,
+		);
+		expect(project(addCompute).nodes[web3]?.utilisationRatio).toBeCloseTo(0.4, 12);
+		expect(project(addCompute, 2_000_000).nodes[web3]?.utilisationRatio).toBeCloseTo(0.1, 12);
+		expect(project(addCompute, 3_000_000).nodes[web3]?.utilisationRatio).toBe(0);
 		// Two jobs, which waited 100 ms and 200 ms.
-		expect(snapshotOf(busy).nodes[web3]?.cpuWaitUs).toBe(100_000);
-		expect(snapshotOf(busy, 2_000_000).nodes[web3]?.cpuWaitUs).toBe(200_000);
+		expect(project(addCompute).nodes[web3]?.cpuWaitUs).toBe(100_000);
+		expect(project(addCompute, 2_000_000).nodes[web3]?.cpuWaitUs).toBe(200_000);
 	});
 
 	test("count messages in total and in the last whole second", () => {
-		const traffic = (log: LogBuilder): void => {
+		const addTraffic = (log: LogBuilder): void => {
 			for (const atUs of [100, 200, 1_000_100]) {
 				log.add("messageSent", { atUs, node: web3 }, {}, null);
 				log.add("messageDelivered", { atUs, node: web3 });
 			}
 		};
-		expect(snapshotOf(traffic).nodes[web3]).toMatchObject({ messagesIn: 3, messagesOut: 3, messagesInPerSecond: 2, messagesOutPerSecond: 2 });
-		expect(snapshotOf(traffic, 2_500_000).nodes[web3]).toMatchObject({ messagesIn: 3, messagesInPerSecond: 1 });
+		expect(project(addTraffic).nodes[web3]).toMatchObject({ messagesIn: 3, messagesOut: 3, messagesInPerSecond: 2, messagesOutPerSecond: 2 });
+		expect(project(addTraffic, 2_500_000).nodes[web3]).toMatchObject({ messagesIn: 3, messagesInPerSecond: 1 });
 	});
 });
 
 describe("links in the projection", () => {
 	test("are cut, clogged and healed per direction", () => {
 		const states = (build: (log: LogBuilder) => void) => {
-			const { forward, backward } = snapshotOf(build).links[1] ?? {};
+			const { forward, backward } = project(build).links[1] ?? {};
 			return [forward, backward];
 		};
 		expect(states(() => {})).toEqual(["up", "up"]);
@@ -104,11 +104,11 @@ describe("links in the projection", () => {
 			log.add("messageDropped", { atUs: 2, node: 0 }, { link: 1, reason: "loss" });
 			log.add("networkPartitioned", { atUs: 3 }, {}, [[0], [1, 2]]);
 		};
-		const partitioned = snapshotOf(build);
+		const partitioned = project(build);
 		expect(partitioned.links[1]).toMatchObject({ changes: ["lossRatio 0.1"], dropped: 1 });
 		expect(partitioned.partition).toEqual([[0], [1, 2]]);
 		expect(partitioned.messages.dropped).toEqual({ loss: 1 });
-		const healed = snapshotOf((log) => {
+		const healed = project((log) => {
 			build(log);
 			log.add("networkHealed", { atUs: 4 });
 		});
@@ -118,7 +118,7 @@ describe("links in the projection", () => {
 
 describe("faults in the projection", () => {
 	test("are listed in order with their event index, without first boots", () => {
-		const { faults, commandsApplied, commandsRefused } = snapshotOf((log) => {
+		const { faults, commandsApplied, commandsRefused } = project((log) => {
 			log.add("nodeBooted", { atUs: 0, node: web3 }, { incarnation: 1 });
 			log.add("commandApplied", { atUs: 5 }, {}, "crash web-3");
 			log.add("nodeCrashed", { atUs: 5, node: web3 }, { incarnation: 1 }, "");
@@ -134,7 +134,7 @@ describe("faults in the projection", () => {
 	});
 
 	test("are bounded, keeping the newest", () => {
-		const { faults } = snapshotOf((log) => {
+		const { faults } = project((log) => {
 			for (let atUs = 0; atUs < 5_000; atUs++) log.add("nodePaused", { atUs, node: web3 });
 		});
 		expect(faults.length).toBeGreaterThanOrEqual(200);
@@ -156,7 +156,7 @@ describe("the projection of a real run", () => {
 		},
 	}));
 	const registry = registryOf(caller, worker);
-	const tiny = tinyPlan(
+	const twoNodePlan = tinyPlan(
 		{
 			nodes: { a: { services: ["caller"] }, b: { services: ["worker"] } },
 			physics: { lossRatio: 0.1, duplicateRatio: 0.1 },
@@ -170,9 +170,9 @@ describe("the projection of a real run", () => {
 	);
 
 	function run() {
-		const kernel = new Kernel({ plan: tiny, seed: 1, executor: new InlineExecutor(registry) });
-		const list = new EventList(tiny);
-		const live = new Projection(tiny);
+		const kernel = new Kernel({ plan: twoNodePlan, seed: 1, executor: new InlineExecutor(registry) });
+		const list = new EventList(twoNodePlan);
+		const live = new Projection(twoNodePlan);
 		const stored = new RecordBuffer();
 		kernel.log.observe(list);
 		kernel.log.observe({
@@ -181,7 +181,7 @@ describe("the projection of a real run", () => {
 				stored.append(words, start, words[start + recordLengthWord] as number);
 			},
 		});
-		kernel.advance({ untilUs: tiny.untilUs });
+		kernel.advance({ untilUs: twoNodePlan.untilUs });
 		live.advanceTo(kernel.nowUs);
 		return { list, live, stored };
 	}
@@ -202,9 +202,9 @@ describe("the projection of a real run", () => {
 
 	test("is the same live and replayed, and is plain data", () => {
 		const { live, stored } = run();
-		const replayed = new Projection(tiny);
+		const replayed = new Projection(twoNodePlan);
 		for (let start = 0; start < stored.length; start += stored.words[start + recordLengthWord] as number) replayed.apply(stored.words, start);
-		replayed.advanceTo(tiny.untilUs);
+		replayed.advanceTo(twoNodePlan.untilUs);
 		expect(replayed.snapshot()).toEqual(live.snapshot());
 		expect(structuredClone(live.snapshot())).toEqual(live.snapshot());
 	});
@@ -212,7 +212,7 @@ describe("the projection of a real run", () => {
 
 describe("an untrusted log", () => {
 	test("with unknown nodes and links leaves the views unchanged", () => {
-		const snapshot = snapshotOf((log) => {
+		const snapshot = project((log) => {
 			for (const node of [-1, 99, 2_000_000_000]) {
 				log.add("nodeBooted", { atUs: 0, node }, { incarnation: 2 });
 				log.add("nodeCrashed", { atUs: 0, node }, {}, "x");
@@ -225,7 +225,7 @@ describe("an untrusted log", () => {
 				log.add("logLine", { atUs: 5, node }, { level: "error" }, "x");
 			}
 		});
-		const untouched = snapshotOf(() => {});
+		const untouched = project(() => {});
 		expect(snapshot.nodes).toEqual(untouched.nodes);
 		expect(snapshot.links).toEqual(untouched.links);
 	});

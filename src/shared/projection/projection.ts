@@ -15,7 +15,7 @@ import { TumblingSeconds } from "./tumbling.ts";
 const faultsMax = 200;
 const errorCharsMax = 160;
 
-const ids = Object.fromEntries(Object.entries(eventSchema).map(([kind, { id }]) => [kind, id])) as { readonly [K in EventKind]: number };
+const kindIds = Object.fromEntries(Object.entries(eventSchema).map(([kind, { id }]) => [kind, id])) as { readonly [K in EventKind]: number };
 const controlIdMax = Math.max(...Object.values(eventSchema).map((schema) => (schema.class === "control" ? schema.id : 0)));
 
 const offsets = {
@@ -29,14 +29,14 @@ const offsets = {
 	logLevel: offsetOf("logLine", "level"),
 };
 /** These offsets are the same in all link events. */
-const linkWord = offsetOf("linkCut", "link");
-const directionWord = offsetOf("linkCut", "direction");
+const linkOffset = offsetOf("linkCut", "link");
+const directionOffset = offsetOf("linkCut", "direction");
 
-const down = nodeStatuses.indexOf("down");
-const booting = nodeStatuses.indexOf("booting");
-const up = nodeStatuses.indexOf("up");
-const paused = nodeStatuses.indexOf("paused");
-const both = directions.indexOf("both");
+const statusDown = nodeStatuses.indexOf("down");
+const statusBooting = nodeStatuses.indexOf("booting");
+const statusUp = nodeStatuses.indexOf("up");
+const statusPaused = nodeStatuses.indexOf("paused");
+const directionBoth = directions.indexOf("both");
 const errorLevel = logLevels.indexOf("error");
 
 interface NodeError {
@@ -44,26 +44,29 @@ interface NodeError {
 	readonly text: string;
 }
 
-/** Removes the change of a property in one or both directions. A change of both directions remains on the one that is not restored. */
+/**
+ * Removes the change of a property in one or both directions. If only one direction of a two-way change is restored, the other keeps
+ * it.
+ */
 function restoreProperty(changes: Map<string, string>, property: string, direction: string): void {
-	const bothValue = changes.get(property);
+	const twoWayValue = changes.get(property);
 	changes.delete(property);
 	for (const oneDirection of ["forward", "backward"]) {
 		if (direction === "both" || direction === oneDirection) changes.delete(`${property} ${oneDirection}`);
-		else if (bothValue !== undefined) changes.set(`${property} ${oneDirection}`, bothValue);
+		else if (twoWayValue !== undefined) changes.set(`${property} ${oneDirection}`, twoWayValue);
 	}
 }
 
 export class Projection {
 	readonly #plan: Plan;
 	#virtualUs = 0;
-	#events = 0;
-	#sent = 0;
-	#delivered = 0;
-	#duplicated = 0;
+	#eventCount = 0;
+	#sentCount = 0;
+	#deliveredCount = 0;
+	#duplicatedCount = 0;
 	#commandsApplied = 0;
 	#commandsRefused = 0;
-	readonly #dropped = new Float64Array(dropReasons.length);
+	readonly #droppedByReason = new Float64Array(dropReasons.length);
 
 	readonly #status: Uint8Array;
 	readonly #incarnation: Int32Array;
@@ -75,11 +78,11 @@ export class Projection {
 	#busyUs: TumblingSeconds;
 	/** Total CPU wait, and the number of finished jobs. */
 	#waitUs: TumblingSeconds;
-	#jobs: TumblingSeconds;
+	#jobCounts: TumblingSeconds;
 	#inRate: TumblingSeconds;
 	#outRate: TumblingSeconds;
 	/** When the next one-second window starts. */
-	#rollUs = usPerSecond;
+	#nextWindowUs = usPerSecond;
 
 	/** Two entries per link: forward, backward. */
 	readonly #linkStatus: Uint8Array;
@@ -89,21 +92,21 @@ export class Projection {
 	#faults: FaultView[] = [];
 
 	constructor(plan: Plan) {
-		const count = plan.nodes.length;
+		const nodeCount = plan.nodes.length;
 		this.#plan = plan;
 		// Nodes start as booting, so that none appears down before its first boot.
-		this.#status = new Uint8Array(count).fill(booting);
-		this.#incarnation = new Int32Array(count);
-		this.#factorMilli = new Int32Array(count).fill(1_000);
-		this.#crashes = new Float64Array(count);
-		this.#messagesIn = new Float64Array(count);
-		this.#messagesOut = new Float64Array(count);
+		this.#status = new Uint8Array(nodeCount).fill(statusBooting);
+		this.#incarnation = new Int32Array(nodeCount);
+		this.#factorMilli = new Int32Array(nodeCount).fill(1_000);
+		this.#crashes = new Float64Array(nodeCount);
+		this.#messagesIn = new Float64Array(nodeCount);
+		this.#messagesOut = new Float64Array(nodeCount);
 		this.#errors = plan.nodes.map(() => undefined);
-		this.#busyUs = new TumblingSeconds(count);
-		this.#waitUs = new TumblingSeconds(count);
-		this.#jobs = new TumblingSeconds(count);
-		this.#inRate = new TumblingSeconds(count);
-		this.#outRate = new TumblingSeconds(count);
+		this.#busyUs = new TumblingSeconds(nodeCount);
+		this.#waitUs = new TumblingSeconds(nodeCount);
+		this.#jobCounts = new TumblingSeconds(nodeCount);
+		this.#inRate = new TumblingSeconds(nodeCount);
+		this.#outRate = new TumblingSeconds(nodeCount);
 		this.#linkStatus = new Uint8Array(plan.links.length * 2);
 		this.#linkDropped = new Float64Array(plan.links.length);
 	}
@@ -111,13 +114,13 @@ export class Projection {
 	clone(): Projection {
 		const copy = new Projection(this.#plan);
 		copy.#virtualUs = this.#virtualUs;
-		copy.#events = this.#events;
-		copy.#sent = this.#sent;
-		copy.#delivered = this.#delivered;
-		copy.#duplicated = this.#duplicated;
+		copy.#eventCount = this.#eventCount;
+		copy.#sentCount = this.#sentCount;
+		copy.#deliveredCount = this.#deliveredCount;
+		copy.#duplicatedCount = this.#duplicatedCount;
 		copy.#commandsApplied = this.#commandsApplied;
 		copy.#commandsRefused = this.#commandsRefused;
-		copy.#dropped.set(this.#dropped);
+		copy.#droppedByReason.set(this.#droppedByReason);
 		copy.#status.set(this.#status);
 		copy.#incarnation.set(this.#incarnation);
 		copy.#factorMilli.set(this.#factorMilli);
@@ -127,10 +130,10 @@ export class Projection {
 		copy.#errors = [...this.#errors];
 		copy.#busyUs = this.#busyUs.clone();
 		copy.#waitUs = this.#waitUs.clone();
-		copy.#jobs = this.#jobs.clone();
+		copy.#jobCounts = this.#jobCounts.clone();
 		copy.#inRate = this.#inRate.clone();
 		copy.#outRate = this.#outRate.clone();
-		copy.#rollUs = this.#rollUs;
+		copy.#nextWindowUs = this.#nextWindowUs;
 		copy.#linkStatus.set(this.#linkStatus);
 		copy.#linkDropped.set(this.#linkDropped);
 		copy.#linkChanges = new Map([...this.#linkChanges].map(([link, changes]) => [link, new Map(changes)]));
@@ -144,50 +147,50 @@ export class Projection {
 	}
 
 	get events(): number {
-		return this.#events;
+		return this.#eventCount;
 	}
 
 	/** Advances time without an event. */
 	advanceTo(virtualUs: number): void {
 		if (virtualUs > this.#virtualUs) this.#virtualUs = virtualUs;
-		if (virtualUs >= this.#rollUs) this.#roll(virtualUs);
+		if (virtualUs >= this.#nextWindowUs) this.#advanceWindows(virtualUs);
 	}
 
 	/**
 	 * Applies the record at `start`; records must come in log order.
 	 * @param index the event's index in the log; needed if events are skipped
 	 */
-	apply(words: Int32Array, start: number, index = this.#events): void {
+	apply(words: Int32Array, start: number, index = this.#eventCount): void {
 		const atUs = readUs(words, start + recordAtWord);
 		const node = words[start + recordNodeWord] as number;
 		this.#virtualUs = atUs;
-		if (atUs >= this.#rollUs) this.#roll(atUs);
-		this.#events = index + 1;
+		if (atUs >= this.#nextWindowUs) this.#advanceWindows(atUs);
+		this.#eventCount = index + 1;
 		const kind = words[start + recordKindWord] as number;
 		switch (kind) {
-			case ids.messageSent:
-				this.#sent++;
+			case kindIds.messageSent:
+				this.#sentCount++;
 				this.#messagesOut[node] = (this.#messagesOut[node] as number) + 1;
 				this.#outRate.add(node, 1);
 				return;
-			case ids.messageDelivered:
-				this.#delivered++;
+			case kindIds.messageDelivered:
+				this.#deliveredCount++;
 				this.#messagesIn[node] = (this.#messagesIn[node] as number) + 1;
 				this.#inRate.add(node, 1);
 				return;
-			case ids.computeFinished:
+			case kindIds.computeFinished:
 				this.#applyCompute(words, start, node, atUs);
 				return;
-			case ids.messageDropped:
+			case kindIds.messageDropped:
 				this.#applyDrop(words, start);
 				return;
-			case ids.messageDuplicated:
-				this.#duplicated++;
+			case kindIds.messageDuplicated:
+				this.#duplicatedCount++;
 				return;
-			case ids.logLine:
+			case kindIds.logLine:
 				if (words[start + offsets.logLevel] === errorLevel) this.#recordError(words, start, node, atUs);
 				return;
-			case ids.diskFailed:
+			case kindIds.diskFailed:
 				this.#recordError(words, start, node, atUs);
 				return;
 			default:
@@ -197,14 +200,15 @@ export class Projection {
 
 	messages(): MessageCounts {
 		const dropped: { [reason in (typeof dropReasons)[number]]?: number } = {};
-		for (const [index, reason] of dropReasons.entries()) if ((this.#dropped[index] as number) > 0) dropped[reason] = this.#dropped[index] as number;
-		return { sent: this.#sent, delivered: this.#delivered, dropped, duplicated: this.#duplicated };
+		for (const [index, reason] of dropReasons.entries())
+			if ((this.#droppedByReason[index] as number) > 0) dropped[reason] = this.#droppedByReason[index] as number;
+		return { sent: this.#sentCount, delivered: this.#deliveredCount, dropped, duplicated: this.#duplicatedCount };
 	}
 
 	snapshot(): ProjectionSnapshot {
 		return {
 			virtualUs: this.#virtualUs,
-			events: this.#events,
+			events: this.#eventCount,
 			messages: this.messages(),
 			nodes: this.#plan.nodes.map((_, node) => this.#nodeView(node)),
 			links: this.#plan.links.map((_, link) => this.#linkView(link)),
@@ -224,7 +228,7 @@ export class Projection {
 			status: nodeStatuses[this.#status[node] as number] as NodeView["status"],
 			incarnation: this.#incarnation[node] as number,
 			factorMilli: this.#factorMilli[node] as number,
-			cpuWaitUs: Math.round(this.#waitUs.last(node) / Math.max(1, this.#jobs.last(node))),
+			cpuWaitUs: Math.round(this.#waitUs.last(node) / Math.max(1, this.#jobCounts.last(node))),
 			utilisationRatio: Math.min(1, this.#busyUs.last(node) / (usPerSecond * cores)),
 			messagesIn: this.#messagesIn[node] as number,
 			messagesOut: this.#messagesOut[node] as number,
@@ -247,26 +251,26 @@ export class Projection {
 		};
 	}
 
-	#roll(atUs: number): void {
+	#advanceWindows(atUs: number): void {
 		this.#busyUs.roll(atUs);
 		this.#waitUs.roll(atUs);
-		this.#jobs.roll(atUs);
+		this.#jobCounts.roll(atUs);
 		this.#inRate.roll(atUs);
 		this.#outRate.roll(atUs);
-		this.#rollUs = this.#busyUs.endUs;
+		this.#nextWindowUs = this.#busyUs.endUs;
 	}
 
 	#applyCompute(words: Int32Array, start: number, node: number, atUs: number): void {
 		const startedUs = readUs(words, start + offsets.startedUs);
 		this.#busyUs.addSpan(node, startedUs, atUs);
 		this.#waitUs.add(node, startedUs - readUs(words, start + offsets.askedUs));
-		this.#jobs.add(node, 1);
+		this.#jobCounts.add(node, 1);
 	}
 
 	#applyDrop(words: Int32Array, start: number): void {
 		const reason = words[start + offsets.dropReason] as number;
 		const link = words[start + offsets.dropLink] as number;
-		this.#dropped[reason] = (this.#dropped[reason] as number) + 1;
+		this.#droppedByReason[reason] = (this.#droppedByReason[reason] as number) + 1;
 		if (link >= 0) this.#linkDropped[link] = (this.#linkDropped[link] as number) + 1;
 	}
 
@@ -275,32 +279,32 @@ export class Projection {
 		const atUs = readUs(words, start + recordAtWord);
 		const node = words[start + recordNodeWord] as number;
 		switch (kind) {
-			case ids.commandApplied:
+			case kindIds.commandApplied:
 				this.#commandsApplied++;
 				return; // its effects follow as separate events
-			case ids.commandRefused:
+			case kindIds.commandRefused:
 				this.#commandsRefused++;
 				break;
-			case ids.nodeBooted:
-				this.#status[node] = up;
+			case kindIds.nodeBooted:
+				this.#status[node] = statusUp;
 				this.#incarnation[node] = words[start + offsets.bootIncarnation] as number;
 				if (this.#incarnation[node] === 1) return;
 				break;
-			case ids.nodeCrashed:
-				this.#status[node] = down;
+			case kindIds.nodeCrashed:
+				this.#status[node] = statusDown;
 				this.#crashes[node] = (this.#crashes[node] as number) + 1;
 				this.#recordError(words, start, node, atUs);
 				break;
-			case ids.nodeRestarting:
-				this.#status[node] = booting;
+			case kindIds.nodeRestarting:
+				this.#status[node] = statusBooting;
 				break;
-			case ids.nodePaused:
-				this.#status[node] = paused;
+			case kindIds.nodePaused:
+				this.#status[node] = statusPaused;
 				break;
-			case ids.nodeResumed:
-				this.#status[node] = up;
+			case kindIds.nodeResumed:
+				this.#status[node] = statusUp;
 				break;
-			case ids.nodeSlowed:
+			case kindIds.nodeSlowed:
 				this.#factorMilli[node] = words[start + offsets.factorMilli] as number;
 				break;
 			default:
@@ -311,41 +315,41 @@ export class Projection {
 
 	#applyNetwork(kind: number, words: Int32Array, start: number): void {
 		switch (kind) {
-			case ids.linkCut:
+			case kindIds.linkCut:
 				this.#setLink(words, start, linkStatuses.indexOf("cut"));
 				return;
-			case ids.linkClogged:
+			case kindIds.linkClogged:
 				this.#setLink(words, start, linkStatuses.indexOf("clogged"));
 				return;
-			case ids.linkHealed:
+			case kindIds.linkHealed:
 				this.#setLink(words, start, linkStatuses.indexOf("up"));
 				return;
-			case ids.linkChanged:
+			case kindIds.linkChanged:
 				this.#changeLink(words, start);
 				return;
-			case ids.networkPartitioned: {
+			case kindIds.networkPartitioned: {
 				const event = decodeRecord(words, start);
 				if (typeof event !== "string") this.#partition = decodeOrNull(event.body) as readonly (readonly number[])[] | null;
 				return;
 			}
-			case ids.networkHealed:
+			case kindIds.networkHealed:
 				this.#linkStatus.fill(0);
 				this.#partition = null;
 		}
 	}
 
 	#setLink(words: Int32Array, start: number, status: number): void {
-		const link = words[start + linkWord] as number;
-		const direction = words[start + directionWord] as number;
-		if (direction === both || directions[direction] === "forward") this.#linkStatus[link * 2] = status;
-		if (direction === both || directions[direction] === "backward") this.#linkStatus[link * 2 + 1] = status;
+		const link = words[start + linkOffset] as number;
+		const direction = words[start + directionOffset] as number;
+		if (direction === directionBoth || directions[direction] === "forward") this.#linkStatus[link * 2] = status;
+		if (direction === directionBoth || directions[direction] === "backward") this.#linkStatus[link * 2 + 1] = status;
 	}
 
 	#changeLink(words: Int32Array, start: number): void {
 		const event = decodeRecord(words, start);
 		if (typeof event === "string") return;
 		const change = decodeOrNull(event.body) as { readonly property?: unknown; readonly value?: unknown; readonly restored?: unknown } | null;
-		const link = words[start + linkWord] as number;
+		const link = words[start + linkOffset] as number;
 		const property = linkProperties.find((name) => name === change?.property);
 		if (property === undefined || this.#plan.links[link] === undefined) return;
 		const changes = this.#linkChanges.get(link) ?? new Map<string, string>();

@@ -38,6 +38,7 @@ export interface LinkView {
 	readonly name: string;
 	readonly forward: LinkStatusView;
 	readonly backward: LinkStatusView;
+	/** Number of messages lost on this link. */
 	readonly dropped: number;
 	/** Properties changed by commands, such as `lossRatio 0.1`. */
 	readonly changes: readonly string[];
@@ -62,6 +63,7 @@ export interface MessageCounts {
 export interface ProjectionSnapshot {
 	/** Simulation time of the snapshot. */
 	readonly virtualUs: number;
+	/** Number of events so far. */
 	readonly events: number;
 	readonly messages: MessageCounts;
 	readonly nodes: readonly NodeView[];

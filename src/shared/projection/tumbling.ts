@@ -5,22 +5,22 @@
 import { usPerSecond } from "../units.ts";
 
 export class TumblingSeconds {
-	readonly #count: number;
+	readonly #nodeCount: number;
 	/** Sums of the current and the previous window. */
 	#current: Float64Array;
-	#last: Float64Array;
+	#previous: Float64Array;
 	#startUs = 0;
 
-	constructor(count: number) {
-		this.#count = count;
-		this.#current = new Float64Array(count);
-		this.#last = new Float64Array(count);
+	constructor(nodeCount: number) {
+		this.#nodeCount = nodeCount;
+		this.#current = new Float64Array(nodeCount);
+		this.#previous = new Float64Array(nodeCount);
 	}
 
 	clone(): TumblingSeconds {
-		const copy = new TumblingSeconds(this.#count);
+		const copy = new TumblingSeconds(this.#nodeCount);
 		copy.#current.set(this.#current);
-		copy.#last.set(this.#last);
+		copy.#previous.set(this.#previous);
 		copy.#startUs = this.#startUs;
 		return copy;
 	}
@@ -40,30 +40,30 @@ export class TumblingSeconds {
 		const startUs = Math.floor(atUs / usPerSecond) * usPerSecond;
 		if (startUs <= this.#startUs) return;
 		const isAdjacent = startUs === this.#startUs + usPerSecond;
-		const spare = this.#last;
-		spare.fill(0);
-		this.#last = isAdjacent ? this.#current : new Float64Array(this.#count);
-		this.#current = spare;
+		const recycled = this.#previous;
+		recycled.fill(0);
+		this.#previous = isAdjacent ? this.#current : new Float64Array(this.#nodeCount);
+		this.#current = recycled;
 		this.#startUs = startUs;
 	}
 
 	/** Adds to the current window. */
-	add(index: number, amount: number): void {
-		(this.#current as { [index: number]: number })[index] = (this.#current[index] as number) + amount;
+	add(node: number, amount: number): void {
+		(this.#current as { [node: number]: number })[node] = (this.#current[node] as number) + amount;
 	}
 
 	/** Adds the duration of a span that ends in the current window, split between it and the previous one. */
-	addSpan(index: number, fromUs: number, toUs: number): void {
+	addSpan(node: number, fromUs: number, toUs: number): void {
 		if (fromUs >= this.#startUs) {
-			this.add(index, toUs - fromUs);
+			this.add(node, toUs - fromUs);
 			return;
 		}
-		this.add(index, toUs - this.#startUs);
-		this.#last[index] = (this.#last[index] as number) + this.#startUs - Math.max(fromUs, this.#startUs - usPerSecond);
+		this.add(node, toUs - this.#startUs);
+		this.#previous[node] = (this.#previous[node] as number) + this.#startUs - Math.max(fromUs, this.#startUs - usPerSecond);
 	}
 
 	/** The sum of the last complete window. */
-	last(index: number): number {
-		return this.#last[index] as number;
+	last(node: number): number {
+		return this.#previous[node] as number;
 	}
 }

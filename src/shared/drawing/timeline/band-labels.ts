@@ -37,14 +37,17 @@ export function bandTitle(band: Band, plan: Plan): string {
 	return band.kind === "partition" || (band.link >= 0 && band.kind !== "changed") ? `${bandState(band)} ${subject}` : `${subject} ${bandState(band)}`;
 }
 
-function bandLength({ fromUs, toUs }: Pick<Band, "fromUs" | "toUs">, headUs: number): string {
+function bandDurationText({ fromUs, toUs }: Pick<Band, "fromUs" | "toUs">, headUs: number): string {
 	return shortDuration(Math.max(0, (toUs ?? headUs) - fromUs));
 }
 
-/** The title with start time and duration. */
+/**
+ * The title with start time and duration.
+ * @param headUs the end of the log, up to which an active band is measured
+ */
 export function bandSentence(band: Band, plan: Plan, headUs: number): string {
 	const from = shortDuration(band.fromUs);
 	return band.toUs === null
-		? drawingLabels.bandActive(bandTitle(band, plan), from, bandLength(band, headUs))
-		: drawingLabels.bandEnded(bandTitle(band, plan), from, bandLength(band, headUs));
+		? drawingLabels.bandActive(bandTitle(band, plan), from, bandDurationText(band, headUs))
+		: drawingLabels.bandEnded(bandTitle(band, plan), from, bandDurationText(band, headUs));
 }

@@ -1,6 +1,6 @@
 /**
- * Lays out the strip above the lanes, which shows link and network faults as bars. Bands in a row do not overlap, and a band keeps
- * its row when the timeline is panned. Pure.
+ * Lays out the strip above the timeline's lanes, which shows the bands (fault intervals) of links and of the network. Bands in a row
+ * do not overlap, and a band keeps its row when the timeline is panned. Pure.
  */
 import { type Band, isNodeBand } from "../bands.ts";
 
@@ -28,9 +28,9 @@ export const emptyStrip: BandStrip = { rows: new Map(), rowCount: 0, overflow: [
  */
 export function layOutStrip(bands: readonly Band[], rowsMax: number): BandStrip {
 	const networkBands = bands.filter((band) => !isNodeBand(band));
-	const unlimited = pack(networkBands, networkBands.length);
+	const unlimited = packIntoRows(networkBands, networkBands.length);
 	if (unlimited.rowCount <= rowsMax) return { ...unlimited, overflow: [] };
-	const limited = pack(networkBands, Math.max(0, rowsMax - 1));
+	const limited = packIntoRows(networkBands, Math.max(0, rowsMax - 1));
 	return { ...limited, rowCount: limited.rowCount + 1, overflow: networkBands.filter((band) => !limited.rows.has(band)) };
 }
 
@@ -40,17 +40,17 @@ export function logicalTimeStrip(bands: readonly Band[]): BandStrip {
 	return overflow.length === 0 ? emptyStrip : { rows: new Map(), rowCount: 1, overflow };
 }
 
-function pack(bands: readonly Band[], rowsMax: number): { readonly rows: ReadonlyMap<Band, number>; readonly rowCount: number } {
+function packIntoRows(bands: readonly Band[], rowsMax: number): { readonly rows: ReadonlyMap<Band, number>; readonly rowCount: number } {
 	const rows = new Map<Band, number>();
-	const freeFromUs: number[] = [];
+	const rowEndsUs: number[] = [];
 	for (const band of bands) {
-		const freeRow = freeFromUs.findIndex((fromUs) => fromUs <= band.fromUs);
-		const row = freeRow >= 0 ? freeRow : freeFromUs.length;
+		const freeRow = rowEndsUs.findIndex((rowEndUs) => rowEndUs <= band.fromUs);
+		const row = freeRow >= 0 ? freeRow : rowEndsUs.length;
 		if (row >= rowsMax) continue;
-		freeFromUs[row] = band.toUs ?? Number.POSITIVE_INFINITY;
+		rowEndsUs[row] = band.toUs ?? Number.POSITIVE_INFINITY;
 		rows.set(band, row);
 	}
-	return { rows, rowCount: freeFromUs.length };
+	return { rows, rowCount: rowEndsUs.length };
 }
 
 /** Merges overlapping bands into intervals and counts the bands in each. */

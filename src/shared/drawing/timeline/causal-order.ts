@@ -6,6 +6,7 @@ export interface Stamped {
 }
 
 export interface CausalOrder {
+	/** The distinct timestamps, ascending. */
 	readonly stamps: readonly number[];
 	/** Position on the axis, 0..1. An unknown timestamp gets the position of the next larger one. */
 	ratioOf(lamport: number): number;
@@ -13,7 +14,7 @@ export interface CausalOrder {
 
 export function causalOrder(events: readonly Stamped[]): CausalOrder {
 	const stamps = [...new Set(events.map(({ lamport }) => lamport))].sort((a, b) => a - b);
-	const last = Math.max(1, stamps.length - 1);
+	const lastRank = Math.max(1, stamps.length - 1);
 	return {
 		stamps,
 		ratioOf: (lamport) => {
@@ -24,7 +25,7 @@ export function causalOrder(events: readonly Stamped[]): CausalOrder {
 				if ((stamps[middle] as number) < lamport) low = middle + 1;
 				else high = middle;
 			}
-			return Math.min(1, low / last);
+			return Math.min(1, low / lastRank);
 		},
 	};
 }

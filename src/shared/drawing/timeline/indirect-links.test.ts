@@ -8,35 +8,35 @@ const message = (from: number, to: number, sentIndex: number, endIndex: number):
 	endIndex,
 	fate: endIndex < 0 ? "underWay" : "delivered",
 });
-const linksWithout = (hidden: readonly number[], messages: readonly PathMessage[]): readonly string[] =>
+const linksWithHiddenLanes = (hidden: readonly number[], messages: readonly PathMessage[]): readonly string[] =>
 	indirectLinks(messages, (node) => !hidden.includes(node)).map(({ first, last }) => `${first.from}@${first.sentIndex} ${last.to}@${last.endIndex}`);
 
 describe("with a lane hidden", () => {
 	const relayed = [message(0, 1, 0, 3), message(1, 2, 5, 8)];
 
-	test("a path through it becomes one link between visible lanes", () => {
-		expect(linksWithout([1], relayed)).toEqual(["0@0 2@8"]);
-		expect(linksWithout([], relayed)).toEqual([]);
+	test("a path through the hidden lane becomes one link between visible lanes", () => {
+		expect(linksWithHiddenLanes([1], relayed)).toEqual(["0@0 2@8"]);
+		expect(linksWithHiddenLanes([], relayed)).toEqual([]);
 	});
 
 	test("a message sent before the incoming one arrived creates no link", () => {
-		expect(linksWithout([1], [message(0, 1, 0, 6), message(1, 2, 5, 8)])).toEqual([]);
+		expect(linksWithHiddenLanes([1], [message(0, 1, 0, 6), message(1, 2, 5, 8)])).toEqual([]);
 	});
 
 	test("a path through several hidden lanes is one link", () => {
-		expect(linksWithout([1, 2], [message(0, 1, 0, 1), message(1, 2, 2, 3), message(2, 3, 4, 5)])).toEqual(["0@0 3@5"]);
+		expect(linksWithHiddenLanes([1, 2], [message(0, 1, 0, 1), message(1, 2, 2, 3), message(2, 3, 4, 5)])).toEqual(["0@0 3@5"]);
 	});
 
 	test("only the latest message per origin is linked, once per receiver", () => {
-		const chatty = [message(0, 1, 0, 1), message(0, 1, 2, 3), message(1, 2, 4, 5), message(1, 2, 6, 7)];
-		expect(linksWithout([1], chatty)).toEqual(["0@2 2@5"]);
+		const repeatedMessages = [message(0, 1, 0, 1), message(0, 1, 2, 3), message(1, 2, 4, 5), message(1, 2, 6, 7)];
+		expect(linksWithHiddenLanes([1], repeatedMessages)).toEqual(["0@2 2@5"]);
 	});
 
 	test("round trips, lost messages and in-flight messages create no link", () => {
-		expect(linksWithout([1], [message(0, 1, 0, 1), message(1, 0, 2, 3)])).toEqual([]);
-		expect(linksWithout([1], [message(0, 1, 0, -1), message(1, 2, 2, 3)])).toEqual([]);
+		expect(linksWithHiddenLanes([1], [message(0, 1, 0, 1), message(1, 0, 2, 3)])).toEqual([]);
+		expect(linksWithHiddenLanes([1], [message(0, 1, 0, -1), message(1, 2, 2, 3)])).toEqual([]);
 		const lost = { ...message(0, 1, 0, 1), fate: "lost" };
-		expect(linksWithout([1], [lost, message(1, 2, 2, 3)])).toEqual([]);
-		expect(linksWithout([1], [message(0, 1, 0, 1), { ...message(1, 2, 2, 3), fate: "lost" }])).toEqual([]);
+		expect(linksWithHiddenLanes([1], [lost, message(1, 2, 2, 3)])).toEqual([]);
+		expect(linksWithHiddenLanes([1], [message(0, 1, 0, 1), { ...message(1, 2, 2, 3), fate: "lost" }])).toEqual([]);
 	});
 });

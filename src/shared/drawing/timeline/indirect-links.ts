@@ -19,19 +19,22 @@ export interface IndirectLink<Message> {
 	readonly last: Message;
 }
 
-/** Maximum number of visible origins tracked per hidden node. */
+/** An origin is a visible node with a message in a hidden node's causal past. At most this many are tracked per hidden node. */
 const originsMax = 16;
 const linksMax = 2_000;
 
 /**
- * @param isShown whether the node's lane is visible
+ * @param isVisible whether the node's lane is visible
  * @returns the links in order of arrival
  */
-export function indirectLinks<Message extends PathMessage>(messages: readonly Message[], isShown: (node: number) => boolean): readonly IndirectLink<Message>[] {
-	const steps: { readonly index: number; readonly message: Message; readonly isEnd: boolean }[] = [];
+export function indirectLinks<Message extends PathMessage>(
+	messages: readonly Message[],
+	isVisible: (node: number) => boolean,
+): readonly IndirectLink<Message>[] {
+	const steps: { readonly index: number; readonly message: Message; readonly isDelivery: boolean }[] = [];
 	for (const message of messages) {
-		if (message.fate !== "delivered" || (isShown(message.from) && isShown(message.to))) continue;
-		steps.push({ index: message.sentIndex, message, isEnd: false }, { index: message.endIndex, message, isEnd: true });
+		if (message.fate !== "delivered" || (isVisible(message.from) && isVisible(message.to))) continue;
+		steps.push({ index: message.sentIndex, message, isDelivery: false }, { index: message.endIndex, message, isDelivery: true });
 	}
 	steps.sort((a, b) => a.index - b.index);
 	/** For each hidden node, the latest message in its causal past from each visible node. */
@@ -39,15 +42,15 @@ export function indirectLinks<Message extends PathMessage>(messages: readonly Me
 	/** The sender's origins at the time of sending, for each message from a hidden node. */
 	const originsByMessage = new Map<Message, ReadonlyMap<number, Message>>();
 	const links: IndirectLink<Message>[] = [];
-	for (const { message, isEnd } of steps) {
+	for (const { message, isDelivery } of steps) {
 		const { from, to } = message;
-		if (!isEnd) {
-			if (!isShown(from)) originsByMessage.set(message, new Map(originsByNode.get(from)));
+		if (!isDelivery) {
+			if (!isVisible(from)) originsByMessage.set(message, new Map(originsByNode.get(from)));
 			continue;
 		}
-		const origins = isShown(from) ? new Map([[from, message]]) : (originsByMessage.get(message) ?? new Map<number, Message>());
+		const origins = isVisible(from) ? new Map([[from, message]]) : (originsByMessage.get(message) ?? new Map<number, Message>());
 		originsByMessage.delete(message);
-		if (isShown(to)) {
+		if (isVisible(to)) {
 			for (const first of origins.values()) if (first.from !== to && links.length < linksMax) links.push({ first, last: message });
 			continue;
 		}

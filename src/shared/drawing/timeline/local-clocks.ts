@@ -4,6 +4,7 @@ import type { TimeBounds } from "../time-scale.ts";
 export interface ClockReadings {
 	readonly fromUs: number;
 	readonly stepUs: number;
+	/** Number of readings per node, `stepUs` apart. */
 	readonly points: number;
 	readonly nodes: readonly number[];
 	/** One row of `points` readings per node. */
@@ -25,10 +26,10 @@ export class LocalClocks {
 		const row = this.#rows.get(node);
 		if (row === undefined || points < 2 || stepUs <= 0) return atUs;
 		const position = (atUs - fromUs) / stepUs;
-		const left = Math.min(points - 2, Math.max(0, Math.floor(position)));
-		const first = wallUs[row * points + left] ?? atUs;
-		const second = wallUs[row * points + left + 1] ?? atUs;
-		return first + (second - first) * (position - left);
+		const sampleIndex = Math.min(points - 2, Math.max(0, Math.floor(position)));
+		const first = wallUs[row * points + sampleIndex] ?? atUs;
+		const second = wallUs[row * points + sampleIndex + 1] ?? atUs;
+		return first + (second - first) * (position - sampleIndex);
 	}
 
 	/** The median reading of all clocks, for when a time needs a single position on the axis. */
@@ -66,30 +67,33 @@ export class LocalClocks {
 	 */
 	simulationRange(fromUs: number, toUs: number): { readonly fromUs: number; readonly toUs: number } {
 		const { nodes, points, wallUs, stepUs } = this.#readings;
-		let [first, last] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+		let [firstUs, lastUs] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
 		for (let row = 0; row < nodes.length && points >= 2 && stepUs > 0; row++) {
-			for (let point = 0; point + 1 < points; point++) {
-				const [a, b] = [wallUs[row * points + point] as number, wallUs[row * points + point + 1] as number];
-				const ratios = ratiosWithin(a, b, fromUs, toUs, point + 2 === points);
+			for (let sampleIndex = 0; sampleIndex + 1 < points; sampleIndex++) {
+				const [a, b] = [wallUs[row * points + sampleIndex] as number, wallUs[row * points + sampleIndex + 1] as number];
+				const ratios = ratiosWithin(a, b, fromUs, toUs, sampleIndex + 2 === points);
 				if (ratios === undefined) continue;
-				const sampleUs = this.#sampleTimeUs(point);
-				first = Math.min(first, sampleUs + ratios[0] * stepUs);
-				last = Math.max(last, sampleUs + ratios[1] * stepUs);
+				const sampleUs = this.#sampleTimeUs(sampleIndex);
+				firstUs = Math.min(firstUs, sampleUs + ratios[0] * stepUs);
+				lastUs = Math.max(lastUs, sampleUs + ratios[1] * stepUs);
 			}
 		}
-		return first <= last ? { fromUs: first, toUs: last } : { fromUs, toUs };
+		return firstUs <= lastUs ? { fromUs: firstUs, toUs: lastUs } : { fromUs, toUs };
 	}
 
-	#sampleTimeUs(point: number): number {
-		return this.#readings.fromUs + point * this.#readings.stepUs;
+	#sampleTimeUs(sampleIndex: number): number {
+		return this.#readings.fromUs + sampleIndex * this.#readings.stepUs;
 	}
 }
 
-/** The interpolation ratios between readings `a` and `b` for which the value is in `[from, to]`. With `isOpen`, they may exceed 1. */
-function ratiosWithin(a: number, b: number, from: number, to: number, isOpen: boolean): readonly [number, number] | undefined {
+/**
+ * The range of interpolation ratios between readings `a` and `b` for which the value is in `[from, to]`. With `canExtrapolate`, they
+ * may exceed 1.
+ */
+function ratiosWithin(a: number, b: number, from: number, to: number, canExtrapolate: boolean): readonly [number, number] | undefined {
 	if (a === b) return a >= from && a <= to ? [0, 1] : undefined;
 	const [fromRatio, toRatio] = [(from - a) / (b - a), (to - a) / (b - a)];
-	const begins = Math.max(0, Math.min(fromRatio, toRatio));
-	const ends = Math.min(isOpen ? Number.POSITIVE_INFINITY : 1, Math.max(fromRatio, toRatio));
-	return begins <= ends ? [begins, ends] : undefined;
+	const startRatio = Math.max(0, Math.min(fromRatio, toRatio));
+	const endRatio = Math.min(canExtrapolate ? Number.POSITIVE_INFINITY : 1, Math.max(fromRatio, toRatio));
+	return startRatio <= endRatio ? [startRatio, endRatio] : undefined;
 }

@@ -9,18 +9,18 @@ export interface LocalRun {
 }
 
 /**
- * Groups the x positions of one node's local events; each run is drawn as one circle with a count.
+ * Groups the x positions of one node's local events; each group is drawn as one circle with a count.
  * @param xs ascending
- * @param gapPx neighbours closer than this belong to the same run
+ * @param gapPx neighbours closer than this belong to the same group
  */
 export function collapseRuns(xs: readonly number[], gapPx: number): readonly LocalRun[] {
-	const runs: LocalRun[] = [];
+	const groups: LocalRun[] = [];
 	let from = 0;
 	for (let i = 1; i <= xs.length; i++) {
-		const previous = xs[i - 1] as number;
-		if (i < xs.length && (xs[i] as number) - previous < gapPx) continue;
-		runs.push({ from, to: i - 1, xPx: ((xs[from] as number) + previous) / 2, count: i - from });
+		const previousX = xs[i - 1] as number;
+		if (i < xs.length && (xs[i] as number) - previousX < gapPx) continue;
+		groups.push({ from, to: i - 1, xPx: ((xs[from] as number) + previousX) / 2, count: i - from });
 		from = i;
 	}
-	return runs;
+	return groups;
 }

@@ -8,53 +8,55 @@ import type { TimelineLayout } from "./timeline-layout.ts";
 import { nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
 import type { DiagramArrow } from "./timeline-types.ts";
 
-const arrowheadsMax = 900;
-const namesMax = 80;
+const arrowsWithHeadsMax = 900;
+const labelledArrowsMax = 80;
 const namedArrowWidthPxMin = 24;
 const nameHeightPx = 17;
 /** Radius of the delivery mark. */
 const markRadiusPx = 5;
 /** Length of the arrow of a message that is still in flight. */
-const stubPx = 36;
-const lostRatio = 0.6;
+const stubLengthPx = 36;
+/** Fraction of the way to the receiver's lane at which the arrow of a lost message ends. */
+const lostArrowRatio = 0.6;
+/** Arrows this close to the visible area are still drawn. */
 const overdrawPx = 12;
 
-interface Ends {
+interface ArrowEnds {
 	readonly fromX: number;
 	readonly fromY: number;
 	readonly toX: number;
 	readonly toY: number;
 }
 
-/** The outcome of an in-flight message may just not be in the file yet, so its stub would mislead while no events are loaded. */
+/** Hides in-flight messages while no events are loaded: their outcome may simply not be in the session file yet. */
 function shouldDraw({ events }: TimelineScene, { fate }: DiagramArrow): boolean {
 	return fate !== "underWay" || events.length > 0;
 }
 
 export function drawArrows(surface: Surface, scene: TimelineScene, layout: TimelineLayout): void {
 	const { arrows } = scene;
-	const hasHeads = arrows.length <= arrowheadsMax;
+	const hasHeads = arrows.length <= arrowsWithHeadsMax;
 	const toLabel: ArrowDrawing[] = [];
 	const highlighted: ArrowDrawing[] = [];
 	for (const arrow of arrows) {
-		const ends = shouldDraw(scene, arrow) ? endsOf(scene, layout, arrow) : undefined;
+		const ends = shouldDraw(scene, arrow) ? computeEnds(scene, layout, arrow) : undefined;
 		if (ends === undefined || !isVisible(scene, ends)) continue;
 		const drawing = { arrow, ends, highlight: arrowHighlight(scene, arrow), hasHeads };
 		// Highlighted arrows are drawn last, on top.
 		if (drawing.highlight === "past" || drawing.highlight === "future") highlighted.push(drawing);
 		else drawArrow(surface, scene, drawing);
-		if (arrows.length <= namesMax && drawing.highlight !== "dim" && arrow.fate !== "underWay") toLabel.push(drawing);
+		if (arrows.length <= labelledArrowsMax && drawing.highlight !== "dim" && arrow.fate !== "underWay") toLabel.push(drawing);
 	}
 	for (const drawing of highlighted) drawArrow(surface, scene, { ...drawing, hasHeads: true });
 	drawNames(surface, scene, toLabel);
 }
 
 /** Whether any part of the arrow may be visible. */
-function isVisible({ widthPx }: TimelineScene, { fromX, toX }: Ends): boolean {
+function isVisible({ widthPx }: TimelineScene, { fromX, toX }: ArrowEnds): boolean {
 	return Math.max(fromX, toX) >= nameColumnPx - overdrawPx && Math.min(fromX, toX) <= widthPx + overdrawPx;
 }
 
-function endsOf({ lanes, headUs, events }: TimelineScene, layout: TimelineLayout, arrow: DiagramArrow): Ends | undefined {
+function computeEnds({ lanes, headUs, events }: TimelineScene, layout: TimelineLayout, arrow: DiagramArrow): ArrowEnds | undefined {
 	const { from, to, fate, sentIndex, sentUs, endIndex, endUs } = arrow;
 	const [fromY, toY] = [lanes.yOf(from), lanes.yOf(to)];
 	if (fromY === undefined || toY === undefined || !layout.hasPosition({ index: sentIndex })) return undefined;
@@ -67,26 +69,26 @@ function endsOf({ lanes, headUs, events }: TimelineScene, layout: TimelineLayout
 	if (fate === "lost") {
 		// A loss is a network event without a logical timestamp, so it is drawn just after the send.
 		const toX = layout.isLogicalTime ? layout.xOfRank((layout.rankOf(sentIndex) ?? 0) + 1) : layout.xAt(from, Math.max(sentUs, endUs));
-		return { fromX, fromY, toX, toY: fromY + (toY - fromY) * lostRatio };
+		return { fromX, fromY, toX, toY: fromY + (toY - fromY) * lostArrowRatio };
 	}
 	// The progress of an in-flight message is unknown, so draw a stub. It ends at the last loaded event, because the file lags behind
 	// a live run.
 	const nowX = layout.isLogicalTime ? Number.POSITIVE_INFINITY : layout.xAt(from, Math.max(sentUs, Math.min(headUs, events.at(-1)?.atUs ?? headUs)));
-	const risePx = Math.min(Math.abs(toY - fromY) / 2, stubPx);
-	return { fromX, fromY, toX: Math.max(fromX, Math.min(fromX + stubPx, nowX)), toY: fromY + (toY < fromY ? -risePx : risePx) };
+	const risePx = Math.min(Math.abs(toY - fromY) / 2, stubLengthPx);
+	return { fromX, fromY, toX: Math.max(fromX, Math.min(fromX + stubLengthPx, nowX)), toY: fromY + (toY < fromY ? -risePx : risePx) };
 }
 
 /** Shortens the arrow so that its tip touches the edge of the delivery mark. */
-function shortenTip({ fromX, fromY, toX, toY }: Ends): Pick<Ends, "toX" | "toY"> {
-	const [alongX, alongY] = [toX - fromX, toY - fromY];
-	const length = Math.sqrt(alongX * alongX + alongY * alongY);
+function shortenTip({ fromX, fromY, toX, toY }: ArrowEnds): Pick<ArrowEnds, "toX" | "toY"> {
+	const [dx, dy] = [toX - fromX, toY - fromY];
+	const length = Math.sqrt(dx * dx + dy * dy);
 	const ratio = length < 4 * markRadiusPx ? 1 : 1 - markRadiusPx / length;
-	return { toX: fromX + alongX * ratio, toY: fromY + alongY * ratio };
+	return { toX: fromX + dx * ratio, toY: fromY + dy * ratio };
 }
 
 interface ArrowDrawing {
 	readonly arrow: DiagramArrow;
-	readonly ends: Ends;
+	readonly ends: ArrowEnds;
 	readonly highlight: Highlight;
 	readonly hasHeads: boolean;
 }
@@ -126,17 +128,17 @@ function drawArrow(surface: Surface, scene: TimelineScene, drawing: ArrowDrawing
 }
 
 /** Two parallel lines, which mark a duplicate. */
-function doubleLine({ fromX, fromY, toX, toY }: Ends): readonly Stroke[] {
-	const [alongX, alongY] = [toX - fromX, toY - fromY];
-	const length = Math.max(1, Math.sqrt(alongX * alongX + alongY * alongY));
-	const [asideX, asideY] = [(-alongY / length) * doubleLineOffsetPx, (alongX / length) * doubleLineOffsetPx];
-	return [1, -1].map((side) => [fromX + side * asideX, fromY + side * asideY, toX + side * asideX, toY + side * asideY]);
+function doubleLine({ fromX, fromY, toX, toY }: ArrowEnds): readonly Stroke[] {
+	const [dx, dy] = [toX - fromX, toY - fromY];
+	const length = Math.max(1, Math.sqrt(dx * dx + dy * dy));
+	const [offsetX, offsetY] = [(-dy / length) * doubleLineOffsetPx, (dx / length) * doubleLineOffsetPx];
+	return [1, -1].map((side) => [fromX + side * offsetX, fromY + side * offsetY, toX + side * offsetX, toY + side * offsetY]);
 }
 
-/** Where to put the name: near the middle of the arrow, but not on a lane. */
-function nameRatio({ fromY, toY }: Ends, laneHeightPx: number): number {
-	const lanes = Math.round(Math.abs(toY - fromY) / laneHeightPx);
-	return lanes > 0 && lanes % 2 === 0 ? 0.5 + 0.5 / lanes : 0.5;
+/** The position of the name along the arrow (0..1): near the middle, but not on a lane. */
+function namePositionRatio({ fromY, toY }: ArrowEnds, laneHeightPx: number): number {
+	const laneCount = Math.round(Math.abs(toY - fromY) / laneHeightPx);
+	return laneCount > 0 && laneCount % 2 === 0 ? 0.5 + 0.5 / laneCount : 0.5;
 }
 
 /** Labels arrows with their message names, skipping labels that would overlap. */
@@ -145,7 +147,7 @@ function drawNames(surface: Surface, { plan, palette, widthPx, lanes: { laneHeig
 	if (laneHeightPx < 2 * nameHeightPx) return;
 	const placedLabels: { readonly x: number; readonly y: number; readonly half: number }[] = [];
 	for (const { arrow, ends } of drawings) {
-		const ratio = nameRatio(ends, laneHeightPx);
+		const ratio = namePositionRatio(ends, laneHeightPx);
 		const [x, y] = [ends.fromX + (ends.toX - ends.fromX) * ratio, ends.fromY + (ends.toY - ends.fromY) * ratio];
 		const style = { x, y: y + 3, sizePx: 11, weight: 550, anchor: "middle" as const, fill: palette.soft };
 		const text = plan.names[arrow.name] ?? "";

@@ -11,8 +11,8 @@ import { mergeBands, stripHeightPx, stripRowPx } from "./band-strip.ts";
 import type { Span, TimelineLayout } from "./timeline-layout.ts";
 import { axisPx, isLaneVisible, nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
 
-const laneBandPx = 22;
-const tagSizePx = 11.5;
+const laneBandHeightPx = 22;
+const labelSizePx = 11.5;
 /** Free width that a flag needs to show its label. */
 const flagLabelWidthPx = 190;
 /** How far bands extend beyond the visible area. */
@@ -34,41 +34,41 @@ export function drawLaneBands(surface: Surface, scene: TimelineScene, layout: Ti
 		}
 		const y = isNodeBand(band) ? lanes.yOf(band.node) : undefined;
 		if (y === undefined || !isLaneVisible(scene, y)) continue;
-		const height = Math.min(laneBandPx, lanes.laneHeightPx * 0.72);
+		const height = Math.min(laneBandHeightPx, lanes.laneHeightPx * 0.72);
 		const span = layout.spanOn(band.node, band, headUs);
 		const area = clipSpan(scene, span, y - height / 2, height);
 		if (span === undefined || area === undefined) continue;
-		drawBar(surface, area, colour, isOutage(band));
+		drawBandRect(surface, area, colour, isOutage(band));
 		// In a narrow lane, the label would cover the events of neighbouring lanes.
-		if (lanes.laneHeightPx >= tagSizePx * 1.3) drawTag(surface, scene, bandState(band), span, y + 4, colour);
+		if (lanes.laneHeightPx >= labelSizePx * 1.3) drawBandLabel(surface, scene, bandState(band), span, y + 4, colour);
 	}
 }
 
-/** Draws a labelled bar for each network fault. */
+/** Draws the labelled bands of network faults in the strip above the lanes. */
 export function drawStrip(surface: Surface, scene: TimelineScene, layout: TimelineLayout): void {
 	const { strip, plan, widthPx, headUs, topPx, palette } = scene;
 	if (strip.rowCount === 0) return;
 	const top = topPx + axisPx;
 	surface.rect({ x: nameColumnPx, y: top, width: widthPx - nameColumnPx, height: stripHeightPx(strip) }, { fill: palette.surface });
 	if (layout.isLogicalTime) {
-		const style = { x: nameColumnPx + 6, y: top + 13, sizePx: tagSizePx, weight: 600, fill: palette.soft };
+		const style = { x: nameColumnPx + 6, y: top + 13, sizePx: labelSizePx, weight: 600, fill: palette.soft };
 		const count = strip.overflow.length;
 		const hasRoom = surface.widthOf(drawingLabels.faultsNotShown(count), style) < widthPx - nameColumnPx - 12;
 		surface.text(hasRoom ? drawingLabels.faultsNotShown(count) : drawingLabels.faultsNotShownShort(count), style);
 		return;
 	}
-	const draw = (span: Span | undefined, row: number, [text, short]: readonly [string, string], colour: string, isHatched: boolean): void => {
+	const drawStripBand = (span: Span | undefined, row: number, [text, shortText]: readonly [string, string], colour: string, isHatched: boolean): void => {
 		const area = clipSpan(scene, span, top + 2 + row * stripRowPx, stripRowPx - 3, 3);
 		if (span === undefined || area === undefined) return;
 		surface.withTitle(text, () => {
-			drawBar(surface, area, colour, isHatched);
-			if (!drawTag(surface, scene, text, span, area.y + 11, colour)) drawTag(surface, scene, short, span, area.y + 11, colour);
+			drawBandRect(surface, area, colour, isHatched);
+			if (!drawBandLabel(surface, scene, text, span, area.y + 11, colour)) drawBandLabel(surface, scene, shortText, span, area.y + 11, colour);
 		});
 	};
 	for (const [band, row] of strip.rows)
-		draw(layout.spanOn(-1, band, headUs), row, [bandTitle(band, plan), bandState(band)], colourOf(scene, band), isOutage(band));
+		drawStripBand(layout.spanOn(-1, band, headUs), row, [bandTitle(band, plan), bandState(band)], colourOf(scene, band), isOutage(band));
 	for (const group of mergeBands(strip.overflow))
-		draw(
+		drawStripBand(
 			layout.spanOn(-1, { ...group, index: -1 }, headUs),
 			strip.rowCount - 1,
 			[drawingLabels.moreBands(group.count), String(group.count)],
@@ -85,10 +85,10 @@ export function drawFlags(surface: Surface, scene: TimelineScene, layout: Timeli
 	const xs = flags.map(({ atUs }) => layout.xAt(-1, atUs));
 	flags.forEach(({ text = "" }, i) => {
 		const x = xs[i] as number;
-		const freeUntil = xs[i + 1] ?? Number.POSITIVE_INFINITY;
+		const nextFlagX = xs[i + 1] ?? Number.POSITIVE_INFINITY;
 		if (x < nameColumnPx - 4 || x > scene.widthPx + 4) return;
 		surface.bars([x - 1, top, 2, bottomPx - top, x - 4, top, 8, 6], { fill: palette.warning });
-		if (text !== "" && freeUntil - x > flagLabelWidthPx) drawTag(surface, scene, text, { from: x, to: freeUntil }, top + 14, palette.warning);
+		if (text !== "" && nextFlagX - x > flagLabelWidthPx) drawBandLabel(surface, scene, text, { from: x, to: nextFlagX }, top + 14, palette.warning);
 	});
 }
 
@@ -101,15 +101,15 @@ function clipSpan({ widthPx }: TimelineScene, span: Span | undefined, y: number,
 }
 
 /** Outages are hatched; degradations are only outlined. */
-function drawBar(surface: Surface, area: Area, colour: string, isHatched: boolean): void {
+function drawBandRect(surface: Surface, area: Area, colour: string, isHatched: boolean): void {
 	surface.rect(area, { fill: colour, fillOpacity: 0.12, stroke: colour, widthPx: 1.3 });
 	if (isHatched) surface.lines(hatchStrokes(area), { stroke: colour, strokeOpacity: 0.5, widthPx: 1.3 });
 }
 
 /** @returns false if the label does not fit */
-function drawTag(surface: Surface, { palette, widthPx }: TimelineScene, text: string, { from, to }: Span, y: number, fill: string): boolean {
+function drawBandLabel(surface: Surface, { palette, widthPx }: TimelineScene, text: string, { from, to }: Span, y: number, fill: string): boolean {
 	// Leave room for the fault's marker at the start of the band.
-	const style = { x: from < nameColumnPx ? nameColumnPx + 6 : from + 11, y, sizePx: tagSizePx, weight: 650, fill };
+	const style = { x: from < nameColumnPx ? nameColumnPx + 6 : from + 11, y, sizePx: labelSizePx, weight: 650, fill };
 	if (Math.min(to, widthPx) - style.x < surface.widthOf(text, style) + 4) return false;
 	textWithBackground(surface, text, style, palette.surface);
 	return true;

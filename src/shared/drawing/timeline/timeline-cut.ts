@@ -1,6 +1,6 @@
 /**
- * Draws and describes the selected time on the timeline: a vertical line in simulation time, a mark per lane in local time, and a
- * consistent cut in logical time. Pure.
+ * Draws and describes the cut, where the selected time crosses the timeline's lanes: a vertical line in simulation time, a mark per
+ * lane in local time, and a consistent cut in logical time. Pure.
  */
 
 import { drawingLabels } from "../labels.ts";
@@ -18,11 +18,12 @@ const lineStyle = { widthPx: 2.5 } as const;
 export interface CutLabel {
 	readonly text: string;
 	readonly x: number;
+	/** Left and right edge. */
 	readonly from: number;
 	readonly to: number;
 }
 
-function cutsOf({ lanes, shownUs }: TimelineScene, layout: TimelineLayout): readonly LaneCut[] {
+function laneCuts({ lanes, shownUs }: TimelineScene, layout: TimelineLayout): readonly LaneCut[] {
 	return shownUs === null ? [] : layout.cutOf(lanes.nodes, shownUs);
 }
 
@@ -30,7 +31,7 @@ function cutsOf({ lanes, shownUs }: TimelineScene, layout: TimelineLayout): read
 export function cutLabel(surface: Surface, scene: TimelineScene, layout: TimelineLayout): CutLabel | null {
 	const { shownUs, timeBase, widthPx } = scene;
 	if (shownUs === null) return null;
-	const x = timeBase === "true" ? layout.xAt(-1, shownUs) : cutsOf(scene, layout)[0]?.x;
+	const x = timeBase === "true" ? layout.xAt(-1, shownUs) : laneCuts(scene, layout)[0]?.x;
 	if (x === undefined || x < nameColumnPx || x > widthPx) return null;
 	const { main } = clockText(shownUs);
 	const text = timeBase === "true" ? main : drawingLabels.simulationTime(main);
@@ -40,9 +41,9 @@ export function cutLabel(surface: Surface, scene: TimelineScene, layout: Timelin
 }
 
 export function drawCutLabel(surface: Surface, { palette, topPx }: TimelineScene, { text, x, from, to }: CutLabel): void {
-	const edge = topPx + axisPx;
+	const axisBottom = topPx + axisPx;
 	surface.rect({ x: from, y: topPx + 2, width: to - from, height: axisPx - 7, cornerRadiusPx: 5 }, { fill: palette.select });
-	surface.lines([[x - 5, edge - 5, x + 5, edge - 5, x, edge + 1]], { fill: palette.select }, true);
+	surface.lines([[x - 5, axisBottom - 5, x + 5, axisBottom - 5, x, axisBottom + 1]], { fill: palette.select }, true);
 	// The label is yellow in both themes, so its text is always dark.
 	surface.text(text, { x: (from + to) / 2, y: topPx + 15.5, sizePx: 11.5, weight: 700, anchor: "middle", isMono: true, fill: palettes.light.ink });
 }
@@ -56,7 +57,7 @@ export function drawCut(surface: Surface, scene: TimelineScene, layout: Timeline
 		surface.lines([[x, topPx + axisPx - 8, x, bottomPx]], style);
 		return;
 	}
-	const cuts = cutsOf(scene, layout);
+	const cuts = laneCuts(scene, layout);
 	if (cuts.length === 0) return;
 	const halfHeight = lanes.laneHeightPx * 0.36;
 	const ticks = cuts.map(({ node, x }) => [x, (lanes.yOf(node) ?? 0) - halfHeight, x, (lanes.yOf(node) ?? 0) + halfHeight]);
@@ -73,7 +74,7 @@ export function drawCut(surface: Surface, scene: TimelineScene, layout: Timeline
 export function cutSentence(scene: TimelineScene, layout: TimelineLayout): string {
 	const { shownUs, timeBase, plan, clocks } = scene;
 	if (shownUs === null || timeBase === "true") return "";
-	const cuts = cutsOf(scene, layout);
+	const cuts = laneCuts(scene, layout);
 	if (cuts.length === 0) return "";
 	const parts = cuts.slice(0, describedLanesMax).map(({ node, lastRank }) => {
 		const name = plan.nodes[node]?.name ?? `#${node}`;

@@ -9,7 +9,7 @@ import { nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
 const widthPx = nameColumnPx + 1_000;
 const charWidthPx = 7;
 
-function sceneOf(atUs: number, width = widthPx): TimelineScene {
+function createScene(atUs: number, width = widthPx): TimelineScene {
 	return {
 		plan: { nodes: [{ name: "a" }], links: [], names: [] } as unknown as TimelineScene["plan"],
 		palette: palettes.light,
@@ -55,7 +55,7 @@ function measureDivergence(scene: TimelineScene): { readonly from: number; reado
 }
 
 test.each([0, 1, 300, 800, 830, 860, 900, 999, 1_000])("the label of a divergence at %i of 1,000 stays inside the diagram", (atUs) => {
-	const { from, to, lines } = measureDivergence(sceneOf(atUs));
+	const { from, to, lines } = measureDivergence(createScene(atUs));
 	expect(lines).toBe(1);
 	expect(from).toBeGreaterThanOrEqual(nameColumnPx);
 	expect(to).toBeLessThanOrEqual(widthPx);
@@ -65,9 +65,9 @@ test.each([0, 1, 300, 800, 830, 860, 900, 999, 1_000])("the label of a divergenc
 });
 
 test("the label starts inside the diagram even if it fits on neither side", () => {
-	expect(measureDivergence(sceneOf(500, nameColumnPx + 100)).from).toBeGreaterThanOrEqual(nameColumnPx);
+	expect(measureDivergence(createScene(500, nameColumnPx + 100)).from).toBeGreaterThanOrEqual(nameColumnPx);
 });
 
 test("a divergence that is out of view is not drawn", () => {
-	for (const atUs of [-1, 1_001]) expect(measureDivergence(sceneOf(atUs))).toMatchObject({ lines: 0, from: Number.NaN });
+	for (const atUs of [-1, 1_001]) expect(measureDivergence(createScene(atUs))).toMatchObject({ lines: 0, from: Number.NaN });
 });

@@ -8,7 +8,7 @@ import type { TimelineLayout } from "./timeline-layout.ts";
 import { axisPx, isLaneVisible, nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
 
 const tickGapPx = 96;
-const stampGapPx = 70;
+const timestampGapPx = 70;
 /** Gap between the divergence line and its label. */
 const divergenceGapPx = 8;
 
@@ -24,43 +24,45 @@ export function drawLanes(surface: Surface, scene: TimelineScene): void {
 	});
 }
 
-/** @param takenXs x ranges occupied by other labels */
+/** @param occupiedRanges x ranges of other labels on the axis */
 export function drawAxis(
 	surface: Surface,
 	scene: TimelineScene,
 	layout: TimelineLayout,
-	takenXs: readonly { readonly from: number; readonly to: number }[],
+	occupiedRanges: readonly { readonly from: number; readonly to: number }[],
 ): void {
 	const { palette, widthPx, topPx, scale, timeBase } = scene;
 	surface.rect({ x: 0, y: topPx, width: widthPx, height: axisPx }, { fill: palette.surface });
-	const edge = topPx + axisPx - 0.5;
-	surface.lines([[0, edge, widthPx, edge]], { stroke: palette.line, widthPx: 1 });
+	const axisBottom = topPx + axisPx - 0.5;
+	surface.lines([[0, axisBottom, widthPx, axisBottom]], { stroke: palette.line, widthPx: 1 });
 	surface.text(drawingLabels.axes[timeBase], { x: nameColumnPx - 12, y: topPx + 15.5, sizePx: 11, weight: 600, anchor: "end", fill: palette.soft });
-	const label = (text: string, x: number): void => {
+	const drawTickLabel = (text: string, x: number): void => {
 		const style = { x, y: topPx + 15.5, sizePx: 11.5, weight: 500, anchor: "middle" as const, isMono: true, fill: palette.soft };
 		const halfWidth = surface.widthOf(text, style) / 2;
 		const isFree =
-			x - halfWidth >= nameColumnPx - 4 && x + halfWidth <= widthPx - 2 && !takenXs.some(({ from, to }) => x + halfWidth + 4 > from && x - halfWidth - 4 < to);
+			x - halfWidth >= nameColumnPx - 4 &&
+			x + halfWidth <= widthPx - 2 &&
+			!occupiedRanges.some(({ from, to }) => x + halfWidth + 4 > from && x - halfWidth - 4 < to);
 		if (isFree) surface.text(text, style);
 	};
 	if (layout.stamps !== null) {
-		const step = Math.max(1, Math.ceil(layout.stamps.length / Math.max(1, scale.widthPx / stampGapPx)));
+		const step = Math.max(1, Math.ceil(layout.stamps.length / Math.max(1, scale.widthPx / timestampGapPx)));
 		for (let i = 0; i < layout.stamps.length; i += step) {
 			const stamp = layout.stamps[i] as number;
-			label(rankText(scene, stamp), layout.xOfRank(stamp));
+			drawTickLabel(rankText(scene, stamp), layout.xOfRank(stamp));
 		}
 		return;
 	}
 	const ticks: number[][] = [];
 	for (const { label: text, xPx } of ticksOf(scale, tickGapPx)) {
 		const x = nameColumnPx + xPx;
-		label(text, x);
-		if (x >= nameColumnPx) ticks.push([x + 0.5, edge - 4.5, x + 0.5, edge]);
+		drawTickLabel(text, x);
+		if (x >= nameColumnPx) ticks.push([x + 0.5, axisBottom - 4.5, x + 0.5, axisBottom]);
 	}
 	surface.lines(ticks, { stroke: palette.soft, widthPx: 1 });
 }
 
-/** `L12`, `Σ12`. */
+/** Formats a logical timestamp: `L12` in Lamport time, `Σ12` for the sum of a vector clock. */
 export function rankText({ timeBase }: Pick<TimelineScene, "timeBase">, rank: number): string {
 	return `${timeBase === "vector" ? "Σ" : "L"}${rank}`;
 }

@@ -1,6 +1,7 @@
 /**
  * Horizontal layout of the timeline for each time base (simulation time, local clocks, Lamport time, vector clocks): the positions
- * of events, the spans of bands, and the cut at the selected time. Pure.
+ * of events, the spans of bands, and the cut at the selected time. In logical time, events are ordered by rank: their Lamport
+ * timestamp or the sum of their vector clock. Pure.
  */
 import type { Band } from "../bands.ts";
 import { xOf } from "../time-scale.ts";
@@ -9,12 +10,13 @@ import { isLogicalTimeBase, nameColumnPx, type TimelineScene } from "./timeline-
 import type { DiagramEvent } from "./timeline-types.ts";
 import { vectorClocks, vectorSum } from "./vector-order.ts";
 
-const orderMarginPx = 26;
+const logicalAxisMarginPx = 26;
 /** Gap between an event and the following cut. */
 const cutGapPx = 9;
 /** Spacing of control events after the last timestamped event of a lane. */
-const faultStepPx = 26;
+const controlEventStepPx = 26;
 
+/** A horizontal range in pixels. */
 export interface Span {
 	readonly from: number;
 	readonly to: number;
@@ -32,6 +34,7 @@ interface LanePosition {
 	readonly index: number;
 	readonly atUs: number;
 	readonly x: number;
+	/** The event has a logical timestamp; control events have none. */
 	readonly isStamped: boolean;
 }
 
@@ -79,11 +82,11 @@ export class TimelineLayout {
 		for (const [node, lane] of lanes) {
 			const positions: LanePosition[] = [];
 			let unstamped: DiagramEvent[] = [];
-			const flushUnstamped = (next: number | undefined): void => {
-				const from = positions.at(-1)?.x ?? nameColumnPx;
-				const stepPx = next === undefined ? faultStepPx : (next - from) / (unstamped.length + 1);
+			const flushUnstamped = (nextX: number | undefined): void => {
+				const previousX = positions.at(-1)?.x ?? nameColumnPx;
+				const stepPx = nextX === undefined ? controlEventStepPx : (nextX - previousX) / (unstamped.length + 1);
 				unstamped.forEach(({ index, atUs }, i) => {
-					const x = Math.min(from + stepPx * (i + 1), nameColumnPx + this.#input.scale.widthPx - 4);
+					const x = Math.min(previousX + stepPx * (i + 1), nameColumnPx + this.#input.scale.widthPx - 4);
 					positions.push({ index, atUs, x, isStamped: false });
 				});
 				unstamped = [];
@@ -114,7 +117,7 @@ export class TimelineLayout {
 	}
 
 	xOfRank(rank: number): number {
-		return nameColumnPx + orderMarginPx + this.#ratioOf(rank) * (this.#input.scale.widthPx - 2 * orderMarginPx);
+		return nameColumnPx + logicalAxisMarginPx + this.#ratioOf(rank) * (this.#input.scale.widthPx - 2 * logicalAxisMarginPx);
 	}
 
 	/** The x of a simulation time on a node's lane (-1: no lane). Not meaningful in logical time. */
@@ -144,8 +147,8 @@ export class TimelineLayout {
 		if (fromUs > scale.toUs || endUs < scale.fromUs) return undefined;
 		const lane = this.#lanes.get(node) ?? [];
 		const from = this.#xByEventIndex.get(index) ?? spanStartX(lane, countBefore(lane, fromUs));
-		const ending = toUs === null ? undefined : lane.find((position) => !position.isStamped && position.atUs === toUs);
-		const to = ending?.x ?? spanEndX(lane, countBefore(lane, endUs), endUs < Math.min(scale.toUs, headUs) ? undefined : nameColumnPx + scale.widthPx);
+		const endEvent = toUs === null ? undefined : lane.find((position) => !position.isStamped && position.atUs === toUs);
+		const to = endEvent?.x ?? spanEndX(lane, countBefore(lane, endUs), endUs < Math.min(scale.toUs, headUs) ? undefined : nameColumnPx + scale.widthPx);
 		return to > from ? { from, to } : undefined;
 	}
 
@@ -161,9 +164,9 @@ export class TimelineLayout {
 		if (atUs < scale.fromUs || atUs > scale.toUs || this.stamps.length === 0) return [];
 		const lanes = nodes.map((node) => {
 			const lane = this.#lanes.get(node) ?? [];
-			const count = countBefore(lane, atUs + 1);
-			const last = lane.slice(0, count).findLast(({ isStamped }) => isStamped);
-			return { node, before: lane[count - 1], after: lane[count], lastRank: last === undefined ? undefined : this.rankOf(last.index) };
+			const precedingCount = countBefore(lane, atUs + 1);
+			const last = lane.slice(0, precedingCount).findLast(({ isStamped }) => isStamped);
+			return { node, before: lane[precedingCount - 1], after: lane[precedingCount], lastRank: last === undefined ? undefined : this.rankOf(last.index) };
 		});
 		const preferredX = lanes.reduce((max, { before }) => Math.max(max, (before?.x ?? nameColumnPx) + cutGapPx), nameColumnPx + cutGapPx);
 		return lanes.map(({ node, before, after, lastRank }) => {
@@ -174,15 +177,15 @@ export class TimelineLayout {
 }
 
 /** The x at which a span starts, given the number of lane events before it. */
-function spanStartX(lane: readonly LanePosition[], count: number): number {
-	const [before, after] = [lane[count - 1]?.x, lane[count]?.x];
+function spanStartX(lane: readonly LanePosition[], precedingCount: number): number {
+	const [before, after] = [lane[precedingCount - 1]?.x, lane[precedingCount]?.x];
 	if (before === undefined) return nameColumnPx;
 	return after === undefined ? before + cutGapPx : (before + after) / 2;
 }
 
 /** Like `spanStartX`, for the end. @param edgePx the right edge, if the span extends beyond the visible range */
-function spanEndX(lane: readonly LanePosition[], count: number, edgePx: number | undefined): number {
-	const [before, after] = [lane[count - 1]?.x ?? nameColumnPx, lane[count]?.x];
+function spanEndX(lane: readonly LanePosition[], precedingCount: number, edgePx: number | undefined): number {
+	const [before, after] = [lane[precedingCount - 1]?.x ?? nameColumnPx, lane[precedingCount]?.x];
 	return after === undefined ? (edgePx ?? before + 2 * cutGapPx) : (before + after) / 2;
 }
 

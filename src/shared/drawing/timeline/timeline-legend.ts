@@ -43,26 +43,26 @@ function densityEntries(surface: Surface, { palette }: TimelineScene, layout: Ti
 }
 
 function eventEntries(surface: Surface, { palette, lanes, plan, arrows, divergence }: TimelineScene): readonly LegendEntry[] {
-	const line = (x: number, y: number, style: ShapeStyle): void => surface.lines([[x, y, x + 24, y]], { widthPx: 1.8, ...style });
-	const head = (x: number, y: number, stroke: string): void => surface.lines([[x + 17, y - 4, x + 24, y, x + 17, y + 4]], { stroke, widthPx: 1.8 });
-	const arrow = (x: number, y: number, style: ShapeStyle & { readonly stroke: string }): void => {
-		line(x, y, style);
-		head(x, y, style.stroke);
+	const drawLine = (x: number, y: number, style: ShapeStyle): void => surface.lines([[x, y, x + 24, y]], { widthPx: 1.8, ...style });
+	const drawArrowhead = (x: number, y: number, stroke: string): void => surface.lines([[x + 17, y - 4, x + 24, y, x + 17, y + 4]], { stroke, widthPx: 1.8 });
+	const drawArrow = (x: number, y: number, style: ShapeStyle & { readonly stroke: string }): void => {
+		drawLine(x, y, style);
+		drawArrowhead(x, y, style.stroke);
 	};
 	const entries: LegendEntry[] = [
-		[drawingLabels.delivered, (x, y) => arrow(x, y, { stroke: palette.message })],
+		[drawingLabels.delivered, (x, y) => drawArrow(x, y, { stroke: palette.message })],
 		[
 			drawingLabels.lost,
 			(x, y) => {
-				line(x, y, { stroke: palette.bad, dash: [5, 4] });
+				drawLine(x, y, { stroke: palette.bad, dash: [5, 4] });
 				surface.lines(crossStrokes(x + 24, y, 4), { stroke: palette.bad, widthPx: 2 });
 			},
 		],
-		[drawingLabels.inFlight, (x, y) => line(x, y, { stroke: palette.message, dash: [2, 3] })],
+		[drawingLabels.inFlight, (x, y) => drawLine(x, y, { stroke: palette.message, dash: [2, 3] })],
 		[drawingLabels.local, (x, y) => surface.circle(x + 12, y, 7, { fill: palette.surface, stroke: palette.soft, widthPx: 1.4 })],
 	];
 	if (arrows.some(isCopy)) entries.push([drawingLabels.copy, (x, y) => drawDuplicateSymbol(surface, x, y, palette.message)]);
-	if (lanes.nodes.length < plan.nodes.length) entries.push([drawingLabels.indirect, (x, y) => arrow(x, y, { stroke: palette.quiet, dash: [7, 5] })]);
+	if (lanes.nodes.length < plan.nodes.length) entries.push([drawingLabels.indirect, (x, y) => drawArrow(x, y, { stroke: palette.quiet, dash: [7, 5] })]);
 	if (divergence !== null) entries.push([drawingLabels.differs, (x, y) => drawDivergenceSymbol(surface, x + 12, y, palette.message)]);
 	return entries;
 }

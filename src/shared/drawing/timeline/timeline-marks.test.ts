@@ -14,9 +14,9 @@ test("density bars grow with the count, and a single event stays visible", () =>
 	expect(densityBarRatio(1_000, 1_000)).toBe(1);
 });
 
-const locals = [0, 1, 2, 3, 4, 5].map((i): DiagramEvent => ({ index: i, atUs: i * 10, node: 0, kind: "timerFired", lamport: i + 1 }));
+const localEvents = [0, 1, 2, 3, 4, 5].map((i): DiagramEvent => ({ index: i, atUs: i * 10, node: 0, kind: "timerFired", lamport: i + 1 }));
 
-function sceneOf(timeBase: TimelineScene["timeBase"], events: readonly DiagramEvent[], widthPx: number): TimelineScene {
+function createScene(timeBase: TimelineScene["timeBase"], events: readonly DiagramEvent[], widthPx: number): TimelineScene {
 	return {
 		plan: { nodes: [{ name: "a" }], links: [], names: [] } as unknown as TimelineScene["plan"],
 		palette: palettes.light,
@@ -44,14 +44,14 @@ function sceneOf(timeBase: TimelineScene["timeBase"], events: readonly DiagramEv
 	};
 }
 
-const marksOf = (scene: TimelineScene) => drawEvents(new SvgSurface("t"), scene, new TimelineLayout(scene));
+const drawMarks = (scene: TimelineScene) => drawEvents(new SvgSurface("t"), scene, new TimelineLayout(scene));
 
 test("in logical time, a group of local events is split at the cut", () => {
 	// The events are close enough to form one group.
-	expect(marksOf(sceneOf("true", locals, 60)).map(({ count }) => count)).toEqual([6]);
-	const scene = sceneOf("causal", locals, 60);
+	expect(drawMarks(createScene("true", localEvents, 60)).map(({ count }) => count)).toEqual([6]);
+	const scene = createScene("causal", localEvents, 60);
 	const [cut] = new TimelineLayout(scene).cutOf([0], 25);
-	const marks = marksOf(scene);
+	const marks = drawMarks(scene);
 	expect(marks.map(({ count }) => count)).toEqual([3, 3]);
 	expect(marks[0]?.x).toBeLessThan(cut?.x ?? 0);
 	expect(marks[1]?.x).toBeGreaterThan(cut?.x ?? Number.POSITIVE_INFINITY);
@@ -59,8 +59,8 @@ test("in logical time, a group of local events is split at the cut", () => {
 
 test("local events are raised above the lane only if they would hide a message mark", () => {
 	const message: DiagramEvent = { index: 6, atUs: 11, node: 0, kind: "messageDelivered", lamport: 7 };
-	const [delivered, ...runs] = marksOf(sceneOf("true", [...locals, message], 2_000));
-	expect(runs.map(({ y }) => y === delivered?.y)).toEqual([true, true, true, true, true, true]);
-	const crowded = marksOf(sceneOf("true", [locals[1] as DiagramEvent, message], 200));
+	const [delivered, ...localMarks] = drawMarks(createScene("true", [...localEvents, message], 2_000));
+	expect(localMarks.map(({ y }) => y === delivered?.y)).toEqual([true, true, true, true, true, true]);
+	const crowded = drawMarks(createScene("true", [localEvents[1] as DiagramEvent, message], 200));
 	expect(crowded[1]?.y).toBeLessThan(crowded[0]?.y ?? 0);
 });

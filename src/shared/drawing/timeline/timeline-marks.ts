@@ -13,20 +13,22 @@ import { axisPx, type EventMark, isLaneVisible, type TimelineScene } from "./tim
 import type { DiagramEvent } from "./timeline-types.ts";
 import { vectorClockText, vectorSum } from "./vector-order.ts";
 
-const runGapPx = 9;
+/** Local events closer than this are drawn as one group. */
+const groupGapPx = 9;
 /** Radius of a message mark. */
 const markRadiusPx = 4;
 /** Offset of local events above the marks that they would hide, if the lane is tall enough. */
 const localRaisePx = 13;
-const raiseLanePxMin = 40;
+const raisingLaneHeightPxMin = 40;
 /** With more marks than this, only the selected event shows its vector clock. */
-const clocksMax = 160;
-const clockNodesMax = 8;
+const labelledMarksMax = 160;
+/** With more lanes, only the sum of a vector clock is shown. */
+const fullClockLanesMax = 8;
 const clockGapPx = 8;
 /** In the density view, faults closer than this share one marker. */
 const faultGapPx = 6;
 
-const repairs = /Booted|Restarting|Healed|Resumed/;
+const repairKindPattern = /Booted|Restarting|Healed|Resumed/;
 
 /** Draws the event marks and returns their positions. */
 export function drawEvents(surface: Surface, scene: TimelineScene, layout: TimelineLayout): readonly EventMark[] {
@@ -34,20 +36,20 @@ export function drawEvents(surface: Surface, scene: TimelineScene, layout: Timel
 	for (const [node, events] of groupByLane(scene, layout)) {
 		const y = scene.lanes.yOf(node);
 		if (y === undefined || !isLaneVisible(scene, y)) continue;
-		const locals: DiagramEvent[] = [];
+		const localEvents: DiagramEvent[] = [];
 		const takenXs: number[] = [];
 		for (const event of events) {
 			if (!event.kind.startsWith("message") && eventSchema[event.kind].class !== "control") {
-				locals.push(event);
+				localEvents.push(event);
 				continue;
 			}
 			const x = layout.xOfEvent(event);
 			takenXs.push(x);
 			drawEvent(surface, scene, event, { x, y }, marks);
 		}
-		for (const group of splitAtCut(scene, layout, locals)) drawLocalEvents(surface, scene, layout, { events: group, y, takenXs }, marks);
+		for (const group of splitAtCut(scene, layout, localEvents)) drawLocalEvents(surface, scene, layout, { events: group, y, takenXs }, marks);
 	}
-	if (layout.vectors.size > 0) drawVectors(surface, scene, layout, marks);
+	if (layout.vectors.size > 0) drawVectorClocks(surface, scene, layout, marks);
 	return marks;
 }
 
@@ -79,7 +81,7 @@ function drawEvent(surface: Surface, scene: TimelineScene, { kind, index }: Diag
 	marks.push({ x, y, index, count: 1 });
 	if (eventSchema[kind].class === "control") {
 		// Faults point up and repairs down, so that they differ by more than colour.
-		const isRepair = repairs.test(kind);
+		const isRepair = repairKindPattern.test(kind);
 		const { colour, opacity } = highlightColour(highlight, isRepair ? palette.good : palette.bad, palette);
 		triangle(surface, x, y, { fill: colour, fillOpacity: opacity }, isRepair ? -1 : 1);
 	} else if (kind !== "messageDropped") {
@@ -109,18 +111,18 @@ function drawLocalEvents(
 	marks: EventMark[],
 ): void {
 	const { palette } = scene;
-	const raisePx = scene.lanes.laneHeightPx >= raiseLanePxMin ? localRaisePx : 0;
-	let takenIndex = 0;
+	const raisePx = scene.lanes.laneHeightPx >= raisingLaneHeightPxMin ? localRaisePx : 0;
+	let nextMarkIndex = 0;
 	const xs = events.map((event) => layout.xOfEvent(event));
-	for (const { from, to, xPx, count } of collapseRuns(xs, runGapPx)) {
+	for (const { from, to, xPx, count } of collapseRuns(xs, groupGapPx)) {
 		const first = events[from] as DiagramEvent;
 		const indices = count === 1 ? [first.index] : events.slice(from, to + 1).map(({ index }) => index);
 		const highlight = groupHighlight(scene, indices);
 		const { colour, opacity } = highlightColour(highlight, palette.soft, palette);
 		const radiusPx = count === 1 ? 3 : count < 10 ? 6.5 : count < 100 ? 8 : 10;
 		// Raise local events that would hide a message mark.
-		while (takenIndex < takenXs.length && (takenXs[takenIndex] as number) < xPx - radiusPx - markRadiusPx) takenIndex++;
-		const y = (takenXs[takenIndex] ?? Number.POSITIVE_INFINITY) < xPx + radiusPx + markRadiusPx ? laneY - raisePx : laneY;
+		while (nextMarkIndex < takenXs.length && (takenXs[nextMarkIndex] as number) < xPx - radiusPx - markRadiusPx) nextMarkIndex++;
+		const y = (takenXs[nextMarkIndex] ?? Number.POSITIVE_INFINITY) < xPx + radiusPx + markRadiusPx ? laneY - raisePx : laneY;
 		surface.circle(xPx, y, radiusPx, {
 			fill: count === 1 ? colour : palette.surface,
 			...(count === 1 ? { fillOpacity: opacity } : {}),
@@ -145,17 +147,17 @@ function drawLocalEvents(
 }
 
 /** Labels the selected event with its vector clock, and other events where there is room. */
-function drawVectors(surface: Surface, { lanes, palette, selected }: TimelineScene, { vectors }: TimelineLayout, marks: readonly EventMark[]): void {
-	const isCrowded = marks.length > clocksMax;
-	const isAbbreviated = lanes.nodes.length > clockNodesMax;
-	const freeFrom = new Map<number, number>();
+function drawVectorClocks(surface: Surface, { lanes, palette, selected }: TimelineScene, { vectors }: TimelineLayout, marks: readonly EventMark[]): void {
+	const isCrowded = marks.length > labelledMarksMax;
+	const isAbbreviated = lanes.nodes.length > fullClockLanesMax;
+	const nextFreeXByY = new Map<number, number>();
 	for (const { x, y, index } of [...marks].sort((a, b) => a.x - b.x)) {
 		const clock = vectors.get(index);
 		const isSelected = index === selected;
-		if (clock === undefined || (!isSelected && (isCrowded || x < (freeFrom.get(y) ?? 0)))) continue;
+		if (clock === undefined || (!isSelected && (isCrowded || x < (nextFreeXByY.get(y) ?? 0)))) continue;
 		const text = isAbbreviated ? `Σ${vectorSum(clock)}` : vectorClockText(clock, lanes.nodes);
 		const style = { x: x + 2, y: y + 18, sizePx: 10.5, weight: isSelected ? 700 : 550, isMono: true, fill: isSelected ? palette.ink : palette.soft };
-		freeFrom.set(y, x + surface.widthOf(text, style) + clockGapPx);
+		nextFreeXByY.set(y, x + surface.widthOf(text, style) + clockGapPx);
 		textWithBackground(surface, text, style, palette.surface, 0.85);
 	}
 }
@@ -172,17 +174,17 @@ export function drawDensity(surface: Surface, scene: TimelineScene, layout: Time
 	const heightPx = lanes.laneHeightPx * 0.7;
 	let countMax = 1;
 	for (let i = 0; i < counts.length; i++) countMax = Math.max(countMax, counts[i] as number);
-	nodes.forEach((node, lane) => {
+	nodes.forEach((node, row) => {
 		const y = lanes.yOf(node);
 		if (y === undefined || !isLaneVisible(scene, y)) return;
 		const bars: number[] = [];
 		for (let bucket = 0; bucket < buckets; bucket++) {
-			const count = counts[lane * buckets + bucket] as number;
+			const count = counts[row * buckets + bucket] as number;
 			if (!(count > 0)) continue;
-			const from = layout.xAt(node, fromUs + bucket * bucketUs);
-			const width = Math.max(0.8, layout.xAt(node, fromUs + (bucket + 1) * bucketUs) - from - 0.4);
-			const size = heightPx * densityBarRatio(count, countMax);
-			bars.push(from, y - size / 2, width, size);
+			const left = layout.xAt(node, fromUs + bucket * bucketUs);
+			const width = Math.max(0.8, layout.xAt(node, fromUs + (bucket + 1) * bucketUs) - left - 0.4);
+			const barHeight = heightPx * densityBarRatio(count, countMax);
+			bars.push(left, y - barHeight / 2, width, barHeight);
 		}
 		surface.bars(bars, { fill: palette.message, fillOpacity: 0.7 });
 	});
@@ -203,7 +205,7 @@ function drawFaults(surface: Surface, scene: TimelineScene, layout: TimelineLayo
 		const y = node < 0 || kind.startsWith("command") ? undefined : lanes.yOf(node);
 		if (y === undefined || !isLaneVisible(scene, y)) continue;
 		const x = layout.xAt(node, atUs);
-		const isRepair = repairs.test(kind);
+		const isRepair = repairKindPattern.test(kind);
 		const row = node * 2 + (isRepair ? 1 : 0);
 		if (x - (lastXByRow.get(row) ?? Number.NEGATIVE_INFINITY) < faultGapPx) continue;
 		lastXByRow.set(row, x);

@@ -36,8 +36,10 @@ export interface TimelineScene {
 	readonly headUs: number;
 	/** The selected time, or null. */
 	readonly shownUs: number | null;
+	/** Index of the selected event. */
 	readonly selected: number | null;
 	readonly selectedNode: number | null;
+	/** The causal past and future of the selected event. */
 	readonly cone: DiagramCausality | null;
 	/** Indices of the events that match the search; null without a search. */
 	readonly matched: ReadonlySet<number> | null;
@@ -52,6 +54,7 @@ export interface TimelineScene {
 
 /** Width of the lane name column. */
 export const nameColumnPx = 112;
+/** Height of the time axis. */
 export const axisPx = 24;
 
 /** Position of a drawn mark, for hit testing. `count` is the number of events that it represents. */

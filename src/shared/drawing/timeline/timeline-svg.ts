@@ -22,14 +22,14 @@ const rightMarginPx = 24;
 /** Further concurrent network faults are shown as a count. */
 const stripRowsMax = 8;
 
-function stripFor({ timeBase, bands }: TimelineSvgInput): BandStrip {
+function buildStrip({ timeBase, bands }: TimelineSvgInput): BandStrip {
 	return isLogicalTimeBase(timeBase) ? logicalTimeStrip(bands) : layOutStrip(bands, stripRowsMax);
 }
 
-function sceneOf(input: TimelineSvgInput): TimelineScene {
+function buildScene(input: TimelineSvgInput): TimelineScene {
 	const { nodes, fromUs, toUs, divergesAt = null, pins = [], selected = null, cone = null } = input;
 	const widthPx = Math.max(widthPxMin, input.widthPx ?? 1_280);
-	const strip = stripFor(input);
+	const strip = buildStrip(input);
 	const topPx = headingPx + axisPx + stripHeightPx(strip);
 	const lanes = layOutLanes({ order: nodes, hidden: new Set() }, { heightPx: topPx + Math.max(lanesHeightPxMin, nodes.length * laneHeightPx), topPx });
 	return {
@@ -49,17 +49,17 @@ function sceneOf(input: TimelineSvgInput): TimelineScene {
 	};
 }
 
-function describeTimeline({ heading, events, arrows, density, plan, nodes }: TimelineSvgInput, cut: string): string {
-	const lost = arrows.filter(({ fate }) => fate === "lost").length;
-	const contents = density === null ? `${events.length} events, ${arrows.length} messages, ${lost} ${drawingLabels.lost}` : drawingLabels.density;
+function describeTimeline({ heading, events, arrows, density, plan, nodes }: TimelineSvgInput, cutDescription: string): string {
+	const lostCount = arrows.filter(({ fate }) => fate === "lost").length;
+	const contents = density === null ? `${events.length} events, ${arrows.length} messages, ${lostCount} ${drawingLabels.lost}` : drawingLabels.density;
 	const summary = `${heading.details.join(", ")}. ${nodes.map((node) => plan.nodes[node]?.name ?? `#${node}`).join(", ")}. ${contents}.`;
-	return cut === "" ? summary : `${summary} ${cut}`;
+	return cutDescription === "" ? summary : `${summary} ${cutDescription}`;
 }
 
 /** @returns a standalone document, or with `isInline` an element for an HTML page */
 export function timelineSvg(input: TimelineSvgInput): string {
 	const { palette, heading, isInline, id = "timeline" } = input;
-	const scene = sceneOf(input);
+	const scene = buildScene(input);
 	const layout = new TimelineLayout(scene);
 	const surface = new SvgSurface(id);
 	drawTimeline(surface, scene, layout);

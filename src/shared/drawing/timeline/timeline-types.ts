@@ -17,17 +17,20 @@ export interface DiagramEvent {
 	readonly lamport: number;
 }
 
+/** A message, from its send to its delivery or loss. */
 export interface DiagramArrow {
 	readonly from: number;
 	readonly to: number;
+	/** Index into the plan's names. */
 	readonly name: number;
 	/** Positive for a duplicate made by a link. */
 	readonly copy?: number;
 	readonly sentIndex: number;
 	readonly sentUs: number;
-	/** -1 if unknown. */
+	/** Index of the delivery or loss event; -1 while the message is in flight. */
 	readonly endIndex: number;
 	readonly endUs: number;
+	/** The outcome; `underWay` means in flight. */
 	readonly fate: "delivered" | "lost" | "underWay" | string;
 }
 
@@ -92,6 +95,7 @@ export interface TimelineSvgInput {
 	readonly shownUs: number | null;
 	/** Index of the selected event. */
 	readonly selected?: number | null;
+	/** The causal past and future of the selected event. */
 	readonly cone?: DiagramCausality | null;
 	readonly heading: Heading;
 	readonly palette: DrawingPalette;

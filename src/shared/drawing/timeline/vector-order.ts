@@ -1,7 +1,7 @@
 /**
  * Computes vector clocks for the visible events. One event happened before another exactly if its clock is less or equal in every
- * entry; otherwise they are concurrent. Events outside the visible range are ignored, so the clocks start at one there. Pure.
- *
+ * entry; if neither did, they are concurrent. Events outside the visible range are ignored, so the clocks start at one within it.
+ * Pure.
  * @source Fidge (1988), Mattern (1989)
  */
 
@@ -23,14 +23,14 @@ export interface Edge {
 export function vectorClocks(events: readonly OrderedEvent[], edges: readonly Edge[], nodeCount: number): ReadonlyMap<number, Uint32Array> {
 	const sendIndexByDelivery = new Map(edges.flatMap(({ sentIndex, endIndex }) => (endIndex < 0 ? [] : [[endIndex, sentIndex] as const])));
 	const clocks = new Map<number, Uint32Array>();
-	const latest: (Uint32Array | undefined)[] = [];
+	const latestClockByNode: (Uint32Array | undefined)[] = [];
 	for (const { index, node } of events) {
 		if (node < 0 || node >= nodeCount) continue;
-		const clock = latest[node]?.slice() ?? new Uint32Array(nodeCount);
-		const sent = clocks.get(sendIndexByDelivery.get(index) ?? -1);
-		if (sent !== undefined) for (let i = 0; i < nodeCount; i++) clock[i] = Math.max(clock[i] as number, sent[i] as number);
+		const clock = latestClockByNode[node]?.slice() ?? new Uint32Array(nodeCount);
+		const senderClock = clocks.get(sendIndexByDelivery.get(index) ?? -1);
+		if (senderClock !== undefined) for (let i = 0; i < nodeCount; i++) clock[i] = Math.max(clock[i] as number, senderClock[i] as number);
 		clock[node] = (clock[node] as number) + 1;
-		latest[node] = clock;
+		latestClockByNode[node] = clock;
 		clocks.set(index, clock);
 	}
 	return clocks;

@@ -7,7 +7,7 @@ import { nodeRadius } from "./node-radius.ts";
 type Graph = Parameters<typeof initialPositions>[0];
 
 /** Nodes on a horizontal line, with the given links. */
-function lineOf(count: number, links: readonly (readonly [number, number])[], switches = 0): Graph {
+function createLine(count: number, links: readonly (readonly [number, number])[], switches = 0): Graph {
 	return {
 		nodes: Array.from({ length: count }, (_, i) => ({
 			name: `node-${i}`,
@@ -27,7 +27,7 @@ function minDistance(positions: ReadonlyMap<number, { readonly x: number; readon
 describe("initial positions", () => {
 	test("stay a line if only neighbours are linked", () => {
 		const positions = initialPositions(
-			lineOf(4, [
+			createLine(4, [
 				[0, 1],
 				[1, 2],
 				[2, 3],
@@ -38,7 +38,7 @@ describe("initial positions", () => {
 
 	test("stay a line for three nodes on one switch", () => {
 		const positions = initialPositions(
-			lineOf(
+			createLine(
 				3,
 				[0, 1, 2].map((node) => [node, 3] as const),
 				1,
@@ -48,23 +48,23 @@ describe("initial positions", () => {
 	});
 
 	test("become an evenly spaced circle if links would overlap the line", () => {
-		const everyPair = Array.from({ length: 5 }, (_, a) => Array.from({ length: 5 - a - 1 }, (_, i) => [a, a + i + 1] as const)).flat();
-		const positions = [...initialPositions(lineOf(5, everyPair)).values()];
+		const meshLinks = Array.from({ length: 5 }, (_, a) => Array.from({ length: 5 - a - 1 }, (_, i) => [a, a + i + 1] as const)).flat();
+		const positions = [...initialPositions(createLine(5, meshLinks)).values()];
 		const angles = positions.map(({ x, y }) => Math.atan2(y, x / 1.75));
 		const steps = angles.map((angle, i) => (((angles[(i + 1) % 5] as number) - angle + 4 * Math.PI) % (2 * Math.PI)) / ((2 * Math.PI) / 5));
 		for (const step of steps) expect(step).toBeCloseTo(1, 2);
 	});
 
 	test("are a circle for a full mesh without positions, and empty for other labs without positions", () => {
-		const everyPair = Array.from({ length: 8 }, (_, a) => Array.from({ length: 8 - a - 1 }, (_, i) => [a, a + i + 1] as const)).flat();
-		const unplaced = (links: typeof everyPair): Graph => ({
-			...lineOf(8, links),
-			nodes: lineOf(8, []).nodes.map(({ region }) => ({ region })) as unknown as Plan["nodes"],
+		const meshLinks = Array.from({ length: 8 }, (_, a) => Array.from({ length: 8 - a - 1 }, (_, i) => [a, a + i + 1] as const)).flat();
+		const unplaced = (links: typeof meshLinks): Graph => ({
+			...createLine(8, links),
+			nodes: createLine(8, []).nodes.map(({ region }) => ({ region })) as unknown as Plan["nodes"],
 		});
-		const radii = [...initialPositions(unplaced(everyPair)).values()].map(({ x, y }) => Math.hypot(x / 1.75, y));
+		const radii = [...initialPositions(unplaced(meshLinks)).values()].map(({ x, y }) => Math.hypot(x / 1.75, y));
 		expect(radii).toHaveLength(8);
 		for (const radius of radii) expect(radius).toBeCloseTo(radii[0] ?? 0, 0);
-		expect(initialPositions(unplaced(everyPair.slice(1))).size).toBe(0);
+		expect(initialPositions(unplaced(meshLinks.slice(1))).size).toBe(0);
 	});
 
 	test("give a block beside other nodes a wide overall aspect ratio", () => {
@@ -78,7 +78,7 @@ describe("initial positions", () => {
 
 	test("put a shared switch at the centre of the circle", () => {
 		const positions = initialPositions(
-			lineOf(
+			createLine(
 				6,
 				Array.from({ length: 6 }, (_, i) => [i, 6] as const),
 				1,
@@ -88,7 +88,7 @@ describe("initial positions", () => {
 	});
 
 	test("fold a long line into a block with room for names", () => {
-		const positions = initialPositions(lineOf(128, []));
+		const positions = initialPositions(createLine(128, []));
 		expect(positions.size).toBe(128);
 		expect(minDistance(positions)).toBeGreaterThan(nodeRadius * 2.5);
 		const xs = [...positions.values()].map(({ x }) => x);
@@ -100,7 +100,7 @@ describe("initial positions", () => {
 
 	describe("of a large star without positions", () => {
 		const star = (count: number, hub: number, switches = 0): Graph => {
-			const { nodes, ...rest } = lineOf(
+			const { nodes, ...rest } = createLine(
 				count,
 				Array.from({ length: count }, (_, node) => [node, hub] as const).filter(([node]) => node !== hub),
 				switches,
@@ -129,7 +129,7 @@ describe("initial positions", () => {
 	});
 
 	test("put no switch on a node of its region", () => {
-		const plan = lineOf(3, []);
+		const plan = createLine(3, []);
 		const inRegion = {
 			nodes: plan.nodes.map((node) => ({ ...node, region: 0 })),
 			switches: [{ region: 0 }] as unknown as Plan["switches"],
@@ -153,8 +153,8 @@ describe("initial positions", () => {
 		/** Distance from a point to a line segment. */
 		const distanceToSegment = (point: Point, from: Point, to: Point): number => {
 			const [x, y] = [to.x - from.x, to.y - from.y];
-			const share = Math.min(1, Math.max(0, ((point.x - from.x) * x + (point.y - from.y) * y) / (x * x + y * y)));
-			return Math.hypot(point.x - from.x - share * x, point.y - from.y - share * y);
+			const ratio = Math.min(1, Math.max(0, ((point.x - from.x) * x + (point.y - from.y) * y) / (x * x + y * y)));
+			return Math.hypot(point.x - from.x - ratio * x, point.y - from.y - ratio * y);
 		};
 
 		test.each([3, 4, 5, 6, 7, 9])("keep every link clear of the other nodes: %i servers", (count) => {

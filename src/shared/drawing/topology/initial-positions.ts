@@ -13,7 +13,7 @@ const layoutArea = { x: 900, y: 480 };
 /** Longer lines are folded into a block. */
 const lineNodesMax = 12;
 /** Target aspect ratio of a block, to match the landscape viewport. */
-const blockRatio = 1.7;
+const blockAspectRatio = 1.7;
 const blockStep = { x: nodeRadius * 4.2, y: nodeRadius * 3.6 };
 
 type Positions = Map<number, { x: number; y: number }>;
@@ -29,13 +29,13 @@ export function initialPositions(plan: Graph): Map<number, Point> {
 		if (position !== undefined) positions.set(node, { x: position[0] * layoutArea.x, y: position[1] * layoutArea.y });
 	});
 	if (positions.size === 0 && isFullMesh(plan)) placeInCircle(positions, nodes.length);
-	const star = positions.size === 0 ? placeStar(positions, plan) : [];
-	const hubs = [...bendIntoCircle(positions, plan), ...star];
-	if (hubs.length === 0 || star.length > 0) {
+	const starHubs = positions.size === 0 ? placeStar(positions, plan) : [];
+	const hubs = [...bendIntoCircle(positions, plan), ...starHubs];
+	if (hubs.length === 0 || starHubs.length > 0) {
 		bendMeshes(positions, plan);
 		foldLongLines(positions);
 	}
-	spread(positions);
+	spreadApart(positions);
 	separateRegions(positions, plan);
 	const hubCentre = centreOf([...positions.values()]);
 	placeSwitches(positions, plan, hubCentre === undefined ? new Map() : new Map(hubs.map((hub) => [hub, hubCentre])));
@@ -46,7 +46,7 @@ export function initialPositions(plan: Graph): Map<number, Point> {
 const circleNodesMax = 28;
 const circleNodesMin = 4;
 /** Aspect ratio of the ellipse, to match the landscape viewport. */
-const circleRatio = 1.75;
+const ellipseAspectRatio = 1.75;
 
 /**
  * If all nodes are on one line and are linked to non-neighbours or to a common switch, the links would overlap the line, so the
@@ -60,9 +60,9 @@ function bendIntoCircle(positions: Positions, { nodes, links }: Graph): readonly
 	const isLine = (axis: Axis): boolean => [...positions.values()].every((point) => point[axis] === first?.[axis]);
 	if (!isLine("x") && !isLine("y")) return [];
 	const nodesBySwitch = new Map<number, Set<number>>();
-	let crossings = 0;
+	let skippingLinkCount = 0;
 	for (const { a, b } of links) {
-		if (a < count && b < count && Math.abs(a - b) > 1 && Math.abs(a - b) < count - 1) crossings++;
+		if (a < count && b < count && Math.abs(a - b) > 1 && Math.abs(a - b) < count - 1) skippingLinkCount++;
 		for (const [hub, node] of [
 			[a, b],
 			[b, a],
@@ -70,7 +70,7 @@ function bendIntoCircle(positions: Positions, { nodes, links }: Graph): readonly
 			if (hub >= count && node < count) nodesBySwitch.set(hub, (nodesBySwitch.get(hub) ?? new Set()).add(node));
 	}
 	const hubs = [...nodesBySwitch].flatMap(([hub, members]) => (members.size === count ? [hub] : []));
-	if (crossings === 0 && hubs.length === 0) return [];
+	if (skippingLinkCount === 0 && hubs.length === 0) return [];
 	placeInCircle(positions, count);
 	return hubs.length > 0 ? hubs : [-1];
 }
@@ -79,7 +79,7 @@ function placeInCircle(positions: Positions, count: number): void {
 	const radius = circleRadius(count);
 	for (let node = 0; node < count; node++) {
 		const { x, y } = circlePoint(node / count);
-		positions.set(node, { x: radius * circleRatio * x, y: radius * y });
+		positions.set(node, { x: radius * ellipseAspectRatio * x, y: radius * y });
 	}
 }
 
@@ -93,9 +93,9 @@ function placeStar(positions: Positions, { nodes, links }: Graph): readonly numb
 	const [first, second] = links;
 	const hub = [first?.a, first?.b].find((end) => end === second?.a || end === second?.b) ?? -1;
 	const members = new Set(links.flatMap(({ a, b }) => (a === hub ? [b] : b === hub ? [a] : [-1])));
-	const others = nodes.map((_, node) => node).filter((node) => node !== hub);
-	if (members.has(-1) || others.some((node) => !members.has(node))) return [];
-	others.forEach((node, i) => void positions.set(node, { x: layoutArea.x * 0.85, y: (layoutArea.y * i) / (others.length - 1) }));
+	const leaves = nodes.map((_, node) => node).filter((node) => node !== hub);
+	if (members.has(-1) || leaves.some((node) => !members.has(node))) return [];
+	leaves.forEach((node, i) => void positions.set(node, { x: layoutArea.x * 0.85, y: (layoutArea.y * i) / (leaves.length - 1) }));
 	if (hub >= nodes.length) return [hub];
 	positions.set(hub, { x: layoutArea.x * 0.1, y: layoutArea.y / 2 });
 	return [];
@@ -122,23 +122,23 @@ const arcClearance = nodeRadius * 1.8;
  * has no three collinear nodes and keeps every node in direct view of its clients. Longer lines become a circle if there is room.
  */
 function bendMeshes(positions: Positions, { nodes, links }: Graph): void {
-	const bentAlready = new Set<number>();
+	const bentVertices = new Set<number>();
 	for (const [along, across] of [
 		["y", "x"],
 		["x", "y"],
 	] as const) {
-		for (const line of linesOf(positions, across)) {
+		for (const line of findLines(positions, across)) {
 			const sorted = [...line].sort((a, b) => (positions.get(a)?.[along] ?? 0) - (positions.get(b)?.[along] ?? 0) || a - b);
 			const rank = new Map(sorted.map((vertex, i) => [vertex, i]));
 			const isMesh = links.some(({ a, b }) => Math.abs((rank.get(a) ?? 0) - (rank.get(b) ?? 0)) > 1 && rank.has(a) && rank.has(b));
 			if (!isMesh || sorted.length < meshNodesMin || sorted.length > circleNodesMax || sorted.length === nodes.length) continue;
-			if (sorted.some((vertex) => bentAlready.has(vertex))) continue;
+			if (sorted.some((vertex) => bentVertices.has(vertex))) continue;
 			const others = [...positions].flatMap(([vertex, point]) => (rank.has(vertex) ? [] : [point]));
 			const circle = sorted.length > arcNodesMax ? circlePositions(positions, sorted, others) : undefined;
 			const bent = circle ?? arcPositions(positions, sorted, others, along, across);
 			for (const [i, vertex] of sorted.entries()) {
 				positions.set(vertex, { ...(bent[i] as Point) });
-				bentAlready.add(vertex);
+				bentVertices.add(vertex);
 			}
 		}
 	}
@@ -149,28 +149,28 @@ function circlePositions(positions: Positions, line: readonly number[], others: 
 	const middle = centreOf(line.map((vertex) => positions.get(vertex) as Point));
 	if (middle === undefined) return undefined;
 	const radius = circleRadius(line.length);
-	const size = { x: radius * circleRatio + meshGap, y: radius + meshGap };
+	const size = { x: radius * ellipseAspectRatio + meshGap, y: radius + meshGap };
 	if (others.some(({ x, y }) => Math.abs(x - middle.x) < size.x && Math.abs(y - middle.y) < size.y)) return undefined;
 	return line.map((_, i) => {
 		const { x, y } = circlePoint(i / line.length);
-		return { x: middle.x + radius * circleRatio * x, y: middle.y + radius * y };
+		return { x: middle.x + radius * ellipseAspectRatio * x, y: middle.y + radius * y };
 	});
 }
 
 /** Bends a line into a parabolic arc, away from the other vertices. */
 function arcPositions(positions: Positions, line: readonly number[], others: readonly Point[], along: Axis, across: Axis): readonly Point[] {
-	const at = (point: Point, axis: Axis): number => point[axis];
+	const coordinate = (point: Point, axis: Axis): number => point[axis];
 	const first = positions.get(line[0] ?? -1) as Point;
-	const centre = others.reduce((sum, other) => sum + at(other, across), 0) / Math.max(1, others.length);
-	const direction = others.length === 0 || at(first, across) >= centre ? 1 : -1;
+	const centre = others.reduce((sum, other) => sum + coordinate(other, across), 0) / Math.max(1, others.length);
+	const direction = others.length === 0 || coordinate(first, across) >= centre ? 1 : -1;
 	const steps = (Math.min(line.length, arcNodesMax) - 1) / 2;
 	const depth = Math.max(arcDepthMin, arcClearance * steps * steps);
 	return line.map((vertex, i) => {
 		const from = positions.get(vertex) as Point;
-		const share = (2 * i) / (line.length - 1) - 1;
+		const offsetRatio = (2 * i) / (line.length - 1) - 1;
 		const point = { x: from.x, y: from.y };
-		point[across] = at(from, across) + direction * depth * (1 - share * share);
-		point[along] = at(from, along);
+		point[across] = coordinate(from, across) + direction * depth * (1 - offsetRatio * offsetRatio);
+		point[along] = coordinate(from, along);
 		return point;
 	});
 }
@@ -178,16 +178,16 @@ function arcPositions(positions: Positions, line: readonly number[], others: rea
 const circleRadius = (count: number): number => Math.max(140, (count * nodeRadius * 3.1) / 6.283);
 
 /**
- * A point on the unit circle, clockwise from the top. Avoids `Math.sin`, which is not deterministic across machines. @param turn
- * 0..1
+ * A point on the unit circle, clockwise from the top. Avoids `Math.sin`, which is not deterministic across machines.
+ * @param turn fraction of a full turn, 0..1
  */
 function circlePoint(turn: number): Point {
 	const quarter = Math.floor(turn * 4) % 4;
 	const t = turn * 4 - Math.floor(turn * 4);
 	// Bhaskara's approximation of sin(fraction * 90°), accurate to 0.002.
 	const approximateSine = (fraction: number): number => {
-		const d = fraction * 90 * (180 - fraction * 90);
-		return (4 * d) / (40_500 - d);
+		const product = fraction * 90 * (180 - fraction * 90);
+		return (4 * product) / (40_500 - product);
 	};
 	const [sine, cosine] = [approximateSine(t), approximateSine(1 - t)];
 	const byQuarter: readonly Point[] = [
@@ -212,7 +212,7 @@ function foldLongLines(positions: Positions): void {
 		["y", "x"],
 		["x", "y"],
 	] as const) {
-		for (const line of linesOf(positions, across)) {
+		for (const line of findLines(positions, across)) {
 			// Do not fold the rows of a block again.
 			if (line.length <= lineNodesMax || line.some((vertex) => folded.has(vertex))) continue;
 			foldLine(positions, line, along, across);
@@ -221,12 +221,13 @@ function foldLongLines(positions: Positions): void {
 	}
 }
 
-function linesOf(positions: Positions, across: Axis): readonly (readonly number[])[] {
+/** Groups the vertices into rows or columns: those with the same coordinate on the `across` axis. */
+function findLines(positions: Positions, across: Axis): readonly (readonly number[])[] {
 	const lines = new Map<number, number[]>();
 	for (const [vertex, point] of positions) {
-		const at = Math.round(point[across]);
-		const line = lines.get(at);
-		if (line === undefined) lines.set(at, [vertex]);
+		const coordinate = Math.round(point[across]);
+		const line = lines.get(coordinate);
+		if (line === undefined) lines.set(coordinate, [vertex]);
 		else line.push(vertex);
 	}
 	return [...lines.values()];
@@ -235,30 +236,30 @@ function linesOf(positions: Positions, across: Axis): readonly (readonly number[
 function foldLine(positions: Positions, line: readonly number[], along: Axis, across: Axis): void {
 	const coordinate = (vertex: number, axis: Axis): number => positions.get(vertex)?.[axis] ?? 0;
 	const others = [...positions].filter(([vertex]) => !line.includes(vertex)).map(([, point]) => point[across]);
-	const at = coordinate(line[0] ?? -1, across);
+	const lineCoordinate = coordinate(line[0] ?? -1, across);
 	const centre = others.reduce((sum, other) => sum + other, 0) / Math.max(1, others.length);
-	const direction = others.length === 0 || at >= centre ? 1 : -1;
-	const reach = others.reduce((max, other) => Math.max(max, Math.abs(other - at)), 0);
-	const columns = bestColumnCount(line.length, across, reach);
+	const direction = others.length === 0 || lineCoordinate >= centre ? 1 : -1;
+	const othersDistance = others.reduce((max, other) => Math.max(max, Math.abs(other - lineCoordinate)), 0);
+	const columns = bestColumnCount(line.length, across, othersDistance);
 	const rows = Math.ceil(line.length / columns);
 	const middle = line.reduce((sum, vertex) => sum + coordinate(vertex, along), 0) / line.length;
 	const sorted = [...line].sort((a, b) => coordinate(a, along) - coordinate(b, along) || a - b);
 	sorted.forEach((vertex, i) => {
 		const [row, column] = [Math.floor(i / columns), i % columns];
 		const point = { x: 0, y: 0 };
-		point[across] = at + direction * column * blockStep[across];
+		point[across] = lineCoordinate + direction * column * blockStep[across];
 		point[along] = middle + (row - (rows - 1) / 2) * blockStep[along];
 		positions.set(vertex, point);
 	});
 }
 
-/** The column count that allows the closest zoom for the block and the vertices up to `reach` beside it. */
-function bestColumnCount(count: number, across: Axis, reach: number): number {
+/** The column count that allows the closest zoom for the block and the other vertices, which are up to `othersDistance` beside it. */
+function bestColumnCount(count: number, across: Axis, othersDistance: number): number {
 	const along = across === "x" ? "y" : "x";
 	const sizeOf = (columns: number): number => {
-		const width = reach + (columns - 1) * blockStep[across];
+		const width = othersDistance + (columns - 1) * blockStep[across];
 		const height = (Math.ceil(count / columns) - 1) * blockStep[along];
-		return across === "x" ? Math.max(width / blockRatio, height) : Math.max(width, height / blockRatio);
+		return across === "x" ? Math.max(width / blockAspectRatio, height) : Math.max(width, height / blockAspectRatio);
 	};
 	let best = 1;
 	for (let columns = 2; columns <= count; columns++) if (sizeOf(columns) < sizeOf(best)) best = columns;
@@ -266,7 +267,7 @@ function bestColumnCount(count: number, across: Axis, reach: number): number {
 }
 
 /** Scales all positions up if nodes would overlap. */
-function spread(positions: Positions): void {
+function spreadApart(positions: Positions): void {
 	const points = [...positions.values()];
 	const minDistance = (distance: (a: Point, b: Point) => number): number =>
 		points.reduce((min, a, i) => points.slice(i + 1).reduce((closest, b) => Math.min(closest, distance(a, b)), min), Number.POSITIVE_INFINITY);

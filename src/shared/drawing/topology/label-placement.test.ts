@@ -24,7 +24,7 @@ describe("node labels", () => {
 		expect(placeLabels({ circles: [circle(0, 0)], sizes: [size], lines: [], overlays: [button] }).placed[0]?.side).toBe("right");
 	});
 
-	test("of the same kind align on one side if that costs nothing", () => {
+	test("of the same kind align on one side if that causes no overlap", () => {
 		const column = [circle(0, 0), circle(0, 55), circle(0, 110)];
 		expect(sidesOf(column, [])).toEqual(["right", "right", "below"]);
 		expect(sidesOf(column, [], ["web", "web", "web"])).toEqual(["right", "right", "right"]);
@@ -48,8 +48,8 @@ describe("node labels", () => {
 	});
 
 	test("do not overlap their own node on any side", () => {
-		const body = { left: -20, right: 20, top: -20, bottom: 20 };
-		for (const side of ["below", "right", "left", "above"] as const) expect(overlapArea(labelBox(circle(0, 0), side, size), body)).toBe(0);
+		const nodeBox = { left: -20, right: 20, top: -20, bottom: 20 };
+		for (const side of ["below", "right", "left", "above"] as const) expect(overlapArea(labelBox(circle(0, 0), side, size), nodeBox)).toBe(0);
 	});
 });
 
@@ -70,9 +70,9 @@ describe("link labels", () => {
 			fan.map(() => size),
 			[],
 		);
-		points.forEach((at, index) => {
-			if (at === undefined) throw new Error("there is room on every line");
-			const box = boxAround(at, size);
+		points.forEach((centre, index) => {
+			if (centre === undefined) throw new Error("expected a label on every line");
+			const box = boxAround(centre, size);
 			for (const [other, { from, to }] of fan.entries()) expect(lengthWithin(from, to, box) > 0).toBe(other === index);
 		});
 	});

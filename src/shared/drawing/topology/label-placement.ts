@@ -31,20 +31,20 @@ const gapRatio = 0.2;
 const lineWeight = 1.5;
 const overlapWeight = 4;
 const hiddenWeight = 3;
-/** Extra crossing length, relative to its width, that a label accepts in order to align with its kind. */
+/** How much more line length may cross a label, relative to its width, if that aligns it with the labels of its kind. */
 const alignedCrossedRatio = 2.5;
 
 export function labelBox({ x, y, radius }: VertexCircle, side: LabelSide, { width, height }: Size): Box {
-	const reach = radius * 1.1 + Math.min(gapPx, radius * gapRatio);
+	const offset = radius * 1.1 + Math.min(gapPx, radius * gapRatio);
 	switch (side) {
 		case "below":
-			return { left: x - width / 2, right: x + width / 2, top: y + reach - 1, bottom: y + reach - 1 + height };
+			return { left: x - width / 2, right: x + width / 2, top: y + offset - 1, bottom: y + offset - 1 + height };
 		case "above":
-			return { left: x - width / 2, right: x + width / 2, top: y - reach - height, bottom: y - reach };
+			return { left: x - width / 2, right: x + width / 2, top: y - offset - height, bottom: y - offset };
 		case "right":
-			return { left: x + reach + 4, right: x + reach + 4 + width, top: y - height / 2, bottom: y + height / 2 };
+			return { left: x + offset + 4, right: x + offset + 4 + width, top: y - height / 2, bottom: y + height / 2 };
 		case "left":
-			return { left: x - reach - 4 - width, right: x - reach - 4, top: y - height / 2, bottom: y + height / 2 };
+			return { left: x - offset - 4 - width, right: x - offset - 4, top: y - height / 2, bottom: y + height / 2 };
 	}
 }
 
@@ -74,11 +74,11 @@ export function placeLabels(input: LabelPlacementInput): LabelPlacer {
 export class LabelPlacer {
 	readonly placed: (PlacedLabel | undefined)[] = [];
 	readonly #input: LabelPlacementInput;
-	readonly #bodies: readonly Box[];
+	readonly #nodeBoxes: readonly Box[];
 
 	constructor(input: LabelPlacementInput) {
 		this.#input = input;
-		this.#bodies = input.circles.map(({ x, y, radius }) => boxAround({ x, y }, { width: radius * 2.04, height: radius * 2.04 }));
+		this.#nodeBoxes = input.circles.map(({ x, y, radius }) => boxAround({ x, y }, { width: radius * 2.04, height: radius * 2.04 }));
 	}
 
 	/** Puts a label on its cheapest side. @param size undefined removes the label */
@@ -107,13 +107,13 @@ export class LabelPlacer {
 			const [current, size] = [this.placed[index], sizes[index]];
 			const [commonSide] = [...(sideCounts.get(kind) ?? [])].sort(([, a], [, b]) => b - a)[0] ?? [];
 			if (current === undefined || size === undefined || commonSide === undefined || commonSide === current.side) return;
-			const other = this.#labelAt(index, commonSide, size);
+			const aligned = this.#labelAt(index, commonSide, size);
 			if (
-				other.overlap <= current.overlap &&
-				this.#hiddenArea(other.box) <= this.#hiddenArea(current.box) &&
-				other.crossedLength <= current.crossedLength + size.width * alignedCrossedRatio
+				aligned.overlap <= current.overlap &&
+				this.#hiddenArea(aligned.box) <= this.#hiddenArea(current.box) &&
+				aligned.crossedLength <= current.crossedLength + size.width * alignedCrossedRatio
 			)
-				this.placed[index] = other;
+				this.placed[index] = aligned;
 		});
 	}
 
@@ -127,13 +127,13 @@ export class LabelPlacer {
 	#hiddenArea(box: Box): number {
 		const { viewport, overlays = [] } = this.#input;
 		const outside = viewport === undefined ? 0 : (box.right - box.left) * (box.bottom - box.top) - overlapArea(viewport, box);
-		return overlays.reduce((sum, cover) => sum + overlapArea(cover, box), outside);
+		return overlays.reduce((sum, overlay) => sum + overlapArea(overlay, box), outside);
 	}
 
 	#labelAt(index: number, side: LabelSide, size: Size): PlacedLabel {
 		const box = labelBox(this.#input.circles[index] as VertexCircle, side, size);
 		let overlap = 0;
-		for (const body of this.#bodies) overlap += overlapArea(body, box);
+		for (const nodeBox of this.#nodeBoxes) overlap += overlapArea(nodeBox, box);
 		this.placed.forEach((other, i) => {
 			if (other !== undefined && i !== index) overlap += overlapArea(other.box, box);
 		});
@@ -148,26 +148,25 @@ const candidateRatios = [0.5, 0.42, 0.58, 0.34, 0.66, 0.27, 0.73, 0.2, 0.8];
 
 /**
  * Places each link label on its own line, as near the middle as possible, where it overlaps nothing and no other line crosses it.
- * @param taken boxes to avoid
  * @returns the centre of each label; undefined if there is no room
  */
 export function placeOnLines(
 	lines: readonly (Line | undefined)[],
 	sizes: readonly (Size | undefined)[],
-	taken: readonly Box[],
+	obstacles: readonly Box[],
 ): readonly (Point | undefined)[] {
-	const boxes = [...taken];
+	const boxes = [...obstacles];
 	return lines.map((line, index) => {
 		const size = sizes[index];
 		if (line === undefined || size === undefined || !isLongEnough(line, size)) return undefined;
 		for (const ratio of candidateRatios) {
-			const at = interpolate(line.from, line.to, ratio);
-			const box = boxAround(at, size);
+			const centre = interpolate(line.from, line.to, ratio);
+			const box = boxAround(centre, size);
 			if (boxes.some((other) => overlapArea(other, box) > 0)) continue;
 			// A second line through the label would make it ambiguous.
 			if (lines.some((other, i) => i !== index && other !== undefined && lengthWithin(other.from, other.to, box) > 0)) continue;
 			boxes.push(box);
-			return at;
+			return centre;
 		}
 		return undefined;
 	});

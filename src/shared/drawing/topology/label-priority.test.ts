@@ -16,7 +16,7 @@ function denseGrid(count: number) {
 	return { names, places: positions, layout: layOutTopology(plan, positions, 8, names, measure) };
 }
 
-test("nodes rank by: selected, picked, leader, not up, suspected, overloaded, skewed", () => {
+test("nodes rank by: focused, picked for a partition, leader, not up, suspected, overloaded, skewed", () => {
 	const nodes: NodeSignals[] = [
 		{ ...ordinary, skewUs: 12_000 },
 		{ ...ordinary, utilisationRatio: 0.81 },
@@ -62,14 +62,14 @@ test("among 200 crowded nodes, notable ones get their names without overlaps", (
 
 test("ordinary labels yield to notable ones, and labels that are already placed stay", () => {
 	const { names, layout } = denseGrid(100);
-	const full = { ...layout, levels: layout.levels.map(() => 1 as const) };
-	const moved = prioritiseLabels(full, names, [{ node: 47, isFocused: true }], measure);
-	const box = moved.labels[47]?.box;
-	moved.levels.forEach((level, node) => {
-		const second = moved.labels[node]?.box;
-		if (node !== 47 && box && second) expect(level).toBe(overlapArea(box, second) > 0 ? 0 : 1);
+	const allLabelled = { ...layout, levels: layout.levels.map(() => 1 as const) };
+	const prioritised = prioritiseLabels(allLabelled, names, [{ node: 47, isFocused: true }], measure);
+	const box = prioritised.labels[47]?.box;
+	prioritised.levels.forEach((level, node) => {
+		const otherBox = prioritised.labels[node]?.box;
+		if (node !== 47 && box && otherBox) expect(level).toBe(overlapArea(box, otherBox) > 0 ? 0 : 1);
 	});
-	expect(moved.levels.filter((level) => level === 0).length).toBeGreaterThan(1);
-	expect(moved.labels[46]).toBe(full.labels[46]);
-	expect(prioritiseLabels(full, names, [{ node: 0, isFocused: false }], measure)).toBe(full);
+	expect(prioritised.levels.filter((level) => level === 0).length).toBeGreaterThan(1);
+	expect(prioritised.labels[46]).toBe(allLabelled.labels[46]);
+	expect(prioritiseLabels(allLabelled, names, [{ node: 0, isFocused: false }], measure)).toBe(allLabelled);
 });

@@ -9,6 +9,7 @@ import type { LabelLevel } from "./node-labels.ts";
 import { skewText } from "./node-labels.ts";
 import { isInViewport, labelSize, type MeasureText, placeSeriesHeadings, type TopologyLayout, type Viewport } from "./topology-layout.ts";
 
+/** The properties of a node that can make it notable. */
 export interface NodeSignals {
 	readonly state: NodeState;
 	readonly isSuspected: boolean;
@@ -33,7 +34,8 @@ const notableMax = 24;
 const labelOverlapWeight = 12;
 const offscreenWeight = 6;
 
-function rankOf({ state, isSuspected, utilisationRatio, skewUs, isFocused, isPicked }: NodeSignals, isSkewNotable: boolean): number {
+/** Lower is more important; infinite for an ordinary node. */
+function priorityRank({ state, isSuspected, utilisationRatio, skewUs, isFocused, isPicked }: NodeSignals, isSkewNotable: boolean): number {
 	if (isFocused) return 0;
 	if (isPicked) return 1;
 	if (state === "leader") return 2;
@@ -47,7 +49,7 @@ function rankOf({ state, isSuspected, utilisationRatio, skewUs, isFocused, isPic
 export function notableNodes(nodes: readonly NodeSignals[]): readonly NotableNode[] {
 	const isSkewNotable = nodes.filter(({ skewUs }) => skewText(skewUs) !== "").length <= notableSkewsMax;
 	const ranked = nodes
-		.map((signals, node) => ({ node, isFocused: signals.isFocused, rank: rankOf(signals, isSkewNotable) }))
+		.map((signals, node) => ({ node, isFocused: signals.isFocused, rank: priorityRank(signals, isSkewNotable) }))
 		.filter(({ rank }) => rank < Number.POSITIVE_INFINITY)
 		.sort((a, b) => a.rank - b.rank || a.node - b.node);
 	const countUpTo = (rank: number): number => ranked.filter((other) => !other.isFocused && other.rank <= rank).length;
@@ -57,9 +59,9 @@ export function notableNodes(nodes: readonly NodeSignals[]): readonly NotableNod
 /** Candidate label boxes: the four sides, then the four corners. */
 function* candidateBoxes(circle: VertexCircle, size: { readonly width: number; readonly height: number }): Generator<Pick<PlacedLabel, "side" | "box">> {
 	for (const side of labelSides) yield { side, box: labelBox(circle, side, size) };
-	const aside = circle.radius + size.height * 0.4;
+	const cornerOffset = circle.radius + size.height * 0.4;
 	for (const side of ["right", "left"] as const)
-		for (const shift of [aside, -aside]) {
+		for (const shift of [cornerOffset, -cornerOffset]) {
 			const { left, right, top, bottom } = labelBox({ ...circle, radius: circle.radius * 0.6 }, side, size);
 			yield { side, box: { left, right, top: top + shift, bottom: bottom + shift } };
 		}
@@ -83,7 +85,7 @@ export function prioritiseLabels(
 	if (notable.every(({ node, isFocused }) => !isFocused && hasName(node))) return layout;
 	const { circles, typography } = layout;
 	const [labels, levels, texts] = [[...layout.labels], [...layout.levels], [...layout.texts]];
-	const bodies = circles.map(({ x, y, radius }): Box => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius }));
+	const nodeBoxes = circles.map(({ x, y, radius }): Box => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius }));
 	const priorityBoxes: Box[] = [];
 	const prioritised = new Set<number>();
 	for (const { node, isFocused } of notable) {
@@ -94,18 +96,22 @@ export function prioritiseLabels(
 		const canKeep = existing !== undefined && hasName(node) && (levels[node] ?? 0) >= level;
 		let best: PlacedLabel | undefined;
 		let bestCost = Number.POSITIVE_INFINITY;
-		let bestCovered = 0;
+		let bestLabelOverlap = 0;
 		for (const { side, box } of canKeep ? [existing] : candidateBoxes(circle, size)) {
-			let clash = 0;
-			for (const body of bodies) clash += overlapArea(body, box);
-			let covered = 0;
-			for (const other of priorityBoxes) covered += overlapArea(other, box);
-			const hidden = viewport === undefined ? 0 : areaOf(box) - overlapArea(viewport, box);
-			const cost = clash + covered * labelOverlapWeight + hidden * offscreenWeight;
+			let nodeOverlap = 0;
+			for (const nodeBox of nodeBoxes) nodeOverlap += overlapArea(nodeBox, box);
+			let labelOverlap = 0;
+			for (const other of priorityBoxes) labelOverlap += overlapArea(other, box);
+			const offscreenArea = viewport === undefined ? 0 : areaOf(box) - overlapArea(viewport, box);
+			const cost = nodeOverlap + labelOverlap * labelOverlapWeight + offscreenArea * offscreenWeight;
 			if (cost < bestCost)
-				[best, bestCost, bestCovered] = [{ side, box, overlap: clash + covered, crossedLength: existing?.crossedLength ?? 0 }, cost, covered];
+				[best, bestCost, bestLabelOverlap] = [
+					{ side, box, overlap: nodeOverlap + labelOverlap, crossedLength: existing?.crossedLength ?? 0 },
+					cost,
+					labelOverlap,
+				];
 		}
-		if (best === undefined || (!isFocused && bestCovered > areaOf(best.box) * unreadableRatio)) continue;
+		if (best === undefined || (!isFocused && bestLabelOverlap > areaOf(best.box) * unreadableRatio)) continue;
 		labels[node] = best;
 		texts[node] = names[node] ?? "";
 		levels[node] = isFocused ? (Math.max(1, levels[node] ?? 0) as LabelLevel) : level;

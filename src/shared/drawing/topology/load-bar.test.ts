@@ -26,8 +26,8 @@ test("the bar fills up to the limit line, and only the overload protrudes", () =
 		expect(half.filled.right).toBeCloseTo((half.frame.left + half.line.x) / 2);
 		expect(half.over).toBeUndefined();
 		expect(loadBar(centre, radius, 0.8).over).toBeUndefined();
-		for (const none of [0, -1]) {
-			const { frame, filled } = loadBar(centre, radius, none);
+		for (const idleRatio of [0, -1]) {
+			const { frame, filled } = loadBar(centre, radius, idleRatio);
 			expect(filled.right).toBe(frame.left);
 		}
 		for (const ratio of [0.801, 0.9, 1, 1.7]) {

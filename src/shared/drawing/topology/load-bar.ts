@@ -14,11 +14,11 @@ const widthPx = 40;
 const widthRatio = { max: 1.76, min: 1.44 };
 const heightPx = 8;
 const heightRatio = 0.27;
-const edgePx = 2.5;
-const linePx = 4;
-const overPx = 3;
+const bottomMarginPx = 2.5;
+const limitLineOverhangPx = 4;
+const overloadOverhangPx = 3;
 /** Minimum width of the overload part, so that it is always visible. */
-const overWidthPx = 3.5;
+const overloadWidthPxMin = 3.5;
 
 export interface LoadBar {
 	readonly frame: Box;
@@ -35,16 +35,16 @@ export function loadBar({ x, y }: Point, radius: number, utilisationRatio: numbe
 	const width = Math.max(radius * widthRatio.min, Math.min(radius * widthRatio.max, widthPx));
 	const height = Math.max(heightPx, radius * heightRatio);
 	// Stay inside the node's outline.
-	const [left, top] = [x - width / 2, y + Math.min(radius * 0.42, radius - height - edgePx)];
+	const [left, top] = [x - width / 2, y + Math.min(radius * 0.42, radius - height - bottomMarginPx)];
 	const bottom = top + height;
 	const ratio = Math.min(1, Math.max(0, utilisationRatio));
 	const lineX = left + width * loadLimitRatio;
-	const isOver = utilisationRatio > loadLimitRatio;
-	const right = Math.min(left + width, Math.max(left + width * ratio, lineX + overWidthPx));
+	const isOverloaded = utilisationRatio > loadLimitRatio;
+	const right = Math.min(left + width, Math.max(left + width * ratio, lineX + overloadWidthPxMin));
 	return {
 		frame: { left, top, right: left + width, bottom },
-		filled: { left, top, right: isOver ? lineX : left + width * ratio, bottom },
-		over: isOver ? { left: lineX, top: top - overPx, right, bottom: bottom + overPx } : undefined,
-		line: { x: lineX, top: top - linePx, bottom: bottom + linePx },
+		filled: { left, top, right: isOverloaded ? lineX : left + width * ratio, bottom },
+		over: isOverloaded ? { left: lineX, top: top - overloadOverhangPx, right, bottom: bottom + overloadOverhangPx } : undefined,
+		line: { x: lineX, top: top - limitLineOverhangPx, bottom: bottom + limitLineOverhangPx },
 	};
 }

@@ -63,17 +63,17 @@ test("a heading avoids overlays if another position is free", () => {
 	const circles = Array.from({ length: 20 }, (_, i) => ({ x: 100 + (i % 5) * 150, y: 60 + Math.floor(i / 5) * 90, radius: 14 }));
 	const size = { width: 120, height: 20 };
 	const unobstructed = placeHeading(circles, size, [], viewport);
-	if (unobstructed === undefined) throw new Error("there is no heading");
-	const covered = [unobstructed];
-	const moved = placeHeading(circles, size, [], { ...viewport }, covered);
+	if (unobstructed === undefined) throw new Error("expected a heading");
+	const overlays = [unobstructed];
+	const moved = placeHeading(circles, size, [], { ...viewport }, overlays);
 	expect(moved && overlapArea(moved, unobstructed)).toBe(0);
 	// Overlapping a node is better than being under a button.
-	const bars = [
+	const toolbars = [
 		{ left: 0, top: 0, right: 800, bottom: 100 },
 		{ left: 0, top: 400, right: 800, bottom: 500 },
 	];
-	const placed = placeHeading(circles, size, [], viewport, bars);
-	expect(placed && bars.map((box) => overlapArea(placed, box))).not.toContain(size.width * size.height);
+	const placed = placeHeading(circles, size, [], viewport, toolbars);
+	expect(placed && toolbars.map((box) => overlapArea(placed, box))).not.toContain(size.width * size.height);
 });
 
 test("a single name without room below moves to another side instead of becoming a number", () => {
@@ -94,8 +94,8 @@ test("optional second lines do not overlap each other", () => {
 	expect(levels.every((level) => level === 1)).toBe(true);
 	expect(hasSpareLine).toContain(true);
 	expect(hasSpareLine).toContain(false);
-	const second = circles.flatMap(({ x }, node) =>
+	const secondLines = circles.flatMap(({ x }, node) =>
 		hasSpareLine[node] ? [{ left: x - 34, right: x + 34, top: labels[node]?.box.bottom ?? 0, bottom: (labels[node]?.box.bottom ?? 0) + 13 }] : [],
 	);
-	for (const box of second) for (const other of second) if (box !== other) expect(overlapArea(box, other)).toBe(0);
+	for (const box of secondLines) for (const other of secondLines) if (box !== other) expect(overlapArea(box, other)).toBe(0);
 });

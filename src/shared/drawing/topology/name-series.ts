@@ -50,7 +50,7 @@ const overlayWeight = 20;
 export function placeHeading(
 	circles: readonly VertexCircle[],
 	{ width, height }: Size,
-	taken: readonly Box[],
+	obstacles: readonly Box[],
 	viewport?: Box,
 	overlays: readonly Box[] = [],
 ): Box | undefined {
@@ -68,7 +68,7 @@ export function placeHeading(
 			const top = viewport === undefined ? candidateTop : Math.max(viewport.top, Math.min(viewport.bottom - height, candidateTop));
 			const box = { left, top, right: left + width, bottom: top + height };
 			let cost = 0;
-			for (const other of taken) cost += overlapArea(other, box);
+			for (const other of obstacles) cost += overlapArea(other, box);
 			for (const other of overlays) cost += overlapArea(other, box) * overlayWeight;
 			if (cost < bestCost) [best, bestCost] = [box, cost];
 		}

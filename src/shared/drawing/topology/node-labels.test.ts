@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { type NodeLabelData, nodeLines, skewText } from "./node-labels.ts";
 
 const baseData: NodeLabelData = { name: "web-1", state: "up", queue: 0, suspectedBy: 0, clockText: "00:01.000", skewUs: 0 };
-const labelTexts = (changes: Partial<NodeLabelData>, level: 0 | 1 | 2 | 3, hasSpare = true): readonly string[] =>
-	nodeLines({ ...baseData, ...changes }, level, hasSpare).map(({ runs }) => runs.map(({ text }) => text).join(" "));
+const labelTexts = (changes: Partial<NodeLabelData>, level: 0 | 1 | 2 | 3, hasSpareLine = true): readonly string[] =>
+	nodeLines({ ...baseData, ...changes }, level, hasSpareLine).map(({ runs }) => runs.map(({ text }) => text).join(" "));
 
 test("a full label shows name, state, queue, clock and skew", () => {
 	expect(labelTexts({ queue: 3, skewUs: 12_000 }, 3)).toEqual(["web-1", "up queue 3", "00:01.000 +12 ms"]);

@@ -1,5 +1,5 @@
 /**
- * The text and font sizes of a node's label: name, state with remarks, and local clock. Details are dropped when space is short.
+ * The text and font sizes of a node's label: name, state with warnings, and local clock. Details are dropped when space is short.
  * Shared by the window and exports. Pure.
  */
 
@@ -10,6 +10,7 @@ import { shortDuration } from "../time-scale.ts";
 /** The number of label lines that there is room for. */
 export type LabelLevel = 0 | 1 | 2 | 3;
 
+/** A part of a line that has one colour. */
 export interface TextRun {
 	readonly text: string;
 	readonly tone: Tone | "ink" | "soft";
@@ -41,24 +42,24 @@ export function skewText(skewUs: number): string {
 }
 
 /**
- * The lines of a node's label. With room for only one line, an abnormal state colours the name; otherwise it is spelled out.
- * @param hasSpare whether a level 1 label has room for a second line
+ * The lines of a node's label. With room for only one line, an abnormal state colours the name; otherwise the state is spelled out.
+ * @param hasSpareLine whether a level 1 label has room for a second line
  */
-export function nodeLines({ name, state, queue, suspectedBy, clockText, skewUs }: NodeLabelData, level: LabelLevel, hasSpare = true): readonly LabelLine[] {
-	if (level <= 1 && !hasSpare) return [{ face: "name", runs: [{ text: name, tone: state === "up" ? "ink" : nodeTones[state] }] }];
-	const remarks: TextRun[] = [];
-	if (suspectedBy > 0) remarks.push({ text: drawingLabels.suspectedBy(suspectedBy), tone: "warning" });
-	if (level >= 2 && queue > 0) remarks.push({ text: drawingLabels.queue(queue), tone: "warning" });
+export function nodeLines({ name, state, queue, suspectedBy, clockText, skewUs }: NodeLabelData, level: LabelLevel, hasSpareLine = true): readonly LabelLine[] {
+	if (level <= 1 && !hasSpareLine) return [{ face: "name", runs: [{ text: name, tone: state === "up" ? "ink" : nodeTones[state] }] }];
+	const warnings: TextRun[] = [];
+	if (suspectedBy > 0) warnings.push({ text: drawingLabels.suspectedBy(suspectedBy), tone: "warning" });
+	if (level >= 2 && queue > 0) warnings.push({ text: drawingLabels.queue(queue), tone: "warning" });
 	const showsState = state !== "suspected" && (level >= 2 || state !== "up");
-	const statusRuns: readonly TextRun[] = showsState ? [{ text: drawingLabels.nodeStates[state], tone: nodeTones[state] }, ...remarks] : remarks;
+	const statusRuns: readonly TextRun[] = showsState ? [{ text: drawingLabels.nodeStates[state], tone: nodeTones[state] }, ...warnings] : warnings;
 	const skew = skewText(skewUs);
 	const clockRuns: TextRun[] = [];
 	if (level >= 3 && clockText !== "" && state !== "down") clockRuns.push({ text: clockText, tone: "soft" });
 	// A single spare line shows the skew only if there is no status to show.
 	if ((level >= 2 || statusRuns.length === 0) && skew !== "" && state !== "down") clockRuns.push({ text: skew, tone: "warning" });
 	// If the clock does not need the third line, split a long status line in two.
-	const splitsStatus = level >= 3 && clockRuns.length === 0 && showsState && remarks.length > 0;
-	const statusLines = splitsStatus ? [statusRuns.slice(0, 1), remarks] : statusRuns.length === 0 ? [] : [statusRuns];
+	const splitsStatus = level >= 3 && clockRuns.length === 0 && showsState && warnings.length > 0;
+	const statusLines = splitsStatus ? [statusRuns.slice(0, 1), warnings] : statusRuns.length === 0 ? [] : [statusRuns];
 	return [
 		{ face: "name", runs: [{ text: name, tone: "ink" }] },
 		...statusLines.map((runs) => ({ face: "word", runs }) as const),
@@ -66,6 +67,7 @@ export function nodeLines({ name, state, queue, suspectedBy, clockText, skewUs }
 	];
 }
 
+/** Font sizes in pixels: `name` for the node's name, `word` for its status, `digits` for its clock. */
 export interface LabelTypography {
 	readonly name: number;
 	readonly word: number;

@@ -11,13 +11,20 @@ import { nodeRadius } from "./node-radius.ts";
 import { nodeOutlinePath, queueBadge } from "./topology-icons.ts";
 import type { InsideNumber } from "./topology-layout.ts";
 
-export function nodeSvg(at: Point, shape: NodeShape, state: NodeState, view: NodeView, inside: InsideNumber | undefined, palette: DrawingPalette): string {
+export function nodeSvg(
+	centre: Point,
+	shape: NodeShape,
+	state: NodeState,
+	view: NodeView,
+	insideNumber: InsideNumber | undefined,
+	palette: DrawingPalette,
+): string {
 	const colour = palette[nodeTones[state]];
 	const isOffline = state === "down" || state === "booting";
-	const outline = nodeOutlinePath(shape, at, nodeRadius);
+	const outline = nodeOutlinePath(shape, centre, nodeRadius);
 	const scale = (nodeRadius * (isOffline ? 1.15 : 0.95)) / 24;
-	const iconY = isOffline ? at.y : at.y - nodeRadius * 0.22;
-	const queue = estimateQueueLength(view);
+	const iconY = isOffline ? centre.y : centre.y - nodeRadius * 0.22;
+	const queueLength = estimateQueueLength(view);
 	return element(
 		"g",
 		{},
@@ -30,34 +37,41 @@ export function nodeSvg(at: Point, shape: NodeShape, state: NodeState, view: Nod
 			"stroke-width": 2.7,
 			"stroke-dasharray": isOffline ? "8 6" : undefined,
 		}),
-		inside !== undefined && state === "up"
-			? svgText(inside.text, { x: at.x, y: iconY + inside.sizePx * 0.36, size: inside.sizePx, weight: 700, anchor: "middle", fill: palette.ink })
+		insideNumber !== undefined && state === "up"
+			? svgText(insideNumber.text, {
+					x: centre.x,
+					y: iconY + insideNumber.sizePx * 0.36,
+					size: insideNumber.sizePx,
+					weight: 700,
+					anchor: "middle",
+					fill: palette.ink,
+				})
 			: element("path", {
 					d: nodeIcons[state],
-					transform: `translate(${svgNumber(at.x - 12 * scale)} ${svgNumber(iconY - 12 * scale)}) scale(${svgNumber(scale)})`,
+					transform: `translate(${svgNumber(centre.x - 12 * scale)} ${svgNumber(iconY - 12 * scale)}) scale(${svgNumber(scale)})`,
 					fill: "none",
 					stroke: colour,
 					"stroke-width": 2.9,
 					"stroke-linecap": "round",
 					"stroke-linejoin": "round",
 				}),
-		isOffline ? "" : loadBarSvg(at, view.utilisationRatio, palette),
-		queue > 0 ? queueBadge(queue, at.x + nodeRadius + 8, at.y - nodeRadius, palette) : "",
+		isOffline ? "" : loadBarSvg(centre, view.utilisationRatio, palette),
+		queueLength > 0 ? queueBadge(queueLength, centre.x + nodeRadius + 8, centre.y - nodeRadius, palette) : "",
 	);
 }
 
-function loadBarSvg(at: Point, utilisationRatio: number, palette: DrawingPalette): string {
-	const { frame, filled, over, line } = loadBar(at, nodeRadius, utilisationRatio);
+function loadBarSvg(centre: Point, utilisationRatio: number, palette: DrawingPalette): string {
+	const { frame, filled, over, line } = loadBar(centre, nodeRadius, utilisationRatio);
 	const box = ({ left, top, right, bottom }: Box, attributes: Parameters<typeof element>[1]): string =>
 		element("rect", { x: left, y: top, width: right - left, height: bottom - top, ...attributes });
-	const stroke = verticalLinePath(line.x, line.top, line.bottom);
+	const limitLinePath = verticalLinePath(line.x, line.top, line.bottom);
 	return (
 		box(frame, { fill: palette.surface }) +
 		box(filled, { fill: palette[loadTone(utilisationRatio)] }) +
 		box(frame, { fill: "none", stroke: over === undefined ? palette.soft : palette.bad, "stroke-width": over === undefined ? 1 : 1.8 }) +
 		(over === undefined ? "" : box(over, { fill: palette.bad })) +
-		element("path", { d: stroke, stroke: palette.raised, "stroke-width": 4.6 }) +
-		element("path", { d: stroke, stroke: palette.ink, "stroke-width": 2.4 })
+		element("path", { d: limitLinePath, stroke: palette.raised, "stroke-width": 4.6 }) +
+		element("path", { d: limitLinePath, stroke: palette.ink, "stroke-width": 2.4 })
 	);
 }
 

@@ -43,25 +43,25 @@ const octagon: readonly Point[] = [
 ].map(([x = 0, y = 0]) => ({ x, y }));
 
 function cornersAround({ x, y, radius }: VertexCircle, labelBox: Box | undefined): readonly Point[] {
-	const reach = radius * paddingRatio + paddingPx;
-	const node = octagon.map((corner) => ({ x: x + corner.x * reach, y: y + corner.y * reach }));
-	if (labelBox === undefined) return node;
+	const paddedRadius = radius * paddingRatio + paddingPx;
+	const nodeCorners = octagon.map((corner) => ({ x: x + corner.x * paddedRadius, y: y + corner.y * paddedRadius }));
+	if (labelBox === undefined) return nodeCorners;
 	const [left, right, top, bottom] = [
 		labelBox.left - labelPaddingPx,
 		labelBox.right + labelPaddingPx,
 		labelBox.top - labelPaddingPx,
 		labelBox.bottom + labelPaddingPx,
 	];
-	return [...node, { x: left, y: top }, { x: right, y: top }, { x: right, y: bottom }, { x: left, y: bottom }];
+	return [...nodeCorners, { x: left, y: top }, { x: right, y: top }, { x: right, y: bottom }, { x: left, y: bottom }];
 }
 
 function isInPolygon(corners: readonly Point[], { x, y }: Point): boolean {
-	let inside = false;
+	let isInside = false;
 	for (let i = 0, j = corners.length - 1; i < corners.length; j = i++) {
 		const [a, b] = [corners[i] as Point, corners[j] as Point];
-		if (a.y > y !== b.y > y && x < ((b.x - a.x) * (y - a.y)) / (b.y - a.y) + a.x) inside = !inside;
+		if (a.y > y !== b.y > y && x < ((b.x - a.x) * (y - a.y)) / (b.y - a.y) + a.x) isInside = !isInside;
 	}
-	return inside;
+	return isInside;
 }
 
 export function groupOutlines(
@@ -77,14 +77,14 @@ export function groupOutlines(
 		if (cornersByNode.length === 0) return [];
 		const hull = convexHull(cornersByNode.flat());
 		const others = groups.flatMap((group, other) => (other === groupIndex ? [] : group.flatMap((node) => circles[node] ?? [])));
-		const shape = (corners: readonly Point[]): GroupOutline => ({ groupIndex, corners, letterPosition: farthest(corners, others) });
-		if (!others.some((other) => isInPolygon(hull, other))) return [shape(hull)];
-		return cornersByNode.map((corners) => shape(convexHull(corners)));
+		const toOutline = (corners: readonly Point[]): GroupOutline => ({ groupIndex, corners, letterPosition: farthestCorner(corners, others) });
+		if (!others.some((other) => isInPolygon(hull, other))) return [toOutline(hull)];
+		return cornersByNode.map((corners) => toOutline(convexHull(corners)));
 	});
 }
 
 /** The corner farthest from `others`; ties go to the higher one. */
-function farthest(corners: readonly Point[], others: readonly Point[]): Point {
+function farthestCorner(corners: readonly Point[], others: readonly Point[]): Point {
 	const clearance = (corner: Point): number => others.reduce((min, other) => Math.min(min, distance(other, corner)), Number.MAX_SAFE_INTEGER);
 	return corners.reduce((best, corner) => {
 		const gain = clearance(corner) - clearance(best);

@@ -23,17 +23,17 @@ export function regionBoxes(
 	return regions.flatMap((name, region) => {
 		const boxes = circles.flatMap(({ x, y, radius }, vertex): Box[] => {
 			if (regionOf(vertex) !== region) return [];
-			const fullRadius = circles[0]?.radius ?? radius;
-			const node = {
-				left: x - radius - fullRadius * paddingRatio.side,
-				right: x + radius + fullRadius * paddingRatio.side,
-				top: y - radius - Math.max(titleHeightPx, fullRadius * paddingRatio.top),
-				bottom: y + radius + fullRadius * paddingRatio.bottom,
+			const nodeRadius = circles[0]?.radius ?? radius;
+			const nodeBox = {
+				left: x - radius - nodeRadius * paddingRatio.side,
+				right: x + radius + nodeRadius * paddingRatio.side,
+				top: y - radius - Math.max(titleHeightPx, nodeRadius * paddingRatio.top),
+				bottom: y + radius + nodeRadius * paddingRatio.bottom,
 			};
 			const label = labels[vertex]?.box;
-			if (label === undefined) return [node];
+			if (label === undefined) return [nodeBox];
 			return [
-				node,
+				nodeBox,
 				{ left: label.left - labelPaddingPx, right: label.right + labelPaddingPx, top: label.top - labelPaddingPx, bottom: label.bottom + labelPaddingPx },
 			];
 		});

@@ -12,7 +12,7 @@ const padding = { side: nodeRadius * 2.4, top: nodeRadius * 2.2, bottom: nodeRad
 /** Half the width of a character in a node name. */
 const halfCharWidth = nodeRadius * 0.15;
 /** The viewport is landscape, so horizontal movement costs less. */
-const sidewaysRatio = 0.75;
+const horizontalCostRatio = 0.75;
 const gap = nodeRadius * 1.2;
 
 type Positions = Map<number, { x: number; y: number }>;
@@ -27,8 +27,8 @@ export function estimateRegionFrame(
 		nodes.flatMap(({ name }, node): Box[] => {
 			const position = isMember(node) ? positions.get(node) : undefined;
 			if (position === undefined) return [];
-			const side = Math.max(padding.side, name.length * halfCharWidth);
-			return [{ left: position.x - side, right: position.x + side, top: position.y - padding.top, bottom: position.y + padding.bottom }];
+			const sidePadding = Math.max(padding.side, name.length * halfCharWidth);
+			return [{ left: position.x - sidePadding, right: position.x + sidePadding, top: position.y - padding.top, bottom: position.y + padding.bottom }];
 		}),
 	);
 }
@@ -38,9 +38,9 @@ const shifted = ({ left, right, top, bottom }: Box, { x, y }: Point): Box => ({ 
 /** Separates regions, and nodes without a region, until no frames overlap. */
 export function separateRegions(positions: Positions, plan: Pick<Plan, "nodes">): void {
 	const groups = [...new Set(plan.nodes.map(({ region }, node) => (region < 0 ? `node ${node}` : `region ${region}`)))];
-	const groupOf = plan.nodes.map(({ region }, node) => groups.indexOf(region < 0 ? `node ${node}` : `region ${region}`));
+	const groupByNode = plan.nodes.map(({ region }, node) => groups.indexOf(region < 0 ? `node ${node}` : `region ${region}`));
 	if (!plan.nodes.some(({ region }) => region >= 0)) return;
-	const frames = groups.map((_, group) => estimateRegionFrame(positions, plan, (node) => groupOf[node] === group));
+	const frames = groups.map((_, group) => estimateRegionFrame(positions, plan, (node) => groupByNode[node] === group));
 	const centres = frames.map((frame) => frame && { x: (frame.left + frame.right) / 2, y: (frame.top + frame.bottom) / 2 });
 	const factor = { x: 1, y: 1 };
 	const shiftOf = (group: number): Point => {
@@ -55,7 +55,7 @@ export function separateRegions(positions: Positions, plan: Pick<Plan, "nodes">)
 		const distanceX = (frameA.right - frameA.left + frameB.right - frameB.left) / 2 + gap;
 		const distanceY = (frameA.bottom - frameA.top + frameB.bottom - frameB.top) / 2 + gap;
 		const [x, y] = [distanceX / (Math.abs(from.x - to.x) * factor.x), distanceY / (Math.abs(from.y - to.y) * factor.y)];
-		return x * sidewaysRatio <= y ? { axis: "x", factor: x } : { axis: "y", factor: y };
+		return x * horizontalCostRatio <= y ? { axis: "x", factor: x } : { axis: "y", factor: y };
 	};
 	// One pass is enough: the factors only grow, so separated pairs stay separated.
 	for (let a = 0; a < groups.length; a++)
@@ -65,7 +65,7 @@ export function separateRegions(positions: Positions, plan: Pick<Plan, "nodes">)
 		}
 	plan.nodes.forEach((_, node) => {
 		const position = positions.get(node);
-		const shift = shiftOf(groupOf[node] ?? -1);
+		const shift = shiftOf(groupByNode[node] ?? -1);
 		if (position !== undefined) positions.set(node, { x: position.x + shift.x, y: position.y + shift.y });
 	});
 }

@@ -53,7 +53,7 @@ test("with enough room a tag shows the amount and points in the direction of the
 	const [ahead, behind] = skewTags({ ...layout, levels: [0, 0, 0], labels: [] }, ["+12 ms", "−340 ms", ""], new Set(), measure);
 	expect([ahead?.text, behind?.text]).toEqual(["+12 ms", "−340 ms"]);
 	for (const tag of [ahead, behind]) {
-		if (tag === undefined) throw new Error("there is no tag");
+		if (tag === undefined) throw new Error("expected a tag");
 		const middle = (tag.box.top + tag.box.bottom) / 2;
 		const tip = skewTagCorners(tag).find(({ y }) => y === middle);
 		expect(tip?.x).toBe(tag.isAhead ? tag.box.right : tag.box.left);

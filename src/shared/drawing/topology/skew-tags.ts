@@ -15,12 +15,12 @@ export interface SkewTag {
 	readonly box: Box;
 }
 
-const skewTagPx = 11.5;
+const fontSizePx = 11.5;
 const heightPx = 15;
 /** Length of the tag's pointed end. */
 export const skewTipPx = 5;
 const signWidthPx = 14;
-const signPx = 15;
+const signFontSizePx = 15;
 /** Height that a node's icon reaches above the centre, relative to the radius. */
 const iconRatio = 0.68;
 /** Up to this many tags, each shows the amount if it fits, regardless of the others. */
@@ -34,26 +34,26 @@ const sampleText = "+000 ms";
 export type SkewTagData = Pick<NodeLabelData, "name" | "state" | "queue" | "suspectedBy" | "clockText" | "skewUs">;
 
 /** The text of a node's tag; empty if there is no skew or the label already shows it. */
-export function skewTagText(data: SkewTagData, level: TopologyLayout["levels"][number], hasSpare: boolean): string {
+export function skewTagText(data: SkewTagData, level: TopologyLayout["levels"][number], hasSpareLine: boolean): string {
 	const skew = data.state === "down" ? "" : skewText(data.skewUs);
 	if (skew === "" || level === 0) return skew;
-	const isInLabel = nodeLines(data, level, hasSpare).some(({ runs }) => runs.some(({ text }) => text === skew));
+	const isInLabel = nodeLines(data, level, hasSpareLine).some(({ runs }) => runs.some(({ text }) => text === skew));
 	return isInLabel ? "" : skew;
 }
 
 /**
  * @param texts one per node; empty for no tag
- * @param queues the nodes that have a queue badge in the upper right corner
+ * @param queuedNodes the nodes that have a queue badge in the upper right corner
  * @param overlays boxes that cover the drawing
  */
 export function skewTags(
 	{ circles, labels, levels, headings }: TopologyLayout,
 	texts: readonly string[],
-	queues: ReadonlySet<number>,
+	queuedNodes: ReadonlySet<number>,
 	measure: MeasureText,
 	overlays: readonly Box[] = [],
 ): readonly SkewTag[] {
-	const taken: Box[] = [
+	const obstacles: Box[] = [
 		...circles.map(({ x, y, radius }): Box => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius })),
 		...labels.flatMap((label, vertex) => (label === undefined || (levels[vertex] ?? 1) === 0 ? [] : [label.box])),
 		...headings.map(({ box }) => box),
@@ -66,27 +66,27 @@ export function skewTags(
 		const [circle, corner] = [circles[node], corners[node]];
 		if (text === "" || circle === undefined || corner === undefined) return;
 		const { x, y, radius } = circle;
-		const width = Math.max(measure(sampleText, skewTagPx, false), measure(text, skewTagPx, false)) + skewTipPx + 7;
-		const reach = radius * 1.1 + gapPx;
-		const above = y - reach - heightPx - (queues.has(node) ? queueBadgePx : 0);
+		const width = Math.max(measure(sampleText, fontSizePx, false), measure(text, fontSizePx, false)) + skewTipPx + 7;
+		const offset = radius * 1.1 + gapPx;
+		const above = y - offset - heightPx - (queuedNodes.has(node) ? queueBadgePx : 0);
 		// Candidates: below an unlabelled node, above the node, or on its upper edge, clear of the icon.
-		const tops = [...((levels[node] ?? 0) === 0 ? [y + reach] : []), above, y - radius * iconRatio - heightPx];
+		const tops = [...((levels[node] ?? 0) === 0 ? [y + offset] : []), above, y - radius * iconRatio - heightPx];
 		const candidates = tops.flatMap((top) => [x - width / 2, x - width, x].map((left): Box => ({ left, right: left + width, top, bottom: top + heightPx })));
 		const isFree = (box: Box): boolean =>
 			// A tag may overlap only its own node.
-			taken.every((other, i) => i === node || overlapArea(other, box) === 0) &&
+			obstacles.every((other, i) => i === node || overlapArea(other, box) === 0) &&
 			corners.every((other, i) => i === node || !texts[i] || overlapArea(other, box) === 0);
 		const fullBox = candidates.find(isFree);
-		if (fullBox !== undefined) taken.push(fullBox);
-		tags.push(fullBox === undefined ? signOnlyTag(node, text, corner) : { node, isAhead: text.startsWith("+"), text, sizePx: skewTagPx, box: fullBox });
+		if (fullBox !== undefined) obstacles.push(fullBox);
+		tags.push(fullBox === undefined ? signOnlyTag(node, text, corner) : { node, isAhead: text.startsWith("+"), text, sizePx: fontSizePx, box: fullBox });
 	});
 	// A few full tags among sign-only ones would suggest that the other skews are smaller.
-	const isMostlySigns = tags.length > independentTagsMax && tags.filter(({ sizePx }) => sizePx === skewTagPx).length < tags.length / 2;
+	const isMostlySigns = tags.length > independentTagsMax && tags.filter(({ sizePx }) => sizePx === fontSizePx).length < tags.length / 2;
 	return isMostlySigns ? tags.map((tag) => signOnlyTag(tag.node, tag.text, corners[tag.node] ?? tag.box)) : tags;
 }
 
 function signOnlyTag(node: number, text: string, box: Box): SkewTag {
-	return { node, isAhead: text.startsWith("+"), text: text.slice(0, 1), sizePx: signPx, box };
+	return { node, isAhead: text.startsWith("+"), text: text.slice(0, 1), sizePx: signFontSizePx, box };
 }
 
 /** The outline of a tag. It points right for a clock that is ahead, and left for one that is behind. */

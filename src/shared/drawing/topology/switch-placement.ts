@@ -14,9 +14,9 @@ const switchGap = nodeRadius * 1.75;
 const linkClearance = nodeRadius * 1.4;
 /** A link closer than this to a node's centre overlaps the node. */
 const linkOverlapDistance = nodeRadius * 1.05;
-const switchStep = nodeRadius * 0.75;
+const gridStep = nodeRadius * 0.75;
 /** Grid steps to try on each side of the centre. */
-const switchStepsMax = 10;
+const gridStepsMax = 10;
 /** With more vertices, checking links for crossings would take too long. */
 const searchedVerticesMax = 120;
 /** Switches affect each other, so placement is repeated; more rounds change nothing. */
@@ -32,17 +32,19 @@ type Graph = Pick<Plan, "nodes" | "switches" | "links">;
 
 /** The constraints for placing one switch. */
 interface SwitchConstraints {
+	/** The switch's vertex index. */
 	readonly hub: number;
 	readonly centre: Point;
 	/** The vertices that it is linked to. */
 	readonly ends: readonly number[];
+	/** The frame of the switch's own region. */
 	readonly frame: Box | undefined;
 	readonly otherFrames: readonly Box[];
 }
 
 /** @param centres preferred positions of some switches; the others prefer the centre of their region */
 export function placeSwitches(positions: Positions, plan: Graph, centres: ReadonlyMap<number, Point>): void {
-	const allConstraints = constraintsOf(positions, plan, centres);
+	const allConstraints = buildConstraints(positions, plan, centres);
 	for (const { hub, centre } of allConstraints) positions.set(hub, { ...centre });
 	const isCrowded = positions.size > searchedVerticesMax;
 	for (let round = 0; round < (isCrowded ? 1 : switchRounds); round++)
@@ -58,7 +60,7 @@ export function placeSwitches(positions: Positions, plan: Graph, centres: Readon
 	}
 }
 
-function constraintsOf(positions: Positions, { nodes, switches, links }: Graph, centres: ReadonlyMap<number, Point>): readonly SwitchConstraints[] {
+function buildConstraints(positions: Positions, { nodes, switches, links }: Graph, centres: ReadonlyMap<number, Point>): readonly SwitchConstraints[] {
 	const regions = [...new Set(nodes.map(({ region }) => region))].filter((region) => region >= 0);
 	const frames = new Map(regions.map((region) => [region, estimateRegionFrame(positions, { nodes }, (node) => nodes[node]?.region === region)]));
 	return switches.flatMap(({ region }, index): readonly SwitchConstraints[] => {
@@ -110,18 +112,18 @@ function distanceToBox({ x, y }: Point, { left, right, top, bottom }: Box): numb
 }
 
 /** Grid points around the centre, nearest first. */
-function candidatesAround(middle: Point): readonly Point[] {
-	const steps = Array.from({ length: 2 * switchStepsMax + 1 }, (_, i) => (i - switchStepsMax) * switchStep);
+function candidatesAround(centre: Point): readonly Point[] {
+	const steps = Array.from({ length: 2 * gridStepsMax + 1 }, (_, i) => (i - gridStepsMax) * gridStep);
 	return steps
 		.flatMap((x) => steps.map((y) => ({ x, y })))
 		.sort((a, b) => lengthOf(a) - lengthOf(b))
-		.map(({ x, y }) => ({ x: middle.x + x, y: middle.y + y }));
+		.map(({ x, y }) => ({ x: centre.x + x, y: centre.y + y }));
 }
 
 const lengthOf = ({ x, y }: Point): number => Math.sqrt(x * x + y * y);
 
-const isFree = ({ x, y }: Point, taken: readonly Point[]): boolean =>
-	taken.every((other) => Math.max(Math.abs(other.x - x), Math.abs(other.y - y)) >= switchGap);
+const isFree = ({ x, y }: Point, occupied: readonly Point[]): boolean =>
+	occupied.every((other) => Math.max(Math.abs(other.x - x), Math.abs(other.y - y)) >= switchGap);
 
 /** Counts how often a link from `from` to one of `ends` passes within `gap` of another vertex. */
 function countCrossings(from: Point, ends: readonly Point[], others: readonly Point[], gap: number): number {
@@ -133,6 +135,6 @@ function countCrossings(from: Point, ends: readonly Point[], others: readonly Po
 function distanceToSegment(point: Point, from: Point, to: Point): number {
 	const [x, y] = [to.x - from.x, to.y - from.y];
 	const lengthSquared = x * x + y * y;
-	const share = lengthSquared === 0 ? 0 : Math.min(1, Math.max(0, ((point.x - from.x) * x + (point.y - from.y) * y) / lengthSquared));
-	return lengthOf({ x: point.x - from.x - share * x, y: point.y - from.y - share * y });
+	const ratio = lengthSquared === 0 ? 0 : Math.min(1, Math.max(0, ((point.x - from.x) * x + (point.y - from.y) * y) / lengthSquared));
+	return lengthOf({ x: point.x - from.x - ratio * x, y: point.y - from.y - ratio * y });
 }

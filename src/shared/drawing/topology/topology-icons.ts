@@ -33,37 +33,37 @@ const unitOctagon: readonly Point[] = [
 	[0.924, -0.383],
 ].map(([x = 0, y = 0]) => ({ x, y }));
 
-function cornersOf(unit: readonly Point[], { x, y }: Point, radius: number): readonly Point[] {
-	return unit.map((corner) => ({ x: x + corner.x * radius, y: y + corner.y * radius }));
+function placeCorners(unitCorners: readonly Point[], { x, y }: Point, radius: number): readonly Point[] {
+	return unitCorners.map((corner) => ({ x: x + corner.x * radius, y: y + corner.y * radius }));
 }
 
-export function nodeOutlinePath(shape: NodeShape, { x, y }: Point, r: number): string {
+export function nodeOutlinePath(shape: NodeShape, { x, y }: Point, radius: number): string {
 	switch (shape) {
 		case "circle":
-			return `M${svgNumber(x - r)} ${svgNumber(y)}a${r} ${r} 0 1 1 ${2 * r} 0a${r} ${r} 0 1 1 ${-2 * r} 0Z`;
+			return `M${svgNumber(x - radius)} ${svgNumber(y)}a${radius} ${radius} 0 1 1 ${2 * radius} 0a${radius} ${radius} 0 1 1 ${-2 * radius} 0Z`;
 		case "diamond":
 			return polylinePath(
 				[
-					{ x, y: y - r * 1.18 },
-					{ x: x + r * 1.18, y },
-					{ x, y: y + r * 1.18 },
-					{ x: x - r * 1.18, y },
+					{ x, y: y - radius * 1.18 },
+					{ x: x + radius * 1.18, y },
+					{ x, y: y + radius * 1.18 },
+					{ x: x - radius * 1.18, y },
 				],
 				true,
 			);
 		case "hexagon":
-			return polylinePath(cornersOf(unitHexagon, { x, y }, r * 1.1), true);
+			return polylinePath(placeCorners(unitHexagon, { x, y }, radius * 1.1), true);
 		case "octagon":
-			return polylinePath(cornersOf(unitOctagon, { x, y }, r * 1.1), true);
+			return polylinePath(placeCorners(unitOctagon, { x, y }, radius * 1.1), true);
 		case "cylinder":
-			return `M${svgNumber(x - r)} ${svgNumber(y - r * 0.75)}a${r} ${svgNumber(r * 0.3)} 0 0 1 ${2 * r} 0v${svgNumber(r * 1.5)}a${r} ${svgNumber(r * 0.3)} 0 0 1 ${-2 * r} 0Z`;
+			return `M${svgNumber(x - radius)} ${svgNumber(y - radius * 0.75)}a${radius} ${svgNumber(radius * 0.3)} 0 0 1 ${2 * radius} 0v${svgNumber(radius * 1.5)}a${radius} ${svgNumber(radius * 0.3)} 0 0 1 ${-2 * radius} 0Z`;
 		case "square":
-			return `M${svgNumber(x - r + 7)} ${svgNumber(y - r)}h${2 * r - 14}q7 0 7 7v${2 * r - 14}q0 7 -7 7h${-(2 * r - 14)}q-7 0 -7 -7v${-(2 * r - 14)}q0 -7 7 -7Z`;
+			return `M${svgNumber(x - radius + 7)} ${svgNumber(y - radius)}h${2 * radius - 14}q7 0 7 7v${2 * radius - 14}q0 7 -7 7h${-(2 * radius - 14)}q-7 0 -7 -7v${-(2 * radius - 14)}q0 -7 7 -7Z`;
 	}
 }
 
-export function octagon(at: Point, radius: number): string {
-	return polylinePath(cornersOf(unitOctagon, at, radius), true);
+export function octagon(centre: Point, radius: number): string {
+	return polylinePath(placeCorners(unitOctagon, centre, radius), true);
 }
 
 export function crossIcon({ x, y }: Point, size: number, width: number, stroke: string): string {
@@ -89,8 +89,8 @@ export function queueBadge(count: number, right: number, y: number, palette: Dra
 const iconRadius = 8;
 
 /** The icon of a message. Its shape shows the state, and a sheet behind it marks a duplicate. */
-export function messageIcon({ form, isCopy }: MessageStyle, at: Point, palette: DrawingPalette): string {
-	return (isCopy ? duplicateSheet(at, palette) : "") + formIcon(form, at, palette);
+export function messageIcon({ form, isCopy }: MessageStyle, centre: Point, palette: DrawingPalette): string {
+	return (isCopy ? duplicateSheet(centre, palette) : "") + formIcon(form, centre, palette);
 }
 
 function duplicateSheet({ x, y }: Point, palette: DrawingPalette): string {
@@ -99,13 +99,13 @@ function duplicateSheet({ x, y }: Point, palette: DrawingPalette): string {
 	return element("path", { d: polylinePath(corners, false), fill: palette.paper, stroke: palette.warning, "stroke-width": width, "stroke-linejoin": "round" });
 }
 
-function formIcon(form: MessageForm, at: Point, palette: DrawingPalette): string {
-	const { x, y } = at;
+function formIcon(form: MessageForm, centre: Point, palette: DrawingPalette): string {
+	const { x, y } = centre;
 	switch (form) {
 		case "lost":
-			return crossIcon(at, 5.5, 3, palette.bad);
+			return crossIcon(centre, 5.5, 3, palette.bad);
 		case "held":
-			return pauseIcon(at, palette.warning);
+			return pauseIcon(centre, palette.warning);
 		case "reply":
 			return element("circle", { cx: x, cy: y, r: 5.6, fill: palette.raised, stroke: palette.reply, "stroke-width": 2.4 });
 		case "message":

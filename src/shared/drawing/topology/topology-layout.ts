@@ -59,6 +59,7 @@ export type MeasureText = (text: string, sizePx: number, isMono: boolean) => num
 
 /** With more visible nodes, labels are only tried below, because searching all sides would be too slow. */
 const allSidesNodesMax = 80;
+/** The same limit for the nodes of one kind (role and region). */
 const allSidesKindSizeMax = 12;
 const switchRadiusRatio = 0.4;
 /** Space is reserved for these sample texts, so that labels do not move when their content changes. */
@@ -66,11 +67,11 @@ const sampleState = "suspected";
 const sampleClock = "00:00.000";
 
 /** The size of a node label with `level` lines. */
-export function labelSize(level: LabelLevel, name: string, type: LabelTypography, measure: MeasureText): Size {
-	const widths = [measure(name, type.name, false)];
-	if (level >= 2) widths.push(measure(sampleState, type.word, false));
-	if (level >= 3) widths.push(measure(sampleClock, type.digits, true));
-	return { width: Math.max(...widths) + 6, height: type.lineHeight * level };
+export function labelSize(level: LabelLevel, name: string, typography: LabelTypography, measure: MeasureText): Size {
+	const widths = [measure(name, typography.name, false)];
+	if (level >= 2) widths.push(measure(sampleState, typography.word, false));
+	if (level >= 3) widths.push(measure(sampleClock, typography.digits, true));
+	return { width: Math.max(...widths) + 6, height: typography.lineHeight * level };
 }
 
 /** Fraction of the nodes that may get a shorter label than the rest. */
@@ -78,10 +79,10 @@ const exceptionsRatio = 0.2;
 /** If more than this fraction of the names overlap, none is shown. */
 const crowdedRatio = 0.3;
 /** Font size range of numbers inside nodes; smaller ones are illegible. */
-const insidePx = { min: 8, max: 15 };
+const insideFontPx = { min: 8, max: 15 };
 /** Maximum width of such a number, relative to the node's diameter. */
-const insideRatio = 0.84;
-const headingPx = 13;
+const insideWidthRatio = 0.84;
+const headingFontPx = 13;
 /** A series is abbreviated to numbers only if at least this many of its nodes need it. */
 const abbreviatedMin = 3;
 /** Length of links that a label may cover, relative to its width. */
@@ -105,9 +106,9 @@ function abbreviateToNumbers(placer: LabelPlacer, levels: LabelLevel[], texts: s
 	});
 	const inSeries = new Set(numbered.map(({ node }) => node));
 	const named = texts.flatMap((text, node) => (levels[node] === 0 && !inSeries.has(node) ? [{ node, text }] : []));
-	const anySide = new Set(isolated.map(({ node }) => node));
+	const isolatedNodes = new Set(isolated.map(({ node }) => node));
 	for (const { node, text } of [...named, ...numbered]) {
-		placer.place(node, sizeOf(node, text), anySide.has(node) ? labelSides : undefined);
+		placer.place(node, sizeOf(node, text), isolatedNodes.has(node) ? labelSides : undefined);
 		if ((placer.placed[node]?.overlap ?? 1) > 0) continue;
 		levels[node] = 1;
 		texts[node] = text;
@@ -118,10 +119,15 @@ function abbreviateToNumbers(placer: LabelPlacer, levels: LabelLevel[], texts: s
 }
 
 /** For each one-line label, whether a second line fits without overlapping anything, including other second lines. */
-function spareLines(placer: LabelPlacer, levels: readonly LabelLevel[], sizeOf: (node: number) => Size, spots: readonly VertexCircle[]): readonly boolean[] {
+function findSpareLines(
+	placer: LabelPlacer,
+	levels: readonly LabelLevel[],
+	sizeOf: (node: number) => Size,
+	circles: readonly VertexCircle[],
+): readonly boolean[] {
 	const reserved: Box[] = [];
 	return levels.map((level, node) => {
-		const [label, circle] = [placer.placed[node], spots[node]];
+		const [label, circle] = [placer.placed[node], circles[node]];
 		if (level !== 1 || label === undefined || circle === undefined || placer.overlapWithSize(node, sizeOf(node)) > 0) return false;
 		const box = labelBox(circle, label.side, sizeOf(node));
 		if (reserved.some((other) => overlapArea(other, box) > 0)) return false;
@@ -131,24 +137,24 @@ function spareLines(placer: LabelPlacer, levels: readonly LabelLevel[], sizeOf: 
 }
 
 /** Numbers to draw inside the nodes of each series that has enough unlabelled members. */
-function insideNumbers(
+function layOutInsideNumbers(
 	names: readonly string[],
 	isUnlabelled: (node: number) => boolean,
 	radius: number,
 	measure: MeasureText,
 ): readonly (InsideNumber | undefined)[] {
-	const insides: (InsideNumber | undefined)[] = names.map(() => undefined);
+	const numberByNode: (InsideNumber | undefined)[] = names.map(() => undefined);
 	for (const { members, numbers } of nameSeries(names)) {
 		if (members.filter(isUnlabelled).length < abbreviatedMin) continue;
 		// The whole series uses the font size at which its widest number fits.
 		const widest = Math.max(...numbers.map((text) => measure(text, 1, false)));
-		const sizePx = Math.min(insidePx.max, (radius * 2 * insideRatio) / widest, radius * 1.3);
-		if (sizePx >= insidePx.min)
+		const sizePx = Math.min(insideFontPx.max, (radius * 2 * insideWidthRatio) / widest, radius * 1.3);
+		if (sizePx >= insideFontPx.min)
 			members.forEach((node, i) => {
-				insides[node] = { text: numbers[i] ?? "", sizePx };
+				numberByNode[node] = { text: numbers[i] ?? "", sizePx };
 			});
 	}
-	return insides;
+	return numberByNode;
 }
 
 /** Places a heading for each series that is shown as numbers. */
@@ -159,7 +165,7 @@ export function placeSeriesHeadings(
 	viewport?: Viewport,
 ): readonly PlacedHeading[] {
 	const isAbbreviated = (node: number): boolean => ((levels[node] ?? 0) > 0 ? texts[node] !== names[node] : insideNumbers[node] !== undefined);
-	const taken = [
+	const obstacles = [
 		...circles.map(({ x, y, radius }): Box => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius })),
 		...regions.map((region) => titleBox(region, measure)),
 		...labels.flatMap((label, vertex) => (label === undefined || levels[vertex] === 0 ? [] : [label.box])),
@@ -167,17 +173,17 @@ export function placeSeriesHeadings(
 	return nameSeries(names.slice(0, levels.length)).flatMap(({ heading, members }): PlacedHeading[] => {
 		const abbreviated = members.filter(isAbbreviated);
 		if (abbreviated.length < abbreviatedMin) return [];
-		const size = { width: measure(heading, headingPx, false) + 12, height: headingPx * 1.5 };
+		const size = { width: measure(heading, headingFontPx, false) + 12, height: headingFontPx * 1.5 };
 		const box = placeHeading(
 			abbreviated.flatMap((node) => circles[node] ?? []),
 			size,
-			taken,
+			obstacles,
 			viewport,
 			viewport?.overlays,
 		);
 		if (box === undefined) return [];
-		taken.push(box);
-		return [{ text: heading, sizePx: headingPx, box }];
+		obstacles.push(box);
+		return [{ text: heading, sizePx: headingFontPx, box }];
 	});
 }
 
@@ -196,24 +202,24 @@ export function layOutTopology(
 ): TopologyLayout {
 	const nodeCount = plan.nodes.length;
 	const circles = positions.map(({ x, y }, vertex): VertexCircle => ({ x, y, radius: vertex < nodeCount ? radius : radius * switchRadiusRatio }));
-	const ends = plan.links.map(({ a, b }): Line | undefined => {
+	const centreLines = plan.links.map(({ a, b }): Line | undefined => {
 		const [from, to] = [circles[a], circles[b]];
 		return from === undefined || to === undefined ? undefined : { from, to };
 	});
-	const lines = ends.map((line) => line && betweenEdges(line));
+	const lines = centreLines.map((line) => line && trimToVertexEdges(line));
 	const typography = labelTypography(radius, viewport?.textScale);
 	// Vertices outside the viewport get no label, so zooming in reveals more detail.
 	const isVisible = circles.map((circle) => isInViewport(circle, viewport));
 	const visibleCount = isVisible.slice(0, nodeCount).filter(Boolean).length;
 	const triesAllSides = visibleCount <= allSidesNodesMax;
 	const isLineVisible = (line: Line): boolean => viewport === undefined || lengthWithin(line.from, line.to, viewport) > 0;
-	const visibleLines = triesAllSides ? ends.flatMap((line) => (line !== undefined && isLineVisible(line) ? [line] : [])) : [];
+	const visibleLines = triesAllSides ? centreLines.flatMap((line) => (line !== undefined && isLineVisible(line) ? [line] : [])) : [];
 	const kinds = plan.nodes.map(({ role, region }) => `${role} ${region}`);
-	const counts = new Map<string, number>();
-	for (const kind of kinds) counts.set(kind, (counts.get(kind) ?? 0) + 1);
+	const countByKind = new Map<string, number>();
+	for (const kind of kinds) countByKind.set(kind, (countByKind.get(kind) ?? 0) + 1);
 	// In a large block of similar nodes, labels on different sides would be attributed to the wrong node.
 	const sidesOf = (vertex: number): readonly LabelSide[] =>
-		triesAllSides && (counts.get(kinds[vertex] ?? "") ?? 0) <= allSidesKindSizeMax ? labelSides : ["below"];
+		triesAllSides && (countByKind.get(kinds[vertex] ?? "") ?? 0) <= allSidesKindSizeMax ? labelSides : ["below"];
 	const sizeOf = (vertex: number, level: LabelLevel): Size | undefined => {
 		if (isVisible[vertex] !== true) return undefined;
 		const name = names[vertex] ?? "";
@@ -249,9 +255,9 @@ export function layOutTopology(
 		// Scattered names would suggest that the other nodes have none.
 		if (level === 1 && (labelsCauseOverlap || overlapping.length > visibleCount * crowdedRatio)) levels.fill(0);
 		abbreviateToNumbers(placer, levels, texts, (node, text) => (isVisible[node] === true ? labelSize(1, text, typography, measure) : undefined));
-		const hasSpareLine = spareLines(placer, levels, (node) => labelSize(2, texts[node] ?? "", typography, measure), circles);
+		const hasSpareLine = findSpareLines(placer, levels, (node) => labelSize(2, texts[node] ?? "", typography, measure), circles);
 		const isUnlabelled = (node: number): boolean => isVisible[node] === true && levels[node] === 0;
-		const insides = insideNumbers(names.slice(0, nodeCount), isUnlabelled, radius, measure).map((inside, node) =>
+		const insides = layOutInsideNumbers(names.slice(0, nodeCount), isUnlabelled, radius, measure).map((inside, node) =>
 			isVisible[node] === true ? inside : undefined,
 		);
 		const withoutHeadings: TopologyLayout = {
@@ -288,7 +294,7 @@ function regionsOverlap(regions: readonly RegionBox[]): boolean {
 }
 
 /** Trims a link to the part between the edges of its vertices. */
-function betweenEdges({ from, to }: Line): Line | undefined {
+function trimToVertexEdges({ from, to }: Line): Line | undefined {
 	const [a, b] = [from as VertexCircle, to as VertexCircle];
 	const length = distance(a, b);
 	if (length <= a.radius + b.radius) return undefined;
@@ -312,12 +318,12 @@ export function placeLinkLabels(
 	sizePx: number,
 	measure: MeasureText,
 ): readonly (Point | undefined)[] {
-	const bodies = circles.map((circle) => boxAround(circle, { width: circle.radius * 2.3, height: circle.radius * 2.3 }));
+	const vertexBoxes = circles.map((circle) => boxAround(circle, { width: circle.radius * 2.3, height: circle.radius * 2.3 }));
 	const labelBoxes = labels.flatMap((label, vertex) => (label === undefined || levels[vertex] === 0 ? [] : [label.box]));
 	const titles = regions.map((region) => titleBox(region, measure));
-	const iconBoxes = icons.map((at) => boxAround(at, { width: linkIconPx, height: linkIconPx }));
+	const iconBoxes = icons.map((centre) => boxAround(centre, { width: linkIconPx, height: linkIconPx }));
 	const sizes = texts.map((text) => (text === "" ? undefined : { width: measure(text, sizePx, false) + 10, height: sizePx * 1.5 }));
-	return placeOnLines(lines, sizes, [...bodies, ...labelBoxes, ...titles, ...headings.map(({ box }) => box), ...iconBoxes]);
+	return placeOnLines(lines, sizes, [...vertexBoxes, ...labelBoxes, ...titles, ...headings.map(({ box }) => box), ...iconBoxes]);
 }
 
 const linkIconPx = 24;

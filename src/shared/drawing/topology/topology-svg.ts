@@ -42,7 +42,7 @@ export interface TopologySvgInput {
 }
 
 const marginPx = { side: 56, top: 46, bottom: 30 };
-const legendPx = 44;
+const legendHeightPx = 44;
 const flightsDrawnMax = 400;
 const linkLabelPx = 12;
 /** From this many links on, lines are thinner. */
@@ -60,9 +60,9 @@ class TopologyDrawing {
 		this.#input = input;
 		const positions = Array.from({ length: plan.nodes.length + plan.switches.length }, (_, vertex) => input.positions.get(vertex) ?? { x: 0, y: 0 });
 		const names = planIndexOf(plan).vertexNames;
-		const notable = notableNodes(input.view.nodes.map((nodeView, node) => this.#signalsOf(node, nodeView)));
-		const layOut = (at: readonly Point[]): TopologyLayout =>
-			prioritiseLabels(layOutTopology(plan, at, nodeRadius, names, textWidth), names, notable, textWidth);
+		const notable = notableNodes(input.view.nodes.map((nodeView, node) => this.#nodeSignals(node, nodeView)));
+		const layOut = (vertexPositions: readonly Point[]): TopologyLayout =>
+			prioritiseLabels(layOutTopology(plan, vertexPositions, nodeRadius, names, textWidth), names, notable, textWidth);
 		const { circles, labels, regions, headings } = layOut(positions);
 		const boxes = [
 			...regions,
@@ -70,12 +70,12 @@ class TopologyDrawing {
 			...labels.flatMap((label) => (label === undefined ? [] : [label.box])),
 			...circles.map(({ x, y, radius }) => ({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius })),
 		];
-		const edge = (of: (box: (typeof boxes)[number]) => number, pick: (...values: number[]) => number): number =>
-			boxes.length === 0 ? 0 : pick(...boxes.map(of));
-		const [left, right] = [edge((box) => box.left, Math.min), edge((box) => box.right, Math.max)];
-		const [top, bottom] = [edge((box) => box.top, Math.min), edge((box) => box.bottom, Math.max)];
+		const outermost = (coordinate: (box: (typeof boxes)[number]) => number, pick: (...values: number[]) => number): number =>
+			boxes.length === 0 ? 0 : pick(...boxes.map(coordinate));
+		const [left, right] = [outermost((box) => box.left, Math.min), outermost((box) => box.right, Math.max)];
+		const [top, bottom] = [outermost((box) => box.top, Math.min), outermost((box) => box.bottom, Math.max)];
 		this.#width = Math.max(760, right - left + marginPx.side * 2);
-		this.#height = Math.max(360, headingPx + marginPx.top + (bottom - top) + marginPx.bottom) + legendPx;
+		this.#height = Math.max(360, headingPx + marginPx.top + (bottom - top) + marginPx.bottom) + legendHeightPx;
 		const shift = { x: this.#width / 2 - (left + right) / 2, y: headingPx + marginPx.top - top };
 		this.#layout = layOut(positions.map(({ x, y }) => ({ x: x + shift.x, y: y + shift.y })));
 	}
@@ -115,7 +115,7 @@ class TopologyDrawing {
 		return nodeStateOf(view, { isLeader: leaders.has(node), isSuspected: suspectedBy.has(node) });
 	}
 
-	#signalsOf(node: number, nodeView: NodeView): NodeSignals {
+	#nodeSignals(node: number, nodeView: NodeView): NodeSignals {
 		const { nodeRoles, skewsUs } = this.#input;
 		const { utilisationRatio } = nodeView;
 		const [state, isSuspected, skewUs] = [this.#stateOf(node, nodeView), nodeRoles.suspectedBy.has(node), skewsUs[node] ?? 0];
@@ -144,19 +144,19 @@ class TopologyDrawing {
 	#partition(): string {
 		const { view, palette } = this.#input;
 		return groupOutlines(view.partition ?? [], this.#layout.circles, this.#layout.labels)
-			.map(({ corners: hull, groupIndex: index, letterPosition: letterAt }) => {
+			.map(({ corners, groupIndex, letterPosition }) => {
 				return (
 					element("path", {
-						d: polylinePath(hull, true),
-						fill: index === 0 ? palette.bad : palette.accent,
+						d: polylinePath(corners, true),
+						fill: groupIndex === 0 ? palette.bad : palette.accent,
 						"fill-opacity": 0.06,
 						stroke: palette.bad,
 						"stroke-width": 3,
 						"stroke-linejoin": "round",
-						"stroke-dasharray": groupDashes(index).join(" "),
+						"stroke-dasharray": groupDashes(groupIndex).join(" "),
 					}) +
-					element("circle", { cx: letterAt.x, cy: letterAt.y, r: 11, fill: palette.bad }) +
-					svgText(groupLetter(index), { x: letterAt.x, y: letterAt.y + 4.5, size: 13, weight: 700, anchor: "middle", fill: palette.raised })
+					element("circle", { cx: letterPosition.x, cy: letterPosition.y, r: 11, fill: palette.bad }) +
+					svgText(groupLetter(groupIndex), { x: letterPosition.x, y: letterPosition.y + 4.5, size: 13, weight: 700, anchor: "middle", fill: palette.raised })
 				);
 			})
 			.join("");
@@ -166,8 +166,8 @@ class TopologyDrawing {
 		const { plan, view, palette } = this.#input;
 		const { lines } = this.#layout;
 		const stateOf = (link: number): LinkState => {
-			const nodeView = view.links[link];
-			return nodeView === undefined ? "up" : linkStateOf(nodeView);
+			const linkView = view.links[link];
+			return linkView === undefined ? "up" : linkStateOf(linkView);
 		};
 		const texts = linkTexts(plan, view.links);
 		const icons = lines.map((line, link) => line && linkIconPosition(line, stateOf(link), view.links[link]?.forward === "cut"));
@@ -180,8 +180,8 @@ class TopologyDrawing {
 			const background = element("rect", { x: at.x - width / 2, y: at.y - 9, width, height: 18, rx: 4, fill: palette.paper, "fill-opacity": 0.92 });
 			return background + svgText(text, { x: at.x, y: at.y + 4, size: linkLabelPx, weight: 600, anchor: "middle", fill });
 		});
-		const drawn = lines.map((line, link) => (line === undefined ? "" : this.#line(line, stateOf(link))));
-		return [...drawn, ...labelElements, ...icons.map((at, link) => (at === undefined ? "" : this.#linkIcon(at, stateOf(link))))].join("");
+		const lineElements = lines.map((line, link) => (line === undefined ? "" : this.#line(line, stateOf(link))));
+		return [...lineElements, ...labelElements, ...icons.map((at, link) => (at === undefined ? "" : this.#linkIcon(at, stateOf(link))))].join("");
 	}
 
 	#line({ from, to }: Line, state: LinkState): string {
@@ -210,14 +210,14 @@ class TopologyDrawing {
 		const { circles, labels } = this.#layout;
 		const names = planIndexOf(plan).vertexNames;
 		return plan.switches
-			.map((node, index) => {
+			.map((planSwitch, index) => {
 				const vertex = plan.nodes.length + index;
 				const [circle, label] = [circles[vertex], labels[vertex]];
 				if (circle === undefined) return "";
 				const icon = element("path", { d: octagon(circle, circle.radius), fill: palette.surface, stroke: palette.soft, "stroke-width": 2.2 });
 				if (label === undefined || label.overlap > 0) return icon;
 				const x = (label.box.left + label.box.right) / 2;
-				return icon + svgText(names[vertex] ?? node.name, { x, y: label.box.top + 12.5, size: 11.5, weight: 600, anchor: "middle", fill: palette.soft });
+				return icon + svgText(names[vertex] ?? planSwitch.name, { x, y: label.box.top + 12.5, size: 11.5, weight: 600, anchor: "middle", fill: palette.soft });
 			})
 			.join("");
 	}
@@ -259,10 +259,10 @@ class TopologyDrawing {
 			const nodeView = view.nodes[node];
 			if (nodeView === undefined) return "";
 			const level = levels[node] ?? 0;
-			return skewTagText(this.#labelDataOf(node, this.#stateOf(node, nodeView), nodeView), level, level > 1 || hasSpareLine[node] === true);
+			return skewTagText(this.#labelData(node, this.#stateOf(node, nodeView), nodeView), level, level > 1 || hasSpareLine[node] === true);
 		});
-		const queues = new Set(view.nodes.flatMap((nodeView, node) => (estimateQueueLength(nodeView) > 0 ? [node] : [])));
-		return skewTags(this.#layout, texts, queues, textWidth)
+		const queuedNodes = new Set(view.nodes.flatMap((nodeView, node) => (estimateQueueLength(nodeView) > 0 ? [node] : [])));
+		return skewTags(this.#layout, texts, queuedNodes, textWidth)
 			.map((tag) => {
 				const { left, right, top, bottom } = tag.box;
 				const x = (left + right) / 2 + (tag.isAhead ? -1 : 1) * (skewTipPx / 2);
@@ -274,7 +274,7 @@ class TopologyDrawing {
 			.join("");
 	}
 
-	#labelDataOf(node: number, state: NodeState, nodeView: NodeView): NodeLabelData {
+	#labelData(node: number, state: NodeState, nodeView: NodeView): NodeLabelData {
 		const { skewsUs, nodeRoles, view } = this.#input;
 		const skewUs = skewsUs[node] ?? 0;
 		return {
@@ -292,7 +292,7 @@ class TopologyDrawing {
 		const { typography, levels, hasSpareLine } = this.#layout;
 		const level = levels[node] ?? 0;
 		if (level === 0) return "";
-		const lines = nodeLines(this.#labelDataOf(node, state, nodeView), level, level > 1 || hasSpareLine[node] === true);
+		const lines = nodeLines(this.#labelData(node, state, nodeView), level, level > 1 || hasSpareLine[node] === true);
 		const isInRegion = (plan.nodes[node]?.region ?? -1) >= 0;
 		const height = lines.length * typography.lineHeight;
 		const top = side === "below" ? box.top : side === "above" ? box.bottom - height : (box.top + box.bottom - height) / 2;
@@ -339,10 +339,10 @@ class TopologyDrawing {
 		const { palette } = this.#input;
 		const y = this.#height - 20;
 		let x = 28;
-		const entry = (icon: string, text: string, width: number): string => {
-			const drawn = icon + svgText(text, { x: x + width, y: y + 4, size: 12, fill: palette.soft });
-			x += width + textWidth(text, 12) + 26;
-			return drawn;
+		const entry = (icon: string, text: string, iconWidth: number): string => {
+			const markup = icon + svgText(text, { x: x + iconWidth, y: y + 4, size: 12, fill: palette.soft });
+			x += iconWidth + textWidth(text, 12) + 26;
+			return markup;
 		};
 		const iconFor = (form: MessageForm, isDuplicate = false): string => messageIcon({ form, isCopy: isDuplicate }, { x: x + 2, y }, palette);
 		return (
