@@ -22,7 +22,7 @@ export function fields<Shape extends z.core.$ZodLooseShape>(shape: Shape) {
 	});
 }
 
-interface Quantity {
+interface QuantitySpec {
 	/** Completes the message "expected ...". */
 	readonly expected: string;
 	readonly pattern: RegExp;
@@ -33,7 +33,7 @@ interface Quantity {
 	readonly rangeText: string;
 }
 
-function quantity({ expected, pattern, parse, min, max, rangeText }: Quantity) {
+function quantitySchema({ expected, pattern, parse, min, max, rangeText }: QuantitySpec) {
 	return z
 		.string({ error: `expected ${expected}` })
 		.overwrite(normaliseQuantity)
@@ -49,19 +49,22 @@ function quantity({ expected, pattern, parse, min, max, rangeText }: Quantity) {
 const dayUs = 86_400_000_000;
 
 /** Formats whole days as `365d` rather than `31536000s`. */
-function durationText(us: number): string {
+function formatDurationLimit(us: number): string {
 	return us !== 0 && us % dayUs === 0 ? `${us / dayUs}d` : formatDurationUs(us);
 }
 
 /** A duration of at least `minUs` and at most `maxUs`, in microseconds. */
 export function duration({ minUs = 0, maxUs = dayUs }: { readonly minUs?: number; readonly maxUs?: number } = {}) {
-	return quantity({
+	return quantitySchema({
 		expected: "a duration with its unit, such as 5ms or 2s",
 		pattern: /^[+-]?\d+(\.\d+)?(us|µs|ms|s|min|h|d)$/,
 		parse: tryParseDurationUs,
 		min: minUs,
 		max: maxUs,
-		rangeText: minUs === -maxUs ? `at most ${durationText(maxUs)} either way` : `at least ${durationText(minUs)} and at most ${durationText(maxUs)}`,
+		rangeText:
+			minUs === -maxUs
+				? `at most ${formatDurationLimit(maxUs)} either way`
+				: `at least ${formatDurationLimit(minUs)} and at most ${formatDurationLimit(maxUs)}`,
 	});
 }
 
@@ -88,7 +91,7 @@ export const ratio = z
 
 const ppmPattern = /^[+-]?\d+ppm$/;
 
-export const driftPpm = quantity({
+export const driftPpm = quantitySchema({
 	expected: "a drift in parts per million, such as 200ppm or -50ppm",
 	pattern: ppmPattern,
 	parse: tryParsePpm,
@@ -98,7 +101,7 @@ export const driftPpm = quantity({
 });
 
 /** Amplitude of a varying drift: non-negative, and too small to stop the clock. */
-export const swingPpm = quantity({
+export const swingPpm = quantitySchema({
 	expected: "parts per million, such as 50ppm",
 	pattern: ppmPattern,
 	parse: tryParsePpm,
@@ -107,7 +110,7 @@ export const swingPpm = quantity({
 	rangeText: "0ppm to 999999ppm",
 });
 
-export const bitsPerSecond = quantity({
+export const bitsPerSecond = quantitySchema({
 	expected: "a rate such as 100Mbit/s, or unlimited",
 	pattern: /^(\d+(\.\d+)?(bit|kbit|Mbit|Gbit)\/s|unlimited)$/,
 	parse: tryParseBitsPerSecond,
@@ -118,7 +121,7 @@ export const bitsPerSecond = quantity({
 
 const byteUnits = "(B|kB|MB|GB|KiB|MiB|GiB)";
 
-export const bytes = quantity({
+export const bytes = quantitySchema({
 	expected: "a size such as 64KiB or 10MB",
 	pattern: new RegExp(`^\\d+(\\.\\d+)?${byteUnits}$`),
 	parse: tryParseBytes,
@@ -127,7 +130,7 @@ export const bytes = quantity({
 	rangeText: "at most 1024GiB",
 });
 
-export const bytesPerSecond = quantity({
+export const bytesPerSecond = quantitySchema({
 	expected: "a rate such as 200MB/s, or unlimited",
 	pattern: new RegExp(`^(\\d+(\\.\\d+)?${byteUnits}/s|unlimited)$`),
 	parse: tryParseBytesPerSecond,

@@ -13,33 +13,35 @@ export interface VariantValues {
 	readonly unused: readonly string[];
 }
 
-type Fields = { readonly [key: string]: PlainValue | undefined };
+type RawMap = { readonly [key: string]: PlainValue | undefined };
 
-const fieldsOf = (value: PlainValue | undefined): Fields =>
-	typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array) ? (value as Fields) : {};
-const listOf = (value: PlainValue | undefined): readonly PlainValue[] => (Array.isArray(value) ? (value as readonly PlainValue[]) : []);
+const asMap = (value: PlainValue | undefined): RawMap =>
+	typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array) ? (value as RawMap) : {};
+const asList = (value: PlainValue | undefined): readonly PlainValue[] => (Array.isArray(value) ? (value as readonly PlainValue[]) : []);
 
 function collectReferences(value: PlainValue | undefined, names: Set<string>): void {
 	if (typeof value === "string") for (const [, name] of value.matchAll(/\$\{([^{}]*)\}/g)) names.add(name as string);
 	else if (Array.isArray(value)) for (const item of value as readonly PlainValue[]) collectReferences(item, names);
-	else for (const item of Object.values(fieldsOf(value))) collectReferences(item, names);
+	else for (const item of Object.values(asMap(value))) collectReferences(item, names);
 }
 
-/** True if the target matches every node of the entry. */
-function coversAll(target: string, node: Fields): boolean {
+/** True if the target matches every node of the entry, judged by three sample numbers of a group. */
+function matchesWholeGroup(target: string, node: RawMap): boolean {
 	if (target.startsWith("@")) return node.region === target.slice(1);
 	const name = String(node.name ?? "");
 	return [1, 2, 10].every((number) => globMatches(target, name.replace("{n}", String(number))));
 }
 
-/** A node's entry without the options that the variant replaces on all its nodes. */
-function withoutReplaced(node: PlainValue, overlays: readonly Fields[]): PlainValue {
-	const fields = fieldsOf(node);
-	const services = listOf(fields.services).map((use): PlainValue => {
-		const { service, config } = fieldsOf(use);
-		const covering = overlays.filter((overlay) => overlay.service === service && coversAll(String(overlay.nodes), fields));
-		const replaced = covering.flatMap((overlay) => Object.entries(fieldsOf(overlay.config)).flatMap(([key, value]) => (isMap(value) ? [] : [key])));
-		return Object.fromEntries(Object.entries(fieldsOf(config)).filter(([key]) => !replaced.includes(key))) as PlainValue;
+/** A node's entry without the config keys that the variant overrides on all of the entry's nodes. */
+function withoutOverriddenKeys(node: PlainValue, overrides: readonly RawMap[]): PlainValue {
+	const fields = asMap(node);
+	const services = asList(fields.services).map((serviceEntry): PlainValue => {
+		const { service, config } = asMap(serviceEntry);
+		const applicableOverrides = overrides.filter((override) => override.service === service && matchesWholeGroup(String(override.nodes), fields));
+		const overriddenKeys = applicableOverrides.flatMap((override) =>
+			Object.entries(asMap(override.config)).flatMap(([key, value]) => (isMap(value) ? [] : [key])),
+		);
+		return Object.fromEntries(Object.entries(asMap(config)).filter(([key]) => !overriddenKeys.includes(key))) as PlainValue;
 	});
 	return { ...fields, services } as PlainValue;
 }
@@ -54,13 +56,13 @@ function isMap(value: PlainValue | undefined): boolean {
  * @param variant the raw variant; undefined for the base lab
  */
 export function unusedParameters(data: PlainValue, variant: PlainValue | undefined, names: readonly string[]): readonly string[] {
-	const { parameters: _, variants: _others, nodes, scenario, story, ...rest } = fieldsOf(data);
-	const { parameters: _values, id: _id, title: _title, ...changes } = fieldsOf(variant);
+	const { parameters: _, variants: _others, nodes, scenario, story, ...rest } = asMap(data);
+	const { parameters: _values, id: _id, title: _title, ...changes } = asMap(variant);
 	const used = new Set<string>();
 	for (const value of Object.values(rest)) collectReferences(value, used);
 	for (const value of Object.values(changes)) collectReferences(value, used);
 	if ((changes.scenario ?? changes.story) === undefined) collectReferences(scenario ?? story, used);
-	const overlays = listOf(changes.services).map(fieldsOf);
-	for (const node of listOf(nodes)) collectReferences(withoutReplaced(node, overlays), used);
+	const overrides = asList(changes.services).map(asMap);
+	for (const node of asList(nodes)) collectReferences(withoutOverriddenKeys(node, overrides), used);
 	return names.filter((name) => !used.has(name));
 }

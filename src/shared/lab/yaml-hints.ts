@@ -2,8 +2,8 @@
 import { findTypo, type Typo } from "../typed-text.ts";
 
 /** The line that contains an offset, and its start. */
-function lineAt(text: string, at: number): { readonly line: string; readonly start: number } {
-	const start = at === 0 ? 0 : text.lastIndexOf("\n", at - 1) + 1;
+function lineAt(text: string, offset: number): { readonly line: string; readonly start: number } {
+	const start = offset === 0 ? 0 : text.lastIndexOf("\n", offset - 1) + 1;
 	const end = text.indexOf("\n", start);
 	return { line: text.slice(start, end < 0 ? undefined : end), start };
 }
@@ -20,11 +20,11 @@ const adviceByPattern: readonly (readonly [line: RegExp, advice: string])[] = [
 	[/^\s+\S/, "keys of the same level must start in the same column"],
 ];
 
-/** Suffix for a parse error at `at`, such as ` (type a space after the colon)`, or empty. */
-export function yamlAdvice(text: string, at: number): string {
-	const isInWord = text[at] === "{" && at > 0 && !/\s/.test(text[at - 1] as string);
+/** Suffix for a parse error at `offset`, such as ` (type a space after the colon)`, or empty. */
+export function yamlAdvice(text: string, offset: number): string {
+	const isInWord = text[offset] === "{" && offset > 0 && !/\s/.test(text[offset - 1] as string);
 	if (isInWord) return " (within { } or [ ], put quotes around a text that has braces in it)";
-	const { line } = lineAt(text, at);
+	const { line } = lineAt(text, offset);
 	const advice = adviceByPattern.find(([pattern]) => pattern.test(line))?.[1];
 	return advice === undefined ? "" : ` (${advice})`;
 }
@@ -32,9 +32,9 @@ export function yamlAdvice(text: string, at: number): string {
 /** Characters that are mistaken for YAML syntax: tabs, typographic dashes and quotes, full-width punctuation. */
 const lookAlikePattern = /^ *(?<tab>\t)|^\s*(?<dash>[‒–—―•·◦▪‣●○])\s|(?:^|[:,{[-])\s*(?<quote>[“”„«‘’‚])|(?<wide>[：，｛｝［］])/u;
 
-/** Finds such a character in the line of a parse error. */
-export function findTypoInLine(text: string, at: number): Typo | undefined {
-	const { line, start } = lineAt(text, at);
+/** Finds a look-alike character in the line of a parse error. */
+export function findTypoInLine(text: string, offset: number): Typo | undefined {
+	const { line, start } = lineAt(text, offset);
 	const match = lookAlikePattern.exec(line);
 	const groups = match?.groups;
 	if (match === null || groups === undefined) return undefined;
@@ -44,11 +44,11 @@ export function findTypoInLine(text: string, at: number): Typo | undefined {
 	return typo && { at: start + line.indexOf(character, match.index), message: typo.message };
 }
 
-/** Detects a decimal comma in a flow map, where `rate: 0,5` parses as a rate of 0 and a key `5`. @param at start of that key */
-export function findDecimalComma(text: string, at: number): Typo | undefined {
-	const number = /\d+,$/.exec(text.slice(Math.max(0, at - 20), at))?.[0];
-	const rest = /^\d[\d,]*/.exec(text.slice(at, at + 20))?.[0];
-	if (number === undefined || rest === undefined) return undefined;
-	const typo = findTypo(number + rest);
-	return typo && { at: at - 1, message: typo.message };
+/** Detects a decimal comma in a flow map, where `rate: 0,5` parses as a rate of 0 and a key `5`. @param offset start of that key */
+export function findDecimalComma(text: string, offset: number): Typo | undefined {
+	const digitsBefore = /\d+,$/.exec(text.slice(Math.max(0, offset - 20), offset))?.[0];
+	const digitsAfter = /^\d[\d,]*/.exec(text.slice(offset, offset + 20))?.[0];
+	if (digitsBefore === undefined || digitsAfter === undefined) return undefined;
+	const typo = findTypo(digitsBefore + digitsAfter);
+	return typo && { at: offset - 1, message: typo.message };
 }

@@ -21,7 +21,7 @@ const answerInput = z.strictObject({
 });
 export type AnswerInput = Infer<typeof answerInput>;
 
-/** Hands per option, before and after the class discussed the question. */
+/** Show-of-hands counts per option, before and after the class discussed the question. */
 export const votes = list(list(z.int().min(0).max(logLimits.hands), lessonLimits.options), 2);
 export type Votes = Infer<typeof votes>;
 
@@ -48,7 +48,7 @@ export const lessonAction = z.discriminatedUnion("kind", [
 	/** Discards the attempts at the tasks of one step. */
 	z.strictObject({ kind: z.literal("restart"), blocks: list(block, lessonLimits.blocks) }),
 	z.strictObject({ kind: z.literal("skip"), block }),
-	/** "Show me". */
+	/** The "Show me" button, which reveals the solution. */
 	z.strictObject({ kind: z.literal("reveal"), block }),
 	z.strictObject({ kind: z.literal("next"), to: step }),
 	z.strictObject({ kind: z.literal("back"), to: step }),
@@ -61,9 +61,11 @@ export const lessonAction = z.discriminatedUnion("kind", [
 	z.strictObject({
 		kind: z.literal("restore"),
 		step,
+		/** Index of the furthest step that was opened. */
 		reached: step,
 		isDone: z.boolean(),
 		answers: z.record(block, restoredAnswer),
+		/** Vote counts by block. */
 		hands: z.record(block, votes),
 	}),
 ]);

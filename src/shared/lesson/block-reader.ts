@@ -25,34 +25,34 @@ export interface BlockReaderDependencies {
 	readonly head: LessonHead;
 	readonly names: LabValidator;
 	readonly texts: TextReader;
-	/** Records a condition that the run must satisfy at this offset of the file. */
+	/** Records a claim: a condition that the run must satisfy at this offset of the file. `quorate lessons` verifies it. */
 	claim(condition: string, at: number): void;
 }
 
 export class BlockReader {
 	readonly #source: LessonSource;
 	readonly #head: LessonHead;
-	readonly #names: LabValidator;
-	readonly #texts: TextReader;
-	readonly #claim: BlockReaderDependencies["claim"];
-	readonly #questions = new Map<string, LessonBlock["kind"]>();
+	readonly #validator: LabValidator;
+	readonly #textReader: TextReader;
+	readonly #addClaim: BlockReaderDependencies["claim"];
+	readonly #questionKindById = new Map<string, LessonBlock["kind"]>();
 	/** Ids of the predictions that have a `result` block. */
 	readonly #predictionsWithResult = new Set<string>();
-	/** The `check` condition of each prediction, claimed at its `result` block. */
+	/** The `check` condition of each prediction. It becomes a claim at the prediction's `result` block. */
 	readonly #predictionChecks = new Map<string, string>();
 
 	constructor({ source, head, names, texts, claim }: BlockReaderDependencies) {
 		this.#source = source;
 		this.#head = head;
-		this.#names = names;
-		this.#texts = texts;
-		this.#claim = claim;
+		this.#validator = names;
+		this.#textReader = texts;
+		this.#addClaim = claim;
 	}
 
 	/** Call after the last directive. Reports predictions without a result. */
 	end(): void {
 		const { report, text } = this.#source;
-		for (const [id, kind] of this.#questions)
+		for (const [id, kind] of this.#questionKindById)
 			if (kind === "predict" && !this.#predictionsWithResult.has(id))
 				report(text.indexOf(`#${id}`), `the result of this prediction is never shown; add :::result{of=${id}}`);
 	}
@@ -70,12 +70,12 @@ export class BlockReader {
 		else if (!(validNames as readonly string[]).includes(name))
 			report(at, `unknown directive "${name}"${suggestionHint(name, [...leafNames, ...containerNames])}`);
 		else if (isContainer && !/(^|\n)[ \t]*:::+[ \t]*$/.test(text.slice(at, directive.end))) report(at, "expected a line with ::: where this ends");
-		else if (isContainer) return this.#containerBlock(name as ContainerName, directive);
-		else return this.#leafBlock(name as LeafName, directive);
+		else if (isContainer) return this.#readContainer(name as ContainerName, directive);
+		else return this.#readLeaf(name as LeafName, directive);
 		return undefined;
 	}
 
-	#parts({ children, at: start }: Directive): ContainerParts {
+	#splitContainer({ children, at: start }: Directive): ContainerParts {
 		const texts: string[] = [];
 		const items: { readonly text: string; readonly at: number }[] = [];
 		const quotes: string[] = [];
@@ -87,21 +87,21 @@ export class BlockReader {
 			else if (node.type === "list")
 				for (const item of node.children) {
 					const range = rangeOf(item as MarkdownNode);
-					items.push({ text: this.#texts.markdown(range.at, range.end), at: range.at });
+					items.push({ text: this.#textReader.markdown(range.at, range.end), at: range.at });
 				}
-			else if (node.type === "blockquote") quotes.push(this.#texts.markdown(at, end));
-			else texts.push(this.#texts.markdown(at, end));
+			else if (node.type === "blockquote") quotes.push(this.#textReader.markdown(at, end));
+			else texts.push(this.#textReader.markdown(at, end));
 		}
 		return { text: texts.join("\n\n"), items, quote: quotes.join("\n\n") };
 	}
 
-	#attributes<Name extends LeafName | ContainerName>(name: Name, directive: Directive): AttributesOf<Name> | undefined {
+	#readAttributes<Name extends LeafName | ContainerName>(name: Name, directive: Directive): AttributesOf<Name> | undefined {
 		const schema = { ...leaves, ...containers }[name];
 		const attributes = readShape(attributesSource(directive, this.#source), schema, directive.attributes, []) as AttributesOf<Name> | undefined;
 		const id = (attributes as { readonly id?: string } | undefined)?.id;
 		if (id === undefined) return attributes;
-		if (this.#questions.has(id)) this.#source.report(directive.at, `there is another question called ${id}`);
-		this.#questions.set(id, name as LessonBlock["kind"]);
+		if (this.#questionKindById.has(id)) this.#source.report(directive.at, `there is another question called ${id}`);
+		this.#questionKindById.set(id, name as LessonBlock["kind"]);
 		return attributes;
 	}
 
@@ -113,17 +113,17 @@ export class BlockReader {
 		return (position, message) => report(at + partOffset + position, message);
 	}
 
-	#labelOf({ label, at, name }: Directive, example: string): string {
+	#readLabel({ label, at, name }: Directive, example: string): string {
 		if (label.trim() === "") this.#source.report(at, `expected a text in brackets, such as ::${name}[${example}]`);
-		return this.#texts.plain(label);
+		return this.#textReader.plain(label);
 	}
 
-	#setup(directive: Directive, attributes: AttributesOf<"run">): RunSetup & { readonly seed: number | null } {
+	#resolveSetup(directive: Directive, attributes: AttributesOf<"run">): RunSetup & { readonly seed: number | null } {
 		const { lab, variant, parameters, seed } = this.#head;
 		const isOtherLab = attributes.lab !== undefined && attributes.lab !== lab;
 		if (attributes.lab === undefined && lab === undefined) this.#source.report(directive.at, "expected a lab, here or in the head, such as lab: front-door");
 		return {
-			lab: this.#names.labId(attributes.lab ?? lab ?? ""),
+			lab: this.#validator.labId(attributes.lab ?? lab ?? ""),
 			variant: attributes.variant ?? (isOtherLab ? null : (variant ?? null)),
 			parameters: { ...(isOtherLab ? {} : parameters), ...attributes.parameters },
 			seed: attributes.seed ?? seed ?? null,
@@ -140,114 +140,114 @@ export class BlockReader {
 		};
 	}
 
-	#until({ until, event, node }: { readonly until: number; readonly event?: string | undefined; readonly node?: string | undefined }) {
+	#stopCondition({ until, event, node }: { readonly until: number; readonly event?: string | undefined; readonly node?: string | undefined }) {
 		return { untilUs: until, waitFor: event === undefined ? null : ({ kind: "event", event: event as EventKind, node: node ?? null } as const) };
 	}
 
-	#leafBlock(name: LeafName, directive: Directive): LessonBlock | undefined {
+	#readLeaf(name: LeafName, directive: Directive): LessonBlock | undefined {
 		switch (name) {
 			case "run": {
-				const button = this.#labelOf(directive, "Start");
-				const attributes = this.#attributes("run", directive);
+				const button = this.#readLabel(directive, "Start");
+				const attributes = this.#readAttributes("run", directive);
 				if (attributes === undefined) {
-					this.#names.startUnknown();
+					this.#validator.startUnknown();
 					return undefined;
 				}
-				const setup = this.#setup(directive, attributes);
-				this.#names.start(setup, attributes.until, this.#setupReporter(directive));
-				return { kind: "run", button, ...setup, ...this.#until(attributes) };
+				const setup = this.#resolveSetup(directive, attributes);
+				this.#validator.start(setup, attributes.until, this.#setupReporter(directive));
+				return { kind: "run", button, ...setup, ...this.#stopCondition(attributes) };
 			}
 			case "continue": {
-				const button = this.#labelOf(directive, "Crash web-3");
-				const attributes = this.#attributes("continue", directive);
+				const button = this.#readLabel(directive, "Crash web-3");
+				const attributes = this.#readAttributes("continue", directive);
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
 				const { commands = [], until } = attributes;
-				for (const line of commands) this.#names.command(line, this.#attributeReporter(directive, "commands", line));
-				this.#names.advanceTo(until, this.#attributeReporter(directive, "until"));
-				return { kind: "continue", button, commands, ...this.#until(attributes) };
+				for (const line of commands) this.#validator.command(line, this.#attributeReporter(directive, "commands", line));
+				this.#validator.advanceTo(until, this.#attributeReporter(directive, "until"));
+				return { kind: "continue", button, commands, ...this.#stopCondition(attributes) };
 			}
 			case "show": {
-				const heading = this.#labelOf(directive, "Each server is less than half busy");
-				const attributes = this.#attributes("show", directive);
+				const heading = this.#readLabel(directive, "Each server is less than half busy");
+				const attributes = this.#readAttributes("show", directive);
 				if (attributes === undefined) return undefined;
 				const { view = "topology", highlight = [], hide = [] } = attributes;
 				if (!lessonViews.includes(view)) this.#attributeReporter(directive, "view")(0, `unknown view "${view}"${suggestionHint(view, lessonViews)}`);
-				for (const part of highlight) this.#names.part(part, this.#attributeReporter(directive, "highlight", part));
-				for (const part of hide) this.#names.part(part, this.#attributeReporter(directive, "hide", part));
+				for (const part of highlight) this.#validator.part(part, this.#attributeReporter(directive, "highlight", part));
+				for (const part of hide) this.#validator.part(part, this.#attributeReporter(directive, "hide", part));
 				return { kind: "show", view, heading, series: [], highlight, hide };
 			}
 			case "claim": {
-				const attributes = this.#attributes("claim", directive);
+				const attributes = this.#readAttributes("claim", directive);
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
-				this.#texts.condition(attributes.condition, this.#attributeReporter(directive, "condition"));
-				this.#claim(attributes.condition, directive.at);
+				this.#textReader.condition(attributes.condition, this.#attributeReporter(directive, "condition"));
+				this.#addClaim(attributes.condition, directive.at);
 				return undefined;
 			}
 			case "compare": {
-				const button = this.#labelOf(directive, "Compare");
-				const attributes = this.#attributes("compare", directive);
+				const button = this.#readLabel(directive, "Compare");
+				const attributes = this.#readAttributes("compare", directive);
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
-				const setup = this.#setup(directive, attributes);
-				this.#names.compare(setup, this.#setupReporter(directive));
-				return { kind: "compare", button, heading: attributes.heading ?? "", ...setup, ...this.#until(attributes) };
+				const setup = this.#resolveSetup(directive, attributes);
+				this.#validator.compare(setup, this.#setupReporter(directive));
+				return { kind: "compare", button, heading: attributes.heading ?? "", ...setup, ...this.#stopCondition(attributes) };
 			}
 		}
 	}
 
 	#requireRun({ at, name }: Directive): void {
-		if (!this.#names.hasRun) this.#source.report(at, `expected ::run before ::${name}`);
+		if (!this.#validator.hasRun) this.#source.report(at, `expected ::run before ::${name}`);
 	}
 
-	#containerBlock(name: ContainerName, directive: Directive): LessonBlock | undefined {
+	#readContainer(name: ContainerName, directive: Directive): LessonBlock | undefined {
 		const { at, label } = directive;
 		if (name === "note") {
-			this.#attributes(name, directive);
-			return { kind: "note", title: this.#labelOf(directive, "Textbook and reality"), text: this.#content(directive) };
+			this.#readAttributes(name, directive);
+			return { kind: "note", title: this.#readLabel(directive, "Textbook and reality"), text: this.#readBody(directive) };
 		}
 		if (name === "result") {
-			const { of = "" } = this.#attributes(name, directive) ?? {};
-			const predictions = [...this.#questions].flatMap(([id, kind]) => (kind === "predict" ? [id] : []));
+			const { of = "" } = this.#readAttributes(name, directive) ?? {};
+			const predictions = [...this.#questionKindById].flatMap(([id, kind]) => (kind === "predict" ? [id] : []));
 			if (of !== "" && !predictions.includes(of))
 				this.#attributeReporter(directive, "of")(0, `no prediction before this is called ${of}${suggestionHint(of, predictions)}`);
 			this.#predictionsWithResult.add(of);
-			const expected = this.#predictionChecks.get(of);
-			if (expected !== undefined) this.#claim(expected, at);
-			return { kind: "result", of, happened: this.#content(directive) };
+			const condition = this.#predictionChecks.get(of);
+			if (condition !== undefined) this.#addClaim(condition, at);
+			return { kind: "result", of, happened: this.#readBody(directive) };
 		}
-		if (name === "try") return this.#try(directive);
-		const parts = this.#parts(directive);
-		if (name === "chart") return this.#chart(directive, parts);
-		const isWait = name === "wait" || name === "task";
-		if (parts.text === "" && !isWait) this.#source.report(at, "expected a question");
+		if (name === "try") return this.#readTry(directive);
+		const parts = this.#splitContainer(directive);
+		if (name === "chart") return this.#readChart(directive, parts);
+		const hasGoal = name === "wait" || name === "task";
+		if (parts.text === "" && !hasGoal) this.#source.report(at, "expected a question");
 		if (label !== "") this.#source.report(at, `"${label}" belongs into the text below`);
-		const hints = parts.items.map((item) => item.text);
+		const itemTexts = parts.items.map((item) => item.text);
 		switch (name) {
 			case "predict": {
-				const attributes = this.#attributes(name, directive);
+				const attributes = this.#readAttributes(name, directive);
 				if (attributes?.check !== undefined) {
-					this.#texts.condition(attributes.check, this.#attributeReporter(directive, "check"));
+					this.#textReader.condition(attributes.check, this.#attributeReporter(directive, "check"));
 					this.#predictionChecks.set(attributes.id, attributes.check);
 				}
-				return attributes && { kind: "predict", id: attributes.id, text: parts.text, options: this.#options(directive, parts, { rightMax: 1 }) };
+				return attributes && { kind: "predict", id: attributes.id, text: parts.text, options: this.#readOptions(directive, parts, { rightMax: 1 }) };
 			}
 			case "choice": {
-				const attributes = this.#attributes(name, directive);
-				const options = this.#options(directive, parts, { rightMax: lessonLimits.options });
+				const attributes = this.#readAttributes(name, directive);
+				const options = this.#readOptions(directive, parts, { rightMax: lessonLimits.options });
 				if (attributes?.check !== undefined) {
-					this.#texts.condition(attributes.check, this.#attributeReporter(directive, "check"));
-					this.#claim(attributes.check, at);
+					this.#textReader.condition(attributes.check, this.#attributeReporter(directive, "check"));
+					this.#addClaim(attributes.check, at);
 				}
 				const severalRight = options.filter(({ isRight }) => isRight).length > 1;
 				return attributes && { kind: "choice", id: attributes.id, text: parts.text, severalRight, options };
 			}
 			case "number": {
-				const attributes = this.#attributes(name, directive);
+				const attributes = this.#readAttributes(name, directive);
 				if (attributes === undefined) return undefined;
-				const answer = this.#texts.expressionOf(attributes.answer);
-				if (!/^[+-]?\d+(\.\d+)?$/.test(answer)) this.#texts.value(attributes.answer, attributeAt(directive, "answer", this.#source.text));
+				const answer = this.#textReader.expressionOf(attributes.answer);
+				if (!/^[+-]?\d+(\.\d+)?$/.test(answer)) this.#textReader.value(attributes.answer, attributeAt(directive, "answer", this.#source.text));
 				return {
 					kind: "number",
 					id: attributes.id,
@@ -259,96 +259,96 @@ export class BlockReader {
 				};
 			}
 			case "order": {
-				const attributes = this.#attributes(name, directive);
+				const attributes = this.#readAttributes(name, directive);
 				if (parts.items.length < 2) this.#source.report(at, "expected a list in the right order, with at least two entries");
-				return attributes && { kind: "order", id: attributes.id, text: parts.text, items: hints, feedback: parts.quote };
+				return attributes && { kind: "order", id: attributes.id, text: parts.text, items: itemTexts, feedback: parts.quote };
 			}
 			case "write": {
-				const attributes = this.#attributes(name, directive);
+				const attributes = this.#readAttributes(name, directive);
 				if (parts.quote === "") this.#source.report(at, "expected a model answer: lines that begin with >");
-				return attributes && { kind: "write", id: attributes.id, text: parts.text, start: attributes.start ?? "", model: parts.quote, criteria: hints };
+				return attributes && { kind: "write", id: attributes.id, text: parts.text, start: attributes.start ?? "", model: parts.quote, criteria: itemTexts };
 			}
 			case "select": {
-				const attributes = this.#attributes(name, directive);
+				const attributes = this.#readAttributes(name, directive);
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
-				this.#names.selection(attributes.condition, this.#attributeReporter(directive, "condition"));
-				return { kind: "select", id: attributes.id, text: parts.text, condition: attributes.condition, hints, feedback: parts.quote };
+				this.#validator.selection(attributes.condition, this.#attributeReporter(directive, "condition"));
+				return { kind: "select", id: attributes.id, text: parts.text, condition: attributes.condition, hints: itemTexts, feedback: parts.quote };
 			}
 			case "wait":
 			case "task": {
-				const attributes = this.#attributes(name, directive);
+				const attributes = this.#readAttributes(name, directive);
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
 				const { solution, turn } = attributes;
-				const condition = this.#goalCondition(directive, attributes.condition);
+				const condition = this.#readGoalCondition(directive, attributes.condition);
 				if (solution.length === 0)
 					this.#attributeReporter(directive, "solution")(0, "expected the commands that reach the goal, such as crash web-1; crash web-2");
-				for (const line of solution) this.#names.command(delayOf(line).command, this.#attributeReporter(directive, "solution", delayOf(line).command));
-				this.#names.markTimeUnknown();
-				const goal = { text: parts.text, condition, hints, solution, ...(turn === undefined ? {} : { turnUs: turn }) };
+				for (const line of solution) this.#validator.command(delayOf(line).command, this.#attributeReporter(directive, "solution", delayOf(line).command));
+				this.#validator.markTimeUnknown();
+				const goal = { text: parts.text, condition, hints: itemTexts, solution, ...(turn === undefined ? {} : { turnUs: turn }) };
 				return "id" in attributes ? { kind: "task", id: attributes.id, ...goal, feedback: parts.quote } : { kind: "wait", ...goal };
 			}
 		}
 	}
 
 	/** Validates each part of a condition, and expands the names of values. */
-	#goalCondition(directive: Directive, rawText: string): string {
+	#readGoalCondition(directive: Directive, rawText: string): string {
 		const parts = conditionParts(rawText);
-		for (const part of parts) this.#texts.condition(part, this.#attributeReporter(directive, "condition", part));
-		return parts.map((part) => this.#texts.expressionOf(part)).join("; ");
+		for (const part of parts) this.#textReader.condition(part, this.#attributeReporter(directive, "condition", part));
+		return parts.map((part) => this.#textReader.expressionOf(part)).join("; ");
 	}
 
-	/** Later blocks continue the run that uses the solution's value. */
-	#try(directive: Directive): LessonBlock | undefined {
-		const button = this.#labelOf(directive, "Test it");
-		const attributes = this.#attributes("try", directive);
+	/** Reads a `try` block. Later blocks are validated against the run that uses the solution's value. */
+	#readTry(directive: Directive): LessonBlock | undefined {
+		const button = this.#readLabel(directive, "Test it");
+		const attributes = this.#readAttributes("try", directive);
 		if (attributes === undefined) {
-			this.#names.startUnknown();
+			this.#validator.startUnknown();
 			return undefined;
 		}
 		const { id, parameter, unit = "", solution, step = null, shows = "" } = attributes;
-		const setup = this.#setup(directive, attributes);
+		const setup = this.#resolveSetup(directive, attributes);
 		const report = this.#setupReporter(directive);
 		const parameters = parametersWith({ ...setup, parameter, unit }, solution);
-		this.#names.start({ ...setup, parameters }, attributes.until, (part, message) =>
+		this.#validator.start({ ...setup, parameters }, attributes.until, (part, message) =>
 			part === "parameters" ? this.#attributeReporter(directive, "parameter")(0, message) : report(part, message),
 		);
 		if (step === 0) this.#attributeReporter(directive, "step")(0, "expected a number above 0");
-		for (const { expression, at } of valuesIn(shows)) this.#texts.value(expression, attributeAt(directive, "shows", this.#source.text) + at);
-		const parts = this.#parts(directive);
+		for (const { expression, at } of valuesIn(shows)) this.#textReader.value(expression, attributeAt(directive, "shows", this.#source.text) + at);
+		const parts = this.#splitContainer(directive);
 		if (parts.text === "") this.#source.report(directive.at, "expected a question");
-		const condition = this.#goalCondition(directive, attributes.condition);
+		const condition = this.#readGoalCondition(directive, attributes.condition);
 		return {
 			kind: "try",
 			id,
 			text: parts.text,
 			button,
 			...setup,
-			...this.#until(attributes),
+			...this.#stopCondition(attributes),
 			parameter,
 			unit,
 			condition,
 			solution: String(solution),
 			step,
-			shows: this.#texts.plain(shows),
+			shows: this.#textReader.plain(shows),
 			hints: parts.items.map((item) => item.text),
 			feedback: parts.quote,
 		};
 	}
 
 	/** The Markdown body of a container. */
-	#content({ children, at }: Directive): string {
+	#readBody({ children, at }: Directive): string {
 		const [first, last] = [children[0], children.at(-1)];
 		if (first === undefined || last === undefined) {
 			this.#source.report(at, "expected a text below this");
 			return "";
 		}
-		return this.#texts.markdown(rangeOf(first).at, rangeOf(last).end);
+		return this.#textReader.markdown(rangeOf(first).at, rangeOf(last).end);
 	}
 
 	/** Parses options such as `- [x] Two`. An item's further lines are that option's feedback. */
-	#options({ at }: Directive, { items }: ContainerParts, { rightMax }: { readonly rightMax: number }): Extract<LessonBlock, { kind: "choice" }>["options"] {
+	#readOptions({ at }: Directive, { items }: ContainerParts, { rightMax }: { readonly rightMax: number }): Extract<LessonBlock, { kind: "choice" }>["options"] {
 		const { report } = this.#source;
 		const options = items.map((item) => {
 			const match = /^\[([ xX])\][ \t]+/.exec(item.text);
@@ -364,16 +364,16 @@ export class BlockReader {
 	}
 
 	/** Parses series such as ``- Answers a second: `throughput of visit` ``. */
-	#chart(directive: Directive, { items }: ContainerParts): LessonBlock | undefined {
-		this.#attributes("chart", directive);
+	#readChart(directive: Directive, { items }: ContainerParts): LessonBlock | undefined {
+		this.#readAttributes("chart", directive);
 		this.#requireRun(directive);
 		if (items.length === 0 || items.length > 6) this.#source.report(directive.at, "expected a list of 1 to 6 lines such as - Errors: `errors of visit`");
 		const series = items.flatMap((item) => {
 			const [, label = "", rawText = ""] = /^(.*?):?\s*`([^`]+)`$/s.exec(item.text) ?? [];
 			if (rawText === "") this.#source.report(item.at, "expected a name and an expression, such as Errors: `errors of visit`");
-			else this.#texts.value(rawText, item.at + this.#source.text.slice(item.at).indexOf("`") + 1);
-			return rawText === "" ? [] : [{ label: label.trim(), expression: this.#texts.expressionOf(rawText) }];
+			else this.#textReader.value(rawText, item.at + this.#source.text.slice(item.at).indexOf("`") + 1);
+			return rawText === "" ? [] : [{ label: label.trim(), expression: this.#textReader.expressionOf(rawText) }];
 		});
-		return { kind: "show", view: "chart", heading: this.#labelOf(directive, "Errors per second"), series, highlight: [], hide: [] };
+		return { kind: "show", view: "chart", heading: this.#readLabel(directive, "Errors per second"), series, highlight: [], hide: [] };
 	}
 }

@@ -1,4 +1,7 @@
-/** Schemas for a lesson's front matter (its "head") and for each directive's attributes. Pure. */
+/**
+ * Schemas for a lesson's front matter (its "head") and for each directive's attributes. A leaf directive (`::run`) is one line; a
+ * container directive (`:::choice`) has a body. Pure.
+ */
 import { z } from "zod";
 import { eventKinds } from "../event-schema.ts";
 import { duration, fields } from "../lab/values.ts";
@@ -77,12 +80,12 @@ const separatedList = (separator: RegExp) =>
 	);
 
 const commands = separatedList(/;/).optional();
-const until = {
+const stopAttributes = {
 	until: duration({ minUs: 1, maxUs: yearUs }),
 	event: z.enum(eventKinds as readonly [string, ...string[]], { error: "expected a kind of event, such as nodeCrashed" }).optional(),
 	node: text("a node", 63).optional(),
 };
-const setup = {
+const setupAttributes = {
 	lab: labName.optional(),
 	variant: id("the id of a variant").optional(),
 	/** `tokens=ignored think=50ms` */
@@ -93,25 +96,25 @@ const setup = {
 		.optional(),
 	seed: integerString("a whole number").optional(),
 	commands,
-	...until,
+	...stopAttributes,
 };
 const condition = text("a condition such as errors of visit >= 1", 2_000);
 const questionId = id("a name for the question, such as {#crash}");
 /** The solution is required, so that "Show me" can always finish the task. */
-const goal = { condition, solution: separatedList(/;/), turn: duration({ minUs: 0, maxUs: yearUs }).optional() };
+const goalAttributes = { condition, solution: separatedList(/;/), turn: duration({ minUs: 0, maxUs: yearUs }).optional() };
 /** The condition that justifies the right answer; verified by `quorate lessons`. */
 const check = text("a condition such as errors of visit >= 1", 2_000).optional();
 
 export const leaves = {
-	run: fields(setup),
-	continue: fields({ commands, ...until }),
+	run: fields(setupAttributes),
+	continue: fields({ commands, ...stopAttributes }),
 	show: fields({
 		view: text("topology, timeline or the name of a service with a view").optional(),
 		highlight: separatedList(/,/).optional(),
 		hide: separatedList(/[\s,]+/).optional(),
 	}),
 	claim: fields({ condition }),
-	compare: fields({ ...setup, heading: text("a heading").optional() }),
+	compare: fields({ ...setupAttributes, heading: text("a heading").optional() }),
 } as const;
 
 export const containers = {
@@ -127,11 +130,11 @@ export const containers = {
 	order: fields({ id: questionId }),
 	write: fields({ id: questionId, start: text("the first words of an answer", 1_000).optional() }),
 	select: fields({ id: questionId, condition: text("what to select, such as node web-3", 2_000) }),
-	wait: fields(goal),
-	task: fields({ id: questionId, ...goal }),
+	wait: fields(goalAttributes),
+	task: fields({ id: questionId, ...goalAttributes }),
 	try: fields({
 		id: questionId,
-		...setup,
+		...setupAttributes,
 		parameter: text("the name of a parameter, such as servers"),
 		unit: text("a unit").optional(),
 		condition,

@@ -14,7 +14,7 @@ export const expressionsInTexts = (texts: readonly string[]): readonly string[] 
 	...new Set(texts.flatMap((text) => valuesIn(text).map(({ expression }) => expression))),
 ];
 
-/** The Markdown of a block, by whether its values are read before the block or after it. */
+/** The Markdown texts of a block, grouped by whether their placeholders are evaluated before or after the block's run. */
 export function textsOf(block: LessonBlock): { readonly before: readonly string[]; readonly after: readonly string[] } {
 	switch (block.kind) {
 		case "run":

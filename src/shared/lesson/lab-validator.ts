@@ -16,20 +16,20 @@ export interface RunSetup {
 	readonly variant: string | null;
 	readonly parameters: { readonly [name: string]: string };
 	readonly commands: readonly string[];
-	/** The text of a lab file beside the lesson. It replaces the built-in lab. */
+	/** The text of a lab file in the lesson's folder. It replaces the built-in lab. */
 	readonly labText?: string | undefined;
 }
 
 /** @throws QuorateError as the lab compiler does */
 export type PlanOf = (setup: RunSetup) => Plan;
 
-/** Texts of the lab files beside a lesson, by file name. */
+/** Texts of the lab files in a lesson's folder, by file name. */
 export type LabFiles = { readonly [fileName: string]: string };
 
-type Report = (position: number, message: string) => void;
+type ErrorReporter = (position: number, message: string) => void;
 
 export class LabValidator {
-	readonly #planOf: PlanOf | undefined;
+	readonly #compilePlan: PlanOf | undefined;
 	#plan: Plan | undefined;
 	#atUs = 0;
 	/** A task has let the student advance the run, so its time is unknown. */
@@ -42,12 +42,15 @@ export class LabValidator {
 	readonly #fileNames = new Map<string, string>();
 	readonly #labFiles: LabFiles;
 
-	constructor(planOf: PlanOf | undefined, labFiles: LabFiles = {}) {
-		this.#planOf = planOf;
+	constructor(compilePlan: PlanOf | undefined, labFiles: LabFiles = {}) {
+		this.#compilePlan = compilePlan;
 		this.#labFiles = labFiles;
 	}
 
-	/** `./my-lab.yaml` gets the id `my-lab-yaml`, so it cannot shadow the built-in lab that it was copied from. */
+	/**
+	 * Registers a lab name and returns its id. `./my-lab.yaml` gets the id `my-lab-yaml`, so it cannot shadow the built-in lab that it
+	 * was copied from.
+	 */
 	labId(labName: string): string {
 		const fileName = labName.replace(/^\.\//, "");
 		const id = fileName.replace(".", "-");
@@ -56,7 +59,7 @@ export class LabValidator {
 	}
 
 	/** @throws QuorateError `lab-not-found` */
-	#labText(id: string): string | undefined {
+	#loadLabText(id: string): string | undefined {
 		const fileName = this.#fileNames.get(id);
 		if (fileName === undefined) return undefined;
 		const text = this.#labFiles[fileName];
@@ -87,9 +90,9 @@ export class LabValidator {
 	}
 
 	#compile(setup: RunSetup, report: (part: "lab" | "variant" | "parameters" | "commands", message: string) => void): Plan | undefined {
-		if (this.#planOf === undefined) return undefined;
+		if (this.#compilePlan === undefined) return undefined;
 		try {
-			return this.#planOf({ ...setup, labText: this.#labText(setup.lab) });
+			return this.#compilePlan({ ...setup, labText: this.#loadLabText(setup.lab) });
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
 			const part =
@@ -109,7 +112,7 @@ export class LabValidator {
 		this.#isTimeUnknown = true;
 	}
 
-	advanceTo(untilUs: number, report: Report): void {
+	advanceTo(untilUs: number, report: ErrorReporter): void {
 		if (this.#isTimeUnknown) report(0, "the run may be at a later time: the student let it go on; begin a new one with ::run");
 		if (untilUs < this.#atUs) report(0, `the run is at ${formatDurationUs(this.#atUs)} already`);
 		const endUs = this.#plan?.untilUs ?? Number.POSITIVE_INFINITY;
@@ -117,32 +120,32 @@ export class LabValidator {
 		this.#atUs = untilUs;
 	}
 
-	command(line: string, report: Report): void {
+	command(line: string, report: ErrorReporter): void {
 		this.#tryParse((plan) => parseCommand(line, plan), report);
 	}
 
-	value(expression: string, report: Report): void {
+	value(expression: string, report: ErrorReporter): void {
 		this.#tryParse((plan) => parseValueExpression(expression, plan), report);
 	}
 
 	/** Requires a boolean expression, that is, one with a comparison. */
-	condition(expression: string, report: Report): void {
+	condition(expression: string, report: ErrorReporter): void {
 		this.#tryParse((plan) => {
 			const { comparison } = parseValueExpression(expression, plan);
 			if (comparison === null) throw new GrammarError("check-invalid", "expected a comparison at the end, such as >= 1", expression.length, "");
 		}, report);
 	}
 
-	selection(text: string, report: Report): void {
+	selection(text: string, report: ErrorReporter): void {
 		this.#tryParse((plan) => parseSelection(text, plan), report);
 	}
 
 	/** Validates a node pattern (`web-*`) or a link (`server-1 server-2`). */
-	part(text: string, report: Report): void {
+	part(text: string, report: ErrorReporter): void {
 		this.#tryParse((plan) => (/\s/.test(text) ? parseSelection(`link ${text}`, plan) : parseNodes(text, plan)), report);
 	}
 
-	#tryParse(parse: (plan: Plan) => unknown, report: Report): void {
+	#tryParse(parse: (plan: Plan) => unknown, report: ErrorReporter): void {
 		if (this.#plan === undefined) return;
 		try {
 			parse(this.#plan);

@@ -1,7 +1,7 @@
 /** Ids for lessons that come from a teacher's files. Pure. */
 
 /** `Week 3.md` becomes `week-3`, or `week-3-2` if that is taken. */
-export function lessonIdFor(fileName: string, taken: readonly string[]): string {
+export function lessonIdFor(fileName: string, takenIds: readonly string[]): string {
 	const base =
 		fileName
 			.toLowerCase()
@@ -10,6 +10,6 @@ export function lessonIdFor(fileName: string, taken: readonly string[]): string 
 			.replace(/^[^a-z]+|-$/g, "")
 			.slice(0, 60) || "lesson";
 	let id = base;
-	for (let number = 2; taken.includes(id); number++) id = `${base}-${number}`;
+	for (let suffix = 2; takenIds.includes(id); suffix++) id = `${base}-${suffix}`;
 	return id;
 }

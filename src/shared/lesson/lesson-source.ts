@@ -37,7 +37,7 @@ const headPattern = /^---[ \t]*\r?\n([\s\S]*?\r?\n)?(---[ \t]*)(?:\r?\n|$)/;
  * Parses block structure only. Inline syntax is left to the renderer; here it would only cost time, and a lot of it for hostile
  * input.
  */
-const blocksOnly = {
+const blockSyntaxOnly = {
 	flow: directive().flow ?? {},
 	disable: {
 		null: [
@@ -58,13 +58,14 @@ const blocksOnly = {
 };
 
 /** Finds lists or quotes nested too deeply, and nested container directives, before the parser runs. */
-function findNestingError(text: string, headLines: number): { readonly line: number; readonly message: string } | undefined {
+function findNestingError(text: string, headLineCount: number): { readonly line: number; readonly message: string } | undefined {
 	const lines = text.split("\n");
 	let openContainer = "";
-	for (let index = headLines; index < lines.length; index++) {
+	for (let index = headLineCount; index < lines.length; index++) {
 		const line = lines[index] as string;
-		const markers = /^[\s>*+\d.)-]*/.exec(line)?.[0].match(/[>*+-]|\d+[.)]/g)?.length ?? 0;
-		if (markers > nestingMax && /[^-*_\s]/.test(line)) return { line: index + 1, message: `lists and quotations are nested deeper than ${nestingMax} levels` };
+		const markerCount = /^[\s>*+\d.)-]*/.exec(line)?.[0].match(/[>*+-]|\d+[.)]/g)?.length ?? 0;
+		if (markerCount > nestingMax && /[^-*_\s]/.test(line))
+			return { line: index + 1, message: `lists and quotations are nested deeper than ${nestingMax} levels` };
 		const [, colons, name = ""] = /^ {0,3}(:{3,})([a-z][\w-]*)?/i.exec(line) ?? [];
 		if (colons === undefined) continue;
 		if (name !== "" && openContainer !== "") return { line: index + 1, message: `expected a line with ::: first, where ${openContainer} ends` };
@@ -74,7 +75,7 @@ function findNestingError(text: string, headLines: number): { readonly line: num
 }
 
 /** Replaces visible characters with spaces, preserving offsets and line numbers. */
-function blank(text: string): string {
+function blankOut(text: string): string {
 	return text.replace(/[^\t\n\r ]/g, (character) => (normaliseLine(character) === "" || normaliseLineEnds(character) === "\n" ? character : " "));
 }
 
@@ -104,16 +105,16 @@ export function readLessonSource(rawText: string, fileName: string): LessonSourc
 	if (text.split("\n").length > lessonLimits.fileLines) fail(`1:1: the file has more than ${lessonLimits.fileLines} lines`);
 	const match = headPattern.exec(text);
 	if (match === null) fail(`1:1: expected the head of the lesson: a line with ---, then lines such as title: Split-brain, and another line with ---`);
-	const [frontMatter, , end = "---"] = match as RegExpExecArray;
-	const endAt = frontMatter.lastIndexOf(end);
+	const [frontMatter, , closingFence = "---"] = match as RegExpExecArray;
+	const closingFenceOffset = frontMatter.lastIndexOf(closingFence);
 	const nestingError = findNestingError(text, frontMatter.split("\n").length - 1);
 	if (nestingError !== undefined) fail(`${nestingError.line}:1: ${nestingError.message}`);
 
 	// Blanks the body instead of cutting it off, so that the YAML source has the same offsets as the file.
 	const { originalOffset } = normaliseText(original);
-	const head = readSource(original.slice(0, originalOffset(endAt)) + blank(original.slice(originalOffset(endAt))), fileName);
+	const head = readSource(original.slice(0, originalOffset(closingFenceOffset)) + blankOut(original.slice(originalOffset(closingFenceOffset))), fileName);
 	const body = " ".repeat(frontMatter.length - 1) + text.slice(frontMatter.length - 1);
-	const tree = fromMarkdown(body, { extensions: [blocksOnly], mdastExtensions: [directiveFromMarkdown()] });
+	const tree = fromMarkdown(body, { extensions: [blockSyntaxOnly], mdastExtensions: [directiveFromMarkdown()] });
 	return {
 		text,
 		head,
@@ -134,6 +135,7 @@ export function readLessonSource(rawText: string, fileName: string): LessonSourc
 export interface Directive {
 	readonly name: string;
 	readonly isContainer: boolean;
+	/** Start and end offset in the file. */
 	readonly at: number;
 	readonly end: number;
 	/** The raw text between the brackets. */
@@ -155,24 +157,24 @@ export function directiveOf(node: MarkdownNode, text: string): Directive | undef
 	const children = isContainer ? (node.children as MarkdownNode[]).filter((child) => !(child.type === "paragraph" && child.data?.directiveLabel === true)) : [];
 	const [line = ""] = text.slice(at, end).split(/\r?\n/, 1);
 	const attributes = Object.fromEntries(Object.entries(node.attributes ?? {}).map(([name, value]) => [name, value ?? ""]));
-	return { name: node.name, isContainer, at, end, label: labelIn(line), attributes, children };
+	return { name: node.name, isContainer, at, end, label: extractLabel(line), attributes, children };
 }
 
 /** The text between the first `[` and its matching `]`. */
-function labelIn(line: string): string {
+function extractLabel(line: string): string {
 	const start = /^\s*:+[\w-]+\[/.exec(line)?.[0].length ?? 0;
 	if (start === 0) return "";
 	let depth = 1;
-	for (let at = start; at < line.length; at++) {
-		if (line[at] === "\\") at++;
-		else if (line[at] === "[") depth++;
-		else if (line[at] === "]" && --depth === 0) return line.slice(start, at);
+	for (let index = start; index < line.length; index++) {
+		if (line[index] === "\\") index++;
+		else if (line[index] === "[") depth++;
+		else if (line[index] === "]" && --depth === 0) return line.slice(start, index);
 	}
 	return "";
 }
 
 /** Offset of an attribute's name. */
-function keyAt({ at, end }: Directive, name: string, text: string): number {
+function attributeNameOffset({ at, end }: Directive, name: string, text: string): number {
 	const [line = ""] = text.slice(at, end).split(/\r?\n/, 1);
 	return at + Math.max(0, line.search(new RegExp(`(?<=[{\\s])${name.replace(/\W/g, "\\$&")}\\b`)));
 }
@@ -192,7 +194,7 @@ export function attributesSource(directive: Directive, { text, head }: LessonSou
 		data,
 		problems: head.problems,
 		report: (path, message) => head.problems.add(offsetOf(path), message),
-		reportKey: (_, key, message) => head.problems.add(keyAt(directive, key, text), message),
+		reportKey: (_, key, message) => head.problems.add(attributeNameOffset(directive, key, text), message),
 		reportWithin: (path, _, position, message) => head.problems.add(offsetOf(path) + position, message),
 	};
 }
@@ -201,11 +203,11 @@ export function attributesSource(directive: Directive, { text, head }: LessonSou
 export function findMalformedDirective(rawText: string, names: readonly string[]): { readonly at: number; readonly message: string } | undefined {
 	const match = /^[ \t]*(:::*)([ \t]*)([\w-]*)([ \t]*)([[{]?)(.*)$/m.exec(rawText);
 	if (match === null) return undefined;
-	const [, colons = "", before = "", name = "", between = "", bracket = "", rest = ""] = match;
+	const [, colons = "", spaceBeforeName = "", name = "", spaceAfterName = "", bracket = "", rest = ""] = match;
 	const at = match.index;
-	if (name === "") return /^[ \t]*$/.test(before + rest + bracket) ? { at, message: `"${colons}" closes nothing here` } : undefined;
-	if (before !== "") return { at, message: `type ${colons}${name} without a space` };
-	if (between !== "" && bracket !== "") return { at, message: `type ${colons}${name}${bracket} without a space` };
+	if (name === "") return /^[ \t]*$/.test(spaceBeforeName + rest + bracket) ? { at, message: `"${colons}" closes nothing here` } : undefined;
+	if (spaceBeforeName !== "") return { at, message: `type ${colons}${name} without a space` };
+	if (spaceAfterName !== "" && bracket !== "") return { at, message: `type ${colons}${name}${bracket} without a space` };
 	if (!names.includes(name)) return { at, message: `unknown directive "${name}"${suggestionHint(name, names)}` };
 	return { at, message: `expected a line such as ${colons}${name}[Text]{name=value other="two words"}; a bracket or quotation mark may be missing` };
 }

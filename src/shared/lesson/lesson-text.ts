@@ -6,10 +6,10 @@ import { tryParseDurationUs } from "../units.ts";
 import type { Lesson } from "./lesson.ts";
 import { nounAfter } from "./noun-after-number.ts";
 
-const valuePattern = /(\\?)\{([^{}\n]{1,2000})\}/g;
-const valueAndWord = new RegExp(`${valuePattern.source}(?:( )([a-z]+))?`, "g");
+const placeholderPattern = /(\\?)\{([^{}\n]{1,2000})\}/g;
+const placeholderAndWordPattern = new RegExp(`${placeholderPattern.source}(?:( )([a-z]+))?`, "g");
 /** Characters that must be escaped in Markdown or HTML. */
-const special = /[\\`*_{}[\]()<>#+!|~&-]/g;
+const specialCharsPattern = /[\\`*_{}[\]()<>#+!|~&-]/g;
 
 export interface TextValue {
 	readonly expression: string;
@@ -19,21 +19,22 @@ export interface TextValue {
 
 /** The placeholders, in order of appearance. */
 export function valuesIn(markdown: string): readonly TextValue[] {
-	return [...markdown.matchAll(valuePattern)].flatMap(({ 1: backslash, 2: expression = "", index }) => {
+	return [...markdown.matchAll(placeholderPattern)].flatMap(({ 1: backslash, 2: expression = "", index }) => {
 		const leadingSpaces = expression.length - expression.trimStart().length;
 		return backslash === "" ? [{ expression: expression.trim(), at: index + 1 + leadingSpaces }] : [];
 	});
 }
 
 /**
- * Replaces the placeholders. @param textOf returns an expression's value as plain text @param lesson its language decides whether a
- * noun after a value is inflected
+ * Replaces the placeholders.
+ * @param getValueText returns an expression's value as plain text
+ * @param lesson its language decides whether a noun after a value is inflected
  */
-export function fillValues(markdown: string, textOf: (expression: string) => string, lesson: Pick<Lesson, "language"> = { language: "" }): string {
-	return markdown.replace(valueAndWord, (raw, backslash: string, expression: string, space = "", word = "") => {
+export function fillValues(markdown: string, getValueText: (expression: string) => string, lesson: Pick<Lesson, "language"> = { language: "" }): string {
+	return markdown.replace(placeholderAndWordPattern, (raw, backslash: string, expression: string, space = "", word = "") => {
 		if (backslash !== "") return raw;
-		const value = textOf(expression.trim());
-		return value.replace(special, "\\$&") + space + nounAfter(value, word, lesson);
+		const value = getValueText(expression.trim());
+		return value.replace(specialCharsPattern, "\\$&") + space + nounAfter(value, word, lesson);
 	});
 }
 
@@ -46,8 +47,8 @@ export function plainLineOf(markdown: string): string {
 }
 
 /** Rewrites the expression of each placeholder. */
-export function renameValues(markdown: string, expressionOf: (raw: string) => string): string {
-	return markdown.replace(valuePattern, (raw, backslash: string, expression: string) => (backslash === "" ? `{${expressionOf(expression.trim())}}` : raw));
+export function renameValues(markdown: string, rewrite: (raw: string) => string): string {
+	return markdown.replace(placeholderPattern, (raw, backslash: string, expression: string) => (backslash === "" ? `{${rewrite(expression.trim())}}` : raw));
 }
 
 /** The simulation time of a link such as `#6s`; undefined for any other link. */

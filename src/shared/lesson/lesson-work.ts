@@ -1,9 +1,10 @@
 /**
- * Folds an action log into the student's input per block. Needs neither the lesson nor a simulation, so lists of learners can
- * use it; engine.ts decides what the input achieves. Pure.
+ * Reduces an action log to the student's input per block. Needs neither the lesson nor a simulation, so lists of learners can use
+ * it; engine.ts evaluates the input. "Format 1" is the legacy progress format, which stored a snapshot instead of a log. Pure.
  */
 import type { ActionLog, ActionOf, AnswerInput, LessonAction, RecoveredRun, Votes } from "./action-log.ts";
 
+/** An action within a task: a command, or advancing simulation time. */
 export type Move = ActionOf<"command" | "advance">;
 
 export interface BlockWork {
@@ -13,7 +14,7 @@ export interface BlockWork {
 	readonly moves: readonly Move[];
 	/** How the block was closed, other than by an answer or by reaching its goal. */
 	readonly closedBy: "run" | "skip" | "reveal" | null;
-	/** Set while the block holds an answer that was accepted under format 1. */
+	/** Set while the block has an answer that was accepted under format 1. */
 	readonly restored: { readonly run: RecoveredRun | null } | null;
 	/** Log position of the last change, from 1; 0 if the block is untouched. */
 	readonly revision: number;
@@ -37,33 +38,33 @@ export interface LessonWork {
 export const untouched: BlockWork = { draft: null, attempts: [], moves: [], closedBy: null, restored: null, revision: 0 };
 
 export function foldLog(log: ActionLog): LessonWork {
-	const fold = new WorkFold();
-	for (const action of log) fold.apply(action);
-	return fold;
+	const reducer = new WorkReducer();
+	for (const action of log) reducer.apply(action);
+	return reducer;
 }
 
 /**
- * The log for a hand-in. It gives the same answers, without what the student took back: replaced drafts, changed answers and
- * restarted attempts.
+ * Compacts the log for a hand-in. The result yields the same answers, but omits replaced drafts, changed answers and restarted
+ * attempts.
  */
 export function compactLog(log: ActionLog): ActionLog {
-	const hasLaterInput = new Set<string>();
-	const isDiscarded = new Set<string>();
+	const blocksWithLaterInput = new Set<string>();
+	const discardedBlocks = new Set<string>();
 	const isNeeded = (action: LessonAction): boolean => {
-		if (action.kind === "restart") for (const block of action.blocks) isDiscarded.add(block);
+		if (action.kind === "restart") for (const block of action.blocks) discardedBlocks.add(block);
 		if (!("block" in action)) return action.kind !== "attach" && action.kind !== "back";
 		const { kind, block } = action;
-		if (isDiscarded.has(block) || (kind === "draft" && hasLaterInput.has(block))) return false;
-		if (kind === "reopen" && hasLaterInput.has(block)) isDiscarded.add(block);
-		if (kind === "draft" || kind === "answer") hasLaterInput.add(block);
+		if (discardedBlocks.has(block) || (kind === "draft" && blocksWithLaterInput.has(block))) return false;
+		if (kind === "reopen" && blocksWithLaterInput.has(block)) discardedBlocks.add(block);
+		if (kind === "draft" || kind === "answer") blocksWithLaterInput.add(block);
 		return true;
 	};
 	return log.toReversed().filter(isNeeded).reverse();
 }
 
-const inputOf = ({ chosen, text }: AnswerInput): AnswerInput => ({ chosen, text });
+const toAnswerInput = ({ chosen, text }: AnswerInput): AnswerInput => ({ chosen, text });
 
-class WorkFold implements LessonWork {
+class WorkReducer implements LessonWork {
 	step = -1;
 	reached = -1;
 	restoredSteps = 0;
@@ -73,18 +74,18 @@ class WorkFold implements LessonWork {
 	readonly votes = new Map<string, Votes>();
 	readonly sessions = new Set<string>();
 	/** Blocks with input from the log itself, as opposed to a snapshot. */
-	readonly #edited = new Set<string>();
+	readonly #editedBlocks = new Set<string>();
 	#revision = 0;
 
 	apply(action: LessonAction): void {
 		this.#revision++;
-		if (action.kind === "draft" || action.kind === "answer" || action.kind === "command") this.#edited.add(action.block);
+		if (action.kind === "draft" || action.kind === "answer" || action.kind === "command") this.#editedBlocks.add(action.block);
 		switch (action.kind) {
 			case "draft":
-				this.#update(action.block, () => ({ draft: inputOf(action) }));
+				this.#update(action.block, () => ({ draft: toAnswerInput(action) }));
 				break;
 			case "answer":
-				this.#update(action.block, ({ attempts }) => ({ draft: null, attempts: [...attempts, inputOf(action)], restored: null }));
+				this.#update(action.block, ({ attempts }) => ({ draft: null, attempts: [...attempts, toAnswerInput(action)], restored: null }));
 				break;
 			case "reopen":
 				this.#update(action.block, ({ draft, attempts }) => ({ ...untouched, draft: attempts.at(-1) ?? draft }));
@@ -138,14 +139,14 @@ class WorkFold implements LessonWork {
 		this.reached = Math.max(this.reached, reached);
 		this.restoredSteps = Math.max(this.restoredSteps, reached);
 		this.isDone ||= isDone;
-		for (const [block, counted] of Object.entries(hands)) if (!this.votes.has(block)) this.votes.set(block, counted);
+		for (const [block, voteCounts] of Object.entries(hands)) if (!this.votes.has(block)) this.votes.set(block, voteCounts);
 		for (const [block, answer] of Object.entries(answers)) {
-			if (this.#edited.has(block)) continue;
+			if (this.#editedBlocks.has(block)) continue;
 			const { restored } = this.blocks.get(block) ?? untouched;
-			if (!answer.isGiven) this.#update(block, () => ({ draft: inputOf(answer) }));
+			if (!answer.isGiven) this.#update(block, () => ({ draft: toAnswerInput(answer) }));
 			else
 				this.#update(block, () => ({
-					attempts: [inputOf(answer)],
+					attempts: [toAnswerInput(answer)],
 					restored: { run: answer.run ?? restored?.run ?? null },
 					closedBy: answer.wasShown ? "reveal" : null,
 				}));

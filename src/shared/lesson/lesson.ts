@@ -20,7 +20,7 @@ const label = text(200);
 export const eventBreakpoint = z.strictObject({ kind: z.literal("event"), event: kind, node: text(63).nullable() });
 
 /** The run stops at `untilUs`, or at the `waitFor` event if that comes first. */
-const until = { untilUs: timeUs, waitFor: eventBreakpoint.nullable() };
+const stopFields = { untilUs: timeUs, waitFor: eventBreakpoint.nullable() };
 
 export const labSetup = {
 	lab: id,
@@ -31,7 +31,7 @@ export const labSetup = {
 };
 
 /** A new run from time 0. With a null seed it uses the student's. */
-const setup = { ...labSetup, seed: z.int().min(0).nullable(), ...until };
+const runFields = { ...labSetup, seed: z.int().min(0).nullable(), ...stopFields };
 
 const option = z.strictObject({
 	text: markdown,
@@ -41,10 +41,10 @@ const option = z.strictObject({
 });
 
 /** A goal that the student must reach before the next step. */
-const goal = {
+const goalFields = {
 	/** `errors of visit >= 1`, `crashes of web-* >= 1`: several are separated by semicolons, and must all be true. */
 	condition: line,
-	/** One more is shown every 30 seconds. */
+	/** One more hint is shown every 30 seconds. */
 	hints: list(markdown, 5),
 	/**
 	 * Commands that "Show me" issues at the run's current time, before running until the condition is true. They may have a delay: `3s
@@ -55,15 +55,15 @@ const goal = {
 	turnUs: timeUs.optional(),
 };
 
-const question = { id, text: markdown };
+const questionFields = { id, text: markdown };
 
-const choice = z.strictObject({ kind: z.literal("choice"), ...question, severalRight: z.boolean(), options: list(option, lessonLimits.options) });
+const choice = z.strictObject({ kind: z.literal("choice"), ...questionFields, severalRight: z.boolean(), options: list(option, lessonLimits.options) });
 /** `answer` is a number or an expression. */
-const number = z.strictObject({ kind: z.literal("number"), ...question, answer: line, tolerance: z.number().min(0), unit: label, feedback: markdown });
+const number = z.strictObject({ kind: z.literal("number"), ...questionFields, answer: line, tolerance: z.number().min(0), unit: label, feedback: markdown });
 /** `items` are in the right order; the page shuffles them. */
-const order = z.strictObject({ kind: z.literal("order"), ...question, items: list(markdown, lessonLimits.options), feedback: markdown });
+const order = z.strictObject({ kind: z.literal("order"), ...questionFields, items: list(markdown, lessonLimits.options), feedback: markdown });
 /** Free text, which the student compares with the model answer. Not marked automatically. */
-const write = z.strictObject({ kind: z.literal("write"), ...question, start: markdown, model: markdown, criteria: list(markdown, 10) });
+const write = z.strictObject({ kind: z.literal("write"), ...questionFields, start: markdown, model: markdown, criteria: list(markdown, 10) });
 
 /** Questions that need no run, so a later lesson can repeat them. */
 const earlierQuestion = z.discriminatedUnion("kind", [choice, number, order, write]);
@@ -71,9 +71,9 @@ const earlierQuestion = z.discriminatedUnion("kind", [choice, number, order, wri
 const block = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("text"), text: markdown }),
 	/** Starts a run. `run`, `continue` and `compare` end their step: the next step opens when the run stops. */
-	z.strictObject({ kind: z.literal("run"), button: label, ...setup }),
+	z.strictObject({ kind: z.literal("run"), button: label, ...runFields }),
 	/** Issues commands at the run's current time, then continues it. */
-	z.strictObject({ kind: z.literal("continue"), button: label, commands: list(line, 100), ...until }),
+	z.strictObject({ kind: z.literal("continue"), button: label, commands: list(line, 100), ...stopFields }),
 	/** Selects the view of the run, until a later `show`. A step displays at most two, one below the other. */
 	z.strictObject({
 		kind: z.literal("show"),
@@ -89,7 +89,7 @@ const block = z.discriminatedUnion("kind", [
 		hide: list(label, 50),
 	}),
 	/** A single-choice prediction, made before the result is visible. Not scored. */
-	z.strictObject({ kind: z.literal("predict"), ...question, options: list(option, lessonLimits.options) }),
+	z.strictObject({ kind: z.literal("predict"), ...questionFields, options: list(option, lessonLimits.options) }),
 	/** Shows the prediction `of` and its feedback next to the actual outcome. */
 	z.strictObject({ kind: z.literal("result"), of: id, happened: markdown }),
 	choice,
@@ -100,20 +100,20 @@ const block = z.discriminatedUnion("kind", [
 	 * The student selects something in the drawing. `condition` defines the matches (see selection.ts): `node web-3`, `link server-1
 	 * server-2`, `event nodeCrashed`, `fact pair.record with was`. "Show me" selects the first match.
 	 */
-	z.strictObject({ kind: z.literal("select"), ...question, condition: line, hints: list(markdown, 5), feedback: markdown }),
+	z.strictObject({ kind: z.literal("select"), ...questionFields, condition: line, hints: list(markdown, 5), feedback: markdown }),
 	/** The next step opens when the condition is true. */
-	z.strictObject({ kind: z.literal("wait"), text: markdown, ...goal }),
+	z.strictObject({ kind: z.literal("wait"), text: markdown, ...goalFields }),
 	/** Like `wait`, but with an id and feedback: "Make two servers write." */
-	z.strictObject({ kind: z.literal("task"), ...question, ...goal, feedback: markdown }),
+	z.strictObject({ kind: z.literal("task"), ...questionFields, ...goalFields, feedback: markdown }),
 	/**
-	 * The student tries values for a parameter, each of which starts a run. The next block opens once the condition holds at the end
+	 * The student tries values for a parameter, each of which starts a run. The next block opens once the condition is true at the end
 	 * of a run; the lesson continues with that run.
 	 */
 	z.strictObject({
 		kind: z.literal("try"),
-		...question,
+		...questionFields,
 		button: label,
-		...setup,
+		...runFields,
 		parameter: label,
 		/** Shown after the input field. A time unit or percent sign is also appended to the value; see parameter-value.ts. */
 		unit: label,
@@ -128,7 +128,7 @@ const block = z.discriminatedUnion("kind", [
 		feedback: markdown,
 	}),
 	/** Shows a second run, with the same seed, next to the current one. */
-	z.strictObject({ kind: z.literal("compare"), button: label, ...setup, heading: markdown }),
+	z.strictObject({ kind: z.literal("compare"), button: label, ...runFields, heading: markdown }),
 	/** An aside, such as "Textbook and reality". */
 	z.strictObject({ kind: z.literal("note"), title: label, text: markdown }),
 ]);
@@ -165,9 +165,9 @@ export const lesson = z.strictObject({
 	/** Definitions of the clickable terms. */
 	terms: z.record(label, markdown),
 	steps: list(step, lessonLimits.steps).min(1),
-	/** For the summary page. Without it, the page shows `goals` and `terms`. */
+	/** For the summary page; `called` lists the technical terms. Without a recap, the page shows `goals` and `terms`. */
 	recap: z.strictObject({ learned: list(markdown, 10), called: list(label, 10), realSystem: markdown }).optional(),
-	/** Texts of the lab files beside the lesson, by the id that its runs use. */
+	/** Texts of the lab files in the lesson's folder, by the id that its runs use. */
 	labs: z.record(id, text(lessonLimits.fileChars)).optional(),
 });
 

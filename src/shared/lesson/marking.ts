@@ -5,14 +5,14 @@ import type { BlockOf } from "./lesson.ts";
 import { type RunPoint, type Simulated, valuesAt } from "./simulation.ts";
 import { ambiguityOf, type NumberProblem, readPrintedNumber, readTypedNumber } from "./typed-number.ts";
 
-/** A problem means that the answer is neither right nor wrong. */
+/** The result of checking an answer. A `NumberProblem` means that the input could not be evaluated, so it is neither right nor wrong. */
 export type Verdict = { readonly isRight: boolean } | NumberProblem;
 
 export const isRight = (verdict: Verdict | null): boolean => verdict !== null && "isRight" in verdict && verdict.isRight;
 
-const noValue: NumberProblem = { problem: "This run has no answer to the question." };
+const noAnswerProblem: NumberProblem = { problem: "This run has no answer to the question." };
 
-/** The right number, rounded as the page shows it: students answer with what they see. */
+/** The correct number, rounded as the page displays it, because students answer with the displayed value. */
 export function* expectedNumber({ answer, unit }: BlockOf<"number">, point: RunPoint | null): Simulated<ReturnType<typeof readPrintedNumber>> {
 	const printed = isExpression(answer) ? (yield* valuesAt(point, [answer])).get(answer)?.text : answer;
 	return readPrintedNumber(printed ?? "", unit);
@@ -23,17 +23,17 @@ export function* firstSelection({ condition }: BlockOf<"select">, point: RunPoin
 	return point === null ? "" : (yield { kind: "selection", point, condition, selected: null }).text;
 }
 
-function* judgeNumber(question: BlockOf<"number">, typed: string, point: RunPoint | null): Simulated<Verdict> {
+function* checkNumber(question: BlockOf<"number">, typed: string, point: RunPoint | null): Simulated<Verdict> {
 	const expected = yield* expectedNumber(question, point);
-	if (expected === null) return noValue;
-	const read = readTypedNumber(typed, expected.unit);
-	if ("problem" in read) return read;
-	const fits = (value: number): boolean => Math.abs(value - expected.value) <= question.tolerance + 1e-9;
-	if (fits(read.value) || (expected.unit === "" && read.unit === "%" && fits(read.value / 100))) return { isRight: true };
-	return read.alternative !== null && fits(read.alternative) ? ambiguityOf(read.value, read.alternative) : { isRight: false };
+	if (expected === null) return noAnswerProblem;
+	const parsed = readTypedNumber(typed, expected.unit);
+	if ("problem" in parsed) return parsed;
+	const isWithinTolerance = (value: number): boolean => Math.abs(value - expected.value) <= question.tolerance + 1e-9;
+	if (isWithinTolerance(parsed.value) || (expected.unit === "" && parsed.unit === "%" && isWithinTolerance(parsed.value / 100))) return { isRight: true };
+	return parsed.alternative !== null && isWithinTolerance(parsed.alternative) ? ambiguityOf(parsed.value, parsed.alternative) : { isRight: false };
 }
 
-/** @param point the state of the run at the question */
+/** @param point the run and simulation time that the question refers to */
 export function* judge(question: BlockOf<"choice" | "number" | "order" | "select">, { chosen, text }: AnswerInput, point: RunPoint | null): Simulated<Verdict> {
 	switch (question.kind) {
 		case "choice":
@@ -41,8 +41,8 @@ export function* judge(question: BlockOf<"choice" | "number" | "order" | "select
 		case "order":
 			return { isRight: question.items.every((item, position) => question.items[chosen[position] ?? -1] === item) };
 		case "number":
-			return yield* judgeNumber(question, text, point);
+			return yield* checkNumber(question, text, point);
 		case "select":
-			return point === null ? noValue : { isRight: (yield { kind: "selection", point, condition: question.condition, selected: text }).ok };
+			return point === null ? noAnswerProblem : { isRight: (yield { kind: "selection", point, condition: question.condition, selected: text }).ok };
 	}
 }

@@ -29,9 +29,9 @@ test("numbers are substituted in texts, answers and parameters; the first row is
 		{ visitors: 400, spare: 2 },
 		{ visitors: 600, spare: 1 },
 	]);
-	const questionOf = (source: string) => parseLesson({ text: source, fileName: "a.md", id: "a", language: "en" }).lesson.steps[1]?.blocks[0];
-	expect(questionOf(text)).toMatchObject({ answer: "2", text: expect.stringMatching(/^400 visitors .* \{errors of visit\} got/) });
-	expect(questionOf(withNumbers(text, rows[1]))).toMatchObject({ answer: "1", text: expect.stringMatching(/^600 visitors/) });
+	const parseQuestion = (source: string) => parseLesson({ text: source, fileName: "a.md", id: "a", language: "en" }).lesson.steps[1]?.blocks[0];
+	expect(parseQuestion(text)).toMatchObject({ answer: "2", text: expect.stringMatching(/^400 visitors .* \{errors of visit\} got/) });
+	expect(parseQuestion(withNumbers(text, rows[1]))).toMatchObject({ answer: "1", text: expect.stringMatching(/^600 visitors/) });
 });
 
 test("all rows of numbers must have the same names", () => {

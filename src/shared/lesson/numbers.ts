@@ -12,7 +12,7 @@ export type LessonNumbers = { readonly [name: string]: unknown };
 
 const headPattern = /^\ufeff?---\r?\n([\s\S]*?)\r?\n---/;
 
-/** The `numbers` rows of the front matter. Empty if it is invalid; the lesson parser reports that. */
+/** The `numbers` rows of the front matter. Empty if the front matter is invalid; the lesson parser reports that. */
 export function numbersIn(text: string): readonly LessonNumbers[] {
 	try {
 		const head = parse(headPattern.exec(text)?.[1] ?? "") as { readonly numbers?: unknown } | null;

@@ -6,4 +6,4 @@ test("time units and percent signs are appended to the value, but nouns are not"
 	expect(["ms", "%", "servers", ""].map(withUnit)).toEqual(["1.5ms", "1.5%", "1.5", "1.5"].map((x) => ({ cores: "2", x })));
 });
 
-test("neighbours have no floating-point error", () => expect(neighboursOf(0.2, 0.1)).toEqual([0.1, 0.3]));
+test("adjacent values have no floating-point error", () => expect(neighboursOf(0.2, 0.1)).toEqual([0.1, 0.3]));

@@ -6,15 +6,15 @@ import type { PlanOf } from "./lab-validator.ts";
 import { lesson as lessonSchema } from "./lesson.ts";
 import { type ParsedLesson, parseLesson } from "./parse-lesson.ts";
 
-const planOf: PlanOf = ({ lab, variant, parameters, commands }) => {
+const compilePlan: PlanOf = ({ lab, variant, parameters, commands }) => {
 	if (!labIds.includes(lab)) throw new QuorateError("lab-not-found", `no lab is called "${lab}"`);
 	return labPlan(lab, { variant: variant ?? undefined, parameters, story: commands });
 };
 
-const parse = (text: string): ParsedLesson => parseLesson({ text, fileName: "lesson.md", id: "test", language: "en", planOf });
+const parse = (text: string): ParsedLesson => parseLesson({ text, fileName: "lesson.md", id: "test", language: "en", planOf: compilePlan });
 
 /** The error messages for a lesson, without the file name. */
-function errorsOf(text: string): readonly string[] {
+function parseErrors(text: string): readonly string[] {
 	try {
 		parse(text);
 	} catch (error) {
@@ -188,12 +188,12 @@ describe("parseLesson", () => {
 	});
 
 	test("ignores differences in line endings, spaces, invisible characters and quotation marks", () => {
-		const typed = allDirectives
+		const withLookAlikes = allDirectives
 			.replaceAll('"1s crash web-1"', "“1s crash web-1”")
 			.replaceAll("crash it", "crash\u00a0it")
 			.replaceAll("## ", "##\u00a0")
 			.replaceAll("Select", "Se\u00adlect");
-		expect(parse(`\ufeff${typed}`).lesson).toEqual(parse(allDirectives).lesson);
+		expect(parse(`\ufeff${withLookAlikes}`).lesson).toEqual(parse(allDirectives).lesson);
 		expect(parse(allDirectives.replaceAll("\n", "\r\n")).lesson).toEqual(parse(allDirectives).lesson);
 		expect(parse(allDirectives.replaceAll("\n", "\r")).lesson).toEqual(parse(allDirectives).lesson);
 	});
@@ -247,7 +247,7 @@ test("a try block starts a run that later blocks can continue", () => {
 	]);
 });
 
-const body = (text: string): string => `${head}\n## A\n\n::run[Start]{until=5s}\n\n## B\n\n${text}\n`;
+const lessonWithBody = (text: string): string => `${head}\n## A\n\n::run[Start]{until=5s}\n\n## B\n\n${text}\n`;
 
 describe("errors are reported with line and column", () => {
 	test.each([
@@ -259,30 +259,34 @@ describe("errors are reported with line and column", () => {
 			'4:6: no lab is called "frnt-door"',
 		],
 		["a value before the first run", minimalLesson, "12:19: there is no value before the first run"],
-		["a directive", body("::rnu[Start]{until=5s}"), '16:1: unknown directive "rnu"; did you mean run?'],
-		["a directive with a space", body(":: run[Start]{until=5s}"), "16:1: type ::run without a space"],
-		["a directive with too few colons", body("::predict{#a}"), "16:1: type :::predict with three colons"],
-		["a directive without its end", body(":::note[A]\nText"), "16:1: expected a line with ::: where this ends"],
-		["a nested directive", body(":::note[A]\nText\n\n:::note[B]\nText\n:::"), "19:1: expected a line with ::: first, where :::note ends"],
-		["an attribute", body("::continue[Go]{untill=6s}"), '16:16: unknown key "untill"; did you mean until?'],
-		["a duration", body("::continue[Go]{until=6}"), "16:22: expected a duration with its unit"],
-		["a lab given by a path", body('::run[Go]{lab="../my-lab/lab.yaml" until=6s}'), "16:16: expected the id of a lab"],
-		["a time in the past", body("::continue[Go]{until=4s}"), "16:22: the run is at 5s already"],
-		["a time after the end", body("::continue[Go]{until=30s}"), "16:22: the run ends at 20s"],
-		["a command", body('::continue[Go]{commands="heal; crsh web-1" until=6s}'), '16:32: expected a command, but "crsh" is written; did you mean crash?'],
-		["a node", body("::show[A]{highlight=wbe-1}"), "16:21: expected a node"],
-		["a value", body("Some {errors of vist}."), '16:17: expected the name of a span, but "vist" is written; did you mean visit?'],
-		["a condition without a comparison", body(':::wait{condition="errors of visit" solution="crash web-1"}\nA\n:::'), "16:35: expected a comparison"],
-		["a question without an answer", body(":::choice{#a}\nA?\n\n- [ ] B\n- [ ] C\n:::"), "16:1: expected a right answer, with [x]"],
-		["an answer without a box", body(":::choice{#a}\nA?\n\n- [x] B\n- C\n:::"), "20:1: expected [ ] before a wrong answer"],
-		["a prediction without a result", body(":::predict{#a}\nA?\n\n- [x] B\n- [ ] C\n:::"), "16:12: the result of this prediction is never shown"],
+		["a directive", lessonWithBody("::rnu[Start]{until=5s}"), '16:1: unknown directive "rnu"; did you mean run?'],
+		["a directive with a space", lessonWithBody(":: run[Start]{until=5s}"), "16:1: type ::run without a space"],
+		["a directive with too few colons", lessonWithBody("::predict{#a}"), "16:1: type :::predict with three colons"],
+		["a directive without its end", lessonWithBody(":::note[A]\nText"), "16:1: expected a line with ::: where this ends"],
+		["a nested directive", lessonWithBody(":::note[A]\nText\n\n:::note[B]\nText\n:::"), "19:1: expected a line with ::: first, where :::note ends"],
+		["an attribute", lessonWithBody("::continue[Go]{untill=6s}"), '16:16: unknown key "untill"; did you mean until?'],
+		["a duration", lessonWithBody("::continue[Go]{until=6}"), "16:22: expected a duration with its unit"],
+		["a lab given by a path", lessonWithBody('::run[Go]{lab="../my-lab/lab.yaml" until=6s}'), "16:16: expected the id of a lab"],
+		["a time in the past", lessonWithBody("::continue[Go]{until=4s}"), "16:22: the run is at 5s already"],
+		["a time after the end", lessonWithBody("::continue[Go]{until=30s}"), "16:22: the run ends at 20s"],
+		[
+			"a command",
+			lessonWithBody('::continue[Go]{commands="heal; crsh web-1" until=6s}'),
+			'16:32: expected a command, but "crsh" is written; did you mean crash?',
+		],
+		["a node", lessonWithBody("::show[A]{highlight=wbe-1}"), "16:21: expected a node"],
+		["a value", lessonWithBody("Some {errors of vist}."), '16:17: expected the name of a span, but "vist" is written; did you mean visit?'],
+		["a condition without a comparison", lessonWithBody(':::wait{condition="errors of visit" solution="crash web-1"}\nA\n:::'), "16:35: expected a comparison"],
+		["a question without an answer", lessonWithBody(":::choice{#a}\nA?\n\n- [ ] B\n- [ ] C\n:::"), "16:1: expected a right answer, with [x]"],
+		["an answer without a box", lessonWithBody(":::choice{#a}\nA?\n\n- [x] B\n- C\n:::"), "20:1: expected [ ] before a wrong answer"],
+		["a prediction without a result", lessonWithBody(":::predict{#a}\nA?\n\n- [x] B\n- [ ] C\n:::"), "16:12: the result of this prediction is never shown"],
 		["a parameter to try", tryLesson().replace("=servers", "=severs"), "12:35: unknown parameter: severs; did you mean servers?"],
 		["a solution that the lab does not allow", tryLesson().replace("=50", "=51"), "12:35: expected a whole number from 3 to 50 for servers"],
 		["a value in shows", tryLesson().replace('{errors} errors"', '{erors} errors"'), "12:96: expected the value to check"],
 		["a text after a run", `${head}\n## A\n\n::run[Start]{until=5s}\n\nText\n`, "14:1: a step ends where its run goes on"],
 		["a text before a heading", `${head}\nText\n`, "10:1: expected a heading"],
 	])("%s", (_, text, expected) => {
-		const errors = errorsOf(text);
+		const errors = parseErrors(text);
 		expect(
 			errors.some((line) => line.startsWith(expected)),
 			errors.join("\n"),
@@ -290,17 +294,17 @@ describe("errors are reported with line and column", () => {
 	});
 
 	test("an error in a named value is reported once, in the front matter", () => {
-		const twice = body(':::wait{condition="errors >= 1" solution="crash web-1"}\nA\n:::\n\nSome {errors}.');
-		expect(errorsOf(twice.replace("errors of visit", "errors of vist"))).toEqual([expect.stringMatching(/^7:21: expected the name of a span/)]);
-		expect(errorsOf(twice.replace("summary: Two", "summary: 2 #"))).toHaveLength(1);
+		const lessonText = lessonWithBody(':::wait{condition="errors >= 1" solution="crash web-1"}\nA\n:::\n\nSome {errors}.');
+		expect(parseErrors(lessonText.replace("errors of visit", "errors of vist"))).toEqual([expect.stringMatching(/^7:21: expected the name of a span/)]);
+		expect(parseErrors(lessonText.replace("summary: Two", "summary: 2 #"))).toHaveLength(1);
 	});
 
 	test("an invalid run causes no follow-up errors", () => {
-		expect(errorsOf(`${head}\n## A\n\n::run[Start]{until=5}\n\n## B\n\nSome {errors}.\n`)).toHaveLength(1);
+		expect(parseErrors(`${head}\n## A\n\n::run[Start]{until=5}\n\n## B\n\nSome {errors}.\n`)).toHaveLength(1);
 	});
 
 	test("all errors are reported together, in file order", () => {
-		expect(errorsOf(body("::rnu[A]\n\n::continue[Go]{until=6}")).map((line) => line.split(":", 1)[0])).toEqual(["16", "18"]);
+		expect(parseErrors(lessonWithBody("::rnu[A]\n\n::continue[Go]{until=6}")).map((line) => line.split(":", 1)[0])).toEqual(["16", "18"]);
 	});
 });
 
@@ -308,8 +312,8 @@ test.each([
 	["criteria", `:::write{#why start="I"}\nWhy?\n\n> Because.\n\n${"- says why\n".repeat(11)}:::`, "criteria"],
 	["hints", `:::wait{condition="errors of visit >= 0" solution="crash web-1"}\nDo it.\n\n${"- Look.\n".repeat(6)}:::`, "hints"],
 	["characters on a button", `::run[${"a".repeat(201)}]{until=5s}`, "button"],
-])("the parser rejects too many %s, before the contract would", (_, block, field) => {
-	expect(errorsOf(body(block))).toEqual([expect.stringMatching(new RegExp(`^16:1: ${field}: `))]);
+])("the parser rejects too many %s, with a line number", (_, block, field) => {
+	expect(parseErrors(lessonWithBody(block))).toEqual([expect.stringMatching(new RegExp(`^16:1: ${field}: `))]);
 });
 
 test("arbitrary input gives a lesson or a list of errors", () => {
@@ -339,10 +343,10 @@ test("arbitrary input gives a lesson or a list of errors", () => {
 		"“",
 		"\\",
 	];
-	const typed = fc.array(fc.constantFrom(...pieces), { maxLength: 60 }).map((list) => list.join(""));
+	const arbitraryText = fc.array(fc.constantFrom(...pieces), { maxLength: 60 }).map((list) => list.join(""));
 	fc.assert(
-		fc.property(typed, fc.boolean(), (text, hasHead) => {
-			errorsOf(hasHead ? head + text : text);
+		fc.property(arbitraryText, fc.boolean(), (text, hasHead) => {
+			parseErrors(hasHead ? head + text : text);
 		}),
 		{ numRuns: 500 },
 	);
@@ -358,7 +362,7 @@ test.each([
 ])(
 	"a file of nothing but %s is rejected quickly",
 	(_, text) => {
-		expect(errorsOf(`${head}\n## A\n\n${text}`)).not.toEqual([]);
+		expect(parseErrors(`${head}\n## A\n\n${text}`)).not.toEqual([]);
 	},
 	20_000,
 );

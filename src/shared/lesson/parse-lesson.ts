@@ -1,6 +1,6 @@
 /**
- * Parses a lesson file (docs/lesson-format.md) and reports all errors together, with line and column. With `planOf`, it also
- * validates labs, variants, nodes, facts, commands and expressions against the lab in use at each point. Runs no simulation. Pure.
+ * Parses a lesson file (docs/lesson-format.md) and reports all errors together, with line and column. With `compilePlan`, it also
+ * validates labs, variants, nodes, facts, commands and expressions against the lab that each block uses. Runs no simulation. Pure.
  */
 import { readShape } from "../lab/shape.ts";
 import { suggestionHint } from "../nearest.ts";
@@ -14,6 +14,7 @@ import { requiredWordsOf } from "./required-words.ts";
 import type { TeacherNotes } from "./teacher-notes.ts";
 import { TextReader } from "./text-reader.ts";
 
+/** A condition that the lesson's author asserts about the run; `quorate lessons` verifies it. */
 export interface Claim {
 	readonly condition: string;
 	readonly line: number;
@@ -45,7 +46,7 @@ export interface ParsedLesson {
 	readonly claims: readonly Claim[];
 	/** The first line of each block, indexed by step and block. */
 	readonly lines: readonly (readonly number[])[];
-	/** Words that a student reads before the optional part. */
+	/** Number of words that a student reads before the optional part. */
 	readonly requiredWords: number;
 	/** Separate from `lesson`, so that it is never sent to a student's window. */
 	readonly teacher: TeacherNotes | null;
@@ -57,8 +58,8 @@ export function parseLesson({ text: rawText, fileName, id, language, labFiles, p
 	const source = readLessonSource(text, fileName);
 	const head = source.head.data === null ? undefined : readShape(source.head, headSchema, source.head.data, []);
 	// Without valid front matter the lab is unknown, so names are not validated.
-	const names = new LabValidator(head === undefined ? undefined : planOf, labFiles);
-	const reader = new LessonReader(source, head ?? { title: "", summary: "", lab: "unknown" }, names);
+	const validator = new LabValidator(head === undefined ? undefined : planOf, labFiles);
+	const reader = new LessonReader(source, head ?? { title: "", summary: "", lab: "unknown" }, validator);
 	const { steps, lines } = reader.read();
 	const [otherLesson = "", question = ""] = head?.repeats?.split(" ") ?? [];
 	const earlier = otherLesson === "" ? undefined : earlierOf?.(otherLesson, question);
@@ -79,10 +80,10 @@ export function parseLesson({ text: rawText, fileName, id, language, labFiles, p
 		earlier: typeof earlier === "object" ? earlier : null,
 		terms,
 		...(recap && { recap }),
-		...(names.labs.size > 0 && { labs: Object.fromEntries(names.labs) }),
+		...(validator.labs.size > 0 && { labs: Object.fromEntries(validator.labs) }),
 	};
 	checkLimits(source, lesson, lines);
-	return { lesson, lab: names.labId(lab), claims: reader.claims, lines, requiredWords: requiredWordsOf(lesson), teacher: head?.teacher ?? null };
+	return { lesson, lab: validator.labId(lab), claims: reader.claims, lines, requiredWords: requiredWordsOf(lesson), teacher: head?.teacher ?? null };
 }
 
 /** Validates against the contract's schema, so that any lesson that parses can be displayed. @throws QuorateError `lab-invalid` */
@@ -108,22 +109,22 @@ type StepDraft = { heading: string; isOptional: boolean; blocks: LessonBlock[]; 
 
 class LessonReader {
 	readonly #source: LessonSource;
-	readonly #texts: TextReader;
-	readonly #blocks: BlockReader;
+	readonly #textReader: TextReader;
+	readonly #blockReader: BlockReader;
 	readonly #steps: StepDraft[] = [];
 	#isOptional = false;
 	readonly claims: Claim[] = [];
 
-	constructor(source: LessonSource, head: LessonHead, names: LabValidator) {
+	constructor(source: LessonSource, head: LessonHead, validator: LabValidator) {
 		this.#source = source;
-		this.#texts = new TextReader(source, head, names);
-		this.#blocks = new BlockReader({ source, head, names, texts: this.#texts, claim: (condition, at) => this.#claim(condition, at) });
+		this.#textReader = new TextReader(source, head, validator);
+		this.#blockReader = new BlockReader({ source, head, names: validator, texts: this.#textReader, claim: (condition, at) => this.#addClaim(condition, at) });
 	}
 
 	read(): { readonly steps: readonly LessonStep[]; readonly lines: readonly (readonly number[])[] } {
 		const { body, report } = this.#source;
 		let prose: MarkdownNode[] = [];
-		const endProse = (): void => {
+		const flushProse = (): void => {
 			if (prose.length > 0) this.#addProse(prose);
 			prose = [];
 		};
@@ -133,18 +134,18 @@ class LessonReader {
 				prose.push(node);
 				continue;
 			}
-			endProse();
+			flushProse();
 			if (directive === undefined) this.#beginStep(node as Extract<MarkdownNode, { type: "heading" }>);
 			else {
-				const block = this.#blocks.read(directive);
-				if (block !== undefined) this.#add(block, directive.at);
+				const block = this.#blockReader.read(directive);
+				if (block !== undefined) this.#addBlock(block, directive.at);
 			}
 		}
-		endProse();
+		flushProse();
 		if (this.#steps.length === 0)
 			report(Math.max(0, this.#source.text.trimEnd().length - 1), "expected a step, which begins with a heading such as ## What will happen?");
 		if (this.#steps.length > lessonLimits.steps) report(0, `expected at most ${lessonLimits.steps} steps`);
-		this.#blocks.end();
+		this.#blockReader.end();
 		return { steps: this.#steps.map(({ heading, isOptional, blocks }) => ({ heading, isOptional, blocks })), lines: this.#steps.map(({ lines }) => lines) };
 	}
 
@@ -152,7 +153,7 @@ class LessonReader {
 
 	#beginStep(node: Extract<MarkdownNode, { type: "heading" }>): void {
 		const { at, end } = rangeOf(node);
-		const heading = this.#texts.markdown(at, end).replace(/^#+\s*/, "");
+		const heading = this.#textReader.markdown(at, end).replace(/^#+\s*/, "");
 		if (node.depth === 1 && this.#steps.length === 0)
 			this.#source.report(at, "the title stands in the head; type ## for a step (# begins the part for those who have time left)");
 		if (node.depth === 1) this.#isOptional = true;
@@ -165,26 +166,26 @@ class LessonReader {
 		const rawText = this.#source.text.slice(first.at, last.end);
 		const malformed = findMalformedDirective(rawText, [...leafNames, ...containerNames]);
 		if (malformed !== undefined) this.#source.report(first.at + malformed.at, malformed.message);
-		this.#add({ kind: "text", text: this.#texts.markdown(first.at, last.end) }, first.at);
+		this.#addBlock({ kind: "text", text: this.#textReader.markdown(first.at, last.end) }, first.at);
 	}
 
-	#add(block: LessonBlock, at: number): void {
+	#addBlock(block: LessonBlock, at: number): void {
 		const step = this.#steps.at(-1);
 		if (step === undefined) {
 			this.#source.report(at, "expected a heading such as ## What will happen? before this");
 			return;
 		}
-		const last = step.blocks.at(-1)?.kind;
-		if (last === "run" || last === "continue" || last === "compare")
+		const lastKind = step.blocks.at(-1)?.kind;
+		if (lastKind === "run" || lastKind === "continue" || lastKind === "compare")
 			this.#source.report(at, `a step ends where its run goes on; begin the next one with a heading such as ## What happened? before this`);
 		if (step.blocks.length === lessonLimits.blocks) this.#source.report(at, `expected at most ${lessonLimits.blocks} texts and directives in a step`);
 		step.blocks.push(block);
 		step.lines.push(this.#lineAt(at));
 	}
 
-	#claim(condition: string, at: number): void {
+	#addClaim(condition: string, at: number): void {
 		this.claims.push({
-			condition: this.#texts.expressionOf(condition),
+			condition: this.#textReader.expressionOf(condition),
 			line: this.#lineAt(at),
 			step: this.#steps.length - 1,
 			block: this.#steps.at(-1)?.blocks.length ?? 0,

@@ -1,4 +1,4 @@
-/** What the engine derives from a lesson, a seed and a log. Types and accessors only. Pure. */
+/** The progress that the lesson engine derives from a lesson, a seed and an action log. Types and accessors only. Pure. */
 import type { AnswerInput } from "./action-log.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "./lesson.ts";
 import type { Verdict } from "./marking.ts";
@@ -6,24 +6,26 @@ import type { RunPoint } from "./simulation.ts";
 
 export interface LessonCase {
 	readonly lesson: Lesson;
-	/** For runs that name no seed. */
+	/** The seed for runs that do not specify one. */
 	readonly seed: number;
 	/** An assigned lesson has no answers or solutions in it, and gives no feedback. */
 	readonly isAssigned: boolean;
 }
 
+/** One value that the student tested in a `try` block, and the end of its run. */
 export interface Trial {
 	readonly value: number;
 	readonly point: RunPoint;
-	/** `notLimit`: the condition is true, but the task asks for the last value with which it is. */
+	/** `notLimit`: the condition is true, but the task asks for the largest or smallest such value. */
 	readonly outcome: "failed" | "notLimit" | "solved";
 }
 
+/** The simulation time of a task attempt, and the increments by which it advances. */
 export interface TaskClock {
 	readonly elapsedUs: number;
-	/** Passes after each command. */
+	/** Simulation time that passes after each command. */
 	readonly turnUs: number;
-	/** Passes with "Let time pass". */
+	/** Simulation time that passes when the student presses "Let time pass". */
 	readonly waitUs: number;
 	/** How long a list of commands may take to reach the goal. */
 	readonly scriptUs: number;
@@ -32,16 +34,19 @@ export interface TaskClock {
 }
 
 export interface BlockProgress {
-	/** Names the block in the log. */
+	/** Identifies the block in the action log. */
 	readonly key: string;
 	readonly block: LessonBlock;
 	readonly status: "open" | "done" | "skipped" | "revealed";
-	/** The run before and after the block; for an open task, `after` is the attempt's current point. Null if there is no run. */
+	/**
+	 * The run points (run and simulation time) before and after the block; for an open task, `after` is the attempt's current state.
+	 * Null if there is no run.
+	 */
 	readonly before: RunPoint | null;
 	readonly after: RunPoint | null;
 	/** The answer that counts; while the block is open, the last attempt. */
 	readonly answer: AnswerInput | null;
-	/** The verdict on `answer` or on a task. Null if the lesson has no way to judge it. */
+	/** The result of checking `answer` or a task. Null if the lesson cannot check it. */
 	readonly verdict: Verdict | null;
 	readonly trials: readonly Trial[];
 	readonly clock: TaskClock | null;
@@ -75,7 +80,7 @@ export const openBlockOf = ({ blocks }: StepProgress): BlockProgress | undefined
 export const stepAt = (progress: LessonProgress, index: number): StepProgress =>
 	(progress.find((step) => step.index >= index) ?? progress.at(-1)) as StepProgress;
 
-/** The run that a block starts, at time 0. */
+/** The run point at time 0 of the run that a block starts. */
 export function startOf({ lesson, seed }: LessonCase, block: BlockOf<"run" | "try" | "compare">): RunPoint {
 	const { lab, variant, parameters, commands } = block;
 	const labText = lesson.labs !== undefined && Object.hasOwn(lesson.labs, lab) ? lesson.labs[lab] : undefined;

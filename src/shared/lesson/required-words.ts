@@ -3,14 +3,14 @@ import type { Lesson, LessonBlock } from "./lesson.ts";
 
 /** Excludes the optional steps. */
 export function requiredWordsOf({ steps, earlier }: Pick<Lesson, "steps" | "earlier">): number {
-	return wordsIn([
-		...(earlier === null ? [] : textsOf(earlier.question)),
-		...steps.flatMap(({ isOptional, heading, blocks }) => (isOptional ? [] : [heading, ...blocks.flatMap(textsOf)])),
+	return countWords([
+		...(earlier === null ? [] : requiredTexts(earlier.question)),
+		...steps.flatMap(({ isOptional, heading, blocks }) => (isOptional ? [] : [heading, ...blocks.flatMap(requiredTexts)])),
 	]);
 }
 
 /** The texts shown to a student who needs no hint and picks the right option. Excludes expressions, ids and commands. */
-function textsOf(block: LessonBlock): readonly string[] {
+function requiredTexts(block: LessonBlock): readonly string[] {
 	switch (block.kind) {
 		case "predict":
 		case "choice":
@@ -41,7 +41,7 @@ function textsOf(block: LessonBlock): readonly string[] {
 	}
 }
 
-/** A value counts as one word. */
-function wordsIn(texts: readonly string[]): number {
+/** A placeholder counts as one word. */
+function countWords(texts: readonly string[]): number {
 	return texts.reduce((sum, text) => sum + (text.replace(/\{[^{}]*\}/g, "1").match(/[\p{L}\p{N}]\S*/gu)?.length ?? 0), 0);
 }

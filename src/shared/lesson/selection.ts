@@ -23,7 +23,7 @@ type EventSubject = Extract<Subject, { kind: "count" | "facts" }>;
 
 export type Selection =
 	| { readonly kind: "node"; readonly nodes: readonly number[] }
-	/** `nodes` are the candidates. Only the run knows which one was hit: evaluate `hiddenFault of` for each. */
+	/** `nodes` are the candidates. To find the node that was hit, evaluate `hiddenFault of NODE` for each of them. */
 	| { readonly kind: "hiddenFault"; readonly nodes: readonly number[] }
 	| { readonly kind: "link"; readonly link: number }
 	| { readonly kind: "event"; readonly subject: EventSubject };
@@ -39,30 +39,30 @@ const usage = "node web-3, link server-1 server-2, event nodeCrashed, or fact pa
 
 /** @throws GrammarError `check-invalid` */
 export function parseSelection(text: string, plan: Plan): Selection {
-	const [, before = "", word = "", rest = ""] = /^(\s*)(\S*)(.*)$/s.exec(text) ?? [];
-	const at = before.length + word.length;
+	const [, indent = "", keyword = "", rest = ""] = /^(\s*)(\S*)(.*)$/s.exec(text) ?? [];
+	const restOffset = indent.length + keyword.length;
 	try {
-		switch (keywords.find((known) => known === word)) {
+		switch (keywords.find((known) => known === keyword)) {
 			case "node":
 				return { kind: "node", nodes: parseNodes(rest, plan) };
 			case "hiddenFault":
-				return { kind: "hiddenFault", nodes: candidatesOf(rest, plan) };
+				return { kind: "hiddenFault", nodes: parseHiddenFaultCandidates(rest, plan) };
 			case "link":
-				return { kind: "link", link: linkOf(rest, plan) };
+				return { kind: "link", link: parseLink(rest, plan) };
 			case "event":
-				return { kind: "event", subject: eventsOf("count", rest, plan) };
+				return { kind: "event", subject: parseEventSubject("count", rest, plan) };
 			case "fact":
-				return { kind: "event", subject: eventsOf("facts", rest, plan) };
+				return { kind: "event", subject: parseEventSubject("facts", rest, plan) };
 			case undefined:
-				throw new GrammarError("check-invalid", `expected what to select: ${usage}`, -at, usage);
+				throw new GrammarError("check-invalid", `expected what to select: ${usage}`, -restOffset, usage);
 		}
 	} catch (error) {
 		if (!(error instanceof GrammarError)) throw error;
-		throw new GrammarError(error.code, error.complaint, Math.max(before.length, at + error.position), usage);
+		throw new GrammarError(error.code, error.complaint, Math.max(indent.length, restOffset + error.position), usage);
 	}
 }
 
-function candidatesOf(rest: string, plan: Plan): readonly number[] {
+function parseHiddenFaultCandidates(rest: string, plan: Plan): readonly number[] {
 	const { hiddenFaults = [] } = plan;
 	if (rest.trim() !== "") throw new GrammarError("check-invalid", "expected nothing after hiddenFault", 1, usage);
 	if (hiddenFaults.length === 0) throw new GrammarError("check-invalid", "this run has no hidden fault", -"hiddenFault".length, usage);
@@ -75,7 +75,7 @@ export function asksForHiddenFault(question: LessonBlock): boolean {
 	return /^\s*hiddenFault\b/.test(expression);
 }
 
-function linkOf(text: string, plan: Plan): number {
+function parseLink(text: string, plan: Plan): number {
 	const names = text.trim().split(/[\s,]+/);
 	const [a, b] = names.map((name) => planIndexOf(plan).vertexOf(name));
 	const link = names.length === 2 && a !== undefined && b !== undefined ? planIndexOf(plan).linkBetween(a, b) : undefined;
@@ -83,7 +83,7 @@ function linkOf(text: string, plan: Plan): number {
 	return link;
 }
 
-function eventsOf(word: "count" | "facts", text: string, plan: Plan): EventSubject {
+function parseEventSubject(word: "count" | "facts", text: string, plan: Plan): EventSubject {
 	try {
 		return parseValue(`${word}${text}`, plan).subject as EventSubject;
 	} catch (error) {
@@ -92,7 +92,7 @@ function eventsOf(word: "count" | "facts", text: string, plan: Plan): EventSubje
 	}
 }
 
-/** A selection as logs and answer sheets store it. */
+/** Formats a selection as action logs and answer sheets store it. */
 export function selectionText(selected: Selected, plan: Plan): string {
 	const { vertexNames } = planIndexOf(plan);
 	if (selected.kind === "event") return `event ${selected.index}`;
@@ -101,7 +101,7 @@ export function selectionText(selected: Selected, plan: Plan): string {
 	return `link ${vertexNames[a]} ${vertexNames[b]}`;
 }
 
-/** The inverse of `selectionText`; null if the text names nothing in this lab. */
+/** The inverse of `formatSelected`; null if the text names nothing in this lab. */
 export function readSelected(text: string, plan: Plan): Selected | null {
 	const [kind, ...names] = text.trim().split(/[\s,]+/);
 	if (kind === "event") return /^\d{1,15}$/.test(names.join(" ")) ? { kind, index: Number(names[0]) } : null;

@@ -14,7 +14,7 @@ test("items are permuted, but never into the solved order", () => {
 	fc.assert(property, { seed: 1 });
 });
 
-test("each option comes first for about its share of seeds", () => {
+test("each option comes first about equally often", () => {
 	const firsts = salts.map((salt) => shuffledOptions(options("a", "b", "c"), salt)[0]);
 	for (const option of [0, 1, 2]) expect(firsts.filter((first) => first === option).length).toBeGreaterThan(70);
 });

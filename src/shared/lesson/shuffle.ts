@@ -1,4 +1,7 @@
-/** The order in which options and items are shown. Answers store indices of the lesson file, so they do not depend on it. Pure. */
+/**
+ * Shuffles options and items for display. Answers store indices into the lesson file, so they do not depend on the display order.
+ * Pure.
+ */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 
@@ -9,8 +12,8 @@ export function hashOf(text: string): number {
 		.reduce((number, byte) => number * 256 + byte, 0);
 }
 
-/** Sorts by content, so that knowing the salt does not reveal the original order. */
-function shuffled(texts: readonly string[], salt: string): readonly number[] {
+/** Sorts by a hash of the content, so that knowing the salt does not reveal the original order. */
+function shuffledIndices(texts: readonly string[], salt: string): readonly number[] {
 	const ranked = texts.map((text, index) => ({ index, rank: hashOf(`${salt}\n${text}`) }));
 	return ranked.sort((a, b) => a.rank - b.rank).map(({ index }) => index);
 }
@@ -21,16 +24,16 @@ export const refersToOthers = ({ text }: { readonly text: string }): boolean => 
 export function shuffledOptions(options: readonly { readonly text: string }[], salt: string): readonly number[] {
 	const texts = options.map(({ text }) => text);
 	const isLast = options.map(refersToOthers);
-	return shuffled(texts, salt).toSorted((a, b) => Number(isLast[a]) - Number(isLast[b]));
+	return shuffledIndices(texts, salt).toSorted((a, b) => Number(isLast[a]) - Number(isLast[b]));
 }
 
-/** Never the solved order. */
+/** Returns a permutation of the indices that is never the correct order. */
 export function shuffledItems(items: readonly string[], salt: string): readonly number[] {
-	const order = shuffled(items, salt);
+	const order = shuffledIndices(items, salt);
 	return order.every((item, position) => items[item] === items[position]) ? [...order.slice(1), ...order.slice(0, 1)] : order;
 }
 
-/** Format 1 stored no order if the student accepted the initial one, which was this. */
+/** The initial item order of the legacy progress format 1, which stored no order if the student left it unchanged. */
 export function format1Order(count: number): readonly number[] {
 	const items = Array.from({ length: count }, (_, item) => item);
 	return [...items.filter((item) => item % 2 === 1), ...items.filter((item) => item % 2 === 0).reverse()];

@@ -1,6 +1,7 @@
 /**
  * The lesson engine's interface to a simulator. Runs are deterministic, so a query is plain data and its result can be cached.
- * Engine functions are generators that yield queries: the command line answers them in place, the page over the contract. Pure.
+ * Engine functions are generators that yield queries: the command line executes them synchronously, and the page sends them to the
+ * lab service. Pure.
  */
 import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
 import { timedCommands } from "./action-log.ts";
@@ -13,7 +14,10 @@ export const defaultLessonSeed = 42;
 const expression = text(4_096);
 const expressions = list(expression, 2_000);
 
-/** A run at one time: everything strictly before `atUs` has happened. */
+/**
+ * A run point identifies the state of a run: its inputs (lab setup, seed and commands) and a simulation time. Replaying the inputs
+ * reproduces that state, in which every event strictly before `atUs` has happened.
+ */
 const runPoint = z.strictObject({
 	setup: z.strictObject({ ...labSetup, labText: text(lessonLimits.fileChars).optional() }),
 	seed: z.int().min(0),
@@ -30,7 +34,7 @@ const simulationQuery = z.discriminatedUnion("kind", [
 	/** Runs until the condition is true, or until `untilUs`. */
 	z.strictObject({ kind: z.literal("goal"), point: runPoint, condition: expression, untilUs: timeUs }),
 	z.strictObject({ kind: z.literal("event"), point: runPoint, waitFor: eventBreakpoint, untilUs: timeUs }),
-	/** Whether `selected` fits the condition; if null, finds the first thing that does. `text` of the result names it. */
+	/** Whether `selected` matches the condition; if it is null, finds the first match. `text` of the result names the match. */
 	z.strictObject({ kind: z.literal("selection"), point: runPoint, condition: expression, selected: text(lessonLimits.textChars).nullable() }),
 ]);
 export type SimulationQuery = Infer<typeof simulationQuery>;
@@ -39,7 +43,10 @@ export type SimulationQuery = Infer<typeof simulationQuery>;
 export const simulationRequest = z.strictObject({ query: simulationQuery, watch: expressions });
 export type SimulationRequest = Infer<typeof simulationRequest>;
 
-/** `text` has a unit ("81%", "250 ms"), and is empty if there is nothing to measure. `number` is in microseconds, 0 to 1, or as it is. */
+/**
+ * `text` has a unit ("81%", "250 ms"), and is empty if there is nothing to measure. `number` is the raw value: microseconds for a
+ * duration, 0 to 1 for a ratio.
+ */
 const runValue = z.strictObject({ text: text(4_096), number: z.number().nullable() });
 export type RunValue = Infer<typeof runValue>;
 
@@ -53,23 +60,27 @@ export const simulationResult = z.strictObject({
 });
 export type SimulationResult = Infer<typeof simulationResult>;
 
+/** A computation that yields simulation queries, receives their results and finally returns `Result`. */
 export type Simulated<Result> = Generator<SimulationQuery, Result, SimulationResult>;
 
 export type RunValues = ReadonlyMap<string, RunValue | null>;
 
-export function* valuesAt(point: RunPoint | null, wanted: readonly string[]): Simulated<RunValues> {
-	if (point === null || wanted.length === 0) return new Map();
-	const { values } = yield { kind: "values", point, expressions: wanted };
-	return new Map(wanted.map((name, index) => [name, values[index] ?? null]));
+export function* valuesAt(point: RunPoint | null, valueExpressions: readonly string[]): Simulated<RunValues> {
+	if (point === null || valueExpressions.length === 0) return new Map();
+	const { values } = yield { kind: "values", point, expressions: valueExpressions };
+	return new Map(valueExpressions.map((name, index) => [name, values[index] ?? null]));
 }
 
-/** Markdown with the values of the run in it. */
+/** Replaces the placeholders in Markdown with their values at a run point. */
 export function* filledText(markdown: string, point: RunPoint | null): Simulated<string> {
 	const values = yield* valuesAt(point, expressionsInTexts([markdown]));
 	return fillValues(markdown, (name) => values.get(name)?.text ?? "…");
 }
 
-/** Ignores a command that is not valid in this lab: logs come from files, and a `try` can change which nodes there are. */
+/**
+ * Adds a command to a run point. Ignores a command that is not valid in this lab: logs come from files, and a `try` block can change
+ * the set of nodes.
+ */
 export function* withCommand(point: RunPoint, line: string, atUs = point.atUs): Simulated<RunPoint> {
 	const { ok } = yield { kind: "validate", setup: point.setup, line };
 	return ok ? { ...point, commands: [...point.commands, { atUs: Math.max(atUs, point.atUs), line }] } : point;
@@ -78,9 +89,9 @@ export function* withCommand(point: RunPoint, line: string, atUs = point.atUs): 
 /** Whether a run at `from` can be continued to `to`. */
 export function leadsTo(from: RunPoint, to: RunPoint): boolean {
 	if (from.seed !== to.seed || from.atUs > to.atUs || from.commands.length > to.commands.length) return false;
-	const isContinued = to.commands.every(({ atUs, line }, index) => {
-		const given = from.commands[index];
-		return given === undefined ? atUs >= from.atUs : given.atUs === atUs && given.line === line;
+	const hasCompatibleCommands = to.commands.every(({ atUs, line }, index) => {
+		const existing = from.commands[index];
+		return existing === undefined ? atUs >= from.atUs : existing.atUs === atUs && existing.line === line;
 	});
-	return isContinued && JSON.stringify(from.setup) === JSON.stringify(to.setup);
+	return hasCompatibleCommands && JSON.stringify(from.setup) === JSON.stringify(to.setup);
 }

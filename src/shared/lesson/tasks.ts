@@ -1,4 +1,7 @@
-/** The engine's rules for blocks that drive a run. Simulation time passes only by logged actions, never by the wall clock. Pure. */
+/**
+ * The lesson engine's rules for blocks that advance a run. Each function maps a run point (a run's inputs and a simulation time) to
+ * a later one. Simulation time passes only by logged actions, never by the wall clock. Pure.
+ */
 import { type AnswerInput, logLimits } from "./action-log.ts";
 import { delayOf } from "./delay.ts";
 import type { BlockOf } from "./lesson.ts";
@@ -8,7 +11,7 @@ import { type LessonCase, startOf, type TaskClock, type Trial } from "./progress
 import { type RunPoint, type Simulated, withCommand } from "./simulation.ts";
 import { type NumberProblem, readTypedNumber } from "./typed-number.ts";
 
-/** Bounds the recording of one attempt. */
+/** Limits one attempt to this many "Let time pass" intervals, which bounds the size of its recording. */
 export const waitsMax = 60;
 /** Leaves room for the commands of the lesson's own blocks. */
 const commandsMax = logLimits.commands / 2;
@@ -50,7 +53,7 @@ export function* playTask({ condition, turnUs }: BlockOf<"wait" | "task">, start
 	}
 	const clock: TaskClock = {
 		elapsedUs: point.atUs - start.atUs,
-		// A command takes effect only once its microsecond has passed.
+		// At least 1, because a run point includes only the events strictly before its time.
 		turnUs: Math.max(1, turnUs ?? defaultTurnUs),
 		waitUs,
 		scriptUs: start.atUs + waitUs < labDurationUs ? labDurationUs - start.atUs : labDurationUs,
@@ -60,33 +63,33 @@ export function* playTask({ condition, turnUs }: BlockOf<"wait" | "task">, start
 }
 
 /** Turns the lab's message for an invalid parameter, which is written for the command line, into a request to the student. */
-function correctionFor(message: string): NumberProblem {
+function toStudentMessage(message: string): NumberProblem {
 	const [, range] = /^expected (.+ from \S+ to \S+) for /.exec(message) ?? [];
 	return { problem: range === undefined ? message : `Type ${range}.` };
 }
 
-function* runWith(lessonCase: LessonCase, block: BlockOf<"try">, value: number): Simulated<Pick<TaskAttempt, "point" | "isReached"> | NumberProblem> {
+function* runWithValue(lessonCase: LessonCase, block: BlockOf<"try">, value: number): Simulated<Pick<TaskAttempt, "point" | "isReached"> | NumberProblem> {
 	const start = startOf(lessonCase, { ...block, parameters: parametersWith(block, value) });
 	const { ok, text } = yield { kind: "validate", setup: start.setup, line: null };
-	if (!ok) return correctionFor(text);
+	if (!ok) return toStudentMessage(text);
 	const point = yield* runUntil(start, block);
 	return { point, isReached: (yield { kind: "goal", point, condition: block.condition, untilUs: point.atUs }).ok };
 }
 
 /** With `step`, a value solves the task only if the condition is false one step further. */
 export function* tryValue(lessonCase: LessonCase, block: BlockOf<"try">, value: number): Simulated<Trial | NumberProblem> {
-	const run = yield* runWith(lessonCase, block, value);
+	const run = yield* runWithValue(lessonCase, block, value);
 	if ("problem" in run) return run;
 	const { point, isReached } = run;
 	if (!isReached || block.step === null) return { value, point, outcome: isReached ? "solved" : "failed" };
-	for (const neighbour of neighboursOf(value, block.step)) {
-		const other = yield* runWith(lessonCase, block, neighbour);
-		if (!("problem" in other) && !other.isReached) return { value, point, outcome: "solved" };
+	for (const adjacentValue of neighboursOf(value, block.step)) {
+		const adjacentRun = yield* runWithValue(lessonCase, block, adjacentValue);
+		if (!("problem" in adjacentRun) && !adjacentRun.isReached) return { value, point, outcome: "solved" };
 	}
 	return { value, point, outcome: "notLimit" };
 }
 
 export function* tryInput(lessonCase: LessonCase, block: BlockOf<"try">, { text }: AnswerInput): Simulated<Trial | NumberProblem> {
-	const read = readTypedNumber(text, block.unit);
-	return "problem" in read ? read : yield* tryValue(lessonCase, block, read.value);
+	const parsed = readTypedNumber(text, block.unit);
+	return "problem" in parsed ? parsed : yield* tryValue(lessonCase, block, parsed.value);
 }

@@ -13,12 +13,12 @@ import { renameValues, valuesIn } from "./lesson-text.ts";
 export class TextReader {
 	readonly #source: LessonSource;
 	readonly #head: LessonHead;
-	readonly #names: LabValidator;
+	readonly #validator: LabValidator;
 
-	constructor(source: LessonSource, head: LessonHead, names: LabValidator) {
+	constructor(source: LessonSource, head: LessonHead, validator: LabValidator) {
 		this.#source = source;
 		this.#head = head;
-		this.#names = names;
+		this.#validator = validator;
 	}
 
 	/** A range of the file as Markdown, without list or block quote markers. */
@@ -31,7 +31,7 @@ export class TextReader {
 
 	/** Expands a named value to its expression, also before a comparison: `lost orders >= 1`. */
 	expressionOf(rawText: string): string {
-		const name = nameIn(rawText);
+		const name = stripComparison(rawText);
 		const { values = {} } = this.#head;
 		return Object.hasOwn(values, name) ? `${values[name]}${rawText.slice(name.length)}` : rawText;
 	}
@@ -40,11 +40,13 @@ export class TextReader {
 	value(rawText: string, at: number): void {
 		const { report, head } = this.#source;
 		const { values = {} } = this.#head;
-		if (!this.#names.hasRun) report(at, "there is no value before the first run");
+		if (!this.#validator.hasRun) report(at, "there is no value before the first run");
 		else if (Object.hasOwn(values, rawText))
-			this.#names.value(values[rawText] as string, (position, message) => head.reportWithin(["values", rawText], values[rawText] as string, position, message));
+			this.#validator.value(values[rawText] as string, (position, message) =>
+				head.reportWithin(["values", rawText], values[rawText] as string, position, message),
+			);
 		else
-			this.#names.value(rawText, (position, message) =>
+			this.#validator.value(rawText, (position, message) =>
 				report(
 					at + position,
 					Object.keys(values).length === 0 ? message : `${message} (or one of the values in the head${suggestionHint(rawText, Object.keys(values))})`,
@@ -60,17 +62,17 @@ export class TextReader {
 	/** Validates a condition. @param report takes positions relative to the condition */
 	condition(rawText: string, report: (position: number, message: string) => void): void {
 		const expression = this.expressionOf(rawText);
-		if (expression === rawText) this.#names.condition(expression, report);
-		else if (this.#validateNamedValue(rawText)) this.#names.condition(expression, (_, message) => report(0, message));
+		if (expression === rawText) this.#validator.condition(expression, report);
+		else if (this.#validateNamedValue(rawText)) this.#validator.condition(expression, (_, message) => report(0, message));
 	}
 
 	/** Reports an error in a named value at its definition, so that it appears once however often the name is used. */
 	#validateNamedValue(rawText: string): boolean {
 		const { values = {} } = this.#head;
-		const name = nameIn(rawText);
+		const name = stripComparison(rawText);
 		const expression = values[name] as string;
 		let isValid = true;
-		this.#names.value(expression, (position, message) => {
+		this.#validator.value(expression, (position, message) => {
 			isValid = false;
 			this.#source.head.reportWithin(["values", name], expression, position, message);
 		});
@@ -79,7 +81,7 @@ export class TextReader {
 }
 
 /** The text before the comparison operator, if any. */
-function nameIn(rawText: string): string {
+function stripComparison(rawText: string): string {
 	return rawText.replace(/\s*[<>=!≤≥≠].*$/s, "");
 }
 

@@ -76,10 +76,10 @@ test("a value typed as the page prints it is read as that value", () => {
 	fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
-test("any input gives a finite number or a request", () => {
+test("any input gives a finite number or a correction message", () => {
 	const property = fc.property(fc.string({ unit: fc.constantFrom(..."019.,/ -ek%s½'") }), (typed) => {
-		const read = readTypedNumber(typed, "");
-		return "problem" in read || Number.isFinite(read.value);
+		const parsed = readTypedNumber(typed, "");
+		return "problem" in parsed || Number.isFinite(parsed.value);
 	});
 	fc.assert(property, { seed: 1, numRuns: 2_000 });
 });

@@ -5,7 +5,10 @@ export interface TypedNumber {
 	readonly value: number;
 	/** The unit of `value`: the field's, or for a field without one the time unit or percent sign that was typed. */
 	readonly unit: string;
-	/** `1,234` and `1.234` follow the page's notation. This is their value where comma and point are swapped. */
+	/**
+	 * `1,234` and `1.234` are read in English notation. This is their value in locales that swap comma and point; null for other
+	 * input.
+	 */
 	readonly alternative: number | null;
 }
 
@@ -23,16 +26,15 @@ const timeUnits: readonly (readonly [pattern: RegExp, us: number])[] = [
 	[/^(d|days?)$/, 86_400e6],
 	[/^weeks?$/, 604_800e6],
 ];
-const smallWords = "zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen".split(
-	" ",
-);
+const wordsBelowTwenty =
+	"zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen".split(" ");
 const tensWords = "twenty thirty forty fifty sixty seventy eighty ninety".split(" ");
 const multipliers = new Map(Object.entries({ hundred: 100, k: 1e3, thousand: 1e3, million: 1e6, billion: 1e9 }));
-/** Words after a number that change its value, so they cannot be taken for the name of what is counted. */
+/** Words after a number that change its value, so they must not be treated as the counted noun. */
 const quantityWord =
 	/^(dozen|half|halves|third|quarter|[a-z]+th|hundred|thousand|[a-z]+illion|mio|more|less|fewer|plus|minus|point|squared|[a-z]*(byte|bit|second|metre|meter)|month|year)s?$/;
 
-const unreadable: NumberProblem = { problem: "Type one number, such as 12 or 0.5." };
+const unreadableProblem: NumberProblem = { problem: "Type one number, such as 12 or 0.5." };
 
 const normalise = (text: string): string =>
 	normaliseLine(text)
@@ -41,14 +43,14 @@ const normalise = (text: string): string =>
 		.toLowerCase()
 		.trim()
 		.replaceAll(/\s+/g, " ");
-const usPer = (unit: string): number | undefined => timeUnits.find(([pattern]) => pattern.test(unit))?.[1];
+const usPerUnit = (unit: string): number | undefined => timeUnits.find(([pattern]) => pattern.test(unit))?.[1];
 const isPercent = (unit: string): boolean => /^(%|per ?cent)$/.test(unit);
-const isMeasure = (unit: string): boolean => isPercent(unit) || usPer(unit) !== undefined;
-const isNoun = (unit: string): boolean => /^\p{L}{3,}$/u.test(unit) && !isMeasure(unit) && !quantityWord.test(unit) && readWords(unit) === null;
+const isTimeOrPercent = (unit: string): boolean => isPercent(unit) || usPerUnit(unit) !== undefined;
+const isNoun = (unit: string): boolean => /^\p{L}{3,}$/u.test(unit) && !isTimeOrPercent(unit) && !quantityWord.test(unit) && readWords(unit) === null;
 /** Removes binary rounding noise: 0.57 s is 570 ms, not 569.9999999999999. */
-const tidy = (value: number): number => Number(value.toPrecision(15));
+const trimFloatError = (value: number): number => Number(value.toPrecision(15));
 
-interface Magnitude {
+interface NumberPrefix {
 	readonly value: number;
 	readonly alternative?: number;
 	readonly isFraction?: boolean;
@@ -56,24 +58,24 @@ interface Magnitude {
 	readonly rest: string;
 }
 
-function readWords(text: string): Magnitude | null {
+function readWords(text: string): NumberPrefix | null {
 	const [first = "", second = ""] = text.split(/[ -]/);
 	const rest = text.slice(first.length);
 	if (first === "none") return { value: 0, rest };
 	if (first === "half") return { value: 0.5, isFraction: true, rest: rest.replace(/^ an? /, "") };
 	if (first === "a" && multipliers.has(second)) return { value: 1, rest };
-	if (smallWords.includes(first)) return { value: smallWords.indexOf(first), rest };
+	if (wordsBelowTwenty.includes(first)) return { value: wordsBelowTwenty.indexOf(first), rest };
 	if (!tensWords.includes(first)) return null;
-	const [tens, ones] = [20 + 10 * tensWords.indexOf(first), smallWords.indexOf(second)];
+	const [tens, ones] = [20 + 10 * tensWords.indexOf(first), wordsBelowTwenty.indexOf(second)];
 	return ones >= 1 && ones <= 9 ? { value: tens + ones, rest: rest.slice(second.length + 1) } : { value: tens, rest };
 }
 
-function readFraction(text: string): Magnitude | null {
+function readFraction(text: string): NumberPrefix | null {
 	const [, whole = "0", numerator, denominator, rest = ""] = /^(?:(\d+) )?(0|[1-9]\d*) ?[/⁄] ?(\d+)(.*)$/.exec(text) ?? [];
 	return numerator === undefined ? null : { value: Number(whole) + Number(numerator) / Number(denominator), isFraction: true, rest };
 }
 
-function readDigits(text: string): Magnitude | null {
+function readDigits(text: string): NumberPrefix | null {
 	const [, digits = "", exponent = "", rest = ""] = /^([\d.,'’ ]*\d)(e[+-]?\d{1,2})?(.*)$/.exec(text) ?? [];
 	const decimal = Number(digits.replace(",", ".") + exponent);
 	if (exponent === "" && /^[1-9]\d{0,2}[.,]\d{3}$/.test(digits)) {
@@ -85,53 +87,57 @@ function readDigits(text: string): Magnitude | null {
 	return grouped === undefined ? null : { value: Number(`${grouped.replaceAll(/\D/g, "")}.${fraction}${exponent}`), rest };
 }
 
-/** The factor from the typed unit to the field's; null if they do not fit. */
-function conversion(typed: string, field: string): number | null {
-	if (typed === "" || typed === field || (isPercent(typed) && isPercent(field))) return 1;
-	const [from, to] = [usPer(typed), usPer(field)];
+/** The factor from the typed unit to the field's; null if the units are incompatible. */
+function conversionFactor(typed: string, fieldUnit: string): number | null {
+	if (typed === "" || typed === fieldUnit || (isPercent(typed) && isPercent(fieldUnit))) return 1;
+	const [from, to] = [usPerUnit(typed), usPerUnit(fieldUnit)];
 	if (from !== undefined && to !== undefined) return from / to;
-	if (field === "") return isMeasure(typed) || isNoun(typed) ? 1 : null;
-	return isNoun(typed) && isNoun(field) ? 1 : null;
+	if (fieldUnit === "") return isTimeOrPercent(typed) || isNoun(typed) ? 1 : null;
+	return isNoun(typed) && isNoun(fieldUnit) ? 1 : null;
 }
 
 export function ambiguityOf(value: number, alternative: number): NumberProblem {
-	const [decimal, whole] = Math.abs(value) < Math.abs(alternative) ? [value, alternative] : [alternative, value];
+	const [decimal, integer] = Math.abs(value) < Math.abs(alternative) ? [value, alternative] : [alternative, value];
 	// Three decimals would be ambiguous again.
-	return { problem: `This can mean two numbers. Type ${whole} or ${String(decimal).replace(/\.\d{3}$/, "$&0")}.` };
+	return { problem: `This can mean two numbers. Type ${integer} or ${String(decimal).replace(/\.\d{3}$/, "$&0")}.` };
 }
 
 /** @param unit the field's unit; a typed time is converted to it */
 export function readTypedNumber(typed: string, unit: string): TypedNumber | NumberProblem {
 	// Normalisation would turn 10² into 102.
-	if (typed.length > 100 || /[²³¹⁰-₉]/u.test(typed)) return unreadable;
+	if (typed.length > 100 || /[²³¹⁰-₉]/u.test(typed)) return unreadableProblem;
 	const [, sign = "", text = ""] =
 		/^(?:(?:about|around|roughly|approx\.?|approximately|ca\.?|at|[~≈=]) ?)?([+−–-]|minus )? ?(.*?)\.?$/.exec(normalise(typed)) ?? [];
-	const magnitude = readFraction(text) ?? readDigits(text) ?? readWords(text);
-	if (magnitude === null || !Number.isFinite(magnitude.value)) return unreadable;
-	const field = normalise(unit);
-	const rest = magnitude.rest.trim();
+	const prefix = readFraction(text) ?? readDigits(text) ?? readWords(text);
+	if (prefix === null || !Number.isFinite(prefix.value)) return unreadableProblem;
+	const fieldUnit = normalise(unit);
+	const rest = prefix.rest.trim();
 	const [word = ""] = rest.split(" ");
-	const multiplier = rest === field ? undefined : multipliers.get(word);
+	const multiplier = rest === fieldUnit ? undefined : multipliers.get(word);
 	const typedUnit = multiplier === undefined ? rest : rest.slice(word.length).trim();
-	const factor = conversion(typedUnit, field);
-	if (factor === null || (magnitude.isFraction === true && isPercent(field) && typedUnit === ""))
-		return field === "" || /\d/.test(typedUnit) ? unreadable : { problem: `Type one number. Its unit is “${unit}”.` };
-	const { value, alternative } = magnitude;
-	// The page never shows a time with thousands, or a count with three decimals, so its notation does not settle these.
-	if (alternative !== undefined && (value > alternative ? isMeasure(typedUnit || field) : isNoun(field))) return ambiguityOf(value, alternative);
+	const factor = conversionFactor(typedUnit, fieldUnit);
+	if (factor === null || (prefix.isFraction === true && isPercent(fieldUnit) && typedUnit === ""))
+		return fieldUnit === "" || /\d/.test(typedUnit) ? unreadableProblem : { problem: `Type one number. Its unit is “${unit}”.` };
+	const { value, alternative } = prefix;
+	// The page never displays a time with a thousands separator or a count with three decimals, so such input may be in another
+	// locale's notation.
+	if (alternative !== undefined && (value > alternative ? isTimeOrPercent(typedUnit || fieldUnit) : isNoun(fieldUnit))) return ambiguityOf(value, alternative);
 	const scale = (sign === "" || sign === "+" ? 1 : -1) * (multiplier ?? 1) * factor;
 	return {
-		value: tidy(value * scale),
-		unit: field === "" && isMeasure(typedUnit) ? typedUnit : unit,
-		alternative: alternative === undefined ? null : tidy(alternative * scale),
+		value: trimFloatError(value * scale),
+		unit: fieldUnit === "" && isTimeOrPercent(typedUnit) ? typedUnit : unit,
+		alternative: alternative === undefined ? null : trimFloatError(alternative * scale),
 	};
 }
 
-/** Reads a value as Quorate prints it (`1,234`, `81%`, `1.2 s`), in the unit of a field. Null if it is no number. */
+/** Reads a value as Quorate prints it (`1,234`, `81%`, `1.2 s`), in the unit of a field. Null if it is not a number. */
 export function readPrintedNumber(printed: string, unit: string): Omit<TypedNumber, "alternative"> | null {
 	const [, digits, printedUnit = ""] = /^([+-]?\d[\d,]*(?:\.\d+)?) ?(.*)$/.exec(printed) ?? [];
 	if (digits === undefined) return null;
-	return { value: tidy(Number(digits.replaceAll(",", "")) * (conversion(normalise(printedUnit), normalise(unit)) ?? 1)), unit: unit || printedUnit };
+	return {
+		value: trimFloatError(Number(digits.replaceAll(",", "")) * (conversionFactor(normalise(printedUnit), normalise(unit)) ?? 1)),
+		unit: unit || printedUnit,
+	};
 }
 
 export function numberText({ value, unit }: Omit<TypedNumber, "alternative">): string {

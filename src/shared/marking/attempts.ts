@@ -1,4 +1,7 @@
-/** Groups uploads into submissions, and applies the teacher's marks to each attempt. Pure. */
+/**
+ * Turns uploads into attempts and applies the teacher's marks to them. A submission is the set of all attempts by one group of
+ * students. Pure.
+ */
 import { type Total, totalOf } from "../assignment/marked-hand-in.ts";
 import type { QuestionMark } from "../assignment/points.ts";
 import { questionName } from "../assignment/questions.ts";
@@ -10,6 +13,7 @@ import { answerDigest, contentOf, isMoved, senderOf } from "./uploads.ts";
 export interface Mark extends QuestionMark {
 	/** `lesson/question` */
 	readonly name: string;
+	/** The teacher's mark, if there is one. */
 	readonly given: TeacherMark | undefined;
 }
 
@@ -23,61 +27,61 @@ export interface Attempt extends AttributedUpload {
 
 export const targetOf = ({ id }: Attempt, { name, answer }: Mark): MarkTarget => ({ attempt: id, question: name, answer: answerDigest(answer) });
 
-const submissionOf = ({ id, group }: AttributedUpload): string => [...new Set(group.map(({ student }) => student.id))].sort().join(" ") || id;
+const submissionKey = ({ id, group }: AttributedUpload): string => [...new Set(group.map(({ student }) => student.id))].sort().join(" ") || id;
 
 /** Finds the teacher's mark for an answer, also after its file was moved, replaced or handed in again. */
 class MarkIndex {
 	readonly #byContent: ReadonlyMap<string, readonly TeacherMark[]>;
-	/** Marks of attempts that are gone belong to their sender's submission, if there is only one. */
+	/** By submission. A mark whose attempt was removed goes to its sender's submission, if the sender has exactly one. */
 	readonly #bySubmission: ReadonlyMap<string | undefined, readonly TeacherMark[]>;
-	readonly #submissions: ReadonlyMap<string, string>;
+	readonly #submissionByUploadId: ReadonlyMap<string, string>;
 
 	constructor(marks: readonly TeacherMark[], uploads: readonly AttributedUpload[]) {
-		this.#submissions = new Map(uploads.map((upload) => [upload.id, submissionOf(upload)]));
+		this.#submissionByUploadId = new Map(uploads.map((upload) => [upload.id, submissionKey(upload)]));
 		const readable = uploads.filter(({ problem }) => problem === null);
 		const bySender = Map.groupBy(readable, ({ id }) => senderOf(id));
 		const byContent = Map.groupBy(readable, ({ id }) => contentOf(id));
-		const successorOf = (attempt: string): string | undefined => {
+		const findSuccessor = (attempt: string): string | undefined => {
 			const moved = byContent.get(contentOf(attempt))?.filter(({ id }) => isMoved(attempt, id)) ?? [];
-			const [successor, ...others] = new Set((moved.length > 0 ? moved : (bySender.get(senderOf(attempt)) ?? [])).map(submissionOf));
+			const [successor, ...others] = new Set((moved.length > 0 ? moved : (bySender.get(senderOf(attempt)) ?? [])).map(submissionKey));
 			return others.length === 0 ? successor : undefined;
 		};
 		this.#byContent = Map.groupBy(marks, ({ target }) => contentOf(target.attempt));
-		this.#bySubmission = Map.groupBy(marks, ({ target }) => this.#submissions.get(target.attempt) ?? successorOf(target.attempt));
+		this.#bySubmission = Map.groupBy(marks, ({ target }) => this.#submissionByUploadId.get(target.attempt) ?? findSuccessor(target.attempt));
 	}
 
 	find(id: string, { name, answer, kind }: Pick<Mark, "name" | "answer" | "kind">): TeacherMark | undefined {
-		const submission = this.#submissions.get(id);
-		const isGone = (attempt: string): boolean => !this.#submissions.has(attempt);
-		const isOwn = (attempt: string): boolean => (isGone(attempt) ? isMoved(attempt, id) : this.#submissions.get(attempt) === submission);
-		const own = this.#byContent.get(contentOf(id))?.findLast(({ target }) => target.question === name && isOwn(target.attempt));
-		if (own !== undefined) return own;
-		const related = this.#bySubmission.get(submission)?.filter(({ target }) => target.question === name) ?? [];
-		const same = related.findLast(({ target }) => target.answer === answerDigest(answer));
-		if (same !== undefined || kind !== "write") return same;
-		// A replaced text waits for points again, but keeps its comment.
-		const replaced = related.findLast(({ target }) => isGone(target.attempt));
+		const submission = this.#submissionByUploadId.get(id);
+		const isRemoved = (attempt: string): boolean => !this.#submissionByUploadId.has(attempt);
+		const isSameAttempt = (attempt: string): boolean => (isRemoved(attempt) ? isMoved(attempt, id) : this.#submissionByUploadId.get(attempt) === submission);
+		const directMark = this.#byContent.get(contentOf(id))?.findLast(({ target }) => target.question === name && isSameAttempt(target.attempt));
+		if (directMark !== undefined) return directMark;
+		const submissionMarks = this.#bySubmission.get(submission)?.filter(({ target }) => target.question === name) ?? [];
+		const sameAnswerMark = submissionMarks.findLast(({ target }) => target.answer === answerDigest(answer));
+		if (sameAnswerMark !== undefined || kind !== "write") return sameAnswerMark;
+		// A replaced free-text answer must be marked again, but keeps its comment.
+		const replaced = submissionMarks.findLast(({ target }) => isRemoved(target.attempt));
 		return replaced && { ...replaced, value: { ...replaced.value, points: null }, revision: "" };
 	}
 }
 
 function applyMark(automatic: QuestionMark, id: string, index: MarkIndex): Mark {
-	const named = { ...automatic, name: questionName(automatic.lesson, automatic.question) };
-	const mark = { ...named, given: index.find(id, named) };
+	const namedMark = { ...automatic, name: questionName(automatic.lesson, automatic.question) };
+	const mark = { ...namedMark, given: index.find(id, namedMark) };
 	const points = mark.given?.value.points ?? null;
 	if (points === null) return mark;
 	if (points > mark.pointsMax) return { ...mark, points: null, state: "toMark" };
 	return { ...mark, points, state: points === mark.pointsMax ? "right" : points === 0 ? "wrong" : "partly" };
 }
 
-function excessNotes({ name, given, pointsMax }: Mark): readonly string[] {
+function excessPointsNotes({ name, given, pointsMax }: Mark): readonly string[] {
 	const points = given?.value.points ?? 0;
 	return points > pointsMax ? [`You gave ${points} points for ${name}, but the maximum is ${pointsMax}. They do not count.`] : [];
 }
 
-function copyNotes({ group }: AttributedUpload, sameWork: readonly AttributedUpload[]): readonly string[] {
-	const own = new Set(group.map(({ student }) => student.id));
-	const others = sameWork.filter((other) => !other.group.some(({ student }) => own.has(student.id)));
+function sharedWorkNotes({ group }: AttributedUpload, sameWork: readonly AttributedUpload[]): readonly string[] {
+	const memberIds = new Set(group.map(({ student }) => student.id));
+	const others = sameWork.filter((other) => !other.group.some(({ student }) => memberIds.has(student.id)));
 	const names = new Set(others.flatMap((other) => other.group.map(({ student }) => student.name)));
 	return names.size === 0 ? [] : [`This is the same work as that of ${[...names].join(", ")}.`];
 }
@@ -85,15 +89,15 @@ function copyNotes({ group }: AttributedUpload, sameWork: readonly AttributedUpl
 /** Without a platform's file names, a copy that another student handed in differs only in its path. */
 function duplicateNotes({ uploader, files: [first, ...others] }: AttributedUpload): readonly string[] {
 	// The window stores a repeated upload in a folder of its own, so only the end of a path is compared.
-	const tailOf = (file: string): string => file.split("/").slice(-2).join("/");
-	const copies = uploader === null ? others.filter((file) => tailOf(file) !== tailOf(first)) : [];
+	const pathTail = (file: string): string => file.split("/").slice(-2).join("/");
+	const copies = uploader === null ? others.filter((file) => pathTail(file) !== pathTail(first)) : [];
 	return copies.length === 0 ? [] : [`${copies.slice(0, 3).join(", ")}: identical to ${first}. Check that no other student handed it in.`];
 }
 
-export function attemptsOf(uploads: readonly AttributedUpload[], given: readonly TeacherMark[]): readonly Attempt[] {
-	const index = new MarkIndex(given, uploads);
+export function attemptsOf(uploads: readonly AttributedUpload[], teacherMarks: readonly TeacherMark[]): readonly Attempt[] {
+	const index = new MarkIndex(teacherMarks, uploads);
 	const byWork = Map.groupBy(uploads, ({ id, result }) => result?.work || id);
-	const identical = Map.groupBy(uploads, (upload) => `${submissionOf(upload)} ${contentOf(upload.id)}`);
+	const identical = Map.groupBy(uploads, (upload) => `${submissionKey(upload)} ${contentOf(upload.id)}`);
 	return [...identical.values()].flatMap(([upload, ...copies]): readonly Attempt[] => {
 		if (upload === undefined) return [];
 		const { id, result, problem } = upload;
@@ -102,13 +106,13 @@ export function attemptsOf(uploads: readonly AttributedUpload[], given: readonly
 		const notes = [
 			...flags.map(({ reason }) => reason),
 			...upload.notes,
-			...copyNotes(upload, byWork.get(result?.work ?? "") ?? []),
+			...sharedWorkNotes(upload, byWork.get(result?.work ?? "") ?? []),
 			...duplicateNotes(upload),
-			...marks.flatMap(excessNotes),
+			...marks.flatMap(excessPointsNotes),
 		];
 		const members = [upload, ...copies].flatMap(({ group }) => group).toSorted((a, b) => Number(b.role === "partner") - Number(a.role === "partner"));
 		const group = [...new Map(members.map((member) => [member.student.id, member])).values()];
 		const files = [...upload.files, ...copies.flatMap((copy) => copy.files)] as const;
-		return [{ ...upload, files, group, notes, marks, submission: submissionOf(upload), total: totalOf({ isMarked: problem === null, questions: marks }) }];
+		return [{ ...upload, files, group, notes, marks, submission: submissionKey(upload), total: totalOf({ isMarked: problem === null, questions: marks }) }];
 	});
 }

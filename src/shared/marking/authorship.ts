@@ -20,7 +20,7 @@ interface Authorship {
 
 export type AttributedUpload = Upload & Authorship & { readonly isGroupFolder: boolean };
 
-/** @param scope separates namesakes who have no number */
+/** Creates a student who is not on the roster. @param scope distinguishes students with the same name and no number */
 function unlistedStudent({ name, number }: Author, scope: string): Student {
 	return { id: `student-${shortDigest(`${nameKey(name)}\n${number || scope}`).slice(0, 10)}`, name, number, account: null };
 }
@@ -36,40 +36,40 @@ function memberByName(author: Author, upload: Upload, directory: Directory): Mem
 }
 
 /** @param isShared another account uploaded the same work */
-function authorshipOf(upload: Upload, directory: Directory, isShared: boolean): Authorship {
+function determineAuthorship(upload: Upload, directory: Directory, isShared: boolean): Authorship {
 	const { uploader } = upload;
 	const authors = directory.authorsOf(upload);
 	if (uploader === null) return { group: authors.map((author) => memberByName(author, upload, directory)), notes: [] };
-	const mismatch = `Uploaded by ${uploader.name}, but the file names ${typedAuthor(upload)?.name}.`;
+	const mismatchNote = `Uploaded by ${uploader.name}, but the file names ${typedAuthor(upload)?.name}.`;
 	const sender = directory.senderOf(uploader);
 	if (sender === undefined) {
 		const people = isShared && authors.length > 0 ? [{ name: uploader.name, number: "" }] : authors;
-		return { group: people.map((person) => ({ student: unlistedStudent(person, accountKey(uploader)), role: "author", doubt: mismatch })), notes: [] };
+		return { group: people.map((person) => ({ student: unlistedStudent(person, accountKey(uploader)), role: "author", doubt: mismatchNote })), notes: [] };
 	}
-	const authorOf = (student: Student): Author | undefined =>
+	const findAuthor = (student: Student): Author | undefined =>
 		authors.find(({ name }) => nameKey(name) === nameKey(student.name)) ??
 		authors.find(({ name }) => namesAgree(name, student.name) || (!sender.isGroup && isUploaderName(uploader, name)));
-	const group = sender.students.map((student): Member => ({ student: withNumber(student, authorOf(student)), role: "author" }));
-	const named = sender.students.map(authorOf);
-	const others = authors.filter((author) => !named.includes(author));
+	const group = sender.students.map((student): Member => ({ student: withNumber(student, findAuthor(student)), role: "author" }));
+	const matchedAuthors = sender.students.map(findAuthor);
+	const unmatchedAuthors = authors.filter((author) => !matchedAuthors.includes(author));
 	const isAnonymous = authors.length <= group.length && sender.students.every((student) => directory.isAnonymous(student));
-	if (others.length === 0 || isAnonymous) return { group, notes: [] };
-	if (sender.isGroup || others.length === authors.length) return { group, notes: [mismatch] };
-	return { group: [...group, ...others.map((author) => memberByName(author, upload, directory))], notes: [] };
+	if (unmatchedAuthors.length === 0 || isAnonymous) return { group, notes: [] };
+	if (sender.isGroup || unmatchedAuthors.length === authors.length) return { group, notes: [mismatchNote] };
+	return { group: [...group, ...unmatchedAuthors.map((author) => memberByName(author, upload, directory))], notes: [] };
 }
 
 /** A file without readable names belongs to the authors of its sender's other files, or else to the sender. */
-function groupOfNameless({ uploader, files: [file], problem }: Upload, siblings: readonly AttributedUpload[]): readonly Member[] {
+function fallbackGroup({ uploader, files: [file], problem }: Upload, siblings: readonly AttributedUpload[]): readonly Member[] {
 	if (uploader === null && problem?.kind === "skipped") return [];
 	if (uploader === null) return [{ student: unlistedStudent({ name: file.slice(-markingLimits.nameChars), number: "" }, file), role: "author" }];
 	const sibling = siblings.find(({ group }) => group.length > 0);
 	return sibling?.group ?? [{ student: unlistedStudent({ name: uploader.name, number: "" }, accountKey(uploader)), role: "author" }];
 }
 
-/** Finds a student whom a decision names. Ids change when a roster is added or files leave their platform folders. */
+/** Resolves a student saved in a teacher's decision. Ids change when a roster is added or files leave their platform folders. */
 export function resolveStudent(saved: Student, students: ReadonlyMap<string, Student>): Student | undefined {
-	const same = students.get(saved.id);
-	if (same !== undefined) return same;
+	const exactMatch = students.get(saved.id);
+	if (exactMatch !== undefined) return exactMatch;
 	const isCompatible = ({ name, number, account }: Student): boolean =>
 		(account === null || account.platform !== saved.account?.platform) &&
 		(number === "" || saved.number === "" || number === saved.number) &&
@@ -78,29 +78,29 @@ export function resolveStudent(saved: Student, students: ReadonlyMap<string, Stu
 	return matches.length === 1 ? matches[0] : undefined;
 }
 
-function assignedAuthors(id: string, decisions: readonly Decision[], present: ReadonlySet<string>): readonly Student[] | null {
-	const last = decisions.findLast(
-		(decision) => decision.kind === "authors" && (decision.attempt === id || (!present.has(decision.attempt) && isMoved(decision.attempt, id))),
+function assignedAuthors(id: string, decisions: readonly Decision[], uploadIds: ReadonlySet<string>): readonly Student[] | null {
+	const lastDecision = decisions.findLast(
+		(decision) => decision.kind === "authors" && (decision.attempt === id || (!uploadIds.has(decision.attempt) && isMoved(decision.attempt, id))),
 	);
-	return last?.kind === "authors" ? last.students : null;
+	return lastDecision?.kind === "authors" ? lastDecision.students : null;
 }
 
 export function attribute(uploads: readonly Upload[], { roster, decisions }: Pick<MarkingRecords, "roster" | "decisions">): readonly AttributedUpload[] {
 	const directory = new Directory(roster ?? [], uploads);
 	const byWork = Map.groupBy(uploads, ({ id, result }) => result?.work || id);
-	const named = uploads.map((upload): AttributedUpload => {
+	const attributed = uploads.map((upload): AttributedUpload => {
 		const isShared = byWork.get(upload.result?.work ?? "")?.some(({ id, uploader }) => uploader !== null && senderOf(id) !== senderOf(upload.id));
 		const isGroupFolder = upload.uploader !== null && directory.senderOf(upload.uploader)?.isGroup === true;
-		return { ...upload, isGroupFolder, ...authorshipOf(upload, directory, isShared === true) };
+		return { ...upload, isGroupFolder, ...determineAuthorship(upload, directory, isShared === true) };
 	});
-	const bySender = Map.groupBy(named, ({ id }) => senderOf(id));
-	const students = new Map([...(roster ?? []), ...named.flatMap(({ group }) => group)].map(({ student }) => [student.id, student]));
-	const present = new Set(uploads.map(({ id }) => id));
-	return named.map((upload): AttributedUpload => {
-		const assigned = assignedAuthors(upload.id, decisions, present);
+	const bySender = Map.groupBy(attributed, ({ id }) => senderOf(id));
+	const students = new Map([...(roster ?? []), ...attributed.flatMap(({ group }) => group)].map(({ student }) => [student.id, student]));
+	const uploadIds = new Set(uploads.map(({ id }) => id));
+	return attributed.map((upload): AttributedUpload => {
+		const assigned = assignedAuthors(upload.id, decisions, uploadIds);
 		if (assigned?.length === 0) return { ...upload, group: [], problem: { kind: "skipped", reason: "You excluded this file." } };
 		if (assigned !== null)
 			return { ...upload, notes: [], group: assigned.map((saved) => ({ student: resolveStudent(saved, students) ?? saved, role: "assigned" })) };
-		return upload.group.length > 0 ? upload : { ...upload, group: groupOfNameless(upload, bySender.get(senderOf(upload.id)) ?? []) };
+		return upload.group.length > 0 ? upload : { ...upload, group: fallbackGroup(upload, bySender.get(senderOf(upload.id)) ?? []) };
 	});
 }

@@ -1,5 +1,6 @@
 /**
- * Derives one result for each student and one status for each file. Every table, gradebook, page and screen shows this. Pure.
+ * Derives one result for each student and one status for each file. All tables, gradebooks, pages and screens display these results.
+ * Pure.
  *
  *     files -> uploads -> groups of students (with the roster) -> attempts with marks -> results
  */
@@ -14,7 +15,7 @@ export const studentStatuses = ["marked", "unreadable", "unmatched", "no submiss
 
 export interface StudentResult {
 	readonly student: Student;
-	/** Distinguishes students with the same name; empty if the name is unique. */
+	/** Suffix (number or id) that distinguishes students with the same name; empty if the name is unique. */
 	readonly distinction: string;
 	readonly status: (typeof studentStatuses)[number];
 	/** Best first; the first one counts. */
@@ -52,27 +53,36 @@ export const labelOf = ({ student, distinction }: StudentResult): string => (dis
 
 type Participation = Member & { readonly attempt: Attempt };
 
-const rankOf = ({ total, problem }: Attempt): number => total.points ?? (problem?.kind === "unreadable" ? -1 : -2);
-const potentialPointsOf = ({ marks }: Attempt): number => marks.reduce((sum, { points, pointsMax }) => sum + (points ?? pointsMax), 0);
+/** Sort score: the points, or a negative value if the attempt has none. */
+const sortScore = ({ total, problem }: Attempt): number => total.points ?? (problem?.kind === "unreadable" ? -1 : -2);
+const potentialPoints = ({ marks }: Attempt): number => marks.reduce((sum, { points, pointsMax }) => sum + (points ?? pointsMax), 0);
 const bestFirst = (a: Attempt, b: Attempt): number =>
-	rankOf(b) - rankOf(a) || potentialPointsOf(b) - potentialPointsOf(a) || compareText(contentOf(a.id), contentOf(b.id));
+	sortScore(b) - sortScore(a) || potentialPoints(b) - potentialPoints(a) || compareText(contentOf(a.id), contentOf(b.id));
 
-/** An answer that the best attempt has too gets the same points there, so it cannot close the gap. */
+/**
+ * Whether an attempt can still beat the best one. An unmarked answer that both share gets the same points in both, so it is not
+ * counted.
+ */
 function canOvertake({ marks, submission }: Attempt, best: Attempt): boolean {
 	const isShared = ({ name, answer }: Mark): boolean =>
 		submission === best.submission && best.marks.some((mark) => mark.name === name && mark.answer === answer && mark.points === null);
-	return marks.reduce((sum, mark) => sum + (mark.points ?? (isShared(mark) ? 0 : mark.pointsMax)), 0) > Math.max(0, rankOf(best)) + 1e-6;
+	return marks.reduce((sum, mark) => sum + (mark.points ?? (isShared(mark) ? 0 : mark.pointsMax)), 0) > Math.max(0, sortScore(best)) + 1e-6;
 }
 
-function contendersOf([best, ...others]: readonly Attempt[]): readonly Attempt[] {
+function selectContenders([best, ...others]: readonly Attempt[]): readonly Attempt[] {
 	return best === undefined ? [] : [best, ...others.filter((other) => canOvertake(other, best))];
 }
 
-function resultOf(student: Student, parts: readonly Participation[], override: number | null, doubts: readonly string[]): Omit<StudentResult, "distinction"> {
+function buildStudentResult(
+	student: Student,
+	participations: readonly Participation[],
+	override: number | null,
+	doubts: readonly string[],
+): Omit<StudentResult, "distinction"> {
 	// Being named in another student's upload never replaces a student's own work.
-	const own = new Set(parts.flatMap(({ role, attempt }) => (role !== "partner" && attempt.problem === null ? attempt.submission : [])));
-	const isForeign = ({ role, attempt }: Participation): boolean => role === "partner" && own.size > 0 && !own.has(attempt.submission);
-	const attempts = parts.flatMap((part) => (isForeign(part) ? [] : part.attempt)).sort(bestFirst);
+	const ownSubmissions = new Set(participations.flatMap(({ role, attempt }) => (role !== "partner" && attempt.problem === null ? attempt.submission : [])));
+	const isPartnerOnly = ({ role, attempt }: Participation): boolean => role === "partner" && ownSubmissions.size > 0 && !ownSubmissions.has(attempt.submission);
+	const attempts = participations.flatMap((participation) => (isPartnerOnly(participation) ? [] : participation.attempt)).sort(bestFirst);
 	const [best, ...others] = attempts;
 	const points = override ?? best?.total.points ?? null;
 	const isIdentifiable = points !== null || (best?.result?.work ?? "") !== "";
@@ -82,23 +92,23 @@ function resultOf(student: Student, parts: readonly Participation[], override: n
 		...others.flatMap(({ problem, files, notes }) =>
 			problem?.kind === "skipped" ? [] : notes.flatMap((note) => (best?.notes.includes(note) ? [] : `${files[0]}: ${note}`)),
 		),
-		...parts.filter(isForeign).map(({ attempt }) => `Also named in ${attempt.files[0]}, which does not count for this student.`),
-		...(contendersOf(attempts).length > 1 ? ["Another attempt has answers to mark, and may give more points."] : []),
+		...participations.filter(isPartnerOnly).map(({ attempt }) => `Also named in ${attempt.files[0]}, which does not count for this student.`),
+		...(selectContenders(attempts).length > 1 ? ["Another attempt has answers to mark, and may give more points."] : []),
 	];
 	const status = points !== null ? (doubts.length > 0 ? "unmatched" : "marked") : best === undefined ? "no submission" : "unreadable";
 	return { student, status, attempts, points, isOverridden: override !== null, notes: [...new Set(notes)] };
 }
 
-function studentsOf(parts: readonly Participation[], { roster }: MarkingRecords): ReadonlyMap<string, Student> {
+function collectStudents(participations: readonly Participation[], { roster }: MarkingRecords): ReadonlyMap<string, Student> {
 	const students = new Map<string, Student>();
-	for (const { student } of [...(roster ?? []), ...parts]) {
-		const known = students.get(student.id) ?? student;
-		students.set(student.id, { ...known, number: known.number || student.number, account: known.account ?? student.account });
+	for (const { student } of [...(roster ?? []), ...participations]) {
+		const existing = students.get(student.id) ?? student;
+		students.set(student.id, { ...existing, number: existing.number || student.number, account: existing.account ?? student.account });
 	}
 	return students;
 }
 
-function overridesOf(
+function collectOverrides(
 	{ decisions }: MarkingRecords,
 	students: ReadonlyMap<string, Student>,
 ): ReadonlyMap<string, { readonly student: Student; readonly points: number | null }> {
@@ -109,72 +119,79 @@ function overridesOf(
 	);
 }
 
-function distinctionOf({ id, number }: Student, namesakes: readonly Student[]): string {
+function disambiguator({ id, number }: Student, namesakes: readonly Student[]): string {
 	if (namesakes.length < 2) return "";
 	return number !== "" && namesakes.filter((other) => other.number === number).length === 1 ? number : id;
 }
 
-function fileResultsOf(attempts: readonly Attempt[], students: readonly StudentResult[]): readonly FileResult[] {
-	const counted = Map.groupBy(students, ({ attempts: [best] }) => best);
+function buildFileResults(attempts: readonly Attempt[], students: readonly StudentResult[]): readonly FileResult[] {
+	const resultsByBestAttempt = Map.groupBy(students, ({ attempts: [best] }) => best);
 	const statusOf = (attempt: Attempt, index: number): Pick<FileResult, "status" | "reason"> => {
 		if (attempt.problem !== null) return { status: attempt.problem.kind, reason: attempt.problem.reason };
 		if (index > 0) return { status: "superseded", reason: `Identical to ${attempt.files[0]}.` };
-		const results = counted.get(attempt);
+		const results = resultsByBestAttempt.get(attempt);
 		if (results === undefined) return { status: "superseded", reason: "Another attempt has at least as many points." };
-		const doubtful = results.find(({ status }) => status === "unmatched");
-		return doubtful === undefined ? { status: "marked", reason: "" } : { status: "unmatched", reason: `${doubtful.student.name}: ${doubtful.notes[0]}` };
+		const unmatchedResult = results.find(({ status }) => status === "unmatched");
+		return unmatchedResult === undefined
+			? { status: "marked", reason: "" }
+			: { status: "unmatched", reason: `${unmatchedResult.student.name}: ${unmatchedResult.notes[0]}` };
 	};
 	return attempts
 		.flatMap((attempt) => attempt.files.map((file, index) => ({ file, attempt, ...statusOf(attempt, index) })))
 		.sort((a, b) => compareText(a.file, b.file));
 }
 
-function summariesOf(students: readonly StudentResult[]): readonly QuestionSummary[] {
+function summariseQuestions(students: readonly StudentResult[]): readonly QuestionSummary[] {
 	const byName = Map.groupBy(
 		students.flatMap(({ attempts: [best] }) => best?.marks ?? []),
 		({ name }) => name,
 	);
 	return [...byName.values()].map((marks) => {
 		const { name, kind, pointsMax } = marks[0] as Mark;
-		const judged = marks.filter(({ state }) => state !== "toMark" && state !== "none");
-		return { name, kind, pointsMax, rightRatio: judged.length === 0 ? null : judged.filter(({ state }) => state === "right").length / judged.length };
+		const markedAnswers = marks.filter(({ state }) => state !== "toMark" && state !== "none");
+		return {
+			name,
+			kind,
+			pointsMax,
+			rightRatio: markedAnswers.length === 0 ? null : markedAnswers.filter(({ state }) => state === "right").length / markedAnswers.length,
+		};
 	});
 }
 
 export function deriveClass(records: MarkingRecords): ClassResults {
 	const attempts = attemptsOf(attribute(uploadsOf(records), records), records.marks);
-	const parts = attempts.flatMap((attempt) => attempt.group.map((member) => ({ ...member, attempt })));
-	const partsById = Map.groupBy(parts, ({ student }) => student.id);
-	const known = studentsOf(parts, records);
-	const overrides = overridesOf(records, known);
-	const enrolled = new Set(records.roster?.map(({ student }) => student.id));
-	const byName = Map.groupBy(known.values(), ({ name }) => nameKey(name));
-	const byNumber = Map.groupBy(known.values(), ({ number }) => number);
-	const pointsMax = attempts.reduce((most, { total }) => Math.max(most, total.pointsMax), 0);
-	const doubtsOf = ({ id, name, number, account }: Student, own: readonly Participation[]): readonly string[] => {
-		if (enrolled.has(id) || own.some(({ role }) => role === "assigned")) return [];
-		const doubts = own.flatMap(({ doubt }) => doubt ?? []);
+	const participations = attempts.flatMap((attempt) => attempt.group.map((member) => ({ ...member, attempt })));
+	const participationsByStudent = Map.groupBy(participations, ({ student }) => student.id);
+	const studentsById = collectStudents(participations, records);
+	const overrides = collectOverrides(records, studentsById);
+	const enrolledIds = new Set(records.roster?.map(({ student }) => student.id));
+	const byName = Map.groupBy(studentsById.values(), ({ name }) => nameKey(name));
+	const byNumber = Map.groupBy(studentsById.values(), ({ number }) => number);
+	const pointsMax = attempts.reduce((max, { total }) => Math.max(max, total.pointsMax), 0);
+	const identityWarnings = ({ id, name, number, account }: Student, ownParticipations: readonly Participation[]): readonly string[] => {
+		if (enrolledIds.has(id) || ownParticipations.some(({ role }) => role === "assigned")) return [];
+		const doubts = ownParticipations.flatMap(({ doubt }) => doubt ?? []);
 		if (doubts.length > 0) return doubts;
 		if (records.roster !== null) return ["Not on the class list."];
 		if (account !== null) return [];
 		if (number !== "") return byNumber.get(number)?.length === 1 ? [] : ["Another student has the same number."];
 		return byName.get(nameKey(name))?.length === 1 ? [] : ["Another hand-in has the same name. It may be from the same student."];
 	};
-	const students = [...known.values()]
+	const students = [...studentsById.values()]
 		.map((student) => ({ student, order: `${sortName(student.name)}\n${student.number}\n${student.id}` }))
 		.sort((a, b) => compareText(a.order, b.order))
 		.map(({ student }): StudentResult => {
-			const own = partsById.get(student.id) ?? [];
-			const result = resultOf(student, own, overrides.get(student.id)?.points ?? null, doubtsOf(student, own));
-			const excess = pointsMax > 0 && (result.points ?? 0) > pointsMax ? [`Your total of ${result.points} is above the maximum of ${pointsMax}.`] : [];
-			return { ...result, notes: [...result.notes, ...excess], distinction: distinctionOf(student, byName.get(nameKey(student.name)) ?? []) };
+			const ownParticipations = participationsByStudent.get(student.id) ?? [];
+			const result = buildStudentResult(student, ownParticipations, overrides.get(student.id)?.points ?? null, identityWarnings(student, ownParticipations));
+			const excessNotes = pointsMax > 0 && (result.points ?? 0) > pointsMax ? [`Your total of ${result.points} is above the maximum of ${pointsMax}.`] : [];
+			return { ...result, notes: [...result.notes, ...excessNotes], distinction: disambiguator(student, byName.get(nameKey(student.name)) ?? []) };
 		});
-	const contenders = [...new Set(students.flatMap((result) => contendersOf(result.attempts)))];
+	const contenders = [...new Set(students.flatMap((result) => selectContenders(result.attempts)))];
 	const warnings = [...overrides].flatMap(([id, { student, points }]) =>
-		known.has(id) || points === null ? [] : `Your total of ${points} for ${student.name} is kept, but fits no single student here.`,
+		studentsById.has(id) || points === null ? [] : `Your total of ${points} for ${student.name} is kept, but fits no single student here.`,
 	);
 	const toMark = contenders.reduce((sum, { total }) => sum + total.toMark, 0);
-	return { students, files: fileResultsOf(attempts, students), contenders, questions: summariesOf(students), pointsMax, toMark, warnings };
+	return { students, files: buildFileResults(attempts, students), contenders, questions: summariseQuestions(students), pointsMax, toMark, warnings };
 }
 
 /** Formats counts such as `3 marked, 1 skipped`, omitting zeros. */

@@ -1,10 +1,10 @@
-/** The students who are known with certainty: the roster, and uploaders whose own hand-in names them. Pure. */
+/** Index of the students whose identity is certain: those on the roster, and uploaders who are named in their own hand-in. Pure. */
 import { type Author, isUploaderName, nameKey, namesAgree, splitAuthors } from "./names.ts";
 import { folderName } from "./platform-names.ts";
 import { accountKey, type Roster, type RosterEntry, type Student, type Uploader } from "./records.ts";
 import type { Upload } from "./uploads.ts";
 
-/** Null if the file could not be read that far. */
+/** The name and number entered in the hand-in; null if its header is unreadable. */
 export const typedAuthor = ({ result }: Upload): Author | null => (result === null || result.work === "" ? null : result.student);
 
 export class Directory {
@@ -17,17 +17,17 @@ export class Directory {
 	constructor(roster: Roster, uploads: readonly Upload[]) {
 		for (const entry of roster) {
 			this.#entries.set(entry.student.id, entry);
-			this.#index(entry.student, entry.labels);
+			this.#addToIndexes(entry.student, entry.labels);
 		}
 		const byAccount = Map.groupBy(uploads, ({ uploader }) => uploader && accountKey(uploader));
 		const uploaders = [...byAccount.values()].flatMap(([first]) => first?.uploader ?? []);
-		const namesakes = Map.groupBy(uploaders, ({ name }) => name);
+		const uploadersByName = Map.groupBy(uploaders, ({ name }) => name);
 		for (const uploader of uploaders) {
 			const key = accountKey(uploader);
-			const isUnique = namesakes.get(uploader.name)?.length === 1;
+			const isUnique = uploadersByName.get(uploader.name)?.length === 1;
 			const authors = (byAccount.get(key) ?? []).flatMap((upload) => this.authorsOf(upload));
 			const members = uploader.platform === "moodle" && isUnique ? this.#byLabel.get(folderName(uploader.name)) : undefined;
-			const student = members === undefined ? (this.#enrolled(uploader, authors) ?? this.#confirm(uploader, authors, isUnique)) : undefined;
+			const student = members === undefined ? (this.#findEnrolled(uploader, authors) ?? this.#registerUnlisted(uploader, authors, isUnique)) : undefined;
 			if (members !== undefined) this.#senders.set(key, { students: members, isGroup: true });
 			else if (student !== undefined) this.#senders.set(key, { students: [student], isGroup: false });
 		}
@@ -42,18 +42,18 @@ export class Directory {
 	}
 
 	authorsOf(upload: Upload): readonly Author[] {
-		const [typed, { uploader }] = [typedAuthor(upload), upload];
-		return typed === null ? [] : splitAuthors(typed, (name) => this.#byName.has(nameKey(name)) || (uploader !== null && isUploaderName(uploader, name)));
+		const [declared, { uploader }] = [typedAuthor(upload), upload];
+		return declared === null ? [] : splitAuthors(declared, (name) => this.#byName.has(nameKey(name)) || (uploader !== null && isUploaderName(uploader, name)));
 	}
 
-	/** All students who can be this author. Only a single one is a match. */
+	/** All students who could be this author. The author is identified only if there is exactly one. */
 	candidates({ name, number }: Author): readonly Student[] {
-		const numbered = (this.#byLabel.get(folderName(number)) ?? []).filter((student) => namesAgree(student.name, name));
-		if (numbered.length > 0) return numbered;
+		const numberMatches = (this.#byLabel.get(folderName(number)) ?? []).filter((student) => namesAgree(student.name, name));
+		if (numberMatches.length > 0) return numberMatches;
 		return (this.#byName.get(nameKey(name)) ?? []).filter((student) => number === "" || student.number === "");
 	}
 
-	#index(student: Student, labels: readonly string[]): void {
+	#addToIndexes(student: Student, labels: readonly string[]): void {
 		const add = (index: Map<string, Student[]>, key: string): void => {
 			const students = index.get(key);
 			if (students !== undefined) students.push(student);
@@ -63,8 +63,11 @@ export class Directory {
 		for (const label of new Set([student.number, ...labels].map(folderName))) add(this.#byLabel, label);
 	}
 
-	/** An id alone is not enough: it may be that of a group, or of another assignment's worksheet. */
-	#enrolled(uploader: Uploader, authors: readonly Author[]): Student | undefined {
+	/**
+	 * Finds an uploader on the roster. The name must agree too, because the id may belong to a group or to another assignment's
+	 * worksheet.
+	 */
+	#findEnrolled(uploader: Uploader, authors: readonly Author[]): Student | undefined {
 		const entry = this.#entries.get(accountKey(uploader));
 		if (entry === undefined) return undefined;
 		const { student, alias } = entry;
@@ -73,7 +76,7 @@ export class Directory {
 	}
 
 	/** Registers an uploader whose account is not on the roster. */
-	#confirm(uploader: Uploader, authors: readonly Author[], isUnique: boolean): Student | undefined {
+	#registerUnlisted(uploader: Uploader, authors: readonly Author[], isUnique: boolean): Student | undefined {
 		const author = authors.find(({ name }) => isUploaderName(uploader, name));
 		if (author === undefined || this.#entries.has(accountKey(uploader))) return undefined;
 		const account = { platform: uploader.platform, id: uploader.id };
@@ -81,7 +84,7 @@ export class Directory {
 		if (listed !== undefined && others.length === 0 && (isUnique || (author.number !== "" && author.number === listed.number)))
 			return { ...listed, account: listed.account ?? account };
 		const student = { id: accountKey(account), ...author, account };
-		this.#index(student, []);
+		this.#addToIndexes(student, []);
 		return student;
 	}
 }

@@ -1,4 +1,4 @@
-/** Fills a downloaded gradebook. Grades and comments that a person entered there stay. Pure. */
+/** Fills a gradebook downloaded from Moodle or Canvas, preserving manually entered grades and comments. Pure. */
 import { QuorateError } from "../errors.ts";
 import { formatCount } from "../units.ts";
 import { type ClassResults, labelOf, type StudentResult } from "./class-results.ts";
@@ -14,17 +14,17 @@ export interface FillOptions {
 	mayReplace(student: string, points: number): boolean;
 }
 
-/** Canvas appends the assignment's id to its title. */
+/** The grade columns whose heading matches. Ignores the assignment id that Canvas appends to the title. */
 export function matchingColumns({ platform, header, gradeColumns }: PlatformTable, { title, column }: Omit<FillOptions, "mayReplace">): readonly number[] {
 	if (platform === "moodle" && column === null) return gradeColumns;
-	const wanted = headingKey(column ?? title);
+	const targetHeading = headingKey(column ?? title);
 	return gradeColumns.filter((index) => {
 		const heading = headingKey(header[index] ?? "");
-		return heading === wanted || heading.replace(/ ?\(\d+\)$/, "") === wanted;
+		return heading === targetHeading || heading.replace(/ ?\(\d+\)$/, "") === targetHeading;
 	});
 }
 
-function gradeColumnOf(sheet: PlatformTable, options: FillOptions): number {
+function findGradeColumn(sheet: PlatformTable, options: FillOptions): number {
 	const [match, ...others] = matchingColumns(sheet, options);
 	if (match !== undefined && others.length === 0) return match;
 	if (match === undefined && sheet.platform === "canvas" && (options.column ?? options.title) === options.title)
@@ -39,7 +39,7 @@ const withCell = (row: Row, column: number, cell: string): Row =>
 
 const isPointsPossibleRow = (row: Row): boolean => row[0]?.includes(pointsPossible.trim()) === true;
 
-function maximumOf({ platform, header, rows }: PlatformTable, column: number): string {
+function readMaximumCell({ platform, header, rows }: PlatformTable, column: number): string {
 	if (platform === "canvas") return rows.find(({ cells }) => isPointsPossibleRow(cells))?.cells[column] ?? "";
 	const headings = header.map(headingKey);
 	if (headings.includes("scale"))
@@ -52,32 +52,38 @@ function withSummary(comment: string, summary: string): string {
 	return comment.trim() === "" ? summary : `${comment}<br>${summary}`;
 }
 
-/** A grade without points in Quorate can be left from an earlier export, before its file was excluded or reassigned. */
-function orphanedGrades({ students }: ClassResults, { rows }: PlatformTable, column: number): readonly string[] {
+/**
+ * Warns about grades of students who have no points in Quorate. They may be left from an earlier export, before a file was excluded
+ * or reassigned.
+ */
+function orphanedGradeWarnings({ students }: ClassResults, { rows }: PlatformTable, column: number): readonly string[] {
 	const ungraded = new Map(students.filter(({ points }) => points === null).map((result) => [result.student.id, result]));
 	return rows.flatMap(({ cells, entry }) => {
-		const [result, typed] = [ungraded.get(entry?.student.id ?? ""), (cells[column] ?? "").trim()];
-		const isGraded = (parsePoints(typed) ?? 0) > 0;
-		return result === undefined || !isGraded ? [] : `${labelOf(result)} keeps “${typed}” from the file, but has no marked hand-in.`;
+		const [result, cellText] = [ungraded.get(entry?.student.id ?? ""), (cells[column] ?? "").trim()];
+		const isGraded = (parsePoints(cellText) ?? 0) > 0;
+		return result === undefined || !isGraded ? [] : `${labelOf(result)} keeps “${cellText}” from the file, but has no marked hand-in.`;
 	});
 }
 
-/** @param results derived with this table's roster @throws QuorateError `usage` if the column is not certain */
+/**
+ * @param results derived with this table's roster
+ * @throws QuorateError `usage` if the grade column is missing or ambiguous
+ */
 export function fillGradebook(results: ClassResults, sheet: PlatformTable, options: FillOptions): GradeTable {
-	const column = gradeColumnOf(sheet, options);
-	const isNew = column >= sheet.header.length;
-	const maximum = maximumOf(sheet, column);
+	const column = findGradeColumn(sheet, options);
+	const isNewColumn = column >= sheet.header.length;
+	const maximum = readMaximumCell(sheet, column);
 	const graded = new Map(results.students.flatMap((result) => (result.points === null ? [] : [[result.student.id, result] as const])));
 	const exported: StudentResult[] = [];
-	const warnings = isNew ? [`The file has no column “${options.title}”. It was added; Canvas asks which assignment it is.`] : [];
+	const warnings = isNewColumn ? [`The file has no column “${options.title}”. It was added; Canvas asks which assignment it is.`] : [];
 	const rows = sheet.rows.map(({ cells, entry }) => {
-		const row = isNew ? withCell(cells, column, isPointsPossibleRow(cells) ? String(results.pointsMax) : "") : cells;
+		const row = isNewColumn ? withCell(cells, column, isPointsPossibleRow(cells) ? String(results.pointsMax) : "") : cells;
 		const result = graded.get(entry?.student.id ?? "");
 		if (result === undefined) return row;
-		const typed = (row[column] ?? "").trim();
-		const existing = parsePoints(typed);
-		if (typed !== "" && existing !== result.points && (existing === undefined || !options.mayReplace(result.student.id, existing))) {
-			warnings.push(`${labelOf(result)} keeps “${typed}” from the file. Quorate has ${formatCount(result.points ?? 0, "point")}.`);
+		const cellText = (row[column] ?? "").trim();
+		const existingPoints = parsePoints(cellText);
+		if (cellText !== "" && existingPoints !== result.points && (existingPoints === undefined || !options.mayReplace(result.student.id, existingPoints))) {
+			warnings.push(`${labelOf(result)} keeps “${cellText}” from the file. Quorate has ${formatCount(result.points ?? 0, "point")}.`);
 			return row;
 		}
 		exported.push(result);
@@ -85,14 +91,14 @@ export function fillGradebook(results: ClassResults, sheet: PlatformTable, optio
 		const { commentColumn } = sheet;
 		return commentColumn === null ? filled : withCell(filled, commentColumn, withSummary(row[commentColumn] ?? "", summaryOf(result, results.pointsMax)));
 	});
-	warnings.push(...orphanedGrades(results, sheet, column));
-	const listed = new Set(sheet.rows.map(({ entry }) => entry?.student.id));
-	for (const [id, result] of graded) if (!listed.has(id)) warnings.push(`${labelOf(result)} is left out: no row in the file is certainly this student's.`);
+	warnings.push(...orphanedGradeWarnings(results, sheet, column));
+	const listedIds = new Set(sheet.rows.map(({ entry }) => entry?.student.id));
+	for (const [id, result] of graded) if (!listedIds.has(id)) warnings.push(`${labelOf(result)} is left out: no row in the file is certainly this student's.`);
 	if (sheet.platform === "moodle" && sheet.commentColumn === null) warnings.push("No feedback column was recognised, so only the grades are filled in.");
-	const otherMax = parsePoints(maximum) ?? results.pointsMax;
-	if (otherMax !== results.pointsMax)
+	const sheetPointsMax = parsePoints(maximum) ?? results.pointsMax;
+	if (sheetPointsMax !== results.pointsMax)
 		warnings.push(
-			`The file has a maximum of ${formatCount(otherMax, "point")}, and this assignment has ${results.pointsMax}. Change it there before you upload.`,
+			`The file has a maximum of ${formatCount(sheetPointsMax, "point")}, and this assignment has ${results.pointsMax}. Change it there before you upload.`,
 		);
-	return { table: [isNew ? withCell(sheet.header, column, options.title) : sheet.header, ...rows], exported, warnings };
+	return { table: [isNewColumn ? withCell(sheet.header, column, options.title) : sheet.header, ...rows], exported, warnings };
 }

@@ -1,8 +1,8 @@
 /**
- * The results of a class as new tables, and as the results of an automatic grader. Pure.
+ * Builds new gradebook tables and Gradescope autograder output from the results of a class. Pure.
  *
- * @source Moodle, mod/assign/feedback/offline/importgradeslib.php; Canvas, lib/gradebook_importer.rb;
- *   Gradescope, https://gradescope-autograders.readthedocs.io/en/latest/specs/
+ * @source Moodle, mod/assign/feedback/offline/importgradeslib.php; Canvas, lib/gradebook_importer.rb; Gradescope,
+ * https://gradescope-autograders.readthedocs.io/en/latest/specs/
  */
 import { formatCount } from "../units.ts";
 import { type ClassResults, labelOf, type StudentResult } from "./class-results.ts";
@@ -19,7 +19,7 @@ export interface GradeTable {
 	readonly warnings: readonly string[];
 }
 
-const decimal = (points: number | null): string => String(points ?? "");
+const formatPoints = (points: number | null): string => String(points ?? "");
 
 export function marksTable({ students, questions, pointsMax }: ClassResults): Table {
 	const header = ["name", "number", "points", "of", "left to mark", "remarks", ...questions.map(({ name }) => name), "file", "status", "student"];
@@ -28,7 +28,7 @@ export function marksTable({ students, questions, pointsMax }: ClassResults): Ta
 			const mark = best?.marks.find((candidate) => candidate.name === name);
 			return mark === undefined || mark.state === "none" ? "" : String(mark.points ?? "to mark");
 		});
-		const totals = points === null ? ["", "", ""] : [points, pointsMax, best?.total.toMark ?? 0].map(decimal);
+		const totals = points === null ? ["", "", ""] : [points, pointsMax, best?.total.toMark ?? 0].map(formatPoints);
 		const remarks = [...notes, ...(isOverridden ? ["You set this total."] : [])].join(" ");
 		// A group's single number cannot be attributed to a member, but is still shown.
 		const number = student.number || ((best?.group.length ?? 0) > 1 ? (best?.result?.student.number ?? "") : "");
@@ -48,15 +48,19 @@ export function reconciliationTable({ files, students }: ClassResults): Table {
 /** HTML for Moodle's feedback column. Question ids need no escaping. */
 export function summaryOf({ points, isOverridden, attempts: [best] }: StudentResult, pointsMax: number): string {
 	const toMark = best?.total.toMark ?? 0;
-	const remark = isOverridden ? " (set by your teacher)" : toMark === 0 ? "" : ` (${formatCount(toMark, "answer")} not marked yet)`;
-	const parts = (best?.marks ?? []).map((mark) => `${mark.question}: ${mark.points === null ? "not marked yet" : `${mark.points} of ${mark.pointsMax}`}`);
-	return [`${points} of ${pointsMax} points${remark}`, ...parts].join("<br>");
+	const statusSuffix = isOverridden ? " (set by your teacher)" : toMark === 0 ? "" : ` (${formatCount(toMark, "answer")} not marked yet)`;
+	const questionLines = (best?.marks ?? []).map(
+		(mark) => `${mark.question}: ${mark.points === null ? "not marked yet" : `${mark.points} of ${mark.pointsMax}`}`,
+	);
+	return [`${points} of ${pointsMax} points${statusSuffix}`, ...questionLines].join("<br>");
 }
 
-const score = String.raw`\d{1,7}(?:\.\d+)? of \d+(?:\.\d+)?`;
-const part = String.raw`(?:<br ?/?>|\s){0,3}[a-z][a-z0-9-]*: (?:not marked yet|${score})`;
-/** Matches `summaryOf`, also after its line breaks were rewritten or removed. */
-export const summaryPattern = new RegExp(String.raw`${score} points(?: \(set by your teacher\)(?:${part})*|(?: \(\d+ answers? not marked yet\))?(?:${part})+)`);
+const scorePattern = String.raw`\d{1,7}(?:\.\d+)? of \d+(?:\.\d+)?`;
+const questionLinePattern = String.raw`(?:<br ?/?>|\s){0,3}[a-z][a-z0-9-]*: (?:not marked yet|${scorePattern})`;
+/** Matches the output of `formatFeedbackSummary`, also after its line breaks were rewritten or removed. */
+export const summaryPattern = new RegExp(
+	String.raw`${scorePattern} points(?: \(set by your teacher\)(?:${questionLinePattern})*|(?: \(\d+ answers? not marked yet\))?(?:${questionLinePattern})+)`,
+);
 
 function selectExportable({ students }: ClassResults, exclusionReason: (result: StudentResult) => string | null): Omit<GradeTable, "table"> {
 	const graded = students.filter(({ points }) => points !== null);
@@ -70,42 +74,42 @@ export function newPlatformTable(results: ClassResults, platform: Platform, titl
 	const { exported, warnings } = selectExportable(results, ({ student }) =>
 		student.account?.platform === platform ? null : "the student's id is not certain. Fill in a downloaded file instead.",
 	);
-	const maximum = decimal(results.pointsMax);
+	const maximum = formatPoints(results.pointsMax);
 	const rows = exported.map((result) => {
-		const [{ name, account }, points] = [result.student, decimal(result.points)];
+		const [{ name, account }, points] = [result.student, formatPoints(result.points)];
 		const id = account?.id ?? "";
 		return platform === "moodle" ? [`Participant ${id}`, name, points, maximum, "-", summaryOf(result, results.pointsMax)] : [name, id, "", "", points];
 	});
-	const head =
+	const headerRows =
 		platform === "moodle"
 			? [["Identifier", "Full name", "Grade", "Maximum grade", "Last modified (grade)", "Feedback comments"]]
 			: [
 					["Student", "ID", "SIS Login ID", "Section", title],
 					[pointsPossible, "", "", "", maximum],
 				];
-	return { table: [...head, ...rows], exported, warnings };
+	return { table: [...headerRows, ...rows], exported, warnings };
 }
 
-/** Names the students whose number comes only from their own hand-in, where a typo can make it another student's. */
-function typedNumberWarnings(numbered: readonly StudentResult[], roster: Roster | null): readonly string[] {
-	const listed = new Map(roster?.map(({ student, labels }) => [student.id, [student.number, ...labels]]));
-	const typed = numbered.filter(({ student }) => listed.get(student.id)?.includes(student.number) !== true);
-	if (typed.length === 0) return [];
+/** Warns about student numbers that come only from a hand-in, where a typo can turn them into another student's number. */
+function unverifiedNumberWarnings(numbered: readonly StudentResult[], roster: Roster | null): readonly string[] {
+	const rosterNumbers = new Map(roster?.map(({ student, labels }) => [student.id, [student.number, ...labels]]));
+	const unverified = numbered.filter(({ student }) => rosterNumbers.get(student.id)?.includes(student.number) !== true);
+	if (unverified.length === 0) return [];
 	if (roster === null) return ["The student numbers are as the students typed them. Check them, or give a class list."];
-	return [`Check the student numbers that are not on the class list: ${typed.map(labelOf).join("; ")}.`];
+	return [`Check the student numbers that are not on the class list: ${unverified.map(labelOf).join("; ")}.`];
 }
 
 /** Moodle's gradebook import matches by number alone, so an uncertain number is left for the teacher to enter. */
 export function moodleGradebook(results: ClassResults, title: string, roster: Roster | null): GradeTable {
 	const byNumber = Map.groupBy(results.students, ({ student }) => student.number);
-	const numberOf = ({ student: { number }, status }: StudentResult): string => (status === "marked" && byNumber.get(number)?.length === 1 ? number : "");
+	const verifiedNumber = ({ student: { number }, status }: StudentResult): string => (status === "marked" && byNumber.get(number)?.length === 1 ? number : "");
 	const exported = results.students.filter(({ points }) => points !== null);
-	const rows = exported.map((result) => [numberOf(result), result.student.name, decimal(result.points), summaryOf(result, results.pointsMax)]);
+	const rows = exported.map((result) => [verifiedNumber(result), result.student.name, formatPoints(result.points), summaryOf(result, results.pointsMax)]);
 	const warnings = exported
-		.filter((result) => numberOf(result) === "")
+		.filter((result) => verifiedNumber(result) === "")
 		.map((result) => `${labelOf(result)} has no certain student number. Enter it before you import the file.`);
-	const numbered = exported.filter((result) => numberOf(result) !== "");
-	warnings.push(...typedNumberWarnings(numbered, roster));
+	const numbered = exported.filter((result) => verifiedNumber(result) !== "");
+	warnings.push(...unverifiedNumberWarnings(numbered, roster));
 	return { table: [["ID number", "Full name", title, `${title} (feedback)`], ...rows], exported, warnings };
 }
 
@@ -132,10 +136,10 @@ export function gradescopeResults({ points, attempts: [best] }: StudentResult): 
 		...(points === null ? {} : { score: points }),
 		output: points === null ? (best?.problem?.reason ?? "") : toMark === 0 ? "" : unmarkedNote,
 		output_format: "text",
-		tests: (best?.marks ?? []).map(({ asked, answer, points: own, pointsMax }, index) => ({
+		tests: (best?.marks ?? []).map(({ asked, answer, points: questionPoints, pointsMax }, index) => ({
 			name: asked.split("\n")[0]?.slice(0, 200) ?? "",
 			number: String(index + 1),
-			...(own === null ? {} : { score: own, max_score: pointsMax }),
+			...(questionPoints === null ? {} : { score: questionPoints, max_score: pointsMax }),
 			output: answer,
 			visibility: "after_published",
 		})),

@@ -1,4 +1,7 @@
-/** Corrects one question of a key. The students' edition in the key stays as it is, so existing hand-ins still fit. Pure. */
+/**
+ * Corrects one question in an assignment's answer key. The students' edition in the key is unchanged, so existing hand-ins still
+ * match it. Pure.
+ */
 import { type AssignmentKey, assignmentLimits } from "../assignment/assignment.ts";
 import { defaultPoints } from "../assignment/points.ts";
 import { isMarked, type MarkedBlock, questionName, questionsOf } from "../assignment/questions.ts";
@@ -8,7 +11,7 @@ import type { Lesson, LessonBlock } from "../lesson/lesson.ts";
 import { suggestionHint } from "../nearest.ts";
 import { parsePoints } from "./records.ts";
 
-/** Values are as the teacher typed them. `case` counts the lesson's sets of numbers from 1. */
+/** Values are the teacher's unparsed input. `case` is the one-based index of a row of the lesson's per-student numbers. */
 export const keyCorrection = z.strictObject({
 	question: text(200),
 	case: z.int().optional(),
@@ -25,26 +28,26 @@ const questionCase = z.strictObject({ text: z.string(), options: z.array(z.strin
 export const keyQuestion = z.strictObject({ name: text(200), points: z.number(), cases: z.array(questionCase) });
 export type KeyQuestion = Infer<typeof keyQuestion>;
 
-function describe(block: MarkedBlock): Infer<typeof questionCase> {
-	const plain = { text: block.text, options: [], answer: null, tolerance: null };
+function toQuestionCase(block: MarkedBlock): Infer<typeof questionCase> {
+	const base = { text: block.text, options: [], answer: null, tolerance: null };
 	switch (block.kind) {
 		case "choice":
 			return {
-				...plain,
+				...base,
 				options: block.options.map((option) => option.text),
 				answer: block.options.flatMap(({ isRight }, index) => (isRight ? index + 1 : [])).join(", "),
 			};
 		case "order":
-			return { ...plain, options: block.items, answer: block.items.map((_, index) => index + 1).join(", ") };
+			return { ...base, options: block.items, answer: block.items.map((_, index) => index + 1).join(", ") };
 		case "number":
-			return { ...plain, answer: block.answer, tolerance: String(block.tolerance) };
+			return { ...base, answer: block.answer, tolerance: String(block.tolerance) };
 		case "write":
-			return { ...plain, answer: block.model };
+			return { ...base, answer: block.model };
 		case "select":
-			return { ...plain, answer: block.condition };
+			return { ...base, answer: block.condition };
 		case "task":
 		case "try":
-			return plain;
+			return base;
 	}
 }
 
@@ -52,8 +55,8 @@ export function keyQuestions({ parts, points }: AssignmentKey): readonly KeyQues
 	const blocks = parts.flatMap(({ cases }) =>
 		cases.flatMap((lesson) => questionsOf(lesson).map((block) => ({ name: questionName(lesson.id, block.id), block }))),
 	);
-	return [...Map.groupBy(blocks, ({ name }) => name)].map(([name, all]) => {
-		const cases = all.map(({ block }) => describe(block));
+	return [...Map.groupBy(blocks, ({ name }) => name)].map(([name, occurrences]) => {
+		const cases = occurrences.map(({ block }) => toQuestionCase(block));
 		return { name, points: points[name] ?? defaultPoints, cases: new Set(cases.map((entry) => JSON.stringify(entry))).size === 1 ? cases.slice(0, 1) : cases };
 	});
 }
@@ -62,13 +65,13 @@ function reject(message: string): never {
 	throw new QuorateError("usage", message, { kept: "The key was not changed." });
 }
 
-function indexesIn(answer: string, count: number): readonly number[] {
+function parseIndexList(answer: string, count: number): readonly number[] {
 	const indexes = answer.split(/[\s,;]+/).map((number) => Number(number) - 1);
 	const isValid = new Set(indexes).size === indexes.length && indexes.every((index) => Number.isInteger(index) && index >= 0 && index < count);
 	return isValid ? indexes : reject(`Expected different numbers from 1 to ${count}; found "${answer}"`);
 }
 
-function withDecimalPoint(typed: string): string {
+function normaliseDecimalComma(typed: string): string {
 	if (/^[+-]?[1-9]\d{0,2},\d{3}$/.test(typed)) reject(`"${typed}" is not clear. Write ${typed.replace(",", "")} or ${typed.replace(",", ".")}`);
 	return /^[+-]?\d+,\d+$/.test(typed) ? typed.replace(",", ".") : typed;
 }
@@ -77,15 +80,15 @@ function withAnswer(block: MarkedBlock, answer: string): MarkedBlock {
 	if (answer === "") reject("The answer is empty");
 	switch (block.kind) {
 		case "choice": {
-			const right = indexesIn(answer, block.options.length);
-			return { ...block, options: block.options.map((option, index) => ({ ...option, isRight: right.includes(index) })) };
+			const correctIndexes = parseIndexList(answer, block.options.length);
+			return { ...block, options: block.options.map((option, index) => ({ ...option, isRight: correctIndexes.includes(index) })) };
 		}
 		case "order": {
-			const items = indexesIn(answer, block.items.length).map((index) => block.items[index] ?? "");
+			const items = parseIndexList(answer, block.items.length).map((index) => block.items[index] ?? "");
 			return items.length === block.items.length ? { ...block, items } : reject(`Name all ${block.items.length} items in their right order`);
 		}
 		case "number":
-			return { ...block, answer: withDecimalPoint(answer) };
+			return { ...block, answer: normaliseDecimalComma(answer) };
 		case "write":
 			return { ...block, model: answer };
 		case "select":
@@ -97,10 +100,10 @@ function withAnswer(block: MarkedBlock, answer: string): MarkedBlock {
 }
 
 function correctBlock(block: MarkedBlock, { answer, tolerance }: KeyCorrection): MarkedBlock {
-	const answered = answer === undefined ? block : withAnswer(block, answer.trim());
-	if (tolerance === undefined) return answered;
-	if (answered.kind !== "number") reject("Only a number question has a tolerance");
-	return { ...answered, tolerance: parsePoints(withDecimalPoint(tolerance.trim())) ?? reject(`Expected a tolerance such as 0.5; found "${tolerance}"`) };
+	const updated = answer === undefined ? block : withAnswer(block, answer.trim());
+	if (tolerance === undefined) return updated;
+	if (updated.kind !== "number") reject("Only a number question has a tolerance");
+	return { ...updated, tolerance: parsePoints(normaliseDecimalComma(tolerance.trim())) ?? reject(`Expected a tolerance such as 0.5; found "${tolerance}"`) };
 }
 
 /** @throws QuorateError `usage` */

@@ -3,13 +3,13 @@ import type { MarkEdit, MarkValue } from "./records.ts";
 
 const separator = " / ";
 
-/** Conflicting texts are both kept. Further typing then replaces only the editor's own part. */
+/** On a conflict, joins both texts with the separator. A later edit by the same editor replaces only that editor's part. */
 function mergeText(current: string, { before, after }: { readonly before: string; readonly after: string }): string {
 	if (current === before) return after;
 	if (after === before || current.endsWith(`${separator}${after}`)) return current;
 	if (after.includes(current)) return after;
-	const other = current.endsWith(`${separator}${before}`) ? current.slice(0, -separator.length - before.length) : current;
-	return after === "" ? other : `${other}${separator}${after}`;
+	const otherEditorsText = current.endsWith(`${separator}${before}`) ? current.slice(0, -separator.length - before.length) : current;
+	return after === "" ? otherEditorsText : `${otherEditorsText}${separator}${after}`;
 }
 
 export const extraCell = ({ extra }: MarkValue, name: string): string => extra.find(({ column }) => column === name)?.cell ?? "";

@@ -1,7 +1,7 @@
 /** Compares people's names as students type them and as platforms write them. Pure. */
 import type { Uploader } from "./records.ts";
 
-function wordsOf(name: string): readonly string[] {
+function normalisedWords(name: string): readonly string[] {
 	return (
 		name
 			.normalize("NFKD")
@@ -12,22 +12,22 @@ function wordsOf(name: string): readonly string[] {
 }
 
 /** Ignores case, accents, punctuation and word order: `Núñez, José` is `jose nunez`. */
-export const nameKey = (name: string): string => wordsOf(name).toSorted().join(" ") || name;
+export const nameKey = (name: string): string => normalisedWords(name).toSorted().join(" ") || name;
 
-/** One name is a part of the other. Enough to confirm an id or a number, never enough to find a student. */
+/** Whether the words of one name are a subset of the other's. Sufficient to confirm an id or a number, but not to look up a student. */
 export function namesAgree(first: string, second: string): boolean {
-	const [shorter = [], longer = []] = [wordsOf(first), wordsOf(second)].sort((a, b) => a.length - b.length);
+	const [shorter = [], longer = []] = [normalisedWords(first), normalisedWords(second)].sort((a, b) => a.length - b.length);
 	return shorter.length > 0 && shorter.every((word) => longer.includes(word));
 }
 
 /** Canvas joins surname and given names without spaces. */
 export function isUploaderName({ platform, name }: Uploader, person: string): boolean {
 	if (platform === "moodle") return nameKey(name) === nameKey(person);
-	const [joined, words] = [wordsOf(name).join(""), wordsOf(person)];
+	const [joined, words] = [normalisedWords(name).join(""), normalisedWords(person)];
 	return words.length > 0 && words.every((word) => joined.includes(word));
 }
 
-/** A person as a hand-in names them. */
+/** A person as named in a hand-in. */
 export interface Author {
 	readonly name: string;
 	readonly number: string;
@@ -39,7 +39,7 @@ export function splitAuthors(typed: Author, isKnown: (name: string) => boolean):
 		.split(/[,;&]| and /)
 		.map((name) => name.trim())
 		.filter((name) => name !== "");
-	const isGroup = names.length > 1 && !isKnown(typed.name) && (names.some(isKnown) || names.every((name) => wordsOf(name).length > 1));
+	const isGroup = names.length > 1 && !isKnown(typed.name) && (names.some(isKnown) || names.every((name) => normalisedWords(name).length > 1));
 	if (!isGroup) return [{ name: typed.name, number: typed.number.trim() }];
 	const numbers = typed.number.split(/[,;&]/);
 	return names.map((name, index) => ({ name, number: numbers.length === names.length ? (numbers[index] ?? "").trim() : "" }));
@@ -49,6 +49,6 @@ export function splitAuthors(typed: Author, isKnown: (name: string) => boolean):
 export const compareText = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
 
 export const sortName = (name: string): string =>
-	wordsOf(name)
+	normalisedWords(name)
 		.join(" ")
 		.replaceAll(/\d+/g, (digits) => digits.padStart(10, "0"));

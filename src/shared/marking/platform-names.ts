@@ -11,22 +11,22 @@
  */
 import type { Uploader } from "./records.ts";
 
-/** Lazy, because the student chooses the end of a flat name. */
-const moodle = /^(.{0,200}?)_(\d{1,20})_assignsubmission_[a-z]+(?:_|$)/;
-const canvas = /^(?!(?:LATE_)?anon_)([\p{L}\p{M}\p{N}_]{1,200}?)_(?:LATE_|late_)?(\d{1,20})_(?:\d+_|(?:text|link)\.html$)/u;
+/** The name group is non-greedy: without a folder, the rest is the student's own file name, which could imitate this pattern. */
+const moodlePathPattern = /^(.{0,200}?)_(\d{1,20})_assignsubmission_[a-z]+(?:_|$)/;
+const canvasFilePattern = /^(?!(?:LATE_)?anon_)([\p{L}\p{M}\p{N}_]{1,200}?)_(?:LATE_|late_)?(\d{1,20})_(?:\d+_|(?:text|link)\.html$)/u;
 
 /** @param path with `/` between its parts */
 export function uploaderOf(path: string): Uploader | null {
 	const parts = path.normalize("NFC").split("/");
 	for (const part of parts) {
-		const [, name, id] = moodle.exec(part) ?? [];
+		const [, name, id] = moodlePathPattern.exec(part) ?? [];
 		if (name !== undefined && id !== undefined) return { platform: "moodle", id, name: name.trim() };
 	}
-	const [, name, id] = canvas.exec(parts.at(-1) ?? "") ?? [];
+	const [, name, id] = canvasFilePattern.exec(parts.at(-1) ?? "") ?? [];
 	return name === undefined || id === undefined ? null : { platform: "canvas", id, name };
 }
 
-/** A name as Moodle writes it into a folder name, without the characters that Windows forbids. */
+/** Normalises a name as Moodle does for folder names: removes the characters that Windows forbids, and collapses spaces. */
 export function folderName(name: string): string {
 	return name
 		.normalize("NFC")

@@ -17,7 +17,7 @@ export interface PlatformTable {
 	/** `entry` is null in rows that do not describe a student. */
 	readonly rows: readonly { readonly cells: Row; readonly entry: RosterEntry | null }[];
 	readonly nameColumns: readonly number[];
-	/** Columns that can hold grades. */
+	/** Columns that may contain grades. */
 	readonly gradeColumns: readonly number[];
 	readonly commentColumn: number | null;
 }
@@ -27,11 +27,11 @@ export const headingKey = (heading: string): string =>
 		.trim()
 		.toLowerCase()
 		.replaceAll(/[\s_]+/g, " ");
-const columnOf = (header: Row, pattern: RegExp): number => header.findIndex((heading) => pattern.test(headingKey(heading)));
+const findColumn = (header: Row, pattern: RegExp): number => header.findIndex((heading) => pattern.test(headingKey(heading)));
 const cellAt = (row: Row, column: number): string => (row[column] ?? "").trim().slice(0, markingLimits.nameChars);
 export const isBlank = (row: Row): boolean => row.every((cell) => cell.trim() === "");
 
-function entryOf(account: Account, { name, number, alias = "", labels }: { name: string; number: string; alias?: string; labels: Row }): RosterEntry {
+function toRosterEntry(account: Account, { name, number, alias = "", labels }: { name: string; number: string; alias?: string; labels: Row }): RosterEntry {
 	return { student: { id: accountKey(account), name, number, account }, alias, labels: labels.slice(0, 50).map((_, column) => cellAt(labels, column)) };
 }
 
@@ -39,8 +39,8 @@ const participantId = (cell: string): string | undefined => /^\D+(\d{1,20})$/.ex
 
 /** Headings are translated, but the order is fixed: the grade is followed by its maximum, which is equal in all rows. */
 function moodleGradeColumns(header: Row, rows: Table): readonly number[] {
-	const named = columnOf(header, /^grade$/);
-	if (named >= 0) return [named];
+	const columnByHeading = findColumn(header, /^grade$/);
+	if (columnByHeading >= 0) return [columnByHeading];
 	const [first = []] = rows;
 	const isMaximum = (column: number): boolean =>
 		parsePoints(cellAt(first, column)) !== undefined && rows.every((row) => cellAt(row, column) === cellAt(first, column));
@@ -48,13 +48,13 @@ function moodleGradeColumns(header: Row, rows: Table): readonly number[] {
 	return [...header.keys()].filter((column) => column > 0 && isGrade(column) && isMaximum(column + 1) && !isMaximum(column + 2));
 }
 
-/** Feedback follows the last date. The student's online text comes before that date. */
-function moodleCommentColumn(header: Row, rows: Table, grade: number): number | null {
-	const named = columnOf(header, /^(feedback comments|feedback als kommentar)$/);
-	if (named >= 0) return named;
+/** With translated headings, the feedback column is the one after the last date column. The student's online text precedes that date. */
+function moodleCommentColumn(header: Row, rows: Table, gradeColumn: number): number | null {
+	const columnByHeading = findColumn(header, /^(feedback comments|feedback als kommentar)$/);
+	if (columnByHeading >= 0) return columnByHeading;
 	const isDate = (column: number): boolean => rows.every((row) => /^'?-$|\d{4}.*\d[:.h時时] ?\d\d/.test(cellAt(row, column)));
-	const date = header.findLastIndex((_, column) => column > grade && isDate(column));
-	return date >= 0 && date + 1 === header.findLastIndex((heading) => heading.trim() !== "") ? date + 1 : null;
+	const dateColumn = header.findLastIndex((_, column) => column > gradeColumn && isDate(column));
+	return dateColumn >= 0 && dateColumn + 1 === header.findLastIndex((heading) => heading.trim() !== "") ? dateColumn + 1 : null;
 }
 
 function readMoodle(table: Table): PlatformTable | null {
@@ -64,53 +64,66 @@ function readMoodle(table: Table): PlatformTable | null {
 			table.findIndex((row) => row.filter((cell) => cell.trim() !== "").length > 3),
 		),
 	);
-	const id = Math.max(0, columnOf(header, /^identifier$/));
-	const students = rows.filter((row) => participantId(cellAt(row, id)) !== undefined);
-	const gradeColumns = moodleGradeColumns(header, students);
-	const grade = gradeColumns.at(-1);
-	if (header.length < 4 || students.length === 0 || grade === undefined) return null;
-	const named = columnOf(header, /^full name$/);
-	const name = named < 0 ? id + 1 : named;
+	const idColumn = Math.max(0, findColumn(header, /^identifier$/));
+	const studentRows = rows.filter((row) => participantId(cellAt(row, idColumn)) !== undefined);
+	const gradeColumns = moodleGradeColumns(header, studentRows);
+	const gradeColumn = gradeColumns.at(-1);
+	if (header.length < 4 || studentRows.length === 0 || gradeColumn === undefined) return null;
+	const fullNameColumn = findColumn(header, /^full name$/);
+	const nameColumn = fullNameColumn < 0 ? idColumn + 1 : fullNameColumn;
 	// An anonymous worksheet has the status in place of the name.
-	const isRepetitive = students.length > 3 && new Set(students.map((row) => row[name])).size <= students.length / 2;
-	const isAnonymous = named < 0 && (isRepetitive || columnOf(header, /^(status|statut|stato|estado)$/) === name);
-	const number = columnOf(header, /^id number$/);
-	const read = (cells: Row): RosterEntry | null => {
-		const alias = cellAt(cells, id);
+	const hasRepeatedNames = studentRows.length > 3 && new Set(studentRows.map((row) => row[nameColumn])).size <= studentRows.length / 2;
+	const isAnonymous = fullNameColumn < 0 && (hasRepeatedNames || findColumn(header, /^(status|statut|stato|estado)$/) === nameColumn);
+	const numberColumn = findColumn(header, /^id number$/);
+	const readEntry = (cells: Row): RosterEntry | null => {
+		const alias = cellAt(cells, idColumn);
 		const participant = participantId(alias);
 		if (participant === undefined) return null;
-		const labels = cells.filter((_, column) => column !== name && (column < grade || headingKey(header[column] ?? "") === "group"));
-		return entryOf({ platform: "moodle", id: participant }, { name: isAnonymous ? alias : cellAt(cells, name), number: cellAt(cells, number), alias, labels });
+		const labels = cells.filter((_, column) => column !== nameColumn && (column < gradeColumn || headingKey(header[column] ?? "") === "group"));
+		return toRosterEntry(
+			{ platform: "moodle", id: participant },
+			{ name: isAnonymous ? alias : cellAt(cells, nameColumn), number: cellAt(cells, numberColumn), alias, labels },
+		);
 	};
-	const commentColumn = moodleCommentColumn(header, students, grade);
-	return { platform: "moodle", header, rows: rows.map((cells) => ({ cells, entry: read(cells) })), nameColumns: [name], gradeColumns, commentColumn };
+	const commentColumn = moodleCommentColumn(header, studentRows, gradeColumn);
+	return {
+		platform: "moodle",
+		header,
+		rows: rows.map((cells) => ({ cells, entry: readEntry(cells) })),
+		nameColumns: [nameColumn],
+		gradeColumns,
+		commentColumn,
+	};
 }
 
 /** Canvas does not translate its headings. */
 function readCanvas(table: Table): PlatformTable | null {
-	const start = table.findIndex((row) => columnOf(row, /^id$/) >= 0 && columnOf(row, /^section$/) >= 0);
-	if (start < 0) return null;
-	const [header = [], ...rows] = table.slice(start);
-	const [id, section, number] = [columnOf(header, /^id$/), columnOf(header, /^section$/), columnOf(header, /^sis user id$/)];
-	const nameColumns = [/^student$/, /^lastname$/, /^firstname$/].map((pattern) => columnOf(header, pattern)).filter((column) => column >= 0);
+	const headerIndex = table.findIndex((row) => findColumn(row, /^id$/) >= 0 && findColumn(row, /^section$/) >= 0);
+	if (headerIndex < 0) return null;
+	const [header = [], ...rows] = table.slice(headerIndex);
+	const [idColumn, sectionColumn, numberColumn] = [findColumn(header, /^id$/), findColumn(header, /^section$/), findColumn(header, /^sis user id$/)];
+	const nameColumns = [/^student$/, /^lastname$/, /^firstname$/].map((pattern) => findColumn(header, pattern)).filter((column) => column >= 0);
 	if (nameColumns.length === 0) return null;
-	const read = (cells: Row): RosterEntry | null => {
-		if (!/^\d{1,20}$/.test(cellAt(cells, id))) return null;
+	const readEntry = (cells: Row): RosterEntry | null => {
+		if (!/^\d{1,20}$/.test(cellAt(cells, idColumn))) return null;
 		const name = nameColumns
 			.map((column) => cellAt(cells, column))
 			.join(", ")
 			.slice(0, markingLimits.nameChars);
-		return entryOf({ platform: "canvas", id: cellAt(cells, id) }, { name, number: cellAt(cells, number), labels: cells.slice(id + 1, section) });
+		return toRosterEntry(
+			{ platform: "canvas", id: cellAt(cells, idColumn) },
+			{ name, number: cellAt(cells, numberColumn), labels: cells.slice(idColumn + 1, sectionColumn) },
+		);
 	};
 	const isComputed = (heading: string): boolean => /(Current|Final|Override) (Score|Points|Grade)/.test(heading);
-	const gradeColumns = header.flatMap((heading, column) => (column > section && heading.trim() !== "" && !isComputed(heading) ? column : []));
-	return { platform: "canvas", header, rows: rows.map((cells) => ({ cells, entry: read(cells) })), nameColumns, gradeColumns, commentColumn: null };
+	const gradeColumns = header.flatMap((heading, column) => (column > sectionColumn && heading.trim() !== "" && !isComputed(heading) ? column : []));
+	return { platform: "canvas", header, rows: rows.map((cells) => ({ cells, entry: readEntry(cells) })), nameColumns, gradeColumns, commentColumn: null };
 }
 
 /** @throws QuorateError `usage` */
 export function readPlatformTable(table: Table, platform: Platform): PlatformTable {
-	const read = platform === "moodle" ? readMoodle(table) : readCanvas(table);
-	if (read !== null) return read;
+	const sheet = platform === "moodle" ? readMoodle(table) : readCanvas(table);
+	if (sheet !== null) return sheet;
 	if (platform === "canvas")
 		throw new QuorateError("usage", "This is no gradebook of Canvas", { advice: "In the gradebook, choose “Export”, then use that file." });
 	throw new QuorateError("usage", "This is no grading worksheet of Moodle with points", {
@@ -125,18 +138,18 @@ const listHeadings = {
 	group: /^(group|gruppe)$/,
 };
 
-/** Moodle's first column is its identifier. Without this test, `s123,Ada,1,2025` would pass for a translated worksheet. */
+/** Moodle's first column is its identifier. Without this test, `s123,Ada,1,2025` would be mistaken for a translated worksheet. */
 const isPlainList = ([[first = ""] = []]: Table): boolean => Object.values(listHeadings).some((pattern) => pattern.test(headingKey(first)));
 
 function readPlainList(table: Table): Roster {
-	const start = table.findIndex((row) => columnOf(row, listHeadings.name) >= 0);
-	const [header = [], ...rows] = start < 0 ? [] : table.slice(start);
-	const columns = Object.values(listHeadings).map((pattern) => columnOf(header, pattern));
+	const headerIndex = table.findIndex((row) => findColumn(row, listHeadings.name) >= 0);
+	const [header = [], ...rows] = headerIndex < 0 ? [] : table.slice(headerIndex);
+	const columns = Object.values(listHeadings).map((pattern) => findColumn(header, pattern));
 	const occurrences = new Map<string, number>();
 	return rows.flatMap((row) => {
-		const [listed = "", given = "", number = "", group = ""] = columns.map((column) => cellAt(row, column));
-		const isComplete = namesAgree(given, listed) && nameKey(given) !== nameKey(listed);
-		const name = (isComplete ? listed : `${given} ${listed}`).trim().slice(0, markingLimits.nameChars);
+		const [listedName = "", givenName = "", number = "", group = ""] = columns.map((column) => cellAt(row, column));
+		const includesGivenName = namesAgree(givenName, listedName) && nameKey(givenName) !== nameKey(listedName);
+		const name = (includesGivenName ? listedName : `${givenName} ${listedName}`).trim().slice(0, markingLimits.nameChars);
 		if (name === "") return [];
 		const key = `${nameKey(name)}\n${number}`;
 		occurrences.set(key, (occurrences.get(key) ?? 0) + 1);
@@ -147,7 +160,7 @@ function readPlainList(table: Table): Roster {
 
 /** @throws QuorateError `usage` */
 export function readRoster(table: Table): Roster {
-	const isWorksheet = !isPlainList(table) || columnOf(table[0] ?? [], /^identifier$/) >= 0;
+	const isWorksheet = !isPlainList(table) || findColumn(table[0] ?? [], /^identifier$/) >= 0;
 	const entries = (readCanvas(table) ?? (isWorksheet ? readMoodle(table) : null))?.rows.flatMap(({ entry }) => entry ?? []) ?? readPlainList(table);
 	if (entries.length > markingLimits.students)
 		throw new QuorateError("usage", `The class list has ${entries.length} students; the limit is ${markingLimits.students}`);

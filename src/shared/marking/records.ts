@@ -10,7 +10,7 @@ export const markingLimits = {
 	students: 20_000,
 	groupSize: 100,
 	commentChars: 32_768,
-	/** Tables travel from the window in one frame. */
+	/** The window sends a table file in a single message. */
 	windowFileBytes: 4_000_000,
 	pathChars: 1_024,
 	nameChars: 200,
@@ -33,7 +33,7 @@ const uploader = account.extend({ name });
 export type Uploader = Infer<typeof uploader>;
 
 export const receivedFile = z.strictObject({
-	/** Unique display path, through archives. It identifies neither a student nor a mark. */
+	/** Unique display path, including the names of enclosing archives. It identifies neither a student nor a mark. */
 	file: text(markingLimits.pathChars),
 	/** A path on disk, then the entry index in each nested archive. */
 	source: z.strictObject({ stored: text(4_096), entries: list(z.int().min(0), 16) }),
@@ -84,7 +84,7 @@ export type Decision = Infer<typeof decision>;
 
 export const markingRecords = z.strictObject({
 	files: z.array(receivedFile),
-	/** One for each distinct content. */
+	/** One result per distinct file content. */
 	results: z.array(markedHandIn),
 	roster: roster.nullable(),
 	/** Oldest first, like `decisions`. */

@@ -7,12 +7,15 @@ import { accountKey, type MarkingRecords, type Uploader } from "./records.ts";
 
 export const shortDigest = (text: string): string => bytesToHex(sha256(utf8ToBytes(text))).slice(0, 16);
 
-/** The prefix keeps spreadsheets from reading it as a number. */
+/** The prefix prevents spreadsheets from reading the digest as a number. */
 export const answerDigest = (answer: string): string => `text-${shortDigest(answer)}`;
 
-/** One distinct file from one sender. That sender's identical files are the same upload. */
+/**
+ * One distinct file from one sender (a platform account, or the name in the hand-in). Identical files from one sender are one
+ * upload.
+ */
 export interface Upload {
-	/** `sender.content` */
+	/** The sender's key and the content hash, joined by a dot. */
 	readonly id: string;
 	readonly files: readonly [string, ...string[]];
 	readonly uploader: Uploader | null;
@@ -30,10 +33,13 @@ export function uploadId(uploader: Uploader | null, { student, hash }: Pick<Mark
 export const senderOf = (id: string): string => id.slice(0, id.indexOf("."));
 export const contentOf = (id: string): string => id.slice(id.indexOf(".") + 1);
 
-/** Whether two ids can be one file that was moved into or out of its platform folder. Two accounts make it a copy instead. */
+/**
+ * Whether two upload ids can denote one file that was moved into or out of its platform folder. With two different accounts, it is a
+ * copy.
+ */
 export const isMoved = (from: string, to: string): boolean => contentOf(from) === contentOf(to) && [from, to].some((id) => id.startsWith("name-"));
 
-function problemOf(result: MarkedHandIn | null): Upload["problem"] {
+function markingProblem(result: MarkedHandIn | null): Upload["problem"] {
 	if (result === null) return { kind: "unreadable", reason: "Not marked yet: marking was stopped, or a part is missing." };
 	return result.isMarked ? null : { kind: "unreadable", reason: result.flags.map(({ reason }) => reason).join(" ") };
 }
@@ -46,9 +52,9 @@ export function uploadsOf({ files, results }: Pick<MarkingRecords, "files" | "re
 		const result = content.kind === "handIn" ? (resultByHash.get(content.hash) ?? null) : null;
 		// Two empty files have the same content, but not the same author.
 		const id = uploadId(uploader, result !== null && result.work !== "" ? result : { student: { name: "", number: "" }, hash: shortDigest(file) });
-		const earlier = uploads.get(id);
-		const problem = content.kind === "handIn" ? problemOf(result) : content;
-		uploads.set(id, { id, files: earlier === undefined ? [file] : [...earlier.files, file], uploader, result, problem });
+		const existing = uploads.get(id);
+		const problem = content.kind === "handIn" ? markingProblem(result) : content;
+		uploads.set(id, { id, files: existing === undefined ? [file] : [...existing.files, file], uploader, result, problem });
 	}
 	return [...uploads.values()].sort((a, b) => compareText(a.id, b.id));
 }
