@@ -14,15 +14,15 @@ import { servicesNotTested, servicesUnderTest } from "../test/faults/services.ts
 
 const usage = `npm run faults -- SERVICE... [--seeds 2000] [--from 1] [--parts 1]
 npm run faults -- SERVICE --seed 7 [--at '120ms crash n1']...
-SERVICE is all, or one of these. Under the excluded faults it promises nothing.`;
+SERVICE is all, or one of these. Excluded faults are outside its fault model: the search skips them or waives the affected invariants.`;
 
 interface Settings {
 	readonly services: readonly ServiceUnderTest[];
 	readonly from: number;
 	readonly seeds: number;
-	/** Number of worker processes. */
+	/** Number of worker processes (`--parts`). */
 	readonly parts: number;
-	/** Zero-based index of this worker; null in the parent. */
+	/** Zero-based index of this worker (`--part`); null in the parent. */
 	readonly part: number | null;
 	/** The only seed to run; null for a search. */
 	readonly seed: number | null;
@@ -43,7 +43,7 @@ function readSettings(): Settings {
 		},
 	});
 	return {
-		services: positionals.includes("all") ? servicesUnderTest : positionals.map(serviceNamed),
+		services: positionals.includes("all") ? servicesUnderTest : positionals.map(findService),
 		from: parseCount(values.from, "from"),
 		seeds: parseCount(values.seeds, "seeds", 1),
 		parts: parseCount(values.parts, "parts", 1),
@@ -53,7 +53,7 @@ function readSettings(): Settings {
 	};
 }
 
-function serviceNamed(name: string): ServiceUnderTest {
+function findService(name: string): ServiceUnderTest {
 	const service = servicesUnderTest.find((candidate) => candidate.name === name);
 	if (service === undefined) throw new Error(`Service not found: "${name}". Services: ${servicesUnderTest.map((known) => known.name).join(", ")}`);
 	return service;
@@ -81,14 +81,14 @@ function parseFault(text: string): Fault {
 }
 
 /** Runs one seed. @returns true if no problem was found */
-function runSeed(service: ServiceUnderTest, seed: number, at: readonly string[] | undefined): boolean {
-	if (at === undefined) {
+function runSeed(service: ServiceUnderTest, seed: number, faultTexts: readonly string[] | undefined): boolean {
+	if (faultTexts === undefined) {
 		const failure = search(service, seed);
 		if (failure !== null) printFailure({ service: service.name, failure: shrink(service, failure) });
 		else print("No problem found");
 		return failure === null;
 	}
-	const { problems } = runUnderFaults({ cluster: service.cluster(seed), seed, faults: at.map(parseFault) });
+	const { problems } = runUnderFaults({ cluster: service.cluster(seed), seed, faults: faultTexts.map(parseFault) });
 	for (const problem of problems.length === 0 ? ["No problem found"] : problems) print(problem);
 	return problems.length === 0;
 }
@@ -100,7 +100,7 @@ function printFailure({ service, failure }: FailureReport): void {
 }
 
 /** Searches one worker's share of the seeds. Shrinks the first failure of each kind. */
-function searchPart({ services, from, seeds, parts }: Settings, part: number): void {
+function searchAsWorker({ services, from, seeds, parts }: Settings, part: number): void {
 	const seenKinds = new Set<string>();
 	for (const service of services) {
 		for (let seed = from + part; seed < from + seeds; seed += parts) {
@@ -116,7 +116,7 @@ function searchPart({ services, from, seeds, parts }: Settings, part: number): v
 }
 
 /** @returns the number of failed seeds */
-async function searchAll(service: ServiceUnderTest, { from, seeds, parts }: Settings): Promise<number> {
+async function searchInParallel(service: ServiceUnderTest, { from, seeds, parts }: Settings): Promise<number> {
 	const startMs = performance.now();
 	const seedsByKind = new Map<string, number[]>();
 	const children = Array.from({ length: parts }, (_, part): ChildProcess => {
@@ -127,17 +127,19 @@ async function searchAll(service: ServiceUnderTest, { from, seeds, parts }: Sett
 		child.on("message", (message) => {
 			const report = message as FailureReport;
 			const kind = kindOf(report.failure.problems[0] ?? "");
-			const failed = seedsByKind.get(kind) ?? [];
-			if (failed.length === 0) printFailure(report);
-			seedsByKind.set(kind, [...failed, report.failure.seed]);
+			const failedSeeds = seedsByKind.get(kind) ?? [];
+			if (failedSeeds.length === 0) printFailure(report);
+			seedsByKind.set(kind, [...failedSeeds, report.failure.seed]);
 		});
 	}
-	const statuses = await Promise.all(children.map((child) => new Promise((resolve) => child.once("close", resolve))));
-	if (statuses.some((status) => status !== 0)) throw new Error(`A process that searched ${service.name} ended early. Not all of its seeds were tried.`);
-	const failed = [...seedsByKind.values()].reduce((sum, list) => sum + list.length, 0);
-	print(`${failed === 0 ? "ok  " : "FAIL"} ${service.name}: ${seeds} seeds, ${failed} failed, ${((performance.now() - startMs) / 1_000).toFixed(0)} s`);
+	const exitCodes = await Promise.all(children.map((child) => new Promise((resolve) => child.once("close", resolve))));
+	if (exitCodes.some((status) => status !== 0)) throw new Error(`A worker that searched ${service.name} exited early. Not all of its seeds were tried.`);
+	const failedCount = [...seedsByKind.values()].reduce((sum, list) => sum + list.length, 0);
+	print(
+		`${failedCount === 0 ? "ok  " : "FAIL"} ${service.name}: ${seeds} seeds, ${failedCount} failed, ${((performance.now() - startMs) / 1_000).toFixed(0)} s`,
+	);
 	for (const [kind, list] of seedsByKind) print(`  ${kind}: seeds ${list.sort((a, b) => a - b).join(" ")}`);
-	return failed;
+	return failedCount;
 }
 
 function printUsage(): void {
@@ -149,14 +151,14 @@ function printUsage(): void {
 
 async function main(): Promise<void> {
 	const settings = readSettings();
-	const [first] = settings.services;
-	if (first === undefined) printUsage();
-	else if (settings.part !== null) searchPart(settings, settings.part);
-	else if (settings.seed !== null) process.exitCode = runSeed(first, settings.seed, settings.at) ? 0 : 1;
+	const [firstService] = settings.services;
+	if (firstService === undefined) printUsage();
+	else if (settings.part !== null) searchAsWorker(settings, settings.part);
+	else if (settings.seed !== null) process.exitCode = runSeed(firstService, settings.seed, settings.at) ? 0 : 1;
 	else {
-		let failed = 0;
-		for (const service of settings.services) failed += await searchAll(service, settings);
-		process.exitCode = failed === 0 ? 0 : 1;
+		let failedCount = 0;
+		for (const service of settings.services) failedCount += await searchInParallel(service, settings);
+		process.exitCode = failedCount === 0 ? 0 : 1;
 	}
 }
 

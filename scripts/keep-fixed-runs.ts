@@ -1,7 +1,7 @@
 /**
- * `node scripts/keep-fixed-runs.ts` updates the golden event logs in test/fixed-runs. A changed run is accepted only if the
- * responsible part (engine or service) has a new version. `--part NAME` overrides the part inferred from the first differing event.
- * `--release` records the current versions as released.
+ * `node scripts/keep-fixed-runs.ts` updates the fixed runs, whose expected events are stored in test/fixed-runs. A changed run is
+ * accepted only if the responsible part (the kernel or a service) has a new version. `--part NAME` overrides the part inferred from
+ * the first differing event. `--release` records the current versions as released.
  */
 import { parseArgs } from "node:util";
 import { fixedPlans } from "../test/support/fixed-plans.ts";
@@ -11,7 +11,7 @@ const { values } = parseArgs({ options: { part: { type: "string" }, release: { t
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
 if (values.part !== undefined && versions[values.part] === undefined) {
-	print(`No part is called ${values.part}. Parts: ${Object.keys(versions).join(", ")}`);
+	print(`Unknown part: ${values.part}. Parts: ${Object.keys(versions).join(", ")}`);
 	process.exit(2);
 }
 const rejected: Change[] = [];
@@ -21,7 +21,7 @@ for (const run of Object.keys(fixedPlans)) {
 	const parts = values.part === undefined ? change.parts : [values.part];
 	if (parts.length === 0 || parts.some(isVersionBumped)) {
 		storeRun(run);
-		print(`${run}: kept`);
+		print(`${run}: stored`);
 	} else rejected.push({ ...change, parts });
 }
 const [first, ...others] = rejected;

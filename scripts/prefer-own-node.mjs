@@ -14,13 +14,13 @@ const nodeModules = join(rootDirectory, "node_modules");
 const npmNode = process.env.npm_node_execpath;
 
 /** @param {string} program */
-function versionOf(program) {
+function queryNodeVersion(program) {
 	return spawnSync(program, ["--version"], { encoding: "utf8" }).stdout?.trim().replace(/^v/, "") ?? "";
 }
 
 /** @param {string} version */
 const isSuitable = (version) => isNodeAtLeast(minNodeVersionForTools, version) && !hasBrokenRemove(version, process.platform);
 
-if (npmNode && !npmNode.startsWith(nodeModules) && isSuitable(versionOf(npmNode))) {
+if (npmNode && !npmNode.startsWith(nodeModules) && isSuitable(queryNodeVersion(npmNode))) {
 	for (const name of ["node", "node.cmd", "node.ps1"]) rmSync(join(nodeModules, ".bin", name), { force: true });
 }

@@ -63,7 +63,7 @@ async function stableScreenshot(page: Page): Promise<Buffer> {
 		if (current.equals(previous)) return current;
 		previous = current;
 	}
-	throw new Error("the window does not come to rest");
+	throw new Error("the screenshot is not stable");
 }
 
 async function capture(browser: Browser, screenshot: Screenshot): Promise<void> {

@@ -44,7 +44,7 @@ async function bootBare(): Promise<Cost> {
 	return cost;
 }
 
-function firstBoot({ nodes }: Plan, node: number): BootInput {
+function firstBootInput({ nodes }: Plan, node: number): BootInput {
 	const sequences = { message: 0, timer: 0, span: 0, disk: 0, draw: 0, step: 0 };
 	return {
 		node,
@@ -68,7 +68,7 @@ async function bootNodes(): Promise<Cost> {
 	const executor = new ThreadsExecutor({ files: builtThreads });
 	executor.open(plan, 1);
 	const nodes = plan.nodes.map((_, node) => node);
-	for (const node of nodes) executor.boot(firstBoot(plan, node));
+	for (const node of nodes) executor.boot(firstBootInput(plan, node));
 	executor.runWindow(nodes, 1, Number.POSITIVE_INFINITY);
 	const cost = stop();
 	if (nodes.some((node) => executor.result(node).handlers !== 1)) throw new Error("a node did not boot");
@@ -78,22 +78,22 @@ async function bootNodes(): Promise<Cost> {
 }
 
 export async function benchBoot(): Promise<BenchResult> {
-	const bare: Cost[] = [];
-	const nodes: Cost[] = [];
+	const bareCosts: Cost[] = [];
+	const nodeCosts: Cost[] = [];
 	for (let repetition = 0; repetition < repetitions; repetition++) {
-		bare.push(await bootBare());
-		nodes.push(await bootNodes());
+		bareCosts.push(await bootBare());
+		nodeCosts.push(await bootNodes());
 	}
-	const ratioToBare = (metric: keyof Cost): number => rounded(median(nodes.map((cost, index) => cost[metric] / (bare[index] as Cost)[metric])));
-	const ratios = { wall: ratioToBare("wallMs"), cpu: ratioToBare("cpuMs") };
+	const ratioToBare = (metric: keyof Cost): number => rounded(median(nodeCosts.map((cost, index) => cost[metric] / (bareCosts[index] as Cost)[metric])));
+	const metrics = { wall: ratioToBare("wallMs"), cpu: ratioToBare("cpuMs") };
 	const formatCosts = (costs: readonly Cost[]): string =>
 		`${Math.round(median(costs.map(({ wallMs }) => wallMs)))} ms wall, ${Math.round(median(costs.map(({ cpuMs }) => cpuMs)))} ms cpu`;
 	return {
 		name: "boot",
-		ratios,
-		aim: `${threadCount} node threads within ${targetRatio}x of ${threadCount} bare workers`,
-		holds: ratios.wall <= targetRatio,
-		note: `nodes ${formatCosts(nodes)}; bare ${formatCosts(bare)}; medians of ${repetitions} interleaved repetitions`,
+		metrics,
+		target: `${threadCount} node threads within ${targetRatio}x of ${threadCount} bare workers`,
+		isTargetMet: metrics.wall <= targetRatio,
+		note: `nodes ${formatCosts(nodeCosts)}; bare ${formatCosts(bareCosts)}; medians of ${repetitions} interleaved repetitions`,
 	};
 }
 

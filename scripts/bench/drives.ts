@@ -10,7 +10,7 @@ const configurations: readonly (readonly [name: string, settings: readonly strin
 	["3 copies", []],
 	["6+3", ["copies=6+3"]],
 	["3 copies, copysets", ["placement=copysets"]],
-	["3 copies, a hundred units a drive", ["unitsPerDrive=100"]],
+	["3 copies, 100 units per drive", ["unitsPerDrive=100"]],
 ];
 
 export async function benchDrives(): Promise<BenchResult> {
@@ -22,13 +22,13 @@ export async function benchDrives(): Promise<BenchResult> {
 	const baseline = costs[0] as (typeof costs)[number];
 	return {
 		name: "drives",
-		ratios: Object.fromEntries(costs.map(({ name, cpuMs }) => [`${name} over 3 copies`, rounded(cpuMs / baseline.cpuMs)])),
-		aim: `the year of ten thousand drives in under ${secondsMax} s on one core`,
-		holds: costs.every(({ cpuMs }) => cpuMs < secondsMax * 1_000),
+		metrics: Object.fromEntries(costs.map(({ name, cpuMs }) => [`${name} over 3 copies`, rounded(cpuMs / baseline.cpuMs)])),
+		target: `one simulated year of 10,000 drives in under ${secondsMax} s on one core`,
+		isTargetMet: costs.every(({ cpuMs }) => cpuMs < secondsMax * 1_000),
 		note: costs
 			.map(
 				({ name, wallMs, cpuMs, events, peakBytes }) =>
-					`${name}: ${rounded(cpuMs / 1_000)} s of processor, ${rounded(wallMs / 1_000)} s here, ${events} events, ${Math.round(peakBytes / 1e6)} MB`,
+					`${name}: ${rounded(cpuMs / 1_000)} s CPU, ${rounded(wallMs / 1_000)} s wall, ${events} events, ${Math.round(peakBytes / 1e6)} MB`,
 			)
 			.join("; "),
 	};

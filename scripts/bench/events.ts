@@ -8,8 +8,8 @@ import { type BenchResult, printResult, rounded } from "./result.ts";
 const executors = ["inline", "threads"] as const;
 
 export async function benchEvents(): Promise<BenchResult> {
-	const ratios: { [name: string]: number } = {};
-	const figures: string[] = [];
+	const metrics: { [name: string]: number } = {};
+	const notes: string[] = [];
 	await withTempFolder(async (folder) => {
 		const labs: readonly (readonly [string, readonly string[]])[] = [
 			["ping", ["ping", "--set", "period=1ms", "--set", "latency=1ms", "--until", "20s"]],
@@ -18,8 +18,8 @@ export async function benchEvents(): Promise<BenchResult> {
 				(nodes) => [`ring-${nodes}`, [writeHeartbeatLab(folder, { nodes, period: "20ms", shape: "ring", duration: `${1_000 / nodes}s` })]] as const,
 			),
 			...[1, 4].map(
-				(times) =>
-					[`ring-50, ${times} x messages`, [writeHeartbeatLab(folder, { nodes: 50, period: `${20 / times}ms`, shape: "ring", duration: "10s" })]] as const,
+				(factor) =>
+					[`ring-50, ${factor} x messages`, [writeHeartbeatLab(folder, { nodes: 50, period: `${20 / factor}ms`, shape: "ring", duration: "10s" })]] as const,
 			),
 		];
 		for (const [name, args] of labs) {
@@ -28,28 +28,28 @@ export async function benchEvents(): Promise<BenchResult> {
 				const { events, wallMs } = await runLab([...args, "--executor", executor]);
 				rates[executor] = (events / wallMs) * 1_000;
 			}
-			ratios[`${name}: inline over threads`] = rounded(rates.inline / rates.threads);
-			figures.push(`${name} ${Math.round(rates.inline / 1_000)}k/s inline, ${Math.round(rates.threads / 1_000)}k/s threads`);
+			metrics[`${name}: inline over threads`] = rounded(rates.inline / rates.threads);
+			notes.push(`${name} ${Math.round(rates.inline / 1_000)}k/s inline, ${Math.round(rates.threads / 1_000)}k/s threads`);
 		}
 	});
-	return { name: "events", ratios, aim: "none: how it grows", holds: true, note: figures.join("; ") };
+	return { name: "events", metrics, target: "none: shows scaling with nodes and messages", isTargetMet: true, note: notes.join("; ") };
 }
 
 export async function benchVirtualSpeed(): Promise<BenchResult> {
-	const measureSpeed = async (shape: "star" | "all"): Promise<readonly [speed: number, eventsEach: number]> => {
+	const measureSpeed = async (shape: "star" | "all"): Promise<readonly [speed: number, eventsPerSimulatedSecond: number]> => {
 		const cost = await withTempFolder((folder) =>
 			runLab([writeHeartbeatLab(folder, { nodes: 5, period: "50ms", shape, duration: "1200s" }), "--executor", "inline"]),
 		);
 		return [cost.virtualUs / 1_000 / cost.wallMs, cost.events / (cost.virtualUs / 1_000_000)];
 	};
-	const [leader, leaderEvents] = await measureSpeed("star");
-	const [all, allEvents] = await measureSpeed("all");
+	const [starSpeed, starEventRate] = await measureSpeed("star");
+	const [allToAllSpeed, allToAllEventRate] = await measureSpeed("all");
 	return {
 		name: "virtual-speed",
-		ratios: { virtualOverWall: rounded(leader), virtualOverWallAllToAll: rounded(all) },
-		aim: "five nodes, one of them sends the others a heartbeat each 50 ms and is answered, inline: over 1000 virtual seconds a second",
-		holds: leader > 1_000,
-		note: `${Math.round(leaderEvents)} events a virtual second; all to all through a switch, every heartbeat answered: ${Math.round(allEvents)}, and no aim`,
+		metrics: { virtualOverWall: rounded(starSpeed), virtualOverWallAllToAll: rounded(allToAllSpeed) },
+		target: "over 1000 simulated seconds per second, inline, with one node pinging four others every 50 ms",
+		isTargetMet: starSpeed > 1_000,
+		note: `${Math.round(starEventRate)} events per simulated second; all to all through a switch (no target): ${Math.round(allToAllEventRate)}`,
 	};
 }
 

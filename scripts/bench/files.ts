@@ -42,7 +42,7 @@ links:
 `;
 }
 
-interface Figures {
+interface Throughput {
 	readonly savedMb: number;
 	readonly openedMb: number;
 	readonly cpuSeconds: number;
@@ -51,7 +51,7 @@ interface Figures {
 const measuredId = kindId("measured");
 const measuredOffsets = { name: offsetOf("measured", "name"), value: offsetOf("measured", "value") };
 
-function run(layout: Layout): Figures {
+function measureThroughput(layout: Layout): Throughput {
 	const { plan } = compileLab({ text: labText(layout), fileName: "files-bench.yaml", services: registry.values(), overrides: {} });
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	const bytes = { "files-user.savedBytes": 0, "files-user.openedBytes": 0 };
@@ -63,31 +63,31 @@ function run(layout: Layout): Figures {
 		},
 	});
 	kernel.advance({ untilUs: warmUpSeconds * 1_000_000 });
-	const before = process.cpuUsage();
+	const startCpu = process.cpuUsage();
 	kernel.advance({ untilUs: plan.untilUs });
-	const { user, system } = process.cpuUsage(before);
+	const { user, system } = process.cpuUsage(startCpu);
 	return { savedMb: bytes["files-user.savedBytes"] / 1e6, openedMb: bytes["files-user.openedBytes"] / 1e6, cpuSeconds: (user + system) / 1e6 };
 }
 
 export async function benchFiles(): Promise<BenchResult> {
-	const three = run("3 copies");
-	const one = run("1 copy");
-	const code = run("code");
-	const figures = [["3 copies", three] as const, ["1 copy", one] as const, ["code", code] as const];
-	const totalMb = ({ savedMb, openedMb }: Figures): number => savedMb + openedMb;
+	const threeCopies = measureThroughput("3 copies");
+	const oneCopy = measureThroughput("1 copy");
+	const erasureCoded = measureThroughput("code");
+	const results = [["3 copies", threeCopies] as const, ["1 copy", oneCopy] as const, ["code", erasureCoded] as const];
+	const totalMb = ({ savedMb, openedMb }: Throughput): number => savedMb + openedMb;
 	return {
 		name: "files",
-		ratios: {
-			threeCopiesOverOneVirtual: rounded(totalMb(three) / totalMb(one)),
-			codeOverThreeCopiesVirtual: rounded(totalMb(code) / totalMb(three)),
-			codeOverThreeCopiesCpu: rounded(totalMb(code) / code.cpuSeconds / (totalMb(three) / three.cpuSeconds)),
+		metrics: {
+			threeCopiesOverOneVirtual: rounded(totalMb(threeCopies) / totalMb(oneCopy)),
+			codeOverThreeCopiesVirtual: rounded(totalMb(erasureCoded) / totalMb(threeCopies)),
+			codeOverThreeCopiesCpu: rounded(totalMb(erasureCoded) / erasureCoded.cpuSeconds / (totalMb(threeCopies) / threeCopies.cpuSeconds)),
 		},
-		aim: "none: megabytes saved and opened a second, and what copies and codes cost",
-		holds: totalMb(three) > 0,
-		note: figures
-			.map(([layout, figure]) => {
-				const perVirtual = `${rounded(figure.savedMb / virtualSeconds)} MB saved and ${rounded(figure.openedMb / virtualSeconds)} MB opened a virtual second`;
-				return `${layout}: ${perVirtual}, ${rounded(totalMb(figure) / figure.cpuSeconds)} MB a second of processor time`;
+		target: "none: shows read and write throughput, and the cost of replication and erasure coding",
+		isTargetMet: totalMb(threeCopies) > 0,
+		note: results
+			.map(([layout, throughput]) => {
+				const perVirtual = `${rounded(throughput.savedMb / virtualSeconds)} MB saved and ${rounded(throughput.openedMb / virtualSeconds)} MB opened per simulated second`;
+				return `${layout}: ${perVirtual}, ${rounded(totalMb(throughput) / throughput.cpuSeconds)} MB per CPU second`;
 			})
 			.join("; "),
 	};

@@ -46,10 +46,10 @@ export async function benchFirstRun(): Promise<BenchResult> {
 			const memoryMb = process.platform === "linux" ? peakMb() : 0;
 			return {
 				name: "first-run",
-				ratios: { "seconds to the start page": startSeconds, "seconds from the first click to the first second of a run": runSeconds },
-				aim: `at most ${secondsMax} seconds from the first click, with less than ${memoryMbMax} MB`,
-				holds: runSeconds <= secondsMax && memoryMb < memoryMbMax,
-				note: `load of the computer ${rounded(loadavg()[0] ?? 0)}; program and browser took at most ${memoryMb} MB`,
+				metrics: { "seconds to the start page": startSeconds, "seconds from the first click to the first second of a run": runSeconds },
+				target: `at most ${secondsMax} seconds from the first click, with less than ${memoryMbMax} MB`,
+				isTargetMet: runSeconds <= secondsMax && memoryMb < memoryMbMax,
+				note: `load average ${rounded(loadavg()[0] ?? 0)}; peak memory of host and browser ${memoryMb} MB`,
 			};
 		} finally {
 			await browser.close();

@@ -6,24 +6,27 @@ import { withTempFolder } from "./lab-child.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
 import { measure } from "./service.ts";
 
-const others = 7;
-const queries = 20;
+const otherRunCount = 7;
+const queryCount = 20;
 const secondsMax = 2;
 
 export async function benchManyRuns(): Promise<BenchResult> {
 	return withTempFolder(async (folder) => {
 		const {
-			alone = Number.NaN,
-			aloneLongest = Number.NaN,
-			busy = Number.NaN,
-			busyLongest = Number.NaN,
-		} = (await measure(folder, { kind: "beside", others, queries }, "inline")).figures;
+			aloneMedianMs = Number.NaN,
+			aloneMaxMs = Number.NaN,
+			contendedMedianMs = Number.NaN,
+			contendedMaxMs = Number.NaN,
+		} = (await measure(folder, { kind: "contended", otherRunCount, queryCount }, "inline")).clientMetrics;
 		return {
 			name: "many-runs",
-			ratios: { "a question, beside seven other runs": rounded(busy / alone), longestSeconds: rounded(busyLongest / 1_000) },
-			aim: `a question about the timeline of the run that is shown takes less than ${secondsMax} s, while eight runs go on`,
-			holds: busyLongest < secondsMax * 1_000,
-			note: `half of the questions took less than ${Math.round(alone)} ms alone and ${Math.round(busy)} ms beside the others; the longest ${Math.round(aloneLongest)} and ${Math.round(busyLongest)} ms`,
+			metrics: {
+				"query latency, beside seven other runs over alone": rounded(contendedMedianMs / aloneMedianMs),
+				longestSeconds: rounded(contendedMaxMs / 1_000),
+			},
+			target: `a timeline query on the watched run takes less than ${secondsMax} s, with eight runs executing`,
+			isTargetMet: contendedMaxMs < secondsMax * 1_000,
+			note: `median latency ${Math.round(aloneMedianMs)} ms alone and ${Math.round(contendedMedianMs)} ms beside the others; maximum ${Math.round(aloneMaxMs)} and ${Math.round(contendedMaxMs)} ms`,
 		};
 	});
 }

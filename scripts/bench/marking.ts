@@ -11,16 +11,16 @@ import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
 import { type HandIn, handInField } from "../../src/shared/assignment/hand-in.ts";
 import { casesOf } from "../../src/shared/assignment/student.ts";
 import { hashOf } from "../../src/shared/lesson/shuffle.ts";
-import { createHandIn as handInOf, makeTestAssignment } from "../../test/support/assignment.ts";
+import { createHandIn, makeTestAssignment } from "../../test/support/assignment.ts";
 import { runProgram } from "./lab-child.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
 
 const cli = join(import.meta.dirname, "..", "..", "out", "main", "cli.js");
 const [smallCount, largeCount] = [50, 200];
-const runs = 25;
+const runCount = 25;
 const growthMax = 1.15;
 
-const question = (run: number): string => `:::number{#sent-${run} answer="count messageSent"}\nHow many messages were sent?\n:::\n`;
+const questionText = (run: number): string => `:::number{#sent-${run} answer="count messageSent"}\nHow many messages were sent?\n:::\n`;
 
 /** Each run lasts 24 s. The late cuts make the runs distinct, because a hand-in stores equal runs once. */
 const lesson = `---
@@ -32,17 +32,17 @@ lab: split-brain
 ## Run 1
 
 ::run[Start]{until=24s}
-${Array.from({ length: runs }, (_, run) => `\n## After run ${run + 1}\n\n${question(run + 1)}${run + 1 < runs ? `\n::run[Start]{until=24s commands="${23_990 - run}ms cut server-1 server-2"}\n` : ""}`).join("")}`;
+${Array.from({ length: runCount }, (_, run) => `\n## After run ${run + 1}\n\n${questionText(run + 1)}${run + 1 < runCount ? `\n::run[Start]{until=24s commands="${23_990 - run}ms cut server-1 server-2"}\n` : ""}`).join("")}`;
 
-const seedOf = ({ assignment }: AssignmentKey, name: string): number => casesOf(assignment, { name, number: "" })[0]?.seed ?? 0;
+const studentSeed = ({ assignment }: AssignmentKey, name: string): number => casesOf(assignment, { name, number: "" })[0]?.seed ?? 0;
 
 /** Creates a student's hand-in. Only the first for each seed is simulated; the rest are copies under another name. */
-function createHandIn(key: AssignmentKey, folder: string, pathsBySeed: Map<number, string>, name: string): void {
-	const seed = seedOf(key, name);
+function addHandIn(key: AssignmentKey, folder: string, pathsBySeed: Map<number, string>, name: string): void {
+	const seed = studentSeed(key, name);
 	const templatePath = pathsBySeed.get(seed);
 	if (templatePath === undefined) {
-		const answers = Object.fromEntries(Array.from({ length: runs }, (_, run) => [`sent-${run + 1}`, "3"]));
-		pathsBySeed.set(seed, handInOf({ folder, key, student: { name, number: "" }, answers }));
+		const answers = Object.fromEntries(Array.from({ length: runCount }, (_, run) => [`sent-${run + 1}`, "3"]));
+		pathsBySeed.set(seed, createHandIn({ folder, key, student: { name, number: "" }, answers }));
 		return;
 	}
 	const path = join(folder, `${name}.quorate`);
@@ -66,7 +66,7 @@ export async function benchMarking(): Promise<BenchResult> {
 			const handIns = join(folder, String(count));
 			mkdirSync(handIns);
 			const pathsBySeed = new Map<number, string>();
-			for (let student = 0; student < count; student++) createHandIn(key, handIns, pathsBySeed, `Student ${student}`);
+			for (let student = 0; student < count; student++) addHandIn(key, handIns, pathsBySeed, `Student ${student}`);
 			const startMs = performance.now();
 			const { code, lastLine, peakBytes, cpuMs } = await runProgram(cli, ["mark", handIns, "--key", keyFile, "--out", join(folder, `${count}.csv`)]);
 			if (code !== 0) throw new Error(`marking ended with ${code}: ${lastLine}`);
@@ -76,10 +76,10 @@ export async function benchMarking(): Promise<BenchResult> {
 		const growth = large.peakBytes / small.peakBytes;
 		return {
 			name: "marking",
-			ratios: { [`memory for ${largeCount} over ${smallCount} hand-ins`]: rounded(growth) },
-			aim: `memory that does not grow with the number of hand-ins (at most ${growthMax})`,
-			holds: growth <= growthMax,
-			note: `${largeCount} hand-ins of ten simulated minutes: ${rounded(large.seconds)} s on ${availableParallelism()} cores, ${rounded(large.cpuMs / 1_000)} s of processor, ${Math.round(large.peakBytes / 1e6)} MB`,
+			metrics: { [`memory for ${largeCount} over ${smallCount} hand-ins`]: rounded(growth) },
+			target: `memory that does not grow with the number of hand-ins (at most ${growthMax})`,
+			isTargetMet: growth <= growthMax,
+			note: `${largeCount} hand-ins of ten simulated minutes: ${rounded(large.seconds)} s on ${availableParallelism()} cores, ${rounded(large.cpuMs / 1_000)} s CPU, ${Math.round(large.peakBytes / 1e6)} MB`,
 		};
 	} finally {
 		rmSync(folder, { recursive: true, force: true });

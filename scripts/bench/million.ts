@@ -34,7 +34,7 @@ export async function benchMillion(): Promise<BenchResult> {
 		large.smallCpuMs.push(inline.cpuMs);
 		digests.add(inline.digest).add(groups.digest).add(threads.digest);
 	}
-	const ratios = {
+	const metrics = {
 		inlineCpuOverBareLoop: rounded(median(large.cpuMs) / median(bareMs)),
 		groupsOverInline: rounded(median(small.groups) / median(small.inline)),
 		threadsOverInline: rounded(median(small.threads) / median(small.inline)),
@@ -43,9 +43,9 @@ export async function benchMillion(): Promise<BenchResult> {
 	};
 	return {
 		name: "million",
-		ratios,
-		aim: "peak memory within 15 % of that of 100,000 visitors; groups take at most 1.3 of the inline time",
-		holds: ratios.memoryTenfoldVisitors < memoryGrowthMax && ratios.groupsOverInline <= groupsRatioMax && digests.size === 1,
+		metrics,
+		target: "peak memory within 15 % of that of 100,000 visitors; groups take at most 1.3 of the inline time",
+		isTargetMet: metrics.memoryTenfoldVisitors < memoryGrowthMax && metrics.groupsOverInline <= groupsRatioMax && digests.size === 1,
 		note: [
 			`medians: a million inline ${rounded(median(large.wallMs) / 1_000)} s and ${Math.round(median(peaks.large) / 1e6)} MB`,
 			`100,000: inline ${rounded(median(small.inline) / 1_000)} s, threads ${rounded(median(small.threads) / 1_000)} s`,

@@ -41,35 +41,35 @@ interface Measurement {
 function measureCommits(servers: number): Measurement {
 	const { plan } = compileLab({ text: labText(servers), fileName: "raft-bench.yaml", services: registry.values() });
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
-	const committed = (): number => Math.max(...plan.nodes.slice(0, servers).map((_, node) => kernel.inspect(node)?.store?.commit as number));
+	const commitIndex = (): number => Math.max(...plan.nodes.slice(0, servers).map((_, node) => kernel.inspect(node)?.store?.commit as number));
 	kernel.advance({ untilUs: warmUpSeconds * 1_000_000 });
-	const [before, events] = [committed(), kernel.log.eventCount];
+	const [commitsBefore, eventsBefore] = [commitIndex(), kernel.log.eventCount];
 	const [startedCpu, startedMs] = [process.cpuUsage(), performance.now()];
 	kernel.advance({ untilUs: plan.untilUs });
 	const { user, system } = process.cpuUsage(startedCpu);
 	const wallSeconds = (performance.now() - startedMs) / 1_000;
-	return { commits: committed() - before, wallSeconds, cpuSeconds: (user + system) / 1e6, events: kernel.log.eventCount - events };
+	return { commits: commitIndex() - commitsBefore, wallSeconds, cpuSeconds: (user + system) / 1e6, events: kernel.log.eventCount - eventsBefore };
 }
 
 export function benchRaft(): Promise<BenchResult> {
 	measureCommits(3);
-	const figures = [3, 5, 7].map((servers) => ({ servers, ...measureCommits(servers) }));
-	const three = figures[0] as (typeof figures)[number];
+	const results = [3, 5, 7].map((servers) => ({ servers, ...measureCommits(servers) }));
+	const baseline = results[0] as (typeof results)[number];
 	const commitsPerCpuSecond = ({ commits, cpuSeconds }: Measurement): number => commits / cpuSeconds;
 	return Promise.resolve({
 		name: "raft",
-		ratios: Object.fromEntries(
-			figures.flatMap((figure) => [
-				[`commits a virtual second, ${figure.servers} servers over 3`, rounded(figure.commits / three.commits)],
-				[`commits a processor second, ${figure.servers} servers over 3`, rounded(commitsPerCpuSecond(figure) / commitsPerCpuSecond(three))],
+		metrics: Object.fromEntries(
+			results.flatMap((result) => [
+				[`commits per simulated second, ${result.servers} servers over 3`, rounded(result.commits / baseline.commits)],
+				[`commits per CPU second, ${result.servers} servers over 3`, rounded(commitsPerCpuSecond(result) / commitsPerCpuSecond(baseline))],
 			]),
 		),
-		aim: "none: how it grows with the group",
-		holds: figures.every(({ commits }) => commits > 0),
-		note: figures
+		target: "none: shows scaling with cluster size",
+		isTargetMet: results.every(({ commits }) => commits > 0),
+		note: results
 			.map(
 				({ servers, commits, wallSeconds, cpuSeconds, events }) =>
-					`${servers} servers: ${Math.round(commits / virtualSeconds)} commits a virtual second, ${Math.round(commits / wallSeconds)} a wall second (${Math.round(commits / cpuSeconds)} a processor second), ${rounded(events / commits)} events each`,
+					`${servers} servers: ${Math.round(commits / virtualSeconds)} commits per simulated second, ${Math.round(commits / wallSeconds)} per wall second (${Math.round(commits / cpuSeconds)} per CPU second), ${rounded(events / commits)} events per commit`,
 			)
 			.join("; "),
 	});

@@ -2,12 +2,12 @@
 
 export interface BenchResult {
 	readonly name: string;
-	/** Comparisons measured side by side in one invocation. */
-	readonly ratios: { readonly [name: string]: number };
-	/** The target, as text. `holds` is true if it was met. */
-	readonly aim: string;
-	readonly holds: boolean;
-	/** Absolute figures and the conditions of the measurement. */
+	/** Headline numbers: mostly ratios of measurements taken side by side, otherwise with a unit in the name. */
+	readonly metrics: { readonly [name: string]: number };
+	/** The performance target, as text. */
+	readonly target: string;
+	readonly isTargetMet: boolean;
+	/** Absolute measurements, and the conditions under which they were taken. */
 	readonly note: string;
 }
 

@@ -36,7 +36,7 @@ export async function benchRing(): Promise<BenchResult> {
 		for (const transport of transports) rates[transport].push(await measure(peer, transport, frameCounts[transport]));
 	await peer.terminate();
 	const ringSpeedupOver = (transport: AnyTransport): number => rounded(median(rates.ring.map((rate, index) => rate / (rates[transport][index] as number))));
-	const ratios = {
+	const metrics = {
 		ringOverPostMessage: ringSpeedupOver("postMessage"),
 		ringOverRingbuf: ringSpeedupOver("ringbuf"),
 		ringOverRingbufBatched: ringSpeedupOver("ringbufBatched"),
@@ -44,10 +44,10 @@ export async function benchRing(): Promise<BenchResult> {
 	const millions = transports.map((transport) => `${transport} ${rounded(median(rates[transport]) / 1e6)}`).join(", ");
 	return {
 		name: "ring",
-		ratios,
-		aim: "15x postMessage, 1x ringbuf.js",
-		holds: ratios.ringOverPostMessage >= 15 && ratios.ringOverRingbuf >= 1,
-		note: `million frames of 64 bytes a second: ${millions}; medians of ${repetitions} interleaved repetitions; the ring publishes every 64 frames; ringbufBatched hands ringbuf.js 64 frames a call, which it does not keep apart`,
+		metrics,
+		target: "15x postMessage, 1x ringbuf.js",
+		isTargetMet: metrics.ringOverPostMessage >= 15 && metrics.ringOverRingbuf >= 1,
+		note: `million frames of 64 bytes per second: ${millions}; medians of ${repetitions} interleaved repetitions; the ring publishes every 64 frames; ringbufBatched passes 64 frames per call to ringbuf.js, without frame boundaries`,
 	};
 }
 

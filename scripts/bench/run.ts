@@ -45,9 +45,9 @@ const benchmarks: { readonly [name: string]: () => Promise<BenchResult> } = {
 /** Benchmarks that take too long (ten minutes) to run by default. */
 const onlyWhenNamed: ReadonlySet<string> = new Set(["window-memory"]);
 
-function printSummary({ name, ratios, aim, holds, note }: BenchResult): void {
-	process.stdout.write(`${name}: ${holds ? "holds" : "MISSED"}\n  aim     ${aim}\n`);
-	for (const [ratio, value] of Object.entries(ratios)) process.stdout.write(`  ratio   ${ratio}: ${value}\n`);
+function printSummary({ name, metrics, target, isTargetMet, note }: BenchResult): void {
+	process.stdout.write(`${name}: ${isTargetMet ? "met" : "MISSED"}\n  target  ${target}\n`);
+	for (const [metric, value] of Object.entries(metrics)) process.stdout.write(`  metric  ${metric}: ${value}\n`);
 	process.stdout.write(`  note    ${note}\n\n`);
 }
 
@@ -55,7 +55,7 @@ const defaultOut = join(import.meta.dirname, "..", "..", "bench-results", "bench
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { out: { type: "string", default: defaultOut } } });
 const unknown = positionals.filter((name) => !Object.hasOwn(benchmarks, name));
 if (unknown.length > 0) {
-	process.stderr.write(`no measurement is called ${unknown.join(", ")}; there are ${Object.keys(benchmarks).join(", ")}\n`);
+	process.stderr.write(`unknown benchmark: ${unknown.join(", ")}; available: ${Object.keys(benchmarks).join(", ")}\n`);
 	process.exit(2);
 }
 const results: BenchResult[] = [];
@@ -67,4 +67,4 @@ for (const [name, measure] of Object.entries(benchmarks)) {
 }
 mkdirSync(dirname(values.out), { recursive: true });
 writeFileSync(values.out, `${JSON.stringify({ node: process.version, platform: `${process.platform}-${process.arch}`, results }, null, "\t")}\n`);
-process.stdout.write(`${results.filter(({ holds }) => holds).length} of ${results.length} aims hold; written to ${values.out}\n`);
+process.stdout.write(`${results.filter(({ isTargetMet }) => isTargetMet).length} of ${results.length} targets met; written to ${values.out}\n`);

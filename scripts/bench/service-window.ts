@@ -6,27 +6,28 @@ import { LabClient } from "../../src/shared/contract/client.ts";
 export interface WindowTask {
 	readonly port: MessagePort;
 	readonly work:
-		| { readonly kind: "open"; readonly session: string; readonly seeks: number }
-		| { readonly kind: "run"; readonly ms: number; readonly servers: number }
-		/** Queries a watched run while `others` other runs execute at full speed. */
-		| { readonly kind: "beside"; readonly others: number; readonly queries: number };
+		| { readonly kind: "open"; readonly session: string; readonly seekCount: number }
+		| { readonly kind: "run"; readonly durationMs: number; readonly servers: number }
+		/** Queries a watched run while `otherRunCount` other runs execute at full speed. */
+		| { readonly kind: "contended"; readonly otherRunCount: number; readonly queryCount: number };
 }
 
-export interface WindowFigures {
+/** Latencies in milliseconds and counts, by name. The names depend on the workload. */
+export interface ClientMetrics {
 	readonly [name: string]: number;
 }
 
 const parent = parentPort;
-if (parent === null) throw new Error("the window is a thread");
+if (parent === null) throw new Error("this module must run in a worker thread");
 
 parent.once("message", ({ port, work }: WindowTask) => {
-	void runWorkload(port, work).then((figures) => {
-		parent.postMessage(figures);
+	void runWorkload(port, work).then((metrics) => {
+		parent.postMessage(metrics);
 		port.close();
 	});
 });
 
-async function runWorkload(port: MessagePort, work: WindowTask["work"]): Promise<WindowFigures> {
+async function runWorkload(port: MessagePort, work: WindowTask["work"]): Promise<ClientMetrics> {
 	const client = new LabClient({
 		send: (frame) => port.postMessage(frame),
 		onFrame: (listener) => port.on("message", (frame: Uint8Array) => listener(frame)),
@@ -34,17 +35,18 @@ async function runWorkload(port: MessagePort, work: WindowTask["work"]): Promise
 		close: () => {},
 	});
 	await client.welcome;
-	if (work.kind === "beside") return measureBesideOtherRuns(client, work);
+	if (work.kind === "contended") return measureContendedQueries(client, work);
 	return work.kind === "open" ? measureOpen(client, work) : measureBusyRun(client, work);
 }
 
-async function measureOpen(client: LabClient, { session, seeks }: { readonly session: string; readonly seeks: number }): Promise<WindowFigures> {
-	const figures: { [name: string]: number } = {};
+/** Times the calls with which a window opens a session, then a seek to the end, then `seekCount` scattered seeks. */
+async function measureOpen(client: LabClient, { session, seekCount }: { readonly session: string; readonly seekCount: number }): Promise<ClientMetrics> {
+	const metrics: { [name: string]: number } = {};
 	let lastMs = performance.now();
 	const timedCall = async <Name extends CallName>(label: string, name: Name, request: CallRequest<Name>): Promise<CallReply<Name>> => {
 		const reply = await client.call(name, request);
 		const nowMs = performance.now();
-		figures[label] = nowMs - lastMs;
+		metrics[label] = nowMs - lastMs;
 		lastMs = nowMs;
 		return reply;
 	};
@@ -55,18 +57,20 @@ async function measureOpen(client: LabClient, { session, seeks }: { readonly ses
 	const page = { fromIndex: null, toIndex: null, fromUs: null, toUs: null, kinds: null, nodes: null, text: null, limit: 200, backwards: false } as const;
 	await timedCall("page", "log.events", { run: run.run, ...page });
 	await timedCall("density", "log.density", { run: run.run, fromUs: 0, toUs: run.untilUs, buckets: 1_000, nodes: null });
-	figures.firstAnswers = Object.values(figures).reduce((sum, ms) => sum + ms, 0);
-	await timedCall("end", "log.view", { run: run.run, atUs: run.untilUs });
+	metrics.openTotalMs = Object.values(metrics).reduce((sum, ms) => sum + ms, 0);
+	await timedCall("fullReplayMs", "log.view", { run: run.run, atUs: run.untilUs });
 	const seekMs: number[] = [];
-	for (let i = 0; i < seeks; i++) {
-		await timedCall("look", "log.view", { run: run.run, atUs: Math.floor((run.untilUs * ((i * 0.618_034) % 1)) / 1) });
-		seekMs.push(figures.look as number);
+	// Steps of the golden ratio spread the seek targets evenly over the run.
+	for (let i = 0; i < seekCount; i++) {
+		const startedMs = performance.now();
+		await client.call("log.view", { run: run.run, atUs: Math.floor((run.untilUs * ((i * 0.618_034) % 1)) / 1) });
+		seekMs.push(performance.now() - startedMs);
 	}
 	seekMs.sort((a, b) => a - b);
-	figures.look = seekMs[seekMs.length >> 1] as number;
-	figures.slowestLook = seekMs.at(-1) as number;
-	figures.events = run.events;
-	return figures;
+	metrics.medianSeekMs = seekMs[seekMs.length >> 1] as number;
+	metrics.slowestSeekMs = seekMs.at(-1) as number;
+	metrics.events = run.events;
+	return metrics;
 }
 
 async function startBusyRun(client: LabClient, servers: number): Promise<string> {
@@ -86,12 +90,12 @@ async function startBusyRun(client: LabClient, servers: number): Promise<string>
 	return run.run;
 }
 
-async function measureBusyRun(client: LabClient, { ms, servers }: { readonly ms: number; readonly servers: number }): Promise<WindowFigures> {
-	let statuses = 0;
-	client.on("status", () => statuses++);
+async function measureBusyRun(client: LabClient, { durationMs, servers }: { readonly durationMs: number; readonly servers: number }): Promise<ClientMetrics> {
+	let statusPushes = 0;
+	client.on("status", () => statusPushes++);
 	const started = await startBusyRun(client, servers);
 	await client.call("runs.watch", { run: started });
-	const untilMs = performance.now() + ms;
+	const untilMs = performance.now() + durationMs;
 	let polls = 0;
 	while (performance.now() < untilMs) {
 		await client.call("sessions.list", {});
@@ -100,28 +104,31 @@ async function measureBusyRun(client: LabClient, { ms, servers }: { readonly ms:
 		await new Promise((resolve) => setTimeout(resolve, 250));
 	}
 	const { run: stopped } = await client.call("runs.stop", { run: started });
-	return { statuses, asked: polls, events: stopped.events };
+	return { statusPushes, polls, events: stopped.events };
 }
 
-async function measureBesideOtherRuns(client: LabClient, { others, queries }: { readonly others: number; readonly queries: number }): Promise<WindowFigures> {
-	const watched = await startBusyRun(client, 5);
-	await client.call("runs.watch", { run: watched });
+async function measureContendedQueries(
+	client: LabClient,
+	{ otherRunCount, queryCount }: { readonly otherRunCount: number; readonly queryCount: number },
+): Promise<ClientMetrics> {
+	const watchedRunId = await startBusyRun(client, 5);
+	await client.call("runs.watch", { run: watchedRunId });
 	/** Median and maximum latency of timeline queries, in milliseconds. */
 	const measureQueries = async (): Promise<readonly [median: number, longest: number]> => {
 		const latenciesMs: number[] = [];
-		for (let query = 0; query < queries; query++) {
+		for (let query = 0; query < queryCount; query++) {
 			await new Promise((resolve) => setTimeout(resolve, 200));
 			const startedMs = performance.now();
-			await client.call("log.density", { run: watched, fromUs: 0, toUs: 1_000_000, buckets: 1_000, nodes: null });
+			await client.call("log.density", { run: watchedRunId, fromUs: 0, toUs: 1_000_000, buckets: 1_000, nodes: null });
 			latenciesMs.push(performance.now() - startedMs);
 		}
 		latenciesMs.sort((a, b) => a - b);
-		return [latenciesMs[queries >> 1] as number, latenciesMs.at(-1) as number];
+		return [latenciesMs[queryCount >> 1] as number, latenciesMs.at(-1) as number];
 	};
-	const [alone, aloneLongest] = await measureQueries();
+	const [aloneMedianMs, aloneMaxMs] = await measureQueries();
 	const started: string[] = [];
-	for (let other = 0; other < others; other++) started.push(await startBusyRun(client, 5));
-	const [busy, busyLongest] = await measureQueries();
-	for (const runId of [watched, ...started]) await client.call("runs.stop", { run: runId });
-	return { alone, aloneLongest, busy, busyLongest };
+	for (let other = 0; other < otherRunCount; other++) started.push(await startBusyRun(client, 5));
+	const [contendedMedianMs, contendedMaxMs] = await measureQueries();
+	for (const runId of [watchedRunId, ...started]) await client.call("runs.stop", { run: runId });
+	return { aloneMedianMs, aloneMaxMs, contendedMedianMs, contendedMaxMs };
 }

@@ -1,6 +1,7 @@
 /**
  * Responsiveness of the lab service: time to open a session of a million events, time to seek in it, and the longest event loop
- * stall while a run executes at full speed. Run alone: `node scripts/bench/service.ts`.
+ * stall while a run executes at full speed. A seek replays events from the nearest cached state; the first seek to the end has to
+ * replay them all. Run alone: `node scripts/bench/service.ts`.
  */
 
 import { join } from "node:path";
@@ -9,12 +10,12 @@ import { MessageChannel, Worker } from "node:worker_threads";
 import { LabService } from "../../src/main/lab-service/lab-service.ts";
 import { runLab, withTempFolder } from "./lab-child.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
-import type { WindowFigures, WindowTask } from "./service-window.ts";
+import type { ClientMetrics, WindowTask } from "./service-window.ts";
 
 const openSecondsMax = 2;
 const stallMsMax = 50;
 const runMs = 15_000;
-const seeks = 100;
+const seekCount = 100;
 const delayResolutionMs = 5;
 
 /**
@@ -23,7 +24,7 @@ const delayResolutionMs = 5;
  */
 class BusyMeter {
 	#longestMs = 0;
-	#before = process.threadCpuUsage();
+	#lastCpu = process.threadCpuUsage();
 	readonly #timer: NodeJS.Timeout;
 
 	constructor() {
@@ -31,8 +32,8 @@ class BusyMeter {
 	}
 
 	#sample(): void {
-		const { user, system } = process.threadCpuUsage(this.#before);
-		this.#before = process.threadCpuUsage();
+		const { user, system } = process.threadCpuUsage(this.#lastCpu);
+		this.#lastCpu = process.threadCpuUsage();
 		this.#longestMs = Math.max(this.#longestMs, (user + system) / 1_000);
 	}
 
@@ -44,7 +45,8 @@ class BusyMeter {
 }
 
 interface Measurement {
-	readonly figures: WindowFigures;
+	readonly clientMetrics: ClientMetrics;
+	/** Maximum event loop delay, in wall time. `p99Ms` is its 99th percentile. */
 	readonly stallMs: number;
 	readonly p99Ms: number;
 	/** Longest event loop turn, in this thread's CPU time. */
@@ -62,24 +64,24 @@ export async function measure(libraryFolder: string, work: WindowTask["work"], e
 	const { port1, port2 } = new MessageChannel();
 	const connection = service.connect({ send: (frame) => port1.postMessage(frame), backlogBytes: () => 0, close: () => {} });
 	port1.on("message", (frame: Uint8Array) => connection.receive(frame));
-	const window = new Worker(new URL("./service-window.ts", import.meta.url));
+	const windowThread = new Worker(new URL("./service-window.ts", import.meta.url));
 	const delay = monitorEventLoopDelay({ resolution: delayResolutionMs });
 	const busy = new BusyMeter();
 	delay.enable();
 	const cpu = process.cpuUsage();
-	window.postMessage({ port: port2, work } satisfies WindowTask, [port2]);
-	const figures = await new Promise<WindowFigures>((resolve, reject) => window.once("message", resolve).once("error", reject));
+	windowThread.postMessage({ port: port2, work } satisfies WindowTask, [port2]);
+	const clientMetrics = await new Promise<ClientMetrics>((resolve, reject) => windowThread.once("message", resolve).once("error", reject));
 	delay.disable();
 	const { user, system } = process.cpuUsage(cpu);
 	const measured = {
-		figures,
+		clientMetrics,
 		cpuMs: (user + system) / 1_000,
 		stallMs: delay.max / 1e6 - delayResolutionMs,
 		p99Ms: delay.percentile(99) / 1e6 - delayResolutionMs,
 		busyMs: busy.stop(),
 	};
 	port1.close();
-	await window.terminate();
+	await windowThread.terminate();
 	await service.close();
 	return measured;
 }
@@ -101,33 +103,33 @@ const millionEventsArgs = [
 export async function benchService(): Promise<BenchResult> {
 	return withTempFolder(async (folder) => {
 		const recorded = await runLab([...millionEventsArgs, "--until", "14s", "--save", join(folder, "million.quorate"), "--detail", "full"]);
-		const opened = await measure(folder, { kind: "open", session: "million", seeks });
-		const threaded = await measure(folder, { kind: "run", ms: runMs, servers: 50 });
-		// More events and more states a second, because nothing waits for fifty threads to be given a core.
-		const inline = await measure(folder, { kind: "run", ms: runMs, servers: 50 }, "inline");
+		const opened = await measure(folder, { kind: "open", session: "million", seekCount });
+		const threaded = await measure(folder, { kind: "run", durationMs: runMs, servers: 50 });
+		// Inline produces more events and state updates per second, because it does not wait for fifty threads to be scheduled.
+		const inline = await measure(folder, { kind: "run", durationMs: runMs, servers: 50 }, "inline");
 		const worst = (metric: "stallMs" | "p99Ms" | "busyMs"): number => Math.max(threaded[metric], inline[metric]);
-		const { firstAnswers = Number.NaN, end, look, slowestLook, ...parts } = opened.figures;
-		const formatFigures = (figures: WindowFigures): string =>
-			Object.entries(figures)
-				.map(([name, ms]) => `${name} ${Math.round(ms)}`)
+		const { openTotalMs = Number.NaN, fullReplayMs, medianSeekMs, slowestSeekMs, ...openCallMetrics } = opened.clientMetrics;
+		const formatMetrics = (clientMetrics: ClientMetrics): string =>
+			Object.entries(clientMetrics)
+				.map(([name, value]) => `${name} ${Math.round(value)}`)
 				.join(", ");
 		return {
 			name: "service",
-			ratios: {
-				openSeconds: rounded(firstAnswers / 1_000),
-				slowestLookOverWholeFold: rounded((slowestLook ?? Number.NaN) / (end ?? Number.NaN)),
+			metrics: {
+				openSeconds: rounded(openTotalMs / 1_000),
+				slowestSeekOverFullReplay: rounded((slowestSeekMs ?? Number.NaN) / (fullReplayMs ?? Number.NaN)),
 				stallMs: rounded(worst("stallMs")),
 				stallP99Ms: rounded(worst("p99Ms")),
 				longestBusyMs: rounded(worst("busyMs")),
 			},
-			aim: `a session of a million events answers within ${openSecondsMax} s; no turn of the service's thread over ${stallMsMax} ms while a run goes at full speed`,
-			holds: firstAnswers < openSecondsMax * 1_000 && worst("busyMs") < stallMsMax && opened.busyMs < stallMsMax,
+			target: `a session of a million events opens within ${openSecondsMax} s; no event loop turn of the service over ${stallMsMax} ms during a run at full speed`,
+			isTargetMet: openTotalMs < openSecondsMax * 1_000 && worst("busyMs") < stallMsMax && opened.busyMs < stallMsMax,
 			note: [
-				`${recorded.events} events; milliseconds: ${formatFigures(parts)}; whole fold ${Math.round(end ?? 0)}, a look ${Math.round(look ?? 0)}, slowest of ${seeks} ${Math.round(slowestLook ?? 0)}`,
-				`opening and ${seeks} looks: ${Math.round(opened.cpuMs)} ms of processor time in all, longest busy ${rounded(opened.busyMs)} ms, stall ${rounded(opened.stallMs)} ms, p99 ${rounded(opened.p99Ms)} ms`,
+				`${recorded.events} events; milliseconds: ${formatMetrics(openCallMetrics)}; full replay ${Math.round(fullReplayMs ?? 0)}, median seek ${Math.round(medianSeekMs ?? 0)}, slowest of ${seekCount} ${Math.round(slowestSeekMs ?? 0)}`,
+				`opening and ${seekCount} seeks: ${Math.round(opened.cpuMs)} ms of total CPU time, longest busy ${rounded(opened.busyMs)} ms, stall ${rounded(opened.stallMs)} ms, p99 ${rounded(opened.p99Ms)} ms`,
 				...[threaded, inline].map(
-					({ busyMs, stallMs, p99Ms, figures }, index) =>
-						`${runMs / 1_000} s of 50 servers ${index === 0 ? "with threads" : "inline"}: longest busy ${rounded(busyMs)} ms of its own, stall ${rounded(stallMs)} ms with whatever else the machine did, p99 ${rounded(p99Ms)} ms; ${formatFigures(figures)}`,
+					({ busyMs, stallMs, p99Ms, clientMetrics }, index) =>
+						`${runMs / 1_000} s of 50 servers ${index === 0 ? "with threads" : "inline"}: longest busy ${rounded(busyMs)} ms CPU, stall ${rounded(stallMs)} ms wall, p99 ${rounded(p99Ms)} ms; ${formatMetrics(clientMetrics)}`,
 				),
 			].join("; "),
 		};

@@ -54,26 +54,26 @@ function measureCpuMs({ name, command }: Simulator): number {
 
 export async function benchSimulators(): Promise<BenchResult> {
 	return withTempFolder(async (folder) => {
-		const others = installedSimulators(folder);
+		const simulators = installedSimulators(folder);
 		const runs: LabCost[] = [];
-		const times = new Map<string, number[]>(others.map(({ name }) => [name, []]));
+		const cpuMsByName = new Map<string, number[]>(simulators.map(({ name }) => [name, []]));
 		for (let round = 0; round < rounds; round++) {
 			runs.push(await runLab([...frontDoorArgs(visitors), "--executor", "inline"], { isOnOneCore: true }));
-			for (const other of others) times.get(other.name)?.push(measureCpuMs(other));
+			for (const simulator of simulators) cpuMsByName.get(simulator.name)?.push(measureCpuMs(simulator));
 		}
 		// Noise only adds time, so take the minimum.
 		const quorateMs = Math.min(...runs.map(({ cpuMs }) => cpuMs));
-		const fastest = [...times].map(([name, ms]) => ({ name, ms: Math.min(...ms) }));
-		const ratios = Object.fromEntries(fastest.map(({ name, ms }) => [`cpuOver${name}`, rounded(quorateMs / ms)]));
+		const fastest = [...cpuMsByName].map(([name, ms]) => ({ name, ms: Math.min(...ms) }));
+		const metrics = Object.fromEntries(fastest.map(({ name, ms }) => [`cpuOver${name}`, rounded(quorateMs / ms)]));
 		return {
 			name: "simulators",
-			ratios,
-			aim: "at most 0.9 of the processor time of SimPy, which does less",
-			holds: (ratios.cpuOverSimPy ?? Number.POSITIVE_INFINITY) <= ratioMax,
+			metrics,
+			target: "at most 0.9 of the CPU time of SimPy, whose model is simpler",
+			isTargetMet: (metrics.cpuOverSimPy ?? Number.POSITIVE_INFINITY) <= ratioMax,
 			note: [
-				`least of ${rounds} runs: Quorate ${rounded(quorateMs / 1_000)} s`,
+				`minimum of ${rounds} runs: Quorate ${rounded(quorateMs / 1_000)} s`,
 				...fastest.map(({ name, ms }) => `${name} ${rounded(ms / 1_000)} s`),
-				...(others.length === 0 ? ["neither SimPy nor SimGrid is installed"] : []),
+				...(simulators.length === 0 ? ["neither SimPy nor SimGrid is installed"] : []),
 			].join(", "),
 		};
 	});

@@ -12,7 +12,7 @@ import type { Plan } from "../../src/shared/plan.ts";
 import { labText } from "../../test/support/lab-run.ts";
 import { type BenchResult, median, printResult, rounded } from "./result.ts";
 
-const pairs = 7;
+const pairCount = 7;
 const overheadMax = 0.15;
 const labs: readonly (readonly [lab: string, untilUs: number])[] = [
 	["front-door", 20_000_000],
@@ -35,24 +35,24 @@ function measureRun(plan: Plan, startSpan: typeof traced): { readonly cpuMs: num
 }
 
 export function benchTracing(): Promise<BenchResult> {
-	const ratios: { [lab: string]: number } = {};
+	const metrics: { [lab: string]: number } = {};
 	const notes: string[] = [];
 	for (const [lab, untilUs] of labs) {
 		const { plan } = compileLab({ text: labText(lab), fileName: `${lab}.yaml`, services: registry.values(), overrides: { untilUs } });
 		measureRun(plan, traced);
 		measureRun(plan, untraced);
-		const costs = Array.from({ length: pairs }, () => ({ on: measureRun(plan, traced), off: measureRun(plan, untraced) }));
+		const costs = Array.from({ length: pairCount }, () => ({ on: measureRun(plan, traced), off: measureRun(plan, untraced) }));
 		const ratio = median(costs.map(({ on, off }) => on.cpuMs / off.cpuMs));
-		ratios[`${lab}: spans on over off`] = rounded(ratio);
+		metrics[`${lab}: spans on over off`] = rounded(ratio);
 		const first = costs[0] as (typeof costs)[number];
 		notes.push(`${lab} ${first.on.events} events with spans, ${first.off.events} without`);
 	}
 	return Promise.resolve({
 		name: "tracing",
-		ratios,
-		aim: "spans cost under 15 %",
-		holds: Object.values(ratios).every((ratio) => ratio < 1 + overheadMax),
-		note: `${notes.join("; ")}; processor time, medians of ${pairs} interleaved pairs, inline`,
+		metrics,
+		target: "spans cost under 15 %",
+		isTargetMet: Object.values(metrics).every((ratio) => ratio < 1 + overheadMax),
+		note: `${notes.join("; ")}; CPU time, medians of ${pairCount} interleaved pairs, inline`,
 	});
 }
 

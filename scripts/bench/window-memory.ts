@@ -13,7 +13,7 @@ import { type BenchResult, printResult, rounded } from "./result.ts";
 import { serve, startLab, viewport } from "./window.ts";
 
 const defaultMinutes = 10;
-const samples = 40;
+const sampleCount = 40;
 /** Simulated duration of the lab. */
 const labSeconds = 20;
 const growthMax = 1.1;
@@ -57,7 +57,7 @@ async function takeSample(devtools: CDPSession, pid: number | null): Promise<Sam
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / Math.max(1, values.length);
 /** Mean of the last quarter divided by that of the second; the first is warm-up. */
-const growthOf = (values: readonly number[]): number =>
+const growthRatio = (values: readonly number[]): number =>
 	rounded(mean(values.slice(-Math.floor(values.length / 4))) / mean(values.slice(Math.floor(values.length / 4), Math.floor(values.length / 2))));
 
 export async function benchWindowMemory(minutes = defaultMinutes): Promise<BenchResult> {
@@ -75,24 +75,24 @@ export async function benchWindowMemory(minutes = defaultMinutes): Promise<Bench
 			const devtools = await page.context().newCDPSession(page);
 			const pid = await rendererPid(page);
 			const measurements: Sample[] = [];
-			for (let sample = 0; sample < samples; sample++) {
-				await page.waitForTimeout((minutes * 60_000) / samples);
+			for (let sample = 0; sample < sampleCount; sample++) {
+				await page.waitForTimeout((minutes * 60_000) / sampleCount);
 				measurements.push(await takeSample(devtools, pid));
 			}
-			const heap = growthOf(measurements.map(({ heapMb }) => heapMb));
-			const resident = growthOf(measurements.map(({ processMb }) => processMb ?? 1));
-			const stride = Math.ceil(samples / 10);
-			const shown = measurements.filter((_, i) => (i + 1) % stride === 0);
+			const heapGrowth = growthRatio(measurements.map(({ heapMb }) => heapMb));
+			const residentGrowth = growthRatio(measurements.map(({ processMb }) => processMb ?? 1));
+			const stride = Math.ceil(sampleCount / 10);
+			const reportedSamples = measurements.filter((_, i) => (i + 1) % stride === 0);
 			return {
 				name: "window-memory",
-				ratios: { "heap, the last quarter over the second": heap, "process, the last quarter over the second": resident },
-				aim: `flat over ${minutes} minutes: the last quarter within 10 % of the second`,
-				holds: heap < growthMax && resident < growthMax,
+				metrics: { "heap, the last quarter over the second": heapGrowth, "process, the last quarter over the second": residentGrowth },
+				target: `flat over ${minutes} minutes: the last quarter within 10 % of the second`,
+				isTargetMet: heapGrowth < growthMax && residentGrowth < growthMax,
 				note: [
-					`heap after collections, each minute of ten: ${shown.map(({ heapMb }) => heapMb).join(", ")} MB`,
-					`process: ${shown.map(({ processMb }) => processMb ?? "?").join(", ")} MB`,
-					`elements: ${shown.map(({ nodes }) => nodes).join(", ")}`,
-					`listeners: ${shown.map(({ listeners }) => listeners).join(", ")}`,
+					`heap after garbage collection, at ten evenly spaced times: ${reportedSamples.map(({ heapMb }) => heapMb).join(", ")} MB`,
+					`process: ${reportedSamples.map(({ processMb }) => processMb ?? "?").join(", ")} MB`,
+					`elements: ${reportedSamples.map(({ nodes }) => nodes).join(", ")}`,
+					`listeners: ${reportedSamples.map(({ listeners }) => listeners).join(", ")}`,
 				].join("; "),
 			};
 		} finally {

@@ -17,7 +17,7 @@ const cli = join(root, "out", "main", "cli.js");
 export const viewport = { width: 1280, height: 720 };
 const firstPaintMsMax = 2_000;
 const frameMsMax = 33;
-const scrubbedMs = 8_000;
+const scrubMs = 8_000;
 const runMs = 12_000;
 
 interface FrameStats {
@@ -104,7 +104,7 @@ export async function serve(library: string): Promise<{ readonly host: ChildProc
 		out += text;
 		if (/token=\S+\n/.test(out)) break;
 	}
-	if (out === "") throw new Error("the host ended before it said where it is");
+	if (out === "") throw new Error("the host exited before printing its URL");
 	return { host, url: out.trim() };
 }
 
@@ -126,7 +126,7 @@ async function measureOpenMs(page: Page): Promise<number> {
 /** Drags the scrubber back and forth over the whole run. */
 async function scrub(page: Page, durationMs: number): Promise<void> {
 	const box = await page.locator(".scrubber").boundingBox();
-	if (box === null) throw new Error("there is no scrubber to be seen");
+	if (box === null) throw new Error("the scrubber is not visible");
 	const y = box.y + 10;
 	await page.mouse.move(box.x + 5, y);
 	await page.mouse.down();
@@ -152,7 +152,7 @@ export async function startLab(page: Page, settings: { readonly [label: string]:
 }
 
 const formatFrameStats = ({ p50Ms, p95Ms, frames, longTasks, longestMs, longTasksWall }: FrameStats): string =>
-	`p50 ${p50Ms} ms, p95 ${p95Ms} ms of ${frames} frames, ${longTasks} tasks over 50 ms of processor time (${longTasksWall} on the wall), the longest ${longestMs} ms`;
+	`p50 ${p50Ms} ms, p95 ${p95Ms} ms of ${frames} frames, ${longTasks} tasks over 50 ms of CPU time (${longTasksWall} by wall time), the longest ${longestMs} ms`;
 
 export async function benchWindow(): Promise<BenchResult> {
 	return withTempFolder(async (folder) => {
@@ -175,20 +175,20 @@ export async function benchWindow(): Promise<BenchResult> {
 			const page = await (await browser.newContext({ viewport })).newPage();
 			await page.goto(url);
 			const paintMs = await measureOpenMs(page);
-			const scrubbing = await measureFrames(page, () => scrub(page, scrubbedMs));
+			const scrubbing = await measureFrames(page, () => scrub(page, scrubMs));
 			await page.locator(".home").click();
 			await startLab(page, { "Web servers": "48" });
 			const running = await measureFrames(page, () => page.waitForTimeout(runMs));
 			return {
 				name: "window",
-				ratios: {
+				metrics: {
 					"p95 frame over 33 ms, scrubbing": rounded(scrubbing.p95Ms / frameMsMax),
 					"p95 frame over 33 ms, 50 nodes at 1x": rounded(running.p95Ms / frameMsMax),
 				},
-				aim: "a million events to first paint in 2 s; p95 of frames under 33 ms; no task over 50 ms at 1x",
-				holds: paintMs < firstPaintMsMax && scrubbing.p95Ms < frameMsMax && running.p95Ms < frameMsMax && running.longTasks === 0,
+				target: "a million events to first paint in 2 s; p95 of frames under 33 ms; no task over 50 ms at 1x",
+				isTargetMet: paintMs < firstPaintMsMax && scrubbing.p95Ms < frameMsMax && running.p95Ms < frameMsMax && running.longTasks === 0,
 				note: [
-					`load of the machine ${loadavg().map(rounded).join(", ")}`,
+					`load average ${loadavg().map(rounded).join(", ")}`,
 					`${recorded.events} events, first paint after ${Math.round(paintMs)} ms`,
 					`scrubbing: ${formatFrameStats(scrubbing)}`,
 					`50 nodes at 1x: ${formatFrameStats(running)}`,

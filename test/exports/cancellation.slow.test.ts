@@ -140,9 +140,9 @@ describe("a ShiViz export of a time range", () => {
 		for (const fromUs of [1, Math.floor(lastUs / 3), Math.floor(lastUs / 2), lastUs - 500]) {
 			const filter = { fromUs, toUs: lastUs - 100, nodes: new Set([0, 1]) };
 			const log = new CountingLog();
-			const part = await exportText(log, "shiviz", { filter });
-			const whole = Object.assign(new CountingLog(), { events: () => run.events() });
-			expect(part).toBe(await exportText(whole, "shiviz", { filter }));
+			const rangeExport = await exportText(log, "shiviz", { filter });
+			const unindexedLog = Object.assign(new CountingLog(), { events: () => run.events() });
+			expect(rangeExport).toBe(await exportText(unindexedLog, "shiviz", { filter }));
 			const eventsInRange = [...run.events({ fromUs, toUs: filter.toUs })].length;
 			expect(log.eventsRead).toBe(eventsInRange);
 		}

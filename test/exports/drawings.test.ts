@@ -18,11 +18,11 @@ import { logEvent, playSyntheticRun, syntheticPlan } from "../support/synthetic-
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 let path = "";
-let lines: readonly JsonlEvent[] = [];
+let jsonlEvents: readonly JsonlEvent[] = [];
 
 beforeAll(async () => {
 	path = await recordFaultySession(folder);
-	lines = await withSession(path, (session) => exportEvents(session));
+	jsonlEvents = await withSession(path, (session) => exportEvents(session));
 });
 
 /** @throws on any parser warning or error, even a recoverable one */
@@ -38,7 +38,7 @@ function parseSvg(svg: string): Element {
 }
 
 const elementsByTag = (root: Element, name: string): readonly Element[] => [...root.getElementsByTagName(name)];
-const textsOf = (root: Element): readonly string[] => elementsByTag(root, "text").map(({ textContent }) => textContent ?? "");
+const textLabels = (root: Element): readonly string[] => elementsByTag(root, "text").map(({ textContent }) => textContent ?? "");
 
 /** Counts message markers by shape: envelopes (requests), rings (replies) and crosses (losses). */
 function countMarkers(root: Element): { readonly requests: number; readonly replies: number; readonly losses: number } {
@@ -53,7 +53,7 @@ function countMarkers(root: Element): { readonly requests: number; readonly repl
 }
 
 /** Exported SVG is opened in any browser, so it must have no scripts, external resources or links. */
-function expectHarmless(root: Element): void {
+function expectNoActiveContent(root: Element): void {
 	for (const element of elementsByTag(root, "*")) {
 		expect(["svg", "title", "desc", "metadata", "rect", "path", "circle", "line", "text", "tspan", "g", "defs", "clipPath"]).toContain(element.tagName);
 		for (const { name, value } of [...element.attributes]) {
@@ -68,18 +68,18 @@ function expectHarmless(root: Element): void {
 describe("the topology SVG", () => {
 	test.each(["light", "dark"] as const)("shows every node with its state in the %s theme", async (theme) => {
 		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-topology", { drawing: { theme, atUs: 550_000 } })));
-		expectHarmless(root);
-		expect(textsOf(root)).toEqual(expect.arrayContaining(["Load balancing", "front-door  ·  seed 1  ·  at 0.550000s", "web-1", "web-5", "down", "A", "B"]));
+		expectNoActiveContent(root);
+		expect(textLabels(root)).toEqual(expect.arrayContaining(["Load balancing", "front-door  ·  seed 1  ·  at 0.550000s", "web-1", "web-5", "down", "A", "B"]));
 		expect(elementsByTag(root, "title")[0]?.textContent).toBe("Load balancing");
 		expect(elementsByTag(root, "desc")[0]?.textContent).toMatch(/web-2 up, web-3 down/);
 		expect(elementsByTag(root, "rect")[0]?.getAttribute("fill")).toBe(palettes[theme].paper);
 	});
 
 	test("distinguishes cut and clogged links from healthy ones", async () => {
-		const at = (atUs: number): Promise<string> => withSession(path, (session) => exportText(session, "svg-topology", { drawing: { atUs } }));
-		expect(elementsByTag(parseSvg(await at(300_000)), "desc")[0]?.textContent).not.toMatch(/cut|holds/);
-		expect(elementsByTag(parseSvg(await at(660_000)), "desc")[0]?.textContent).toMatch(/: cut one way/);
-		expect(elementsByTag(parseSvg(await at(900_000)), "desc")[0]?.textContent).toMatch(/: holds messages/);
+		const exportAt = (atUs: number): Promise<string> => withSession(path, (session) => exportText(session, "svg-topology", { drawing: { atUs } }));
+		expect(elementsByTag(parseSvg(await exportAt(300_000)), "desc")[0]?.textContent).not.toMatch(/cut|holds/);
+		expect(elementsByTag(parseSvg(await exportAt(660_000)), "desc")[0]?.textContent).toMatch(/: cut one way/);
+		expect(elementsByTag(parseSvg(await exportAt(900_000)), "desc")[0]?.textContent).toMatch(/: holds messages/);
 	});
 
 	test("shows each in-flight message once, with a marker for its outcome", async () => {
@@ -118,17 +118,17 @@ describe("the topology SVG", () => {
 			[2_400, 3, 0],
 		] as const)
 			logEvent(source.log, "messageDelivered", { atUs, node: 1 }, { ...arrival, sequence, copy });
-		const at = async (atUs: number): Promise<object> => {
+		const markersAt = async (atUs: number): Promise<object> => {
 			const root = parseSvg(await exportText(source, "svg-topology", { drawing: { atUs, theme: "light" } }));
 			const duplicateMarkers = elementsByTag(root, "path").filter((path) => path.getAttribute("stroke") === palettes.light.warning).length;
-			return { messages: countMarkers(root).requests, sheets: duplicateMarkers, hasLegendEntry: textsOf(root).includes("duplicate") };
+			return { messages: countMarkers(root).requests, duplicates: duplicateMarkers, hasLegendEntry: textLabels(root).includes("duplicate") };
 		};
 		// The legend has one envelope, plus one with a duplicate marker while a duplicate is shown.
-		expect(await at(150)).toEqual({ messages: 1 + 3, sheets: 0, hasLegendEntry: false });
-		expect(await at(600)).toEqual({ messages: 2 + 4, sheets: 1 + 1, hasLegendEntry: true });
-		expect(await at(1_500)).toEqual({ messages: 2 + 5, sheets: 1 + 2, hasLegendEntry: true });
-		expect(await at(2_150)).toEqual({ messages: 2 + 3, sheets: 1 + 1, hasLegendEntry: true });
-		expect(await at(2_350)).toEqual({ messages: 1 + 1, sheets: 0, hasLegendEntry: false });
+		expect(await markersAt(150)).toEqual({ messages: 1 + 3, duplicates: 0, hasLegendEntry: false });
+		expect(await markersAt(600)).toEqual({ messages: 2 + 4, duplicates: 1 + 1, hasLegendEntry: true });
+		expect(await markersAt(1_500)).toEqual({ messages: 2 + 5, duplicates: 1 + 2, hasLegendEntry: true });
+		expect(await markersAt(2_150)).toEqual({ messages: 2 + 3, duplicates: 1 + 1, hasLegendEntry: true });
+		expect(await markersAt(2_350)).toEqual({ messages: 1 + 1, duplicates: 0, hasLegendEntry: false });
 	});
 
 	test("uses the node positions passed by the window", async () => {
@@ -161,15 +161,15 @@ describe("automatic layout", () => {
 		const plan = labPlan(lab);
 		const positions = [...(await layOutNodes(plan)).values()];
 		expect(positions.length).toBe(plan.nodes.length + plan.switches.length);
-		const nearest = Math.min(...positions.flatMap((a, i) => positions.slice(i + 1).map((b) => Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y)))));
-		expect(nearest).toBeGreaterThan(20);
-		const pinned = plan.nodes.flatMap(({ position }, node) => (position === undefined ? [] : [{ position, place: positions[node] as Point }]));
+		const minDistance = Math.min(...positions.flatMap((a, i) => positions.slice(i + 1).map((b) => Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y)))));
+		expect(minDistance).toBeGreaterThan(20);
+		const pinned = plan.nodes.flatMap(({ position }, node) => (position === undefined ? [] : [{ position, laidOut: positions[node] as Point }]));
 		// A row of nodes may be folded, or bent so that its links do not overlap. That changes the order.
 		const isLine = (coordinate: ({ position }: (typeof pinned)[number]) => number): boolean => new Set(pinned.map(coordinate)).size === 1;
 		const wasLine = isLine(({ position }) => position[0]) || isLine(({ position }) => position[1]);
-		if (wasLine && new Set(pinned.map(({ place }) => place.x)).size > 1 && new Set(pinned.map(({ place }) => place.y)).size > 1) return;
+		if (wasLine && new Set(pinned.map(({ laidOut }) => laidOut.x)).size > 1 && new Set(pinned.map(({ laidOut }) => laidOut.y)).size > 1) return;
 		// Positions may be scaled to avoid overlaps, but are never reordered.
-		for (const a of pinned) for (const b of pinned) if (a.position[0] < b.position[0]) expect(a.place.x).toBeLessThan(b.place.x);
+		for (const a of pinned) for (const b of pinned) if (a.position[0] < b.position[0]) expect(a.laidOut.x).toBeLessThan(b.laidOut.x);
 	});
 });
 
@@ -178,21 +178,23 @@ describe("the timeline SVG", () => {
 
 	test("has one lane per node and shows each visible message and loss once", async () => {
 		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter })));
-		expectHarmless(root);
-		expect(textsOf(root)).toEqual(expect.arrayContaining(["crowd", "balancer", "web-1", "web-5", "down", "partition", "simulation time"]));
-		const visible = lines.filter(({ atUs }) => atUs >= filter.fromUs && atUs <= filter.toUs);
+		expectNoActiveContent(root);
+		expect(textLabels(root)).toEqual(expect.arrayContaining(["crowd", "balancer", "web-1", "web-5", "down", "partition", "simulation time"]));
+		const visible = jsonlEvents.filter(({ atUs }) => atUs >= filter.fromUs && atUs <= filter.toUs);
 		const sent = new Set(visible.flatMap(({ kind, node, fields }) => (kind === "messageSent" ? [`${node}#${fields.sequence}`] : [])));
-		const arrived = visible.filter(({ kind, fields }) => kind === "messageDelivered" && !sent.has(`${fields.from}#${fields.sequence}`));
-		expect(elementsByTag(root, "desc")[0]?.textContent).toContain(` ${sent.size + arrived.length + countLossesSentEarlier(visible, sent)} messages, `);
+		const deliveredFromEarlier = visible.filter(({ kind, fields }) => kind === "messageDelivered" && !sent.has(`${fields.from}#${fields.sequence}`));
+		expect(elementsByTag(root, "desc")[0]?.textContent).toContain(
+			` ${sent.size + deliveredFromEarlier.length + countLossesSentEarlier(visible, sent)} messages, `,
+		);
 	});
 
 	test("counts the lost messages in the visible range", async () => {
 		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter })));
 		const isVisible = (atUs: number): boolean => atUs >= filter.fromUs && atUs <= filter.toUs;
 		const sentInRange = new Set(
-			lines.flatMap(({ kind, atUs, node, fields }) => (kind === "messageSent" && isVisible(atUs) ? [`${node}#${fields.sequence}`] : [])),
+			jsonlEvents.flatMap(({ kind, atUs, node, fields }) => (kind === "messageSent" && isVisible(atUs) ? [`${node}#${fields.sequence}`] : [])),
 		);
-		const lost = lines.filter(
+		const lost = jsonlEvents.filter(
 			({ kind, atUs, node, fields }) => kind === "messageDropped" && (isVisible(atUs) || sentInRange.has(`${node}#${fields.sequence}`)),
 		);
 		expect(elementsByTag(root, "desc")[0]?.textContent).toContain(` messages, ${lost.length} lost.`);
@@ -201,13 +203,13 @@ describe("the timeline SVG", () => {
 
 	test("draws fault durations as bars, and omits network faults in causal order", async () => {
 		const range = { fromUs: 390_000, toUs: 1_000_000 };
-		const at = (timeBase: "true" | "causal"): Promise<string> =>
+		const exportWith = (timeBase: "true" | "causal"): Promise<string> =>
 			withSession(path, (session) => exportText(session, "svg-timeline", { filter: range, drawing: { timeBase } }));
-		const root = parseSvg(await at("true"));
-		expectHarmless(root);
+		const root = parseSvg(await exportWith("true"));
+		expectNoActiveContent(root);
 		const bars = elementsByTag(root, "title").map(({ textContent }) => textContent);
 		expect(bars).toEqual(expect.arrayContaining(["partition crowd balancer web-1 web-2 | web-4 web-5", "cut balancer → web-1", "held balancer – web-5"]));
-		const widthOf = (title: string): number =>
+		const barWidth = (title: string): number =>
 			Number(
 				elementsByTag(root, "g")
 					.find((group) => [...group.childNodes].some((child) => child.nodeName === "title" && child.textContent === title))
@@ -215,10 +217,10 @@ describe("the timeline SVG", () => {
 					?.getAttribute("width"),
 			);
 		// The cut lasts 50 ms, the partition 100 ms, and the clog is never healed.
-		expect(widthOf("partition crowd balancer web-1 web-2 | web-4 web-5") / widthOf("cut balancer → web-1")).toBeCloseTo(2, 1);
-		expect(widthOf("held balancer – web-5") / widthOf("cut balancer → web-1")).toBeCloseTo(3, 1);
-		expect(textsOf(root)).toEqual(expect.arrayContaining(["down", "network"]));
-		expect(elementsByTag(parseSvg(await at("causal")), "title").map(({ textContent }) => textContent)).not.toContain("cut balancer → web-1");
+		expect(barWidth("partition crowd balancer web-1 web-2 | web-4 web-5") / barWidth("cut balancer → web-1")).toBeCloseTo(2, 1);
+		expect(barWidth("held balancer – web-5") / barWidth("cut balancer → web-1")).toBeCloseTo(3, 1);
+		expect(textLabels(root)).toEqual(expect.arrayContaining(["down", "network"]));
+		expect(elementsByTag(parseSvg(await exportWith("causal")), "title").map(({ textContent }) => textContent)).not.toContain("cut balancer → web-1");
 	});
 
 	test("has no arrow that points back in time", async () => {
@@ -232,38 +234,38 @@ describe("the timeline SVG", () => {
 	});
 
 	test("marks the selected time with a line, or with a labelled consistent cut in logical time", async () => {
-		const at = (atUs: number, timeBase: "true" | "causal" | "vector"): Promise<string> =>
+		const exportAt = (atUs: number, timeBase: "true" | "causal" | "vector"): Promise<string> =>
 			withSession(path, (session) => exportText(session, "svg-timeline", { filter, drawing: { atUs, timeBase } }));
-		const line = elementsByTag(parseSvg(await at(450_000, "true")), "path").filter(
+		const cursorLines = elementsByTag(parseSvg(await exportAt(450_000, "true")), "path").filter(
 			(element) => element.getAttribute("stroke") === palettes.light.select && /^M[\d.]+ [\d.]+L/.test(element.getAttribute("d") ?? ""),
 		);
 		// One on the diagram, and one in its legend.
-		expect(line.length).toBe(2);
+		expect(cursorLines.length).toBe(2);
 		for (const [timeBase, rank] of [
 			["causal", "L"],
 			["vector", "Σ"],
 		] as const) {
-			const root = parseSvg(await at(450_000, timeBase));
-			expectHarmless(root);
+			const root = parseSvg(await exportAt(450_000, timeBase));
+			expectNoActiveContent(root);
 			const cutLabel = new RegExp(`Consistent cut at 00:00\\.450: .*balancer after ${rank}\\d+`);
 			expect(elementsByTag(root, "title").filter(({ textContent }) => cutLabel.test(textContent ?? "")).length).toBe(1);
 			expect(elementsByTag(root, "desc")[0]?.textContent).toMatch(cutLabel);
 		}
 		// A time outside the visible range is not marked.
-		expect(await at(100_000, "causal")).not.toContain("Consistent cut at");
-		expect(await at(100_000, "true")).not.toContain(palettes.light.select);
+		expect(await exportAt(100_000, "causal")).not.toContain("Consistent cut at");
+		expect(await exportAt(100_000, "true")).not.toContain(palettes.light.select);
 	});
 
 	test("shows node faults in causal order too", async () => {
 		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter, drawing: { timeBase: "causal" } })));
-		expect(textsOf(root)).toEqual(expect.arrayContaining(["down", "network"]));
-		expect(textsOf(root).some((word) => /fault/.test(word) && /not shown in this order/.test(word))).toBe(true);
+		expect(textLabels(root)).toEqual(expect.arrayContaining(["down", "network"]));
+		expect(textLabels(root).some((label) => /fault/.test(label) && /not shown in this order/.test(label))).toBe(true);
 	});
 
 	test("labels events with vector clocks that increase along each lane", async () => {
 		const narrowFilter = { fromUs: 390_000, toUs: 402_000, nodes: new Set([1, 2, 4, 5]) };
 		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter: narrowFilter, drawing: { timeBase: "vector" } })));
-		expect(textsOf(root)).toEqual(expect.arrayContaining(["Σ  sum of vector clock", "through hidden lanes", "Σ1"]));
+		expect(textLabels(root)).toEqual(expect.arrayContaining(["Σ  sum of vector clock", "through hidden lanes", "Σ1"]));
 		const clocks = elementsByTag(root, "text").flatMap((text) => {
 			const match = /^\(([\d ]+)\)$/.exec(text.textContent ?? "");
 			return match === null
@@ -279,8 +281,8 @@ describe("the timeline SVG", () => {
 		const source = new MemorySource();
 		playSyntheticRun(source.log, { eventCount: 9_000 });
 		const root = parseSvg(await exportText(source, "svg-timeline"));
-		expectHarmless(root);
-		expect(textsOf(root)).toContain("number of events");
+		expectNoActiveContent(root);
+		expect(textLabels(root)).toContain("number of events");
 		expect((await exportText(source, "svg-timeline")).length).toBeLessThan(300_000);
 		// Losses are not shaded: each of the 400 columns that contains a loss gets a cross.
 		const columnUs = (source.log.lastUs + 1) / 400;
@@ -295,12 +297,12 @@ describe("the timeline SVG", () => {
 	test("states the node and kind filters in its subtitle", async () => {
 		const narrow = { ...filter, nodes: new Set([1, 2]), kinds: new Set(["messageSent"] as const) };
 		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter: narrow })));
-		expect(textsOf(root).find((word) => word.startsWith("front-door"))).toMatch(/s {2}· {2}nodes balancer, web-1 {2}· {2}event kinds messageSent$/);
+		expect(textLabels(root).find((label) => label.startsWith("front-door"))).toMatch(/s {2}· {2}nodes balancer, web-1 {2}· {2}event kinds messageSent$/);
 	});
 
 	test("shows only the requested nodes", async () => {
 		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter: { ...filter, nodes: new Set([1, 2]) } })));
-		expect(textsOf(root).filter((word) => /^(crowd|balancer|web-\d)$/.test(word))).toEqual(["balancer", "web-1"]);
+		expect(textLabels(root).filter((label) => /^(crowd|balancer|web-\d)$/.test(label))).toEqual(["balancer", "web-1"]);
 	});
 });
 
@@ -341,7 +343,7 @@ describe("every SVG export", () => {
 		playSyntheticRun(source.log, { eventCount: 300 });
 		for (const format of ["svg-topology", "svg-timeline"] as const) {
 			const root = parseSvg(await exportText(source, format));
-			expectHarmless(root);
+			expectNoActiveContent(root);
 			expect(elementsByTag(root, "title")[0]?.textContent).toContain('<script>alert("1")</script>');
 		}
 	});

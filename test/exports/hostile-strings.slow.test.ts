@@ -50,6 +50,7 @@ interface HostileRun {
 	readonly names: readonly string[];
 	readonly texts: readonly string[];
 	readonly title: string;
+	/** Used for IDs, roles and all other short names. */
 	readonly word: string;
 }
 const runs: fc.Arbitrary<HostileRun> = fc.record({
@@ -60,7 +61,7 @@ const runs: fc.Arbitrary<HostileRun> = fc.record({
 });
 
 /** Builds a run with hostile names everywhere, and a message, log line, span, command and crash for each text. */
-function runOf({ names, texts, title, word }: HostileRun): MemorySource {
+function buildSource({ names, texts, title, word }: HostileRun): MemorySource {
 	const plan = syntheticPlan();
 	const source = new MemorySource({
 		...plan,
@@ -96,21 +97,21 @@ function runOf({ names, texts, title, word }: HostileRun): MemorySource {
 const wellFormed = (text: string): string => text.toWellFormed();
 /** The text after a round trip through the body codec. */
 const roundTrip = (text: string): unknown => decode(encode(text));
-const lines = async (source: MemorySource): Promise<readonly JsonlEvent[]> => {
+const exportJsonl = async (source: MemorySource): Promise<readonly JsonlEvent[]> => {
 	const bytes = await exportBytes(source, "jsonl");
 	const [, ...rows] = await parseChunked([bytes], { mode: "jsonl" });
 	return rows as unknown as readonly JsonlEvent[];
 };
 const forAllRuns = (check: (run: HostileRun, source: MemorySource) => Promise<void>, numRuns: number): Promise<void> =>
 	fc.assert(
-		fc.asyncProperty(runs, (run) => check(run, runOf(run))),
+		fc.asyncProperty(runs, (run) => check(run, buildSource(run))),
 		{ seed: 41, numRuns },
 	);
 
 describe("with hostile strings in a run", () => {
 	test("jsonl parses and preserves them", () =>
 		forAllRuns(async ({ names, texts }, source) => {
-			const rows = await lines(source);
+			const rows = await exportJsonl(source);
 			expect(rows.length).toBe(source.stored.length);
 			expect(rows.filter(({ kind }) => kind === "logLine").map(({ body }) => body)).toEqual(texts.map(roundTrip));
 			for (const { kind, node, fields } of rows)
@@ -176,7 +177,7 @@ describe("with hostile strings in a run", () => {
 				const root = new DOMParser({ onError }).parseFromString(await exportText(source, format), "image/svg+xml").documentElement;
 				expect(errors).toEqual([]);
 				const description = normaliseNewlines(root?.getElementsByTagName("desc")[0]?.textContent ?? "");
-				for (const name of names) expect(description).toContain(normaliseNewlines(drawable(name)));
+				for (const name of names) expect(description).toContain(normaliseNewlines(asDrawn(name)));
 			}
 		}, 25));
 
@@ -185,8 +186,8 @@ describe("with hostile strings in a run", () => {
 			const html = await exportText(source, "html");
 			expect(await validationErrors(html)).toEqual([]);
 			expect(html).not.toMatch(/<script/i);
-			const pageText = unescaped(html);
-			for (const text of [...names, ...texts]) expect(pageText).toContain(drawable(text));
+			const pageText = unescapeHtml(html);
+			for (const text of [...names, ...texts]) expect(pageText).toContain(asDrawn(text));
 		}, 6));
 });
 
@@ -207,10 +208,10 @@ interface Otlp {
 }
 
 /** Characters that XML cannot represent are drawn as a box. */
-const drawable = (text: string): string => wellFormed(text).replace(/[^\t\n\r\P{Cc}]|[\ufffe\uffff]/gu, "□");
+const asDrawn = (text: string): string => wellFormed(text).replace(/[^\t\n\r\P{Cc}]|[\ufffe\uffff]/gu, "□");
 const normaliseNewlines = (text: string): string => text.replace(/[\r\n\u0085\u2028\u2029]+/g, "\n");
 
-function unescaped(html: string): string {
+function unescapeHtml(html: string): string {
 	return html.replaceAll("&#39;", "'").replaceAll("&quot;", '"').replaceAll("&lt;", "<").replaceAll("&gt;", ">").replaceAll("&amp;", "&");
 }
 
@@ -224,9 +225,9 @@ async function validationErrors(html: string): Promise<readonly string[]> {
 const hasXmllint = spawnSync("xmllint", ["--version"]).error === undefined;
 
 test.skipIf(!hasXmllint)("xmllint accepts SVG exports with hostile names (if installed)", async () => {
-	for (let at = 0; at < hostileSamples.length; at += 3) {
-		const names = [0, 1, 2].map((i) => hostileSamples[(at + i) % hostileSamples.length] as string);
-		const source = runOf({ names, texts: names, title: names[0] as string, word: names[1] as string });
+	for (let offset = 0; offset < hostileSamples.length; offset += 3) {
+		const names = [0, 1, 2].map((i) => hostileSamples[(offset + i) % hostileSamples.length] as string);
+		const source = buildSource({ names, texts: names, title: names[0] as string, word: names[1] as string });
 		for (const format of ["svg-topology", "svg-timeline"] as const) {
 			const { status, stderr } = spawnSync("xmllint", ["--noout", "-"], { input: await exportText(source, format), encoding: "utf8" });
 			expect([names, status, stderr]).toEqual([names, 0, ""]);
@@ -237,10 +238,10 @@ test.skipIf(!hasXmllint)("xmllint accepts SVG exports with hostile names (if ins
 const hasTshark = spawnSync("tshark", ["--version"]).error === undefined;
 
 test.skipIf(!hasTshark)("tshark accepts pcapng exports with hostile names (if installed)", async () => {
-	for (let at = 0; at < hostileSamples.length; at += 3) {
-		const names = [0, 1, 2].map((i) => hostileSamples[(at + i) % hostileSamples.length] as string);
+	for (let offset = 0; offset < hostileSamples.length; offset += 3) {
+		const names = [0, 1, 2].map((i) => hostileSamples[(offset + i) % hostileSamples.length] as string);
 		const capture = folder.file("hostile.pcapng");
-		writeFileSync(capture, await exportBytes(runOf({ names, texts: names, title: names[0] as string, word: names[1] as string }), "pcapng"));
+		writeFileSync(capture, await exportBytes(buildSource({ names, texts: names, title: names[0] as string, word: names[1] as string }), "pcapng"));
 		const { status, stdout } = spawnSync("tshark", ["-r", capture, "-N", "n", "-T", "fields", "-e", "frame.number", "-e", "_ws.malformed"], {
 			encoding: "utf8",
 		});

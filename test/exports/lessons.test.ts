@@ -15,7 +15,7 @@ import { TempFolder } from "../support/command-line.ts";
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 
-const text = `---
+const lessonText = `---
 title: "Élodie's <tests> & {more}"
 summary: Two nodes exchange messages.
 lab: ping
@@ -76,29 +76,29 @@ Why?
 :::
 `;
 
-function parse(changed = text): ParsedLesson {
-	return parseLesson({ text: changed, fileName: "lesson.md", id: "odd-names", language: "en", planOf: createPlanCache() });
+function parse(source = lessonText): ParsedLesson {
+	return parseLesson({ text: source, fileName: "lesson.md", id: "odd-names", language: "en", planOf: createPlanCache() });
 }
 
-const strict = new DOMParser({
+const strictParser = new DOMParser({
 	onError: (level, message) => {
 		throw new Error(`${level}: ${message}`);
 	},
 });
-const xml = (source: string): Document => strict.parseFromString(source, "text/xml");
-const elementsByTag = (within: Document | Element, name: string): readonly Element[] => [...within.getElementsByTagName(name)];
+const parseXml = (source: string): Document => strictParser.parseFromString(source, "text/xml");
+const elementsByTag = (parent: Document | Element, name: string): readonly Element[] => [...parent.getElementsByTagName(name)];
 const oneLine = (value: string | null | undefined): string => (value ?? "").replaceAll(/\s+/g, " ");
-const textOf = (within: Document | Element, name: string): string => oneLine(elementsByTag(within, name)[0]?.textContent);
+const textOf = (parent: Document | Element, name: string): string => oneLine(elementsByTag(parent, name)[0]?.textContent);
 /** The visible text of an HTML fragment. */
-const visibleText = (html: string): string => oneLine(xml(`<p>${html}</p>`).documentElement?.textContent);
+const visibleText = (html: string): string => oneLine(parseXml(`<p>${html}</p>`).documentElement?.textContent);
 const exportAs = (format: LessonFormat): string => strFromU8(exportLessons([parse()], format));
 
 const questionText = 'In three seconds, 6 messages arrived.Is "a < b & c > d" = ~true? He said: {perhaps}.';
 const answers = ["«No», says Zoë = ~0%", "Yes: x <= 1 6"];
 
 describe("Moodle questions", () => {
-	const questions = elementsByTag(xml(exportAs("moodle")), "question");
-	const [category, one, several, count, order, why] = questions as [Element, Element, Element, Element, Element, Element];
+	const questions = elementsByTag(parseXml(exportAs("moodle")), "question");
+	const [category, singleChoice, multipleChoice, numeric, ordering, essay] = questions as [Element, Element, Element, Element, Element, Element];
 
 	test("use Moodle's question types", () => {
 		expect(questions.map((question) => question.getAttribute("type"))).toEqual(["category", "multichoice", "multichoice", "numerical", "matching", "essay"]);
@@ -106,18 +106,18 @@ describe("Moodle questions", () => {
 	});
 
 	test("preserve special characters and contain the run's values", () => {
-		expect(visibleText(textOf(one, "questiontext"))).toBe(questionText);
-		expect(elementsByTag(one, "answer").map((answer) => visibleText(textOf(answer, "text")))).toEqual(answers);
-		expect(visibleText(textOf(one, "feedback"))).toBe("Not <b>so</b> & not that.");
-		expect(textOf(why, "responsetemplate")).toBe("I think <that>");
-		expect(visibleText(textOf(why, "graderinfo"))).toBe('Because a < b.says "because"');
+		expect(visibleText(textOf(singleChoice, "questiontext"))).toBe(questionText);
+		expect(elementsByTag(singleChoice, "answer").map((answer) => visibleText(textOf(answer, "text")))).toEqual(answers);
+		expect(visibleText(textOf(singleChoice, "feedback"))).toBe("Not <b>so</b> & not that.");
+		expect(textOf(essay, "responsetemplate")).toBe("I think <that>");
+		expect(visibleText(textOf(essay, "graderinfo"))).toBe('Because a < b.says "because"');
 	});
 
 	test("mark the correct answers", () => {
-		expect(elementsByTag(one, "answer").map((answer) => answer.getAttribute("fraction"))).toEqual(["0", "100"]);
-		expect(elementsByTag(several, "answer").map((answer) => answer.getAttribute("fraction"))).toEqual(["50", "50", "-100"]);
-		expect([textOf(several, "single"), textOf(count, "answer"), textOf(count, "tolerance")]).toEqual(["false", "60.5", "0.5"]);
-		expect(elementsByTag(order, "subquestion").map((item) => [visibleText(textOf(item, "text")), textOf(item, "answer")])).toEqual([
+		expect(elementsByTag(singleChoice, "answer").map((answer) => answer.getAttribute("fraction"))).toEqual(["0", "100"]);
+		expect(elementsByTag(multipleChoice, "answer").map((answer) => answer.getAttribute("fraction"))).toEqual(["50", "50", "-100"]);
+		expect([textOf(multipleChoice, "single"), textOf(numeric, "answer"), textOf(numeric, "tolerance")]).toEqual(["false", "60.5", "0.5"]);
+		expect(elementsByTag(ordering, "subquestion").map((item) => [visibleText(textOf(item, "text")), textOf(item, "answer")])).toEqual([
 			["First = 1", "1"],
 			["Second ~ 2", "2"],
 			["Third & last", "3"],
@@ -132,18 +132,18 @@ test.skipIf(importer === undefined)("Moodle's importer reads the questions (need
 	writeFileSync(path, exportAs("moodle"));
 	const { stdout, stderr } = spawnSync("php", [importer ?? "", path], { encoding: "utf8" });
 	expect(stderr).toBe("");
-	const [category, one, several, count, order, why] = JSON.parse(stdout) as readonly { readonly [field: string]: unknown }[];
+	const [category, singleChoice, multipleChoice, numeric, ordering, essay] = JSON.parse(stdout) as readonly { readonly [field: string]: unknown }[];
 	expect(category).toMatchObject({ category: "$course$/top/Quorate/Élodie's <tests> & {more}" });
-	expect(one).toMatchObject({
+	expect(singleChoice).toMatchObject({
 		qtype: "multichoice",
 		fraction: [0, 1],
 		answer: answers.map((answer) => ({ text: expect.toSatisfy((html) => visibleText(html) === answer) })),
 	});
-	expect(visibleText(String(one?.questiontext))).toBe(questionText);
-	expect(several).toMatchObject({ fraction: [0.5, 0.5, -1] });
-	expect(count).toMatchObject({ qtype: "numerical", answer: ["6"], tolerance: ["0.5"], unit: ["messages"] });
-	expect(order).toMatchObject({ qtype: "match", subanswers: ["1", "2", "3"] });
-	expect(why).toMatchObject({
+	expect(visibleText(String(singleChoice?.questiontext))).toBe(questionText);
+	expect(multipleChoice).toMatchObject({ fraction: [0.5, 0.5, -1] });
+	expect(numeric).toMatchObject({ qtype: "numerical", answer: ["6"], tolerance: ["0.5"], unit: ["messages"] });
+	expect(ordering).toMatchObject({ qtype: "match", subanswers: ["1", "2", "3"] });
+	expect(essay).toMatchObject({
 		qtype: "essay",
 		responsetemplate: { text: "I think <that>" },
 		graderinfo: { text: expect.toSatisfy((html) => visibleText(html) === 'Because a < b.says "because"') },
@@ -152,11 +152,11 @@ test.skipIf(importer === undefined)("Moodle's importer reads the questions (need
 
 describe("QTI questions", () => {
 	const files = Object.fromEntries(Object.entries(unzipSync(exportLessons([parse()], "qti"))).map(([name, bytes]) => [name, strFromU8(bytes)]));
-	const item = (id: string): Document => xml(files[`items/odd-names-${id}.xml`] ?? "");
+	const item = (id: string): Document => parseXml(files[`items/odd-names-${id}.xml`] ?? "");
 
 	test("are all listed in the manifest and in the test", () => {
 		const hrefs = (name: string, element: string): readonly string[] =>
-			elementsByTag(xml(files[name] ?? ""), element).map((match) => match.getAttribute("href") ?? "");
+			elementsByTag(parseXml(files[name] ?? ""), element).map((match) => match.getAttribute("href") ?? "");
 		const items = ["one", "several", "count", "order", "why"].map((id) => `items/odd-names-${id}.xml`);
 		expect(Object.keys(files)).toEqual(["imsmanifest.xml", "test.xml", ...items]);
 		expect(hrefs("imsmanifest.xml", "file")).toEqual(["test.xml", ...items]);
@@ -223,22 +223,24 @@ describe("the teacher's page", () => {
 });
 
 test("the teacher's page reveals a hidden fault, and question exports omit questions about it", () => {
-	const search = text
+	const hiddenFaultLesson = lessonText
 		.replace("lab: ping", "lab: shopping-cart\nvariant: no-faults")
 		.replace("{until=3s}", '{commands="1s to 2s crash one of web-*" until=3s}')
 		.replace(
 			":::choice{#one}",
 			':::select{#node condition="hiddenFault"}\nWhich node crashed?\n:::\n\n:::number{#time answer=hiddenFault tolerance=1}\nWhen?\n:::\n\n:::choice{#one}',
 		);
-	const [page, questions] = (["page", "moodle"] as const).map((format) => strFromU8(exportLessons([parse(search)], format)));
+	const [page, questions] = (["page", "moodle"] as const).map((format) => strFromU8(exportLessons([parse(hiddenFaultLesson)], format)));
 	expect(page).toMatch(/Which node crashed\?<\/p><p class="right"><b>✓<\/b><code>web-\d<\/code>/);
 	expect(page).toMatch(/When\?<\/p><p class="right"><b>✓<\/b>1\.\d+ s/);
 	expect(questions).not.toContain("When?");
 });
 
 test("a lesson that disagrees with its run is not exported", () => {
-	const wrong = parse(text.replace("answer=delivered", 'answer="p50 of ping after 9s"').replace("> All {delivered}.", "> {p50 of ping after 9s}"));
-	expect(() => exportLessons([wrong], "moodle")).toThrow(/says something else than its run:\n {2}line \d+: /);
+	const inconsistentLesson = parse(
+		lessonText.replace("answer=delivered", 'answer="p50 of ping after 9s"').replace("> All {delivered}.", "> {p50 of ping after 9s}"),
+	);
+	expect(() => exportLessons([inconsistentLesson], "moodle")).toThrow(/says something else than its run:\n {2}line \d+: /);
 });
 
 test.each([
@@ -246,7 +248,7 @@ test.each([
 	["a run value", "Who is sure?", "Who {delivered}?", /lesson\.md:\d+:\d+: values of the run cannot stand here/],
 	["a missing idea", "  idea: Each `ping` has an answer.\n", "", /expected a sentence with the idea of the lesson/],
 ])("teacher notes are validated: %s", (_, from, to, message) => {
-	const changed = text.replace(from, to);
-	expect(changed).not.toBe(text);
+	const changed = lessonText.replace(from, to);
+	expect(changed).not.toBe(lessonText);
 	expect(() => parse(changed)).toThrow(message);
 });

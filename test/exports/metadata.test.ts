@@ -45,11 +45,11 @@ const readers: { readonly [F in ExportFormat]: (file: Buffer) => Partial<ExportM
 	trace: (file) => (JSON.parse(file.toString("utf8")) as { readonly otherData: ExportMetadata }).otherData,
 	otlp: (file) => {
 		const { resourceSpans } = JSON.parse(file.toString("utf8")) as Otlp;
-		const all = resourceSpans.map(({ resource: { attributes } }) =>
+		const resources = resourceSpans.map(({ resource: { attributes } }) =>
 			Object.fromEntries(attributes.map(({ key, value }) => [key.replace("quorate.", ""), value.stringValue ?? Number(value.intValue)])),
 		);
-		for (const resource of all) expect(resource.holds).toBe(all[0]?.holds);
-		return { lab: String(all[0]?.["service.namespace"]), ...all[0] };
+		for (const resource of resources) expect(resource.holds).toBe(resources[0]?.holds);
+		return { lab: String(resources[0]?.["service.namespace"]), ...resources[0] };
 	},
 	pcapng: (file) => {
 		const { sectionComments } = parsePcapng(file);
@@ -109,7 +109,7 @@ describe("an unfiltered export", () => {
 });
 
 describe("a filtered export", () => {
-	const filterOf = ({ plan }: ExportSource): ExportFilter => ({
+	const createFilter = ({ plan }: ExportSource): ExportFilter => ({
 		fromUs: 300_000,
 		toUs: 5_000_000,
 		nodes: new Set([1, 4]),
@@ -117,18 +117,19 @@ describe("a filtered export", () => {
 		search: parseSearch("node=web-3", plan) as SearchQuery,
 		searchLine: "node=web-3",
 	});
-	const holds = "from 0.300000s to 1.000000s; nodes balancer, web-3; event kinds messageSent, messageDelivered, spanFinished; events that match “node=web-3”";
+	const contentDescription =
+		"from 0.300000s to 1.000000s; nodes balancer, web-3; event kinds messageSent, messageDelivered, spanFinished; events that match “node=web-3”";
 
 	test.each(eventFormats)("as %s records the filter", async (format) => {
-		const metadata = await withSession(path, (session) => readMetadata(session, format, filterOf(session)));
-		expect(metadata).toMatchObject({ holds, fromUs: 300_000, toUs: 1_000_000 });
-		const lists = { whole: false, nodes: ["balancer", "web-3"], kinds: ["messageSent", "messageDelivered", "spanFinished"], search: "node=web-3" };
-		if (format !== "otlp") expect(metadata).toMatchObject(lists);
+		const metadata = await withSession(path, (session) => readMetadata(session, format, createFilter(session)));
+		expect(metadata).toMatchObject({ holds: contentDescription, fromUs: 300_000, toUs: 1_000_000 });
+		const filterFields = { whole: false, nodes: ["balancer", "web-3"], kinds: ["messageSent", "messageDelivered", "spanFinished"], search: "node=web-3" };
+		if (format !== "otlp") expect(metadata).toMatchObject(filterFields);
 	});
 
 	test("has the filter in the ShiViz label", async () => {
-		const metadata = await withSession(path, (session) => readMetadata(session, "shiviz", filterOf(session)));
-		expect(metadata).toBe(`front-door, seed 1, session Ada's trouble, 1.000000s long; content: ${holds}`);
+		const metadata = await withSession(path, (session) => readMetadata(session, "shiviz", createFilter(session)));
+		expect(metadata).toBe(`front-door, seed 1, session Ada's trouble, 1.000000s long; content: ${contentDescription}`);
 	});
 
 	test("of the topology records a single point in time", async () => {
@@ -181,9 +182,9 @@ describe("export metadata", () => {
 	});
 });
 
-const isInstalled = spawnSync("capinfos", ["--version"]).status === 0;
+const hasCapinfos = spawnSync("capinfos", ["--version"]).status === 0;
 
-test.skipIf(!isInstalled)("capinfos shows the metadata of a pcapng file (if installed)", async () => {
+test.skipIf(!hasCapinfos)("capinfos shows the metadata of a pcapng file (if installed)", async () => {
 	const capture = folder.file("held.pcapng");
 	writeFileSync(capture, await withSession(path, (session) => exportBytes(session, "pcapng", { filter: { fromUs: 400_000 } })));
 	const { stdout } = spawnSync("capinfos", ["-A", capture], { encoding: "utf8" });

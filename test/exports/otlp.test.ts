@@ -47,8 +47,8 @@ const requestType: MessageType = (otlp as unknown as { opentelemetry: { proto: {
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 let traces: Traces = { resourceSpans: [] };
-let lines: readonly JsonlEvent[] = [];
-const spansOf = ({ resourceSpans }: Traces): readonly Span[] => resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans));
+let jsonlEvents: readonly JsonlEvent[] = [];
+const allSpans = ({ resourceSpans }: Traces): readonly Span[] => resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans));
 const attributeText = (attributes: readonly Attribute[], key: string): string | undefined => {
 	const value = attributes.find((attribute) => attribute.key === key)?.value;
 	return value?.stringValue ?? value?.intValue;
@@ -58,7 +58,7 @@ beforeAll(async () => {
 	const path = await recordFaultySession(folder);
 	await withSession(path, async (session) => {
 		traces = JSON.parse(await exportText(session, "otlp")) as Traces;
-		lines = await exportEvents(session);
+		jsonlEvents = await exportEvents(session);
 	});
 });
 
@@ -68,20 +68,20 @@ const base64ToHex: IdConverter = (base64) => Buffer.from(base64, "base64").toStr
 const idProperties = new Set(["traceId", "spanId", "parentSpanId"]);
 
 /** Converts all ids. OTLP JSON encodes them in hex, while protobuf JSON uses base64 for all bytes. */
-function withIds(value: unknown, convert: IdConverter): unknown {
-	if (Array.isArray(value)) return value.map((item) => withIds(item, convert));
+function convertIds(value: unknown, convert: IdConverter): unknown {
+	if (Array.isArray(value)) return value.map((item) => convertIds(item, convert));
 	if (typeof value !== "object" || value === null) return value;
 	return Object.fromEntries(
-		Object.entries(value).map(([key, item]) => [key, idProperties.has(key) && typeof item === "string" ? convert(item) : withIds(item, convert)]),
+		Object.entries(value).map(([key, item]) => [key, idProperties.has(key) && typeof item === "string" ? convert(item) : convertIds(item, convert)]),
 	);
 }
 
 /** Encodes and decodes with OpenTelemetry's types, which drops unknown fields and normalises values. */
 function protobufRoundTrip(document: object): unknown {
-	const message = requestType.fromObject(withIds(document, hexToBase64) as object);
+	const message = requestType.fromObject(convertIds(document, hexToBase64) as object);
 	expect(requestType.verify(message)).toBeNull();
 	const decoded = requestType.decode(requestType.encode(message).finish());
-	return withIds(requestType.toObject(decoded, { longs: String, bytes: String, json: true }), base64ToHex);
+	return convertIds(requestType.toObject(decoded, { longs: String, bytes: String, json: true }), base64ToHex);
 }
 
 /** Protobuf does not encode empty lists. */
@@ -91,7 +91,7 @@ const withoutEmptyLists = (document: object): unknown =>
 const stringAttribute = (key: string, stringValue: string): object => ({ key, value: { stringValue } });
 const intAttribute = (key: string, intValue: string): object => ({ key, value: { intValue } });
 
-const resourceOf = (node: string): object => ({
+const expectedResource = (node: string): object => ({
 	attributes: [
 		stringAttribute("service.name", node),
 		stringAttribute("service.namespace", "synthetic"),
@@ -171,7 +171,7 @@ const requestMessage = "8000000100000001";
 const smallDocument = {
 	resourceSpans: [
 		{
-			resource: resourceOf("web-1"),
+			resource: expectedResource("web-1"),
 			scopeSpans: [
 				{
 					scope,
@@ -202,7 +202,7 @@ const smallDocument = {
 			],
 		},
 		{
-			resource: resourceOf("web-2"),
+			resource: expectedResource("web-2"),
 			scopeSpans: [
 				{
 					scope,
@@ -245,7 +245,7 @@ const smallDocument = {
 			],
 		},
 		{
-			resource: resourceOf("web-3"),
+			resource: expectedResource("web-3"),
 			scopeSpans: [
 				{
 					scope,
@@ -290,7 +290,7 @@ const smallDocument = {
 describe("OpenTelemetry spans", () => {
 	test("are unchanged by a protobuf round trip", () => {
 		expect(protobufRoundTrip(traces)).toStrictEqual(traces);
-		expect(spansOf(traces).length).toBeGreaterThan(300);
+		expect(allSpans(traces).length).toBeGreaterThan(300);
 	});
 
 	test("survive the round trip with attributes of every type", async () => {
@@ -311,8 +311,8 @@ describe("OpenTelemetry spans", () => {
 	});
 
 	test("have the names, times, statuses and attributes of the log", () => {
-		const finished = lines.filter(({ kind }) => kind === "spanFinished");
-		const spans = new Map(spansOf(traces).map((span) => [span.spanId, span]));
+		const finished = jsonlEvents.filter(({ kind }) => kind === "spanFinished");
+		const spans = new Map(allSpans(traces).map((span) => [span.spanId, span]));
 		const nodes = ["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"];
 		const hex = (value: number): string => value.toString(16).padStart(8, "0");
 		for (const { node, atUs, fields, body } of finished) {
@@ -331,7 +331,7 @@ describe("OpenTelemetry spans", () => {
 	});
 
 	test("have non-zero ids of the right length, and unique span ids", () => {
-		const spans = spansOf(traces);
+		const spans = allSpans(traces);
 		for (const { traceId, spanId, parentSpanId } of spans) {
 			expect(traceId).toMatch(/^(?!0+$)[0-9a-f]{32}$/);
 			expect(spanId).toMatch(/^(?!0+$)[0-9a-f]{16}$/);
@@ -341,7 +341,7 @@ describe("OpenTelemetry spans", () => {
 	});
 
 	test("write 64-bit numbers as strings and never end before they start", () => {
-		for (const { startTimeUnixNano, endTimeUnixNano } of spansOf(traces)) {
+		for (const { startTimeUnixNano, endTimeUnixNano } of allSpans(traces)) {
 			expect([startTimeUnixNano, endTimeUnixNano].every((time) => /^\d+$/.test(time))).toBe(true);
 			expect(BigInt(endTimeUnixNano)).toBeGreaterThanOrEqual(BigInt(startTimeUnixNano));
 		}
@@ -353,20 +353,20 @@ describe("OpenTelemetry spans", () => {
 	});
 
 	test("cover all spans and messages of the log: finished, failed, lost and unfinished", () => {
-		const spans = spansOf(traces);
-		const count = (kind: string): number => lines.filter((line) => line.kind === kind).length;
+		const spans = allSpans(traces);
+		const count = (kind: string): number => jsonlEvents.filter((event) => event.kind === kind).length;
 		const messages = spans.filter(({ name }) => name.startsWith("message "));
 		expect(spans.length - messages.length).toBe(count("spanStarted"));
-		const fates = messages.map(({ attributes }) => attributeText(attributes, "quorate.message.fate"));
-		expect(fates.filter((fate) => fate === "delivered").length).toBe(count("messageDelivered"));
-		expect(fates.filter((fate) => fate === "lost").length).toBe(count("messageDropped"));
-		expect(fates.length).toBe(count("messageSent") + count("messageDuplicated"));
+		const outcomes = messages.map(({ attributes }) => attributeText(attributes, "quorate.message.fate"));
+		expect(outcomes.filter((outcome) => outcome === "delivered").length).toBe(count("messageDelivered"));
+		expect(outcomes.filter((outcome) => outcome === "lost").length).toBe(count("messageDropped"));
+		expect(outcomes.length).toBe(count("messageSent") + count("messageDuplicated"));
 		for (const { attributes, status } of messages)
 			if (attributeText(attributes, "quorate.message.fate") === "lost") expect(status.message).toMatch(/^lost: \w+$/);
 	});
 
 	test("have their parent in the same trace, and replies link to their requests", () => {
-		const spans = spansOf(traces);
+		const spans = allSpans(traces);
 		const byId = new Map(spans.map((span) => [span.spanId, span]));
 		const children = spans.filter(({ parentSpanId }) => parentSpanId !== undefined);
 		for (const { parentSpanId, traceId } of children) expect(byId.get(parentSpanId ?? "")?.traceId).toBe(traceId);
@@ -381,7 +381,7 @@ describe("OpenTelemetry spans", () => {
 		logEvent(source.log, "spanStarted", { atUs: 10, node: 0 }, { spanSequence: 1, name: 3, traceNode: 0, traceSequence: 1, parentNode: -1, parentSequence: 0 });
 		logEvent(source.log, "nodeCrashed", { atUs: 25, node: 0 }, { incarnation: 1, reason: 0 }, "");
 		logEvent(source.log, "nodeBooted", { atUs: 90, node: 0 }, { incarnation: 2 });
-		const [span] = spansOf(JSON.parse(await exportText(source, "otlp")) as Traces);
+		const [span] = allSpans(JSON.parse(await exportText(source, "otlp")) as Traces);
 		expect(span).toMatchObject({ startTimeUnixNano: "10000", endTimeUnixNano: "25000", status: { code: 2, message: "node crashed" } });
 	});
 

@@ -24,8 +24,8 @@ describe("writing a buffer", () => {
 	test("continues after a short write", () => {
 		const written: number[] = [];
 		const bytes = Uint8Array.from({ length: 10 }, (_, i) => i);
-		writeFully(bytes, (whole, offset) => {
-			const chunk = [...whole.subarray(offset, offset + 3)];
+		writeFully(bytes, (buffer, offset) => {
+			const chunk = [...buffer.subarray(offset, offset + 3)];
 			written.push(...chunk);
 			return chunk.length;
 		});
@@ -51,11 +51,11 @@ describe("an atomic file write", () => {
 	test("removes the partial file and keeps the old one after an error", async () => {
 		const out = folder.file("older.txt");
 		writeFileSync(out, "older");
-		const broken = writeFileAtomically(out, async ({ write }) => {
+		const failingWrite = writeFileAtomically(out, async ({ write }) => {
 			await write(Buffer.from("newer"));
 			throw new Error("half-way");
 		});
-		await expect(broken).rejects.toThrow("half-way");
+		await expect(failingWrite).rejects.toThrow("half-way");
 		expect(readFileSync(out, "utf8")).toBe("older");
 		expect(existsSync(`${out}.partial`)).toBe(false);
 	});
@@ -72,13 +72,13 @@ describe("quorate export", () => {
 	});
 
 	test("leaves no file after SIGINT", async () => {
-		const large = folder.file("large.quorate");
-		await quorate(["run", "front-door", "--executor", "inline", "--until", "12s", "--save", large]);
+		const largeSessionPath = folder.file("large.quorate");
+		await quorate(["run", "front-door", "--executor", "inline", "--until", "12s", "--save", largeSessionPath]);
 		const out = folder.file("called-off.jsonl");
-		const running = new CliProcess(["export", large, "--format", "jsonl", "--out", out]);
-		while (!existsSync(`${out}.partial`) && running.child.exitCode === null) await new Promise((resolve) => setImmediate(resolve));
-		running.child.kill("SIGINT");
-		const { code, err } = await running.finished;
+		const cli = new CliProcess(["export", largeSessionPath, "--format", "jsonl", "--out", out]);
+		while (!existsSync(`${out}.partial`) && cli.child.exitCode === null) await new Promise((resolve) => setImmediate(resolve));
+		cli.child.kill("SIGINT");
+		const { code, err } = await cli.finished;
 		expect({ code, isCancelled: /cancelled/.test(err) }).toEqual({ code: 130, isCancelled: true });
 		expect(readdirSync(folder.path).filter((name) => name.startsWith("called-off"))).toEqual([]);
 	});
@@ -109,8 +109,8 @@ describe("quorate export", () => {
 
 describe("an export job of the lab service", () => {
 	test("leaves no file when cancelled while writing", async () => {
-		const large = folder.file("for-the-lab.quorate");
-		await quorate(["run", "front-door", "--executor", "inline", "--until", "8s", "--save", large]);
+		const largeSessionPath = folder.file("for-the-lab.quorate");
+		await quorate(["run", "front-door", "--executor", "inline", "--until", "8s", "--save", largeSessionPath]);
 		const files = new FileTransfers(() => folder.path);
 		const listFiles = (): readonly string[] => readdirSync(dirname(files.newPath()));
 		let markStarted = (): void => {};
@@ -118,7 +118,7 @@ describe("an export job of the lab service", () => {
 			markStarted = resolve;
 		});
 		const jobs = new Jobs({ files, tell: ({ done }) => done > 0 && markStarted(), errorView: serialiseError });
-		const location = { path: large, branch: 0, salvage: false, committedEvents: Number.MAX_SAFE_INTEGER };
+		const location = { path: largeSessionPath, branch: 0, salvage: false, committedEvents: Number.MAX_SAFE_INTEGER };
 		const request = { format: "trace", fromUs: null, toUs: null, kinds: null, nodes: null, search: null, drawing: null } as const;
 		const { job } = jobs.export({ request: { location, request }, name: "x", mediaType: "text/plain" });
 		await started;
@@ -146,13 +146,13 @@ describe("an export job of the lab service", () => {
 });
 
 describe("export progress", () => {
-	const long = folder.file("long.quorate");
+	const longSessionPath = folder.file("long.quorate");
 	beforeAll(async () => {
-		await quorate(["run", "front-door", "--executor", "inline", "--until", "4s", "--save", long]);
+		await quorate(["run", "front-door", "--executor", "inline", "--until", "4s", "--save", longSessionPath]);
 	});
 
 	test.each(exportFormats)("of %s never decreases", (format) =>
-		withSession(long, async (session) => {
+		withSession(longSessionPath, async (session) => {
 			const reports: number[] = [];
 			let totals = new Set<number>();
 			const onProgress = (done: number, total: number): void => {
@@ -169,14 +169,14 @@ describe("export progress", () => {
 	);
 
 	test("does not jump when a pass ends early and the next one starts", () =>
-		withSession(long, async (session) => {
+		withSession(longSessionPath, async (session) => {
 			const reports: number[] = [];
 			const { eventCount } = session.head();
 			const source = progressSource({ session, branch: 0, eventCount, format: "html", onProgress: (done) => void reports.push(done) });
 			for (const { index } of source.events()) if (index > 9_000) break;
-			const early = reports.at(-1);
+			const progressAfterFirstPass = reports.at(-1);
 			for (const _ of source.events()) if (reports.length > 5) break;
-			expect(early).toBe(8_192);
+			expect(progressAfterFirstPass).toBe(8_192);
 			expect(reports).toEqual([0, 4_096, 8_192, 8_192, 8_192, 8_192]);
 		}));
 });
@@ -211,9 +211,9 @@ describe("every format", () => {
 
 	test.each(exportFormats)("supports a filter that matches no events: %s", async (format) => {
 		await withSession(path, async (session) => {
-			const whole = await exportBytes(session, format);
+			const unfiltered = await exportBytes(session, format);
 			const empty = await exportBytes(session, format, { filter: { fromUs: 1, toUs: 1, kinds: new Set(["diskWiped"]) } });
-			expect(empty.length).toBeLessThan(whole.length);
+			expect(empty.length).toBeLessThan(unfiltered.length);
 			expect(await exportEvents(session, { filter: { fromUs: 1, toUs: 1, kinds: new Set(["diskWiped"]) } })).toEqual([]);
 		});
 	});

@@ -10,19 +10,19 @@ import { logEvent, syntheticPlan } from "../support/synthetic-run.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
-const capture = folder.file("run.pcapng");
-let lines: readonly JsonlEvent[] = [];
+const capturePath = folder.file("run.pcapng");
+let jsonlEvents: readonly JsonlEvent[] = [];
 const messageSent = { sequence: 1, to: 1, name: 1, expects: 0, inReplyTo: 0, traceNode: -1, traceSequence: 0, spanNode: -1, spanSequence: 0 };
 
 beforeAll(async () => {
 	const path = await recordFaultySession(folder);
 	await withSession(path, async (session) => {
-		writeFileSync(capture, await exportBytes(session, "pcapng"));
-		lines = await exportEvents(session);
+		writeFileSync(capturePath, await exportBytes(session, "pcapng"));
+		jsonlEvents = await exportEvents(session);
 	});
 });
 
-const count = (kind: string): number => lines.filter((line) => line.kind === kind).length;
+const countEvents = (kind: string): number => jsonlEvents.filter((event) => event.kind === kind).length;
 
 describe("pcapng packets", () => {
 	test("are well-formed, in time order, and one per message event", async () => {
@@ -31,7 +31,7 @@ describe("pcapng packets", () => {
 		expect(interfaces).toEqual(["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5", "network"]);
 		expect([...names]).toContainEqual(["10.0.0.1", "crowd"]);
 		const kinds = ["messageSent", "messageDelivered", "messageDropped", "messageDuplicated", "messageHeld"];
-		expect(packets.length).toBe(kinds.reduce((sum, kind) => sum + count(kind), 0));
+		expect(packets.length).toBe(kinds.reduce((sum, kind) => sum + countEvents(kind), 0));
 		packets.forEach((packet, i) => {
 			expect(packet.atUs).toBeGreaterThanOrEqual(packets[i - 1]?.atUs ?? 0n);
 			expect(packet.flags).toBe(packet.interface === interfaces.length - 1 ? 0 : packet.comment.includes("delivered after") ? 1 : 2);
@@ -39,7 +39,7 @@ describe("pcapng packets", () => {
 	});
 
 	test("come with run metadata, the application name and interface descriptions", async () => {
-		const { sectionComments, application, interfaceDetails } = parsePcapng(readFileSync(capture));
+		const { sectionComments, application, interfaceDetails } = parsePcapng(readFileSync(capturePath));
 		expect(sectionComments[0]).toBe(
 			"Load balancing\nfront-door, seed 1, session trouble, 1.000000s long; content: everything\nTimes are simulation times. The run starts at 1970-01-01 00:00.",
 		);
@@ -52,16 +52,16 @@ describe("pcapng packets", () => {
 	});
 
 	test("carry the sender, receiver, message id and body", async () => {
-		const { interfaces, packets } = parsePcapng(readFileSync(capture));
-		const messageEvents = lines.filter(({ kind }) => /^message(Sent|Delivered|Dropped|Duplicated|Held)$/.test(kind));
-		const sent = new Map(messageEvents.flatMap((line) => (line.kind === "messageSent" ? [[`${line.node}#${line.fields.sequence}`, line]] : [])));
+		const { interfaces, packets } = parsePcapng(readFileSync(capturePath));
+		const messageEvents = jsonlEvents.filter(({ kind }) => /^message(Sent|Delivered|Dropped|Duplicated|Held)$/.test(kind));
+		const sent = new Map(messageEvents.flatMap((event) => (event.kind === "messageSent" ? [[`${event.node}#${event.fields.sequence}`, event]] : [])));
 		const address = (name: unknown): string => `10.0.0.${interfaces.indexOf(String(name)) + 1}`;
 		packets.forEach(({ atUs, bytes, comment, ...packet }, i) => {
-			const { kind, node, fields, ...line } = messageEvents[i] as JsonlEvent;
+			const { kind, node, fields, ...event } = messageEvents[i] as JsonlEvent;
 			const from = kind === "messageDelivered" ? fields.from : node;
 			const message = sent.get(`${from}#${fields.sequence}`) as JsonlEvent;
 			const { to, name, inReplyTo } = message.fields;
-			expect(atUs).toBe(BigInt(line.atUs));
+			expect(atUs).toBe(BigInt(event.atUs));
 			expect(interfaces[packet.interface]).toBe(kind === "messageSent" || kind === "messageDelivered" ? node : "network");
 			expect([bytes[0], bytes[8], bytes[9], bytes.readUInt16BE(4)]).toEqual([0x45, 64, 17, Number(fields.sequence) & 0xffff]);
 			expect([[...bytes.subarray(12, 16)].join("."), [...bytes.subarray(16, 20)].join(".")]).toEqual([address(from), address(to)]);
@@ -75,7 +75,7 @@ describe("pcapng packets", () => {
 			});
 			const route = `${name} ${from} -> ${to}`;
 			if (kind === "messageSent") expect(comment).toBe(route);
-			if (kind === "messageDelivered") expect(comment).toBe(`${route}, delivered after ${line.atUs - message.atUs} us`);
+			if (kind === "messageDelivered") expect(comment).toBe(`${route}, delivered after ${event.atUs - message.atUs} us`);
 			if (kind === "messageDropped") expect(comment).toBe(`${route}, lost: ${fields.reason}`);
 			if (kind === "messageHeld") expect(comment.startsWith(`${route}, `) && / held /.test(comment), comment).toBe(true);
 		});
@@ -122,15 +122,15 @@ describe("pcapng packets", () => {
 });
 
 function tshark(...args: readonly string[]): readonly string[] {
-	const { stdout, stderr, status } = spawnSync("tshark", ["-r", capture, "-N", "n", ...args], { encoding: "utf8", maxBuffer: 1 << 28 });
+	const { stdout, stderr, status } = spawnSync("tshark", ["-r", capturePath, "-N", "n", ...args], { encoding: "utf8", maxBuffer: 1 << 28 });
 	if (status !== 0) throw new Error(stderr);
 	return stdout.trimEnd().split("\n");
 }
 
-const isInstalled = spawnSync("tshark", ["--version"]).status === 0;
+const hasTshark = spawnSync("tshark", ["--version"]).status === 0;
 
 describe("pcapng packets in tshark (if installed)", () => {
-	test.skipIf(!isInstalled)("are all present, with names, interfaces and simulation times", () => {
+	test.skipIf(!hasTshark)("are all present, with names, interfaces and simulation times", () => {
 		const rows = tshark(
 			"-T",
 			"fields",
@@ -145,23 +145,23 @@ describe("pcapng packets in tshark (if installed)", () => {
 			"-e",
 			"frame.comment",
 		);
-		const sent = lines.filter(({ kind }) => /^message(Sent|Delivered|Dropped|Duplicated|Held)$/.test(kind));
-		expect(rows.length).toBe(sent.length);
+		const messageEvents = jsonlEvents.filter(({ kind }) => /^message(Sent|Delivered|Dropped|Duplicated|Held)$/.test(kind));
+		expect(rows.length).toBe(messageEvents.length);
 		rows.forEach((row, i) => {
-			const [time = "", at, from, to, comment = ""] = row.split("\t");
-			const { kind, atUs, node, fields } = sent[i] as JsonlEvent;
+			const [time = "", interfaceName, from, to, comment = ""] = row.split("\t");
+			const { kind, atUs, node, fields } = messageEvents[i] as JsonlEvent;
 			expect(Math.round(Number(time) * 1e6)).toBe(atUs);
-			if (kind === "messageSent") expect([at, from, to, comment]).toEqual([node, node, fields.to, `${fields.name} ${node} -> ${fields.to}`]);
-			if (kind === "messageDelivered") expect([at, from, to]).toEqual([node, fields.from, node]);
+			if (kind === "messageSent") expect([interfaceName, from, to, comment]).toEqual([node, node, fields.to, `${fields.name} ${node} -> ${fields.to}`]);
+			if (kind === "messageDelivered") expect([interfaceName, from, to]).toEqual([node, fields.from, node]);
 			if (kind === "messageDropped")
-				expect([at, from, to, comment]).toEqual(["network", node, fields.to, `${fields.name} ${node} -> ${fields.to}, lost: ${fields.reason}`]);
+				expect([interfaceName, from, to, comment]).toEqual(["network", node, fields.to, `${fields.name} ${node} -> ${fields.to}, lost: ${fields.reason}`]);
 		});
 	});
 
-	test.skipIf(!isInstalled)("are well-formed, and their bodies decode as JSON", () => {
+	test.skipIf(!hasTshark)("are well-formed, and their bodies decode as JSON", () => {
 		expect(tshark("-Y", "_ws.malformed || ip.checksum.status == 0", "-o", "ip.check_checksum:TRUE")).toEqual([""]);
 		const kinds = tshark("-d", "udp.port==47001,json", "-T", "fields", "-e", "json.value.string", "-Y", 'frame.comment contains "lost"');
-		expect(kinds.length).toBe(count("messageDropped"));
+		expect(kinds.length).toBe(countEvents("messageDropped"));
 		for (const row of kinds) expect(row).toMatch(/http\.|health/);
 	});
 });

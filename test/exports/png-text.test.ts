@@ -27,14 +27,14 @@ test("text chunks are readable and the pixels are unchanged", () => {
 
 test("non-ASCII text is stored as UTF-8 in an iTXt chunk", () => {
 	const bytes = Buffer.from(withTexts(png, texts));
-	const at = bytes.indexOf("iTXt");
-	const content = bytes.subarray(at + 4, at + 4 + bytes.readUInt32BE(at - 4));
+	const chunkOffset = bytes.indexOf("iTXt");
+	const content = bytes.subarray(chunkOffset + 4, chunkOffset + 4 + bytes.readUInt32BE(chunkOffset - 4));
 	expect(content.toString("utf8")).toBe("Comment\0\0\0\0\0Ünïcode   😀 \u202e");
 });
 
-const isInstalled = spawnSync("pngcheck", ["-h"]).error === undefined;
+const hasPngcheck = spawnSync("pngcheck", ["-h"]).error === undefined;
 
-test.skipIf(!isInstalled)("pngcheck finds no errors (if installed)", () => {
+test.skipIf(!hasPngcheck)("pngcheck finds no errors (if installed)", () => {
 	const file = folder.file("texts.png");
 	writeFileSync(file, withTexts(png, texts));
 	const { stdout, status } = spawnSync("pngcheck", ["-t", "-v", file], { encoding: "utf8" });

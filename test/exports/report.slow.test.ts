@@ -34,13 +34,13 @@ const guideQuestions = [
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 let path = "";
-let page = "";
+let reportHtml = "";
 let digest = "";
 
 beforeAll(async () => {
 	path = await recordFaultySession(folder);
 	await withSession(path, async (session) => {
-		page = await exportText(session, "html");
+		reportHtml = await exportText(session, "html");
 		digest = toHex(session.head().digest);
 	});
 });
@@ -66,20 +66,22 @@ function visibleText(html: string): string {
 
 describe("the report", () => {
 	test("is valid HTML", async () => {
-		expect(await validationErrors(page)).toEqual([]);
+		expect(await validationErrors(reportHtml)).toEqual([]);
 	});
 
 	test("has no scripts or external resources, and its CSP forbids both", () => {
-		expect(page).not.toMatch(/<(script|iframe|object|embed|link|img|base|form)\b/i);
-		expect(page).not.toMatch(/\s(src|href|on\w+|style)=/i);
-		const style = /<style>([\s\S]*?)<\/style>/.exec(page)?.[1] ?? "";
+		expect(reportHtml).not.toMatch(/<(script|iframe|object|embed|link|img|base|form)\b/i);
+		expect(reportHtml).not.toMatch(/\s(src|href|on\w+|style)=/i);
+		const style = /<style>([\s\S]*?)<\/style>/.exec(reportHtml)?.[1] ?? "";
 		const hash = createHash("sha256").update(style, "utf8").digest("base64");
-		expect(page).toContain(`content="default-src &#39;none&#39;; style-src &#39;sha256-${hash}&#39;; base-uri &#39;none&#39;; form-action &#39;none&#39;"`);
+		expect(reportHtml).toContain(
+			`content="default-src &#39;none&#39;; style-src &#39;sha256-${hash}&#39;; base-uri &#39;none&#39;; form-action &#39;none&#39;"`,
+		);
 		expect(style).not.toMatch(/url\(|@import/);
 	});
 
 	test("shows lab, parameters, digest, commands, checks, notes, counts and the verify command", () => {
-		const content = visibleText(page);
+		const content = visibleText(reportHtml);
 		for (const expected of [
 			"front-door, version",
 			"ratePerSecond = 120",
@@ -94,7 +96,7 @@ describe("the report", () => {
 		expect(content).toMatch(/0\.400000s web-3 crashed \(event \d+\)/);
 		expect(content).toContain("quorate verify trouble.quorate");
 		expect(content).toMatch(/http\.request [\d,]+ [\d,]+ [\d,]+/);
-		expect(page.match(/<svg /g)?.length).toBeGreaterThanOrEqual(5);
+		expect(reportHtml.match(/<svg /g)?.length).toBeGreaterThanOrEqual(5);
 	});
 
 	test("shows failed checks with their evidence", async () => {
@@ -107,7 +109,7 @@ describe("the report", () => {
 	});
 
 	test("lists commands with their effects and other faults in time order", async () => {
-		const content = visibleText(page);
+		const content = visibleText(reportHtml);
 		expect(content).toMatch(/7 nodes sent [\d,]+ messages; [\d,]+ were lost\. Faults: 1 crash, 1 pause, 1 cut link, 1 link that held messages, 1 partition/);
 		const expectedLines = [
 			"0.400000s crash web-3 web-3 crashed. scenario",
@@ -130,14 +132,14 @@ describe("the report", () => {
 	});
 
 	test("shows the cluster before the first fault, at each fault, at failed checks and at the end, in order", () => {
-		const captions = [...page.matchAll(/<figcaption>(<strong>\d+\. .*?)<\/figcaption>/g)].map(([, caption]) => visibleText(caption ?? "").trim());
+		const captions = [...reportHtml.matchAll(/<figcaption>(<strong>\d+\. .*?)<\/figcaption>/g)].map(([, caption]) => visibleText(caption ?? "").trim());
 		const [before, first, second, third] = captions;
 		expect(before).toBe("1. Before the first fault , 0.399999s");
 		expect(first).toBe("2. First fault , 0.400000s : web-3 crashed.");
 		expect(second).toBe("3. Fault 2 , 0.500000s : network partitioned: {crowd balancer web-1 web-2} {web-4 web-5}.");
 		expect(third).toBe("4. Fault 3 , 0.650000s : link from balancer to web-1 cut.");
 		expect(captions.at(-1)).toMatch(/^\d. End , 1\.000000s$/);
-		const descriptions = [...page.matchAll(/<desc id="moment-\d+-text">(.*?)<\/desc>/g)].map(([, description]) => description ?? "");
+		const descriptions = [...reportHtml.matchAll(/<desc id="moment-\d+-text">(.*?)<\/desc>/g)].map(([, description]) => description ?? "");
 		expect(descriptions.length).toBe(captions.length);
 		// Each figure's description has the same time as its caption.
 		const times = captions.map((caption) => /\d+\.\d+s/.exec(caption)?.[0] ?? "");
@@ -177,13 +179,13 @@ describe("the report", () => {
 	});
 
 	test("gives a command line that reproduces the digest", async () => {
-		const [, line] = /<pre>(quorate run [^<]*)<\/pre>/.exec(page) ?? [];
+		const [, line] = /<pre>(quorate run [^<]*)<\/pre>/.exec(reportHtml) ?? [];
 		const commandLine = visibleText(line ?? "");
 		expect(commandLine).toContain("quorate run front-door --seed 1 --until 1s --set ratePerSecond=120 --at '400ms crash web-3'");
 		const args = [...commandLine.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare ?? "").slice(1);
-		const again = folder.file("again.quorate");
-		await quorate([...args, "--executor", "inline", "--save", again]);
-		expect(await withSession(again, async (session) => toHex(session.head().digest))).toBe(digest);
+		const rerunPath = folder.file("again.quorate");
+		await quorate([...args, "--executor", "inline", "--save", rerunPath]);
+		expect(await withSession(rerunPath, async (session) => toHex(session.head().digest))).toBe(digest);
 	});
 
 	test("omits that command line if it would not reproduce the run", async () => {
@@ -214,7 +216,7 @@ describe("the report", () => {
 			expect(await validationErrors(html)).toEqual([]);
 			expect(visibleText(html)).toContain("This run cannot be repeated without the session file");
 		});
-		expect(visibleText(page)).not.toContain("is damaged");
+		expect(visibleText(reportHtml)).not.toContain("is damaged");
 	});
 
 	test("names the author and puts answers under the guide's questions", async () => {
@@ -241,7 +243,7 @@ describe("the report", () => {
 		);
 		expect(content).toMatch(/can client-1 find out which\? It <cannot> know\. Nobody can\. Question 3 Is the check wrong\? No answer\. /);
 		expect(content).toMatch(/Notes Note 3 A remark\. Note 5 Name: Note 6 Question 0: none What happened/);
-		expect(visibleText(page)).not.toMatch(/Handed in by|Answers/);
+		expect(visibleText(reportHtml)).not.toMatch(/Handed in by|Answers/);
 		const withAuthor = await withSession(file, (session) => exportText(session, "html", { drawing: { by: " Zoë <Zed> " } }));
 		expect(visibleText(withAuthor)).toMatch(/Handed in by Zoë <Zed> /);
 		expect(withAuthor).not.toContain("Ada");
@@ -293,38 +295,40 @@ describe("the report", () => {
 
 	test("opens in a browser without errors or requests, and passes axe in light and dark themes", async () => {
 		const file = folder.file("report.html");
-		writeFileSync(file, page);
+		writeFileSync(file, reportHtml);
 		const browser = await openBrowser();
 		try {
 			for (const colorScheme of ["light", "dark"] as const) {
-				const window = await browser.newPage({ colorScheme, viewport: { width: 1_000, height: 800 } });
+				const page = await browser.newPage({ colorScheme, viewport: { width: 1_000, height: 800 } });
 				const requests: string[] = [];
 				const consoleOutput: string[] = [];
-				window.on("request", (request) => requests.push(request.url()));
-				window.on("console", (message) => consoleOutput.push(message.text()));
-				window.on("pageerror", (error) => consoleOutput.push(String(error)));
-				await window.goto(pathToFileURL(file).href);
+				page.on("request", (request) => requests.push(request.url()));
+				page.on("console", (message) => consoleOutput.push(message.text()));
+				page.on("pageerror", (error) => consoleOutput.push(String(error)));
+				await page.goto(pathToFileURL(file).href);
 				expect(requests).toEqual([pathToFileURL(file).href]);
 				expect(consoleOutput).toEqual([]);
-				expect(await window.evaluate("document.documentElement.scrollWidth <= innerWidth")).toBe(true);
-				const [background, foreground] = await window.evaluate<string[]>(
+				expect(await page.evaluate("document.documentElement.scrollWidth <= innerWidth")).toBe(true);
+				const [background, foreground] = await page.evaluate<string[]>(
 					"[getComputedStyle(document.body).backgroundColor, getComputedStyle(document.body).color]",
 				);
 				expect([background, foreground]).toEqual(
 					colorScheme === "light" ? ["rgb(244, 242, 236)", "rgb(23, 32, 44)"] : ["rgb(16, 20, 26)", "rgb(237, 241, 246)"],
 				);
-				await window.emulateMedia({ media: "print" });
-				const printed = "[...document.querySelectorAll('.together, tbody tr, figure, .check')].map((one) => getComputedStyle(one).breakInside)";
-				expect(new Set(await window.evaluate<string[]>(printed))).toEqual(new Set(["avoid"]));
-				const tallest = await window.evaluate<number>("Math.max(...[...document.querySelectorAll('figure')].map((one) => one.getBoundingClientRect().height))");
-				expect(tallest).toBeLessThan(420); // two figures and a heading must fit a printed page of 1,010 px
-				await window.emulateMedia({ media: "screen" });
-				await window.evaluate(axeSource);
-				const findings = await window.evaluate<AxeFinding[]>(
+				await page.emulateMedia({ media: "print" });
+				const breakInsideScript = "[...document.querySelectorAll('.together, tbody tr, figure, .check')].map((one) => getComputedStyle(one).breakInside)";
+				expect(new Set(await page.evaluate<string[]>(breakInsideScript))).toEqual(new Set(["avoid"]));
+				const tallestFigurePx = await page.evaluate<number>(
+					"Math.max(...[...document.querySelectorAll('figure')].map((one) => one.getBoundingClientRect().height))",
+				);
+				expect(tallestFigurePx).toBeLessThan(420); // two figures and a heading must fit a printed page of 1,010 px
+				await page.emulateMedia({ media: "screen" });
+				await page.evaluate(axeSource);
+				const findings = await page.evaluate<AxeFinding[]>(
 					"axe.run().then(({ violations }) => violations.map(({ id, nodes }) => ({ id, html: nodes[0].html })))",
 				);
 				expect(findings).toEqual([]);
-				await window.close();
+				await page.close();
 			}
 		} finally {
 			await browser.close();

@@ -22,21 +22,21 @@ describe("snapshots from one pass", () => {
 
 	test("equal snapshots that are taken separately", () => {
 		const timesUs = [0, 1, 20_000, 20_001, Math.floor(lastUs / 2), lastUs, lastUs + 5, lastUs + 50];
-		const together = runToEnd(snapshotsAt(source, { timesUs }));
-		expect(together).toEqual(timesUs.map((atUs) => runToEnd(snapshotAt(source, { atUs }))));
-		expect(together.some(({ flights }) => flights.length > 0)).toBe(true);
+		const snapshots = runToEnd(snapshotsAt(source, { timesUs }));
+		expect(snapshots).toEqual(timesUs.map((atUs) => runToEnd(snapshotAt(source, { atUs }))));
+		expect(snapshots.some(({ flights }) => flights.length > 0)).toBe(true);
 	});
 
 	test("give the outcome of each in-flight copy, or mark it unknown", () => {
-		const fates = ({ flights }: ClusterSnapshot): readonly string[] => flights.filter(({ enteredUs }) => enteredUs > lastUs).map(({ fate }) => fate);
-		expect(fates(runToEnd(snapshotAt(source, { atUs: lastUs + 5 })))).toEqual(["delivered", "unknown"]);
-		expect(fates(runToEnd(snapshotAt(source, { atUs: lastUs + 10 })))).toEqual(["unknown", "unknown"]);
+		const outcomes = ({ flights }: ClusterSnapshot): readonly string[] => flights.filter(({ enteredUs }) => enteredUs > lastUs).map(({ fate }) => fate);
+		expect(outcomes(runToEnd(snapshotAt(source, { atUs: lastUs + 5 })))).toEqual(["delivered", "unknown"]);
+		expect(outcomes(runToEnd(snapshotAt(source, { atUs: lastUs + 10 })))).toEqual(["unknown", "unknown"]);
 	});
 });
 
 describe("key times for the report", () => {
 	const fault = (atUs: number): { readonly atUs: number; readonly sentences: readonly string[] } => ({ atUs, sentences: [`broke at ${atUs}.`] });
-	const interest = (changes: Partial<KeyTimeInput>): KeyTimeInput => ({
+	const keyTimeInput = (changes: Partial<KeyTimeInput>): KeyTimeInput => ({
 		history: { faultTimes: [], omittedFaultTimeCount: 0 },
 		violations: [],
 		nodeCount: 7,
@@ -45,35 +45,35 @@ describe("key times for the report", () => {
 		options: {},
 		...changes,
 	});
-	const shown = (changes: Partial<KeyTimeInput>): readonly (readonly [number, string, string])[] =>
-		selectKeyTimes(interest(changes)).keyTimes.map(({ atUs, title, description }) => [atUs, title, description]);
+	const keyTimeRows = (changes: Partial<KeyTimeInput>): readonly (readonly [number, string, string])[] =>
+		selectKeyTimes(keyTimeInput(changes)).keyTimes.map(({ atUs, title, description }) => [atUs, title, description]);
 
 	test("are only the end if there are no faults", () => {
-		expect(shown({})).toEqual([[1_000, "End", ""]]);
+		expect(keyTimeRows({})).toEqual([[1_000, "End", ""]]);
 	});
 
 	test("are sorted, unique and within the exported range", () => {
 		const history = { faultTimes: [fault(0), fault(100), fault(400), fault(1_000)], omittedFaultTimeCount: 0 };
-		expect(shown({ history, violations: [{ check: "calm", atUs: 400, text: "a client saw it" }], options: { atUs: 250 } })).toEqual([
+		expect(keyTimeRows({ history, violations: [{ check: "calm", atUs: 400, text: "a client saw it" }], options: { atUs: 250 } })).toEqual([
 			[0, "First fault", "broke at 0."],
 			[100, "Fault 2", "broke at 100."],
 			[250, "Selected time", ""],
 			[400, "Fault 3", "broke at 400. Failed check: calm. a client saw it"],
 			[1_000, "End", "broke at 1000."],
 		]);
-		expect(shown({ history, filter: { fromUs: 100 }, endUs: 300, violations: [{ check: "calm", atUs: 400, text: "" }] })).toEqual([
+		expect(keyTimeRows({ history, filter: { fromUs: 100 }, endUs: 300, violations: [{ check: "calm", atUs: 400, text: "" }] })).toEqual([
 			[100, "Fault 2", "broke at 100."],
 			[300, "End", ""],
 		]);
-		expect(shown({ history, filter: { fromUs: 50 } })[0]).toEqual([99, "Before fault 2", ""]);
-		expect(shown({ history: { faultTimes: [fault(7)], omittedFaultTimeCount: 0 } })[0]).toEqual([6, "Before the first fault", ""]);
+		expect(keyTimeRows({ history, filter: { fromUs: 50 } })[0]).toEqual([99, "Before fault 2", ""]);
+		expect(keyTimeRows({ history: { faultTimes: [fault(7)], omittedFaultTimeCount: 0 } })[0]).toEqual([6, "Before the first fault", ""]);
 	});
 
 	test("are limited in number, and the omitted ones are counted", () => {
 		const history = { faultTimes: Array.from({ length: 500 }, (_, i) => fault(i + 1)), omittedFaultTimeCount: 12 };
-		const { keyTimes, undrawnCount } = selectKeyTimes(interest({ history }));
+		const { keyTimes, undrawnCount } = selectKeyTimes(keyTimeInput({ history }));
 		expect([keyTimes.length, undrawnCount]).toEqual([8, 506]);
-		const large = selectKeyTimes(interest({ history, nodeCount: 200 }));
+		const large = selectKeyTimes(keyTimeInput({ history, nodeCount: 200 }));
 		expect([large.keyTimes.length, large.undrawnCount]).toEqual([4, 510]);
 	});
 });

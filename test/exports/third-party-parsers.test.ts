@@ -19,7 +19,7 @@ describe("jsonl", () => {
 	test("is read by a streaming JSON Lines parser from arbitrary chunks", async () => {
 		const bytes = new TextEncoder().encode(await withSession(path, (session) => exportText(session, "jsonl")));
 		const chunks = function* (): Generator<Uint8Array> {
-			for (let at = 0; at < bytes.length; at += 977) yield bytes.subarray(at, at + 977);
+			for (let offset = 0; offset < bytes.length; offset += 977) yield bytes.subarray(offset, offset + 977);
 		};
 		const [metadata, ...rows] = await parseChunked(chunks, { mode: "jsonl" });
 		expect(rows).toEqual(lines);
@@ -32,47 +32,47 @@ describe("jsonl", () => {
 type FlowFields = { readonly bind_id?: string; readonly flow_in?: boolean; readonly flow_out?: boolean };
 
 describe("trace", () => {
-	const read = async () => buildModel(JSON.parse(await withSession(path, (session) => exportText(session, "trace"))));
+	const parseTrace = async () => buildModel(JSON.parse(await withSession(path, (session) => exportText(session, "trace"))));
 	const slicesOf = ({ events }: ThreadModel): readonly EventModel[] => events.filter((event) => event.isComplete());
 
 	test("has one process for the network and one per node, in order, with named threads", async () => {
-		const { processes } = await read();
+		const { processes } = await parseTrace();
 		expect(processes.map(({ name }) => name)).toEqual(["network", "crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"]);
 		for (const { name, threads } of processes) for (const thread of threads) if (slicesOf(thread).length > 0) expect(thread.name, name).not.toBe("");
 	});
 
 	test("has properly nested slices", async () => {
-		const { processes } = await read();
-		let slices = 0;
+		const { processes } = await parseTrace();
+		let sliceCount = 0;
 		for (const thread of processes.flatMap(({ threads }) => threads)) {
 			for (const slice of slicesOf(thread)) {
-				slices++;
+				sliceCount++;
 				const { parent } = slice;
 				if (parent === undefined) continue;
 				expect(slice.start).toBeGreaterThanOrEqual(parent.start);
 				expect(slice.end).toBeLessThanOrEqual(parent.end);
 			}
 		}
-		expect(slices).toBeGreaterThan(500);
+		expect(sliceCount).toBeGreaterThan(500);
 	});
 
 	test("has one flow per delivered message, and no flow ends before it starts", async () => {
-		const { processes } = await read();
+		const { processes } = await parseTrace();
 		const slices = processes.flatMap(({ threads }) => threads.flatMap(slicesOf)).map((slice) => ({ slice, ...(slice.traceEvent as FlowFields) }));
-		const network = processes.find(({ name }) => name === "network")?.id;
+		const networkPid = processes.find(({ name }) => name === "network")?.id;
 		const flowStarts = new Map(slices.flatMap(({ slice, bind_id, flow_out }) => (flow_out === true ? [[bind_id, slice.start] as const] : [])));
-		let arrived = 0;
+		let deliveredCount = 0;
 		for (const { slice, bind_id, flow_in } of slices) {
 			if (flow_in !== true) continue;
 			// Flows of lost messages end in the network process.
-			if (slice.pid !== network) arrived++;
+			if (slice.pid !== networkPid) deliveredCount++;
 			expect(flowStarts.get(bind_id)).toBeLessThanOrEqual(slice.start);
 		}
-		expect(arrived).toBe(lines.filter(({ kind }) => kind === "messageDelivered").length);
+		expect(deliveredCount).toBe(lines.filter(({ kind }) => kind === "messageDelivered").length);
 	});
 
 	test("lasts as long as the run", async () => {
-		const model = await read();
+		const model = await parseTrace();
 		expect(model.end).toBeGreaterThanOrEqual(Math.max(...lines.map(({ atUs }) => atUs)));
 		// Message slices have a small nonzero duration.
 		expect(model.end).toBeLessThanOrEqual(Math.max(...lines.map(({ atUs }) => atUs)) + 10);

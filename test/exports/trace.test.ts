@@ -9,13 +9,13 @@ import { checkTrace, type TraceEvent } from "../support/trace-validator.ts";
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 let trace: readonly TraceEvent[] = [];
-let lines: readonly JsonlEvent[] = [];
+let events: readonly JsonlEvent[] = [];
 
 beforeAll(async () => {
 	const path = await recordFaultySession(folder);
 	await withSession(path, async (session) => {
 		trace = checkTrace(await exportText(session, "trace"));
-		lines = await exportEvents(session);
+		events = await exportEvents(session);
 	});
 });
 
@@ -104,7 +104,7 @@ describe("a recorded run", () => {
 
 	test("has its CPU slices on the fewest lanes possible, without overlaps", () => {
 		const slices = trace.filter(({ ph, tid }) => ph === "X" && tid >= 100 && tid < 10_000);
-		const computed = lines
+		const computed = events
 			.filter(({ kind }) => kind === "computeFinished")
 			.map(({ atUs, node, fields }) => ({ pid: pidOf(node), ts: Number(fields.startedUs), dur: atUs - Number(fields.startedUs) }));
 		expect(slices.map(({ pid, ts, dur }) => ({ pid, ts, dur }))).toEqual(computed);
@@ -112,14 +112,14 @@ describe("a recorded run", () => {
 		for (const onLane of lanes.values()) {
 			const sorted = onLane.toSorted((a, b) => a.ts - b.ts);
 			sorted.forEach(({ ts }, i) => {
-				const before = sorted[i - 1];
-				if (before !== undefined) expect(before.ts + before.dur).toBeLessThanOrEqual(ts);
+				const previous = sorted[i - 1];
+				if (previous !== undefined) expect(previous.ts + previous.dur).toBeLessThanOrEqual(ts);
 			});
 		}
 		for (const pid of new Set(slices.map((slice) => slice.pid))) {
-			const own = slices.filter((slice) => slice.pid === pid && slice.dur > 0);
-			const busy = Math.max(...own.map(({ ts }) => own.filter((other) => other.ts <= ts && ts < other.ts + other.dur).length));
-			expect(new Set(own.map(({ tid }) => tid)).size).toBe(busy);
+			const nodeSlices = slices.filter((slice) => slice.pid === pid && slice.dur > 0);
+			const peakConcurrency = Math.max(...nodeSlices.map(({ ts }) => nodeSlices.filter((other) => other.ts <= ts && ts < other.ts + other.dur).length));
+			expect(new Set(nodeSlices.map(({ tid }) => tid)).size).toBe(peakConcurrency);
 		}
 		expect(lanes.size).toBeGreaterThanOrEqual(5);
 	});

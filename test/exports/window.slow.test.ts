@@ -15,7 +15,7 @@ import { openBrowser } from "../support/browser.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-window-exports-"));
 /** The lab service's temporary folder. */
-const temporary = join(folder, "tmp");
+const serviceTempFolder = join(folder, "tmp");
 let browser: Browser;
 let lab: LabWindow;
 let driver: WindowDriver;
@@ -39,7 +39,7 @@ async function openDialog(format: string): Promise<void> {
 	await driver.page.locator(`input[name=format][value=${format}]`).check();
 }
 
-const start = (): Promise<void> => driver.page.getByRole("button", { name: "Export", exact: true }).click();
+const clickExport = (): Promise<void> => driver.page.getByRole("button", { name: "Export", exact: true }).click();
 
 test("the export dialog fits a 1280 by 720 screen without scrolling", async () => {
 	await openDialog("html");
@@ -52,7 +52,7 @@ test("the export dialog fits a 1280 by 720 screen without scrolling", async () =
 
 test.each(["png-topology", "png-timeline"])("%s is a large enough image with metadata", async (format) => {
 	await openDialog(format);
-	const bytes = readFileSync(await lab.saveFile(start));
+	const bytes = readFileSync(await lab.saveFile(clickExport));
 	expect(bytes.subarray(1, 4).toString("latin1")).toBe("PNG");
 	expect(bytes.readUInt32BE(16)).toBeGreaterThan(1_200);
 	expect(bytes.length).toBeGreaterThan(20_000);
@@ -78,7 +78,7 @@ test("an export can be limited to the visible range", async () => {
 	const scopeLabel = (await driver.page.locator(".export-dialog small").textContent()) ?? "";
 	expect(scopeLabel).toMatch(/^[\d.]+ (s|ms|µs|min).* to .*, all nodes$/);
 	const job = driver.page.locator(".jobs .notice");
-	const path = await lab.saveFile(start);
+	const path = await lab.saveFile(clickExport);
 	const lines = readFileSync(path, "utf8")
 		.trimEnd()
 		.split("\n")
@@ -93,12 +93,12 @@ test("an export can be limited to the visible range", async () => {
 test.runIf(process.platform !== "win32")("a cancelled export leaves no file", async () => {
 	const before = temporaryFiles();
 	// The partial file is a FIFO that is never drained, so the export blocks until it is cancelled.
-	const partialPath = join(temporary, dirname(before[0] ?? ""), `${before.length + 1}.partial`);
+	const partialPath = join(serviceTempFolder, dirname(before[0] ?? ""), `${before.length + 1}.partial`);
 	execFileSync("mkfifo", [partialPath]);
 	const pipe = new Socket({ fd: openSync(partialPath, constants.O_RDWR | constants.O_NONBLOCK), writable: false });
 	const started = once(pipe, "readable");
 	await openDialog("trace");
-	await start();
+	await clickExport();
 	await started;
 	await driver.page.locator(".jobs").getByRole("button", { name: "Cancel" }).click();
 	// The service handles calls in order, so a response to a later call proves that it received the cancellation.
@@ -130,23 +130,23 @@ interface ImageStats {
 /** Decodes with a third-party library, independently of the browser. */
 function analyseImage(bytes: Buffer): ImageStats {
 	const { width, height, channels, data } = decode(bytes);
-	const hexAt = (pixel: number): string => `#${[0, 1, 2].map((part) => (data[pixel * channels + part] ?? 0).toString(16).padStart(2, "0")).join("")}`;
+	const hexAt = (pixel: number): string => `#${[0, 1, 2].map((channel) => (data[pixel * channels + channel] ?? 0).toString(16).padStart(2, "0")).join("")}`;
 	const counts = new Map<number, number>();
-	const example = new Map<number, number>();
+	const firstPixelByColour = new Map<number, number>();
 	for (let pixel = 0; pixel < width * height; pixel++) {
-		const at = pixel * channels;
-		const colour = ((data[at] ?? 0) << 16) | ((data[at + 1] ?? 0) << 8) | (data[at + 2] ?? 0);
+		const offset = pixel * channels;
+		const colour = ((data[offset] ?? 0) << 16) | ((data[offset + 1] ?? 0) << 8) | (data[offset + 2] ?? 0);
 		counts.set(colour, (counts.get(colour) ?? 0) + 1);
-		if (!example.has(colour)) example.set(colour, pixel);
+		if (!firstPixelByColour.has(colour)) firstPixelByColour.set(colour, pixel);
 	}
-	const colours = Object.fromEntries([...counts].map(([colour, count]) => [hexAt(example.get(colour) ?? 0), count]));
+	const colours = Object.fromEntries([...counts].map(([colour, count]) => [hexAt(firstPixelByColour.get(colour) ?? 0), count]));
 	return { width, height, corners: [hexAt(0), hexAt(width - 1)], colours };
 }
 
 /** The service's temporary export files, complete and partial. */
 function temporaryFiles(): readonly string[] {
-	return readdirSync(temporary)
+	return readdirSync(serviceTempFolder)
 		.filter((name) => name.startsWith("quorate-files-"))
-		.flatMap((name) => readdirSync(join(temporary, name)).map((file) => `${name}/${file}`))
+		.flatMap((name) => readdirSync(join(serviceTempFolder, name)).map((file) => `${name}/${file}`))
 		.sort();
 }

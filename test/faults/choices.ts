@@ -7,7 +7,7 @@ const searchPurpose = 99;
 export class Choices {
 	readonly #philox: Philox;
 	#draws = 0;
-	/** Changing this changes all later choices. */
+	/** Selects an independent random stream: changing it changes all later choices. */
 	variation = 0;
 
 	constructor(seed: number) {

@@ -3,7 +3,10 @@ import type { Inspection, ServiceRegistry } from "../../src/core/node-api.ts";
 import type { Plan } from "../../src/shared/plan.ts";
 import type { FactList } from "./fact-list.ts";
 
-/** `powerCut` crashes all nodes, `isolate` partitions one node off, `clog` holds messages, `clock` steps a clock. */
+/**
+ * `powerCut` crashes all nodes, `isolate` partitions one node off, `oneWay` cuts one direction of a link, `clog` holds messages,
+ * `clock` steps a clock, `slow` slows a processor, and `wipe` crashes a node and erases its disk.
+ */
 export const faultKinds = ["crash", "powerCut", "pause", "partition", "isolate", "cut", "oneWay", "clog", "loss", "clock", "drift", "slow", "wipe"] as const;
 export type FaultKind = (typeof faultKinds)[number];
 
@@ -15,7 +18,7 @@ export interface ClusterUnderTest {
 	readonly registry: ServiceRegistry;
 	/** Targets of faults, including the links between them. */
 	readonly nodes: readonly string[];
-	/** Other nodes and switches whose links to `nodes` are also targets. */
+	/** Nodes and switches that are never crashed, but whose links to `nodes` are fault targets. */
 	readonly neighbours?: readonly string[];
 	/** Links that are exempt from faults. */
 	readonly safeLinks?: readonly (readonly [a: string, b: string])[];
@@ -32,7 +35,7 @@ export interface ClusterUnderTest {
 	readonly faultDurationUsMax?: number;
 	/** Invariants that this cluster is allowed to violate. */
 	readonly waivedInvariants?: readonly string[];
-	/** Whether this program failure is intended. */
+	/** Whether a program failure with this message is intended. */
 	isExpected?(failure: string): boolean;
 	/** Additional checks at the end of a run. Returns one message per problem. */
 	problemsIn?(run: EndedRun): readonly string[];
@@ -47,7 +50,10 @@ export interface EndedRun {
 export interface ServiceUnderTest {
 	/** Its name on the command line. */
 	readonly name: string;
-	/** Faults outside the service's fault model, and the document that states this. */
+	/**
+	 * Describes the faults outside the service's fault model, and names the document that defines the model. Printed in the usage
+	 * text.
+	 */
 	readonly excluded: string;
 	/**
 	 * Maximum runs per seed. If a node loses data that others may rely on, the seed is retried with different faults after that point.

@@ -1,7 +1,7 @@
 /**
- * Generates random faults during a run. Some occur at arbitrary times, some directly after a write, sync or message. Others follow a
- * pattern that has broken many protocols: a node makes a promise to one group, forgets it in a crash, and then talks to the other
- * group.
+ * Generates random faults during a run. Some occur at arbitrary times, some directly after a write, sync or message. Others follow
+ * the amnesia pattern, which has broken many protocols: a node sends a vote or an acknowledgement to one group, forgets it in a
+ * crash, and then talks to the other group.
  */
 import type { Choices } from "./choices.ts";
 import type { ClusterUnderTest, FaultKind } from "./cluster.ts";
@@ -30,28 +30,28 @@ export interface RunningCluster {
 	tryReserveWipe(node: string): boolean;
 }
 
-const afterTriggers: readonly FaultKind[] = ["crash", "crash", "crash", "powerCut", "pause", "isolate", "wipe", "cut"];
+const triggeredFaultKinds: readonly FaultKind[] = ["crash", "crash", "crash", "powerCut", "pause", "isolate", "wipe", "cut"];
 const faultDurationUsMaxDefault = 400_000;
 
 /** Generates faults until `healUs`. They may overlap. */
 export function* drawFaults(run: RunningCluster): FaultSequence {
 	const { cluster, choices } = run;
 	const { fromUs, healUs, nodes, kinds } = cluster;
-	const pauseUsMean = (healUs - fromUs) / (3 + choices.below(10));
-	// Half of the runs use only the forgotten-promise pattern, because other faults could mask its effect.
-	const variety = choices.pick([10, 8, 0, 0]);
-	yield { untilUs: fromUs + choices.below(pauseUsMean) };
+	const gapUsMean = (healUs - fromUs) / (3 + choices.below(10));
+	// Half of the runs (`choiceCount` 0) use only the amnesia pattern, because other faults could mask its effect.
+	const choiceCount = choices.pick([10, 8, 0, 0]);
+	yield { untilUs: fromUs + choices.below(gapUsMean) };
 	while (run.nowUs() < healUs - 2_000) {
-		const choice = variety === 0 ? 9 : choices.below(variety);
+		const choice = choiceCount === 0 ? 9 : choices.below(choiceCount);
 		if (choice < 4) injectFault(run, choices.pick(kinds), choices.pick(nodes));
 		else if (choice < 8) yield* faultAfterTrigger(run);
-		else yield* forgottenPromise(run);
-		if (choices.oneIn(4)) yield* adminCommands(run, choices.pick(nodes));
-		yield { untilUs: run.nowUs() + 1 + choices.below(2 * pauseUsMean) };
+		else yield* amnesiaFault(run);
+		if (choices.oneIn(4)) yield* scheduleAdminCommands(run, choices.pick(nodes));
+		yield { untilUs: run.nowUs() + 1 + choices.below(2 * gapUsMean) };
 	}
 }
 
-function* adminCommands({ cluster, choices, schedule, nowUs }: RunningCluster, node: string): FaultSequence {
+function* scheduleAdminCommands({ cluster, choices, schedule, nowUs }: RunningCluster, node: string): FaultSequence {
 	const { adminCommands: candidates = [] } = cluster;
 	if (candidates.length === 0) return;
 	const startUs = nowUs();
@@ -75,31 +75,34 @@ function drawDurationUs({ cluster, choices }: RunningCluster): number {
 
 function* faultAfterTrigger(run: RunningCluster): FaultSequence {
 	const { cluster, choices } = run;
-	const kinds = afterTriggers.filter((kind) => cluster.kinds.includes(kind));
+	const kinds = triggeredFaultKinds.filter((kind) => cluster.kinds.includes(kind));
 	if (kinds.length === 0) return;
-	const wanted: TriggerKind = choices.pick(triggerKinds);
+	const triggerKind: TriggerKind = choices.pick(triggerKinds);
 	const nodes = choices.oneIn(2) ? cluster.nodes : [choices.pick(cluster.nodes)];
-	const trigger = yield { untilUs: run.nowUs() + drawDurationUs(run), matches: ({ kind, node }) => kind === wanted && nodes.includes(nameOf(cluster, node)) };
-	if (trigger !== null) injectFault(run, choices.pick(kinds), nameOf(cluster, trigger.node), nameOf(cluster, trigger.receiver));
+	const trigger = yield {
+		untilUs: run.nowUs() + drawDurationUs(run),
+		matches: ({ kind, node }) => kind === triggerKind && nodes.includes(vertexName(cluster, node)),
+	};
+	if (trigger !== null) injectFault(run, choices.pick(kinds), vertexName(cluster, trigger.node), vertexName(cluster, trigger.receiver));
 }
 
 /** Names by vertex index, as used in links. */
-function nodesAndSwitches({ plan }: ClusterUnderTest): readonly string[] {
+function vertexNames({ plan }: ClusterUnderTest): readonly string[] {
 	return [...plan.nodes, ...plan.switches].map(({ name }) => name);
 }
 
-function nameOf(cluster: ClusterUnderTest, node: number): string {
-	return nodesAndSwitches(cluster)[node] ?? "";
+function vertexName(cluster: ClusterUnderTest, node: number): string {
+	return vertexNames(cluster)[node] ?? "";
 }
 
 /** Whether `a` and `b` share a link that is not exempt from faults. */
 function isLinked(cluster: ClusterUnderTest, a: string, b: string): boolean {
-	const names = nodesAndSwitches(cluster);
+	const names = vertexNames(cluster);
 	const isBetween = ([from, to]: readonly [string | undefined, string | undefined]): boolean => (from === a && to === b) || (from === b && to === a);
 	return cluster.plan.links.some((link) => isBetween([names[link.a], names[link.b]])) && cluster.safeLinks?.some(isBetween) !== true;
 }
 
-function linkedTo(cluster: ClusterUnderTest, name: string): readonly string[] {
+function linkedPeers(cluster: ClusterUnderTest, name: string): readonly string[] {
 	const { nodes, neighbours = [] } = cluster;
 	return [...nodes, ...neighbours].filter((other) => other !== name && isLinked(cluster, name, other));
 }
@@ -108,37 +111,39 @@ function linkedTo(cluster: ClusterUnderTest, name: string): readonly string[] {
  * Splits a node's neighbours into two groups that cannot reach each other. The node sends a message to the first group, crashes, and
  * then reaches only the second group, which does not know of that message. Held messages are released at that point.
  */
-function* forgottenPromise(run: RunningCluster): FaultSequence {
+function* amnesiaFault(run: RunningCluster): FaultSequence {
 	const { cluster, choices, schedule, nowUs } = run;
 	const { kinds, nodes, wipeable = nodes } = cluster;
 	const node = choices.pick(choices.oneIn(2) ? nodes : wipeable);
-	const neighbours = linkedTo(cluster, node);
-	if (neighbours.length < 2 || !kinds.includes("crash") || !kinds.includes("cut")) return;
-	const mayHold = kinds.includes("clog");
-	const waitForMessage = (from: readonly string[], to: readonly string[], wanted: TriggerKind = "sent", waitUsMax = durationUsMax(cluster)): Wait => ({
+	const peers = linkedPeers(cluster, node);
+	if (peers.length < 2 || !kinds.includes("crash") || !kinds.includes("cut")) return;
+	const canClog = kinds.includes("clog");
+	const waitForMessage = (from: readonly string[], to: readonly string[], triggerKind: TriggerKind = "sent", waitUsMax = durationUsMax(cluster)): Wait => ({
 		untilUs: nowUs() + waitUsMax,
-		matches: ({ kind, node: sender, receiver }) => kind === wanted && from.includes(nameOf(cluster, sender)) && to.includes(nameOf(cluster, receiver)),
+		matches: ({ kind, node: sender, receiver }) =>
+			kind === triggerKind && from.includes(vertexName(cluster, sender)) && to.includes(vertexName(cluster, receiver)),
 	});
 
-	if (choices.oneIn(2)) yield* adminCommands(run, node);
-	const [first, others] = choices.split(neighbours);
-	for (const other of others) schedule([nowUs(), mayHold && choices.oneIn(2) ? `clog ${other} ${choices.pick(["", "-> "])}${node}` : `cut ${other} ${node}`]);
+	if (choices.oneIn(2)) yield* scheduleAdminCommands(run, node);
+	const [firstGroup, secondGroup] = choices.split(peers);
+	for (const other of secondGroup)
+		schedule([nowUs(), canClog && choices.oneIn(2) ? `clog ${other} ${choices.pick(["", "-> "])}${node}` : `cut ${other} ${node}`]);
 	// Lets the last messages between the groups arrive before they are separated.
 	if (choices.oneIn(2)) {
-		yield waitForMessage(others, [node]);
+		yield waitForMessage(secondGroup, [node]);
 		yield { untilUs: nowUs() + 1_000 + choices.below(10_000) };
 	}
-	const paused = kinds.includes("pause") && choices.oneIn(3) ? others : [];
+	const paused = kinds.includes("pause") && choices.oneIn(3) ? secondGroup : [];
 	for (const other of paused) schedule([nowUs(), `pause ${other}`]);
-	const between = first.flatMap((a) => others.filter((b) => isLinked(cluster, a, b)).map((b) => `${a} ${b}`));
-	for (const link of between) schedule([nowUs(), `cut ${link}`]);
-	if (mayHold && choices.oneIn(2)) yield* deliverInBurst(run, { from: first, to: node, next: () => waitForMessage(first, [node]) });
+	const crossGroupLinks = firstGroup.flatMap((a) => secondGroup.filter((b) => isLinked(cluster, a, b)).map((b) => `${a} ${b}`));
+	for (const link of crossGroupLinks) schedule([nowUs(), `cut ${link}`]);
+	if (canClog && choices.oneIn(2)) yield* deliverInBurst(run, { from: firstGroup, to: node, next: () => waitForMessage(firstGroup, [node]) });
 	else if (choices.oneIn(2)) yield { untilUs: nowUs() + drawDurationUs(run) };
 
 	// Prefer a crash before the disk has synced, although few services send at that point.
-	const early = choices.oneIn(2) ? yield waitForMessage([node], first, "sentBeforeSync", durationUsMax(cluster) / 10) : null;
-	const promise = early ?? (yield waitForMessage([node], first, choices.pick<TriggerKind>(["sentAfterSync", "sent"])));
-	if (promise !== null) {
+	const unsyncedMessage = choices.oneIn(2) ? yield waitForMessage([node], firstGroup, "sentBeforeSync", durationUsMax(cluster) / 10) : null;
+	const forgottenMessage = unsyncedMessage ?? (yield waitForMessage([node], firstGroup, choices.pick<TriggerKind>(["sentAfterSync", "sent"])));
+	if (forgottenMessage !== null) {
 		const crashUs = nowUs();
 		const isWiped = kinds.includes("wipe") && choices.oneIn(2) && run.tryReserveWipe(node);
 		schedule([crashUs, `crash ${node}`], ...(isWiped ? [[crashUs, `wipe ${node}`] as const] : []));
@@ -149,21 +154,21 @@ function* forgottenPromise(run: RunningCluster): FaultSequence {
 		if (isWiped || choices.oneIn(2)) {
 			// Before the cut, the first group may restore a part of the node's lost state.
 			const bootDelayUs = cluster.plan.nodes.find(({ name }) => name === node)?.bootDelayUs ?? 0;
-			let answer: Trigger | null = promise;
-			for (let answers = choices.below(20); answers > 0 && answer !== null; answers--) {
-				answer = yield waitForMessage([node], first, "sent", bootDelayUs + durationUsMax(cluster) / 10);
+			let reply: Trigger | null = forgottenMessage;
+			for (let repliesLeft = choices.below(20); repliesLeft > 0 && reply !== null; repliesLeft--) {
+				reply = yield waitForMessage([node], firstGroup, "sent", bootDelayUs + durationUsMax(cluster) / 10);
 			}
-			for (const other of first) schedule([nowUs(), `cut ${node} ${other}`]);
+			for (const other of firstGroup) schedule([nowUs(), `cut ${node} ${other}`]);
 		}
-		for (const other of others) schedule([nowUs() + choices.below(50_000), `heal ${node} ${other}`]);
+		for (const other of secondGroup) schedule([nowUs() + choices.below(50_000), `heal ${node} ${other}`]);
 		// The second group needs time to make progress without the first.
 		yield { untilUs: nowUs() + durationUsMax(cluster) / 4 + choices.below(durationUsMax(cluster)) };
 	}
 
-	const soon = (): number => nowUs() + choices.below(100_000);
-	for (const other of paused) schedule([soon(), `resume ${other}`]);
-	for (const other of neighbours) schedule([soon(), `heal ${node} ${other}`]);
-	for (const link of between) schedule([soon(), `heal ${link}`]);
+	const drawRecoveryUs = (): number => nowUs() + choices.below(100_000);
+	for (const other of paused) schedule([drawRecoveryUs(), `resume ${other}`]);
+	for (const other of peers) schedule([drawRecoveryUs(), `heal ${node} ${other}`]);
+	for (const link of crossGroupLinks) schedule([drawRecoveryUs(), `heal ${link}`]);
 }
 
 interface HeldMessages {
@@ -176,7 +181,7 @@ interface HeldMessages {
 /** Holds several messages to a node and releases them together, so that it answers the last while still writing the first. */
 function* deliverInBurst({ choices, schedule, nowUs }: RunningCluster, { from, to, next }: HeldMessages): FaultSequence {
 	for (const sender of from) schedule([nowUs(), `clog ${sender} -> ${to}`]);
-	for (let held = choices.below(5); held > 0; held--) yield next();
+	for (let messagesLeft = choices.below(5); messagesLeft > 0; messagesLeft--) yield next();
 	const deliverUs = nowUs() + choices.below(5_000);
 	for (const sender of from) schedule([deliverUs, `heal ${sender} ${to}`]);
 }
@@ -184,7 +189,7 @@ function* deliverInBurst({ choices, schedule, nowUs }: RunningCluster, { from, t
 /** Starts a fault now. @param peer the other end for link faults; chosen at random if there is no link to it */
 function injectFault(run: RunningCluster, kind: FaultKind, node: string, peer = ""): void {
 	const atUs = run.nowUs();
-	run.schedule(...commandsOf(run, { kind, node, peer, atUs, endUs: atUs + drawDurationUs(run) }));
+	run.schedule(...buildFaultCommands(run, { kind, node, peer, atUs, endUs: atUs + drawDurationUs(run) }));
 }
 
 interface Fault {
@@ -195,10 +200,10 @@ interface Fault {
 	readonly endUs: number;
 }
 
-function commandsOf(run: RunningCluster, { kind, node, peer, atUs, endUs }: Fault): readonly TimedCommand[] {
+function buildFaultCommands(run: RunningCluster, { kind, node, peer, atUs, endUs }: Fault): readonly TimedCommand[] {
 	const { cluster, choices } = run;
 	const { nodes, neighbours = [], plan } = cluster;
-	const all = nodes.join(" ");
+	const allNodes = nodes.join(" ");
 	const groupable = plan.nodes.map(({ name }) => name).filter((name) => nodes.includes(name) || neighbours.includes(name));
 	const during = (begin: string, end: string): readonly TimedCommand[] => [
 		[atUs, begin],
@@ -209,7 +214,7 @@ function commandsOf(run: RunningCluster, { kind, node, peer, atUs, endUs }: Faul
 		return group.length === 0 || rest.length === 0 ? [] : during(`partition {${group.join(" ")}} {${rest.join(" ")}}`, "heal all");
 	};
 	const onLink = (begin: (other: string) => string): readonly TimedCommand[] => {
-		const others = linkedTo(cluster, node);
+		const others = linkedPeers(cluster, node);
 		if (others.length === 0) return [];
 		const other = others.includes(peer) ? peer : choices.pick(others);
 		return during(begin(other), `heal ${node} ${other}`);
@@ -222,8 +227,8 @@ function commandsOf(run: RunningCluster, { kind, node, peer, atUs, endUs }: Faul
 			return [[atUs, `crash ${node}`], ...(run.tryReserveWipe(node) ? [[atUs, `wipe ${node}`] as const] : []), [endUs, `restart ${node}`]];
 		case "powerCut":
 			return [
-				[atUs, `crash ${all}`],
-				[Math.min(endUs, atUs + 20_000), `restart ${all}`],
+				[atUs, `crash ${allNodes}`],
+				[Math.min(endUs, atUs + 20_000), `restart ${allNodes}`],
 			];
 		case "pause":
 			return during(`pause ${node}`, `resume ${node}`);

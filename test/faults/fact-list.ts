@@ -25,13 +25,13 @@ interface EncodedFact {
 }
 
 const factId = kindId("factStated");
-const factName = offsetOf("factStated", "name");
+const factNameOffset = offsetOf("factStated", "name");
 const askedId = kindId("asked");
-const askSequence = offsetOf("asked", "askSequence");
+const askSequenceOffset = offsetOf("asked", "askSequence");
 const answeredId = kindId("answered");
-const answerSequence = offsetOf("answered", "askSequence");
+const answerSequenceOffset = offsetOf("answered", "askSequence");
 const crashedId = kindId("nodeCrashed");
-const crashReason = offsetOf("nodeCrashed", "reason");
+const crashReasonOffset = offsetOf("nodeCrashed", "reason");
 
 export class FactList implements EventObserver {
 	readonly kindIds: ReadonlySet<number> = new Set([factId, crashedId, askedId, answeredId]);
@@ -40,7 +40,7 @@ export class FactList implements EventObserver {
 	readonly #plan: Plan;
 	readonly #facts = new Map<number, EncodedFact[]>();
 	/** By ask sequence number. */
-	readonly #questions = new Map<number, Question & { readonly node: number }>();
+	readonly #exchanges = new Map<number, Question & { readonly node: number }>();
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
@@ -50,15 +50,15 @@ export class FactList implements EventObserver {
 		const node = words[start + recordNodeWord] as number;
 		switch (words[start]) {
 			case crashedId:
-				if (words[start + crashReason] === crashReasons.indexOf("command")) return;
+				if (words[start + crashReasonOffset] === crashReasons.indexOf("command")) return;
 				this.failures.push(`the program of ${this.#plan.nodes[node]?.name} failed: ${String(decode(bodyOf(words, start)))}`);
 				return;
 			case askedId:
-				this.#questions.set(words[start + askSequence] as number, { node, line: String(decode(bodyOf(words, start))), answer: null });
+				this.#exchanges.set(words[start + askSequenceOffset] as number, { node, line: String(decode(bodyOf(words, start))), answer: null });
 				return;
 			case answeredId: {
-				const question = this.#questions.get(words[start + answerSequence] as number);
-				if (question !== undefined) question.answer = String(decode(bodyOf(words, start)));
+				const exchange = this.#exchanges.get(words[start + answerSequenceOffset] as number);
+				if (exchange !== undefined) exchange.answer = String(decode(bodyOf(words, start)));
 				return;
 			}
 			default:
@@ -67,15 +67,15 @@ export class FactList implements EventObserver {
 	}
 
 	#addFact(node: number, words: Int32Array, start: number): void {
-		const name = words[start + factName] as number;
+		const name = words[start + factNameOffset] as number;
 		const facts = this.#facts.get(name) ?? [];
 		if (facts.length === 0) this.#facts.set(name, facts);
 		facts.push({ node, atUs: readUs(words, start + recordAtWord), body: bodyOf(words, start).slice() });
 	}
 
-	/** Requests to a node, in order. */
+	/** The `ask` requests to a node with their answers, in order. */
 	questionsAt(name: string): readonly Question[] {
-		return [...this.#questions.values()].filter(({ node }) => this.#plan.nodes[node]?.name === name);
+		return [...this.#exchanges.values()].filter(({ node }) => this.#plan.nodes[node]?.name === name);
 	}
 
 	/** Facts with this name, in log order. */

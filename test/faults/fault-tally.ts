@@ -12,39 +12,39 @@ const faultNames = [
 /** Returns the name of the fault that an event represents, or null. */
 type Classifier = (words: Int32Array, start: number) => string | null;
 
-function field(kind: EventKind, name: string): (words: Int32Array, start: number) => number {
+function fieldReader(kind: EventKind, name: string): (words: Int32Array, start: number) => number {
 	const offset = offsetOf(kind as never, name as never);
 	return (words, start) => words[start + offset] as number;
 }
 
-const [crashReason, direction, drift, factor, dropReason, torn, diskFailure] = [
-	field("nodeCrashed", "reason"),
-	field("linkCut", "direction"),
-	field("clockDriftChanged", "driftPpm"),
-	field("nodeSlowed", "factorMilli"),
-	field("messageDropped", "reason"),
-	field("diskLost", "torn"),
-	field("diskFailed", "reason"),
+const [readCrashReason, readDirection, readDriftPpm, readFactorMilli, readDropReason, readTornCount, readDiskFailure] = [
+	fieldReader("nodeCrashed", "reason"),
+	fieldReader("linkCut", "direction"),
+	fieldReader("clockDriftChanged", "driftPpm"),
+	fieldReader("nodeSlowed", "factorMilli"),
+	fieldReader("messageDropped", "reason"),
+	fieldReader("diskLost", "torn"),
+	fieldReader("diskFailed", "reason"),
 ];
-const lossNames: { readonly [reason: number]: string } = {
+const faultNameByDropReason: { readonly [reason: number]: string } = {
 	[dropReasons.indexOf("loss")]: "message lost",
 	[dropReasons.indexOf("cut")]: "message lost on a cut link",
 	[dropReasons.indexOf("partition")]: "message lost on a cut link",
 };
 
 const classifiers: { readonly [kind in EventKind]?: Classifier } = {
-	nodeCrashed: (words, start) => (crashReason(words, start) === crashReasons.indexOf("command") ? "crash" : null),
+	nodeCrashed: (words, start) => (readCrashReason(words, start) === crashReasons.indexOf("command") ? "crash" : null),
 	nodePaused: () => "pause",
-	nodeSlowed: (words, start) => (factor(words, start) > 1_000 ? "slow processor" : null),
+	nodeSlowed: (words, start) => (readFactorMilli(words, start) > 1_000 ? "slow processor" : null),
 	clockStepped: () => "clock set",
-	clockDriftChanged: (words, start) => (drift(words, start) !== 0 ? "clock drift" : null),
+	clockDriftChanged: (words, start) => (readDriftPpm(words, start) !== 0 ? "clock drift" : null),
 	networkPartitioned: () => "partition",
-	linkCut: (words, start) => (direction(words, start) === 0 ? "cut link" : "link cut one way"),
+	linkCut: (words, start) => (readDirection(words, start) === 0 ? "cut link" : "link cut one way"),
 	linkClogged: () => "held messages",
-	messageDropped: (words, start) => lossNames[dropReason(words, start)] ?? null,
+	messageDropped: (words, start) => faultNameByDropReason[readDropReason(words, start)] ?? null,
 	messageDuplicated: () => "duplicate",
-	diskLost: (words, start) => (torn(words, start) > 0 ? "torn write" : "unsynced write lost"),
-	diskFailed: (words, start) => (diskFailure(words, start) === diskFailures.indexOf("readError") ? "read error" : null),
+	diskLost: (words, start) => (readTornCount(words, start) > 0 ? "torn write" : "unsynced write lost"),
+	diskFailed: (words, start) => (readDiskFailure(words, start) === diskFailures.indexOf("readError") ? "read error" : null),
 	diskWiped: () => "wiped disk",
 };
 

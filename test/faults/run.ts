@@ -101,7 +101,7 @@ export interface RunOptions {
 	readonly variation?: number;
 	readonly observers?: readonly EventObserver[];
 	/** Called at the end with the result of each invariant. */
-	readonly onVerdicts?: (verdicts: readonly InvariantResult[]) => void;
+	readonly onVerdicts?: (results: readonly InvariantResult[]) => void;
 }
 
 export function runUnderFaults(options: RunOptions): FaultRun {
@@ -119,11 +119,11 @@ export function runUnderFaults(options: RunOptions): FaultRun {
 	for (const line of healCommands(kernel, faults)) kernel.command(line);
 	kernel.advance({ untilUs: plan.untilUs });
 	const inspect = (node: string, service: string): Inspection => (kernel.inspect(nodeIndex(plan, node))?.[service] ?? {}) as Inspection;
-	const verdicts = invariants.verdicts();
-	options.onVerdicts?.(verdicts);
+	const invariantResults = invariants.verdicts();
+	options.onVerdicts?.(invariantResults);
 	const problems = [
 		...facts.failures.filter((failure) => cluster.isExpected?.(failure) !== true),
-		...verdicts.flatMap(({ name, violation }) =>
+		...invariantResults.flatMap(({ name, violation }) =>
 			violation === null || cluster.waivedInvariants?.includes(name) === true ? [] : [`${name}: ${violation.what}`],
 		),
 		...(cluster.problemsIn?.({ facts, inspect }) ?? []),

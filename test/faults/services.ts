@@ -49,8 +49,8 @@ const noGuarantees = "has no guarantees that faults could violate";
 /** Reasons for skipping, by service name. */
 export const servicesNotTested: { readonly [service: string]: string } = {
 	chatter: noGuarantees,
-	crowd: "measures how a website does under faults",
-	drives: "measures how much data a year of failed drives costs; src/os/drives compares it with the theory",
+	crowd: "is a load generator that only measures availability and latency",
+	drives: "measures data loss over a year of drive failures; tests in src/os/drives compare it with the theory",
 	"drives-coordinator": "see drives",
 	echo: noGuarantees,
 	misbehaving: "fails on purpose",

@@ -28,9 +28,9 @@ const syncedId = kindId("diskSynced");
 const crashedId = kindId("nodeCrashed");
 const lostId = kindId("diskLost");
 const wipedId = kindId("diskWiped");
-const sentTo = offsetOf("messageSent", "to");
-const writtenDrive = offsetOf("diskWritten", "drive");
-const syncedDrive = offsetOf("diskSynced", "drive");
+const sentToOffset = offsetOf("messageSent", "to");
+const writtenDriveOffset = offsetOf("diskWritten", "drive");
+const syncedDriveOffset = offsetOf("diskSynced", "drive");
 
 interface Disk {
 	/** Drives with writes that are not synced. */
@@ -45,7 +45,7 @@ export class TriggerWatch implements EventObserver {
 	readonly kindIds: ReadonlySet<number> = new Set([sentId, writtenId, syncedId, crashedId, lostId, wipedId]);
 	readonly #disks = new Map<number, Disk>();
 	#matches: ((trigger: Trigger) => boolean) | null = null;
-	#found: Trigger | null = null;
+	#matched: Trigger | null = null;
 	/** Whether the most recently crashed node had sent messages while it had unsynced writes. */
 	#hadSentBeforeSync = false;
 	/** Called when an event matches the predicate given to `waitFor`. */
@@ -55,14 +55,14 @@ export class TriggerWatch implements EventObserver {
 
 	waitFor(matches: ((trigger: Trigger) => boolean) | null): void {
 		this.#matches = matches;
-		this.#found = null;
+		this.#matched = null;
 	}
 
 	get found(): Trigger | null {
-		return this.#found;
+		return this.#matched;
 	}
 
-	#diskOf(node: number): Disk {
+	#getOrCreateDisk(node: number): Disk {
 		let disk = this.#disks.get(node);
 		if (disk === undefined) {
 			disk = { unsynced: new Set(), receivers: new Set(), hasSentBeforeSync: false, hasSynced: false };
@@ -73,14 +73,14 @@ export class TriggerWatch implements EventObserver {
 
 	onEvent(words: Int32Array, start: number): void {
 		const node = words[start + recordNodeWord] as number;
-		const disk = this.#diskOf(node);
+		const disk = this.#getOrCreateDisk(node);
 		switch (words[start]) {
 			case writtenId:
-				disk.unsynced.add(words[start + writtenDrive] as number);
+				disk.unsynced.add(words[start + writtenDriveOffset] as number);
 				this.#check("written", node);
 				return;
 			case syncedId:
-				disk.unsynced.delete(words[start + syncedDrive] as number);
+				disk.unsynced.delete(words[start + syncedDriveOffset] as number);
 				disk.receivers.clear();
 				disk.hasSentBeforeSync = false;
 				disk.hasSynced = true;
@@ -97,7 +97,7 @@ export class TriggerWatch implements EventObserver {
 				this.onDataLost();
 				return;
 			case sentId:
-				this.#onSent(disk, node, words[start + sentTo] as number);
+				this.#onSent(disk, node, words[start + sentToOffset] as number);
 				return;
 		}
 	}
@@ -113,10 +113,10 @@ export class TriggerWatch implements EventObserver {
 	}
 
 	#check(kind: TriggerKind, node: number, receiver = -1): void {
-		if (this.#found !== null || this.#matches === null) return;
+		if (this.#matched !== null || this.#matches === null) return;
 		const trigger = { kind, node, receiver };
 		if (!this.#matches(trigger)) return;
-		this.#found = trigger;
+		this.#matched = trigger;
 		this.onFound();
 	}
 }

@@ -9,7 +9,7 @@ import { Kernel, type RecordedCommand } from "../../src/core/kernel.ts";
 import { chatter } from "../../src/os/chatter/chatter.ts";
 import { type RandomLab, randomLab } from "../support/random-lab.ts";
 
-const cases = Number(process.env.QUORATE_CASES ?? 200);
+const caseCount = Number(process.env.QUORATE_CASES ?? 200);
 const registry = new Map([[chatter.name, chatter]]);
 
 function inlineKernel({ plan, seed }: RandomLab, commands: readonly RecordedCommand[] = []): Kernel {
@@ -20,7 +20,7 @@ function fingerprint(kernel: Kernel): string {
 	return `${kernel.log.eventCount} ${kernel.log.digest()}`;
 }
 
-function wholeRun(lab: RandomLab): string {
+function runAtOnce(lab: RandomLab): string {
 	const kernel = inlineKernel(lab);
 	kernel.advance({ untilUs: lab.plan.untilUs });
 	return fingerprint(kernel);
@@ -29,20 +29,20 @@ function wholeRun(lab: RandomLab): string {
 test("the same lab and seed give the same digest when run at once, in slices or step by step", () => {
 	fc.assert(
 		fc.property(randomLab(6), fc.integer({ min: 1, max: 7_000 }), (lab, sliceUs) => {
-			const whole = wholeRun(lab);
-			expect(wholeRun(lab)).toBe(whole);
+			const expected = runAtOnce(lab);
+			expect(runAtOnce(lab)).toBe(expected);
 
 			const sliced = inlineKernel(lab);
 			for (let us = 0; us < lab.plan.untilUs; us += sliceUs) sliced.advance({ untilUs: us });
 			sliced.advance({ untilUs: lab.plan.untilUs });
-			expect(fingerprint(sliced)).toBe(whole);
+			expect(fingerprint(sliced)).toBe(expected);
 
 			const stepped = inlineKernel(lab);
 			for (let steps = 0; steps < 500; steps++) stepped.step(lab.plan.untilUs);
 			stepped.advance({ untilUs: lab.plan.untilUs });
-			expect(fingerprint(stepped)).toBe(whole);
+			expect(fingerprint(stepped)).toBe(expected);
 		}),
-		{ numRuns: cases, seed: 20_261 },
+		{ numRuns: caseCount, seed: 20_261 },
 	);
 });
 
@@ -65,6 +65,6 @@ test("a run with interactive commands replays from its recorded commands", () =>
 				expect(fingerprint(replay)).toBe(fingerprint(live));
 			},
 		),
-		{ numRuns: Math.ceil(cases / 4), seed: 20_262 },
+		{ numRuns: Math.ceil(caseCount / 4), seed: 20_262 },
 	);
 });

@@ -14,10 +14,10 @@ import { registry } from "../../src/os/registry.ts";
 import { builtGroupThread, builtThreads } from "../support/built-threads.ts";
 import { type RandomLab, randomLab } from "../support/random-lab.ts";
 
-const cases = Number(process.env.QUORATE_CASES ?? 15);
-const timeoutMs = 300_000 + cases * 3_000;
+const caseCount = Number(process.env.QUORATE_CASES ?? 15);
+const timeoutMs = 300_000 + caseCount * 3_000;
 
-function run({ plan, seed }: RandomLab, executor: Executor, sliceUs = plan.untilUs): string {
+function runToFingerprint({ plan, seed }: RandomLab, executor: Executor, sliceUs = plan.untilUs): string {
 	const kernel = new Kernel({ plan, seed, executor });
 	for (let us = sliceUs; us < plan.untilUs; us += sliceUs) kernel.advance({ untilUs: us });
 	kernel.advance({ untilUs: plan.untilUs });
@@ -34,11 +34,11 @@ test(
 		await fc.assert(
 			fc.asyncProperty(randomLab(4), ringBytes, ringBytes, fc.integer({ min: 5_000, max: 250_000 }), async (lab, inboxBytes, outboxBytes, sliceUs) => {
 				const threads = new ThreadsExecutor({ files: builtThreads, inboxBytes, outboxBytes });
-				const threaded = run(lab, threads, sliceUs);
+				const threaded = runToFingerprint(lab, threads, sliceUs);
 				await threads.closed;
-				expect(threaded).toBe(run(lab, new InlineExecutor(registry)));
+				expect(threaded).toBe(runToFingerprint(lab, new InlineExecutor(registry)));
 			}),
-			{ numRuns: cases, seed: 20_263 },
+			{ numRuns: caseCount, seed: 20_263 },
 		);
 	},
 	timeoutMs,
@@ -60,11 +60,11 @@ test(
 						progressMemory: HandlerProgress.memoryFor(groupsMax),
 						heapMb: 64,
 					};
-					const grouped = run(lab, new GroupsExecutor({ ...options, groupsMax, ringBytes: bytes }), sliceUs);
-					expect(grouped).toBe(run(lab, new InlineExecutor(registry)));
+					const grouped = runToFingerprint(lab, new GroupsExecutor({ ...options, groupsMax, ringBytes: bytes }), sliceUs);
+					expect(grouped).toBe(runToFingerprint(lab, new InlineExecutor(registry)));
 				},
 			),
-			{ numRuns: Math.ceil(cases / 4), seed: 20_264 },
+			{ numRuns: Math.ceil(caseCount / 4), seed: 20_264 },
 		);
 	},
 	timeoutMs,

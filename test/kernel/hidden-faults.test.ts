@@ -15,9 +15,9 @@ import { labPlan } from "../support/lab-run.ts";
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 
-const line = "6s to 10s crash one of web-* db-*";
-const plan = labPlan("shopping-cart", { variant: "no-faults", story: [line] });
-const kernelOf = (seed: number): Kernel => new Kernel({ plan, seed, executor: new InlineExecutor(registry) });
+const hiddenFaultCommand = "6s to 10s crash one of web-* db-*";
+const plan = labPlan("shopping-cart", { variant: "no-faults", story: [hiddenFaultCommand] });
+const createKernel = (seed: number): Kernel => new Kernel({ plan, seed, executor: new InlineExecutor(registry) });
 
 test("the plan lists the candidates but not the outcome", () => {
 	expect(plan.story).toEqual([]);
@@ -32,7 +32,7 @@ test("a lesson can refer to hiddenFault only if the run has one", () => {
 });
 
 test("seeds choose every node, and times in the whole range", () => {
-	const faults = Array.from({ length: 200 }, (_, seed) => kernelOf(seed).story[0] ?? { atUs: 0, line: "" });
+	const faults = Array.from({ length: 200 }, (_, seed) => createKernel(seed).story[0] ?? { atUs: 0, line: "" });
 	expect([...new Set(faults.map((command) => command.line))].sort()).toEqual(
 		["db-1", "db-2", "db-3", "web-1", "web-2", "web-3"].map((node) => `crash ${node}`),
 	);
@@ -43,7 +43,7 @@ test("seeds choose every node, and times in the whole range", () => {
 });
 
 test("an expression gives the node and the time only after the fault", () => {
-	const kernel = kernelOf(3);
+	const kernel = createKernel(3);
 	const [{ atUs, line: command } = { atUs: 0, line: "" }] = kernel.story;
 	const node = command.replace("crash ", "");
 	const other = node === "web-1" ? "web-2" : "web-1";
@@ -63,7 +63,7 @@ test("an expression gives the node and the time only after the fault", () => {
 test("a recorded run verifies and has a re-run command, even when the fault had no effect", async () => {
 	const file = folder.file("hidden.quorate");
 	// All web servers are already down when the second hidden fault hits one.
-	const lines = ["--at", line, "--at", "1s crash web-*", "--at", "2s to 3s crash one of web-*"];
+	const lines = ["--at", hiddenFaultCommand, "--at", "1s crash web-*", "--at", "2s to 3s crash one of web-*"];
 	const run = await quorate(["run", "shopping-cart", "--variant", "no-faults", "--until", "12s", "--seed", "5", ...lines, "--save", file]);
 	expect(run.err).toBe("");
 	const session = openSession(file);

@@ -10,7 +10,7 @@ import { chatter } from "../../src/os/chatter/chatter.ts";
 import { EventList } from "../support/event-list.ts";
 import { type RandomLab, randomLab } from "../support/random-lab.ts";
 
-const cases = Number(process.env.QUORATE_CASES ?? 60);
+const caseCount = Number(process.env.QUORATE_CASES ?? 60);
 const registry = new Map([[chatter.name, chatter]]);
 
 function inlineKernel({ plan, seed }: RandomLab, commands: readonly RecordedCommand[] = []): { readonly kernel: Kernel; readonly list: EventList } {
@@ -32,12 +32,12 @@ const randomAction = fc.record({
 	settles: fc.boolean(),
 });
 
-function commandOf(
+function buildCommand(
 	{ kernel }: { readonly kernel: Kernel },
 	{ flight, delayUs, line }: { flight: number | null; delayUs: number | null; line: string },
 ): string {
-	const flights = kernel.inFlight();
-	const chosen = flight === null ? undefined : flights[flight % Math.max(1, flights.length)];
+	const inFlight = kernel.inFlight();
+	const chosen = flight === null ? undefined : inFlight[flight % Math.max(1, inFlight.length)];
 	if (chosen === undefined) return line;
 	return delayUs === null ? `drop n${chosen.from}#${chosen.sequence}` : `delay n${chosen.from}#${chosen.sequence} ${delayUs}us`;
 }
@@ -51,7 +51,7 @@ test("commands to a paused run, including those on in-flight messages, replay fr
 			for (const action of actions) {
 				live.kernel.advance({ untilUs: Math.min(untilUs, live.kernel.nowUs + action.waitUs) });
 				for (let i = 0; i < action.steps; i++) live.kernel.step(untilUs);
-				const { atUs } = live.kernel.command(commandOf(live, action));
+				const { atUs } = live.kernel.command(buildCommand(live, action));
 				if (!action.settles || atUs >= untilUs) continue;
 				live.kernel.applyDueCommands();
 				const last = live.list.events.filter(({ kind }) => kind === "commandApplied" || kind === "commandRefused").at(-1);
@@ -63,9 +63,9 @@ test("commands to a paused run, including those on in-flight messages, replay fr
 			replay.kernel.advance({ untilUs });
 			expect(fingerprint(replay.kernel)).toBe(fingerprint(live.kernel));
 		}),
-		{ numRuns: cases, seed: 20_271 },
+		{ numRuns: caseCount, seed: 20_271 },
 	);
-	expect(counts.applied).toBeGreaterThan(cases / 4);
+	expect(counts.applied).toBeGreaterThan(caseCount / 4);
 });
 
 test("a dropped message is never delivered, and a delayed one arrives later by the delay", () => {
@@ -73,10 +73,10 @@ test("a dropped message is never delivered, and a delayed one arrives later by t
 		fc.property(randomLab(4), fc.nat(40_000), fc.nat(50), fc.option(fc.integer({ min: 1, max: 30_000 })), (lab, waitUs, pick, delayUs) => {
 			const { kernel, list } = inlineKernel(lab);
 			kernel.advance({ untilUs: waitUs });
-			const flights = kernel.inFlight();
-			const chosen = flights[pick % Math.max(1, flights.length)];
+			const inFlight = kernel.inFlight();
+			const chosen = inFlight[pick % Math.max(1, inFlight.length)];
 			if (chosen === undefined) return;
-			const copies = flights.filter(({ from, sequence }) => from === chosen.from && sequence === chosen.sequence);
+			const copies = inFlight.filter(({ from, sequence }) => from === chosen.from && sequence === chosen.sequence);
 			kernel.command(delayUs === null ? `drop n${chosen.from}#${chosen.sequence}` : `delay n${chosen.from}#${chosen.sequence} ${delayUs}us`);
 			const before = list.events.length;
 			kernel.applyDueCommands();
@@ -88,9 +88,9 @@ test("a dropped message is never delivered, and a delayed one arrives later by t
 				return;
 			}
 			expect(dropped).toEqual([]);
-			const arrivals = (messages: typeof flights): number[] => messages.map(({ arrivesUs }) => arrivesUs).sort((a, b) => a - b);
+			const arrivals = (messages: typeof inFlight): number[] => messages.map(({ arrivesUs }) => arrivesUs).sort((a, b) => a - b);
 			expect(arrivals(remaining)).toEqual(arrivals(copies.map((copy) => ({ ...copy, arrivesUs: copy.arrivesUs + delayUs }))));
 		}),
-		{ numRuns: cases, seed: 20_272 },
+		{ numRuns: caseCount, seed: 20_272 },
 	);
 });

@@ -50,12 +50,12 @@ function measure(plan: Plan, { seed, hops, cores }: { readonly seed: number; rea
 	kernel.advance({ untilUs: plan.untilUs });
 	const visits = collector.visits.sort((a, b) => a.startedUs - b.startedUs);
 	// Discard the warm-up.
-	const counted = visits.slice(Math.floor(visits.length / 5));
-	const fromUs = (counted[0] as Interval).startedUs;
-	const toUs = (counted.at(-1) as Interval).startedUs;
+	const steadyStateVisits = visits.slice(Math.floor(visits.length / 5));
+	const fromUs = (steadyStateVisits[0] as Interval).startedUs;
+	const toUs = (steadyStateVisits.at(-1) as Interval).startedUs;
 	const busyUs = collector.work.reduce((sum, interval) => sum + Math.max(0, Math.min(toUs, interval.finishedUs) - Math.max(fromUs, interval.startedUs)), 0);
 	const mean = (list: readonly Interval[]): number => list.reduce((sum, { startedUs, finishedUs }) => sum + finishedUs - startedUs, 0) / list.length;
-	return { load: busyUs / (cores * (toUs - fromUs)), sojournUs: mean(counted) - 2 * hops * linkUs, workUs: mean(collector.work) };
+	return { load: busyUs / (cores * (toUs - fromUs)), sojournUs: mean(steadyStateVisits) - 2 * hops * linkUs, workUs: mean(collector.work) };
 }
 
 /** Measures a balancer with 100 servers and exponential service times with a mean of 1 s. */
@@ -88,7 +88,7 @@ function measureBalancer({
  * Mean sojourn time, in mean service times, with infinitely many servers when each visitor joins the shorter of two random queues.
  * @source Mitzenmacher, IEEE TPDS 12:10 (2001), the supermarket model: sum over i of load^(2^i - 2)
  */
-function supermarket(load: number): number {
+function supermarketSojourn(load: number): number {
 	let sum = 0;
 	for (let i = 1; i <= 12; i++) sum += load ** (2 ** i - 2);
 	return sum;
@@ -114,7 +114,7 @@ describe("a hundred servers", () => {
 	])("with two choices at load %d match the supermarket model within %d", (load, tolerance) => {
 		const { sojournUs, load: measuredLoad } = measureBalancer({ load, visitors: 30_000, balancer: { algorithm: "power-of-two" } });
 		expect(Math.abs(measuredLoad - load)).toBeLessThan(0.015);
-		expect(Math.abs(sojournUs / second / supermarket(measuredLoad) - 1)).toBeLessThan(tolerance);
+		expect(Math.abs(sojournUs / second / supermarketSojourn(measuredLoad) - 1)).toBeLessThan(tolerance);
 	});
 
 	test("with one choice at load 0.7 have more than twice the sojourn time", () => {
@@ -123,7 +123,7 @@ describe("a hundred servers", () => {
 			visitors: 15_000,
 			balancer: { algorithm: "consistent-hash", hashBy: "visitor", loadFactor: "off" },
 		});
-		expect(sojournUs / second).toBeGreaterThan(2 * supermarket(load));
+		expect(sojournUs / second).toBeGreaterThan(2 * supermarketSojourn(load));
 	});
 });
 
@@ -151,5 +151,5 @@ test("the formulas give the published values", () => {
 	expect(erlangWait(1, 0.8)).toBeCloseTo(4, 9);
 	expect(erlangWait(2, 0.8)).toBeCloseTo(16 / 9, 9);
 	// Mitzenmacher's table 1, prediction for two choices.
-	expect([0.5, 0.7, 0.9, 0.95].map((load) => supermarket(load).toFixed(4))).toEqual(["1.2657", "1.6145", "2.6141", "3.3830"]);
+	expect([0.5, 0.7, 0.9, 0.95].map((load) => supermarketSojourn(load).toFixed(4))).toEqual(["1.2657", "1.6145", "2.6141", "3.3830"]);
 });

@@ -36,14 +36,14 @@ const tally = new FaultTally();
 const tested = new Set<string>();
 /** Invariants that were decided in at least one run. */
 const decided = new Set<string>();
-function onVerdicts(verdicts: readonly InvariantResult[]): void {
-	for (const { name, undecided } of verdicts) if (undecided === "") decided.add(name);
+function onVerdicts(results: readonly InvariantResult[]): void {
+	for (const { name, undecided } of results) if (undecided === "") decided.add(name);
 }
 
-test.each(servicesUnderTest)("$name keeps its invariants under faults", (service) => {
+test.each(servicesUnderTest)("$name violates no invariant under faults", (service) => {
 	const failures: string[] = [];
 	for (let seed = 1; seed <= (seedCounts[service.name] ?? defaultSeedCount); seed++) {
-		for (const { services } of service.cluster(seed).plan.nodes) for (const running of services) tested.add(running.service);
+		for (const { services } of service.cluster(seed).plan.nodes) for (const servicePlan of services) tested.add(servicePlan.service);
 		const failure = search(service, seed, { observers: [tally], onVerdicts });
 		if (failure !== null) failures.push(`${failure.problems.join(", ")}\n${reproCommand(service.name, shrink(service, failure))}`);
 	}
@@ -51,8 +51,8 @@ test.each(servicesUnderTest)("$name keeps its invariants under faults", (service
 });
 
 test("each service is either tested or listed with a reason", () => {
-	const wrong = [...registry.keys()].filter((service) => tested.has(service) === service in servicesNotTested);
-	expect(wrong, "Add a cluster to test/faults/services.ts, or the reason why there is none").toEqual([]);
+	const misclassified = [...registry.keys()].filter((service) => tested.has(service) === service in servicesNotTested);
+	expect(misclassified, "Add a cluster to test/faults/services.ts, or the reason why there is none").toEqual([]);
 });
 
 test("each invariant was decided in at least one run", () => {

@@ -9,13 +9,13 @@ const second = 1_000_000;
 function run(lines: Scenario, lab: FilesLab = {}) {
 	let list: EventList | undefined;
 	const story = [...lines.map(([atUs, line]) => [atUs, `ask user ${JSON.stringify(line)}`] as const), ...(lab.story ?? [])].sort(([a], [b]) => a - b);
-	const done = runFiles({ untilUs: 8 * second, ...lab, story }, 5, (plan) => {
+	const filesRun = runFiles({ untilUs: 8 * second, ...lab, story }, 5, (plan) => {
 		list = new EventList(plan);
 		return list;
 	});
 	const events = list as EventList;
-	expect(violationsOf(done)).toEqual([]);
-	return { run: done, events, answers: events.of("answered", "user").map(({ body }) => String(body)) };
+	expect(violationsOf(filesRun)).toEqual([]);
+	return { run: filesRun, events, answers: events.of("answered", "user").map(({ body }) => String(body)) };
 }
 
 interface BlockMove {
@@ -26,7 +26,7 @@ interface BlockMove {
 	readonly isFinished: boolean;
 }
 
-function movesOf(events: EventList): readonly BlockMove[] {
+function readBlockMoves(events: EventList): readonly BlockMove[] {
 	return events
 		.of("factStated")
 		.filter(({ fields }) => fields.name === "files.moving")
@@ -38,15 +38,15 @@ function movesOf(events: EventList): readonly BlockMove[] {
 
 /** The peak number of concurrent repairs, in total and per node. */
 function peakRepairs(events: EventList): { readonly total: number; readonly perNode: number } {
-	const open = new Map<string, readonly string[]>();
+	const activeMoves = new Map<string, readonly string[]>();
 	let total = 0;
 	let perNode = 0;
-	for (const { machine, part, from, isFinished } of movesOf(events)) {
-		if (isFinished) open.delete(`${machine} ${part}`);
-		else open.set(`${machine} ${part}`, [machine, ...from]);
-		total = Math.max(total, open.size);
+	for (const { machine, part, from, isFinished } of readBlockMoves(events)) {
+		if (isFinished) activeMoves.delete(`${machine} ${part}`);
+		else activeMoves.set(`${machine} ${part}`, [machine, ...from]);
+		total = Math.max(total, activeMoves.size);
 		const loads = new Map<string, number>();
-		for (const name of [...open.values()].flat()) loads.set(name, (loads.get(name) ?? 0) + 1);
+		for (const name of [...activeMoves.values()].flat()) loads.set(name, (loads.get(name) ?? 0) + 1);
 		perNode = Math.max(perNode, ...loads.values());
 	}
 	return { total, perNode };
@@ -67,10 +67,10 @@ describe("a save", () => {
 
 	test("is acknowledged only after all nodes of the pipeline have it on a synced drive", () => {
 		const { events } = run([[2 * second, "save a 4KB"]]);
-		const held = events.of("factStated").filter(({ fields }) => fields.name === "files.held");
+		const storedFacts = events.of("factStated").filter(({ fields }) => fields.name === "files.held");
 		const answeredUs = events.of("answered", "user")[0]?.atUs ?? 0;
-		expect(new Set(held.map(({ node }) => node)).size).toBe(3);
-		for (const { node, atUs } of held) {
+		expect(new Set(storedFacts.map(({ node }) => node)).size).toBe(3);
+		for (const { node, atUs } of storedFacts) {
 			expect(atUs).toBeLessThan(answeredUs);
 			expect(events.of("diskSynced", node).some((synced) => synced.atUs <= atUs && synced.atUs > 2 * second)).toBe(true);
 		}
@@ -93,17 +93,17 @@ describe("repairs", () => {
 	const twoNodesCrash = { machines: 6, untilUs: 12 * second, story: [[4 * second, "crash m1 m2"]] as Scenario };
 
 	test("are limited in number: in total, and for one node", () => {
-		const narrow = run([[2 * second, "save a 120KB"]], { ...twoNodesCrash, steward: { repairsMax: 2, repairsEach: 1 } });
-		expect(peakRepairs(narrow.events)).toEqual({ total: 2, perNode: 1 });
-		const wide = run([[2 * second, "save a 120KB"]], { ...twoNodesCrash, steward: { repairsMax: 8, repairsEach: 4 } });
-		expect(peakRepairs(wide.events).total).toBeGreaterThan(2);
-		expect(peakRepairs(wide.events).total).toBeLessThanOrEqual(8);
+		const tightLimits = run([[2 * second, "save a 120KB"]], { ...twoNodesCrash, steward: { repairsMax: 2, repairsEach: 1 } });
+		expect(peakRepairs(tightLimits.events)).toEqual({ total: 2, perNode: 1 });
+		const looseLimits = run([[2 * second, "save a 120KB"]], { ...twoNodesCrash, steward: { repairsMax: 8, repairsEach: 4 } });
+		expect(peakRepairs(looseLimits.events).total).toBeGreaterThan(2);
+		expect(peakRepairs(looseLimits.events).total).toBeLessThanOrEqual(8);
 	});
 
 	test("use no more bandwidth than allowed", () => {
 		const meanRepairUs = (steward: FilesLab["steward"]): number => {
 			const { events } = run([[2 * second, "save a 80KB"]], { ...twoNodesCrash, untilUs: 20 * second, steward: { repairsMax: 1, repairsEach: 1, ...steward } });
-			const moves = movesOf(events);
+			const moves = readBlockMoves(events);
 			const repairCount = moves.filter(({ isFinished }) => !isFinished).length;
 			expect(repairCount).toBeGreaterThan(5);
 			return ((moves.at(-1)?.atUs ?? 0) - (moves[0]?.atUs ?? 0)) / repairCount;
@@ -121,16 +121,16 @@ describe("repairs", () => {
 			],
 			{ ...twoNodesCrash, untilUs: 16 * second, steward: { repairsMax: 1, repairsEach: 1 } },
 		);
-		const order = movesOf(events)
+		const order = readBlockMoves(events)
 			.filter(({ isFinished }) => !isFinished)
 			.map(({ part }) => part.split("/")[0] as string);
-		const [many, few] = [
+		const [fourCopyFileId, twoCopyFileId] = [
 			...new Set(
 				events.of("factStated").flatMap(({ fields, body }) => (fields.name === "files.held" ? [String((body as { key: string }).key).split("/")[0]] : [])),
 			),
 		];
-		expect(new Set(order)).toEqual(new Set([many, few]));
-		expect(order.lastIndexOf(few as string)).toBeLessThan(order.indexOf(many as string));
+		expect(new Set(order)).toEqual(new Set([fourCopyFileId, twoCopyFileId]));
+		expect(order.lastIndexOf(twoCopyFileId as string)).toBeLessThan(order.indexOf(fourCopyFileId as string));
 	});
 });
 
@@ -152,15 +152,15 @@ test("a drained node can be switched off, and no block is ever under-replicated"
 	);
 	expect(answers[1]).toContain("exactly as it was saved");
 	expect(answers[2]).not.toMatch(/m1 drive \d \(/);
-	const healths = events.of("factStated").filter(({ fields, atUs }) => fields.name === "files.health" && atUs > 3 * second);
+	const healthFacts = events.of("factStated").filter(({ fields, atUs }) => fields.name === "files.health" && atUs > 3 * second);
 	expect(
-		healths.filter(({ body }) => (body as { readonly standing?: number }).standing !== undefined && (body as { readonly standing: number }).standing < 3),
+		healthFacts.filter(({ body }) => (body as { readonly standing?: number }).standing !== undefined && (body as { readonly standing: number }).standing < 3),
 	).toEqual([]);
 });
 
 test("copies are rebalanced automatically if disk usage differs too much", () => {
-	const usedBy = (rebalanceAbove: number): readonly number[] => {
-		const { run: done } = run([[2 * second, "save a 200KB"]], {
+	const usageRatios = (rebalanceAbove: number): readonly number[] => {
+		const { run: filesRun } = run([[2 * second, "save a 200KB"]], {
 			untilUs: 14 * second,
 			capacityBytes: 300_000,
 			drives: 1,
@@ -170,11 +170,11 @@ test("copies are rebalanced automatically if disk usage differs too much", () =>
 				[4 * second, "restart m1"],
 			],
 		});
-		return ["m1", "m4"].map((machine) => ((done.inspect(machine, "files-blocks").drives as readonly { readonly used: number }[])[0]?.used ?? 0) / 300_000);
+		return ["m1", "m4"].map((machine) => ((filesRun.inspect(machine, "files-blocks").drives as readonly { readonly used: number }[])[0]?.used ?? 0) / 300_000);
 	};
-	const [usedM1 = 0, usedM4 = 1] = usedBy(0.2);
+	const [usedM1 = 0, usedM4 = 1] = usageRatios(0.2);
 	expect(Math.abs(usedM1 - usedM4)).toBeLessThan(0.25);
-	expect(usedBy(1)[0]).toBeLessThan(0.05);
+	expect(usageRatios(1)[0]).toBeLessThan(0.05);
 });
 
 test("a photo is stored in Texas, Ireland and Tokyo, and can be opened after any two of them have failed, in any order", () => {

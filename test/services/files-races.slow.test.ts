@@ -1,8 +1,7 @@
 /**
  * Races in the file system: crashes during a save, a writer that returns too late, a delete during a write, and a slow node that is
  * considered dead. Each is tried at many timings. Invariants are checked on every fact, and at the end names, blocks, copies and
- * used
- * space must agree.
+ * used space must agree.
  */
 import { expect, test } from "vitest";
 import { keys } from "../../src/os/files/records.ts";
@@ -12,11 +11,11 @@ import { entriesWithPrefix } from "../support/probe.ts";
 import { type LaptopOptions, type LaptopRun, typeAtLaptops } from "../support/two-laptops.ts";
 
 const second = 1_000_000;
-/** Copies of the file that every run checks: two blocks with three copies each. */
-const preciousCopies = 6;
+/** Block replicas of the canary file that every run saves: two blocks with three copies each. */
+const canaryCopies = 6;
 
-function runLines(lines: Scenario, typed: LaptopOptions): LaptopRun {
-	const run = typeAtLaptops(lines, typed);
+function runLines(lines: Scenario, options: LaptopOptions): LaptopRun {
+	const run = typeAtLaptops(lines, options);
 	expect(findInconsistencies(run.entries)).toEqual([]);
 	return run;
 }
@@ -71,13 +70,13 @@ test("a writer that returns after its reservation has expired changes nothing", 
 				],
 			},
 		);
-		const [late, saved = "", opened] = run.answers;
-		expect(late).toMatch(
+		const [lateSave, saved = "", opened] = run.answers;
+		expect(lateSave).toMatch(
 			/^the reservation of report.txt expired|^report.txt is saved \(200.0 KB|^only \d nodes? stored block \d+ in time|did not answer in time/,
 		);
 		expect(saved).toMatch(/^report.txt is saved \(1.0 KB, 3 of 3 copies/);
 		expect(opened).toBe(saved.replace(/ is saved \((.*), 3 of 3 copies, checksum (.*)\)/, ": $1, exactly as it was saved (checksum $2)"));
-		expect(run.copies).toBe(preciousCopies + 3);
+		expect(run.copies).toBe(canaryCopies + 3);
 	}
 });
 
@@ -122,7 +121,7 @@ test("a slow node that is replaced during a save leaves no unknown copy", () => 
 		expect(run.answers[0]).toMatch(/^report.txt is saved/);
 		expect(run.answers[1]).toMatch(/exactly as it was saved/);
 		expect(run.copies).toBe(listedCopies(run));
-		expect(run.copies).toBe(preciousCopies + 45);
+		expect(run.copies).toBe(canaryCopies + 45);
 	}
 });
 
@@ -140,6 +139,6 @@ test("if another steward takes over at any time during repairs, each block gets 
 			],
 		});
 		expect(run.copies).toBe(listedCopies(run));
-		expect(run.copies).toBe(preciousCopies + 30);
+		expect(run.copies).toBe(canaryCopies + 30);
 	}
 });

@@ -91,7 +91,7 @@ describe("a user", () => {
 		]);
 	});
 
-	test("opens a coded file without three of nine nodes", () => {
+	test("opens an erasure-coded file while three of nine nodes are down", () => {
 		const { answers, run } = runLines(
 			[
 				[2 * second, "save a 40KB --layout rs-6-3"],
@@ -147,14 +147,14 @@ describe("a user", () => {
 	});
 
 	test("can continue after a crash of any single database server", () => {
-		for (const dead of ["k1", "k2", "k3"]) {
+		for (const crashedNode of ["k1", "k2", "k3"]) {
 			const { answers, run } = runLines(
 				[
 					[2 * second, "save a 8KB"],
 					[3.001 * second, "open a"],
 					[4 * second, "save b 8KB"],
 				],
-				{ story: [[3 * second, `crash ${dead}`]] },
+				{ story: [[3 * second, `crash ${crashedNode}`]] },
 			);
 			expect(answers[1]).toContain("exactly as it was saved");
 			expect(answers[2]).toContain("b is saved");
@@ -164,8 +164,8 @@ describe("a user", () => {
 });
 
 test("`whereis` answers at any time, with nodes, drives and blocks", () => {
-	const asks = Array.from({ length: 44 }, (_, i) => [2_030_000 + i * 220_000, "whereis a"] as const);
-	const { answers } = runLines([[2 * second, "save a 200KB"], ...asks, [11.7 * second, "save none 0"], [12 * second, "whereis none"]], {
+	const whereisCommands = Array.from({ length: 44 }, (_, i) => [2_030_000 + i * 220_000, "whereis a"] as const);
+	const { answers } = runLines([[2 * second, "save a 200KB"], ...whereisCommands, [11.7 * second, "save none 0"], [12 * second, "whereis none"]], {
 		machines: 4,
 		untilUs: 13 * second,
 		story: [
@@ -177,7 +177,7 @@ test("`whereis` answers at any time, with nodes, drives and blocks", () => {
 			[9.3 * second, "restart m1 m2 m3 m4"],
 		],
 	});
-	const kinds = [
+	const expectedPatterns = [
 		/^a is being saved; it has no location yet$/,
 		/bytes 0 to 4095 \(block [\d/-]+\): m\d drive \d \(\w+\); m\d drive \d \(\w+\); m\d drive \d \(\w+\)\n/,
 		/m1 drive \d \(\w+\), which does not answer/,
@@ -186,16 +186,16 @@ test("`whereis` answers at any time, with nodes, drives and blocks", () => {
 		/removed: a copy at m1, drive \d: it was missing after a restart of its node/,
 	];
 	const locations = answers.filter((answer) => answer.startsWith("a is stored:") || answer.startsWith("a is being saved"));
-	expect(locations).toHaveLength(asks.length);
+	expect(locations).toHaveLength(whereisCommands.length);
 	for (const answer of locations)
 		if (answer.startsWith("a is stored:"))
 			expect(answer).toMatch(/in 50 blocks, 3 copies of each:.*its name: in the shared database.*You do not need to know this/s);
-	expect(kinds.filter((kind) => !locations.some((answer) => kind.test(answer)))).toEqual([]);
+	expect(expectedPatterns.filter((pattern) => !locations.some((answer) => pattern.test(answer)))).toEqual([]);
 	expect(answers.at(-1)).toContain("in no block: the file is empty");
 });
 
-/** The state of blocks, as last published by a steward. */
-function healthOf(events: EventList): ReadonlyMap<string, { readonly state: string; readonly standing: number }> {
+/** Block health by block, as last published by a steward (metadata server). `standing` is the number of available replicas. */
+function readBlockHealth(events: EventList): ReadonlyMap<string, { readonly state: string; readonly standing: number }> {
 	const health = new Map();
 	for (const { fields, body } of events.of("factStated")) {
 		if (fields.name !== "files.health") continue;
@@ -225,7 +225,7 @@ describe("the steward", () => {
 		);
 		expect(answers[1]).not.toContain("which does not answer");
 		expect(answers[1]).toContain("its node did not answer for too long");
-		expect([...healthOf(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
+		expect([...readBlockHealth(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
 		expect(violationsOf(run)).toEqual([]);
 	});
 
@@ -252,7 +252,7 @@ describe("the steward", () => {
 		expect(violationsOf(run)).toEqual([]);
 	});
 
-	test("replaces corrupted copies before they are the last ones", () => {
+	test("replaces corrupted replicas while intact ones remain", () => {
 		const { answers, events, run } = runLines(
 			[
 				[2 * second, "save a 24KB"],
@@ -272,14 +272,14 @@ describe("the steward", () => {
 				.some(({ fields, body }) => fields.name === "files.held" && String((body as { why?: string }).why).includes("its data was corrupted")),
 		).toBe(true);
 		expect(answers[1]).toContain("exactly as it was saved");
-		expect([...healthOf(events).values()].every(({ state }) => state === "whole")).toBe(true);
+		expect([...readBlockHealth(events).values()].every(({ state }) => state === "whole")).toBe(true);
 		expect(violationsOf(run)).toEqual([]);
 	});
 
-	test("empties a node, and no block ever has too few copies", () => {
+	test("drains a node, and all blocks are fully replicated afterwards", () => {
 		const { events, run } = runLines([[2 * second, "save a 24KB"]], { story: [[3 * second, 'ask k1 "drain m1"']] });
 		expect(run.inspect("m1", "files-blocks").copies).toEqual([]);
-		expect([...healthOf(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
+		expect([...readBlockHealth(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
 		expect(violationsOf(run)).toEqual([]);
 	});
 
@@ -294,9 +294,9 @@ describe("the steward", () => {
 				[5 * second, 'ask k1 "rebalance"'],
 			],
 		});
-		const used = (machine: string) => ((run.inspect(machine, "files-blocks").drives as readonly { readonly used: number }[])[0]?.used ?? 0) / 300_000;
-		expect(used("m1")).toBeGreaterThan(0.2);
-		expect(Math.abs(used("m1") - used("m4"))).toBeLessThan(0.1);
+		const usageRatio = (machine: string) => ((run.inspect(machine, "files-blocks").drives as readonly { readonly used: number }[])[0]?.used ?? 0) / 300_000;
+		expect(usageRatio("m1")).toBeGreaterThan(0.2);
+		expect(Math.abs(usageRatio("m1") - usageRatio("m4"))).toBeLessThan(0.1);
 		expect(violationsOf(run)).toEqual([]);
 	});
 
@@ -322,14 +322,14 @@ describe("the steward", () => {
 	});
 });
 
-test("the replacement of a drive in a running node is detected, and its copies are made again", () => {
+test("the replacement of a drive in a running node is detected, and its blocks are re-replicated", () => {
 	const { events, run } = runLines([[2 * second, "save a 24KB"]], { story: [[3 * second, 'ask m1 "scrap 0"']] });
 	expect(String(events.of("answered", "m1")[0]?.body)).toBe("drive 0 was replaced by an empty one");
-	expect([...healthOf(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
+	expect([...readBlockHealth(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
 	expect(violationsOf(run)).toEqual([]);
 });
 
-test("a failed drive is distinguished from an empty one and not used, and its copies are made again on working drives", () => {
+test("a failed drive is distinguished from an empty one and not used, and its blocks are re-replicated to working drives", () => {
 	const { answers, events, run } = runLines(
 		[
 			[2 * second, "save a 24KB"],
@@ -341,12 +341,12 @@ test("a failed drive is distinguished from an empty one and not used, and its co
 	expect(answers[1]).toContain("b is saved (24.0 KB, 3 of 3 copies");
 	expect(answers[2]).not.toMatch(/m\d drive 0/);
 	expect(answers[2]).toContain("drive 0: the drive failed");
-	expect([...healthOf(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
+	expect([...readBlockHealth(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
 	expect(violationsOf(run)).toEqual([]);
 });
 
-test("a copy whose description cannot be read at first is not removed", () => {
-	const all = ["m1", "m2", "m3"];
+test("a replica whose metadata cannot be read at first is not removed", () => {
+	const machines = ["m1", "m2", "m3"];
 	const { answers, run } = runLines(
 		[
 			[2 * second, "save a 24KB --copies 1"],
@@ -355,7 +355,7 @@ test("a copy whose description cannot be read at first is not removed", () => {
 		{
 			machines: 3,
 			readErrorRatio: 0.9,
-			story: all.flatMap(
+			story: machines.flatMap(
 				(machine): Scenario => [
 					[3 * second, `crash ${machine}`],
 					[3.1 * second, `restart ${machine}`],

@@ -6,7 +6,7 @@ import { registry } from "../../src/os/registry.ts";
 type FactTuple = readonly [name: string, value: unknown, node?: string, atUs?: number];
 
 /** The message of the first violation, including violations found at the end of the run. */
-function violationOf(invariantName: string, facts: readonly FactTuple[]): string | null {
+function firstViolation(invariantName: string, facts: readonly FactTuple[]): string | null {
 	const invariants = [...registry.values()].flatMap(({ invariants: own }) => own ?? []);
 	const fold = invariants.find(({ name }) => name === invariantName)?.start();
 	if (fold === undefined) throw new Error(`unknown invariant ${invariantName}`);
@@ -49,21 +49,21 @@ describe("messages use the singular for one item", () => {
 		["quorum.nothingLost", [added("milk")], "1 of 1 acknowledged item is lost; the first one is milk of cart"],
 		["quorum.nothingLost", [added("milk"), added("eggs")], "2 of 2 acknowledged items are lost; the first one is milk of cart"],
 	] satisfies readonly (readonly [string, readonly FactTuple[], string])[])("%s", (name, facts, message) => {
-		expect(violationOf(name, facts)).toBe(message);
+		expect(firstViolation(name, facts)).toBe(message);
 	});
 });
 
 describe("messages use suitable units of time", () => {
-	const set = (timeUs: number): unknown => ({ timeUs, boundUs: 1_500, limitUs: 0, isSettled: true });
+	const clockSet = (timeUs: number): unknown => ({ timeUs, boundUs: 1_500, limitUs: 0, isSettled: true });
 	const effect: FactTuple = ["jobs.effect", { job: "j", step: 1, count: 1 }];
 
 	test.each([
-		["time.boundKept", [["time.set", set(4_000_000)]], "the clock of a differs from the server's by 80ms, its bound was 1.5ms"],
+		["time.boundKept", [["time.set", clockSet(4_000_000)]], "the clock of a differs from the server's by 80ms, its bound was 1.5ms"],
 		[
 			"time.skewLimited",
 			[
-				["time.set", set(3_920_000)],
-				["time.set", set(3_920_250), "b"],
+				["time.set", clockSet(3_920_000)],
+				["time.set", clockSet(3_920_250), "b"],
 			],
 			"the clocks differ by 250us after b set its clock, expected 0us at most",
 		],
@@ -82,6 +82,6 @@ describe("messages use suitable units of time", () => {
 			"the answers for k do not fit a single copy; the first one without an explanation is the read of k by a at 3.92s, which gave x",
 		],
 	] satisfies readonly (readonly [string, readonly FactTuple[], string])[])("%s", (name, facts, message) => {
-		expect(violationOf(name, facts)).toBe(message);
+		expect(firstViolation(name, facts)).toBe(message);
 	});
 });

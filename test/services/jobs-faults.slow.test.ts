@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { Scenario } from "../support/files-run.ts";
 import { type JobsFaultRun, machines, runJobsFaults, wrongAnswers } from "../support/jobs-faults.ts";
 
-const problemsOf = ({ problems, exchanges }: JobsFaultRun): readonly string[] => [...problems, ...wrongAnswers(exchanges)];
+const listProblems = ({ problems, exchanges }: JobsFaultRun): readonly string[] => [...problems, ...wrongAnswers(exchanges)];
 
 describe("old checkpoints", () => {
 	const crashAll = (atUs: number): Scenario => [
@@ -16,7 +16,7 @@ describe("old checkpoints", () => {
 		const problems = Array.from({ length: 24 }, (_, i) => {
 			const hasFiles = i % 3 > 0;
 			const lines: Scenario = [[300_000, "run primes 400000"], ...(hasFiles ? ([[5_500_000, "ls"]] as const) : [])];
-			return problemsOf(runJobsFaults({ lines, story: crashAll(600_000 + i * 61_000), jobs, hasFiles, untilUs: 6_500_000 }, 1));
+			return listProblems(runJobsFaults({ lines, story: crashAll(600_000 + i * 61_000), jobs, hasFiles, untilUs: 6_500_000 }, 1));
 		});
 		expect(problems.flat()).toEqual([]);
 	});
@@ -42,6 +42,6 @@ test("if all copies of a checkpoint are lost, its steps are computed again once,
 		[700_000, "restart m1 m2 m3"],
 	];
 	const run = runJobsFaults({ lines: [[300_000, "run primes 400000"]], story, jobs: { checkpointSteps: 1 }, hasFiles: true, untilUs: 6_000_000 }, 1);
-	expect(problemsOf(run)).toEqual([]);
+	expect(listProblems(run)).toEqual([]);
 	expect(run.lostCheckpoints).toBe(1);
 });

@@ -31,9 +31,9 @@ function isNamed(value: PlainValue, shape: BodyShape | undefined, hasNamedParent
 	if (typeof value !== "object") return hasName;
 	// A nested list is an unnamed part.
 	if (isList(value)) return hasName && value.every((item) => !isList(item) && isNamed(item, undefined, true));
-	const within = typeof shape === "object" && "within" in shape ? shape.within : {};
+	const fieldShapes = typeof shape === "object" && "within" in shape ? shape.within : {};
 	// Client values are opaque to the store, so their content needs no names.
-	return Object.entries(value).every(([field, item]) => (field === "value" && "key" in value) || isNamed(item, within[field], true));
+	return Object.entries(value).every(([field, item]) => (field === "value" && "key" in value) || isNamed(item, fieldShapes[field], true));
 }
 
 test("every part of every message of every lab, and of its variants, has a name", () => {

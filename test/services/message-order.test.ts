@@ -13,29 +13,29 @@ import { isTestFile, readTree, rootDirectory } from "../architecture/files.ts";
 const nameOf = (shape: BodyShape): string => (typeof shape === "string" ? shape : (shape.name ?? ""));
 
 /** The part names of every tuple in a shape. */
-function tuplesIn(shape: BodyShape | undefined): readonly (readonly string[])[] {
+function collectTuples(shape: BodyShape | undefined): readonly (readonly string[])[] {
 	if (shape === undefined || typeof shape === "string" || "words" in shape) return [];
-	if ("each" in shape) return tuplesIn(shape.each);
-	if ("within" in shape) return Object.values(shape.within).flatMap(tuplesIn);
-	return [shape.parts.map(nameOf), ...shape.parts.flatMap(tuplesIn)];
+	if ("each" in shape) return collectTuples(shape.each);
+	if ("within" in shape) return Object.values(shape.within).flatMap(collectTuples);
+	return [shape.parts.map(nameOf), ...shape.parts.flatMap(collectTuples)];
 }
 
 const withoutComments = (text: string): string => text.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*$/gm, "");
 
 /** The items of every square-bracketed list in source text. */
-function listsIn(text: string): readonly (readonly string[])[] {
+function parseBracketLists(text: string): readonly (readonly string[])[] {
 	const lists: string[][] = [];
-	const open: { readonly bracket: string; readonly items: string[]; from: number }[] = [];
-	for (let at = 0; at < text.length; at++) {
-		const char = text[at] as string;
-		const inner = open.at(-1);
-		if ("[({".includes(char)) open.push({ bracket: char, items: [], from: at + 1 });
-		else if (char === "," && inner !== undefined) {
-			inner.items.push(text.slice(inner.from, at));
-			inner.from = at + 1;
-		} else if ("])}".includes(char) && inner !== undefined) {
-			open.pop();
-			if (inner.bracket === "[") lists.push([...inner.items, text.slice(inner.from, at)].map((item) => item.trim()));
+	const openBrackets: { readonly bracket: string; readonly items: string[]; from: number }[] = [];
+	for (let offset = 0; offset < text.length; offset++) {
+		const char = text[offset] as string;
+		const innermost = openBrackets.at(-1);
+		if ("[({".includes(char)) openBrackets.push({ bracket: char, items: [], from: offset + 1 });
+		else if (char === "," && innermost !== undefined) {
+			innermost.items.push(text.slice(innermost.from, offset));
+			innermost.from = offset + 1;
+		} else if ("])}".includes(char) && innermost !== undefined) {
+			openBrackets.pop();
+			if (innermost.bracket === "[") lists.push([...innermost.items, text.slice(innermost.from, offset)].map((item) => item.trim()));
 		}
 	}
 	return lists;
@@ -55,17 +55,21 @@ const modules = await Promise.all(
 );
 const sources = [...readTree(rootDirectory, ["src/os"], [".ts"])].filter(([path]) => !isTestFile(path)).map(([path, text]) => ({ path, text }));
 
-function listsInSourceOf(service: ServiceDefinition): readonly (readonly string[])[] {
+function findSourceLists(service: ServiceDefinition): readonly (readonly string[])[] {
 	const module = modules.find(({ exported }) => exported.includes(service));
 	if (module === undefined) throw new Error("no module of the registry exports this service");
-	return sources.filter(({ path }) => path.startsWith(module.folder)).flatMap(({ text }) => listsIn(withoutComments(text)).map((items) => items.map(itemName)));
+	return sources
+		.filter(({ path }) => path.startsWith(module.folder))
+		.flatMap(({ text }) => parseBracketLists(withoutComments(text)).map((items) => items.map(itemName)));
 }
 
 const isSame = (a: readonly string[], b: readonly string[]): boolean => a.length === b.length && a.every((name, index) => name === b[index]);
 
 const tuples = [...registry].flatMap(([service, definition]) =>
 	Object.entries(definition.bodies ?? {}).flatMap(([message, { body, answer }]) =>
-		[...tuplesIn(body), ...tuplesIn(answer)].filter((partNames) => partNames.length > 1).map((partNames) => ({ service, definition, message, partNames })),
+		[...collectTuples(body), ...collectTuples(answer)]
+			.filter((partNames) => partNames.length > 1)
+			.map((partNames) => ({ service, definition, message, partNames })),
 	),
 );
 
@@ -76,7 +80,7 @@ describe("positional messages", () => {
 	});
 
 	test.each(tuples)("$message: $partNames are read or written in this order only", ({ definition, partNames }) => {
-		const lists = listsInSourceOf(definition);
+		const lists = findSourceLists(definition);
 		const sorted = [...partNames].sort();
 		expect(lists.filter((list) => isSame(list, partNames)).length).toBeGreaterThan(0);
 		expect(lists.filter((list) => isSame([...list].sort(), sorted) && !isSame(list, partNames))).toEqual([]);

@@ -1,7 +1,6 @@
 /**
  * Mutation tests: removes Raft's rules one by one and shows that the property behind each then fails, on random walks of the pure
- * core
- * (checked against the servers' logs) and in store runs under faults (checked by the lab invariants). Covers the rules of
+ * core (checked against the servers' logs) and in store runs under faults (checked by the lab invariants). Covers the rules of
  * src/os/raft/safety.ts, of the disk and of reads.
  */
 import { afterEach, expect, test, vi } from "vitest";
@@ -25,8 +24,8 @@ const mutated = vi.hoisted((): { rules: Partial<Rules> } => ({ rules: {} }));
 vi.mock("../../src/os/raft/safety.ts", async (load) => {
 	const real = await load<Rules>();
 	const names = Object.keys(real) as (keyof Rules)[];
-	const ruleOf = (name: keyof Rules) => (mutated.rules[name] ?? real[name]) as (...args: unknown[]) => unknown;
-	return Object.fromEntries(names.map((name) => [name, (...args: unknown[]) => ruleOf(name)(...args)]));
+	const activeRule = (name: keyof Rules) => (mutated.rules[name] ?? real[name]) as (...args: unknown[]) => unknown;
+	return Object.fromEntries(names.map((name) => [name, (...args: unknown[]) => activeRule(name)(...args)]));
 });
 
 afterEach(() => {
@@ -74,7 +73,7 @@ test("election safety fails, and is detected, when half of the votes are enough 
 	expect(failsInRuns("raft.electionSafety", 60, { ...timing, quorum: 1, preVote: "off" }, networkFaults)).toBe(true);
 });
 
-test.each([false, true])("election safety fails, and is detected, when a vote is lost in a crash (thesis 3.8): %s", (forgets) => {
+test.each([false, true])("election safety fails, and is detected, when a vote is lost in a crash (thesis 3.8): %s", (losesVote) => {
 	const cluster = new RaftCluster(["a", "b", "c"], { preVote: false, unsafe: true });
 	cluster.nowUs = 100;
 	cluster.timeOut("a");
@@ -82,12 +81,12 @@ test.each([false, true])("election safety fails, and is detected, when a vote is
 	cluster.deliverBetween("a", "b");
 	cluster.deliverBetween("b", "a");
 	const b = cluster.server("b");
-	if (forgets) b.stored = { ...b.stored, hardState: { ...b.stored.hardState, vote: null } };
+	if (losesVote) b.stored = { ...b.stored, hardState: { ...b.stored.hardState, vote: null } };
 	cluster.restart("b");
 	cluster.deliverBetween("c", "b");
 	cluster.deliverBetween("b", "c");
 	const leaders = cluster.leaders();
-	expect(leaders).toEqual(forgets ? ["a", "c"] : ["a"]);
+	expect(leaders).toEqual(losesVote ? ["a", "c"] : ["a"]);
 	expect(leaders.map((name) => cluster.server(name).raft.term)).toEqual(leaders.map(() => 1));
 });
 
@@ -97,12 +96,12 @@ test("leader append-only fails, and is detected, when a leader replaces one of i
 
 test("leader append-only fails, and is detected, when a leader writes the end of its log to the disk again (thesis 3.5)", () => {
 	const { takeUnstable } = RaftLog.prototype;
-	let turns = 0;
+	let callCount = 0;
 	vi.spyOn(RaftLog.prototype, "takeUnstable").mockImplementation(function (this: RaftLog) {
-		const taken = takeUnstable.call(this);
-		const last = taken === null ? undefined : this.entryAt(taken.after);
-		if (taken === null || last === undefined || ++turns % 20 !== 0) return taken;
-		return { after: taken.after - 1, entries: [last, ...taken.entries] };
+		const unstable = takeUnstable.call(this);
+		const last = unstable === null ? undefined : this.entryAt(unstable.after);
+		if (unstable === null || last === undefined || ++callCount % 20 !== 0) return unstable;
+		return { after: unstable.after - 1, entries: [last, ...unstable.entries] };
 	});
 	expect(violatedInvariants(1, { store: timing }, ["crash"])).toEqual(["raft.leaderAppendOnly"]);
 });
@@ -110,8 +109,8 @@ test("leader append-only fails, and is detected, when a leader writes the end of
 test("log matching fails, and is detected, when a follower does not compare the previous entry (thesis 3.5)", () => {
 	mutated.rules = { hasEntry: (log, { index }) => log.termAt(index) !== undefined };
 	expect(failsOnWalks("log matching", 400)).toBe(true);
-	const logs = raftInvariants.find(({ name }) => name === "raft.logMatching")?.start();
-	const appends = (node: string, links: readonly Link[]) => logs?.onFact({ node, atUs: 0, name: entriesAppended, value: { after: 0, links } });
+	const logMatching = raftInvariants.find(({ name }) => name === "raft.logMatching")?.start();
+	const appends = (node: string, links: readonly Link[]) => logMatching?.onFact({ node, atUs: 0, name: entriesAppended, value: { after: 0, links } });
 	expect(
 		appends("a", [
 			[1, 10],
@@ -150,9 +149,8 @@ test("state-machine safety fails, and is detected, when half of the copies are e
 });
 
 test("state-machine safety fails, and is detected, when members change before the leader has committed an entry of its own term (correction of 2015)", () => {
-	// The example of Ongaro's report: only e receives a's change, only c receives b's, and the two majorities share no
-	// server.
-	const play = (): RaftCluster => {
+	// The example of Ongaro's report: only e receives a's change, only c receives b's, and the two majorities share no server.
+	const runScenario = (): RaftCluster => {
 		const cluster = new RaftCluster(["a", "b", "c", "d", "e"], { preVote: false, unsafe: true }, () => 0, ["a", "b", "c", "d"]);
 		cluster.elect("a");
 		cluster.deliverAll();
@@ -167,17 +165,17 @@ test("state-machine safety fails, and is detected, when members change before th
 		cluster.deliverAmong(["a", "d", "e"]);
 		return cluster;
 	};
-	const withRule = play();
+	const withRule = runScenario();
 	expect(withRule.server("b").raft.members.voters).toContain("a");
 	expect(withRule.hasConflictingCommits("a", "b")).toBe(false);
 	mutated.rules = { whyNoChange: ({ changeIndex, commit }) => (changeIndex > commit ? "another change is under way" : null) };
-	const without = play();
-	expect(without.server("b").raft.members.voters).toEqual(["b", "c", "d"]);
-	expect(without.hasConflictingCommits("a", "b")).toBe(true);
+	const withoutRule = runScenario();
+	expect(withoutRule.server("b").raft.members.voters).toEqual(["b", "c", "d"]);
+	expect(withoutRule.hasConflictingCommits("a", "b")).toBe(true);
 });
 
 test("state-machine safety fails, and is detected, when two servers are added at once (thesis 4.1)", () => {
-	const play = (): RaftCluster => {
+	const runScenario = (): RaftCluster => {
 		const cluster = new RaftCluster(["a", "b", "c", "d", "e"], { preVote: false, unsafe: true }, () => 0, ["a", "b", "c"]);
 		cluster.elect("a");
 		cluster.deliverAll();
@@ -188,20 +186,20 @@ test("state-machine safety fails, and is detected, when two servers are added at
 		cluster.deliverAmong(["b", "c"]);
 		return cluster;
 	};
-	expect(play().hasConflictingCommits("a", "b")).toBe(false);
+	expect(runScenario().hasConflictingCommits("a", "b")).toBe(false);
 	mutated.rules = { whyNoChange: ({ hasCommittedInTerm }) => (hasCommittedInTerm ? null : "nothing of its own") };
-	expect(play().hasConflictingCommits("a", "b")).toBe(true);
+	expect(runScenario().hasConflictingCommits("a", "b")).toBe(true);
 });
 
-test("no acknowledged write lost fails, and is detected, when a server answers before its disk is synced (thesis 3.8)", () => {
+test("an acknowledged write is lost, and this is detected, when a server replies before its disk is synced (thesis 3.8)", () => {
 	expect(failsInRuns("store.linearizable", 12, { ...timing, sync: "off" }, ["crash", "powerCut"])).toBe(true);
 });
 
-test("no acknowledged write lost fails, and is detected, when one copy is enough, on both sides of a partition (thesis 3.5)", () => {
+test("an acknowledged write is lost, and this is detected, when a quorum of one lets both sides of a partition commit (thesis 3.5)", () => {
 	expect(failsInRuns("store.linearizable", 12, { ...timing, quorum: 1 }, ["isolate", "partition"])).toBe(true);
 });
 
-test("no acknowledged write lost fails, and is detected, when servers vote for candidates with shorter logs (thesis 3.6.1)", () => {
+test("an acknowledged write is lost, and this is detected, when servers vote for candidates with shorter logs (thesis 3.6.1)", () => {
 	mutated.rules = { isUpToDate: () => true };
 	expect(failsInRuns("store.linearizable", 100, withoutAssertions, allFaults)).toBe(true);
 });

@@ -15,12 +15,12 @@ interface Scenario {
 
 const paxosCommit = { protocol: "paxos", yesRatio: "1", transactions: "1" };
 /** The witness crashes just after voting, and is then asked for another vote in the same term. */
-const askedTwice = (atCrash: readonly string[]): readonly string[] => [
+const doubleVoteScenario = (crashCommands: readonly string[]): readonly string[] => [
 	"4999ms cut server-1 server-2",
 	"4999ms cut server-1 witness",
 	"4999ms clog server-2 -> witness",
 	"7100ms heal server-2 witness",
-	...atCrash,
+	...crashCommands,
 	"7110ms cut server-2 witness",
 	"7200ms restart witness",
 	"7300ms heal server-1 witness",
@@ -48,7 +48,7 @@ test.each<[string, Scenario]>([
 		"a witness repeats its vote only after the vote is synced",
 		{
 			lab: "quorum-of-three",
-			overrides: { untilUs: 9_000_000, story: askedTwice(["7103ms crash witness"]) },
+			overrides: { untilUs: 9_000_000, story: doubleVoteScenario(["7103ms crash witness"]) },
 			safetyChecks: ["no-order-lost", "one-writer", "one-leader"],
 		},
 	],
@@ -56,7 +56,7 @@ test.each<[string, Scenario]>([
 		"a witness whose disk was wiped does not vote in a term that others know of",
 		{
 			lab: "quorum-of-three",
-			overrides: { untilUs: 9_000_000, story: askedTwice(["7109ms crash witness", "7109500us wipe witness"]) },
+			overrides: { untilUs: 9_000_000, story: doubleVoteScenario(["7109ms crash witness", "7109500us wipe witness"]) },
 			safetyChecks: ["no-order-lost", "one-writer", "one-leader"],
 		},
 	],

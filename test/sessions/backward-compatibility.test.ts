@@ -23,26 +23,26 @@ const formats = [
 ];
 
 describe.each(formats)("a session of format $format", ({ format, journalSuffix }) => {
-	const samples = join(import.meta.dirname, `format-${format}`);
+	const samplesFolder = join(import.meta.dirname, `format-${format}`);
 	/** The content of each sample, as read by the release that saved it. */
-	const facts = JSON.parse(readFileSync(join(samples, "facts.json"), "utf8")) as { readonly [sample: string]: readonly object[] };
-	const names = Object.keys(facts);
-	const [first = ""] = names;
+	const expectedSummaries = JSON.parse(readFileSync(join(samplesFolder, "facts.json"), "utf8")) as { readonly [sample: string]: readonly object[] };
+	const names = Object.keys(expectedSummaries);
+	const [firstSample = ""] = names;
 
 	let folder = "";
 	const pathOf = (name: string): string => join(folder, `${name}.quorate`);
 	beforeAll(() => {
 		folder = mkdtempSync(join(tmpdir(), "quorate-releases-"));
 		for (const name of names) {
-			copyFileSync(join(samples, `${name}.quorate`), pathOf(name));
-			const journal = join(samples, `${name}.journal`);
+			copyFileSync(join(samplesFolder, `${name}.quorate`), pathOf(name));
+			const journal = join(samplesFolder, `${name}.journal`);
 			if (existsSync(journal)) copyFileSync(journal, pathOf(name) + journalSuffix);
 		}
 	});
 	afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 	test.each(names)("opens with all its content: %s", (name) => {
-		expect(summarizeSessionFile(pathOf(name))).toEqual(facts[name]);
+		expect(summarizeSessionFile(pathOf(name))).toEqual(expectedSummaries[name]);
 	});
 
 	test.each(names)("is exported in every format: %s", async (name) => {
@@ -50,10 +50,10 @@ describe.each(formats)("a session of format $format", ({ format, journalSuffix }
 		try {
 			for (const format of exportFormats) {
 				let bytes = 0;
-				const count = (chunk: Uint8Array): void => {
+				const countBytes = (chunk: Uint8Array): void => {
 					bytes += chunk.length;
 				};
-				await exportSession(session, format, { write: count }, {});
+				await exportSession(session, format, { write: countBytes }, {});
 				expect(bytes, format).toBeGreaterThan(0);
 			}
 		} finally {
@@ -67,7 +67,9 @@ describe.each(formats)("a session of format $format", ({ format, journalSuffix }
 			.trimEnd()
 			.split("\n")
 			.map((line) => JSON.parse(line) as { readonly file: string; readonly run?: number; readonly result: string });
-		expect(results.map(({ file, run = 1 }) => [file, run])).toEqual([...names].sort().flatMap((name) => facts[name]?.map((_, run) => [pathOf(name), run + 1])));
+		expect(results.map(({ file, run = 1 }) => [file, run])).toEqual(
+			[...names].sort().flatMap((name) => expectedSummaries[name]?.map((_, run) => [pathOf(name), run + 1])),
+		);
 		for (const { file, run = 1, result } of results) {
 			const session = openSession(file, { run: run - 1 });
 			const isUnchanged = changedParts(session, registry).length === 0;
@@ -77,9 +79,9 @@ describe.each(formats)("a session of format $format", ({ format, journalSuffix }
 	});
 
 	test("is replayed, event by event", async () => {
-		const { code, out } = await quorate(["replay", pathOf(first)]);
+		const { code, out } = await quorate(["replay", pathOf(firstSample)]);
 		expect(code).toBe(0);
-		expect(facts[first]).toMatchObject([
+		expect(expectedSummaries[firstSample]).toMatchObject([
 			{ branches: expect.arrayContaining([expect.objectContaining({ branch: 0, stored: out.trimEnd().split("\n").length })]) },
 		]);
 	});
@@ -88,6 +90,6 @@ describe.each(formats)("a session of format $format", ({ format, journalSuffix }
 		const writer = SessionWriter.open(pathOf(name));
 		writer.annotations.setField({ subject: "session", of: 0, name: "colour" }, "red");
 		writer.close();
-		expect(summarizeSessionFile(pathOf(name))).toEqual(facts[name]);
+		expect(summarizeSessionFile(pathOf(name))).toEqual(expectedSummaries[name]);
 	});
 });

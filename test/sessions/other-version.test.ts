@@ -14,7 +14,7 @@ import { recordPing } from "../support/ping-session.ts";
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 
-function saved(name: string, events: "same" | "different"): string {
+function saveWithOtherVersion(name: string, events: "same" | "different"): string {
 	const path = join(folder.path, `${name}.quorate`);
 	withOtherEcho(events, () => recordPing(path, { detail: "messages", commands: [{ atUs: 1_500_000, line: "crash server-1", origin: "user" }] }));
 	return path;
@@ -28,16 +28,16 @@ function verify(path: string): Promise<BranchVerification> {
 const fork = (path: string) => prepareFork({ path, branch: 0, atUs: 1_000_000, story: [], save: null, executor: {}, speed: "max" });
 
 test("a session whose digest still matches is verified, and can be branched", async () => {
-	const path = saved("same", "same");
+	const path = saveWithOtherVersion("same", "same");
 	expect(await verify(path)).toMatchObject({ kind: "same" });
 	expect(await fork(path)).toMatchObject({ fork: { atUs: 1_000_000 } });
 });
 
 test("an outdated session cannot be branched, but runs again with its lab, seed and commands", async () => {
-	const path = saved("outdated", "different");
+	const path = saveWithOtherVersion("outdated", "different");
 	await expect(fork(path)).rejects.toMatchObject({ code: "session-outdated" });
 	const { digest } = parseLastJson<RunJson>(await quorate(["run", "--again", path, "--json"]));
-	expect(await verify(saved("reference", "same"))).toMatchObject({ digest });
+	expect(await verify(saveWithOtherVersion("reference", "same"))).toMatchObject({ digest });
 });
 
 test("the window runs a finished outdated session again, and can branch from the new one", async () => {

@@ -18,7 +18,7 @@ const corruptionSeed = 20_260_101;
 
 let folder = "";
 /** A cleanly closed file. `killed` is the file and WAL that an earlier version leaves without closing. */
-let closed: Buffer;
+let closedFile: Buffer;
 let killed: { readonly file: Buffer; readonly journal: Buffer };
 let expected: Content;
 
@@ -46,8 +46,8 @@ beforeAll(() => {
 	log.flush();
 	recorder.close({ untilUs: log.lastUs + 1, finished: true, verdicts: [{ id: "calm", ok: true, evidence: [3] }] });
 	expect(recorder.failure).toBeNull();
-	closed = readFileSync(path);
-	expected = contentOf(path);
+	closedFile = readFileSync(path);
+	expected = readContent(path);
 	expect(expected.events.length).toBe(log.eventCount);
 	leaveUnclosed(path);
 	killed = { file: readFileSync(path), journal: readFileSync(`${path}-wal`) };
@@ -55,7 +55,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-function contentOf(path: string, options: OpenOptions = {}): Content {
+function readContent(path: string, options: OpenOptions = {}): Content {
 	const session = openSession(path, options);
 	try {
 		const events: string[] = [];
@@ -81,16 +81,16 @@ function corrupt(bytes: Buffer, random: Philox, trial: number): Buffer {
 	const changed = Buffer.from(bytes);
 	for (let flip = 0; flip < flips; flip++) {
 		random.draw(2, trial, flip, 0);
-		const at = random.w0 % changed.length;
-		changed[at] = (changed[at] as number) ^ (1 << (random.w1 % 8));
+		const offset = random.w0 % changed.length;
+		changed[offset] = (changed[offset] as number) ^ (1 << (random.w1 % 8));
 	}
 	return changed;
 }
 
 /** @returns the content, or the expected kind of error; any other error is rethrown */
-function attempt(path: string, options?: OpenOptions): Content | QuorateError {
+function tryRead(path: string, options?: OpenOptions): Content | QuorateError {
 	try {
-		return contentOf(path, options);
+		return readContent(path, options);
 	} catch (error) {
 		if (error instanceof QuorateError && ["session-damaged", "session-unsupported"].includes(error.code) && error.message.length > 20) return error;
 		throw error;
@@ -107,9 +107,9 @@ describe("a corrupted session", () => {
 		const path = join(folder, "damaged.quorate");
 		const tally = { refused: 0, unharmed: 0 };
 		for (let trial = 0; trial < 1_000; trial++) {
-			const bytes = corrupt(closed, random, trial);
+			const bytes = corrupt(closedFile, random, trial);
 			writeFileSync(path, bytes);
-			const result = attempt(path);
+			const result = tryRead(path);
 			if (result instanceof QuorateError) tally.refused++;
 			else {
 				tally.unharmed++;
@@ -128,8 +128,8 @@ describe("a corrupted session", () => {
 		const path = join(folder, "damaged.quorate");
 		const salvaged = { cutOff: 0, altered: 0 };
 		for (let trial = 0; trial < 200; trial++) {
-			writeFileSync(path, corrupt(closed, random, trial));
-			const result = attempt(path, { damaged: "prefix" });
+			writeFileSync(path, corrupt(closedFile, random, trial));
+			const result = tryRead(path, { damaged: "prefix" });
 			if (result instanceof QuorateError) continue;
 			expectPrefix(result, `corruption ${trial} of seed ${corruptionSeed + 1}`);
 			if (result.events.length > 0 && result.events.length < expected.events.length) salvaged[isTruncated(trial) ? "cutOff" : "altered"]++;
@@ -141,17 +141,17 @@ describe("a corrupted session", () => {
 	it("of a killed run is rejected or read up to a commit, whether the file or the WAL is damaged", () => {
 		const random = new Philox(corruptionSeed + 2);
 		const path = join(folder, "killed.quorate");
-		let shorter = 0;
+		let truncatedCount = 0;
 		for (let trial = 0; trial < 200; trial++) {
 			const hitsJournal = trial % 8 < 4 ? trial % 2 === 0 : trial % 2 === 1;
 			writeFileSync(path, hitsJournal ? killed.file : corrupt(killed.file, random, trial));
 			writeFileSync(`${path}-wal`, hitsJournal ? corrupt(killed.journal, random, trial) : killed.journal);
 			rmSync(`${path}-shm`, { force: true });
-			const result = attempt(path);
+			const result = tryRead(path);
 			if (result instanceof QuorateError) continue;
 			expectPrefix(result, `corruption ${trial} of seed ${corruptionSeed + 2}`);
-			if (result.events.length < expected.events.length) shorter++;
+			if (result.events.length < expected.events.length) truncatedCount++;
 		}
-		expect(shorter).toBeGreaterThan(10);
+		expect(truncatedCount).toBeGreaterThan(10);
 	});
 });

@@ -18,7 +18,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 /** A hash over every stored event of a branch, with its index. */
-function hashOfEvents(session: Session, branch: number): string {
+function hashEvents(session: Session, branch: number): string {
 	const hash = createHash("sha256");
 	for (const { index, words, start } of session.events({ branch })) {
 		const record = words.subarray(start, start + (words[start + recordLengthWord] as number));
@@ -49,7 +49,7 @@ function summarise(session: Session): object {
 				finished,
 				verdicts,
 				commands: [commands.length, commands.at(-1)],
-				events: hashOfEvents(session, branch),
+				events: hashEvents(session, branch),
 			};
 		}),
 		notes: [...session.notes()],

@@ -65,7 +65,7 @@ function lastCommitted(text: string): number {
 	);
 }
 
-function textOf(words: Int32Array, start: number): string {
+function recordText(words: Int32Array, start: number): string {
 	return words.subarray(start, start + (words[start + recordLengthWord] as number)).join(" ");
 }
 
@@ -74,7 +74,7 @@ function referenceRun(eventCount: number) {
 	const log = syntheticLog(syntheticSession());
 	const events: string[] = [];
 	const commands: RecordedCommand[] = [];
-	log.observe({ onEvent: (words, start) => void events.push(textOf(words, start)) });
+	log.observe({ onEvent: (words, start) => void events.push(recordText(words, start)) });
 	playSyntheticRun(log, { eventCount, onCommand: (command) => void commands.push(command) });
 	return { events: events.slice(0, eventCount), commands };
 }
@@ -86,7 +86,7 @@ describe.each(["direct", "thread"] as const)("a run killed with SIGKILL under th
 		const session = openSession(path);
 		const head = session.head();
 		const expected = referenceRun(head.eventCount);
-		const stored = [...session.events()].map(({ words, start }) => textOf(words, start));
+		const stored = [...session.events()].map(({ words, start }) => recordText(words, start));
 		const commands = [...session.commands()];
 		session.close();
 		expect(head.eventCount).toBeGreaterThanOrEqual(committed);

@@ -33,9 +33,9 @@ describe.skipIf(!canMount)("a 512 KiB disk", () => {
 		expect(stderr).toBe("");
 		const report = JSON.parse(stdout) as { readonly [key: string]: unknown };
 		expect(report).toMatchObject({ failure: "disk-full", isPrefix: true, finished: false });
-		expect(report.played).toBeGreaterThan(59_999);
-		expect(report.promised).toBeGreaterThan(100);
-		expect(report.found).toBeGreaterThanOrEqual(report.promised as number);
+		expect(report.playedCount).toBeGreaterThan(59_999);
+		expect(report.committedCount).toBeGreaterThan(100);
+		expect(report.readCount).toBeGreaterThanOrEqual(report.committedCount as number);
 	});
 });
 

@@ -98,13 +98,13 @@ export function createHandIn({ folder, key, student, answers = goodAnswers, chan
 	writeFileSync(sheet, JSON.stringify({ "one-link": answers }));
 	const { assignment } = key;
 	const { lessons } = workThrough({ cases: casesOf(assignment, casesOfStudent), sheet: AnswerSheet.read(sheet), simulator, print: () => {} });
-	const work = hashOf(`work ${student.name} ${student.number}`).toString(16).padStart(16, "0");
+	const workId = hashOf(`work ${student.name} ${student.number}`).toString(16).padStart(16, "0");
 	const header: HandInHeader = {
 		assignment: assignment.id,
 		title: assignment.title,
 		quorate: assignment.quorate,
 		student,
-		work,
+		work: workId,
 		...changes,
 	};
 	const target = join(folder, fileName ?? handInFileName(header));

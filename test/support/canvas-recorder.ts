@@ -37,70 +37,70 @@ export interface CanvasFrame {
 
 /** Init script that wraps the 2D context's methods. `clearRect` starts a new frame. */
 const recorderScript = `(() => {
-	const paintings = new WeakMap();
+	const frames = new WeakMap();
 	const blank = () => ({ words: [], lines: [], outlines: [], fills: [], icons: [], stamps: [] });
-	const paintingOf = (canvas) => {
-		if (!paintings.has(canvas)) paintings.set(canvas, blank());
-		return paintings.get(canvas);
+	const currentFrame = (canvas) => {
+		if (!frames.has(canvas)) frames.set(canvas, blank());
+		return frames.get(canvas);
 	};
-	const texts = new WeakMap();
+	const svgPaths = new WeakMap();
 	const Path = window.Path2D;
 	window.Path2D = class Path2D extends Path {
-		constructor(...given) {
-			super(...given);
-			if (typeof given[0] === "string") texts.set(this, given[0]);
+		constructor(...args) {
+			super(...args);
+			if (typeof args[0] === "string") svgPaths.set(this, args[0]);
 		}
 	};
-	const listen = (name, note) => {
-		const own = CanvasRenderingContext2D.prototype[name];
-		CanvasRenderingContext2D.prototype[name] = function (...given) {
-			note(this, paintingOf(this.canvas), given);
-			return own.apply(this, given);
+	const spyOn = (name, record) => {
+		const original = CanvasRenderingContext2D.prototype[name];
+		CanvasRenderingContext2D.prototype[name] = function (...args) {
+			record(this, currentFrame(this.canvas), args);
+			return original.apply(this, args);
 		};
 	};
-	const lineOf = ({ strokeStyle }, dashes) => (strokeStyle + " " + dashes.join()).trim();
-	listen("clearRect", (context) => paintings.set(context.canvas, blank()));
-	listen("fillText", (context, { words }, [text, x, y]) => {
+	const formatStroke = ({ strokeStyle }, dashes) => (strokeStyle + " " + dashes.join()).trim();
+	spyOn("clearRect", (context) => frames.set(context.canvas, blank()));
+	spyOn("fillText", (context, { words }, [text, x, y]) => {
 		const at = context.getTransform().transformPoint({ x, y });
 		words.push({ text, x: at.x / devicePixelRatio, y: at.y / devicePixelRatio });
 	});
-	listen("stroke", (context, { lines, icons }, [path]) => {
-		lines.push(lineOf(context, context.getLineDash()));
-		if (texts.has(path)) icons.push(texts.get(path));
+	spyOn("stroke", (context, { lines, icons }, [path]) => {
+		lines.push(formatStroke(context, context.getLineDash()));
+		if (svgPaths.has(path)) icons.push(svgPaths.get(path));
 	});
-	const pens = new WeakMap();
-	const draw = (name, letter, reachOf) =>
-		listen(name, (context, _, given) => {
-			const pen = pens.get(context);
-			if (pen === undefined) return;
-			pen.form += letter;
-			for (const [x, y] of reachOf(given)) {
+	const openPaths = new WeakMap();
+	const spyOnPathCommand = (name, letter, boundingPoints) =>
+		spyOn(name, (context, _, args) => {
+			const openPath = openPaths.get(context);
+			if (openPath === undefined) return;
+			openPath.form += letter;
+			for (const [x, y] of boundingPoints(args)) {
 				const at = context.getTransform().transformPoint({ x, y });
-				pen.xs.push(at.x / devicePixelRatio);
-				pen.ys.push(at.y / devicePixelRatio);
+				openPath.xs.push(at.x / devicePixelRatio);
+				openPath.ys.push(at.y / devicePixelRatio);
 			}
 		});
-	listen("beginPath", (context) => pens.set(context, { form: "", xs: [], ys: [] }));
-	draw("moveTo", "M", ([x, y]) => [[x, y]]);
-	draw("lineTo", "L", ([x, y]) => [[x, y]]);
-	draw("arc", "A", ([x, y, r]) => [[x - r, y - r], [x + r, y + r]]);
-	draw("ellipse", "E", ([x, y, rx, ry]) => [[x - rx, y - ry], [x + rx, y + ry]]);
-	draw("roundRect", "R", ([x, y, width, height]) => [[x, y], [x + width, y + height]]);
-	draw("closePath", "Z", () => []);
-	listen("stroke", (context, { outlines }, [path]) => {
-		const pen = pens.get(context);
-		if (path !== undefined || pen === undefined || pen.xs.length === 0) return;
-		const [xs, ys] = [pen.xs, pen.ys];
-		outlines.push({ form: pen.form, left: Math.min(...xs), top: Math.min(...ys), right: Math.max(...xs), bottom: Math.max(...ys) });
+	spyOn("beginPath", (context) => openPaths.set(context, { form: "", xs: [], ys: [] }));
+	spyOnPathCommand("moveTo", "M", ([x, y]) => [[x, y]]);
+	spyOnPathCommand("lineTo", "L", ([x, y]) => [[x, y]]);
+	spyOnPathCommand("arc", "A", ([x, y, r]) => [[x - r, y - r], [x + r, y + r]]);
+	spyOnPathCommand("ellipse", "E", ([x, y, rx, ry]) => [[x - rx, y - ry], [x + rx, y + ry]]);
+	spyOnPathCommand("roundRect", "R", ([x, y, width, height]) => [[x, y], [x + width, y + height]]);
+	spyOnPathCommand("closePath", "Z", () => []);
+	spyOn("stroke", (context, { outlines }, [path]) => {
+		const openPath = openPaths.get(context);
+		if (path !== undefined || openPath === undefined || openPath.xs.length === 0) return;
+		const [xs, ys] = [openPath.xs, openPath.ys];
+		outlines.push({ form: openPath.form, left: Math.min(...xs), top: Math.min(...ys), right: Math.max(...xs), bottom: Math.max(...ys) });
 	});
-	listen("strokeRect", (context, { lines }) => lines.push(lineOf(context, context.getLineDash())));
-	listen("fill", (context, { fills }) => fills.push(context.fillStyle));
-	listen("fillRect", (context, { fills }) => fills.push(context.fillStyle));
-	listen("drawImage", (_, { stamps }, [image]) => {
-		const { lines, fills } = paintingOf(image);
+	spyOn("strokeRect", (context, { lines }) => lines.push(formatStroke(context, context.getLineDash())));
+	spyOn("fill", (context, { fills }) => fills.push(context.fillStyle));
+	spyOn("fillRect", (context, { fills }) => fills.push(context.fillStyle));
+	spyOn("drawImage", (_, { stamps }, [image]) => {
+		const { lines, fills } = currentFrame(image);
 		stamps.push([...new Set([...lines, ...fills].map((line) => line.split(" ")[0]))]);
 	});
-	window.paintedOn = paintingOf;
+	window.paintedOn = currentFrame;
 })()`;
 
 /** Starts recording canvas calls at the next page load. */
@@ -114,14 +114,14 @@ export async function installCanvasRecorder(page: Page): Promise<void> {
  */
 export function lastCanvasFrame(page: Page, selector: string, index = 0): Promise<CanvasFrame> {
 	return page.evaluate(
-		({ wanted, at }) => {
+		({ canvasSelector, canvasIndex }) => {
 			interface Browser {
 				readonly document: { querySelectorAll(selector: string): ArrayLike<unknown> };
 				paintedOn(canvas: unknown): CanvasFrame;
 			}
 			const { document, paintedOn } = globalThis as unknown as Browser;
-			return paintedOn(document.querySelectorAll(wanted)[at]);
+			return paintedOn(document.querySelectorAll(canvasSelector)[canvasIndex]);
 		},
-		{ wanted: selector, at: index },
+		{ canvasSelector: selector, canvasIndex: index },
 	);
 }

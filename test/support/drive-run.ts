@@ -102,10 +102,10 @@ export class DriveRun {
 	actualCounts(): { readonly lost: number; readonly missing: number; readonly duplicated: number } {
 		const { units, needed } = codes[this.#copies];
 		const storedUnits = this.catalogues().flatMap((drive) => [...drive.units]);
-		const present = new Map<number, number>();
-		for (const unit of new Set(storedUnits)) present.set(Math.floor(unit / units), (present.get(Math.floor(unit / units)) ?? 0) + 1);
-		const stripes = this.view.stripes as number;
-		const counts = Array.from({ length: stripes }, (_, stripe) => present.get(stripe) ?? 0);
+		const unitCountByStripe = new Map<number, number>();
+		for (const unit of new Set(storedUnits)) unitCountByStripe.set(Math.floor(unit / units), (unitCountByStripe.get(Math.floor(unit / units)) ?? 0) + 1);
+		const stripeCount = this.view.stripes as number;
+		const counts = Array.from({ length: stripeCount }, (_, stripe) => unitCountByStripe.get(stripe) ?? 0);
 		return {
 			lost: counts.filter((count) => count < needed).length,
 			missing: counts.filter((count) => count < units).length,

@@ -8,7 +8,7 @@ import type { RecordingEnd, RecordingTarget, SessionRecorder } from "../../src/m
 import type { FromCluster, RunOutcome, RunTask, ToCluster } from "../../src/main/simulation/cluster-protocol.ts";
 import { RunDriver } from "../../src/main/simulation/run-driver.ts";
 import { QuorateError } from "../../src/shared/errors.ts";
-import type { RecordedCommand as FileCommand } from "../../src/shared/session.ts";
+import type { RecordedCommand as StoredCommand } from "../../src/shared/session.ts";
 import { registryOf, service, tinyPlan } from "./tiny-plan.ts";
 
 const echo = service("echo", ["say"], (ctx: NodeContext) => ({ on: { say: (message: Message) => ctx.reply(message, null) }, inspect: () => ({ well: true }) }));
@@ -45,7 +45,7 @@ class MemoryRecorder implements SessionRecorder {
 	path = "memory";
 	readonly branch = 0;
 	readonly target: RecordingTarget;
-	readonly commands: FileCommand[] = [];
+	readonly commands: StoredCommand[] = [];
 	readonly blocks = new Map<number, { readonly eventCount: number; readonly complete: boolean }>();
 	failure: QuorateError | null = null;
 	end: RecordingEnd | undefined;
@@ -78,7 +78,7 @@ class MemoryRecorder implements SessionRecorder {
 		this.path = path;
 	}
 
-	onCommand(command: FileCommand): void {
+	onCommand(command: StoredCommand): void {
 		this.commands.push(command);
 	}
 
@@ -95,7 +95,7 @@ class MemoryRecorder implements SessionRecorder {
 interface HarnessOptions {
 	readonly task?: Partial<RunTask>;
 	/** Called each time the driver sleeps. Tests send requests and check state here. */
-	readonly onSleep?: (drive: DriverHarness) => void;
+	readonly onSleep?: (harness: DriverHarness) => void;
 	/** The block at which the recorder fails. */
 	readonly recorderFailsAt?: number;
 }
@@ -141,13 +141,13 @@ export class DriverHarness {
 }
 
 export async function runDriver(options: HarnessOptions = {}): Promise<{ readonly driving: DriverHarness; readonly outcome: RunOutcome }> {
-	const driving = new DriverHarness(options);
-	return { driving, outcome: await driving.driver.run() };
+	const harness = new DriverHarness(options);
+	return { driving: harness, outcome: await harness.driver.run() };
 }
 
 interface Step {
-	when(driving: DriverHarness): boolean;
-	act(driving: DriverHarness): void;
+	when(harness: DriverHarness): boolean;
+	act(harness: DriverHarness): void;
 }
 
 /** Runs the steps in order, each at the first sleep at which its condition holds. */

@@ -54,7 +54,8 @@ export class EdgeFaults {
 
 	/**
 	 * Adds `faults` random faults in the time range, all repaired by `untilUs`. One time in three, it also partitions the target nodes
-	 * from all others or, with `halfway`, only from the viewers and the origin, so that the nodes that monitor them notice nothing.
+	 * from all others or, with `isPartialPartition`, only from the viewers and the origin, so that the nodes that monitor them notice
+	 * nothing.
 	 */
 	addFaults({ machines, links }: FaultTargets, { fromUs, untilUs, faults, longestUs, halfway = false }: FaultOptions): this {
 		const hasPartition = this.below(3) === 0;

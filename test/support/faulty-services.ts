@@ -39,7 +39,7 @@ function faulty(misbehave: () => void): (ctx: NodeContext, faultTick: number) =>
 }
 
 /** Logs many lines per tick, then hangs in a separate handler. */
-const talker = service("talker", ["hard.tick"], (ctx: NodeContext, lines: number) => ({
+const logFlooder = service("talker", ["hard.tick"], (ctx: NodeContext, lines: number) => ({
 	boot() {
 		ctx.every(tickUs, "hard.tick", () => {
 			for (let line = 0; line < lines; line++) ctx.log(`line ${line} at ${ctx.monoUs()} ${"and so on ".repeat(20)}`);
@@ -51,7 +51,7 @@ const talker = service("talker", ["hard.tick"], (ctx: NodeContext, lines: number
 }));
 
 /** Sends `bytes` bytes to every peer every ten ticks. Receivers log the length and a checksum. */
-const shouter = service("shouter", ["hard.tick", "hard.shout"], (ctx: NodeContext, bytes: number) => ({
+const bulkSender = service("shouter", ["hard.tick", "hard.shout"], (ctx: NodeContext, bytes: number) => ({
 	boot() {
 		ctx.every(tickUs * 10, "hard.tick", () => {
 			const body = new Uint8Array(bytes).fill(ctx.random.below(256));
@@ -68,7 +68,7 @@ const shouter = service("shouter", ["hard.tick", "hard.shout"], (ctx: NodeContex
 }));
 
 /** Increments one counter in memory and one on disk, and logs both. */
-const twoMemories = service("twoMemories", ["hard.tick"], (ctx: NodeContext) => {
+const ramAndDiskCounter = service("twoMemories", ["hard.tick"], (ctx: NodeContext) => {
 	let inRam = 0;
 	return {
 		boot() {
@@ -88,7 +88,7 @@ const twoMemories = service("twoMemories", ["hard.tick"], (ctx: NodeContext) => 
 });
 
 /** Behaves normally, except that `inspect` hangs or throws, depending on the config. */
-const shy = service("shy", ["hard.tick"], (ctx: NodeContext, how: string) => ({
+const faultyInspect = service("shy", ["hard.tick"], (ctx: NodeContext, how: string) => ({
 	boot() {
 		ctx.every(tickUs, "hard.tick", () => ctx.log("tick"));
 	},
@@ -112,7 +112,7 @@ const slow = service("slow", ["hard.tick"], (ctx: NodeContext, wallMs: number) =
 }));
 
 /** Calls `process.exit`, which a sandboxed service cannot do. */
-const quitter = service("quitter", ["hard.tick"], (ctx: NodeContext) => ({
+const processExiter = service("quitter", ["hard.tick"], (ctx: NodeContext) => ({
 	boot() {
 		ctx.after(tickUs, "hard.tick", () => process.exit(3));
 	},
@@ -133,10 +133,10 @@ export const faultyRegistry = registryOf(
 		["hard.tick"],
 		faulty(() => undefined),
 	),
-	talker,
-	shouter,
-	twoMemories,
-	shy,
+	logFlooder,
+	bulkSender,
+	ramAndDiskCounter,
+	faultyInspect,
 	slow,
-	quitter,
+	processExiter,
 );

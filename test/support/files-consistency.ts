@@ -8,7 +8,7 @@ export const metadataPrefixes = [keys.names, keys.blocks, keys.opens, keys.trash
 
 /** Reports orphaned blocks, files with missing blocks, wrong usage counts, and leftover open or trash records. */
 export function findInconsistencies(entries: ProbeEntries | null): readonly string[] {
-	if (entries === null) return ["in the end the database does not answer"];
+	if (entries === null) return ["no database dump at the end"];
 	const files = entriesWithPrefix<FileRecord>(entries, keys.names);
 	const blocks = entriesWithPrefix<BlockRecord>(entries, keys.blocks);
 	const problems = [keys.opens, keys.trash].flatMap((prefix) => entriesWithPrefix(entries, prefix).map(([rest]) => `${prefix}${rest} was left behind`));
@@ -23,7 +23,8 @@ export function findInconsistencies(entries: ProbeEntries | null): readonly stri
 	const fileIds = new Set(files.map(([, { id }]) => id));
 	for (const [block] of blocks) if (!fileIds.has(block.split("/")[0] as string)) problems.push(`block ${block} belongs to no file`);
 	for (const [folder, { bytes }] of entriesWithPrefix<UsageRecord>(entries, keys.usages)) {
-		if (bytes !== (usedBytes.get(folder) ?? 0)) problems.push(`folder ${folder} is said to have ${bytes} bytes and has ${usedBytes.get(folder) ?? 0}`);
+		if (bytes !== (usedBytes.get(folder) ?? 0))
+			problems.push(`folder ${folder} has a recorded usage of ${bytes} bytes, but its files total ${usedBytes.get(folder) ?? 0}`);
 	}
 	return problems;
 }

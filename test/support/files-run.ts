@@ -1,6 +1,6 @@
 /**
- * Runs the distributed file system on a small cluster: three nodes with the store and the stewards, block servers in three regions,
- * and a user node.
+ * Runs the distributed file system on a small cluster: three nodes with the store and the stewards (metadata servers), block servers
+ * in three regions, and a user node.
  */
 import type { InvariantResult } from "../../src/core/invariants.ts";
 import type { Kernel } from "../../src/core/kernel.ts";
@@ -73,7 +73,7 @@ export function filesPlan(lab: FilesLab): { readonly plan: Plan; readonly regist
 		...(lab.program === undefined ? [] : [lab.program]),
 	);
 	const disk = { drives, capacityBytes, writeUs: 20, readUs: 50, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio, tornRatio };
-	const supervisor = (region: number): TinyNode => ({
+	const metadataNode = (region: number): TinyNode => ({
 		region,
 		services: [
 			{ service: "files-steward", config: { ...quickFiles.steward, ...lab.steward } },
@@ -89,7 +89,7 @@ export function filesPlan(lab: FilesLab): { readonly plan: Plan; readonly regist
 		bootDelayUs: 20_000,
 	});
 	const nodes = Object.fromEntries<TinyNode>([
-		...[0, 1, 2].map((region) => [`k${region + 1}`, supervisor(region)] as const),
+		...[0, 1, 2].map((region) => [`k${region + 1}`, metadataNode(region)] as const),
 		...Array.from({ length: machines }, (_, index) => [`m${index + 1}`, blockServer(index)] as const),
 		["user", { region: 0, services: lab.program === undefined ? userServices(lab) : [lab.program.name] }],
 		...(lab.hasProbe === true ? [["probe", { region: 0, services: ["probe"] }] as const] : []),

@@ -1,5 +1,5 @@
 /**
- * Plans for the golden runs in test/fixed-runs: labs with fewer events and early faults. Every service is in at least one. Only used
+ * Plans for the fixed runs (see fixed-runs.ts): labs with fewer events and early faults. Every service is in at least one. Only used
  * to regenerate a run.
  */
 import { registry } from "../../src/os/registry.ts";

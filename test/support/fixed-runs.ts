@@ -1,7 +1,7 @@
 /**
- * Golden runs: short runs whose events are stored in test/fixed-runs, one file each. Rerunning them detects a behaviour change and
- * attributes it to the part (the kernel or a service) that caused the first differing event. The plan is stored too, because a saved
- * session is verified against its own plan.
+ * Fixed runs are golden-file tests: short runs whose expected events are stored in test/fixed-runs, one file each. Rerunning them
+ * detects a behaviour change and attributes it to the part (the kernel or a service) that caused the first differing event. The plan
+ * is stored too, because a saved session is verified against its own plan.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { engineVersion } from "../../src/core/event-log.ts";
@@ -80,11 +80,11 @@ class Recorder implements EventObserver {
 	}
 
 	signatures(): string {
-		return this.records.map((record) => `${alphabet[((record[recordNodeWord] as number) + 1) & 63]}${alphabet[hashOf(record) & 63]}`).join("");
+		return this.records.map((record) => `${alphabet[((record[recordNodeWord] as number) + 1) & 63]}${alphabet[hashRecord(record) & 63]}`).join("");
 	}
 }
 
-function hashOf(record: Int32Array): number {
+function hashRecord(record: Int32Array): number {
 	let hash = record.length;
 	for (const word of record) {
 		hash = Math.imul(hash ^ word, 0x9e3779b1);
@@ -93,7 +93,7 @@ function hashOf(record: Int32Array): number {
 	return hash;
 }
 
-function fileOf(run: string): URL {
+function runFileUrl(run: string): URL {
 	return new URL(`${run}.json`, folder);
 }
 
@@ -104,29 +104,29 @@ export const storedRuns: readonly string[] = readdirSync(folder)
 	.sort();
 
 function readRun(run: string): FixedRun {
-	return JSON.parse(readFileSync(fileOf(run), "utf8")) as FixedRun;
+	return JSON.parse(readFileSync(runFileUrl(run), "utf8")) as FixedRun;
 }
 
 export function servicesOf(run: string): readonly string[] {
 	return readRun(run).plan.nodes.flatMap(({ services }) => services.map(({ service }) => service));
 }
 
-/** Runs the plan and writes its golden file. */
+/** Runs the plan and stores its events as the expected ones. */
 export function storeRun(run: string): void {
 	const plan = (fixedPlans[run] as () => Plan)();
-	const first = new Recorder(eventsMax(run) + 1);
-	runPlan(plan, seed, { observers: [first] });
-	const last = first.records[eventsMax(run)];
-	const untilUs = last === undefined ? plan.untilUs : atUsOf(last);
+	const probeRecorder = new Recorder(eventsMax(run) + 1);
+	runPlan(plan, seed, { observers: [probeRecorder] });
+	const firstExcludedRecord = probeRecorder.records[eventsMax(run)];
+	const untilUs = firstExcludedRecord === undefined ? plan.untilUs : atUsOf(firstExcludedRecord);
 	const recorder = new Recorder();
 	const { fingerprint } = runPlan(plan, seed, { untilUs, observers: [recorder] });
 	const events = recorder.signatures().match(new RegExp(`.{1,${eventsPerLine * charsPerEvent}}`, "g")) ?? [];
 	const lines = events.map((line) => `\t\t"${line}"`).join(",\n");
 	const text = `{\n\t"untilUs": ${untilUs},\n\t"fingerprint": "${fingerprint}",\n\t"events": [\n${lines}\n\t],\n\t"plan": ${canonicalJson(plan)}\n}\n`;
-	writeFileSync(fileOf(run), text);
+	writeFileSync(runFileUrl(run), text);
 }
 
-/** Reruns a golden run. Returns null if nothing changed. */
+/** Reruns a fixed run. Returns null if nothing changed. */
 export function detectChange(run: string): Change | null {
 	const { plan, untilUs, fingerprint, events } = readRun(run);
 	const recorder = new Recorder();

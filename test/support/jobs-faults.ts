@@ -4,7 +4,7 @@
  */
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { effectKey, type JobRecord } from "../../src/os/jobs/records.ts";
-import { registry as all } from "../../src/os/registry.ts";
+import { registry as builtInServices } from "../../src/os/registry.ts";
 import { decode, type PlainValue } from "../../src/shared/codec.ts";
 import { bodyOf, kindId, offsetOf, recordNodeWord } from "../../src/shared/event-record.ts";
 import type { Plan } from "../../src/shared/plan.ts";
@@ -35,7 +35,7 @@ export interface JobsFaultRun {
 	readonly lostCheckpoints: number;
 }
 
-export const jobsRegistry = new Map([...all, ["probe", probeDefinition]]);
+export const jobsRegistry = new Map([...builtInServices, ["probe", probeDefinition]]);
 
 export const machines = ["m1", "m2", "m3"] as const;
 const storeNodes = ["k1", "k2", "k3"] as const;
@@ -44,7 +44,7 @@ export function jobsPlan(lab: JobsFaultLab): Plan {
 	const { hasFiles, lossRatio = 0, tornRatio = 0, readErrorRatio = 0, capacityBytes = 1_000_000 } = lab;
 	const disk = { drives: 2, capacityBytes, writeUs: 20, readUs: 50, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio, tornRatio };
 	const store = { service: "store", config: quickFiles.store };
-	const supervisor: TinyNode = {
+	const metadataNode: TinyNode = {
 		services: hasFiles ? [{ service: "files-steward", config: { ...quickFiles.steward, copies: 2 } }, store] : [store],
 		disk: { ...disk, drives: 1, capacityBytes: 64_000_000, readErrorRatio: 0 },
 		bootDelayUs: 20_000,
@@ -64,7 +64,7 @@ export function jobsPlan(lab: JobsFaultLab): Plan {
 	return tinyPlan(
 		{
 			nodes: {
-				...Object.fromEntries(storeNodes.map((name) => [name, supervisor])),
+				...Object.fromEntries(storeNodes.map((name) => [name, metadataNode])),
 				...Object.fromEntries(machines.map((name) => [name, machine])),
 				user: { services: [{ service: "shell", config: {} }] },
 				probe: { services: ["probe"] },
@@ -78,11 +78,11 @@ export function jobsPlan(lab: JobsFaultLab): Plan {
 }
 
 const askedId = kindId("asked");
-const askSequence = offsetOf("asked", "askSequence");
+const askSequenceOffset = offsetOf("asked", "askSequence");
 const answeredId = kindId("answered");
-const answerSequence = offsetOf("answered", "askSequence");
+const answerSequenceOffset = offsetOf("answered", "askSequence");
 const crashedId = kindId("nodeCrashed");
-const crashReason = offsetOf("nodeCrashed", "reason");
+const crashReasonOffset = offsetOf("nodeCrashed", "reason");
 const lineId = kindId("logLine");
 
 class JobsObserver implements EventObserver {
@@ -101,14 +101,14 @@ class JobsObserver implements EventObserver {
 	onEvent(words: Int32Array, start: number): void {
 		const body = (): string => String(decode(bodyOf(words, start)));
 		const node = this.#plan.nodes[words[start + recordNodeWord] as number]?.name;
-		if (words[start] === crashedId && words[start + crashReason] !== 0) this.problems.push(`the program of ${node} failed: ${body()}`);
-		if (words[start] === askedId && node === "user") this.exchanges.set(words[start + askSequence] as number, { line: body(), answer: null });
-		if (words[start] === answeredId && node === "user") this.#answered(words[start + answerSequence] as number, body());
+		if (words[start] === crashedId && words[start + crashReasonOffset] !== 0) this.problems.push(`the program of ${node} failed: ${body()}`);
+		if (words[start] === askedId && node === "user") this.exchanges.set(words[start + askSequenceOffset] as number, { line: body(), answer: null });
+		if (words[start] === answeredId && node === "user") this.#recordAnswer(words[start + answerSequenceOffset] as number, body());
 		if (words[start] === answeredId && node === "probe") this.databaseDump = body();
 		if (words[start] === lineId && body().includes("is not available")) this.lostCheckpoints++;
 	}
 
-	#answered(sequence: number, answer: string): void {
+	#recordAnswer(sequence: number, answer: string): void {
 		this.exchanges.set(sequence, { line: this.exchanges.get(sequence)?.line ?? "", answer });
 	}
 }
@@ -116,7 +116,7 @@ class JobsObserver implements EventObserver {
 /** Checks the probe's dump of the database for differences from a fault-free run. */
 export function checkFinalState(answer: string): readonly string[] {
 	const entries = parseProbeAnswer(answer);
-	if (entries === null) return [`in the end: ${answer || "nobody answers"}`];
+	if (entries === null) return [`no database dump at the end: ${answer || "the probe did not answer"}`];
 	const leftovers = entriesWithPrefix(entries, "jobs/").filter(([rest]) => rest !== "last");
 	return [
 		...leftovers.map(([rest]) => `checkpoint ${rest} was left behind`),

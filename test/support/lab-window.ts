@@ -43,14 +43,21 @@ class DirectTransport implements ByteTransport {
 export interface TestLab {
 	readonly service: LabService;
 	readonly folder: string;
+	/** Connects a new client, as a window would. */
 	window(): LabClient;
 	close(): Promise<void>;
 }
 
-/** @param abilities overrides for the default host capabilities */
-export function testLab(folder = mkdtempSync(join(tmpdir(), "quorate-lab-")), abilities: Partial<HostCapabilities> = {}): TestLab {
+/** @param capabilities overrides for the default host capabilities */
+export function testLab(folder = mkdtempSync(join(tmpdir(), "quorate-lab-")), capabilities: Partial<HostCapabilities> = {}): TestLab {
 	const service = new LabService({
-		host: { name: "web", appVersion: "0.0.0", platform: "test", saveFile: async ({ ticket }) => ({ kind: "download", url: `/files/${ticket}` }), ...abilities },
+		host: {
+			name: "web",
+			appVersion: "0.0.0",
+			platform: "test",
+			saveFile: async ({ ticket }) => ({ kind: "download", url: `/files/${ticket}` }),
+			...capabilities,
+		},
 		libraryFolder: folder,
 		executor: "inline",
 	});

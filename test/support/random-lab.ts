@@ -136,9 +136,9 @@ function scenario(nodes: readonly NodePlan[], linkPlans: readonly LinkPlan[], un
 		fc.tuple(anyNode, fc.constantFrom("4x", "0.5x", "1x")).map(([name, factor]) => `slow ${name} ${factor}`),
 		fc.tuple(fc.constantFrom("cut", "clog", "heal"), ends).map((words) => words.join(" ")),
 		fc.constant("heal all"),
-		fc.integer({ min: 1, max: nodeCount - 1 }).map((cut) => {
+		fc.integer({ min: 1, max: nodeCount - 1 }).map((splitIndex) => {
 			const group = (from: number, to: number): string => Array.from({ length: to - from }, (_, i) => `n${from + i}`).join(" ");
-			return `partition {${group(0, cut)}} {${group(cut, nodeCount)}}`;
+			return `partition {${group(0, splitIndex)}} {${group(splitIndex, nodeCount)}}`;
 		}),
 		fc
 			.tuple(ends, fc.constantFrom("lossRatio 0.5", "floorUs 100us", "jitterUs 5ms", "duplicateRatio 0.2", "corruptRatio 0"))
@@ -147,7 +147,7 @@ function scenario(nodes: readonly NodePlan[], linkPlans: readonly LinkPlan[], un
 		fc.tuple(anyNode, fc.integer({ min: -900_000, max: 900_000 })).map(([name, ppm]) => `drift ${name} ${ppm}ppm`),
 		fc.tuple(anyNode, fc.constantFrom("hello", "how far?")).map(([name, line]) => `ask ${name} "${line}"`),
 		fc.tuple(anyNode, fc.integer({ min: 1, max: 30 })).map(([name, sequence]) => `drop ${name}#${sequence}`),
-		fc.tuple(anyNode, fc.integer({ min: 1, max: 30 }), fc.constantFrom("1us", "3ms")).map(([name, sequence, by]) => `delay ${name}#${sequence} ${by}`),
+		fc.tuple(anyNode, fc.integer({ min: 1, max: 30 }), fc.constantFrom("1us", "3ms")).map(([name, sequence, delay]) => `delay ${name}#${sequence} ${delay}`),
 	);
 	return fc
 		.array(fc.record({ atUs: fc.integer({ min: 0, max: untilUs }), line: command }), { maxLength: 12 })

@@ -38,5 +38,5 @@ const isPrefix = readBack.every((event, index) => event === events[index]);
 const { finished } = stored.head();
 stored.close();
 process.stdout.write(
-	JSON.stringify({ failure, played: events.length, promised: committedCount, found: readBack.length, isPrefix, finished, files: readdirSync(folder).sort() }),
+	JSON.stringify({ failure, playedCount: events.length, committedCount, readCount: readBack.length, isPrefix, finished, files: readdirSync(folder).sort() }),
 );

@@ -4,7 +4,7 @@ import { openSession, type Session } from "../../src/main/session-store/reader.t
 import { recordLengthWord } from "../../src/shared/event-record.ts";
 import { personField } from "../../src/shared/session.ts";
 
-function hashOfEvents(session: Session, branch: number): { readonly stored: number; readonly hash: string } {
+function hashEvents(session: Session, branch: number): { readonly stored: number; readonly hash: string } {
 	const hash = createHash("sha256");
 	let stored = 0;
 	for (const { index, words, start } of session.events({ branch })) {
@@ -46,7 +46,7 @@ function summarizeSession(session: Session): object {
 			digest: Buffer.from(head.digest).toString("hex"),
 			checks: head.verdicts.map(({ id, ok }) => [id, ok]),
 			commands: [...session.commands(branch)].map(({ atUs, origin, line }) => `${atUs} ${origin} ${line}`),
-			...hashOfEvents(session, branch),
+			...hashEvents(session, branch),
 		})),
 		notes: [...session.notes()].map(({ branch, eventIndex, text }) => `${branch} ${eventIndex} ${text}`),
 		...(header.formatVersion > 1 ? summarizeFormat2(session) : {}),

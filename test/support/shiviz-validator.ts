@@ -26,7 +26,7 @@ function readClock(text: string): ReadonlyMap<string, number> {
 function parseExecution(body: string, delimiter: string): { readonly label: string; readonly log: string } {
 	if (delimiter === "") return { label: "", log: body };
 	const [first, ...others] = body.matchAll(new RegExp(`^${delimiter}$`, "gm"));
-	if (first === undefined || others.length > 0 || first.index !== 0) throw new Error("it is not one execution from its first line on");
+	if (first === undefined || others.length > 0 || first.index !== 0) throw new Error("expected exactly one execution, starting at the first line");
 	return { label: first.groups?.trace ?? "", log: body.slice(first[0].length).trim() };
 }
 
@@ -47,7 +47,7 @@ export function asPasted(file: string): string {
 /** @throws Error naming the first invalid event */
 export function checkShivizLog(file: string): readonly ShivizEvent[] {
 	const [expression, delimiter, ...rest] = file.split("\n");
-	if (expression === undefined || delimiter === undefined) throw new Error("there are no two first lines");
+	if (expression === undefined || delimiter === undefined) throw new Error("the two header lines are missing");
 	const body = rest.join("\n").trim();
 	const { log } = parseExecution(body, delimiter.trim());
 	const parser = new RegExp(`^${expression}$`, "gm");
@@ -55,23 +55,24 @@ export function checkShivizLog(file: string): readonly ShivizEvent[] {
 	const lastClockByHost = new Map<string, ReadonlyMap<string, number>>();
 	let offset = 0;
 	for (const match of log.matchAll(parser)) {
-		if (log.slice(offset, match.index).trim() !== "") throw new Error(`left over before event ${events.length}: ${log.slice(offset, match.index)}`);
+		if (log.slice(offset, match.index).trim() !== "") throw new Error(`unmatched text before event ${events.length}: ${log.slice(offset, match.index)}`);
 		offset = match.index + match[0].length;
 		const { host = "", clock: clockText = "", kind = "", event: text = "" } = match.groups ?? {};
 		if (host === "") throw new Error(`event ${events.length} has no host`);
-		if (host in {}) throw new Error(`event ${events.length}: every object has a property ${host}, so ShiViz takes the host for known`);
+		if (host in {}) throw new Error(`event ${events.length}: the host name ${host} collides with an Object.prototype property in ShiViz`);
 		const clock = readClock(clockText);
 		const previous = lastClockByHost.get(host);
 		if (clock.get(host) !== (previous?.get(host) ?? 0) + 1)
 			throw new Error(`event ${events.length}: the clock of ${host} goes from ${previous?.get(host)} to ${clock.get(host)}`);
-		for (const [other, count] of previous ?? []) if ((clock.get(other) ?? 0) < count) throw new Error(`event ${events.length}: ${host} forgets ${other}`);
+		for (const [other, count] of previous ?? [])
+			if ((clock.get(other) ?? 0) < count) throw new Error(`event ${events.length}: the entry for ${other} in the clock of ${host} decreases`);
 		lastClockByHost.set(host, clock);
 		events.push({ host, clock, kind, text });
 	}
-	if (log.slice(offset).trim() !== "") throw new Error(`left over at the end: ${log.slice(offset)}`);
+	if (log.slice(offset).trim() !== "") throw new Error(`unmatched text at the end: ${log.slice(offset)}`);
 	for (const [index, { clock }] of events.entries())
 		for (const [host, count] of clock)
-			if ((lastClockByHost.get(host)?.get(host) ?? 0) < count) throw new Error(`event ${index} knows event ${count} of ${host}, which is not there`);
+			if ((lastClockByHost.get(host)?.get(host) ?? 0) < count) throw new Error(`event ${index} refers to event ${count} of ${host}, which does not exist`);
 	return events;
 }
 

@@ -26,7 +26,9 @@ export interface TinyPlan extends Partial<Omit<Plan, "nodes" | "links" | "story"
 	readonly nodes: { readonly [name: string]: TinyNode };
 	/** Links by node name; a full mesh by default. */
 	readonly links?: readonly { readonly a: string; readonly b: string; readonly physics?: Partial<LinkModel> }[];
+	/** Latency, loss and other link model overrides for all links. */
 	readonly physics?: Partial<LinkModel>;
+	/** The scenario: timed commands. */
 	readonly story?: readonly (readonly [atUs: number, line: string])[];
 }
 

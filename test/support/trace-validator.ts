@@ -54,15 +54,16 @@ export function checkTrace(text: string): readonly TraceEvent[] {
 			threads.set(key, slices);
 		}
 		const { bind_id: flowId } = event;
-		if ((event.flow_in === true) !== (flowId !== undefined && event.flow_out !== true)) throw new Error(`an arrow without one direction: ${eventText}`);
+		if ((event.flow_in === true) !== (flowId !== undefined && event.flow_out !== true))
+			throw new Error(`a flow must be either incoming or outgoing: ${eventText}`);
 		if (flowId === undefined) continue;
-		if (event.ph !== "X") throw new Error(`an arrow that hangs on no slice: ${eventText}`);
-		if (!/^0x[0-9a-f]{1,16}$/.test(flowId)) throw new Error(`an arrow that Perfetto does not draw: ${eventText}`);
+		if (event.ph !== "X") throw new Error(`a flow is not bound to a slice: ${eventText}`);
+		if (!/^0x[0-9a-f]{1,16}$/.test(flowId)) throw new Error(`a flow ID that Perfetto cannot read: ${eventText}`);
 		if (event.flow_out === true) {
-			if (flowStarts.has(flowId)) throw new Error(`an arrow that begins twice: ${eventText}`);
+			if (flowStarts.has(flowId)) throw new Error(`a flow starts twice: ${eventText}`);
 			flowStarts.set(flowId, event.ts);
 		} else {
-			if ((flowStarts.get(flowId) ?? Number.POSITIVE_INFINITY) > event.ts) throw new Error(`an arrow without a beginning: ${eventText}`);
+			if ((flowStarts.get(flowId) ?? Number.POSITIVE_INFINITY) > event.ts) throw new Error(`a flow ends before it starts: ${eventText}`);
 			flowStarts.delete(flowId);
 		}
 	}

@@ -3,7 +3,7 @@
  * commands and opened after them, and must be unchanged.
  */
 import { expect } from "vitest";
-import { registry as all } from "../../src/os/registry.ts";
+import { registry as builtInServices } from "../../src/os/registry.ts";
 import { runWithInvariants } from "./checked-run.ts";
 import { EventList } from "./event-list.ts";
 import { quickFiles, type Scenario } from "./files-run.ts";
@@ -12,7 +12,7 @@ import { type TinyNode, tinyPlan } from "./tiny-plan.ts";
 
 const second = 1_000_000;
 const canaryFile = "precious.txt";
-const registry = new Map([...all, ["probe", probeDefinition]]);
+const registry = new Map([...builtInServices, ["probe", probeDefinition]]);
 
 export interface LaptopOptions {
 	readonly story?: Scenario;
@@ -40,7 +40,7 @@ export function typeAtLaptops(
 	{ story = [], capacityBytes = 1_000_000, untilUs = 9 * second, seed = 3, machines = 3 }: LaptopOptions = {},
 ): LaptopRun {
 	const disk = { drives: 1, capacityBytes, writeUs: 20, readUs: 50, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio: 0, tornRatio: 0 };
-	const supervisor: TinyNode = {
+	const metadataNode: TinyNode = {
 		services: [
 			{ service: "files-steward", config: quickFiles.steward },
 			{ service: "store", config: quickFiles.store },
@@ -55,32 +55,32 @@ export function typeAtLaptops(
 	};
 	const laptop: TinyNode = { services: [{ service: "shell", config: quickFiles.shell }] };
 	const names = Array.from({ length: machines }, (_, index) => `m${index + 1}`);
-	const typed = lines.map(([atUs, line]) => {
+	const commands = lines.map(([atUs, line]) => {
 		const isBens = line.startsWith("ben: ");
 		return [atUs, `ask ${isBens ? "ben" : "anna"} ${JSON.stringify(isBens ? line.slice(5) : line)}`] as const;
 	});
-	const before = [1.5 * second, `ask anna "save ${canaryFile} 6KB"`] as const;
-	const after = [
+	const saveCanary = [1.5 * second, `ask anna "save ${canaryFile} 6KB"`] as const;
+	const finalChecks = [
 		[untilUs - second, `ask anna "open ${canaryFile}"`],
 		[untilUs - second, 'ask probe "files/"'],
 	] as const;
 	const plan = tinyPlan(
 		{
 			nodes: {
-				...{ k1: supervisor, k2: supervisor, k3: supervisor },
+				...{ k1: metadataNode, k2: metadataNode, k3: metadataNode },
 				...Object.fromEntries(names.map((name) => [name, machine])),
 				...{ anna: laptop, ben: laptop, probe: { services: ["probe"] } },
 			},
-			story: [before, ...typed, ...story, ...after].sort(([a], [b]) => a - b),
+			story: [saveCanary, ...commands, ...story, ...finalChecks].sort(([a], [b]) => a - b),
 			untilUs,
 		},
 		registry,
 	);
 	const list = new EventList(plan);
 	const { kernel, invariants } = runWithInvariants({ plan, registry, seed }, list);
-	const answered = new Map(list.of("answered").map(({ node, fields, body }) => [`${node} ${fields.askSequence}`, String(body)]));
-	const asked = list.of("asked").filter(({ node }) => node === "anna" || node === "ben");
-	const answers = asked.map(({ node, fields }) => answered.get(`${node} ${fields.askSequence}`) ?? "(no answer)");
+	const answerById = new Map(list.of("answered").map(({ node, fields, body }) => [`${node} ${fields.askSequence}`, String(body)]));
+	const requests = list.of("asked").filter(({ node }) => node === "anna" || node === "ben");
+	const answers = requests.map(({ node, fields }) => answerById.get(`${node} ${fields.askSequence}`) ?? "(no answer)");
 	expect(list.of("nodeCrashed").filter(({ fields }) => fields.reason !== "command")).toEqual([]);
 	expect(invariants.verdicts().flatMap(({ violation }) => (violation === null ? [] : [violation.what]))).toEqual([]);
 	expect(answers.at(-1)).toBe(answers[0]?.replace(/ is saved \((.*), 3 of 3 copies, checksum (.*)\)/, ": $1, exactly as it was saved (checksum $2)"));

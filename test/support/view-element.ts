@@ -33,11 +33,11 @@ export const causality = (index: number, past: readonly number[], future: readon
 export async function loadViewFixture({ view: name, lab, variant, until }: ViewCase): Promise<ViewFixture> {
 	const { view } = await importFromRenderer<{ readonly view: View }>(`views/${name}/${name}.view.tsx`);
 	const plan = labPlan(lab, { ...(variant === undefined ? {} : { variant }), parameters: reducedParameters[lab] ?? {} });
-	const latest = new LatestFacts();
+	const latestFacts = new LatestFacts();
 	const untilUs = parseDurationUs(until);
-	runPlan(plan, 1, { untilUs, observers: [latest] });
+	runPlan(plan, 1, { untilUs, observers: [latestFacts] });
 	const names = new Set(view.factNames.map((fact) => plan.names.indexOf(fact)).filter((fact) => fact >= 0));
-	return { plan, board: latest.entries(names, 4_000), untilUs, view };
+	return { plan, board: latestFacts.entries(names, 4_000), untilUs, view };
 }
 
 /** Stub app, run and selection contexts, shared by all renders of a view. */

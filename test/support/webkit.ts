@@ -43,21 +43,21 @@ export async function openWebKit(folder: string): Promise<BrowserSession> {
 		const origin = `http://127.0.0.1:${port}`;
 		await vi.waitFor(() => request("GET", `${origin}/status`), { timeout: 120_000 });
 		const { sessionId } = await request<{ sessionId: string }>("POST", `${origin}/session`, { capabilities: {} });
-		const session = `${origin}/session/${sessionId}`;
-		await request("POST", `${session}/window/rect`, { width: 1280, height: 800 });
-		async function element(selector: string): Promise<string> {
-			const found = await request<{ [elementKey]: string }>("POST", `${session}/element`, { using: "css selector", value: selector });
-			return `${session}/element/${found[elementKey]}`;
+		const sessionUrl = `${origin}/session/${sessionId}`;
+		await request("POST", `${sessionUrl}/window/rect`, { width: 1280, height: 800 });
+		async function findElementUrl(selector: string): Promise<string> {
+			const reference = await request<{ [elementKey]: string }>("POST", `${sessionUrl}/element`, { using: "css selector", value: selector });
+			return `${sessionUrl}/element/${reference[elementKey]}`;
 		}
 		return {
-			goto: (url) => request("POST", `${session}/url`, { url }),
-			evaluate: (expression) => request("POST", `${session}/execute/sync`, { script: `return (${expression});`, args: [] }),
-			click: async (selector) => request("POST", `${await element(selector)}/click`, {}),
+			goto: (url) => request("POST", `${sessionUrl}/url`, { url }),
+			evaluate: (expression) => request("POST", `${sessionUrl}/execute/sync`, { script: `return (${expression});`, args: [] }),
+			click: async (selector) => request("POST", `${await findElementUrl(selector)}/click`, {}),
 			type(text) {
 				const actions = [...text.replaceAll("\n", enterKey)].flatMap((value) => ["keyDown", "keyUp"].map((type) => ({ type, value })));
-				return request("POST", `${session}/actions`, { actions: [{ type: "key", id: "keyboard", actions }] });
+				return request("POST", `${sessionUrl}/actions`, { actions: [{ type: "key", id: "keyboard", actions }] });
 			},
-			close: () => request<void>("DELETE", session).finally(stop),
+			close: () => request<void>("DELETE", sessionUrl).finally(stop),
 		};
 	} catch (error) {
 		await stop();

@@ -4,7 +4,7 @@ import { fromLab, withRole } from "./from-lab.ts";
 
 export const cartsService: ServiceUnderTest = {
 	name: "carts",
-	excluded: "wiped disks on more than one of three databases; carts in the memory of servers promise nothing (docs/os/carts.md)",
+	excluded: "wiped disks on more than one of three databases; carts stored in a web server's memory have no guarantees (docs/os/carts.md)",
 	runsMax: 1,
 	cluster(seed) {
 		const { plan, registry } = fromLab({ lab: "shopping-cart", parameters: { shoppers: "6", tabs: String(1 + (seed % 2)) }, untilUs: 14_000_000 });
@@ -15,7 +15,7 @@ export const cartsService: ServiceUnderTest = {
 
 export const couplingService: ServiceUnderTest = {
 	name: "coupling",
-	excluded: "a crash of the lead: it is alone (docs/os/coupling.md)",
+	excluded: "a crash of the lead node, which is not replicated (docs/os/coupling.md)",
 	cluster() {
 		const { plan, registry } = fromLab({ lab: "one-box-or-many", parameters: { partWork: "50ms", increments: "100" }, untilUs: 8_000_000 });
 		const nodes = [...withRole(plan, "worker"), "box"];
@@ -29,7 +29,7 @@ const stallUsMax = 1_000_000;
 /** A film must play to its end. If only one region has faults, the other must take over without a long stall. */
 export const filmsService: ServiceUnderTest = {
 	name: "films",
-	excluded: "a crash of the player; that a film never stops is promised while one region and the origin work (docs/os/edge.md)",
+	excluded: "a crash of the player; stall-free playback is guaranteed only while one region and the origin are healthy (docs/os/edge.md)",
 	cluster(seed) {
 		const region = [null, "chicago", "ohio"][seed % 3] ?? null;
 		const parameters = { filmSeconds: "20", viewers: "2", renditions: String(1 + (seed % 4)), cache: seed % 2 === 0 ? "lfu" : "lru" };
@@ -48,8 +48,8 @@ export const filmsService: ServiceUnderTest = {
 			problemsIn({ inspect }) {
 				const { phase, positionUs, stalledUs } = inspect("laptop", "player");
 				return [
-					...(phase === "finished" ? [] : [`the film does not end: ${phase} at ${positionUs} us`]),
-					...(region === null || (stalledUs as number) <= stallUsMax ? [] : [`the film stops while a region works: for ${stalledUs} us`]),
+					...(phase === "finished" ? [] : [`playback did not finish: ${phase} at ${positionUs} us`]),
+					...(region === null || (stalledUs as number) <= stallUsMax ? [] : [`playback stalled although one region was healthy: for ${stalledUs} us`]),
 				];
 			},
 		};

@@ -41,6 +41,6 @@ export function commitUnderFaults(seed: number, overrides: Config = {}): Cluster
 export const commitService: ServiceUnderTest = {
 	name: "commit",
 	excluded:
-		"wiped disks on more than one node; for two phases, that all decide after the coordinator lost its disk; for three phases also cuts, losses and whatever delays a message longer than the timeout (docs/os/commit.md)",
+		"wiped disks on more than one node; two-phase commit may block if the coordinator's disk is wiped; three-phase commit also excludes link cuts, message loss and delays beyond the timeout (docs/os/commit.md)",
 	cluster: (seed) => commitUnderFaults(seed),
 };

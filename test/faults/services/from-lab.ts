@@ -15,7 +15,7 @@ export interface LabCluster {
 /** Cache by lab name and parameters, because a search reuses the same plans. */
 const compiled = new Map<string, Plan>();
 
-function planOf(lab: string, parameters: LabCluster["parameters"]): Plan {
+function cachedPlan(lab: string, parameters: LabCluster["parameters"]): Plan {
 	const key = JSON.stringify([lab, parameters]);
 	const plan = compiled.get(key) ?? labPlan(lab, { parameters });
 	compiled.set(key, plan);
@@ -23,7 +23,7 @@ function planOf(lab: string, parameters: LabCluster["parameters"]): Plan {
 }
 
 export function fromLab({ lab, parameters, untilUs, story = [] }: LabCluster): Pick<ClusterUnderTest, "plan" | "registry"> {
-	const plan: Plan = { ...planOf(lab, parameters), story, checks: [], untilUs };
+	const plan: Plan = { ...cachedPlan(lab, parameters), story, checks: [], untilUs };
 	return { plan, registry };
 }
 

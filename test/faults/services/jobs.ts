@@ -1,9 +1,7 @@
 /**
  * Jobs that resume from checkpoints. Nodes k1 to k3 hold the database and the file metadata; three others run jobs and store
- * checkpoints
- * on two drives each, or in the database. A user starts jobs from a shell. At the end every job must have finished with the right
- * result,
- * no step may have taken effect twice, and no checkpoint may remain.
+ * checkpoints on two drives each, or in the database. A user starts jobs from a shell. At the end every job must have finished with
+ * the right result, no step may have taken effect twice, and no checkpoint may remain.
  */
 import { checkFinalState, jobsBoundUs, jobsPlan, jobsRegistry, machines, wrongAnswers } from "../../support/jobs-faults.ts";
 import { type ClusterUnderTest, faultKinds, type ServiceUnderTest } from "../cluster.ts";
@@ -57,7 +55,7 @@ function cluster(seed: number): ClusterUnderTest {
 
 export const jobsService: ServiceUnderTest = {
 	name: "jobs",
-	excluded: "wiped disks of the three nodes that keep the database (docs/os/raft.md)",
+	excluded: "wiped disks on the three database nodes (docs/os/raft.md)",
 	runsMax: 1,
 	cluster,
 };

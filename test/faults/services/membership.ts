@@ -8,13 +8,15 @@ import { disturbedLinks } from "./parts.ts";
 const registry = registryOf(membershipDefinition);
 
 /** Reports nodes that are not considered alive at the end. */
-function problemsIn({ facts }: EndedRun): readonly string[] {
-	const last = new Map<string, string>();
+function findFalseSuspicions({ facts }: EndedRun): readonly string[] {
+	const lastStates = new Map<string, string>();
 	for (const { node, value } of facts.of(opinionChanged)) {
 		const { key, state } = value;
-		last.set(`${node} takes ${key} for`, state);
+		lastStates.set(`${node} considers ${key}`, state);
 	}
-	return [...last].flatMap(([observation, state]) => (state === "alive" ? [] : [`not every node is taken for alive in the end: ${observation} ${state}`]));
+	return [...lastStates].flatMap(([observation, state]) =>
+		state === "alive" ? [] : [`a live node is not considered alive at the end: ${observation} ${state}`],
+	);
 }
 
 function cluster(seed: number): ClusterUnderTest {
@@ -31,12 +33,12 @@ function cluster(seed: number): ClusterUnderTest {
 		waivedInvariants: ["membership.noFalseDeath"],
 		fromUs: 200_000,
 		healUs: 1_500_000,
-		problemsIn,
+		problemsIn: findFalseSuspicions,
 	};
 }
 
 export const membershipService: ServiceUnderTest = {
 	name: "membership",
-	excluded: "none; but a live node is never taken for crashed only if no message needs longer than the timeouts (docs/os/membership.md)",
+	excluded: "none; a live node may be considered dead while messages are delayed beyond the timeouts (docs/os/membership.md)",
 	cluster,
 };

@@ -36,6 +36,6 @@ export function pairUnderFaults(seed: number, guard: string): ClusterUnderTest {
 
 export const pairService: ServiceUnderTest = {
 	name: "pair",
-	excluded: "a wiped disk of the database, which is the only copy, and of more than one voter (docs/os/pair.md)",
+	excluded: "a wiped disk on the database, which is not replicated, or on more than one voter (docs/os/pair.md)",
 	cluster: (seed) => pairUnderFaults(seed, ["quorum", "none", "quorum", "lease", "quorum", "stonith"][seed % 6] as string),
 };

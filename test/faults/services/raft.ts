@@ -15,25 +15,25 @@ function readmit(name: string, names: readonly string[]): readonly (readonly [nu
 }
 
 /** At the end every request must be answered, exactly one server must lead, and all servers must have the same data. */
-function problemsIn({ facts, inspect }: EndedRun, names: readonly string[]): readonly string[] {
-	const idOf = ({ node, value }: PublishedFact<typeof answerReceived | typeof requestSent>): string => `${node} ${value.id}`;
-	const answered = new Set(facts.of(answerReceived).map(idOf));
-	const late = facts.of(requestSent).filter(({ atUs }) => atUs > settledUs);
-	const unanswered = late.filter((call) => !answered.has(idOf(call)));
+function findProblems({ facts, inspect }: EndedRun, names: readonly string[]): readonly string[] {
+	const requestId = ({ node, value }: PublishedFact<typeof answerReceived | typeof requestSent>): string => `${node} ${value.id}`;
+	const answered = new Set(facts.of(answerReceived).map(requestId));
+	const lateRequests = facts.of(requestSent).filter(({ atUs }) => atUs > settledUs);
+	const unanswered = lateRequests.filter((call) => !answered.has(requestId(call)));
 	const states = names.map((name) => inspect(name, "store"));
-	const leaders = states.filter(({ role }) => role === "leader").length;
+	const leaderCount = states.filter(({ role }) => role === "leader").length;
 	const endStates = new Set(states.map(({ term, commit, lastIndex, version }) => `${term} ${commit} ${lastIndex} ${version}`));
 	return [
-		...(late.length === 0 ? ["nobody asks in the end"] : []),
-		...(unanswered.length === 0 ? [] : [`requests are not answered in the end: ${unanswered.length} of ${late.length}`]),
-		...(leaders === 1 ? [] : [`not one server leads in the end: ${leaders}`]),
-		...(endStates.size === 1 ? [] : [`the servers end differently: ${[...endStates].join("; ")}`]),
+		...(lateRequests.length === 0 ? ["no requests were sent after healing"] : []),
+		...(unanswered.length === 0 ? [] : [`unanswered requests after healing: ${unanswered.length} of ${lateRequests.length}`]),
+		...(leaderCount === 1 ? [] : [`leader count at the end is not 1: ${leaderCount}`]),
+		...(endStates.size === 1 ? [] : [`server states differ at the end: ${[...endStates].join("; ")}`]),
 	];
 }
 
-const load = { clients: 2, think: "12ms", keys: 2, patience: "600ms", lasts: `${untilUs - 200_000}us` };
+const loadConfig = { clients: 2, think: "12ms", keys: 2, patience: "600ms", lasts: `${untilUs - 200_000}us` };
 
-function disturbances(seed: number): StoreLab {
+function errorRates(seed: number): StoreLab {
 	return { untilUs, lossRatio: (seed % 5) * 0.02, tornRatio: (seed % 3) * 0.3, readErrorRatio: (seed % 4) * 0.05, syncUs: seed % 3 === 0 ? 6_000 : 1_000 };
 }
 
@@ -41,21 +41,20 @@ function disturbances(seed: number): StoreLab {
 function fixedMembership(seed: number): ClusterUnderTest {
 	const names = serverNames(seed % 4 === 1 ? 5 : 3);
 	const store = { electionTimeout: "60ms", heartbeat: "20ms", compactEntries: 5 + (seed % 7) * 10 };
-	const plan = storePlan({ ...disturbances(seed), servers: names.length, store, load });
-	return { plan, registry: storeRegistry, nodes: names, kinds: faultKinds, fromUs: 100_000, healUs, problemsIn: (run) => problemsIn(run, names) };
+	const plan = storePlan({ ...errorRates(seed), servers: names.length, store, load: loadConfig });
+	return { plan, registry: storeRegistry, nodes: names, kinds: faultKinds, fromUs: 100_000, healUs, problemsIn: (run) => findProblems(run, names) };
 }
 
 /**
  * One of three servers is removed and added again, and may later lose its disk. It catches up one entry at a time and syncs slowly,
- * so
- * the next fault often finds it with a partial log.
+ * so the next fault often finds it with a partial log.
  */
 export function changingServers(seed: number): ClusterUnderTest {
 	const names = serverNames(3);
 	const readmitted = names[seed % names.length] as string;
 	const store = { electionTimeout: "150ms", heartbeat: "40ms", batchEntries: 1 };
 	const story = readmit(readmitted, names).map(([afterUs, line]) => [400_000 + afterUs, line] as const);
-	const plan = storePlan({ ...disturbances(seed), store, load, story });
+	const plan = storePlan({ ...errorRates(seed), store, load: loadConfig, story });
 	const nodes = plan.nodes.map((node) => (node.name === readmitted ? { ...node, disk: { ...node.disk, syncUs: 5_000 } } : node));
 	return {
 		plan: { ...plan, nodes },
@@ -72,6 +71,6 @@ export function changingServers(seed: number): ClusterUnderTest {
 
 export const raftService: ServiceUnderTest = {
 	name: "raft",
-	excluded: "wiped disks on more than a minority, and servers that send false data (docs/os/raft.md)",
+	excluded: "wiped disks on more than a minority, and Byzantine servers (docs/os/raft.md)",
 	cluster: (seed) => (seed % 2 === 0 ? changingServers(seed) : fixedMembership(seed)),
 };

@@ -23,7 +23,7 @@ export const searchService: ServiceUnderTest = {
 			wipesMax: 1,
 			fromUs: 50_000,
 			healUs,
-			problemsIn: ({ facts }) => (facts.count(queryAnswered, healUs + 250_000) > 0 ? [] : ["no query is answered in the end"]),
+			problemsIn: ({ facts }) => (facts.count(queryAnswered, healUs + 250_000) > 0 ? [] : ["no query is answered after healing"]),
 		};
 	},
 };

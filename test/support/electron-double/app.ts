@@ -16,7 +16,7 @@ class App extends EventEmitter {
 	 * those arguments.
 	 */
 	requestSingleInstanceLock(): boolean {
-		if (process.env.QUORATE_DOUBLE_SECOND === undefined) return true;
+		if (process.env.QUORATE_STAND_IN_SECOND === undefined) return true;
 		const [program = "", ...args] = process.argv;
 		sendToTest({
 			kind: "secondInstance",

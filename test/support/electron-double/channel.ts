@@ -2,7 +2,7 @@
 import type { FromApp } from "./messages.ts";
 
 /** Root of the directories that `app.getPath` returns. */
-export const dataFolder = process.env.QUORATE_DOUBLE_FOLDER ?? "";
+export const dataFolder = process.env.QUORATE_STAND_IN_FOLDER ?? "";
 
 export function sendToTest(message: FromApp): void {
 	process.send?.(message);

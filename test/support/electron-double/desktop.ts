@@ -1,6 +1,7 @@
 /**
- * Runs the unmodified desktop build in a child process with the Electron stand-in; its windows are pages of a real Chromium. This
- * class plays the OS: it shows windows, answers dialogs, opens files and starts second instances.
+ * Runs the unmodified desktop build in a child process with the Electron stand-in, a test double for the `electron` module; its
+ * windows are pages of a real Chromium. This class plays the OS: it shows windows, answers dialogs, opens files and starts second
+ * instances.
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { join } from "node:path";
@@ -165,7 +166,7 @@ export class DesktopStandIn {
 
 	/** Starts a second instance and returns its exit code. */
 	async startSecondInstance(args: readonly string[], folder: string): Promise<number | null> {
-		const second = DesktopStandIn.#start({ ...this.#options, args }, { QUORATE_DOUBLE_SECOND: "1" }, folder);
+		const second = DesktopStandIn.#start({ ...this.#options, args }, { QUORATE_STAND_IN_SECOND: "1" }, folder);
 		second.on("message", (message: FromApp) => {
 			if (message.kind === "secondInstance") this.#send({ kind: "secondInstance", args: message.args, folder: message.folder });
 		});
@@ -215,7 +216,7 @@ export class DesktopStandIn {
 			execArgv: ["--disable-warning=ExperimentalWarning", "--import", register, "--import", throwOnSignal],
 			serialization: "advanced",
 			cwd,
-			env: { ...parentEnv, ...env, QUORATE_LIBRARY: libraryFolder, QUORATE_DOUBLE_FOLDER: folder },
+			env: { ...parentEnv, ...env, QUORATE_LIBRARY: libraryFolder, QUORATE_STAND_IN_FOLDER: folder },
 			stdio: ["ignore", "inherit", "pipe", "ipc"],
 		});
 	}

@@ -3,11 +3,11 @@
  * there by the preload script. The worlds share only the DOM, so values cross as copies and functions as proxies. Not a module: its
  * text is injected into the page. In the isolated world it returns the `electron` module of a sandboxed preload script.
  */
-(world, secret, send) => {
+(world, bridgeKey, send) => {
 	if (window !== window.top) return undefined;
 	const isPage = world === "page";
-	const incomingEvent = `${secret}:${world}`;
-	const outgoingEvent = `${secret}:${isPage ? "preload" : "page"}`;
+	const incomingEvent = `${bridgeKey}:${world}`;
+	const outgoingEvent = `${bridgeKey}:${isPage ? "preload" : "page"}`;
 	/** Functions exposed to the other world, by ID. */
 	const exposed = new Map();
 	let answer;
@@ -72,7 +72,7 @@
 		JSON.parse(text, (_, value) => (typeof value === "object" && value !== null && "$bytes" in value ? Uint8Array.fromBase64(value.$bytes) : value));
 
 	const listeners = new Map();
-	globalThis[secret] = (text) => {
+	globalThis[bridgeKey] = (text) => {
 		const { channel, values } = fromText(text);
 		for (const listener of [...(listeners.get(channel) ?? [])]) listener({}, ...values);
 	};

@@ -12,7 +12,7 @@ import { decode, encode, type FrameInfo, type WindowPreferences } from "./messag
 
 const joinWorlds = readFileSync(join(import.meta.dirname, "join-worlds.mjs"), "utf8");
 const worldName = "preload";
-const secret = "electron_double";
+const bridgeKey = "electron_double";
 const hostSuffix = ".app.invalid";
 
 function toBrowserUrl(url: string): string {
@@ -90,7 +90,7 @@ export class WindowPage {
 		await this.#cdp
 			.send("Runtime.callFunctionOn", {
 				executionContextId,
-				functionDeclaration: `(text) => globalThis[${JSON.stringify(secret)}]?.(text)`,
+				functionDeclaration: `(text) => globalThis[${JSON.stringify(bridgeKey)}]?.(text)`,
 				arguments: [{ value: encode({ channel, values }) }],
 			})
 			.catch(() => {}); // The page has navigated away.
@@ -105,8 +105,8 @@ export class WindowPage {
 		this.#listen();
 		await cdp.send("Page.enable");
 		await cdp.send("Runtime.enable");
-		await cdp.send("Runtime.addBinding", { name: `${secret}_send`, executionContextName: worldName });
-		await cdp.send("Page.addScriptToEvaluateOnNewDocument", { source: `(${asExpression(joinWorlds)})("page", ${JSON.stringify(secret)});` });
+		await cdp.send("Runtime.addBinding", { name: `${bridgeKey}_send`, executionContextName: worldName });
+		await cdp.send("Page.addScriptToEvaluateOnNewDocument", { source: `(${asExpression(joinWorlds)})("page", ${JSON.stringify(bridgeKey)});` });
 		await cdp.send("Page.addScriptToEvaluateOnNewDocument", { source: preloadScript(this.preferences.preload), worldName });
 	}
 
@@ -126,7 +126,7 @@ export class WindowPage {
 			if (this.#preloadWorld === executionContextId) this.#preloadWorld = undefined;
 		});
 		cdp.on("Runtime.bindingCalled", ({ name, payload, executionContextId }) => {
-			if (name !== `${secret}_send`) return;
+			if (name !== `${bridgeKey}_send`) return;
 			const { channel, values } = decode(payload) as { readonly channel: string; readonly values: readonly unknown[] };
 			const frameId = this.#frameOfWorld.get(executionContextId) ?? "";
 			this.#owner.onMessage(channel, values, { url: this.#frameUrls.get(frameId) ?? "", isMain: frameId === this.#mainFrameId });
@@ -173,7 +173,7 @@ function asExpression(text: string): string {
 function preloadScript(path: string | undefined): string {
 	if (path === undefined) return "";
 	return `(() => {
-		const electron = (${asExpression(joinWorlds)})("preload", ${JSON.stringify(secret)}, globalThis[${JSON.stringify(`${secret}_send`)}]);
+		const electron = (${asExpression(joinWorlds)})("preload", ${JSON.stringify(bridgeKey)}, globalThis[${JSON.stringify(`${bridgeKey}_send`)}]);
 		if (electron === undefined) return;
 		const require = (name) => { if (name === "electron") return electron; throw new Error("module not found: " + name); };
 		const module = { exports: {} };

@@ -16,7 +16,7 @@ interface Contents {
 }
 
 type Handler = (request: Request) => Response | Promise<Response>;
-type PermissionRequest = (contents: Contents, permission: string, answer: (may: boolean) => void, details: object) => void;
+type PermissionRequest = (contents: Contents, permission: string, answer: (isGranted: boolean) => void, details: object) => void;
 type PermissionCheck = (contents: Contents | null, permission: string, origin: string, details: object) => boolean;
 
 class Session {
