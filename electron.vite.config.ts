@@ -21,14 +21,14 @@ const external = ["electron", "better-sqlite3", "bufferutil", "utf-8-validate", 
 const mainEntries = {
 	electron: resolve(root, "src/main/electron.ts"),
 	cli: resolve(root, "src/main/cli.ts"),
-	"cluster-thread": resolve(root, "src/main/threads/cluster/cluster-thread.ts"),
+	"cluster-thread": resolve(root, "src/main/simulation/cluster-thread.ts"),
 	web: resolve(root, "src/main/web.ts"),
-	"recorder-thread": resolve(root, "src/main/threads/recorder/recorder-thread.ts"),
-	"reader-thread": resolve(root, "src/main/threads/reader/reader-thread.ts"),
-	"progress-thread": resolve(root, "src/main/threads/progress/progress-thread.ts"),
+	"recorder-thread": resolve(root, "src/main/session-store/recorder-thread.ts"),
+	"reader-thread": resolve(root, "src/main/log-queries/reader-thread.ts"),
+	"progress-thread": resolve(root, "src/main/progress/progress-thread.ts"),
 	"group-thread": resolve(root, "src/main/threads/nodes/group-thread.ts"),
 	"coupling-thread": resolve(root, "src/main/threads/coupling/coupling-thread.ts"),
-	"work-thread": resolve(root, "src/main/threads/work-pool/work-thread.ts"),
+	"work-thread": resolve(root, "src/main/assignment/work-thread.ts"),
 };
 
 /** Bundles one entry into a single file without chunks: a thread that starts resolves, reads and parses every file it imports. */

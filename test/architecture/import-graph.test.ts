@@ -68,7 +68,7 @@ describe("the import rules", () => {
 		["built-ins are detected without the node: prefix", "src/shared/a.ts", `import { readFileSync } from "fs";`, /must not use Node built-ins/],
 		["a pure layer may use only allowlisted packages", "src/core/a.ts", `import "react";`, /may use only the packages/],
 		["only database.ts may import SQLite", "src/main/session-store/reader.ts", `import "better-sqlite3";`, /wraps all SQLite access/],
-		["only src/main/threads may import worker_threads", "src/main/cli.ts", `import "node:worker_threads";`, /results cannot depend on it/],
+		["only thread code may import worker_threads", "src/main/cli.ts", `import "node:worker_threads";`, /results cannot depend on it/],
 		["only the desktop host may import Electron", "src/main/session-store/reader.ts", `import type { App } from "electron";`, /runs without Electron/],
 		["packages must be declared", "src/main/a.ts", `import "left-pad/lib";`, /package\.json does not declare it/],
 		["packages must be declared for tests too", "src/main/a.test.ts", `import "left-pad";`, /package\.json does not declare it/],

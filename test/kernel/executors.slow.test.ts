@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import type { Executor } from "../../src/core/executor.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
-import { HandlerProgress } from "../../src/main/simulation/handler-progress.ts";
+import { HandlerProgress } from "../../src/main/threads/handler-progress.ts";
 import { GroupsExecutor } from "../../src/main/threads/nodes/groups-executor.ts";
 import { ThreadsExecutor } from "../../src/main/threads/nodes/threads-executor.ts";
 import { registry } from "../../src/os/registry.ts";

@@ -3,7 +3,7 @@
  * Arguments: the file, `thread` or `direct`, and optionally the committed count at which it kills itself.
  */
 import { writeSync } from "node:fs";
-import { RecorderClient } from "../../src/main/threads/recorder/recorder-client.ts";
+import { RecorderClient } from "../../src/main/session-store/recorder-client.ts";
 import { DirectRecorder } from "./direct-recorder.ts";
 import { playSyntheticRun, syntheticLog, syntheticSession } from "./synthetic-run.ts";
 

@@ -2,7 +2,7 @@
 import type { CallName, CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
-import type { WorkPool } from "../threads/work-pool/work-pool.ts";
+import type { WorkPool } from "../assignment/work-pool.ts";
 import { assignedLessons } from "./assignments.ts";
 import type { CallHandlers } from "./call-handlers.ts";
 import { type MarkingCallsDependencies, markingCalls } from "./marking-calls.ts";

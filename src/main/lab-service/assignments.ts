@@ -8,9 +8,9 @@ import { handInFileName } from "../../shared/assignment/hand-in.ts";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type AssignedLesson, makeAssignment } from "../assignment/new-assignment.ts";
+import { WorkPool } from "../assignment/work-pool.ts";
 import { MarkingFolder } from "../marking/marking-folder.ts";
 import { lessonIds, lessonsFolder, readLessonText } from "../run/lesson-catalog.ts";
-import { WorkPool } from "../threads/work-pool/work-pool.ts";
 import type { Download, FileTransfers } from "./file-transfers.ts";
 
 type ProgressListener = (done: number, total: number) => void;

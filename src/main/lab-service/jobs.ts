@@ -8,8 +8,8 @@ import type { jobView } from "../../shared/contract/library-views.ts";
 import type { Infer } from "../../shared/contract/schema.ts";
 import { QuorateError, type SerialisedError } from "../../shared/errors.ts";
 import { partialPathOf } from "../export/atomic-file.ts";
+import { ReaderClient } from "../log-queries/reader-client.ts";
 import type { QueryParams } from "../log-queries/reader-protocol.ts";
-import { ReaderClient } from "../threads/reader/reader-client.ts";
 import type { FileTransfers } from "./file-transfers.ts";
 
 export type JobView = Infer<typeof jobView>;

@@ -3,7 +3,7 @@
  * watch is suspended.
  */
 import { QuorateError } from "../../shared/errors.ts";
-import type { ReaderClient } from "../threads/reader/reader-client.ts";
+import type { ReaderClient } from "../log-queries/reader-client.ts";
 import type { FileWatch } from "./file-watch.ts";
 import type { LiveRun } from "./live-run.ts";
 

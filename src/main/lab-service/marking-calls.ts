@@ -7,11 +7,11 @@ import type { CallName, CallReply, CallRequest } from "../../shared/contract/cal
 import { matchingColumns } from "../../shared/marking/gradebook-fill.ts";
 import { reconciliationTable } from "../../shared/marking/gradebooks.ts";
 import { readPlatformTable, readRoster } from "../../shared/marking/platform-tables.ts";
+import type { ReaderClient } from "../log-queries/reader-client.ts";
 import type { ClassMarking } from "../marking/class-marking.ts";
 import { feedbackFiles } from "../marking/feedback-page.ts";
 import { exportGradebook, spreadsheetText } from "../marking/gradebook-export.ts";
 import { parseTable } from "../marking/tables.ts";
-import type { ReaderClient } from "../threads/reader/reader-client.ts";
 import type { Assignments } from "./assignments.ts";
 import { type CallHandlers, emptyReply } from "./call-handlers.ts";
 import type { FileTransfers } from "./file-transfers.ts";

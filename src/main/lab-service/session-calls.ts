@@ -1,7 +1,7 @@
 /** Handlers of the `sessions.*` and `notes.*` calls. */
 import type { CallName } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { ReaderClient } from "../threads/reader/reader-client.ts";
+import type { ReaderClient } from "../log-queries/reader-client.ts";
 import { type CallHandlers, emptyReply } from "./call-handlers.ts";
 import type { Library } from "./library.ts";
 import { emptyTrash, libraryUsage } from "./library-usage.ts";

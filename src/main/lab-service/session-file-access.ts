@@ -3,8 +3,8 @@
  * windows keep querying it.
  */
 import { QuorateError } from "../../shared/errors.ts";
+import type { ReaderClient } from "../log-queries/reader-client.ts";
 import type { ErrorLog } from "../run/error-log.ts";
-import type { ReaderClient } from "../threads/reader/reader-client.ts";
 import type { Library } from "./library.ts";
 
 export interface SessionFileAccessDependencies {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { QuorateError, serialiseError } from "../../shared/errors.ts";
-import type { ReaderClient } from "../threads/reader/reader-client.ts";
+import type { ReaderClient } from "../log-queries/reader-client.ts";
 import { SummaryCache } from "./summary-cache.ts";
 
 const entry = { session: "a", bytes: 100, changedMs: 1 };

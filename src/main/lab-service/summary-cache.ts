@@ -2,7 +2,7 @@
 
 import type { CallReply } from "../../shared/contract/calls.ts";
 import type { ErrorCode, SerialisedError } from "../../shared/errors.ts";
-import type { ReaderClient } from "../threads/reader/reader-client.ts";
+import type { ReaderClient } from "../log-queries/reader-client.ts";
 import type { LibraryEntry } from "./library.ts";
 
 type SessionView = CallReply<"sessions.list">["sessions"][number];

@@ -9,7 +9,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { type ClassResults, deriveClass, labelOf } from "../../shared/marking/class-results.ts";
 import { uploaderOf } from "../../shared/marking/platform-names.ts";
 import { type MarkingRecords, type ReceivedFile, type Roster, receivedFile, type TotalChange } from "../../shared/marking/records.ts";
-import { inParallel, type WorkPool } from "../threads/work-pool/work-pool.ts";
+import { inParallel, type WorkPool } from "../assignment/work-pool.ts";
 import { hashOf, readCached, replaceFile } from "./durable-file.ts";
 import { isOfOtherAssignment } from "./manifest.ts";
 import { ResultCache } from "./result-cache.ts";

@@ -8,6 +8,7 @@
 import type { RecordedCommand } from "../../core/kernel.ts";
 import { formatCommand } from "../../shared/command-grammar.ts";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
+import { ClusterClient, type ClusterDeath } from "../simulation/cluster-client.ts";
 import {
 	type EventLine,
 	type FromCluster,
@@ -17,9 +18,8 @@ import {
 	sharesThreads,
 	type ToCluster,
 } from "../simulation/cluster-protocol.ts";
-import type { RunningHandler } from "../simulation/handler-progress.ts";
 import { type HandlerFailure, watchInlineHandlers, watchLimits } from "../simulation/inline-watchdog.ts";
-import { ClusterClient, type ClusterDeath } from "../threads/cluster/cluster-client.ts";
+import type { RunningHandler } from "../threads/handler-progress.ts";
 
 /** More restarts than this indicate a problem common to all nodes. */
 const restartsMax = 16;

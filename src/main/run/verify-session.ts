@@ -12,9 +12,9 @@ import { decodeRecord, RecordBuffer, recordLengthWord, recordNodeWord } from "..
 import type { Plan } from "../../shared/plan.ts";
 import { eventText, formatTime } from "../../shared/projection/event-text.ts";
 import type { Session } from "../session-store/reader.ts";
+import { ClusterClient } from "../simulation/cluster-client.ts";
 import { type ExecutorOptions, sharesThreads } from "../simulation/cluster-protocol.ts";
 import { watchInlineHandlers, watchLimits } from "../simulation/inline-watchdog.ts";
-import { ClusterClient } from "../threads/cluster/cluster-client.ts";
 import { givenCommands } from "./given-commands.ts";
 import { changedParts, kernelPart } from "./parts.ts";
 

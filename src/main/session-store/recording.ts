@@ -1,6 +1,6 @@
 /**
  * The kernel side of a recording: targets, the recorder interface, and the selection of records by detail level. direct-recorder.ts
- * implements the interface on the caller's thread. threads/recorder/recorder-client.ts makes one copy and leaves the rest to the
+ * implements the interface on the caller's thread. session-store/recorder-client.ts makes one copy and leaves the rest to the
  * recorder thread. Must not import SQLite, because the cluster thread imports this module.
  */
 import type { LogBlock, LogSink } from "../../core/log-sink.ts";

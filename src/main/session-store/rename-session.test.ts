@@ -6,8 +6,8 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
 import { catchQuorateError } from "../../../test/support/recorded-run.ts";
 import { playSyntheticRun, syntheticLog, syntheticSession } from "../../../test/support/synthetic-run.ts";
-import { RecorderClient } from "../threads/recorder/recorder-client.ts";
 import { openSession } from "./reader.ts";
+import { RecorderClient } from "./recorder-client.ts";
 import type { SessionRecorder } from "./recording.ts";
 
 let folder = "";

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { HandlerProgress, type RunningHandler } from "./handler-progress.ts";
+import { HandlerProgress, type RunningHandler } from "../threads/handler-progress.ts";
 import { type HandlerFailure, type WatchLimits, watchInlineHandlers } from "./inline-watchdog.ts";
 
 const limits: WatchLimits = { handlerMs: 5_000, memoryBytes: 500_000_000 };

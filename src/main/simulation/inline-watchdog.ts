@@ -2,8 +2,9 @@
  * Polls handler progress from the main thread and reports a handler that runs too long or keeps allocating. It counts polls instead
  * of elapsed time, so a suspended or busy computer causes no false alarm.
  */
+
+import type { RunningHandler } from "../threads/handler-progress.ts";
 import type { ExecutorOptions } from "./cluster-protocol.ts";
-import type { RunningHandler } from "./handler-progress.ts";
 
 const pollsMin = 8;
 const periodMsMax = 250;

@@ -10,8 +10,8 @@ import { registry } from "../../../os/registry.ts";
 import { ByteArena } from "../../../shared/byte-range.ts";
 import { assert } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan.ts";
-import { HandlerProgress } from "../../simulation/handler-progress.ts";
-import { WatchedExecutor } from "../../simulation/watched-executor.ts";
+import { HandlerProgress } from "../handler-progress.ts";
+import { WatchedExecutor } from "../watched-executor.ts";
 import {
 	encodeInspection,
 	encodeNode,

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { driverPlan, driverRegistry } from "../../../../test/support/driver-harness.ts";
 import { InlineExecutor } from "../../../core/inline-executor.ts";
 import { Kernel } from "../../../core/kernel.ts";
-import { HandlerProgress } from "../../simulation/handler-progress.ts";
+import { HandlerProgress } from "../handler-progress.ts";
 import { GroupsExecutor } from "./groups-executor.ts";
 
 test("a run fails instead of hanging if a group's thread has exited", () => {

@@ -10,7 +10,7 @@ import { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { RecordBuffer } from "../../../shared/event-record.ts";
 import type { Plan } from "../../../shared/plan.ts";
-import { HandlerProgress } from "../../simulation/handler-progress.ts";
+import { HandlerProgress } from "../handler-progress.ts";
 import type { GroupThreadData } from "./group-thread.ts";
 import {
 	appendRecords,

@@ -7,12 +7,12 @@
  */
 
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
-import type { LogBlock } from "../../../core/log-sink.ts";
-import { deserialiseError, QuorateError } from "../../../shared/errors.ts";
-import { type NoteChange, type RecordedCommand, sessionDetails } from "../../../shared/session.ts";
-import { control, type FromRecorder, type RecorderBatch, type RecorderItem, recorderStates } from "../../session-store/recorder-protocol.ts";
-import { BlockSelector, type RecordingEnd, type RecordingTarget, type SessionRecorder } from "../../session-store/recording.ts";
-import { threadEntry } from "../thread-entry.ts";
+import type { LogBlock } from "../../core/log-sink.ts";
+import { deserialiseError, QuorateError } from "../../shared/errors.ts";
+import { type NoteChange, type RecordedCommand, sessionDetails } from "../../shared/session.ts";
+import { threadEntry } from "../threads/thread-entry.ts";
+import { control, type FromRecorder, type RecorderBatch, type RecorderItem, recorderStates } from "./recorder-protocol.ts";
+import { BlockSelector, type RecordingEnd, type RecordingTarget, type SessionRecorder } from "./recording.ts";
 
 /** Back-pressure limit: beyond this, the kernel waits for the recorder. */
 const queuedBytesMax = 33_554_432;

@@ -1,7 +1,7 @@
 /** Calls a progress thread. The thread starts on the first call, and again after it has exited. */
 import { Worker } from "node:worker_threads";
-import { deserialiseError, QuorateError } from "../../../shared/errors.ts";
-import { threadEntry } from "../thread-entry.ts";
+import { deserialiseError, QuorateError } from "../../shared/errors.ts";
+import { threadEntry } from "../threads/thread-entry.ts";
 import type { ProgressReply, ProgressRequest, ProgressTargets, ProgressThreadData } from "./progress-protocol.ts";
 
 const pendingMax = 1_024;

@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeEach, expect, it } from "vitest";
-import { quorate, TempFolder } from "../../../../test/support/command-line.ts";
-import { record } from "../../../../test/support/recorded-run.ts";
+import { quorate, TempFolder } from "../../../test/support/command-line.ts";
+import { record } from "../../../test/support/recorded-run.ts";
 import { ReaderClient } from "./reader-client.ts";
 
 const folder = new TempFolder();

@@ -4,20 +4,20 @@
  */
 import { availableParallelism } from "node:os";
 import { type MessagePort, parentPort, workerData } from "node:worker_threads";
-import type { Executor } from "../../../core/executor.ts";
-import { Verifier } from "../../../core/verify.ts";
-import { registry } from "../../../os/registry.ts";
-import { assert, serialiseError } from "../../../shared/errors.ts";
-import { sha256 } from "../../session-store/seal.ts";
-import { toQuorateError } from "../../session-store/unknown-error.ts";
-import type { ClusterJob, ExecutorOptions, FromCluster, RunTask, ToCluster } from "../../simulation/cluster-protocol.ts";
-import { HandlerProgress } from "../../simulation/handler-progress.ts";
-import { RunDriver } from "../../simulation/run-driver.ts";
-import { WatchedExecutor } from "../../simulation/watched-executor.ts";
-import { GroupsExecutor } from "../nodes/groups-executor.ts";
-import { ThreadsExecutor } from "../nodes/threads-executor.ts";
-import { RecorderClient } from "../recorder/recorder-client.ts";
-import { nodeThreadFiles, threadEntry } from "../thread-entry.ts";
+import type { Executor } from "../../core/executor.ts";
+import { Verifier } from "../../core/verify.ts";
+import { registry } from "../../os/registry.ts";
+import { assert, serialiseError } from "../../shared/errors.ts";
+import { RecorderClient } from "../session-store/recorder-client.ts";
+import { sha256 } from "../session-store/seal.ts";
+import { toQuorateError } from "../session-store/unknown-error.ts";
+import { HandlerProgress } from "../threads/handler-progress.ts";
+import { GroupsExecutor } from "../threads/nodes/groups-executor.ts";
+import { ThreadsExecutor } from "../threads/nodes/threads-executor.ts";
+import { nodeThreadFiles, threadEntry } from "../threads/thread-entry.ts";
+import { WatchedExecutor } from "../threads/watched-executor.ts";
+import type { ClusterJob, ExecutorOptions, FromCluster, RunTask, ToCluster } from "./cluster-protocol.ts";
+import { RunDriver } from "./run-driver.ts";
 
 export interface ClusterThreadData {
 	readonly job: ClusterJob;

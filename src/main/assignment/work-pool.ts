@@ -5,9 +5,9 @@
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import workerpool from "workerpool";
-import { deserialiseError, QuorateError } from "../../../shared/errors.ts";
-import type { Work } from "../../assignment/work.ts";
-import { threadEntry } from "../thread-entry.ts";
+import { deserialiseError, QuorateError } from "../../shared/errors.ts";
+import { threadEntry } from "../threads/thread-entry.ts";
+import type { Work } from "./work.ts";
 import type { TaskResult } from "./work-thread.ts";
 
 export interface WorkLimits {

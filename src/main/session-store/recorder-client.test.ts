@@ -2,12 +2,12 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { DirectRecorder } from "../../../../test/support/direct-recorder.ts";
-import { playSyntheticRun, syntheticLog, syntheticSession } from "../../../../test/support/synthetic-run.ts";
-import { recordLengthWord } from "../../../shared/event-record.ts";
-import { openSession } from "../../session-store/reader.ts";
-import type { SessionRecorder } from "../../session-store/recording.ts";
+import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
+import { playSyntheticRun, syntheticLog, syntheticSession } from "../../../test/support/synthetic-run.ts";
+import { recordLengthWord } from "../../shared/event-record.ts";
+import { openSession } from "./reader.ts";
 import { RecorderClient } from "./recorder-client.ts";
+import type { SessionRecorder } from "./recording.ts";
 
 let folder = "";
 beforeEach(() => {

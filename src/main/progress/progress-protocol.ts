@@ -1,7 +1,7 @@
 /** Messages between the lab service and a progress thread. Replies come in the order of the requests. */
-import type { SerialisedError } from "../../../shared/errors.ts";
-import type { ProgressStore } from "../../progress/progress-store.ts";
-import type { ProgressTransfer } from "../../progress/progress-transfer.ts";
+import type { SerialisedError } from "../../shared/errors.ts";
+import type { ProgressStore } from "./progress-store.ts";
+import type { ProgressTransfer } from "./progress-transfer.ts";
 
 export interface ProgressTargets {
 	readonly store: ProgressStore;

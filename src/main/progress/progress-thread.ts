@@ -1,14 +1,14 @@
 /** Runs the methods of a ProgressStore or a ProgressTransfer, which wait for the disk and for other processes. */
 import { parentPort, workerData } from "node:worker_threads";
-import { assert, isUnloggedBug, serialiseError } from "../../../shared/errors.ts";
-import { ProgressStore } from "../../progress/progress-store.ts";
+import { assert, isUnloggedBug, serialiseError } from "../../shared/errors.ts";
 import type { ProgressReply, ProgressRequest, ProgressThreadData } from "./progress-protocol.ts";
+import { ProgressStore } from "./progress-store.ts";
 
 const port = parentPort;
 assert(port !== null, "progress is stored by a worker thread");
 const { libraryFolder, target } = workerData as ProgressThreadData;
 // Transfers load the session reader, which the store would only wait for.
-const instance = new (target === "store" ? ProgressStore : (await import("../../progress/progress-transfer.ts")).ProgressTransfer)(libraryFolder);
+const instance = new (target === "store" ? ProgressStore : (await import("./progress-transfer.ts")).ProgressTransfer)(libraryFolder);
 
 function handle({ method, args }: ProgressRequest): ProgressReply {
 	try {

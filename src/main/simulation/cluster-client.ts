@@ -4,9 +4,9 @@
  */
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
-import { type ClusterJob, type ExecutorName, type FromCluster, sharesThreads, type ToCluster } from "../../simulation/cluster-protocol.ts";
-import { HandlerProgress, type RunningHandler } from "../../simulation/handler-progress.ts";
-import { threadEntry } from "../thread-entry.ts";
+import { HandlerProgress, type RunningHandler } from "../threads/handler-progress.ts";
+import { threadEntry } from "../threads/thread-entry.ts";
+import { type ClusterJob, type ExecutorName, type FromCluster, sharesThreads, type ToCluster } from "./cluster-protocol.ts";
 import type { ClusterThreadData } from "./cluster-thread.ts";
 
 /** Why a cluster thread exited without sending a final message. */

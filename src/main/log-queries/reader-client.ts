@@ -4,9 +4,9 @@
  */
 
 import { Worker } from "node:worker_threads";
-import { deserialiseError, QuorateError } from "../../../shared/errors.ts";
-import type { FromReader, ProgressListener, QueryName, QueryParams, QueryResult, ToReader } from "../../log-queries/reader-protocol.ts";
-import { threadEntry } from "../thread-entry.ts";
+import { deserialiseError, QuorateError } from "../../shared/errors.ts";
+import { threadEntry } from "../threads/thread-entry.ts";
+import type { FromReader, ProgressListener, QueryName, QueryParams, QueryResult, ToReader } from "./reader-protocol.ts";
 
 interface PendingQuery {
 	resolve(result: never): void;

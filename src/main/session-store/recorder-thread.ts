@@ -4,10 +4,10 @@
  * that the kernel never blocks on it.
  */
 import { type MessagePort, workerData } from "node:worker_threads";
-import { serialiseError } from "../../../shared/errors.ts";
-import { sessionDetails } from "../../../shared/session.ts";
-import { control, type FromRecorder, type RecorderBatch, type RecorderInit, recorderStates } from "../../session-store/recorder-protocol.ts";
-import { asQuorateError, commitEveryMs, RecordingJob } from "../../session-store/recording-job.ts";
+import { serialiseError } from "../../shared/errors.ts";
+import { sessionDetails } from "../../shared/session.ts";
+import { control, type FromRecorder, type RecorderBatch, type RecorderInit, recorderStates } from "./recorder-protocol.ts";
+import { asQuorateError, commitEveryMs, RecordingJob } from "./recording-job.ts";
 
 const { target, control: shared, port } = workerData as RecorderInit & { readonly port: MessagePort };
 const words = new Int32Array(shared);

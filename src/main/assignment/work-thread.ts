@@ -1,8 +1,8 @@
 /** Entry point of a work pool thread. */
 import workerpool from "workerpool";
-import { type SerialisedError, serialiseError } from "../../../shared/errors.ts";
-import { work } from "../../assignment/work.ts";
-import { toQuorateError } from "../../session-store/unknown-error.ts";
+import { type SerialisedError, serialiseError } from "../../shared/errors.ts";
+import { toQuorateError } from "../session-store/unknown-error.ts";
+import { work } from "./work.ts";
 
 /** Errors are returned as plain data, because a thrown error loses its code when it crosses threads. */
 export type TaskResult<Output> = { readonly output: Output } | { readonly error: SerialisedError };

@@ -3,12 +3,12 @@
  * cancelled ones.
  */
 import { parentPort } from "node:worker_threads";
-import { registry } from "../../../os/registry.ts";
-import { assert, serialiseError } from "../../../shared/errors.ts";
-import { LogReader } from "../../log-queries/log-reader.ts";
-import type { FromReader, ReaderRequest, ToReader } from "../../log-queries/reader-protocol.ts";
-import { cancelledError, RequestScheduler } from "../../log-queries/request-scheduler.ts";
-import { fileSystemErrorOf } from "../../session-store/file-errors.ts";
+import { registry } from "../../os/registry.ts";
+import { assert, serialiseError } from "../../shared/errors.ts";
+import { fileSystemErrorOf } from "../session-store/file-errors.ts";
+import { LogReader } from "./log-reader.ts";
+import type { FromReader, ReaderRequest, ToReader } from "./reader-protocol.ts";
+import { cancelledError, RequestScheduler } from "./request-scheduler.ts";
 
 const port = parentPort;
 assert(port !== null, "the reader is a thread");
