@@ -1,7 +1,7 @@
 /** Rules for the texts of the built-in lessons: saved answers stay valid, guessing does not pay, and terms are taught. */
 import { describe, expect, test } from "vitest";
 import { listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
-import { shuffleSalt } from "../../src/renderer/lesson/lesson-state.ts";
+import { shuffleSalt } from "../../src/renderer/state/lesson/lesson-state.ts";
 import { textsOf } from "../../src/shared/lesson/expressions.ts";
 import type { BlockOf, Lesson, LessonBlock } from "../../src/shared/lesson/lesson.ts";
 import { shuffledOptions } from "../../src/shared/lesson/shuffle.ts";

@@ -3,9 +3,9 @@ import { createContext, type ReactElement, type ReactNode, useContext } from "re
 import { timeOfLink } from "../../shared/lesson/lesson-text.ts";
 import type { StepProgress } from "../../shared/lesson/progress.ts";
 import { Markdown } from "../parts/Markdown.tsx";
+import { withValues } from "../state/lesson/step-view.ts";
 import { strings } from "../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
-import { withValues } from "./step-view.ts";
 import type { Term, Terms } from "./terms.ts";
 
 export interface TermExplainer {

@@ -6,6 +6,8 @@ import { openBlockOf } from "../../shared/lesson/progress.ts";
 import { RunContext } from "../parts/context.ts";
 import { Scroll } from "../parts/Scroll.tsx";
 import { timeText } from "../parts/time-text.ts";
+import { canIssueCommands } from "../state/lesson/lesson-state.ts";
+import { openPosition, pointBefore, shownPoint } from "../state/lesson/step-view.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, type RunState, shownUs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
@@ -20,9 +22,7 @@ import { ChartScale } from "./charts/ChartScale.tsx";
 import { needsRows, RowChart } from "./charts/RowChart.tsx";
 import { useLesson, useLessonState } from "./context.ts";
 import { LessonText } from "./LessonText.tsx";
-import { canIssueCommands } from "./lesson-state.ts";
 import { type ShownBlock, shownBlocks } from "./shown-blocks.ts";
-import { openPosition, pointBefore, shownPoint } from "./step-view.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
 
 const labels = strings.lesson;

@@ -3,6 +3,7 @@ import { ArrowLeft, X } from "lucide-react";
 import { type ReactElement, useContext, useEffect, useRef } from "react";
 import type { BlockProgress } from "../../shared/lesson/progress.ts";
 import { Scroll } from "../parts/Scroll.tsx";
+import { openPosition } from "../state/lesson/step-view.ts";
 import { strings } from "../strings.ts";
 import { Goal } from "./blocks/Goal.tsx";
 import { NumberQuestion } from "./blocks/NumberQuestion.tsx";
@@ -14,7 +15,6 @@ import { WriteQuestion } from "./blocks/WriteQuestion.tsx";
 import { useLesson, useLessonState } from "./context.ts";
 import { LessonText, TermExplainerContext } from "./LessonText.tsx";
 import { StepFoot } from "./StepFoot.tsx";
-import { openPosition } from "./step-view.ts";
 
 const labels = strings.lesson;
 

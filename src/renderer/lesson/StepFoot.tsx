@@ -4,11 +4,11 @@ import type { ReactElement } from "react";
 import type { LessonBlock } from "../../shared/lesson/lesson.ts";
 import { isTaskBlock, openBlockOf } from "../../shared/lesson/progress.ts";
 import { useApp } from "../parts/context.ts";
+import { isAtEnd, type LessonState, mainAction } from "../state/lesson/lesson-state.ts";
+import { openPosition } from "../state/lesson/step-view.ts";
 import { strings } from "../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
-import { isAtEnd, type LessonState, mainAction } from "./lesson-state.ts";
 import { singleClick } from "./single-click.ts";
-import { openPosition } from "./step-view.ts";
 
 const labels = strings.lesson;
 const { go } = labels;

@@ -3,13 +3,13 @@ import { Gauge, Pause, Play, RotateCcw } from "lucide-react";
 import { type CSSProperties, Fragment, type ReactElement, type RefObject, useEffect, useMemo, useRef, useState } from "react";
 import { sansFont, widthOf } from "../drawing/canvas.ts";
 import { clockText, timeText } from "../parts/time-text.ts";
+import { isLocked, paces } from "../state/lesson/lesson-state.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, shownUs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
 import { labelMarks, ticksTo } from "./fault-marks.ts";
-import { isLocked, paces } from "./lesson-state.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
 
 const labels = strings.lesson.time;

@@ -1,8 +1,8 @@
 /** React context that provides the lesson controller. */
 import { createContext, useContext } from "react";
+import type { LessonController } from "../state/lesson/lesson-controller.ts";
+import type { LessonState } from "../state/lesson/lesson-state.ts";
 import { useStore } from "../state/store.ts";
-import type { LessonController } from "./lesson-controller.ts";
-import type { LessonState } from "./lesson-state.ts";
 
 export const LessonContext = createContext<LessonController | null>(null);
 

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { labPlan } from "../../../test/support/lab-run.ts";
 import { readLesson } from "../../main/run/lesson-catalog.ts";
 import type { LessonProgress } from "../../shared/lesson/progress.ts";
+import type { LessonRun } from "../state/lesson/lesson-run.ts";
 import { Store } from "../state/store.ts";
 import { isFaultHidden, withoutHiddenFault } from "./hidden-fault.ts";
-import type { LessonRun } from "./lesson-run.ts";
 
 const { lesson } = readLesson("review");
 const answered = (...keys: readonly string[]): LessonProgress => [{ blocks: keys.map((key) => ({ key, status: "done" })) }] as unknown as LessonProgress;

@@ -3,10 +3,10 @@
  * as unanswered messages, stay visible.
  */
 import { asksForHiddenFault } from "../../shared/lesson/selection.ts";
+import { isPredictionOpen, type LessonState } from "../state/lesson/lesson-state.ts";
 import type { RunController } from "../state/run-controller.ts";
 import type { RunState } from "../state/run-state.ts";
 import type { Store } from "../state/store.ts";
-import { isPredictionOpen, type LessonState } from "./lesson-state.ts";
 
 /**
  * Whether a question about the run's hidden fault is still open. Always true for such a lesson in an assignment, where answers can

@@ -8,9 +8,9 @@ import type { LabClient } from "../../shared/contract/client.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
 import { isRight } from "../../shared/lesson/marking.ts";
 import { readTypedNumber } from "../../shared/lesson/typed-number.ts";
-import { flushJournals } from "../lesson/action-journal.ts";
-import { SimulationClient } from "../lesson/simulation-client.ts";
 import type { AssignedWork, Learners } from "./learner.ts";
+import { flushJournals } from "./lesson/action-journal.ts";
+import { SimulationClient } from "./lesson/simulation-client.ts";
 
 export interface HandInLine {
 	readonly name: string;

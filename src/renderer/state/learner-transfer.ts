@@ -1,8 +1,9 @@
 /** Saves the progress of a learner as a file, to continue on another computer. */
-import { flushJournals } from "../lesson/action-journal.ts";
+
 import { strings } from "../strings.ts";
 import type { AppController } from "./app-controller.ts";
 import type { Learner } from "./learner.ts";
+import { flushJournals } from "./lesson/action-journal.ts";
 
 const labels = strings.learner;
 

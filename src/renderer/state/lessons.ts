@@ -2,10 +2,10 @@
 import type { Assignment } from "../../shared/assignment/assignment.ts";
 import type { AssignedCase } from "../../shared/assignment/student.ts";
 import { defaultLessonSeed } from "../../shared/lesson/simulation.ts";
-import { LessonController } from "../lesson/lesson-controller.ts";
-import { shownPoint } from "../lesson/step-view.ts";
 import type { AppHost } from "./app-host.ts";
 import { AssignmentCache } from "./assignment-cache.ts";
+import { LessonController } from "./lesson/lesson-controller.ts";
+import { shownPoint } from "./lesson/step-view.ts";
 import { userLanguage } from "./user-language.ts";
 
 export class Lessons {

@@ -1,10 +1,10 @@
 /** Something that the student has to do: select a part of the drawing, cause a fault, solve a task. */
 import { CircleCheck, Hand, SkipForward } from "lucide-react";
 import type { ReactElement } from "react";
+import { inputOf } from "../../state/lesson/lesson-state.ts";
 import { strings } from "../../strings.ts";
 import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
-import { inputOf } from "../lesson-state.ts";
 import type { BlockProps } from "./block-props.ts";
 import { scrollIntoView } from "./Feedback.tsx";
 import { Hints } from "./Hints.tsx";

@@ -2,10 +2,10 @@
 import { type ReactElement, useId } from "react";
 import { nounAfter } from "../../../shared/lesson/noun-after-number.ts";
 import { numberText, readTypedNumber } from "../../../shared/lesson/typed-number.ts";
+import { inputOf, isRejected } from "../../state/lesson/lesson-state.ts";
 import { strings } from "../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
-import { inputOf, isRejected } from "../lesson-state.ts";
 import type { BlockProps } from "./block-props.ts";
 
 export function NumberField({ block, progress, index }: BlockProps<"number" | "try">): ReactElement {

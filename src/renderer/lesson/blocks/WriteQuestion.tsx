@@ -1,10 +1,10 @@
 /** A free-text question. It is not marked automatically; the student compares it with a model answer. */
 import { type ReactElement, useId } from "react";
 import { lessonLimits } from "../../../shared/lesson/lesson.ts";
+import { inputOf } from "../../state/lesson/lesson-state.ts";
 import { strings } from "../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
-import { inputOf } from "../lesson-state.ts";
 import type { BlockProps } from "./block-props.ts";
 import { SavedAnswer } from "./SavedAnswer.tsx";
 

@@ -1,11 +1,11 @@
 /** Moves the drawn run to a run point, instantly or animated, and implements play, seek and speed. None of this changes an outcome. */
-import { leadsTo, type RunPoint } from "../../shared/lesson/simulation.ts";
-import type { Speed } from "../maths/speed-scale.ts";
-import { ignoreRejection } from "../state/ignore-rejection.ts";
-import type { RunHost } from "../state/run-host.ts";
-import { isPlaying } from "../state/run-state.ts";
-import type { Store } from "../state/store.ts";
-import { strings } from "../strings.ts";
+import { leadsTo, type RunPoint } from "../../../shared/lesson/simulation.ts";
+import type { Speed } from "../../maths/speed-scale.ts";
+import { strings } from "../../strings.ts";
+import { ignoreRejection } from "../ignore-rejection.ts";
+import type { RunHost } from "../run-host.ts";
+import { isPlaying } from "../run-state.ts";
+import type { Store } from "../store.ts";
 import { LessonRun } from "./lesson-run.ts";
 import { isLocked, type LessonState, type Pace } from "./lesson-state.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { lessonAction } from "../../shared/lesson/action-log.ts";
+import { lessonAction } from "../../../shared/lesson/action-log.ts";
 import { mostChosen, withVoteCount } from "./class-votes.ts";
 
 test("the second vote does not change the first", () => {

@@ -2,18 +2,18 @@
  * Connects the lesson page to the engine. Each input becomes actions in the log; the controller then derives the progress, plays
  * the run up to it, and publishes it. Inputs are handled one at a time.
  */
-import type { ActionLog, AnswerInput, LessonAction, LessonLogStore } from "../../shared/lesson/action-log.ts";
-import { deriveProgress } from "../../shared/lesson/engine.ts";
-import { foldLog } from "../../shared/lesson/lesson-work.ts";
-import { firstSelection } from "../../shared/lesson/marking.ts";
-import { type BlockProgress, isTaskBlock, type LessonCase, type LessonProgress, openBlockOf, stepAt } from "../../shared/lesson/progress.ts";
-import { readSelected, selectionText } from "../../shared/lesson/selection.ts";
-import { nextActions, restartActions, turnActions } from "../../shared/lesson/student-actions.ts";
-import type { RunView } from "../state/contract-types.ts";
-import { ignoreRejection } from "../state/ignore-rejection.ts";
-import type { RunHost } from "../state/run-host.ts";
-import { Store } from "../state/store.ts";
-import { strings } from "../strings.ts";
+import type { ActionLog, AnswerInput, LessonAction, LessonLogStore } from "../../../shared/lesson/action-log.ts";
+import { deriveProgress } from "../../../shared/lesson/engine.ts";
+import { foldLog } from "../../../shared/lesson/lesson-work.ts";
+import { firstSelection } from "../../../shared/lesson/marking.ts";
+import { type BlockProgress, isTaskBlock, type LessonCase, type LessonProgress, openBlockOf, stepAt } from "../../../shared/lesson/progress.ts";
+import { readSelected, selectionText } from "../../../shared/lesson/selection.ts";
+import { nextActions, restartActions, turnActions } from "../../../shared/lesson/student-actions.ts";
+import { strings } from "../../strings.ts";
+import type { RunView } from "../contract-types.ts";
+import { ignoreRejection } from "../ignore-rejection.ts";
+import type { RunHost } from "../run-host.ts";
+import { Store } from "../store.ts";
 import { ActionJournal, flushJournals } from "./action-journal.ts";
 import { ClassView } from "./class-view.ts";
 import { HintClock } from "./hint-clock.ts";

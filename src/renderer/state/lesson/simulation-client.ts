@@ -1,9 +1,9 @@
 /** Drives engine functions in the page: their queries go to the lab service, and the results are cached. */
 import { LRUCache } from "lru-cache";
-import type { LabClient } from "../../shared/contract/client.ts";
-import { expressionsInLesson } from "../../shared/lesson/expressions.ts";
-import type { Lesson } from "../../shared/lesson/lesson.ts";
-import type { Simulated, SimulationResult } from "../../shared/lesson/simulation.ts";
+import type { LabClient } from "../../../shared/contract/client.ts";
+import { expressionsInLesson } from "../../../shared/lesson/expressions.ts";
+import type { Lesson } from "../../../shared/lesson/lesson.ts";
+import type { Simulated, SimulationResult } from "../../../shared/lesson/simulation.ts";
 
 export class SimulationClient {
 	readonly #client: LabClient;

@@ -1,6 +1,6 @@
 /** The page's view of an action log: what is stored, followed by what is waiting to be. Failed writes are retried. */
-import { QuorateError } from "../../shared/errors.ts";
-import type { ActionLog, LessonLogStore } from "../../shared/lesson/action-log.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import type { ActionLog, LessonLogStore } from "../../../shared/lesson/action-log.ts";
 
 const retryMs = 3_000;
 

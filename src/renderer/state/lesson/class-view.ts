@@ -1,6 +1,6 @@
 /** Controls the projector mode of a lesson: switches between text and drawing, and records show-of-hands votes. */
-import type { ActionLog } from "../../shared/lesson/action-log.ts";
-import type { Store } from "../state/store.ts";
+import type { ActionLog } from "../../../shared/lesson/action-log.ts";
+import type { Store } from "../store.ts";
 import { mostChosen, type VoteCount, withVoteCount } from "./class-votes.ts";
 import type { LessonState } from "./lesson-state.ts";
 

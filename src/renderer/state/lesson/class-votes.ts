@@ -1,5 +1,5 @@
 /** Show-of-hands counts per option, before and after the class discusses a question. Pure. */
-import { logLimits, type Votes } from "../../shared/lesson/action-log.ts";
+import { logLimits, type Votes } from "../../../shared/lesson/action-log.ts";
 
 export interface VoteCount {
 	/** The round: 0 before the discussion, 1 after it. */

@@ -1,11 +1,11 @@
 /** Everything that the page shows of one step, derived by the engine. Pure. */
-import { expressionsInLesson } from "../../shared/lesson/expressions.ts";
-import type { Lesson } from "../../shared/lesson/lesson.ts";
-import { fillValues } from "../../shared/lesson/lesson-text.ts";
-import { expectedNumber } from "../../shared/lesson/marking.ts";
-import { isRunBlock, type LessonCase, openBlockOf, type StepProgress, startOf } from "../../shared/lesson/progress.ts";
-import { type RunPoint, type RunValues, type Simulated, valuesAt } from "../../shared/lesson/simulation.ts";
-import type { TypedNumber } from "../../shared/lesson/typed-number.ts";
+import { expressionsInLesson } from "../../../shared/lesson/expressions.ts";
+import type { Lesson } from "../../../shared/lesson/lesson.ts";
+import { fillValues } from "../../../shared/lesson/lesson-text.ts";
+import { expectedNumber } from "../../../shared/lesson/marking.ts";
+import { isRunBlock, type LessonCase, openBlockOf, type StepProgress, startOf } from "../../../shared/lesson/progress.ts";
+import { type RunPoint, type RunValues, type Simulated, valuesAt } from "../../../shared/lesson/simulation.ts";
+import type { TypedNumber } from "../../../shared/lesson/typed-number.ts";
 
 export interface StepValues {
 	/** The values before each visible block, and after the last. */

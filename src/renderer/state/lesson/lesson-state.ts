@@ -1,9 +1,9 @@
 /** The state of the lesson page, and selectors on it. The rules of a lesson are in the engine. Pure. */
-import type { AnswerInput } from "../../shared/lesson/action-log.ts";
-import type { LessonWork } from "../../shared/lesson/lesson-work.ts";
-import { type BlockProgress, isRunBlock, type LessonCase, type LessonProgress, openBlockOf, type StepProgress } from "../../shared/lesson/progress.ts";
-import { shuffledItems } from "../../shared/lesson/shuffle.ts";
-import { readTypedNumber } from "../../shared/lesson/typed-number.ts";
+import type { AnswerInput } from "../../../shared/lesson/action-log.ts";
+import type { LessonWork } from "../../../shared/lesson/lesson-work.ts";
+import { type BlockProgress, isRunBlock, type LessonCase, type LessonProgress, openBlockOf, type StepProgress } from "../../../shared/lesson/progress.ts";
+import { shuffledItems } from "../../../shared/lesson/shuffle.ts";
+import { readTypedNumber } from "../../../shared/lesson/typed-number.ts";
 import type { LessonRun } from "./lesson-run.ts";
 import { openPosition, type StepValues } from "./step-view.ts";
 

@@ -1,9 +1,9 @@
 /** A scratch run that draws the engine's run points. It decides nothing: a reload rebuilds it from the log. */
-import { leadsTo, type RunPoint } from "../../shared/lesson/simulation.ts";
-import type { Speed } from "../maths/speed-scale.ts";
-import { ignoreRejection } from "../state/ignore-rejection.ts";
-import { RunController } from "../state/run-controller.ts";
-import type { RunHost } from "../state/run-host.ts";
+import { leadsTo, type RunPoint } from "../../../shared/lesson/simulation.ts";
+import type { Speed } from "../../maths/speed-scale.ts";
+import { ignoreRejection } from "../ignore-rejection.ts";
+import { RunController } from "../run-controller.ts";
+import type { RunHost } from "../run-host.ts";
 
 export class LessonRun {
 	readonly controller: RunController;
