@@ -1,7 +1,6 @@
 /** Handlers of the window actions. Their labels, shortcuts and menus are in src/shared/window-actions.ts. */
 import { type WindowActionEntry, type WindowActionId, windowActions } from "../../shared/window-actions.ts";
 import { nextSpeed } from "../maths/speed-scale.ts";
-import { actionsOf } from "../parts/ActionMenu.tsx";
 import { focusPanel } from "../parts/focus.ts";
 import type { AppController } from "../state/app-controller.ts";
 import { comparisonStages } from "../state/app-state.ts";
@@ -11,6 +10,7 @@ import { type Point, type SideTab, type StageView, shownUs, timeBases } from "..
 import { sentence } from "../strings/words.ts";
 import { strings } from "../strings.ts";
 import { viewsOf } from "../views/registry.ts";
+import { actionsOf } from "./ActionMenu.tsx";
 import { flattenActions, partitionCommand } from "./actions.ts";
 
 type RunHandler = (run: RunController, app: AppController) => void;

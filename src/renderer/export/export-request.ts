@@ -4,8 +4,8 @@ import type { ExportFormat } from "../../shared/export-formats.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { shownUs } from "../state/run-state.ts";
 import { currentTheme } from "../state/theme.ts";
+import { positionRegistry } from "../topology/position-registry.ts";
 import { fullScope, type Scope } from "./scope.ts";
-import { positionRegistry } from "./view-registry.ts";
 
 /** @param author name for the report; if empty, it is taken from the notes */
 export function exportRequest(

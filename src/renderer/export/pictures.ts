@@ -11,7 +11,8 @@ import { formatTime } from "../../shared/projection/event-text.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { shownUs } from "../state/run-state.ts";
 import { currentTheme } from "../state/theme.ts";
-import { positionRegistry, timelineRegistry } from "./view-registry.ts";
+import { timelineRegistry } from "../timeline/timeline-registry.ts";
+import { positionRegistry } from "../topology/position-registry.ts";
 
 function headingOf({ plan, state }: RunController, timeLabel: string): Heading {
 	const variant = plan.variant === "" ? [] : [`variant ${plan.variant}`];

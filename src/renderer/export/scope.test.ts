@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { syntheticPlan } from "../../../test/support/synthetic-run.ts";
+import { timelineRegistry } from "../timeline/timeline-registry.ts";
+import { positionRegistry } from "../topology/position-registry.ts";
 import { type ScopedRun, visibleScope } from "./scope.ts";
-import { positionRegistry, timelineRegistry } from "./view-registry.ts";
 
 const plan = syntheticPlan();
 /** A stub with the fields that `visibleScope` reads. */

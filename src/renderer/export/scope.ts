@@ -2,7 +2,7 @@
 import type { Plan } from "../../shared/plan.ts";
 import { isSearchError, parseSearch } from "../../shared/search-query.ts";
 import type { RunState } from "../state/run-state.ts";
-import { timelineRegistry } from "./view-registry.ts";
+import { timelineRegistry } from "../timeline/timeline-registry.ts";
 
 /** The part of `RunController` that determines the scope. */
 export interface ScopedRun {

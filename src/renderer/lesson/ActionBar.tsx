@@ -2,9 +2,9 @@
 
 import { Hourglass } from "lucide-react";
 import type { ReactElement } from "react";
+import { ActionGlyph } from "../actions/ActionGlyph.tsx";
+import { actionsOf, nameOf } from "../actions/ActionMenu.tsx";
 import type { Action } from "../actions/actions.ts";
-import { actionsOf, nameOf } from "../parts/ActionMenu.tsx";
-import { ActionGlyph } from "../parts/Icons.tsx";
 import type { RunController } from "../state/run-controller.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";

@@ -26,7 +26,7 @@ import { type ShownBlock, shownBlocks } from "./shown-blocks.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
 
 const labels = strings.lesson;
-const ServiceViewHost = lazy(async () => ({ default: (await import("../views/ServicesStage.tsx")).ServiceViewHost }));
+const ServiceViewHost = lazy(async () => ({ default: (await import("../panels/ServicesStage.tsx")).ServiceViewHost }));
 
 /** Used if the lesson has no `::show` block. */
 const defaultBlock: BlockOf<"show"> = { kind: "show", view: "topology", heading: labels.cluster, series: [], highlight: [], hide: [] };

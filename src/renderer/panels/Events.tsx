@@ -5,10 +5,10 @@ import { eventSchema } from "../../shared/event-schema.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
 import { completeSearch, isSearchError, parseSearch } from "../../shared/search-query.ts";
 import { useRun, useRunState } from "../parts/context.ts";
+import { EventFeed, type EventRow, type FeedTarget, lastAtOrBefore, lastUpTo } from "../state/event-feed.ts";
 import { isPlaying, shownUs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
-import { EventFeed, type EventRow, type FeedTarget, lastAtOrBefore, lastUpTo } from "./event-feed.ts";
 
 const labels = strings.events;
 const rowHeightPx = 27;

@@ -1,39 +1,19 @@
-/** Icons for node states, link states and actions, so that each looks the same everywhere. */
+/** Icons for node states and link states, so that each looks the same everywhere. */
 import {
-	ArrowRight,
 	ArrowRightLeft,
 	CircleCheck,
 	CirclePause,
 	CircleQuestionMark,
 	CircleX,
-	Clock,
 	Crown,
-	Eraser,
-	GitBranch,
-	HardDrive,
 	Hourglass,
-	List,
 	type LucideIcon,
-	MessageSquare,
-	MousePointerClick,
-	Pause,
-	Percent,
-	Play,
-	Power,
-	PowerOff,
-	Scissors,
-	Search,
-	SlidersHorizontal,
-	SquareTerminal,
-	Timer,
 	TrafficCone,
 	Turtle,
-	Unplug,
 	Wrench,
 } from "lucide-react";
 import type { ReactElement } from "react";
 import { type LinkState, linkTones, type NodeState, nodeTones } from "../../shared/drawing/node-state.ts";
-import type { ActionIcon } from "../actions/actions.ts";
 import { strings } from "../strings.ts";
 
 const nodeIcons: { readonly [state in NodeState]: LucideIcon } = {
@@ -54,30 +34,6 @@ const linkIcons: { readonly [state in LinkState]: LucideIcon } = {
 	cut: CircleX,
 };
 
-const actionIcons: { readonly [icon in ActionIcon]: LucideIcon } = {
-	power: Power,
-	powerOff: PowerOff,
-	pause: Pause,
-	play: Play,
-	turtle: Turtle,
-	wipe: Eraser,
-	drive: HardDrive,
-	clock: Clock,
-	cut: Scissors,
-	oneWay: ArrowRight,
-	heal: GitBranch,
-	clog: TrafficCone,
-	loss: Percent,
-	delay: Timer,
-	physics: SlidersHorizontal,
-	isolate: Unplug,
-	ask: MessageSquare,
-	inspect: Search,
-	events: List,
-	pick: MousePointerClick,
-	command: SquareTerminal,
-};
-
 export function NodeStateText({ state }: { readonly state: NodeState }): ReactElement {
 	const Icon = nodeIcons[state];
 	return (
@@ -96,9 +52,4 @@ export function LinkStateText({ state }: { readonly state: LinkState }): ReactEl
 			{strings.linkStates[state]}
 		</span>
 	);
-}
-
-export function ActionGlyph({ icon }: { readonly icon: ActionIcon }): ReactElement {
-	const Icon = actionIcons[icon];
-	return <Icon size={16} aria-hidden="true" />;
 }

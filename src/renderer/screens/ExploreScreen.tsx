@@ -25,7 +25,7 @@ import { ToolList } from "./ToolList.tsx";
 
 const Branches = lazy(async () => ({ default: (await import("../panels/Branches.tsx")).Branches }));
 const Charts = lazy(async () => ({ default: (await import("../panels/Charts.tsx")).Charts }));
-const ServicesStage = lazy(async () => ({ default: (await import("../views/ServicesStage.tsx")).ServicesStage }));
+const ServicesStage = lazy(async () => ({ default: (await import("../panels/ServicesStage.tsx")).ServicesStage }));
 const Guide = lazy(async () => ({ default: (await import("../panels/guide/Guide.tsx")).Guide }));
 const Requests = lazy(async () => ({ default: (await import("../panels/Requests.tsx")).Requests }));
 

@@ -2,7 +2,6 @@
 
 import { branchLabel } from "../../shared/common-labels.ts";
 import { shortDuration } from "../../shared/drawing/time-scale.ts";
-import type { StageView } from "../state/run-state.ts";
 import { plural } from "./words.ts";
 
 export const labStrings = {
@@ -58,7 +57,7 @@ export const labStrings = {
 			branches: "Branches",
 			charts: "Charts",
 			requests: "Requests",
-		} satisfies Record<StageView, string>,
+		},
 	},
 	beside: {
 		comparing: "Comparing events…",

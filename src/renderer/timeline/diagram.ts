@@ -12,7 +12,6 @@ import { prepareCanvas, scaledSizeOf, widthOf } from "../drawing/canvas.ts";
 import { CanvasSurface } from "../drawing/canvas-surface.ts";
 import type { Drawing } from "../drawing/frame-scheduler.ts";
 import { frameScheduler } from "../drawing/page-frames.ts";
-import { timelineRegistry } from "../export/view-registry.ts";
 import { orderedEventsMax, pannedUs, zoomedRange } from "../maths/causal-order-window.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, shownUs, type TimeBase } from "../state/run-state.ts";
@@ -20,6 +19,7 @@ import { readPalette } from "../state/theme.ts";
 import { LaneScroll, type LaneViewport } from "./lane-scroll.ts";
 import { SearchMatches } from "./search-matches.ts";
 import { type OrderPart, TimelineModel } from "./timeline-model.ts";
+import { timelineRegistry } from "./timeline-registry.ts";
 
 const initialSpanUs = 600_000;
 /**

@@ -3,7 +3,7 @@ import type { PagedEvent } from "../../shared/contract/event-page.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { isSearchError, matchesSearch, parseSearch } from "../../shared/search-query.ts";
-import { peerOf } from "../panels/event-feed.ts";
+import { peerOf } from "../state/event-feed.ts";
 
 export class SearchMatches {
 	readonly #plan: Plan;

@@ -7,10 +7,9 @@ import { Lasso, Maximize, Network, Unplug, X, ZoomIn, ZoomOut } from "lucide-rea
 import { type KeyboardEvent, type ReactElement, type MouseEvent as ReactMouseEvent, useEffect, useRef, useState } from "react";
 import type { Box } from "../../shared/drawing/boxes.ts";
 import type { Point } from "../../shared/drawing/message-path.ts";
+import { ActionMenu, type MenuTarget, regionTarget } from "../actions/ActionMenu.tsx";
 import { partitionCommand } from "../actions/actions.ts";
 import { frameScheduler } from "../drawing/page-frames.ts";
-import { positionRegistry } from "../export/view-registry.ts";
-import { ActionMenu, type MenuTarget, regionTarget } from "../parts/ActionMenu.tsx";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { isSameFlight, type Selection, type Target } from "../state/run-state.ts";
 import { strings } from "../strings.ts";
@@ -18,6 +17,7 @@ import { arrange, createGraph, linkId, nodeId, positionsOf, ViewportFitter, vert
 import { nearestInDirection } from "./hit-testing.ts";
 import { LassoLayer } from "./Lasso.tsx";
 import { Legend } from "./Legend.tsx";
+import { positionRegistry } from "./position-registry.ts";
 import { Scene } from "./scene.ts";
 import { savedViewport, saveViewport } from "./viewport-cache.ts";
 

@@ -1,9 +1,9 @@
 /** Buttons for the inspected item's first actions, and a menu button for all of them. */
 import { MoreHorizontal } from "lucide-react";
 import { type ReactElement, useState } from "react";
-import { ActionMenu, actionsOf, type MenuTarget, nameOf, performAction } from "../../parts/ActionMenu.tsx";
+import { ActionGlyph } from "../../actions/ActionGlyph.tsx";
+import { ActionMenu, actionsOf, type MenuTarget, nameOf, performAction } from "../../actions/ActionMenu.tsx";
 import { useApp, useRun, useRunState } from "../../parts/context.ts";
-import { ActionGlyph } from "../../parts/Icons.tsx";
 import type { Point, Target } from "../../state/run-state.ts";
 import { strings } from "../../strings.ts";
 

@@ -5,7 +5,7 @@ import { shortDuration } from "../../../shared/drawing/time-scale.ts";
 import type { JitterModel, LinkModel } from "../../../shared/plan.ts";
 import { planIndexOf } from "../../../shared/plan-index.ts";
 import { formatBitsPerSecond, formatRatio } from "../../../shared/quantities.ts";
-import { nameOf } from "../../parts/ActionMenu.tsx";
+import { nameOf } from "../../actions/ActionMenu.tsx";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { LinkStateText } from "../../parts/Icons.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";

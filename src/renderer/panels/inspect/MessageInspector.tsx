@@ -4,7 +4,7 @@ import { type PagedEvent, readEventPage } from "../../../shared/contract/event-p
 import { isCopy } from "../../../shared/drawing/flights.ts";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
 import { decodeEventBody, formatTime } from "../../../shared/projection/event-text.ts";
-import { nameOf } from "../../parts/ActionMenu.tsx";
+import { nameOf } from "../../actions/ActionMenu.tsx";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import type { FlightView } from "../../state/contract-types.ts";

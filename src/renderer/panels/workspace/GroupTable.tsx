@@ -1,6 +1,6 @@
 /** Table of node groups: the whole cluster, each region and the selected nodes. */
 import type { ReactElement } from "react";
-import { type GroupTarget, regionTarget } from "../../parts/ActionMenu.tsx";
+import { type GroupTarget, regionTarget } from "../../actions/ActionMenu.tsx";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import { rowMenu } from "./RowMenu.tsx";

@@ -1,7 +1,7 @@
 /** Handlers that open a row's context menu: right click, the menu key or Shift+F10, and a button. */
 import { MoreHorizontal } from "lucide-react";
 import type { KeyboardEvent, MouseEvent, ReactElement } from "react";
-import type { ActionTarget } from "../../parts/ActionMenu.tsx";
+import type { ActionTarget } from "../../actions/ActionMenu.tsx";
 import type { Point } from "../../state/run-state.ts";
 import { strings } from "../../strings.ts";
 

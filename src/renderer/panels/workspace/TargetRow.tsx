@@ -1,7 +1,7 @@
 /** Row shared by the node, link and message tables: a name button, custom cells and a menu button. */
 import type { FocusEvent, KeyboardEvent, ReactElement, ReactNode } from "react";
 import { type CausalCone, type ConeSide, coneSideOfMessage } from "../../../shared/projection/causal-cone.ts";
-import { nameOf } from "../../parts/ActionMenu.tsx";
+import { nameOf } from "../../actions/ActionMenu.tsx";
 import { ConeSign } from "../../parts/ConeSign.tsx";
 import { useRun, useRunState } from "../../parts/context.ts";
 import type { Target } from "../../state/run-state.ts";

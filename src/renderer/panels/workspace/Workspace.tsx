@@ -3,7 +3,7 @@
  * screen reader.
  */
 import { type KeyboardEvent, type ReactElement, useCallback, useState } from "react";
-import { ActionMenu, type MenuTarget } from "../../parts/ActionMenu.tsx";
+import { ActionMenu, type MenuTarget } from "../../actions/ActionMenu.tsx";
 import { useApp, useRun } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import { GroupTable } from "./GroupTable.tsx";

@@ -14,11 +14,11 @@ import { useStore } from "../state/store.ts";
 import { Throttle } from "../state/throttle.ts";
 import { strings } from "../strings.ts";
 import { Topology } from "../topology/Topology.tsx";
-import { ConeLine } from "./parts/ConeLine.tsx";
-import { EmptyView } from "./parts/EmptyView.tsx";
-import { type EventSelection, SelectionContext } from "./parts/FactLink.tsx";
-import { viewsOf } from "./registry.ts";
-import type { ServiceView, ViewProps } from "./view.ts";
+import { ConeLine } from "../views/parts/ConeLine.tsx";
+import { EmptyView } from "../views/parts/EmptyView.tsx";
+import { type EventSelection, SelectionContext } from "../views/parts/FactLink.tsx";
+import { viewsOf } from "../views/registry.ts";
+import type { ServiceView, ViewProps } from "../views/view.ts";
 
 const labels = strings.services;
 /** Faster updates would make numbers unreadable. */

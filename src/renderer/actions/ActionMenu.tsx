@@ -4,19 +4,19 @@ import { ChevronRight } from "lucide-react";
 import { Fragment, type ReactElement } from "react";
 import { createPortal } from "react-dom";
 import { planIndexOf } from "../../shared/plan-index.ts";
-import type { Action } from "../actions/actions.ts";
-import { groupActions } from "../actions/group-actions.ts";
-import { linkActions } from "../actions/link-actions.ts";
-import { messageActions } from "../actions/message-actions.ts";
-import { nodeActions } from "../actions/node-actions.ts";
+import { returnFocus } from "../parts/focus.ts";
 import type { AppController } from "../state/app-controller.ts";
 import type { RunController } from "../state/run-controller.ts";
 import type { Point, Target } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { sentence } from "../strings/words.ts";
 import { strings } from "../strings.ts";
-import { returnFocus } from "./focus.ts";
-import { ActionGlyph } from "./Icons.tsx";
+import { ActionGlyph } from "./ActionGlyph.tsx";
+import type { Action } from "./actions.ts";
+import { groupActions } from "./group-actions.ts";
+import { linkActions } from "./link-actions.ts";
+import { messageActions } from "./message-actions.ts";
+import { nodeActions } from "./node-actions.ts";
 
 export interface GroupTarget {
 	readonly kind: "group";

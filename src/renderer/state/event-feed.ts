@@ -7,9 +7,9 @@ import { type EventPage, type PagedEvent, readEventPage } from "../../shared/con
 import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { matchesSearch, type SearchQuery } from "../../shared/search-query.ts";
-import { ignoreRejection } from "../state/ignore-rejection.ts";
-import { LatestRequest } from "../state/latest-request.ts";
-import { Store } from "../state/store.ts";
+import { ignoreRejection } from "./ignore-rejection.ts";
+import { LatestRequest } from "./latest-request.ts";
+import { Store } from "./store.ts";
 
 export interface EventRow {
 	readonly event: PagedEvent;

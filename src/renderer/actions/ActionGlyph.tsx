@@ -1,0 +1,56 @@
+/** The icon of an action, the same in menus and on buttons. */
+import {
+	ArrowRight,
+	Clock,
+	Eraser,
+	GitBranch,
+	HardDrive,
+	List,
+	type LucideIcon,
+	MessageSquare,
+	MousePointerClick,
+	Pause,
+	Percent,
+	Play,
+	Power,
+	PowerOff,
+	Scissors,
+	Search,
+	SlidersHorizontal,
+	SquareTerminal,
+	Timer,
+	TrafficCone,
+	Turtle,
+	Unplug,
+} from "lucide-react";
+import type { ReactElement } from "react";
+import type { ActionIcon } from "./actions.ts";
+
+const actionIcons: { readonly [icon in ActionIcon]: LucideIcon } = {
+	power: Power,
+	powerOff: PowerOff,
+	pause: Pause,
+	play: Play,
+	turtle: Turtle,
+	wipe: Eraser,
+	drive: HardDrive,
+	clock: Clock,
+	cut: Scissors,
+	oneWay: ArrowRight,
+	heal: GitBranch,
+	clog: TrafficCone,
+	loss: Percent,
+	delay: Timer,
+	physics: SlidersHorizontal,
+	isolate: Unplug,
+	ask: MessageSquare,
+	inspect: Search,
+	events: List,
+	pick: MousePointerClick,
+	command: SquareTerminal,
+};
+
+export function ActionGlyph({ icon }: { readonly icon: ActionIcon }): ReactElement {
+	const Icon = actionIcons[icon];
+	return <Icon size={16} aria-hidden="true" />;
+}
