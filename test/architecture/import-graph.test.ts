@@ -64,6 +64,9 @@ describe("the import rules", () => {
 		["os may import only the node API from core", "src/os/a.ts", `import "../core/kernel.ts";`, /only src\/shared and src\/core\/node-api\.ts/],
 		["the renderer may not import the kernel", "src/renderer/a.tsx", `import "../core/kernel.ts";`, /src\/renderer may import only src\/shared/],
 		["main may not import the renderer", "src/main/a.ts", `import "../renderer/main.tsx";`, /other processes/],
+		["a folder may not import its own level", "src/renderer/screens/a.ts", `import "../lesson/Stage.tsx";`, /lesson is on the same level as/],
+		["a view may not import the lesson page", "src/renderer/views/raft/a.ts", `import "../../lesson/Stage.tsx";`, /lesson is above src\/renderer\/views/],
+		["a folder may not import an entry point", "src/main/cli/a.ts", `import "../cli.ts";`, /cli\.ts is above src\/main\/cli;/],
 		["a pure layer may not import Node built-ins", "src/core/a.ts", `import { readFileSync } from "node:fs";`, /must not use Node built-ins/],
 		["built-ins are detected without the node: prefix", "src/shared/a.ts", `import { readFileSync } from "fs";`, /must not use Node built-ins/],
 		["a pure layer may use only allowlisted packages", "src/core/a.ts", `import "react";`, /may use only the packages/],
@@ -85,6 +88,7 @@ describe("the import rules", () => {
 			"src/main/cli.ts": "",
 			"src/main/cli.test.ts": "",
 			"src/renderer/main.tsx": "",
+			"src/renderer/lesson/Stage.tsx": "",
 		};
 		const violations = findViolations({ ...otherFiles, [path]: text });
 		expect(violations).toHaveLength(1);
@@ -112,16 +116,45 @@ describe("the import rules", () => {
 		);
 	});
 
+	test("report an import from a higher level of the same layer", () => {
+		const files = { "src/main/run/options.ts": "", "src/main/threads/pool.ts": `import type { Options } from "../run/options.ts";` };
+		expect(findViolations(files)).toEqual([
+			[
+				"src/main/threads/pool.ts:1 imports src/main/run/options.ts",
+				"    because  src/main/run is above src/main/threads; a folder may import only from lower levels, so that folders cannot form a cycle",
+				"    chain    src/main/threads/pool.ts",
+				"          -> src/main/run/options.ts",
+			].join("\n"),
+		]);
+	});
+
+	test("accept imports within a folder and from lower levels", () => {
+		expect(
+			findViolations({
+				"src/renderer/main.tsx": `import "./App.tsx";`,
+				"src/renderer/App.tsx": `import "./views/raft/model.ts";`,
+				"src/renderer/views/raft/model.ts": `import "../view.ts"; import "../../strings.ts";`,
+				"src/renderer/views/view.ts": "",
+				"src/renderer/strings.ts": "",
+			}),
+		).toEqual([]);
+	});
+
+	test("report a folder without a level once", () => {
+		const files = { "src/main/batch/a.ts": `import "./b.ts";`, "src/main/batch/b.ts": "", "src/main/cli.ts": `import "./batch/a.ts";` };
+		expect(findViolations(files)).toEqual([expect.stringMatching(/^src\/main\/batch has no level/)]);
+	});
+
 	test("detect forbidden transitive loads, ignoring type-only imports", () => {
 		const files = {
-			"src/main/threads/nodes/group-thread.ts": `import "../../wire.ts";`,
-			"src/main/wire.ts": `import { open } from "./session-store/database.ts";`,
+			"src/main/simulation/cluster-thread.ts": `import "./wire.ts";`,
+			"src/main/simulation/wire.ts": `import { open } from "../session-store/database.ts";`,
 			"src/main/session-store/database.ts": `import Database from "better-sqlite3";`,
 		};
 		expect(findViolations(files)).toEqual([
-			expect.stringMatching(/group-thread\.ts transitively loads better-sqlite3.*wire\.ts.*database\.ts.*-> better-sqlite3/s),
+			expect.stringMatching(/cluster-thread\.ts transitively loads better-sqlite3.*wire\.ts.*database\.ts.*-> better-sqlite3/s),
 		]);
-		expect(findViolations({ ...files, "src/main/wire.ts": `import type { open } from "./session-store/database.ts";` })).toEqual([]);
+		expect(findViolations({ ...files, "src/main/simulation/wire.ts": `import type { open } from "../session-store/database.ts";` })).toEqual([]);
 	});
 
 	test("report a cycle once, even if it includes type-only imports", () => {

@@ -11,7 +11,38 @@ interface Layer {
 	readonly forbidsNodeBuiltins: boolean;
 	/** Allowed npm packages. If undefined, any declared package is allowed. */
 	readonly packages?: readonly string[];
+	/**
+	 * The layer's own folders, lowest level first. A folder may import only from lower levels. Files directly in the layer, such as
+	 * entry points, are above all levels unless listed.
+	 */
+	readonly levels?: readonly (readonly string[])[];
 }
+
+const mainLevels = [
+	["threads"],
+	["session-store"],
+	["simulation"],
+	["run"],
+	["export", "progress"],
+	["assignment", "lesson-export"],
+	["log-queries", "marking"],
+	["lab-service"],
+	["web"],
+	["cli", "window"],
+];
+
+const rendererLevels = [
+	["maths", "strings", "style"],
+	["strings.ts"],
+	["connection"],
+	["state"],
+	["drawing", "parts"],
+	["views"],
+	["actions"],
+	["timeline", "topology"],
+	["export", "panels"],
+	["dialogs", "lesson", "screens"],
+];
 
 /** Packages that do pure computation: no clock, no I/O, no runtime code generation. */
 const purePackages = ["mdast-util-directive", "mdast-util-from-markdown", "micromark-extension-directive", "msgpackr", "@noble/hashes", "yaml", "zod"];
@@ -52,6 +83,7 @@ const layers: readonly Layer[] = [
 		mayImport: ["src/os", "src/core", "src/shared"],
 		reason: "the renderer and the preload script run in other processes",
 		forbidsNodeBuiltins: false,
+		levels: mainLevels,
 	},
 	{ name: "src/preload", mayImport: ["src/shared"], reason: "it exposes the transport and nothing else", forbidsNodeBuiltins: true, packages: ["electron"] },
 	{
@@ -59,6 +91,7 @@ const layers: readonly Layer[] = [
 		mayImport: ["src/shared", "src/os/*/fact-names.ts", "src/os/standing.ts", "docs/glossary.md"],
 		reason: "the UI is derived from the event log and must not depend on the kernel or the host",
 		forbidsNodeBuiltins: true,
+		levels: rendererLevels,
 	},
 ];
 
@@ -197,6 +230,44 @@ function describeTarget({ to }: Edge): string {
 
 type Finding = Pick<Violation, "problem" | "reason">;
 
+/** The folder or file directly in `layer` that contains `path`, and its level. The level is undefined for an unlisted folder. */
+function locate(path: string, { name, levels = [] }: Layer): { readonly part: string; readonly level: number | undefined } {
+	const [child = "", ...rest] = path.slice(name.length + 1).split("/");
+	const part = `${name}/${child}`;
+	const level = levels.findIndex((names) => names.includes(child));
+	if (level >= 0) return { part, level };
+	return { part, level: rest.length === 0 ? levels.length : undefined };
+}
+
+function checkLevels(fromPath: string, toPath: string, layer: Layer): Finding | undefined {
+	if (!layer.levels) return undefined;
+	const from = locate(fromPath, layer);
+	const to = locate(toPath, layer);
+	// `findUnlistedFolders` reports a folder without a level once, instead of at each import.
+	if (from.level === undefined || to.level === undefined) return undefined;
+	if (from.part === to.part || to.level < from.level || from.level === layer.levels.length) return undefined;
+	const relation = to.level === from.level ? "on the same level as" : "above";
+	return {
+		problem: `imports ${toPath}`,
+		reason: `${to.part} is ${relation} ${from.part}; a folder may import only from lower levels, so that folders cannot form a cycle`,
+	};
+}
+
+function findUnlistedFolders(graph: ImportGraph): Violation[] {
+	const folders = graph.files.flatMap((file) => {
+		const layer = layerOf(file);
+		if (!layer?.levels || isTestFile(file)) return [];
+		const { part, level } = locate(file, layer);
+		return level === undefined ? [part] : [];
+	});
+	return [...new Set(folders)].map((folder) => ({
+		chain: [folder],
+		location: folder,
+		problem: "has no level",
+		reason: "a folder's level determines what it may import; add it to test/architecture/import-rules.ts and docs/architecture.md",
+	}));
+}
+
 function checkFileImport(edge: Edge & { to: { kind: "file" | "missing" } }, layer: Layer | undefined): Finding | undefined {
 	const { from, to } = edge;
 	if (to.kind === "missing")
@@ -205,7 +276,8 @@ function checkFileImport(edge: Edge & { to: { kind: "file" | "missing" } }, laye
 	// Benchmark and screenshot scripts may use the test helpers that drive the window.
 	const isHelperImport = !from.startsWith("src/") && !to.path.includes(".test.");
 	if (isTestFile(to.path) && !isHelperImport) return { problem: `imports the test ${to.path}`, reason: "production code must not depend on tests" };
-	if (!layer || isUnder(to.path, layer.name)) return undefined;
+	if (!layer) return undefined;
+	if (isUnder(to.path, layer.name)) return checkLevels(from, to.path, layer);
 	if (layer.mayImport.some((allowed) => isUnder(to.path, allowed))) return undefined;
 	const allowed = layer.mayImport.length > 0 ? `only ${layer.mayImport.join(" and ")}` : "nothing outside itself";
 	return { problem: `imports ${to.path}`, reason: `${layer.name} may import ${allowed}: ${layer.reason}` };
@@ -256,7 +328,7 @@ function findForbiddenLoads(graph: ImportGraph): Violation[] {
 	});
 }
 
-/** Returns all rule violations: direct ones in file order, then forbidden transitive loads, then cycles. */
+/** Returns all rule violations: direct ones in file order, then unlisted folders, forbidden transitive loads and cycles. */
 export function checkImportRules(graph: ImportGraph, manifest: Manifest): readonly Violation[] {
 	const starts = entryPoints.filter((entry) => graph.edgesOf.has(entry));
 	const direct = graph.files.flatMap((file) =>
@@ -273,7 +345,7 @@ export function checkImportRules(graph: ImportGraph, manifest: Manifest): readon
 		problem: "is part of an import cycle",
 		reason: "modules in a cycle can only be understood, tested and loaded together",
 	}));
-	return [...direct, ...findForbiddenLoads(graph), ...cycles];
+	return [...direct, ...findUnlistedFolders(graph), ...findForbiddenLoads(graph), ...cycles];
 }
 
 export function describeViolation({ chain, location, problem, reason }: Violation): string {
