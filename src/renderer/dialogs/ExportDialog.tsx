@@ -9,6 +9,7 @@ import { fullScope, type Scope, visibleScope } from "../export/scope.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
 import type { AppController } from "../state/app-controller.ts";
+import { ignoreRejection } from "../state/ignore-rejection.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { strings } from "../strings.ts";
 
@@ -43,8 +44,8 @@ function isPicture(choice: Choice): choice is Picture {
 /** Saves the current on-screen drawing as PNG. */
 async function savePicture(app: AppController, run: RunController, choice: Picture): Promise<void> {
 	const svg = choice === "png-topology" ? topologyPicture(run) : timelinePicture(run);
-	const bytes = svg === null ? null : await svgToPng(svg).catch(() => null);
-	if (bytes === null) {
+	const bytes = svg === null ? null : await svgToPng(svg).catch(ignoreRejection);
+	if (bytes === null || bytes === undefined) {
 		app.notify("warning", svg === null ? labels.notShown : labels.notDrawn);
 		return;
 	}

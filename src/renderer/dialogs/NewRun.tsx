@@ -7,6 +7,7 @@ import { formatDurationUs } from "../../shared/units.ts";
 import { initialSpeed } from "../maths/speed-scale.ts";
 import { useApp } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
+import { ignoreRejection } from "../state/ignore-rejection.ts";
 import { strings } from "../strings.ts";
 import { ParameterField } from "./ParameterField.tsx";
 import { changesToSend, type ParameterChanges, resolveParameters } from "./parameter-values.ts";
@@ -52,9 +53,9 @@ export function NewRun({ lab, like, ...initial }: { readonly lab: string; readon
 	const remarks = validation?.optionsKey === optionsKey ? validation.remarks : [];
 	const start = async (startPaused: boolean): Promise<void> => {
 		if (validation?.optionsKey !== optionsKey) {
-			const reply = await app.client.call("labs.remarks", options).catch(() => null); // `app.start` reports invalid options
+			const reply = await app.client.call("labs.remarks", options).catch(ignoreRejection); // `app.start` reports invalid options
 			setValidation({ optionsKey, remarks: reply?.remarks ?? [] });
-			if (reply !== null && reply.remarks.length > 0) return;
+			if (reply !== undefined && reply.remarks.length > 0) return;
 		}
 		const parsedSeed = Number.parseInt(seed, 10);
 		await app.start({

@@ -1,8 +1,10 @@
 /** The command palette: cluster commands with completion and live validation, and window actions. */
 import { type KeyboardEvent, type ReactElement, type ReactNode, useState } from "react";
+import type { Command } from "../../shared/command.ts";
 import { completeCommand } from "../../shared/command-completion.ts";
 import { commandUsage, parseCommand } from "../../shared/command-grammar.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { isUnloggedBug, QuorateError } from "../../shared/errors.ts";
+import type { Plan } from "../../shared/plan.ts";
 import type { NodeView } from "../../shared/projection/snapshot.ts";
 import { normaliseLine } from "../../shared/typed-text.ts";
 import type { WindowActionId } from "../../shared/window-actions.ts";
@@ -24,6 +26,16 @@ interface Option {
 	readonly detail: ReactNode;
 }
 
+/** Returns the error of an invalid line. Bugs are thrown. */
+function parseLine(line: string, plan: Plan): Command | QuorateError {
+	try {
+		return parseCommand(normaliseLine(line).trim(), plan);
+	} catch (error) {
+		if (error instanceof QuorateError && !isUnloggedBug(error)) return error;
+		throw error;
+	}
+}
+
 export function Palette({ line: initial }: { readonly line: string }): ReactElement {
 	const app = useApp();
 	const run = useRun();
@@ -34,11 +46,8 @@ export function Palette({ line: initial }: { readonly line: string }): ReactElem
 	const nodes = useRunState((state) => state.listed?.view.nodes ?? noNodes);
 	/** Why a complete command is not possible in the current state; empty if it is, or if it does not parse. */
 	const disabledReasonOf = (text: string): string => {
-		try {
-			return commandDisabledReason(parseCommand(normaliseLine(text).trim(), run.plan), { plan: run.plan, nodes }) ?? "";
-		} catch {
-			return "";
-		}
+		const parsed = parseLine(text, run.plan);
+		return parsed instanceof QuorateError ? "" : (commandDisabledReason(parsed, { plan: run.plan, nodes }) ?? "");
 	};
 	const warning = disabledReasonOf(line);
 	const options: readonly Option[] = [
@@ -60,10 +69,9 @@ export function Palette({ line: initial }: { readonly line: string }): ReactElem
 		}
 	};
 	const submit = async (): Promise<void> => {
-		try {
-			parseCommand(normaliseLine(line).trim(), run.plan);
-		} catch (error) {
-			setErrorText(error instanceof QuorateError ? error.message : strings.errors.unknown);
+		const parsed = parseLine(line, run.plan);
+		if (parsed instanceof QuorateError) {
+			setErrorText(parsed.message);
 			return;
 		}
 		const { rejection } = await run.commands.submit(line.trim());
@@ -75,14 +83,7 @@ export function Palette({ line: initial }: { readonly line: string }): ReactElem
 		if (app.state.current === run) app.openDialog(null);
 		if (rejection !== "") app.showRejection(rejection);
 	};
-	const isComplete = (): boolean => {
-		try {
-			parseCommand(normaliseLine(line).trim(), run.plan);
-			return true;
-		} catch {
-			return false;
-		}
-	};
+	const isComplete = (): boolean => !(parseLine(line, run.plan) instanceof QuorateError);
 	const onKeyDown = (event: KeyboardEvent): void => {
 		const option = options[activeIndex];
 		if (event.key === "ArrowDown") setActiveIndex(Math.min(options.length - 1, activeIndex + 1));

@@ -2,6 +2,7 @@
 import { type OwnLabView, ownLabBytesMax } from "../../shared/contract/own-lab-calls.ts";
 import { strings } from "../strings.ts";
 import type { AppController } from "./app-controller.ts";
+import { ignoreRejection } from "./ignore-rejection.ts";
 
 const labels = strings.ownLabFiles;
 const pollIntervalMs = 1_000;
@@ -28,11 +29,16 @@ export async function openOwnLab(app: AppController, file: File, handle: FileHan
 	if (handle !== null) watch(app, lab.own, handle, file.lastModified);
 }
 
+/** The browser cannot read a file that was moved or that an editor is replacing. */
+function ignoreUnreadable(error: unknown): undefined {
+	return error instanceof DOMException ? undefined : ignoreRejection(error);
+}
+
 function watch(app: AppController, own: string, handle: FileHandle, lastModifiedMs: number): void {
 	setTimeout(async () => {
-		const file = await handle.getFile().catch(() => null); // moved, or being replaced by an editor
-		const isChanged = file !== null && file.lastModified !== lastModifiedMs;
-		const lab = isChanged ? await upload(app, file, own).catch(() => undefined) : undefined;
+		const file = await handle.getFile().catch(ignoreUnreadable);
+		const isChanged = file !== undefined && file.lastModified !== lastModifiedMs;
+		const lab = isChanged ? await upload(app, file, own).catch(ignoreUnreadable) : undefined;
 		if (lab !== undefined) app.showOwnLab(lab, { isOpened: false });
 		watch(app, own, handle, file?.lastModified ?? lastModifiedMs);
 	}, pollIntervalMs);

@@ -1,6 +1,7 @@
 /** Uploads a user's file to the lab service in chunks, so that no frame exceeds the size limit. */
 import { uploadPartBytesMax } from "../../shared/contract/calls.ts";
 import type { LabClient } from "../../shared/contract/client.ts";
+import { ignoreRejection } from "./ignore-rejection.ts";
 
 /** @returns the id of the imported session */
 export async function uploadFile(client: LabClient, file: File): Promise<string> {
@@ -17,7 +18,7 @@ export async function uploadParts<Reply>(client: LabClient, file: File, finish: 
 		}
 		return await finish(upload);
 	} catch (error) {
-		client.call("uploads.abort", { upload }).catch(() => {}); // best effort; the original error is rethrown
+		client.call("uploads.abort", { upload }).catch(ignoreRejection); // best effort; the original error is rethrown
 		throw error;
 	}
 }
