@@ -7,6 +7,7 @@ import { plainLineOf } from "../../../shared/lesson/lesson-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import { sansFont, widthOf } from "../../drawing/canvas.ts";
 import { timeText } from "../../parts/time-text.ts";
+import { LatestRequest } from "../../state/latest-request.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { isPlaying } from "../../state/run-state.ts";
 import { useStore } from "../../state/store.ts";
@@ -46,31 +47,27 @@ interface ChartData {
 export function useChartData(run: RunController, series: Series): ChartData | null {
 	const [data, setData] = useState<ChartData | null>(null);
 	useEffect(() => {
-		const controller = new AbortController();
-		let [requestedUs, isBusy, timer]: [number, boolean, ReturnType<typeof setTimeout> | undefined] = [-1, false, undefined];
-		const refresh = async (): Promise<void> => {
+		const requests = new LatestRequest<number>({
+			async run(virtualUs, signal) {
+				const span = spanOf(virtualUs);
+				const query = { fromUs: 0, toUs: span.toUs, points: span.points, expressions: series.map(({ expression }) => expression) };
+				const reply = await run.queryLog("log.chart", query, signal);
+				if (reply !== undefined) setData({ span, reply: { ...reply, series: [...withCommonUnit(reply.series, reply.stepUs)] } });
+			},
+			cooldownMs: () => (isPlaying(run.state) ? refreshIntervalMs : 0),
+		});
+		let requestedUs = -1;
+		const refresh = (): void => {
 			const { virtualUs } = run.state.run;
-			if (isBusy || controller.signal.aborted || virtualUs === requestedUs || virtualUs === 0) return;
-			isBusy = true;
+			if (virtualUs === requestedUs || virtualUs === 0) return;
 			requestedUs = virtualUs;
-			const span = spanOf(virtualUs);
-			const query = { fromUs: 0, toUs: span.toUs, points: span.points, expressions: series.map(({ expression }) => expression) };
-			const reply = await run.queryLog("log.chart", query, controller.signal);
-			if (reply !== undefined) setData({ span, reply: { ...reply, series: [...withCommonUnit(reply.series, reply.stepUs)] } });
-			timer = setTimeout(
-				() => {
-					isBusy = false;
-					void refresh();
-				},
-				isPlaying(run.state) ? refreshIntervalMs : 0,
-			);
+			requests.request(virtualUs);
 		};
-		void refresh();
-		const unsubscribe = run.store.subscribe(() => void refresh());
+		refresh();
+		const unsubscribe = run.store.subscribe(refresh);
 		return () => {
 			unsubscribe();
-			controller.abort();
-			clearTimeout(timer);
+			requests.close();
 		};
 	}, [run, series]);
 	return data;

@@ -1,5 +1,6 @@
 /** Hook for the link traffic in a short window before a run's displayed time. */
 import { useEffect, useState } from "react";
+import { LatestRequest } from "../../state/latest-request.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { isPlaying, shownUs } from "../../state/run-state.ts";
 import { type LinkTraffic, trafficOf } from "./traffic.ts";
@@ -12,30 +13,26 @@ const noTraffic: readonly LinkTraffic[] = [];
 export function useTraffic(run: RunController): readonly LinkTraffic[] {
 	const [traffic, setTraffic] = useState(noTraffic);
 	useEffect(() => {
-		const controller = new AbortController();
-		let [requestedUs, isBusy, timer]: [number, boolean, ReturnType<typeof setTimeout> | undefined] = [-1, false, undefined];
-		const refresh = async (): Promise<void> => {
+		const requests = new LatestRequest<number>({
+			async run(toUs, signal) {
+				const range = { fromUs: Math.max(0, toUs - windowUs), toUs };
+				const reply = await run.queryLog("log.messages", { ...range, nodes: null, limit: messagesMax }, signal);
+				if (reply !== undefined) setTraffic(trafficOf(run.plan, reply.messages));
+			},
+			cooldownMs: () => (isPlaying(run.state) ? refreshIntervalMs : 0),
+		});
+		let requestedUs = -1;
+		const refresh = (): void => {
 			const toUs = Math.floor(shownUs(run.state));
-			if (isBusy || controller.signal.aborted || toUs === requestedUs) return;
-			isBusy = true;
+			if (toUs === requestedUs) return;
 			requestedUs = toUs;
-			const range = { fromUs: Math.max(0, toUs - windowUs), toUs };
-			const reply = await run.queryLog("log.messages", { ...range, nodes: null, limit: messagesMax }, controller.signal);
-			if (reply !== undefined) setTraffic(trafficOf(run.plan, reply.messages));
-			timer = setTimeout(
-				() => {
-					isBusy = false;
-					void refresh();
-				},
-				isPlaying(run.state) ? refreshIntervalMs : 0,
-			);
+			requests.request(toUs);
 		};
-		void refresh();
-		const unsubscribe = run.store.subscribe(() => void refresh());
+		refresh();
+		const unsubscribe = run.store.subscribe(refresh);
 		return () => {
 			unsubscribe();
-			controller.abort();
-			clearTimeout(timer);
+			requests.close();
 		};
 	}, [run]);
 	return traffic;
